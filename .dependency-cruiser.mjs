@@ -121,7 +121,9 @@ export default {
     boundary("packages/security", ["common", "broker", "transport-tcp"]),
     boundary("packages/client", ["common", "security", "broker", "kafka-protocol"]),
     boundary("packages/cli", ["client", "common", "broker", "kafka-protocol"]),
+    boundary("packages/kafka-import", ["common", "broker", "wal", "kafka-protocol"]),
     boundary("apps/server", [
+      "kafka-import",
       "cli",
       "client",
       "common",

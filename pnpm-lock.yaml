@@ -177,6 +177,9 @@ importers:
       '@chronik/crc32c':
         specifier: workspace:^
         version: link:../../packages/crc32c
+      '@chronik/kafka-import':
+        specifier: workspace:^
+        version: link:../../packages/kafka-import
       '@chronik/kafka-protocol':
         specifier: workspace:^
         version: link:../../packages/kafka-protocol
@@ -385,6 +388,21 @@ importers:
       '@chronik/testkit':
         specifier: workspace:^
         version: link:../testkit
+
+  packages/kafka-import:
+    dependencies:
+      '@chronik/broker':
+        specifier: workspace:^
+        version: link:../broker
+      '@chronik/common':
+        specifier: workspace:^
+        version: link:../common
+      '@chronik/kafka-protocol':
+        specifier: workspace:^
+        version: link:../kafka-protocol
+      '@chronik/wal':
+        specifier: workspace:^
+        version: link:../wal
 
   packages/kafka-protocol:
     dependencies:

@@ -1,10 +1,10 @@
 import { addClientCommands, collecting, usageOutput } from "@chronik/cli";
 import { Command } from "commander";
-import { addImportCommand } from "../cli/import/commands.ts";
 import { cluster } from "./cluster.ts";
 import { addConfigCommands } from "./config/commands.ts";
 import { addCommonFlags, parseBasePort } from "./flags.ts";
 import { addForkCommand } from "./fork/commands.ts";
+import { addImportCommand } from "./import/commands.ts";
 import { addRecoverCommand } from "./recover/commands.ts";
 import { start } from "./start/start.ts";
 import { addStorageCommands } from "./storage/commands.ts";

@@ -9,10 +9,9 @@ import { existsSync, readdirSync, realpathSync } from "node:fs";
 import { join } from "node:path";
 import { META_FILE, type MetaProperties, writeMetaProperties } from "@chronik/broker/internal";
 import type { Output } from "@chronik/cli";
-import { ServerError, UsageError } from "@chronik/common";
+import { existingDirectory, ServerError, UsageError } from "@chronik/common";
 import { DirectoryLock } from "../../data-dir/directory-lock.ts";
 import { readMetaProperties } from "../../data-dir/meta-properties.ts";
-import { existingDirectory } from "../storage/directories.ts";
 
 export interface ForkFlags {
   readonly clusterId: string;

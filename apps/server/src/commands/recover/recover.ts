@@ -1,13 +1,12 @@
 import { planRecovery, type RecoveryPlan, recoverQuorum } from "@chronik/broker";
 import { META_FILE, type MetaProperties } from "@chronik/broker/internal";
 import type { Output } from "@chronik/cli";
-import { ServerError, UsageError } from "@chronik/common";
+import { existingDirectory, ServerError, UsageError } from "@chronik/common";
 import { nodeDisk } from "../../adapters/node-disk.ts";
 import { nodeRandom } from "../../adapters/node-random.ts";
 import { nodeTimers } from "../../adapters/node-timers.ts";
 import { DirectoryLock } from "../../data-dir/directory-lock.ts";
 import { readMetaProperties } from "../../data-dir/meta-properties.ts";
-import { existingDirectory } from "../storage/directories.ts";
 import { rankAmong, readSurvivor, type SurvivorRecord } from "./survivor-record.ts";
 
 export interface RecoverFlags {

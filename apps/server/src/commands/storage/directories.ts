@@ -1,11 +1,11 @@
 import { existsSync, readdirSync, statSync } from "node:fs";
-import { basename, dirname, join, resolve } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { kafkaBatchFraming } from "@chronik/broker";
 import { META_FILE } from "@chronik/broker/internal";
-import { UsageError } from "@chronik/common";
+import { existingDirectory, UsageError } from "@chronik/common";
 import { inspectWal, type StoredLog, type StoredWal } from "@chronik/wal";
+import { isLogFileName } from "@chronik/wal/internal";
 import { nodeDisk } from "../../adapters/node-disk.ts";
-import { isSegmentName } from "./segment-names.ts";
 
 /** Which of a node's two journals this is. */
 export type JournalRole = "partitions" | "raft";
@@ -33,18 +33,6 @@ export interface LogLocations {
 
 const JOURNAL_FILE = /^\d{20}\.journal$/;
 const PARTITION_DIRECTORY = /^(.+)-(\d+)$/;
-
-/**
- * Returns the absolute path.
- *
- * @throws UsageError if the directory does not exist.
- */
-export function existingDirectory(argument: string): string {
-  const directory = resolve(argument);
-  if (!statSync(directory, { throwIfNoEntry: false })?.isDirectory())
-    throw new UsageError(`directory ${directory} does not exist`);
-  return directory;
-}
 
 /** Whether this is a data directory, as set in `log.dirs`. */
 export function isDataDir(directory: string): boolean {
@@ -79,7 +67,7 @@ export function findJournals(argument: string, role: JournalRole | null): Journa
 export function findLogs(argument: string, partition: string | null): LogLocations {
   const directory = existingDirectory(argument);
   const names = readdirSync(directory);
-  if (names.some(isSegmentName)) {
+  if (names.some(isLogFileName)) {
     const standalone: LogLocations = { logs: [{ name: basename(directory), directory, stored: null }], wal: null };
     const parent = dirname(directory);
     const found = isDataDir(parent) ? findLogs(parent, null) : standalone;
@@ -107,7 +95,7 @@ export function findLogs(argument: string, partition: string | null): LogLocatio
 }
 
 function hasSegments(directory: string): boolean {
-  return statSync(directory).isDirectory() && readdirSync(directory).some(isSegmentName);
+  return statSync(directory).isDirectory() && readdirSync(directory).some(isLogFileName);
 }
 
 const NAMED_MAX = 20;

@@ -7,7 +7,7 @@
 import { kafkaBatchFraming, storedReplicas } from "@chronik/broker";
 import { META_FILE } from "@chronik/broker/internal";
 import type { Output } from "@chronik/cli";
-import { nodeClock, ServerError, UsageError } from "@chronik/common";
+import { existingDirectory, nodeClock, ServerError, UsageError } from "@chronik/common";
 import {
   backUpTruncatedData,
   inspectWal,
@@ -23,7 +23,7 @@ import { nodeTimers } from "../../adapters/node-timers.ts";
 import { DirectoryLock } from "../../data-dir/directory-lock.ts";
 import { readMetaProperties } from "../../data-dir/meta-properties.ts";
 import { withDeprecatedFields } from "../../deprecated.ts";
-import { existingDirectory, findLogs } from "./directories.ts";
+import { findLogs } from "./directories.ts";
 import { listRetained, restoreLog } from "./log-restore.ts";
 
 export interface LogRepairFlags {

@@ -1,10 +1,9 @@
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { basename, join } from "node:path";
 import { META_FILE } from "@chronik/broker/internal";
-import { parseProperties, UsageError } from "@chronik/common";
+import { existingDirectory, parseProperties, UsageError } from "@chronik/common";
 import { uuidFromBase64 } from "@chronik/kafka-protocol";
 import type { EpochStart } from "@chronik/wal";
-import { existingDirectory } from "../../commands/storage/directories.ts";
 
 /** One of a Kafka broker's `log.dirs`. It is only ever read. */
 export interface KafkaLogDir {
@@ -39,7 +38,7 @@ export interface KafkaReplica {
   readonly epochs: readonly EpochStart[];
 }
 
-export const METADATA_TOPIC = "__cluster_metadata";
+const METADATA_TOPIC = "__cluster_metadata";
 const PARTITION_DIRECTORY = /^([a-zA-Z0-9._-]{1,249})-(\d+)$/;
 /** Replicas that were deleted or are moving to another directory of the same broker. */
 const TRANSIENT_DIRECTORY = /\.[0-9a-f]{32}-(delete|future|stray)$/;
@@ -51,7 +50,9 @@ export function readKafkaLogDir(argument: string): KafkaLogDir {
   const names = readdirSync(path);
   const isClean = names.includes(".kafka_cleanshutdown");
   const owner = { nodeId: meta.nodeId, isClean };
-  const offsets = readCheckpoints(path);
+  const logStart = readCheckpoint(join(path, "log-start-offset-checkpoint"));
+  const highWatermark = readCheckpoint(join(path, "replication-offset-checkpoint"));
+  const recoveryPoint = readCheckpoint(join(path, "recovery-point-offset-checkpoint"));
   const directories = names.flatMap((name) => {
     const [, topic, partition] = TRANSIENT_DIRECTORY.test(name) ? [] : (PARTITION_DIRECTORY.exec(name) ?? []);
     return topic === undefined || !statSync(join(path, name)).isDirectory() ? [] : [{ name, topic, partition }];
@@ -61,7 +62,6 @@ export function readKafkaLogDir(argument: string): KafkaLogDir {
     .filter(({ topic }) => topic !== METADATA_TOPIC)
     .map(({ name, topic, partition }): KafkaReplica => {
       const directory = join(path, name);
-      const { logStart, highWatermark, recoveryPoint } = offsets;
       const synced = recoveryPoint.get(name) ?? 0;
       return {
         topic: topic!,
@@ -97,16 +97,7 @@ function readMeta(path: string): Pick<KafkaLogDir, "nodeId" | "clusterId"> {
   return { nodeId: Number(id), clusterId: values.get("cluster.id") ?? null };
 }
 
-/** Reads the offset checkpoints, keyed by partition directory name. */
-function readCheckpoints(path: string) {
-  return {
-    logStart: readCheckpoint(join(path, "log-start-offset-checkpoint")),
-    highWatermark: readCheckpoint(join(path, "replication-offset-checkpoint")),
-    recoveryPoint: readCheckpoint(join(path, "recovery-point-offset-checkpoint")),
-  };
-}
-
-/** Format: a version line, a count line, then one `topic partition offset` line per entry. */
+/** Reads offsets by partition directory name. Format: a version, a count, then `topic partition offset` lines. */
 function readCheckpoint(file: string): ReadonlyMap<string, number> {
   const lines = linesOf(file).slice(2);
   return new Map(

@@ -24,17 +24,14 @@ export class FilePlacer {
   /** Bytes that use no additional disk space. */
   sharedBytes = 0;
   copiedBytes = 0;
-  readonly #clones: boolean;
+  /** Whether the file system supports reflinks. */
+  readonly clones: boolean;
   #links: boolean;
 
   /** @param directory The data directory, in which reflink support is probed. */
   constructor(directory: string, { links }: { readonly links: boolean }) {
     this.#links = links;
-    this.#clones = canClone(directory);
-  }
-
-  get clones(): boolean {
-    return this.#clones;
+    this.clones = canClone(directory);
   }
 
   /**
@@ -43,11 +40,11 @@ export class FilePlacer {
    */
   place(from: string, to: string, { mayShare, sizeBytes }: { mayShare: boolean; sizeBytes: number }): void {
     const isWhole = statSync(from).size === sizeBytes;
-    if (!this.#clones && this.#links && mayShare && isWhole && this.#link(from, to)) {
+    if (!this.clones && this.#links && mayShare && isWhole && this.#link(from, to)) {
       this.sharedBytes += sizeBytes;
     } else {
       copyFileSync(from, to, constants.COPYFILE_EXCL | constants.COPYFILE_FICLONE);
-      if (this.#clones) this.sharedBytes += sizeBytes;
+      if (this.clones) this.sharedBytes += sizeBytes;
       else this.copiedBytes += sizeBytes;
     }
     if (!isWhole) truncateSync(to, sizeBytes);

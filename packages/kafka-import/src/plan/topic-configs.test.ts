@@ -2,9 +2,9 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
+import { CONFIG_RESOURCE, KafkaMetadata } from "../source/kafka-metadata.ts";
 import { readBrokerDefaults } from "./broker-defaults.ts";
 import { readDescribedConfigs } from "./described-configs.ts";
-import { CONFIG_RESOURCE, KafkaMetadata } from "./kafka-metadata.ts";
 import { chooseTopicConfigs } from "./topic-configs.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "chronik-topic-configs-"));

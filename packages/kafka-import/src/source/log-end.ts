@@ -9,6 +9,11 @@ export interface LogEnd {
   readonly endOffset: number;
 }
 
+/** Orders log ends by leader epoch, then by offset. */
+export function compareEnds(left: LogEnd, right: LogEnd): number {
+  return left.epoch - right.epoch || left.endOffset - right.endOffset;
+}
+
 /**
  * Returns the most advanced replica by leader epoch and end offset. If any replica has all acknowledged records, this
  * one does.
@@ -16,7 +21,7 @@ export interface LogEnd {
 export function furthestReplica(replicas: readonly KafkaReplica[]): KafkaReplica | null {
   if (replicas.length < 2) return replicas[0] ?? null;
   const ended = replicas.map((replica) => ({ replica, end: endOf(replica) }));
-  ended.sort((left, right) => right.end.epoch - left.end.epoch || right.end.endOffset - left.end.endOffset);
+  ended.sort((left, right) => compareEnds(right.end, left.end));
   return ended[0]!.replica;
 }
 

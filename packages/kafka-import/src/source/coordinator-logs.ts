@@ -16,7 +16,7 @@ import {
   transactionLogKey,
   transactionLogValue,
 } from "@chronik/kafka-protocol";
-import { isSegmentName } from "../../commands/storage/segment-names.ts";
+import { isLogFileName } from "@chronik/wal/internal";
 import type { KafkaReplica } from "./kafka-log-dir.ts";
 import { SegmentReader } from "./segment-reader.ts";
 
@@ -104,7 +104,7 @@ export function outcomeOf(
 
 /** Stops at the first corrupt batch, which the import of that log reports. */
 function eachRecord({ path }: KafkaReplica, note: (record: DecodedRecord) => void): void {
-  for (const name of readdirSync(path).filter(isSegmentName).sort()) {
+  for (const name of readdirSync(path).filter(isLogFileName).sort()) {
     const reader = new SegmentReader(join(path, name));
     for (const { header, bytes } of reader) {
       if (isControlBatch(header.attributes)) continue;

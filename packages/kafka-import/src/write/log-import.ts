@@ -1,6 +1,7 @@
 import { mkdirSync, readFileSync, statSync } from "node:fs";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { AdoptedProducers } from "@chronik/broker";
+import { nodeClock } from "@chronik/common";
 import {
   type BatchHeader,
   encodeBatch,
@@ -15,14 +16,14 @@ import {
   type EpochStart,
   type LogIdentity,
 } from "@chronik/wal";
-import { nodeDisk } from "../../adapters/node-disk.ts";
-import { type CoordinatorFindings, outcomeOf } from "./coordinator-logs.ts";
+import { nodeDisk } from "@chronik/wal/node";
+import { ImportRejectedError } from "../import-rejected-error.ts";
+import { type CoordinatorFindings, outcomeOf } from "../source/coordinator-logs.ts";
+import { type KafkaReplica, replicaName } from "../source/kafka-log-dir.ts";
+import { neededSegments, type SegmentFile } from "../source/segment-files.ts";
+import { SegmentReader } from "../source/segment-reader.ts";
 import type { FilePlacer } from "./file-placer.ts";
-import { ImportRejectedError } from "./import-rejected-error.ts";
-import { type KafkaReplica, replicaName } from "./kafka-log-dir.ts";
 import { LogWriter } from "./log-writer.ts";
-import { neededSegments, type SegmentFile } from "./segment-files.ts";
-import { SegmentReader } from "./segment-reader.ts";
 
 /** The tail of a log that was not imported. */
 export interface LostTail {
@@ -41,7 +42,6 @@ export interface LogImportInit {
   /** Whether a log may be truncated at a corrupt batch. */
   readonly acceptLoss: boolean;
   readonly coordinators: CoordinatorFindings;
-  readonly nowMs: number;
   readonly onRead: (bytes: number) => void;
 }
 
@@ -131,16 +131,20 @@ export class LogImport {
   }
 
   #take(header: BatchHeader, bytes: Uint8Array): void {
-    const { partitionLeaderEpoch, baseOffset, lastOffsetDelta } = header;
-    const lastEpoch = this.#lastEpoch;
-    if (partitionLeaderEpoch < lastEpoch) {
+    if (header.partitionLeaderEpoch < this.#lastEpoch) {
       const stamped = bytes.slice();
-      stampPartitionLeaderEpoch(stamped, 0, lastEpoch);
+      stampPartitionLeaderEpoch(stamped, 0, this.#lastEpoch);
       this.#writer.put(stamped);
     } else {
       this.#writer.keep(bytes);
-      if (partitionLeaderEpoch > lastEpoch) this.#epochs.push({ epoch: partitionLeaderEpoch, startOffset: baseOffset });
     }
+    this.#advance(header, bytes);
+  }
+
+  /** Updates the epochs, the producer state and the end offset for a batch that was written. */
+  #advance(header: BatchHeader, bytes: Uint8Array): void {
+    const { partitionLeaderEpoch: epoch, baseOffset, lastOffsetDelta } = header;
+    if (epoch > this.#lastEpoch) this.#epochs.push({ epoch, startOffset: baseOffset });
     this.#producers.add(header, bytes);
     this.#endOffset = baseOffset + lastOffsetDelta + 1;
   }
@@ -171,11 +175,8 @@ export class LogImport {
   #append(batch: Uint8Array): void {
     const read = readBatchHeader(batch);
     if (!read.ok) throw new Error(`generated an invalid batch: ${read.problem}`);
-    const { partitionLeaderEpoch: epoch, baseOffset: startOffset, lastOffsetDelta } = read.header;
     this.#writer.put(batch);
-    if (epoch > this.#lastEpoch) this.#epochs.push({ epoch, startOffset });
-    this.#producers.add(read.header, batch);
-    this.#endOffset = startOffset + lastOffsetDelta + 1;
+    this.#advance(read.header, batch);
   }
 
   /** @param stepBack Bytes between the truncation point and the reader's position. */
@@ -200,10 +201,8 @@ export class LogImport {
       );
     }
     const bytes = reader.sizeBytes - position + later.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
-    this.#lost = {
-      ...{ partition: replicaName(this.#replica), file: path, position, bytes },
-      why: isTorn ? "torn" : "damaged",
-    };
+    const why = isTorn ? "torn" : "damaged";
+    this.#lost = { partition: replicaName(this.#replica), file: path, position, bytes, why };
     return false;
   }
 
@@ -224,7 +223,7 @@ export class LogImport {
       const location = { baseOffset: this.#endOffset, partitionLeaderEpoch: Math.max(0, this.#lastEpoch) };
       const coordinatorEpoch = Math.max(0, open.coordinatorEpoch);
       const marker = { result, producerId: open.producerId, producerEpoch, coordinatorEpoch };
-      this.#append(encodeEndTxnMarker({ ...marker, ...location, timestamp: this.#init.nowMs }));
+      this.#append(encodeEndTxnMarker({ ...marker, ...location, timestamp: nodeClock.nowMs() }));
       count[outcome === null ? "unknown" : "known"]++;
     }
     return count;

@@ -1,11 +1,11 @@
-import { existsSync, realpathSync, rmSync, statfsSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, realpathSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, sep } from "node:path";
 import { foreignEntries, type MetaProperties, writeMetaProperties } from "@chronik/broker/internal";
+import { ImportRejectedError } from "@chronik/kafka-import";
 import { createDurableDirectory } from "@chronik/wal/node";
 import { nodeDisk } from "../../adapters/node-disk.ts";
 import { DirectoryLock } from "../../data-dir/directory-lock.ts";
 import { readMetaProperties } from "../../data-dir/meta-properties.ts";
-import { ImportRejectedError } from "./import-rejected-error.ts";
 
 /** Marks a directory whose entire contents belong to an unfinished import. */
 const MARKER = "import.unfinished";
@@ -24,8 +24,9 @@ export class TargetDirectory {
   }
 
   /**
-   * Locks the directory and removes the remains of an interrupted import. @throws ImportRejectedError as
-   * {@link requireFree} does.
+   * Locks the directory and removes the remains of an interrupted import.
+   *
+   * @throws ImportRejectedError as {@link requireFree} does.
    */
   static async open(path: string): Promise<TargetDirectory> {
     createDurableDirectory(path);
@@ -86,9 +87,9 @@ export function requireFree(path: string): void {
  *
  * @throws ImportRejectedError
  */
-export function requireOutside(path: string, kafkaDirs: readonly string[]): void {
+export function requireOutside(path: string, kafkaDirs: readonly { readonly path: string }[]): void {
   const target = realPath(path) + sep;
-  const around = kafkaDirs.find((directory) => target.startsWith(realpathSync(directory) + sep));
+  const around = kafkaDirs.find((directory) => target.startsWith(realpathSync(directory.path) + sep))?.path;
   if (around !== undefined) {
     throw new ImportRejectedError(
       `${path} is inside Kafka's directory ${around}, which must not be modified; choose another with --data`,
@@ -96,22 +97,7 @@ export function requireOutside(path: string, kafkaDirs: readonly string[]): void
   }
 }
 
-/** Returns the free space on the file system that will contain the path. */
-export function freeBytes(path: string): number {
-  const { bavail, bsize } = statfsSync(existingParent(path));
-  return bavail * bsize;
-}
-
-/** Whether both paths are on the same device, as hard links require. */
-export function isOnSameDevice(path: string, other: string): boolean {
-  return statSync(existingParent(path)).dev === statSync(other).dev;
-}
-
 /** Like `realpath`, but the path need not exist yet. */
 function realPath(path: string): string {
   return existsSync(path) ? realpathSync(path) : join(realPath(dirname(path)), basename(path));
-}
-
-function existingParent(path: string): string {
-  return existsSync(path) ? path : existingParent(dirname(path));
 }

@@ -1,10 +1,10 @@
 import { randomBytes } from "node:crypto";
 import { realpathSync } from "node:fs";
 import { groupBy } from "@chronik/common";
-import { ImportRejectedError } from "./import-rejected-error.ts";
+import { ImportRejectedError } from "../import-rejected-error.ts";
 import { type KafkaLogDir, type KafkaReplica, readKafkaLogDir, replicaName } from "./kafka-log-dir.ts";
 import { type KafkaMetadata, type KafkaPartitionState, type KafkaTopic, readKafkaMetadata } from "./kafka-metadata.ts";
-import { furthestReplica } from "./log-end.ts";
+import { compareEnds, furthestReplica } from "./log-end.ts";
 
 /** A partition to import. */
 export interface SourcePartition {
@@ -76,13 +76,9 @@ function readNewestMetadata(directories: readonly KafkaLogDir[]): KafkaMetadata 
   let newest: KafkaMetadata | null = null;
   for (const copy of copies) {
     const metadata = readKafkaMetadata(copy);
-    if (newest === null || isNewer(metadata, newest)) newest = metadata;
+    if (newest === null || compareEnds(metadata.end, newest.end) > 0) newest = metadata;
   }
   return newest;
-}
-
-function isNewer({ end }: KafkaMetadata, than: KafkaMetadata): boolean {
-  return end.epoch > than.end.epoch || (end.epoch === than.end.epoch && end.endOffset > than.end.endOffset);
 }
 
 function sourceTopic(

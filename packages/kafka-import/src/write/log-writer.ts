@@ -2,8 +2,8 @@ import { closeSync, openSync, readSync, writeSync } from "node:fs";
 import { join } from "node:path";
 import { kafkaBatchFraming } from "@chronik/broker";
 import { type SegmentState, SegmentSurvey } from "@chronik/wal";
-import { nodeDisk } from "../../adapters/node-disk.ts";
-import { segmentName } from "../../commands/storage/segment-names.ts";
+import { segmentFileName } from "@chronik/wal/internal";
+import { nodeDisk } from "@chronik/wal/node";
 import type { FilePlacer } from "./file-placer.ts";
 
 /** A Kafka segment file. */
@@ -110,7 +110,7 @@ export class LogWriter {
   }
 
   #path({ baseOffset }: SegmentSurvey): string {
-    return join(this.#directory, segmentName(baseOffset));
+    return join(this.#directory, segmentFileName(baseOffset, "log"));
   }
 }
 

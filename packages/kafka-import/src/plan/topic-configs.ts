@@ -6,10 +6,10 @@
  * The one exception is a retention limit of the topic itself, which is kept even if the cleanup policy is unknown.
  */
 import { NODE_SYNONYMS, TOPIC_CONFIGS } from "@chronik/broker";
+import { ImportRejectedError } from "../import-rejected-error.ts";
+import { ALL_BROKERS, type KafkaMetadata } from "../source/kafka-metadata.ts";
 import { CLEANUP_CONFIGS, type CleanupConfig } from "./broker-defaults.ts";
 import type { DescribedTopic } from "./described-configs.ts";
-import { ImportRejectedError } from "./import-rejected-error.ts";
-import { ALL_BROKERS, type KafkaMetadata } from "./kafka-metadata.ts";
 
 /** What the operator supplies in addition to the data directories. */
 export interface SuppliedConfigs {

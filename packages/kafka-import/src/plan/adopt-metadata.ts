@@ -7,10 +7,11 @@ import {
   TOPIC_CONFIGS,
 } from "@chronik/broker";
 import { groupBy } from "@chronik/common";
-import { OFFSETS_TOPIC, TRANSACTIONS_TOPIC } from "./coordinator-logs.ts";
-import { ImportRejectedError } from "./import-rejected-error.ts";
-import { ALL_BROKERS, type KafkaMetadata } from "./kafka-metadata.ts";
-import { type KafkaSource, SHARE_GROUPS_TOPIC, type SourceTopic } from "./kafka-source.ts";
+import { ImportRejectedError } from "../import-rejected-error.ts";
+import { OFFSETS_TOPIC, TRANSACTIONS_TOPIC } from "../source/coordinator-logs.ts";
+import { ALL_BROKERS, type KafkaMetadata } from "../source/kafka-metadata.ts";
+import { type KafkaSource, SHARE_GROUPS_TOPIC, type SourceTopic } from "../source/kafka-source.ts";
+import { counted, listed } from "../text.ts";
 import { type ChosenConfigs, chooseTopicConfigs, type SuppliedConfigs } from "./topic-configs.ts";
 
 /** The result of converting a Kafka cluster's metadata. */
@@ -26,8 +27,6 @@ export interface AdoptedCluster {
 }
 
 const INTERNAL_TOPICS = [OFFSETS_TOPIC, TRANSACTIONS_TOPIC];
-/** Maximum number of names listed in one note. */
-const NAMED_MAX = 5;
 
 /**
  * Converts Kafka's metadata and notes every difference.
@@ -36,7 +35,7 @@ const NAMED_MAX = 5;
  */
 export function adoptMetadata(source: KafkaSource, node: AdoptingNode, supplied: SuppliedConfigs): AdoptedCluster {
   const metadata = new AdoptedMetadata(node);
-  const notes = { taken: [] as string[], differing: [] as string[], left: [] as string[] };
+  const notes: Notes = { taken: [], differing: [], left: [] };
   if (source.metadata !== null) {
     metadata.beginProducerIdsAt(source.metadata.nextProducerId);
     adoptNodeConfigs(source.metadata, { metadata, nodeId: node.nodeId }, notes);
@@ -54,9 +53,13 @@ export function adoptMetadata(source: KafkaSource, node: AdoptingNode, supplied:
   return { metadata, topicConfigs, ...notes };
 }
 
-type Notes = Pick<AdoptedCluster, "taken" | "differing" | "left"> & {
-  [Kind in "taken" | "differing" | "left"]: string[];
-};
+type Notes = Readonly<Record<"taken" | "differing" | "left", string[]>>;
+
+interface TopicSetting {
+  readonly topic: string;
+  readonly name: string;
+  readonly value: string;
+}
 
 function adoptTopics(
   topics: readonly SourceTopic[],
@@ -64,7 +67,7 @@ function adoptTopics(
   notes: Notes,
 ): void {
   const dropped: (DroppedConfig & { readonly topic: string })[] = [];
-  const set: { readonly topic: string; readonly name: string; readonly value: string }[] = [];
+  const set: TopicSetting[] = [];
   for (const topic of topics) {
     const { name, topicId, replicationFactor } = topic;
     const configs = topicConfigs.get(name)?.configs ?? new Map<string, string>();
@@ -89,7 +92,7 @@ function adoptTopics(
 }
 
 /** Notes settings that have no effect or a different effect. */
-function noteDifferences(set: readonly { topic: string; name: string; value: string }[], notes: Notes): void {
+function noteDifferences(set: readonly TopicSetting[], notes: Notes): void {
   for (const [name, configs] of groupBy(set, (config) => config.name)) {
     const definition = isTopicConfigName(name) ? TOPIC_CONFIGS[name] : undefined;
     if (definition !== undefined && "kept" in definition && definition.kept) {
@@ -107,11 +110,7 @@ function noteDifferences(set: readonly { topic: string; name: string; value: str
 }
 
 /** Notes the limits that apply until more nodes have joined. */
-function noteReplicas(
-  topics: readonly SourceTopic[],
-  set: readonly { topic: string; name: string; value: string }[],
-  notes: Notes,
-): void {
+function noteReplicas(topics: readonly SourceTopic[], set: readonly TopicSetting[], notes: Notes): void {
   const replicated = topics.filter(({ replicationFactor }) => replicationFactor > 1);
   if (replicated.length === 0) return;
   notes.differing.push(
@@ -186,15 +185,4 @@ function named(configs: readonly (DroppedConfig & { readonly topic: string })[])
 
 function topicsIn(configs: readonly { readonly topic: string }[]): string {
   return listed([...new Set(configs.map(({ topic }) => topic))]);
-}
-
-/** Lists the first few names and counts the rest. */
-export function listed(names: readonly string[]): string {
-  const more = names.length - NAMED_MAX;
-  return names.slice(0, NAMED_MAX).join(", ") + (more > 0 ? ` and ${more} more` : "");
-}
-
-export function counted(count: number, what: string): string {
-  if (count === 1) return `1 ${what}`;
-  return `${count} ${what.endsWith("y") ? `${what.slice(0, -1)}ies` : `${what}s`}`;
 }

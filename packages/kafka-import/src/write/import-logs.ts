@@ -1,6 +1,5 @@
 import { mkdirSync } from "node:fs";
 import { AdoptedProducers } from "@chronik/broker";
-import { nodeClock } from "@chronik/common";
 import {
   type AdoptedLog,
   adoptedLogDirectory,
@@ -8,12 +7,10 @@ import {
   type LogIdentity,
   SegmentSurvey,
 } from "@chronik/wal";
-import { nodeDisk } from "../../adapters/node-disk.ts";
-import { segmentName } from "../../commands/storage/segment-names.ts";
-import type { CoordinatorFindings } from "./coordinator-logs.ts";
-import type { FilePlacer } from "./file-placer.ts";
-import type { KafkaSource } from "./kafka-source.ts";
-import { type CompletedTransactions, LogImport, type LostTail } from "./log-import.ts";
+import { segmentFileName } from "@chronik/wal/internal";
+import { nodeDisk } from "@chronik/wal/node";
+import type { KafkaSource } from "../source/kafka-source.ts";
+import { type CompletedTransactions, LogImport, type LogImportInit, type LostTail } from "./log-import.ts";
 
 export interface ImportedLogs {
   readonly logs: readonly AdoptedLog[];
@@ -21,20 +18,12 @@ export interface ImportedLogs {
   readonly ended: CompletedTransactions;
 }
 
-export interface LogsInit {
-  readonly dataDir: string;
-  readonly placer: FilePlacer;
-  readonly acceptLoss: boolean;
-  readonly coordinators: CoordinatorFindings;
-  readonly onRead: (bytes: number) => void;
-}
-
 /**
  * Imports all logs sequentially.
  *
  * @throws ImportRejectedError as {@link LogImport} does.
  */
-export async function importLogs({ topics }: KafkaSource, init: LogsInit): Promise<ImportedLogs> {
+export async function importLogs({ topics }: KafkaSource, init: LogImportInit): Promise<ImportedLogs> {
   const logs: AdoptedLog[] = [];
   const lost: LostTail[] = [];
   const ended = { known: 0, unknown: 0 };
@@ -45,7 +34,7 @@ export async function importLogs({ topics }: KafkaSource, init: LogsInit): Promi
         logs.push(makeEmptyLog(identity, init.dataDir));
         continue;
       }
-      const imported = await new LogImport(replica, identity, { ...init, nowMs: nodeClock.nowMs() }).run();
+      const imported = await new LogImport(replica, identity, init).run();
       logs.push(imported.log);
       if (imported.lost !== null) lost.push(imported.lost);
       ended.known += imported.ended.known;
@@ -59,7 +48,7 @@ export async function importLogs({ topics }: KafkaSource, init: LogsInit): Promi
 function makeEmptyLog(identity: LogIdentity, directory: string): AdoptedLog {
   const logDir = adoptedLogDirectory(directory, identity);
   mkdirSync(logDir);
-  nodeDisk.open(`${logDir}/${segmentName(0)}`, "create").close();
+  nodeDisk.open(`${logDir}/${segmentFileName(0, "log")}`, "create").close();
   const segment = new SegmentSurvey({ disk: nodeDisk, directory: logDir }, 0).finish(0);
   const log = { ...identity, logStartOffset: 0, epochs: [], segments: [segment] };
   const state = new AdoptedProducers().snapshot({ logStartOffset: 0, logEndOffset: 0 });

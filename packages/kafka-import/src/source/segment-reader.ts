@@ -25,8 +25,8 @@ const NOT_COUNTED_BYTES = 12;
  * reason.
  */
 export class SegmentReader implements Iterable<ReadBatch> {
+  readonly sizeBytes: number;
   readonly #fd: number;
-  readonly #sizeBytes: number;
   #buffer: Buffer;
   /** File position of the buffer's start. `#filled` is the number of valid bytes in it. */
   #bufferAt = 0;
@@ -36,17 +36,13 @@ export class SegmentReader implements Iterable<ReadBatch> {
 
   constructor(path: string) {
     this.#fd = openSync(path, "r");
-    this.#sizeBytes = fstatSync(this.#fd).size;
-    this.#buffer = Buffer.allocUnsafe(Math.min(CHUNK_BYTES, this.#sizeBytes));
+    this.sizeBytes = fstatSync(this.#fd).size;
+    this.#buffer = Buffer.allocUnsafe(Math.min(CHUNK_BYTES, this.sizeBytes));
   }
 
   /** File position at which the next batch is expected. */
   get position(): number {
     return this.#position;
-  }
-
-  get sizeBytes(): number {
-    return this.#sizeBytes;
   }
 
   /** Set when iteration ends. Null if the whole file was valid. */
@@ -63,7 +59,7 @@ export class SegmentReader implements Iterable<ReadBatch> {
   }
 
   #next(): ReadBatch | null {
-    if (this.#position >= this.#sizeBytes) return null;
+    if (this.#position >= this.sizeBytes) return null;
     const start = this.#peek(MAGIC_AT + 1);
     if (start === null) return this.#end("damaged");
     const batchBytes = start.readInt32BE(LENGTH_AT) + NOT_COUNTED_BYTES;
@@ -82,7 +78,7 @@ export class SegmentReader implements Iterable<ReadBatch> {
 
   /** Returns the next `sizeBytes` bytes without consuming them, or null if the file is too short. */
   #peek(sizeBytes: number): Buffer | null {
-    if (this.#position + sizeBytes > this.#sizeBytes) return null;
+    if (this.#position + sizeBytes > this.sizeBytes) return null;
     let at = this.#position - this.#bufferAt;
     if (at + sizeBytes > this.#filled) {
       this.#fill(sizeBytes);

@@ -1,8 +1,8 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { decodeRecords, isControlBatch, ProtocolError } from "@chronik/kafka-protocol";
-import { isSegmentName } from "../../commands/storage/segment-names.ts";
-import { ImportRejectedError } from "./import-rejected-error.ts";
+import { isLogFileName } from "@chronik/wal/internal";
+import { ImportRejectedError } from "../import-rejected-error.ts";
 import type { LogEnd } from "./log-end.ts";
 import { decodeMetadataRecord, type MetadataRecord } from "./metadata-records.ts";
 import { SegmentReader } from "./segment-reader.ts";
@@ -186,7 +186,7 @@ export function readKafkaMetadata(directory: string): KafkaMetadata {
       throw new ProtocolError("INVALID_BATCH", `${snapshot} is corrupt`);
     }
     metadata.end = { epoch, endOffset: from };
-    for (const name of names.filter(isSegmentName)) if (!readFile(join(directory, name), from, metadata)) break;
+    for (const name of names.filter(isLogFileName)) if (!readFile(join(directory, name), from, metadata)) break;
     return metadata;
   } catch (error) {
     if (!(error instanceof ProtocolError)) throw error;

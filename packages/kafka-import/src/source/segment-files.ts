@@ -1,7 +1,7 @@
 import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { isSegmentName } from "../../commands/storage/segment-names.ts";
-import { ImportRejectedError } from "./import-rejected-error.ts";
+import { isLogFileName } from "@chronik/wal/internal";
+import { ImportRejectedError } from "../import-rejected-error.ts";
 import type { KafkaReplica } from "./kafka-log-dir.ts";
 
 /** A segment of a Kafka log. */
@@ -20,10 +20,10 @@ export function neededSegments({ path, logStartOffset }: KafkaReplica): SegmentF
       `Kafka was interrupted while compacting ${path}. Start the broker and shut it down cleanly before importing`,
     );
   }
-  const segments = names.filter(isSegmentName).map((name): SegmentFile => {
+  const segments = names.filter(isLogFileName).map((name): SegmentFile => {
     const { size, mtimeMs } = statSync(join(path, name));
-    const times = { sizeBytes: size, writtenMs: Math.floor(mtimeMs) };
-    return { path: join(path, name), baseOffset: Number.parseInt(name, 10), ...times };
+    const baseOffset = Number.parseInt(name, 10);
+    return { path: join(path, name), baseOffset, sizeBytes: size, writtenMs: Math.floor(mtimeMs) };
   });
   if (segments.length === 0)
     throw new ImportRejectedError(`${path} has no log segment, although Kafka always keeps at least one`);

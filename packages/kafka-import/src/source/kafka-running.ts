@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync, readlinkSync, realpathSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { ImportRejectedError } from "./import-rejected-error.ts";
+import { ImportRejectedError } from "../import-rejected-error.ts";
 import type { KafkaLogDir } from "./kafka-log-dir.ts";
 
 /**

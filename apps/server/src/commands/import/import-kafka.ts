@@ -1,0 +1,92 @@
+/**
+ * `chronik import`. Prints a plan before anything is written, and writes the identity of the data directory last, so
+ * that an interrupted import never looks complete. Kafka's files are never modified.
+ */
+import { resolve } from "node:path";
+import { createInterface } from "node:readline/promises";
+import { drawKafkaUuid, nodeRandom } from "@chronik/broker/node";
+import { note, type Output } from "@chronik/cli";
+import { systemErrorCode } from "@chronik/common";
+import {
+  type ImportOptions,
+  ImportRejectedError,
+  openKafkaLogDirs,
+  planImport,
+  printPlan,
+  printResult,
+  requireComplete,
+  untilNextCheckpoint,
+  writeImport,
+} from "@chronik/kafka-import";
+import { requireFree, requireOutside, TargetDirectory } from "./target-directory.ts";
+
+export interface ImportFlags extends ImportOptions {
+  /** The data directory to create. */
+  readonly data?: string;
+  readonly nodeId?: number;
+  readonly dryRun?: true;
+  readonly yes?: true;
+}
+
+/** An output that can be flushed before the confirmation prompt. */
+type PlanOutput = Output & { flush?(): void };
+
+/**
+ * Imports the log directories of a stopped Apache Kafka broker into a new data directory. Returns the exit code.
+ *
+ * @param watch Resolves once a running broker would have written something.
+ * @throws UsageError, ImportRejectedError, or the file system's error.
+ */
+export async function importKafka(
+  paths: readonly string[],
+  flags: ImportFlags,
+  output: PlanOutput,
+  watch: () => Promise<void> = watchForActivity,
+): Promise<number> {
+  const directories = openKafkaLogDirs(paths);
+  const nodeId = flags.nodeId ?? Math.min(...directories.map((directory) => directory.nodeId));
+  const path = resolve(flags.data ?? `.chronik/node-${nodeId}`);
+  requireOutside(path, directories);
+  requireFree(path);
+  const node = { nodeId, directoryId: drawKafkaUuid(), incarnation: nodeRandom.uuid() };
+  const plan = await planImport(directories, { path, node }, flags, watch);
+  const print = (line: string) => output.line(line);
+  printPlan(plan, print);
+  requireComplete(plan);
+  output.flush?.();
+  if (flags.dryRun || !(await confirm(flags))) {
+    print("Nothing was written.");
+    return flags.dryRun ? 0 : 1;
+  }
+  const target = await TargetDirectory.open(path);
+  const result = await writeImport(plan, note).catch(async (error: unknown) => {
+    await target.discard();
+    throw withAdvice(error, path);
+  });
+  await target.finish({ clusterId: plan.source.clusterId ?? drawKafkaUuid(), nodeId, directoryId: node.directoryId });
+  printResult(plan, result, print);
+  return 0;
+}
+
+function watchForActivity(): Promise<void> {
+  note("Kafka was not shut down cleanly; waiting a few seconds to check whether it is still running");
+  return untilNextCheckpoint();
+}
+
+async function confirm({ yes }: ImportFlags): Promise<boolean> {
+  if (yes || !process.stdin.isTTY) return true;
+  const terminal = createInterface({ input: process.stdin, output: process.stderr });
+  try {
+    return /^y(es)?$/i.test((await terminal.question("Start the import? [y/N] ")).trim());
+  } finally {
+    terminal.close();
+  }
+}
+
+function withAdvice(error: unknown, path: string): unknown {
+  if (!["ENOSPC", "EDQUOT"].includes(systemErrorCode(error) ?? "")) return error;
+  const sentence = `no space left for ${path}; the partial import was removed, and Kafka's directories are unchanged`;
+  return new ImportRejectedError(`${sentence}. Free some space, or choose a directory on another disk with --data`, {
+    cause: error,
+  });
+}

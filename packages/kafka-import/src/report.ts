@@ -1,0 +1,131 @@
+/** Describes the plan of an import and its result to the operator. */
+import { shellWord } from "@chronik/common";
+import { DESCRIBE_COMMAND } from "./plan/described-configs.ts";
+import type { ImportPlan } from "./plan/plan-import.ts";
+import type { KafkaSource, SourcePartition } from "./source/kafka-source.ts";
+import { counted, listed, sizeText } from "./text.ts";
+import type { ImportResult } from "./write/write-import.ts";
+
+type Print = (line: string) => void;
+
+const MS_PER_SECOND = 1000;
+
+export function printPlan(plan: ImportPlan, print: Print): void {
+  const { source, cluster, coordinators } = plan;
+  const { directories, topics, metadata } = source;
+  for (const { path, nodeId, isClean } of directories) {
+    print(`${path}: Kafka broker ${nodeId}${isClean ? "" : ", not shut down cleanly"}`);
+  }
+  const partitions = topics.flatMap((topic) => topic.partitions);
+  print(
+    `  ${counted(topics.length, "topic")}, ${counted(partitions.length, "partition")}, ` +
+      `${sizeText(plan.totalBytes)}; ${counted(coordinators.groups.size, "consumer group")}`,
+  );
+  if (cluster.taken.length > 0) print(`  ${cluster.taken.join(", ")}`);
+  section(print, "Differences from Kafka:", [...coordinatorNotes(plan), ...cluster.differing]);
+  section(print, "Not imported:", [...strayNotes(source), ...cluster.left]);
+  if (metadata === null) {
+    print("These directories have no metadata log, so they contain no configurations, ACLs, users or quotas.");
+    print("If the broker uses KRaft, also pass its metadata.log.dir.");
+  }
+  printTopicConfigs(plan, print);
+  printIncomplete(source, print);
+  print(`Destination ${plan.path}: ${spaceText(plan)}.`);
+}
+
+/** Lists every topic that gets a setting it did not have in Kafka. The list is never shortened. */
+function printTopicConfigs({ cluster, source }: ImportPlan, print: Print): void {
+  const linesOf = (kind: "inherited" | "protective") =>
+    Array.from(cluster.topicConfigs).flatMap(([topic, { [kind]: configs }]) => {
+      const settings = Array.from(configs, ([name, value]) => `${name}=${value}`);
+      return settings.length === 0 ? [] : [`${topic}: ${settings.join(" ")}`];
+    });
+  section(print, "Broker defaults that become topic configurations:", linesOf("inherited"));
+  const protective = linesOf("protective");
+  if (protective.length === 0) return;
+  section(print, "Retention settings unknown; imported with these values (-1 is unlimited retention):", protective);
+  print("These topics can grow without limit. Change them later with chronik topics alter, or import with:");
+  if (source.metadata !== null) print("  --config <the broker's server.properties>, or");
+  print(`  --topic-configs <file>, saved from: ${DESCRIBE_COMMAND}`);
+  if (source.metadata === null) {
+    print("Restore cleanup.policy=compact before starting Schema Registry, Kafka Connect or Kafka Streams.");
+  }
+}
+
+function spaceText({ links, copiedBytesMax, freeBytes }: ImportPlan): string {
+  const free = `${sizeText(freeBytes)} free`;
+  if (!links) return `${sizeText(copiedBytesMax)} to copy; ${free}`;
+  return (
+    "immutable segments are shared with Kafka if the file system allows it; up to " +
+    `${sizeText(copiedBytesMax)} to copy; ${free}`
+  );
+}
+
+function coordinatorNotes({ coordinators }: ImportPlan): string[] {
+  const { transactions, otherGroups } = coordinators;
+  const sentences: string[] = [];
+  if (transactions.length > 0) {
+    const ids = listed(transactions.map(({ transactionalId }) => transactionalId));
+    const seconds = Math.ceil(Math.max(...transactions.map(({ timeoutMs }) => timeoutMs)) / MS_PER_SECOND);
+    sentences.push(
+      `${counted(transactions.length, "open transaction")} (${ids}): aborted when the producer restarts, or ` +
+        `${seconds} s after the transaction began`,
+    );
+  }
+  if (otherGroups.size > 0) {
+    const names = listed([...otherGroups]);
+    sentences.push(
+      `share and streams groups (${names}): Kafka Streams needs group.protocol=classic; its offsets are kept`,
+    );
+  }
+  return sentences;
+}
+
+function strayNotes({ strays }: KafkaSource): string[] {
+  return strays.length === 0 ? [] : [`${listed(strays)}: partitions that no longer exist in the cluster`];
+}
+
+function printIncomplete({ topics }: KafkaSource, print: Print): void {
+  const namesOf = (chosen: (partition: SourcePartition) => boolean) =>
+    topics.flatMap(({ name, partitions }) =>
+      partitions.flatMap((partition, number) => (chosen(partition) ? [`${name}-${number}`] : [])),
+    );
+  const missing = namesOf(({ replica }) => replica === null);
+  const behind = namesOf(({ mayLackRecords }) => mayLackRecords);
+  if (missing.length > 0) print(`MISSING: no directory contains ${listed(missing)}; they would be imported as empty`);
+  if (behind.length > 0) print(`INCOMPLETE: the replicas of ${listed(behind)} were out of sync and may lack records`);
+}
+
+function section(print: Print, title: string, sentences: readonly string[]): void {
+  if (sentences.length === 0) return;
+  print(title);
+  for (const sentence of sentences) print(`  - ${sentence}`);
+}
+
+export function printResult(plan: ImportPlan, result: ImportResult, print: Print): void {
+  for (const { partition, file, position, bytes, why } of result.lost) {
+    const reason = why === "torn" ? "an incomplete write during a broker crash" : "corruption";
+    print(
+      `TRUNCATED: ${partition} at byte ${position} of ${file} because of ${reason}; ` +
+        `${bytes} bytes were not imported`,
+    );
+  }
+  const { known, unknown } = result.ended;
+  if (known > 0) {
+    const sentence =
+      `${counted(known, "transaction")} completed as the coordinator had decided (Kafka stopped ` +
+      "before writing all markers)";
+    print(sentence);
+  }
+  if (unknown > 0) print(`${counted(unknown, "transaction")} aborted (unknown to any coordinator)`);
+  const { sharedBytes, copiedBytes } = result;
+  print(`Done: ${sizeText(sharedBytes)} shared with Kafka's files, ${sizeText(copiedBytes)} copied.`);
+  const { config } = plan.options;
+  const start = `Start it: chronik start --data ${shellWord(plan.path)} --node-id ${plan.node.nodeId}`;
+  if (config !== undefined) return print(`${start} --config ${shellWord(config)}`);
+  print(start);
+  print("Add --config <server.properties> to keep Kafka's listeners and defaults.");
+  if (plan.coordinators.groups.size > 0) {
+    print("Without it, offsets.retention.minutes is 7 days: older offsets of inactive groups are deleted.");
+  }
+}
