@@ -1,6 +1,6 @@
+import type { TimerHandle } from "@chronik/wal";
 import type { ClientConnection, ResponseMemoryBudget } from "../ports.ts";
-import type { PoolMember } from "./memory-pool.ts";
-import type { ResponseMemoryPool } from "./response-memory-pool.ts";
+import { type Reader, type ResponseMemoryPool, STALLED_MS } from "./memory-pool.ts";
 
 /** More than the socket buffers at both ends can hold, so a client that has accepted this much is reading. */
 const PROVEN_READER_BYTES = 8 * 1024 * 1024;
@@ -19,13 +19,19 @@ export interface ClientReaderOptions {
  * The response side of one connection: accounts for its response bytes in the {@link ResponseMemoryPool}, tracks
  * whether the client reads them, and queues its fetches while memory is short.
  */
-export class ClientReader implements PoolMember, ResponseMemoryBudget {
+export class ClientReader implements Reader, ResponseMemoryBudget {
   #options: ClientReaderOptions;
   readonly #waiting: (() => void)[] = [];
   /** Bytes of responses that are ready but not written. */
   #readyBytes = 0;
   /** Bytes written while the socket was congested. They are released when it drains. */
   #unsentBytes = 0;
+  /**
+   * Bytes of responses to admitted fetches that the kernel has accepted. That does not prove that they were read, so
+   * they stay charged until the client fetches again, for at most 10 s.
+   */
+  #unconfirmedBytes = 0;
+  #unconfirmedTimer: TimerHandle | null = null;
   #isCongested = false;
   /** Whether the current fetch was sent with no other request outstanding. */
   #isIdleFetch = false;
@@ -88,7 +94,7 @@ export class ClientReader implements PoolMember, ResponseMemoryBudget {
     this.#isIdleFetch = true;
     if (!this.#hasCompletedFetch) return;
     this.#hasFetchedAgain = true;
-    this.#options.pool.settle(this);
+    this.#releaseUnconfirmed();
   }
 
   wait(proceed: () => void): void {
@@ -120,9 +126,19 @@ export class ClientReader implements PoolMember, ResponseMemoryBudget {
       SIMULATION: globalThis.chronikSometimes?.("a client reads responses too slowly");
       this.#isCongested = true;
       this.#unsentBytes += bytes;
-    } else if (this.#hasGrant) pool.holdUntilRead(this, bytes);
-    else pool.release(bytes);
+    } else if (this.#hasGrant) {
+      this.#unconfirmedBytes += bytes;
+      this.#unconfirmedTimer ??= pool.timers.set(STALLED_MS, () => this.#releaseUnconfirmed());
+    } else pool.release(bytes);
     this.#hasGrant = false;
+  }
+
+  #releaseUnconfirmed(): void {
+    if (this.#unconfirmedTimer === null) return;
+    this.#unconfirmedTimer.cancel();
+    this.#unconfirmedTimer = null;
+    this.#options.pool.release(this.#unconfirmedBytes);
+    this.#unconfirmedBytes = 0;
   }
 
   drained(): void {
@@ -145,6 +161,7 @@ export class ClientReader implements PoolMember, ResponseMemoryBudget {
     const { pool } = this.#options;
     this.#waiting.length = 0;
     pool.leave(this);
+    this.#releaseUnconfirmed();
     pool.release(this.#readyBytes + this.#unsentBytes);
   }
 

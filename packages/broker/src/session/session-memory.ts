@@ -1,6 +1,5 @@
 import type { Timers } from "../ports.ts";
-import { RequestMemoryPool } from "./request-memory-pool.ts";
-import { ResponseMemoryPool } from "./response-memory-pool.ts";
+import { RequestMemoryPool, ResponseMemoryPool } from "./memory-pool.ts";
 import { UnauthenticatedMemory } from "./unauthenticated-memory.ts";
 
 /** The size of one or two socket reads. */
@@ -23,11 +22,7 @@ export class SessionMemory {
   constructor(options: SessionMemoryOptions) {
     const { requestBytesMax = Number.POSITIVE_INFINITY, responseBytesMax = Number.POSITIVE_INFINITY, timers } = options;
     this.requests = new RequestMemoryPool({ bytesMax: requestBytesMax, stepBytes: READ_BYTES, timers });
-    this.responses = new ResponseMemoryPool({
-      bytesMax: responseBytesMax,
-      stepBytes: GRANT_BYTES,
-      timers,
-    });
+    this.responses = new ResponseMemoryPool({ bytesMax: responseBytesMax, stepBytes: GRANT_BYTES, timers });
     this.unauthenticated = new UnauthenticatedMemory(timers);
   }
 }

@@ -17,9 +17,9 @@ import { encodeBoundedResponse } from "./encode-response.ts";
 import { foreignRequest } from "./foreign-protocol.ts";
 import { FrameError, FrameReader, LENGTH_BYTES } from "./frame-reader.ts";
 import { hasVersion } from "./has-version.ts";
+import type { Sender } from "./memory-pool.ts";
 import { ClientThrottle } from "./quotas/client-throttle.ts";
 import type { QuotaKeeper } from "./quotas/quota-keeper.ts";
-import type { Sender } from "./request-memory-pool.ts";
 import { SessionMemory } from "./session-memory.ts";
 import { UNAUTHENTICATED_REQUESTS_MAX, type UnauthenticatedSession } from "./unauthenticated-memory.ts";
 

@@ -1,6 +1,5 @@
 import type { Timers } from "../ports.ts";
-import { RequestMemoryPool } from "./request-memory-pool.ts";
-import { ResponseMemoryPool } from "./response-memory-pool.ts";
+import { RequestMemoryPool, ResponseMemoryPool } from "./memory-pool.ts";
 
 /** Bytes per connection that are not charged: enough for an ordinary SASL exchange, including a JWT. */
 const FREE_BYTES = 16 * 1024;
