@@ -71,6 +71,18 @@ function decompressTopic(topicConfig: Partial<TopicConfig>): (value: string) => 
   };
 }
 
+it("a request gets its response when every partition has a result, also if it has no partitions", () => {
+  const records = encodeBatch({ records: [recordAt(nowMs)] });
+  const resultsFor = (...indexes: number[]) => {
+    const topicData = [{ name: "t", partitionData: indexes.map((index) => ({ index, records })) }];
+    const response = client.ask(produce, { acks: -1, timeoutMs: 5000, topicData }, { version: 9 });
+    return response?.responses[0]?.partitionResponses.map(({ errorCode, baseOffset }) => [errorCode, baseOffset]);
+  };
+  const unknown = [errorCodes.UNKNOWN_TOPIC_OR_PARTITION, -1];
+  expect(resultsFor()).toEqual([]);
+  expect(resultsFor(99, 0, 98)).toEqual([unknown, [errorCodes.NONE, 0], unknown]);
+});
+
 it("batches are stored with the topic's compression.type, and rejected if that makes them too large", () => {
   const gzipped = decompressTopic({ messageBytesMax: 1000 });
   expect(gzipped("plain to read")).toMatchObject({ errorCode: 0 });

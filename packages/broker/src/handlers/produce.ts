@@ -25,7 +25,6 @@ import type { Services } from "./services.ts";
 type Request = RequestOf<typeof produce>;
 type Response = ResponseInputOf<typeof produce>;
 type TopicName = Pick<Request["topicData"][number], "name" | "topicId">;
-type PartitionData = Pick<Request["topicData"][number]["partitionData"][number], "index" | "records">;
 type PartitionResponse = Mutable<ElementOf<ElementOf<Response["responses"]>["partitionResponses"]>>;
 
 const ACKS_ALL = -1;
@@ -51,12 +50,24 @@ interface ProduceContext {
   readonly trace: RecordedProduce | null;
 }
 
-/** Callbacks for a request's progress. */
+/** Callbacks for a request's progress. Each is called once. */
 interface Listener {
   /** Called when all partitions have a result. */
-  readonly respond: (response: ResponseInputOf<typeof produce>) => void;
+  readonly respond: (response: Response) => void;
   /** Called when all batches are appended or rejected. */
   readonly taken?: () => void;
+}
+
+/** One partition of a request. */
+interface Write {
+  readonly topic: TopicName;
+  readonly index: number;
+  readonly records: Uint8Array | null;
+  readonly response: PartitionResponse;
+  /** Whether the batch is appended or rejected. */
+  isTaken: boolean;
+  /** Whether the batch is in the log and its acknowledgment is outstanding. */
+  awaitsAck: boolean;
 }
 
 interface ReadBatch {
@@ -68,201 +79,178 @@ interface ReadBatch {
 
 /**
  * One in-flight Produce request. Each batch is framed, admitted to its transaction, recompressed if necessary,
- * validated and appended. Any step may be asynchronous, so counters track the unfinished partitions.
+ * validated and appended. Any step may be asynchronous. A write ends in `#fail` or `#append`, and the request's
+ * progress is derived from the state of its writes.
  */
 class ProduceRequest {
-  readonly #services: Services;
-  readonly #intake: BatchIntake;
-  readonly #turns: TurnQueue;
-  readonly #transactions: ProducedTransactions;
-  readonly #request: Request;
-  readonly #context: RequestContext;
-  readonly #trace: RecordedProduce | null;
-  readonly #listener: Listener;
+  readonly #job: ProduceContext;
   readonly #hints: LeaderHints;
-  readonly #response: { responses: { name: string; topicId: string; partitionResponses: PartitionResponse[] }[] };
-  /** Number of unfinished partitions, plus one until {@link run} has started them all. */
-  #open = 1;
-  /** The same count for batches that are not yet appended or rejected. */
-  #reading = 1;
+  readonly #responses: { name: string; topicId: string; partitionResponses: PartitionResponse[] }[] = [];
+  readonly #writes: Write[] = [];
+  /** Positions in `#writes` from which `#advance` resumes its search. */
+  #firstNotTaken = 0;
+  #firstNotAcked = 0;
+  /** Undefined once called. */
+  #respond: Listener["respond"] | undefined;
+  #taken: Listener["taken"];
   /** Header of the first transactional batch. */
   #producer: FramedBatch["header"] | null = null;
 
-  constructor({ services, intake, turns, transactions, request, context, trace }: ProduceContext, listener: Listener) {
-    this.#services = services;
-    this.#intake = intake;
-    this.#turns = turns;
-    this.#transactions = transactions;
-    this.#request = request;
-    this.#context = context;
-    this.#trace = trace;
-    this.#listener = listener;
-    this.#hints = new LeaderHints(services.image(), context.listener);
-    this.#response = { responses: [] };
+  constructor(job: ProduceContext, listener: Listener) {
+    this.#job = job;
+    this.#respond = listener.respond;
+    this.#taken = listener.taken;
+    this.#hints = new LeaderHints(job.services.image(), job.context.listener);
+    for (const topic of job.request.topicData) {
+      const partitionResponses: PartitionResponse[] = [];
+      this.#responses.push({ name: topic.name, topicId: topic.topicId, partitionResponses });
+      for (const { index, records } of topic.partitionData) {
+        const response: PartitionResponse = { index, errorCode: errorCodes.NONE, baseOffset: -1 };
+        partitionResponses.push(response);
+        this.#writes.push({ topic, index, records, response, isTaken: false, awaitsAck: false });
+      }
+    }
   }
 
   run(): void {
-    for (const topic of this.#request.topicData) {
-      const partitionResponses: PartitionResponse[] = [];
-      this.#response.responses.push({ name: topic.name, topicId: topic.topicId, partitionResponses });
-      for (const data of topic.partitionData) {
-        const response: PartitionResponse = { index: data.index, errorCode: errorCodes.NONE, baseOffset: -1 };
-        partitionResponses.push(response);
-        const sizeBytes = data.records?.byteLength ?? 0;
-        if (this.#turns.admits(sizeBytes)) this.#produce(topic, data, response);
-        else this.#produceLater(topic, data, response);
-      }
+    const { turns } = this.#job;
+    for (const write of this.#writes) {
+      const sizeBytes = write.records?.byteLength ?? 0;
+      if (turns.admits(sizeBytes)) this.#start(write);
+      else turns.add(sizeBytes, () => this.#start(write));
     }
-    this.#finishOne();
-    this.#readOne();
+    // A request may have no partitions.
+    this.#advance();
   }
 
-  #produceLater(topic: TopicName, data: PartitionData, response: PartitionResponse): void {
-    this.#open++;
-    this.#reading++;
-    this.#turns.add(data.records?.byteLength ?? 0, () => {
-      this.#produce(topic, data, response);
-      this.#finishOne();
-      this.#readOne();
-    });
-  }
-
-  #produce(topic: TopicName, { index, records }: PartitionData, response: PartitionResponse): void {
-    const { acks } = this.#request;
-    if (acks !== ACKS_ALL && acks !== 0 && acks !== 1) return fail(response, errorCodes.INVALID_REQUIRED_ACKS);
-    const image = this.#services.image();
-    const byId = this.#context.apiVersion >= TOPIC_ID_VERSION;
-    const found = findTopic(image, byId ? { topicId: topic.topicId } : { name: topic.name });
-    if ("name" in found && isCoordinatorTopic(found.name)) return fail(response, errorCodes.INVALID_TOPIC_EXCEPTION);
-    const led = findLed(this.#services, found, { partition: index });
+  #start(write: Write): void {
+    const { services, intake, request, context } = this.#job;
+    const { topic, index, records, response } = write;
+    const { acks } = request;
+    if (acks !== ACKS_ALL && acks !== 0 && acks !== 1) return this.#fail(write, errorCodes.INVALID_REQUIRED_ACKS);
+    const byId = context.apiVersion >= TOPIC_ID_VERSION;
+    const found = findTopic(services.image(), byId ? { topicId: topic.topicId } : { name: topic.name });
+    if ("name" in found && isCoordinatorTopic(found.name)) return this.#fail(write, errorCodes.INVALID_TOPIC_EXCEPTION);
+    const led = findLed(services, found, { partition: index });
     if ("error" in led) {
-      if (this.#context.apiVersion >= LEADER_HINT_VERSION && led.image !== null) {
+      if (context.apiVersion >= LEADER_HINT_VERSION && led.image !== null) {
         response.currentLeader = this.#hints.hint(led.image);
       }
-      return fail(response, led.error);
+      return this.#fail(write, led.error);
     }
     const { partition } = led;
-    if (!this.#intake.awaitsVerification(partition, records)) return this.#take(partition, records, response);
-    this.#open++;
-    this.#reading++;
-    this.#intake.verify(partition, records, (isIntact) => {
-      this.#take(partition, records, response, isIntact);
-      this.#finishOne();
-      this.#readOne();
-    });
+    if (!intake.awaitsVerification(partition, records)) return this.#frame(write, partition);
+    intake.verify(partition, records, (isIntact) => this.#frame(write, partition, isIntact));
   }
 
-  #take(partition: Partition, records: Uint8Array | null, response: PartitionResponse, isIntact?: boolean): void {
+  #frame(write: Write, partition: Partition, isIntact?: boolean): void {
     const { maxMessageBytes: bytesMax, segmentBytes: segmentBytesMax, logAppendTime } = partition.config;
-    const zstd = this.#context.apiVersion >= ZSTD_VERSION;
-    const framed = frameProducedBatch(records, { bytesMax, segmentBytesMax, zstd, logAppendTime, isIntact });
-    if (framed.kind === "refused") return reject(response, framed);
-    this.#open++;
-    this.#reading++;
-    if (isTransactionalBatch(framed.header.attributes)) this.#admit(partition, framed, response);
-    else this.#compress(partition, framed, response, null);
+    const zstd = this.#job.context.apiVersion >= ZSTD_VERSION;
+    const framed = frameProducedBatch(write.records, { bytesMax, segmentBytesMax, zstd, logAppendTime, isIntact });
+    if (framed.kind === "refused") this.#reject(write, framed);
+    else if (isTransactionalBatch(framed.header.attributes)) this.#admit(write, partition, framed);
+    else this.#compress(write, partition, framed, null);
   }
 
   /** Admits a transactional batch, which may need verification by its coordinator. */
-  #admit(partition: Partition, framed: FramedBatch, response: PartitionResponse): void {
+  #admit(write: Write, partition: Partition, framed: FramedBatch): void {
+    const { transactions, request, context } = this.#job;
     const { header } = framed;
-    const { transactionalId } = this.#request;
-    if (transactionalId === null) return this.#drop(response, errorCodes.TRANSACTIONAL_ID_AUTHORIZATION_FAILED);
+    const { transactionalId } = request;
+    if (transactionalId === null) return this.#fail(write, errorCodes.TRANSACTIONAL_ID_AUTHORIZATION_FAILED);
     this.#producer ??= header;
     if (header.producerId !== this.#producer.producerId || header.producerEpoch !== this.#producer.producerEpoch) {
       const message = "the request has transactional batches of more than one producer";
-      return this.#drop(response, errorCodes.INVALID_PRODUCER_ID_MAPPING, message);
+      return this.#fail(write, errorCodes.INVALID_PRODUCER_ID_MAPPING, message);
     }
-    const { apiVersion } = this.#context;
-    this.#transactions.admit({ partition, header, transactionalId, apiVersion }, (admission) => {
-      if (admission.kind === "refused") this.#drop(response, admission.error, admission.message);
-      else this.#compress(partition, framed, response, admission.verification);
+    transactions.admit({ partition, header, transactionalId, apiVersion: context.apiVersion }, (admission) => {
+      if (admission.kind === "refused") this.#fail(write, admission.error, admission.message);
+      else this.#compress(write, partition, framed, admission.verification);
     });
   }
 
-  /** Rejects a batch that is already counted as unfinished. */
-  #drop(response: PartitionResponse, error: number, message: string | null = null): void {
-    fail(response, error, message);
-    this.#finishOne();
-    this.#readOne();
-  }
-
-  #compress(
-    partition: Partition,
-    framed: FramedBatch,
-    response: PartitionResponse,
-    verification: Verification | null,
-  ): void {
-    const { recompression } = this.#intake;
-    if (!recompression.concerns(partition, framed)) return this.#read(partition, framed, response, verification);
+  #compress(write: Write, partition: Partition, framed: FramedBatch, verification: Verification | null): void {
+    const { recompression } = this.#job.intake;
+    if (!recompression.concerns(partition, framed)) return this.#read(write, partition, framed, verification);
     recompression.run(partition, framed, (recompressed) => {
-      if (recompressed.kind === "framed") return this.#read(partition, recompressed, response, verification);
-      reject(response, recompressed);
-      this.#finishOne();
-      this.#readOne();
+      if (recompressed.kind === "framed") this.#read(write, partition, recompressed, verification);
+      else this.#reject(write, recompressed);
     });
   }
 
-  #read(
-    partition: Partition,
-    framed: FramedBatch,
-    response: PartitionResponse,
-    verification: Verification | null,
-  ): void {
-    const rules = recordRules(partition, this.#services.ports.clock.nowMs());
-    this.#intake.read(partition, framed, rules, (report) => {
-      this.#append(partition, { framed, report, verification }, response);
-      this.#readOne();
-    });
+  #read(write: Write, partition: Partition, framed: FramedBatch, verification: Verification | null): void {
+    const { services, intake } = this.#job;
+    const rules = recordRules(partition, services.ports.clock.nowMs());
+    intake.read(partition, framed, rules, (report) => this.#append(write, partition, { framed, report, verification }));
   }
 
-  #append(partition: Partition, { framed, report, verification }: ReadBatch, response: PartitionResponse): void {
-    const { clock } = this.#services.ports;
+  #append(write: Write, partition: Partition, { framed, report, verification }: ReadBatch): void {
+    const { services, request, trace } = this.#job;
+    const { clock } = services.ports;
     const checked = acceptBatch(framed, report, partition.config.logAppendTime ? clock.nowMs() : null);
-    if (checked.kind === "refused") {
-      reject(response, checked);
-      return this.#finishOne();
-    }
-    const { acks, timeoutMs } = this.#request;
+    if (checked.kind === "refused") return this.#reject(write, checked);
     const wait = {
-      acks: acks === ACKS_ALL ? ("all" as const) : ("leader" as const),
-      deadlineMs: clock.monotonicMs() + Math.max(0, timeoutMs),
+      acks: request.acks === ACKS_ALL ? ("all" as const) : ("leader" as const),
+      deadlineMs: clock.monotonicMs() + Math.max(0, request.timeoutMs),
     };
     const batch = verification === null ? checked.batch : { ...checked.batch, verification };
-    // The append may be acknowledged synchronously; hold the response until the fields below are set.
-    this.#open++;
+    const { response } = write;
+    write.awaitsAck = true;
+    // The callback may run synchronously. The write is not taken yet, so the response waits for the fields below.
     const outcome = partition.append(batch, wait, (error) => {
-      if (error !== errorCodes.NONE) fail(response, error);
-      this.#finishOne();
+      if (error !== errorCodes.NONE) setError(response, error, null);
+      write.awaitsAck = false;
+      this.#advance();
     });
     // Also set on rejection: after UNKNOWN_PRODUCER_ID the Java client needs it to start a new epoch.
     response.logStartOffset = partition.replica.logStartOffset;
     partition.traffic.produced++;
     if (outcome.kind === "refused") {
       partition.traffic.produceFailures++;
-      fail(response, outcome.error);
-      this.#finishOne();
-    } else {
-      response.baseOffset = outcome.baseOffset;
-      response.logAppendTimeMs = checked.appendTimeMs;
+      return this.#fail(write, outcome.error);
     }
+    response.baseOffset = outcome.baseOffset;
+    response.logAppendTimeMs = checked.appendTimeMs;
     if (outcome.kind === "appended") {
-      this.#services.stats.recordsIn += checked.batch.recordCount;
-      this.#services.stats.bytesIn += checked.batch.bytes.byteLength;
+      services.stats.recordsIn += checked.batch.recordCount;
+      services.stats.bytesIn += checked.batch.bytes.byteLength;
       partition.traffic.recordsIn += checked.batch.recordCount;
       partition.traffic.bytesIn += checked.batch.bytes.byteLength;
-      this.#trace?.appended(partition, checked.batch, outcome.endOffset);
+      trace?.appended(partition, checked.batch, outcome.endOffset);
     }
-    this.#finishOne();
+    write.isTaken = true;
+    this.#advance();
   }
 
-  #finishOne(): void {
-    if (--this.#open > 0) return;
-    this.#listener.respond({ ...this.#response, nodeEndpoints: this.#hints.endpoints() });
+  #reject(write: Write, { error, message, records }: RejectedBatch): void {
+    write.response.recordErrors = records.map((record) => ({
+      batchIndex: record.index,
+      batchIndexErrorMessage: record.message,
+    }));
+    this.#fail(write, error, message);
   }
 
-  #readOne(): void {
-    if (--this.#reading === 0) this.#listener.taken?.();
+  #fail(write: Write, error: number, message: string | null = null): void {
+    setError(write.response, error, message);
+    write.isTaken = true;
+    write.awaitsAck = false;
+    this.#advance();
+  }
+
+  /** Notifies the listener of what all writes have reached. Idempotent, so it may be called at any time. */
+  #advance(): void {
+    const writes = this.#writes;
+    while (this.#firstNotTaken < writes.length && writes[this.#firstNotTaken]!.isTaken) this.#firstNotTaken++;
+    if (this.#firstNotTaken < writes.length) return;
+    while (this.#firstNotAcked < writes.length && !writes[this.#firstNotAcked]!.awaitsAck) this.#firstNotAcked++;
+    if (this.#firstNotAcked === writes.length) {
+      const respond = this.#respond;
+      this.#respond = undefined;
+      respond?.({ responses: this.#responses, nodeEndpoints: this.#hints.endpoints() });
+    }
+    const taken = this.#taken;
+    this.#taken = undefined;
+    taken?.();
   }
 }
 
@@ -316,15 +304,7 @@ function recordRules({ config }: Partition, nowMs: number): RecordRules {
   };
 }
 
-function reject(response: PartitionResponse, { error, message, records }: RejectedBatch): void {
-  response.recordErrors = records.map((record) => ({
-    batchIndex: record.index,
-    batchIndexErrorMessage: record.message,
-  }));
-  fail(response, error, message);
-}
-
-function fail(response: PartitionResponse, errorCode: number, message: string | null = null): void {
+function setError(response: PartitionResponse, errorCode: number, message: string | null): void {
   response.errorCode = errorCode;
   response.errorMessage = message;
   response.baseOffset = -1;

@@ -88,8 +88,8 @@ export const BROKER_BUGS: readonly InjectedBug[] = [
   {
     name: "a storage error is reported with error code 0",
     package: "broker",
-    find: "      fail(response, outcome.error);",
-    replace: "      if (outcome.error !== errorCodes.KAFKA_STORAGE_ERROR) fail(response, outcome.error);",
+    find: "      return this.#fail(write, outcome.error);",
+    replace: "      return this.#fail(write, outcome.error === errorCodes.KAFKA_STORAGE_ERROR ? 0 : outcome.error);",
   },
   {
     name: "consumers read above the high watermark",
