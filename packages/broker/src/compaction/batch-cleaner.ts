@@ -37,29 +37,26 @@ export interface CleaningRules extends Omit<JobRules, "needsHeader"> {
  * @returns The same batch if unchanged, a rewritten batch, or null if nothing is kept.
  */
 export function cleanBatch(batch: Uint8Array, header: BatchHeader, rules: CleaningRules): Uint8Array | null {
-  const { baseOffset, attributes } = header;
-  if (baseOffset >= rules.endOffset) return batch;
+  if (header.baseOffset >= rules.endOffset) return batch;
   const records = header.recordsCount === 0 ? [] : rules.unreadable.decode(batch, 0, rules.compression);
   if (records === null) return batch;
-  const horizonMs = hasDeleteHorizon(attributes) ? header.baseTimestamp : null;
-  const tombstonesMayGo = rules.tombstonesMayGo && rules.unreadable.firstOffset === null;
-  const tombstonesGo = tombstonesMayGo && horizonMs !== null && horizonMs <= rules.nowMs;
+  const horizonMs = deleteHorizonOf(header);
+  const tombstonesGo = isPastDeleteHorizon(header, rules) && rules.unreadable.firstOffset === null;
   const kept = records.filter((record) => stays(record, rules, tombstonesGo));
   if (kept.length === 0) return withoutRecords(batch, header, rules);
   const isNewlyDeleted =
     horizonMs === null && kept.some(({ value, offset }) => value === null && offset < rules.endOffset);
   if (kept.length === records.length && !isNewlyDeleted) return batch;
   if (tombstonesGo) return rewritten(header, kept, rules, TOMBSTONES_REMOVED_MS);
-  return rewritten(header, kept, rules, isNewlyDeleted ? rules.stampMs + rules.deleteRetentionMs : horizonMs);
+  return rewritten(header, kept, rules, isNewlyDeleted ? newDeleteHorizon(rules) : horizonMs);
 }
 
 /**
  * For a batch with no remaining records: whether it may contain expired tombstones or an expired marker, or had some
  * removed earlier.
  */
-export function takesTombstones(header: BatchHeader, { tombstonesMayGo, nowMs }: CleaningRules): boolean {
-  const isDue = tombstonesMayGo && hasDeleteHorizon(header.attributes) && header.baseTimestamp <= nowMs;
-  return isDue || hasRemovedTombstones(header);
+export function takesTombstones(header: BatchHeader, rules: CleaningRules): boolean {
+  return isPastDeleteHorizon(header, rules) || hasRemovedTombstones(header);
 }
 
 /** Reduces a batch to its header if producer state depends on it. Otherwise returns null. */
@@ -81,13 +78,24 @@ export function cleanMarker(
   header: BatchHeader,
   rules: CleaningRules & { readonly hasBatches: boolean },
 ): Uint8Array | null {
-  const { baseOffset, producerId, attributes, baseTimestamp: horizonMs } = header;
+  const { baseOffset, producerId } = header;
   if (baseOffset >= rules.endOffset || rules.hasBatches || producerId === NO_PRODUCER_ID) return marker;
-  if (!hasDeleteHorizon(attributes)) {
-    return rewritten(header, decodeRecords(marker), rules, rules.stampMs + rules.deleteRetentionMs);
-  }
-  const mayGo = rules.tombstonesMayGo && horizonMs <= rules.nowMs;
-  return mayGo && !rules.needsHeader(producerId, lastOffsetOf(header)) ? null : marker;
+  if (deleteHorizonOf(header) === null) return rewritten(header, decodeRecords(marker), rules, newDeleteHorizon(rules));
+  return isPastDeleteHorizon(header, rules) && !rules.needsHeader(producerId, lastOffsetOf(header)) ? null : marker;
+}
+
+function deleteHorizonOf({ attributes, baseTimestamp }: BatchHeader): number | null {
+  return hasDeleteHorizon(attributes) ? baseTimestamp : null;
+}
+
+function newDeleteHorizon({ stampMs, deleteRetentionMs }: CleaningRules): number {
+  return stampMs + deleteRetentionMs;
+}
+
+/** Whether the batch's tombstones, or its marker, have expired and all replicas have them. */
+function isPastDeleteHorizon(header: BatchHeader, rules: CleaningRules): boolean {
+  const horizonMs = deleteHorizonOf(header);
+  return rules.tombstonesMayGo && horizonMs !== null && horizonMs <= rules.nowMs;
 }
 
 function lastOffsetOf({ baseOffset, lastOffsetDelta }: BatchHeader): number {
