@@ -57,9 +57,7 @@ export class PartitionCoordinatorLog implements CoordinatorLog {
     const { nowMs, timers } = this.#options;
     const later = (error: number) => timers.defer(() => done(error));
     const partition = this.#options.partition(at.partition);
-    if (partition === undefined || partition.leadingEpoch !== at.leaderEpoch) {
-      return later(errorCodes.NOT_LEADER_OR_FOLLOWER);
-    }
+    if (!leads(partition, at)) return later(errorCodes.NOT_LEADER_OR_FOLLOWER);
     const timestamp = nowMs();
     const bytes = encodeBatch({
       ...(producer && { producerId: producer.producerId, producerEpoch: producer.producerEpoch, transactional: true }),
@@ -71,7 +69,7 @@ export class PartitionCoordinatorLog implements CoordinatorLog {
     const batch = verification ? { ...checked.batch, verification } : checked.batch;
     // No deadline: while this node leads, only the outcome decides whether the shard's state may change.
     const outcome = partition.append(batch, { acks: "all", deadlineMs: Number.POSITIVE_INFINITY }, later);
-    if (outcome.kind === "refused") later(coordinatorError(outcome.error, partition.leadingEpoch === at.leaderEpoch));
+    if (outcome.kind === "refused") later(coordinatorError(outcome.error, leads(partition, at)));
   }
 
   verification(at: LedPartition, producer: TransactionalProducer): Verification | null {
@@ -80,11 +78,8 @@ export class PartitionCoordinatorLog implements CoordinatorLog {
 
   appendEnd(at: LedPartition, end: TransactionEnd, done: (error: number) => void): void {
     const partition = this.#options.partition(at.partition);
-    const stillLeads = () => partition?.leadingEpoch === at.leaderEpoch;
-    if (partition === undefined || !stillLeads()) {
-      return this.#options.timers.defer(() => done(errorCodes.NOT_LEADER_OR_FOLLOWER));
-    }
-    partition.endTransaction(end, (error) => done(coordinatorError(error, stillLeads())));
+    if (!leads(partition, at)) return this.#options.timers.defer(() => done(errorCodes.NOT_LEADER_OR_FOLLOWER));
+    partition.endTransaction(end, (error) => done(coordinatorError(error, leads(partition, at))));
   }
 
   whenCommitted(at: LedPartition, done: (error: number) => void): void {
@@ -135,6 +130,11 @@ export class PartitionCoordinatorLog implements CoordinatorLog {
     if (partition === undefined) throw new Error(`this node has no replica of coordinator partition ${index}`);
     return partition;
   }
+}
+
+/** Whether this node leads the partition in the coordinator's epoch. */
+function leads(partition: Partition | undefined, at: LedPartition): partition is Partition {
+  return partition?.leadingEpoch === at.leaderEpoch;
 }
 
 /** Returns null for a control batch that is not a transaction marker. */

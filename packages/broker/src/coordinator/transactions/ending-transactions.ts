@@ -44,7 +44,7 @@ export class EndingTransactions {
   /** Called when an id's state changes. `metadata` is undefined if the id was removed. */
   changed(transactionalId: string, metadata: TransactionMetadata | undefined): void {
     const isOver = metadata === undefined || !isEnding(metadata);
-    // The coordinator rewrote an unchanged state before rejecting a request. The markers are already in flight.
+    // The record was a leadership check, which changes nothing. The markers are already in flight.
     if (!isOver && this.#ending.has(transactionalId)) return;
     // If an in-doubt completion record turns out to be committed, this call is the only notification.
     this.#ending.delete(transactionalId);

@@ -28,6 +28,7 @@ import {
   decideInit,
   type EndRequest,
   type InitRequest,
+  leadershipCheck,
   type Situation,
   verifyPartitions,
 } from "./transitions.ts";
@@ -213,17 +214,14 @@ export class TransactionShard implements CoordinatorShard {
     });
   }
 
-  /**
-   * Most errors are fatal for the producer, so a deposed coordinator must not return them based on stale state. The
-   * coordinator first rewrites the id's current state, or a tombstone, which fails if it has been deposed.
-   */
+  /** Most errors are fatal for the producer, so a deposed coordinator must not return them based on stale state. */
   #reject(id: string, error: number, done: Done): void {
     if (error === errorCodes.CONCURRENT_TRANSACTIONS || this.#isBusy(id)) {
       return done(errorCodes.CONCURRENT_TRANSACTIONS, null);
     }
     SIMULATION: globalThis.chronikSometimes?.("a coordinator confirms its leadership before a rejection");
-    const current = this.#state.transactions.get(id) ?? null;
-    this.#write(id, current, (written) => done(written === errorCodes.NONE ? error : storingError(written), null));
+    const check = leadershipCheck(this.#state.transactions.get(id) ?? null);
+    this.#write(id, check, (written) => done(written === errorCodes.NONE ? error : storingError(written), null));
   }
 
   /** Calls `done` with the log's error code. */

@@ -117,11 +117,10 @@ export function decideAdd(request: AddRequest, { current, busy, isCommitted, now
   if (current?.producerId !== request.producerId) return reject(errorCodes.INVALID_PRODUCER_ID_MAPPING);
   if (current.producerEpoch !== request.producerEpoch) return reject(errorCodes.PRODUCER_FENCED);
   const isOpen = current.status === "Ongoing";
-  // Without an epoch per transaction, a deposed coordinator could be looking at a transaction that has ended. Writing a
-  // record detects that, because its write fails.
+  // Without an epoch per transaction, a deposed coordinator could be looking at a transaction that has ended.
   const isSure = isCommitted && request.transactionVersion >= EPOCH_PER_TRANSACTION;
-  if (isOpen && isSure && hasPartitions(current.partitions, request.partitions)) {
-    return { kind: "keep", metadata: current };
+  if (isOpen && hasPartitions(current.partitions, request.partitions)) {
+    return isSure ? { kind: "keep", metadata: current } : change(leadershipCheck(current));
   }
   return change({
     ...current,
@@ -163,11 +162,8 @@ function decideEndWithoutEpoch(request: EndRequest, situation: Situation): Decis
   if (busy || isEnding(current)) return reject(errorCodes.CONCURRENT_TRANSACTIONS);
   if (current.status === "Ongoing") return prepare(request, situation, current);
   const wanted = request.result === "commit" ? "CompleteCommit" : "CompleteAbort";
-  // A deposed coordinator could be looking at the previous transaction. Writing a record detects that, because its
-  // write fails.
-  return current.status === wanted
-    ? change({ ...current, updatedMs: situation.nowMs })
-    : reject(errorCodes.INVALID_TXN_STATE);
+  // A deposed coordinator could be looking at the previous transaction.
+  return current.status === wanted ? change(leadershipCheck(current)) : reject(errorCodes.INVALID_TXN_STATE);
 }
 
 /**
@@ -208,6 +204,15 @@ export function decideFence(transactionVersion: number, situation: Situation): D
     updatedMs: nowMs,
     transactionVersion: 0,
   });
+}
+
+/**
+ * Returns the record that a coordinator writes before a response that changes nothing but would be wrong if its state
+ * were stale: the id's unchanged state, or a tombstone for an unknown id. The write fails if the coordinator has been
+ * deposed. The record is a copy, because the shard tells in-flight records apart by identity.
+ */
+export function leadershipCheck<State extends TransactionMetadata | null>(current: State): State {
+  return current && { ...current };
 }
 
 /** Returns the state that follows PrepareCommit or PrepareAbort once all markers are written. */
