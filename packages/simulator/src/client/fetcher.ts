@@ -1,15 +1,9 @@
-import {
-  errorCodes,
-  fetch,
-  listOffsets,
-  offsetForLeaderEpoch,
-  type RequestInputOf,
-  type ResponseOf,
-} from "@chronik/kafka-protocol";
+import { errorCodes, fetch, offsetForLeaderEpoch, type RequestInputOf, type ResponseOf } from "@chronik/kafka-protocol";
 import type { History } from "../history/history.ts";
 import type { PolledRecord, SeekReason } from "../history/operation.ts";
 import type { ClusterClient } from "./cluster-client.ts";
 import { FetchedRecords } from "./fetched-records.ts";
+import { EARLIEST, LATEST, listOffset } from "./list-offset.ts";
 import type { PartitionLeader } from "./metadata-view.ts";
 
 /** How a consumer fetches. Times are milliseconds of simulated time. */
@@ -62,8 +56,6 @@ interface RequestedPartition {
 type FetchPartition = NonNullable<NonNullable<RequestInputOf<typeof fetch>["topics"]>[number]["partitions"]>[number];
 type FetchedPartition = ResponseOf<typeof fetch>["responses"][number]["partitions"][number];
 
-const LATEST = -1;
-const EARLIEST = -2;
 const BYTES_MAX = 1024 * 1024;
 /** The first Fetch version that reports log divergence to a consumer (KIP-595). */
 const LAST_EPOCH_VERSION = 12;
@@ -253,24 +245,15 @@ export class Fetcher {
   /** Looks up the start offset according to the reset policy. */
   #reset(position: Position, leader: PartitionLeader): void {
     const { topic, reset, readCommitted } = this.#options;
-    const partition = {
-      partitionIndex: position.partition,
-      currentLeaderEpoch: leader.epoch,
+    const query = {
+      topic,
+      partition: position.partition,
+      readCommitted,
       timestamp: reset === "latest" ? LATEST : EARLIEST,
     };
     this.#beginLookup(position);
-    this.#cluster.send(leader.nodeId, {
-      api: listOffsets,
-      body: (version) => ({
-        replicaId: -1,
-        ...(version >= 2 && { isolationLevel: readCommitted === true ? 1 : 0 }),
-        topics: [{ name: topic, partitions: [partition] }],
-      }),
-      done: (reply) => {
-        const found = reply.kind === "responded" ? reply.body.topics[0]?.partitions[0] : undefined;
-        const known = found?.errorCode === errorCodes.NONE && found.offset >= 0;
-        this.#endLookup(position, known, () => this.#seek(position, found!.offset, "reset"));
-      },
+    listOffset(this.#cluster, leader, query, (found) => {
+      this.#endLookup(position, found !== null, () => this.#seek(position, found!.offset, "reset"));
     });
   }
 

@@ -1,8 +1,8 @@
-import { errorCodes, listOffsets } from "@chronik/kafka-protocol";
 import type { FinalLog } from "../history/evidence.ts";
 import type { PolledRecord } from "../history/operation.ts";
 import { ClusterClient } from "./cluster-client.ts";
 import { Fetcher, type FetchOptions } from "./fetcher.ts";
+import { awaitOffset, EARLIEST, LATEST } from "./list-offset.ts";
 import type { ClientOptions, ClientProcess } from "./ports.ts";
 
 export interface LogReaderOptions extends ClientOptions, FetchOptions {
@@ -51,12 +51,19 @@ export class LogReader implements ClientProcess {
   }
 
   start(): void {
-    const { topic, partitions } = this.#options;
+    const { topic, partitions, readCommitted } = this.#options;
     this.#running = true;
     this.#cluster.follow(topic);
     for (let partition = 0; partition < partitions; partition++) {
-      this.#listOffset(partition, "end");
-      this.#listOffset(partition, "start");
+      awaitOffset(this.#cluster, { topic, partition, readCommitted, timestamp: LATEST }, ({ offset }) => {
+        this.#endOffsets.set(partition, offset);
+        this.#checkDone();
+      });
+      awaitOffset(this.#cluster, { topic, partition, readCommitted, timestamp: EARLIEST }, ({ offset }) => {
+        this.#startOffsets.set(partition, offset);
+        this.#fetcher.assign(partition, offset);
+        this.#checkDone();
+      });
     }
   }
 
@@ -78,35 +85,6 @@ export class LogReader implements ClientProcess {
 
   resume(): void {
     this.#cluster.lifecycle.resume();
-  }
-
-  #listOffset(partition: number, which: "start" | "end"): void {
-    const { topic, readCommitted } = this.#options;
-    const leader = this.#cluster.metadata.leader(topic, partition);
-    const again = () => {
-      this.#cluster.refresh();
-      this.#cluster.lifecycle.after(this.#cluster.retryBackoffMs, () => this.#listOffset(partition, which));
-    };
-    if (leader === undefined) return again();
-    const timestamp = which === "end" ? -1 : -2;
-    this.#cluster.send(leader.nodeId, {
-      api: listOffsets,
-      body: (version) => ({
-        replicaId: -1,
-        ...(version >= 2 && { isolationLevel: readCommitted === true ? 1 : 0 }),
-        topics: [
-          { name: topic, partitions: [{ partitionIndex: partition, currentLeaderEpoch: leader.epoch, timestamp }] },
-        ],
-      }),
-      done: (response) => {
-        const found = response.kind === "responded" ? response.body.topics[0]?.partitions[0] : undefined;
-        if (found?.errorCode !== errorCodes.NONE || found.offset < 0) return again();
-        const offsets = which === "end" ? this.#endOffsets : this.#startOffsets;
-        offsets.set(partition, found.offset);
-        if (which === "start") this.#fetcher.assign(partition, found.offset);
-        this.#checkDone();
-      },
-    });
   }
 
   /** Finishes once every partition has been read to its end offset. */

@@ -1,6 +1,6 @@
-import { errorCodes, listOffsets } from "@chronik/kafka-protocol";
 import type { TimeQuery, TimeResult } from "../history/index.ts";
 import { ClusterClient } from "./cluster-client.ts";
+import { awaitOffset } from "./list-offset.ts";
 import type { ClientOptions } from "./ports.ts";
 
 export interface TimeReaderOptions extends ClientOptions {
@@ -22,24 +22,8 @@ export class TimeReader {
   }
 
   ask(query: TimeQuery): void {
-    const { partition: partitionIndex, from: timestamp } = query;
-    const cluster = this.#cluster;
-    const leader = cluster.metadata.leader(this.#topic, partitionIndex);
-    const again = () => {
-      cluster.refresh();
-      cluster.lifecycle.after(cluster.retryBackoffMs, () => this.ask(query));
-    };
-    if (leader === undefined) return again();
-    const partitions = [{ partitionIndex, currentLeaderEpoch: leader.epoch, timestamp }];
-    cluster.send(leader.nodeId, {
-      api: listOffsets,
-      body: () => ({ replicaId: -1, topics: [{ name: this.#topic, partitions }] }),
-      done: (response) => {
-        const found = response.kind === "responded" ? response.body.topics[0]?.partitions[0] : undefined;
-        if (found?.errorCode !== errorCodes.NONE) return again();
-        this.results.push({ ...query, offset: found.offset, timestamp: found.timestamp });
-      },
-    });
+    const lookup = { topic: this.#topic, partition: query.partition, timestamp: query.from };
+    awaitOffset(this.#cluster, lookup, ({ offset, timestamp }) => this.results.push({ ...query, offset, timestamp }));
   }
 
   stop(): void {
