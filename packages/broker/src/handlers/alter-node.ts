@@ -4,10 +4,10 @@ import { foreignNodeConfig } from "../config/foreign-node-configs.ts";
 import { isDynamicListenerConfig, LISTENER_PREFIX, listenerSettings } from "../config/listener-configs.ts";
 import { nearestName } from "../config/nearest-name.ts";
 import { isSecurityConfig, securityNearMiss } from "../config/security-names.ts";
-import { applyCommand } from "../metadata/apply/apply-command.ts";
 import type { AlterNodeConfigs, CommandResult } from "../metadata/command.ts";
 import { LEVELS } from "../metadata/feature-level.ts";
-import { ALL_NODES, type MetadataImage } from "../metadata/image.ts";
+import { ALL_NODES } from "../metadata/image.ts";
+import { dryRun } from "./dry-run.ts";
 import type { ProposeInTime } from "./map-throttled.ts";
 import type { ResourceChanges } from "./resource-changes.ts";
 import type { Services } from "./services.ts";
@@ -34,13 +34,12 @@ export function alterNode(
       return { name, operation, value: value ?? "", ...(type === "list" && { listDefault: standard ?? "" }) };
     }),
   };
-  const image = services.image();
-  if (image.featureLevel < LEVELS.nodeConfigs) return done(belowFeatureLevel(command));
-  const rejection = validate(services, image, command);
+  if (services.image().featureLevel < LEVELS.nodeConfigs) return done(belowFeatureLevel(command));
+  const rejection = validate(services, command);
   if (rejection !== null) return done(rejection);
   const proceed = () => (validateOnly ? done(SUCCESS) : propose(command, done));
   // A replacement also removes the listener settings that it does not name.
-  const removes = replace && listenerSettings(image.nodeConfigs.get(command.nodeId) ?? new Map()).size > 0;
+  const removes = replace && listenerSettings(services.image().nodeConfigs.get(command.nodeId) ?? new Map()).size > 0;
   if (removes || command.changes.some(({ name }) => isDynamicListenerConfig(name))) {
     checkListeners(services, command, { validateOnly, proceed }, done);
   } else proceed();
@@ -48,18 +47,18 @@ export function alterNode(
 
 /** Rejects settings that the listeners cannot use. Setting an unchanged value reloads the files. */
 function checkListeners(
-  { ports, image, metadataRules }: Services,
+  services: Services,
   command: AlterNodeConfigs,
   { validateOnly, proceed }: { readonly validateOnly: boolean; readonly proceed: () => void },
   done: (result: CommandResult) => void,
 ): void {
-  const before = image();
-  const { image: after } = applyCommand(before, command, before.appliedIndex + 1, metadataRules);
+  const { ports } = services;
+  const { image: after } = dryRun(services, command);
   const settings = listenerSettings(after.nodeConfigs.get(command.nodeId) ?? new Map());
   if (ports.listenerSettings === undefined) return proceed();
   ports.listenerSettings.check(settings, (problem) => {
     if (problem !== null) return done({ error: errorCodes.INVALID_REQUEST, message: problem });
-    if (!validateOnly && after.nodeConfigs === before.nodeConfigs) ports.listenerSettings?.use(settings);
+    if (!validateOnly && after.nodeConfigs === services.image().nodeConfigs) ports.listenerSettings?.use(settings);
     proceed();
   });
 }
@@ -80,13 +79,13 @@ function belowFeatureLevel({ changes }: AlterNodeConfigs): CommandResult {
 }
 
 /** Validates only the changed entries, so that values stored by another version do not block a change. */
-function validate(services: Services, image: MetadataImage, command: AlterNodeConfigs): CommandResult | null {
+function validate(services: Services, command: AlterNodeConfigs): CommandResult | null {
   const set = command.changes.filter(({ operation }) => operation !== "delete").map(({ name }) => name);
   for (const name of set) {
     const rejection = whyNameRejected(services, command.nodeId, name);
     if (rejection !== null) return rejection;
   }
-  const outcome = applyCommand(image, command, image.appliedIndex + 1, services.metadataRules);
+  const outcome = dryRun(services, command);
   if (outcome.result.error !== errorCodes.NONE) return outcome.result;
   const configs = outcome.image.nodeConfigs.get(command.nodeId);
   for (const name of set) {

@@ -1,9 +1,9 @@
 import { errorCodes } from "@chronik/kafka-protocol";
-import { applyCommand } from "../metadata/apply/apply-command.ts";
 import { namedTwice } from "../metadata/apply/named-twice.ts";
 import type { AlterTopicConfigs, CommandResult } from "../metadata/command.ts";
 import { topicNamed } from "../metadata/image.ts";
 import { alterNode } from "./alter-node.ts";
+import { dryRun } from "./dry-run.ts";
 import { mapThrottled, type ProposeInTime, proposerFor } from "./map-throttled.ts";
 import type { ResourceChanges } from "./resource-changes.ts";
 import type { Services } from "./services.ts";
@@ -67,8 +67,7 @@ function alterTopic(
   { validateOnly, propose }: { readonly validateOnly: boolean; readonly propose: ProposeInTime },
   done: (result: CommandResult) => void,
 ): void {
-  const image = services.image();
-  const topic = topicNamed(image, resourceName);
+  const topic = topicNamed(services.image(), resourceName);
   const unknown = { error: errorCodes.UNKNOWN_TOPIC_OR_PARTITION, message: `topic ${resourceName} does not exist` };
   if (topic === undefined) return done(unknown);
   const command: AlterTopicConfigs = {
@@ -77,9 +76,7 @@ function alterTopic(
     replace,
     changes: changes.map(({ name, operation, value }) => ({ name, operation, value: value ?? "" })),
   };
-  if (validateOnly) {
-    return done(applyCommand(image, command, image.appliedIndex + 1, services.metadataRules).result);
-  }
+  if (validateOnly) return done(dryRun(services, command).result);
   // An unknown id means that the topic was deleted concurrently.
   propose(command, (result) => done(result.error === errorCodes.UNKNOWN_TOPIC_ID ? unknown : result));
 }

@@ -1,9 +1,9 @@
 import { createPartitions, errorCodes, type RequestOf, type ResponseInputOf } from "@chronik/kafka-protocol";
-import { applyCommand } from "../metadata/apply/apply-command.ts";
 import { namedTwice } from "../metadata/apply/named-twice.ts";
 import { topicNamed } from "../metadata/image.ts";
 import { isInternalTopic } from "../metadata/internal-topics.ts";
 import type { RequestContext } from "../ports.ts";
+import { dryRun } from "./dry-run.ts";
 import { type ElementOf, type Handler, handler } from "./handler.ts";
 import { mapThrottled, type ProposeInTime, proposerFor } from "./map-throttled.ts";
 import { overMutationQuota } from "./mutation-quota.ts";
@@ -53,8 +53,7 @@ function growOne(
   done: (errorCode: number, errorMessage: string | null) => void,
 ): void {
   if (options.twice) return done(errorCodes.INVALID_REQUEST, "the request names this topic more than once");
-  const image = services.image();
-  const topic = topicNamed(image, name);
+  const topic = topicNamed(services.image(), name);
   if (isInternalTopic(topic ?? { name })) return done(errorCodes.INVALID_REQUEST, `${name} is internal`);
   if (topic === undefined) return done(errorCodes.UNKNOWN_TOPIC_OR_PARTITION, `topic ${name} does not exist`);
   const command = services.topics.growth({
@@ -65,7 +64,7 @@ function growOne(
   const exceeded = overMutationQuota(services, options.context, command, count - topic.partitions.length);
   if (exceeded !== null) return done(exceeded.error, exceeded.message);
   if (options.validateOnly) {
-    const { result } = applyCommand(image, command, image.appliedIndex + 1, services.metadataRules);
+    const { result } = dryRun(services, command);
     return done(result.error, result.message);
   }
   options.propose(command, ({ error, message }) => {

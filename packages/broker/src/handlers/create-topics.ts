@@ -1,10 +1,10 @@
 import { createTopics, errorCodes, type RequestOf, type ResponseInputOf, ZERO_UUID } from "@chronik/kafka-protocol";
 import { describeTopicConfigs } from "../config/describe-configs.ts";
-import { applyCommand } from "../metadata/apply/apply-command.ts";
 import { namedTwice } from "../metadata/apply/named-twice.ts";
 import type { CommandResult } from "../metadata/command.ts";
 import { isCoordinatorTopic } from "../metadata/internal-topics.ts";
 import type { RequestContext } from "../ports.ts";
+import { dryRun } from "./dry-run.ts";
 import { type ElementOf, type Handler, handler } from "./handler.ts";
 import { mapThrottled, type ProposeInTime, proposerFor } from "./map-throttled.ts";
 import { overMutationQuota } from "./mutation-quota.ts";
@@ -81,8 +81,7 @@ function createOne(
   const exceeded = overMutationQuota(services, options.context, command, partitions);
   if (exceeded !== null) return done(rejected(name, exceeded));
   if (options.validateOnly) {
-    const image = services.image();
-    const { image: outcome, result } = applyCommand(image, command, image.appliedIndex + 1, services.metadataRules);
+    const { image: outcome, result } = dryRun(services, command);
     if (result.error !== errorCodes.NONE) return done(rejected(name, result));
     if (!options.describes) return done(undescribed(name, ZERO_UUID));
     return done(created(services, outcome.topics.get(command.topicId)!, ZERO_UUID));

@@ -1,7 +1,7 @@
 import { errorCodes } from "@chronik/kafka-protocol";
-import { applyCommand } from "../metadata/apply/apply-command.ts";
 import type { CommandResult, MetadataCommand } from "../metadata/command.ts";
 import type { RequestContext } from "../ports.ts";
+import { dryRun } from "./dry-run.ts";
 import type { Services } from "./services.ts";
 
 const EXCEEDED: CommandResult = {
@@ -16,13 +16,12 @@ const EXCEEDED: CommandResult = {
  * one.
  */
 export function overMutationQuota(
-  { image, metadataRules }: Services,
+  services: Services,
   { quota }: RequestContext,
   command: MetadataCommand,
   partitions: number,
 ): CommandResult | null {
   if (!quota?.limitsMutations) return null;
-  const now = image();
-  const { result } = applyCommand(now, command, now.appliedIndex + 1, metadataRules);
+  const { result } = dryRun(services, command);
   return result.error !== errorCodes.NONE || quota.takeMutations(partitions) ? null : EXCEEDED;
 }

@@ -1,7 +1,7 @@
 import { offsetCommit } from "@chronik/kafka-protocol";
 import type { GroupCoordinator } from "../coordinator/groups/group-coordinator.ts";
 import { type Handler, handler } from "./handler.ts";
-import { errorsIn, offsetsIn, verdictsOf } from "./offsets-to-commit.ts";
+import { type Commit, commitValidOffsets } from "./offsets-to-commit.ts";
 
 /**
  * OffsetCommit (key 8).
@@ -16,31 +16,12 @@ import { errorsIn, offsetsIn, verdictsOf } from "./offsets-to-commit.ts";
  */
 export function offsetCommitHandler(groups: GroupCoordinator): Handler<typeof offsetCommit> {
   return handler(offsetCommit, (request, { apiVersion }, respond) => {
-    const nameOf = (topic: { name: string; topicId: string }) =>
-      apiVersion >= 10 ? groups.topics.nameOf(topic.topicId) : topic.name;
-    const verdicts = request.topics.map((topic) => verdictsOf(groups.topics, nameOf(topic), topic.partitions));
-    const offsets = offsetsIn(verdicts);
-    const commit = {
-      ...request,
-      generationId: request.generationIdOrMemberEpoch,
-      retentionMs: request.retentionTimeMs,
-      knowsGroupIdNotFound: apiVersion >= 9,
-      offsets,
+    const commit: Commit = (offsets, done) => {
+      const { generationIdOrMemberEpoch: generationId, retentionTimeMs: retentionMs } = request;
+      const knowsGroupIdNotFound = apiVersion >= 9;
+      groups.commitOffsets({ ...request, generationId, retentionMs, knowsGroupIdNotFound, offsets }, done);
     };
-    if (offsets.length === 0) finish([]);
-    else groups.commitOffsets(commit, finish);
-
-    function finish(committed: readonly number[]): void {
-      const errors = errorsIn(verdicts, committed);
-      const topics = request.topics.map(({ name, topicId, partitions }, t) => ({
-        name,
-        topicId,
-        partitions: partitions.map(({ partitionIndex }, p) => ({
-          partitionIndex,
-          errorCode: errors[t]![p]!,
-        })),
-      }));
-      respond({ topics });
-    }
+    const options = { names: groups.topics, byId: apiVersion >= 10, commit };
+    commitValidOffsets(request.topics, options, (topics) => respond({ topics }));
   });
 }

@@ -10,49 +10,72 @@ interface RequestedPartition {
   readonly committedMetadata: string | null;
 }
 
-/** One partition of a request: the offset to commit, or an error. */
-export type Verdict = { readonly commit: OffsetToCommit } | { readonly error: number };
+interface RequestedTopic<Partition> {
+  readonly name: string;
+  readonly topicId: string;
+  readonly partitions: readonly Partition[];
+}
 
-/** `topic` is the name, or undefined for an unknown topic id. */
-export function verdictsOf(
-  topics: TopicNames,
+type TopicResult = RequestedTopic<{ readonly partitionIndex: number; readonly errorCode: number }>;
+
+/** Calls `done` with one error code per offset. */
+export type Commit = (offsets: OffsetToCommit[], done: (errors: readonly number[]) => void) => void;
+
+interface CommitOptions {
+  readonly names: TopicNames;
+  /** Whether the request identifies topics by id. */
+  readonly byId: boolean;
+  readonly commit: Commit;
+}
+
+/** Commits the valid offsets of a request together, and responds with the error of every partition. */
+export function commitValidOffsets(
+  topics: readonly RequestedTopic<RequestedPartition>[],
+  { names, byId, commit }: CommitOptions,
+  respond: (topics: TopicResult[]) => void,
+): void {
+  const verdicts = topics.map(({ name, topicId, partitions }) =>
+    verdictsOf(names, byId ? names.nameOf(topicId) : name, partitions),
+  );
+  const finish = (errors: readonly number[]) => {
+    let next = 0;
+    const results = topics.map(({ name, topicId, partitions }, t) => ({
+      name,
+      topicId,
+      partitions: partitions.map(({ partitionIndex }, p) => {
+        const verdict = verdicts[t]![p]!;
+        return { partitionIndex, errorCode: typeof verdict === "number" ? verdict : errors[next++]! };
+      }),
+    }));
+    respond(results);
+  };
+  const offsets = verdicts.flat().filter((verdict) => typeof verdict !== "number");
+  if (offsets.length === 0) finish([]);
+  else commit(offsets, finish);
+}
+
+/** Returns the offset to commit, or an error code, for each partition. `topic` is undefined for an unknown id. */
+function verdictsOf(
+  names: TopicNames,
   topic: string | undefined,
   partitions: readonly RequestedPartition[],
-): Verdict[] {
-  const partitionCount = topic === undefined ? undefined : topics.partitionCount(topic);
-  return partitions.map((partition): Verdict => {
-    if (topic === undefined) return { error: errorCodes.UNKNOWN_TOPIC_ID };
-    if (partitionCount === undefined) return { error: errorCodes.UNKNOWN_TOPIC_OR_PARTITION };
-    if (partition.partitionIndex < 0 || partition.partitionIndex >= partitionCount) {
-      return { error: errorCodes.UNKNOWN_TOPIC_OR_PARTITION };
-    }
-    // No log has such an offset, and a double cannot represent it.
-    if (!Number.isSafeInteger(partition.committedOffset)) return { error: errorCodes.INVALID_REQUEST };
-    return { commit: toCommit(partition, { topic, topicId: topics.idOf(topic) ?? ZERO_UUID }) };
-  });
-}
-
-/** Returns the valid offsets of a request. */
-export function offsetsIn(verdicts: readonly (readonly Verdict[])[]): OffsetToCommit[] {
-  return verdicts.flat().flatMap((verdict) => ("commit" in verdict ? [verdict.commit] : []));
-}
-
-/** Returns the error of every partition, given the `errors` for the result of {@link offsetsIn}. */
-export function errorsIn(verdicts: readonly (readonly Verdict[])[], errors: readonly number[]): number[][] {
-  let next = 0;
-  return verdicts.map((topic) => topic.map((verdict) => ("error" in verdict ? verdict.error : errors[next++]!)));
-}
-
-function toCommit(
-  partition: RequestedPartition,
-  { topic, topicId }: { topic: string; topicId: string },
-): OffsetToCommit {
-  return {
-    topic,
-    topicId,
-    partition: partition.partitionIndex,
-    offset: partition.committedOffset,
-    leaderEpoch: partition.committedLeaderEpoch,
-    metadata: partition.committedMetadata ?? "",
-  };
+): (OffsetToCommit | number)[] {
+  if (topic === undefined) return partitions.map(() => errorCodes.UNKNOWN_TOPIC_ID);
+  const partitionCount = names.partitionCount(topic) ?? 0;
+  const topicId = names.idOf(topic) ?? ZERO_UUID;
+  return partitions.map(
+    ({ partitionIndex: partition, committedOffset: offset, committedLeaderEpoch, committedMetadata }) => {
+      if (partition < 0 || partition >= partitionCount) return errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
+      // No log has such an offset, and a double cannot represent it.
+      if (!Number.isSafeInteger(offset)) return errorCodes.INVALID_REQUEST;
+      return {
+        topic,
+        topicId,
+        partition,
+        offset,
+        leaderEpoch: committedLeaderEpoch,
+        metadata: committedMetadata ?? "",
+      };
+    },
+  );
 }

@@ -1,7 +1,7 @@
 import { errorCodes, txnOffsetCommit } from "@chronik/kafka-protocol";
 import type { GroupCoordinator } from "../coordinator/groups/group-coordinator.ts";
 import { type Handler, handler } from "./handler.ts";
-import { errorsIn, offsetsIn, verdictsOf } from "./offsets-to-commit.ts";
+import { type Commit, commitValidOffsets } from "./offsets-to-commit.ts";
 
 const TOPIC_ID_VERSION = 6;
 
@@ -18,24 +18,12 @@ const TOPIC_ID_VERSION = 6;
  */
 export function txnOffsetCommitHandler(groups: GroupCoordinator): Handler<typeof txnOffsetCommit> {
   return handler(txnOffsetCommit, (request, { apiVersion }, respond) => {
-    const nameOf = (topic: { name: string; topicId: string }) =>
-      apiVersion >= TOPIC_ID_VERSION ? groups.topics.nameOf(topic.topicId) : topic.name;
-    const verdicts = request.topics.map((topic) => verdictsOf(groups.topics, nameOf(topic), topic.partitions));
-    const offsets = offsetsIn(verdicts);
-    const finish = (committed: readonly number[]) => {
-      const errors = errorsIn(verdicts, committed);
-      const topics = request.topics.map(({ name, topicId, partitions }, t) => ({
-        name,
-        topicId,
-        partitions: partitions.map(({ partitionIndex }, p) => ({
-          partitionIndex,
-          errorCode: knownError(errors[t]![p]!, apiVersion),
-        })),
-      }));
-      respond({ topics });
-    };
-    if (offsets.length === 0) finish([]);
-    else groups.commitInTransaction({ ...request, transactionVersion: apiVersion >= 5 ? 2 : 0, offsets }, finish);
+    const commit: Commit = (offsets, done) =>
+      groups.commitInTransaction({ ...request, transactionVersion: apiVersion >= 5 ? 2 : 0, offsets }, (errors) =>
+        done(errors.map((error) => knownError(error, apiVersion))),
+      );
+    const options = { names: groups.topics, byId: apiVersion >= TOPIC_ID_VERSION, commit };
+    commitValidOffsets(request.topics, options, (topics) => respond({ topics }));
   });
 }
 

@@ -1,0 +1,12 @@
+import { applyCommand } from "../metadata/apply/apply-command.ts";
+import type { MetadataCommand } from "../metadata/command.ts";
+import type { Services } from "./services.ts";
+
+/** Returns what the command would do to the current metadata, without proposing it. */
+export function dryRun(
+  services: Pick<Services, "image" | "metadataRules">,
+  command: MetadataCommand,
+): ReturnType<typeof applyCommand> {
+  const image = services.image();
+  return applyCommand(image, command, image.appliedIndex + 1, services.metadataRules);
+}
