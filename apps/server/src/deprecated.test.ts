@@ -5,7 +5,6 @@ it.each([
   ["corruption", "damage"],
   ["dataDir", "dataFolder"],
   ["directory", "folder"],
-  ["healthy", "isWell"],
   ["obsoleteCorruption", "idleDamage"],
   ["truncateOffset", "cutOffset"],
   ["valid", "isAccepted"],

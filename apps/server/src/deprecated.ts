@@ -38,7 +38,6 @@ const DEPRECATED_FIELDS: ReadonlyMap<string, string> = new Map([
   ["corruption", "damage"],
   ["dataDir", "dataFolder"],
   ["directory", "folder"],
-  ["healthy", "isWell"],
   ["obsoleteCorruption", "idleDamage"],
   ["truncateOffset", "cutOffset"],
   ["valid", "isAccepted"],

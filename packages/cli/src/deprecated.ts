@@ -1,6 +1,7 @@
 /** Released names that have been replaced. */
+import type { ClusterStatus } from "./status/cluster-status.ts";
 
 /** Returns a copy of a status in which `healthy` also appears as `isWell`. */
-export function withIsWell<Status extends { readonly healthy: boolean }>(status: Status): object {
+export function withIsWell(status: ClusterStatus & { readonly time?: string }): object {
   return { ...status, isWell: status.healthy };
 }

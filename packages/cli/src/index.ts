@@ -11,5 +11,5 @@ export { note } from "./note.ts";
 export { collecting } from "./options.ts";
 export type { Output } from "./output.ts";
 export { parseNumber, run, withUsageExit } from "./run-command.ts";
-export { table } from "./table.ts";
+export { type Columns, printTable } from "./table.ts";
 export { usageOutput } from "./usage-output.ts";

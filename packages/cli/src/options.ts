@@ -3,6 +3,12 @@
 import { OFFSET_SPECS, type OffsetSpec, parseOffsetSpec } from "@chronik/client";
 import { type Address, parseServer } from "@chronik/common";
 import { type Command, InvalidArgumentError, Option } from "commander";
+import { withUsageExit } from "./run-command.ts";
+
+/** Adds a subcommand that connects to a cluster. */
+export function clientCommand(parent: Command, name: string): Command {
+  return addClientOptions(withUsageExit(parent.command(name)));
+}
 
 /** Adds the connection options of the client commands. */
 export function addClientOptions(command: Command): Command {

@@ -8,10 +8,15 @@ export interface Output {
   json(value: object): void;
 }
 
-/** Prints a result as text, or as an object with `--json`. */
-export function printOutcome(output: Output, { json }: { readonly json?: true }, text: string, value: object): void {
+/** The `--json` flag. */
+export interface JsonFlag {
+  readonly json?: true;
+}
+
+/** Prints a result as one or more lines of text, or as an object with `--json`. */
+export function printOutcome(output: Output, { json }: JsonFlag, text: string | string[], value: object): void {
   if (json) output.json(value);
-  else output.line(text);
+  else for (const line of [text].flat()) output.line(line);
 }
 
 const BUFFER_BYTES_MAX = 64 * 1024;
@@ -47,19 +52,29 @@ export class DescriptorOutput implements Output {
   flush(): void {
     let bytes = Buffer.from(this.#buffered);
     this.#buffered = "";
-    while (bytes.length > 0) bytes = bytes.subarray(this.#write(bytes));
-  }
-
-  #write(bytes: Uint8Array): number {
-    try {
-      return writeSync(this.#fd, bytes);
-    } catch (error) {
-      const code = systemErrorCode(error);
-      if (code === "EPIPE") throw new OutputClosed("the output was closed", { cause: error });
-      if (code !== "EAGAIN") throw error;
+    while (bytes.length > 0) {
+      const written = tryWrite(this.#fd, bytes);
       // The pipe is full and was set to non-blocking mode elsewhere.
-      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, RETRY_MS);
-      return 0;
+      if (written === 0) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, RETRY_MS);
+      bytes = bytes.subarray(written);
     }
+  }
+}
+
+export type Write = (fd: number, bytes: Uint8Array) => number;
+
+/**
+ * Returns the number of bytes written, which is 0 if a non-blocking pipe is full.
+ *
+ * @throws OutputClosed if the reader has closed the pipe.
+ */
+export function tryWrite(fd: number, bytes: Uint8Array, write: Write = writeSync): number {
+  try {
+    return write(fd, bytes);
+  } catch (error) {
+    const code = systemErrorCode(error);
+    if (code === "EPIPE") throw new OutputClosed("the output was closed", { cause: error });
+    if (code !== "EAGAIN") throw error;
+    return 0;
   }
 }

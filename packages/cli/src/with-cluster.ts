@@ -1,6 +1,7 @@
 import { Cluster, type CommandConfig, PLAINTEXT, readCommandConfig } from "@chronik/client";
 import type { Address } from "@chronik/common";
 import { note } from "./note.ts";
+import type { JsonFlag } from "./output.ts";
 
 export interface ClusterFlags {
   /** Overrides bootstrap.servers in the properties file. */
@@ -8,6 +9,9 @@ export interface ClusterFlags {
   /** Path of a Kafka client properties file. An empty string, as from an empty environment variable, means none. */
   readonly commandConfig?: string;
 }
+
+/** The flags that every command that prints results accepts. */
+export type CommandFlags = ClusterFlags & JsonFlag;
 
 const SERVERS_DEFAULT: readonly Address[] = [{ host: "localhost", port: 9092 }];
 const NOTHING: CommandConfig = { settings: PLAINTEXT, servers: null, warnings: [] };

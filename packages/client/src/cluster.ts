@@ -1,6 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Address } from "@chronik/common";
-import { escapeLine, nodeClock } from "@chronik/common";
+import { type Address, escapeLine, nodeClock } from "@chronik/common";
 import {
   type AnyApi,
   errorCodes,
@@ -12,7 +11,7 @@ import {
 } from "@chronik/kafka-protocol";
 import { ClientError, responseError } from "./client-error.ts";
 import { type ClientSettings, PLAINTEXT } from "./client-settings.ts";
-import { Connection, type RequestOptions } from "./connection.ts";
+import { Connection, type RequestOptions } from "./connection/connection.ts";
 import { denial } from "./denial.ts";
 
 /** How long to retry while the cluster elects a leader, loads a coordinator or propagates a new topic. */
@@ -23,6 +22,7 @@ const RETRY_MS = 100;
 export type Destination = number | "any";
 
 type Subject = string | { readonly topic: string; readonly partition: number };
+type ResponseStatus = { readonly errorCode: number; readonly errorMessage?: string | null };
 
 /**
  * A client of a Kafka cluster. Discovers brokers from the bootstrap servers and keeps one lazily opened connection per
@@ -72,16 +72,26 @@ export class Cluster {
     return [...this.#brokers.keys()];
   }
 
+  /** Returns the id of the controller. Older Kafka clusters accept changes to topics only there. */
+  async controller(): Promise<number> {
+    const { controllerId } = await this.describe([]);
+    if (controllerId >= 0) return controllerId;
+    throw new ClientError("NOT_NOW", "the cluster has no controller: is a majority of the voters up?");
+  }
+
   /** Finds a group's coordinator, retrying while none is available. */
   coordinatorOf(group: string): Promise<number> {
     return withRetries(async () => {
       const found = await this.request("any", findCoordinator, { key: group, keyType: 0 }, { versionMax: 3 });
-      if (found.errorCode !== errorCodes.NONE) {
-        throw this.responseError(findCoordinator, `group ${group}`, found.errorCode, found.errorMessage);
-      }
+      this.checkResponse(findCoordinator, `group ${group}`, found);
       this.#brokers = new Map([...this.#brokers, [found.nodeId, { host: found.host, port: found.port }]]);
       return found.nodeId;
     });
+  }
+
+  /** @throws ClientError if a response, or one result in it, has an error code. See {@link responseError}. */
+  checkResponse(api: AnyApi, what: Subject, { errorCode, errorMessage }: ResponseStatus): void {
+    if (errorCode !== errorCodes.NONE) throw this.responseError(api, what, errorCode, errorMessage);
   }
 
   /**

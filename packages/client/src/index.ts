@@ -1,49 +1,61 @@
-export { AbortedTransactions } from "./aborted-transactions.ts";
+/**
+ * A small Kafka client. `Cluster` sends any request of `@chronik/kafka-protocol`; the other functions and classes take
+ * a `Cluster` and add discovery, retries and error messages.
+ */
+
+// Connections, errors and retries.
 export { ClientError } from "./client-error.ts";
+// TLS and SASL settings.
 export { type ClientSettings, PLAINTEXT, type TlsSettings } from "./client-settings.ts";
 export { Cluster, type Destination, isRetriableError, RETRY_TIMEOUT_MS, withRetries } from "./cluster.ts";
 export { type CommandConfig, readCommandConfig } from "./command-config/read-command-config.ts";
-export type { RequestOptions } from "./connection.ts";
+export type { RequestOptions } from "./connection/connection.ts";
+// Consumer groups.
 export {
   describeGroup,
   findGroup,
   type GroupDescription,
   type GroupMemberDescription,
-  type GroupState,
   unknownGroup,
-} from "./group-description.ts";
-export { GroupMember } from "./group-member.ts";
-export { type CommittedOffset, commitOffsets, committedOn, readCommitted } from "./group-offsets.ts";
-export { findGroups, groupsOn } from "./groups.ts";
-export { ISOLATION, type IsolationLevel } from "./isolation.ts";
-export { readMinInSync } from "./min-in-sync.ts";
-export { OFFSET_SPECS, type OffsetSpec, parseOffsetSpec } from "./offset-spec.ts";
+} from "./groups/group-description.ts";
+export { GroupMember } from "./groups/group-member.ts";
+export { commitOffsets, readCommitted } from "./groups/group-offsets.ts";
+export { findGroups, groupsOn } from "./groups/groups.ts";
+// Producing and consuming.
+export { AbortedTransactions } from "./records/aborted-transactions.ts";
 export {
   type ConsumedRecord,
   PartitionReader,
   type PartitionReaderOptions,
   type Position,
-} from "./partition-reader.ts";
-export { partitionOf } from "./partitioner.ts";
+} from "./records/partition-reader.ts";
+export { partitionOf } from "./records/partitioner.ts";
+export { type ProducedRecord, Producer } from "./records/producer.ts";
+export type { SaslClient } from "./sasl/exchange.ts";
+export { plain } from "./sasl/plain.ts";
+export { scram } from "./sasl/scram.ts";
+// Offsets.
+export { ISOLATION, type IsolationLevel } from "./topics/isolation.ts";
+// Topics and partitions.
+export { readMinInSync } from "./topics/min-in-sync.ts";
+export { OFFSET_SPECS, type OffsetSpec, parseOffsetSpec } from "./topics/offset-spec.ts";
 export {
   EARLIEST,
-  findLeaders,
   findOffsets,
-  findPartitions,
-  keyOf,
   LATEST,
-  lookUpPartitions,
   type OffsetQuery,
   type OffsetResult,
   offsetsOnLeader,
   requestOffsets,
+  resolveOffsets,
+} from "./topics/offsets.ts";
+export {
+  comparePartitions,
+  findLeaders,
+  findPartitions,
+  keyOf,
+  lookUpPartitions,
   type TopicPartition,
   unknownTopic,
-} from "./partitions.ts";
-export { type ProducedRecord, Producer } from "./producer.ts";
-export { decodeAssignment } from "./range-assignor.ts";
-export { resolveOffsets } from "./resolve-offsets.ts";
-export type { SaslClient } from "./sasl/exchange.ts";
-export { plain } from "./sasl/plain.ts";
-export { scram } from "./sasl/scram.ts";
+} from "./topics/partitions.ts";
 export { within } from "./within.ts";

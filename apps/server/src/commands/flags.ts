@@ -1,5 +1,5 @@
-import type { Setting } from "@chronik/common";
-import { LOG_LEVELS, type LogLevel } from "@chronik/common";
+import { collecting } from "@chronik/cli";
+import { LOG_LEVELS, type LogLevel, type Setting } from "@chronik/common";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { LOG_FORMATS, type LogFormat } from "../adapters/logging.ts";
 import type { ConfigSources } from "../config/load.ts";
@@ -34,7 +34,7 @@ export interface StartFlags extends CommonFlags {
 export function addCommonFlags(command: Command, dataHelp: string): Command {
   return command
     .option("-c, --config <file>", "Read the configuration from a server.properties file")
-    .option("-o, --override <name=value>", "Override one setting (repeatable)", collect, [])
+    .option("-o, --override <name=value>", "Override one setting (repeatable)", collecting(String), [])
     .option("-d, --data <directory>", dataHelp)
     .addOption(new Option("--log-format <format>", "Set the log format").choices(LOG_FORMATS).default("text"))
     .addOption(new Option("--log-level <level>", "Set the minimum log level").choices(LOG_LEVELS).default("info"));
@@ -74,8 +74,4 @@ export function parseBasePort(text: string): number {
   const port = Number(text);
   if (/^\d+$/.test(text) && port >= 1 && port + 202 <= 65_535) return port;
   throw new InvalidArgumentError("It must be an integer from 1 to 65333.");
-}
-
-function collect(value: string, before: readonly string[]): readonly string[] {
-  return [...before, value];
 }

@@ -14,8 +14,7 @@ import {
   statusLines,
   withCluster,
 } from "@chronik/cli/testing";
-import type { Cluster } from "@chronik/client";
-import { commitOffsets } from "@chronik/client";
+import { Cluster, commitOffsets } from "@chronik/client";
 import { errorCodes } from "@chronik/kafka-protocol";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { startCluster } from "../../src/embedded/start.ts";
@@ -181,8 +180,8 @@ describe("cluster problems", () => {
   it("a disk is full if the next journal file does not fit", async () => {
     const read = (usableBytes: number) => {
       const results = [{ errorCode: errorCodes.NONE, logDir: "/data", topics: [], totalBytes: 1e12, usableBytes }];
-      const asked = { request: async () => ({ errorCode: errorCodes.NONE, results }) };
-      return readLogDirs(asked as unknown as Cluster, 1, []);
+      const asked = Object.assign(new Cluster([]), { request: async () => ({ errorCode: errorCodes.NONE, results }) });
+      return readLogDirs(asked, 1, []);
     };
     expect([(await read(2 ** 26))?.disk?.isFull, (await read(2 ** 26 - 1))?.disk?.isFull]).toEqual([false, true]);
   });

@@ -1,5 +1,4 @@
-import type { Cluster } from "@chronik/client";
-import { groupsOn, within } from "@chronik/client";
+import { type Cluster, groupsOn, within } from "@chronik/client";
 import { type ClusterFlags, findCluster } from "../with-cluster.ts";
 import type { ClusterNames } from "./suggest.ts";
 

@@ -1,28 +1,24 @@
 import { OFFSET_SPECS } from "@chronik/client";
 import { type Command, Option } from "commander";
-import { loadClientCommands } from "../load-client-commands.ts";
-import { addClientOptions, collecting, toOffsetSpec } from "../options.ts";
-import { parseNumber, run, withUsageExit } from "../run-command.ts";
-import type { DeleteFlags, DescribeFlags, ListFlags, ResetFlags } from "./group-commands.ts";
+import { lazyAction } from "../load-client-commands.ts";
+import { clientCommand, collecting, toOffsetSpec } from "../options.ts";
+import { parseNumber, withUsageExit } from "../run-command.ts";
 
 /** `chronik groups …`. */
 export function addGroupCommands(program: Command): void {
   const groups = withUsageExit(program.command("groups")).description(
     "List, describe, reset and delete consumer groups",
   );
-  const command = (words: string) => addClientOptions(withUsageExit(groups.command(words)));
-  command("list")
+  clientCommand(groups, "list")
     .description("List groups and their states")
     .option("--json", "Print one JSON object per line")
-    .action((flags: ListFlags) => run(async (output) => (await loadClientCommands()).listGroupsCommand(flags, output)));
-  command("describe")
+    .action(lazyAction("listGroupsCommand"));
+  clientCommand(groups, "describe")
     .argument("<group...>")
     .description("Show committed offsets, lag and members")
     .option("--json", "Print one JSON object per line")
-    .action((names: readonly string[], flags: DescribeFlags) =>
-      run(async (output) => (await loadClientCommands()).describeGroupsCommand(names, flags, output)),
-    );
-  command("reset")
+    .action(lazyAction("describeGroupsCommand"));
+  clientCommand(groups, "reset")
     .argument("<group>", "A group without active members")
     .description("Reset a group's offsets (dry run unless --yes is given)")
     .addOption(new Option("--to <position>", `Reset to ${OFFSET_SPECS}`).argParser(toOffsetSpec).makeOptionMandatory())
@@ -35,14 +31,10 @@ export function addGroupCommands(program: Command): void {
     .option("--partition <number>", "Reset only this partition of each topic", parseNumber)
     .option("--yes", "Apply the reset")
     .option("--json", "Print one JSON object per line")
-    .action((group: string, flags: ResetFlags) =>
-      run(async (output) => (await loadClientCommands()).resetGroup(group, flags, output)),
-    );
-  command("delete")
+    .action(lazyAction("resetGroup"));
+  clientCommand(groups, "delete")
     .argument("<group...>")
     .description("Delete empty groups and their offsets")
     .option("--json", "Print one JSON object per line")
-    .action((names: readonly string[], flags: DeleteFlags) =>
-      run(async (output) => (await loadClientCommands()).deleteGroupsCommand(names, flags, output)),
-    );
+    .action(lazyAction("deleteGroupsCommand"));
 }

@@ -1,4 +1,3 @@
-import type { OffsetSpec } from "@chronik/client";
 import {
   ClientError,
   commitOffsets,
@@ -7,27 +6,19 @@ import {
   findGroups,
   findPartitions,
   type GroupDescription,
-  type GroupState,
   keyOf,
+  type OffsetSpec,
   resolveOffsets,
-  type TopicPartition,
   unknownGroup,
   withRetries,
 } from "@chronik/client";
 import { deleteGroups, errorCodes } from "@chronik/kafka-protocol";
 import { Failures } from "../failures.ts";
 import { type Output, printOutcome } from "../output.ts";
-import { table } from "../table.ts";
-import { type ClusterFlags, withCluster } from "../with-cluster.ts";
+import { printTable, table } from "../table.ts";
+import { type CommandFlags, withCluster } from "../with-cluster.ts";
 
-export interface ListFlags extends ClusterFlags {
-  readonly json?: true;
-}
-
-export type DescribeFlags = ListFlags;
-export type DeleteFlags = ListFlags;
-
-export interface ResetFlags extends ListFlags {
+export interface ResetFlags extends CommandFlags {
   readonly to: OffsetSpec;
   readonly topic: readonly string[];
   readonly partition?: number;
@@ -35,49 +26,46 @@ export interface ResetFlags extends ListFlags {
 }
 
 /** `chronik groups list`. */
-export function listGroupsCommand(flags: ListFlags, output: Output): Promise<number> {
+export function listGroupsCommand(flags: CommandFlags, output: Output): Promise<number> {
   return withCluster(flags, async (cluster) => {
     const groups = (await findGroups(cluster)).map(({ groupId: group, groupState }) => {
       return { group, state: groupState || "-" };
     });
-    if (flags.json) for (const group of groups) output.json(group);
-    else
-      for (const line of table(
-        ["GROUP", "STATE"],
-        groups.map(({ group, state }) => [group, state]),
-      ))
-        output.line(line);
+    printTable(output, flags, groups, { GROUP: ({ group }) => group, STATE: ({ state }) => state });
     return 0;
   });
 }
 
 /** `chronik groups describe`. */
-export function describeGroupsCommand(names: readonly string[], flags: DescribeFlags, output: Output): Promise<number> {
+export function describeGroupsCommand(names: readonly string[], flags: CommandFlags, output: Output): Promise<number> {
   return withCluster(flags, async (cluster) => {
     for (const name of names) {
       const group = await describeGroup(cluster, name);
-      if (flags.json) output.json(group);
-      else for (const line of linesOf(group)) output.line(line);
+      printOutcome(output, flags, linesOf(group), group);
     }
     return 0;
   });
 }
 
 function linesOf({ group, state, members, partitions }: GroupDescription): string[] {
-  const rows = partitions.map(({ topic, partition, committed, end, lag, member }) => {
-    const owner = members.find((each) => each.member === member);
-    return [topic, partition, committed ?? "-", end ?? "-", lag ?? "-", owner ? `${owner.client} ${owner.host}` : "-"];
-  });
+  const clients = new Map<string | null, string>(members.map((each) => [each.member, `${each.client} ${each.host}`]));
   const lag = partitions.reduce((sum, each) => sum + (each.lag ?? 0), 0);
   return [
     `group ${group}: ${state}, ${members.length} members, lag ${lag}`,
-    ...table(["TOPIC", "PARTITION", "COMMITTED", "END", "LAG", "MEMBER"], rows),
+    ...table(partitions, {
+      TOPIC: ({ topic }) => topic,
+      PARTITION: ({ partition }) => partition,
+      COMMITTED: ({ committed }) => committed ?? "-",
+      END: ({ end }) => end ?? "-",
+      LAG: ({ lag }) => lag ?? "-",
+      MEMBER: ({ member }) => clients.get(member) ?? "-",
+    }),
     "",
   ];
 }
 
 /** `chronik groups delete`. */
-export function deleteGroupsCommand(names: readonly string[], flags: DeleteFlags, output: Output): Promise<number> {
+export function deleteGroupsCommand(names: readonly string[], flags: CommandFlags, output: Output): Promise<number> {
   return withCluster(flags, async (cluster) => {
     const failures = new Failures();
     for (const name of names) {
@@ -107,31 +95,23 @@ export function resetGroup(group: string, flags: ResetFlags, output: Output): Pr
     const before = new Map(committed.map((each) => [keyOf(each), each.offset]));
     const offsets = partitions.map((each) => ({ ...each, offset: targets.get(keyOf(each))! }));
     if (flags.yes) await withRetries(() => commitOffsets(cluster, { group, offsets }));
-    if (flags.json) {
-      for (const { topic, partition, offset: to } of offsets) {
-        const from = before.get(keyOf({ topic, partition })) ?? null;
-        output.json({ group, topic, partition, from, to, isChanged: flags.yes === true });
-      }
-      return 0;
-    }
-    for (const line of resetTable(offsets, before)) output.line(line);
-    if (!flags.yes) output.line("Dry run: nothing was changed. Add --yes to reset the offsets.");
+    const changes = offsets.map(({ topic, partition, offset: to }) => {
+      const from = before.get(keyOf({ topic, partition })) ?? null;
+      return { group, topic, partition, from, to, isChanged: flags.yes === true };
+    });
+    printTable(output, flags, changes, {
+      TOPIC: ({ topic }) => topic,
+      PARTITION: ({ partition }) => partition,
+      FROM: ({ from }) => from ?? "-",
+      TO: ({ to }) => to,
+    });
+    if (!flags.yes && !flags.json) output.line("Dry run: nothing was changed. Add --yes to reset the offsets.");
     return 0;
   });
 }
 
 /** Active members would overwrite the reset with their own positions. */
-function hasMembers(group: string, members: GroupState["members"]): ClientError {
+function hasMembers(group: string, members: GroupDescription["members"]): ClientError {
   const message = `group ${group} has active members (${members.length}); stop them before resetting its offsets`;
   return new ClientError("REFUSED", message);
-}
-
-function resetTable(
-  offsets: readonly (TopicPartition & { offset: number })[],
-  before: ReadonlyMap<string, number>,
-): string[] {
-  const rows = offsets.map(({ topic, partition, offset }) => {
-    return [topic, partition, before.get(keyOf({ topic, partition })) ?? "-", offset];
-  });
-  return table(["TOPIC", "PARTITION", "FROM", "TO"], rows);
 }

@@ -1,26 +1,13 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Cluster } from "@chronik/client";
-import { ClientError } from "@chronik/client";
+import { ClientError, type Cluster } from "@chronik/client";
 import { formatAddress, nodeClock } from "@chronik/common";
-import {
-  addRaftVoter,
-  errorCodes,
-  type RequestInputOf,
-  removeRaftVoter,
-  unregisterBroker,
-} from "@chronik/kafka-protocol";
+import { addRaftVoter, type RequestInputOf, removeRaftVoter, unregisterBroker } from "@chronik/kafka-protocol";
 import { type Output, printOutcome } from "../output.ts";
-import { table } from "../table.ts";
-import { type ClusterFlags, withCluster } from "../with-cluster.ts";
+import { printTable } from "../table.ts";
+import { type CommandFlags, withCluster } from "../with-cluster.ts";
 import { type Member, readMembers } from "./members.ts";
 
-export interface ListFlags extends ClusterFlags {
-  readonly json?: true;
-}
-
-export type DemoteFlags = ListFlags;
-
-export interface ChangeFlags extends ListFlags {
+export interface ChangeFlags extends CommandFlags {
   /** Seconds. */
   readonly timeout: number;
 }
@@ -30,11 +17,16 @@ const NAMED_MAX = 20;
 const POLL_MS = 200;
 
 /** `chronik member list`. */
-export function listMembers(flags: ListFlags, output: Output): Promise<number> {
+export function listMembers(flags: CommandFlags, output: Output): Promise<number> {
   return withCluster(flags, async (cluster) => {
-    const members = await readMembers(cluster);
-    if (flags.json) for (const member of members) output.json(member);
-    else for (const line of memberTable(members)) output.line(line);
+    printTable(output, flags, await readMembers(cluster), {
+      NODE: ({ nodeId }) => nodeId,
+      ROLE: ({ role }) => role,
+      STATE: ({ state }) => state,
+      ADDRESS: ({ address }) => (address === null ? "-" : formatAddress(address)),
+      PARTITIONS: ({ partitions }) => partitions.length,
+      BEHIND: ({ behind }) => behind,
+    });
     return 0;
   });
 }
@@ -53,16 +45,13 @@ export function promoteMember(nodeId: number, flags: ChangeFlags, output: Output
 }
 
 /** `chronik member demote`: a voter becomes a learner. */
-export function demoteMember(nodeId: number, flags: DemoteFlags, output: Output): Promise<number> {
+export function demoteMember(nodeId: number, flags: CommandFlags, output: Output): Promise<number> {
   return withCluster(flags, async (cluster) => {
     const { directoryId, role } = await findMember(cluster, nodeId);
     if (role === "learner")
       return succeed(output, flags, `node ${nodeId} is not a voter`, { nodeId, result: "unchanged" });
     await change(cluster, nodeId, removeRaftVoter, { clusterId: null, voterId: nodeId, voterDirectoryId: directoryId });
-    return succeed(output, flags, `node ${nodeId} is now a learner`, {
-      nodeId,
-      result: "demoted",
-    });
+    return succeed(output, flags, `node ${nodeId} is now a learner`, { nodeId, result: "demoted" });
   });
 }
 
@@ -102,16 +91,14 @@ async function change<Api extends typeof addRaftVoter | typeof removeRaftVoter |
 ): Promise<void> {
   for (const destination of [...via, "any"] as const) {
     try {
-      const { errorCode, errorMessage } = await cluster.request(destination, api, body);
-      if (errorCode !== errorCodes.NONE) throw cluster.responseError(api, `node ${nodeId}`, errorCode, errorMessage);
-      return;
+      return cluster.checkResponse(api, `node ${nodeId}`, await cluster.request(destination, api, body));
     } catch (error) {
       if (destination === "any" || (error as ClientError).code !== "UNREACHABLE") throw error;
     }
   }
 }
 
-function succeed(output: Output, flags: ListFlags, line: string, result: object): number {
+function succeed(output: Output, flags: CommandFlags, line: string, result: object): number {
   printOutcome(output, flags, line, result);
   return 0;
 }
@@ -157,13 +144,4 @@ async function until(
     printedLag = behind;
     await sleep(POLL_MS);
   }
-}
-
-const TITLES = ["NODE", "ROLE", "STATE", "ADDRESS", "PARTITIONS", "BEHIND"];
-
-function memberTable(members: readonly Member[]): string[] {
-  const rows = members.map(({ nodeId, role, state, address, partitions, behind }) => {
-    return [nodeId, role, state, address === null ? "-" : formatAddress(address), partitions.length, behind];
-  });
-  return table(TITLES, rows);
 }

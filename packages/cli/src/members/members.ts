@@ -1,5 +1,4 @@
-import type { RequestOptions } from "@chronik/client";
-import { ClientError, type Cluster, withRetries } from "@chronik/client";
+import { ClientError, type Cluster, type RequestOptions, withRetries } from "@chronik/client";
 import type { Address } from "@chronik/common";
 import { describeCluster, describeQuorum, errorCodes, type ResponseOf } from "@chronik/kafka-protocol";
 
@@ -47,14 +46,9 @@ export type Broker = ResponseOf<typeof describeCluster>["brokers"][number];
 export async function readQuorum(cluster: Cluster, options?: RequestOptions): Promise<Quorum> {
   const response = await cluster.request("any", describeQuorum, QUORUM, options);
   const quorum = response.topics[0]?.partitions[0];
-  const errorCode = response.errorCode || quorum?.errorCode;
-  if (errorCode)
-    throw cluster.responseError(
-      describeQuorum,
-      "the metadata quorum",
-      errorCode,
-      response.errorMessage || quorum?.errorMessage,
-    );
+  const errorCode = response.errorCode || quorum?.errorCode || errorCodes.NONE;
+  const errorMessage = response.errorMessage || quorum?.errorMessage || null;
+  cluster.checkResponse(describeQuorum, "the metadata quorum", { errorCode, errorMessage });
   if (quorum === undefined)
     throw new ClientError("REFUSED", "the DescribeQuorum response does not include the metadata quorum");
   return quorum;
@@ -63,8 +57,8 @@ export async function readQuorum(cluster: Cluster, options?: RequestOptions): Pr
 /** Returns all registered brokers, including fenced ones. */
 export async function readBrokers(cluster: Cluster): Promise<readonly Broker[]> {
   const described = await cluster.request("any", describeCluster, { includeFencedBrokers: true });
-  if (described.errorCode === errorCodes.NONE) return described.brokers;
-  throw cluster.responseError(describeCluster, "the nodes", described.errorCode, described.errorMessage);
+  cluster.checkResponse(describeCluster, "the nodes", described);
+  return described.brokers;
 }
 
 /**

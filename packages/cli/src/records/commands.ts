@@ -1,14 +1,12 @@
 import { OFFSET_SPECS } from "@chronik/client";
 import { type Command, Option } from "commander";
-import { loadClientCommands } from "../load-client-commands.ts";
-import { addClientOptions, collecting, parseCount, parsePair, toOffsetSpec } from "../options.ts";
-import { parseNumber, run, withUsageExit } from "../run-command.ts";
-import type { ConsumeFlags } from "./consume.ts";
-import type { ProduceFlags } from "./produce.ts";
+import { lazyAction } from "../load-client-commands.ts";
+import { clientCommand, collecting, parseCount, parsePair, toOffsetSpec } from "../options.ts";
+import { parseNumber } from "../run-command.ts";
 
 /** `chronik produce` and `chronik consume`. */
 export function addRecordCommands(program: Command): void {
-  addClientOptions(withUsageExit(program.command("produce")))
+  clientCommand(program, "produce")
     .description("Write each line of a file or standard input to a topic as a record")
     .argument("<topic>", "Topic name; created if missing and the cluster allows automatic creation")
     .argument("[file]", "Input file (default or -: standard input)")
@@ -27,10 +25,8 @@ export function addRecordCommands(program: Command): void {
         .default("none"),
     )
     .addHelpText("after", PRODUCE_HELP)
-    .action((topic: string, file: string | undefined, flags: ProduceFlags) =>
-      run(async () => (await loadClientCommands()).produce(topic, file, flags)),
-    );
-  addClientOptions(withUsageExit(program.command("consume")))
+    .action(lazyAction("produce"));
+  clientCommand(program, "consume")
     .description("Print the records of a topic and exit at the end of the log")
     .argument("<topic>")
     .option("-f, --follow", "Keep waiting for new records")
@@ -60,9 +56,7 @@ export function addRecordCommands(program: Command): void {
         .default("read_uncommitted"),
     )
     .addHelpText("after", CONSUME_HELP)
-    .action((topic: string, flags: ConsumeFlags) =>
-      run(async () => (await loadClientCommands()).consume(topic, flags)),
-    );
+    .action(lazyAction("consume"));
 }
 
 const PRODUCE_HELP = `

@@ -1,12 +1,14 @@
-import type { Cluster, IsolationLevel, OffsetSpec } from "@chronik/client";
 import {
   ClientError,
+  type Cluster,
   EARLIEST,
   findOffsets,
   findPartitions,
   GroupMember,
+  type IsolationLevel,
   keyOf,
   LATEST,
+  type OffsetSpec,
   PartitionReader,
   type PartitionReaderOptions,
   type Position,
@@ -197,8 +199,7 @@ class TopicConsumer {
     if (flags.partition === undefined) return partitions;
     const chosen = partitions.filter(({ partition }) => partition === flags.partition);
     if (chosen.length > 0) return chosen;
-    const message =
-      `topic ${topic} has no partition ${flags.partition}; its partitions are 0 ` + `to ${partitions.length - 1}`;
+    const message = `topic ${topic} has no partition ${flags.partition}; its partitions are 0 to ${partitions.length - 1}`;
     throw new ClientError("REFUSED", message);
   }
 

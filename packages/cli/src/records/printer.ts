@@ -1,5 +1,4 @@
-import type { ConsumedRecord } from "@chronik/client";
-import { keyOf } from "@chronik/client";
+import { type ConsumedRecord, keyOf } from "@chronik/client";
 import { escapeLine, escapeLines } from "@chronik/common";
 import type { NonBlockingOutput } from "./non-blocking-output.ts";
 import { recordToJson } from "./record-json.ts";

@@ -1,8 +1,7 @@
 import type { Command } from "commander";
-import { loadClientCommands } from "../load-client-commands.ts";
+import { lazyAction } from "../load-client-commands.ts";
 import { addClientOptions } from "../options.ts";
-import { parseNumber, run, withUsageExit } from "../run-command.ts";
-import type { StatusFlags } from "./status.ts";
+import { parseNumber, withUsageExit } from "../run-command.ts";
 
 /** `chronik status`. */
 export function addStatusCommand(program: Command): void {
@@ -17,7 +16,7 @@ export function addStatusCommand(program: Command): void {
     .option("--watch", "Refresh until Ctrl-C; in a pipe, print only changes")
     .option("--json", "Print one JSON object (with --watch, one per line)")
     .addHelpText("after", HELP)
-    .action((flags: StatusFlags) => run(async (output) => (await loadClientCommands()).showStatus(flags, output)));
+    .action(lazyAction("showStatus"));
   addClientOptions(command);
 }
 

@@ -17,15 +17,8 @@ export async function markControllers(cluster: Cluster, members: Members, quorum
   const broker = members.find(({ address }) => address !== null);
   const others = members.filter(({ state, role }) => state === "joining" && (role === "voter" || role === "leader"));
   if (broker === undefined || quorum === null || others.length === 0) return members;
-  const resource = {
-    resourceType: BROKER,
-    resourceName: String(broker.nodeId),
-    configurationKeys: ["process.roles"],
-  };
-  const { results } = await cluster.request(broker.nodeId, describeConfigs, {
-    resources: [resource],
-    includeSynonyms: false,
-  });
+  const resources = [{ resourceType: BROKER, resourceName: `${broker.nodeId}`, configurationKeys: ["process.roles"] }];
+  const { results } = await cluster.request(broker.nodeId, describeConfigs, { resources, includeSynonyms: false });
   if (results[0]?.configs[0]?.value !== "broker") return members;
   const lastFetchMs = new Map(quorum.currentVoters.map((each) => [each.replicaId, each.lastFetchTimestamp]));
   const nowMs = Math.max(...lastFetchMs.values());

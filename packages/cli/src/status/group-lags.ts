@@ -1,5 +1,13 @@
-import type { Cluster } from "@chronik/client";
-import { ClientError, groupsOn, keyOf, LATEST, offsetsOnLeader, type TopicPartition, within } from "@chronik/client";
+import {
+  ClientError,
+  type Cluster,
+  groupsOn,
+  keyOf,
+  LATEST,
+  offsetsOnLeader,
+  type TopicPartition,
+  within,
+} from "@chronik/client";
 import { groupBy } from "@chronik/common";
 import { offsetFetch } from "@chronik/kafka-protocol";
 import type { GroupLag } from "./cluster-status.ts";

@@ -1,7 +1,6 @@
-import type { Cluster } from "@chronik/client";
-import { ClientError, keyOf, within } from "@chronik/client";
+import { type Cluster, isRetriableError, keyOf, within } from "@chronik/client";
 import { groupBy } from "@chronik/common";
-import { describeLogDirs, errorCodes, type ResponseOf } from "@chronik/kafka-protocol";
+import { describeLogDirs, type ResponseOf } from "@chronik/kafka-protocol";
 import type { DiskStatus } from "./cluster-status.ts";
 import { isUnderReplicated, type ReplicatedPartition } from "./replicas.ts";
 
@@ -29,11 +28,10 @@ export async function readLogDirs(
   });
   try {
     const response = await within(TIMEOUT_MS, cluster.request(nodeId, describeLogDirs, { topics }));
-    if (response.errorCode !== errorCodes.NONE)
-      throw cluster.responseError(describeLogDirs, `node ${nodeId}`, response.errorCode);
+    cluster.checkResponse(describeLogDirs, `node ${nodeId}`, response);
     return { disk: diskOf(response.results), sizes: sizesOf(response.results) };
   } catch (error) {
-    if (error instanceof ClientError && error.code !== "REFUSED") return null;
+    if (isRetriableError(error)) return null;
     throw error;
   }
 }

@@ -1,5 +1,4 @@
-import type { Cluster } from "@chronik/client";
-import { keyOf, readMinInSync, type TopicPartition } from "@chronik/client";
+import { type Cluster, comparePartitions, keyOf, readMinInSync, type TopicPartition } from "@chronik/client";
 import type { MetadataResponse } from "@chronik/kafka-protocol";
 import type { PartitionsStatus } from "./cluster-status.ts";
 
@@ -20,7 +19,7 @@ export function partitionsOf({ topics }: MetadataResponse): ReplicatedPartition[
       return { topic: name!, isInternal, partition, leader: leaderId < 0 ? null : leaderId, replicas, inSync };
     }),
   );
-  return partitions.sort((a, b) => (a.topic === b.topic ? a.partition - b.partition : a.topic < b.topic ? -1 : 1));
+  return partitions.sort(comparePartitions);
 }
 
 /** Finds the offline and under-replicated partitions. Fetches `min.insync.replicas` only for affected topics. */

@@ -3,16 +3,15 @@ import { type Cluster, isRetriableError } from "@chronik/client";
 import { nodeClock } from "@chronik/common";
 import { withIsWell } from "../deprecated.ts";
 import { note, printsJson } from "../note.ts";
-import type { Output } from "../output.ts";
+import { type Output, printOutcome } from "../output.ts";
 import type { ExitStatus } from "../run-command.ts";
-import { type ClusterFlags, findCluster } from "../with-cluster.ts";
+import { type CommandFlags, findCluster } from "../with-cluster.ts";
 import type { ClusterStatus } from "./cluster-status.ts";
 import { readStatus, unreachable } from "./read-status.ts";
 import { formatLine, statusLines } from "./status-lines.ts";
 import { type Watcher, watch } from "./watch.ts";
 
-export interface StatusFlags extends ClusterFlags {
-  readonly json?: true;
+export interface StatusFlags extends CommandFlags {
   /** Seconds. */
   readonly wait?: number;
   readonly watch?: true;
@@ -30,8 +29,7 @@ export async function showStatus(flags: StatusFlags, output: Output, watcher?: W
   try {
     if (flags.watch) return await watch(() => readOrUnreachable(cluster), flags, output, watcher);
     const status = flags.wait === undefined ? await readNow(cluster) : await untilHealthy(cluster, flags.wait);
-    if (flags.json) output.json(withIsWell(status));
-    else for (const line of statusLines(status)) output.line(formatLine(line));
+    printOutcome(output, flags, statusLines(status).map(formatLine), withIsWell(status));
     return status.healthy ? 0 : 1;
   } finally {
     cluster.close();

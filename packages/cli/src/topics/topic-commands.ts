@@ -1,5 +1,4 @@
 import {
-  ClientError,
   type Cluster,
   findLeaders,
   findPartitions,
@@ -18,8 +17,8 @@ import {
 } from "@chronik/kafka-protocol";
 import { Failures } from "../failures.ts";
 import { type Output, printOutcome } from "../output.ts";
-import { table } from "../table.ts";
-import { type ClusterFlags, withCluster } from "../with-cluster.ts";
+import { printTable, table } from "../table.ts";
+import { type CommandFlags, withCluster } from "../with-cluster.ts";
 import { describeTopics, type TopicDescription } from "./topic-description.ts";
 
 /** A `name=value` argument. */
@@ -28,24 +27,18 @@ export interface Configuration {
   readonly value: string;
 }
 
-export interface DescribeFlags extends ClusterFlags {
-  readonly json?: true;
-}
-
-export interface ListFlags extends DescribeFlags {
+export interface ListFlags extends CommandFlags {
   readonly internal?: true;
 }
 
-export type DeleteFlags = DescribeFlags;
-
-export interface CreateFlags extends DescribeFlags {
+export interface CreateFlags extends CommandFlags {
   readonly partitions?: number;
   readonly replicationFactor?: number;
   readonly config: readonly Configuration[];
   readonly ifNotExists?: true;
 }
 
-export interface AlterFlags extends DescribeFlags {
+export interface AlterFlags extends CommandFlags {
   readonly partitions?: number;
   readonly config: readonly Configuration[];
   readonly deleteConfig: readonly string[];
@@ -67,36 +60,37 @@ export function listTopics(flags: ListFlags, output: Output): Promise<number> {
         return { topic: name!, partitions: partitions.length, replicas: partitions[0]?.replicaNodes.length ?? 0 };
       })
       .sort((a, b) => (a.topic < b.topic ? -1 : 1));
-    if (flags.json) for (const each of shown) output.json(each);
-    else {
-      const rows = shown.map(({ topic, partitions, replicas }) => [topic, partitions, replicas]);
-      for (const line of table(["TOPIC", "PARTITIONS", "REPLICAS"], rows)) output.line(line);
-    }
+    printTable(output, flags, shown, {
+      TOPIC: ({ topic }) => topic,
+      PARTITIONS: ({ partitions }) => partitions,
+      REPLICAS: ({ replicas }) => replicas,
+    });
     return 0;
   });
 }
 
 /** `chronik topics describe`. */
-export function describeTopicsCommand(names: readonly string[], flags: DescribeFlags, output: Output): Promise<number> {
+export function describeTopicsCommand(names: readonly string[], flags: CommandFlags, output: Output): Promise<number> {
   return withCluster(flags, async (cluster) => {
     for (const name of names) await findPartitions(cluster, name);
-    for (const topic of await describeTopics(cluster, names)) {
-      if (flags.json) output.json(topic);
-      else for (const line of linesOf(topic)) output.line(line);
-    }
+    for (const topic of await describeTopics(cluster, names)) printOutcome(output, flags, linesOf(topic), topic);
     return 0;
   });
 }
 
 function linesOf({ topic, configs, partitions }: TopicDescription): string[] {
   const own = configs.map(({ name, value }) => `${name}=${value}`);
-  const rows = partitions.map(({ partition, leader, replicas, inSync, start, end }) => {
-    return [partition, leader ?? "none", replicas.join(","), inSync.join(","), start ?? "-", end ?? "-"];
-  });
   return [
     `topic ${topic}: ${partitions.length} partitions`,
     `configuration overrides: ${own.join(", ") || "none"}`,
-    ...table(["PARTITION", "LEADER", "REPLICAS", "IN SYNC", "START", "END"], rows),
+    ...table(partitions, {
+      PARTITION: ({ partition }) => partition,
+      LEADER: ({ leader }) => leader ?? "none",
+      REPLICAS: ({ replicas }) => replicas.join(","),
+      "IN SYNC": ({ inSync }) => inSync.join(","),
+      START: ({ start }) => start ?? "-",
+      END: ({ end }) => end ?? "-",
+    }),
     "",
   ];
 }
@@ -111,17 +105,14 @@ export function createTopicsCommand(names: readonly string[], flags: CreateFlags
       assignments: [],
       configs: flags.config,
     }));
-    const response = await sendToController(cluster, (controller) =>
-      cluster.request(controller, createTopics, { topics, timeoutMs: RETRY_TIMEOUT_MS, validateOnly: false }),
-    );
+    const body = { topics, timeoutMs: RETRY_TIMEOUT_MS, validateOnly: false };
+    const response = await cluster.request(await cluster.controller(), createTopics, body);
     const failures = new Failures();
     for (const { name, errorCode, errorMessage } of response.topics) {
       const exists = errorCode === errorCodes.TOPIC_ALREADY_EXISTS;
       if (exists && flags.ifNotExists) {
-        printOutcome(output, flags, `topic ${name} already exists and was not changed`, {
-          topic: name,
-          result: "exists",
-        });
+        const text = `topic ${name} already exists and was not changed`;
+        printOutcome(output, flags, text, { topic: name, result: "exists" });
       } else if (errorCode !== errorCodes.NONE)
         failures.add(cluster.responseError(createTopics, `topic ${name}`, errorCode, errorMessage));
       else {
@@ -135,17 +126,11 @@ export function createTopicsCommand(names: readonly string[], flags: CreateFlags
 }
 
 /** `chronik topics delete`. */
-export function deleteTopicsCommand(names: readonly string[], flags: DeleteFlags, output: Output): Promise<number> {
+export function deleteTopicsCommand(names: readonly string[], flags: CommandFlags, output: Output): Promise<number> {
   return withCluster(flags, async (cluster) => {
-    const response = await sendToController(cluster, (controller) => {
-      // Version 6 and later can also identify topics by id.
-      return cluster.request(
-        controller,
-        deleteTopics,
-        { topicNames: names, timeoutMs: RETRY_TIMEOUT_MS },
-        { versionMax: 5 },
-      );
-    });
+    const body = { topicNames: names, timeoutMs: RETRY_TIMEOUT_MS };
+    // Version 6 and later can also identify topics by id.
+    const response = await cluster.request(await cluster.controller(), deleteTopics, body, { versionMax: 5 });
     const failures = new Failures();
     for (const { name, errorCode, errorMessage } of response.responses) {
       if (errorCode === errorCodes.NONE) {
@@ -173,9 +158,7 @@ export async function alterTopic(name: string, flags: AlterFlags, output: Output
     if (configs.length > 0) {
       const resources = [{ resourceType: TOPIC, resourceName: name, configs }];
       const { responses } = await cluster.request("any", incrementalAlterConfigs, { resources, validateOnly: false });
-      const { errorCode, errorMessage } = responses[0]!;
-      if (errorCode !== errorCodes.NONE)
-        throw cluster.responseError(incrementalAlterConfigs, `topic ${name}`, errorCode, errorMessage);
+      cluster.checkResponse(incrementalAlterConfigs, `topic ${name}`, responses[0]!);
       const names = configs.map((each) => each.name);
       const changed = { topic: name, result: "altered", configs: names };
       printOutcome(output, flags, `changed ${names.join(", ")} of topic ${name}`, changed);
@@ -190,22 +173,7 @@ export async function alterTopic(name: string, flags: AlterFlags, output: Output
 }
 
 async function addPartitions(cluster: Cluster, name: string, count: number): Promise<void> {
-  const topics = [{ name, count, assignments: null }];
-  const { results } = await sendToController(cluster, (controller) =>
-    cluster.request(controller, createPartitions, { topics, timeoutMs: RETRY_TIMEOUT_MS, validateOnly: false }),
-  );
-  const { errorCode, errorMessage } = results[0]!;
-  if (errorCode !== errorCodes.NONE)
-    throw cluster.responseError(createPartitions, `topic ${name}`, errorCode, errorMessage);
-}
-
-/** Older Kafka clusters accept these requests only on the controller. */
-async function sendToController<Response>(
-  cluster: Cluster,
-  send: (controller: number) => Promise<Response>,
-): Promise<Response> {
-  const { controllerId } = await cluster.describe([]);
-  if (controllerId < 0)
-    throw new ClientError("NOT_NOW", "the cluster has no controller: is a majority of the voters up?");
-  return send(controllerId);
+  const body = { topics: [{ name, count, assignments: null }], timeoutMs: RETRY_TIMEOUT_MS, validateOnly: false };
+  const { results } = await cluster.request(await cluster.controller(), createPartitions, body);
+  cluster.checkResponse(createPartitions, `topic ${name}`, results[0]!);
 }

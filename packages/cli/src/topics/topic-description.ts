@@ -1,6 +1,5 @@
-import type { Cluster } from "@chronik/client";
-import { EARLIEST, findOffsets, keyOf, LATEST } from "@chronik/client";
-import { describeConfigs, errorCodes } from "@chronik/kafka-protocol";
+import { type Cluster, EARLIEST, findOffsets, keyOf, LATEST } from "@chronik/client";
+import { describeConfigs } from "@chronik/kafka-protocol";
 
 export interface TopicDescription {
   readonly topic: string;
@@ -51,10 +50,8 @@ async function readConfigs(
   const resources = names.map((resourceName) => ({ resourceType: TOPIC, resourceName, configurationKeys: null }));
   const { results } = await cluster.request("any", describeConfigs, { resources, includeSynonyms: false });
   return new Map(
-    results.map(({ resourceName, errorCode, errorMessage, configs }) => {
-      if (errorCode !== errorCodes.NONE) {
-        throw cluster.responseError(describeConfigs, `topic ${resourceName}`, errorCode, errorMessage);
-      }
+    results.map(({ resourceName, configs, ...status }) => {
+      cluster.checkResponse(describeConfigs, `topic ${resourceName}`, status);
       const own = configs.filter(({ configSource }) => configSource === SET_FOR_TOPIC);
       return [resourceName, own.map(({ name, value }) => ({ name, value }))];
     }),

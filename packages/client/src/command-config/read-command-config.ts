@@ -1,6 +1,5 @@
 import { nearestName } from "@chronik/broker";
-import type { Setting } from "@chronik/common";
-import { type Address, parseServer, readPropertiesFile, UsageError } from "@chronik/common";
+import { type Address, parseServer, readPropertiesFile, type Setting, UsageError } from "@chronik/common";
 import { type ClientSettings, PLAINTEXT } from "../client-settings.ts";
 import { KNOWN_PROPERTIES, UNSUPPORTED_PROPERTIES } from "./known-properties.ts";
 import { Properties } from "./properties.ts";

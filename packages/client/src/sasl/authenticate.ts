@@ -7,7 +7,7 @@ import {
   saslHandshake,
 } from "@chronik/kafka-protocol";
 import { ClientError } from "../client-error.ts";
-import { FILE } from "../tls-failure.ts";
+import { FILE } from "../connection/tls-failure.ts";
 import type { SaslClient } from "./exchange.ts";
 
 /** A connection that carries no other requests during authentication. */

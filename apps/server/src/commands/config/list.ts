@@ -1,7 +1,6 @@
 import { statSync } from "node:fs";
 import { NODE_CONFIG_SYNONYMS, nearestName } from "@chronik/broker";
-import type { Output } from "@chronik/cli";
-import { table } from "@chronik/cli";
+import { type Columns, type Output, printTable } from "@chronik/cli";
 import { UsageError, visible } from "@chronik/common";
 import { loadConfig } from "../../config/load.ts";
 import { configSourcesOf, type StartFlags } from "../flags.ts";
@@ -12,7 +11,13 @@ export interface ListFlags extends StartFlags {
   readonly json?: true;
 }
 
-const TITLES = ["NAME", "VALUE", "DEFAULT", "UNIT", "SOURCE"];
+const COLUMNS: Columns<ListedSetting> = {
+  NAME: ({ name }) => name,
+  VALUE: ({ value, source, isSecret }) => (isSecret && source !== "default" ? "(hidden)" : shownValue(value)),
+  DEFAULT: (setting) => shownValue(setting.default),
+  UNIT: ({ unit }) => unit ?? "-",
+  SOURCE: ({ source, hasEffect }) => (hasEffect ? source : `${source}, no effect`),
+};
 
 /**
  * `chronik config list`.
@@ -26,8 +31,7 @@ export function listConfig(words: readonly string[], flags: ListFlags, output: O
   const all = listSettings(loadConfig(configSourcesOf({ ...flags, ...(config !== undefined && { config }) })));
   const named = withNames(all, hasFile ? others : words);
   const shown = flags.changed ? named.filter(({ isChanged }) => isChanged) : named;
-  if (flags.json) for (const setting of shown) output.json(setting);
-  else for (const line of table(TITLES, shown.map(rowOf))) output.line(line);
+  printTable(output, flags, shown, COLUMNS);
   return 0;
 }
 
@@ -48,11 +52,6 @@ function withNames(settings: readonly ListedSetting[], words: readonly string[])
     throw new UsageError(`${visible(part)} matches no setting, and there is no such file${advice}`);
   }
   return settings.filter(({ name }) => parts.some((part) => name.includes(part)));
-}
-
-function rowOf({ name, value, default: standard, unit, source, isSecret, hasEffect }: ListedSetting): string[] {
-  const shown = isSecret && source !== "default" ? "(hidden)" : shownValue(value);
-  return [name, shown, shownValue(standard), unit ?? "-", hasEffect ? source : `${source}, no effect`];
 }
 
 function shownValue(value: string | null): string {

@@ -1,7 +1,7 @@
 import { basename } from "node:path";
 import { kafkaBatchFraming } from "@chronik/broker";
 import type { Output } from "@chronik/cli";
-import { inspectJournal, inspectWal, type JournalFrameReport, type JournalReport } from "@chronik/wal";
+import { inspectJournal, inspectWal, type JournalFrameReport, type JournalReport, type StoredWal } from "@chronik/wal";
 import { nodeDisk } from "../../adapters/node-disk.ts";
 import { withDeprecatedFields } from "../../deprecated.ts";
 import { findJournals, type JournalLocation, type JournalRole } from "./directories.ts";
@@ -87,21 +87,11 @@ function dumpJson(journal: JournalLocation, { from = 0 }: JournalDumpFlags, outp
   for (const file of report.files) output.json({ kind: "file", ...file });
   const { end, damage, groups, frames, lastSequence } = report;
   const corruption = damage && { file: damage.file, position: damage.position, reason: damage.reason };
-  output.json(
-    withDeprecatedFields({
-      kind: "end",
-      directory,
-      groups,
-      frames,
-      lastSequence,
-      end,
-      corruption,
-    }),
-  );
+  output.json(withDeprecatedFields({ kind: "end", directory, groups, frames, lastSequence, end, corruption }));
   return report;
 }
 
 /** Reads the checkpoint, if any, which maps frames to partition logs. */
-function storedWal({ role, dataDir }: JournalLocation) {
+export function storedWal({ role, dataDir }: JournalLocation): StoredWal | null {
   return role === "partitions" && dataDir !== null ? inspectWal(nodeDisk, dataDir, kafkaBatchFraming) : null;
 }

@@ -1,10 +1,9 @@
-import { kafkaBatchFraming } from "@chronik/broker";
 import type { Output } from "@chronik/cli";
-import { inspectJournal, inspectWal, type JournalReport } from "@chronik/wal";
+import { inspectJournal, type JournalReport } from "@chronik/wal";
 import { nodeDisk } from "../../adapters/node-disk.ts";
 import { withDeprecatedFields } from "../../deprecated.ts";
 import { findJournals, type JournalLocation } from "./directories.ts";
-import { type JournalDumpFlags, roleOf } from "./journal-dump.ts";
+import { type JournalDumpFlags, roleOf, storedWal } from "./journal-dump.ts";
 import { endText } from "./journal-end.ts";
 import { frameMeanings } from "./journal-text.ts";
 import { scanUntilStable } from "./scan-until-stable.ts";
@@ -47,8 +46,9 @@ export async function verifyJournals(
   return isCorrupt ? 1 : 0;
 }
 
-function verify({ role, directory, dataDir }: JournalLocation): Verification {
-  const wal = role === "partitions" && dataDir !== null ? inspectWal(nodeDisk, dataDir, kafkaBatchFraming) : null;
+function verify(journal: JournalLocation): Verification {
+  const { role, directory } = journal;
+  const wal = storedWal(journal);
   const scan = (from?: number): Verification => {
     const meaningOf = frameMeanings(role, wal);
     const unreadable: string[] = [];
@@ -92,15 +92,6 @@ function printJson(
   const { groups, frames, lastSequence, end, damage } = report;
   const location = (of: JournalReport["damage"]) => of && { file: of.file, position: of.position, reason: of.reason };
   const counts = { groups, frames, lastSequence, end };
-  output.json(
-    withDeprecatedFields({
-      kind: "journal",
-      directory,
-      role,
-      ...counts,
-      corruption: location(damage),
-      obsoleteCorruption: location(obsoleteCorruption),
-      unreadable,
-    }),
-  );
+  const findings = { corruption: location(damage), obsoleteCorruption: location(obsoleteCorruption), unreadable };
+  output.json(withDeprecatedFields({ kind: "journal", directory, role, ...counts, ...findings }));
 }

@@ -99,20 +99,11 @@ function jsonPrinter(flags: LogDumpFlags, output: Output): LogPrinter {
 
 function printLogHeader({ name, directory, stored }: LogLocation, { json }: LogDumpFlags, output: Output): void {
   if (json) {
-    if (!stored) return output.json(withDeprecatedFields({ kind: "log", partition: name, directory }));
+    const header = withDeprecatedFields({ kind: "log", partition: name, directory });
+    if (!stored) return output.json(header);
     const { topicId, logStartOffset, logEndOffset, vouched, fault } = stored;
     const offsets = { logStartOffset, logEndOffset, checkpointedEndOffset: vouched.endOffset };
-    return output.json(
-      withDeprecatedFields({
-        kind: "log",
-        partition: name,
-        directory,
-        topicId,
-        ...offsets,
-        epochs: vouched.epochs,
-        fault,
-      }),
-    );
+    return output.json({ ...header, topicId, ...offsets, epochs: vouched.epochs, fault });
   }
   output.line(`Partition ${name} (${directory})`);
   if (!stored) return output.line("No checkpoint describes this log; showing only its files");

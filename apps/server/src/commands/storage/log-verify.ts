@@ -84,16 +84,8 @@ function printText({ log, report, findings }: Verified, output: Output): void {
 
 function printJson({ log, report, findings }: Verified, output: Output): void {
   const { name, directory, stored } = log;
-  output.json(
-    withDeprecatedFields({
-      kind: "log",
-      partition: name,
-      directory,
-      ...report,
-      fault: stored?.fault ?? null,
-      findings,
-    }),
-  );
+  const fault = stored?.fault ?? null;
+  output.json(withDeprecatedFields({ kind: "log", partition: name, directory, ...report, fault, findings }));
 }
 
 function summary({ wal }: LogLocations, logs: readonly Verified[]): string {

@@ -1,5 +1,4 @@
-import type { Address, LogLevel } from "@chronik/common";
-import { readPropertiesFile, ServerError } from "@chronik/common";
+import { type Address, type LogLevel, readPropertiesFile, ServerError } from "@chronik/common";
 import type { LogFormat } from "../../adapters/logging.ts";
 import { probeAddress } from "../../adapters/tcp-servers.ts";
 import { declaredListeners } from "../../config/declared-listeners.ts";

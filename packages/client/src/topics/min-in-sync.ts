@@ -1,5 +1,5 @@
 import { describeConfigs } from "@chronik/kafka-protocol";
-import type { Cluster } from "./cluster.ts";
+import type { Cluster } from "../cluster.ts";
 
 const TOPIC = 2;
 const MIN_IN_SYNC = "min.insync.replicas";

@@ -7,10 +7,10 @@ import {
   produce,
   type RecordHeader,
 } from "@chronik/kafka-protocol";
-import { ClientError } from "./client-error.ts";
-import { type Cluster, withRetries } from "./cluster.ts";
+import { ClientError } from "../client-error.ts";
+import { type Cluster, withRetries } from "../cluster.ts";
+import { findLeaders, findPartitions, type TopicPartition } from "../topics/partitions.ts";
 import { partitionOf } from "./partitioner.ts";
-import { findLeaders, findPartitions, type TopicPartition } from "./partitions.ts";
 
 export interface ProducedRecord {
   readonly key: Uint8Array | null;
@@ -87,9 +87,7 @@ export class Producer {
         transactionalId: null,
         transactionTimeoutMs: REQUEST_TIMEOUT_MS,
       });
-      if (response.errorCode !== errorCodes.NONE) {
-        throw cluster.responseError(initProducerId, "cannot get a producer id", response.errorCode);
-      }
+      cluster.checkResponse(initProducerId, "cannot get a producer id", response);
       return response;
     });
     const compress = await compressorFor({ codec: compression, level: compression === "gzip" ? -1 : 3 });

@@ -1,18 +1,13 @@
 import { groupBy } from "@chronik/common";
-import { createTopics, errorCodes, listOffsets, metadata } from "@chronik/kafka-protocol";
-import { ClientError } from "./client-error.ts";
-import { type Cluster, isRetriableError, withRetries } from "./cluster.ts";
-import { ISOLATION, type IsolationLevel } from "./isolation.ts";
+import { createTopics, errorCodes, metadata } from "@chronik/kafka-protocol";
+import { ClientError } from "../client-error.ts";
+import { type Cluster, isRetriableError, withRetries } from "../cluster.ts";
 
 /** One partition of a topic. */
 export interface TopicPartition {
   readonly topic: string;
   readonly partition: number;
 }
-
-/** Special timestamps for {@link findOffsets}: the start and the end of the log. */
-export const EARLIEST = -2;
-export const LATEST = -1;
 
 /** How long to wait for the metadata of a topic that was just created, perhaps by the same script. */
 const NEW_TOPIC_MS = 500;
@@ -21,6 +16,12 @@ const CREATION_MS = 5000;
 
 export function keyOf({ topic, partition }: TopicPartition): string {
   return `${topic}-${partition}`;
+}
+
+/** Orders partitions by topic and number. */
+export function comparePartitions(a: TopicPartition, b: TopicPartition): number {
+  if (a.topic === b.topic) return a.partition - b.partition;
+  return a.topic < b.topic ? -1 : 1;
 }
 
 /**
@@ -38,7 +39,7 @@ export async function findPartitions(cluster: Cluster, topic: string, creating =
   const timeoutMs = creating ? CREATION_MS : NEW_TOPIC_MS;
   try {
     const found = await withRetries(lookUp, { timeoutMs, isRetriable: isUnknownTopic });
-    return found.sort((a, b) => a.partition - b.partition);
+    return found.sort(comparePartitions);
   } catch (error) {
     throw isUnknownTopic(error) ? unknownTopic(topic) : error;
   }
@@ -92,77 +93,4 @@ export async function findLeaders<Partition extends TopicPartition>(
     if (leader >= 0) return leader;
     throw new ClientError("NOT_NOW", `${keyOf(partition)} has no leader: is a node down?`);
   });
-}
-
-/**
- * Looks up an offset for each partition, keyed by {@link keyOf}.
- *
- * @param timestamp {@link EARLIEST}, {@link LATEST}, or a time in milliseconds to find the first record at or after
- * that time (−1 if none).
- */
-export function findOffsets(
-  cluster: Cluster,
-  partitions: readonly TopicPartition[],
-  timestamp: number,
-  isolation: IsolationLevel = "read_uncommitted",
-): Promise<Map<string, number>> {
-  const attempt = async () => {
-    const leaders = await findLeaders(cluster, partitions);
-    const found = await Promise.all(
-      [...leaders].map(([leader, led]) => offsetsOnLeader(cluster, leader, led, { timestamp, isolation })),
-    );
-    return new Map(found.flat());
-  };
-  return withRetries(attempt);
-}
-
-/**
- * Looks up offsets on one leader.
- *
- * @throws ClientError if it no longer leads one of the partitions.
- */
-export async function offsetsOnLeader(
-  cluster: Cluster,
-  leader: number,
-  led: readonly TopicPartition[],
-  query: OffsetQuery,
-): Promise<(readonly [string, number])[]> {
-  const found = await requestOffsets(cluster, leader, led, query);
-  return found.map(({ errorCode, offset, ...topicPartition }) => {
-    if (errorCode !== errorCodes.NONE) throw cluster.responseError(listOffsets, topicPartition, errorCode);
-    return [keyOf(topicPartition), offset] as const;
-  });
-}
-
-export interface OffsetQuery {
-  /** As for {@link findOffsets}. */
-  readonly timestamp: number;
-  readonly isolation: IsolationLevel;
-}
-
-/** The ListOffsets result for one partition. */
-export interface OffsetResult extends TopicPartition {
-  readonly errorCode: number;
-  /** −1 if there is none. */
-  readonly offset: number;
-  readonly timestamp: number;
-}
-
-export async function requestOffsets(
-  cluster: Cluster,
-  leader: number,
-  partitions: readonly TopicPartition[],
-  { timestamp, isolation }: OffsetQuery,
-): Promise<OffsetResult[]> {
-  const topics = [...groupBy(partitions, ({ topic }) => topic)].map(([name, own]) => ({
-    name,
-    partitions: own.map(({ partition }) => ({ partitionIndex: partition, timestamp })),
-  }));
-  const body = { replicaId: -1, isolationLevel: ISOLATION[isolation], topics };
-  const response = await cluster.request(leader, listOffsets, body, { versionMax: 9 });
-  return response.topics.flatMap(({ name: topic, partitions: found }) =>
-    found.map(({ partitionIndex: partition, errorCode, offset, timestamp: time }) => {
-      return { topic, partition, errorCode, offset, timestamp: time };
-    }),
-  );
 }

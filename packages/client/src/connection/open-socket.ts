@@ -2,8 +2,8 @@ import { once } from "node:events";
 import { connect as connectPlain, isIP, type Socket } from "node:net";
 import { connect as connectTls } from "node:tls";
 import { type Address, formatAddress, systemErrorCode } from "@chronik/common";
-import { ClientError } from "./client-error.ts";
-import type { TlsSettings } from "./client-settings.ts";
+import { ClientError } from "../client-error.ts";
+import type { TlsSettings } from "../client-settings.ts";
 import { tlsFailure } from "./tls-failure.ts";
 
 /**

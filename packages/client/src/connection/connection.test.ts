@@ -13,10 +13,10 @@ import {
 } from "@chronik/kafka-protocol";
 import { STORES } from "@chronik/security/testing";
 import { afterEach, describe, expect, it } from "vitest";
-import { type ClientSettings, PLAINTEXT } from "./client-settings.ts";
-import { Cluster } from "./cluster.ts";
+import { type ClientSettings, PLAINTEXT } from "../client-settings.ts";
+import { Cluster } from "../cluster.ts";
+import { plain } from "../sasl/plain.ts";
 import { FrameReader } from "./frame-reader.ts";
-import { plain } from "./sasl/plain.ts";
 
 const pem = (name: string) => readFileSync(`${STORES}${name}`, "utf8");
 /** Its certificate is for localhost. */

@@ -1,8 +1,9 @@
 import { consumerGroupDescribe, describeGroups, errorCodes } from "@chronik/kafka-protocol";
-import { ClientError } from "./client-error.ts";
-import { type Cluster, withRetries } from "./cluster.ts";
+import { ClientError } from "../client-error.ts";
+import { type Cluster, withRetries } from "../cluster.ts";
+import { findOffsets, LATEST } from "../topics/offsets.ts";
+import { comparePartitions, keyOf, type TopicPartition } from "../topics/partitions.ts";
 import { type CommittedOffset, committedOn } from "./group-offsets.ts";
-import { findOffsets, keyOf, LATEST, type TopicPartition } from "./partitions.ts";
 import { decodeAssignment } from "./range-assignor.ts";
 
 export interface GroupMemberDescription {
@@ -46,7 +47,7 @@ export async function describeGroup(cluster: Cluster, group: string): Promise<Gr
     const lag = offset === null || end === null ? null : Math.max(end - offset, 0);
     return { ...topicPartition, committed: offset, end, lag, member: owners.get(key) ?? null };
   });
-  partitions.sort((a, b) => (a.topic === b.topic ? a.partition - b.partition : a.topic < b.topic ? -1 : 1));
+  partitions.sort(comparePartitions);
   return { group, state, members, partitions };
 }
 
@@ -99,8 +100,7 @@ export function findGroup(cluster: Cluster, group: string): Promise<GroupState> 
 
 async function readMembers(cluster: Cluster, coordinator: number, group: string): Promise<Members> {
   const found = (await cluster.request(coordinator, describeGroups, { groups: [group] }, { versionMax: 5 })).groups[0]!;
-  if (found.errorCode !== errorCodes.NONE)
-    throw cluster.responseError(describeGroups, `group ${group}`, found.errorCode);
+  cluster.checkResponse(describeGroups, `group ${group}`, found);
   if (found.groupState === DEAD)
     return (
       (await readConsumerProtocolMembers(cluster, coordinator, group)) ?? { type: "classic", state: DEAD, members: [] }

@@ -9,11 +9,11 @@ import {
   type RequestInputOf,
   type ResponseOf,
 } from "@chronik/kafka-protocol";
-import { ClientError } from "./client-error.ts";
-import type { ClientSettings } from "./client-settings.ts";
+import { ClientError } from "../client-error.ts";
+import type { ClientSettings } from "../client-settings.ts";
+import { authenticate } from "../sasl/authenticate.ts";
 import { FrameReader } from "./frame-reader.ts";
 import { openSocket } from "./open-socket.ts";
-import { authenticate } from "./sasl/authenticate.ts";
 import { FILE, isTlsRecord, tlsFailure } from "./tls-failure.ts";
 
 const CONNECT_MS_MAX = 10_000;

@@ -10,10 +10,11 @@ import {
   isControlBatch,
   readBatches,
 } from "@chronik/kafka-protocol";
+import { type Cluster, isRetriableError, RETRY_TIMEOUT_MS } from "../cluster.ts";
+import { ISOLATION, type IsolationLevel } from "../topics/isolation.ts";
+import { EARLIEST, findOffsets } from "../topics/offsets.ts";
+import { findLeaders, keyOf, type TopicPartition } from "../topics/partitions.ts";
 import { AbortedTransactions } from "./aborted-transactions.ts";
-import { type Cluster, isRetriableError, RETRY_TIMEOUT_MS } from "./cluster.ts";
-import { ISOLATION, type IsolationLevel } from "./isolation.ts";
-import { EARLIEST, findLeaders, findOffsets, keyOf, type TopicPartition } from "./partitions.ts";
 
 /** A record and where it was read. */
 export interface ConsumedRecord extends DecodedRecord, TopicPartition {}

@@ -1,6 +1,6 @@
 import { array, assert, constantFrom, nat, property, record, uniqueArray } from "fast-check";
 import { expect, it } from "vitest";
-import { keyOf } from "./partitions.ts";
+import { keyOf } from "../topics/partitions.ts";
 import { assignRanges, decodeAssignment, encodeSubscription, subscribedTopics } from "./range-assignor.ts";
 
 const member = (memberId: string, ...topics: string[]) => ({ memberId, metadata: encodeSubscription(topics) });

@@ -1,7 +1,7 @@
 import { groupBy } from "@chronik/common";
 import { errorCodes, offsetCommit, offsetFetch } from "@chronik/kafka-protocol";
-import { type Cluster, withRetries } from "./cluster.ts";
-import type { TopicPartition } from "./partitions.ts";
+import { type Cluster, withRetries } from "../cluster.ts";
+import type { TopicPartition } from "../topics/partitions.ts";
 
 export interface CommittedOffset extends TopicPartition {
   readonly offset: number;
@@ -34,8 +34,7 @@ export async function committedOn(
     });
   // Version 8 and later batch several groups.
   const response = await cluster.request(coordinator, offsetFetch, { groupId: group, topics }, { versionMax: 7 });
-  if (response.errorCode !== errorCodes.NONE)
-    throw cluster.responseError(offsetFetch, `group ${group}`, response.errorCode);
+  cluster.checkResponse(offsetFetch, `group ${group}`, response);
   return response.topics.flatMap(({ name, partitions: found }) =>
     found.flatMap(({ partitionIndex, committedOffset, errorCode }) => {
       const topicPartition = { topic: name, partition: partitionIndex };

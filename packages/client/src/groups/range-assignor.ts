@@ -1,5 +1,5 @@
 import { consumerProtocolAssignment, consumerProtocolSubscription } from "@chronik/kafka-protocol";
-import type { TopicPartition } from "./partitions.ts";
+import type { TopicPartition } from "../topics/partitions.ts";
 
 /** Protocol name of the range assignor, which all common clients support. */
 export const RANGE = "range";

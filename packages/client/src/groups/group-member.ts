@@ -8,10 +8,10 @@ import {
   leaveGroup,
   syncGroup,
 } from "@chronik/kafka-protocol";
-import { ClientError, responseError } from "./client-error.ts";
-import { type Cluster, isRetriableError, withRetries } from "./cluster.ts";
+import { ClientError, responseError } from "../client-error.ts";
+import { type Cluster, isRetriableError, withRetries } from "../cluster.ts";
+import type { TopicPartition } from "../topics/partitions.ts";
 import { commitOffsets } from "./group-offsets.ts";
-import type { TopicPartition } from "./partitions.ts";
 import { assignRanges, decodeAssignment, encodeSubscription, RANGE, subscribedTopics } from "./range-assignor.ts";
 
 /** Session timeout: without a heartbeat for this long, the member's partitions are reassigned. */

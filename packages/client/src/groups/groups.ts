@@ -1,5 +1,5 @@
 import { errorCodes, listGroups, type ResponseOf } from "@chronik/kafka-protocol";
-import { type Cluster, withRetries } from "./cluster.ts";
+import { type Cluster, withRetries } from "../cluster.ts";
 
 export type ListedGroup = ResponseOf<typeof listGroups>["groups"][number];
 

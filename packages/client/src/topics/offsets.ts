@@ -1,0 +1,102 @@
+import { groupBy } from "@chronik/common";
+import { errorCodes, listOffsets } from "@chronik/kafka-protocol";
+import { type Cluster, withRetries } from "../cluster.ts";
+import { ISOLATION, type IsolationLevel } from "./isolation.ts";
+import type { OffsetSpec } from "./offset-spec.ts";
+import { findLeaders, keyOf, type TopicPartition } from "./partitions.ts";
+
+/** Special timestamps for {@link findOffsets}: the start and the end of the log. */
+export const EARLIEST = -2;
+export const LATEST = -1;
+
+/**
+ * Looks up an offset for each partition, keyed by {@link keyOf}.
+ *
+ * @param timestamp {@link EARLIEST}, {@link LATEST}, or a time in milliseconds to find the first record at or after
+ * that time (−1 if none).
+ */
+export function findOffsets(
+  cluster: Cluster,
+  partitions: readonly TopicPartition[],
+  timestamp: number,
+  isolation: IsolationLevel = "read_uncommitted",
+): Promise<Map<string, number>> {
+  const attempt = async () => {
+    const leaders = await findLeaders(cluster, partitions);
+    const found = await Promise.all(
+      [...leaders].map(([leader, led]) => offsetsOnLeader(cluster, leader, led, { timestamp, isolation })),
+    );
+    return new Map(found.flat());
+  };
+  return withRetries(attempt);
+}
+
+/**
+ * Looks up offsets on one leader.
+ *
+ * @throws ClientError if it no longer leads one of the partitions.
+ */
+export async function offsetsOnLeader(
+  cluster: Cluster,
+  leader: number,
+  led: readonly TopicPartition[],
+  query: OffsetQuery,
+): Promise<(readonly [string, number])[]> {
+  const found = await requestOffsets(cluster, leader, led, query);
+  return found.map(({ errorCode, offset, ...topicPartition }) => {
+    if (errorCode !== errorCodes.NONE) throw cluster.responseError(listOffsets, topicPartition, errorCode);
+    return [keyOf(topicPartition), offset] as const;
+  });
+}
+
+export interface OffsetQuery {
+  /** As for {@link findOffsets}. */
+  readonly timestamp: number;
+  readonly isolation: IsolationLevel;
+}
+
+/** The ListOffsets result for one partition. */
+export interface OffsetResult extends TopicPartition {
+  readonly errorCode: number;
+  /** −1 if there is none. */
+  readonly offset: number;
+  readonly timestamp: number;
+}
+
+export async function requestOffsets(
+  cluster: Cluster,
+  leader: number,
+  partitions: readonly TopicPartition[],
+  { timestamp, isolation }: OffsetQuery,
+): Promise<OffsetResult[]> {
+  const topics = [...groupBy(partitions, ({ topic }) => topic)].map(([name, own]) => ({
+    name,
+    partitions: own.map(({ partition }) => ({ partitionIndex: partition, timestamp })),
+  }));
+  const body = { replicaId: -1, isolationLevel: ISOLATION[isolation], topics };
+  const response = await cluster.request(leader, listOffsets, body, { versionMax: 9 });
+  return response.topics.flatMap(({ name: topic, partitions: found }) =>
+    found.map(({ partitionIndex: partition, errorCode, offset, timestamp: time }) => {
+      return { topic, partition, errorCode, offset, timestamp: time };
+    }),
+  );
+}
+
+/** Resolves an offset specification for each partition, keyed by `keyOf` and clamped to the log's range. */
+export async function resolveOffsets(
+  cluster: Cluster,
+  partitions: readonly TopicPartition[],
+  spec: OffsetSpec,
+): Promise<Map<string, number>> {
+  if (spec.kind === "start") return findOffsets(cluster, partitions, EARLIEST);
+  const ends = await findOffsets(cluster, partitions, LATEST);
+  if (spec.kind === "end") return ends;
+  if (spec.kind === "time") {
+    const found = await findOffsets(cluster, partitions, spec.timestamp);
+    return new Map([...found].map(([key, offset]) => [key, offset < 0 ? ends.get(key)! : offset]));
+  }
+  const starts = await findOffsets(cluster, partitions, EARLIEST);
+  return new Map(
+    partitions.map(keyOf).map((key) => [key, Math.min(Math.max(spec.offset, starts.get(key)!), ends.get(key)!)]),
+  );
+}
