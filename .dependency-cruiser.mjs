@@ -1,8 +1,8 @@
 /**
- * The import rules of docs/internals/architecture.md. `scripts/architecture.mjs` runs them, and checks that modules
- * were actually read and that injected violations are detected.
+ * The import rules of docs/internals/architecture.md. `tools/checks/architecture.mjs` runs them, and checks that
+ * modules were actually read and that injected violations are detected.
  */
-const nonProduction = "\\.(test|bench)\\.ts$|/testing/|/fuzz/|/bench/|/test/|/tla/|/real-disk/|\\.config\\.ts$";
+const nonProduction = "\\.test\\.ts$|/testing/|/test/|\\.config\\.ts$";
 
 /** Restricts a package to importing itself and the listed workspace packages. */
 function boundary(directory, mayImport) {
@@ -174,6 +174,13 @@ export default {
       },
       to: { path: "^(node:)?(net|tls)$" },
     },
+    {
+      name: "packages-without-tools",
+      comment: "tools may import packages, but not the reverse, not even in tests",
+      severity: "error",
+      from: { path: "^(packages|apps)/" },
+      to: { path: "^tools/" },
+    },
     { name: "no-cycles", severity: "error", from: {}, to: { circular: true } },
     {
       name: "resolvable",
@@ -186,7 +193,7 @@ export default {
       name: "production-without-tests",
       severity: "error",
       from: { path: "^(packages|apps)/[^/]+/src/", pathNot: nonProduction },
-      to: { path: "\\.(test|bench)\\.ts$|/(fuzz|bench|real-disk)/" },
+      to: { path: "\\.test\\.ts$" },
     },
   ],
   options: {

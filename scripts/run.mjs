@@ -18,6 +18,8 @@ const checks = {
   fuzz: "Send a node unusual and malformed requests for every API version",
   clients: "Test third-party Kafka clients and tools against a cluster",
   console: "Test the console in Chromium, including keyboard use and small screens",
+  examples: "Run the examples, the guides and the files in deploy/ (needs Maven)",
+  size: "Check the bundle size of raft-core against its limit",
   tests: "Run the long tests in full, including real clusters that lose disks, grow and upgrade",
 };
 

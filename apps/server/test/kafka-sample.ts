@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { brotliDecompressSync } from "node:zlib";
 
-/** Written by Apache Kafka 4.4: `npm run clients -- import --sample <this file>`. */
+/** Written by Apache Kafka 4.4: `npm run verify clients -- import --sample <this file>`. */
 const SAMPLE = fileURLToPath(new URL("kafka-data-dir.json.br", import.meta.url));
 
 /** A writable copy of the data directory of a stopped Kafka broker, inside a scratch directory. */

@@ -16,12 +16,12 @@ function problemsOf(page: Page): string[] {
   return [...brokenLinks(page, ROOT), ...commands.unknownOn(page), ...configurations];
 }
 
-/** The README of the repository, of each package and of deploy/, and the manual but for what is generated. */
+/** The README of the repository, each package, deploy/ and tools/, and the manual but for what is generated. */
 function pages(): string[] {
   const packages = ["apps", "packages"].flatMap((group) =>
     readdirSync(join(ROOT, group)).map((name) => join(group, name)),
   );
-  const readmes = ["", "deploy", ...packages]
+  const readmes = ["", "deploy", "tools", ...packages]
     .map((directory) => join(directory, "README.md"))
     .filter((path) => existsSync(join(ROOT, path)));
   const manual = readdirSync(join(ROOT, "docs"), { recursive: true, encoding: "utf8" });

@@ -1,6 +1,6 @@
 /*
- * Trace events for the TLA+ specification in `tla/`. The ndjson format follows that of etcd-io/raft: the same names and
- * fields, with ids as strings.
+ * Trace events for the TLA+ specification in `tools/fuzz/tla`. The ndjson format follows that of etcd-io/raft: the
+ * same names and fields, with ids as strings.
  *
  * `Receive…` holds the state before the message takes effect, and every other event the state after it. `Send…` is
  * recorded when the message is produced, because its content is fixed then; it leaves with a later `Ready`, once what

@@ -9,7 +9,7 @@ import { runWalk } from "./simulation/walk.ts";
  * Runs whole groups through random faults: crashes that lose unsynced writes; lost, delayed, duplicated and reordered
  * messages; one-way and ring partitions; suspended processes; slow disks; membership changes; transfers; snapshots.
  * Every invariant is checked after every step of every server, and the group must work again after the faults end. The
- * test name contains the seed; replay it with `npm run raft:fuzz -- --seed <seed> --ms 1500`.
+ * test name contains the seed; replay it with `npm run verify raft:fuzz -- --seed <seed> --ms 1500`.
  */
 
 const SEEDS = seeds(24);
@@ -28,7 +28,7 @@ test.each(SEEDS)(
   30_000,
 );
 
-/** A few short runs may miss some rare states. `npm run raft:fuzz` with 1,000 seeds must reach them all. */
+/** A few short runs may miss some rare states. `npm run verify raft:fuzz` with 1,000 seeds must reach them all. */
 const UNREACHED_MAX = SEEDS.length < 24 ? 20 : 8;
 
 test("the seeds together reach the states that matter", () => {
@@ -37,7 +37,7 @@ test("the seeds together reach the states that matter", () => {
   expect(reads).toBeGreaterThan(100);
 });
 
-/** Only a few here; `npm run raft:fuzz` runs 25 before each seed. */
+/** Only a few here; `npm run verify raft:fuzz` runs 25 before each seed. */
 test.each(seeds(3).map((seed) => (seed - 1) * 50))(
   "untimed random walks, seeds from %i",
   (first) => {

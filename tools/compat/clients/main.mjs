@@ -27,7 +27,7 @@ const CLIENTS = {
   connect: checkConnect,
 };
 
-const HELP = `npm run clients -- [--only <client>] [--kafka-libs <dir>] [--python <program>] [--keep]
+const HELP = `npm run verify clients -- [--only <client>] [--kafka-libs <dir>] [--python <program>] [--keep]
 
   --only <client>        Test only this client, which must be installed (repeatable). One of
                          ${Object.keys(CLIENTS).join(", ")}
@@ -36,8 +36,8 @@ const HELP = `npm run clients -- [--only <client>] [--kafka-libs <dir>] [--pytho
   --keep                 Keep data and logs (always kept after a failure)
 
 Related checks, each with its own --help:
-  npm run clients -- security    TLS and authentication
-  npm run clients -- import      Migration from Apache Kafka`;
+  npm run verify clients -- security    TLS and authentication
+  npm run verify clients -- import      Migration from Apache Kafka`;
 
 const flags = parseFlags();
 ensureInstalled();

@@ -1,7 +1,7 @@
 /*
  * Fills a real Apache Kafka, stops and imports it, and starts Chronik at the same address while clients keep running:
  *
- * `npm run clients -- import --kafka-libs <directory>`
+ * `npm run verify clients -- import --kafka-libs <directory>`
  */
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -18,7 +18,7 @@ import { startChronikNode } from "../../bench/cluster/chronik-node.ts";
 import { KafkaNode } from "../../bench/cluster/kafka-node.ts";
 import { writeSample } from "./sample.ts";
 
-const HELP = `npm run clients -- import --kafka-libs <dir> [options]
+const HELP = `npm run verify clients -- import --kafka-libs <dir> [options]
 
   --kafka-libs <dir>     Apache Kafka's jars (see docs/reference/clients.md)
   --crash                Kill the broker instead of shutting it down

@@ -1,7 +1,7 @@
 /*
  * Tests third-party clients with every valid and invalid SASL and TLS setup against Chronik and Apache Kafka:
  *
- * `npm run clients -- security --kafka-libs <directory>`
+ * `npm run verify clients -- security --kafka-libs <directory>`
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -22,7 +22,7 @@ import {
 } from "./outcomes.ts";
 import { type Server, startChronik, startKafka } from "./servers.ts";
 
-const HELP = `npm run clients -- security [options]
+const HELP = `npm run verify clients -- security [options]
 
 Each client produces and consumes a record with each mechanism, with and without TLS, and with valid and invalid
 credentials and certificates. Every outcome must be the same with Chronik as with Apache Kafka.

@@ -17,7 +17,7 @@ import { followSecurity } from "./security.mjs";
 import { Steps } from "./steps.mjs";
 import { followTutorial } from "./tutorial.mjs";
 
-const HELP = `npm run examples -- [--only <name>] [--confluent] [--keep]
+const HELP = `npm run verify examples -- [--only <name>] [--confluent] [--keep]
 
   --only <name>  Run one of vitest, jest, node-test, git, tutorial, first-cluster, operations, security, image, deploy
   --confluent    Also test @confluentinc/kafka-javascript. npm downloads its native addon from GitHub, or compiles

@@ -30,7 +30,7 @@ const HASHES_SEEDS = 20;
 
 export const FUZZ_HELP = `Run simulated Raft groups over a range of seeds, and check every invariant after every step.
 
-  npm run raft:fuzz -- [options]
+  npm run verify raft:fuzz -- [options]
 
   --seeds N          Run N seeds (default ${FUZZ_SEEDS})
   --from S           Start at seed S (default 1)
@@ -52,7 +52,7 @@ Exit code: 0 on success, 1 on a failure, 2 for invalid arguments, 130 if interru
 
 export const BUGS_HELP = `Inject bugs into Raft one at a time, and check that the simulation catches each of them.
 
-  npm run raft:bugs -- [options]
+  npm run verify raft:bugs -- [options]
 
   --only TEXT        Inject only the bugs whose name contains TEXT
   --seeds N          Try up to N seeds per bug (default ${BUGS_SEEDS})

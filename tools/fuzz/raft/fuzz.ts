@@ -196,5 +196,5 @@ function replayCommand(seed: number, { walks, recoveries, chaosMs, historyAlone 
     ...(recoveries === 5 ? [] : [`--recoveries ${recoveries}`]),
     ...(historyAlone ? ["--history-alone"] : []),
   ];
-  return ["npm run raft:fuzz --", `--seed ${seed}`, ...extras].join(" ");
+  return ["npm run verify raft:fuzz --", `--seed ${seed}`, ...extras].join(" ");
 }

@@ -6,7 +6,7 @@ import { READ_BUGS } from "./injected-bugs/reads.ts";
 
 /*
  * With a read bug injected, some client history must be non-linearizable, even without comparing read indexes with the
- * commit index. The bugs that need the most seeds are left to `npm run raft:bugs -- --history-alone`.
+ * commit index. The bugs that need the most seeds are left to `npm run verify raft:bugs -- --history-alone`.
  */
 
 const SEEDS_MAX = 300;

@@ -7,7 +7,7 @@ import { UnsupportedHostError } from "./unsupported-host-error.ts";
 
 const HELP = `Test the write-ahead log against failures on a real disk.
 
-  npm run wal:disk -- [check] [options]
+  npm run verify wal:disk -- [check] [options]
 
   kill         Repeatedly kill -9 under load, recover and verify the same directory
   full         Fill a small tmpfs and a small ext4 loop device under load, then free space (needs root)

@@ -5,7 +5,7 @@ import { runSeed } from "./run.ts";
 const HELP = `Start a node on a free port of 127.0.0.1 and send it unusual and malformed requests for every API version.
 The node must keep serving another client, stay within its memory limits, and never block its event loop for long.
 
-  npm run fuzz -- [options]
+  npm run verify fuzz -- [options]
 
   --seed N      Seed for the generated requests (default 1)
   --minutes M   Run successive seeds for this long, each with a new node (default: one seed)
@@ -41,7 +41,7 @@ async function main(args: readonly string[]): Promise<number> {
       const failures = flags.slowIsOk ? problems : [...problems, ...slow];
       if (failures.length > 0) throw new Error(failures.join("\n\n"));
     } catch (error) {
-      console.error(`FAILED: ${(error as Error).message}\nreproduce: npm run fuzz -- --seed ${seed}`);
+      console.error(`FAILED: ${(error as Error).message}\nreproduce: npm run verify fuzz -- --seed ${seed}`);
       return 1;
     }
   }

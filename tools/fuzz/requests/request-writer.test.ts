@@ -14,7 +14,7 @@ function decode(frame: Uint8Array): unknown {
   return decodeRequestBody(apis.get(header.apiKey)!, frame, header);
 }
 
-describe("the requests of npm run fuzz", () => {
+describe("the requests of npm run verify fuzz", () => {
   it("decode if they are not mutated, so that they reach the handler of every API", () => {
     const random = new SeededRandom(1);
     for (const target of TARGETS) {

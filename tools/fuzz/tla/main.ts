@@ -16,7 +16,7 @@ const MODELS = ["elections.cfg", "restarts.cfg", "membership.cfg"];
 /** Not every trace has a snapshot in it. */
 const SEEDS_FOR_MUTATIONS = 20;
 const SEEDS_AT_A_TIME = 2;
-const HELP = `npm run raft:tla -- [options]
+const HELP = `npm run verify raft:tla -- [options]
 
   --seeds N    Record N traces of each kind (default 6; up to 40 with --bugs)
   --seed S     Start at seed S (default 1)

@@ -53,7 +53,7 @@ export const HELP = `Run simulated clusters with injected faults.
       --trace                            Print a timeline of each node's last events
       --report <file.html>               Write an HTML timeline of the run
       --shrink                           Minimize the plan while it fails in the same way, and print it
-  npm run sim:bugs                       Check that every injected bug is detected
+  npm run verify sim:bugs                Check that every injected bug is detected
       --only <text>                      Check only bugs whose name contains the text
       --seeds <n>                        Try this many seeds per bug (default 400, more for rare bugs)
       --jobs <n>                         Check this many bugs in parallel

@@ -32,7 +32,7 @@ const BUDGET_MAX = 9;
 
 export const MODEL_HELP = `Model-check replication: explore every bounded run of three nodes with one partition.
 
-  npm run model -- [options]
+  npm run verify model -- [options]
 
   --only TEXT    Explore only scopes whose name contains the text:
 ${SCOPES.map(({ name, what }) => `                   ${name.padEnd(15)}${what}`).join("\n")}

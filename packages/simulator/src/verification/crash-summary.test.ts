@@ -31,8 +31,8 @@ test("a failed or hung seed is reported with the command that reproduces it", ()
   summary.lost(9, "timed out");
   expect(summary.failed).toBe(true);
   const text = summary.lines(1).join("\n");
-  expect(text).toContain("seed 7, the Raft log: lost\nat somewhere\n  npm run wal:crash -- --seed 7");
-  expect(text).toContain("npm run wal:crash -- --seed 9");
+  expect(text).toContain("seed 7, the Raft log: lost\nat somewhere\n  npm run verify wal:crash -- --seed 7");
+  expect(text).toContain("npm run verify wal:crash -- --seed 9");
   expect(text).toContain("2 seeds failed");
 });
 

@@ -59,7 +59,7 @@ export class CrashSummary {
     const failures = this.#failures.sort((a, b) => a.seed - b.seed);
     return [
       ...failures.map(
-        ({ seed, what, text }) => `seed ${seed}, ${what}: ${text}\n  npm run wal:crash -- --seed ${seed}`,
+        ({ seed, what, text }) => `seed ${seed}, ${what}: ${text}\n  npm run verify wal:crash -- --seed ${seed}`,
       ),
       ...[...this.#reached].sort().map(([name, count]) => `${String(count).padStart(9)}  ${name}`),
       "",

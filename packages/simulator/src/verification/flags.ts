@@ -25,7 +25,7 @@ export interface BitflipFlags {
 
 export const CRASH_HELP = `Crash the WAL and the Raft log at every simulated I/O boundary and verify recovery.
 
-  npm run wal:crash -- [options]
+  npm run verify wal:crash -- [options]
 
   --states N     Continue until this many distinct disk states have been recovered (default 100000)
   --from S       Start at this seed (default 1)
@@ -42,7 +42,7 @@ Exit codes: 0 success, 1 failure, 2 invalid arguments, 130 interrupted.`;
 
 export const BITFLIP_HELP = `Flip each bit of a 64 KiB data directory and check for unreported corruption.
 
-  npm run wal:bitflip -- [options]
+  npm run verify wal:bitflip -- [options]
 
   --slice I/N    Flip only every N-th bit, starting at the I-th (default 1/1: all bits)
   --jobs J       Use this many processes (default: one per core)

@@ -1,6 +1,6 @@
 /*
  * Random writes go to a log on a simulated disk, which is crashed at every boundary; see `RaftLogWorld` and
- * `CrashExplorer`. `npm run wal:crash` does more of it.
+ * `CrashExplorer`. `npm run verify wal:crash` does more of it.
  *
  * CHRONIK_CRASH_STATES sets how many crash states are tried.
  */

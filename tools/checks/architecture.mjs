@@ -4,8 +4,8 @@ import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join, relative } from "node:path";
 import { cruise } from "dependency-cruiser";
 import extractTSConfig from "dependency-cruiser/config-utl/extract-ts-config";
-import rules, { brokerLayers } from "../.dependency-cruiser.mjs";
-import { root } from "./bootstrap.mjs";
+import rules, { brokerLayers } from "../../.dependency-cruiser.mjs";
+import { root } from "../../scripts/bootstrap.mjs";
 
 const MODULES_MIN = 50;
 const coreDirectories = ["kafka-protocol", "raft-core", "wal", "broker"].map((name) =>
@@ -19,7 +19,7 @@ const mark = /^\s*SIMULATION: globalThis\.chronikSometimes\?\.\(""\);$/;
 process.chdir(root);
 const failures = [];
 
-const selfTest = await violationsIn("scripts/architecture-violations");
+const selfTest = await violationsIn("tools/checks/architecture-violations");
 for (const rule of [
   ...brokerLayers.map((directory) => `broker-${directory}`),
   "broker-base",
@@ -27,6 +27,7 @@ for (const rule of [
   "boundary-raft-core",
   "transport-imports-types-only",
   "sockets-only-through-port",
+  "packages-without-tools",
   "no-cycles",
   "resolvable",
 ]) {
@@ -53,7 +54,7 @@ console.log(
 );
 
 async function violationsIn(...directories) {
-  const isSelfTest = directories[0] === "scripts/architecture-violations";
+  const isSelfTest = directories[0] === "tools/checks/architecture-violations";
   const ruleSet = isSelfTest ? retarget(rules) : rules;
   const result = await cruise(
     directories,
@@ -73,7 +74,7 @@ async function violationsIn(...directories) {
 function retarget({ forbidden }) {
   return {
     forbidden: forbidden.map((rule) =>
-      rule.from.path ? { ...rule, from: { path: "^scripts/architecture-violations/" } } : rule,
+      rule.from.path ? { ...rule, from: { path: "^tools/checks/architecture-violations/" } } : rule,
     ),
   };
 }
@@ -107,6 +108,6 @@ function sourcesBelow(directory) {
     const path = join(directory, name);
     if (statSync(path).isDirectory())
       return ["testing", "generated", "nodejs"].includes(name) ? [] : sourcesBelow(path);
-    return /\.ts$/.test(name) && !/\.(test|bench)\.ts$/.test(name) ? [path] : [];
+    return /\.ts$/.test(name) && !/\.test\.ts$/.test(name) ? [path] : [];
   });
 }

@@ -1,6 +1,6 @@
-// Deliberate violations: scripts/architecture.mjs must detect each of these imports. Nothing else reads this directory.
+// Deliberate violations: ../architecture.mjs must detect each of these imports. Nothing else reads this directory.
 import { readFileSync } from "node:fs";
-import * as wal from "../../packages/wal/src/ports.ts";
+import * as wal from "../../../packages/wal/src/ports.ts";
 import { cycle } from "./cycle.ts";
 import { missing } from "./missing.ts";
 
