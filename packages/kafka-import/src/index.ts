@@ -3,8 +3,8 @@
 // Messages for the operator
 export { ImportRejectedError } from "./import-rejected-error.ts";
 // The steps of an import: open, plan, write
-export { type ImportOptions, type ImportPlan, planImport, requireComplete } from "./plan/plan-import.ts";
+export { type ImportOptions, planImport, requireComplete } from "./plan/plan-import.ts";
 export { printPlan, printResult } from "./report.ts";
 export { untilNextCheckpoint } from "./source/kafka-running.ts";
 export { openKafkaLogDirs } from "./source/kafka-source.ts";
-export { type ImportResult, writeImport } from "./write/write-import.ts";
+export { writeImport } from "./write/write-import.ts";

@@ -112,10 +112,8 @@ export function printResult(plan: ImportPlan, result: ImportResult, print: Print
   }
   const { known, unknown } = result.ended;
   if (known > 0) {
-    const sentence =
-      `${counted(known, "transaction")} completed as the coordinator had decided (Kafka stopped ` +
-      "before writing all markers)";
-    print(sentence);
+    const transactions = counted(known, "transaction");
+    print(`${transactions} completed as the coordinator had decided (Kafka stopped before writing all markers)`);
   }
   if (unknown > 0) print(`${counted(unknown, "transaction")} aborted (unknown to any coordinator)`);
   const { sharedBytes, copiedBytes } = result;

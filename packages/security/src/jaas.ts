@@ -11,9 +11,10 @@ export interface LoginModule {
 const FLAGS = ["required", "requisite", "sufficient", "optional"];
 const FORM = 'it must be: class.name required name="value" …;';
 
-type Token =
-  | { readonly kind: "word" | "text"; readonly text: string }
-  | { readonly kind: "sign"; readonly text: string };
+interface Token {
+  readonly kind: "word" | "text" | "sign";
+  readonly text: string;
+}
 
 /**
  * Parses a line such as `org.apache.kafka.common.security.plain.PlainLoginModule required username="a" password="b";`

@@ -9,21 +9,10 @@ import { SegmentReader } from "./segment-reader.ts";
 
 type RecordOf<Kind extends MetadataRecord["kind"]> = Extract<MetadataRecord, { readonly kind: Kind }>;
 
-export interface KafkaPartitionState {
-  readonly replicas: readonly number[];
-  /**
-   * Replicas that have all acknowledged records: the ISR and ELR, or the last known ELR once all brokers have stopped
-   * (KIP-966).
-   */
-  readonly complete: readonly number[];
-  readonly leaderEpoch: number;
-}
-
-interface InSync {
-  readonly isr: readonly number[];
-  readonly eligibleLeaderReplicas: readonly number[] | null;
-  readonly lastKnownElr: readonly number[] | null;
-}
+export type KafkaPartitionState = Pick<
+  RecordOf<"partition">,
+  "replicas" | "isr" | "eligibleLeaderReplicas" | "lastKnownElr" | "leaderEpoch"
+>;
 
 export interface KafkaTopic {
   readonly topicId: string;
@@ -52,7 +41,6 @@ export class KafkaMetadata {
   nextProducerId = 0;
   /** The end of the metadata log. */
   end: LogEnd = { epoch: -1, endOffset: 0 };
-  readonly #inSync = new Map<string, InSync>();
   /** Records of the open metadata transaction, which may never be committed. */
   #open: MetadataRecord[] | null = null;
 
@@ -86,7 +74,8 @@ export class KafkaMetadata {
         this.topics.delete(record.topicId);
         return;
       case "partition":
-        return this.#setPartition(record, record);
+        this.topics.get(record.topicId)?.partitions.set(record.partitionId, record);
+        return;
       case "partitionChange":
         return this.#changePartition(record);
       case "config":
@@ -121,27 +110,16 @@ export class KafkaMetadata {
   }
 
   #changePartition(change: RecordOf<"partitionChange">): void {
-    const before = this.#inSync.get(keyOf(change));
-    const state = this.topics.get(change.topicId)?.partitions.get(change.partitionId);
-    if (before === undefined || state === undefined) return;
-    this.#setPartition(change, {
-      replicas: change.replicas ?? state.replicas,
+    const partitions = this.topics.get(change.topicId)?.partitions;
+    const before = partitions?.get(change.partitionId);
+    if (partitions === undefined || before === undefined) return;
+    partitions.set(change.partitionId, {
+      replicas: change.replicas ?? before.replicas,
       isr: change.isr ?? before.isr,
       eligibleLeaderReplicas: change.eligibleLeaderReplicas ?? before.eligibleLeaderReplicas,
       lastKnownElr: change.lastKnownElr ?? before.lastKnownElr,
-      leaderEpoch: state.leaderEpoch + (change.leader === SAME_LEADER ? 0 : 1),
+      leaderEpoch: before.leaderEpoch + (change.leader === SAME_LEADER ? 0 : 1),
     });
-  }
-
-  #setPartition(
-    partition: { readonly topicId: string; readonly partitionId: number },
-    { replicas, leaderEpoch, ...inSync }: InSync & Omit<KafkaPartitionState, "complete">,
-  ): void {
-    const { isr, eligibleLeaderReplicas, lastKnownElr } = inSync;
-    this.#inSync.set(keyOf(partition), { isr, eligibleLeaderReplicas, lastKnownElr });
-    const eligible = [...isr, ...(eligibleLeaderReplicas ?? [])];
-    const complete = eligible.length > 0 ? eligible : (lastKnownElr ?? []);
-    this.topics.get(partition.topicId)?.partitions.set(partition.partitionId, { replicas, complete, leaderEpoch });
   }
 
   #configure({ resourceType, resourceName, name, value }: RecordOf<"config">): void {
@@ -158,10 +136,6 @@ export class KafkaMetadata {
 function copied(record: RecordOf<"scramCredential">): RecordOf<"scramCredential"> {
   const { salt, storedKey, serverKey } = record;
   return { ...record, salt: salt.slice(), storedKey: storedKey.slice(), serverKey: serverKey.slice() };
-}
-
-function keyOf({ topicId, partitionId }: { readonly topicId: string; readonly partitionId: number }): string {
-  return `${topicId} ${partitionId}`;
 }
 
 function configKey(resourceType: number, name: string): string {

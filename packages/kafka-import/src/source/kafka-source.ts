@@ -101,8 +101,14 @@ function sourceTopic(
   };
 }
 
-/** All acknowledged records are present if an in-sync replica was found, or if all replicas were. */
-function mayLack(found: readonly KafkaReplica[], { replicas, complete }: KafkaPartitionState): boolean {
+/**
+ * All acknowledged records are present if all replicas were found, or one that has them all: a member of the ISR or
+ * ELR, or of the last known ELR once all brokers have stopped (KIP-966).
+ */
+function mayLack(found: readonly KafkaReplica[], state: KafkaPartitionState): boolean {
+  const { replicas, isr, eligibleLeaderReplicas, lastKnownElr } = state;
+  const eligible = [...isr, ...(eligibleLeaderReplicas ?? [])];
+  const complete = eligible.length > 0 ? eligible : (lastKnownElr ?? []);
   const owners = new Set(found.map(({ owner }) => owner.nodeId));
   return !complete.some((node) => owners.has(node)) && !replicas.every((node) => owners.has(node));
 }
@@ -113,8 +119,8 @@ function topicsOf(replicas: readonly KafkaReplica[]): KafkaTopic[] {
     groupBy(replicas, ({ topic }) => topic),
     ([name, own]) => {
       const topicId = own.find((replica) => replica.topicId !== null)?.topicId ?? randomBytes(16).toString("hex");
-      const state = ({ owner }: KafkaReplica) => ({ replicas: [], complete: [owner.nodeId], leaderEpoch: 0 });
-      return { name, topicId, partitions: new Map(own.map((replica) => [replica.partition, state(replica)])) };
+      const state = { replicas: [], isr: [], eligibleLeaderReplicas: null, lastKnownElr: null, leaderEpoch: 0 };
+      return { name, topicId, partitions: new Map(own.map((replica) => [replica.partition, state])) };
     },
   );
 }

@@ -11,7 +11,6 @@ import {
   float64,
   type Infer,
   int8,
-  int16,
   int32,
   int64,
   Reader,
@@ -93,7 +92,6 @@ const acl = codec("AccessControlEntryRecord", {
 const removeAcl = codec("RemoveAccessControlEntryRecord", { id: uuid() });
 const removeScramCredential = codec("RemoveUserScramCredentialRecord", { name: string(), mechanism: int8() });
 const removeDelegationToken = codec("RemoveDelegationTokenRecord", { tokenId: string() });
-const feature = codec("FeatureLevelRecord", { name: string(), featureLevel: int16() });
 const nothing = codec("TransactionRecord", {});
 
 /** Keyed by Kafka's record type. */
@@ -105,7 +103,6 @@ const KINDS = {
   9: ["removeTopic", removeTopic],
   10: ["delegationToken", delegationToken],
   11: ["scramCredential", scramCredential],
-  12: ["feature", feature],
   14: ["clientQuota", clientQuota],
   15: ["producerIds", producerIds],
   18: ["acl", acl],

@@ -9,6 +9,7 @@ export interface SegmentFile {
   readonly path: string;
   readonly baseOffset: number;
   readonly sizeBytes: number;
+  /** Modification time. */
   readonly writtenMs: number;
 }
 

@@ -1,20 +1,14 @@
-import { closeSync, openSync, readSync, writeSync } from "node:fs";
+import { closeSync, openSync, readSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { kafkaBatchFraming } from "@chronik/broker";
 import { type SegmentState, SegmentSurvey } from "@chronik/wal";
 import { segmentFileName } from "@chronik/wal/internal";
 import { nodeDisk } from "@chronik/wal/node";
+import type { SegmentFile } from "../source/segment-files.ts";
 import type { FilePlacer } from "./file-placer.ts";
 
-/** A Kafka segment file. */
-export interface SourceSegment {
-  readonly path: string;
-  readonly baseOffset: number;
-  /** See `FilePlacer.place`. */
-  readonly mayShare: boolean;
-  /** Modification time. */
-  readonly writtenMs: number;
-}
+/** See `FilePlacer.place` for `mayShare`. */
+type SourceSegment = SegmentFile & { readonly mayShare: boolean };
 
 const CHUNK_BYTES = 4 * 1024 * 1024;
 /** Relative offsets and positions within a segment are signed 32-bit integers. */
@@ -83,7 +77,7 @@ export class LogWriter {
       this.#survey = this.#newSurvey(frame.baseOffset);
       this.#fd = openSync(this.#path(this.#survey), "wx");
     }
-    writeWhole(this.#fd!, batch);
+    writeFileSync(this.#fd!, batch);
     this.#survey!.add(frame);
   }
 
@@ -97,7 +91,7 @@ export class LogWriter {
       for (let left = this.#survey!.sizeBytes; left > 0; ) {
         const count = readSync(from, chunk, 0, Math.min(left, chunk.length), null);
         if (count === 0) throw new Error(`${path} shrank during the import`);
-        writeWhole(this.#fd, chunk.subarray(0, count));
+        writeFileSync(this.#fd, chunk.subarray(0, count));
         left -= count;
       }
     } finally {
@@ -112,8 +106,4 @@ export class LogWriter {
   #path({ baseOffset }: SegmentSurvey): string {
     return join(this.#directory, segmentFileName(baseOffset, "log"));
   }
-}
-
-function writeWhole(fd: number, bytes: Uint8Array): void {
-  for (let at = 0; at < bytes.length; ) at += writeSync(fd, bytes, at);
 }

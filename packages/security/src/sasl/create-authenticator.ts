@@ -5,6 +5,7 @@ import { plain } from "./plain.ts";
 import { plainUsers } from "./plain-users.ts";
 import { SaslSettings } from "./sasl-settings.ts";
 import { scram } from "./scram.ts";
+import type { ScramMechanism } from "./scram-crypto.ts";
 import { tokenRules } from "./token-rules.ts";
 
 /** The SASL authenticator of one listener, whose PLAIN users can change at runtime. */
@@ -75,7 +76,7 @@ export function createAuthenticator(
 }
 
 /** A custom callback handler decides who may authenticate, so it must not be ignored. */
-function builtInScram(name: Parameters<typeof scram>[0], settings: SaslSettings): Mechanism {
+function builtInScram(name: ScramMechanism, settings: SaslSettings): Mechanism {
   const setting = "sasl.server.callback.handler.class";
   const handler = settings.own(setting);
   if (handler === null || handler.endsWith(".ScramServerCallbackHandler")) return scram(name);

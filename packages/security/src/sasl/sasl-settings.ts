@@ -1,4 +1,5 @@
-import { ServerError } from "@chronik/common";
+import type { ServerError } from "@chronik/common";
+import { invalidSetting } from "../invalid-setting.ts";
 
 /**
  * A listener's settings as seen by one mechanism: the lowercase `<mechanism>.<name>` overrides the plain name. In
@@ -39,6 +40,6 @@ export class SaslSettings {
 
   /** @param problem Must not include the value, which may be secret. */
   problem(name: string, problem: string): ServerError {
-    return new ServerError("INVALID_CONFIGURATION", `${this.#prefix}${name}: ${problem}`);
+    return invalidSetting(`${this.#prefix}${name}`, problem);
   }
 }

@@ -1,7 +1,7 @@
 import { stat } from "node:fs/promises";
 import { createSecureContext } from "node:tls";
 import type { Logger } from "@chronik/broker";
-import { ServerError } from "@chronik/common";
+import { invalidSetting } from "../invalid-setting.ts";
 import type { ListenerSecurity } from "../listener-security.ts";
 import { replacementProblem } from "./certificates.ts";
 import { ClientHandshakes, type HandshakeRules } from "./client-handshakes.ts";
@@ -59,8 +59,7 @@ export class ListenerTls {
       for (const warning of loaded.keyStore.warnings) options.logger.warn(`listener ${options.listener}: ${warning}`);
       return tls;
     } catch (error) {
-      const message = `listener ${options.listener}: ${(error as Error).message}`;
-      throw new ServerError("INVALID_CONFIGURATION", message, { cause: error });
+      throw invalidSetting(`listener ${options.listener}`, (error as Error).message, error);
     }
   }
 
@@ -151,8 +150,7 @@ async function load({ security, tools }: ListenerTlsOptions, settings: StoreSett
   const versions = await versionsOf(files);
   const { context, keyStore } = await readTlsOptions(settings, tools);
   if (keyStore === undefined) {
-    const message = "ssl.keystore.location: must be set, or ssl.keystore.key: TLS needs a certificate";
-    throw new ServerError("INVALID_CONFIGURATION", message);
+    throw invalidSetting("ssl.keystore.location", "must be set, or ssl.keystore.key: TLS needs a certificate");
   }
   const clientAuth = (settings.get("ssl.client.auth") || "none") as HandshakeRules["clientAuth"];
   const principalRules = parsePrincipalRules(settings.get("ssl.principal.mapping.rules") || "DEFAULT");

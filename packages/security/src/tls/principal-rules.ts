@@ -1,4 +1,5 @@
-import { ServerError } from "@chronik/common";
+import type { ServerError } from "@chronik/common";
+import { invalidSetting } from "../invalid-setting.ts";
 
 /** Maps a certificate's distinguished name to a user name. Returns undefined if no rule matches. */
 export type PrincipalRules = (distinguishedName: string) => string | undefined;
@@ -77,5 +78,5 @@ function filled(replacement: string, found: readonly unknown[]): string {
 }
 
 function problem(message: string, cause?: unknown): ServerError {
-  return new ServerError("INVALID_CONFIGURATION", `ssl.principal.mapping.rules: ${message}`, { cause });
+  return invalidSetting("ssl.principal.mapping.rules", message, cause);
 }

@@ -4,7 +4,8 @@
  */
 import { createPrivateKey, type KeyObject, X509Certificate } from "node:crypto";
 import { readFile } from "node:fs/promises";
-import { ServerError, systemErrorCode } from "@chronik/common";
+import { systemErrorCode } from "@chronik/common";
+import { invalidSetting } from "../invalid-setting.ts";
 import { certificatesIn, chainFrom, privateKeysIn, revocationsIn, validityProblem } from "./certificates.ts";
 import { type ReadPkcs12, readPkcs12 } from "./read-pkcs12.ts";
 
@@ -45,9 +46,9 @@ export async function readKeyStore(settings: StoreSettings, tools: StoreTools = 
   const key = settings.get("ssl.keystore.key");
   const chain = settings.get("ssl.keystore.certificate.chain");
   if (key || chain) {
-    if (location !== null) throw problem("ssl.keystore.location", "ssl.keystore.key is also set; remove one");
-    if (!key) throw problem("ssl.keystore.key", "must be set together with ssl.keystore.certificate.chain");
-    if (!chain) throw problem("ssl.keystore.certificate.chain", "must be set together with ssl.keystore.key");
+    if (location !== null) throw invalidSetting("ssl.keystore.location", "ssl.keystore.key is also set; remove one");
+    if (!key) throw invalidSetting("ssl.keystore.key", "must be set together with ssl.keystore.certificate.chain");
+    if (!chain) throw invalidSetting("ssl.keystore.certificate.chain", "must be set together with ssl.keystore.key");
     const found = fromPem(`${key}\n${chain}`, settings, "ssl.keystore.key");
     return joined(found, null, "ssl.keystore.certificate.chain");
   }
@@ -70,14 +71,14 @@ export async function readTrustStore(settings: StoreSettings, tools: StoreTools 
   const texts = settings.get("ssl.truststore.certificates");
   if (texts) {
     if (location === null) return trusted(texts, null, "ssl.truststore.certificates");
-    throw problem("ssl.truststore.location", "ssl.truststore.certificates is also set; remove one");
+    throw invalidSetting("ssl.truststore.location", "ssl.truststore.certificates is also set; remove one");
   }
   if (location === null) return undefined;
   const setting = `ssl.truststore.location=${location}`;
   const bytes = await read(location, setting);
   if (isPem(bytes)) return trusted(bytes.toString(), location, setting);
   const { certificates } = await fromPkcs12(bytes, { settings, which: "ssl.truststore", location, tools });
-  if (certificates.length === 0) throw problem(setting, "there is no certificate in it");
+  if (certificates.length === 0) throw invalidSetting(setting, "there is no certificate in it");
   return { certificates, revocations: [], file: location };
 }
 
@@ -95,7 +96,7 @@ async function read(location: string, setting: string): Promise<Buffer> {
       EACCES: "permission denied",
       EISDIR: "it is a directory, not a file",
     };
-    throw problem(setting, reasons[systemErrorCode(error) ?? ""] ?? (error as Error).message);
+    throw invalidSetting(setting, reasons[systemErrorCode(error) ?? ""] ?? (error as Error).message);
   }
 }
 
@@ -110,12 +111,12 @@ function fromPem(pem: string, settings: StoreSettings, setting: string): Found {
 
 function openKey(pem: string, password: string | undefined, setting: string): KeyObject {
   const isEncrypted = /ENCRYPTED/.test(pem);
-  if (isEncrypted && !password) throw problem(setting, "the key is encrypted; set ssl.key.password");
+  if (isEncrypted && !password) throw invalidSetting(setting, "the key is encrypted; set ssl.key.password");
   try {
     return createPrivateKey(isEncrypted ? { key: pem, passphrase: password! } : pem);
   } catch (cause) {
-    if (isEncrypted) throw problem("ssl.key.password", `cannot decrypt the key of ${setting}`, cause);
-    throw problem(setting, "the private key cannot be read", cause);
+    if (isEncrypted) throw invalidSetting("ssl.key.password", `cannot decrypt the key of ${setting}`, cause);
+    throw invalidSetting(setting, "the private key cannot be read", cause);
   }
 }
 
@@ -123,7 +124,7 @@ function pemCertificates(pem: string, setting: string): X509Certificate[] {
   try {
     return certificatesIn(pem);
   } catch (cause) {
-    throw problem(setting, "a certificate in it cannot be read", cause);
+    throw invalidSetting(setting, "a certificate in it cannot be read", cause);
   }
 }
 
@@ -139,9 +140,9 @@ async function fromPkcs12(
   const { which, location, tools } = from;
   const setting = `${which}.location=${location}`;
   const password = from.settings.get(`${which}.password`) ?? "";
-  if (JAVA_FORMATS.includes(bytes.toString("hex", 0, 4))) throw problem(setting, toConvert(location));
+  if (JAVA_FORMATS.includes(bytes.toString("hex", 0, 4))) throw invalidSetting(setting, toConvert(location));
   // PKCS12 starts with a DER SEQUENCE.
-  if (bytes[0] !== 0x30) throw problem(setting, "the file is neither PEM nor PKCS12");
+  if (bytes[0] !== 0x30) throw invalidSetting(setting, "the file is neither PEM nor PKCS12");
   try {
     const { keys, certificates } = await (tools.readPkcs12 ?? readPkcs12)(bytes, password);
     return {
@@ -151,10 +152,10 @@ async function fromPkcs12(
   } catch (cause) {
     const { message } = cause as Error;
     if (!/password|decrypt|MAC could not/i.test(message)) {
-      throw problem(setting, `the file cannot be read as PKCS12 (${message})`, cause);
+      throw invalidSetting(setting, `the file cannot be read as PKCS12 (${message})`, cause);
     }
     const reason = password === "" ? "must be set: the file has a password" : `wrong password for ${location}`;
-    throw problem(`${which}.password`, reason, cause);
+    throw invalidSetting(`${which}.password`, reason, cause);
   }
 }
 
@@ -169,8 +170,8 @@ function toConvert(location: string): string {
 
 /** Returns the first key that has a certificate, with its chain. */
 function joined({ keys, certificates }: Found, file: string | null, setting: string): KeyStore {
-  if (keys.length === 0) throw problem(setting, "there is no private key in it");
-  if (certificates.length === 0) throw problem(setting, "there is no certificate in it");
+  if (keys.length === 0) throw invalidSetting(setting, "there is no private key in it");
+  if (certificates.length === 0) throw invalidSetting(setting, "there is no certificate in it");
   for (const key of keys) {
     const leaf = certificates.find((certificate) => certificate.checkPrivateKey(key));
     if (leaf === undefined) continue;
@@ -178,15 +179,11 @@ function joined({ keys, certificates }: Found, file: string | null, setting: str
     const warnings = fault === undefined ? [] : [`${setting}: its certificate ${fault}`];
     return { key, chain: chainFrom(leaf, certificates), file, warnings };
   }
-  throw problem(setting, "the private key does not belong to the certificate");
+  throw invalidSetting(setting, "the private key does not belong to the certificate");
 }
 
 function trusted(pem: string, file: string | null, setting: string): TrustStore {
   const certificates = pemCertificates(pem, setting);
-  if (certificates.length === 0) throw problem(setting, "there is no certificate in it");
+  if (certificates.length === 0) throw invalidSetting(setting, "there is no certificate in it");
   return { certificates, revocations: revocationsIn(pem), file };
-}
-
-function problem(setting: string, reason: string, cause?: unknown): ServerError {
-  return new ServerError("INVALID_CONFIGURATION", `${setting}: ${reason}`, { cause });
 }

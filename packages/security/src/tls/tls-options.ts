@@ -1,6 +1,6 @@
 /** The `node:tls` options that correspond to the `ssl.*` settings, for clients and servers. */
 import { getCiphers, type SecureContextOptions, type SecureVersion } from "node:tls";
-import { ServerError } from "@chronik/common";
+import { invalidSetting } from "../invalid-setting.ts";
 import { type KeyStore, readKeyStore, readTrustStore, type StoreSettings, type StoreTools } from "./stores.ts";
 
 export interface TlsOptions {
@@ -8,8 +8,6 @@ export interface TlsOptions {
   readonly context: SecureContextOptions;
   /** Undefined if there is no certificate to present. */
   readonly keyStore: KeyStore | undefined;
-  /** The store files that were read. */
-  readonly files: readonly string[];
 }
 
 /** @throws ServerError that names the invalid setting. */
@@ -31,8 +29,7 @@ export async function readTlsOptions(settings: StoreSettings, tools: StoreTools 
       allowPartialTrustChain: true,
     }),
   };
-  const files = [keyStore?.file, trustStore?.file].filter((file) => typeof file === "string");
-  return { context, keyStore, files };
+  return { context, keyStore };
 }
 
 const VERSIONS: readonly SecureVersion[] = ["TLSv1", "TLSv1.1", "TLSv1.2", "TLSv1.3"];
@@ -41,12 +38,12 @@ function versionsOf(settings: StoreSettings): Pick<SecureContextOptions, "minVer
   const name = "ssl.enabled.protocols";
   const enabled = listOf(settings.get(name) || "TLSv1.2,TLSv1.3");
   const unknown = enabled.find((version) => !VERSIONS.some((one) => one === version));
-  if (unknown !== undefined) throw problem(name, `${unknown} is not one of ${VERSIONS.join(", ")}`);
+  if (unknown !== undefined) throw invalidSetting(name, `${unknown} is not one of ${VERSIONS.join(", ")}`);
   const highest = VERSIONS.indexOf(settings.get("ssl.protocol") as SecureVersion);
   const allowed = VERSIONS.filter((one, at) => enabled.includes(one) && (highest === -1 || at <= highest));
   const [minVersion, maxVersion] = [allowed[0], allowed.at(-1)];
   if (minVersion === undefined || maxVersion === undefined) {
-    throw problem("ssl.protocol", `${settings.get("ssl.protocol")} is lower than all of ${name}`);
+    throw invalidSetting("ssl.protocol", `${settings.get("ssl.protocol")} is lower than all of ${name}`);
   }
   return { minVersion, maxVersion };
 }
@@ -60,7 +57,7 @@ function ciphersOf(settings: StoreSettings): string | null {
     .map((suite) => {
       const cipher = opensslName(suite);
       if (known.has(cipher.toUpperCase())) return cipher;
-      throw problem(name, `${suite} is not a cipher suite that this version of Node.js supports`);
+      throw invalidSetting(name, `${suite} is not a cipher suite that this version of Node.js supports`);
     })
     .join(":");
 }
@@ -85,8 +82,4 @@ function listOf(text: string): string[] {
     .split(",")
     .map((item) => item.trim())
     .filter((item) => item !== "");
-}
-
-function problem(setting: string, message: string): ServerError {
-  return new ServerError("INVALID_CONFIGURATION", `${setting}: ${message}`);
 }
