@@ -23,6 +23,7 @@ export { nodeClock } from "./node-clock.ts";
 export { parseProperties } from "./properties/properties.ts";
 export { readPropertiesFile } from "./properties/properties-file.ts";
 export type { Setting, Settings } from "./properties/setting.ts";
+export { readBody } from "./read-body.ts";
 export { ServerError, type ServerErrorCode, systemErrorCode } from "./server-error.ts";
 export { escapeLine, escapeLines, shellWord, visible } from "./terminal-text.ts";
 export { UsageError } from "./usage-error.ts";

@@ -1,13 +1,8 @@
 import { createHash, timingSafeEqual } from "node:crypto";
 import type { IncomingMessage } from "node:http";
 import { isLoopback } from "@chronik/common";
+import type { Denial } from "@chronik/console/server";
 import { findHostProblem } from "./cross-site.ts";
-
-/** The reason for rejecting a request. */
-export interface Denial {
-  readonly status: 401 | 403;
-  readonly description: string;
-}
 
 /** Authorizes routes other than the health checks: requires the token or, if none is configured, a loopback client. */
 export function denialOf(

@@ -1,6 +1,6 @@
 import { createServer, type RequestListener, type Server } from "node:http";
 import { createServer as createSecureServer } from "node:https";
-import type { Socket } from "node:net";
+import type { AddressInfo, Socket } from "node:net";
 import type { SecureContextOptions } from "node:tls";
 import type { Logger } from "@chronik/broker";
 import { LimitedLog } from "@chronik/broker/internal";
@@ -33,10 +33,10 @@ export class AdminServer {
   readonly #connections: AdminConnections;
   readonly port: number;
 
-  private constructor(server: Server, connections: AdminConnections, port: number) {
+  private constructor(server: Server, connections: AdminConnections) {
     this.#connections = connections;
     this.#server = server;
-    this.port = port;
+    this.port = (server.address() as AddressInfo).port;
   }
 
   /** @throws ServerError (ADDRESS_NOT_USABLE) if the address cannot be bound. */
@@ -62,12 +62,7 @@ export class AdminServer {
     } catch (error) {
       throw listenError(error, address, { what: "admin listener", setting: "chronik.admin.port (--admin-port)" });
     }
-    const bound = server.address();
-    return new AdminServer(
-      server,
-      connections,
-      bound !== null && typeof bound === "object" ? bound.port : address.port,
-    );
+    return new AdminServer(server, connections);
   }
 
   close(): void {

@@ -144,7 +144,7 @@ export class Assembly {
     );
     this.#directory = directory;
     const { config: given, testControls } = this.#options;
-    await this.#observers.start(this.#running, { config: given, progress: this.progress });
+    await this.#observers.start(this.#running, given, this.progress);
     this.#admin = await startAdmin(this.#running, {
       config: given,
       clusterId: directory.clusterId,
@@ -152,7 +152,6 @@ export class Assembly {
       progress: this.progress,
       broker: () => this.#broker,
       listeners: () => this.#listeners,
-      rates: this.#observers.rates,
       timeline: this.#observers.timeline,
       status: () => this.#status(),
       metrics: metricsRoute(() => this.telemetry.sources()),

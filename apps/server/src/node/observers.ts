@@ -1,9 +1,10 @@
 import type { BrokerPorts, Clock, Timers } from "@chronik/broker";
-import { NO_RATES, type NodeTimeline, type Rates } from "@chronik/console/server";
+import { NodeTimeline } from "@chronik/console/server";
+import type { NodeConfig } from "../config/node-config.ts";
 import { LoopWatch } from "../telemetry/loop-watch.ts";
 import { type NodeParts, NodeTelemetry } from "../telemetry/node-telemetry.ts";
 import type { Lifetime } from "./lifetime.ts";
-import { type StartTimelineOptions, startTimeline } from "./start-timeline.ts";
+import type { StartupProgress } from "./startup-progress.ts";
 
 /** The node's observability: metrics, traces and, if there is an admin listener, the timeline. */
 export class Observers {
@@ -18,10 +19,17 @@ export class Observers {
     this.telemetry = new NodeTelemetry(parts, this.#loop);
   }
 
-  async start(lifetime: Lifetime, options: Pick<StartTimelineOptions, "config" | "progress">): Promise<void> {
+  async start(
+    lifetime: Lifetime,
+    config: Pick<NodeConfig, "nodeId" | "adminListener">,
+    progress: StartupProgress,
+  ): Promise<void> {
+    if (config.adminListener === null) return;
     const broker = () => this.telemetry.parts().broker;
-    const own = { clock: this.#clock, loop: this.#loop, broker };
-    this.#timeline = await startTimeline(lifetime, { ...options, ...own });
+    this.#timeline = await lifetime.start(
+      () => new NodeTimeline({ nodeId: config.nodeId, clock: this.#clock, loop: this.#loop, progress, broker }),
+      (timeline) => timeline.stop(),
+    );
   }
 
   stop(): void {
@@ -37,9 +45,6 @@ export class Observers {
   get ports(): Pick<BrokerPorts, "produceTracer" | "onEvent"> {
     return { produceTracer: this.telemetry.traces, ...this.#timeline?.ports };
   }
-
-  /** Returns the node's current throughput. */
-  readonly rates = (): Rates => this.#timeline?.rates ?? NO_RATES;
 
   /** Call with the duration of each file sync. */
   readonly onSynced = (tookMs: number): void => {

@@ -1,6 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Cluster } from "@chronik/client";
-import { Producer } from "@chronik/client";
+import { type Cluster, Producer } from "@chronik/client";
 import type { RecordList, RecordView } from "@chronik/console/api";
 import { type CompressionCodec, createTopics, deleteTopics } from "@chronik/kafka-protocol";
 import { Kafka, logLevel } from "kafkajs";

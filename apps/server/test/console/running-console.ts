@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { BrokerNode } from "@chronik/broker";
 import { type ClientSettings, Cluster, PLAINTEXT } from "@chronik/client";
-import type { ConsoleOptions } from "@chronik/console/server";
+import type { ConsoleOptions } from "@chronik/console/server/testing";
 import { silentLogger } from "../../src/embedded/silent-logger.ts";
 import { ChronikNode } from "../../src/node/chronik-node.ts";
 import { Browser } from "./browser.ts";

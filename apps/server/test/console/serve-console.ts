@@ -1,6 +1,6 @@
 import { pathToFileURL } from "node:url";
-import { Console, type ConsoleOptions, NO_RATES } from "@chronik/console/server";
-import { threadHere } from "@chronik/console/server/testing";
+import { Console } from "@chronik/console/server";
+import { type ConsoleOptions, NO_RATES, threadHere } from "@chronik/console/server/testing";
 import { AdminServer } from "../../src/admin/admin-server.ts";
 import { testRoutes } from "../../src/admin/testing/test-routes.ts";
 import { loadConfig } from "../../src/config/load.ts";

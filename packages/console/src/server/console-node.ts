@@ -46,6 +46,7 @@ export interface ConsoleAccess {
   crossSiteProblemOf(headers: IncomingHttpHeaders): string | null;
 }
 
+/** The reason for rejecting a request. */
 export interface Denial {
   readonly status: 401 | 403;
   readonly description: string;

@@ -1,10 +1,10 @@
 import type { IncomingMessage, RequestListener, ServerResponse } from "node:http";
 import type { Socket } from "node:net";
+import { readBody } from "@chronik/common";
 import type { SignIn } from "../api.ts";
 import { SessionCookie } from "./access/cookie.ts";
 import { Sessions } from "./access/sessions.ts";
 import type { Visit } from "./access/visit.ts";
-import { readBody } from "./body.ts";
 import type { ConsoleNode, Denial } from "./console-node.ts";
 import { ask, forward, type JobResult } from "./forward.ts";
 import { availableListener, chooseListener, type ListenerChoice, ownHost } from "./listener-choice.ts";

@@ -1,13 +1,14 @@
 import type { IncomingMessage } from "node:http";
+import { readBody } from "@chronik/common";
 import { z } from "zod";
 import type { Session as SessionResponse, SignIn } from "../api.ts";
 import type { SessionCookie } from "./access/cookie.ts";
 import { SESSIONS_MAX, Sessions } from "./access/sessions.ts";
 import type { Visit } from "./access/visit.ts";
-import { parseJson, readBody } from "./body.ts";
 import type { ConsoleNode } from "./console-node.ts";
 import type { JobResult } from "./forward.ts";
 import { availableListener, type ListenerChoice } from "./listener-choice.ts";
+import { parseJson } from "./parse-json.ts";
 import { sendError, sendJson } from "./responses.ts";
 
 export interface SessionRoutesParts {

@@ -30,7 +30,7 @@ export function Sparkline({ points, fromMs, toMs }: Props) {
 }
 
 /** Rounds up to 1, 2 or 5 times a power of ten, which keeps the scale stable under small changes. */
-export function ceiling(value: number): number {
+function ceiling(value: number): number {
   if (value <= 0) return 1;
   const unit = 10 ** Math.floor(Math.log10(value));
   return [1, 2, 5, 10].map((step) => step * unit).find((one) => one >= value)!;

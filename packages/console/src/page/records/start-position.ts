@@ -21,7 +21,7 @@ export function recordQueryOf(query: Query): Readonly<Record<string, string | un
   };
 }
 
-export function integerOrUndefined(text: string | undefined): string | undefined {
+function integerOrUndefined(text: string | undefined): string | undefined {
   return /^\d{1,19}$/.test(text ?? "") ? text : undefined;
 }
 

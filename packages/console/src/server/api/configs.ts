@@ -18,21 +18,19 @@ const SOURCES: Readonly<Record<number, ConfigEntry["source"]>> = {
 /** `GET configs/broker/<id>` */
 export async function readBrokerConfigs({ cluster }: ApiRequest, [id]: readonly string[]): Promise<ConfigEntry[]> {
   if (!/^\d{1,10}$/.test(id!)) throw new RequestError(400, "the node id must be a number, as in /api/configs/broker/1");
-  return readConfigs(cluster, { whom: Number(id), type: BROKER, name: id!, what: `node ${id}` });
+  return readConfigs(cluster, Number(id), BROKER, id!);
 }
 
 export function readTopicConfigs(cluster: Cluster, name: string): Promise<ConfigEntry[]> {
-  return readConfigs(cluster, { whom: "any", type: TOPIC, name, what: `topic ${name}` });
+  return readConfigs(cluster, "any", TOPIC, name);
 }
 
-async function readConfigs(
-  cluster: Cluster,
-  { whom: target, type, name, what }: { whom: Destination; type: number; name: string; what: string },
-): Promise<ConfigEntry[]> {
+async function readConfigs(cluster: Cluster, target: Destination, type: number, name: string): Promise<ConfigEntry[]> {
   const resources = [{ resourceType: type, resourceName: name, configurationKeys: null }];
   const body = { resources, includeSynonyms: false, includeDocumentation: true };
   const found = (await cluster.request(target, describeConfigs, body)).results[0]!;
   if (found.errorCode !== errorCodes.NONE) {
+    const what = `${type === TOPIC ? "topic" : "node"} ${name}`;
     throw cluster.responseError(describeConfigs, what, found.errorCode, found.errorMessage);
   }
   return found.configs

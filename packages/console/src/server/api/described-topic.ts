@@ -1,4 +1,4 @@
-import type { Cluster } from "@chronik/client";
+import { ClientError, type Cluster } from "@chronik/client";
 import { errorCodes, type MetadataResponse, metadata } from "@chronik/kafka-protocol";
 import { RequestError } from "./api-request.ts";
 
@@ -13,13 +13,15 @@ export type DescribedPartition = DescribedTopic["partitions"][number];
 export async function describeTopic(cluster: Cluster, name: string): Promise<DescribedTopic> {
   const topic = (await cluster.describe([name])).topics[0];
   const errorCode = topic?.errorCode ?? errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
-  if (errorCode === errorCodes.UNKNOWN_TOPIC_OR_PARTITION) throw noTopic(name);
+  if (errorCode === errorCodes.UNKNOWN_TOPIC_OR_PARTITION)
+    throw new RequestError(404, `there is no topic ${name.slice(0, 249)}`);
   if (errorCode !== errorCodes.NONE) throw cluster.responseError(metadata, `topic ${name}`, errorCode);
   return { ...topic!, partitions: topic!.partitions.toSorted((a, b) => a.partitionIndex - b.partitionIndex) };
 }
 
-export function noTopic(name: string): RequestError {
-  return new RequestError(404, `there is no topic ${name.slice(0, 249)}`);
+/** @param what A topic or a partition. */
+export function noLeader(what: string): ClientError {
+  return new ClientError("NOT_NOW", `${what} currently has no leader; a node may be down`);
 }
 
 /** @throws RequestError if the topic has no such partition. */

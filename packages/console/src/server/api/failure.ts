@@ -8,15 +8,9 @@ export interface Failure {
   readonly body: ApiError;
 }
 
-/** A retriable error persisted until the retry timeout. */
+/** A retriable error persisted until the retry timeout. It is the `cause`. */
 export class RetryTimeout extends Error {
   override readonly name = "RetryTimeout";
-  override readonly cause: unknown;
-
-  constructor(cause: unknown) {
-    super("the cluster did not respond in time");
-    this.cause = cause;
-  }
 }
 
 const DENIALS: ReadonlySet<number> = new Set([

@@ -1,5 +1,5 @@
-import type { Cluster } from "@chronik/client";
 import {
+  type Cluster,
   findGroup,
   findGroups,
   type GroupMemberDescription,

@@ -1,5 +1,4 @@
-import type { Cluster } from "@chronik/client";
-import { readMinInSync } from "@chronik/client";
+import { type Cluster, readMinInSync } from "@chronik/client";
 import { nodeClock } from "@chronik/common";
 
 const KEPT_MS = 60_000;

@@ -1,5 +1,11 @@
-import type { Cluster } from "@chronik/client";
-import { keyOf, type OffsetQuery, type OffsetResult, requestOffsets, type TopicPartition } from "@chronik/client";
+import {
+  type Cluster,
+  keyOf,
+  type OffsetQuery,
+  type OffsetResult,
+  requestOffsets,
+  type TopicPartition,
+} from "@chronik/client";
 import { groupBy } from "@chronik/common";
 import { errorCodes } from "@chronik/kafka-protocol";
 

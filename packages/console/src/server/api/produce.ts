@@ -1,10 +1,10 @@
-import { ClientError, partitionOf as partitionForKey } from "@chronik/client";
+import { partitionOf as partitionForKey } from "@chronik/client";
 import { encodeBatch, errorCodes, produce } from "@chronik/kafka-protocol";
 import * as z from "zod/mini";
 import type { Produced } from "../../api.ts";
-import { parseJson } from "../body.ts";
+import { parseJson } from "../parse-json.ts";
 import { type ApiRequest, RequestError } from "./api-request.ts";
-import { type DescribedTopic, describeTopic, isOffline, partitionOf } from "./described-topic.ts";
+import { type DescribedTopic, describeTopic, isOffline, noLeader, partitionOf } from "./described-topic.ts";
 
 const RECORD = z.strictObject({
   partition: z.optional(z.int().check(z.minimum(0))),
@@ -51,8 +51,7 @@ function choosePartition(topic: DescribedTopic, wanted: number | null, key: Uint
   const number = wanted ?? byKey;
   const chosen = number === null ? online[Math.floor(Math.random() * online.length)] : partitionOf(topic, number);
   if (chosen !== undefined && !isOffline(chosen)) return chosen;
-  const which = chosen === undefined ? `topic ${topic.name}` : `${topic.name}-${chosen.partitionIndex}`;
-  throw new ClientError("NOT_NOW", `${which} currently has no leader; a node may be down`);
+  throw noLeader(chosen === undefined ? `topic ${topic.name}` : `${topic.name}-${chosen.partitionIndex}`);
 }
 
 function bytesOf(text: string | null): Uint8Array | null {

@@ -1,6 +1,5 @@
 import type { Job } from "../thread/messages.ts";
 import { type ApiRequest, RequestError } from "./api-request.ts";
-import { authenticateViewer } from "./authenticate-viewer.ts";
 import { readBrokerConfigs } from "./configs.ts";
 import { listAllGroups, readGroup } from "./groups.ts";
 import { readOverview } from "./overview.ts";
@@ -9,8 +8,7 @@ import { downloadContent } from "./records/download.ts";
 import { followTopic } from "./records/follow.ts";
 import { readRecords } from "./records/records.ts";
 import { readTopic } from "./topic-details.ts";
-import { listTopicNames } from "./topic-names.ts";
-import { listTopics } from "./topics.ts";
+import { listTopicNames, listTopics } from "./topics.ts";
 
 /** @param names The path segments that match `*`. */
 type Handler = (request: ApiRequest, names: readonly string[]) => Promise<unknown>;
@@ -73,4 +71,10 @@ function decode(part: string): string {
       `"${part.slice(0, 200)}" is not valid URL encoding: % must be followed by two hexadecimal digits`,
     );
   }
+}
+
+/** Verifies the viewer's credentials. Only the success of the request matters, not its result. */
+async function authenticateViewer({ cluster }: ApiRequest): Promise<null> {
+  await cluster.describe([]);
+  return null;
 }

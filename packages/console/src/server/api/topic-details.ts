@@ -1,7 +1,6 @@
-import type { Cluster } from "@chronik/client";
-import { ClientError, EARLIEST, keyOf, LATEST } from "@chronik/client";
+import { ClientError, type Cluster, EARLIEST, keyOf, LATEST } from "@chronik/client";
 import { errorCodes, uuidToBase64 } from "@chronik/kafka-protocol";
-import type { ConfigEntry, TopicDetails } from "../../api.ts";
+import type { TopicDetails } from "../../api.ts";
 import { type ApiRequest, pageIn, paginate } from "./api-request.ts";
 import { readTopicConfigs } from "./configs.ts";
 import { describeTopic } from "./described-topic.ts";
@@ -38,7 +37,7 @@ export async function readTopic({ cluster, query }: ApiRequest, [name]: readonly
 async function configsUnlessDenied(
   cluster: Cluster,
   name: string,
-): Promise<{ configs: ConfigEntry[]; configsDenied: string | null }> {
+): Promise<Pick<TopicDetails, "configs" | "configsDenied">> {
   try {
     return { configs: await readTopicConfigs(cluster, name), configsDenied: null };
   } catch (error) {

@@ -15,6 +15,14 @@ export async function listTopics({ cluster, query }: ApiRequest): Promise<TopicL
   return { total: topics.length, topics: paginate(topics, page).map(summaryOf) };
 }
 
+/** `GET topic-names`: returns the names of all topics that the viewer may describe. */
+export async function listTopicNames({ cluster }: ApiRequest): Promise<string[]> {
+  const { topics } = await cluster.describe(null);
+  return topics.flatMap(({ name, errorCode }) =>
+    name === null || errorCode === errorCodes.TOPIC_AUTHORIZATION_FAILED ? [] : [name],
+  );
+}
+
 function summaryOf({ name, isInternal, partitions }: DescribedTopic): TopicList["topics"][number] {
   return {
     name: name!,

@@ -1,7 +1,6 @@
 import { X509Certificate } from "node:crypto";
 import { checkServerIdentity, createSecureContext, rootCertificates } from "node:tls";
-import type { ClientSettings, SaslClient, TlsSettings } from "@chronik/client";
-import { plain, scram } from "@chronik/client";
+import { type ClientSettings, plain, type SaslClient, scram, type TlsSettings } from "@chronik/client";
 import type { SignIn } from "../../api.ts";
 import type { ConsoleEndpoint, Viewer } from "./messages.ts";
 

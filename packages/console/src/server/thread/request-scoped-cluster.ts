@@ -1,5 +1,4 @@
-import type { ClientSettings, RequestOptions } from "@chronik/client";
-import { ClientError, Cluster, type Destination } from "@chronik/client";
+import { ClientError, type ClientSettings, Cluster, type Destination, type RequestOptions } from "@chronik/client";
 import { nodeClock } from "@chronik/common";
 import type { AnyApi, MetadataResponse, RequestInputOf, ResponseOf } from "@chronik/kafka-protocol";
 import { RetryTimeout } from "../api/failure.ts";
@@ -21,20 +20,16 @@ export interface RequestScopeOptions {
  */
 export class RequestScopedCluster extends Cluster {
   readonly #shared: Cluster;
-  readonly #ownNode: number;
-  readonly #signal: AbortSignal;
-  readonly #timeoutMs: number;
+  readonly #options: RequestScopeOptions;
   readonly #untilMs: number;
   /** The error that caused the latest retry. */
   #lastFailure: unknown = null;
 
-  constructor(shared: Cluster, settings: ClientSettings, { ownNode, signal, timeoutMs }: RequestScopeOptions) {
+  constructor(shared: Cluster, settings: ClientSettings, options: RequestScopeOptions) {
     super([], settings);
     this.#shared = shared;
-    this.#ownNode = ownNode;
-    this.#signal = signal;
-    this.#timeoutMs = timeoutMs;
-    this.#untilMs = nodeClock.monotonicMs() + timeoutMs;
+    this.#options = options;
+    this.#untilMs = nodeClock.monotonicMs() + options.timeoutMs;
   }
 
   override request<Api extends AnyApi>(
@@ -43,7 +38,8 @@ export class RequestScopedCluster extends Cluster {
     body: RequestInputOf<Api>,
     options?: RequestOptions,
   ): Promise<ResponseOf<Api>> {
-    return this.#limited(() => this.#shared.request(target === this.#ownNode ? "any" : target, api, body, options));
+    const destination = target === this.#options.ownNode ? "any" : target;
+    return this.#limited(() => this.#shared.request(destination, api, body, options));
   }
 
   override describe(topics: readonly string[] | null, creating?: boolean): Promise<MetadataResponse> {
@@ -61,13 +57,14 @@ export class RequestScopedCluster extends Cluster {
   }
 
   async #limited<Result>(send: () => Promise<Result>): Promise<Result> {
-    this.#signal.throwIfAborted();
+    const { signal, timeoutMs } = this.#options;
+    signal.throwIfAborted();
     if (nodeClock.monotonicMs() > this.#untilMs) {
-      const late = `the cluster did not respond within ${this.#timeoutMs / 1000} s`;
-      throw new RetryTimeout(this.#lastFailure ?? new ClientError("TIMED_OUT", late));
+      const late = `the cluster did not respond within ${timeoutMs / 1000} s`;
+      throw new RetryTimeout(late, { cause: this.#lastFailure ?? new ClientError("TIMED_OUT", late) });
     }
     try {
-      return await abortable(this.#signal, send());
+      return await abortable(signal, send());
     } catch (error) {
       this.#lastFailure = error;
       throw error;

@@ -1,18 +1,14 @@
-import type { ClientSettings } from "@chronik/client";
-import { Cluster } from "@chronik/client";
+import { type ClientSettings, Cluster } from "@chronik/client";
 import { clientSettings } from "./client-settings.ts";
 import type { ConsoleEndpoint, Viewer } from "./messages.ts";
 
 /** A viewer's client and its settings. */
-export interface Access {
+interface ViewerCluster {
   readonly cluster: Cluster;
   readonly settings: ClientSettings;
-}
-
-interface Known extends Access {
   /** The credentials and endpoint that the client was created with. */
   readonly key: string;
-  timer: NodeJS.Timeout;
+  readonly timer: NodeJS.Timeout;
 }
 
 /** Connections are closed after this idle time. */
@@ -20,9 +16,9 @@ const IDLE_MS = 60_000;
 
 /** Caches one client per viewer, so that each click does not authenticate again. */
 export class ViewerClusters {
-  readonly #known = new Map<string, Known>();
+  readonly #known = new Map<string, ViewerCluster>();
 
-  accessOf(viewer: Viewer, endpoint: ConsoleEndpoint): Access {
+  accessOf(viewer: Viewer, endpoint: ConsoleEndpoint): ViewerCluster {
     const key = JSON.stringify([viewer.signIn, endpoint]);
     const known = this.#known.get(viewer.id);
     if (known?.key === key) {

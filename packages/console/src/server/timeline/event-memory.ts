@@ -1,5 +1,5 @@
 import type { Clock, ClusterEvent, LogFields } from "@chronik/broker";
-import { eventText, type ReportedEvent, withEnds } from "../../timeline/reported-events.ts";
+import { byTime, eventText, type ReportedEvent, withEnds } from "../../timeline/reported-events.ts";
 import type { TimelineEvent, TimelineKind } from "../../timeline/timeline.ts";
 
 /** A limit per kind, so that a night of ISR changes does not evict earlier elections. */
@@ -71,7 +71,7 @@ export class EventMemory {
     const all = visible.map(({ counted, topic: _topic, ...event }): ReportedEvent => {
       return counted === undefined ? event : { ...event, text: `${event.text}: and ${counted} more` };
     });
-    all.sort((one, other) => one.atMs - other.atMs);
+    all.sort(byTime);
     const events = withEnds(all, Math.max(toMs, this.#clock.nowMs()));
     return events.filter(({ atMs, endMs = atMs }) => atMs < toMs && endMs >= fromMs);
   }

@@ -1,4 +1,4 @@
-import type { BrokerNode, BrokerPorts, Clock, NodeStatus } from "@chronik/broker";
+import type { BrokerNode, BrokerPorts, Clock } from "@chronik/broker";
 import type { Timeline } from "../../timeline/timeline.ts";
 import { CounterMemory, NO_RATES, type Rates, SAMPLE_MS } from "./counter-memory.ts";
 import { EventMemory } from "./event-memory.ts";
@@ -87,7 +87,7 @@ export class NodeTimeline {
     const cutoffMs = excess > 0 ? all[excess - 1]!.atMs + 1 : Number.NEGATIVE_INFINITY;
     const events = excess > 0 ? all.filter(({ atMs }) => atMs >= cutoffMs) : all;
     const completeMs = Math.min(Math.max(fromMs, this.#sinceMs, cutoffMs), toMs);
-    const others = nodesOf(broker()?.status() ?? null).filter((node) => node !== nodeId);
+    const others = (broker()?.status()?.nodes ?? []).map((node) => node.nodeId).filter((node) => node !== nodeId);
     return {
       title: `Timeline of node ${nodeId}`,
       fromMs: completeMs,
@@ -118,8 +118,4 @@ export class NodeTimeline {
     this.#delayMs = 0;
     this.#syncMs = 0;
   }
-}
-
-function nodesOf(status: NodeStatus | null): number[] {
-  return status === null ? [] : status.nodes.map(({ nodeId }) => nodeId);
 }

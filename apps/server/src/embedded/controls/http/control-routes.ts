@@ -1,4 +1,5 @@
 import type { IncomingMessage, RequestListener, ServerResponse } from "node:http";
+import { readBody } from "@chronik/common";
 import { ControlError, invalid } from "../control-error.ts";
 import type { Testbed } from "../testbed.ts";
 import { controlFunctions } from "./control-functions.ts";
@@ -34,14 +35,9 @@ export function controlRoutes(testbed: Testbed, nodeId: number): RequestListener
 
 /** An empty body means no arguments. */
 async function argumentsIn(request: IncomingMessage): Promise<unknown> {
-  const chunks: Buffer[] = [];
-  let bytes = 0;
-  for await (const chunk of request as AsyncIterable<Buffer>) {
-    bytes += chunk.length;
-    if (bytes > BODY_BYTES_MAX) throw invalid(`the request body exceeds ${BODY_BYTES_MAX} bytes`);
-    chunks.push(chunk);
-  }
-  const body = Buffer.concat(chunks).toString();
+  const bytes = await readBody(request, BODY_BYTES_MAX);
+  if (bytes === null) throw invalid(`the request body exceeds ${BODY_BYTES_MAX} bytes`);
+  const body = Buffer.from(bytes).toString();
   try {
     return body.trim() === "" ? {} : JSON.parse(body);
   } catch (error) {

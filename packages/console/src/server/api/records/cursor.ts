@@ -1,4 +1,4 @@
-import { RequestError } from "../api-request.ts";
+import { numberIn, RequestError } from "../api-request.ts";
 
 /** A position in each partition. `newer` reads from these offsets on, and `older` reads below them. */
 export interface Cursor {
@@ -9,12 +9,18 @@ export interface Cursor {
 const CURSOR = /^([no])((?:\.\d{1,10}\.\d{1,16})+)$/;
 
 /** Encodes a cursor for use in a URL. */
-export function cursorText(direction: Cursor["direction"], offsets: Iterable<readonly [number, number]>): string {
+export function cursorText(direction: Cursor["direction"], offsets: Cursor["offsets"]): string {
   return direction[0] + [...offsets].map(([partition, offset]) => `.${partition}.${offset}`).join("");
 }
 
-/** @throws RequestError */
-export function parseCursor(text: string): Cursor {
+/**
+ * Parses the `cursor` parameter.
+ *
+ * @throws RequestError if it is invalid.
+ */
+export function cursorIn(query: URLSearchParams): Cursor | null {
+  const text = query.get("cursor");
+  if (!text) return null;
   const [, direction, numbers] = CURSOR.exec(text) ?? [];
   if (numbers === undefined) {
     throw new RequestError(400, "invalid cursor; pass the value of older or newer from a previous response unchanged");
@@ -23,4 +29,11 @@ export function parseCursor(text: string): Cursor {
   const offsets = new Map<number, number>();
   for (let at = 0; at < parts.length; at += 2) offsets.set(parts[at]!, parts[at + 1]!);
   return { direction: direction === "n" ? "newer" : "older", offsets };
+}
+
+/** Returns the partitions that the cursor or the `partition` parameter selects, or null for all partitions. */
+export function partitionsIn(query: URLSearchParams, cursor: Cursor | null): number[] | null {
+  const partition = numberIn(query, "partition");
+  if (cursor !== null) return [...cursor.offsets.keys()];
+  return partition === null ? null : [partition];
 }

@@ -1,7 +1,6 @@
-import { ClientError } from "@chronik/client";
 import { errorCodes, fetch } from "@chronik/kafka-protocol";
 import { type ApiRequest, RequestError, StreamedResponse } from "../api-request.ts";
-import { describeTopic, isOffline, partitionOf } from "../described-topic.ts";
+import { describeTopic, isOffline, noLeader, partitionOf } from "../described-topic.ts";
 import { contentOf } from "./content.ts";
 import { batchesIn, fetchFrom } from "./fetching.ts";
 
@@ -55,8 +54,7 @@ async function readContent(
 ): Promise<Uint8Array> {
   const { topic, partition, offset } = location;
   const described = partitionOf(await describeTopic(cluster, topic), partition);
-  if (isOffline(described))
-    throw new ClientError("NOT_NOW", `${topic}-${partition} currently has no leader; a node may be down`);
+  if (isOffline(described)) throw noLeader(`${topic}-${partition}`);
   const own = ownCluster();
   // Fetch only the batch that contains the record.
   const options = { topic, waitMs: WAIT_MS, partitionBytes: 1 };

@@ -1,5 +1,4 @@
-import type { Cluster } from "@chronik/client";
-import { AbortedTransactions, ISOLATION } from "@chronik/client";
+import { AbortedTransactions, type Cluster, ISOLATION } from "@chronik/client";
 import { nodeDecompression } from "@chronik/common/compression";
 import {
   type DecodedRecord,

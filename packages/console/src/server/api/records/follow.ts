@@ -1,11 +1,9 @@
-import type { RecordView } from "../../../api.ts";
-import { type ApiRequest, numberIn, RequestError, StreamedResponse } from "../api-request.ts";
+import { type ApiRequest, RequestError, StreamedResponse } from "../api-request.ts";
 import { describeTopic } from "../described-topic.ts";
 import { failureOf } from "../failure.ts";
-import { parseCursor } from "./cursor.ts";
+import { cursorIn, partitionsIn } from "./cursor.ts";
 import { Follower } from "./follower.ts";
 import { logRanges } from "./log-range.ts";
-import { partitionsIn } from "./records.ts";
 import { searchFor } from "./search.ts";
 
 /** Headers for server-sent events. */
@@ -14,12 +12,12 @@ const HEADERS = { "content-type": "text/event-stream; charset=utf-8", "x-accel-b
 /** `GET topics/<name>/follow` */
 export async function followTopic(request: ApiRequest, [name]: readonly string[]): Promise<StreamedResponse> {
   const { cluster, query, signal } = request;
-  const cursor = query.get("cursor") ? parseCursor(query.get("cursor")!) : null;
+  const cursor = cursorIn(query);
   if (cursor?.direction === "older")
     throw new RequestError(400, "following a topic requires a newer cursor, not an older one");
   const matches = searchFor(query.get("search"));
   const topic = await describeTopic(cluster, name!);
-  const ranges = await logRanges(cluster, topic, partitionsIn({ cursor, partition: numberIn(query, "partition") }));
+  const ranges = await logRanges(cluster, topic, partitionsIn(query, cursor));
   const positions = ranges.map(({ partition, end }) => ({ partition, offset: cursor?.offsets.get(partition) ?? end }));
   const own = request.ownCluster();
   return new StreamedResponse(HEADERS, eventsOf(new Follower({ cluster: own, topic, positions, matches }), signal));
@@ -32,7 +30,7 @@ async function* eventsOf(follower: Follower, signal: AbortSignal): AsyncGenerato
   try {
     while (!signal.aborted) {
       const { records, skipped } = await follower.next();
-      const events = records.map((record) => event(null, record satisfies RecordView));
+      const events = records.map((record) => event(null, record));
       if (skipped > 0) events.unshift(event("skipped", { count: skipped }));
       // Without new records, send a comment, so that a disconnect is detected.
       yield Buffer.from(events.length === 0 ? ":\n\n" : events.join(""));

@@ -1,5 +1,4 @@
-import type { Cluster } from "@chronik/client";
-import { ClientError, EARLIEST, keyOf, LATEST } from "@chronik/client";
+import { ClientError, type Cluster, EARLIEST, keyOf, LATEST } from "@chronik/client";
 import { type DescribedTopic, partitionOf } from "../described-topic.ts";
 import { type LedPartition, lookUpOffsets, NEWEST_TIME } from "../offsets.ts";
 

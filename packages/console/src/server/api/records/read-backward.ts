@@ -40,9 +40,9 @@ const GROWTH = 16;
 const TIME_SHARE = 0.5;
 const RETRY_MS = 50;
 
-/** Returns the newest records below the given end offsets. */
+/** Returns the newest records below the given offsets. */
 export async function readBackward(
-  ranges: readonly { readonly partition: number; readonly start: number; readonly end: number }[],
+  ranges: readonly { readonly partition: number; readonly start: number; readonly offset: number }[],
   options: ReadOptions,
 ): Promise<ReadRecords> {
   const reader = new BackwardReader(ranges, options);
@@ -59,8 +59,8 @@ class BackwardReader {
 
   constructor(ranges: Parameters<typeof readBackward>[0], options: ReadOptions) {
     this.#options = options;
-    this.#tails = ranges.map(({ partition, start, end }) => {
-      return { partition, start, low: end, kept: [], isDone: end <= start };
+    this.#tails = ranges.map(({ partition, start, offset }) => {
+      return { partition, start, low: offset, kept: [], isDone: offset <= start };
     });
     this.#span = Math.ceil(options.limit / Math.max(1, ranges.length));
   }

@@ -4,10 +4,10 @@ import type { RecordList } from "../../../api.ts";
 import { type ApiRequest, numberIn, RequestError } from "../api-request.ts";
 import { describeTopic } from "../described-topic.ts";
 import { lookUpOffsets } from "../offsets.ts";
-import { type Cursor, cursorText, parseCursor } from "./cursor.ts";
+import { type Cursor, cursorIn, cursorText, partitionsIn } from "./cursor.ts";
 import { type LogRange, logRanges } from "./log-range.ts";
 import { readBackward } from "./read-backward.ts";
-import { type ReadOptions, readForward } from "./read-forward.ts";
+import { readForward } from "./read-forward.ts";
 import { searchFor } from "./search.ts";
 
 const LIMIT_DEFAULT = 50;
@@ -25,27 +25,36 @@ interface ReadPosition {
 export async function readRecords(request: ApiRequest, [name]: readonly string[]): Promise<RecordList> {
   const { cluster, query } = request;
   const limit = Math.min(Math.max(numberIn(query, "limit") ?? LIMIT_DEFAULT, 1), LIMIT_MAX);
-  const cursor = query.get("cursor") ? parseCursor(query.get("cursor")!) : null;
-  const partition = numberIn(query, "partition");
-  const ranges = await logRanges(cluster, await describeTopic(cluster, name!), partitionsIn({ cursor, partition }));
-  const position = await positionIn(request, cursor, ranges);
+  const cursor = cursorIn(query);
+  const partitions = partitionsIn(query, cursor);
+  const ranges = await logRanges(cluster, await describeTopic(cluster, name!), partitions);
+  const { direction, offsetOf } = await positionIn(request, cursor, ranges);
+  const isBackward = direction === "older";
+  const bounds = ranges.map((range) => {
+    const { partition, start, end } = range;
+    const offset = offsetOf(range) ?? (isBackward ? end : start);
+    return { partition, start, end, offset: Math.min(Math.max(offset, start), end) };
+  });
   const matches = searchFor(query.get("search"));
-  return request.limits.lists.during(() => {
+  const { records, scanned, offsets } = await request.limits.lists.during(() => {
     const untilMs = nodeClock.monotonicMs() + READING_MS_MAX;
     const options = { cluster: request.ownCluster(), topic: name!, limit, matches, untilMs };
-    return position.direction === "older"
-      ? listBackward(ranges, position, options)
-      : listForward(ranges, position, options);
+    return isBackward ? readBackward(bounds, options) : readForward(bounds, options);
   });
-}
-
-/** Returns null for all partitions. */
-export function partitionsIn(of: {
-  readonly cursor: Cursor | null;
-  readonly partition: number | null;
-}): number[] | null {
-  if (of.cursor !== null) return [...of.cursor.offsets.keys()];
-  return of.partition === null ? null : [of.partition];
+  // The page covers the offsets between where the read began and where it stopped.
+  const began = new Map(bounds.map(({ partition, offset }) => [partition, offset]));
+  const [low, high] = isBackward ? [offsets, began] : [began, offsets];
+  const older = new Map(low);
+  for (const { partition, start } of bounds) if (low.get(partition)! <= start) older.delete(partition);
+  return {
+    records,
+    next: Object.fromEntries([...high].map(([partition, offset]) => [partition, String(offset)])),
+    scanned,
+    isAtEnd: isBackward ? older.size === 0 : bounds.every(({ partition, end }) => high.get(partition)! >= end),
+    older: older.size === 0 ? null : cursorText("older", older),
+    newer: cursorText("newer", high),
+    partitionsRead: ranges.length,
+  };
 }
 
 async function positionIn(
@@ -71,69 +80,4 @@ async function positionIn(
       return first < 0 ? range.end : first;
     },
   };
-}
-
-async function listForward(
-  ranges: readonly LogRange[],
-  { offsetOf }: ReadPosition,
-  options: ReadOptions,
-): Promise<RecordList> {
-  const bounds = ranges.map(({ partition, start, end }, at) => {
-    return { partition, start, offset: within(start, offsetOf(ranges[at]!) ?? start, end), end };
-  });
-  const { records, scanned, offsets } = await readForward(bounds, options);
-  const before = bounds.filter(({ offset, start }) => offset > start);
-  return {
-    records,
-    next: byNumber(offsets),
-    scanned,
-    isAtEnd: bounds.every(({ partition, end }) => offsets.get(partition)! >= end),
-    older:
-      before.length === 0
-        ? null
-        : cursorText(
-            "older",
-            before.map(({ partition, offset }) => [partition, offset]),
-          ),
-    newer: cursorText("newer", offsets),
-    partitionsRead: ranges.length,
-  };
-}
-
-async function listBackward(
-  ranges: readonly LogRange[],
-  { offsetOf }: ReadPosition,
-  options: ReadOptions,
-): Promise<RecordList> {
-  const bounds = ranges.map(({ partition, start, end }, at) => {
-    return { partition, start, end: within(start, offsetOf(ranges[at]!) ?? end, end) };
-  });
-  const { records, scanned, offsets } = await readBackward(bounds, options);
-  const left = bounds
-    .map(({ partition, start }) => [partition, offsets.get(partition)!, start] as const)
-    .filter(([, low, start]) => low > start);
-  const ends = new Map(bounds.map(({ partition, end }) => [partition, end]));
-  return {
-    records,
-    next: byNumber(ends),
-    scanned,
-    isAtEnd: left.length === 0,
-    older:
-      left.length === 0
-        ? null
-        : cursorText(
-            "older",
-            left.map(([partition, low]) => [partition, low]),
-          ),
-    newer: cursorText("newer", ends),
-    partitionsRead: ranges.length,
-  };
-}
-
-function within(min: number, offset: number, max: number): number {
-  return Math.min(Math.max(offset, min), max);
-}
-
-function byNumber(offsets: ReadonlyMap<number, number>): Record<string, string> {
-  return Object.fromEntries([...offsets].map(([partition, offset]) => [partition, String(offset)]));
 }

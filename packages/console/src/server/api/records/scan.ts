@@ -1,6 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Cluster } from "@chronik/client";
-import { ClientError, EARLIEST, keyOf } from "@chronik/client";
+import { ClientError, type Cluster, EARLIEST, keyOf } from "@chronik/client";
 import { groupBy, nodeClock } from "@chronik/common";
 import { type DecodedRecord, errorCodes, fetch } from "@chronik/kafka-protocol";
 import { describeTopic, leadersOf } from "../described-topic.ts";

@@ -1,6 +1,6 @@
 import type { IncomingMessage } from "node:http";
 
-/** Reads the request body. Returns null if it exceeds `bytesMax`. */
+/** Reads the body of an HTTP request. Returns null if it exceeds `bytesMax`. */
 export async function readBody(request: IncomingMessage, bytesMax: number): Promise<Uint8Array | null> {
   const chunks: Buffer[] = [];
   let bytes = 0;
@@ -12,13 +12,4 @@ export async function readBody(request: IncomingMessage, bytesMax: number): Prom
   }
   // Copy into a buffer that can be transferred to a thread.
   return new Uint8Array(Buffer.concat(chunks));
-}
-
-/** Returns undefined if the body is not JSON. */
-export function parseJson(body: Uint8Array): unknown {
-  try {
-    return JSON.parse(Buffer.from(body).toString());
-  } catch {
-    return undefined;
-  }
 }

@@ -3,11 +3,10 @@ import { EVENTS_MAX } from "@chronik/console/server/testing";
 import { produce } from "@chronik/kafka-protocol";
 import { expect, test } from "vitest";
 import { silentLogger } from "../embedded/silent-logger.ts";
-import { LoopWatch } from "../telemetry/loop-watch.ts";
 import { ManualTimers } from "../telemetry/testing/manual-timers.ts";
 import type { Broker } from "./broker.ts";
 import { Lifetime } from "./lifetime.ts";
-import { startTimeline } from "./start-timeline.ts";
+import { Observers } from "./observers.ts";
 import { STARTUP_STEPS, StartupProgress } from "./startup-progress.ts";
 
 async function rig(adminListener: { host: string; port: number } | null = { host: "", port: 1 }) {
@@ -20,8 +19,12 @@ async function rig(adminListener: { host: string; port: number } | null = { host
   const progress = new StartupProgress(silentLogger, () => false);
   const lifetime = new Lifetime();
   const config = { nodeId: 2, adminListener };
-  const loop = new LoopWatch({ clock: time, timers: time });
-  const timeline = await startTimeline(lifetime, { config, clock: time, loop, progress, broker: () => broker });
+  const observers = new Observers(() => ({ broker, network: undefined, listeners: undefined }), {
+    clock: time,
+    timers: time,
+  });
+  await observers.start(lifetime, config, progress);
+  const { timeline } = observers;
   return { time, stats, produced, progress, lifetime, timeline };
 }
 
