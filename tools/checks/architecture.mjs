@@ -23,6 +23,9 @@ const selfTest = await violationsIn("tools/checks/architecture-violations");
 for (const rule of [
   ...brokerLayers.map((directory) => `broker-${directory}`),
   "broker-base",
+  "console-page-stands-alone",
+  "console-server-without-page",
+  "console-server-only-in-server",
   "core-without-node",
   "boundary-raft-core",
   "transport-imports-types-only",
