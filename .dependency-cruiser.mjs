@@ -47,7 +47,7 @@ export const brokerLayers = [
 ];
 const broker = "^packages/broker/src/";
 /** Files that every layer may import. All other broker files except the entry points are in a layer directory. */
-const brokerBase = ["ports\\.ts$", "monitoring-ports\\.ts$", "errors\\.ts$", "deprecated\\.ts$"];
+const brokerBase = ["ports\\.ts$", "monitoring-ports\\.ts$", "errors\\.ts$", "deprecated-options\\.ts$"];
 
 function below(directory, index) {
   const allowed = [...brokerLayers.slice(index).map((name) => `${name}/`), ...brokerBase].join("|");
@@ -71,7 +71,7 @@ export default {
       severity: "error",
       from: {
         path: broker,
-        pathNot: `${nonProduction}|${broker}((index|internal)\\.ts$|(${brokerLayers.join("|")})/)`,
+        pathNot: `${nonProduction}|${broker}((index|internal|deprecated)\\.ts$|(${brokerLayers.join("|")})/)`,
       },
       to: { path: broker, pathNot: `${broker}(${brokerBase.join("|")})` },
     },

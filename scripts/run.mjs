@@ -106,6 +106,7 @@ const commands = {
       "run",
       "lint",
       "architecture",
+      "surface",
       "changesets",
       "typecheck",
       "build",

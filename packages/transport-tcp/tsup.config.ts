@@ -1,4 +1,8 @@
 import { defineConfig } from "tsup";
 import { libraryOptions } from "../../tsup.base.ts";
 
-export default defineConfig({ ...libraryOptions, platform: "node", entry: ["src/index.ts", "src/testing/index.ts"] });
+export default defineConfig({
+  ...libraryOptions,
+  platform: "node",
+  entry: ["src/index.ts", "src/internal.ts", "src/testing/index.ts"],
+});

@@ -1,20 +1,16 @@
-export { connectionIncarnation } from "./cluster/quorum/incarnation.ts";
-export { runBatchJob } from "./compaction/batch-job.ts";
-export * from "./config/index.ts";
-export type { AnswerRoom, ConnectionLife, SignIn, SignInExchange, SignInStep } from "./deprecated.ts";
+/** The public API, as documented in the README. */
+export type { BootstrapUser, BrokerOptions, LogCleanerOptions, QuotaWindows } from "./config/broker-options.ts";
+export type { NodeConfigMap, NodeConfigSetting } from "./config/describe-configs.ts";
+export { STANDARD_TOPIC_CONFIG } from "./config/effective-topic-config.ts";
+export type { TopicConfig } from "./config/topic-configs.ts";
+export * from "./deprecated.ts";
 export { BrokerError, type BrokerErrorCode, ForgottenError } from "./errors.ts";
-export * from "./inspect/index.ts";
-export { FEATURE_LEVEL } from "./metadata/feature-level.ts";
 export type { Endpoint } from "./metadata/image.ts";
-export { type GivenTopicConfig, validateTopicConfigs } from "./metadata/validate-topic-configs.ts";
-export { DurationHistogram } from "./metrics/duration-histogram.ts";
-export { counter, gauge, type Metric, type MetricSource, type Sample } from "./metrics/metric.ts";
+export type { Metric, MetricSource, Sample } from "./metrics/metric.ts";
 export { BrokerNode, type BrokerNodeInit } from "./node/broker-node.ts";
 export { BrokerStats } from "./node/broker-stats.ts";
 export type { NodeStanding } from "./node/standing.ts";
 export type { NodeStatus, PartitionStatus } from "./node/status.ts";
 export { observeBroker } from "./node/telemetry.ts";
 export { kafkaBatchFraming } from "./partition/batch-framing.ts";
-export { restoreRetained } from "./partition/retained-restore.ts";
 export type * from "./ports.ts";
-export { ConnectionPace } from "./session/quotas/connection-pace.ts";

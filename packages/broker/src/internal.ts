@@ -2,12 +2,12 @@
 export { connectionIncarnation } from "./cluster/quorum/incarnation.ts";
 export { runBatchJob } from "./compaction/batch-job.ts";
 export * from "./config/index.ts";
+export { LEADER_EPOCH_GAP } from "./inspect/advance-counters.ts";
 export { FEATURE_LEVEL } from "./metadata/feature-level.ts";
 export { LimitedLog } from "./metadata/limited-log.ts";
 export { type GivenTopicConfig, validateTopicConfigs } from "./metadata/validate-topic-configs.ts";
 export { DurationHistogram } from "./metrics/duration-histogram.ts";
 export { counter, gauge } from "./metrics/metric.ts";
-export { BrokerStats } from "./node/broker-stats.ts";
 export {
   decodeMetaProperties,
   FORMAT_NAME,
@@ -17,6 +17,5 @@ export {
   writeMetaProperties,
 } from "./nodejs/directory-identity.ts";
 export { SocketConnection } from "./nodejs/socket-connection.ts";
-export { kafkaBatchFraming } from "./partition/batch-framing.ts";
 export { restoreRetained } from "./partition/retained-restore.ts";
 export { ConnectionPace } from "./session/quotas/connection-pace.ts";

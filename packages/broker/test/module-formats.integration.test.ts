@@ -5,16 +5,20 @@ import { expect, test } from "vitest";
 /** The built modules of this package and its dependencies. */
 const MODULES = [
   "@chronik/broker",
+  "@chronik/broker/internal",
   "@chronik/broker/node",
   "@chronik/broker/recovery",
   "@chronik/broker/testing",
   "@chronik/crc32c",
   "@chronik/kafka-protocol",
+  "@chronik/kafka-protocol/internal",
   "@chronik/raft-core",
   "@chronik/raft-core/testing",
   "@chronik/transport-tcp",
+  "@chronik/transport-tcp/internal",
   "@chronik/wal",
   "@chronik/wal/inspect",
+  "@chronik/wal/internal",
   "@chronik/wal/node",
   "@chronik/wal/raft",
   "@chronik/wal/repair",
@@ -32,6 +36,11 @@ function load(...flags: string[]): Found {
       return [name, { required: Object.keys(required), imported: Object.keys(imported), isOne }];
     };
     Promise.all(process.argv.slice(1).map(find)).then((all) => console.log(JSON.stringify(Object.fromEntries(all))));`;
+  return run(script, flags);
+}
+
+/** Runs a script with the module names as its arguments, and returns the JSON that it prints. */
+function run<Result>(script: string, flags: string[]): Result {
   const cwd = fileURLToPath(new URL("..", import.meta.url));
   // Clear the export conditions that these tests run with.
   const env = { ...process.env, NODE_OPTIONS: "" };
@@ -54,4 +63,19 @@ test("a runtime that cannot require ES modules gets the same exports as CommonJS
     expect(required.filter((key) => key !== "__esModule").sort(), name).toEqual(imported.toSorted());
     expect(isOne, name).toBe(false);
   }
+});
+
+test.each([
+  ["ESM", []],
+  ["CommonJS", ["--no-experimental-require-module"]],
+])("the entry points of a package share their classes and functions in %s", (_format, flags) => {
+  const script = `
+    const pairs = process.argv.slice(1).flatMap((name) => {
+      const [main, entry] = [require(name.split("/", 2).join("/")), require(name)];
+      return Object.keys(entry).filter((key) => key in main).map((key) => [name + " " + key, main[key] === entry[key]]);
+    });
+    console.log(JSON.stringify(Object.fromEntries(pairs)));`;
+  const isShared = run<Record<string, boolean>>(script, flags);
+  expect(isShared).toHaveProperty(["@chronik/wal/internal PartitionMap"]);
+  expect(Object.keys(isShared).filter((name) => !isShared[name])).toEqual([]);
 });

@@ -1,6 +1,6 @@
 export { type Command, findChronik } from "./chronik-command.ts";
 export { Cluster, type ClusterOptions } from "./cluster.ts";
-export { findFreePorts } from "./free-ports.ts";
+export { /** @deprecated Not part of the public API. */ findFreePorts } from "./free-ports.ts";
 export {
   type ClusterMetadata,
   fetchClusterMetadata,
@@ -16,4 +16,4 @@ export { elections } from "./scenario/elections.ts";
 export { failover } from "./scenario/failover.ts";
 export type { RunContext, Scenario } from "./scenario/scenario.ts";
 export { type AckedRecord, type ConsumedRecord, formatVerdict, judge, type Verdict } from "./verdict.ts";
-export { waitFor } from "./wait-for.ts";
+export { /** @deprecated Not part of the public API. */ waitFor } from "./wait-for.ts";

@@ -1,5 +1,5 @@
 import { isIPv6 } from "node:net";
-import type { ParsedConfig } from "@chronik/broker";
+import type { ParsedConfig } from "@chronik/broker/internal";
 
 export type SecurityProtocol = "PLAINTEXT" | "SSL" | "SASL_PLAINTEXT" | "SASL_SSL";
 

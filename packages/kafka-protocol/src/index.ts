@@ -16,6 +16,7 @@ export {
 } from "./api-versions.ts";
 export { apis } from "./apis.ts";
 export { consumerProtocolAssignment, consumerProtocolSubscription } from "./consumer-protocol.ts";
+export * from "./deprecated.ts";
 export { ProtocolError, type ProtocolErrorCode } from "./error.ts";
 export { type ErrorCode, type ErrorInfo, type ErrorName, errorCodes, errorInfo } from "./errors.ts";
 export {
@@ -40,7 +41,6 @@ export {
   type BatchHeaderResult,
   batchAttributes,
   batchCompression,
-  crcOfWholeBatch,
   hasDeleteHorizon,
   isControlBatch,
   isLogAppendTime,
@@ -63,7 +63,6 @@ export {
   checkRecords,
   type RecordFault,
   type RecordRules,
-  RecordsCheck,
   type RecordsDecompression,
   type RecordsReport,
 } from "./records/check-records.ts";
@@ -135,15 +134,7 @@ export {
   encodeProducerSnapshot,
   type ProducerSnapshotEntry,
   type ProducerSnapshotEntryInput,
-  producerSnapshotSize,
 } from "./storage/producer-snapshot.ts";
-export {
-  ABORTED_NUMBERS,
-  decodeTransactionSnapshot,
-  ENDED_NUMBERS,
-  encodeTransactionSnapshot,
-  type TransactionSnapshot,
-} from "./storage/transaction-snapshot.ts";
 export { transactionLogKey, transactionLogValue } from "./storage/transactions-topic.ts";
 export { Reader } from "./wire/reader.ts";
 export { isUuid, uuidFromBase64, uuidToBase64, ZERO_UUID } from "./wire/uuid.ts";

@@ -1,4 +1,4 @@
-import type { ParsedConfig } from "@chronik/broker";
+import type { ParsedConfig } from "@chronik/broker/internal";
 
 /** The contents of `sasl.jaas.config`: a Java class and its options. */
 export interface LoginModule {

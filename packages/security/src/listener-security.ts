@@ -1,4 +1,4 @@
-import { isListenerConfig, LISTENER_PREFIX } from "@chronik/broker";
+import { isListenerConfig, LISTENER_PREFIX } from "@chronik/broker/internal";
 import type { SecurityProtocol, Setting } from "@chronik/common";
 
 /** How a listener authenticates its clients and whether it encrypts. */

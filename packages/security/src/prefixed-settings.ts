@@ -1,5 +1,5 @@
 /** Checks that every setting with a listener prefix reaches a listener, and a SASL mechanism, that uses it. */
-import { isListenerConfig, LISTENER_PREFIX, nearestName, prefixedConfig } from "@chronik/broker";
+import { isListenerConfig, LISTENER_PREFIX, nearestName, prefixedConfig } from "@chronik/broker/internal";
 import type { Setting } from "@chronik/common";
 import { type ListenerSecurity, ownPrefix } from "./listener-security.ts";
 

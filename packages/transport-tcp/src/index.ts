@@ -1,6 +1,5 @@
-export type { AskOptions } from "./deprecated.ts";
+export * from "./deprecated.ts";
 export { TransportError, type TransportErrorCode } from "./errors.ts";
-export { EvictionQueue } from "./eviction-queue.ts";
 export type { Channel } from "./handshake.ts";
 export { observePeerNetwork } from "./metrics.ts";
 export { nodeSockets } from "./node-sockets.ts";
@@ -27,5 +26,4 @@ export { type Receiver, receive } from "./receive.ts";
 export type { RefusalReason } from "./refusal.ts";
 export { type ClusterKey, clusterKey } from "./secure/cluster-key.ts";
 export type { PeerCertificates } from "./secure/credentials.ts";
-export { rawSocketOf, sendAlert, useSecureContext } from "./secure/private-tls.ts";
 export { type SecureSocketsOptions, secureSockets } from "./secure/secure-sockets.ts";

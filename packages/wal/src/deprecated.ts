@@ -1,55 +1,59 @@
 /**
- * Released names that remain available as aliases. The `node` and `raft` entry points keep their own, because the main
- * entry point must not depend on Node.js or on the optional `@chronik/raft-core`.
+ * Released names that remain available from the main entry point. The other entry points keep their own.
  *
- * The option types here require `folder`, so that code which reads it as a `string` still compiles.
+ * The deprecated option types require `folder`, so that code which reads it as a `string` still compiles.
  */
-import type { InspectJournalOptions } from "./inspect/journal.ts";
-import type { InspectLogOptions } from "./inspect/log.ts";
 import type { OpenJournalOptions } from "./journal/journal-init.ts";
-import type { TruncationInit } from "./repair/truncate-log.ts";
 import type { OpenWalOptions } from "./wal.ts";
 
 export {
-  /** @deprecated Use `adoptedLogDirectory`. */
-  adoptedLogDirectory as adoptedFolder,
-} from "./adopt/adopt-logs.ts";
-export type {
-  /** @deprecated Use `CorruptionLocation`. */
-  CorruptionLocation as DamagePlace,
+  /** @deprecated Use `CorruptionError`. */ CorruptionError as DamageError,
+  /** @deprecated Use `CorruptionLocation`. */ type CorruptionLocation as DamagePlace,
 } from "./errors.ts";
+export type * from "./inspect/deprecated.ts";
 export {
-  /** @deprecated Use `CorruptionError`. */
-  CorruptionError as DamageError,
-} from "./errors.ts";
-export type {
-  /** @deprecated Use `TruncationPoint`. */
-  TruncationPoint as CutPlace,
-} from "./inspect/log.ts";
-export type {
-  /** @deprecated Use `CheckpointedLog`. */
-  CheckpointedLog as VouchedLog,
-} from "./inspect/wal-directory.ts";
-export type {
-  /** @deprecated Use `BatchInfo`. */
-  BatchInfo as BatchPlace,
-} from "./log/types.ts";
-export type {
-  /** @deprecated Use `TruncationPlan`. */
-  TruncationPlan as CutPlan,
-} from "./repair/plan-truncation.ts";
+  /** @deprecated Import from `@chronik/wal/inspect`. */ type BatchReport,
+  /** @deprecated Import from `@chronik/wal/inspect`. */ inspectJournal,
+  /** @deprecated Import from `@chronik/wal/inspect`. */ inspectLog,
+  /** @deprecated Import from `@chronik/wal/inspect`. */ inspectWal,
+  /** @deprecated Import from `@chronik/wal/inspect`. */ type JournalControl,
+  /** @deprecated Import from `@chronik/wal/inspect`. */ type JournalEnd,
+  /** @deprecated Import from `@chronik/wal/inspect`. */ type JournalFileReport,
+  /** @deprecated Import from `@chronik/wal/inspect`. */ type JournalFileRole,
+  /** @deprecated Import from `@chronik/wal/inspect`. */ type JournalFrameReport,
+  /** @deprecated Import from `@chronik/wal/inspect`. */ type JournalGroupReport,
+  /** @deprecated Import from `@chronik/wal/inspect`. */ type JournalReport,
+  /** @deprecated Import from `@chronik/wal/inspect`. */ type JournalVisitor,
+  /** @deprecated Import from `@chronik/wal/inspect`. */ type LogFinding,
+  /** @deprecated Import from `@chronik/wal/inspect`. */ type LogReport,
+  /** @deprecated Import from `@chronik/wal/inspect`. */ type LogVisitor,
+  /** @deprecated Import from `@chronik/wal/inspect`. */ type SegmentReport,
+  /** @deprecated Import from `@chronik/wal/inspect`. */ type StoredLog,
+  /** @deprecated Import from `@chronik/wal/inspect`. */ type StoredWal,
+  /** @deprecated Import from `@chronik/wal/inspect`. */ type WalFrame,
+  /** @deprecated Import from `@chronik/wal/inspect`. */ WalFrameReader,
+  /** @deprecated Import from `@chronik/wal/inspect`. */ type WalFrameReport,
+} from "./inspect/index.ts";
 export {
-  /** @deprecated Use `planTruncation`. */
-  planTruncation as planCut,
-} from "./repair/plan-truncation.ts";
-export {
-  /** @deprecated Use `BACKUP_DIRECTORY`. */
-  BACKUP_DIRECTORY as CUT_OFF_FOLDER,
-  /** @deprecated Use `backUpTruncatedData`. */
-  backUpTruncatedData as keepCutOff,
-  /** @deprecated Use `truncateLog`. */
-  truncateLog as cutLog,
-} from "./repair/truncate-log.ts";
+  /** @deprecated Not part of the public API. */ type AdoptedLog,
+  /** @deprecated Not part of the public API. */ adoptedLogDirectory as adoptedFolder,
+  /** @deprecated Not part of the public API. */ adoptLogs,
+  /** @deprecated Not part of the public API. */ completeAdoptedLog,
+  /** @deprecated Not part of the public API. */ type DivergencePoint,
+  /** @deprecated Not part of the public API. */ divergencePoint,
+  /** @deprecated Not part of the public API. */ type LogEnd,
+  /** @deprecated Not part of the public API. */ logEndOf,
+  /** @deprecated Not part of the public API. */ NO_EPOCH,
+  /** @deprecated Not part of the public API. */ PartitionMap,
+  /** @deprecated Not part of the public API. */ type Repair,
+  /** @deprecated Not part of the public API. */ repairFor,
+  /** @deprecated Not part of the public API. */ replaceFile,
+  /** @deprecated Not part of the public API. */ type SegmentState,
+  /** @deprecated Not part of the public API. */ SegmentSurvey,
+} from "./internal.ts";
+export type { /** @deprecated Use `BatchInfo`. */ BatchInfo as BatchPlace } from "./log/types.ts";
+export * from "./repair/deprecated.ts";
+export type { /** @deprecated Import from `@chronik/wal/repair`. */ LostPart } from "./repair/index.ts";
 
 /** @deprecated Use `OpenWalOptions`. */
 export interface WalInit extends OpenWalOptions {
@@ -59,24 +63,6 @@ export interface WalInit extends OpenWalOptions {
 
 /** @deprecated Use `OpenJournalOptions`. */
 export interface JournalInit extends OpenJournalOptions {
-  /** @deprecated Use `directory`. */
-  readonly folder: string;
-}
-
-/** @deprecated Use `InspectJournalOptions`. */
-export interface JournalInspection extends InspectJournalOptions {
-  /** @deprecated Use `directory`. */
-  readonly folder: string;
-}
-
-/** @deprecated Use `InspectLogOptions`. */
-export interface LogInspection extends InspectLogOptions {
-  /** @deprecated Use `directory`. */
-  readonly folder: string;
-}
-
-/** @deprecated Use `TruncationInit`. */
-export interface CutInit extends TruncationInit {
   /** @deprecated Use `directory`. */
   readonly folder: string;
 }

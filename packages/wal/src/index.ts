@@ -1,13 +1,5 @@
-export * from "./adopt/index.ts";
-export { replaceFile } from "./checkpoint/replace-file.ts";
-export {
-  adoptedFolder,
-  type BatchPlace,
-  DamageError,
-  type DamagePlace,
-  type JournalInit,
-  type WalInit,
-} from "./deprecated.ts";
+/** The public API, as documented in the README. */
+export * from "./deprecated.ts";
 export type { DirectoryOption } from "./directory-option.ts";
 export { entriesIn, entryBatch, entryFraming, type LogEntry, type NewEntry } from "./entries.ts";
 export {
@@ -18,7 +10,6 @@ export {
   type WalErrorCode,
 } from "./errors.ts";
 export type { LogIdentity } from "./frames.ts";
-export * from "./inspect/index.ts";
 export { Journal } from "./journal/journal.ts";
 export type { JournalAppend, OpenJournalOptions } from "./journal/journal-init.ts";
 export type { JournalOptions } from "./journal/options.ts";
@@ -26,7 +17,6 @@ export type { JournalFrame } from "./journal/scan.ts";
 export type { AppendAhead } from "./log/append-ahead.ts";
 export type { LogRetaining, PartitionLog, SegmentReplacing } from "./log/partition-log.ts";
 export type { SegmentRange, SegmentReplacement } from "./log/segment-replacement.ts";
-export type { SegmentState } from "./log/segment-state.ts";
 export {
   type BatchInfo,
   DEFAULT_LOG_SETTINGS,
@@ -43,9 +33,7 @@ export {
   type StateSnapshot,
 } from "./log/types.ts";
 export type * from "./ports.ts";
-export * from "./repair/index.ts";
 export * from "./replication/index.ts";
 export type { RetainedCopy } from "./retained/retained-copy.ts";
-export { inspectRetained } from "./retained/retained-logs.ts";
 export { type NewPartition, type OpenWalOptions, Wal, type WalStats } from "./wal.ts";
 export type { WalOptions } from "./wal-options.ts";

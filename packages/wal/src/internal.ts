@@ -1,7 +1,8 @@
 /** Internals that other Chronik packages use. They have no stability guarantee and may change in any release. */
-export * from "./adopt/index.ts";
+export { type AdoptedLog, adoptedLogDirectory, adoptLogs, completeAdoptedLog } from "./adopt/adopt-logs.ts";
+export { SegmentSurvey } from "./adopt/segment-survey.ts";
 export { replaceFile } from "./checkpoint/replace-file.ts";
 export { isLogFileName, segmentFileName } from "./log/kafka-files.ts";
 export type { SegmentState } from "./log/segment-state.ts";
-export { divergencePoint, logEndOf, NO_EPOCH, repairFor } from "./replication/divergence.ts";
+export * from "./replication/divergence.ts";
 export { PartitionMap } from "./replication/partition-map.ts";

@@ -1,4 +1,4 @@
-import { ConnectionPace } from "@chronik/broker";
+import { ConnectionPace } from "@chronik/broker/internal";
 import { expect, it } from "vitest";
 import { type Arrival, ConnectionLimiter, type ConnectionLimiterOptions } from "./connection-limiter.ts";
 

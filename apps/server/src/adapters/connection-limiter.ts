@@ -1,4 +1,5 @@
-import type { ConnectionPace, Timers } from "@chronik/broker";
+import type { Timers } from "@chronik/broker";
+import type { ConnectionPace } from "@chronik/broker/internal";
 
 /** The listener and remote address of a connection. */
 export interface Arrival {

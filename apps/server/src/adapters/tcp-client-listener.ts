@@ -1,13 +1,6 @@
 import type { Server, Socket } from "node:net";
-import {
-  type ClientConnection,
-  type ClientSession,
-  type Clock,
-  canonicalAddress,
-  type Logger,
-  type SaslProvider,
-} from "@chronik/broker";
-import { LimitedLog, SocketConnection } from "@chronik/broker/internal";
+import type { ClientConnection, ClientSession, Clock, Logger, SaslProvider } from "@chronik/broker";
+import { canonicalAddress, LimitedLog, SocketConnection } from "@chronik/broker/internal";
 import type { Address } from "@chronik/common";
 import type { ClientHandshakes, SecuredClient } from "@chronik/security";
 import { receive } from "@chronik/transport-tcp";

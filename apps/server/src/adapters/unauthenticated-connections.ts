@@ -1,4 +1,4 @@
-import { EvictionQueue } from "@chronik/transport-tcp";
+import { EvictionQueue } from "@chronik/transport-tcp/internal";
 import {
   type Arrival,
   ConnectionLimiter,

@@ -1,6 +1,6 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Socket } from "node:net";
-import { EvictionQueue } from "@chronik/transport-tcp";
+import { EvictionQueue } from "@chronik/transport-tcp/internal";
 
 /** The default connection limit of the admin port. */
 export const ADMIN_CONNECTIONS_MIN = 64;

@@ -1,6 +1,6 @@
 import type { RequestListener, ServerResponse } from "node:http";
 import type { Logger, NodeStanding } from "@chronik/broker";
-import { EvictionQueue } from "@chronik/transport-tcp";
+import { EvictionQueue } from "@chronik/transport-tcp/internal";
 import { nodeTimers } from "../adapters/node-timers.ts";
 import { send } from "./router.ts";
 

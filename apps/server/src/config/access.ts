@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
-import type { NodeConfigName, NodeConfigValues } from "@chronik/broker";
+import type { NodeConfigName, NodeConfigValues } from "@chronik/broker/internal";
 import type { Setting } from "@chronik/common";
 import { systemErrorCode } from "@chronik/common";
 import { type ListenerSecurity, listenerSecurity } from "@chronik/security";

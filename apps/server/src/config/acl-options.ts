@@ -1,4 +1,5 @@
-import type { BrokerOptions, NodeConfigValues } from "@chronik/broker";
+import type { BrokerOptions } from "@chronik/broker";
+import type { NodeConfigValues } from "@chronik/broker/internal";
 import type { SettingsParser } from "./parse-settings.ts";
 
 /** Returns undefined if no authorizer is configured. */

@@ -1,4 +1,5 @@
-import { NODE_CONFIGS, type NodeConfigValues, type QuotaWindows } from "@chronik/broker";
+import type { QuotaWindows } from "@chronik/broker";
+import { NODE_CONFIGS, type NodeConfigValues } from "@chronik/broker/internal";
 import type { ClientListenerConfig } from "./listener-addresses.ts";
 
 /** Limits on the number of client connections and on the connection creation rate. */

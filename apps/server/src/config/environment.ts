@@ -1,4 +1,4 @@
-import { isSecurityConfig } from "@chronik/broker";
+import { isSecurityConfig } from "@chronik/broker/internal";
 import type { Setting } from "@chronik/common";
 import type { DeclaredListeners } from "./declared-listeners.ts";
 

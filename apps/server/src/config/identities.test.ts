@@ -2,7 +2,7 @@ import { pbkdf2Sync } from "node:crypto";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { describeNodeConfigs } from "@chronik/broker";
+import { describeNodeConfigs } from "@chronik/broker/internal";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { type ConfigSources, loadConfig } from "./load.ts";
 

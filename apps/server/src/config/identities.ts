@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import type { BootstrapUser, BrokerOptions, NodeConfigValues } from "@chronik/broker";
+import type { BootstrapUser, BrokerOptions } from "@chronik/broker";
+import type { NodeConfigValues } from "@chronik/broker/internal";
 import { systemErrorCode } from "@chronik/common";
 import { parseBootstrapUsers } from "@chronik/security";
 import type { SettingsParser } from "./parse-settings.ts";

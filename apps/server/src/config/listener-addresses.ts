@@ -1,6 +1,6 @@
 import { isIP } from "node:net";
 import { hostname } from "node:os";
-import { type NodeConfigValues, nearestName } from "@chronik/broker";
+import { type NodeConfigValues, nearestName } from "@chronik/broker/internal";
 import type { SecurityProtocol, Setting } from "@chronik/common";
 import {
   type Address,

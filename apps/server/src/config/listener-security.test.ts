@@ -1,4 +1,4 @@
-import { describeNodeConfigs } from "@chronik/broker";
+import { describeNodeConfigs } from "@chronik/broker/internal";
 import { describe, expect, it } from "vitest";
 import { loadConfig } from "./load.ts";
 

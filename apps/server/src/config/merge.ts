@@ -9,7 +9,7 @@ import {
   nearestName,
   prefixedConfig,
   securityNearMiss,
-} from "@chronik/broker";
+} from "@chronik/broker/internal";
 import type { Setting } from "@chronik/common";
 import { visible } from "@chronik/common";
 import { hasKnownPrefix } from "@chronik/security";

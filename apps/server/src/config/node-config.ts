@@ -3,14 +3,8 @@
  * throwing, so the operator sees all problems in one run.
  */
 import { resolve as resolvePath } from "node:path";
-import {
-  type BrokerOptions,
-  NODE_CONFIGS,
-  type NodeConfigName,
-  type NodeConfigSetting,
-  type NodeConfigValues,
-  prefixedConfig,
-} from "@chronik/broker";
+import type { BrokerOptions, NodeConfigSetting } from "@chronik/broker";
+import { NODE_CONFIGS, type NodeConfigName, type NodeConfigValues, prefixedConfig } from "@chronik/broker/internal";
 import type { Setting } from "@chronik/common";
 import { type Address, formatAddress, parseClusterId, parseServer, parseVoter, type Voter } from "@chronik/common";
 import type { ListenerSecurity } from "@chronik/security";

@@ -5,7 +5,7 @@ import {
   type NodeConfigValues,
   type ParsedConfig,
   prefixedConfig,
-} from "@chronik/broker";
+} from "@chronik/broker/internal";
 import type { Setting } from "@chronik/common";
 import { visible } from "@chronik/common";
 

@@ -1,4 +1,4 @@
-import type { NodeConfigName } from "@chronik/broker";
+import type { NodeConfigName } from "@chronik/broker/internal";
 import type { Setting } from "@chronik/common";
 
 /**

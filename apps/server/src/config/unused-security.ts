@@ -1,4 +1,4 @@
-import type { NodeConfigValues } from "@chronik/broker";
+import type { NodeConfigValues } from "@chronik/broker/internal";
 import type { Access } from "./access.ts";
 import type { ListenerAddresses } from "./listener-addresses.ts";
 import type { SettingsParser } from "./parse-settings.ts";

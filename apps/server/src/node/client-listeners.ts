@@ -1,11 +1,5 @@
-import {
-  type ClientConnection,
-  type ClientSession,
-  ConnectionPace,
-  type Endpoint,
-  type ListenerSettings,
-  type Logger,
-} from "@chronik/broker";
+import type { ClientConnection, ClientSession, Endpoint, ListenerSettings, Logger } from "@chronik/broker";
+import { ConnectionPace } from "@chronik/broker/internal";
 import { formatAddress, nodeClock } from "@chronik/common";
 import { dynamicListenerSettings, type ListenerGuard, openListenerGuard } from "@chronik/security";
 import { ConnectionLimiter } from "../adapters/connection-limiter.ts";

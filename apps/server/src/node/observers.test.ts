@@ -1,4 +1,5 @@
-import { DurationHistogram, type NodeStatus } from "@chronik/broker";
+import type { NodeStatus } from "@chronik/broker";
+import { DurationHistogram } from "@chronik/broker/internal";
 import { EVENTS_MAX } from "@chronik/console/server/testing";
 import { produce } from "@chronik/kafka-protocol";
 import { expect, test } from "vitest";

@@ -1,4 +1,5 @@
-import { connectionIncarnation, FEATURE_LEVEL, type Logger } from "@chronik/broker";
+import type { Logger } from "@chronik/broker";
+import { connectionIncarnation, FEATURE_LEVEL } from "@chronik/broker/internal";
 import { isWildcard } from "@chronik/common";
 import type { ListenerGuard } from "@chronik/security";
 import { openPeerSecurity, type PeerSecurity } from "@chronik/security";

@@ -1,4 +1,4 @@
-import { storedNodes } from "@chronik/broker";
+import { storedNodes } from "@chronik/broker/recovery";
 import type { Disk } from "@chronik/wal";
 
 /** Whether the metadata in a data directory names other nodes. False if it is unreadable: recovery reports why. */

@@ -1,5 +1,6 @@
 import { type EventLoopUtilization, performance } from "node:perf_hooks";
-import { DurationHistogram, gauge, type Metric } from "@chronik/broker";
+import type { Metric } from "@chronik/broker";
+import { DurationHistogram, gauge } from "@chronik/broker/internal";
 import { nodeClock } from "@chronik/common";
 import type { LoopWatch } from "./loop-watch.ts";
 

@@ -1,4 +1,5 @@
-import { DurationHistogram, type MetricSource } from "@chronik/broker";
+import type { MetricSource } from "@chronik/broker";
+import { DurationHistogram } from "@chronik/broker/internal";
 import { nodeClock } from "@chronik/common";
 import type { TcpPeerNetwork } from "@chronik/transport-tcp";
 import type { Broker } from "../node/broker.ts";

@@ -1,5 +1,6 @@
 import { readdir } from "node:fs";
-import { counter, gauge, type Metric } from "@chronik/broker";
+import type { Metric } from "@chronik/broker";
+import { counter, gauge } from "@chronik/broker/internal";
 import { openFilesLimit } from "../adapters/file-limit.ts";
 
 /** Counts the process's open file descriptors. `count` is undefined if the system does not report them. */

@@ -1,4 +1,5 @@
-import type { DurationHistogram, Metric, Sample } from "@chronik/broker";
+import type { Metric, Sample } from "@chronik/broker";
+import type { DurationHistogram } from "@chronik/broker/internal";
 
 const QUANTILES: readonly (readonly [label: string, share: number])[] = [
   ["0.50", 0.5],

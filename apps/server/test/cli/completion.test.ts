@@ -1,4 +1,4 @@
-import { TOPIC_CONFIGS } from "@chronik/broker";
+import { TOPIC_CONFIGS } from "@chronik/broker/internal";
 import type { FetchNames, ShellName } from "@chronik/cli/testing";
 import { completionLines } from "@chronik/cli/testing";
 import { describe, expect, it } from "vitest";

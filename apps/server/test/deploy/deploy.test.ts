@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { type ConfigDefinition, isNodeConfigName, NODE_CONFIGS } from "@chronik/broker";
+import { type ConfigDefinition, isNodeConfigName, NODE_CONFIGS } from "@chronik/broker/internal";
 import { expect, it } from "vitest";
 import { parse } from "yaml";
 import { loadConfig } from "../../src/config/load.ts";

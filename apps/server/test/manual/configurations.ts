@@ -4,7 +4,7 @@ import {
   isTopicConfigName,
   NODE_CONFIG_SYNONYMS,
   prefixedConfig,
-} from "@chronik/broker";
+} from "@chronik/broker/internal";
 import { commandsOf, inlineCode, type Page } from "./markdown.ts";
 
 const FILES = /\.(ts|js|mjs|md|json|properties|xml|py|yml)$/;

@@ -1,4 +1,4 @@
-import { type ConfigDefinition, NODE_CONFIGS, TOPIC_CONFIGS } from "@chronik/broker";
+import { type ConfigDefinition, NODE_CONFIGS, TOPIC_CONFIGS } from "@chronik/broker/internal";
 import { wrap } from "./markdown.ts";
 
 type Definitions = Readonly<Record<string, ConfigDefinition<unknown>>>;

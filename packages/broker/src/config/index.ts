@@ -1,7 +1,5 @@
-export type { BootstrapUser, BrokerOptions, LogCleanerOptions, QuotaWindows } from "./broker-options.ts";
 export type { ConfigDefinition, ConfigProblem, ConfigType, ConfigValue, ParsedConfig } from "./config-definition.ts";
 export { ConfigError } from "./config-error.ts";
-export type { FoundingUser } from "./deprecated.ts";
 export {
   CONFIG_SOURCE,
   type ConfigSource,
@@ -10,10 +8,8 @@ export {
   type DynamicConfigs,
   describeNodeConfigs,
   describeTopicConfigs,
-  type NodeConfigMap,
-  type NodeConfigSetting,
 } from "./describe-configs.ts";
-export { effectiveTopicConfig, STANDARD_TOPIC_CONFIG } from "./effective-topic-config.ts";
+export { effectiveTopicConfig } from "./effective-topic-config.ts";
 export { type ForeignConfig, foreignNodeConfig } from "./foreign-node-configs.ts";
 export { canonicalAddress } from "./ip-address.ts";
 export { isListenerConfig, LISTENER_PREFIX, prefixedConfig } from "./listener-configs.ts";
@@ -26,10 +22,4 @@ export {
   type NodeConfigValues,
 } from "./node-configs.ts";
 export { closeSecurityNearMiss, isClientSecurityConfig, isSecurityConfig, securityNearMiss } from "./security-names.ts";
-export {
-  isTopicConfigName,
-  NODE_SYNONYMS,
-  TOPIC_CONFIGS,
-  type TopicConfig,
-  type TopicConfigName,
-} from "./topic-configs.ts";
+export { isTopicConfigName, NODE_SYNONYMS, TOPIC_CONFIGS, type TopicConfigName } from "./topic-configs.ts";

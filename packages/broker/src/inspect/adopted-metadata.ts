@@ -9,7 +9,7 @@ import type { Defer, Disk, Timers } from "@chronik/wal";
 import { openRaftLog } from "../cluster/raft/raft-log.ts";
 import { dynamicNodeConfig, isUnknownConfig } from "../config/dynamic-node-configs.ts";
 import { isDynamicListenerConfig } from "../config/listener-configs.ts";
-import { dataDirOf, type WithDataDir } from "../deprecated.ts";
+import { dataDirOf, type WithDataDir } from "../deprecated-options.ts";
 import { aclProblem } from "../handlers/authorization/acl-problems.ts";
 import { type Acl, writeAcl } from "../handlers/authorization/acls.ts";
 import { validateAlteration } from "../handlers/quota-alterations.ts";

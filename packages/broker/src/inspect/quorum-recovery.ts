@@ -21,7 +21,7 @@ import type { Defer, Disk, Timers } from "@chronik/wal";
 import { directoryOf } from "../cluster/quorum/directory-of.ts";
 import { configurationInNodeIds, inNodeIds } from "../cluster/raft/raft-group.ts";
 import { openRaftLog } from "../cluster/raft/raft-log.ts";
-import { dataDirOf, type WithDataDir } from "../deprecated.ts";
+import { dataDirOf, type WithDataDir } from "../deprecated-options.ts";
 import type { SeatNode } from "../metadata/command.ts";
 import { LEVELS } from "../metadata/feature-level.ts";
 import type { MetadataImage } from "../metadata/image.ts";

@@ -1,5 +1,6 @@
 import { LogMirror } from "@chronik/raft-core";
-import { type Disk, inspectJournal } from "@chronik/wal";
+import type { Disk } from "@chronik/wal";
+import { inspectJournal } from "@chronik/wal/inspect";
 import { LogRecovery } from "@chronik/wal/raft";
 import type { MetadataImage } from "../metadata/image.ts";
 import { MetadataLog } from "../metadata/metadata-log.ts";

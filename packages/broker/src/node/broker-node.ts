@@ -2,7 +2,7 @@ import { type Leadership, type Message, membersOf } from "@chronik/raft-core";
 import type { ReplicationMessage } from "@chronik/wal";
 import { PeerConnections } from "../cluster/quorum/peer-connections.ts";
 import type { BrokerOptions } from "../config/broker-options.ts";
-import { dataDirOf, type WithDataDir } from "../deprecated.ts";
+import { dataDirOf, type WithDataDir } from "../deprecated-options.ts";
 import { BrokerError, type BrokerErrorCode, ForgottenError } from "../errors.ts";
 import type { Endpoint } from "../metadata/image.ts";
 import { NO_NODE } from "../metadata/raft-id.ts";

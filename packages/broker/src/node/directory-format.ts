@@ -1,4 +1,5 @@
-import { type Disk, type Done, replaceFile } from "@chronik/wal";
+import type { Disk, Done } from "@chronik/wal";
+import { replaceFile } from "@chronik/wal/internal";
 
 const FILE = "meta.properties";
 const LINE = /^chronik\.format\.version=\d+[^\S\n]*$/m;

@@ -2,7 +2,7 @@ import type { BrokerOptions } from "../config/broker-options.ts";
 import type { NodeConfigMap } from "../config/describe-configs.ts";
 import { STANDARD_TOPIC_CONFIG } from "../config/effective-topic-config.ts";
 import { NODE_CONFIGS, type NodeConfigName, type NodeConfigValues } from "../config/node-configs.ts";
-import { type DeprecatedOneNodeOptions, dataDirOf } from "../deprecated.ts";
+import { type DeprecatedOneNodeOptions, dataDirOf } from "../deprecated-options.ts";
 
 /** The required options of a single node. All others have defaults. */
 export type OneNodeOptions = Partial<BrokerOptions> &

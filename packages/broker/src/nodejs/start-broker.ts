@@ -1,7 +1,7 @@
 import { resolve } from "node:path";
 import { createDurableDirectory, SocketLock } from "@chronik/wal/node";
 import type { BrokerOptions } from "../config/broker-options.ts";
-import { type DeprecatedStartBrokerOptions, dataDirOf } from "../deprecated.ts";
+import { type DeprecatedStartBrokerOptions, dataDirOf } from "../deprecated-options.ts";
 import { BrokerError } from "../errors.ts";
 import type { Endpoint } from "../metadata/image.ts";
 import { BrokerNode } from "../node/broker-node.ts";

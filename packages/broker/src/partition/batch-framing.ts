@@ -1,11 +1,11 @@
 import {
   BATCH_HEADER_BYTES,
-  crcOfWholeBatch,
   encodeBatch,
   NO_PRODUCER_ID,
   readBatchHeader,
   verifyBatchCrc,
 } from "@chronik/kafka-protocol";
+import { crcOfWholeBatch } from "@chronik/kafka-protocol/internal";
 import type { BatchFraming } from "@chronik/wal";
 import { hasRemovedTombstones, TOMBSTONES_REMOVED_MS } from "./removed-tombstones.ts";
 

@@ -4,9 +4,9 @@ import {
   checkBatchRecords,
   DECOMPRESSED_BYTES_MAX,
   type RecordRules,
-  RecordsCheck,
   type RecordsReport,
 } from "@chronik/kafka-protocol";
+import { RecordsCheck } from "@chronik/kafka-protocol/internal";
 import type { BrokerPorts } from "../ports.ts";
 import { OrderedWork } from "./ordered-work.ts";
 import type { Partition } from "./partition.ts";

@@ -3,7 +3,7 @@ import {
   decodeTransactionSnapshot,
   ENDED_NUMBERS,
   encodeTransactionSnapshot,
-} from "@chronik/kafka-protocol";
+} from "@chronik/kafka-protocol/internal";
 import { NumberRows } from "./number-rows.ts";
 
 /** A transaction whose records consumers with `isolation.level=read_committed` must not see. */

@@ -1,7 +1,7 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
 import { type PartitionKey, WalError } from "@chronik/wal";
-import type { DeprecatedFailOptions } from "../deprecated.ts";
+import type { DeprecatedFailOptions } from "../deprecated-options.ts";
 import { neededInSync } from "../metadata/apply/eligible-replicas.ts";
 import { NO_LEADER, type PartitionImage } from "../metadata/image.ts";
 import { TopicTraffic } from "../metrics/topic-traffic.ts";

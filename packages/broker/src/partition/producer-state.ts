@@ -7,8 +7,8 @@ import {
   type ProducerSnapshotEntry,
   type ProducerSnapshotEntryInput,
   ProtocolError,
-  producerSnapshotSize,
 } from "@chronik/kafka-protocol";
+import { producerSnapshotSize } from "@chronik/kafka-protocol/internal";
 import type { NextSequence } from "../cluster/quorum/ports.ts";
 import { LogTransactions } from "./log-transactions.ts";
 import type { TransactionEnd } from "./transaction-end.ts";

@@ -2,7 +2,6 @@ import type { NodeId } from "@chronik/raft-core";
 import {
   type PartitionKey,
   type PartitionLog,
-  PartitionMap,
   type ReplicationMessage,
   ReplicationSink,
   ReplicationSource,
@@ -11,8 +10,9 @@ import {
   type TimerHandle,
   type ToFollower,
 } from "@chronik/wal";
+import { PartitionMap } from "@chronik/wal/internal";
 import { connectionIncarnation } from "../cluster/quorum/incarnation.ts";
-import type { DeprecatedReplicaStartOptions } from "../deprecated.ts";
+import type { DeprecatedReplicaStartOptions } from "../deprecated-options.ts";
 import { electionConfigs } from "../metadata/apply/election-configs.ts";
 import { type ImageDelta, imageDelta, mayHideRemoval } from "../metadata/delta.ts";
 import { ALL_NODES, type MetadataImage, NO_LEADER, type PartitionImage, type TopicImage } from "../metadata/image.ts";

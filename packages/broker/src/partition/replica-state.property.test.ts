@@ -1,11 +1,9 @@
+import { decodeProducerSnapshot, encodeBatch, type ProducerSnapshotEntry } from "@chronik/kafka-protocol";
 import {
-  decodeProducerSnapshot,
   decodeTransactionSnapshot,
-  encodeBatch,
-  type ProducerSnapshotEntry,
   producerSnapshotSize,
   type TransactionSnapshot,
-} from "@chronik/kafka-protocol";
+} from "@chronik/kafka-protocol/internal";
 import { runs } from "@chronik/testkit/test-size";
 import { type PartitionLog, Wal } from "@chronik/wal";
 import { SeededRandom, SimDisk, SimScheduler } from "@chronik/wal/testing";

@@ -1,4 +1,4 @@
-import { NODE_CONFIGS, TOPIC_CONFIGS } from "@chronik/broker";
+import { NODE_CONFIGS, TOPIC_CONFIGS } from "@chronik/broker/internal";
 import { escapeLine } from "@chronik/common";
 import { type Argument, type Command, Option } from "commander";
 import { readTyped, type Typed } from "./typed-words.ts";

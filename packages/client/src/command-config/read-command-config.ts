@@ -1,4 +1,4 @@
-import { nearestName } from "@chronik/broker";
+import { nearestName } from "@chronik/broker/internal";
 import { type Address, parseServer, readPropertiesFile, type Setting, UsageError } from "@chronik/common";
 import { type ClientSettings, PLAINTEXT } from "../client-settings.ts";
 import { KNOWN_PROPERTIES, UNSUPPORTED_PROPERTIES } from "./known-properties.ts";

@@ -1,11 +1,5 @@
-import {
-  AdoptedMetadata,
-  type AdoptingNode,
-  type DroppedConfig,
-  isTopicConfigName,
-  LEADER_EPOCH_GAP,
-  TOPIC_CONFIGS,
-} from "@chronik/broker";
+import { isTopicConfigName, LEADER_EPOCH_GAP, TOPIC_CONFIGS } from "@chronik/broker/internal";
+import { AdoptedMetadata, type AdoptingNode, type DroppedConfig } from "@chronik/broker/recovery";
 import { groupBy } from "@chronik/common";
 import { ImportRejectedError } from "../import-rejected-error.ts";
 import { OFFSETS_TOPIC, TRANSACTIONS_TOPIC } from "../source/coordinator-logs.ts";

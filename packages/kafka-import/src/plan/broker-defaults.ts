@@ -1,5 +1,5 @@
 /** The broker settings that decide when records are deleted. A Kafka data directory does not record the static ones. */
-import { NODE_SYNONYMS, TOPIC_CONFIGS } from "@chronik/broker";
+import { NODE_SYNONYMS, TOPIC_CONFIGS } from "@chronik/broker/internal";
 import { parseProperties, UsageError } from "@chronik/common";
 import { readTextFile } from "./text-file.ts";
 

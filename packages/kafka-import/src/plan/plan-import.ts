@@ -1,6 +1,6 @@
 import { existsSync, statfsSync, statSync } from "node:fs";
 import { dirname } from "node:path";
-import type { AdoptingNode } from "@chronik/broker";
+import type { AdoptingNode } from "@chronik/broker/recovery";
 import { UsageError } from "@chronik/common";
 import { ImportRejectedError } from "../import-rejected-error.ts";
 import { type CoordinatorFindings, readCoordinatorLogs } from "../source/coordinator-logs.ts";

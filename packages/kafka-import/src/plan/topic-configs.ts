@@ -5,7 +5,7 @@
  * the topic if it differs from the built-in default, and retention is unlimited if the inherited value is unknown.
  * The one exception is a retention limit of the topic itself, which is kept even if the cleanup policy is unknown.
  */
-import { NODE_SYNONYMS, TOPIC_CONFIGS } from "@chronik/broker";
+import { NODE_SYNONYMS, TOPIC_CONFIGS } from "@chronik/broker/internal";
 import { ImportRejectedError } from "../import-rejected-error.ts";
 import { ALL_BROKERS, type KafkaMetadata } from "../source/kafka-metadata.ts";
 import { CLEANUP_CONFIGS, type CleanupConfig } from "./broker-defaults.ts";

@@ -4,7 +4,7 @@
  */
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
-import type { OpenTransaction } from "@chronik/broker";
+import type { OpenTransaction } from "@chronik/broker/recovery";
 import { nodeDecompression } from "@chronik/common/compression";
 import {
   type DecodedRecord,

@@ -1,13 +1,13 @@
 import { mkdirSync } from "node:fs";
-import { AdoptedProducers } from "@chronik/broker";
+import { AdoptedProducers } from "@chronik/broker/recovery";
+import type { LogIdentity } from "@chronik/wal";
 import {
   type AdoptedLog,
   adoptedLogDirectory,
   completeAdoptedLog,
-  type LogIdentity,
   SegmentSurvey,
-} from "@chronik/wal";
-import { segmentFileName } from "@chronik/wal/internal";
+  segmentFileName,
+} from "@chronik/wal/internal";
 import { nodeDisk } from "@chronik/wal/node";
 import type { KafkaSource } from "../source/kafka-source.ts";
 import { type CompletedTransactions, LogImport, type LogImportInit, type LostTail } from "./log-import.ts";

@@ -1,6 +1,6 @@
 import { mkdirSync, readFileSync, statSync } from "node:fs";
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { AdoptedProducers } from "@chronik/broker";
+import { AdoptedProducers } from "@chronik/broker/recovery";
 import { nodeClock } from "@chronik/common";
 import {
   type BatchHeader,
@@ -9,13 +9,8 @@ import {
   readBatchHeader,
   stampPartitionLeaderEpoch,
 } from "@chronik/kafka-protocol";
-import {
-  type AdoptedLog,
-  adoptedLogDirectory,
-  completeAdoptedLog,
-  type EpochStart,
-  type LogIdentity,
-} from "@chronik/wal";
+import type { EpochStart, LogIdentity } from "@chronik/wal";
+import { type AdoptedLog, adoptedLogDirectory, completeAdoptedLog } from "@chronik/wal/internal";
 import { nodeDisk } from "@chronik/wal/node";
 import { ImportRejectedError } from "../import-rejected-error.ts";
 import { type CoordinatorFindings, outcomeOf } from "../source/coordinator-logs.ts";

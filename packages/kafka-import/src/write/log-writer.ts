@@ -1,8 +1,7 @@
 import { closeSync, openSync, readSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { kafkaBatchFraming } from "@chronik/broker";
-import { type SegmentState, SegmentSurvey } from "@chronik/wal";
-import { segmentFileName } from "@chronik/wal/internal";
+import { type SegmentState, SegmentSurvey, segmentFileName } from "@chronik/wal/internal";
 import { nodeDisk } from "@chronik/wal/node";
 import type { SegmentFile } from "../source/segment-files.ts";
 import type { FilePlacer } from "./file-placer.ts";

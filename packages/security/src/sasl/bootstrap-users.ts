@@ -1,5 +1,6 @@
 import { pbkdf2Sync, randomBytes } from "node:crypto";
-import type { BootstrapUser, ParsedConfig } from "@chronik/broker";
+import type { BootstrapUser } from "@chronik/broker";
+import type { ParsedConfig } from "@chronik/broker/internal";
 import { isScram, SCRAM_HASHES, SCRAM_ITERATIONS_MIN, type ScramMechanism } from "./scram-crypto.ts";
 
 const ITERATIONS = { min: SCRAM_ITERATIONS_MIN, max: 16_384 } as const;

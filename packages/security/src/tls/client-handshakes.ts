@@ -1,6 +1,6 @@
 import type { Socket } from "node:net";
 import { createServer, type SecureContextOptions, type Server, type TLSSocket } from "node:tls";
-import { rawSocketOf, sendAlert, useSecureContext } from "@chronik/transport-tcp";
+import { rawSocketOf, sendAlert, useSecureContext } from "@chronik/transport-tcp/internal";
 import { subjectOf } from "./distinguished-name.ts";
 import {
   certificateFault,

@@ -1,4 +1,4 @@
-import { planRecovery, type RecoveryPlan, recoverQuorum } from "@chronik/broker";
+import { planRecovery, type RecoveryPlan, recoverQuorum } from "@chronik/broker/recovery";
 import { INITIAL_VOTERS_WAIT_MS } from "@chronik/broker/testing";
 import { type NodeId, rankSurvivors } from "@chronik/raft-core";
 import { seeds } from "@chronik/testkit/test-size";

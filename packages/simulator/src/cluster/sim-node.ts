@@ -3,14 +3,8 @@
  * server (`apps/server/src/node/startup.ts`). Each step runs in its own event loop turn, so a crash can occur
  * between any two steps.
  */
-import {
-  BrokerNode,
-  type ClusterEventListener,
-  connectionIncarnation,
-  FEATURE_LEVEL,
-  ForgottenError,
-  type Logger,
-} from "@chronik/broker";
+import { BrokerNode, type ClusterEventListener, ForgottenError, type Logger } from "@chronik/broker";
+import { connectionIncarnation, FEATURE_LEVEL } from "@chronik/broker/internal";
 import { DEFAULT_LIMITS, type LogRecord, type Sockets, TcpPeerNetwork } from "@chronik/transport-tcp";
 import type { ProcessPorts, Program } from "../machine/sim-machine.ts";
 import { hostOf, KAFKA_PORT, LISTENER, peerAddressOf } from "./addresses.ts";

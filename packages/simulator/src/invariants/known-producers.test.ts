@@ -1,4 +1,5 @@
-import { encodeEndTxnMarker, encodeProducerSnapshot, encodeTransactionSnapshot } from "@chronik/kafka-protocol";
+import { encodeEndTxnMarker, encodeProducerSnapshot } from "@chronik/kafka-protocol";
+import { encodeTransactionSnapshot } from "@chronik/kafka-protocol/internal";
 import { expect, test } from "vitest";
 import { producersIn, producersOf } from "./known-producers.ts";
 import { LogShadow } from "./log-shadow.ts";

@@ -1,4 +1,5 @@
-import { decodeProducerSnapshot, ProtocolError, producerSnapshotSize } from "@chronik/kafka-protocol";
+import { decodeProducerSnapshot, ProtocolError } from "@chronik/kafka-protocol";
+import { producerSnapshotSize } from "@chronik/kafka-protocol/internal";
 import type { PartitionLog } from "@chronik/wal";
 import type { LogShadow, ShadowBatch } from "./log-shadow.ts";
 import { directoryOf, type ObservedDisk } from "./observed.ts";

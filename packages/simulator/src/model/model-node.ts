@@ -1,4 +1,5 @@
-import { BrokerStats, connectionIncarnation } from "@chronik/broker";
+import { BrokerStats } from "@chronik/broker";
+import { connectionIncarnation } from "@chronik/broker/internal";
 import {
   MemoryPartitionLog,
   type MetadataCommand,

@@ -1,4 +1,4 @@
-import { planRecovery, recoverQuorum } from "@chronik/broker";
+import { planRecovery, recoverQuorum } from "@chronik/broker/recovery";
 import { rankSurvivors } from "@chronik/raft-core";
 import { type SeededRandom, SimScheduler } from "@chronik/wal/testing";
 import { Violation } from "../invariants/index.ts";

@@ -1,4 +1,5 @@
-export type { CutPlace, JournalInspection, LogInspection, VouchedLog } from "../deprecated.ts";
+export { inspectRetained } from "../retained/retained-logs.ts";
+export type * from "./deprecated.ts";
 export {
   type InspectJournalOptions,
   inspectJournal,

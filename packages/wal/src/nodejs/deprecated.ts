@@ -1,6 +1,5 @@
 /** Released names that remain available as aliases. */
 
 export {
-  /** @deprecated Use `createDurableDirectory`. */
-  createDurableDirectory as makeDurableFolder,
+  /** @deprecated Use `createDurableDirectory`. */ createDurableDirectory as makeDurableFolder,
 } from "./create-durable-directory.ts";

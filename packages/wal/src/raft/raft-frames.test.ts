@@ -1,6 +1,6 @@
 import { type Entry, LogMirror, type LogWrite } from "@chronik/raft-core";
 import { expect, it } from "vitest";
-import { inspectJournal } from "../index.ts";
+import { inspectJournal } from "../inspect/index.ts";
 import { SeededRandom, SimDisk, SimScheduler } from "../testing/index.ts";
 import { type RaftFrame, RaftFrameReader } from "./raft-frames.ts";
 import { DurableRaftLog } from "./raft-log.ts";

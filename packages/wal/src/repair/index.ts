@@ -1,3 +1,3 @@
-export { CUT_OFF_FOLDER, type CutInit, type CutPlan, cutLog, keepCutOff, planCut } from "../deprecated.ts";
+export * from "./deprecated.ts";
 export { type LostPart, planTruncation, type TruncationPlan } from "./plan-truncation.ts";
 export { BACKUP_DIRECTORY, backUpTruncatedData, type TruncationInit, truncateLog } from "./truncate-log.ts";

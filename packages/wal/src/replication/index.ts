@@ -1,13 +1,4 @@
 export type { BatchRun } from "./batch-reader.ts";
-export {
-  type DivergencePoint,
-  divergencePoint,
-  type LogEnd,
-  logEndOf,
-  NO_EPOCH,
-  type Repair,
-  repairFor,
-} from "./divergence.ts";
 export { defaultSinkDelays, defaultSourceLimits, type SinkDelays, type SourceLimits } from "./limits.ts";
 export type {
   Acknowledge,
@@ -21,7 +12,6 @@ export type {
   ToLeader,
   Unsubscribe,
 } from "./message.ts";
-export { PartitionMap } from "./partition-map.ts";
 export type { Leading, ReplicaLog, ReplicationNetwork, SinkHost, SourceHost, TurnEnd } from "./ports.ts";
 export { type LeaderOf, ReplicationSink } from "./sink.ts";
 export { ReplicationSource } from "./source.ts";

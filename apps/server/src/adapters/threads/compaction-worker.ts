@@ -1,6 +1,7 @@
 // The worker of `compactionThread`.
 import { parentPort } from "node:worker_threads";
-import { type BatchJob, runBatchJob } from "@chronik/broker";
+import type { BatchJob } from "@chronik/broker";
+import { runBatchJob } from "@chronik/broker/internal";
 import { compactionCodecs } from "./jobs.ts";
 
 parentPort?.on("message", (job: BatchJob) => parentPort?.postMessage(runBatchJob(job, compactionCodecs)));

@@ -1,7 +1,7 @@
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { NODE_CONFIGS } from "@chronik/broker";
+import { NODE_CONFIGS } from "@chronik/broker/internal";
 import { STORES } from "@chronik/security/testing";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { RecordedOutput } from "../../../test/storage-directory.ts";

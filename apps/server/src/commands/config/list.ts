@@ -1,5 +1,5 @@
 import { statSync } from "node:fs";
-import { NODE_CONFIG_SYNONYMS, nearestName } from "@chronik/broker";
+import { NODE_CONFIG_SYNONYMS, nearestName } from "@chronik/broker/internal";
 import { type Columns, type Output, printTable } from "@chronik/cli";
 import { UsageError, visible } from "@chronik/common";
 import { loadConfig } from "../../config/load.ts";

@@ -5,7 +5,7 @@ import {
   isNodeConfigName,
   NODE_CONFIGS,
   prefixedConfig,
-} from "@chronik/broker";
+} from "@chronik/broker/internal";
 import type { LoadedConfig, SettingSource } from "../../config/load.ts";
 import { unitOf } from "../../config/unit.ts";
 

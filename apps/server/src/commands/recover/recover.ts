@@ -1,5 +1,5 @@
-import { planRecovery, type RecoveryPlan, recoverQuorum } from "@chronik/broker";
 import { META_FILE, type MetaProperties } from "@chronik/broker/internal";
+import { planRecovery, type RecoveryPlan, recoverQuorum } from "@chronik/broker/recovery";
 import type { Output } from "@chronik/cli";
 import { existingDirectory, ServerError, UsageError } from "@chronik/common";
 import { nodeDisk } from "../../adapters/node-disk.ts";

@@ -12,7 +12,7 @@ import {
   NO_PRODUCER_ID,
   readBatchHeader,
 } from "@chronik/kafka-protocol";
-import type { BatchReport } from "@chronik/wal";
+import type { BatchReport } from "@chronik/wal/inspect";
 
 /** Returns the header of a batch that the log's framing has accepted. */
 export function headerOf({ bytes }: BatchReport): BatchHeader {

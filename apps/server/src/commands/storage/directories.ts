@@ -3,7 +3,7 @@ import { basename, dirname, join } from "node:path";
 import { kafkaBatchFraming } from "@chronik/broker";
 import { META_FILE } from "@chronik/broker/internal";
 import { existingDirectory, UsageError } from "@chronik/common";
-import { inspectWal, type StoredLog, type StoredWal } from "@chronik/wal";
+import { inspectWal, type StoredLog, type StoredWal } from "@chronik/wal/inspect";
 import { isLogFileName } from "@chronik/wal/internal";
 import { nodeDisk } from "../../adapters/node-disk.ts";
 

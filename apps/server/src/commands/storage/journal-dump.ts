@@ -1,7 +1,13 @@
 import { basename } from "node:path";
 import { kafkaBatchFraming } from "@chronik/broker";
 import type { Output } from "@chronik/cli";
-import { inspectJournal, inspectWal, type JournalFrameReport, type JournalReport, type StoredWal } from "@chronik/wal";
+import {
+  inspectJournal,
+  inspectWal,
+  type JournalFrameReport,
+  type JournalReport,
+  type StoredWal,
+} from "@chronik/wal/inspect";
 import { nodeDisk } from "../../adapters/node-disk.ts";
 import { withDeprecatedFields } from "../../deprecated.ts";
 import { findJournals, type JournalLocation, type JournalRole } from "./directories.ts";

@@ -1,4 +1,4 @@
-import type { JournalReport } from "@chronik/wal";
+import type { JournalReport } from "@chronik/wal/inspect";
 
 /** Describes the state of a journal's end and its consequences. */
 export function endText({ end, damage }: JournalReport): string {

@@ -1,5 +1,6 @@
-import { kafkaBatchFraming, type RaftEntries, type RaftFrame, RaftFrameReader } from "@chronik/broker";
-import { type JournalFrameReport, type StoredWal, type WalFrame, WalFrameReader } from "@chronik/wal";
+import { kafkaBatchFraming } from "@chronik/broker";
+import { type RaftEntries, type RaftFrame, RaftFrameReader } from "@chronik/broker/recovery";
+import { type JournalFrameReport, type StoredWal, type WalFrame, WalFrameReader } from "@chronik/wal/inspect";
 import type { JournalRole } from "./directories.ts";
 
 /** A decoded journal frame, as text and as JSON. */

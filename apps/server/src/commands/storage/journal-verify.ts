@@ -1,5 +1,5 @@
 import type { Output } from "@chronik/cli";
-import { inspectJournal, type JournalReport } from "@chronik/wal";
+import { inspectJournal, type JournalReport } from "@chronik/wal/inspect";
 import { nodeDisk } from "../../adapters/node-disk.ts";
 import { withDeprecatedFields } from "../../deprecated.ts";
 import { findJournals, type JournalLocation } from "./directories.ts";

@@ -4,20 +4,14 @@
  * refills it. Truncated bytes are kept in the `damaged` directory.
  */
 
-import { kafkaBatchFraming, storedReplicas } from "@chronik/broker";
+import { kafkaBatchFraming } from "@chronik/broker";
 import { META_FILE } from "@chronik/broker/internal";
+import { storedReplicas } from "@chronik/broker/recovery";
 import type { Output } from "@chronik/cli";
 import { existingDirectory, nodeClock, ServerError, UsageError } from "@chronik/common";
-import {
-  backUpTruncatedData,
-  inspectWal,
-  planTruncation,
-  type StoredLog,
-  type TruncationPlan,
-  truncateLog,
-  Wal,
-  type WalError,
-} from "@chronik/wal";
+import { Wal, type WalError } from "@chronik/wal";
+import { inspectWal, type StoredLog } from "@chronik/wal/inspect";
+import { backUpTruncatedData, planTruncation, type TruncationPlan, truncateLog } from "@chronik/wal/repair";
 import { nodeDisk } from "../../adapters/node-disk.ts";
 import { nodeTimers } from "../../adapters/node-timers.ts";
 import { DirectoryLock } from "../../data-dir/directory-lock.ts";

@@ -1,6 +1,8 @@
-import { kafkaBatchFraming, restoreRetained } from "@chronik/broker";
+import { kafkaBatchFraming } from "@chronik/broker";
+import { restoreRetained } from "@chronik/broker/internal";
 import type { Output } from "@chronik/cli";
-import { inspectRetained, type StoredLog, type Wal } from "@chronik/wal";
+import type { Wal } from "@chronik/wal";
+import { inspectRetained, type StoredLog } from "@chronik/wal/inspect";
 import { nodeDisk } from "../../adapters/node-disk.ts";
 import { nodeTimers } from "../../adapters/node-timers.ts";
 

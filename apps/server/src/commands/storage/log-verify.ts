@@ -1,6 +1,6 @@
 import { kafkaBatchFraming } from "@chronik/broker";
 import type { Output } from "@chronik/cli";
-import { inspectLog, type LogFinding, type LogReport } from "@chronik/wal";
+import { inspectLog, type LogFinding, type LogReport } from "@chronik/wal/inspect";
 import { nodeDisk } from "../../adapters/node-disk.ts";
 import { withDeprecatedFields } from "../../deprecated.ts";
 import { findLogs, type LogLocation, type LogLocations } from "./directories.ts";

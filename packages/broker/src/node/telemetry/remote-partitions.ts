@@ -1,5 +1,6 @@
 import type { NodeId } from "@chronik/raft-core";
-import { type PartitionKey, PartitionMap } from "@chronik/wal";
+import type { PartitionKey } from "@chronik/wal";
+import { PartitionMap } from "@chronik/wal/internal";
 import { type MetadataImage, NO_LEADER } from "../../metadata/image.ts";
 import type { Address, PeerNetwork } from "../../ports.ts";
 import { encodeHighWatermarksRequest, readHighWatermarks } from "./high-watermark-requests.ts";

@@ -1,4 +1,5 @@
-import { type BrokerNode, DurationHistogram } from "@chronik/broker";
+import type { BrokerNode } from "@chronik/broker";
+import { DurationHistogram } from "@chronik/broker/internal";
 import { type AnyApi, fetch, produce } from "@chronik/kafka-protocol";
 import { expect, test } from "vitest";
 import { type Latencies, RequestLatencies } from "./request-latencies.ts";

@@ -1,4 +1,5 @@
-import type { BrokerNode, DurationHistogram } from "@chronik/broker";
+import type { BrokerNode } from "@chronik/broker";
+import type { DurationHistogram } from "@chronik/broker/internal";
 import { type AnyApi, fetch, produce } from "@chronik/kafka-protocol";
 
 /** Request latencies. Undefined if there were no requests. */

@@ -1,0 +1,39 @@
+/** Former option names that still work. New code should use the replacements that the tags name. */
+
+/** The former name of `startBroker`'s `dataDir`. */
+export interface DeprecatedStartBrokerOptions {
+  /** @deprecated Use `dataDir`. */
+  readonly folder: string;
+}
+
+/** The former name of `oneNodeOptions`'s `dataDir`. */
+export interface DeprecatedOneNodeOptions {
+  /** @deprecated Use `dataDir`. */
+  readonly dataFolder: string;
+}
+
+/** The former option of `ReplicaManager.start`. */
+export interface DeprecatedReplicaStartOptions {
+  /** @deprecated Use `isNewDirectory`. */
+  readonly isNewFolder?: boolean;
+}
+
+/** The former option of `Partition.fail`. */
+export interface DeprecatedFailOptions {
+  /** @deprecated Use `reported`. */
+  readonly told?: boolean;
+}
+
+/** Accepts `dataDir` instead of `dataFolder`, its former name. If both are set, `dataDir` takes precedence. */
+export type WithDataDir<Options> = Options | (Omit<Options, "dataFolder"> & { readonly dataDir: string });
+
+/** Returns the data directory under its current or a former name. The current name takes precedence. */
+export function dataDirOf(options: {
+  readonly dataDir?: string;
+  readonly dataFolder?: string;
+  readonly folder?: string;
+}): string {
+  const dataDir = options.dataDir ?? options.dataFolder ?? options.folder;
+  if (dataDir === undefined) throw new TypeError("the option dataDir is missing: set it to the path of a directory");
+  return dataDir;
+}

@@ -1,2 +1,0 @@
-export { type AdoptedLog, adoptedLogDirectory, adoptLogs, completeAdoptedLog } from "./adopt-logs.ts";
-export { SegmentSurvey } from "./segment-survey.ts";

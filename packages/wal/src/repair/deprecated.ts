@@ -1,0 +1,18 @@
+/** Released names that remain available as aliases. */
+import type { TruncationInit } from "./truncate-log.ts";
+
+export {
+  /** @deprecated Use `planTruncation`. */ planTruncation as planCut,
+  /** @deprecated Use `TruncationPlan`. */ type TruncationPlan as CutPlan,
+} from "./plan-truncation.ts";
+export {
+  /** @deprecated Use `BACKUP_DIRECTORY`. */ BACKUP_DIRECTORY as CUT_OFF_FOLDER,
+  /** @deprecated Use `backUpTruncatedData`. */ backUpTruncatedData as keepCutOff,
+  /** @deprecated Use `truncateLog`. */ truncateLog as cutLog,
+} from "./truncate-log.ts";
+
+/** @deprecated Use `TruncationInit`. */
+export interface CutInit extends TruncationInit {
+  /** @deprecated Use `directory`. */
+  readonly folder: string;
+}
