@@ -4,7 +4,6 @@ import { type DecodedRecord, decodeRecords, fetch, isControlBatch, readBatches }
 import type { StoredRecord } from "../types.ts";
 import type { LocalNodes } from "./local-nodes.ts";
 import { expectNoError, withRetries } from "./retry.ts";
-import type { Testbed } from "./testbed.ts";
 import { type ReadablePart, readableParts } from "./topic-offsets.ts";
 import { type PartitionLocation, partitionsOf } from "./topic-partitions.ts";
 
@@ -16,7 +15,7 @@ const PROBE_LIMITS = { maxWaitMs: 0, minBytes: 0, maxBytes: 64 * 1024 };
 
 /** Reads all records that are visible at this isolation level, ordered by partition and offset. */
 export function readRecords(
-  { nodes, signal }: Pick<Testbed, "nodes" | "signal">,
+  { nodes, signal }: { readonly nodes: LocalNodes; readonly signal: AbortSignal },
   topic: string,
   isolation: IsolationLevel,
 ): Promise<StoredRecord[]> {
