@@ -24,8 +24,8 @@ const nodeAdapters = "^packages/[^/]+/src/nodejs/";
 
 const consoleServer = "^packages/console/src/server/";
 
-/** The broker's directories from top to bottom. Each may import only from those below it. */
-export const brokerLayers = [
+/** The broker's directories from top to bottom. */
+const brokerLayers = [
   "nodejs",
   "inspect",
   "node",
@@ -45,36 +45,54 @@ export const brokerLayers = [
   "config",
   "metrics",
 ];
-const broker = "^packages/broker/src/";
-/** Files that every layer may import. All other broker files except the entry points are in a layer directory. */
-const brokerBase = ["ports\\.ts$", "monitoring-ports\\.ts$", "errors\\.ts$", "deprecated-options\\.ts$"];
+/** The server's directories from top to bottom. */
+const serverLayers = ["commands", "embedded", "node", "admin", "telemetry", "adapters", "data-dir", "config"];
 
-function below(directory, index) {
-  const allowed = [...brokerLayers.slice(index).map((name) => `${name}/`), ...brokerBase].join("|");
-  return {
-    name: `broker-${directory}`,
-    comment: `${directory}/ may import only from broker directories below it`,
+/**
+ * Returns the rules of a layered source tree. Its entry points may import any layer, a layer may import the layers
+ * below it, and all of them may import the base files. Type imports count. A file that is not listed is an error.
+ */
+function layered(name, root, { entries, layers, base }) {
+  const files = (names) => names.map((file) => `${file}\\.ts$`);
+  const below = (index) => [...layers.slice(index).map((layer) => `${layer}/`), ...files(base)];
+  const anyOf = (paths) => `^${root}/(${paths.join("|")})`;
+  const rule = (part, from, allowed) => ({
+    name: `${name}-${part}`,
+    comment: `${part} may import only from the layers below it`,
     severity: "error",
-    from: { path: `${broker}${directory}/`, pathNot: nonProduction },
-    to: { path: broker, pathNot: `${broker}(${allowed})` },
-  };
+    from: { path: anyOf(from), pathNot: nonProduction },
+    to: { path: `^${root}/`, pathNot: anyOf(allowed) },
+  });
+  return [
+    rule("entry-points", files(entries), [...below(0), "deprecated\\.ts$"]),
+    ...layers.map((layer, index) => rule(layer, [`${layer}/`], below(index))),
+    rule("base", files(base), files(base)),
+    {
+      name: `${name}-unlisted`,
+      comment: "add a new directory to the layer order, here and in docs/internals/architecture.md",
+      severity: "error",
+      from: { path: `^${root}/`, pathNot: `${nonProduction}|${anyOf([...files(entries), ...below(0)])}` },
+      to: {},
+    },
+  ];
 }
+
+export const layerRules = [
+  ...layered("broker", "packages/broker/src", {
+    entries: ["index", "internal", "deprecated"],
+    layers: brokerLayers,
+    base: ["ports", "monitoring-ports", "errors", "deprecated-options"],
+  }),
+  ...layered("server", "apps/server/src", {
+    entries: ["index", "chronik"],
+    layers: serverLayers,
+    base: ["version", "deprecated"],
+  }),
+];
 
 export default {
   forbidden: [
-    ...brokerLayers.map(below),
-    {
-      name: "broker-base",
-      comment:
-        "ports.ts, monitoring-ports.ts and errors.ts are below all broker directories; add a new " +
-        "directory to the layer order",
-      severity: "error",
-      from: {
-        path: broker,
-        pathNot: `${nonProduction}|${broker}((index|internal|deprecated)\\.ts$|(${brokerLayers.join("|")})/)`,
-      },
-      to: { path: broker, pathNot: `${broker}(${brokerBase.join("|")})` },
-    },
+    ...layerRules,
     boundary("packages/testkit", []),
     boundary("packages/console", ["client", "common", "security", "broker", "kafka-protocol"]),
     {

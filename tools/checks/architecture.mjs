@@ -4,7 +4,7 @@ import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join, relative } from "node:path";
 import { cruise } from "dependency-cruiser";
 import extractTSConfig from "dependency-cruiser/config-utl/extract-ts-config";
-import rules, { brokerLayers } from "../../.dependency-cruiser.mjs";
+import rules, { layerRules } from "../../.dependency-cruiser.mjs";
 import { root } from "../../scripts/bootstrap.mjs";
 
 const MODULES_MIN = 50;
@@ -21,8 +21,7 @@ const failures = [];
 
 const selfTest = await violationsIn("tools/checks/architecture-violations");
 for (const rule of [
-  ...brokerLayers.map((directory) => `broker-${directory}`),
-  "broker-base",
+  ...layerRules.map(({ name }) => name),
   "console-page-stands-alone",
   "console-server-without-page",
   "console-server-only-in-server",
@@ -59,9 +58,11 @@ console.log(
 async function violationsIn(...directories) {
   const isSelfTest = directories[0] === "tools/checks/architecture-violations";
   const ruleSet = isSelfTest ? retarget(rules) : rules;
+  // The deliberate violations import entry points, whose own imports need not be read.
+  const maxDepth = isSelfTest ? 2 : 0;
   const result = await cruise(
     directories,
-    { ...rules.options, ruleSet: { forbidden: ruleSet.forbidden }, validate: true },
+    { ...rules.options, ruleSet: { forbidden: ruleSet.forbidden }, validate: true, maxDepth },
     rules.options.enhancedResolveOptions,
     { tsConfig: extractTSConfig(join(root, "tsconfig.base.json")) },
   );

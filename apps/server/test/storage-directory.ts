@@ -8,8 +8,7 @@ import type { Output } from "@chronik/cli";
 import { nodeClock } from "@chronik/common";
 import { encodeBatch } from "@chronik/kafka-protocol";
 import { Journal, type JournalAppend, type PartitionLog, Wal } from "@chronik/wal";
-import { nodeDisk } from "../src/adapters/node-disk.ts";
-import { nodeTimers } from "../src/adapters/node-timers.ts";
+import { nodeDisk, nodeTimers } from "@chronik/wal/node";
 
 export const TOPIC_ID = "0123456789abcdef0123456789abcdef";
 

@@ -1,7 +1,6 @@
 import { nodeClock } from "@chronik/common";
 import { type PartitionLog, Wal, type WalError } from "@chronik/wal";
-import { nodeDisk } from "../../../apps/server/src/adapters/node-disk.ts";
-import { nodeTimers } from "../../../apps/server/src/adapters/node-timers.ts";
+import { nodeDisk, nodeTimers } from "@chronik/wal/node";
 import { framing } from "../../../packages/wal/test/kafka-batch.ts";
 import { OPTIONS } from "./records.ts";
 

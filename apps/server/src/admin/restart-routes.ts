@@ -1,7 +1,7 @@
 import type { RequestListener, ServerResponse } from "node:http";
 import type { Logger, NodeStanding } from "@chronik/broker";
 import { EvictionQueue } from "@chronik/transport-tcp/internal";
-import { nodeTimers } from "../adapters/node-timers.ts";
+import { nodeTimers } from "@chronik/wal/node";
 import { send } from "./router.ts";
 
 export interface RestartSource {

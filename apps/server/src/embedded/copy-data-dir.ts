@@ -1,6 +1,6 @@
 import { constants, copyFileSync, ftruncateSync, mkdirSync, openSync, readdirSync, readSync, writeSync } from "node:fs";
 import { join } from "node:path";
-import { closeFile } from "../adapters/close-file.ts";
+import { closeFile } from "@chronik/wal/node";
 
 const CHUNK_BYTES = 1024 * 1024;
 const ZEROES = Buffer.alloc(CHUNK_BYTES);

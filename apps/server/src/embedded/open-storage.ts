@@ -1,8 +1,8 @@
 import { resolve } from "node:path";
 import { ServerError } from "@chronik/common";
-import { dataDirOf } from "../deprecated.ts";
 import type { Lifetime } from "../node/lifetime.ts";
 import { nodeDirOf } from "./configs.ts";
+import { dataDirOf } from "./deprecated.ts";
 import { DiskStorage } from "./disk-storage.ts";
 import { MemoryStorage } from "./memory/memory-storage.ts";
 import type { Storage } from "./storage.ts";

@@ -1,6 +1,6 @@
-import { dataDirOf } from "../deprecated.ts";
 import { formatValue, invalid } from "./controls/control-error.ts";
 import { expectOptions } from "./controls/known-options.ts";
+import { dataDirOf } from "./deprecated.ts";
 import type { ClusterOptions, NodeOptions } from "./types.ts";
 
 const PORT_MAX = 65_535;

@@ -2,8 +2,8 @@ import type { ClientConnection, ClientSession, Endpoint, ListenerSettings, Logge
 import { ConnectionPace } from "@chronik/broker/internal";
 import { formatAddress, nodeClock } from "@chronik/common";
 import { dynamicListenerSettings, type ListenerGuard, openListenerGuard } from "@chronik/security";
+import { nodeTimers } from "@chronik/wal/node";
 import { ConnectionLimiter } from "../adapters/connection-limiter.ts";
-import { nodeTimers } from "../adapters/node-timers.ts";
 import { TcpClientListener } from "../adapters/tcp-client-listener.ts";
 import type { AddressPurpose } from "../adapters/tcp-servers.ts";
 import { UnauthenticatedConnections } from "../adapters/unauthenticated-connections.ts";

@@ -1,10 +1,9 @@
 import type { BrokerNodeInit, Clock, Random, Timers } from "@chronik/broker";
+import { nodeRandom } from "@chronik/broker/node";
 import { nodeClock } from "@chronik/common";
 import type { Sockets } from "@chronik/transport-tcp";
 import type { Disk } from "@chronik/wal";
-import { makeNodeDisk } from "../adapters/node-disk.ts";
-import { nodeRandom } from "../adapters/node-random.ts";
-import { nodeTimers } from "../adapters/node-timers.ts";
+import { makeNodeDisk, nodeTimers } from "@chronik/wal/node";
 import { type DataDir, type DataDirOptions, openDataDir, renewDirectoryId } from "../data-dir/data-dir.ts";
 import type { Broker } from "./broker.ts";
 

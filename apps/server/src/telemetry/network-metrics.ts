@@ -1,13 +1,17 @@
 import type { Metric, Sample } from "@chronik/broker";
 import type { TcpPeerNetwork } from "@chronik/transport-tcp";
-import type { ClientListeners } from "../node/client-listeners.ts";
 
 type Peer = ReturnType<TcpPeerNetwork["status"]>[number];
+
+export interface ConnectionCounter {
+  /** Returns the number of connections of each client listener, by name. */
+  connectionCounts(): ReadonlyMap<string, number>;
+}
 
 export interface NetworkSource {
   /** The nodes that this one should be connected to. */
   peers(): readonly Peer[];
-  listeners(): ClientListeners | undefined;
+  listeners(): ConnectionCounter | undefined;
 }
 
 /** Metrics for client and peer connections. */

@@ -1,21 +1,19 @@
-import type { MetricSource } from "@chronik/broker";
+import type { BrokerNode, MetricSource } from "@chronik/broker";
 import { DurationHistogram } from "@chronik/broker/internal";
 import { nodeClock } from "@chronik/common";
 import type { TcpPeerNetwork } from "@chronik/transport-tcp";
-import type { Broker } from "../node/broker.ts";
-import type { ClientListeners } from "../node/client-listeners.ts";
 import { EventLoop } from "./event-loop.ts";
 import type { LoopWatch } from "./loop-watch.ts";
-import { networkMetrics } from "./network-metrics.ts";
+import { type ConnectionCounter, networkMetrics } from "./network-metrics.ts";
 import { OpenFiles, processMetrics } from "./process-metrics.ts";
 import { ProduceTraces } from "./produce-traces.ts";
 import { syncMetrics } from "./sync-metrics.ts";
 
 /** The current parts of a node. Each is undefined until it has started. */
 export interface NodeParts {
-  readonly broker: Broker | undefined;
+  readonly broker: (Pick<BrokerNode, "status"> & Partial<Pick<BrokerNode, "metrics" | "stats">>) | undefined;
   readonly network: TcpPeerNetwork | undefined;
-  readonly listeners: ClientListeners | undefined;
+  readonly listeners: ConnectionCounter | undefined;
 }
 
 /** The metrics and traces of one node. Apart from a few counters, they cost nothing until they are scraped. */

@@ -1,8 +1,8 @@
 import type { Logger } from "@chronik/broker";
 import { nodeClock, ServerError } from "@chronik/common";
 import { type ListenerGuard, ListenerTls, openListenerGuard, openPeerCertificates } from "@chronik/security";
+import { makeNodeDisk } from "@chronik/wal/node";
 import { openFilesLimit } from "../../adapters/file-limit.ts";
-import { makeNodeDisk } from "../../adapters/node-disk.ts";
 import { ADMIN_LISTENER } from "../../config/access.ts";
 import { readConfig } from "../../config/load.ts";
 import type { NodeConfig } from "../../config/node-config.ts";

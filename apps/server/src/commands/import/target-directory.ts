@@ -2,8 +2,7 @@ import { existsSync, realpathSync, rmSync, statSync, writeFileSync } from "node:
 import { basename, dirname, join, sep } from "node:path";
 import { foreignEntries, type MetaProperties, writeMetaProperties } from "@chronik/broker/internal";
 import { ImportRejectedError } from "@chronik/kafka-import";
-import { createDurableDirectory } from "@chronik/wal/node";
-import { nodeDisk } from "../../adapters/node-disk.ts";
+import { createDurableDirectory, nodeDisk } from "@chronik/wal/node";
 import { DirectoryLock } from "../../data-dir/directory-lock.ts";
 import { readMetaProperties } from "../../data-dir/meta-properties.ts";
 

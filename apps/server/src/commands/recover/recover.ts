@@ -1,10 +1,9 @@
 import { META_FILE, type MetaProperties } from "@chronik/broker/internal";
+import { nodeRandom } from "@chronik/broker/node";
 import { planRecovery, type RecoveryPlan, recoverQuorum } from "@chronik/broker/recovery";
 import type { Output } from "@chronik/cli";
 import { existingDirectory, ServerError, UsageError } from "@chronik/common";
-import { nodeDisk } from "../../adapters/node-disk.ts";
-import { nodeRandom } from "../../adapters/node-random.ts";
-import { nodeTimers } from "../../adapters/node-timers.ts";
+import { nodeDisk, nodeTimers } from "@chronik/wal/node";
 import { DirectoryLock } from "../../data-dir/directory-lock.ts";
 import { readMetaProperties } from "../../data-dir/meta-properties.ts";
 import { rankAmong, readSurvivor, type SurvivorRecord } from "./survivor-record.ts";

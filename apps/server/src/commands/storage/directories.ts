@@ -5,7 +5,7 @@ import { META_FILE } from "@chronik/broker/internal";
 import { existingDirectory, UsageError } from "@chronik/common";
 import { inspectWal, type StoredLog, type StoredWal } from "@chronik/wal/inspect";
 import { isLogFileName } from "@chronik/wal/internal";
-import { nodeDisk } from "../../adapters/node-disk.ts";
+import { nodeDisk } from "@chronik/wal/node";
 
 /** Which of a node's two journals this is. */
 export type JournalRole = "partitions" | "raft";

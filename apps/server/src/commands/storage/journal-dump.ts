@@ -8,7 +8,7 @@ import {
   type JournalReport,
   type StoredWal,
 } from "@chronik/wal/inspect";
-import { nodeDisk } from "../../adapters/node-disk.ts";
+import { nodeDisk } from "@chronik/wal/node";
 import { withDeprecatedFields } from "../../deprecated.ts";
 import { findJournals, type JournalLocation, type JournalRole } from "./directories.ts";
 import { endText } from "./journal-end.ts";

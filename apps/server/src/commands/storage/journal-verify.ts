@@ -1,6 +1,6 @@
 import type { Output } from "@chronik/cli";
 import { inspectJournal, type JournalReport } from "@chronik/wal/inspect";
-import { nodeDisk } from "../../adapters/node-disk.ts";
+import { nodeDisk } from "@chronik/wal/node";
 import { withDeprecatedFields } from "../../deprecated.ts";
 import { findJournals, type JournalLocation } from "./directories.ts";
 import { type JournalDumpFlags, roleOf, storedWal } from "./journal-dump.ts";

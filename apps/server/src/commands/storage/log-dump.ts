@@ -1,7 +1,7 @@
 import { kafkaBatchFraming } from "@chronik/broker";
 import type { Output } from "@chronik/cli";
 import { type BatchReport, inspectLog, type LogReport, type LogVisitor, type StoredWal } from "@chronik/wal/inspect";
-import { nodeDisk } from "../../adapters/node-disk.ts";
+import { nodeDisk } from "@chronik/wal/node";
 import { withDeprecatedFields } from "../../deprecated.ts";
 import { batchData, batchLine, headerOf, recordData, recordLine, recordsOf } from "./batch-text.ts";
 import { findLogs, type LogLocation } from "./directories.ts";

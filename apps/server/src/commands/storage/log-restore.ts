@@ -3,8 +3,7 @@ import { restoreRetained } from "@chronik/broker/internal";
 import type { Output } from "@chronik/cli";
 import type { Wal } from "@chronik/wal";
 import { inspectRetained, type StoredLog } from "@chronik/wal/inspect";
-import { nodeDisk } from "../../adapters/node-disk.ts";
-import { nodeTimers } from "../../adapters/node-timers.ts";
+import { nodeDisk, nodeTimers } from "@chronik/wal/node";
 
 /** Prints the retained copies of a log. Returns whether there are any. */
 export function listRetained(dataDir: string, log: StoredLog, output: Output): boolean {

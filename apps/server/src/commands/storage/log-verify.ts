@@ -1,7 +1,7 @@
 import { kafkaBatchFraming } from "@chronik/broker";
 import type { Output } from "@chronik/cli";
 import { inspectLog, type LogFinding, type LogReport } from "@chronik/wal/inspect";
-import { nodeDisk } from "../../adapters/node-disk.ts";
+import { nodeDisk } from "@chronik/wal/node";
 import { withDeprecatedFields } from "../../deprecated.ts";
 import { findLogs, type LogLocation, type LogLocations } from "./directories.ts";
 import { printCorruption } from "./log-dump.ts";

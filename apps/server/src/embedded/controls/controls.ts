@@ -1,5 +1,5 @@
 import { ISOLATION, type IsolationLevel } from "@chronik/client";
-import { DeprecatedControls } from "../../deprecated.ts";
+import { DeprecatedControls } from "../deprecated.ts";
 import type {
   KafkaControls,
   NextRequests,

@@ -1,4 +1,4 @@
-import { DEPRECATED_OPTIONS } from "../../deprecated.ts";
+import { DEPRECATED_OPTIONS } from "../deprecated.ts";
 import type { ClusterOptions, KafkaControls, NextRequests, NodeOptions, RecordFields, TopicOptions } from "../types.ts";
 import { formatValue, invalid } from "./control-error.ts";
 

@@ -1,6 +1,6 @@
 import type { InterceptRequest } from "@chronik/broker";
 import { nodeClock } from "@chronik/common";
-import { nodeTimers } from "../../adapters/node-timers.ts";
+import { nodeTimers } from "@chronik/wal/node";
 import { ControlError } from "./control-error.ts";
 import { errorIn } from "./error-response.ts";
 import { Faults } from "./faults.ts";

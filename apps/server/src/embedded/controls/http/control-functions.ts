@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { DEPRECATED_ROUTES } from "../../../deprecated.ts";
+import { DEPRECATED_ROUTES } from "../../deprecated.ts";
 import type { TopicOptions } from "../../types.ts";
 import { invalid } from "../control-error.ts";
 import { Controls } from "../controls.ts";

@@ -1,1 +1,0 @@
-export { closeFile } from "@chronik/wal/node";

@@ -1,1 +1,0 @@
-export { makeNodeDisk, nodeDisk } from "@chronik/wal/node";

@@ -1,1 +1,0 @@
-export { nodeHashing } from "@chronik/broker/node";

@@ -1,1 +1,0 @@
-export { nodeRandom } from "@chronik/broker/node";

@@ -1,1 +1,0 @@
-export { nodeTimers } from "@chronik/wal/node";
