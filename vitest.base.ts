@@ -1,8 +1,8 @@
 import type { ViteUserConfig } from "vitest/config";
 
 /**
- * Slow tests that `npm test` skips and `npm run verify tests` runs: multi-process clusters, and tests of the
- * verification tools.
+ * Slow tests that `npm test` skips and `npm run verify tests` runs: multi-process clusters, code generators,
+ * and tests of the verification tools.
  */
 export const LONG = [{ name: "long" }];
 
@@ -29,9 +29,3 @@ export const baseConfig: ViteUserConfig = {
     hookTimeout: 120_000,
   },
 };
-
-/**
- * For tests that use real sockets and processes. Each file gets its own worker, so that leaked handles do not affect
- * other files.
- */
-export const isolatedConfig: ViteUserConfig = { ...baseConfig, test: { ...baseConfig.test, isolate: true } };

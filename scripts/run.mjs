@@ -111,8 +111,8 @@ const commands = {
       "typecheck",
       "build",
       "test",
-      // Each task already uses every core.
-      "--concurrency=2",
+      // Vitest leaves one core unused, and some tests wait for timers, so three tasks keep two cores busy.
+      "--concurrency=3",
       "--output-logs=new-only",
       "--log-order=grouped",
       ...rest,

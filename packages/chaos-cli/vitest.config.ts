@@ -1,4 +1,4 @@
 import { defineConfig } from "vitest/config";
-import { isolatedConfig } from "../../vitest.base.ts";
+import { baseConfig } from "../../vitest.base.ts";
 
-export default defineConfig(isolatedConfig);
+export default defineConfig(baseConfig);

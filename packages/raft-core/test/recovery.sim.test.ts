@@ -1,7 +1,8 @@
+import { runs } from "@chronik/testkit/test-size";
 import { expect, test } from "vitest";
 import { runRecovery } from "./simulation/recovery.ts";
 
-test.each(Array.from({ length: 10 }, (_, at) => at * 50))(
+test.each(Array.from({ length: runs(10) }, (_, at) => at * 50))(
   "groups recovered from a minority, seeds from %i",
   (first) => {
     let assumed = 0;

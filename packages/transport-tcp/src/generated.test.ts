@@ -9,7 +9,7 @@ import { expect, test, vi } from "vitest";
 import { chronik } from "./generated/peer.js";
 import protobuf from "./protobuf.ts";
 
-test("the committed code is what the .proto files compile to", () => {
+test("the committed code is what the .proto files compile to", { tags: "long" }, () => {
   const directory = mkdtempSync(join(tmpdir(), "chronik-proto-"));
   try {
     // Run it in a separate process, because the generator caches what it has parsed.

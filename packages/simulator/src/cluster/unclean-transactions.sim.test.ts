@@ -10,6 +10,7 @@ import {
   offsetFetch,
   readBatches,
 } from "@chronik/kafka-protocol";
+import { runs } from "@chronik/testkit/test-size";
 import { describe, expect, it } from "vitest";
 import { TestClient } from "./testing/test-client.ts";
 import { TestCluster } from "./testing/test-cluster.ts";
@@ -107,7 +108,9 @@ function setup(transactionVersion: number, fragile: string) {
   return { producer, loseWrites, committedValues, stableOffset, transact, killCoordinator };
 }
 
-describe.each([1, 2])("with transaction.version %i, after an unclean election", (version) => {
+const VERSIONS = [2, 1].slice(0, runs(2));
+
+describe.each(VERSIONS)("with transaction.version %i, after an unclean election", (version) => {
   it("an aborted record stays aborted when the producer commits its next transaction", () => {
     const { producer, loseWrites, committedValues, transact } = setup(version, TOPIC);
     transact("first", "commit");
