@@ -9,7 +9,7 @@ export { addClientCommands } from "./add-client-commands.ts";
 export { note } from "./note.ts";
 // Running a command and parsing its options.
 export { collecting } from "./options.ts";
-export type { Output } from "./output.ts";
+export { type JsonFlag, type Output, printOutcome } from "./output.ts";
 export { parseNumber, run, withUsageExit } from "./run-command.ts";
 export { type Columns, printTable } from "./table.ts";
 export { usageOutput } from "./usage-output.ts";

@@ -1,7 +1,7 @@
 import { resolve } from "node:path";
 import { DescriptorSink, nonBlocking, ServerError } from "@chronik/common";
-import { EXIT_FLUSH_MS_MAX, exitWithError } from "./exit.ts";
 import type { CommonFlags } from "./flags.ts";
+import { EXIT_FLUSH_MS_MAX, exitWithError } from "./process-output.ts";
 import { type ClusterLayout, findClusterId, nodeOverrides } from "./supervisor/layout.ts";
 import { checkNode, checkNoListenerIsWeakened, startCommand } from "./supervisor/node-command.ts";
 import { runUntilSignal, STOP_MS_MAX } from "./supervisor/run-until-signal.ts";

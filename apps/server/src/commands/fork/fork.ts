@@ -9,9 +9,9 @@ import { existsSync, readdirSync, realpathSync } from "node:fs";
 import { join } from "node:path";
 import { META_FILE, type MetaProperties, writeMetaProperties } from "@chronik/broker/internal";
 import type { Output } from "@chronik/cli";
-import { existingDirectory, ServerError, UsageError } from "@chronik/common";
-import { DirectoryLock } from "../../data-dir/directory-lock.ts";
-import { readMetaProperties } from "../../data-dir/meta-properties.ts";
+import { existingDirectory } from "@chronik/common";
+import type { DirectoryLock } from "../../data-dir/directory-lock.ts";
+import { lockDirectory, requireMeta } from "../storage/stopped-node.ts";
 
 export interface ForkFlags {
   readonly clusterId: string;
@@ -38,9 +38,10 @@ export async function forkCluster(paths: readonly string[], { clusterId }: ForkF
   const dataDirs = new Set(paths.flatMap((path) => withNestedNodes(realpathSync(existingDirectory(path)))));
   // Before locking, which creates files in the directory.
   for (const path of dataDirs) requireMeta(path);
+  const advice = "run chronik fork on a copy of it";
   const locks = new Map<string, DirectoryLock>();
   try {
-    for (const path of dataDirs) locks.set(path, await lockDirectory(path));
+    for (const path of dataDirs) locks.set(path, await lockDirectory(path, ForkRejectedError, advice));
     const directories = Array.from(locks, ([path, lock]) => ({ path, lock, meta: requireMeta(path) }));
     validate(directories, clusterId);
     for (const directory of directories) output.line(forkDirectory(directory, clusterId));
@@ -59,21 +60,6 @@ function withNestedNodes(path: string): string[] {
   const parent = join(path, "nodes");
   const nested = existsSync(parent) ? readdirSync(parent).map((name) => join(parent, name)) : [];
   return [path, ...nested.filter((directory) => existsSync(join(directory, META_FILE)))];
-}
-
-function requireMeta(path: string): MetaProperties {
-  const meta = readMetaProperties(path);
-  if (meta === null) throw new UsageError(`${path} is not a data directory: ${META_FILE} is missing`);
-  return meta;
-}
-
-async function lockDirectory(path: string): Promise<DirectoryLock> {
-  try {
-    return await DirectoryLock.acquire(path);
-  } catch (cause) {
-    if (!(cause instanceof ServerError && cause.code === "FOLDER_IN_USE")) throw cause;
-    throw new ForkRejectedError(`${path} is in use by a running node; run chronik fork on a copy of it`, { cause });
-  }
 }
 
 function validate(directories: readonly LockedDirectory[], clusterId: string): void {

@@ -1,11 +1,10 @@
-import { META_FILE, type MetaProperties } from "@chronik/broker/internal";
+import type { MetaProperties } from "@chronik/broker/internal";
 import { nodeRandom } from "@chronik/broker/node";
 import { planRecovery, type RecoveryPlan, recoverQuorum } from "@chronik/broker/recovery";
 import type { Output } from "@chronik/cli";
-import { existingDirectory, ServerError, UsageError } from "@chronik/common";
+import { existingDirectory } from "@chronik/common";
 import { nodeDisk, nodeTimers } from "@chronik/wal/node";
-import { DirectoryLock } from "../../data-dir/directory-lock.ts";
-import { readMetaProperties } from "../../data-dir/meta-properties.ts";
+import { lockDirectory, requireMeta } from "../storage/stopped-node.ts";
 import { rankAmong, readSurvivor, type SurvivorRecord } from "./survivor-record.ts";
 
 export interface RecoverFlags {
@@ -34,9 +33,9 @@ const NAMED_MAX = 20;
  */
 export async function recoverMember(argument: string, flags: RecoverFlags, output: Output): Promise<number> {
   const directory = existingDirectory(argument);
-  const meta = readMetaProperties(directory);
-  if (meta === null) throw new UsageError(`${directory} is not a data directory: ${META_FILE} is missing`);
-  const lock = await lockDirectory(directory);
+  const meta = requireMeta(directory);
+  const advice = "if the cluster cannot recover on its own, stop the node first";
+  const lock = await lockDirectory(directory, RecoveryRejectedError, advice);
   try {
     const plan = planOf(directory, meta);
     const own = { clusterId: meta.clusterId, birth: plan.birth, survivor: plan.survivor };
@@ -59,18 +58,6 @@ export async function recoverMember(argument: string, flags: RecoverFlags, outpu
     return 0;
   } finally {
     await lock.release();
-  }
-}
-
-async function lockDirectory(directory: string): Promise<DirectoryLock> {
-  try {
-    return await DirectoryLock.acquire(directory);
-  } catch (cause) {
-    if (!(cause instanceof ServerError)) throw cause;
-    throw new RecoveryRejectedError(
-      `${directory} is in use by a running node; if the cluster cannot recover on its own, stop the node first`,
-      { cause },
-    );
   }
 }
 

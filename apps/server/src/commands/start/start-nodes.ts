@@ -1,11 +1,10 @@
 import { statSync } from "node:fs";
 import type { Logger } from "@chronik/broker";
 import { DescriptorSink, nonBlocking, ServerError } from "@chronik/common";
-import { createLogger } from "../../adapters/logging.ts";
 import type { LoadedConfig } from "../../config/load.ts";
 import { openDataDir } from "../../data-dir/data-dir.ts";
-import { EXIT_FLUSH_MS_MAX, exitWithError } from "../exit.ts";
 import { type StartFlags, settingsOf } from "../flags.ts";
+import { EXIT_FLUSH_MS_MAX, exitWithError, loggerFor } from "../process-output.ts";
 import {
   checkMachine,
   dataDirOf,
@@ -23,11 +22,8 @@ type Commands = ReadonlyMap<number, [string, ...string[]]>;
 
 /** `chronik start --nodes`: runs several nodes on this host until a stop signal arrives, then exits the process. */
 export async function startNodes(flags: StartFlags, loaded: LoadedConfig): Promise<void> {
-  const { logFormat: format, logLevel: level } = flags;
   const output = new DescriptorSink({ fd: nonBlocking(process.stdout) });
-  const logger = createLogger({ format, level, sink: output });
-  output.onLeftOut = (leftOut) =>
-    logger.warn("log lines were dropped because the output was not read in time", { leftOut });
+  const logger = loggerFor(flags, output);
   const print = (line: string) => logger.info(line);
   const commands = await prepare(flags, loaded, logger);
   const [first] = commands.keys();
@@ -35,7 +31,7 @@ export async function startNodes(flags: StartFlags, loaded: LoadedConfig): Promi
     commands,
     readyLine: (bootstrapServers) => `all nodes are ready; bootstrap servers: ${bootstrapServers.join(",")}`,
     print,
-    printNodeLine: (nodeId, line) => output.write(`${nodeLine(nodeId, line, format)}\n`),
+    printNodeLine: (nodeId, line) => output.write(`${nodeLine(nodeId, line, flags.logFormat)}\n`),
     stopMsMax: STOP_MS_MAX,
     restarts: RESTART_PAUSE,
     // The first node is the only voter on this host, and possibly in the cluster.

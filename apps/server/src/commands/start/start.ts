@@ -4,7 +4,6 @@
  */
 import { BrokerNode, type BrokerNodeInit, type Logger } from "@chronik/broker";
 import { DescriptorSink, nodeClock, nonBlocking, ServerError, type ServerErrorCode } from "@chronik/common";
-import { createLogger } from "../../adapters/logging.ts";
 import { type LoadedConfig, loadConfig } from "../../config/load.ts";
 import type { NodeConfig } from "../../config/node-config.ts";
 import { controlled } from "../../embedded/controls/http/controlled.ts";
@@ -13,8 +12,8 @@ import { ChronikNode } from "../../node/chronik-node.ts";
 import { reduceGcFrequency } from "../../node/gc-tuning.ts";
 import type { ReadyMessage } from "../../node/ready-message.ts";
 import { type EndOtlp, startOtlp } from "../../telemetry/otlp/start-otlp.ts";
-import { EXIT_FLUSH_MS_MAX, exitWithError } from "../exit.ts";
 import { configSourcesOf, type StartFlags } from "../flags.ts";
+import { EXIT_FLUSH_MS_MAX, exitWithError, loggerFor } from "../process-output.ts";
 import { onStopSignals } from "../stop-signals.ts";
 import { EXIT_CODES } from "../supervisor/exit-codes.ts";
 import { createStartupTopics, localRequester } from "./create-topics.ts";
@@ -43,9 +42,7 @@ export async function start(flags: StartFlags): Promise<void> {
     output.flush(EXIT_FLUSH_MS_MAX);
     process.exit(code);
   };
-  const logger = createLogger({ format: flags.logFormat, level: flags.logLevel, sink: output });
-  output.onLeftOut = (leftOut) =>
-    logger.warn("log lines were dropped because the output was not read in time", { leftOut });
+  const logger = loggerFor(flags, output);
   const { node, config, topics, broker } = configure(flags, loaded, { logger, exit });
   exitOnBugs(logger, exit);
   // Node.js writes its own warnings to standard error. A closed pipe there must not crash the node.

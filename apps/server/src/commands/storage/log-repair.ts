@@ -5,19 +5,17 @@
  */
 
 import { kafkaBatchFraming } from "@chronik/broker";
-import { META_FILE } from "@chronik/broker/internal";
 import { storedReplicas } from "@chronik/broker/recovery";
 import type { Output } from "@chronik/cli";
-import { existingDirectory, nodeClock, ServerError, UsageError } from "@chronik/common";
+import { existingDirectory, nodeClock } from "@chronik/common";
 import { Wal, type WalError } from "@chronik/wal";
 import { inspectWal, type StoredLog } from "@chronik/wal/inspect";
 import { nodeDisk, nodeTimers } from "@chronik/wal/node";
 import { backUpTruncatedData, planTruncation, type TruncationPlan, truncateLog } from "@chronik/wal/repair";
-import { DirectoryLock } from "../../data-dir/directory-lock.ts";
-import { readMetaProperties } from "../../data-dir/meta-properties.ts";
 import { withDeprecatedFields } from "../../deprecated.ts";
 import { findLogs } from "./directories.ts";
 import { listRetained, restoreLog } from "./log-restore.ts";
+import { lockDirectory, requireMeta } from "./stopped-node.ts";
 
 export interface LogRepairFlags {
   /** `<topic>-<partition>`. */
@@ -49,9 +47,8 @@ export class RepairRejectedError extends Error {
  */
 export async function repairLog(argument: string, flags: LogRepairFlags, output: Output): Promise<number> {
   const directory = existingDirectory(argument);
-  const meta = readMetaProperties(directory);
-  if (meta === null) throw new UsageError(`${directory} is not a data directory: ${META_FILE} is missing`);
-  const lock = await lockDirectory(directory);
+  const meta = requireMeta(directory);
+  const lock = await lockDirectory(directory, RepairRejectedError, "stop it before repairing a log");
   try {
     const log = findLog(directory, flags.partition);
     const plan = planTruncation({ disk: nodeDisk, framing: kafkaBatchFraming }, log, flags.to);
@@ -108,17 +105,6 @@ async function runRepair(
   await execute(directory, flags, output);
   if (restores) await restore();
   return "cut";
-}
-
-async function lockDirectory(directory: string): Promise<DirectoryLock> {
-  try {
-    return await DirectoryLock.acquire(directory);
-  } catch (error) {
-    if (!(error instanceof ServerError)) throw error;
-    throw new RepairRejectedError(`${directory} is in use by a running node; stop it before repairing a log`, {
-      cause: error,
-    });
-  }
 }
 
 function findLog(directory: string, name: string): StoredLog {

@@ -1,0 +1,24 @@
+/** The output and the exit of the commands that run nodes. A slow reader must never block them. */
+import type { Logger } from "@chronik/broker";
+import { DescriptorSink, escapeLine, nonBlocking } from "@chronik/common";
+import { createLogger } from "../adapters/logging.ts";
+import type { CommonFlags } from "./flags.ts";
+
+/** How long an exiting process waits for its final output to be read. */
+export const EXIT_FLUSH_MS_MAX = 1000;
+
+/** Creates the logger that the flags describe. It reports lines that were dropped because of a slow reader. */
+export function loggerFor({ logFormat: format, logLevel: level }: CommonFlags, sink: DescriptorSink): Logger {
+  const logger = createLogger({ format, level, sink });
+  sink.onLeftOut = (leftOut) =>
+    logger.warn("log lines were dropped because the output was not read in time", { leftOut });
+  return logger;
+}
+
+/** Prints a message to standard error, prefixing each line, and exits. */
+export function exitWithError(message: string, exitCode = 1): never {
+  const errors = new DescriptorSink({ fd: nonBlocking(process.stderr) });
+  for (const line of message.split("\n")) errors.write(`chronik: ${escapeLine(line)}\n`);
+  errors.flush(EXIT_FLUSH_MS_MAX);
+  process.exit(exitCode);
+}

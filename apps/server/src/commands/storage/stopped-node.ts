@@ -1,0 +1,26 @@
+/** Access to the data directory of a stopped node, for the commands that change it. */
+import { META_FILE, type MetaProperties } from "@chronik/broker/internal";
+import { ServerError, UsageError } from "@chronik/common";
+import { DirectoryLock } from "../../data-dir/directory-lock.ts";
+import { readMetaProperties } from "../../data-dir/meta-properties.ts";
+
+/** @throws UsageError if the directory is not a data directory. */
+export function requireMeta(directory: string): MetaProperties {
+  const meta = readMetaProperties(directory);
+  if (meta === null) throw new UsageError(`${directory} is not a data directory: ${META_FILE} is missing`);
+  return meta;
+}
+
+/** Locks a data directory. If a node is using it, throws the command's own error, ending with `advice`. */
+export async function lockDirectory(
+  directory: string,
+  Rejection: new (message: string, options: ErrorOptions) => Error,
+  advice: string,
+): Promise<DirectoryLock> {
+  try {
+    return await DirectoryLock.acquire(directory);
+  } catch (cause) {
+    if (!(cause instanceof ServerError && cause.code === "FOLDER_IN_USE")) throw cause;
+    throw new Rejection(`${directory} is in use by a running node; ${advice}`, { cause });
+  }
+}
