@@ -35,7 +35,7 @@ describe("the manual", () => {
   });
 
   it("has contributor recipes that refer only to existing files", () => {
-    const path = "docs/internals/contributing.md";
+    const path = "CONTRIBUTING.md";
     const code = inlineCode({ path, text: readFileSync(join(ROOT, path), "utf8") });
     const files = code.filter((text) => /^[\w-]+\/[\w./-]+\.(ts|mjs|md|proto)$/.test(text));
     const directories = ["", "packages/broker", "packages/broker/src"];

@@ -16,12 +16,13 @@ const TITLE_WIDTH = 13;
 export function statusLines(status: ClusterStatus): readonly StatusLine[] {
   const { healthy, problems, clusterId, nodes, partitions } = status;
   if (!healthy && nodes.length === 0) return [line("cluster", `UNHEALTHY: ${problems.join("; ")}`)];
+  const fullDisks = nodes.filter(({ disk }) => disk?.isFull).map(({ nodeId }) => nodeId);
   return [
     line("cluster", `${healthy ? "healthy" : "UNHEALTHY"}${clusterId === null ? "" : `, ${clusterId}`}`),
     line("nodes", nodesText(status)),
     line("partitions", partitionsText(partitions)),
     line("catching up", catchingUpText(nodes)),
-    { ...line("disks", disksText(nodes)), changeKey: nodes.filter(({ disk }) => disk?.isFull).join() },
+    { ...line("disks", disksText(nodes)), changeKey: fullDisks.join() },
     { ...line("groups", groupsText(status.groups)), changeKey: "" },
   ];
 }
