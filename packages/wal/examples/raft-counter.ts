@@ -19,7 +19,7 @@ const loop = new MessageLoop({
   network: { send: () => {} }, // This group has only one node.
   stateMachine: { apply: () => void count++ },
   onFailure: (error) => {
-    throw error; // For example, a disk failure. The node must stop, because it can no longer guarantee its promises.
+    throw error; // For example, a disk failure. The node must stop, because its writes are no longer durable.
   },
 });
 loop.start();
