@@ -13,12 +13,13 @@ export const LONG = [{ name: "long" }];
 export const baseConfig: ViteUserConfig = {
   ssr: { resolve: { conditions: ["source", "import", "node", "default"] } },
   test: {
-    include: ["src/**/*.test.ts", "test/**/*.test.ts"],
-    exclude: ["**/*.integration.test.ts", "**/node_modules/**", "**/dist/**"],
+    include: ["**/*.test.ts"],
+    exclude: ["**/*.integration.test.ts", "**/node_modules/**", "**/dist/**", "examples/**"],
     reporters: ["default"],
     tags: LONG,
     pool: "threads",
-    // The test files of a package share their modules instead of reloading them. This is safe because no module keeps
+    maxWorkers: "100%",
+    // The test files share their modules instead of reloading them. This is safe because no module keeps
     // state between tests, and mocks and stubs are restored before each test.
     isolate: false,
     restoreMocks: true,

@@ -1,8 +1,8 @@
 import { defineConfig } from "vitest/config";
+import { baseConfig } from "./vitest.base.ts";
 
 /**
- * `npx vitest <part of a file name>` runs the tests of any package. Integration tests have their own configurations.
+ * The unit tests of all packages, or of the one in the current directory. They form one project, so that each module is
+ * compiled once and all cores stay busy until the end. Integration tests have their own configurations.
  */
-export default defineConfig({
-  test: { projects: ["packages/*/vitest.config.ts", "apps/*/vitest.config.ts", "tools/vitest.config.ts"] },
-});
+export default defineConfig(baseConfig);

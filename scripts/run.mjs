@@ -110,9 +110,9 @@ const commands = {
       "changesets",
       "typecheck",
       "build",
-      "test",
-      // Vitest leaves one core unused, and some tests wait for timers, so three tasks keep two cores busy.
-      "--concurrency=3",
+      "test:unit",
+      // The unit tests use every core, but some wait for timers. The other tasks run beside them, one at a time.
+      "--concurrency=2",
       "--output-logs=new-only",
       "--log-order=grouped",
       ...rest,

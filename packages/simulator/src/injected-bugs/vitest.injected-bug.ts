@@ -11,7 +11,7 @@ const mutated = injectBug(bug);
 
 export default defineConfig({
   ...baseConfig,
-  test: { ...baseConfig.test, include: ["packages/*/{src,test}/**/*.test.ts"], env: { CHRONIK_WHOLE_TESTS: "1" } },
+  test: { ...baseConfig.test, include: ["packages/*/{src,test}/**/*.test.ts"], env: { CHRONIK_FULL_TESTS: "1" } },
   plugins: [
     {
       name: "injected bug",

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import type { ObservedImage, ObservedPartition } from "./observed.ts";
 import { demand } from "./violation.ts";
 
@@ -57,11 +58,16 @@ export class MetadataInvariants {
     const known = this.#images.get(image.appliedIndex);
     if (known === undefined) this.#images.set(image.appliedIndex, { node, text });
     demand(
-      known === undefined || known.text === text,
+      known === undefined || known.text === text || differOnlyInKeyOrder(known.text, text),
       "metadata images differ",
       () => `at index ${image.appliedIndex}, nodes ${known?.node} and ${node}: ${known?.text} and ${text}`,
     );
   }
+}
+
+/** An image that was restored from a snapshot may have its properties in another order. */
+function differOnlyInKeyOrder(a: string, b: string): boolean {
+  return isDeepStrictEqual(JSON.parse(a), JSON.parse(b));
 }
 
 function checkPartition(name: string, { isr, replicas, leader }: ObservedPartition): void {
