@@ -28,6 +28,11 @@ import { asciiBytes, asciiText } from "./text.ts";
 import { Trash } from "./trash.ts";
 import { type WalOptions, walOptions } from "./wal-options.ts";
 
+/** The fraction of both `checkpointBytes` and `checkpointIntervalMs` after which an early checkpoint starts. */
+const EARLY_CHECKPOINT_SHARE = 1 / 16;
+/** The additional fraction of `checkpointBytes` for each log. */
+const EARLY_CHECKPOINT_SHARE_PER_LOG = 1 / 1024;
+
 export interface OpenWalOptions extends DirectoryOption {
   readonly disk: Disk;
   /** Absolute path of the WAL directory. Created if missing. Its parent must exist and be durable. */
@@ -112,6 +117,8 @@ export class Wal {
   /** Sequence number of the last in-place frame that recovery found, or 0 if there was none. */
   readonly #lastStored: number;
   #bytesAtCheckpoint = 0;
+  #writtenAtCheckpoint = 0;
+  #checkpointMs = 0;
   #deletions = 0;
   #deletionsCovered = 0;
   #closing = false;
@@ -323,6 +330,8 @@ export class Wal {
   /** Starts a checkpoint and calls `done` when it is durable or has failed. A failed checkpoint loses no data. */
   checkpoint(done: Done): void {
     this.#bytesAtCheckpoint = this.#journal.appendedBytes;
+    this.#writtenAtCheckpoint = this.#journal.writtenBytes;
+    this.#checkpointMs = this.#init.wallClock.nowMs();
     const deletions = this.#deletions;
     this.#checkpointer.run((error) => {
       if (error === null) {
@@ -426,9 +435,22 @@ export class Wal {
   }
 
   #onGroup(): void {
-    const bytes = this.#journal.appendedBytes - this.#bytesAtCheckpoint;
-    if (bytes >= this.#options.checkpointBytes && !this.#closing && !this.#checkpointer.running)
-      this.#startCheckpoint();
+    this.#context.pool.pace(this.#journal.writtenBytes);
+    if (!this.#closing && !this.#checkpointer.running && this.#isCheckpointDue()) this.#startCheckpoint();
+  }
+
+  /**
+   * Under a moderate load, checkpoints come early, so that a few small journal files are reused instead of large ones
+   * being created. A checkpoint costs several syncs per log, so many logs or a recent checkpoint postpone it.
+   */
+  #isCheckpointDue(): boolean {
+    const { checkpointBytes, checkpointIntervalMs } = this.#options;
+    if (this.#journal.appendedBytes - this.#bytesAtCheckpoint >= checkpointBytes) return true;
+    const share = EARLY_CHECKPOINT_SHARE + this.#records.size * EARLY_CHECKPOINT_SHARE_PER_LOG;
+    if (this.#journal.writtenBytes - this.#writtenAtCheckpoint < share * checkpointBytes) return false;
+    // The wall clock may have jumped in either direction.
+    const elapsedMs = Math.abs(this.#init.wallClock.nowMs() - this.#checkpointMs);
+    return elapsedMs >= EARLY_CHECKPOINT_SHARE * checkpointIntervalMs;
   }
 
   /** Removes recovery's copies once a checkpoint covers their batches. */

@@ -37,6 +37,18 @@ describe("checkpoints", () => {
     expect(fixture.offsets(log)).toHaveLength(200);
   });
 
+  test("start early under a moderate load, so that the journal stays small", () => {
+    const sizes = { checkpointBytes: 1e6, checkpointIntervalMs: 16_000, inPlaceBytesMin: Number.POSITIVE_INFINITY };
+    const fixture = new WalFixture({ options: { ...SMALL, ...sizes } });
+    const log = fixture.create();
+    for (let count = 0; count < 600; count++) {
+      fixture.append(log, { payloadBytes: 600 });
+      fixture.scheduler.advance(20);
+    }
+    expect(fixture.wal.stats().journalAppendedBytes).toBeGreaterThan(400_000);
+    expect(fixture.wal.stats().journalBytes).toBeLessThan(100_000);
+  });
+
   test("start periodically, but only if something changed", () => {
     const fixture = new WalFixture();
     fixture.append(fixture.create(), {});

@@ -5,9 +5,12 @@ import { type DiskSpace, diskSpaceOf, nextFileBytes, sizeOf, totalBytes } from "
 import { journalFileName, UNFINISHED_FILE_NAME } from "./layout.ts";
 import type { JournalOptions } from "./options.ts";
 import type { JournalScan, ScannedFile } from "./scan.ts";
+import { ZeroFill } from "./zero-fill.ts";
 
-/** Bytes of zeros written per event loop turn while a file is preallocated. */
+/** Bytes of zeros written at a time while a file is preallocated. */
 const ZERO_SLICE_BYTES = 1024 * 1024;
+/** A journal with small files uses slices of this many first files instead. */
+const ZERO_SLICE_FILES = 4;
 /** Retry delay after the open file limit prevented creating a file. */
 const REOPEN_MS = 50;
 
@@ -54,6 +57,7 @@ export class JournalFiles {
   /** Space that the pending group needs in the next file. */
   #spaceNeeded = 0;
   #creating = false;
+  #fill: ZeroFill | null = null;
   #full = false;
   /** Set when even an overwrite failed for lack of space. Cleared once a file has been created. */
   #scarce = false;
@@ -116,6 +120,7 @@ export class JournalFiles {
   advance(sizeBytes: number): void {
     this.#position += sizeBytes;
     assert(this.#position <= this.#active.sizeBytes, "a group fits the journal file it is written to");
+    this.#fill?.hurry();
   }
 
   /** Rewinds after the last group could not be written. */
@@ -129,6 +134,7 @@ export class JournalFiles {
     if (next === undefined || next.sizeBytes < groupBytes) {
       SIMULATION: globalThis.chronikSometimes?.("the journal waits for a file");
       this.#spaceNeeded = groupBytes;
+      this.#fill?.hurry();
       this.prepare();
       return false;
     }
@@ -205,6 +211,7 @@ export class JournalFiles {
     this.#closed = true;
     this.#retry?.cancel();
     this.#reopen?.cancel();
+    this.#fill?.cancel();
     this.#active.file.close();
     for (const { file } of this.#ready) file.close();
     this.#ready = [];
@@ -313,9 +320,10 @@ export class JournalFiles {
     }
   }
 
-  /** Fills a new file with zeros, one slice per turn, and syncs it before giving it its final name. */
+  /** Fills a new file with zeros and syncs it before giving it its final name. */
   #create(): void {
-    if (this.#diskSpace === "little" && this.#spaceNeeded === 0 && !this.#scarce) {
+    const diskSpace = this.#diskSpace;
+    if (diskSpace === "little" && this.#spaceNeeded === 0 && !this.#scarce) {
       this.#full = true;
       return this.#waitForSpace();
     }
@@ -324,19 +332,27 @@ export class JournalFiles {
     this.#disk.remove(path);
     const file = this.#disk.open(path, "create");
     this.#creating = true;
-    const slice = new Uint8Array(Math.min(ZERO_SLICE_BYTES, fileBytes));
-    let position = 0;
-    const fill = () => {
-      if (this.#closed) return file.close();
-      this.#guard(() => {
-        const sizeBytes = Math.min(slice.length, fileBytes - position);
-        file.write([slice.subarray(0, sizeBytes)], position);
-        position += sizeBytes;
-        if (position < fileBytes) this.#init.defer(fill);
-        else file.datasync((error) => this.#name(file, fileBytes, error));
-      }, file);
-    };
-    fill();
+    const { defer, timers, options } = this.#init;
+    const startPosition = this.#position;
+    this.#fill = new ZeroFill({
+      file,
+      sizeBytes: fileBytes,
+      sliceBytes: Math.min(ZERO_SLICE_BYTES, options.firstFileBytes * ZERO_SLICE_FILES),
+      defer,
+      timers,
+      dueShare: () => (diskSpace === "plenty" ? this.#dueShare(startPosition) : 1),
+      done: (error) => {
+        this.#fill = null;
+        this.#name(file, fileBytes, error);
+      },
+    });
+    this.#fill.start();
+  }
+
+  /** The next file is due when the journal has used half of the space that it had left at `startPosition`. */
+  #dueShare(startPosition: number): number {
+    if (this.#spaceNeeded > 0 || this.#scarce) return 1;
+    return (2 * (this.#position - startPosition)) / Math.max(1, this.#active.sizeBytes - startPosition);
   }
 
   #name(file: DiskFile, sizeBytes: number, error: Error | null): void {

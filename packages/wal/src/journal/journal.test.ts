@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { JOURNAL_DIRECTORY, JOURNAL_OPTIONS, JournalRig } from "../../test/journal-rig.ts";
 import { makeMachine } from "../../test/rig.ts";
 import { Journal } from "./journal.ts";
-import { journalFileName } from "./layout.ts";
+import { journalFileName, UNFINISHED_FILE_NAME } from "./layout.ts";
 
 const rejection = (code: string) => expect.objectContaining({ code });
 
@@ -384,12 +384,54 @@ describe("files", () => {
     const rig = new JournalRig(GROWING);
     expect(sizes(rig)).toEqual([4096, 4096]);
     for (let count = 0; count < 60; count++) rig.commit(`${count}${"x".repeat(3000)}`);
+    // Let the next file be completed.
+    rig.scheduler.advance(1000);
     expect(sizes(rig).slice(0, 8)).toEqual([4096, 4096, 4096, 8192, 16_384, 32_768, 65_536, 65_536]);
     expect(rig.journal.sizeBytes).toBe(sizes(rig).reduce((sum, size) => sum + size));
     rig.cutPower(1);
     rig.open({ options: GROWING });
     expect(rig.replayed).toHaveLength(60);
     expect(rig.journal.sizeBytes).toBe(sizes(rig).reduce((sum, size) => sum + size));
+  });
+
+  /** Returns a journal that has just started a file of 64 KiB, and is preparing the next one in slices of 16 KiB. */
+  function preparing() {
+    const rig = new JournalRig({ ...GROWING, nextFileBytesMin: 65_536 });
+    rig.scheduler.advance(1000);
+    rig.commit("x".repeat(4000));
+    const unfinished = `${JOURNAL_DIRECTORY}/${UNFINISHED_FILE_NAME}`;
+    return { rig, filledBytes: () => (rig.disk.exists(unfinished) ? rig.disk.contents(unfinished).length : "all") };
+  }
+
+  test("are prepared one slice at a time while the journal is idle", () => {
+    const { rig, filledBytes } = preparing();
+    const steps = [0, 51, 51, 51].map((ms) => {
+      rig.scheduler.advance(ms);
+      return filledBytes();
+    });
+    expect(steps).toEqual([16_384, 32_768, 49_152, "all"]);
+  });
+
+  test("are prepared at the journal's pace, and are ready when the active file is half full", () => {
+    const { rig, filledBytes } = preparing();
+    const steps = [1, 2, 3].map((step) => {
+      rig.commit(`${step}`.repeat(8000));
+      return filledBytes();
+    });
+    expect(steps).toEqual([32_768, 49_152, "all"]);
+  });
+
+  test("are prepared at once if an append waits for them", () => {
+    const { rig } = preparing();
+    rig.commit("y".repeat(63_000));
+    expect(rig.journal.pendingBytes).toBe(0);
+  });
+
+  test("are not left open if the journal closes while one is being prepared", () => {
+    const { rig, filledBytes } = preparing();
+    rig.journal.close(rig.outcomes.done("close"));
+    rig.scheduler.advance(1000);
+    expect([rig.outcomes.errorOf("close"), rig.disk.openFiles, filledBytes()]).toEqual([null, 0, 16_384]);
   });
 
   test("stay small if they are released promptly", () => {

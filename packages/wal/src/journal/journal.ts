@@ -60,6 +60,7 @@ export class Journal {
   #pendingBytes = 0;
   #queuedBytes = 0;
   #appendedBytes = 0;
+  #writtenBytes = 0;
 
   /**
    * Opens a journal, replays it and prepares it for appends. Synchronous, intended for startup.
@@ -147,6 +148,11 @@ export class Journal {
   /** Bytes accepted since the journal was opened, including headers. Useful for deciding when to release. */
   get appendedBytes(): number {
     return this.#appendedBytes;
+  }
+
+  /** Bytes written to the journal's files since it was opened. Payloads that are durable in place do not count. */
+  get writtenBytes(): number {
+    return this.#writtenBytes;
   }
 
   /** Total size of the journal's files. */
@@ -373,6 +379,7 @@ export class Journal {
       incarnation: this.#incarnation,
     });
     files.advance(group.sizeBytes);
+    this.#writtenBytes += group.sizeBytes;
     return { ...group, position };
   }
 

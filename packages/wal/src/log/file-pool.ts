@@ -54,6 +54,11 @@ export class FilePool {
     return file;
   }
 
+  /** Called after each group commit, with the bytes that the journal has written in total. See {@link Writeback}. */
+  pace(journalBytes: number): void {
+    this.#writeback.pace(journalBytes, this.#dirty);
+  }
+
   /** Closes all open files, including dirty ones. For abandoning the WAL. */
   closeAll(): void {
     for (const file of [...this.#idle, ...this.#dirty]) file.close();

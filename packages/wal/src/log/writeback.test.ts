@@ -8,7 +8,7 @@ function makeFiles(...names: string[]) {
   const machine = makeMachine();
   const pool = new FilePool(machine.disk, 10, SLICE_BYTES);
   const files = names.map((name) => pool.create(`/data/${name}`));
-  return { ...machine, files, outcomes: new Outcomes() };
+  return { ...machine, pool, files, outcomes: new Outcomes() };
 }
 
 test("a file is synced once a full slice was written, and not before", () => {
@@ -36,6 +36,23 @@ test("files are synced one at a time, covering all writes so far", () => {
   };
   scheduler.drain();
   expect(syncs).toBe(3);
+});
+
+test("the journal's progress syncs the files in turn, oldest first", () => {
+  const { scheduler, pool, files } = makeFiles("a", "b", "c");
+  for (const file of files) file.write([new Uint8Array(1)], 0);
+  const dirtyAfter = [6, 7, 8, 14, 1000].map((journalBytes) => {
+    pool.pace(journalBytes);
+    scheduler.drain();
+    return files.map((file) => (file.dirty ? "dirty" : "clean")).join(" ");
+  });
+  expect(dirtyAfter).toEqual([
+    "dirty dirty dirty",
+    "clean dirty dirty",
+    "clean dirty dirty",
+    "clean clean dirty",
+    "clean clean clean",
+  ]);
 });
 
 test("a file closed while queued is skipped", () => {

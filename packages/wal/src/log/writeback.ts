@@ -2,28 +2,45 @@ import type { Done } from "./types.ts";
 
 interface WrittenFile {
   readonly dirty: boolean;
+  readonly syncable: boolean;
   datasync(done: Done): void;
 }
 
+/** Number of paced syncs per `fileBytesMax` written to the journal. */
+const SYNCS_PER_FILE_MAX = 16;
+
 /**
- * Syncs files in the background as they are written, one slice and one file at a time, so that checkpoints have little
- * to do. Otherwise a checkpoint would occupy the disk with everything written since the last one, and delay journal
- * groups and writes to the same file.
+ * Syncs files in the background as they are written, one file at a time, so that checkpoints have little to do.
+ * Otherwise a checkpoint would occupy the disk with everything written since the last one, and delay journal groups and
+ * writes to the same file.
+ *
+ * The syncs are paced by the journal: each time it has written a fixed amount, the file that has been dirty longest is
+ * synced. Every journaled byte is also a dirty byte in some segment, so on average each sync writes that same amount,
+ * however many files there are. A per-file threshold alone would make evenly loaded files come due together.
  *
  * An error loses no data: the file reports it to the next checkpoint, and the journal retains the data until then.
  */
 export class Writeback {
-  readonly #sliceBytes: number;
+  readonly #fileBytesMax: number;
   readonly #due = new Set<WrittenFile>();
   #running = false;
+  /** The journal's written bytes at the last paced sync. */
+  #pacedAtBytes = 0;
 
-  /** @param sliceBytes A file is synced once it has this many unsynced bytes. */
-  constructor(sliceBytes: number) {
-    this.#sliceBytes = sliceBytes;
+  /** @param fileBytesMax A file with this many unsynced bytes is synced out of turn. */
+  constructor(fileBytesMax: number) {
+    this.#fileBytesMax = fileBytesMax;
   }
 
   wrote(file: WrittenFile, unsyncedBytes: number): void {
-    if (unsyncedBytes >= this.#sliceBytes) this.add(file);
+    if (unsyncedBytes >= this.#fileBytesMax) this.add(file);
+  }
+
+  /** @param dirty The dirty files, oldest first. */
+  pace(journalBytes: number, dirty: Iterable<WrittenFile>): void {
+    if (this.#running || journalBytes - this.#pacedAtBytes < this.#fileBytesMax / SYNCS_PER_FILE_MAX) return;
+    this.#pacedAtBytes = journalBytes;
+    for (const file of dirty) if (file.syncable) return this.add(file);
   }
 
   /** Queues a file for a sync, regardless of its unsynced size. */
