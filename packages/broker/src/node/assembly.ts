@@ -68,6 +68,8 @@ const ELECTION_TIMEOUT_TICKS = 10;
 const HEARTBEAT_TICKS = 3;
 /** Bounds what a receiver allocates for a snapshot's declared size. 20,000 partitions take a few megabytes. */
 const SNAPSHOT_BYTES_MAX = 64 * 1024 * 1024;
+/** Under load, a batch for the follower comes along within this time and carries the high watermark. */
+const HIGH_WATERMARK_DELAY_MS = 10;
 
 /** The inputs of {@link assembleNode}. */
 export interface AssemblyInit {
@@ -334,7 +336,7 @@ function makeReplicas(
     stats,
     replicaLagMaxMs: options.replicaLagTimeMsMax,
     formerProducers,
-    sourceLimits: storage.replication ?? {},
+    sourceLimits: { highWatermarkDelayMs: HIGH_WATERMARK_DELAY_MS, ...storage.replication },
     partitionConfig: (topic) => partitionConfig(config, topic),
     proposeIsr: (change, done) => isrProposals.propose(change, done),
     proposeFailed: ({ nodeEpoch, failed }, done) =>

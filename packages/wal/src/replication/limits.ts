@@ -19,6 +19,11 @@ export interface SourceLimits {
   readonly messageBytesMax: number;
   /** Maximum queued rejection and divergence replies per follower node. Default 65,536. */
   readonly repliesMax: number;
+  /**
+   * How long a new high watermark may wait for another message to the same node, which saves a write on the leader and
+   * a wakeup on the follower. It delays only consumers that fetch from followers. Default 0 ms.
+   */
+  readonly highWatermarkDelayMs?: number;
 }
 
 export const defaultSourceLimits: SourceLimits = {

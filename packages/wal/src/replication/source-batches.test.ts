@@ -209,6 +209,32 @@ describe("the high watermark", () => {
     expect(bench.network.take()).toEqual([]);
   });
 
+  function delayedNotice() {
+    const bench = new SourceBench({ highWatermarkDelayMs: 10 });
+    bench.fill({ count: 1 });
+    bench.subscribe({ logEndOffset: 1, lastEpoch: 5, durableEndOffset: 1 });
+    bench.network.take();
+    bench.lead({ log: bench.log(), highWatermark: 1 });
+    bench.loop.turn(() => bench.source.highWatermarkAdvanced(partitionKey()));
+    bench.loop.runUntil(9);
+    expect(bench.network.take()).toEqual([]);
+    return bench;
+  }
+
+  test("is sent alone after highWatermarkDelayMs", () => {
+    const bench = delayedNotice();
+    bench.loop.runUntil(11);
+    expect(bench.network.takeOne("batches", 2)).toMatchObject({ highWatermark: 1, baseOffset: 1 });
+  });
+
+  test("needs no message of its own if a batch comes within highWatermarkDelayMs", () => {
+    const bench = delayedNotice();
+    bench.fill({ count: 1 });
+    bench.loop.turn(() => bench.source.appended(partitionKey()));
+    bench.loop.runUntil(100);
+    expect(bench.network.takeOne("batches", 2)).toMatchObject({ highWatermark: 1, baseOffset: 1 });
+  });
+
   test("is sent with the batches if there are any", () => {
     const bench = new SourceBench();
     bench.subscribe();

@@ -45,6 +45,8 @@ export class ReplicationSource {
   #readTimer: TimerHandle | null = null;
   /** Streams with more catch-up data than fit in this turn. */
   readonly #resuming = new Set<FollowerStream>();
+  /** Streams whose new high watermarks wait for another message. */
+  readonly #delayed = new Set<FollowerStream>();
   readonly #pace: CatchUpPace;
 
   constructor(options: {
@@ -129,7 +131,8 @@ export class ReplicationSource {
       if (leading.highWatermark === highWatermarkSent && leading.log.logStartOffset === logStartOffsetSent) continue;
       const stream = this.#stream(subscription.node);
       stream.notices.add(subscription);
-      this.#wake(stream);
+      if (leading.log.logStartOffset === logStartOffsetSent) this.#wakeSoon(stream);
+      else this.#wake(stream);
     }
   }
 
@@ -319,6 +322,19 @@ export class ReplicationSource {
       for (const waiting of this.#resuming) this.#wake(waiting);
       this.#resuming.clear();
     });
+  }
+
+  /** Wakes a stream within `highWatermarkDelayMs`. Any earlier flush also sends its notices. */
+  #wakeSoon(stream: FollowerStream): void {
+    const { highWatermarkDelayMs = 0 } = this.#limits;
+    if (highWatermarkDelayMs === 0) return this.#wake(stream);
+    if (this.#delayed.size === 0) {
+      this.#timers.set(highWatermarkDelayMs, () => {
+        for (const waiting of this.#delayed) if (waiting.notices.size > 0) this.#wake(waiting);
+        this.#delayed.clear();
+      });
+    }
+    this.#delayed.add(stream);
   }
 
   #readFailed(key: PartitionKey, error: Error): void {
