@@ -4,9 +4,10 @@ import { fetchClusterMetadata, fetchTopicMetadata } from "../../../../packages/c
 import type { Target } from "../bench-cluster.ts";
 import type { Endpoint } from "../exchange.ts";
 import { runLibrdkafka } from "./librdkafka.ts";
+import { type Latency, runOpenLoop } from "./open-loop.ts";
 import { runConsumerTool, runPerfTool } from "./perf-tool.ts";
 import { CONNECTIONS, prebuiltRequest, RECORD_BYTES, sendPrebuilt } from "./prebuilt.ts";
-import { prebuiltFetches, sendFetches } from "./prebuilt-fetches.ts";
+import { prebuiltFetches, sendFetches, writeRecordsToFetch } from "./prebuilt-fetches.ts";
 
 /** Paths of third-party tools. */
 export interface Tools {
@@ -14,6 +15,8 @@ export interface Tools {
   readonly libs: string | undefined;
   /** librdkafka's `rdkafka_performance`. */
   readonly rdkafka: string | undefined;
+  /** A Python interpreter with the confluent-kafka package. */
+  readonly python: string | undefined;
 }
 
 export interface BenchContext extends Tools {
@@ -21,7 +24,7 @@ export interface BenchContext extends Tools {
   readonly signal: AbortSignal;
 }
 
-export type Unit = "MB/s" | "ms p99";
+export type Unit = "MB/s" | "ms p99" | "CPU s";
 
 export interface Case {
   readonly name: string;
@@ -37,6 +40,10 @@ export interface Case {
   readonly hasCeiling: boolean;
   /** The tool that this case requires. */
   readonly needs?: keyof Tools;
+  /** Whether the case is one long run at a fixed rate, on a topic with the default segment size and retention. */
+  readonly isOpenLoop?: boolean;
+  /** Writes the records that the case reads. Called once for each server. */
+  readonly prepare?: (target: Target, topic: string) => Promise<void>;
   /** @param topic The case's topic, or a variant of it. */
   run(target: Target, context: BenchContext, topic: string): Promise<Result>;
 }
@@ -44,6 +51,7 @@ export interface Case {
 interface Result {
   readonly value: number;
   readonly bytes: number;
+  readonly latency?: Latency;
 }
 
 /** The layout of each produce request. */
@@ -116,23 +124,44 @@ function withTool({ partitions, recordBytes, recordsPerS, ...rest }: ToolCase): 
 }
 
 /** A case that uses `rdkafka_performance`, unthrottled. */
-function withLibrdkafka({ partitions, recordBytes, recordsPerS, ...rest }: ToolCase): Case {
+function withLibrdkafka({ partitions, recordBytes, ...rest }: Omit<ToolCase, "recordsPerS">): Case {
   const topic = { name: `tool-${rest.nodes}-${partitions}`, partitions };
   return {
     ...{ ...rest, topic, hasCeiling: false, needs: "rdkafka" },
     run: async ({ bootstrapServers }, { rdkafka, seconds, signal }, topicName) => {
-      const records = Math.ceil(recordsPerS * seconds);
-      const load = { topic: topicName, recordBytes, records };
-      const bytesPerS = await runLibrdkafka(rdkafka!, bootstrapServers, load, signal);
-      return { value: bytesPerS / 1e6, bytes: records * recordBytes };
+      const load = { topic: topicName, recordBytes, seconds };
+      const { bytes, bytesPerS } = await runLibrdkafka(rdkafka!, bootstrapServers, load, signal);
+      return { value: bytesPerS / 1e6, bytes };
     },
   };
 }
 
-/** Consumes the records of the preceding case, from the page cache or from disk. */
+/** Produces records of 1 KiB at a fixed rate, and measures their latency or the brokers' CPU time. */
+function openLoop(name: string, recordsPerS: number, unit: "ms p99" | "CPU s"): Case {
+  const topic = { name: `open-loop-${recordsPerS}`, partitions: 12 };
+  return {
+    ...{ name, topic, unit, nodes: 3, hasCeiling: false, needs: "python", isOpenLoop: true },
+    run: async ({ bootstrapServers, cpuMs }, { python, seconds, signal }, topicName) => {
+      const load = { topic: topicName, partitions: topic.partitions, recordBytes: KIB, recordsPerS, seconds };
+      const cpuMsBefore = cpuMs();
+      const latency = await runOpenLoop(python!, bootstrapServers, load, signal);
+      const bytes = recordsPerS * seconds * KIB;
+      return unit === "CPU s"
+        ? { value: (cpuMs() - cpuMsBefore) / 1000, bytes }
+        : { value: latency.p99, bytes, latency };
+    },
+  };
+}
+
+function writeFirst({ partitions }: Case["topic"]): NonNullable<Case["prepare"]> {
+  return ({ bootstrapServers }, topic) => writeRecordsToFetch(endpointOf(bootstrapServers[0]!), topic, partitions);
+}
+
+/** Consumes from the topic of another case, from the page cache or from disk. */
 function reading(name: string, { topic }: Case, { isCold }: { readonly isCold: boolean }): Case {
   return {
     ...{ name, topic, nodes: 1, unit: "MB/s", hasCeiling: false, needs: "libs", needsRoot: isCold },
+    prepare: writeFirst(topic),
     run: async ({ bootstrapServers }, { libs, signal }, topicName) => {
       if (isCold) emptyPageCache();
       const load = { topic: topicName, records: RECORDS_READ };
@@ -146,6 +175,7 @@ function reading(name: string, { topic }: Case, { isCold }: { readonly isCold: b
 function fetching(name: string, { topic }: Case, { isCold }: { readonly isCold: boolean }): Case {
   return {
     ...{ name, topic, nodes: 1, unit: "MB/s", hasCeiling: false, needsRoot: isCold },
+    prepare: writeFirst(topic),
     run: async ({ bootstrapServers }, { seconds }, topicName) => {
       const endpoint = endpointOf(bootstrapServers[0]!);
       const fetches = await prebuiltFetches(endpoint, topicName);
@@ -180,12 +210,12 @@ export const CASES: readonly Case[] = [
   shared("2 nodes, requests of 12 x 16 KB", { partitions: 12, batchBytes: 16_000 }),
   withTool({ name: "1 node, Kafka's tool, 1 KiB", nodes: 1, unit: "MB/s", partitions: 12, ...KILOBYTE }),
   withTool({ name: "1 node, Kafka's tool, 100 B", nodes: 1, unit: "MB/s", partitions: 12, ...SMALL }),
-  withLibrdkafka({ name: "1 node, librdkafka, 1 KiB", nodes: 1, unit: "MB/s", partitions: 12, ...KILOBYTE }),
-  withLibrdkafka({ name: "1 node, librdkafka, 100 B", nodes: 1, unit: "MB/s", partitions: 12, ...SMALL }),
+  withLibrdkafka({ name: "1 node, librdkafka, 1 KiB", nodes: 1, unit: "MB/s", partitions: 12, recordBytes: KIB }),
+  withLibrdkafka({ name: "1 node, librdkafka, 100 B", nodes: 1, unit: "MB/s", partitions: 12, recordBytes: 100 }),
   withTool({ name: "3 nodes, Kafka's tool, 1 KiB", nodes: 3, unit: "MB/s", partitions: 12, ...KILOBYTE }),
   withTool({ name: "3 nodes, Kafka's tool, 100 B", nodes: 3, unit: "MB/s", partitions: 12, ...SMALL }),
-  withLibrdkafka({ name: "3 nodes, librdkafka, 1 KiB", nodes: 3, unit: "MB/s", partitions: 12, ...KILOBYTE }),
-  withLibrdkafka({ name: "3 nodes, librdkafka, 100 B", nodes: 3, unit: "MB/s", partitions: 12, ...SMALL }),
+  withLibrdkafka({ name: "3 nodes, librdkafka, 1 KiB", nodes: 3, unit: "MB/s", partitions: 12, recordBytes: KIB }),
+  withLibrdkafka({ name: "3 nodes, librdkafka, 100 B", nodes: 3, unit: "MB/s", partitions: 12, recordBytes: 100 }),
   withTool({ name: "3 nodes, 1,000 partitions, 1 KiB", nodes: 3, unit: "MB/s", partitions: 1000, ...KILOBYTE }),
   withTool({
     name: "3 nodes, 2,000 records/s",
@@ -199,6 +229,10 @@ export const CASES: readonly Case[] = [
     name: "3 nodes, 20,000 records/s",
     ...{ nodes: 3, unit: "ms p99", partitions: 12, recordBytes: 100, recordsPerS: 20_000 },
   }),
+  // These run last, when the throughput cases have also warmed up the JIT compilers.
+  openLoop("3 nodes, open loop, 10,000 records/s", 10_000, "ms p99"),
+  openLoop("3 nodes, open loop, 2,000 records/s", 2000, "ms p99"),
+  openLoop("3 nodes, open loop, 500 records/s, broker CPU", 500, "CPU s"),
 ];
 
 function endpointOf(address: string): Endpoint {

@@ -1,23 +1,44 @@
-import { type PerfToolLoad, resultOf } from "./perf-tool.ts";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { text } from "node:stream/consumers";
 
-/**
- * The library's default. The tool would use one second, and waiting that long for the last batch would dominate a short
- * run.
- */
+/** The library's default. The tool would use one second. */
 const LINGER = ["-X", "linger.ms=5"];
+const REPORT_INTERVAL_MS = 100;
+/** Allows for the tool's startup, so that its reports cover the whole duration. */
+const OVERRUN_MS = 2 * REPORT_INTERVAL_MS;
+const REPORT = /, (\d+) delivered \(.*, (\d+) failed\) in (\d+)ms/g;
+
+interface LibrdkafkaLoad {
+  readonly topic: string;
+  readonly recordBytes: number;
+  readonly seconds: number;
+}
 
 /**
- * Runs `rdkafka_performance` with the library's defaults and returns bytes per second. @throws Error if it prints no
- * summary or loses records.
+ * Runs `rdkafka_performance` with the library's defaults for the given time, and counts the acknowledged bytes.
+ *
+ * @throws Error if it exits early, delivers nothing or reports a failed delivery.
  */
 export async function runLibrdkafka(
   program: string,
   bootstrapServers: readonly string[],
-  { topic, recordBytes, records }: Pick<PerfToolLoad, "topic" | "recordBytes" | "records">,
+  { topic, recordBytes, seconds }: LibrdkafkaLoad,
   signal: AbortSignal,
-): Promise<number> {
-  const args = ["-P", "-t", topic, "-b", bootstrapServers.join(), "-s", `${recordBytes}`, "-c", `${records}`];
-  const summary = new RegExp(`, ${records} delivered \\(.*, 0 failed\\) in (\\d+)ms`);
-  const [, tookMs] = await resultOf({ name: program, program, args: [...args, ...LINGER], summary, signal });
-  return (records * recordBytes * 1000) / Number(tookMs);
+): Promise<{ readonly bytes: number; readonly bytesPerS: number }> {
+  const load = ["-P", "-t", topic, "-b", bootstrapServers.join(), "-s", `${recordBytes}`];
+  const args = [...load, "-i", `${REPORT_INTERVAL_MS}`, ...LINGER];
+  const child = spawn(program, args, { signal, stdio: ["ignore", "pipe", "inherit"] });
+  // The tool has no time limit. Its exit code is ignored, because it is 1 if records were in flight at the interrupt.
+  const timer = setTimeout(() => child.kill("SIGINT"), seconds * 1000 + OVERRUN_MS);
+  const [output] = await Promise.all([text(child.stdout), once(child, "close")]).finally(() => clearTimeout(timer));
+  const reports = Array.from(output.matchAll(REPORT), ([, delivered, failed, ms]) => {
+    return { bytes: Number(delivered) * recordBytes, failed: Number(failed), ms: Number(ms) };
+  });
+  // The final report also counts the time that the tool takes to shut down.
+  const report = reports.find(({ ms }) => ms >= seconds * 1000) ?? reports.at(-1);
+  if (!child.killed || report === undefined || report.bytes === 0 || reports.some(({ failed }) => failed > 0)) {
+    throw new Error(`${program} exited early or failed to deliver records:\n${output.slice(-1000)}`);
+  }
+  return { bytes: report.bytes, bytesPerS: (report.bytes * 1000) / report.ms };
 }

@@ -15,7 +15,7 @@ export function plot(rows: readonly Row[]): string {
   let y = 0;
   for (const { case: name, unit, contenders } of rows) {
     y += CASE_GAP;
-    const better = unit === "ms p99" ? ", lower is better" : "";
+    const better = unit === "MB/s" ? "" : ", lower is better";
     parts.push(`<text class="case" x="0" y="${y}">${escaped(`${name} (${unit}${better})`)}</text>`);
     const most = Math.max(...contenders.map(({ median }) => median));
     for (const [at, { name: contender, median }] of contenders.entries()) {
@@ -31,16 +31,20 @@ export function plot(rows: readonly Row[]): string {
     }
     y += 8 + contenders.length * LINE;
   }
-  const height = y + 10;
+  return svgDocument("Chronik beside Apache Kafka", y + 10, parts);
+}
+
+/** Wraps SVG elements in a document whose text color follows the page's color scheme. */
+export function svgDocument(title: string, height: number, parts: readonly string[]): string {
   const style =
     "text{font:12px " +
     "system-ui,sans-serif;fill:#1f2937}.case{font-weight:600}@media(prefers-color-scheme:dark){text{fill:#e5e7eb}}";
   return (
-    `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${height}" role="img"><title>Chronik beside ` +
-    `Apache Kafka</title><style>${style}</style>\n${parts.join("\n")}\n</svg>\n`
+    `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${height}" role="img">` +
+    `<title>${title}</title><style>${style}</style>\n${parts.join("\n")}\n</svg>\n`
   );
 }
 
-function escaped(text: string): string {
+export function escaped(text: string): string {
   return text.replaceAll("&", "&amp;").replaceAll("<", "&lt;");
 }

@@ -1,12 +1,22 @@
 import { Kafka, logLevel } from "kafkajs";
 import { encodeCommittedFetch } from "../../../../packages/chaos-cli/src/transactions/committed-fetch.ts";
 import { type Endpoint, exchange } from "../exchange.ts";
-import { CONNECTIONS, RECORD_BYTES } from "./prebuilt.ts";
+import { CONNECTIONS, prebuiltRequest, RECORD_BYTES, requireAccepted } from "./prebuilt.ts";
 
 /** A fetch returns at most 1 MiB: 16 batches of 64 records. */
 const FETCHED_RECORDS = 1024;
 /** Counted from the end of each partition, and less than retention keeps. */
 const PARTITION_FETCHES_MAX = 48;
+const BATCH_RECORDS = 64;
+
+/** Writes as many records to each partition as {@link prebuiltFetches} reads. */
+export async function writeRecordsToFetch(endpoint: Endpoint, topic: string, partitionCount: number): Promise<void> {
+  const partitions = Array.from({ length: partitionCount }, (_, index) => index);
+  const request = prebuiltRequest(topic, { partitions, batchBytes: BATCH_RECORDS * RECORD_BYTES });
+  const requestCount = (PARTITION_FETCHES_MAX * FETCHED_RECORDS) / BATCH_RECORDS;
+  await requireAccepted(endpoint, request);
+  await exchange(endpoint, { next: () => request }, (count) => count < requestCount);
+}
 
 /** Pre-encodes fetches of a topic's newest records. @throws Error if a partition has too few. */
 export async function prebuiltFetches({ host, port }: Endpoint, topic: string): Promise<Buffer[]> {
@@ -15,8 +25,7 @@ export async function prebuiltFetches({ host, port }: Endpoint, topic: string): 
   const partitions = await admin.fetchTopicOffsets(topic).finally(() => admin.disconnect());
   return partitions.flatMap(({ partition, low, high }) => {
     const length = Math.min(PARTITION_FETCHES_MAX, Math.floor((Number(high) - Number(low)) / FETCHED_RECORDS));
-    if (length === 0)
-      throw new Error(`${topic} has too few records to read; make --only also match the case that writes them`);
+    if (length === 0) throw new Error(`partition ${partition} of ${topic} has too few records to fetch`);
     const first = Number(high) - length * FETCHED_RECORDS;
     return Array.from({ length }, (_, at) => encodeCommittedFetch(topic, partition, first + at * FETCHED_RECORDS));
   });

@@ -1,5 +1,7 @@
 import { median } from "../../shared/statistics.ts";
 import type { Case, Unit } from "./cases.ts";
+import type { Latency } from "./open-loop.ts";
+import { STOLEN_MAX } from "./rules.ts";
 
 /** One contender's result in one round. */
 export interface Turn {
@@ -10,10 +12,31 @@ export interface Turn {
   readonly cpuSPerGb: number;
   /** Fraction of CPU time stolen by the hypervisor. */
   readonly stolen: number;
+  /** Average number of cores that each other contender used during the turn, by name. */
+  readonly idleCores?: Readonly<Record<string, number>>;
+  readonly latency?: Latency;
 }
 
-/** Above this steal time, a result reflects the host more than the broker. */
-const STOLEN_MAX = 0.1;
+/** One contender's warm-up for one case. */
+export interface WarmUp {
+  readonly case: string;
+  readonly contender: string;
+  /** The value of each round, or its median latency for an open-loop latency case. */
+  readonly results: readonly number[];
+  readonly isSettled: boolean;
+}
+
+/** A cluster that was started for the cases. */
+export interface Started {
+  readonly name: string;
+  readonly nodes: number;
+  /** Partition count of its largest topic. */
+  readonly partitions: number;
+  /** Time from starting the first process until the topics existed. */
+  readonly readyMs: number;
+  /** Sum of the nodes' peak memory. */
+  readonly memoryBytes: number;
+}
 
 export interface Row {
   readonly case: string;

@@ -1,0 +1,140 @@
+/* Starts the contenders for a group of cases, measures the cases and stops the contenders. */
+import { mkdirSync } from "node:fs";
+import type { ITopicConfig } from "kafkajs";
+import { type BenchCluster, type BenchClusterOptions, prepareChronik, prepareKafka } from "../bench-cluster.ts";
+import { cpuMsOf, memoryBytesOf } from "../figures.ts";
+import { untilServing } from "../until-serving.ts";
+import type { Case } from "./cases.ts";
+import { NullBroker } from "./ceilings.ts";
+import type { Started, Turn, WarmUp } from "./summary.ts";
+import { type Contender, measureCase, type Schedule } from "./turns.ts";
+
+const READY_MS_MAX = 120_000;
+const MANY_PARTITIONS = 1000;
+/** Short retention, so that the disk does not fill up. */
+const PRODUCED = { "segment.bytes": 64 * 1024 * 1024, "retention.bytes": 64 * 1024 * 1024 } as const;
+/** Suffix of topics with `flush.messages=1`, which makes Apache Kafka sync each batch before responding. */
+const FLUSHED = "-flushed";
+const NULL_BROKER = "null broker";
+
+interface Server extends Contender {
+  stop(): Promise<unknown>;
+}
+
+export interface MeasureOptions extends Schedule {
+  /** Path of another Chronik build to compare with. */
+  readonly baseline: string | undefined;
+}
+
+export interface Measured {
+  readonly turns: readonly Turn[];
+  readonly warmUps: readonly WarmUp[];
+  readonly clusters: readonly Started[];
+}
+
+/**
+ * Groups the cases that can share clusters. A cluster with many partitions uses CPU while idle, so it runs only for its
+ * own case.
+ */
+export function byCluster(cases: readonly Case[]): Case[][] {
+  const keyOf = ({ nodes, topic }: Case) => `${nodes} ${topic.partitions >= MANY_PARTITIONS}`;
+  return Array.from(new Set(cases.map(keyOf)), (key) => cases.filter((each) => keyOf(each) === key));
+}
+
+/** @param cases One group from {@link byCluster}. */
+export async function measure(cases: readonly Case[], directory: string, context: MeasureOptions): Promise<Measured> {
+  const servers: Server[] = [];
+  const started: (Omit<Started, "memoryBytes"> & { readonly cluster: BenchCluster })[] = [];
+  try {
+    const { libs, baseline, signal } = context;
+    const { nodes } = cases[0]!;
+    const partitions = Math.max(...cases.map(({ topic }) => topic.partitions));
+    const options = { directory, nodeCount: nodes, settings: settingsFor(nodes), signal };
+    const chronikOptions = { ...options, settings: ["min.insync.replicas=1", ...options.settings] };
+    const start = async (cluster: BenchCluster, suffixes: readonly string[]) => {
+      console.error(`starting ${cluster.name}, ${nodes === 1 ? "1 node" : `${nodes} nodes`}`);
+      const startMs = performance.now();
+      servers.push(await startWithTopics(cluster, topicsOf(cases, suffixes), options));
+      started.push({ name: cluster.name, nodes, partitions, readyMs: performance.now() - startMs, cluster });
+    };
+    // The first contender is the numerator of every ratio.
+    await start(await prepareChronik(chronikOptions), [""]);
+    if (baseline !== undefined) {
+      await start(await prepareChronik(chronikOptions, { name: "Chronik baseline", path: baseline }), [""]);
+    }
+    if (libs !== undefined) {
+      const kafka = await prepareKafka(libs, options);
+      await start(kafka, ["", FLUSHED]);
+      servers.push({ ...kafka, name: `${kafka.name}, flushed`, suffix: FLUSHED, stop: async () => {} });
+    }
+    if (cases.some(({ hasCeiling }) => hasCeiling)) servers.push(await startNullBroker(directory));
+    const turns: Turn[] = [];
+    const warmUps: WarmUp[] = [];
+    for (const each of cases) {
+      const able = servers.filter(({ name, suffix }) => {
+        return (each.hasCeiling || name !== NULL_BROKER) && (each.isFlushed || suffix === undefined);
+      });
+      const measured = await measureCase(each, able, context);
+      turns.push(...measured.turns);
+      warmUps.push(...measured.warmUps);
+    }
+    const clusters = started.map(({ cluster, ...rest }) => ({ ...rest, memoryBytes: cluster.memoryBytes() }));
+    return { turns, warmUps, clusters };
+  } finally {
+    await Promise.all(servers.map((server) => server.stop()));
+  }
+}
+
+function settingsFor(nodes: number): string[] {
+  return [
+    `offsets.topic.replication.factor=${nodes}`,
+    "log.retention.check.interval.ms=1000",
+    "log.segment.delete.delay.ms=1000",
+  ];
+}
+
+/** Each topic of the cases, once for each suffix. */
+function topicsOf(cases: readonly Case[], suffixes: readonly string[]): ITopicConfig[] {
+  // Several cases can share a topic.
+  const flushed = new Set(cases.filter(({ isFlushed }) => isFlushed).map(({ topic }) => topic.name));
+  const topics = new Map(cases.map((each) => [each.topic.name, each]));
+  return [...topics.values()].flatMap(({ topic, nodes, isOpenLoop }) =>
+    suffixes
+      .filter((suffix) => suffix === "" || flushed.has(topic.name))
+      .map((suffix) => {
+        const configs = { ...(!isOpenLoop && PRODUCED), ...(suffix === FLUSHED && { "flush.messages": 1 }) };
+        const configEntries = Object.entries(configs).map(([name, value]) => ({ name, value: String(value) }));
+        const shape = { numPartitions: topic.partitions, replicationFactor: topic.replicas ?? nodes, configEntries };
+        return { topic: `${topic.name}${suffix}`, ...shape };
+      }),
+  );
+}
+
+/** Resolves when the cluster serves clients and has the topics. */
+async function startWithTopics(
+  cluster: BenchCluster,
+  topics: ITopicConfig[],
+  { directory, signal }: BenchClusterOptions,
+): Promise<BenchCluster> {
+  try {
+    await cluster.start();
+  } catch (error) {
+    await cluster.stop();
+    throw error;
+  }
+  const broker = cluster.bootstrapServers[0]!;
+  return untilServing(cluster, { broker, topics, directory, signal, timeoutMs: READY_MS_MAX });
+}
+
+async function startNullBroker(directory: string): Promise<Server> {
+  mkdirSync(directory, { recursive: true });
+  const broker = await NullBroker.start(directory);
+  const { host, port } = broker.endpoint;
+  return {
+    name: NULL_BROKER,
+    bootstrapServers: [`${host}:${port}`],
+    cpuMs: () => cpuMsOf([broker.pid]),
+    memoryBytes: () => memoryBytesOf([broker.pid]),
+    stop: () => broker.stop(),
+  };
+}

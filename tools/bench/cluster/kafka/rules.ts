@@ -1,0 +1,23 @@
+/** The rules that decide when a measurement can be trusted. */
+
+/** Above this steal time, a result reflects the host more than the broker. */
+export const STOLEN_MAX = 0.1;
+export const REPEATS_MAX = 2;
+export const WARM_UP_ROUNDS_MAX = 6;
+const SETTLED_DIFFERENCE = 0.15;
+
+/** Returns whether the last two results differ by less than 15% of the smaller one. */
+export function hasSettled(results: readonly number[]): boolean {
+  if (results.length < 2) return false;
+  const [previous, last] = [results.at(-2)!, results.at(-1)!];
+  return Math.abs(last - previous) < SETTLED_DIFFERENCE * Math.min(previous, last);
+}
+
+/** Repeats a turn while the host steals too much CPU time, at most {@link REPEATS_MAX} times. Returns the last one. */
+export async function repeatIfStolen<Turn extends { readonly stolen: number }>(
+  take: (repeat: number) => Promise<Turn>,
+): Promise<Turn> {
+  let turn = await take(0);
+  for (let repeat = 1; repeat <= REPEATS_MAX && turn.stolen > STOLEN_MAX; repeat++) turn = await take(repeat);
+  return turn;
+}
