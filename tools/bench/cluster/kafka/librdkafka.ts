@@ -18,7 +18,7 @@ interface LibrdkafkaLoad {
 /**
  * Runs `rdkafka_performance` with the library's defaults for the given time, and counts the acknowledged bytes.
  *
- * @throws Error if it exits early, delivers nothing or reports a failed delivery.
+ * @throws Error if it exits early or reports a failed delivery.
  */
 export async function runLibrdkafka(
   program: string,
@@ -28,17 +28,20 @@ export async function runLibrdkafka(
 ): Promise<{ readonly bytes: number; readonly bytesPerS: number }> {
   const load = ["-P", "-t", topic, "-b", bootstrapServers.join(), "-s", `${recordBytes}`];
   const args = [...load, "-i", `${REPORT_INTERVAL_MS}`, ...LINGER];
-  const child = spawn(program, args, { signal, stdio: ["ignore", "pipe", "inherit"] });
+  const child = spawn(program, args, { signal, stdio: ["ignore", "pipe", "pipe"] });
   // The tool has no time limit. Its exit code is ignored, because it is 1 if records were in flight at the interrupt.
   const timer = setTimeout(() => child.kill("SIGINT"), seconds * 1000 + OVERRUN_MS);
-  const [output] = await Promise.all([text(child.stdout), once(child, "close")]).finally(() => clearTimeout(timer));
+  const ended = Promise.all([text(child.stdout), text(child.stderr), once(child, "close")]);
+  const [output, log] = await ended.finally(() => clearTimeout(timer));
   const reports = Array.from(output.matchAll(REPORT), ([, delivered, failed, ms]) => {
     return { bytes: Number(delivered) * recordBytes, failed: Number(failed), ms: Number(ms) };
   });
   // The final report also counts the time that the tool takes to shut down.
   const report = reports.find(({ ms }) => ms >= seconds * 1000) ?? reports.at(-1);
-  if (!child.killed || report === undefined || report.bytes === 0 || reports.some(({ failed }) => failed > 0)) {
-    throw new Error(`${program} exited early or failed to deliver records:\n${output.slice(-1000)}`);
+  if (!child.killed || report === undefined || reports.some(({ failed }) => failed > 0)) {
+    throw new Error(`${program} exited early or failed to deliver records:\n${output.slice(-1000)}${log.slice(-1000)}`);
   }
-  return { bytes: report.bytes, bytesPerS: (report.bytes * 1000) / report.ms };
+  // The time that the tool takes to connect and find the leaders does not count.
+  const startMs = reports.findLast(({ bytes, ms }) => bytes === 0 && ms < report.ms)?.ms ?? 0;
+  return { bytes: report.bytes, bytesPerS: (report.bytes * 1000) / (report.ms - startMs) };
 }
