@@ -4,7 +4,10 @@ import type { LogSettings } from "./log/types.ts";
 const MiB = 1024 * 1024;
 
 export interface WalOptions {
-  /** Bytes appended to the journal that trigger a checkpoint. Default 256 MiB. */
+  /**
+   * Bytes appended to the journal that trigger a checkpoint. With few logs, one starts earlier: after about a sixteenth
+   * of both this and `checkpointIntervalMs`. Default 256 MiB.
+   */
   readonly checkpointBytes: number;
   /** Interval between checkpoints, if anything changed. Default 60,000 ms. */
   readonly checkpointIntervalMs: number;
@@ -19,8 +22,8 @@ export interface WalOptions {
    */
   readonly stateSnapshotBytes: number;
   /**
-   * Unsynced bytes that trigger a background sync of a segment, so that checkpoints have little to do. Default 8 MiB:
-   * less reduces throughput, and at 32 MiB appends wait for these syncs.
+   * Unsynced bytes at which a segment is synced out of turn. Otherwise one segment is synced for each sixteenth of this
+   * that the journal writes. Default 8 MiB: less reduces throughput, and at 32 MiB appends wait for these syncs.
    */
   readonly writebackBytes: number;
   /**
