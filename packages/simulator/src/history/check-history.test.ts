@@ -97,6 +97,16 @@ describe("writes", () => {
     expect(builder({ idempotent: false, inFlightMax: 5 }).names()).toEqual([]);
     expect(new HistoryBuilder().send("p-0", 1).send("q-0", 0).log("q-0@0 p-0@1").names()).toEqual([]);
   });
+
+  it("may seem reordered if a retry reaches a node that has forgotten the deleted first copy", () => {
+    const builder = (attempts: number, log: string, startOffset: number) =>
+      new HistoryBuilder().send("p-0", 2, { attempts }).send("p-1", 1).log(log, { startOffset });
+    const mayForgetProducers = true;
+    expect(builder(2, "p-0@2", 2).names({ mayForgetProducers })).toEqual([]);
+    expect(builder(1, "p-0@2", 2).names({ mayForgetProducers })).toEqual(["nonmonotonic-send"]);
+    expect(builder(2, "p-1@1 p-0@2", 1).names({ mayForgetProducers })).toEqual(["nonmonotonic-send"]);
+    expect(builder(2, "p-0@2", 2).names()).toEqual(["nonmonotonic-send"]);
+  });
 });
 
 describe("reads", () => {

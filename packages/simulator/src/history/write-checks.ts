@@ -46,7 +46,10 @@ export function duplicates(facts: PartitionFacts, evidence: Evidence): Anomaly[]
   });
 }
 
-/** nonmonotonic-send: the log reorders two records of a producer that guarantees ordering. */
+/**
+ * nonmonotonic-send: the log reorders two records of a producer that guarantees ordering. The exception is the second
+ * copy that {@link duplicates} allows: its first copy preceded the later record, and both have been deleted.
+ */
 export function nonmonotonicSends(facts: PartitionFacts, evidence: Evidence): Anomaly[] {
   const last = new Map<string, SendOperation>();
   const anomalies: Anomaly[] = [];
@@ -56,7 +59,9 @@ export function nonmonotonicSends(facts: PartitionFacts, evidence: Evidence): An
     // Without replication, the log may have been truncated and rewritten in between.
     if (send.acks !== -1 || isDiscarded(facts, send.offset, evidence)) continue;
     const before = last.get(send.process);
-    if (before !== undefined && before.offset! >= send.offset) {
+    const isDeleted = send.offset < (facts.log?.startOffset ?? 0);
+    const mayFollowCopy = evidence.mayForgetProducers === true && isDeleted && (before?.attempts ?? 0) > 1;
+    if (before !== undefined && before.offset! >= send.offset && !mayFollowCopy) {
       const detail =
         `${facts.name}: ${send.value} at ${send.offset} was sent after ` + `${before.value} at ${before.offset}`;
       anomalies.push({ name: "nonmonotonic-send", detail, operations: [before, send] });
