@@ -80,7 +80,7 @@ describe("the --command-config file", () => {
     ["bootstrap.servers=localhost", /bootstrap.servers: "localhost" is not host:port/],
     [
       "security.protocol=SSL\nssl.truststore.location=gone.pem",
-      /ssl.truststore.location=gone.pem: there is no such file/,
+      /ssl.truststore.location=gone.pem: the file does not exist/,
     ],
     ["security.protocol=SSL\nssl.enabled.protocols=SSLv3", /ssl.enabled.protocols: SSLv3 is not one of TLSv1, /],
     ["security.protocol=SSL\nssl.endpoint.identification.algorithm=x", /must be https, or empty/],

@@ -96,12 +96,12 @@ describe.each(SCRAM)("%s", (mechanism) => {
           .replace(/r=[^,]*/, "")
       );
     };
-    expect(await first("nobody")).toMatch(/^,s=[\w+/=]{32,36},i=4096$/);
-    expect(await first("nobody")).toBe(await first("nobody"));
-    expect(await first("nobody")).not.toBe(await first("none"));
-    const rejections = [await scram({ user: "nobody", password: "x" }), await scram({ user: "alice", password: "x" })];
+    expect(await first("mallory")).toMatch(/^,s=[\w+/=]{32,36},i=4096$/);
+    expect(await first("mallory")).toBe(await first("mallory"));
+    expect(await first("mallory")).not.toBe(await first("none"));
+    const rejections = [await scram({ user: "mallory", password: "x" }), await scram({ user: "alice", password: "x" })];
     expect(rejections.map(logged)).toEqual([
-      `unknown user "nobody" for ${mechanism}`,
+      `unknown user "mallory" for ${mechanism}`,
       'wrong password for user "alice"',
     ]);
     expect(new Set(rejections.map((step) => step.kind === "refused" && step.reason)).size).toBe(1);

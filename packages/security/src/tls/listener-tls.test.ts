@@ -80,7 +80,7 @@ it("rejects a certificate with another subject unless that is allowed", async ()
 
 it("names the missing or invalid setting", async () => {
   await expect(open()).rejects.toThrow(
-    `listener SSL: ssl.keystore.location=${file("keystore.pem")}: there is no such file`,
+    `listener SSL: ssl.keystore.location=${file("keystore.pem")}: the file does not exist`,
   );
   await expect(open({ "ssl.keystore.location": "" })).rejects.toThrow(
     "listener SSL: ssl.keystore.location: must be set",

@@ -45,7 +45,7 @@ describe("a keystore", () => {
   });
 
   it.each([
-    ["not-there", "there is no such file"],
+    ["not-there", "the file does not exist"],
     ["", "it is a directory, not a file"],
     ["make.sh", "the file is neither PEM nor PKCS12"],
     ["ca.pem", "there is no private key in it"],

@@ -92,7 +92,7 @@ async function read(location: string, setting: string): Promise<Buffer> {
     return await readFile(location);
   } catch (error) {
     const reasons: Readonly<Record<string, string>> = {
-      ENOENT: "there is no such file",
+      ENOENT: "the file does not exist",
       EACCES: "permission denied",
       EISDIR: "it is a directory, not a file",
     };
