@@ -93,7 +93,7 @@ export interface BatchFraming {
   remainder(batch: Uint8Array, offset: number): Uint8Array | null;
 }
 
-/** Wall clock, used only for segment ages. Consistency does not depend on it. */
+/** Wall clock, used for segment ages and to space early checkpoints. Consistency does not depend on it. */
 export interface WallClock {
   /** Milliseconds since the Unix epoch. */
   nowMs(): number;

@@ -1,5 +1,6 @@
 import { NEXT_CHECKPOINT_FILE } from "./checkpoint/checkpoint.ts";
 import { Checkpointer, type LogRecord, makeNextCheckpointFile } from "./checkpoint/checkpointer.ts";
+import { CheckpointTrigger } from "./checkpoint/trigger.ts";
 import { type DirectoryOption, directoryOf } from "./directory-option.ts";
 import { startFailure, WalError } from "./errors.ts";
 import type { LogIdentity } from "./frames.ts";
@@ -27,11 +28,6 @@ import { syncDirectory } from "./sync-directory.ts";
 import { asciiBytes, asciiText } from "./text.ts";
 import { Trash } from "./trash.ts";
 import { type WalOptions, walOptions } from "./wal-options.ts";
-
-/** The fraction of both `checkpointBytes` and `checkpointIntervalMs` after which an early checkpoint starts. */
-const EARLY_CHECKPOINT_SHARE = 1 / 16;
-/** The additional fraction of `checkpointBytes` for each log. */
-const EARLY_CHECKPOINT_SHARE_PER_LOG = 1 / 1024;
 
 export interface OpenWalOptions extends DirectoryOption {
   readonly disk: Disk;
@@ -99,6 +95,7 @@ export class Wal {
   readonly #context: SegmentContext;
   readonly #journal: Journal;
   readonly #checkpointer: Checkpointer;
+  readonly #trigger: CheckpointTrigger;
   readonly #owner: LogOwner;
   readonly #trash: Trash;
   readonly #retained: RetainedLogs;
@@ -116,9 +113,6 @@ export class Wal {
   readonly #inPlace: InPlace;
   /** Sequence number of the last in-place frame that recovery found, or 0 if there was none. */
   readonly #lastStored: number;
-  #bytesAtCheckpoint = 0;
-  #writtenAtCheckpoint = 0;
-  #checkpointMs = 0;
   #deletions = 0;
   #deletionsCovered = 0;
   #closing = false;
@@ -189,6 +183,7 @@ export class Wal {
       log: this.#log,
     });
     this.#journal = recovered.journal;
+    this.#trigger = new CheckpointTrigger(this.#journal, wallClock, this.#options);
     this.#owner = recovered.owner;
     this.#nextStream = recovered.nextStream;
     this.#lastStored = recovered.lastStored;
@@ -329,9 +324,7 @@ export class Wal {
 
   /** Starts a checkpoint and calls `done` when it is durable or has failed. A failed checkpoint loses no data. */
   checkpoint(done: Done): void {
-    this.#bytesAtCheckpoint = this.#journal.appendedBytes;
-    this.#writtenAtCheckpoint = this.#journal.writtenBytes;
-    this.#checkpointMs = this.#init.wallClock.nowMs();
+    this.#trigger.reset();
     const deletions = this.#deletions;
     this.#checkpointer.run((error) => {
       if (error === null) {
@@ -436,21 +429,8 @@ export class Wal {
 
   #onGroup(): void {
     this.#context.pool.pace(this.#journal.writtenBytes);
-    if (!this.#closing && !this.#checkpointer.running && this.#isCheckpointDue()) this.#startCheckpoint();
-  }
-
-  /**
-   * Under a moderate load, checkpoints come early, so that a few small journal files are reused instead of large ones
-   * being created. A checkpoint costs several syncs per log, so many logs or a recent checkpoint postpone it.
-   */
-  #isCheckpointDue(): boolean {
-    const { checkpointBytes, checkpointIntervalMs } = this.#options;
-    if (this.#journal.appendedBytes - this.#bytesAtCheckpoint >= checkpointBytes) return true;
-    const share = EARLY_CHECKPOINT_SHARE + this.#records.size * EARLY_CHECKPOINT_SHARE_PER_LOG;
-    if (this.#journal.writtenBytes - this.#writtenAtCheckpoint < share * checkpointBytes) return false;
-    // The wall clock may have jumped in either direction.
-    const elapsedMs = Math.abs(this.#init.wallClock.nowMs() - this.#checkpointMs);
-    return elapsedMs >= EARLY_CHECKPOINT_SHARE * checkpointIntervalMs;
+    if (this.#closing || this.#checkpointer.running) return;
+    if (this.#trigger.isDue(this.#records.size)) this.#startCheckpoint();
   }
 
   /** Removes recovery's copies once a checkpoint covers their batches. */
