@@ -23,7 +23,9 @@ export function encodeReplicationMessage(message: ReplicationMessage): Frame {
   const { kind, partition, leaderEpoch, session } = message;
   const body = kind === "refused" ? { reason: REASONS[message.reason] } : message;
   const topicId = Buffer.from(message.topicId, "hex");
-  const header: Header = { topicId, partition, leaderEpoch, session, [kind]: body };
+  const header: Header = { topicId, partition, leaderEpoch, session };
+  // A computed key in the literal would be several times slower.
+  (header as Record<Kind, object>)[kind] = body;
   const writer = chronik.peer.v1.ReplicationMessage.encode(header, beginFrame());
   return finishFrame(FRAME_TYPE.replication, writer, kind === "batches" ? [message.payload] : []);
 }
@@ -34,17 +36,42 @@ export function encodeReplicationMessage(message: ReplicationMessage): Frame {
  */
 export function decodeReplicationMessage(headerBytes: Uint8Array, payload: Uint8Array): ReplicationMessage {
   const header = decodeHeader(headerBytes);
-  const envelope: Envelope = {
-    topicId: topicIdOf(header.topicId),
-    partition: partitionOf(header.partition, "partition"),
-    leaderEpoch: epochOf(header.leaderEpoch, "leader epoch"),
-    session: naturalOf(header.session, "session"),
-  };
-  const kind = header.kind;
+  const topicId = topicIdOf(header.topicId);
+  const partition = partitionOf(header.partition, "partition");
+  const leaderEpoch = epochOf(header.leaderEpoch, "leader epoch");
+  const session = naturalOf(header.session, "session");
+  // The two kinds that every produce request causes are built as literals, because spreading is slow.
+  const { batches, acknowledge } = header;
+  if (batches) {
+    const { baseOffset, highWatermark, logStartOffset } = BODIES.batches(batches, payload);
+    return {
+      kind: "batches",
+      topicId,
+      partition,
+      leaderEpoch,
+      session,
+      baseOffset,
+      highWatermark,
+      logStartOffset,
+      payload,
+    };
+  }
+  expectNoPayload(payload);
+  if (acknowledge) {
+    const { durableEndOffset, logStartOffset } = BODIES.acknowledge(acknowledge, payload);
+    return { kind: "acknowledge", topicId, partition, leaderEpoch, session, durableEndOffset, logStartOffset };
+  }
+  const { kind } = header;
   if (kind === undefined) throw violation("a replication message of an unknown kind");
-  if (kind !== "batches") expectNoPayload(payload);
   const decodeBody = BODIES[kind] as (body: object, payload: Uint8Array) => object;
-  return { kind, ...envelope, ...decodeBody(header[kind]!, payload) } as ReplicationMessage;
+  return {
+    kind,
+    topicId,
+    partition,
+    leaderEpoch,
+    session,
+    ...decodeBody(header[kind]!, payload),
+  } as ReplicationMessage;
 }
 
 const BODIES: { readonly [K in Kind]: (body: HeaderBody<K>, payload: Uint8Array) => Body<K> } = {

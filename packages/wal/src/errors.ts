@@ -98,6 +98,20 @@ export class TooManyFilesError extends Error {
   }
 }
 
+/** A sync did not start, because buffered data could not be written. The data is intact, so it may be repeated. */
+export class NotWrittenError extends Error {
+  override readonly name = "NotWrittenError";
+}
+
+/** A file cannot be truncated while another thread writes to it. Nothing was changed. */
+export class FileBusyError extends Error {
+  override readonly name = "FileBusyError";
+
+  constructor(path: string) {
+    super(`a write to ${path} is in flight`);
+  }
+}
+
 /** Throws if an internal invariant is violated, which indicates a bug and never bad input. Enabled in production. */
 export function assert(condition: boolean, invariant: string): asserts condition {
   if (!condition) throw new Error(`@chronik/wal invariant broken: ${invariant}`);

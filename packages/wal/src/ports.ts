@@ -13,6 +13,17 @@ export interface DiskFile {
   readLater?(target: Uint8Array, position: number, done: (error: Error | null, sizeBytes: number) => void): void;
   /** Writes all buffers consecutively at `position`, or throws. Keeps no reference to them. */
   write(buffers: readonly Uint8Array[], position: number): void;
+  /**
+   * Like {@link write}, but on another thread. `done` is called once, asynchronously, and the buffers and the range in
+   * the file must not change until then. If the file is closed meanwhile, the write must still complete on the same
+   * file. Optional, and used only together with {@link readLater}: without it, segments are written synchronously.
+   */
+  writeLater?(buffers: readonly Uint8Array[], position: number, done: (error: Error | null) => void): void;
+  /**
+   * Like {@link writeLater}, but the bytes are durable when `done` is called. Earlier writes need not be. Optional:
+   * without it, the journal calls {@link write} and {@link datasync}.
+   */
+  writeDurably?(buffers: readonly Uint8Array[], position: number, done: (error: Error | null) => void): void;
   /** Makes all earlier writes durable. `done` is called once, asynchronously. */
   datasync(done: (error: Error | null) => void): void;
   /** Synchronous `datasync`, for startup and shutdown. Avoid it while serving requests. */

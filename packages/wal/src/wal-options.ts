@@ -27,6 +27,11 @@ export interface WalOptions {
    */
   readonly writebackBytes: number;
   /**
+   * Memory for appends that are not written to their segments yet, across all logs. They are written in chunks on
+   * another thread, at least once a second. Default 32 MiB. 0 writes each append synchronously.
+   */
+  readonly writeBehindBytes?: number;
+  /**
    * Maximum number of open partition files. If most are dirty, writes to other files wait for a sync. Default 3,000.
    */
   readonly filesOpenMax: number;
@@ -54,13 +59,14 @@ export interface WalOptions {
 }
 
 /** Fills in the defaults. */
-export function walOptions(options: Partial<WalOptions> = {}): WalOptions {
+export function walOptions(options: Partial<WalOptions> = {}): Required<WalOptions> {
   return {
     checkpointBytes: options.checkpointBytes ?? 256 * MiB,
     checkpointIntervalMs: options.checkpointIntervalMs ?? 60_000,
     closingCheckpointMsMax: options.closingCheckpointMsMax ?? 3000,
     stateSnapshotBytes: options.stateSnapshotBytes ?? MiB,
     writebackBytes: options.writebackBytes ?? 8 * MiB,
+    writeBehindBytes: options.writeBehindBytes ?? 32 * MiB,
     filesOpenMax: options.filesOpenMax ?? 3000,
     recentBytes: options.recentBytes ?? 128 * MiB,
     sliceBytes: options.sliceBytes ?? MiB,

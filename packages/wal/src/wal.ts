@@ -19,6 +19,7 @@ import { Pacer } from "./log/pacer.ts";
 import type { PartitionLog } from "./log/partition-log.ts";
 import type { SegmentContext } from "./log/segment-context.ts";
 import { DEFAULT_LOG_SETTINGS, type Done } from "./log/types.ts";
+import { WriteBehind } from "./log/write-behind.ts";
 import type { BatchFraming, Defer, Disk, EventLog, TimerHandle, Timers, WallClock } from "./ports.ts";
 import { removeKept } from "./recovery/kept-batches.ts";
 import { recover } from "./recovery/recover.ts";
@@ -91,7 +92,7 @@ export interface WalStats {
 export class Wal {
   readonly #init: OpenWalOptions;
   readonly #directory: string;
-  readonly #options: WalOptions;
+  readonly #options: Required<WalOptions>;
   readonly #context: SegmentContext;
   readonly #journal: Journal;
   readonly #checkpointer: Checkpointer;
@@ -205,6 +206,8 @@ export class Wal {
     this.#finishStartup();
     this.#retained.load((key) => this.#records.has(keyOf(key)));
     pool.syncsNow = false;
+    const { writeBehindBytes: bytesMax, inPlaceBytesMin } = this.#options;
+    if (bytesMax > 0) pool.writeBehind = new WriteBehind({ disk, directory, timers, defer, bytesMax, inPlaceBytesMin });
     // Logs with batches that recovery had no space for report the full disk, and are retried from now on.
     for (const { log } of recovered.records) if (log.hasBacklog) log.retry();
     if (recovered.replayed) this.#startCheckpoint();
@@ -362,8 +365,7 @@ export class Wal {
         this.#sweeper.close();
         this.#trash.close();
         this.#awaitingFiles.close();
-        for (const { log } of this.#records.values()) log.close();
-        done(closeError);
+        this.#closeLogs(() => done(closeError));
       }, asciiBytes(shutdownMarker));
     });
   }
@@ -377,6 +379,17 @@ export class Wal {
       filesOpen: this.#context.pool.filesOpen,
       blockedPartitions: this.#blocked.count,
     };
+  }
+
+  /** Waits for flushes in flight, which could otherwise overwrite what the directory's next owner writes. */
+  #closeLogs(done: () => void): void {
+    const close = (): void => {
+      for (const { log } of this.#records.values()) log.close();
+      done();
+    };
+    const { writeBehind } = this.#context.pool;
+    if (writeBehind === null) close();
+    else writeBehind.close(close);
   }
 
   #add(record: LogRecord): void {

@@ -117,10 +117,12 @@ export class WalWorld implements CrashSubject {
     this.#random = new SeededRandom(seed);
     this.reached = reached;
     this.explorer = new CrashExplorer(this, policy, new SeededRandom(this.#random.seed()));
-    this.#options = someOptions(new SeededRandom(this.#random.seed()));
+    const writeBehindBytes = seed % 7 < 3 ? 1024 : 16 * 1024;
+    this.#options = { ...someOptions(new SeededRandom(this.#random.seed())), writeBehindBytes };
     this.#scheduler = new SimScheduler(this.#random);
     this.disk = new SimDisk(this.#scheduler);
     this.disk.copiesOnWrite = seed % 4 === 3;
+    this.disk.writesLater = seed % 3 !== 0;
     this.disk.renamesFolders = seed % 8 !== 5;
     this.disk.makeFolder("/data");
     this.disk.syncFolderNow("/");

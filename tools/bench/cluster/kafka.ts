@@ -43,8 +43,9 @@ Compare Chronik with Apache Kafka, and with a null broker that does the minimum 
   --plot <file.svg>          Also plot the medians
   --latency-plot <file.svg>  Also plot the p99 of each second of the open-loop latency cases
 
-Each server is warmed up until two consecutive results differ by less than 15%. Dirty pages are flushed between turns.
-A turn with more than 10% CPU steal is repeated, at most twice. Progress is printed to stderr.`;
+Each server is warmed up until two consecutive results (three for open-loop latency) differ by less than 15%. Dirty
+pages are flushed between turns. A turn with more than 10% CPU steal is repeated, at most twice. Progress is printed to
+stderr.`;
 
 const TOOL_FLAGS = { libs: "--kafka-libs", rdkafka: "--rdkafka", python: "--python" } as const;
 const HEADLINE_DISK_S_MAX = 2;

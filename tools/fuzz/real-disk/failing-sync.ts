@@ -16,8 +16,8 @@ const SHIM = fileURLToPath(new URL("failing-sync.c", import.meta.url));
  */
 const FAILING_SYNCS = [10, 40, 150, 600];
 const CHRONIK_ERROR =
-  /(fatal error, shutting down: the journal failed|the data directory \S+ cannot be used): EIO: i\/o error, (fdatasync|fsync)/;
-const EXPECTED = /^the journal failed: EIO: i\/o error, (fdatasync|fsync)/;
+  /(fatal error, shutting down: the journal failed|the data directory \S+ cannot be used): EIO: i\/o error, (fdatasync|fsync|write)/;
+const EXPECTED = /^the journal failed: EIO: i\/o error, (fdatasync|fsync|write)/;
 
 /** Syncs of a starting server: during recovery, its election and its registration. */
 const FAILING_SYNCS_OF_CHRONIK = [6, 7, 9, 11];

@@ -80,6 +80,7 @@ class GroupCompaction {
   /** Returns `finished` when only {@link finish} remains to be called. */
   step(resume: (error: Error | null) => void): Progress {
     if (this.#offset >= this.#endOffset) return "finished";
+    if (this.#replacement.throttle(resume)) return "waits";
     const { thread, recordsHereMax } = this.#worker;
     const output: Uint8Array[] = [];
     const offset = Math.max(this.#offset, this.#replica.logStartOffset);

@@ -15,7 +15,7 @@ import type { DerivedState, LoadedPart, PartitionLog, ReadRange, ReplicaLog, Sta
 import type { NextSequence } from "../cluster/quorum/ports.ts";
 import { CompactedPart } from "./compacted-part.ts";
 import type { AbortedTransaction } from "./log-transactions.ts";
-import { type ActiveProducer, type LogVerdict, ProducerStates } from "./producer-state.ts";
+import { type ActiveProducer, type LogVerdict, type ProducerBatch, ProducerStates } from "./producer-state.ts";
 import { requireAllTombstones } from "./removed-tombstones.ts";
 import type { TransactionEnd } from "./transaction-end.ts";
 import { type Verification, Verifications } from "./verifications.ts";
@@ -195,7 +195,7 @@ export class ReplicaState implements ReplicaLog, DerivedState {
     const verdict =
       batch.origin === "coordinator"
         ? this.#producers.checkEpoch(batch)
-        : this.#producers.check({ ...batch, baseOffset: -1 });
+        : this.#producers.check(producerBatch(batch, -1));
     const isFenced = verdict.kind === "refused" && verdict.error === errorCodes.INVALID_PRODUCER_EPOCH;
     if (verdict.kind === "duplicate" || isFenced) return verdict;
     const error = this.#transactionError(batch, verdict);
@@ -231,7 +231,7 @@ export class ReplicaState implements ReplicaLog, DerivedState {
   #noteProducer(batch: LeaderBatch, baseOffset: number): void {
     const { end, producerId, maxTimestamp: timestamp } = batch;
     if (end === undefined) {
-      this.#producers.appended({ ...batch, baseOffset });
+      this.#producers.appended(producerBatch(batch, baseOffset));
       if (batch.isTransactional === true) this.#verifications.opened(producerId);
     } else {
       this.#producers.ended({ ...end, offset: baseOffset, timestamp });
@@ -338,7 +338,17 @@ export class ReplicaState implements ReplicaLog, DerivedState {
       else {
         // Compaction removes records from batches but keeps their sequence range.
         const isTransactional = isTransactionalBatch(header.attributes);
-        this.#producers.appended({ ...header, recordCount, isTransactional });
+        const { producerId, producerEpoch, baseSequence, baseOffset, maxTimestamp } = header;
+        const batch = {
+          producerId,
+          producerEpoch,
+          baseSequence,
+          recordCount,
+          baseOffset,
+          maxTimestamp,
+          isTransactional,
+        };
+        this.#producers.appended(batch);
         if (isTransactional) this.#verifications.opened(header.producerId);
       }
     }
@@ -352,4 +362,10 @@ export class ReplicaState implements ReplicaLog, DerivedState {
     this.#producers.ended({ ...marker, producerId, producerEpoch, offset, timestamp: record!.timestamp });
     this.#verifications.ended({ producerId, producerEpoch });
   }
+}
+
+/** Lists the fields, because V8 takes microseconds to spread an object and then add a property. */
+function producerBatch(batch: Omit<ProducerBatch, "baseOffset">, baseOffset: number): ProducerBatch {
+  const { producerId, producerEpoch, baseSequence, recordCount, maxTimestamp, isTransactional = false } = batch;
+  return { producerId, producerEpoch, baseSequence, recordCount, baseOffset, maxTimestamp, isTransactional };
 }

@@ -46,6 +46,8 @@ export interface SimMachineInit {
   readonly trace: Trace;
   readonly streams: RandomStreams;
   readonly diskLatency: DiskLatency;
+  /** See `SimDisk.writesLater`. Default false. */
+  readonly writesLater?: boolean;
   /** Default 0. */
   readonly clockSkewPpm?: number;
   /** Maximum duration of an event loop turn. Default 0.2. */
@@ -97,6 +99,7 @@ export class SimMachine {
       run: (callback) => this.#process?.run(callback),
     });
     this.disk = new SimDisk(this.device);
+    this.disk.writesLater = init.writesLater ?? false;
     this.disk.onBoundary = () => this.#process?.effect();
   }
 

@@ -35,11 +35,17 @@ export function generate(seed: number, only?: readonly FaultKind[]): Plan {
     SEGMENT_BYTES_MIN,
     ...clients.map((client) => batchesPerSegment(clients, drawn.disk) * largestBatch(client)),
   );
-  const knobs = { ...drawn, journalFileBytes, segmentBytes, compacted };
+  const knobs = { ...drawn, journalFileBytes, segmentBytes, compacted, ...writeBehind(seed) };
   const faults = withCopyOnWrite(generateFaults(random, { knobs, safetyMs }, only), seed);
   const hasWrongClock = faults.some(({ kind }) => kind === "wrongClock") && !mayLoseRecords(knobs);
   const dated = hasWrongClock ? { ...knobs, compacted: false, retention: keepDays(random, knobs.retention) } : knobs;
   return withinGuarantees({ seed, knobs: dated, clients, faults, safetyMs, healMs: HEAL_MS });
+}
+
+/** Two thirds of all runs use write-behind. Half of those have a budget that a few batches exhaust. */
+function writeBehind(seed: number): Pick<Knobs, "writeBehindBytes"> {
+  const writeBehindBytes = new SeededRandom(Math.imul(seed, 0x165667b1)).pick([0, 16 * KIB, 256 * KIB]);
+  return writeBehindBytes === 0 ? {} : { writeBehindBytes };
 }
 
 /** In one third of all runs, disks that fill up use copy-on-write. */

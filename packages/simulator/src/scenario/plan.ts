@@ -43,6 +43,8 @@ export interface Knobs {
   readonly raftJournalFileBytes: number;
   /** Entries between two snapshots of the metadata log. Default 10,000, which no run reaches. */
   readonly raftSnapshotEntries?: number;
+  /** If set, disks can write on another thread, and segments buffer this much. By default they cannot. */
+  readonly writeBehindBytes?: number;
   /** Number of empty files that a journal preallocates. */
   readonly journalReadyFilesMax: number;
   /** Size of the journal's queue at which appends are rejected. */

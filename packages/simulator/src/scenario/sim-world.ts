@@ -161,6 +161,7 @@ function clusterKnobs(knobs: Knobs) {
     rackCount: knobs.rackCount,
     clockSkewPpm: knobs.clockSkewPpm,
     diskLatency: knobs.disk,
+    writesLater: knobs.writeBehindBytes !== undefined,
     clientBufferBytesMax: knobs.clientBufferBytesMax,
     broker: {
       topicDefaults: {
@@ -212,6 +213,10 @@ function clusterKnobs(knobs: Knobs) {
         recentBytes: RECENT_BYTES,
         sliceBytes: SLICE_BYTES,
         inPlaceBytesMin: IN_PLACE_BYTES_MIN,
+        ...(knobs.writeBehindBytes !== undefined && {
+          writeBehindBytes: knobs.writeBehindBytes,
+          writebackBytes: knobs.writeBehindBytes,
+        }),
         // Fewer than the number of partitions on most nodes.
         filesOpenMax: 4,
       },

@@ -92,7 +92,9 @@ export class GroupEncoder {
     this.#flushedBytes = 0;
     this.#stagedBytes = GROUP_HEADER_BYTES;
     writeGroupHeader(this.#view, 0, {
-      ...header,
+      fileNumber: header.fileNumber,
+      durableSequence: header.durableSequence,
+      incarnation: header.incarnation,
       firstSequence: frames[0]!.sequence,
       frameCount: frames.length,
       frameBytes,

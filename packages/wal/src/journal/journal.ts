@@ -335,13 +335,16 @@ export class Journal {
     if (!this.#init.places?.settle(this.#group, write)) write(this.#group);
   }
 
-  /** Writes one slice of the group per turn, then starts the sync. */
+  /** Hands the group to another thread if the disk can do that. Otherwise writes one slice per turn, then syncs. */
   #writeSome(group: EncodedGroup, writtenBytes: number): void {
     if (this.#failure || this.#state === "closed") return;
     const { buffers, sizeBytes, position } = group;
     const end = Math.min(sizeBytes, writtenBytes + this.#options.writeBytesMax);
     const file = this.#files.activeFile;
     try {
+      if (file.writeDurably !== undefined) {
+        return file.writeDurably(buffers, position, (error) => this.#synced(error, position));
+      }
       const isWhole = end - writtenBytes === sizeBytes;
       file.write(isWhole ? buffers : slice(buffers, writtenBytes, end), position + writtenBytes);
       if (end === sizeBytes) return file.datasync((error) => this.#synced(error, position));
@@ -380,7 +383,7 @@ export class Journal {
     });
     files.advance(group.sizeBytes);
     this.#writtenBytes += group.sizeBytes;
-    return { ...group, position };
+    return { buffers: group.buffers, sizeBytes: group.sizeBytes, position };
   }
 
   #writeNow(frames: readonly PendingFrame[]): DiskFile {

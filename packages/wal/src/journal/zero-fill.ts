@@ -18,7 +18,7 @@ export interface ZeroFillInit {
 /**
  * Fills a new journal file with zeros and syncs it, without a burst of writes that the journal's own syncs would queue
  * behind. While the fill is ahead of `dueShare`, it syncs each slice and pauses. While it is behind, it writes one
- * slice per event loop turn.
+ * slice after the other.
  */
 export class ZeroFill {
   readonly #init: ZeroFillInit;
@@ -59,8 +59,10 @@ export class ZeroFill {
     if (this.#canceled) return done(null);
     try {
       const zeros = this.#zeros.subarray(0, sizeBytes - this.#position);
-      file.write([zeros], this.#position);
+      const position = this.#position;
       this.#position += zeros.length;
+      if (file.writeDurably !== undefined) return file.writeDurably([zeros], position, (error) => this.#synced(error));
+      file.write([zeros], position);
       if (this.#position < sizeBytes && this.#isBehind) defer(() => this.#step());
       else file.datasync((error) => this.#synced(error));
     } catch (error) {

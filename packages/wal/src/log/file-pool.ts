@@ -1,6 +1,8 @@
-import { assert, TooManyFilesError } from "../errors.ts";
+import { assert, FileBusyError, NotWrittenError, TooManyFilesError } from "../errors.ts";
 import type { Defer, Disk, DiskFile } from "../ports.ts";
+import { BufferedFile } from "./buffered-file.ts";
 import type { Done } from "./types.ts";
+import type { WriteBehind } from "./write-behind.ts";
 import { Writeback } from "./writeback.ts";
 
 /** Fraction of the open file limit that may be dirty. The rest is reserved for reads. */
@@ -20,6 +22,8 @@ const FILES_SYNCED_UNDER_PRESSURE = 2;
 export class FilePool {
   /** If true, files are synced synchronously instead of rejecting a write. Used during startup. */
   syncsNow: boolean;
+  /** Null if appends are written synchronously, as during startup. */
+  writeBehind: WriteBehind | null = null;
   readonly #disk: Disk;
   readonly #filesOpenMax: number;
   readonly #dirtyMax: number;
@@ -87,6 +91,13 @@ export class FilePool {
     this.#writeback.wrote(file, unsyncedBytes);
   }
 
+  /** @internal */
+  throttle(file: PooledFile, unsyncedBytes: number, done: Done): boolean {
+    if (!file.dirty || !this.#writeback.isStep(unsyncedBytes)) return false;
+    this.#writeback.add(file, done);
+    return true;
+  }
+
   /**
    * Called before appending to the file (and possibly to later ones) or truncating it.
    *
@@ -149,6 +160,8 @@ export class PooledFile {
   readonly mode: "open" | "read";
   readonly #pool: FilePool;
   #handle: DiskFile | null = null;
+  /** Wraps the handle from the first buffered append until the file is closed. */
+  #buffered: BufferedFile | null = null;
   #pinned = false;
   #syncing = false;
   #syncError: Error | null = null;
@@ -180,7 +193,7 @@ export class PooledFile {
   get handle(): DiskFile {
     if (this.#handle === null) return this.#pool.open(this);
     if (!this.#pinned) this.#pool.touch(this);
-    return this.#handle;
+    return this.#buffered ?? this.#handle;
   }
 
   /** @internal */
@@ -189,16 +202,48 @@ export class PooledFile {
     this.#handle = handle;
   }
 
+  /** Appends to the file, possibly through a buffer. See {@link BufferedFile}. */
   write(buffers: readonly Uint8Array[], position: number): void {
-    this.writeAhead(buffers, position);
+    const { handle } = this;
+    const { writeBehind } = this.#pool;
+    // A sync in flight will close the handle that it started with, so the handle is wrapped only between syncs.
+    const mayWrap = this.#buffered === null && !this.#syncing && writeBehind !== null;
+    if (mayWrap && handle.writeLater !== undefined && handle.readLater !== undefined) {
+      this.#buffered = new BufferedFile(handle, writeBehind);
+    }
+    if (this.#buffered === null) handle.write(buffers, position);
+    else this.#buffered.append(buffers, position);
+    this.#wrote(buffers);
     this.#pool.wrote(this, this.#unsyncedBytes);
   }
 
-  /** Like {@link write}, but does not trigger write-back, which would block the writes that follow. */
+  /** Like {@link write}, but is synchronous and does not trigger write-back, which would block the writes that follow. */
   writeAhead(buffers: readonly Uint8Array[], position: number): void {
     this.handle.write(buffers, position);
-    this.#wrote();
-    for (const bytes of buffers) this.#unsyncedBytes += bytes.length;
+    this.#wrote(buffers);
+  }
+
+  /**
+   * Paces a background writer. Returns true if it must wait: `done` is then called, possibly synchronously, once its
+   * writes so far are synced.
+   */
+  throttle(done: Done): boolean {
+    return this.#pool.throttle(this, this.#unsyncedBytes, done);
+  }
+
+  /** Forgets buffered bytes from `position` on, which this turn has appended. */
+  discardFrom(position: number): void {
+    this.#buffered?.discardFrom(position);
+  }
+
+  /** Writes the buffered bytes synchronously. */
+  flushNow(): void {
+    this.#buffered?.flushNow();
+  }
+
+  /** @throws FileBusyError if the file cannot be truncated now. */
+  requireNoFlush(): void {
+    if (this.#buffered?.isFlushing) throw new FileBusyError(this.path);
   }
 
   /** Calls `work` on a later turn, once no sync is running. A write during a sync would block on the device. */
@@ -240,16 +285,17 @@ export class PooledFile {
     const served = this.#waiting;
     this.#waiting = [];
     const handle = this.handle;
+    const opened = this.#handle;
     const writes = this.#writes;
     this.#syncing = true;
     this.#unsyncedBytes = 0;
     handle.datasync((error) => {
       this.#syncing = false;
       for (const work of this.#untilIdle.splice(0)) work();
-      const dropped = this.#handle !== handle;
+      const dropped = this.#handle !== opened;
       // Closed during the sync: the descriptor had to stay open until now.
       if (dropped) handle.close();
-      else if (error) this.#syncError = error;
+      else if (error) this.#syncError = error instanceof NotWrittenError ? null : error;
       else if (this.#writes === writes) {
         this.#pinned = false;
         this.#pool.unpin(this, true);
@@ -268,16 +314,18 @@ export class PooledFile {
 
   /** Closes the file even if it is dirty. During a sync, the descriptor is closed when the sync ends. */
   close(): void {
-    const handle = this.#handle;
+    const handle = this.#buffered ?? this.#handle;
     if (handle === null) return;
     this.#handle = null;
+    this.#buffered = null;
     if (this.#pinned) this.#pool.unpin(this, false);
     else this.#pool.forget(this);
     this.#pinned = false;
     if (!this.#syncing) handle.close();
   }
 
-  #wrote(): void {
+  #wrote(buffers: readonly Uint8Array[] = []): void {
+    for (const bytes of buffers) this.#unsyncedBytes += bytes.length;
     this.#writes++;
     if (this.#pinned) return;
     this.#pinned = true;

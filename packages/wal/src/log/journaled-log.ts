@@ -1,4 +1,4 @@
-import { isOutOfDescriptors, isShortage, OffsetOutOfRangeError, WalError } from "../errors.ts";
+import { isOutOfDescriptors, isShortage, NotWrittenError, OffsetOutOfRangeError, WalError } from "../errors.ts";
 import {
   createPayload,
   FRAME_APPEND,
@@ -393,9 +393,9 @@ export class JournaledLog implements OwnedLog {
     this.#onFiles((files) => files.store?.close());
   }
 
-  /** Takes the log out of service after a file error, unless the error is only a lack of descriptors. */
+  /** Takes the log out of service after a file error, unless the operation can simply be repeated. */
   fail(cause: unknown): WalError {
-    if (isOutOfDescriptors(cause)) return this.#shortage(cause);
+    if (isOutOfDescriptors(cause) || cause instanceof NotWrittenError) return this.#shortage(cause);
     const error = faultOf(cause, this);
     if (this.#deleted || !this.#condition.fail(error)) return error;
     const { damage } = this.#condition;

@@ -1,4 +1,4 @@
-import { assert, isOutOfDescriptors, isShortage } from "../errors.ts";
+import { assert, FileBusyError, isOutOfSpace, isShortage } from "../errors.ts";
 import type { BatchFrame } from "../ports.ts";
 import {
   type DestructiveEffect,
@@ -72,7 +72,7 @@ export class LogFiles implements EffectExecutor {
     return this.#blocked;
   }
 
-  /** Whether the queue waits for a file descriptor, which is brief, rather than for disk space. */
+  /** Whether the queue waits for a file descriptor or a flush, which is brief, rather than for disk space. */
   get awaitsFile(): boolean {
     return this.#blocked && this.#awaitsFile;
   }
@@ -155,9 +155,9 @@ export class LogFiles implements EffectExecutor {
     try {
       this.#effects.run(this);
     } catch (error) {
-      if (!isShortage(error)) throw error;
+      if (!isShortage(error) && !(error instanceof FileBusyError)) throw error;
       this.#blocked = true;
-      this.#awaitsFile = isOutOfDescriptors(error);
+      this.#awaitsFile = !isOutOfSpace(error);
     } finally {
       this.sweep();
       const writtenEndOffset = this.#store?.endOffset ?? this.#readableEndOffset;
@@ -229,7 +229,11 @@ export class LogFiles implements EffectExecutor {
     this.#owner.retainDirectory(() => {
       const store = this.#store;
       this.#store = null;
-      store?.close();
+      try {
+        store?.flushNow();
+      } finally {
+        store?.close();
+      }
     });
     if (this.#store === null) {
       this.#owner.removeDirectory();

@@ -80,7 +80,7 @@ export class LogReader {
       throw new OffsetOutOfRangeError(offset, this.#log);
     const endOffset = Math.min(range.endOffset ?? Number.POSITIVE_INFINITY, files.readableEndOffset);
     if (offset >= endOffset) return null;
-    const whole = { offset, bytesMax, endOffset, epochAt };
-    return loaded === undefined ? whole : { ...whole, loaded };
+    if (loaded === undefined) return { offset, bytesMax, endOffset, epochAt };
+    return { offset, bytesMax, endOffset, epochAt, loaded };
   }
 }

@@ -73,6 +73,15 @@ export class SegmentReplacement {
   }
 
   /**
+   * Call this between appends, so that they do not flood the disk and delay the journal. Returns true if the caller
+   * must wait: `resume` is then called once, asynchronously. After an error, call {@link abort}.
+   */
+  throttle(resume: Done): boolean {
+    const { defer } = this.#home.context;
+    return this.#active?.file.throttle((error) => defer(() => resume(error))) ?? false;
+  }
+
+  /**
    * Makes the new segments durable and swaps them in. On failure the old segments remain, and `done` gets the disk's
    * error, or `segmentsChanged` or `closed` if the log was truncated or closed in the meantime.
    */

@@ -273,6 +273,7 @@ export class SegmentStore {
   truncateTo(offset: number): void {
     if (offset < this.startOffset) return this.reset(offset);
     this.#home.context.pool.admit(this.#active.file);
+    this.#segmentOf(offset).file.requireNoFlush();
     this.#removeSnapshotsAbove(offset);
     this.#recent.truncateAt(offset);
     this.#forgetHints();
@@ -365,7 +366,15 @@ export class SegmentStore {
     this.#active.storeIndexes();
   }
 
-  /** Leaves dropped segments on disk. The next startup removes them, or the whole directory is removed. */
+  /** Writes the buffered data of all segments synchronously. */
+  flushNow(): void {
+    for (const file of this.dirtyFiles) file.flushNow();
+  }
+
+  /**
+   * Discards buffered data, and leaves dropped segments on disk. The next startup replays the former and removes the
+   * latter, or the whole directory is removed.
+   */
   close(): void {
     for (const segment of this.#segments) segment.close();
     this.#dropped.clear();

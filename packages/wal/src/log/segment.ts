@@ -260,6 +260,7 @@ export class Segment {
 
   /** Reverts the last append by restoring the state `before`. Its bytes remain until they are overwritten. */
   undo(before: SegmentState): void {
+    this.file.discardFrom(before.sizeBytes);
     this.#indexes.truncate(before.sizeBytes, before.endOffset);
     this.#sizeBytes = before.sizeBytes;
     this.#endOffset = before.endOffset;

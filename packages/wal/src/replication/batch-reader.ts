@@ -67,7 +67,7 @@ export class BatchReader {
         return shared;
     }
     const offset = Math.max(range.offset, log.logStartOffset);
-    const read = log.read({ ...range, offset, endOffset: log.logEndOffset });
+    const read = log.read({ endOffset: log.logEndOffset, ...range, offset });
     if (read.byteLength === 0) return null;
     const payload = this.#from(range.offset, read);
     const run = { baseOffset: range.offset, endOffset: this.#endOf(payload, range.offset), payload };

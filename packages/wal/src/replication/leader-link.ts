@@ -1,6 +1,6 @@
 import { logEndOf } from "./divergence.ts";
 import type { Follow } from "./follow.ts";
-import type { PartitionKey, Unsubscribe } from "./message.ts";
+import type { Acknowledge, PartitionKey, Unsubscribe } from "./message.ts";
 import { PartitionMap } from "./partition-map.ts";
 import type { ReplicationNetwork } from "./ports.ts";
 
@@ -86,8 +86,16 @@ export class LeaderLink {
       const hasAdvanced =
         durableEndOffset > follow.acknowledgedOffset || logStartOffset > follow.acknowledgedStartOffset;
       if (follow.phase === "streaming" && hasAdvanced) {
-        const envelope = { kind: "acknowledge", topicId, partition, leaderEpoch, session } as const;
-        if (!this.#network.send(this.node, { ...envelope, durableEndOffset, logStartOffset })) return false;
+        const message: Acknowledge = {
+          kind: "acknowledge",
+          topicId,
+          partition,
+          leaderEpoch,
+          session,
+          durableEndOffset,
+          logStartOffset,
+        };
+        if (!this.#network.send(this.node, message)) return false;
         follow.acknowledgedOffset = durableEndOffset;
         follow.acknowledgedStartOffset = logStartOffset;
       }

@@ -129,6 +129,25 @@ function fileTests(test: RigTest): void {
     equal(results.join(), isSupported ? "null, 3,4,5" : "");
   });
 
+  for (const method of ["writeLater", "writeDurably"] as const) {
+    test(`${method}, if implemented, completes even if the file is closed meanwhile`, async (rig) => {
+      const { disk, folder: directory, until } = rig;
+      const path = `${directory}/file`;
+      const file = disk.open(path, "create");
+      const errors: (Error | null)[] = [];
+      file.write([bytes(1, 2, 3, 4)], 0);
+      file[method]?.([bytes(7), bytes(), bytes(8)], 1, (error) => errors.push(error));
+      const isSupported = file[method] !== undefined;
+      equal(errors.length, 0);
+      file.close();
+      await until(() => errors.length > 0 || !isSupported);
+      equal(errors.map(String).join(), isSupported ? "null" : "");
+      const target = new Uint8Array(4);
+      withFile(disk, path, "read", (other) => other.read(target, 0));
+      equal(target.join(), isSupported ? "1,7,8,4" : "1,2,3,4");
+    });
+  }
+
   test("truncate shortens a file, or extends it with zeros", ({ disk, folder: directory }) => {
     withFile(disk, `${directory}/file`, "create", (file) => {
       file.write([bytes(1, 2, 3)], 0);

@@ -1,6 +1,6 @@
 /** An asynchronous disk operation. */
 export interface DiskRequest {
-  readonly on: "datasync" | "syncFolder" | "read";
+  readonly on: "datasync" | "syncFolder" | "read" | "write";
   readonly path: string;
 }
 

@@ -10,7 +10,7 @@ import {
 } from "./disk-faults.ts";
 import { SeededRandom } from "./random.ts";
 import { SimDirectory, type SimNode } from "./sim-directory.ts";
-import { SimFile, type SimFileOwner } from "./sim-file.ts";
+import { SimFile, type SimFileOwner, ThreadedSimFile } from "./sim-file.ts";
 import { SimInode, type Survival } from "./sim-inode.ts";
 
 /**
@@ -29,6 +29,8 @@ export class SimDisk implements Disk, SimFileOwner {
   ignoresCase = false;
   /** Whether directories can be renamed. Those from a container image cannot (`EXDEV`). */
   renamesFolders = true;
+  /** Whether files opened from now on have `writeLater` and `writeDurably`, as those of the Node.js adapter do. */
+  writesLater = false;
   /** @internal */
   readonly faults = new DiskFaults();
   readonly #device: DiskDevice;
@@ -208,6 +210,7 @@ export class SimDisk implements Disk, SimFileOwner {
     fork.#operation = this.#operation;
     fork.capacityBytes = this.capacityBytes;
     fork.copiesOnWrite = this.copiesOnWrite;
+    fork.writesLater = this.writesLater;
     fork.ignoresCase = this.ignoresCase;
     fork.renamesFolders = this.renamesFolders;
     return fork;
@@ -290,7 +293,8 @@ export class SimDisk implements Disk, SimFileOwner {
 
   #handle(inode: SimInode, path: string, writable: boolean): DiskFile {
     this.#openFiles++;
-    return new SimFile(this, { inode, path, incarnation: this.#incarnation, writable });
+    const File = this.writesLater ? ThreadedSimFile : SimFile;
+    return new File(this, { inode, path, incarnation: this.#incarnation, writable });
   }
 
   #find(path: string): SimNode | undefined {

@@ -1,3 +1,4 @@
+import { slice } from "../log/slice.ts";
 import type { DiskFile } from "../ports.ts";
 import type { DiskRequest } from "./disk-device.ts";
 import {
@@ -81,6 +82,35 @@ export class SimFile implements DiskFile {
 
   write(buffers: readonly Uint8Array[], position: number): void {
     this.#require(true);
+    this.#write(buffers, position);
+  }
+
+  /** Writes half now and half at completion, so that a caller that changes the buffers or the range is found out. */
+  protected startWrite(
+    { buffers, position, isDurable }: { buffers: readonly Uint8Array[]; position: number; isDurable: boolean },
+    done: (error: Error | null) => void,
+  ): void {
+    this.#require(true);
+    const sizeBytes = buffers.reduce((sum, bytes) => sum + bytes.length, 0);
+    const attempt = (from: number, to: number): Error | null => {
+      try {
+        if (to > from) this.#write(slice(buffers, from, to), position + from);
+        return null;
+      } catch (error) {
+        if (!("code" in (error as Error))) throw error;
+        return error as Error;
+      }
+    };
+    const firstError = attempt(0, sizeBytes >>> 1);
+    const path = this.#path;
+    const finish = () => {
+      const error = firstError ?? attempt(sizeBytes >>> 1, sizeBytes);
+      return error !== null || !isDurable ? error : this.#disk.syncFile(this.#inode, path, this.#disk.operation);
+    };
+    this.#disk.completeLater({ on: isDurable ? "datasync" : "write", path }, finish, done);
+  }
+
+  #write(buffers: readonly Uint8Array[], position: number): void {
     const whole = gathered(buffers);
     const fault = this.#disk.faults.none
       ? undefined
@@ -138,6 +168,17 @@ export class SimFile implements DiskFile {
     this.#disk.requireLife(this.#incarnation);
     if (!this.#open) throw systemError("EBADF", "use", this.#path);
     if (writable && !this.#writable) throw systemError("EBADF", "write", this.#path);
+  }
+}
+
+/** A simulated file that can also write on another thread. */
+export class ThreadedSimFile extends SimFile {
+  writeLater(buffers: readonly Uint8Array[], position: number, done: (error: Error | null) => void): void {
+    this.startWrite({ buffers, position, isDurable: false }, done);
+  }
+
+  writeDurably(buffers: readonly Uint8Array[], position: number, done: (error: Error | null) => void): void {
+    this.startWrite({ buffers, position, isDurable: true }, done);
   }
 }
 

@@ -24,3 +24,11 @@ test.each([
   const turn = await repeatIfStolen(async (repeat) => ({ repeat, stolen: steals[repeat]! }));
   expect(turn.repeat).toBe(repeats);
 });
+
+test("a slow trend does not settle if three results must agree", () => {
+  expect([hasSettled([100, 90, 81]), hasSettled([100, 90, 81], 3), hasSettled([100, 90, 95], 3)]).toEqual([
+    true,
+    false,
+    true,
+  ]);
+});

@@ -6,11 +6,11 @@ export const REPEATS_MAX = 2;
 export const WARM_UP_ROUNDS_MAX = 6;
 const SETTLED_DIFFERENCE = 0.15;
 
-/** Returns whether the last two results differ by less than 15% of the smaller one. */
-export function hasSettled(results: readonly number[]): boolean {
-  if (results.length < 2) return false;
-  const [previous, last] = [results.at(-2)!, results.at(-1)!];
-  return Math.abs(last - previous) < SETTLED_DIFFERENCE * Math.min(previous, last);
+/** Returns whether the last `count` results differ by less than 15% of the smallest one. */
+export function hasSettled(results: readonly number[], count = 2): boolean {
+  if (results.length < count) return false;
+  const last = results.slice(-count);
+  return Math.max(...last) - Math.min(...last) < SETTLED_DIFFERENCE * Math.min(...last);
 }
 
 /** Repeats a turn while the host steals too much CPU time, at most {@link REPEATS_MAX} times. Returns the last one. */

@@ -10,7 +10,9 @@ import { hasSettled, repeatIfStolen, WARM_UP_ROUNDS_MAX } from "./rules.ts";
 import type { Turn, WarmUp } from "./summary.ts";
 
 const WARM_UP_S = 2;
-const OPEN_LOOP_WARM_UP_S = 4;
+/** Under a fixed load, a JVM keeps getting faster for about a minute, so that two short rounds prove little. */
+const LATENCY_WARM_UP = { seconds: 10, settledRounds: 3 } as const;
+const CPU_WARM_UP_S = 4;
 const CPU_CASE_S_MAX = 20;
 /** A server below this fraction of a core has finished the background work of its turn. */
 const CALM_CORES = 0.25;
@@ -34,6 +36,9 @@ export async function measureCase(
   schedule: Schedule,
 ): Promise<{ turns: Turn[]; warmUps: WarmUp[] }> {
   const { rounds, seconds, warmUpS } = durationsOf(each, schedule);
+  const isSettled = (results: readonly number[]): boolean => {
+    return hasSettled(results, isLatencyRun(each) ? LATENCY_WARM_UP.settledRounds : 2);
+  };
   const take = (contender: Contender, forS: number, label: string) => {
     return takeTurn(each, { contender, contenders, label }, { ...schedule, seconds: forS });
   };
@@ -45,7 +50,7 @@ export async function measureCase(
   }
   const warming = contenders.map((contender) => ({ contender, results: [] as number[] }));
   for (let round = 1; round <= WARM_UP_ROUNDS_MAX; round++) {
-    for (const { contender, results } of warming.filter(({ results }) => !hasSettled(results))) {
+    for (const { contender, results } of warming.filter(({ results }) => !isSettled(results))) {
       const { value, latency } = await take(contender, warmUpS, `warm-up ${round}`);
       // The p99 of a few seconds is too noisy to settle.
       results.push(latency?.p50 ?? value);
@@ -59,9 +64,13 @@ export async function measureCase(
     }
   }
   const warmUps = warming.map(({ contender, results }) => {
-    return { case: each.name, contender: contender.name, results, isSettled: hasSettled(results) };
+    return { case: each.name, contender: contender.name, results, isSettled: isSettled(results) };
   });
   return { turns, warmUps };
+}
+
+function isLatencyRun({ isOpenLoop, unit }: Case): boolean {
+  return isOpenLoop === true && unit === "ms p99";
 }
 
 function durationsOf(
@@ -72,7 +81,7 @@ function durationsOf(
   return {
     rounds: 1,
     seconds: unit === "CPU s" ? Math.min(latencySeconds, CPU_CASE_S_MAX) : latencySeconds,
-    warmUpS: Math.min(latencySeconds, OPEN_LOOP_WARM_UP_S),
+    warmUpS: Math.min(latencySeconds, unit === "CPU s" ? CPU_WARM_UP_S : LATENCY_WARM_UP.seconds),
   };
 }
 

@@ -1,0 +1,115 @@
+import { describe, expect, test } from "vitest";
+import { makeBatch } from "../../test/kafka-batch.ts";
+import { segmentFile, WalFixture } from "../../test/wal-fixture.ts";
+import { SMALL } from "../../test/wal-rig.ts";
+
+const KIB = 1024;
+const OPTIONS = {
+  checkpointIntervalMs: 1e9,
+  inPlaceBytesMin: 8 * KIB,
+  writeBehindBytes: 64 * KIB,
+  journal: { ...SMALL.journal, fileBytes: 256 * KIB, firstFileBytes: 256 * KIB, groupBytesMax: 64 * KIB },
+};
+/** With its header, a batch of 100 bytes. */
+const BATCH = { payloadBytes: 39 };
+
+function start(options = {}) {
+  const fixture = new WalFixture({ options: { ...OPTIONS, ...options } });
+  fixture.disk.writesLater = true;
+  fixture.kill();
+  const log = fixture.create();
+  const writtenBytes = () => fixture.disk.contents(fixture.file(segmentFile(0))).length;
+  return { fixture, log, writtenBytes };
+}
+
+describe("write-behind", () => {
+  test("serves acknowledged batches from memory, and writes them within a second", () => {
+    const { fixture, log, writtenBytes } = start();
+    fixture.append(log, BATCH, BATCH, BATCH);
+    fixture.settle();
+    expect([log.durableEndOffset, fixture.offsets(log), writtenBytes()]).toEqual([3, [0, 1, 2], 0]);
+    fixture.scheduler.advance(1000);
+    expect(writtenBytes()).toBe(300);
+  });
+
+  test("loses nothing if the process is killed before the flush", () => {
+    const { fixture, log } = start();
+    fixture.append(log, BATCH, BATCH);
+    fixture.settle();
+    fixture.kill();
+    expect(fixture.offsets(fixture.log())).toEqual([0, 1]);
+  });
+
+  test("flushes before a checkpoint", () => {
+    const { fixture, log, writtenBytes } = start();
+    fixture.append(log, BATCH, BATCH);
+    fixture.checkpoint();
+    expect(writtenBytes()).toBe(200);
+  });
+
+  test.each([
+    ["it is switched off", { writeBehindBytes: 0 }, 1e12],
+    ["the batch exceeds the budget", { writeBehindBytes: 1024 }, 1e12],
+    ["the batch is synced in place", { inPlaceBytesMin: 500 }, 1e12],
+    ["the disk is nearly full", {}, 100 * KIB],
+  ])("writes synchronously if %s", (_when, options, usableBytes) => {
+    const { fixture, log, writtenBytes } = start(options);
+    Object.assign(fixture.disk, { volume: () => ({ totalBytes: 1e12, usableBytes }) });
+    fixture.append(log, { payloadBytes: 539 });
+    fixture.settle();
+    expect(writtenBytes()).toBe(600);
+  });
+
+  test("keeps the log online if the disk fills up before the flush", () => {
+    const { fixture, log, writtenBytes } = start();
+    fixture.append(log, BATCH, BATCH);
+    fixture.settle();
+    fixture.disk.capacityBytes = fixture.disk.usedBytes;
+    fixture.scheduler.advance(1000);
+    fixture.wal.checkpoint(() => {});
+    fixture.append(log, BATCH);
+    fixture.settle();
+    expect([fixture.wal.diskFull, log.state, fixture.offsets(log)]).toEqual([true, "online", [0, 1, 2]]);
+    fixture.disk.capacityBytes = Number.POSITIVE_INFINITY;
+    fixture.scheduler.advance(3000);
+    fixture.checkpoint();
+    expect([fixture.wal.diskFull, writtenBytes(), fixture.faults]).toEqual([false, 300, []]);
+  });
+
+  test("takes the log offline if a flush fails, and recovers its batches from the journal", () => {
+    const { fixture, log } = start();
+    const heal = fixture.disk.plant({ on: "write", path: ".log", code: "EIO" });
+    fixture.append(log, BATCH, BATCH);
+    fixture.scheduler.advance(1000);
+    fixture.checkpoint();
+    expect(log.state).toBe("offline");
+    heal();
+    fixture.kill();
+    expect(fixture.offsets(fixture.log())).toEqual([0, 1]);
+  });
+
+  test("closes only after the flush in flight has ended", () => {
+    const { fixture, log } = start({ closingCheckpointMsMax: 0 });
+    fixture.append(log, { payloadBytes: 4000 });
+    let operations = -1;
+    fixture.wal.close(() => {
+      operations = fixture.disk.operations;
+    });
+    fixture.scheduler.advance(5000);
+    expect([fixture.disk.operations, fixture.disk.openFiles]).toEqual([operations, 0]);
+  });
+});
+
+test("a segment replacement waits for a sync after each step", () => {
+  const { fixture, log } = start({ writebackBytes: 8 * 150, log: { segmentBytesMax: 300 } });
+  fixture.append(log, BATCH, BATCH, BATCH, BATCH);
+  fixture.checkpoint();
+  const replacement = log.replaceable.begin({ baseOffset: 0, endOffset: 3 });
+  const waits = [0, 1, 2].map((baseOffset) => {
+    replacement.append(makeBatch({ ...BATCH, baseOffset, leaderEpoch: 0 }).bytes);
+    const mustWait = replacement.throttle(fixture.outcomes.done("resumed"));
+    fixture.settle();
+    return mustWait;
+  });
+  expect([waits, fixture.outcomes.errorOf("resumed")]).toEqual([[false, true, false], null]);
+});

@@ -1,0 +1,46 @@
+import { randomBytes } from "node:crypto";
+import { closeSync, fstatSync, linkSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, expect, test, vi } from "vitest";
+import { makeNodeDisk, nodeDisk } from "./node-disk.ts";
+
+const MIB = 1024 * 1024;
+const directory = mkdtempSync(join(tmpdir(), "chronik-node-file-"));
+afterAll(() => rmSync(directory, { recursive: true }));
+
+test("durable writes arrive whole if they exceed the aligned buffers in size and number", async () => {
+  const parts = [randomBytes(512), randomBytes(2 * MIB), randomBytes(1024)];
+  const paths = Array.from({ length: 10 }, (_, index) => join(directory, `durable-${index}`));
+  const written = paths.map((path) => {
+    const file = nodeDisk.open(path, "create");
+    return new Promise((resolve) => file.writeDurably!(parts, 512, resolve)).finally(() => file.close());
+  });
+  expect(await Promise.all(written)).toEqual(paths.map(() => null));
+  const expected = Buffer.concat([Buffer.alloc(512), ...parts]);
+  expect(paths.filter((path) => !readFileSync(path).equals(expected))).toEqual([]);
+});
+
+test.each(["writeLater", "writeDurably"] as const)("%s writes nothing once the lock is lost", async (method) => {
+  const path = join(directory, method);
+  writeFileSync(path, "");
+  const lost = new Error("the lock was lost");
+  const file = makeNodeDisk(() => {
+    throw lost;
+  }).open(path, "open");
+  expect(await new Promise((resolve) => file[method]!([randomBytes(512)], 0, resolve))).toBe(lost);
+  file.close();
+  expect(readFileSync(path)).toHaveLength(0);
+});
+
+test("a large file is freed in steps, unless it has another hard link", async () => {
+  const [linked, link, alone] = ["linked", "link", "alone"].map((name) => join(directory, name));
+  for (const path of [linked!, alone!]) writeFileSync(path, Buffer.alloc(20 * MIB));
+  linkSync(linked!, link!);
+  const observer = openSync(alone!, "r");
+  nodeDisk.remove(linked!);
+  nodeDisk.remove(alone!);
+  await vi.waitFor(() => expect(fstatSync(observer).size).toBe(4 * MIB), { timeout: 4000 });
+  closeSync(observer);
+  expect(readFileSync(link!)).toHaveLength(20 * MIB);
+});
