@@ -29,10 +29,12 @@ export const LEVELS = {
   consumerGroups: 12,
   /** Protections for recovery and restore, such as a lower bound on the producer ids of a block. */
   safeRecovery: 13,
+  /** Group configurations, and groups with members of both protocols. */
+  mixedGroups: 14,
 } as const;
 
 /** The highest feature level that this version supports. Sent in every peer connection handshake. */
-export const FEATURE_LEVEL: number = LEVELS.safeRecovery;
+export const FEATURE_LEVEL: number = LEVELS.mixedGroups;
 
 /** Assumed for clusters that have never set a level and for nodes that send none. */
 export const IMPLICIT_LEVEL: number = LEVELS.failedReplicas;
