@@ -314,6 +314,11 @@ async function checkChanges({ check, command, directory: workDir }) {
       /log\.retention\.ms=86400000/,
     );
   });
+  await check("kafka-configs --alter of a group", async (run) => {
+    const group = ["--entity-type", "groups", "--entity-name", GROUP];
+    await run(command(CONFIGS, "--alter", ...group, "--add-config", "consumer.session.timeout.ms=50000"));
+    matches("group configs", (await run(command(CONFIGS, "--describe", ...group))).stdout, /timeout\.ms=50000/);
+  });
   await check("kafka-configs --alter of a user's SCRAM credential", async (run) => {
     const alice = ["--entity-type", "users", "--entity-name", "alice"];
     const credential = async () => (await run(command(CONFIGS, "--describe", ...alice))).stdout;

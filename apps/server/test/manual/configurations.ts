@@ -1,5 +1,6 @@
 import {
   foreignNodeConfig,
+  isGroupConfigName,
   isNodeConfigName,
   isTopicConfigName,
   NODE_CONFIG_SYNONYMS,
@@ -41,7 +42,7 @@ const OTHERS = new Set([
 /** Not one configuration of Kafka's, but topics for the start. */
 const TOPICS_VARIABLE = "create.topics";
 
-/** A sentence for each configuration that neither a node nor a topic has. */
+/** A sentence for each configuration that no node, topic or group has. */
 export function unknownConfigurations(page: Page): string[] {
   const alone = inlineCode(page).flatMap((code) => /^([a-z][a-z0-9]*(?:\.[a-z0-9]+)+)(?:=.*)?$/.exec(code)?.[1] ?? []);
   const given = commandsOf(page).flatMap((words) =>
@@ -63,6 +64,7 @@ function isKnown(name: string): boolean {
   return (
     isNodeConfigName(name) ||
     isTopicConfigName(name) ||
+    isGroupConfigName(name) ||
     Object.hasOwn(NODE_CONFIG_SYNONYMS, name) ||
     foreignNodeConfig(name) !== undefined ||
     prefixedConfig(name) !== undefined ||

@@ -1,11 +1,11 @@
-import { type ConfigDefinition, NODE_CONFIGS, TOPIC_CONFIGS } from "@chronik/broker/internal";
+import { type ConfigDefinition, GROUP_CONFIGS, NODE_CONFIGS, TOPIC_CONFIGS } from "@chronik/broker/internal";
 import { wrap } from "./markdown.ts";
 
 type Definitions = Readonly<Record<string, ConfigDefinition<unknown>>>;
 
-/** Returns the page with its two generated lists brought up to date. */
+/** Returns the page with its generated lists brought up to date. */
 export function configurationPage(current: string): string {
-  return fill(fill(current, "node", NODE_CONFIGS), "topic", TOPIC_CONFIGS);
+  return fill(fill(fill(current, "node", NODE_CONFIGS), "topic", TOPIC_CONFIGS), "group", GROUP_CONFIGS);
 }
 
 function fill(page: string, kind: string, definitions: Definitions): string {

@@ -1,5 +1,6 @@
 import type { ConfigDefinition, ConfigType } from "./config-definition.ts";
 import { dynamicNodeConfig, isUnknownConfig, SHOWN_NODE_CONFIGS } from "./dynamic-node-configs.ts";
+import { GROUP_CONFIGS, INTERNAL_GROUP_CONFIGS } from "./group-configs.ts";
 import { isFormerTopicConfig } from "./kept-topic-configs.ts";
 import { prefixedConfig } from "./listener-configs.ts";
 import { isNodeConfigName, NODE_CONFIGS } from "./node-configs.ts";
@@ -33,6 +34,7 @@ export const CONFIG_SOURCE = {
   dynamicDefaultBroker: 3,
   staticBroker: 4,
   default: 5,
+  dynamicGroup: 8,
 } as const;
 export type ConfigSource = (typeof CONFIG_SOURCE)[keyof typeof CONFIG_SOURCE];
 
@@ -86,6 +88,26 @@ export function describeTopicConfigs(
     // A value that is derived from another time unit has no synonym with this name.
     const value = synonyms[0]?.value ?? nodeConfigs.get(synonym ?? "")?.value ?? TOPIC_CONFIGS[name].default;
     return { ...described(name, TOPIC_CONFIGS[name], { synonyms, readOnly: false }), value };
+  });
+}
+
+/** Describes all configurations of a group, sorted by name. Their defaults are the node's `group.*` settings. */
+export function describeGroupConfigs(
+  overrides: ReadonlyMap<string, string>,
+  nodeConfigs: NodeConfigMap,
+  dynamic: DynamicConfigs = NOTHING_SET,
+): DescribedConfig[] {
+  const shown = Object.entries(GROUP_CONFIGS).filter(
+    ([name]) => !INTERNAL_GROUP_CONFIGS.has(name) || overrides.has(name),
+  );
+  return shown.map(([name, definition]) => {
+    const synonyms = nodeSynonyms(`group.${name}`, nodeConfigs, dynamic);
+    if (synonyms.at(-1)?.source !== CONFIG_SOURCE.default && definition.default !== null) {
+      synonyms.push({ name, value: definition.default, source: CONFIG_SOURCE.default });
+    }
+    const own = overrides.get(name);
+    if (own !== undefined) synonyms.unshift({ name, value: own, source: CONFIG_SOURCE.dynamicGroup });
+    return described(name, definition, { synonyms, readOnly: false });
   });
 }
 

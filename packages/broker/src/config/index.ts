@@ -11,6 +11,7 @@ export {
 } from "./describe-configs.ts";
 export { effectiveTopicConfig } from "./effective-topic-config.ts";
 export { type ForeignConfig, foreignNodeConfig } from "./foreign-node-configs.ts";
+export { GROUP_CONFIGS, isGroupConfigName } from "./group-configs.ts";
 export { canonicalAddress } from "./ip-address.ts";
 export { isListenerConfig, LISTENER_PREFIX, prefixedConfig } from "./listener-configs.ts";
 export { nearestName } from "./nearest-name.ts";

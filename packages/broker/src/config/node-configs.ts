@@ -14,6 +14,7 @@ import {
   stringConfig,
 } from "./config-definition.ts";
 import { CONNECTION_CONFIGS } from "./connection-configs.ts";
+import { GROUP_LIMIT_CONFIGS } from "./group-configs.ts";
 import { IDENTITY_CONFIGS } from "./identity-configs.ts";
 import { KEPT_NODE_CONFIGS } from "./kept-node-configs.ts";
 import { QUOTA_CONFIGS } from "./quota-configs.ts";
@@ -475,6 +476,7 @@ export const NODE_CONFIGS = {
   ...IDENTITY,
   ...TOPICS,
   ...GROUPS,
+  ...GROUP_LIMIT_CONFIGS,
   ...TRANSACTIONS,
   ...NODE,
   ...CONNECTION_CONFIGS,

@@ -6,9 +6,9 @@ import type { Services } from "./services.ts";
 /**
  * AlterConfigs (key 33).
  *
- * Behavior: replaces all configurations of each topic or node with one metadata log command; omitted ones revert to
- * their defaults. Otherwise like IncrementalAlterConfigs, which supersedes this API since Kafka 2.3 because clients
- * that change different configurations overwrite each other here.
+ * Behavior: replaces all configurations of each topic, group or node with one metadata log command; omitted ones
+ * revert to their defaults. Otherwise like IncrementalAlterConfigs, which supersedes this API since Kafka 2.3 because
+ * clients that change different configurations overwrite each other here.
  *
  * Version notes: v2 is flexible.
  */

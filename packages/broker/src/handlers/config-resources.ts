@@ -2,6 +2,7 @@ import { errorCodes } from "@chronik/kafka-protocol";
 import { namedTwice } from "../metadata/apply/named-twice.ts";
 import type { AlterTopicConfigs, CommandResult } from "../metadata/command.ts";
 import { topicNamed } from "../metadata/image.ts";
+import { alterGroup } from "./alter-group.ts";
 import { alterNode } from "./alter-node.ts";
 import { dryRun } from "./dry-run.ts";
 import { mapThrottled, type ProposeInTime, proposerFor } from "./map-throttled.ts";
@@ -9,7 +10,9 @@ import type { ResourceChanges } from "./resource-changes.ts";
 import type { Services } from "./services.ts";
 
 /** Kafka's codes for configuration resource types. */
-export const CONFIG_RESOURCE = { topic: 2, broker: 4 } as const;
+export const CONFIG_RESOURCE = { topic: 2, broker: 4, group: 32 } as const;
+
+export const EMPTY_GROUP_ID = "the group id is empty; the defaults of groups are the node settings group.consumer.*";
 
 /** These requests carry no timeout, so use Kafka's default `request.timeout.ms`. */
 const TIMEOUT_MS = 30_000;
@@ -35,9 +38,10 @@ export function alterResources(
       onResult({ errorCode: error, errorMessage: message, resourceType, resourceName });
     const problem = requestProblem(resource, twice);
     if (problem !== null) return respond({ error: errorCodes.INVALID_REQUEST, message: problem });
-    if (resourceType === CONFIG_RESOURCE.broker)
-      return alterNode(services, resource, { validateOnly, propose }, respond);
-    alterTopic(services, resource, { validateOnly, propose }, respond);
+    const options = { validateOnly, propose };
+    if (resourceType === CONFIG_RESOURCE.broker) alterNode(services, resource, options, respond);
+    else if (resourceType === CONFIG_RESOURCE.group) alterGroup(services, resource, options, respond);
+    else alterTopic(services, resource, options, respond);
   };
   mapThrottled(resources, services, alter, done);
 }
@@ -55,6 +59,7 @@ function requestProblem(resource: ResourceChanges, namedAgain: ReadonlySet<strin
   const unset = changes.find(({ operation, value }) => operation !== "delete" && value === null);
   if (unset !== undefined) return `${unset.name} has no value`;
   if (resourceType === CONFIG_RESOURCE.broker) return null;
+  if (resourceType === CONFIG_RESOURCE.group) return resourceName === "" ? EMPTY_GROUP_ID : null;
   if (resourceType !== CONFIG_RESOURCE.topic) return `resources of type ${resourceType} have no configuration`;
   return resourceName === ""
     ? "the topic name is empty; set topic defaults with --entity-type brokers --entity-default"

@@ -2,6 +2,7 @@ import { describeConfigs, errorCodes, type RequestOf, type ResponseInputOf } fro
 import {
   type DescribedConfig,
   describeDefaultConfigs,
+  describeGroupConfigs,
   describeNodeConfigs,
   describeTopicConfigs,
   type NodeConfigMap,
@@ -10,7 +11,7 @@ import type { CommandResult } from "../metadata/command.ts";
 import { topicNamed } from "../metadata/image.ts";
 import { shownTopicConfigs } from "../metadata/internal-topics.ts";
 import { otherNode } from "./alter-node.ts";
-import { CONFIG_RESOURCE } from "./config-resources.ts";
+import { CONFIG_RESOURCE, EMPTY_GROUP_ID } from "./config-resources.ts";
 import { type ElementOf, type Handler, handler } from "./handler.ts";
 import { describeInChunks } from "./map-throttled.ts";
 import { once } from "./once.ts";
@@ -26,9 +27,9 @@ const PER_TURN = 5;
 /**
  * DescribeConfigs (key 32).
  *
- * Behavior: returns the configuration of a topic or of this node. An empty broker name returns the dynamic cluster-wide
- * defaults. As in Kafka, a request for another node gets INVALID_REQUEST, because only that node knows its
- * configuration. Other resource types have no configuration.
+ * Behavior: returns the configuration of a topic, of a group (which does not have to exist) or of this node. An empty
+ * broker name returns the dynamic cluster-wide defaults. As in Kafka, a request for another node gets INVALID_REQUEST,
+ * because only that node knows its configuration. Other resource types have no configuration.
  *
  * Version notes: v1 adds synonyms; v3 adds types and documentation.
  */
@@ -89,6 +90,11 @@ function lookUp(services: Services, resource: Resource): DescribedConfig[] | Com
     if (resourceName === String(nodeId)) return describeNodeConfigs(withCurrentDefaults(services), dynamic);
     if (resourceName === "") return describeDefaultConfigs(dynamic);
     return otherNode(nodeId, resourceName);
+  }
+  if (resourceType === CONFIG_RESOURCE.group) {
+    if (resourceName === "") return { error: errorCodes.INVALID_REQUEST, message: EMPTY_GROUP_ID };
+    const overrides = services.image().groupConfigs.get(resourceName)?.configs ?? new Map();
+    return describeGroupConfigs(overrides, nodeConfigs, dynamic);
   }
   return { error: errorCodes.INVALID_REQUEST, message: `resources of type ${resourceType} have no configuration` };
 }

@@ -8,6 +8,7 @@ import { encodeConfiguration, type NodeId } from "@chronik/raft-core";
 import type { Defer, Disk, Timers } from "@chronik/wal";
 import { openRaftLog } from "../cluster/raft/raft-log.ts";
 import { dynamicNodeConfig, isUnknownConfig } from "../config/dynamic-node-configs.ts";
+import { validateGroupConfig } from "../config/effective-group-config.ts";
 import { isDynamicListenerConfig } from "../config/listener-configs.ts";
 import { dataDirOf, type WithDataDir } from "../deprecated-options.ts";
 import { aclProblem } from "../handlers/authorization/acl-problems.ts";
@@ -129,6 +130,14 @@ export class AdoptedMetadata {
     const nodeId = scope === "all" ? ALL_NODES : this.#node.nodeId;
     const changes = [{ name, operation: "set" as const, value }];
     return this.#apply({ kind: "alterNodeConfigs", nodeId, replace: false, changes });
+  }
+
+  /** Sets a configuration of a group. Returns null, or the reason for rejecting it. */
+  setGroupConfig(groupId: string, name: string, value: string): string | null {
+    const changes = [{ name, operation: "set" as const, value }];
+    return (
+      validateGroupConfig(name, value) ?? this.#apply({ kind: "alterGroupConfigs", groupId, replace: false, changes })
+    );
   }
 
   /** Ensures that no producer id below `next` is allocated. */

@@ -6,6 +6,7 @@
 import { readAccessChange, writeAccessChange } from "./access-codec.ts";
 import { applyAllocateProducerIds } from "./apply/allocate-producer-ids.ts";
 import { applyAlterAccess } from "./apply/alter-access.ts";
+import { applyAlterGroupConfigs } from "./apply/alter-group-configs.ts";
 import { applyAlterNodeConfigs } from "./apply/alter-node-configs.ts";
 import { applyAlterReassignments } from "./apply/alter-reassignments.ts";
 import { applyAlterTopicConfigs } from "./apply/alter-topic-configs.ts";
@@ -27,8 +28,10 @@ import { applyUnfenceNode } from "./apply/unfence-node.ts";
 import { applyUnregisterNode } from "./apply/unregister-node.ts";
 import type { MetadataCommand } from "./command.ts";
 import {
+  readAlterGroupConfigs,
   readAlterNodeConfigs,
   readAlterTopicConfigs,
+  writeAlterGroupConfigs,
   writeAlterNodeConfigs,
   writeAlterTopicConfigs,
 } from "./config-change-codec.ts";
@@ -191,6 +194,12 @@ const COMMANDS: { readonly [Kind in CommandKind]: CommandDefinition<Kind> } = {
     write: writeAlterNodeConfigs,
     read: readAlterNodeConfigs,
     apply: applyAlterNodeConfigs,
+  },
+  alterGroupConfigs: {
+    level: () => LEVELS.mixedGroups,
+    write: writeAlterGroupConfigs,
+    read: readAlterGroupConfigs,
+    apply: applyAlterGroupConfigs,
   },
   alterAccess: {
     level: () => LEVELS.access,

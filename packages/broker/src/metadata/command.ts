@@ -17,6 +17,7 @@ export type MetadataCommand =
   | ElectLeaders
   | AlterTopicConfigs
   | AlterNodeConfigs
+  | AlterGroupConfigs
   | AlterAccess
   | ChangeIsr
   | ChangeIsrs
@@ -210,6 +211,12 @@ export interface AlterNodeConfigs {
   readonly replace: boolean;
   /** Applied in order. */
   readonly changes: readonly NodeConfigChange[];
+}
+
+/** Atomically changes the configurations of one group (KIP-848). */
+export interface AlterGroupConfigs extends Pick<AlterNodeConfigs, "replace" | "changes"> {
+  readonly kind: "alterGroupConfigs";
+  readonly groupId: string;
 }
 
 export interface NodeConfigChange extends ConfigChange {

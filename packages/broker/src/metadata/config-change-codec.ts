@@ -1,5 +1,6 @@
 import type { NodeId } from "@chronik/raft-core";
 import {
+  type AlterGroupConfigs,
   type AlterNodeConfigs,
   type AlterTopicConfigs,
   CONFIG_OPERATIONS,
@@ -31,10 +32,7 @@ export function writeAlterNodeConfigs(command: AlterNodeConfigs): chronik.metada
   return {
     ...writeConfiguredNode(command.nodeId),
     replace: command.replace,
-    changes: command.changes.map(({ listDefault, ...change }) => ({
-      ...writeConfigChange(change),
-      ...(listDefault !== undefined && { listDefault }),
-    })),
+    changes: command.changes.map(writeChangeWithDefault),
   };
 }
 
@@ -43,10 +41,20 @@ export function readAlterNodeConfigs(message: chronik.metadata.v1.AlterNodeConfi
     kind: "alterNodeConfigs",
     nodeId: readConfiguredNode(message),
     replace: message.replace ?? false,
-    changes: (message.changes ?? []).map((change): NodeConfigChange => {
-      const { listDefault } = change;
-      return { ...readConfigChange(change), ...(typeof listDefault === "string" && { listDefault }) };
-    }),
+    changes: (message.changes ?? []).map(readChangeWithDefault),
+  };
+}
+
+export function writeAlterGroupConfigs(command: AlterGroupConfigs): chronik.metadata.v1.AlterGroupConfigs.$Properties {
+  return { groupId: command.groupId, replace: command.replace, changes: command.changes.map(writeChangeWithDefault) };
+}
+
+export function readAlterGroupConfigs(message: chronik.metadata.v1.AlterGroupConfigs.$Properties): AlterGroupConfigs {
+  return {
+    kind: "alterGroupConfigs",
+    groupId: message.groupId ?? "",
+    replace: message.replace ?? false,
+    changes: (message.changes ?? []).map(readChangeWithDefault),
   };
 }
 
@@ -57,6 +65,18 @@ export function writeConfiguredNode(nodeId: NodeId): { nodeId?: number } {
 
 export function readConfiguredNode({ nodeId }: { readonly nodeId?: number | null }): NodeId {
   return nodeId ?? ALL_NODES;
+}
+
+function writeChangeWithDefault({
+  listDefault,
+  ...change
+}: NodeConfigChange): chronik.metadata.v1.ConfigChange.$Properties {
+  return { ...writeConfigChange(change), ...(listDefault !== undefined && { listDefault }) };
+}
+
+function readChangeWithDefault(change: chronik.metadata.v1.ConfigChange.$Properties): NodeConfigChange {
+  const { listDefault } = change;
+  return { ...readConfigChange(change), ...(typeof listDefault === "string" && { listDefault }) };
 }
 
 function writeConfigChange({ name, operation, value }: ConfigChange): chronik.metadata.v1.ConfigChange.$Properties {

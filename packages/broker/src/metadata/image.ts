@@ -39,8 +39,16 @@ export interface MetadataImage {
   readonly seats: ReadonlyMap<NodeId, DesiredRole>;
   /** Dynamic configurations by Kafka name: per node, and cluster-wide under {@link ALL_NODES}. Has no empty entries. */
   readonly nodeConfigs: ReadonlyMap<NodeId, ReadonlyMap<string, string>>;
+  /** The groups that have configurations, by group id. They do not have to exist. */
+  readonly groupConfigs: PersistentMap<GroupConfigsImage>;
   /** ACLs, credentials, quotas and delegation tokens. */
   readonly access: AccessImage;
+}
+
+export interface GroupConfigsImage {
+  readonly groupId: string;
+  /** The group's overrides, by Kafka name. Never empty. */
+  readonly configs: ReadonlyMap<string, string>;
 }
 
 /**
@@ -200,6 +208,7 @@ export const EMPTY_IMAGE: MetadataImage = {
   featureLevel: IMPLICIT_LEVEL,
   seats: new Map(),
   nodeConfigs: new Map(),
+  groupConfigs: PersistentMap.of(),
   access: NO_ACCESS,
 };
 

@@ -4,6 +4,7 @@ import { readConfiguredNode, writeConfiguredNode } from "./config-change-codec.t
 import { IMPLICIT_LEVEL, LEVELS } from "./feature-level.ts";
 import type { chronik } from "./generated/metadata.js";
 import {
+  type GroupConfigsImage,
   type MetadataImage,
   NO_LEADER,
   type NodeRegistration,
@@ -62,6 +63,10 @@ export function encodeSnapshot(
       configs: writeConfigs(configs),
     })),
     access: writeAccess(image.access),
+    groupConfigs: Array.from(image.groupConfigs, ([groupId, { configs }]) => ({
+      groupId,
+      configs: writeConfigs(configs),
+    })),
   };
   const topics = [...image.topics.values()].map(topicBytes);
   const parts = [wire.Snapshot.encode(before).finish(), ...topics, wire.Snapshot.encode(after).finish()];
@@ -116,6 +121,9 @@ export function decodeSnapshot(bytes: Uint8Array): MetadataSnapshot {
           nodeConfigs: new Map(
             message.nodeConfigs.map((node) => [readConfiguredNode(node), readConfigs(node.configs)]),
           ),
+          groupConfigs: PersistentMap.of(
+            message.groupConfigs.map(readGroupConfigs).map((group) => [group.groupId, group]),
+          ),
           access: readAccess(message.access),
         },
         appliedRequests: message.appliedProposals.map(readAppliedRequest),
@@ -150,6 +158,10 @@ function readTopic(message: chronik.metadata.v1.Topic.$Properties): TopicImage {
     configs: readConfigs(message.configs),
     ...(message.internal && { internal: true }),
   };
+}
+
+function readGroupConfigs({ groupId, configs }: chronik.metadata.v1.GroupConfigs.$Properties): GroupConfigsImage {
+  return { groupId: groupId ?? "", configs: readConfigs(configs) };
 }
 
 function writeConfigs(configs: ReadonlyMap<string, string>): chronik.metadata.v1.Config.$Properties[] {

@@ -3,7 +3,9 @@ import type { Wal } from "@chronik/wal";
 import { skippingClock } from "../cluster/time/client-time.ts";
 import type { RetentionTime } from "../cluster/time/retention-time.ts";
 import { LogCleaner } from "../compaction/log-cleaner.ts";
+import { effectiveGroupTimeouts } from "../config/effective-group-config.ts";
 import type { AddPartitions } from "../coordinator/delivery/ports.ts";
+import type { ConsumerGroupOptions } from "../coordinator/groups/consumer/consumer-group.ts";
 import { GroupCoordinator } from "../coordinator/groups/group-coordinator.ts";
 import { ImageTopicNames } from "../coordinator/groups/topic-names.ts";
 import type { ImageCoordinatorDirectory } from "../coordinator/runtime/coordinator-directory.ts";
@@ -56,11 +58,26 @@ export function makeGroups(
       sessionTimeoutMsMax: options.groupSessionTimeoutMsMax,
       groupSizeMax: options.groupSizeMax,
       consumers: options.consumerGroups,
+      consumersOf: (groupId) => liveConsumerOptions(services, groupId),
       offsetMetadataLengthMax: options.offsetMetadataBytesMax,
       offsetsRetentionMs: options.offsetsRetentionMinutes * MS_PER_MINUTE,
       offsetsRetentionCheckIntervalMs: OFFSETS_RETENTION_CHECK_INTERVAL_MS,
     },
   });
+}
+
+/** Returns options whose timeouts follow the group's current configurations. */
+function liveConsumerOptions({ options, image }: Services, groupId: string): ConsumerGroupOptions {
+  const timeouts = () => effectiveGroupTimeouts(image().groupConfigs.get(groupId)?.configs, options);
+  return {
+    ...options.consumerGroups,
+    get sessionTimeoutMs() {
+      return timeouts().sessionTimeoutMs;
+    },
+    get heartbeatIntervalMs() {
+      return timeouts().heartbeatIntervalMs;
+    },
+  };
 }
 
 /** Stand-in for absent transaction coordinators, which responds with a retriable error. */

@@ -1,4 +1,10 @@
-import { isTopicConfigName, LEADER_EPOCH_GAP, TOPIC_CONFIGS } from "@chronik/broker/internal";
+import {
+  GROUP_CONFIGS,
+  isGroupConfigName,
+  isTopicConfigName,
+  LEADER_EPOCH_GAP,
+  TOPIC_CONFIGS,
+} from "@chronik/broker/internal";
 import { AdoptedMetadata, type AdoptingNode, type DroppedConfig } from "@chronik/broker/recovery";
 import { groupBy } from "@chronik/common";
 import { ImportRejectedError } from "../import-rejected-error.ts";
@@ -33,6 +39,7 @@ export function adoptMetadata(source: KafkaSource, node: AdoptingNode, supplied:
   if (source.metadata !== null) {
     metadata.beginProducerIdsAt(source.metadata.nextProducerId);
     adoptNodeConfigs(source.metadata, { metadata, nodeId: node.nodeId }, notes);
+    adoptGroupConfigs(source.metadata, metadata, notes);
     adoptAccess(source.metadata, metadata, notes);
     noteUnsupported(source.metadata, notes);
   }
@@ -138,6 +145,22 @@ function adoptNodeConfigs(
   if (count > 0) notes.taken.push(counted(count, "broker configuration"));
 }
 
+function adoptGroupConfigs(kafka: KafkaMetadata, metadata: AdoptedMetadata, notes: Notes): void {
+  const taken: { readonly groupId: string; readonly name: string }[] = [];
+  for (const groupId of kafka.configured("group")) {
+    for (const [name, value] of kafka.configsOf("group", groupId)) {
+      const reason = metadata.setGroupConfig(groupId, name, value);
+      if (reason === null) taken.push({ groupId, name });
+      else notes.left.push(`${name} of group ${groupId}: ${reason}`);
+    }
+  }
+  if (taken.length > 0) notes.taken.push(counted(taken.length, "group configuration"));
+  for (const [name, configs] of groupBy(taken, (config) => config.name)) {
+    if (!isGroupConfigName(name) || !GROUP_CONFIGS[name].kept) continue;
+    notes.differing.push(`${name} (${listed(configs.map(({ groupId }) => groupId))}): ${GROUP_CONFIGS[name].doc}`);
+  }
+}
+
 function adoptAccess(kafka: KafkaMetadata, metadata: AdoptedMetadata, notes: Notes): void {
   const take = <Item>(items: Iterable<Item>, what: string, add: (item: Item) => string | null): number => {
     let count = 0;
@@ -168,8 +191,6 @@ function noteUnsupported(kafka: KafkaMetadata, { left }: Notes): void {
   const metrics = kafka.configured("clientMetrics");
   if (metrics.length > 0)
     left.push(`client metrics subscriptions (${listed(metrics)}): Chronik does not collect client metrics`);
-  const groups = kafka.configured("group");
-  if (groups.length > 0) left.push(`group configurations (${listed(groups)}): all groups use the node's settings`);
 }
 
 function named(configs: readonly (DroppedConfig & { readonly topic: string })[]): string {

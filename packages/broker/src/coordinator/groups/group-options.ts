@@ -22,6 +22,8 @@ export interface GroupOptions {
   /** `offsets.retention.check.interval.ms`. Kafka: 600,000. */
   readonly offsetsRetentionCheckIntervalMs: number;
   readonly consumers: ConsumerGroupOptions;
+  /** Returns `consumers` with the group's own configurations, which can change at any time. Default: no overrides. */
+  readonly consumersOf?: (groupId: string) => ConsumerGroupOptions;
 }
 
 /**

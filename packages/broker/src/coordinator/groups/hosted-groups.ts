@@ -151,7 +151,7 @@ export class HostedGroups {
       ? new ConsumerGroup({
           groupId,
           stored: stored?.consumer ?? null,
-          options: options.consumers,
+          options: options.consumersOf?.(groupId) ?? options.consumers,
           ports: this.#consumerPorts(groupId),
         })
       : new Group({ groupId, stored: stored?.metadata ?? null, options, ports: this.#groupPorts(groupId) });

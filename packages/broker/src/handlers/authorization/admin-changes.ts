@@ -115,9 +115,10 @@ function describeConfigs(
   return resources
     .filter((resource) => changed.has(idOf(resource)))
     .map(({ resourceType, resourceName, configs }) => {
-      const isTopic = resourceType === CONFIG_RESOURCE.topic;
-      const settings = configs.map(({ name, value }) => (isTopic ? `${name}=${value ?? ""}` : name)).join(" ");
-      return `${isTopic ? "topic" : "node"} ${resourceName || "(default)"}: ${settings}`;
+      const isNode = resourceType === CONFIG_RESOURCE.broker;
+      const settings = configs.map(({ name, value }) => (isNode ? name : `${name}=${value ?? ""}`)).join(" ");
+      const kind = resourceType === CONFIG_RESOURCE.group ? "group" : "topic";
+      return `${isNode ? "node" : kind} ${resourceName || "(default)"}: ${settings}`;
     });
 }
 

@@ -173,6 +173,14 @@ const configureNodes: fc.Arbitrary<Draw> = fc
   }));
 
 const others: fc.Arbitrary<Draw> = fc.oneof(
+  fc
+    .record({ groupId: fc.constantFrom("a", "b"), operation: fc.constantFrom("set" as const, "delete" as const) })
+    .map(({ groupId, operation }) => () => ({
+      kind: "alterGroupConfigs" as const,
+      groupId,
+      replace: false,
+      changes: [{ name: "name", operation, value: "1" }],
+    })),
   topicId.map((topicId) => () => ({ kind: "deleteTopic" as const, topicId })),
   fc
     .record({ partitions: failed, unclean: fc.constant(true as const) }, { requiredKeys: ["partitions"] })

@@ -103,8 +103,11 @@ export namespace chronik {
                 /** Proposal alterAccess. */
                 alterAccess?: (chronik.metadata.v1.AlterAccess.$Properties|null);
 
+                /** Proposal alterGroupConfigs. */
+                alterGroupConfigs?: (chronik.metadata.v1.AlterGroupConfigs.$Properties|null);
+
                 /** Proposal command. */
-                command?: ("registerNode"|"fenceNode"|"unfenceNode"|"createTopic"|"deleteTopic"|"changeIsr"|"allocateProducerIds"|"failReplicas"|"createPartitions"|"electLeaders"|"alterTopicConfigs"|"alterReassignments"|"seatNode"|"unregisterNode"|"setFeatureLevel"|"offerReplicas"|"changeIsrs"|"setDiskFull"|"alterNodeConfigs"|"alterAccess");
+                command?: ("registerNode"|"fenceNode"|"unfenceNode"|"createTopic"|"deleteTopic"|"changeIsr"|"allocateProducerIds"|"failReplicas"|"createPartitions"|"electLeaders"|"alterTopicConfigs"|"alterReassignments"|"seatNode"|"unregisterNode"|"setFeatureLevel"|"offerReplicas"|"changeIsrs"|"setDiskFull"|"alterNodeConfigs"|"alterAccess"|"alterGroupConfigs");
 
                 /**
                  * Encodes the specified Proposal message. Does not implicitly {@link chronik.metadata.v1.Proposal.verify|verify} messages.
@@ -205,8 +208,11 @@ export namespace chronik {
                     /** Proposal alterAccess */
                     alterAccess?: (chronik.metadata.v1.AlterAccess.$Properties|null);
 
+                    /** Proposal alterGroupConfigs */
+                    alterGroupConfigs?: (chronik.metadata.v1.AlterGroupConfigs.$Properties|null);
+
                     /** Proposal command */
-                    command?: ("registerNode"|"fenceNode"|"unfenceNode"|"createTopic"|"deleteTopic"|"changeIsr"|"allocateProducerIds"|"failReplicas"|"createPartitions"|"electLeaders"|"alterTopicConfigs"|"alterReassignments"|"seatNode"|"unregisterNode"|"setFeatureLevel"|"offerReplicas"|"changeIsrs"|"setDiskFull"|"alterNodeConfigs"|"alterAccess");
+                    command?: ("registerNode"|"fenceNode"|"unfenceNode"|"createTopic"|"deleteTopic"|"changeIsr"|"allocateProducerIds"|"failReplicas"|"createPartitions"|"electLeaders"|"alterTopicConfigs"|"alterReassignments"|"seatNode"|"unregisterNode"|"setFeatureLevel"|"offerReplicas"|"changeIsrs"|"setDiskFull"|"alterNodeConfigs"|"alterAccess"|"alterGroupConfigs");
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -239,9 +245,10 @@ export namespace chronik {
                   setDiskFull?: chronik.metadata.v1.SetDiskFull.$Shape|null;
                   alterNodeConfigs?: chronik.metadata.v1.AlterNodeConfigs.$Shape|null;
                   alterAccess?: chronik.metadata.v1.AlterAccess.$Shape|null;
+                  alterGroupConfigs?: chronik.metadata.v1.AlterGroupConfigs.$Shape|null;
                   $unknowns?: Uint8Array[];
                 } & (
-                  ({ command?: undefined; registerNode?: null; fenceNode?: null; unfenceNode?: null; createTopic?: null; deleteTopic?: null; changeIsr?: null; allocateProducerIds?: null; failReplicas?: null; createPartitions?: null; electLeaders?: null; alterTopicConfigs?: null; alterReassignments?: null; seatNode?: null; unregisterNode?: null; setFeatureLevel?: null; offerReplicas?: null; changeIsrs?: null; setDiskFull?: null; alterNodeConfigs?: null; alterAccess?: null }|{ command?: "registerNode"; registerNode: chronik.metadata.v1.RegisterNode.$Shape; fenceNode?: null; unfenceNode?: null; createTopic?: null; deleteTopic?: null; changeIsr?: null; allocateProducerIds?: null; failReplicas?: null; createPartitions?: null; electLeaders?: null; alterTopicConfigs?: null; alterReassignments?: null; seatNode?: null; unregisterNode?: null; setFeatureLevel?: null; offerReplicas?: null; changeIsrs?: null; setDiskFull?: null; alterNodeConfigs?: null; alterAccess?: null }|{ command?: "fenceNode"; registerNode?: null; fenceNode: chronik.metadata.v1.FenceNode.$Shape; unfenceNode?: null; createTopic?: null; deleteTopic?: null; changeIsr?: null; allocateProducerIds?: null; failReplicas?: null; createPartitions?: null; electLeaders?: null; alterTopicConfigs?: null; alterReassignments?: null; seatNode?: null; unregisterNode?: null; setFeatureLevel?: null; offerReplicas?: null; changeIsrs?: null; setDiskFull?: null; alterNodeConfigs?: null; alterAccess?: null }|{ command?: "unfenceNode"; registerNode?: null; fenceNode?: null; unfenceNode: chronik.metadata.v1.UnfenceNode.$Shape; createTopic?: null; deleteTopic?: null; changeIsr?: null; allocateProducerIds?: null; failReplicas?: null; createPartitions?: null; electLeaders?: null; alterTopicConfigs?: null; alterReassignments?: null; seatNode?: null; unregisterNode?: null; setFeatureLevel?: null; offerReplicas?: null; changeIsrs?: null; setDiskFull?: null; alterNodeConfigs?: null; alterAccess?: null }|{ command?: "createTopic"; registerNode?: null; fenceNode?: null; unfenceNode?: null; createTopic: chronik.metadata.v1.CreateTopic.$Shape; deleteTopic?: null; changeIsr?: null; allocateProducerIds?: null; failReplicas?: null; createPartitions?: null; electLeaders?: null; alterTopicConfigs?: null; alterReassignments?: null; seatNode?: null; unregisterNode?: null; setFeatureLevel?: null; offerReplicas?: null; changeIsrs?: null; setDiskFull?: null; alterNodeConfigs?: null; alterAccess?: null }|{ command?: "deleteTopic"; registerNode?: null; fenceNode?: null; unfenceNode?: null; createTopic?: null; deleteTopic: chronik.metadata.v1.DeleteTopic.$Shape; changeIsr?: null; allocateProducerIds?: null; failReplicas?: null; createPartitions?: null; electLeaders?: null; alterTopicConfigs?: null; alterReassignments?: null; seatNode?: null; unregisterNode?: null; setFeatureLevel?: null; offerReplicas?: null; changeIsrs?: null; setDiskFull?: null; alterNodeConfigs?: null; alterAccess?: null }|{ command?: "changeIsr"; registerNode?: null; fenceNode?: null; unfenceNode?: null; createTopic?: null; deleteTopic?: null; changeIsr: chronik.metadata.v1.ChangeIsr.$Shape; allocateProducerIds?: null; failReplicas?: null; createPartitions?: null; electLeaders?: null; alterTopicConfigs?: null; alterReassignments?: null; seatNode?: null; unregisterNode?: null; setFeatureLevel?: null; offerReplicas?: null; changeIsrs?: null; setDiskFull?: null; alterNodeConfigs?: null; alterAccess?: null }|{ command?: "allocateProducerIds"; registerNode?: null; fenceNode?: null; unfenceNode?: null; createTopic?: null; deleteTopic?: null; changeIsr?: null; allocateProducerIds: chronik.metadata.v1.AllocateProducerIds.$Shape; failReplicas?: null; createPartitions?: null; electLeaders?: null; alterTopicConfigs?: null; alterReassignments?: null; seatNode?: null; unregisterNode?: null; setFeatureLevel?: null; offerReplicas?: null; changeIsrs?: null; setDiskFull?: null; alterNodeConfigs?: null; alterAccess?: null }|{ command?: "failReplicas"; registerNode?: null; fenceNode?: null; unfenceNode?: null; createTopic?: null; deleteTopic?: null; changeIsr?: null; allocateProducerIds?: null; failReplicas: chronik.metadata.v1.FailReplicas.$Shape; createPartitions?: null; electLeaders?: null; alterTopicConfigs?: null; alterReassignments?: null; seatNode?: null; unregisterNode?: null; setFeatureLevel?: null; offerReplicas?: null; changeIsrs?: null; setDiskFull?: null; alterNodeConfigs?: null; alterAccess?: null }|{ command?: "createPartitions"; registerNode?: null; fenceNode?: null; unfenceNode?: null; createTopic?: null; deleteTopic?: null; changeIsr?: null; allocateProducerIds?: null; failReplicas?: null; createPartitions: chronik.metadata.v1.CreatePartitions.$Shape; electLeaders?: null; alterTopicConfigs?: null; alterReassignments?: null; seatNode?: null; unregisterNode?: null; setFeatureLevel?: null; offerReplicas?: null; changeIsrs?: null; setDiskFull?: null; alterNodeConfigs?: null; alterAccess?: null }|{ command?: "electLeaders"; registerNode?: null; fenceNode?: null; unfenceNode?: null; createTopic?: null; deleteTopic?: null; changeIsr?: null; allocateProducerIds?: null; failReplicas?: null; createPartitions?: null; electLeaders: chronik.metadata.v1.ElectLeaders.$Shape; alterTopicConfigs?: null; alterReassignments?: null; seatNode?: null; unregisterNode?: null; setFeatureLevel?: null; offerReplicas?: null; changeIsrs?: null; setDiskFull?: null; alterNodeConfigs?: null; alterAccess?: null }|{ command?: "alterTopicConfigs"; registerNode?: null; fenceNode?: null; unfenceNode?: null; createTopic?: null; deleteTopic?: null; changeIsr?: null; allocateProducerIds?: null; failReplicas?: null; createPartitions?: null; electLeaders?: null; alterTopicConfigs: chronik.metadata.v1.AlterTopicConfigs.$Shape; alterReassignments?: null; seatNode?: null; unregisterNode?: null; setFeatureLevel?: null; offerReplicas?: null; changeIsrs?: null; setDiskFull?: null; alterNodeConfigs?: null; alterAccess?: null }|{ command?: "alterReassignments"; registerNode?: null; fenceNode?: null; unfenceNode?: null; createTopic?: null; deleteTopic?: null; changeIsr?: null; allocateProducerIds?: null; failReplicas?: null; createPartitions?: null; electLeaders?: null; alterTopicConfigs?: null; alterReassignments: chronik.metadata.v1.AlterReassignments.$Shape; seatNode?: null; unregisterNode?: null; setFeatureLevel?: null; offerReplicas?: null; changeIsrs?: null; setDiskFull?: null; alterNodeConfigs?: null; alterAccess?: null }|{ command?: "seatNode"; registerNode?: null; fenceNode?: null; unfenceNode?: null; createTopic?: null; deleteTopic?: null; changeIsr?: null; allocateProducerIds?: null; failReplicas?: null; createPartitions?: null; electLeaders?: null; alterTopicConfigs?: null; alterReassignments?: null; seatNode: chronik.metadata.v1.SeatNode.$Shape; unregisterNode?: null; setFeatureLevel?: null; offerReplicas?: null; changeIsrs?: null; setDiskFull?: null; alterNodeConfigs?: null; alterAccess?: null }|{ command?: "unregisterNode"; registerNode?: null; fenceNode?: null; unfenceNode?: null; createTopic?: null; deleteTopic?: null; changeIsr?: null; allocateProducerIds?: null; failReplicas?: null; createPartitions?: null; electLeaders?: null; alterTopicConfigs?: null; alterReassignments?: null; seatNode?: null; unregisterNode: chronik.metadata.v1.UnregisterNode.$Shape; setFeatureLevel?: null; offerReplicas?: null; changeIsrs?: null; setDiskFull?: null; alterNodeConfigs?: null; alterAccess?: null }|{ command?: "setFeatureLevel"; registerNode?: null; fenceNode?: null; unfenceNode?: null; createTopic?: null; deleteTopic?: null; changeIsr?: null; allocateProducerIds?: null; failReplicas?: null; createPartitions?: null; electLeaders?: null; alterTopicConfigs?: null; alterReassignments?: null; seatNode?: null; unregisterNode?: null; setFeatureLevel: chronik.metadata.v1.SetFeatureLevel.$Shape; offerReplicas?: null; changeIsrs?: null; setDiskFull?: null; alterNodeConfigs?: null; alterAccess?: null }|{ command?: "offerReplicas"; registerNode?: null; fenceNode?: null; unfenceNode?: null; createTopic?: null; deleteTopic?: null; changeIsr?: null; allocateProducerIds?: null; failReplicas?: null; createPartitions?: null; electLeaders?: null; alterTopicConfigs?: null; alterReassignments?: null; seatNode?: null; unregisterNode?: null; setFeatureLevel?: null; offerReplicas: chronik.metadata.v1.OfferReplicas.$Shape; changeIsrs?: null; setDiskFull?: null; alterNodeConfigs?: null; alterAccess?: null }|{ command?: "changeIsrs"; registerNode?: null; fenceNode?: null; unfenceNode?: null; createTopic?: null; deleteTopic?: null; changeIsr?: null; allocateProducerIds?: null; failReplicas?: null; createPartitions?: null; electLeaders?: null; alterTopicConfigs?: null; alterReassignments?: null; seatNode?: null; unregisterNode?: null; setFeatureLevel?: null; offerReplicas?: null; changeIsrs: chronik.metadata.v1.ChangeIsrs.$Shape; setDiskFull?: null; alterNodeConfigs?: null; alterAccess?: null }|{ command?: "setDiskFull"; registerNode?: null; fenceNode?: null; unfenceNode?: null; createTopic?: null; deleteTopic?: null; changeIsr?: null; allocateProducerIds?: null; failReplicas?: null; createPartitions?: null; electLeaders?: null; alterTopicConfigs?: null; alterReassignments?: null; seatNode?: null; unregisterNode?: null; setFeatureLevel?: null; offerReplicas?: null; changeIsrs?: null; setDiskFull: chronik.metadata.v1.SetDiskFull.$Shape; alterNodeConfigs?: null; alterAccess?: null }|{ command?: "alterNodeConfigs"; registerNode?: null; fenceNode?: null; unfenceNode?: null; createTopic?: null; deleteTopic?: null; changeIsr?: null; allocateProducerIds?: null; failReplicas?: null; createPartitions?: null; electLeaders?: null; alterTopicConfigs?: null; alterReassignments?: null; seatNode?: null; unregisterNode?: null; setFeatureLevel?: null; offerReplicas?: null; changeIsrs?: null; setDiskFull?: null; alterNodeConfigs: chronik.metadata.v1.AlterNodeConfigs.$Shape; alterAccess?: null }|{ command?: "alterAccess"; registerNode?: null; fenceNode?: null; unfenceNode?: null; createTopic?: null; deleteTopic?: null; changeIsr?: null; allocateProducerIds?: null; failReplicas?: null; createPartitions?: null; electLeaders?: null; alterTopicConfigs?: null; alterReassignments?: null; seatNode?: null; unregisterNode?: null; setFeatureLevel?: null; offerReplicas?: null; changeIsrs?: null; setDiskFull?: null; alterNodeConfigs?: null; alterAccess: chronik.metadata.v1.AlterAccess.$Shape })
+                  ({ command?: undefined; registerNode?: null; fenceNode?: null; unfenceNode?: null; createTopic?: null; deleteTopic?: null; changeIsr?: null; allocateProducerIds?: null; failReplicas?: null; createPartitions?: null; electLeaders?: null; alterTopicConfigs?: null; alterReassignments?: null; seatNode?: null; unregisterNode?: null; setFeatureLevel?: null; offerReplicas?: null; changeIsrs?: null; setDiskFull?: null; alterNodeConfigs?: null; alterAccess?: null; alterGroupConfigs?: null }|{ command?: "registerNode"; registerNode: chronik.metadata.v1.RegisterNode.$Shape; fenceNode?: null; unfenceNode?: null; createTopic?: null; deleteTopic?: null; changeIsr?: null; allocateProducerIds?: null; failReplicas?: null; createPartitions?: null; electLeaders?: null; alterTopicConfigs?: null; alterReassignments?: null; seatNode?: null; unregisterNode?: null; setFeatureLevel?: null; offerReplicas?: null; changeIsrs?: null; setDiskFull?: null; alterNodeConfigs?: null; alterAccess?: null; alterGroupConfigs?: null }|{ command?: "fenceNode"; registerNode?: null; fenceNode: chronik.metadata.v1.FenceNode.$Shape; unfenceNode?: null; createTopic?: null; deleteTopic?: null; changeIsr?: null; allocateProducerIds?: null; failReplicas?: null; createPartitions?: null; electLeaders?: null; alterTopicConfigs?: null; alterReassignments?: null; seatNode?: null; unregisterNode?: null; setFeatureLevel?: null; offerReplicas?: null; changeIsrs?: null; setDiskFull?: null; alterNodeConfigs?: null; alterAccess?: null; alterGroupConfigs?: null }|{ command?: "unfenceNode"; registerNode?: null; fenceNode?: null; unfenceNode: chronik.metadata.v1.UnfenceNode.$Shape; createTopic?: null; deleteTopic?: null; changeIsr?: null; allocateProducerIds?: null; failReplicas?: null; createPartitions?: null; electLeaders?: null; alterTopicConfigs?: null; alterReassignments?: null; seatNode?: null; unregisterNode?: null; setFeatureLevel?: null; offerReplicas?: null; changeIsrs?: null; setDiskFull?: null; alterNodeConfigs?: null; alterAccess?: null; alterGroupConfigs?: null }|{ command?: "createTopic"; registerNode?: null; fenceNode?: null; unfenceNode?: null; createTopic: chronik.metadata.v1.CreateTopic.$Shape; deleteTopic?: null; changeIsr?: null; allocateProducerIds?: null; failReplicas?: null; createPartitions?: null; electLeaders?: null; alterTopicConfigs?: null; alterReassignments?: null; seatNode?: null; unregisterNode?: null; setFeatureLevel?: null; offerReplicas?: null; changeIsrs?: null; setDiskFull?: null; alterNodeConfigs?: null; alterAccess?: null; alterGroupConfigs?: null }|{ command?: "deleteTopic"; registerNode?: null; fenceNode?: null; unfenceNode?: null; createTopic?: null; deleteTopic: chronik.metadata.v1.DeleteTopic.$Shape; changeIsr?: null; allocateProducerIds?: null; failReplicas?: null; createPartitions?: null; electLeaders?: null; alterTopicConfigs?: null; alterReassignments?: null; seatNode?: null; unregisterNode?: null; setFeatureLevel?: null; offerReplicas?: null; changeIsrs?: null; setDiskFull?: null; alterNodeConfigs?: null; alterAccess?: null; alterGroupConfigs?: null }|{ command?: "changeIsr"; registerNode?: null; fenceNode?: null; unfenceNode?: null; createTopic?: null; deleteTopic?: null; changeIsr: chronik.metadata.v1.ChangeIsr.$Shape; allocateProducerIds?: null; failReplicas?: null; createPartitions?: null; electLeaders?: null; alterTopicConfigs?: null; alterReassignments?: null; seatNode?: null; unregisterNode?: null; setFeatureLevel?: null; offerReplicas?: null; changeIsrs?: null; setDiskFull?: null; alterNodeConfigs?: null; alterAccess?: null; alterGroupConfigs?: null }|{ command?: "allocateProducerIds"; registerNode?: null; fenceNode?: null; unfenceNode?: null; createTopic?: null; deleteTopic?: null; changeIsr?: null; allocateProducerIds: chronik.metadata.v1.AllocateProducerIds.$Shape; failReplicas?: null; createPartitions?: null; electLeaders?: null; alterTopicConfigs?: null; alterReassignments?: null; seatNode?: null; unregisterNode?: null; setFeatureLevel?: null; offerReplicas?: null; changeIsrs?: null; setDiskFull?: null; alterNodeConfigs?: null; alterAccess?: null; alterGroupConfigs?: null }|{ command?: "failReplicas"; registerNode?: null; fenceNode?: null; unfenceNode?: null; createTopic?: null; deleteTopic?: null; changeIsr?: null; allocateProducerIds?: null; failReplicas: chronik.metadata.v1.FailReplicas.$Shape; createPartitions?: null; electLeaders?: null; alterTopicConfigs?: null; alterReassignments?: null; seatNode?: null; unregisterNode?: null; setFeatureLevel?: null; offerReplicas?: null; changeIsrs?: null; setDiskFull?: null; alterNodeConfigs?: null; alterAccess?: null; alterGroupConfigs?: null }|{ command?: "createPartitions"; registerNode?: null; fenceNode?: null; unfenceNode?: null; createTopic?: null; deleteTopic?: null; changeIsr?: null; allocateProducerIds?: null; failReplicas?: null; createPartitions: chronik.metadata.v1.CreatePartitions.$Shape; electLeaders?: null; alterTopicConfigs?: null; alterReassignments?: null; seatNode?: null; unregisterNode?: null; setFeatureLevel?: null; offerReplicas?: null; changeIsrs?: null; setDiskFull?: null; alterNodeConfigs?: null; alterAccess?: null; alterGroupConfigs?: null }|{ command?: "electLeaders"; registerNode?: null; fenceNode?: null; unfenceNode?: null; createTopic?: null; deleteTopic?: null; changeIsr?: null; allocateProducerIds?: null; failReplicas?: null; createPartitions?: null; electLeaders: chronik.metadata.v1.ElectLeaders.$Shape; alterTopicConfigs?: null; alterReassignments?: null; seatNode?: null; unregisterNode?: null; setFeatureLevel?: null; offerReplicas?: null; changeIsrs?: null; setDiskFull?: null; alterNodeConfigs?: null; alterAccess?: null; alterGroupConfigs?: null }|{ command?: "alterTopicConfigs"; registerNode?: null; fenceNode?: null; unfenceNode?: null; createTopic?: null; deleteTopic?: null; changeIsr?: null; allocateProducerIds?: null; failReplicas?: null; createPartitions?: null; electLeaders?: null; alterTopicConfigs: chronik.metadata.v1.AlterTopicConfigs.$Shape; alterReassignments?: null; seatNode?: null; unregisterNode?: null; setFeatureLevel?: null; offerReplicas?: null; changeIsrs?: null; setDiskFull?: null; alterNodeConfigs?: null; alterAccess?: null; alterGroupConfigs?: null }|{ command?: "alterReassignments"; registerNode?: null; fenceNode?: null; unfenceNode?: null; createTopic?: null; deleteTopic?: null; changeIsr?: null; allocateProducerIds?: null; failReplicas?: null; createPartitions?: null; electLeaders?: null; alterTopicConfigs?: null; alterReassignments: chronik.metadata.v1.AlterReassignments.$Shape; seatNode?: null; unregisterNode?: null; setFeatureLevel?: null; offerReplicas?: null; changeIsrs?: null; setDiskFull?: null; alterNodeConfigs?: null; alterAccess?: null; alterGroupConfigs?: null }|{ command?: "seatNode"; registerNode?: null; fenceNode?: null; unfenceNode?: null; createTopic?: null; deleteTopic?: null; changeIsr?: null; allocateProducerIds?: null; failReplicas?: null; createPartitions?: null; electLeaders?: null; alterTopicConfigs?: null; alterReassignments?: null; seatNode: chronik.metadata.v1.SeatNode.$Shape; unregisterNode?: null; setFeatureLevel?: null; offerReplicas?: null; changeIsrs?: null; setDiskFull?: null; alterNodeConfigs?: null; alterAccess?: null; alterGroupConfigs?: null }|{ command?: "unregisterNode"; registerNode?: null; fenceNode?: null; unfenceNode?: null; createTopic?: null; deleteTopic?: null; changeIsr?: null; allocateProducerIds?: null; failReplicas?: null; createPartitions?: null; electLeaders?: null; alterTopicConfigs?: null; alterReassignments?: null; seatNode?: null; unregisterNode: chronik.metadata.v1.UnregisterNode.$Shape; setFeatureLevel?: null; offerReplicas?: null; changeIsrs?: null; setDiskFull?: null; alterNodeConfigs?: null; alterAccess?: null; alterGroupConfigs?: null }|{ command?: "setFeatureLevel"; registerNode?: null; fenceNode?: null; unfenceNode?: null; createTopic?: null; deleteTopic?: null; changeIsr?: null; allocateProducerIds?: null; failReplicas?: null; createPartitions?: null; electLeaders?: null; alterTopicConfigs?: null; alterReassignments?: null; seatNode?: null; unregisterNode?: null; setFeatureLevel: chronik.metadata.v1.SetFeatureLevel.$Shape; offerReplicas?: null; changeIsrs?: null; setDiskFull?: null; alterNodeConfigs?: null; alterAccess?: null; alterGroupConfigs?: null }|{ command?: "offerReplicas"; registerNode?: null; fenceNode?: null; unfenceNode?: null; createTopic?: null; deleteTopic?: null; changeIsr?: null; allocateProducerIds?: null; failReplicas?: null; createPartitions?: null; electLeaders?: null; alterTopicConfigs?: null; alterReassignments?: null; seatNode?: null; unregisterNode?: null; setFeatureLevel?: null; offerReplicas: chronik.metadata.v1.OfferReplicas.$Shape; changeIsrs?: null; setDiskFull?: null; alterNodeConfigs?: null; alterAccess?: null; alterGroupConfigs?: null }|{ command?: "changeIsrs"; registerNode?: null; fenceNode?: null; unfenceNode?: null; createTopic?: null; deleteTopic?: null; changeIsr?: null; allocateProducerIds?: null; failReplicas?: null; createPartitions?: null; electLeaders?: null; alterTopicConfigs?: null; alterReassignments?: null; seatNode?: null; unregisterNode?: null; setFeatureLevel?: null; offerReplicas?: null; changeIsrs: chronik.metadata.v1.ChangeIsrs.$Shape; setDiskFull?: null; alterNodeConfigs?: null; alterAccess?: null; alterGroupConfigs?: null }|{ command?: "setDiskFull"; registerNode?: null; fenceNode?: null; unfenceNode?: null; createTopic?: null; deleteTopic?: null; changeIsr?: null; allocateProducerIds?: null; failReplicas?: null; createPartitions?: null; electLeaders?: null; alterTopicConfigs?: null; alterReassignments?: null; seatNode?: null; unregisterNode?: null; setFeatureLevel?: null; offerReplicas?: null; changeIsrs?: null; setDiskFull: chronik.metadata.v1.SetDiskFull.$Shape; alterNodeConfigs?: null; alterAccess?: null; alterGroupConfigs?: null }|{ command?: "alterNodeConfigs"; registerNode?: null; fenceNode?: null; unfenceNode?: null; createTopic?: null; deleteTopic?: null; changeIsr?: null; allocateProducerIds?: null; failReplicas?: null; createPartitions?: null; electLeaders?: null; alterTopicConfigs?: null; alterReassignments?: null; seatNode?: null; unregisterNode?: null; setFeatureLevel?: null; offerReplicas?: null; changeIsrs?: null; setDiskFull?: null; alterNodeConfigs: chronik.metadata.v1.AlterNodeConfigs.$Shape; alterAccess?: null; alterGroupConfigs?: null }|{ command?: "alterAccess"; registerNode?: null; fenceNode?: null; unfenceNode?: null; createTopic?: null; deleteTopic?: null; changeIsr?: null; allocateProducerIds?: null; failReplicas?: null; createPartitions?: null; electLeaders?: null; alterTopicConfigs?: null; alterReassignments?: null; seatNode?: null; unregisterNode?: null; setFeatureLevel?: null; offerReplicas?: null; changeIsrs?: null; setDiskFull?: null; alterNodeConfigs?: null; alterAccess: chronik.metadata.v1.AlterAccess.$Shape; alterGroupConfigs?: null }|{ command?: "alterGroupConfigs"; registerNode?: null; fenceNode?: null; unfenceNode?: null; createTopic?: null; deleteTopic?: null; changeIsr?: null; allocateProducerIds?: null; failReplicas?: null; createPartitions?: null; electLeaders?: null; alterTopicConfigs?: null; alterReassignments?: null; seatNode?: null; unregisterNode?: null; setFeatureLevel?: null; offerReplicas?: null; changeIsrs?: null; setDiskFull?: null; alterNodeConfigs?: null; alterAccess?: null; alterGroupConfigs: chronik.metadata.v1.AlterGroupConfigs.$Shape })
                 );
             }
 
@@ -1893,6 +1900,75 @@ export namespace chronik {
             }
 
             /**
+             * Properties of an AlterGroupConfigs.
+             * @deprecated Use chronik.metadata.v1.AlterGroupConfigs.$Properties instead.
+             */
+            interface IAlterGroupConfigs extends chronik.metadata.v1.AlterGroupConfigs.$Properties {
+            }
+
+            /** Represents an AlterGroupConfigs. */
+            class AlterGroupConfigs {
+
+                /**
+                 * Constructs a new AlterGroupConfigs.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: chronik.metadata.v1.AlterGroupConfigs.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** AlterGroupConfigs groupId. */
+                groupId: string;
+
+                /** AlterGroupConfigs replace. */
+                replace: boolean;
+
+                /** AlterGroupConfigs changes. */
+                changes: chronik.metadata.v1.ConfigChange.$Properties[];
+
+                /**
+                 * Encodes the specified AlterGroupConfigs message. Does not implicitly {@link chronik.metadata.v1.AlterGroupConfigs.verify|verify} messages.
+                 * @param message AlterGroupConfigs message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: chronik.metadata.v1.AlterGroupConfigs.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an AlterGroupConfigs message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {chronik.metadata.v1.AlterGroupConfigs & chronik.metadata.v1.AlterGroupConfigs.$Shape} AlterGroupConfigs
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): chronik.metadata.v1.AlterGroupConfigs & chronik.metadata.v1.AlterGroupConfigs.$Shape;
+            }
+
+            namespace AlterGroupConfigs {
+
+                /** Properties of an AlterGroupConfigs. */
+                interface $Properties {
+
+                    /** AlterGroupConfigs groupId */
+                    groupId?: (string|null);
+
+                    /** AlterGroupConfigs replace */
+                    replace?: (boolean|null);
+
+                    /** AlterGroupConfigs changes */
+                    changes?: (chronik.metadata.v1.ConfigChange.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an AlterGroupConfigs. */
+                type $Shape = chronik.metadata.v1.AlterGroupConfigs.$Properties;
+            }
+
+            /**
              * Properties of an IsrMember.
              * @deprecated Use chronik.metadata.v1.IsrMember.$Properties instead.
              */
@@ -2545,6 +2621,9 @@ export namespace chronik {
                 /** Snapshot access. */
                 access: chronik.metadata.v1.AccessEntry.$Properties[];
 
+                /** Snapshot groupConfigs. */
+                groupConfigs: chronik.metadata.v1.GroupConfigs.$Properties[];
+
                 /**
                  * Encodes the specified Snapshot message. Does not implicitly {@link chronik.metadata.v1.Snapshot.verify|verify} messages.
                  * @param message Snapshot message or plain object to encode
@@ -2602,12 +2681,78 @@ export namespace chronik {
                     /** Snapshot access */
                     access?: (chronik.metadata.v1.AccessEntry.$Properties[]|null);
 
+                    /** Snapshot groupConfigs */
+                    groupConfigs?: (chronik.metadata.v1.GroupConfigs.$Properties[]|null);
+
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
                 }
 
                 /** Shape of a Snapshot. */
                 type $Shape = chronik.metadata.v1.Snapshot.$Properties;
+            }
+
+            /**
+             * Properties of a GroupConfigs.
+             * @deprecated Use chronik.metadata.v1.GroupConfigs.$Properties instead.
+             */
+            interface IGroupConfigs extends chronik.metadata.v1.GroupConfigs.$Properties {
+            }
+
+            /** Represents a GroupConfigs. */
+            class GroupConfigs {
+
+                /**
+                 * Constructs a new GroupConfigs.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: chronik.metadata.v1.GroupConfigs.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** GroupConfigs groupId. */
+                groupId: string;
+
+                /** GroupConfigs configs. */
+                configs: chronik.metadata.v1.Config.$Properties[];
+
+                /**
+                 * Encodes the specified GroupConfigs message. Does not implicitly {@link chronik.metadata.v1.GroupConfigs.verify|verify} messages.
+                 * @param message GroupConfigs message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: chronik.metadata.v1.GroupConfigs.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a GroupConfigs message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {chronik.metadata.v1.GroupConfigs & chronik.metadata.v1.GroupConfigs.$Shape} GroupConfigs
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): chronik.metadata.v1.GroupConfigs & chronik.metadata.v1.GroupConfigs.$Shape;
+            }
+
+            namespace GroupConfigs {
+
+                /** Properties of a GroupConfigs. */
+                interface $Properties {
+
+                    /** GroupConfigs groupId */
+                    groupId?: (string|null);
+
+                    /** GroupConfigs configs */
+                    configs?: (chronik.metadata.v1.Config.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a GroupConfigs. */
+                type $Shape = chronik.metadata.v1.GroupConfigs.$Properties;
             }
 
             /**

@@ -52,11 +52,12 @@ export const chronik = $root.chronik = (() => {
                 Proposal.prototype.setDiskFull = null;
                 Proposal.prototype.alterNodeConfigs = null;
                 Proposal.prototype.alterAccess = null;
+                Proposal.prototype.alterGroupConfigs = null;
 
                 let $oneOfFields;
 
                 $Object.defineProperty(Proposal.prototype, "command", {
-                    get: $util.oneOfGetter($oneOfFields = ["registerNode", "fenceNode", "unfenceNode", "createTopic", "deleteTopic", "changeIsr", "allocateProducerIds", "failReplicas", "createPartitions", "electLeaders", "alterTopicConfigs", "alterReassignments", "seatNode", "unregisterNode", "setFeatureLevel", "offerReplicas", "changeIsrs", "setDiskFull", "alterNodeConfigs", "alterAccess"]),
+                    get: $util.oneOfGetter($oneOfFields = ["registerNode", "fenceNode", "unfenceNode", "createTopic", "deleteTopic", "changeIsr", "allocateProducerIds", "failReplicas", "createPartitions", "electLeaders", "alterTopicConfigs", "alterReassignments", "seatNode", "unregisterNode", "setFeatureLevel", "offerReplicas", "changeIsrs", "setDiskFull", "alterNodeConfigs", "alterAccess", "alterGroupConfigs"]),
                     set: $util.oneOfSetter($oneOfFields)
                 });
 
@@ -117,6 +118,8 @@ export const chronik = $root.chronik = (() => {
                         $root.chronik.metadata.v1.AlterNodeConfigs.encode(message.alterNodeConfigs, writer.uint32(322).fork(), _depth + 1).ldelim();
                     if (message.alterAccess != null && $Object.hasOwnProperty.call(message, "alterAccess"))
                         $root.chronik.metadata.v1.AlterAccess.encode(message.alterAccess, writer.uint32(330).fork(), _depth + 1).ldelim();
+                    if (message.alterGroupConfigs != null && $Object.hasOwnProperty.call(message, "alterGroupConfigs"))
+                        $root.chronik.metadata.v1.AlterGroupConfigs.encode(message.alterGroupConfigs, writer.uint32(338).fork(), _depth + 1).ldelim();
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -333,6 +336,13 @@ export const chronik = $root.chronik = (() => {
                                     break;
                                 message.alterAccess = $root.chronik.metadata.v1.AlterAccess.decode(reader, reader.size(), $undefined, _depth + 1, message.alterAccess);
                                 message.command = "alterAccess";
+                                continue;
+                            }
+                        case 42: {
+                                if (wireType !== 2)
+                                    break;
+                                message.alterGroupConfigs = $root.chronik.metadata.v1.AlterGroupConfigs.decode(reader, reader.size(), $undefined, _depth + 1, message.alterGroupConfigs);
+                                message.command = "alterGroupConfigs";
                                 continue;
                             }
                         }
@@ -2950,6 +2960,113 @@ export const chronik = $root.chronik = (() => {
                 return AlterNodeConfigs;
             })();
 
+            v1.AlterGroupConfigs = (function() {
+
+                const AlterGroupConfigs = function (properties) {
+                    this.changes = [];
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                AlterGroupConfigs.prototype.groupId = "";
+                AlterGroupConfigs.prototype.replace = false;
+                AlterGroupConfigs.prototype.changes = $util.emptyArray;
+
+                AlterGroupConfigs.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.groupId != null && $Object.hasOwnProperty.call(message, "groupId") && message.groupId !== "")
+                        writer.uint32(10).string(message.groupId);
+                    if (message.replace != null && $Object.hasOwnProperty.call(message, "replace") && message.replace !== false)
+                        writer.uint32(16).bool(message.replace);
+                    if (message.changes != null && message.changes.length)
+                        for (let i = 0; i < message.changes.length; ++i)
+                            $root.chronik.metadata.v1.ConfigChange.encode(message.changes[i], writer.uint32(26).fork(), _depth + 1).ldelim();
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                AlterGroupConfigs.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.chronik.metadata.v1.AlterGroupConfigs();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.groupId = value;
+                                else
+                                    delete message.groupId;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.bool())
+                                    message.replace = value;
+                                else
+                                    delete message.replace;
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 2)
+                                    break;
+                                if (!(message.changes && message.changes.length))
+                                    message.changes = [];
+                                message.changes.push($root.chronik.metadata.v1.ConfigChange.decode(reader, reader.size(), $undefined, _depth + 1));
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return AlterGroupConfigs;
+            })();
+
             v1.IsrMember = (function() {
 
                 const IsrMember = function (properties) {
@@ -3865,6 +3982,7 @@ export const chronik = $root.chronik = (() => {
                     this.seats = [];
                     this.nodeConfigs = [];
                     this.access = [];
+                    this.groupConfigs = [];
                     if (properties)
                         for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
                             if (properties[keys[i]] != null && keys[i] !== "__proto__")
@@ -3882,6 +4000,7 @@ export const chronik = $root.chronik = (() => {
                 Snapshot.prototype.birth = "";
                 Snapshot.prototype.nodeConfigs = $util.emptyArray;
                 Snapshot.prototype.access = $util.emptyArray;
+                Snapshot.prototype.groupConfigs = $util.emptyArray;
 
                 Snapshot.encode = function (message, writer, _depth) {
                     if (!writer)
@@ -3918,6 +4037,9 @@ export const chronik = $root.chronik = (() => {
                     if (message.access != null && message.access.length)
                         for (let i = 0; i < message.access.length; ++i)
                             $root.chronik.metadata.v1.AccessEntry.encode(message.access[i], writer.uint32(138).fork(), _depth + 1).ldelim();
+                    if (message.groupConfigs != null && message.groupConfigs.length)
+                        for (let i = 0; i < message.groupConfigs.length; ++i)
+                            $root.chronik.metadata.v1.GroupConfigs.encode(message.groupConfigs[i], writer.uint32(146).fork(), _depth + 1).ldelim();
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -4044,6 +4166,14 @@ export const chronik = $root.chronik = (() => {
                                 message.access.push($root.chronik.metadata.v1.AccessEntry.decode(reader, reader.size(), $undefined, _depth + 1));
                                 continue;
                             }
+                        case 18: {
+                                if (wireType !== 2)
+                                    break;
+                                if (!(message.groupConfigs && message.groupConfigs.length))
+                                    message.groupConfigs = [];
+                                message.groupConfigs.push($root.chronik.metadata.v1.GroupConfigs.decode(reader, reader.size(), $undefined, _depth + 1));
+                                continue;
+                            }
                         }
                         reader.skipType(wireType, _depth, tag);
                         if (!reader.discardUnknown) {
@@ -4062,6 +4192,101 @@ export const chronik = $root.chronik = (() => {
                 };
 
                 return Snapshot;
+            })();
+
+            v1.GroupConfigs = (function() {
+
+                const GroupConfigs = function (properties) {
+                    this.configs = [];
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                GroupConfigs.prototype.groupId = "";
+                GroupConfigs.prototype.configs = $util.emptyArray;
+
+                GroupConfigs.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.groupId != null && $Object.hasOwnProperty.call(message, "groupId") && message.groupId !== "")
+                        writer.uint32(10).string(message.groupId);
+                    if (message.configs != null && message.configs.length)
+                        for (let i = 0; i < message.configs.length; ++i)
+                            $root.chronik.metadata.v1.Config.encode(message.configs[i], writer.uint32(18).fork(), _depth + 1).ldelim();
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                GroupConfigs.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.chronik.metadata.v1.GroupConfigs();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.groupId = value;
+                                else
+                                    delete message.groupId;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 2)
+                                    break;
+                                if (!(message.configs && message.configs.length))
+                                    message.configs = [];
+                                message.configs.push($root.chronik.metadata.v1.Config.decode(reader, reader.size(), $undefined, _depth + 1));
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return GroupConfigs;
             })();
 
             v1.NodeConfigs = (function() {

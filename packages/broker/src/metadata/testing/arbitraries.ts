@@ -35,6 +35,12 @@ const registration = {
   failed,
 };
 
+const changesWithDefaults = fc.array(
+  fc.record(
+    { name: text, operation: fc.constantFrom(...CONFIG_OPERATIONS), value: text, listDefault: text },
+    { requiredKeys: ["name", "operation", "value"] },
+  ),
+);
 const isrRequest = fc.record({
   topicId,
   partition: uint32,
@@ -153,12 +159,15 @@ const commands: { readonly [Kind in CommandKind]: Variants<CommandOf<Kind>> } = 
       kind: fc.constant("alterNodeConfigs" as const),
       nodeId: fc.oneof(fc.constant(ALL_NODES), uint32),
       replace: fc.boolean(),
-      changes: fc.array(
-        fc.record(
-          { name: text, operation: fc.constantFrom(...CONFIG_OPERATIONS), value: text, listDefault: text },
-          { requiredKeys: ["name", "operation", "value"] },
-        ),
-      ),
+      changes: changesWithDefaults,
+    }),
+  ],
+  alterGroupConfigs: [
+    fc.record({
+      kind: fc.constant("alterGroupConfigs" as const),
+      groupId: text,
+      replace: fc.boolean(),
+      changes: changesWithDefaults,
     }),
   ],
   changeIsr: [isrRequest.map((request) => ({ kind: "changeIsr" as const, ...request }))],

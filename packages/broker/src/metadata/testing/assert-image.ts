@@ -49,6 +49,10 @@ export function assertImage(image: MetadataImage): void {
     const isAgreed = nodeId === ALL_NODES || !AGREED_CONFIGS.some((name) => configs.has(name));
     check(isAgreed, `node ${nodeId} has no election settings of its own`);
   }
+  for (const [groupId, group] of image.groupConfigs) {
+    check(group.groupId === groupId, `the configurations of group ${groupId} under its own id`);
+    check(group.configs.size > 0, `the configurations of group ${groupId} are not empty`);
+  }
   for (const [topicId, topic] of image.topics) {
     check(topic.topicId === topicId && image.topicIdByName.get(topic.name) === topicId, `topic ${topic.name} indexed`);
     check(image.topicNameByMetricName.get(metricNameOf(topic.name)) === topic.name, `topic ${topic.name} in metrics`);
