@@ -46,7 +46,7 @@ export class Audit {
 
   denied(api: AnyApi, context: RequestContext, { operation, type, name }: Denial): void {
     this.#rollInterval();
-    const key = [api.key, context.principal, context.clientHost, operation, type, short(name)].join("\n");
+    const key = JSON.stringify([api.key, context.principal, context.clientHost, operation, type, short(name)]);
     const logged = this.#logged.get(key);
     if (logged !== undefined) logged.again++;
     else if (this.#logged.size >= LOGGED_MAX) this.#suppressed++;
