@@ -8,7 +8,8 @@ The node must keep serving another client, stay within its memory limits, and ne
   npm run verify fuzz -- [options]
 
   --seed N      Seed for the generated requests (default 1)
-  --minutes M   Run successive seeds for this long, each with a new node (default: one seed)
+  --minutes M   Run successive seeds for this long, each with a new node (default: one seed).
+                A seed that has started sends every API version at least once, even if the time is up
   --slow-is-ok  Report long event loop turns without failing, for shared machines
   --help        Show this help
 

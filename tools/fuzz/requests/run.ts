@@ -74,7 +74,8 @@ interface Target {
 }
 
 /**
- * Starts a node, sends the requests of one seed, and stops it.
+ * Starts a node, sends the requests of one seed, and stops it. Stops early once `until` returns true, but not before
+ * every API version has been sent once.
  *
  * @throws Error if the node crashed or stopped serving the other client.
  */
@@ -120,7 +121,8 @@ class FuzzRun {
     const targets = await this.#targets();
     const transactions = new Transactions(this.#node.port, this.#known);
     let requests = 0;
-    for (; requests < ROUNDS * targets.length && !until(); requests++) {
+    const isOver = () => requests >= targets.length && until();
+    for (; requests < ROUNDS * targets.length && !isOver(); requests++) {
       if (requests % TRANSACTIONS_EVERY === 0) await transactions.open();
       const target = targets[requests % targets.length]!;
       const frame = writeRequest(target, this.#known, this.#random);
