@@ -48,6 +48,15 @@ function resultsOf(waiting: ReturnType<typeof fetchBoth>): (string | number)[] {
 }
 
 describe("a fetch of records that are not in the page cache", () => {
+  // As in Kafka. Otherwise a large batch would starve the partitions after it, for a client that keeps their order.
+  it("serves a small partition after one whose batch does not fit the response", () => {
+    client.createTopic("large");
+    client.produceAcked("large", ["x".repeat(2000)]);
+    const partitions = [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 10_000 }];
+    const topics = ["t", "large", "u"].map((topic) => ({ topic, partitions }));
+    expect(resultsOf(client.send(fetch, { maxBytes: 1000, topics }, { version: 11 }))).toEqual([3, 0, 3]);
+  });
+
   it("waits for the disk without blocking other requests", () => {
     const waiting = fetchBoth();
     expect(client.produce("t", ["d"])?.errorCode).toBe(0);
