@@ -348,6 +348,7 @@ function brokerOptions(
     groupSessionTimeoutMsMax: values["group.max.session.timeout.ms"],
     groupSizeMax: values["group.max.size"],
     consumerGroups: {
+      assignors: values["group.consumer.assignors"],
       sessionTimeoutMs: values["group.consumer.session.timeout.ms"],
       heartbeatIntervalMs: values["group.consumer.heartbeat.interval.ms"],
       sizeMax: values["group.consumer.max.size"],

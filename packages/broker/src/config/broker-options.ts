@@ -1,5 +1,6 @@
 import type { NodeId } from "@chronik/raft-core";
 import type { Address } from "../ports.ts";
+import type { AssignorName } from "./assignors-config.ts";
 import type { NodeConfigMap } from "./describe-configs.ts";
 import type { TopicConfig } from "./topic-configs.ts";
 
@@ -128,6 +129,8 @@ export interface BrokerOptions {
   readonly groupSizeMax: number;
   /** Groups of the consumer protocol (KIP-848). */
   readonly consumerGroups: {
+    /** The assignors that members may request. The first is the default. Default: `uniform` and `range`. */
+    readonly assignors?: readonly AssignorName[];
     readonly sessionTimeoutMs: number;
     readonly heartbeatIntervalMs: number;
     readonly sizeMax: number;

@@ -1,5 +1,6 @@
 import { ACCESS_CONFIGS } from "./access-configs.ts";
 import { ACL_CONFIGS } from "./acl-configs.ts";
+import { assignorsConfig } from "./assignors-config.ts";
 import {
   booleanConfig,
   type ConfigDefinition,
@@ -249,6 +250,7 @@ const GROUPS = {
     doc: "The maximum session timeout that a group member may request, in milliseconds.",
   }),
   "group.max.size": intConfig({ default: INT_MAX, min: 1, doc: "The maximum number of members in a group." }),
+  "group.consumer.assignors": assignorsConfig,
   "group.consumer.session.timeout.ms": intConfig({
     default: 45_000,
     min: 1,

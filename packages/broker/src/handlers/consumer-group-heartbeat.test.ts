@@ -12,19 +12,35 @@ const { INVALID_GROUP_ID, INVALID_REQUEST, NONE, UNSUPPORTED_ASSIGNOR, UNSUPPORT
 const JOIN = { groupId: "group", memberId: "a", memberEpoch: 0, rebalanceTimeoutMs: 60_000, topicPartitions: [] };
 
 /** Topic `orders` has four partitions. */
-function setUp(featureLevel: number = LEVELS.consumerGroups) {
-  const bench = new CoordinatorBench();
-  const handler = consumerGroupHeartbeatHandler(bench.lead(0), { image: () => ({ ...EMPTY_IMAGE, featureLevel }) });
+function setUp(featureLevel: number = LEVELS.consumerGroups, bench = new CoordinatorBench()) {
+  const groups = bench.lead(0);
+  const handler = consumerGroupHeartbeatHandler(groups, { image: () => ({ ...EMPTY_IMAGE, featureLevel }) });
   const heartbeat = (more: object) => {
     const sent = call(handler, 1, { ...JOIN, ...more });
     bench.turns.endTurn();
     return sent.response!;
   };
   const allOfOrders = { topicPartitions: [{ topicId: bench.topicIds.get("orders")!, partitions: [0, 1, 2, 3] }] };
-  return { heartbeat, allOfOrders };
+  return { groups, heartbeat, allOfOrders };
 }
 
 describe("ConsumerGroupHeartbeat", () => {
+  test("members may request only the configured assignors, of which the first is the default", () => {
+    const consumers = {
+      sessionTimeoutMs: 45_000,
+      heartbeatIntervalMs: 5000,
+      sizeMax: 9,
+      assignors: ["range"],
+    } as const;
+    const { groups, heartbeat } = setUp(LEVELS.consumerGroups, new CoordinatorBench({ groups: { consumers } }));
+    expect(heartbeat({ subscribedTopicNames: ["orders"], serverAssignor: "uniform" })).toMatchObject({
+      errorCode: errorCodes.UNSUPPORTED_ASSIGNOR,
+      errorMessage: "assignor uniform is not in group.consumer.assignors; use one of: range",
+    });
+    heartbeat({ subscribedTopicNames: ["orders"] });
+    expect(groups.describeConsumers("group")).toMatchObject({ assignor: "range" });
+  });
+
   // The Java consumer sends an empty list while its java.util.regex.Pattern matches no topic.
   test.each([{ subscribedTopicNames: [] }, { subscribedTopicRegex: "" }])(
     "a member joins with %j, and subscribes to a topic later",

@@ -1,5 +1,4 @@
 import { consumerGroupHeartbeat, errorCodes, type RequestOf } from "@chronik/kafka-protocol";
-import { ASSIGNORS } from "../coordinator/groups/consumer/assignors.ts";
 import { failedHeartbeat, type HeartbeatResult } from "../coordinator/groups/consumer/heartbeat-messages.ts";
 import { LEAVE_STATIC_MEMBER_EPOCH } from "../coordinator/groups/consumer/member.ts";
 import { partitionsOf } from "../coordinator/groups/consumer/owned-partitions.ts";
@@ -34,7 +33,7 @@ export function consumerGroupHeartbeatHandler(
   return handler(consumerGroupHeartbeat, (request, context, respond) => {
     const { apiVersion, clientId, clientHost } = context;
     const isOffered = image().featureLevel >= LEVELS.consumerGroups;
-    const rejection = isOffered ? validate(request, apiVersion) : FEATURE_LEVEL_TOO_LOW;
+    const rejection = isOffered ? validate(request, apiVersion, groups.assignors) : FEATURE_LEVEL_TOO_LOW;
     if (rejection !== null) return respond(toResponse(rejection));
     const { rebalanceTimeoutMs, topicPartitions } = request;
     const heartbeat = {
@@ -57,14 +56,14 @@ function toResponse({ assignment, ...result }: HeartbeatResult) {
 }
 
 /** Validates a request independently of its group. Returns the error response, or null. */
-function validate(request: Request, apiVersion: number): HeartbeatResult | null {
+function validate(request: Request, apiVersion: number, assignors: readonly string[]): HeartbeatResult | null {
   const { memberEpoch, serverAssignor } = request;
   if (request.groupId === "") return failedHeartbeat(errorCodes.INVALID_GROUP_ID, "the group id is empty");
   const problem = problemOf(request, apiVersion);
   if (problem !== null) return failedHeartbeat(errorCodes.INVALID_REQUEST, problem);
-  if (memberEpoch < 0 || serverAssignor === null || ASSIGNORS.has(serverAssignor)) return null;
-  const names = [...ASSIGNORS.keys()].join(", ");
-  return failedHeartbeat(errorCodes.UNSUPPORTED_ASSIGNOR, `unknown assignor ${serverAssignor}; use one of: ${names}`);
+  if (memberEpoch < 0 || serverAssignor === null || assignors.includes(serverAssignor)) return null;
+  const message = `assignor ${serverAssignor} is not in group.consumer.assignors; use one of: ${assignors.join(", ")}`;
+  return failedHeartbeat(errorCodes.UNSUPPORTED_ASSIGNOR, message);
 }
 
 function problemOf(request: Request, apiVersion: number): string | null {

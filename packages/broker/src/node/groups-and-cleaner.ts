@@ -10,6 +10,7 @@ import { GroupCoordinator } from "../coordinator/groups/group-coordinator.ts";
 import { ImageTopicNames } from "../coordinator/groups/topic-names.ts";
 import type { ImageCoordinatorDirectory } from "../coordinator/runtime/coordinator-directory.ts";
 import { PartitionCoordinatorLog } from "../coordinator/runtime/coordinator-log.ts";
+import { hasAuthorizer } from "../handlers/authorization/authorized.ts";
 import type { Services } from "../handlers/services.ts";
 import { topicNamed } from "../metadata/image.ts";
 import { OFFSETS_TOPIC } from "../metadata/internal-topics.ts";
@@ -52,6 +53,7 @@ export function makeGroups(
     directory,
     transactions,
     topics: new ImageTopicNames(image),
+    hasAuthorizer: hasAuthorizer(services),
     options: {
       initialRebalanceDelayMs: options.groupInitialRebalanceDelayMs,
       sessionTimeoutMsMin: options.groupSessionTimeoutMsMin,

@@ -1,4 +1,5 @@
 import { errorCodes } from "@chronik/kafka-protocol";
+import { DEFAULT_ASSIGNORS } from "../../config/assignors-config.ts";
 import type { TransactionEnd } from "../../partition/transaction-end.ts";
 import type { Timers } from "../../ports.ts";
 import type { AddPartitions } from "../delivery/ports.ts";
@@ -60,6 +61,8 @@ export interface LeaveResult {
 export class GroupCoordinator {
   /** Maps between topic names and ids for requests and committed offsets. */
   readonly topics: TopicNames;
+  /** The assignors that members of consumer protocol groups may request. */
+  readonly assignors: readonly string[];
   readonly #options: GroupOptions;
   readonly #timers: Timers;
   readonly #patterns: TopicPatterns;
@@ -72,13 +75,16 @@ export class GroupCoordinator {
     options: GroupOptions;
     /** Adds or verifies the offsets partition in a transactional commit. */
     transactions: AddPartitions;
+    /** False if every client may describe every topic. Default: true. */
+    hasAuthorizer?: boolean;
   }) {
     const { ports, directory } = options;
     this.topics = options.topics;
+    this.assignors = options.options.consumers.assignors ?? DEFAULT_ASSIGNORS;
     this.#options = options.options;
     this.#timers = ports.timers;
     this.#patterns = new TopicPatterns(options.topics, new RegexScheduler(ports));
-    const subscriptions = new Subscriptions(options.topics, this.#patterns);
+    const subscriptions = new Subscriptions(options.topics, this.#patterns, options.hasAuthorizer);
     const kind = groupKind(ports, options.options, { transactions: options.transactions, subscriptions });
     this.#runtime = new CoordinatorRuntime({ kind, ports, directory });
   }

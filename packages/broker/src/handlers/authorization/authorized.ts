@@ -22,6 +22,11 @@ export function authorized(
   return new Map(Array.from(handlers, ([key, handler]) => [key, withRule(handler, { ...scope, api: handler.api })]));
 }
 
+/** Whether any request can be denied. */
+export function hasAuthorizer(services: Pick<Services, "ports" | "image" | "options">): boolean {
+  return authorizerOf(services) !== ALLOWS_ALL;
+}
+
 function authorizerOf({ ports, options, image }: Pick<Services, "ports" | "image" | "options">): Authorizer {
   if (ports.authorizer !== undefined) return ports.authorizer;
   return options.acls === undefined ? ALLOWS_ALL : new AclAuthorizer(options.acls, () => image().access.acls);

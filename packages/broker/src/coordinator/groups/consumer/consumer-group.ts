@@ -1,4 +1,5 @@
 import { errorCodes } from "@chronik/kafka-protocol";
+import type { AssignorName } from "../../../config/assignors-config.ts";
 import type { Clock, Logger } from "../../../ports.ts";
 import type { GenerationMember, LeaveOutcome, LeavingMember } from "../group-messages.ts";
 import { CONSUMER_PROTOCOL_TYPE } from "../subscriptions.ts";
@@ -31,6 +32,8 @@ import { type RecordKey, UnstoredRecords } from "./unstored-records.ts";
 
 /** Settings of consumer protocol groups. */
 export interface ConsumerGroupOptions {
+  /** `group.consumer.assignors`. Kafka: `uniform` and `range`. */
+  readonly assignors?: readonly AssignorName[];
   /** `group.consumer.session.timeout.ms`. Kafka: 45,000. */
   readonly sessionTimeoutMs: number;
   /** `group.consumer.heartbeat.interval.ms`. Kafka: 5000. */
@@ -90,7 +93,7 @@ export class ConsumerGroup {
     this.#options = options;
     this.#ports = ports;
     this.#epoch = Math.max(stored?.epoch ?? 0, stored?.targetEpoch ?? 0);
-    this.#targets = new Targets(this.#roster, ports);
+    this.#targets = new Targets(this.#roster, ports, options.assignors);
     this.#records = new UnstoredRecords(
       (key) => this.#recordOf(key),
       (records, done) => ports.persist(records, done),
@@ -333,10 +336,10 @@ export class ConsumerGroup {
   /** Applies the member's metadata. Returns true if the target assignment may have to change. */
   #update(member: ConsumerMember, request: HeartbeatRequest): boolean {
     const { metadata } = member;
-    const isNewHere = member.maySee === null;
+    if (member.maySee === null && metadata.topicRegex !== null) this.#targets.permissionsChanged();
     member.maySee = request.maySee;
     const next = metadataAfter(request, metadata);
-    if (isSameMetadata(next, metadata)) return isNewHere && metadata.topicRegex !== null;
+    if (isSameMetadata(next, metadata)) return false;
     member.metadata = next;
     this.#records.touch("member", member.memberId);
     return true;

@@ -2,7 +2,10 @@ import type { TopicId } from "../../../metadata/image.ts";
 import type { TopicNames } from "../topic-names.ts";
 import type { MemberMetadata } from "./member.ts";
 import type { Partitions } from "./owned-partitions.ts";
-import type { TopicPatterns } from "./topic-patterns.ts";
+import type { TopicMatches, TopicPatterns } from "./topic-patterns.ts";
+
+/** Maximum number of cached topic sets. The cache is emptied when it is full. */
+const SHARED_SETS_MAX = 1000;
 
 /** A member with a topic subscription. */
 export interface Subscriber {
@@ -17,15 +20,21 @@ export interface Subscriber {
 export class Subscriptions {
   readonly #topics: TopicNames;
   readonly #patterns: TopicPatterns;
-  /** Cache by joined topic names. Cleared when topics are created or deleted. */
-  readonly #byNames = new Map<string, ReadonlySet<TopicId>>();
-  /** The same cache, keyed by the identity of a member's list. */
+  readonly #hasAuthorizer: boolean;
+  /** The {@link TopicNames.version} for which the caches below are valid. */
+  #cachedVersion: unknown = null;
+  /** Topic sets by their sorted ids. Names cannot be the key, because a subscribed name may contain any separator. */
+  readonly #byIds = new Map<string, ReadonlySet<TopicId>>();
+  /** Topic sets by the identity of a member's list of names. */
   #byList = new WeakMap<readonly string[], ReadonlySet<TopicId>>();
-  #byNamesVersion: unknown = null;
+  /** Unions of the topics that an expression matches and a set of named topics. */
+  #byMatches = new WeakMap<TopicMatches, WeakMap<ReadonlySet<TopicId>, ReadonlySet<TopicId>>>();
 
-  constructor(topics: TopicNames, patterns: TopicPatterns) {
+  /** Without an authorizer, {@link Subscriber.maySee} is ignored. */
+  constructor(topics: TopicNames, patterns: TopicPatterns, hasAuthorizer = true) {
     this.#topics = topics;
     this.#patterns = patterns;
+    this.#hasAuthorizer = hasAuthorizer;
   }
 
   /** Changes when topics are created or deleted. */
@@ -34,21 +43,25 @@ export class Subscriptions {
   }
 
   /**
-   * Returns one shared set for identical lists of names: groups are large, and most members have the same subscription.
+   * Returns the ids of a member's topics. Members with equal subscriptions usually share one set, because groups are
+   * large and callers process each set once.
    */
   topicsOf({ metadata, maySee, target }: Subscriber): ReadonlySet<TopicId> {
+    this.#dropOutdated();
     const named = this.#named(metadata.topicNames);
     if (metadata.topicRegex === null) return named;
-    const topics = new Set(named);
-    const { known, matching } = this.#patterns.matches(metadata.topicRegex);
+    const matches = this.#patterns.matches(metadata.topicRegex);
+    const matched = this.#union(named, matches);
     // A member keeps an assigned topic until the expression has been matched against it.
-    const unmatched = [...target.keys()].filter((topicId) => !known.has(topicId));
-    for (const topicId of [...matching, ...unmatched]) {
-      const name = this.#topics.nameOf(topicId);
+    const unmatched = [...target.keys()].filter((topicId) => !matches.known.has(topicId) && this.#exists(topicId));
+    const topics = unmatched.length === 0 ? matched : new Set([...matched, ...unmatched]);
+    if (!this.#hasAuthorizer) return topics;
+    const permitted = [...topics].filter((topicId) => {
+      if (named.has(topicId)) return true;
       // Until its permissions are known, the member keeps its topics.
-      if (name !== undefined && (maySee === null ? target.has(topicId) : maySee(name))) topics.add(topicId);
-    }
-    return topics;
+      return maySee === null ? target.has(topicId) : maySee(this.#topics.nameOf(topicId)!);
+    });
+    return permitted.length === topics.size ? topics : new Set(permitted);
   }
 
   /** Returns the partition count of each subscribed topic. */
@@ -79,19 +92,40 @@ export class Subscriptions {
     return new Set(Array.from(subscribers, (subscriber) => this.topicsOf(subscriber)));
   }
 
-  #named(names: readonly string[]): ReadonlySet<TopicId> {
+  #dropOutdated(): void {
     const { version } = this.#topics;
-    if (version !== this.#byNamesVersion) {
-      this.#byNames.clear();
-      this.#byList = new WeakMap();
-      this.#byNamesVersion = version;
-    }
-    const known = this.#byList.get(names);
-    if (known !== undefined) return known;
-    const key = names.join();
-    const topics = this.#byNames.get(key) ?? new Set(names.flatMap((name) => this.#topics.idOf(name) ?? []));
-    this.#byNames.set(key, topics);
+    if (version === this.#cachedVersion) return;
+    this.#cachedVersion = version;
+    this.#byIds.clear();
+    this.#byList = new WeakMap();
+    this.#byMatches = new WeakMap();
+  }
+
+  #named(names: readonly string[]): ReadonlySet<TopicId> {
+    const topics = this.#byList.get(names) ?? this.#share(names.flatMap((name) => this.#topics.idOf(name) ?? []));
     this.#byList.set(names, topics);
     return topics;
+  }
+
+  #union(named: ReadonlySet<TopicId>, matches: TopicMatches): ReadonlySet<TopicId> {
+    const byNamed = this.#byMatches.get(matches) ?? new WeakMap<ReadonlySet<TopicId>, ReadonlySet<TopicId>>();
+    const topics = byNamed.get(named) ?? this.#share([...named, ...matches.matching.filter((id) => this.#exists(id))]);
+    this.#byMatches.set(matches, byNamed.set(named, topics));
+    return topics;
+  }
+
+  /** Returns the cached set with these ids, or caches a new one. */
+  #share(topicIds: readonly TopicId[]): ReadonlySet<TopicId> {
+    const topics = new Set(topicIds);
+    const key = [...topics].sort().join();
+    const cached = this.#byIds.get(key);
+    if (cached !== undefined) return cached;
+    if (this.#byIds.size === SHARED_SETS_MAX) this.#byIds.clear();
+    this.#byIds.set(key, topics);
+    return topics;
+  }
+
+  #exists(topicId: TopicId): boolean {
+    return this.#topics.nameOf(topicId) !== undefined;
   }
 }

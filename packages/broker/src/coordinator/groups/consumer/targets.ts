@@ -1,3 +1,4 @@
+import { type AssignorName, DEFAULT_ASSIGNORS } from "../../../config/assignors-config.ts";
 import type { TopicId } from "../../../metadata/image.ts";
 import type { Clock } from "../../../ports.ts";
 import { ASSIGNORS } from "./assignors.ts";
@@ -5,7 +6,7 @@ import type { ConsumerMember, Roster } from "./consumer-member.ts";
 import { samePartitions } from "./owned-partitions.ts";
 import type { Subscriptions } from "./subscriptions.ts";
 
-/** Interval between checks for added partitions. */
+/** Interval between checks for added partitions and changed permissions. */
 const CHECK_INTERVAL_MS = 1000;
 
 /** Computes a group's target assignment. */
@@ -13,6 +14,8 @@ export class Targets {
   readonly #roster: Roster;
   readonly #clock: Pick<Clock, "monotonicMs">;
   readonly #subscriptions: Subscriptions;
+  readonly #assignors: readonly AssignorName[];
+  #havePermissionsChanged = false;
   /** Partition counts used for the last assignment; null if it must be recomputed. */
   #partitionCounts: ReadonlyMap<TopicId, number> | null = null;
   #topicsVersion: unknown = null;
@@ -21,25 +24,32 @@ export class Targets {
   constructor(
     roster: Roster,
     ports: { readonly clock: Pick<Clock, "monotonicMs">; readonly subscriptions: Subscriptions },
+    assignors: readonly AssignorName[] = DEFAULT_ASSIGNORS,
   ) {
+    this.#assignors = assignors;
     this.#roster = roster;
     this.#clock = ports.clock;
     this.#subscriptions = ports.subscriptions;
   }
 
-  /** The assignor that most members prefer, or the default if none has a preference. */
-  get assignor(): string {
-    const votes = new Map([...ASSIGNORS.keys()].map((name) => [name, 0]));
-    for (const { metadata } of this.#roster.all()) {
-      const before = votes.get(metadata.assignor ?? "");
-      if (before !== undefined) votes.set(metadata.assignor!, before + 1);
-    }
-    return [...votes].reduce((best, vote) => (vote[1] > best[1] ? vote : best))[0];
+  /** The configured assignor that most members prefer. A tie goes to the one that is listed first. */
+  get assignor(): AssignorName {
+    const members = [...this.#roster.all()];
+    const votes = this.#assignors.map((name) => members.filter(({ metadata }) => metadata.assignor === name).length);
+    return this.#assignors[votes.indexOf(Math.max(...votes))]!;
   }
 
   /** Invalidates the assignment after a member has joined. */
   membersChanged(): void {
     this.#partitionCounts = null;
+  }
+
+  /**
+   * Invalidates the assignment at the next check. After a failover, each member's first heartbeat reveals its
+   * permissions, and a large group cannot afford one assignment per member.
+   */
+  permissionsChanged(): void {
+    this.#havePermissionsChanged = true;
   }
 
   /** Whether members or topics have changed since the last assignment. */
@@ -51,6 +61,7 @@ export class Targets {
     if (version === this.#topicsVersion && nowMs < this.#nextCheckMs) return false;
     this.#topicsVersion = version;
     this.#nextCheckMs = nowMs + CHECK_INTERVAL_MS;
+    if (this.#havePermissionsChanged) return true;
     const counts = this.#subscriptions.partitionCounts(this.#roster.all());
     return counts.size !== known.size || [...counts].some(([topicId, count]) => known.get(topicId) !== count);
   }
@@ -63,6 +74,7 @@ export class Targets {
     });
     const partitionCounts = this.#subscriptions.partitionCountsOf(new Set(members.map(({ topics }) => topics)));
     this.#partitionCounts = partitionCounts;
+    this.#havePermissionsChanged = false;
     const targets = ASSIGNORS.get(this.assignor)!({ members, partitionCounts });
     return [...this.#roster.all()].filter((member) => {
       const target = targets.get(member.memberId)!;

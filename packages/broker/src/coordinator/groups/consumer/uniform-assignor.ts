@@ -40,7 +40,8 @@ export function uniformAssignor(input: AssignorInput): ReadonlyMap<string, Parti
   const shareOf = ({ memberId }: AssignedMember) => shares.get(memberId)!;
   const free = keepWhatCanStay(input, shareOf);
   const [wanted, ...others] = new Set(input.members.map(({ topics }) => topics));
-  if (wanted !== undefined && others.length === 0) shareEqually([...shares.values()], wanted, free);
+  if (wanted !== undefined && others.every((topics) => isSameSet(topics, wanted)))
+    shareEqually([...shares.values()], wanted, free);
   else {
     const topics = [...subscribersOf(input)]
       .filter(([, subscribers]) => subscribers.length > 0)
@@ -49,6 +50,10 @@ export function uniformAssignor(input: AssignorInput): ReadonlyMap<string, Parti
     while (topics.filter(({ topicId, subscribers }) => level(topicId, subscribers)).length > 0);
   }
   return new Map([...shares].map(([memberId, { partitions }]) => [memberId, partitions]));
+}
+
+function isSameSet(one: ReadonlySet<TopicId>, other: ReadonlySet<TopicId>): boolean {
+  return one.size === other.size && [...one].every((topicId) => other.has(topicId));
 }
 
 /** Returns the unassigned partitions by topic. */
@@ -84,7 +89,7 @@ function partitionsIn(topicId: TopicId, free: ReadonlyMap<TopicId, readonly numb
 }
 
 /**
- * Balances members with identical subscriptions. Members above their quota release the surplus, and no member both
+ * Balances members that subscribe to the same topics. Members above their quota release the surplus, and no member both
  * loses and gains partitions.
  */
 function shareEqually(
