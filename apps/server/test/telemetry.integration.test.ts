@@ -3,7 +3,7 @@ import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { encodeBatch, produce } from "@chronik/kafka-protocol";
+import { deleteTopics, encodeBatch, produce } from "@chronik/kafka-protocol";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { askNode } from "./ask-node.ts";
 import { ChronikProcess, eventually, findBasePort } from "./chronik-process.ts";
@@ -19,6 +19,8 @@ interface Span {
 class Receiver {
   readonly #server: Server;
   readonly metrics = new Set<string>();
+  /** The most recent export of metrics, as JSON. */
+  lastMetrics = "";
   readonly spans: Span[] = [];
   /** The resource attributes. */
   attributes: Record<string, unknown> = {};
@@ -44,6 +46,7 @@ class Receiver {
 
   // biome-ignore lint/suspicious/noExplicitAny: this method spells out the OTLP fields that it reads.
   #take({ resourceMetrics = [], resourceSpans = [] }: any): void {
+    if (resourceMetrics.length > 0) this.lastMetrics = JSON.stringify(resourceMetrics);
     for (const { resource, scopeMetrics = [], scopeSpans = [] } of [...resourceMetrics, ...resourceSpans]) {
       for (const { key, value } of resource.attributes) this.attributes[key] = Object.values(value)[0];
       for (const { metrics } of scopeMetrics) for (const { name } of metrics) this.metrics.add(name);
@@ -90,6 +93,9 @@ it("exports metrics and traces to the endpoint in the OTEL_* variables", async (
   ];
   await eventually("metrics", async () => names.every((name) => receiver.metrics.has(name)));
   await eventually("spans", async () => receiver.spans.length >= 4);
+  await eventually("the topic's series", async () => receiver.lastMetrics.includes('"orders"'));
+  await askNode(address, deleteTopics, { topicNames: ["orders"], timeoutMs: 30_000 }, 5);
+  await eventually("an export without the deleted topic", async () => !receiver.lastMetrics.includes('"orders"'));
   chronik.signal("SIGTERM");
   expect(await chronik.exited()).toBe(0);
   expect(receiver.attributes).toMatchObject({

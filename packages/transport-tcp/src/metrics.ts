@@ -10,7 +10,13 @@ import type { TcpPeerNetwork } from "./peer-network.ts";
  *
  * @returns A function that stops the export.
  */
-export function observePeerNetwork(network: TcpPeerNetwork, meter: Meter): () => void {
+export function observePeerNetwork(
+  network: TcpPeerNetwork,
+  meter: Pick<
+    Meter,
+    "createObservableCounter" | "createObservableGauge" | "addBatchObservableCallback" | "removeBatchObservableCallback"
+  >,
+): () => void {
   const gauges = GAUGES.map(([name, options, read]) => ({
     read,
     observable: meter.createObservableGauge(name, options),

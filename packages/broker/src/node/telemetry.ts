@@ -46,7 +46,13 @@ const GAUGES: readonly (readonly [name: string, description: string, read: (stat
  *
  * @returns A function that stops the export.
  */
-export function observeBroker(node: Pick<BrokerNode, "stats" | "status">, meter: Meter): () => void {
+export function observeBroker(
+  node: Pick<BrokerNode, "stats" | "status">,
+  meter: Pick<
+    Meter,
+    "createObservableCounter" | "createObservableGauge" | "addBatchObservableCallback" | "removeBatchObservableCallback"
+  >,
+): () => void {
   const counters = COUNTERS.map(([name, unit, read]) => ({
     read,
     observable: meter.createObservableCounter(name, { unit }),

@@ -1,15 +1,16 @@
 import type { Metric, MetricSource } from "@chronik/broker";
-import type { Attributes, BatchObservableResult, Meter } from "@opentelemetry/api";
+import type { Attributes, BatchObservableResult } from "@opentelemetry/api";
 import { refreshSource } from "../refresh-source.ts";
+import type { ObservingMeter } from "./current-series.ts";
 
 /** Number of preparation steps per event loop turn. */
 const PIECES_PER_TURN = 20;
 
 /**
  * Exports the metrics of `/metrics` through an OpenTelemetry meter, under the same names. Omits histograms, which the
- * SDK must record value by value, and per-partition metrics, because the SDK keeps only a few thousand series.
+ * SDK must record value by value, and per-partition metrics, which would make exports very large.
  */
-export function observeMetrics(source: MetricSource, meter: Meter): void {
+export function observeMetrics(source: MetricSource, meter: ObservingMeter): void {
   const observed = source.metrics.filter(isObserved).map((metric) => {
     const { name, help: description, type } = metric;
     const observable =

@@ -1,8 +1,9 @@
 /** The OpenTelemetry SDK. Bundled separately, so that it is loaded only if needed. */
 import type { ProduceTrace } from "@chronik/broker";
-import { DiagLogLevel, diag, type Meter, metrics, trace } from "@opentelemetry/api";
+import { DiagLogLevel, diag, trace } from "@opentelemetry/api";
 import { defaultResource, envDetector, hostDetector, resourceFromAttributes } from "@opentelemetry/resources";
-import { NodeSDK } from "@opentelemetry/sdk-node";
+import { metrics, NodeSDK } from "@opentelemetry/sdk-node";
+import { CurrentSeries, type ObservingMeter } from "./current-series.ts";
 import { sendProduceSpans } from "./produce-spans.ts";
 import type { Signals } from "./wanted.ts";
 
@@ -15,7 +16,7 @@ export interface SdkOptions {
 }
 
 export interface Sdk {
-  readonly meter: Meter;
+  readonly meter: ObservingMeter;
   /** Emits a span for the request and one for each step. */
   sendTrace(trace: ProduceTrace): void;
   /** Flushes pending data. */
@@ -38,12 +39,32 @@ export function startSdk({ signals, attributes, warn }: SdkOptions): Sdk {
     // Logs are not exported.
     logRecordProcessors: [],
   });
+  const meter = new CurrentSeries();
+  for (const reader of readersOf(sdk)) attach(meter, reader);
   sdk.start();
   const tracer = trace.getTracer(NAME);
   return {
-    meter: metrics.getMeter(NAME),
+    meter,
     sendTrace: (produced) => sendProduceSpans(tracer, produced),
     shutdown: () => sdk.shutdown(),
+  };
+}
+
+/** The SDK creates its readers from the `OTEL_*` variables, and has no public accessor for them. */
+function readersOf(sdk: NodeSDK): readonly metrics.IMetricReader[] {
+  return (sdk as unknown as { _meterProviderConfig: { readers: metrics.IMetricReader[] } })._meterProviderConfig
+    .readers;
+}
+
+/** Adds the meter's series to each of the reader's collections. */
+function attach(meter: CurrentSeries, reader: metrics.IMetricReader): void {
+  const collectSdk = reader.collect.bind(reader);
+  const collectOwn = meter.collector(reader.selectAggregationTemporality(metrics.InstrumentType.OBSERVABLE_COUNTER));
+  reader.collect = async (options) => {
+    const [result, own] = await Promise.all([collectSdk(options), collectOwn()]);
+    result.resourceMetrics.scopeMetrics.push({ scope: { name: NAME }, metrics: own.metrics });
+    result.errors.push(...own.errors);
+    return result;
   };
 }
 
