@@ -30,7 +30,9 @@ const DEFAULT_OPERATION = "describe";
  * @param what The resource, such as `topic orders`.
  */
 export function denial({ name }: AnyApi, what: string, errorCode: number, settings: ClientSettings): string | null {
-  const resource = resourceOf(errorCode, what);
+  // A consumer protocol group is hidden from clients that may not describe all of its topics.
+  const isOfTopics = name === "ConsumerGroupDescribe" && errorCode === errorCodes.TOPIC_AUTHORIZATION_FAILED;
+  const resource = isOfTopics ? `all topics of ${what}` : resourceOf(errorCode, what);
   if (resource === null) return null;
   return `authorization failed: ${principalOf(settings)} may not ${OPERATIONS[name] ?? DEFAULT_OPERATION} ${resource}`;
 }

@@ -15,11 +15,11 @@ export {
   describeGroup,
   findGroup,
   type GroupDescription,
-  type GroupMemberDescription,
   unknownGroup,
 } from "./groups/group-description.ts";
 export { GroupMember } from "./groups/group-member.ts";
 export { commitOffsets, readCommitted } from "./groups/group-offsets.ts";
+export { type GroupMemberView, type GroupView, readGroupView } from "./groups/group-view.ts";
 export { findGroups, groupsOn } from "./groups/groups.ts";
 // Producing and consuming.
 export { AbortedTransactions } from "./records/aborted-transactions.ts";

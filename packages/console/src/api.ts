@@ -206,6 +206,8 @@ export interface GroupDetails {
     readonly memberId: string;
     readonly clientId: string;
     readonly host: string;
+    /** `classic` or `consumer`. Differs from the group's type while an application migrates. */
+    readonly protocol: string;
     readonly assignment: readonly { readonly topic: string; readonly partitions: readonly number[] }[];
   }[];
   readonly offsets: readonly {

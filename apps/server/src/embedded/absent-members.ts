@@ -1,32 +1,18 @@
-import { setTimeout as sleep } from "node:timers/promises";
-import { describeGroups, errorCodes, leaveGroup, listGroups } from "@chronik/kafka-protocol";
-import type { LocalNodes } from "./controls/local-nodes.ts";
-
-const POLL_MS = 5;
+import { leaveGroup } from "@chronik/kafka-protocol";
+import { listLocalGroups, viewOf } from "./controls/local-groups.ts";
+import { withRetries } from "./controls/retry.ts";
+import type { Testbed } from "./controls/testbed.ts";
 
 /**
  * Removes all members from the consumer groups of a fork. They are connected to the original and never contact the
  * fork, so a new member would otherwise have to wait for their sessions to expire.
  */
-export async function removeAbsentMembers(nodes: LocalNodes): Promise<void> {
-  await Promise.all(nodes.responsive.map((nodeId) => removeFrom(nodes, nodeId)));
-}
-
-/** Removes the members of the groups that this node coordinates. */
-async function removeFrom(nodes: LocalNodes, nodeId: number): Promise<void> {
-  const listed = await loadedGroups(nodes, nodeId);
-  if (listed.length === 0) return;
-  const { groups } = await nodes.ask(nodeId, describeGroups, { groups: listed });
-  for (const { groupId, members } of groups) {
-    const leaving = members.map(({ memberId, groupInstanceId }) => ({ memberId, groupInstanceId }));
-    if (leaving.length > 0) await nodes.ask(nodeId, leaveGroup, { groupId, members: leaving });
-  }
-}
-
-async function loadedGroups(nodes: LocalNodes, nodeId: number): Promise<string[]> {
-  for (;;) {
-    const { errorCode, groups } = await nodes.ask(nodeId, listGroups, {});
-    if (errorCode !== errorCodes.COORDINATOR_LOAD_IN_PROGRESS) return groups.map(({ groupId }) => groupId);
-    await sleep(POLL_MS);
-  }
+export function removeAbsentMembers({ nodes, signal }: Pick<Testbed, "nodes" | "signal">): Promise<void> {
+  return withRetries(signal, async () => {
+    for (const { groupId, coordinator } of await listLocalGroups(nodes)) {
+      const { members } = await viewOf(nodes, groupId, coordinator);
+      const leaving = members.map(({ member, instance }) => ({ memberId: member, groupInstanceId: instance }));
+      if (leaving.length > 0) await nodes.ask(coordinator, leaveGroup, { groupId, members: leaving });
+    }
+  });
 }

@@ -129,7 +129,7 @@ async function runCluster(
 async function copied<Kafka>(testbed: Testbed, run: (own: Testbed) => Promise<Kafka>): Promise<Kafka> {
   const own = testbed.fork();
   const kafka = await run(own);
-  await removeAbsentMembers(own.nodes);
+  await removeAbsentMembers(own);
   return kafka;
 }
 

@@ -272,8 +272,9 @@ export interface KafkaControls {
    *
    * @param group The consumer group id.
    * @param options `topic` restricts the check to one topic. By default it covers every topic that the group subscribes
-   *   to or has committed offsets for. `timeoutMs` defaults to 30 seconds.
-   * @throws Error on timeout. The message lists the partitions that were not fully consumed.
+   *   to or has committed offsets for. `timeoutMs` defaults to 30 seconds, which is longer than test runners wait.
+   *   So without `timeoutMs`, the diagnosis is also printed as a process warning after 3 seconds.
+   * @throws Error on timeout. The message lists the partitions that were not fully consumed and the groups that exist.
    * @example
    * ```ts
    * await kafka.produce("orders", ["first"]);

@@ -72,7 +72,9 @@ it("chronik groups prints each result as JSON", async () => {
   await cluster.createTopic({ name: "read", records: ["a", "b"] });
   const place = { topic: "read", partition: 0 };
   await withCluster(flags, (client) => commitOffsets(client, { group: "billing", offsets: [{ ...place, offset: 2 }] }));
-  expect(await printed((output) => listGroupsCommand(flags, output))).toEqual([{ group: "billing", state: "Empty" }]);
+  expect(await printed((output) => listGroupsCommand(flags, output))).toEqual([
+    { group: "billing", state: "Empty", type: "classic" },
+  ]);
   const reset = { ...flags, to: { kind: "start" }, topic: [] } as const;
   const change = { group: "billing", ...place, from: 2, to: 0 };
   expect(await printed((output) => resetGroup("billing", reset, output))).toEqual([{ ...change, isChanged: false }]);
@@ -81,6 +83,7 @@ it("chronik groups prints each result as JSON", async () => {
   expect(await printed((output) => describeGroupsCommand(["billing"], flags, output))).toEqual([
     {
       group: "billing",
+      type: "classic",
       state: "Empty",
       members: [],
       partitions: [{ ...place, committed: 0, end: 2, lag: 2, member: null }],

@@ -28,10 +28,14 @@ export interface ResetFlags extends CommandFlags {
 /** `chronik groups list`. */
 export function listGroupsCommand(flags: CommandFlags, output: Output): Promise<number> {
   return withCluster(flags, async (cluster) => {
-    const groups = (await findGroups(cluster)).map(({ groupId: group, groupState }) => {
-      return { group, state: groupState || "-" };
+    const groups = (await findGroups(cluster)).map(({ groupId: group, groupState, groupType: type }) => {
+      return { group, state: groupState || "-", type };
     });
-    printTable(output, flags, groups, { GROUP: ({ group }) => group, STATE: ({ state }) => state });
+    printTable(output, flags, groups, {
+      GROUP: ({ group }) => group,
+      STATE: ({ state }) => state,
+      TYPE: ({ type }) => type,
+    });
     return 0;
   });
 }
@@ -47,11 +51,13 @@ export function describeGroupsCommand(names: readonly string[], flags: CommandFl
   });
 }
 
-function linesOf({ group, state, members, partitions }: GroupDescription): string[] {
+function linesOf({ group, type, state, members, partitions }: GroupDescription): string[] {
   const clients = new Map<string | null, string>(members.map((each) => [each.member, `${each.client} ${each.host}`]));
   const lag = partitions.reduce((sum, each) => sum + (each.lag ?? 0), 0);
+  const migrating = members.filter(({ protocol }) => protocol !== type).length;
   return [
     `group ${group}: ${state}, ${members.length} members, lag ${lag}`,
+    ...(migrating > 0 ? [`${migrating} of ${members.length} members use the classic protocol`] : []),
     ...table(partitions, {
       TOPIC: ({ topic }) => topic,
       PARTITION: ({ partition }) => partition,

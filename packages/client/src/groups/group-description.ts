@@ -1,22 +1,12 @@
-import { consumerGroupDescribe, describeGroups, errorCodes } from "@chronik/kafka-protocol";
 import { ClientError } from "../client-error.ts";
 import { type Cluster, withRetries } from "../cluster.ts";
 import { findOffsets, LATEST } from "../topics/offsets.ts";
 import { comparePartitions, keyOf, type TopicPartition } from "../topics/partitions.ts";
 import { type CommittedOffset, committedOn } from "./group-offsets.ts";
-import { decodeAssignment } from "./range-assignor.ts";
+import { type GroupCoordinatorLink, type GroupView, readGroupView, UNKNOWN_GROUP_STATE } from "./group-view.ts";
 
-export interface GroupMemberDescription {
-  readonly member: string;
-  readonly client: string;
-  readonly host: string;
-  readonly partitions: readonly TopicPartition[];
-}
-
-export interface GroupDescription {
+export interface GroupDescription extends GroupView {
   readonly group: string;
-  readonly state: string;
-  readonly members: readonly GroupMemberDescription[];
   readonly partitions: readonly (TopicPartition & {
     /** Null if the group has not committed an offset. */
     readonly committed: number | null;
@@ -27,12 +17,9 @@ export interface GroupDescription {
   })[];
 }
 
-/** The state that Kafka reports for an unknown group. */
-const DEAD = "Dead";
-
 /** @throws ClientError if the group does not exist. */
 export async function describeGroup(cluster: Cluster, group: string): Promise<GroupDescription> {
-  const { exists, state, members, committed } = await findGroup(cluster, group);
+  const { exists, type, state, members, committed } = await findGroup(cluster, group);
   if (!exists) throw unknownGroup(group);
   const owners = new Map(members.flatMap((each) => each.partitions.map((owned) => [keyOf(owned), each.member])));
   const offsets = new Map(committed.map((each) => [keyOf(each), each.offset]));
@@ -48,7 +35,7 @@ export async function describeGroup(cluster: Cluster, group: string): Promise<Gr
     return { ...topicPartition, committed: offset, end, lag, member: owners.get(key) ?? null };
   });
   partitions.sort(comparePartitions);
-  return { group, state, members, partitions };
+  return { group, type, state, members, partitions };
 }
 
 export function unknownGroup(group: string): ClientError {
@@ -71,13 +58,8 @@ async function findEnds(cluster: Cluster, topicPartitions: readonly TopicPartiti
   );
 }
 
-interface Members extends Pick<GroupDescription, "state" | "members"> {
-  /** The group protocol. */
-  readonly type: "classic" | "consumer";
-}
-
 /** A group as reported by its coordinator. */
-export interface GroupState extends Members {
+export interface GroupState extends GroupView {
   /** False if the coordinator does not know the group and has no offsets for it. */
   readonly exists: boolean;
   readonly coordinator: number;
@@ -92,47 +74,15 @@ export interface GroupState extends Members {
 export function findGroup(cluster: Cluster, group: string): Promise<GroupState> {
   return withRetries(async () => {
     const coordinator = await cluster.coordinatorOf(group);
-    const members = await readMembers(cluster, coordinator, group);
+    const view = await readGroupView(linkTo(cluster, coordinator, group), group);
     const committed = await committedOn(cluster, coordinator, group);
-    return { ...members, exists: members.state !== DEAD || committed.length > 0, coordinator, committed };
+    return { ...view, exists: view.state !== UNKNOWN_GROUP_STATE || committed.length > 0, coordinator, committed };
   });
 }
 
-async function readMembers(cluster: Cluster, coordinator: number, group: string): Promise<Members> {
-  const found = (await cluster.request(coordinator, describeGroups, { groups: [group] }, { versionMax: 5 })).groups[0]!;
-  cluster.checkResponse(describeGroups, `group ${group}`, found);
-  if (found.groupState === DEAD)
-    return (
-      (await readConsumerProtocolMembers(cluster, coordinator, group)) ?? { type: "classic", state: DEAD, members: [] }
-    );
-  const members = found.members.map(({ memberId, clientId, clientHost, memberAssignment }) => {
-    const partitions = found.protocolType === "consumer" ? decodeAssignment(memberAssignment) : [];
-    return { member: memberId, client: clientId, host: clientHost, partitions };
-  });
-  return { type: "classic", state: found.groupState, members };
-}
-
-/** Reads the members of a group that uses the consumer protocol. Returns null for any other group. */
-async function readConsumerProtocolMembers(
-  cluster: Cluster,
-  coordinator: number,
-  group: string,
-): Promise<Members | null> {
-  try {
-    const found = (await cluster.request(coordinator, consumerGroupDescribe, { groupIds: [group] })).groups[0]!;
-    if (found.errorCode !== errorCodes.NONE) return null;
-    const members = found.members.map(({ memberId, clientId, clientHost, assignment }) => ({
-      member: memberId,
-      client: clientId,
-      host: clientHost,
-      partitions: assignment.topicPartitions.flatMap(({ topicName, partitions }) =>
-        partitions.map((partition) => ({ topic: topicName, partition })),
-      ),
-    }));
-    return { type: "consumer", state: found.groupState, members };
-  } catch (error) {
-    // The broker does not support ConsumerGroupDescribe.
-    if (error instanceof ClientError && error.code === "REFUSED") return null;
-    throw error;
-  }
+function linkTo(cluster: Cluster, coordinator: number, group: string): GroupCoordinatorLink {
+  return {
+    request: (api, body, versionMax) => cluster.request(coordinator, api, body, { versionMax }),
+    check: (api, result) => cluster.checkResponse(api, `group ${group}`, result),
+  };
 }

@@ -22,5 +22,6 @@ export async function findGroups(cluster: Cluster): Promise<ListedGroup[]> {
 export async function groupsOn(cluster: Cluster, broker: number): Promise<readonly ListedGroup[]> {
   const { errorCode, groups } = await cluster.request(broker, listGroups, {});
   if (errorCode !== errorCodes.NONE) throw cluster.responseError(listGroups, "the groups", errorCode);
-  return groups;
+  // Brokers that report no type have only classic groups.
+  return groups.map((group) => ({ ...group, groupType: group.groupType.toLowerCase() || "classic" }));
 }

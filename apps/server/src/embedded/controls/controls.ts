@@ -11,16 +11,15 @@ import type {
 } from "../types.ts";
 import { ControlError, formatValue, invalid } from "./control-error.ts";
 import { createTopic } from "./create-topic.ts";
-import { describeUnconsumed, untilGroupsSettled } from "./group-progress.ts";
+import { untilConsumed } from "./group-progress.ts";
 import { expectOptions } from "./known-options.ts";
+import { untilGroupsSettled } from "./local-groups.ts";
 import { expectInteger } from "./named.ts";
 import { produceRecords } from "./produce-records.ts";
 import { readRecords } from "./read-records.ts";
-import { pause, withRetries } from "./retry.ts";
+import { withRetries } from "./retry.ts";
 import type { Testbed } from "./testbed.ts";
 import { partitionsOf } from "./topic-partitions.ts";
-
-const CONSUMED_MS_MAX = 30_000;
 
 /** Implements the test controls for the nodes in this process. */
 export class Controls extends DeprecatedControls implements KafkaControls {
@@ -92,19 +91,7 @@ export class Controls extends DeprecatedControls implements KafkaControls {
 
   async untilConsumed(group: string, options: { topic?: string; timeoutMs?: number } = {}): Promise<void> {
     expectOptions("untilConsumed()", options);
-    const { nodes, signal } = this.#testbed;
-    const { topic, timeoutMs = CONSUMED_MS_MAX } = options;
-    const endMs = performance.now() + expectInteger("timeoutMs", timeoutMs, 0);
-    for (;;) {
-      const missing = await describeUnconsumed(nodes, group, topic).catch(transientReason);
-      signal.throwIfAborted();
-      if (missing === null) return;
-      if (performance.now() >= endMs) {
-        const message = `group ${group} did not consume all records within ${timeoutMs} ms: ${missing}`;
-        throw new ControlError("TIMED_OUT", message);
-      }
-      await pause(signal);
-    }
+    await untilConsumed(this.#testbed, group, options);
   }
 
   requests(filter: RequestFilter & { readonly api?: string } = {}): ReceivedRequest[] {
@@ -136,10 +123,4 @@ function optionsOf(topic: string | TopicOptions): TopicOptions {
     throw invalid('a topic must have a name: "orders", or { name: "orders", partitions: 3 }');
   expectOptions("a topic", options);
   return options;
-}
-
-/** Returns the message of a transient error and rethrows any other error. */
-function transientReason(error: unknown): string {
-  if (error instanceof ControlError && (error.code === "NOT_NOW" || error.code === "NOT_RUNNING")) return error.message;
-  throw error;
 }

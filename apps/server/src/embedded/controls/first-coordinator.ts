@@ -1,7 +1,7 @@
 import type { InterceptedRequest } from "@chronik/broker";
 import { errorCodes, findCoordinator } from "@chronik/kafka-protocol";
 import { errorIn } from "./error-response.ts";
-import { untilCoordinated } from "./group-progress.ts";
+import { untilCoordinated } from "./local-groups.ts";
 import type { LocalNodes } from "./local-nodes.ts";
 import { withRetries } from "./retry.ts";
 

@@ -1,24 +1,73 @@
-import { describeGroups, findCoordinator, listGroups, offsetFetch } from "@chronik/kafka-protocol";
+import { metadata } from "@chronik/kafka-protocol";
+import { ControlError } from "./control-error.ts";
+import { committedBy, coordinatorOf, listLocalGroups, viewOf } from "./local-groups.ts";
 import type { LocalNodes } from "./local-nodes.ts";
+import { expectInteger } from "./named.ts";
 import { hasUnreadRecords } from "./read-records.ts";
-import { expectNoError } from "./retry.ts";
+import { pause } from "./retry.ts";
+import type { Testbed } from "./testbed.ts";
 import { readableParts } from "./topic-offsets.ts";
 import { partitionsOf } from "./topic-partitions.ts";
 
-/** The last version that identifies topics by name. */
-const OFFSET_FETCH_VERSION = 9;
+const DEFAULT_TIMEOUT_MS = 30_000;
+/** Vitest and Jest end a test after 5 seconds, some of which the test has used before it starts to wait. */
+const WARNING_AFTER_MS = 3000;
+const LISTED_GROUPS_MAX = 20;
+
+/**
+ * Waits until a group has committed all records.
+ *
+ * A test runner usually gives up before the default timeout and then discards the error. The diagnosis is therefore
+ * also emitted as a process warning, which fails no test: after a few seconds, or when the broker closes during the
+ * wait.
+ */
+export async function untilConsumed(
+  { nodes, signal }: Pick<Testbed, "nodes" | "signal">,
+  group: string,
+  options: { readonly topic?: string; readonly timeoutMs?: number },
+): Promise<void> {
+  const { topic, timeoutMs = DEFAULT_TIMEOUT_MS } = options;
+  expectInteger("timeoutMs", timeoutMs, 0);
+  const startMs = performance.now();
+  let diagnosis: string | null = null;
+  let hasWarned = false;
+  const warn = (when: string) => {
+    if (hasWarned || diagnosis === null) return;
+    hasWarned = true;
+    const message = `untilConsumed() is still waiting for group ${group} ${when}: ${diagnosis}`;
+    process.emitWarning(message, { code: "CHRONIK_UNTIL_CONSUMED" });
+  };
+  try {
+    for (;;) {
+      const missing = await describeUnconsumed(nodes, group, topic).catch(transientReason);
+      signal.throwIfAborted();
+      if (missing === null) return;
+      const groups = await describeGroups(nodes).catch(transientReason);
+      signal.throwIfAborted();
+      diagnosis = `${missing}; ${groups}`;
+      const waitedMs = performance.now() - startMs;
+      if (waitedMs >= timeoutMs) {
+        const message = `group ${group} did not consume all records within ${timeoutMs} ms: ${diagnosis}`;
+        throw new ControlError("TIMED_OUT", message);
+      }
+      if (options.timeoutMs === undefined && waitedMs >= WARNING_AFTER_MS) warn(`after ${WARNING_AFTER_MS} ms`);
+      await pause(signal);
+    }
+  } catch (error) {
+    if (signal.aborted) warn("as the broker closes");
+    throw error;
+  }
+}
 
 /**
  * Describes what a consumer group has not consumed yet, or returns null if it has consumed everything.
  *
  * @param topic Default: the topics that its members subscribe to or that it has committed offsets for.
  */
-export async function describeUnconsumed(nodes: LocalNodes, group: string, topic?: string): Promise<string | null> {
+async function describeUnconsumed(nodes: LocalNodes, group: string, topic?: string): Promise<string | null> {
   const coordinator = await coordinatorOf(nodes, group);
   const committed = await committedBy(nodes, group, coordinator);
-  const subscribed = topic === undefined ? await subscribedBy(nodes, group, coordinator) : [topic];
-  const topics = new Set([...subscribed, ...(topic === undefined ? committed.keys() : [])]);
-  if (topics.size === 0) return "it has no members and no committed offsets";
+  const topics = topic === undefined ? await topicsOf(nodes, group, coordinator, [...committed.keys()]) : [topic];
   const missing: string[] = [];
   for (const each of topics) {
     for (const part of await readableParts(nodes, await partitionsOf(nodes, each))) {
@@ -33,65 +82,38 @@ export async function describeUnconsumed(nodes: LocalNodes, group: string, topic
   return missing.length === 0 ? null : `it has committed ${missing.join(", ")}`;
 }
 
-/** Resolves when all changes to groups so far are stored and visible in responses. */
-export async function untilGroupsSettled(nodes: LocalNodes): Promise<void> {
-  for (const nodeId of nodes.responsive) {
-    const { groups } = await nodes.ask(nodeId, listGroups, {});
-    for (const { groupId } of groups) await committedBy(nodes, groupId, nodeId);
-  }
-}
-
-/** @throws ControlError NOT_NOW if the group has no coordinator yet. */
-export async function untilCoordinated(nodes: LocalNodes, group: string): Promise<void> {
-  await committedBy(nodes, group, await coordinatorOf(nodes, group));
-}
-
-async function coordinatorOf(nodes: LocalNodes, group: string): Promise<number> {
-  const response = await nodes.askAny(findCoordinator, { keyType: 0, coordinatorKeys: [group] });
-  const found = response.coordinators[0]!;
-  expectNoError(`group ${group} has no coordinator`, found);
-  return found.nodeId;
-}
-
-/** Returns the committed offsets by topic and partition. */
-async function committedBy(
-  nodes: LocalNodes,
-  groupId: string,
-  coordinator: number,
-): Promise<ReadonlyMap<string, ReadonlyMap<number, number>>> {
-  const body = { groups: [{ groupId, topics: null }], requireStable: true };
-  const response = await nodes.ask(coordinator, offsetFetch, body, OFFSET_FETCH_VERSION);
-  const found = response.groups[0]!;
-  expectNoError(`cannot fetch the offsets of group ${groupId}`, found);
-  return new Map(
-    found.topics.map(({ name, partitions }) => [
-      name,
-      new Map(partitions.map(({ partitionIndex, committedOffset }) => [partitionIndex, committedOffset])),
-    ]),
-  );
-}
-
-/** Returns the topics that the members subscribe to. Empty if the group does not use the consumer protocol. */
-async function subscribedBy(nodes: LocalNodes, group: string, coordinator: number): Promise<ReadonlySet<string>> {
-  const response = await nodes.ask(coordinator, describeGroups, { groups: [group] });
-  const found = response.groups[0]!;
-  if (found.protocolType !== "consumer") return new Set();
-  return new Set(found.members.flatMap(({ memberMetadata }) => topicsIn(memberMetadata)));
-}
-
 /**
- * Reads the topics of a `ConsumerProtocolSubscription`, which come first in every version. Nothing else is parsed,
- * because `@platformatic/kafka` omits fields of the version that it declares.
+ * Returns the existing topics that the group subscribes to or has committed offsets for.
+ *
+ * @throws ControlError NOT_NOW if there are none.
  */
-function topicsIn(subscription: Uint8Array): string[] {
-  if (subscription.length === 0) return [];
-  const bytes = Buffer.from(subscription.buffer, subscription.byteOffset, subscription.byteLength);
-  const topics: string[] = [];
-  let at = 6;
-  for (let count = bytes.readInt32BE(2); count > 0; count--) {
-    const end = at + 2 + bytes.readInt16BE(at);
-    topics.push(bytes.toString("utf8", at + 2, end));
-    at = end;
-  }
-  return topics;
+async function topicsOf(
+  nodes: LocalNodes,
+  group: string,
+  coordinator: number,
+  committed: readonly string[],
+): Promise<readonly string[]> {
+  const { state, members } = await viewOf(nodes, group, coordinator);
+  const named = new Set([...members.flatMap(({ topics }) => topics), ...committed]);
+  const { topics } = await nodes.askAny(metadata, { topics: null });
+  const existing = topics.flatMap(({ name }) => (name !== null && named.has(name) ? [name] : []));
+  if (existing.length > 0) return existing;
+  if (members.length === 0) throw new ControlError("NOT_NOW", "it has no members and no committed offsets");
+  const wanted = new Set([...named, ...members.flatMap(({ pattern }) => (pattern === null ? [] : [`/${pattern}/`]))]);
+  if (wanted.size === 0) throw new ControlError("NOT_NOW", `it is in state ${state} and has no topics yet`);
+  throw new ControlError("NOT_NOW", `no topic matches its subscription (${[...wanted].join(", ")})`);
+}
+
+/** Lists the groups that exist, which reveals a mistyped group id. */
+async function describeGroups(nodes: LocalNodes): Promise<string> {
+  const groups = (await listLocalGroups(nodes)).map(({ groupId, groupState }) => `${groupId} (${groupState})`).sort();
+  if (groups.length === 0) return "no groups exist";
+  const more = groups.length > LISTED_GROUPS_MAX ? ` and ${groups.length - LISTED_GROUPS_MAX} more` : "";
+  return `existing groups: ${groups.slice(0, LISTED_GROUPS_MAX).join(", ")}${more}`;
+}
+
+/** Returns the message of a transient error and rethrows any other error. */
+function transientReason(error: unknown): string {
+  if (error instanceof ControlError && (error.code === "NOT_NOW" || error.code === "NOT_RUNNING")) return error.message;
+  throw error;
 }

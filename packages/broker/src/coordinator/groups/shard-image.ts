@@ -16,6 +16,13 @@ export interface StoredGroup {
   readonly pending: ByPartition<Map<number, PendingOffset>>;
 }
 
+/** Returns the number of members, whichever protocol they use. */
+export function memberCountOf({ metadata, consumer }: StoredGroup): number {
+  if (consumer === null) return metadata?.members.length ?? 0;
+  // An entry without metadata is what remains of a removed member after a partial write.
+  return [...consumer.members.values()].filter((member) => member.metadata !== null).length;
+}
+
 /** An offset that takes effect when its transaction commits. */
 export interface PendingOffset {
   readonly groupId: string;

@@ -1,6 +1,7 @@
 import { ZERO_UUID } from "@chronik/kafka-protocol";
 import type { GroupCoordinator } from "../../coordinator/groups/group-coordinator.ts";
 import type { CommittedOffset } from "../../coordinator/groups/group-metadata.ts";
+import { memberCountOf } from "../../coordinator/groups/shard-image.ts";
 import { type MetadataImage, type TopicImage, topicNamed } from "../../metadata/image.ts";
 import type { Metric, Sample } from "../../metrics/metric.ts";
 
@@ -62,8 +63,8 @@ function* sums(source: GroupSource): Iterable<Sample> {
 }
 
 function* members(source: GroupSource): Iterable<Sample> {
-  for (const [consumergroup, { metadata }] of source.groups()?.storedGroups() ?? []) {
-    yield { labels: { consumergroup }, value: metadata?.members.length ?? 0 };
+  for (const [consumergroup, stored] of source.groups()?.storedGroups() ?? []) {
+    yield { labels: { consumergroup }, value: memberCountOf(stored) };
   }
 }
 

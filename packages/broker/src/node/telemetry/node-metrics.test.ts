@@ -1,4 +1,12 @@
-import { createTopics, deleteTopics, fetch, findCoordinator, offsetCommit, produce } from "@chronik/kafka-protocol";
+import {
+  consumerGroupHeartbeat,
+  createTopics,
+  deleteTopics,
+  fetch,
+  findCoordinator,
+  offsetCommit,
+  produce,
+} from "@chronik/kafka-protocol";
 import { expect, it } from "vitest";
 import { SessionClient } from "../../handlers/testing/session-client.ts";
 import { readMetrics } from "../../testing/read-metrics.ts";
@@ -72,6 +80,19 @@ it("reports consumer lag", () => {
   expect(lag()).toEqual([2, 2, 1]);
   commit(3);
   expect(lag()).toEqual([0, 0, 3]);
+});
+
+it("counts the members of a consumer protocol group", () => {
+  const { sim, client } = started();
+  client.createTopic("t");
+  client.ask(findCoordinator, { keyType: 0, coordinatorKeys: ["g"] }, { version: 4 });
+  const join = { rebalanceTimeoutMs: 60_000, subscribedTopicNames: ["t"], topicPartitions: [] };
+  const send = (memberId: string, memberEpoch: number) => {
+    const body = { groupId: "g", memberId, memberEpoch, ...(memberEpoch === 0 && join) };
+    sim.eventually(() => client.ask(consumerGroupHeartbeat, body, { version: 1 })?.errorCode === 0);
+    return readMetrics(sim.node.metrics).get('kafka_consumergroup_members{consumergroup="g"}');
+  };
+  expect([send("a", 0), send("b", 0), send("a", -1)]).toEqual([1, 2, 1]);
 });
 
 it("drops a deleted topic's samples but keeps its share of the total", () => {

@@ -64,6 +64,7 @@ function Members({ group, chosen }: { group: GroupDetails; chosen: string | unde
       ),
     },
     { head: "Host", cell: ({ host }) => <Untrusted text={host.replace(/^\//, "")} />, isExtra: true },
+    { head: "Protocol", cell: ({ protocol }) => protocol, isExtra: true },
     { head: "Partitions", cell: (member) => count(partitionsOf(member)), isNumber: true, class: "w-number" },
     {
       head: "Lag",

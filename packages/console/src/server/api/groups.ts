@@ -2,7 +2,7 @@ import {
   type Cluster,
   findGroup,
   findGroups,
-  type GroupMemberDescription,
+  type GroupMemberView,
   keyOf,
   LATEST,
   type TopicPartition,
@@ -23,7 +23,7 @@ export async function listAllGroups({ cluster, query }: ApiRequest): Promise<Gro
   const search = (query.get("search") ?? "").toLowerCase();
   const groups = (await findGroups(cluster)).filter(({ groupId }) => groupId.toLowerCase().includes(search));
   const shown = paginate(groups, page).map(({ groupId, groupType, groupState }) => {
-    return { groupId, type: groupType || "classic", state: groupState };
+    return { groupId, type: groupType, state: groupState };
   });
   return { total: groups.length, groups: shown };
 }
@@ -53,10 +53,11 @@ export async function readGroup({ cluster, query }: ApiRequest, [groupId]: reado
     coordinator,
     offsetCount: offsets.length,
     totalLag: lags.length === 0 ? null : String(lags.reduce((sum, lag) => sum + lag, 0)),
-    members: members.map(({ member, client, host, partitions }) => ({
+    members: members.map(({ member, client, host, protocol, partitions }) => ({
       memberId: member,
       clientId: client,
       host,
+      protocol,
       assignment: [...groupBy(partitions, ({ topic }) => topic)]
         .filter(([topic]) => !hidden.has(topic))
         .map(([topic, own]) => {
@@ -76,7 +77,7 @@ async function hasNoOffsetsTopic(cluster: Cluster): Promise<boolean> {
 }
 
 /** Returns the assigned topics that the viewer may not describe. DescribeGroups does not filter assignments. */
-async function findHiddenTopics(cluster: Cluster, members: readonly GroupMemberDescription[]): Promise<Set<string>> {
+async function findHiddenTopics(cluster: Cluster, members: readonly GroupMemberView[]): Promise<Set<string>> {
   const hidden = new Set(members.flatMap(({ partitions }) => partitions.map(({ topic }) => topic)));
   if (hidden.size === 0) return hidden;
   for (const { name, errorCode } of (await cluster.describe([...hidden])).topics) {
@@ -85,7 +86,7 @@ async function findHiddenTopics(cluster: Cluster, members: readonly GroupMemberD
   return hidden;
 }
 
-function ownersOf(members: readonly GroupMemberDescription[]): ReadonlyMap<string, string> {
+function ownersOf(members: readonly GroupMemberView[]): ReadonlyMap<string, string> {
   return new Map(members.flatMap(({ member, partitions }) => partitions.map((each) => [keyOf(each), member] as const)));
 }
 
