@@ -44,6 +44,7 @@ export const GROUPS: readonly GroupDetails[] = [
       memberId: `member-${index}`,
       clientId,
       host: "/127.0.0.1",
+      protocol: "classic",
       assignment: [{ topic: "orders", partitions: [index * 2, index * 2 + 1] }],
     })),
     offsets: [0, 1, 2, 3, 4, 5].map((partition) => ({
