@@ -24,7 +24,9 @@ export async function createTopic(nodes: LocalNodes, topic: TopicOptions, signal
   };
   const response = await nodes.askAny(createTopics, { topics: [wanted], timeoutMs: TIMEOUT_MS });
   for (const each of response.topics) expectNoError(`topic ${name} cannot be created`, each);
-  for (const nodeId of nodes.responsive) await withRetries(signal, () => partitionsOf(nodes, name, nodeId));
+  for (const nodeId of nodes.responsive) {
+    await withRetries(signal, () => partitionsOf(nodes, name, { nodeId, isNew: true }));
+  }
 }
 
 function countOf(what: string, count: number = DEFAULT): number {
