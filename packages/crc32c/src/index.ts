@@ -7,6 +7,8 @@ const NATIVE_BYTES_MIN = 200;
 
 /** Declared here so that the package compiles without the Node.js types. */
 declare const process: {
+  report?: { getReport(): object };
+  getBuiltinModule(name: "node:fs"): { readFileSync(path: string, encoding: "latin1"): string };
   getBuiltinModule(name: "node:module"): {
     createRequire(from: string): (name: "@node-rs/crc32") => { crc32c: Crc32c };
   };
@@ -20,9 +22,27 @@ const crc32cLong = native() ?? crc32cSlicing;
 function native(): Crc32c | null {
   try {
     const { createRequire } = process.getBuiltinModule("node:module");
-    return createRequire((import.meta as unknown as { url: string }).url)("@node-rs/crc32").crc32c;
+    const load = createRequire((import.meta as unknown as { url: string }).url);
+    return withoutFullReport(() => load("@node-rs/crc32").crc32c);
   } catch {
     return null;
+  }
+}
+
+/**
+ * On Linux without `/usr/bin/ldd`, the addon's loader looks for musl among the shared objects in a diagnostic report. A
+ * full report blocks on a reverse DNS lookup for every open socket.
+ */
+function withoutFullReport(load: () => Crc32c): Crc32c {
+  const { report } = process;
+  if (report === undefined) return load();
+  const { getReport } = report;
+  const { readFileSync } = process.getBuiltinModule("node:fs");
+  report.getReport = () => ({ sharedObjects: readFileSync("/proc/self/maps", "latin1").split("\n") });
+  try {
+    return load();
+  } finally {
+    report.getReport = getReport;
   }
 }
 

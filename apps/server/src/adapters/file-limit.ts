@@ -1,3 +1,4 @@
+import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 
 /**
@@ -9,7 +10,7 @@ export function openFilesLimit(): number | null {
     return limitIn(readFileSync("/proc/self/limits", "latin1"));
   } catch {
     // Only Linux has this file.
-    return reportedLimit();
+    return process.platform === "win32" ? null : shellLimit();
   }
 }
 
@@ -19,8 +20,11 @@ export function limitIn(limits: string): number | null {
   return soft === undefined || soft === "unlimited" ? null : Number(soft);
 }
 
-function reportedLimit(): number | null {
-  const report = process.report?.getReport() as { userLimits?: { open_files?: { soft?: unknown } } } | undefined;
-  const soft = report?.userLimits?.open_files?.soft;
-  return typeof soft === "number" ? soft : null;
+/**
+ * Asks a shell, which inherits the limit. `process.report` also has it, but blocks on a reverse DNS lookup for every
+ * open socket.
+ */
+export function shellLimit(): number | null {
+  const { stdout } = spawnSync("/bin/sh", ["-c", "ulimit -n"], { encoding: "latin1" });
+  return /^\d+\n$/.test(stdout) ? Number(stdout) : null;
 }

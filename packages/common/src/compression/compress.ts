@@ -1,6 +1,6 @@
-import { createRequire } from "node:module";
 import * as zlib from "node:zlib";
 import type { CompressionTarget } from "@chronik/broker";
+import { loadCodec } from "./load-codec.ts";
 
 /** Compresses with one codec at one level. */
 export type Compress = (bytes: Uint8Array) => Uint8Array;
@@ -13,8 +13,6 @@ const SNAPPY_BLOCK_BYTES = 32 * 1024;
 const LZ4_HEADER = Uint8Array.of(0x04, 0x22, 0x4d, 0x18, 0x60, 0x70, 0x73);
 const LZ4_BLOCK_BYTES = 4 * 1024 * 1024;
 const LZ4_STORED = 0x8000_0000;
-
-const load = createRequire(import.meta.url);
 
 /** Returns a compressor for the codec, loading its library on demand. */
 export async function compressorFor({ codec, level }: CompressionTarget): Promise<Compress> {
@@ -46,17 +44,17 @@ function snappyJava(compress: Compress): Compress {
 /** Uses the native library, or a slower JavaScript one if no binary is installed for this platform. */
 function snappyBlocks(): Compress {
   try {
-    const { compressSync } = load("snappy") as typeof import("snappy");
+    const { compressSync } = loadCodec("snappy") as typeof import("snappy");
     return (bytes) => compressSync(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length));
   } catch {
-    return (load("snappyjs") as { compress: Compress }).compress;
+    return (loadCodec("snappyjs") as { compress: Compress }).compress;
   }
 }
 
 /** Without the native library, writes uncompressed blocks, which is still a valid frame for every client. */
 function lz4Frames(): Compress {
   try {
-    const { compressFrameSync } = load("lz4-napi") as typeof import("lz4-napi");
+    const { compressFrameSync } = loadCodec("lz4-napi") as typeof import("lz4-napi");
     return (bytes) => compressFrameSync(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length));
   } catch {
     return lz4Stored;

@@ -1,6 +1,6 @@
-import { createRequire } from "node:module";
 import { gunzipSync } from "node:zlib";
 import type { CompressionCodec, Decompression } from "@chronik/kafka-protocol";
+import { loadCodec } from "./load-codec.ts";
 import { decompressLz4, lz4ContentBytesMax } from "./lz4/decompress-lz4.ts";
 import { decompressZstd } from "./zstd/decompress-zstd.ts";
 
@@ -9,7 +9,6 @@ const SNAPPY_JAVA_MAGIC = Uint8Array.of(0x82, 0x53, 0x4e, 0x41, 0x50, 0x50, 0x59
 const SNAPPY_JAVA_HEADER_BYTES = 16;
 
 // Codecs are loaded on first use, because most processes never need them.
-const load = createRequire(import.meta.url);
 
 /** Decompresses Kafka's codecs. Rejects a batch whose declared or actual size exceeds `bytesMax`. */
 export const nodeDecompression: Decompression = {
@@ -63,10 +62,10 @@ let snappy: ((bytes: Uint8Array) => Uint8Array) | null = null;
 function uncompressSnappy(): (bytes: Uint8Array) => Uint8Array {
   if (snappy !== null) return snappy;
   try {
-    const { uncompressSync } = load("snappy") as typeof import("snappy");
+    const { uncompressSync } = loadCodec("snappy") as typeof import("snappy");
     snappy = (bytes) => uncompressSync(bytes, { asBuffer: true }) as Buffer;
   } catch {
-    const { uncompress } = load("snappyjs") as { uncompress(bytes: Uint8Array): Uint8Array };
+    const { uncompress } = loadCodec("snappyjs") as { uncompress(bytes: Uint8Array): Uint8Array };
     snappy = uncompress;
   }
   return snappy;
@@ -91,7 +90,7 @@ function lz4(bytes: Uint8Array, bytesMax: number): Uint8Array {
 /** Returns null if no binary is installed for this platform. */
 function nativeLz4(): ((bytes: Buffer) => Uint8Array) | null {
   try {
-    return (load("lz4-napi") as typeof import("lz4-napi")).decompressFrameSync;
+    return (loadCodec("lz4-napi") as typeof import("lz4-napi")).decompressFrameSync;
   } catch {
     return null;
   }
