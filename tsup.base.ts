@@ -1,6 +1,7 @@
 import { execFile } from "node:child_process";
 import { cpSync, readdirSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { createRequire } from "node:module";
+import { dirname, join, resolve } from "node:path";
 import { promisify } from "node:util";
 import { build } from "esbuild";
 import type { Options } from "tsup";
@@ -24,10 +25,16 @@ export const baseOptions: Options = {
 export const libraryOptions: Options = {
   ...baseOptions,
   onSuccess: async () => {
-    await Promise.all([writeCommonJs(), promisify(execFile)("tsc", ["-p", "tsconfig.build.json"]).catch(showOutput)]);
+    await Promise.all([writeCommonJs(), tsc("-p", "tsconfig.build.json")]);
     copyDeclarations();
   },
 };
+
+/** Runs the compiler's script with Node.js, because on Windows `tsc` is a `.cmd` file, which needs a shell. */
+export async function tsc(...args: string[]): Promise<void> {
+  const script = join(dirname(createRequire(resolve("package.json")).resolve("typescript/package.json")), "bin/tsc");
+  await promisify(execFile)(process.execPath, [script, ...args]).catch(showOutput);
+}
 
 /** Converts each built file separately, so that entries share modules as they do in ESM. */
 async function writeCommonJs(): Promise<void> {

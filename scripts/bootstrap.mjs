@@ -44,12 +44,26 @@ export function ensureInstalled() {
 
 /** Runs a command with the workspace's tools first on PATH. Exits with its code if it fails. */
 export function run(command, args, options = {}) {
-  const result = spawnSync(command, args, { cwd: root, stdio: "inherit", env: toolEnvironment(), ...options });
+  const [program, ...first] = process.platform === "win32" ? withoutShim(command) : [command];
+  const result = spawnSync(program, [...first, ...args], {
+    cwd: root,
+    stdio: "inherit",
+    env: toolEnvironment(),
+    ...options,
+  });
   if (result.error) {
     console.error(`cannot run ${command}: ${result.error.message}`);
     process.exit(1);
   }
   if (result.status !== 0) process.exit(result.status ?? 1);
+}
+
+/** On Windows, the files in `node_modules/.bin` are `.cmd` shims, which only a shell can run. Returns what they run. */
+function withoutShim(command) {
+  const file = join(modules, command, "package.json");
+  if (!existsSync(file)) return [command];
+  const { bin } = JSON.parse(readFileSync(file, "utf8"));
+  return [process.execPath, join(modules, command, typeof bin === "string" ? bin : bin[command])];
 }
 
 export function toolEnvironment() {

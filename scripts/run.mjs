@@ -3,6 +3,7 @@ import { spawn } from "node:child_process";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { ensureInstalled, root, run, toolEnvironment } from "./bootstrap.mjs";
+import { withLock } from "./checkout-lock.mjs";
 
 /** The checks of `npm run verify <name>`. Each has a command of the same name below. */
 const checks = {
@@ -17,6 +18,7 @@ const checks = {
   "wal:disk": "Test kill -9, full disks and failing syncs on a real disk",
   fuzz: "Send a node unusual and malformed requests for every API version",
   clients: "Test third-party Kafka clients and tools against a cluster",
+  windows: "Run the server on Node.js for Windows, under Wine (needs Wine)",
   console: "Test the console in Chromium, including keyboard use and small screens",
   examples: "Run the examples, the guides and the files in deploy/ (needs Maven)",
   size: "Check the bundle size of raft-core against its limit",
@@ -26,7 +28,9 @@ const checks = {
 const [first, ...others] = process.argv.slice(2);
 const [command, ...rest] = first === "verify" && Object.hasOwn(checks, others[0] ?? "") ? others : [first, ...others];
 const tsx = join(root, "node_modules/tsx/dist/cli.mjs");
-const turbo = (...tasks) => run("turbo", ["run", ...tasks, "--output-logs=errors-only", "--log-order=grouped"]);
+const exclusively = (work) => withLock(join(root, ".turbo/checkout.lock"), work);
+const turbo = (...tasks) =>
+  exclusively(() => run("turbo", ["run", ...tasks, "--output-logs=errors-only", "--log-order=grouped"]));
 
 const benchmarks = {
   kafka: {
@@ -155,6 +159,10 @@ const commands = {
   console() {
     foreground(join(root, "tools/checks/console.mjs"), rest);
   },
+  windows() {
+    turbo("build", "--filter=@chronik/server");
+    foreground(join(root, "tools/compat/windows/main.mjs"), rest);
+  },
   tests() {
     foreground(join(root, "tools/checks/long-tests.mjs"), rest);
   },
@@ -259,7 +267,9 @@ function foreground(file, args, nodeFlags = []) {
     stdio: "inherit",
     env: toolEnvironment(),
   });
-  for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => child.kill(signal));
+  // On Windows the console notifies the child too, and forwarding a signal would kill it.
+  const forward = process.platform === "win32" ? () => {} : (signal) => child.kill(signal);
+  for (const signal of ["SIGINT", "SIGTERM", "SIGHUP", "SIGBREAK"]) process.on(signal, forward);
   child.on("exit", (code, signal) => process.exit(signal ? 1 : (code ?? 1)));
 }
 
@@ -267,5 +277,5 @@ if (!(command in commands)) {
   console.error(`unknown command ${command ?? ""}; use one of: ${Object.keys(commands).join(", ")}`);
   process.exit(1);
 }
-ensureInstalled();
+exclusively(ensureInstalled);
 commands[command]();

@@ -28,3 +28,26 @@ jobs:
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       # The script installs missing system packages, so it runs as root.
       - run: sudo env "PATH=$PATH" CI=true .ci/run
+
+  # This job has never run. Once it passes, update the Windows section of docs/reference/limits.md.
+  windows:
+    runs-on: windows-latest
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+          # npm clones this checkout below.
+          fetch-depth: 0
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 20
+      - run: npm start -- --version
+      - run: npm run verify windows
+      - name: Install from git
+        shell: bash
+        working-directory: ${{ runner.temp }}
+        run: |
+          npm init --yes
+          npm install "@chronik/server@git+file:///$(cygpath -m "$GITHUB_WORKSPACE")#$GITHUB_SHA"
+          npx chronik --version

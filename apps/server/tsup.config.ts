@@ -1,10 +1,8 @@
-import { execFile } from "node:child_process";
 import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { promisify } from "node:util";
 import { build } from "esbuild";
 import { defineConfig } from "tsup";
-import { baseOptions } from "../../tsup.base.ts";
+import { baseOptions, tsc } from "../../tsup.base.ts";
 import { buildConsolePage } from "./console-page.ts";
 import { licenses } from "./licenses.ts";
 import { requiredBuiltins } from "./required-builtins.ts";
@@ -83,7 +81,7 @@ async function writeTelemetrySdk(): Promise<void> {
 async function writeDeclarations(): Promise<void> {
   const scratch = mkdtempSync(join("node_modules", ".declarations-"));
   try {
-    await promisify(execFile)("tsc", ["-p", "tsconfig.build.json", "--outDir", scratch]).catch(showOutput);
+    await tsc("-p", "tsconfig.build.json", "--outDir", scratch);
     for (const directory of ["dist", "dist/cjs"]) {
       for (const file of DECLARATIONS) cpSync(join(scratch, file), join(directory, file));
     }
@@ -91,8 +89,4 @@ async function writeDeclarations(): Promise<void> {
   } finally {
     rmSync(scratch, { recursive: true });
   }
-}
-
-function showOutput({ stdout, stderr }: { stdout: string; stderr: string }): never {
-  throw new Error(`tsc failed\n${stdout}${stderr}`);
 }

@@ -26,8 +26,8 @@ export async function run(command: (output: Output) => ExitStatus | Promise<Exit
 
 function exit(status: ExitStatus): never {
   if (typeof status === "number") process.exit(status);
-  // No listener is left, so the signal has its default action.
-  process.kill(process.pid, status);
+  // No listener is left, so the signal has its default action. Windows has no exit by signal.
+  if (process.platform !== "win32") process.kill(process.pid, status);
   process.exit(FAILED);
 }
 

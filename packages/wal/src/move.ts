@@ -1,10 +1,11 @@
+import { parentOf } from "./paths.ts";
 import type { Disk, DiskFile } from "./ports.ts";
 
 const COPY_BYTES = 1024 * 1024;
 
 /**
- * Renames a directory, without making the rename durable. If the system cannot rename it (a directory from a container
- * image), moves its contents instead.
+ * Renames a directory, without making the rename durable. If the system cannot rename it (see `Disk.rename`), moves
+ * its contents instead.
  */
 export function moveDirectory(disk: Disk, from: string, to: string): void {
   if (renamed(disk, from, to)) return;
@@ -23,7 +24,7 @@ export function moveFile(disk: Disk, from: string, to: string): void {
     if (codeOf(error) !== "EISDIR") throw error;
     return moveDirectory(disk, from, to);
   }
-  disk.syncFolderNow(to.slice(0, to.lastIndexOf("/")));
+  disk.syncFolderNow(parentOf(to));
   disk.remove(from);
 }
 

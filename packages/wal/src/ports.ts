@@ -33,7 +33,10 @@ export interface DiskFile {
   close(): void;
 }
 
-/** A file system. Paths are absolute and use `/`. Failed calls throw the system's error, with its `code`. */
+/**
+ * A file system. Paths are absolute: the directory that the caller gave, in the platform's form, followed by names that
+ * are joined with `/`. Failed calls throw the system's error, with its `code`.
+ */
 export interface Disk {
   /**
    * Mode `create` fails if the file exists, and `open` if it does not. A new file survives a crash only after
@@ -47,8 +50,8 @@ export interface Disk {
   makeFolder(path: string): void;
   /**
    * Renames a file or directory within its parent, or moves a file to another directory. Replaces an existing file
-   * atomically. Durable after `syncFolder`. May fail with `EXDEV` across mounts or for directories from a container
-   * image.
+   * atomically. Durable after `syncFolder`. May fail with `EXDEV` across mounts, for directories from a container
+   * image, or on Windows for directories with open files.
    */
   rename(from: string, to: string): void;
   /** Removes a file, or a directory recursively. Succeeds if the path does not exist. */

@@ -40,7 +40,7 @@ export class Trash {
       this.#disk.rename(directory, renamed);
     } catch (error) {
       if ((error as { code?: unknown }).code !== "EXDEV") throw error;
-      // A directory from a container image cannot be renamed. Remove it now, so that its name can be reused.
+      // The system cannot rename this directory (see `Disk.rename`). Remove it now, so that its name can be reused.
       for (const name of this.#disk.list(directory)) this.#disk.remove(`${directory}/${name}`);
       return this.#disk.remove(directory);
     }

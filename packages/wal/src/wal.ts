@@ -20,6 +20,7 @@ import type { PartitionLog } from "./log/partition-log.ts";
 import type { SegmentContext } from "./log/segment-context.ts";
 import { DEFAULT_LOG_SETTINGS, type Done } from "./log/types.ts";
 import { WriteBehind } from "./log/write-behind.ts";
+import { parentOf } from "./paths.ts";
 import type { BatchFraming, Defer, Disk, EventLog, TimerHandle, Timers, WallClock } from "./ports.ts";
 import { removeKept } from "./recovery/kept-batches.ts";
 import { recover } from "./recovery/recover.ts";
@@ -163,7 +164,7 @@ export class Wal {
     this.#awaitingFiles = new LogsAwaitingFiles({ timers, log: this.#log });
     this.#inPlace = new InPlace(framing, this.#options.inPlaceBytesMin, init.beforeInPlace);
     disk.makeFolder(directory);
-    disk.syncFolderNow(directory.slice(0, directory.lastIndexOf("/")) || "/");
+    disk.syncFolderNow(parentOf(directory));
     const recovered = recover({
       disk,
       directory,

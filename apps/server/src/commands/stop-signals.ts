@@ -6,6 +6,9 @@ import { isatty } from "node:tty";
  */
 export const SAME_REQUEST_MS = 1000;
 
+/** The IPC message with which a parent process requests a clean shutdown. It replaces SIGTERM on Windows. */
+export const STOP_MESSAGE = "stop";
+
 export interface StopSignalsOptions {
   /** The process, or a stand-in for tests. */
   readonly source: { on(signal: NodeJS.Signals, listener: (signal: NodeJS.Signals) => void): unknown };
@@ -34,7 +37,8 @@ export function onStopSignals(options: StopSignalsOptions): void {
       onForce(signal);
     }
   };
-  for (const signal of ["SIGINT", "SIGTERM"] as const) source.on(signal, listener);
+  // SIGBREAK is Ctrl-Break on Windows.
+  for (const signal of ["SIGINT", "SIGTERM", "SIGBREAK"] as const) source.on(signal, listener);
   // Without a listener, SIGHUP would kill the process.
   source.on("SIGHUP", hasTerminal ? listener : () => {});
 }

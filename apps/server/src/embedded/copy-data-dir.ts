@@ -1,6 +1,6 @@
 import { constants, copyFileSync, ftruncateSync, mkdirSync, openSync, readdirSync, readSync, writeSync } from "node:fs";
 import { join } from "node:path";
-import { closeFile } from "@chronik/wal/node";
+import { closeFile, nodeDisk } from "@chronik/wal/node";
 
 const CHUNK_BYTES = 1024 * 1024;
 const ZEROES = Buffer.alloc(CHUNK_BYTES);
@@ -11,8 +11,10 @@ const OWNER_FILES = /^\.(lock|owner)\.\d+$/;
 /** Synchronously copies a data directory. The node may be running in this process. */
 export function copyDataDir(from: string, to: string): void {
   mkdirSync(to, { recursive: true });
+  // On Windows, the system also lists deleted files that are still open.
+  const names = new Set(nodeDisk.list(from));
   for (const entry of readdirSync(from, { withFileTypes: true })) {
-    if (OWNER_FILES.test(entry.name)) continue;
+    if (OWNER_FILES.test(entry.name) || !names.has(entry.name)) continue;
     const [source, target] = [join(from, entry.name), join(to, entry.name)];
     if (entry.isDirectory()) copyDataDir(source, target);
     else if (entry.isFile()) copyFile(source, target);

@@ -1,4 +1,4 @@
-import { existsSync, fsyncSync, openSync, readdirSync, readFileSync, renameSync, writeSync } from "node:fs";
+import { existsSync, fsyncSync, openSync, readdirSync, readFileSync, writeSync } from "node:fs";
 import { join } from "node:path";
 import { closeFile, nodeDisk } from "@chronik/wal/node";
 import { BrokerError } from "../errors.ts";
@@ -79,7 +79,7 @@ export function writeMetaProperties(directory: string, meta: MetaProperties): vo
   } finally {
     closeFile(fd);
   }
-  renameSync(`${path}.tmp`, path);
+  nodeDisk.rename(`${path}.tmp`, path);
   nodeDisk.syncFolderNow(directory);
 }
 

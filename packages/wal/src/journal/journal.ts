@@ -1,6 +1,7 @@
 import { directoryOf } from "../directory-option.ts";
 import { assert, isOutOfSpace, WalError } from "../errors.ts";
 import { slice } from "../log/slice.ts";
+import { parentOf } from "../paths.ts";
 import type { DiskFile } from "../ports.ts";
 import { CommitDelay } from "./commit-delay.ts";
 import { JournalFiles } from "./files.ts";
@@ -83,7 +84,7 @@ export class Journal {
     const { disk, from } = init;
     const directory = directoryOf(init);
     disk.makeFolder(directory);
-    disk.syncFolderNow(directory.slice(0, directory.lastIndexOf("/")) || "/");
+    disk.syncFolderNow(parentOf(directory));
     const scan = scanJournal({ disk, directory, from }, onFrame);
     this.#files = new JournalFiles(
       {

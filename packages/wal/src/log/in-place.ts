@@ -2,6 +2,7 @@ import { crc32c } from "@chronik/crc32c";
 import { FRAME_STORED, type StoredBatch, storedPayload } from "../frames.ts";
 import { type PendingFrame, payloadChecksum } from "../journal/group-encoder.ts";
 import type { PayloadPlaces } from "../journal/journal-init.ts";
+import { parentOf } from "../paths.ts";
 import type { BatchFrame, BatchFraming } from "../ports.ts";
 import { knownChecksum } from "./batches.ts";
 import type { WriteEffect } from "./effects.ts";
@@ -74,7 +75,7 @@ export class InPlaceLog {
         done(parentError);
       };
       if (this.#synced?.store === store) named(null);
-      else this.#target.syncDirectory(directory.slice(0, directory.lastIndexOf("/")), named);
+      else this.#target.syncDirectory(parentOf(directory), named);
     });
   }
 }

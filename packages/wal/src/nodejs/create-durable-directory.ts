@@ -10,7 +10,8 @@ import { nodeDisk } from "./node-disk.ts";
 export function createDurableDirectory(path: string): void {
   if (existsSync(path)) return;
   const parent = dirname(path);
-  createDurableDirectory(parent);
+  // A root can be missing on Windows, if the drive does not exist.
+  if (parent !== path) createDurableDirectory(parent);
   try {
     // Avoid `recursive`: Node retries forever if the system reports ENOENT although the parent exists, as in /proc.
     mkdirSync(path);

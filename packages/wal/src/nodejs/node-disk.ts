@@ -1,7 +1,7 @@
-import { existsSync, mkdirSync, openSync, readdirSync, renameSync, statfsSync } from "node:fs";
+import { statfsSync } from "node:fs";
 import type { Disk } from "../ports.ts";
-import { remove } from "./block-freer.ts";
 import { fsyncDirectory, fsyncDirectoryNow } from "./directory-sync.ts";
+import { files } from "./files.ts";
 import { NodeFile } from "./node-file.ts";
 import { systemErrorCode } from "./system-error.ts";
 
@@ -21,21 +21,21 @@ export function makeNodeDisk(requireHeld: () => void, onSynced: (tookMs: number)
     open(path, mode) {
       if (mode === "create") requireHeld();
       const sharedPath = mode === "open" ? path : null;
-      return new NodeFile(openSync(path, FLAGS[mode]), { requireHeld, onSynced, sharedPath });
+      return new NodeFile(files.open(path, FLAGS[mode]), { requireHeld, onSynced, sharedPath });
     },
-    exists: existsSync,
+    exists: (path) => files.exists(path),
     list,
     makeFolder(path) {
       requireHeld();
-      mkdirSync(path, { recursive: true });
+      files.makeDirectory(path);
     },
     rename(from, to) {
       requireHeld();
-      renameSync(from, to);
+      files.rename(from, to);
     },
     remove(path) {
       requireHeld();
-      remove(path);
+      files.remove(path);
     },
     syncFolder: fsyncDirectory,
     syncFolderNow: fsyncDirectoryNow,
@@ -48,7 +48,7 @@ export function makeNodeDisk(requireHeld: () => void, onSynced: (tookMs: number)
 
 function list(directory: string): string[] {
   try {
-    return readdirSync(directory).sort();
+    return files.list(directory).sort();
   } catch (error) {
     if (systemErrorCode(error) === "ENOENT") return [];
     throw error;

@@ -8,11 +8,11 @@ import {
   openSync,
   read,
   readSync,
-  renameSync,
   rmSync,
   writev,
   writevSync,
 } from "node:fs";
+import { dirname } from "node:path";
 import { performance } from "node:perf_hooks";
 import type { Done } from "../log/types.ts";
 import type { DiskFile } from "../ports.ts";
@@ -20,6 +20,7 @@ import { blockFreer } from "./block-freer.ts";
 import { closeFile } from "./close-file.ts";
 import { openDirect, writeDirect } from "./direct-write.ts";
 import { fsyncDirectoryNow } from "./directory-sync.ts";
+import { files } from "./files.ts";
 
 /**
  * The journal's next write, which producers wait for, queues behind a cold read. A read is therefore split into slices
@@ -231,8 +232,8 @@ function takeCopy(path: string): number {
     copyFileSync(path, copy, constants.COPYFILE_FICLONE);
     fd = openSync(copy, "r+");
     fdatasyncSync(fd);
-    renameSync(copy, path);
-    fsyncDirectoryNow(path.slice(0, path.lastIndexOf("/")) || "/");
+    files.rename(copy, path);
+    fsyncDirectoryNow(dirname(path));
     return fd;
   } catch (error) {
     if (fd !== -1) closeFile(fd);

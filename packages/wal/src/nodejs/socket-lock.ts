@@ -1,4 +1,5 @@
-import { closeSync, openSync, readdirSync, rmSync, statSync } from "node:fs";
+import { createHash } from "node:crypto";
+import { closeSync, openSync, readdirSync, realpathSync, rmSync, statSync } from "node:fs";
 import { connect, createServer, type Server } from "node:net";
 import { join } from "node:path";
 import { systemErrorCode } from "./system-error.ts";
@@ -13,6 +14,8 @@ import { systemErrorCode } from "./system-error.ts";
  * listens first and then checks for other listeners, so the later one sees the earlier one and gives up. Both may give
  * up. Only a holder removes stale sockets. It might remove a contender's socket that is bound but not yet listening, so
  * a contender finally checks that its own socket still exists.
+ *
+ * On Windows the lock is a named pipe, which disappears with its process.
  */
 export class SocketLock {
   readonly #server: Server;
@@ -31,6 +34,7 @@ export class SocketLock {
   static async acquire(directory: string, inUse: (owner?: string) => Error): Promise<SocketLock | null> {
     let directoryFd: number | undefined;
     try {
+      if (process.platform === "win32") return new SocketLock(await acquirePipe(directory), undefined);
       if (Buffer.byteLength(directory) > DIRECTORY_BYTES_MAX) directoryFd = openSync(directory, "r");
       const socketDirectory = directoryFd === undefined ? directory : `/proc/self/fd/${directoryFd}`;
       for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
@@ -94,6 +98,17 @@ async function tryAcquire(socketDirectory: string): Promise<Server | undefined> 
     await close(server);
     throw error;
   }
+}
+
+/** Pipes are not in the file system, so the name is derived from the directory's canonical path. */
+async function acquirePipe(directory: string): Promise<Server> {
+  const id = createHash("sha256").update(realpathSync.native(directory).toLowerCase()).digest("hex");
+  const path = `\\\\.\\pipe\\chronik-${id}`;
+  const holder = await probeHolder(path);
+  if (holder !== "none") throw new HeldError(holder && `process ${holder}`);
+  const server = await listen(path);
+  if (server === undefined) throw new HeldError();
+  return server;
 }
 
 function readLockNumbers(socketDirectory: string): number[] {

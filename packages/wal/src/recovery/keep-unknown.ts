@@ -1,6 +1,7 @@
 import { isOwnFileName, SEGMENT_FILE_KINDS } from "../log/kafka-files.ts";
 import { unusedStrayDirectory } from "../log/log-directories.ts";
 import { copyFile, moveFile } from "../move.ts";
+import { parentOf } from "../paths.ts";
 import type { Disk } from "../ports.ts";
 import type { SurplusPart } from "./unknown-bytes.ts";
 
@@ -28,7 +29,7 @@ export function keepUnknown(from: KeptFrom, parts: readonly SurplusPart[]): stri
       for (const each of withIndexes(name))
         if (disk.exists(`${directory}/${each}`)) moveFile(disk, `${directory}/${each}`, `${aside}/${each}`);
   }
-  for (const each of [aside, directory, directory.slice(0, directory.lastIndexOf("/"))]) disk.syncFolderNow(each);
+  for (const each of [aside, directory, parentOf(directory)]) disk.syncFolderNow(each);
   return aside;
 }
 

@@ -10,7 +10,7 @@ export interface ParentWatchOptions {
  * Calls `onGone` once when the parent process exits for any reason, which is detected by a change of the parent pid.
  */
 export function watchParent(onGone: () => void, options: ParentWatchOptions = {}): void {
-  const { parentId = () => process.ppid, everyMs = POLL_MS } = options;
+  const { parentId = currentParentId, everyMs = POLL_MS } = options;
   const parent = parentId();
   const timer = setInterval(() => {
     if (parentId() === parent) return;
@@ -19,4 +19,16 @@ export function watchParent(onGone: () => void, options: ParentWatchOptions = {}
   }, everyMs);
   // It must not keep the process alive.
   timer.unref();
+}
+
+/** Windows does not reassign an orphan to another parent, so this returns 0 there once the parent has exited. */
+function currentParentId(): number {
+  if (process.platform !== "win32") return process.ppid;
+  try {
+    process.kill(process.ppid, 0);
+  } catch (error) {
+    // Any other error means that the process exists and belongs to another user.
+    if ((error as NodeJS.ErrnoException).code === "ESRCH") return 0;
+  }
+  return process.ppid;
 }

@@ -14,7 +14,7 @@ import type { ReadyMessage } from "../../node/ready-message.ts";
 import { type EndOtlp, startOtlp } from "../../telemetry/otlp/start-otlp.ts";
 import { configSourcesOf, type StartFlags } from "../flags.ts";
 import { EXIT_FLUSH_MS_MAX, exitWithError, loggerFor } from "../process-output.ts";
-import { onStopSignals } from "../stop-signals.ts";
+import { onStopSignals, STOP_MESSAGE } from "../stop-signals.ts";
 import { EXIT_CODES } from "../supervisor/exit-codes.ts";
 import { createStartupTopics, localRequester } from "./create-topics.ts";
 import { createEphemeralDir } from "./ephemeral-dir.ts";
@@ -70,7 +70,10 @@ export async function start(flags: StartFlags): Promise<void> {
     },
   });
   const onParentExit = () => stop("the parent process exited");
-  if (flags.supervised && process.connected) process.on("disconnect", onParentExit);
+  if (flags.supervised && process.connected) {
+    process.on("disconnect", onParentExit);
+    process.on("message", (message) => message === STOP_MESSAGE && stop("requested by the parent process"));
+  }
   if (flags.ephemeral) watchParent(onParentExit);
 
   try {

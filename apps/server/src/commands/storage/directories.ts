@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, statSync } from "node:fs";
-import { basename, dirname, join } from "node:path";
+import { basename, dirname, join, resolve } from "node:path";
 import { kafkaBatchFraming } from "@chronik/broker";
 import { META_FILE } from "@chronik/broker/internal";
 import { existingDirectory, UsageError } from "@chronik/common";
@@ -71,7 +71,7 @@ export function findLogs(argument: string, partition: string | null): LogLocatio
     const standalone: LogLocations = { logs: [{ name: basename(directory), directory, stored: null }], wal: null };
     const parent = dirname(directory);
     const found = isDataDir(parent) ? findLogs(parent, null) : standalone;
-    const own = found.logs.filter((log) => log.directory === directory);
+    const own = found.logs.filter((log) => resolve(log.directory) === directory);
     // A log that startup recovery set aside does not belong to the enclosing data directory.
     const locations = own.length > 0 ? { ...found, logs: own } : standalone;
     const { name } = locations.logs[0]!;

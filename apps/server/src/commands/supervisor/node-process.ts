@@ -1,6 +1,7 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { createInterface } from "node:readline";
 import type { ReadyMessage } from "../../node/ready-message.ts";
+import { STOP_MESSAGE } from "../stop-signals.ts";
 
 /** How a node's process exited. */
 export interface NodeExit {
@@ -63,8 +64,16 @@ export class NodeProcess {
     return this.#isRunning;
   }
 
-  signal(signal: NodeJS.Signals): void {
-    if (this.#isRunning) this.#child.kill(signal);
+  /** Requests a clean shutdown. On Windows every signal kills the process, so the request is sent over IPC. */
+  stop(): void {
+    if (!this.#isRunning) return;
+    // Sending fails only if the node is already exiting.
+    if (process.platform === "win32") this.#child.send(STOP_MESSAGE, () => {});
+    else this.#child.kill("SIGTERM");
+  }
+
+  kill(): void {
+    if (this.#isRunning) this.#child.kill("SIGKILL");
   }
 
   /** Resolves when the process has exited. */

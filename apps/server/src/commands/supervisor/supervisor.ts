@@ -59,7 +59,7 @@ export class Supervisor {
     return this.#isStopping && this.#allClean;
   }
 
-  /** Sends SIGTERM to every node, and kills those that do not exit within `stopMsMax`. */
+  /** Asks every node to stop, and kills those that do not exit within `stopMsMax`. */
   async stop(): Promise<void> {
     if (this.#isStopping) return;
     this.#stopping.abort();
@@ -73,7 +73,7 @@ export class Supervisor {
   kill(): void {
     this.#stopping.abort();
     this.#allClean = false;
-    for (const node of this.#nodes.values()) node.signal("SIGKILL");
+    for (const node of this.#nodes.values()) node.kill();
   }
 
   get #isStopping(): boolean {
@@ -81,12 +81,12 @@ export class Supervisor {
   }
 
   async #stop(nodes: readonly NodeProcess[]): Promise<void> {
-    for (const node of nodes) node.signal("SIGTERM");
+    for (const node of nodes) node.stop();
     const { stopMsMax, print } = this.#options;
     const deadline = setTimeout(() => {
       for (const node of nodes.filter((each) => each.isRunning)) {
         print(`node ${node.nodeId} did not stop within ${stopMsMax / 1000} s; killing it`);
-        node.signal("SIGKILL");
+        node.kill();
       }
     }, stopMsMax);
     await Promise.all(nodes.map((node) => node.ended()));

@@ -72,8 +72,9 @@ export function systemError(code: keyof typeof MESSAGES, syscall: string, path?:
   return Object.assign(new Error(message), { code, syscall, ...(path !== undefined && { path }) });
 }
 
+/** On Windows, the configuration resolves the data directory to a path with backslashes. */
 function namesIn(path: string): string[] {
-  return path.split("/").filter((name) => name !== "");
+  return path.split(/[/\\]/).filter((name) => name !== "");
 }
 
 function checkName(name: string, call: string, path: string): void {
