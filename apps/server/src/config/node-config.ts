@@ -352,6 +352,7 @@ function brokerOptions(
       sessionTimeoutMs: values["group.consumer.session.timeout.ms"],
       heartbeatIntervalMs: values["group.consumer.heartbeat.interval.ms"],
       sizeMax: values["group.consumer.max.size"],
+      migrationPolicy: values["group.consumer.migration.policy"],
     },
     transactions: {
       timeoutMsMax: values["transaction.max.timeout.ms"],

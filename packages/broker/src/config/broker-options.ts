@@ -134,6 +134,8 @@ export interface BrokerOptions {
     readonly sessionTimeoutMs: number;
     readonly heartbeatIntervalMs: number;
     readonly sizeMax: number;
+    /** The directions in which a group with members may change its protocol. Default: `bidirectional`. */
+    readonly migrationPolicy?: "bidirectional" | "upgrade" | "downgrade" | "disabled";
   };
   readonly transactions: TransactionOptions;
   /** The first users of a new cluster. Ignored if the cluster has ever had users. Default: none. */

@@ -5,6 +5,7 @@ import {
   booleanConfig,
   type ConfigDefinition,
   type ConfigValue,
+  choiceConfig,
   fixedConfig,
   INT_MAX,
   intConfig,
@@ -262,6 +263,11 @@ const GROUPS = {
     default: 5000,
     min: 1,
     doc: "The heartbeat interval for members that use the consumer group protocol, in milliseconds.",
+  }),
+  "group.consumer.migration.policy": choiceConfig({
+    default: "bidirectional",
+    choices: ["bidirectional", "upgrade", "downgrade", "disabled"],
+    doc: "Whether a group with members may be upgraded from the classic protocol to the consumer protocol, and downgraded again.",
   }),
   "group.consumer.max.size": intConfig({
     default: INT_MAX,

@@ -5,7 +5,8 @@ import type { GroupCoordinator } from "../coordinator/groups/group-coordinator.t
 import { GROUP_OPERATIONS, OPERATIONS_NOT_ASKED } from "./authorized-operations.ts";
 import { type Handler, handler } from "./handler.ts";
 
-/** Kafka's member type for the consumer protocol. */
+/** Kafka's member types. */
+const CLASSIC_MEMBER = 0;
 const CONSUMER_MEMBER = 1;
 
 /**
@@ -44,7 +45,7 @@ export function consumerGroupDescribeHandler(groups: GroupCoordinator): Handler<
       subscribedTopicRegex: metadata.topicRegex,
       assignment: named(assignment),
       targetAssignment: named(target),
-      memberType: CONSUMER_MEMBER,
+      memberType: metadata.classic === undefined ? CONSUMER_MEMBER : CLASSIC_MEMBER,
     };
   }
 

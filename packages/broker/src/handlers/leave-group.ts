@@ -19,7 +19,8 @@ export function leaveGroupHandler(groups: GroupCoordinator): Handler<typeof leav
       });
     }
     const alone = { memberId: request.memberId, groupInstanceId: null, reason: null };
-    const { errorCode, outcomes } = groups.leave(request.groupId, [alone]);
-    respond({ errorCode: errorCode === errorCodes.NONE ? (outcomes[0]?.errorCode ?? errorCode) : errorCode });
+    groups.removeMembers(request.groupId, [alone], ({ errorCode, outcomes }) => {
+      respond({ errorCode: errorCode === errorCodes.NONE ? (outcomes[0]?.errorCode ?? errorCode) : errorCode });
+    });
   });
 }

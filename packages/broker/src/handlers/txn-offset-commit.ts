@@ -4,6 +4,8 @@ import { type Handler, handler } from "./handler.ts";
 import { type Commit, commitValidOffsets } from "./offsets-to-commit.ts";
 
 const TOPIC_ID_VERSION = 6;
+/** The first version with GROUP_ID_NOT_FOUND and STALE_MEMBER_EPOCH. */
+const GROUP_ERRORS_VERSION = 6;
 
 /**
  * TxnOffsetCommit (key 28).
@@ -14,12 +16,17 @@ const TOPIC_ID_VERSION = 6;
  *
  * Version notes: v2 adds the leader epoch (KIP-320). v3 adds the member, which is validated as in OffsetCommit
  * (KIP-447); before that, any producer may commit. v4 adds TRANSACTION_ABORTABLE. From v5 on no AddOffsetsToTxn is
- * needed first (KIP-890). v6 adds topic ids (KIP-1319).
+ * needed first (KIP-890). v6 adds topic ids, GROUP_ID_NOT_FOUND and STALE_MEMBER_EPOCH (KIP-1319); earlier versions
+ * get ILLEGAL_GENERATION for both errors.
  */
 export function txnOffsetCommitHandler(groups: GroupCoordinator): Handler<typeof txnOffsetCommit> {
   return handler(txnOffsetCommit, (request, { apiVersion }, respond) => {
+    const features = {
+      transactionVersion: apiVersion >= 5 ? 2 : 0,
+      knowsGroupIdNotFound: apiVersion >= GROUP_ERRORS_VERSION,
+    };
     const commit: Commit = (offsets, done) =>
-      groups.commitInTransaction({ ...request, transactionVersion: apiVersion >= 5 ? 2 : 0, offsets }, (errors) =>
+      groups.commitInTransaction({ ...request, ...features, offsets }, (errors) =>
         done(errors.map((error) => knownError(error, apiVersion))),
       );
     const options = { names: groups.topics, byId: apiVersion >= TOPIC_ID_VERSION, commit };
@@ -29,6 +36,8 @@ export function txnOffsetCommitHandler(groups: GroupCoordinator): Handler<typeof
 
 /** Maps an error to one that clients of this version can handle. */
 function knownError(error: number, apiVersion: number): number {
+  if (error === errorCodes.STALE_MEMBER_EPOCH && apiVersion < GROUP_ERRORS_VERSION)
+    return errorCodes.ILLEGAL_GENERATION;
   if (error === errorCodes.TRANSACTION_ABORTABLE && apiVersion < 4) return errorCodes.INVALID_TXN_STATE;
   if (error === errorCodes.COORDINATOR_LOAD_IN_PROGRESS && apiVersion < 2) return errorCodes.COORDINATOR_NOT_AVAILABLE;
   return error;

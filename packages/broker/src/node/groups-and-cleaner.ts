@@ -12,6 +12,7 @@ import type { ImageCoordinatorDirectory } from "../coordinator/runtime/coordinat
 import { PartitionCoordinatorLog } from "../coordinator/runtime/coordinator-log.ts";
 import { hasAuthorizer } from "../handlers/authorization/authorized.ts";
 import type { Services } from "../handlers/services.ts";
+import { LEVELS } from "../metadata/feature-level.ts";
 import { topicNamed } from "../metadata/image.ts";
 import { OFFSETS_TOPIC } from "../metadata/internal-topics.ts";
 import type { ClientTime, Timers } from "../ports.ts";
@@ -61,6 +62,8 @@ export function makeGroups(
       groupSizeMax: options.groupSizeMax,
       consumers: options.consumerGroups,
       consumersOf: (groupId) => liveConsumerOptions(services, groupId),
+      migrationPolicy: options.consumerGroups.migrationPolicy ?? "bidirectional",
+      mayMixProtocols: () => image().featureLevel >= LEVELS.mixedGroups,
       offsetMetadataLengthMax: options.offsetMetadataBytesMax,
       offsetsRetentionMs: options.offsetsRetentionMinutes * MS_PER_MINUTE,
       offsetsRetentionCheckIntervalMs: OFFSETS_RETENTION_CHECK_INTERVAL_MS,

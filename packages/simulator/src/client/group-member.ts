@@ -23,6 +23,8 @@ export interface GroupMemberOptions extends ClientOptions, Omit<FetchOptions, "r
   readonly commitIntervalMs?: number;
   /** Whether {@link GroupMember.stop} sends LeaveGroup. Default true, or false for static members. */
   readonly leavesOnStop?: boolean;
+  /** Whether other members may use the consumer protocol, so that generations are member epochs. Default false. */
+  readonly isInMixedGroup?: boolean;
 }
 
 /** In `asking`, the member fetches the committed offsets of its assignment. In `stable`, it consumes. */
@@ -201,7 +203,8 @@ export class GroupMember implements ClientProcess {
     const { group, topic, history } = this.#options;
     const generation = this.#generation;
     const member = this.#groupInstanceId ?? this.#memberId;
-    history.done(this.id, { f: "assigned", group, generation, member, topic, partitions });
+    const protocol = this.#options.isInMixedGroup && { protocol: "mixed" as const };
+    history.done(this.id, { f: "assigned", group, generation, member, topic, partitions, ...protocol });
     this.#assigned = partitions;
     this.#state = "asking";
     this.#fetchCommitted(attempt);

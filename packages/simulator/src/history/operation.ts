@@ -95,8 +95,8 @@ export interface AssignedValue {
   readonly member: string;
   readonly topic: string;
   readonly partitions: readonly number[];
-  /** With the consumer protocol, members advance their epochs individually. Default: classic. */
-  readonly protocol?: "consumer";
+  /** With the consumer protocol and in mixed groups, members advance their epochs individually. Default: classic. */
+  readonly protocol?: "consumer" | "mixed";
 }
 
 /** OffsetCommit of one partition. */

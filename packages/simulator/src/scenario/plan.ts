@@ -134,8 +134,8 @@ export interface ConsumerPlan {
 
 export interface GroupPlan {
   readonly kind: "group";
-  /** Default: classic. */
-  readonly protocol?: "classic" | "consumer";
+  /** With `mixed`, a member switches to the other protocol whenever it restarts. Default: classic. */
+  readonly protocol?: "classic" | "consumer" | "mixed";
   readonly members: number;
   /** With the consumer protocol, this is the rebalance timeout. */
   readonly sessionTimeoutMs: number;

@@ -186,6 +186,8 @@ export class Group {
   readonly #world: SimWorld;
   readonly #workload: Workload;
   readonly #members: Member[] = [];
+  /** Number of processes that each slot has started. */
+  readonly #startCounts: number[] = [];
   #memberCount = 0;
   #calm = false;
 
@@ -234,10 +236,15 @@ export class Group {
       readCommitted,
       groupInstanceId: staticMembers ? `${groupId}-${slot}` : null,
     };
+    const startCount = this.#startCounts[slot] ?? 0;
+    this.#startCounts[slot] = startCount + 1;
+    // A mixed group starts with one consumer protocol member, in its second slot.
+    const isSwitched = (startCount + (slot === 1 ? 1 : 0)) % 2 === 1;
+    const isInMixedGroup = protocol === "mixed";
     const member: Member =
-      protocol === "consumer"
+      protocol === "consumer" || (isInMixedGroup && isSwitched)
         ? new ConsumerGroupMember({ ...options, rebalanceTimeoutMs: sessionTimeoutMs })
-        : new GroupMember({ ...options, sessionTimeoutMs });
+        : new GroupMember({ ...options, sessionTimeoutMs, isInMixedGroup });
     this.#members[slot] = member;
     // Replace a member that was still leaving when the churn ended.
     member.onIdle = () => {

@@ -1,7 +1,7 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import { DEFAULT_ASSIGNORS } from "../../config/assignors-config.ts";
 import type { TransactionEnd } from "../../partition/transaction-end.ts";
-import type { Timers } from "../../ports.ts";
+import type { Logger, Timers } from "../../ports.ts";
 import type { AddPartitions } from "../delivery/ports.ts";
 import { CoordinatorRuntime } from "../runtime/coordinator-runtime.ts";
 import type { CoordinatorDirectory, CoordinatorPorts } from "../runtime/ports.ts";
@@ -33,6 +33,7 @@ import {
 import type { GroupOptions } from "./group-options.ts";
 import type { GroupShard } from "./group-shard.ts";
 import type { AnyGroup } from "./hosted-groups.ts";
+import { FEATURE_LEVEL_TOO_LOW } from "./migration.ts";
 import type {
   CommitRequest,
   DeleteOffsetsRequest,
@@ -65,6 +66,7 @@ export class GroupCoordinator {
   readonly assignors: readonly string[];
   readonly #options: GroupOptions;
   readonly #timers: Timers;
+  readonly #logger: Logger;
   readonly #patterns: TopicPatterns;
   readonly #runtime: CoordinatorRuntime<StoredRecord, ShardImage, GroupShard>;
 
@@ -83,6 +85,7 @@ export class GroupCoordinator {
     this.assignors = options.options.consumers.assignors ?? DEFAULT_ASSIGNORS;
     this.#options = options.options;
     this.#timers = ports.timers;
+    this.#logger = ports.logger;
     this.#patterns = new TopicPatterns(options.topics, new RegexScheduler(ports));
     const subscriptions = new Subscriptions(options.topics, this.#patterns, options.hasAuthorizer);
     const kind = groupKind(ports, options.options, { transactions: options.transactions, subscriptions });
@@ -120,12 +123,18 @@ export class GroupCoordinator {
     const join = (group: AnyGroup | null) => {
       if (group instanceof Group) return group.join(request, respond);
       if (group === null) return respond(failedJoin(errorCodes.UNKNOWN_MEMBER_ID, memberId));
-      const { COORDINATOR_NOT_AVAILABLE, INCONSISTENT_GROUP_PROTOCOL } = errorCodes;
-      // An idle group switches protocol once its last records are written.
-      respond(failedJoin(group.isIdle ? COORDINATOR_NOT_AVAILABLE : INCONSISTENT_GROUP_PROTOCOL, memberId));
+      if (group.isIdle) {
+        // An idle group switches protocol for a member without an id, once its last records are written.
+        const error = memberId === "" ? errorCodes.COORDINATOR_NOT_AVAILABLE : errorCodes.UNKNOWN_MEMBER_ID;
+        return respond(failedJoin(error, memberId));
+      }
+      if (this.#options.mayMixProtocols() || group.state === "Dead") return group.join(request, respond);
+      const details = { groupId, clientId: request.clientId, reason: FEATURE_LEVEL_TOO_LOW };
+      this.#logger.warn("a classic member cannot join a consumer protocol group", details);
+      respond(failedJoin(errorCodes.INCONSISTENT_GROUP_PROTOCOL, memberId));
     };
     if (typeof shard === "number") respond(failedJoin(shard, memberId));
-    else if (memberId === "") shard.join(groupId, "classic", join);
+    else if (memberId === "") shard.joinClassic(groupId, join);
     // A member id is valid only in the group that issued it, so do not create a group.
     else shard.with(groupId, false, join);
   }
@@ -146,7 +155,7 @@ export class GroupCoordinator {
   heartbeat(request: GenerationMember & { readonly groupId: string }): number {
     if (request.groupId === "") return errorCodes.INVALID_GROUP_ID;
     return this.#inGroup(request.groupId, {
-      use: (group) => group.heartbeat(request),
+      use: (group) => (group instanceof Group ? group.heartbeat(request) : group.classicHeartbeat(request)),
       // All sessions restart after loading, and clients do not expect this error on a heartbeat.
       otherwise: (error) => (error === errorCodes.COORDINATOR_LOAD_IN_PROGRESS ? errorCodes.NONE : error),
     });
@@ -155,18 +164,15 @@ export class GroupCoordinator {
   /** Removes members from a classic group. `outcomes` is empty if `errorCode` is not 0. */
   leave(groupId: string, members: readonly LeavingMember[]): LeaveResult {
     if (groupId === "") return { errorCode: errorCodes.INVALID_GROUP_ID, outcomes: [] };
-    return this.#inGroup<LeaveResult>(groupId, {
-      use: (group) => ({ errorCode: errorCodes.NONE, outcomes: group.leave(members) }),
-      otherwise: (error) => {
-        if (error !== errorCodes.UNKNOWN_MEMBER_ID) return { errorCode: error, outcomes: [] };
-        const outcomes = members.map(({ memberId, groupInstanceId }) => ({
-          memberId,
-          groupInstanceId,
-          errorCode: error,
-        }));
-        return { errorCode: errorCodes.NONE, outcomes };
-      },
-    });
+    const shard = this.#runtime.shardOf(groupId);
+    if (typeof shard === "number") return { errorCode: shard, outcomes: [] };
+    const errorCode = errorCodes.UNKNOWN_MEMBER_ID;
+    const outcomes = shard.with(groupId, false, (group) =>
+      group instanceof Group
+        ? group.leave(members)
+        : members.map(({ memberId, groupInstanceId }) => ({ memberId, groupInstanceId, errorCode })),
+    );
+    return { errorCode: errorCodes.NONE, outcomes };
   }
 
   /** Handles ConsumerGroupHeartbeat, which joins, stays in or leaves a consumer protocol group (KIP-848). */
@@ -174,16 +180,21 @@ export class GroupCoordinator {
     const beat = () => {
       const shard = this.#runtime.shardOf(request.groupId);
       if (typeof shard === "number") respond(failedHeartbeat(shard));
-      else if (request.memberEpoch === 0) shard.join(request.groupId, "consumer", beatOf);
+      else if (request.memberEpoch === 0) shard.joinConsumer(request.groupId, beatOf);
       else shard.with(request.groupId, false, beatOf);
     };
-    const beatOf = (group: AnyGroup | null) => {
+    const beatOf = (group: AnyGroup | string | null) => {
       if (group instanceof ConsumerGroup) return group.heartbeat(request, respond);
-      // An idle group switches protocol once its last records are written.
-      if (group?.isIdle) return respond(failedHeartbeat(errorCodes.COORDINATOR_NOT_AVAILABLE));
-      const reason =
-        group === null ? null : "the group has members that use the classic protocol; they must leave first";
-      respond(failedHeartbeat(errorCodes.GROUP_ID_NOT_FOUND, reason));
+      if (typeof group === "string") {
+        const { groupId, clientId } = request;
+        const message = "a classic group cannot be upgraded to the consumer protocol";
+        this.#logger.warn(message, { groupId, clientId, reason: group });
+        return respond(failedHeartbeat(errorCodes.GROUP_ID_NOT_FOUND, `${message}: ${group}`));
+      }
+      // A classic group is converted once its last records are written.
+      if (request.memberEpoch === 0) return respond(failedHeartbeat(errorCodes.COORDINATOR_NOT_AVAILABLE));
+      // The member's group was deleted or downgraded. This error makes it drop its partitions and rejoin.
+      respond(failedHeartbeat(errorCodes.UNKNOWN_MEMBER_ID));
     };
     if (!request.topicRegex) return beat();
     this.#patterns.prepare(request.topicRegex, (error, reason) => {
@@ -279,12 +290,12 @@ export class GroupCoordinator {
 
   #inGroup<Result>(
     groupId: string,
-    on: { use: (group: Group) => Result; otherwise: (error: number) => Result },
+    on: { use: (group: AnyGroup) => Result; otherwise: (error: number) => Result },
   ): Result {
     const shard = this.#runtime.shardOf(groupId);
     if (typeof shard === "number") return on.otherwise(shard);
     return shard.with(groupId, false, (group) =>
-      group instanceof Group ? on.use(group) : on.otherwise(errorCodes.UNKNOWN_MEMBER_ID),
+      group !== null ? on.use(group) : on.otherwise(errorCodes.UNKNOWN_MEMBER_ID),
     );
   }
 }

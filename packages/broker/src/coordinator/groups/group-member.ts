@@ -81,15 +81,15 @@ export class GroupMember {
 
   /** Whether these protocols and their metadata equal the member's current ones. */
   hasSameProtocols(protocols: readonly GroupProtocol[]): boolean {
-    const requested = uniqueProtocols(protocols);
-    return (
-      requested.length === this.protocols.length &&
-      requested.every((protocol, i) => {
-        const own = this.protocols[i]!;
-        return own.name === protocol.name && sameBytes(own.metadata, protocol.metadata);
-      })
-    );
+    return sameProtocols(uniqueProtocols(protocols), this.protocols);
   }
+}
+
+export function sameProtocols(some: readonly GroupProtocol[], others: readonly GroupProtocol[]): boolean {
+  return (
+    some.length === others.length &&
+    some.every(({ name, metadata }, i) => name === others[i]!.name && sameBytes(metadata, others[i]!.metadata))
+  );
 }
 
 /** Copies the protocols, so that the group does not retain request frames. */

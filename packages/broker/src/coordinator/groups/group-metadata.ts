@@ -6,6 +6,7 @@ export interface GroupMetadata {
   /** Null for a group that never had members. */
   readonly protocolType: string | null;
   readonly protocolName: string | null;
+  /** Null for an empty group, and for one that was downgraded from the consumer protocol and must rebalance. */
   readonly leaderId: string | null;
   /** Wall-clock time of the last state change; -1 in old record versions. */
   readonly stateSinceMs: number;

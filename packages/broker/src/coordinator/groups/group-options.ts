@@ -24,6 +24,10 @@ export interface GroupOptions {
   readonly consumers: ConsumerGroupOptions;
   /** Returns `consumers` with the group's own configurations, which can change at any time. Default: no overrides. */
   readonly consumersOf?: (groupId: string) => ConsumerGroupOptions;
+  /** `group.consumer.migration.policy`: the directions in which a group with members may change its protocol. */
+  readonly migrationPolicy: "bidirectional" | "upgrade" | "downgrade" | "disabled";
+  /** Whether all nodes can load a group with members of both protocols. */
+  mayMixProtocols(): boolean;
 }
 
 /**

@@ -12,7 +12,7 @@ import type { Subscriptions } from "./consumer/subscriptions.ts";
 import { Group } from "./group.ts";
 import type { GroupDescription, ListedGroup } from "./group-messages.ts";
 import type { GroupOptions } from "./group-options.ts";
-import { type AnyGroup, type GroupProtocolName, HostedGroups } from "./hosted-groups.ts";
+import { type AnyGroup, HostedGroups } from "./hosted-groups.ts";
 import { OffsetCommits } from "./offset-commits.ts";
 import { expiredOffsets } from "./offset-expiry.ts";
 import type {
@@ -96,9 +96,14 @@ export class GroupShard implements CoordinatorShard {
     return this.#groups.with(groupId, create, use);
   }
 
-  /** See {@link HostedGroups.join}. */
-  join<Result>(groupId: string, protocol: GroupProtocolName, use: (group: AnyGroup | null) => Result): Result {
-    return this.#groups.join(groupId, protocol, use);
+  /** See {@link HostedGroups.joinClassic}. */
+  joinClassic(groupId: string, use: (group: AnyGroup | null) => void): void {
+    this.#groups.joinClassic(groupId, use);
+  }
+
+  /** See {@link HostedGroups.joinConsumer}. */
+  joinConsumer(groupId: string, use: (group: AnyGroup | string | null) => void): void {
+    this.#groups.joinConsumer(groupId, use);
   }
 
   /**

@@ -13,11 +13,10 @@ import {
   type SyncRequest,
   type SyncResult,
 } from "./group-messages.ts";
-import type { GroupMetadata } from "./group-metadata.ts";
 import { type GroupOptions, NEW_MEMBER_JOIN_TIMEOUT_MS, PENDING_MEMBERS_MAX } from "./group-options.ts";
 import type { GroupState } from "./group-state.ts";
 import type { Membership } from "./membership.ts";
-import { type GroupPorts, Rebalance } from "./rebalance.ts";
+import { type GroupPorts, type GroupSetup, Rebalance } from "./rebalance.ts";
 import { CONSUMER_PROTOCOL_TYPE, subscribedTopics } from "./subscriptions.ts";
 
 type Respond<Result> = (response: Result) => void;
@@ -36,8 +35,7 @@ export class Group {
   readonly #rebalance: Rebalance;
   readonly #members: Membership;
 
-  /** `stored` is the group's last record. Sessions of its members restart. */
-  constructor(options: { groupId: string; stored: GroupMetadata | null; options: GroupOptions; ports: GroupPorts }) {
+  constructor(options: GroupSetup) {
     this.groupId = options.groupId;
     this.#options = options.options;
     this.#ports = options.ports;
@@ -51,6 +49,14 @@ export class Group {
 
   get generationId(): number {
     return this.#rebalance.generationId;
+  }
+
+  get protocolName(): string | null {
+    return this.#rebalance.protocolName;
+  }
+
+  get members(): Iterable<Readonly<GroupMember>> {
+    return this.#members.all();
   }
 
   /** Null for a group that never had members: one that only stores offsets. */
@@ -107,7 +113,7 @@ export class Group {
     if (this.state === "Dead") return errorCodes.COORDINATOR_NOT_AVAILABLE;
     const error = this.#members.check(from.memberId, from.groupInstanceId);
     if (error !== errorCodes.NONE) return error;
-    if (from.generationId !== this.generationId) return errorCodes.ILLEGAL_GENERATION;
+    if (!this.#rebalance.isCurrent(from.memberId, from.generationId)) return errorCodes.ILLEGAL_GENERATION;
     this.#rebalance.sessions.renew(this.#members.member(from.memberId));
     return this.state === "PreparingRebalance" ? errorCodes.REBALANCE_IN_PROGRESS : errorCodes.NONE;
   }
@@ -135,7 +141,7 @@ export class Group {
     if (!named) return this.state === "Empty" ? errorCodes.NONE : errorCodes.UNKNOWN_MEMBER_ID;
     const error = this.#members.check(from.memberId, from.groupInstanceId);
     if (error !== errorCodes.NONE) return error;
-    if (from.generationId !== this.generationId) return errorCodes.ILLEGAL_GENERATION;
+    if (!this.#rebalance.isCurrent(from.memberId, from.generationId)) return errorCodes.ILLEGAL_GENERATION;
     // The member knows the new generation but not its assignment, so these offsets are from the previous one.
     if (this.state === "CompletingRebalance") return errorCodes.REBALANCE_IN_PROGRESS;
     this.#rebalance.sessions.renew(this.#members.member(from.memberId));
@@ -153,7 +159,9 @@ export class Group {
     if (!named) return errorCodes.NONE;
     const error = this.#members.check(from.memberId, from.groupInstanceId);
     if (error !== errorCodes.NONE) return error;
-    return from.generationId === this.generationId ? errorCodes.NONE : errorCodes.ILLEGAL_GENERATION;
+    return this.#rebalance.isCurrent(from.memberId, from.generationId)
+      ? errorCodes.NONE
+      : errorCodes.ILLEGAL_GENERATION;
   }
 
   /**
@@ -352,6 +360,8 @@ export class Group {
     if (this.state === "Dead") return errorCodes.COORDINATOR_NOT_AVAILABLE;
     const error = this.#members.check(request.memberId, request.groupInstanceId);
     if (error !== errorCodes.NONE) return error;
+    // The member joined before the downgrade, with an epoch and a protocol of its own.
+    if (this.#rebalance.isDowngrading) return errorCodes.REBALANCE_IN_PROGRESS;
     if (request.generationId !== this.generationId) return errorCodes.ILLEGAL_GENERATION;
     const consistent =
       (request.protocolType === null || request.protocolType === this.protocolType) &&

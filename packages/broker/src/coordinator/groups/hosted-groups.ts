@@ -1,26 +1,32 @@
+import { errorCodes } from "@chronik/kafka-protocol";
 import type { TimerHandle } from "@chronik/wal";
 import type { CoordinatorPorts, VerifiedProducer } from "../runtime/ports.ts";
 import { type ShardWriter, storingError } from "../runtime/shard-writer.ts";
 import type { StampClock } from "../runtime/stamp-clock.ts";
 import { ConsumerGroup, type ConsumerGroupPorts } from "./consumer/consumer-group.ts";
-import { consumerGroupTombstones } from "./consumer/stored-consumer-group.ts";
+import { consumerGroupTombstones, type StoredConsumerGroup } from "./consumer/stored-consumer-group.ts";
 import type { Subscriptions } from "./consumer/subscriptions.ts";
+import type { Commit } from "./consumer/unstored-records.ts";
 import { Group } from "./group.ts";
 import { type GroupOptions, MEMBER_ID_PREFIX_LENGTH_MAX, TIMER_LATENESS_MS_MAX } from "./group-options.ts";
+import { downgraded, shouldDowngrade, upgraded } from "./migration.ts";
 import type { GroupPorts } from "./rebalance.ts";
+import { inBatches } from "./record-batches.ts";
 import type { ShardImage } from "./shard-image.ts";
 import type { StoredRecord } from "./stored-record.ts";
 
 export type AnyGroup = Group | ConsumerGroup;
-export type GroupProtocolName = "classic" | "consumer";
 
 /** A group in a shard, with its timer. */
 export interface HostedGroup {
-  readonly group: AnyGroup;
+  /** Replaced when the group changes its protocol. */
+  group: AnyGroup;
   timer: TimerHandle | null;
   timerAtMs: number;
   /** Number of in-flight writes for the group. */
   writesInFlight: number;
+  /** How many of them contain consumer protocol records. */
+  consumerWritesInFlight: number;
 }
 
 /**
@@ -29,6 +35,8 @@ export interface HostedGroup {
  *
  * Invariants:
  * - Every group that is stored, or has a write in doubt, is hosted.
+ * - A classic record takes precedence over consumer protocol records. A conversion can span several batches, so an
+ *   upgrade deletes the classic record last, and a downgrade writes it first.
  * - After {@link close}, no timer is set.
  */
 export class HostedGroups {
@@ -83,14 +91,39 @@ export class HostedGroups {
     return result;
   }
 
-  /** Like {@link with}, for a joining member. An empty group switches to the member's protocol. */
-  join<Result>(groupId: string, protocol: GroupProtocolName, use: (group: AnyGroup | null) => Result): Result {
-    const known = this.#hosted.get(groupId);
-    if (known === undefined || this.#mayBecome(protocol, known)) {
-      this.#drop(groupId);
-      this.#open(groupId, protocol);
+  /** Like {@link with}, for a classic member without an id. An empty group becomes a classic group. */
+  joinClassic(groupId: string, use: (group: AnyGroup | null) => void): void {
+    const hosted = this.#hosted.get(groupId) ?? this.#open(groupId);
+    const { group } = hosted;
+    if (group instanceof ConsumerGroup && group.isIdle && !this.isUnsettled(groupId)) this.#downgrade(hosted, group);
+    this.with(groupId, false, use);
+  }
+
+  /**
+   * Like {@link with}, for a consumer protocol member that joins. A classic group is converted first. `use` gets the
+   * reason if that is impossible, or the classic group if the member has to retry.
+   */
+  joinConsumer(groupId: string, use: (group: AnyGroup | string | null) => void): void {
+    const hosted = this.#hosted.get(groupId) ?? this.#open(groupId);
+    const { group } = hosted;
+    if (group instanceof ConsumerGroup || !this.#isReadyForUpgrade(hosted)) return this.with(groupId, false, use);
+    const stored = upgraded(group, this.#options, this.#subscriptions.topics);
+    if (typeof stored === "string") return use(stored);
+    const hasMembers = group.state !== "Empty";
+    const successor = this.#consumerGroup(groupId, stored, { replacesMembers: hasMembers });
+    const commit: Commit = (done) => {
+      if (hosted.group !== successor) return done(false);
+      this.append(groupId, [{ kind: "group", groupId, value: null }], (error) => done(error === errorCodes.NONE));
+    };
+    const staleMemberIds = this.#image.groups.get(groupId)?.consumer?.members.keys() ?? [];
+    successor.markConverted(staleMemberIds, hasMembers ? commit : null);
+    hosted.group = successor;
+    if (hasMembers) {
+      SIMULATION: globalThis.chronikSometimes?.("a group is upgraded to the consumer protocol");
+      this.#ports.logger.info("group was upgraded to the consumer protocol", { groupId, memberCount: successor.size });
     }
-    return this.with(groupId, false, use);
+    this.with(groupId, false, use);
+    group.die(errorCodes.REBALANCE_IN_PROGRESS);
   }
 
   /** Writes records of a group and keeps it hosted meanwhile. For `done`, see {@link ShardWriter.append}. */
@@ -101,9 +134,14 @@ export class HostedGroups {
     producer?: VerifiedProducer,
   ): void {
     const hosted = this.#hosted.get(groupId);
-    if (hosted !== undefined) hosted.writesInFlight++;
+    const count = (change: number) => {
+      if (hosted === undefined) return;
+      hosted.writesInFlight += change;
+      if (records.some(isConsumerRecord)) hosted.consumerWritesInFlight += change;
+    };
+    count(1);
     const onWritten = (error: number) => {
-      if (hosted !== undefined) hosted.writesInFlight--;
+      count(-1);
       done(error);
       if (hosted !== undefined) this.#afterChange(groupId, hosted);
     };
@@ -136,28 +174,60 @@ export class HostedGroups {
     }
   }
 
-  /** An empty group can switch protocols. */
-  #mayBecome(protocol: GroupProtocolName, { group, writesInFlight }: HostedGroup): boolean {
-    const isSame = group instanceof Group === (protocol === "classic");
-    return !isSame && group.isIdle && writesInFlight === 0 && !this.#isInDoubt(group.groupId);
+  /** An upgrade must know all consumer protocol records that are in the log, in order to replace them. */
+  #isReadyForUpgrade({ group, consumerWritesInFlight }: HostedGroup): boolean {
+    const { groupId, state } = group;
+    if (state === "Empty") return !this.isUnsettled(groupId);
+    const isInDoubt = this.#writer.isInDoubt((record) => record.groupId === groupId && isConsumerRecord(record));
+    return state !== "Dead" && consumerWritesInFlight === 0 && !isInDoubt;
   }
 
-  /** Without `protocol`, uses the protocol of the stored group. */
-  #open(groupId: string, protocol?: GroupProtocolName): HostedGroup {
-    const stored = this.#image.groups.get(groupId);
-    const isOfConsumers = protocol === undefined ? (stored?.consumer ?? null) !== null : protocol === "consumer";
-    const options = this.#options;
-    const group = isOfConsumers
-      ? new ConsumerGroup({
-          groupId,
-          stored: stored?.consumer ?? null,
-          options: options.consumersOf?.(groupId) ?? options.consumers,
-          ports: this.#consumerPorts(groupId),
-        })
-      : new Group({ groupId, stored: stored?.metadata ?? null, options, ports: this.#groupPorts(groupId) });
-    const hosted = { group, timer: null, timerAtMs: Number.POSITIVE_INFINITY, writesInFlight: 0 };
+  /** Replaces a group that has no consumer protocol members with a classic group. */
+  #downgrade(hosted: HostedGroup, group: ConsumerGroup): void {
+    const { groupId, size: memberCount } = group;
+    const state = downgraded(group, this.#subscriptions.topics, this.#stamps.stampMs());
+    const ports = this.#groupPorts(groupId);
+    group.die(errorCodes.COORDINATOR_NOT_AVAILABLE);
+    hosted.group = new Group({ groupId, ...state, options: this.#options, ports });
+    if (memberCount === 0) return;
+    SIMULATION: globalThis.chronikSometimes?.("a group is downgraded to the classic protocol");
+    ports.logger.info("group was downgraded to the classic protocol", { groupId, memberCount });
+    ports.persist(state.stored, (error) => {
+      // Harmless: the next assignment writes the record again, and a new coordinator would repeat the downgrade.
+      if (error !== errorCodes.NONE) ports.logger.warn("a downgraded group could not be stored", { groupId, error });
+    });
+  }
+
+  /** Deletes the consumer protocol records that a classic record has superseded. */
+  #deleteConsumerRecords(groupId: string): void {
+    const stale = this.#image.groups.get(groupId)?.consumer ?? null;
+    if (stale === null || !(this.#hosted.get(groupId)?.group instanceof Group)) return;
+    for (const batch of inBatches(consumerGroupTombstones(groupId, stale))) {
+      this.append(groupId, batch, (error) => {
+        if (error === errorCodes.NONE) return;
+        // Harmless: they are ignored, and deleted with the group's next record.
+        this.#ports.logger.warn("records of a downgraded group could not be deleted", { groupId, error });
+      });
+    }
+  }
+
+  /** Opens the stored group, or else an empty classic group. */
+  #open(groupId: string): HostedGroup {
+    const { metadata = null, consumer = null } = this.#image.groups.get(groupId) ?? {};
+    const group =
+      metadata === null && consumer !== null
+        ? this.#consumerGroup(groupId, consumer, { replacesMembers: false })
+        : new Group({ groupId, stored: metadata, options: this.#options, ports: this.#groupPorts(groupId) });
+    const timer = { timer: null, timerAtMs: Number.POSITIVE_INFINITY };
+    const hosted = { group, ...timer, writesInFlight: 0, consumerWritesInFlight: 0 };
     this.#hosted.set(groupId, hosted);
     return hosted;
+  }
+
+  #consumerGroup(groupId: string, stored: StoredConsumerGroup, origin: { replacesMembers: boolean }): ConsumerGroup {
+    const ports = this.#consumerPorts(groupId, origin);
+    const options = this.#options.consumersOf?.(groupId) ?? this.#options.consumers;
+    return new ConsumerGroup({ groupId, stored, options, ports });
   }
 
   #drop(groupId: string): void {
@@ -174,14 +244,18 @@ export class HostedGroups {
       stampMs: () => this.#stamps.stampMs(),
       persist: (metadata, done) => {
         const before = this.#image.groups.get(groupId)?.consumer ?? null;
-        const ended = before === null ? [] : consumerGroupTombstones(groupId, before);
+        const ended = before === null || before.members.size > 0 ? [] : consumerGroupTombstones(groupId, before);
         const records: StoredRecord[] = [...ended, { kind: "group", groupId, value: metadata }];
-        this.append(groupId, records, (error) => done(storingError(error)));
+        this.append(groupId, records, (error) => {
+          if (error === errorCodes.NONE) this.#deleteConsumerRecords(groupId);
+          done(storingError(error));
+        });
       },
     };
   }
 
-  #consumerPorts(groupId: string): ConsumerGroupPorts {
+  /** Unless the group replaces a classic group with members, its first batch also deletes the classic record. */
+  #consumerPorts(groupId: string, { replacesMembers }: { replacesMembers: boolean }): ConsumerGroupPorts {
     const { clock, logger, random } = this.#ports;
     return {
       clock,
@@ -190,7 +264,7 @@ export class HostedGroups {
       newMemberId: () => random.uuid(),
       stampMs: () => this.#stamps.stampMs(),
       persist: (records, done) => {
-        const hasMetadata = (this.#image.groups.get(groupId)?.metadata ?? null) !== null;
+        const hasMetadata = !replacesMembers && (this.#image.groups.get(groupId)?.metadata ?? null) !== null;
         const ended: StoredRecord[] = hasMetadata ? [{ kind: "group", groupId, value: null }] : [];
         this.append(groupId, [...ended, ...records], (error) => done(storingError(error)));
       },
@@ -205,9 +279,11 @@ export class HostedGroups {
     return this.#writer.isInDoubt((record) => record.groupId === groupId);
   }
 
-  /** Updates the timer after a change, or drops the group if it has no state left. */
+  /** Downgrades the group if that is due. Then updates its timer, or drops it if it has no state left. */
   #afterChange(groupId: string, hosted: HostedGroup): void {
     if (this.#closed || this.#hosted.get(groupId) !== hosted) return;
+    const { group } = hosted;
+    if (group instanceof ConsumerGroup && shouldDowngrade(group, this.#options)) this.#downgrade(hosted, group);
     const isUnused = hosted.group.isIdle && hosted.writesInFlight === 0 && !this.#isStored(groupId);
     if (isUnused) this.#drop(groupId);
     else this.#arm(hosted);
@@ -232,4 +308,8 @@ export class HostedGroups {
     else hosted.group.tick();
     this.#afterChange(hosted.group.groupId, hosted);
   }
+}
+
+function isConsumerRecord({ kind }: StoredRecord): boolean {
+  return kind !== "offset" && kind !== "group";
 }

@@ -52,9 +52,8 @@ export class OffsetCommits {
 
   /** Responds with one error code per offset, in order. */
   commit(request: CommitRequest, respond: Respond): void {
-    const missing = request.knowsGroupIdNotFound ? errorCodes.GROUP_ID_NOT_FOUND : errorCodes.ILLEGAL_GENERATION;
     this.#groups.with(request.groupId, request.generationId < 0, (group) => {
-      this.#writeAllowed(request, group?.checkCommit(request) ?? missing, respond);
+      this.#writeAllowed(request, group?.checkCommit(request) ?? missingGroupError(request), respond);
     });
   }
 
@@ -80,7 +79,7 @@ export class OffsetCommits {
   #commitVerified(request: TransactionalCommitRequest, producer: VerifiedProducer, respond: Respond): void {
     const { groupId, offsets } = request;
     this.#groups.with(groupId, request.generationId < 0, (group) => {
-      const verdict = group?.checkTransactionalCommit(request) ?? errorCodes.ILLEGAL_GENERATION;
+      const verdict = group?.checkTransactionalCommit(request) ?? missingGroupError(request);
       this.#writeAllowed({ groupId, offsets, retentionMs: -1, producer }, verdict, respond);
     });
   }
@@ -116,6 +115,10 @@ export class OffsetCommits {
       ? errorCodes.OFFSET_METADATA_TOO_LARGE
       : errorCodes.NONE;
   }
+}
+
+function missingGroupError(request: { readonly knowsGroupIdNotFound?: boolean }): number {
+  return request.knowsGroupIdNotFound ? errorCodes.GROUP_ID_NOT_FOUND : errorCodes.ILLEGAL_GENERATION;
 }
 
 function offsetRecord(commit: Commit, committed: OffsetToCommit, stampMs: number): StoredRecord {

@@ -20,6 +20,8 @@ export interface TransactionalCommitRequest extends GenerationMember {
   readonly producerEpoch: number;
   /** The `transaction.version` that the client uses. */
   readonly transactionVersion: number;
+  /** As in {@link CommitRequest}. Default false. */
+  readonly knowsGroupIdNotFound?: boolean;
   readonly offsets: readonly OffsetToCommit[];
 }
 

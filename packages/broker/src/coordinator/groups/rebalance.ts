@@ -2,7 +2,7 @@ import { errorCodes } from "@chronik/kafka-protocol";
 import type { Clock, Logger } from "../../ports.ts";
 import { invariant } from "../runtime/coordinator-error.ts";
 import { GroupMember } from "./group-member.ts";
-import { failedJoin, failedSync, type JoinedMember, NO_BYTES } from "./group-messages.ts";
+import { failedJoin, failedSync, type GroupProtocol, type JoinedMember, NO_BYTES } from "./group-messages.ts";
 import type { GroupMetadata, StoredMember } from "./group-metadata.ts";
 import type { GroupOptions } from "./group-options.ts";
 import { type GroupState, mayBecome } from "./group-state.ts";
@@ -22,6 +22,22 @@ export interface GroupPorts {
    * client-facing error code.
    */
   persist(metadata: GroupMetadata, done: (error: number) => void): void;
+}
+
+/** State of a member before its group was downgraded from the consumer protocol. */
+export interface FormerMember {
+  readonly epoch: number;
+  readonly protocols: readonly GroupProtocol[];
+}
+
+export interface GroupSetup {
+  readonly groupId: string;
+  /** The group's last record. Sessions of its members restart. */
+  readonly stored: GroupMetadata | null;
+  /** By member id, if the group has just been downgraded. */
+  readonly formerMembers?: ReadonlyMap<string, FormerMember>;
+  readonly options: GroupOptions;
+  readonly ports: GroupPorts;
 }
 
 /** The period in which an empty group collects members before its first rebalance (KIP-134). */
@@ -58,8 +74,10 @@ export class Rebalance {
   #syncDeadlineMs = Number.POSITIVE_INFINITY;
   /** The last generation whose assignment was submitted to the log. */
   #assignedGeneration = -1;
+  /** Not null during the rebalance that follows a downgrade. */
+  #formerMembers: ReadonlyMap<string, FormerMember> | null = null;
 
-  constructor(options: { groupId: string; stored: GroupMetadata | null; options: GroupOptions; ports: GroupPorts }) {
+  constructor(options: GroupSetup) {
     const { stored } = options;
     this.groupId = options.groupId;
     this.#options = options.options;
@@ -70,7 +88,7 @@ export class Rebalance {
     this.#protocolName = stored?.protocolName ?? null;
     this.#stateSinceMs = stored?.stateSinceMs ?? options.ports.stampMs();
     this.#state = stored === null || stored.members.length === 0 ? "Empty" : "Stable";
-    if (stored !== null && this.#state === "Stable") this.#load(stored);
+    if (stored !== null && this.#state === "Stable") this.#load(stored, options.formerMembers ?? new Map());
   }
 
   get state(): GroupState {
@@ -93,6 +111,16 @@ export class Rebalance {
   /** Monotonic time at which {@link tick} must be called next. May be earlier than necessary. */
   get wakeMs(): number {
     return Math.min(this.#joinDeadlineMs, this.#syncDeadlineMs, this.sessions.wakeMs);
+  }
+
+  /** Whether the group was downgraded and has not had a generation of its own yet. */
+  get isDowngrading(): boolean {
+    return this.#formerMembers !== null;
+  }
+
+  /** Whether the member is in this generation. After a downgrade, it keeps its member epoch until the next one. */
+  isCurrent(memberId: string, generationId: number): boolean {
+    return generationId === (this.#formerMembers?.get(memberId)?.epoch ?? this.#generationId);
   }
 
   /** Starts a rebalance. If one is already collecting members, completes its join phase if all have joined. */
@@ -218,13 +246,22 @@ export class Rebalance {
     }));
   }
 
-  #load(stored: GroupMetadata): void {
+  #load(stored: GroupMetadata, formerMembers: ReadonlyMap<string, FormerMember>): void {
     invariant(stored.protocolName !== null, `group ${this.groupId} is stored with members but without a protocol`);
     const protocol = { type: stored.protocolType ?? "", name: stored.protocolName };
-    for (const member of stored.members) this.members.add(GroupMember.stored(member, protocol));
+    for (const each of stored.members) {
+      const member = GroupMember.stored(each, protocol);
+      member.protocols = formerMembers.get(member.memberId)?.protocols ?? member.protocols;
+      this.members.add(member);
+    }
     if (stored.leaderId !== null) this.members.setLeader(stored.leaderId);
     for (const member of this.members.all()) this.sessions.renew(member);
-    if (this.members.size > this.#options.groupSizeMax) this.begin("the group has more than group.max.size members");
+    if (stored.leaderId === null) {
+      this.#formerMembers = formerMembers;
+      this.begin("the group has returned to the classic protocol");
+    } else if (this.members.size > this.#options.groupSizeMax) {
+      this.begin("the group has more than group.max.size members");
+    }
   }
 
   #delayInitially(): void {
@@ -264,6 +301,7 @@ export class Rebalance {
       return;
     }
     this.#generationId++;
+    this.#formerMembers = null;
     if (this.members.size === 0) this.#becomeEmpty();
     else this.#announceGeneration();
   }

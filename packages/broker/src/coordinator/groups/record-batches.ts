@@ -1,3 +1,4 @@
+import { protocolsBytes } from "./consumer/embedded-protocol.ts";
 import type { MemberAssignment, MemberMetadata } from "./consumer/member.ts";
 import { countOf, type OwnedPartitions, type Partitions } from "./consumer/owned-partitions.ts";
 import type { StoredRecord } from "./stored-record.ts";
@@ -37,7 +38,7 @@ function sizeBytesMax(record: StoredRecord): number {
 /** Covers only records that are written in bulk: tombstones and consumer protocol members. */
 function valueBytesMax({ kind, value }: StoredRecord): number {
   if (value === null) return 0;
-  if (kind === "member") return textBytesMax(value);
+  if (kind === "member") return textBytesMax(value) + protocolsBytes(value.classic?.protocols ?? []);
   if (kind === "target") return partitionBytes(value);
   return kind === "assignment" ? ownedBytes(value) : 0;
 }

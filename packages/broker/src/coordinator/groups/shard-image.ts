@@ -9,7 +9,7 @@ import type { StoredRecord } from "./stored-record.ts";
 export interface StoredGroup {
   /** Classic protocol state. Null if the group only stores offsets or uses the consumer protocol. */
   metadata: GroupMetadata | null;
-  /** Consumer protocol state. */
+  /** Consumer protocol state. If `metadata` is not null, it is left over from a conversion and has no effect. */
   consumer: StoredConsumerGroup | null;
   readonly offsets: ByPartition<CommittedOffset>;
   /** Offsets of open transactions, by producer id. Inner maps are never empty. */

@@ -15,7 +15,8 @@ export function commitVerdict(
   from: GenerationMember & { readonly knowsGroupIdNotFound: boolean },
 ): CommitVerdict {
   // The request versions that support this protocol are those that support GROUP_ID_NOT_FOUND.
-  if (roster.has(from.memberId) && !from.knowsGroupIdNotFound) return errorCodes.UNSUPPORTED_VERSION;
+  const usesConsumerProtocol = roster.find(from.memberId)?.isClassic === false;
+  if (usesConsumerProtocol && !from.knowsGroupIdNotFound) return errorCodes.UNSUPPORTED_VERSION;
   return verdict(roster, from);
 }
 
@@ -31,9 +32,10 @@ function verdict(roster: Roster, { memberId, generationId }: GenerationMember): 
   if (member === undefined) return errorCodes.UNKNOWN_MEMBER_ID;
   const { memberEpoch, assigned, revoking } = member.assignment;
   if (generationId === memberEpoch) return errorCodes.NONE;
-  if (generationId > memberEpoch) return errorCodes.STALE_MEMBER_EPOCH;
+  const stale = member.isClassic ? errorCodes.ILLEGAL_GENERATION : errorCodes.STALE_MEMBER_EPOCH;
+  if (generationId > memberEpoch) return stale;
   return (topicId, partition) => {
     const since = assigned.get(topicId)?.get(partition) ?? revoking.get(topicId)?.get(partition);
-    return since !== undefined && since <= generationId ? errorCodes.NONE : errorCodes.STALE_MEMBER_EPOCH;
+    return since !== undefined && since <= generationId ? errorCodes.NONE : stale;
   };
 }

@@ -1,10 +1,23 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { AssignorName } from "../../../config/assignors-config.ts";
 import type { Clock, Logger } from "../../../ports.ts";
-import type { GenerationMember, LeaveOutcome, LeavingMember } from "../group-messages.ts";
+import { ownProtocols } from "../group-member.ts";
+import {
+  failedJoin,
+  failedSync,
+  type GenerationMember,
+  type JoinRequest,
+  type JoinResult,
+  type LeaveOutcome,
+  type LeavingMember,
+  type SyncRequest,
+  type SyncResult,
+} from "../group-messages.ts";
 import { CONSUMER_PROTOCOL_TYPE } from "../subscriptions.ts";
+import { checkSync, identifyInGeneration, identifyJoining, mustRejoin, protocolProblem } from "./classic-members.ts";
 import { type CommitVerdict, commitVerdict, transactionalCommitVerdict } from "./commit-verdict.ts";
 import { ConsumerMember, Roster } from "./consumer-member.ts";
+import { readSubscription, writeAssignment } from "./embedded-protocol.ts";
 import {
   type ConsumerGroupDescription,
   type ConsumerGroupState,
@@ -28,7 +41,7 @@ import { reconcile } from "./reconcile.ts";
 import { type ConsumerGroupRecord, NEW_ASSIGNMENT, type StoredConsumerGroup } from "./stored-consumer-group.ts";
 import type { Subscriptions } from "./subscriptions.ts";
 import { Targets } from "./targets.ts";
-import { type RecordKey, UnstoredRecords } from "./unstored-records.ts";
+import { type Commit, type RecordKey, UnstoredRecords } from "./unstored-records.ts";
 
 /** Settings of consumer protocol groups. */
 export interface ConsumerGroupOptions {
@@ -62,7 +75,8 @@ const NO_ERROR = { errorCode: errorCodes.NONE, errorMessage: null };
 
 /**
  * State machine of one consumer protocol group (KIP-848). The group computes a target assignment, and each member
- * converges on it independently through heartbeats ({@link reconcile}).
+ * converges on it independently through heartbeats ({@link reconcile}). During a migration, members that use the
+ * classic protocol converge through {@link join}, {@link sync} and {@link classicHeartbeat}.
  *
  * Invariants:
  * - No partition has two owners: it is reassigned only after its owner has acknowledged the revocation or was removed.
@@ -121,6 +135,28 @@ export class ConsumerGroup {
     return "Stable";
   }
 
+  get epoch(): number {
+    return this.#epoch;
+  }
+
+  get size(): number {
+    return this.#roster.size;
+  }
+
+  get members(): Iterable<Readonly<ConsumerMember>> {
+    return this.#roster.all();
+  }
+
+  get hasOnlyClassicMembers(): boolean {
+    return this.size > 0 && this.#roster.classicSize === this.size;
+  }
+
+  /** An assignor that all classic members support; null if there is no such member. */
+  get sharedClassicProtocol(): string | null {
+    const protocols = [...this.members].find(({ isClassic }) => isClassic)?.metadata.classic?.protocols;
+    return protocols?.find(({ name }) => this.#roster.allClassicSupport(name))?.name ?? null;
+  }
+
   get isIdle(): boolean {
     return !this.#isDead && this.#roster.size === 0;
   }
@@ -134,6 +170,62 @@ export class ConsumerGroup {
     const response = this.#isDead ? failedHeartbeat(NOT_AVAILABLE) : this.#beat(request);
     if (response.errorCode !== errorCodes.NONE) return respond(response);
     this.#records.store((isStored) => respond(isStored ? response : failedHeartbeat(NOT_AVAILABLE)));
+  }
+
+  /**
+   * Marks the whole state as unwritten, after it was converted from a classic group.
+   *
+   * @param staleMemberIds Members of an earlier conversion that may still have records.
+   * @param commit See {@link UnstoredRecords.commitWith}; null if no commit is needed.
+   */
+  markConverted(staleMemberIds: Iterable<string>, commit: Commit | null): void {
+    for (const memberId of staleMemberIds) this.#touchMember(memberId);
+    for (const { memberId } of this.#roster.all()) this.#touchMember(memberId);
+    this.#records.touch("targetEpoch");
+    this.#records.touch("consumerGroup");
+    if (commit !== null) this.#records.commitWith(commit);
+  }
+
+  /** Handles a classic member's JoinGroup. No member is the leader, because the coordinator assigns the partitions. */
+  join(request: JoinRequest, respond: (response: JoinResult) => void): void {
+    const member = this.#isDead ? failedJoin(NOT_AVAILABLE, request.memberId) : this.#joinClassic(request);
+    if (!(member instanceof ConsumerMember)) return respond(member);
+    const response = {
+      ...failedJoin(errorCodes.NONE, member.memberId),
+      generationId: member.assignment.memberEpoch,
+      protocolType: this.protocolType,
+      protocolName: request.protocols[0]!.name,
+    };
+    this.#records.store((isStored) => respond(isStored ? response : failedJoin(NOT_AVAILABLE, request.memberId)));
+  }
+
+  /** Handles a classic member's SyncGroup. */
+  sync(request: SyncRequest, respond: (response: SyncResult) => void): void {
+    const member = this.#isDead ? NOT_AVAILABLE : identifyInGeneration(this.#roster, request);
+    if (typeof member === "number") return respond(failedSync(member));
+    const errorCode = checkSync(member, request, this.#epoch);
+    if (errorCode !== errorCodes.NONE) return respond(failedSync(errorCode));
+    this.#renew(member);
+    member.revocationDeadlineMs = Number.POSITIVE_INFINITY;
+    const { protocols } = member.metadata.classic!;
+    const assignment = writeAssignment(member.assignment.assigned, protocols, this.#ports.subscriptions.topics);
+    const protocol = { protocolType: this.protocolType, protocolName: request.protocolName ?? protocols[0]!.name };
+    const response = { errorCode, ...protocol, assignment };
+    this.#records.store((isStored) => respond(isStored ? response : failedSync(NOT_AVAILABLE)));
+  }
+
+  /** Handles a classic member's Heartbeat. Returns 0 or an error code. */
+  classicHeartbeat(from: GenerationMember): number {
+    const member = this.#isDead ? NOT_AVAILABLE : identifyInGeneration(this.#roster, from);
+    if (typeof member === "number") return member;
+    this.#renew(member);
+    if (this.#targets.areOutdated()) {
+      this.#retarget();
+      this.#records.store(() => {});
+    }
+    if (!mustRejoin(member, this.#roster, this.#epoch)) return errorCodes.NONE;
+    if (member.revocationDeadlineMs === Number.POSITIVE_INFINITY) this.#awaitRevocation(member);
+    return errorCodes.REBALANCE_IN_PROGRESS;
   }
 
   /** Validates the member and epoch of an OffsetCommit. */
@@ -217,7 +309,7 @@ export class ConsumerGroup {
     const isExpired = ({ sessionDeadlineMs }: ConsumerMember) => sessionDeadlineMs <= nowMs;
     this.#logRemoved("their session timed out", late.filter(isExpired));
     this.#logRemoved(
-      "they did not revoke partitions within the rebalance timeout",
+      "they did not revoke partitions or rejoin within the rebalance timeout",
       late.filter((member) => !isExpired(member)),
     );
     this.#wakeMs = this.#firstDeadlineMs();
@@ -280,11 +372,47 @@ export class ConsumerGroup {
         `the group has reached its maximum size of ${size} members`,
       );
     }
-    SIMULATION: globalThis.chronikSometimes?.("a static member of the consumer protocol comes back");
     const { predecessor } = sender;
+    const metadata = predecessor.isClassic ? metadataAfter(request, EMPTY_METADATA) : predecessor.metadata;
+    return this.#replace(predecessor, request.memberId, metadata);
+  }
+
+  /** Adds or updates a classic member and advances it by one step. Returns the member, or an error response. */
+  #joinClassic(request: JoinRequest): ConsumerMember | JoinResult {
+    const { memberId, clientId } = request;
+    const subscription =
+      protocolProblem(this.#roster, request) ??
+      readSubscription({ ...request, protocols: ownProtocols(request.protocols) }, this.#ports.subscriptions.topics);
+    if (typeof subscription === "string") {
+      const details = { groupId: this.groupId, clientId, reason: subscription };
+      this.#ports.logger.warn("a classic member cannot join a consumer protocol group", details);
+      return failedJoin(errorCodes.INCONSISTENT_GROUP_PROTOCOL, memberId);
+    }
+    const sender = identifyJoining(this.#roster, request);
+    if (typeof sender === "number") return failedJoin(sender, memberId);
+    const { metadata, owned } = subscription;
+    let member: ConsumerMember;
+    if (sender.kind === "member") member = sender.member;
+    else if (sender.kind === "successor") member = this.#replace(sender.predecessor, "", metadata);
+    else if (this.size >= this.#options.sizeMax) return failedJoin(errorCodes.GROUP_MAX_SIZE_REACHED, "");
+    else if (memberId === "" && request.groupInstanceId === null && request.knowsMemberIdRequired) {
+      return failedJoin(errorCodes.MEMBER_ID_REQUIRED, this.#ports.newMemberId());
+    } else member = this.#join(memberId, metadata, NEW_ASSIGNMENT);
+    SIMULATION: globalThis.chronikSometimes?.("a classic member joins a consumer protocol group");
+    const isChanged = this.#setMetadata(member, { ...metadata, instanceId: member.metadata.instanceId });
+    this.#renew(member);
+    if (isChanged || this.#targets.areOutdated()) this.#retarget();
+    this.#reconcile(member, sender.kind === "member" ? owned : new Map());
+    this.#awaitRevocation(member);
+    return member;
+  }
+
+  /** Gives a restarted static member the assignment of its predecessor, which is fenced. */
+  #replace(predecessor: ConsumerMember, memberId: string, metadata: MemberMetadata): ConsumerMember {
+    SIMULATION: globalThis.chronikSometimes?.("a static member of the consumer protocol comes back");
     this.#remove(predecessor);
     const assignment = { ...predecessor.assignment, memberEpoch: 0, previousMemberEpoch: 0 };
-    const successor = this.#join(request.memberId, predecessor.metadata, assignment);
+    const successor = this.#join(memberId, metadata, assignment);
     successor.target = predecessor.target;
     this.#records.touch("target", successor.memberId);
     return successor;
@@ -309,6 +437,7 @@ export class ConsumerGroup {
     const member = instanceId === null ? this.#roster.find(memberId) : this.#roster.findInstance(instanceId);
     if (member === undefined) return failedHeartbeat(errorCodes.UNKNOWN_MEMBER_ID);
     if (member.memberId !== memberId) return failedHeartbeat(errorCodes.FENCED_INSTANCE_ID);
+    if (member.isClassic) return failedHeartbeat(errorCodes.UNKNOWN_MEMBER_ID);
     const { groupId } = this;
     this.#ports.logger.info("group member left", {
       groupId,
@@ -328,9 +457,13 @@ export class ConsumerGroup {
   #remove(member: ConsumerMember): void {
     this.#roster.remove(member);
     if (this.#roster.size === 0) this.#emptySinceMs = this.#ports.stampMs();
-    this.#records.touch("assignment", member.memberId);
-    this.#records.touch("target", member.memberId);
-    this.#records.touch("member", member.memberId);
+    this.#touchMember(member.memberId);
+  }
+
+  #touchMember(memberId: string): void {
+    this.#records.touch("assignment", memberId);
+    this.#records.touch("target", memberId);
+    this.#records.touch("member", memberId);
   }
 
   /** Applies the member's metadata. Returns true if the target assignment may have to change. */
@@ -338,8 +471,12 @@ export class ConsumerGroup {
     const { metadata } = member;
     if (member.maySee === null && metadata.topicRegex !== null) this.#targets.permissionsChanged();
     member.maySee = request.maySee;
-    const next = metadataAfter(request, metadata);
-    if (isSameMetadata(next, metadata)) return false;
+    return this.#setMetadata(member, metadataAfter(request, metadata));
+  }
+
+  /** Returns true if the metadata has changed. */
+  #setMetadata(member: ConsumerMember, next: MemberMetadata): boolean {
+    if (isSameMetadata(next, member.metadata)) return false;
     member.metadata = next;
     this.#records.touch("member", member.memberId);
     return true;
@@ -375,7 +512,8 @@ export class ConsumerGroup {
   }
 
   #renew(member: ConsumerMember): void {
-    member.sessionDeadlineMs = this.#ports.clock.monotonicMs() + this.#options.sessionTimeoutMs;
+    const timeoutMs = member.metadata.classic?.sessionTimeoutMs ?? this.#options.sessionTimeoutMs;
+    member.sessionDeadlineMs = this.#ports.clock.monotonicMs() + timeoutMs;
     this.#wakeMs = Math.min(this.#wakeMs, member.sessionDeadlineMs);
   }
 

@@ -14,13 +14,20 @@ export class ConsumerMember implements Subscriber {
   maySee: ((topic: string) => boolean) | null = null;
   /** Monotonic time at which the session expires. */
   sessionDeadlineMs = Number.POSITIVE_INFINITY;
-  /** Deadline for acknowledging a revocation; Infinity if none is pending. */
+  /**
+   * Deadline for acknowledging a revocation, or for a classic member's next JoinGroup or SyncGroup. Infinity if none is
+   * pending.
+   */
   revocationDeadlineMs = Number.POSITIVE_INFINITY;
 
   constructor(memberId: string, metadata: MemberMetadata, assignment: MemberAssignment) {
     this.memberId = memberId;
     this.metadata = metadata;
     this.assignment = assignment;
+  }
+
+  get isClassic(): boolean {
+    return this.metadata.classic !== undefined;
   }
 
   get deadlineMs(): number {
@@ -37,6 +44,20 @@ export class Roster {
   readonly #members = new Map<string, ConsumerMember>();
   readonly #byInstance = new Map<string, ConsumerMember>();
   readonly #owners = new Map<TopicId, Map<number, ConsumerMember>>();
+  /** A member never changes its protocol: a restarted client is a new member. */
+  readonly #classic = new Set<ConsumerMember>();
+
+  get classicSize(): number {
+    return this.#classic.size;
+  }
+
+  /** Whether all classic members support the assignor. */
+  allClassicSupport(protocolName: string): boolean {
+    for (const { metadata } of this.#classic) {
+      if (!metadata.classic!.protocols.some(({ name }) => name === protocolName)) return false;
+    }
+    return true;
+  }
 
   get size(): number {
     return this.#members.size;
@@ -62,6 +83,7 @@ export class Roster {
   add(member: ConsumerMember): void {
     const { instanceId } = member.metadata;
     this.#members.set(member.memberId, member);
+    if (member.isClassic) this.#classic.add(member);
     if (instanceId !== null) this.#byInstance.set(instanceId, member);
     this.#own(member);
   }
@@ -69,6 +91,7 @@ export class Roster {
   remove(member: ConsumerMember): void {
     const { instanceId } = member.metadata;
     this.#members.delete(member.memberId);
+    this.#classic.delete(member);
     if (instanceId !== null && this.#byInstance.get(instanceId) === member) this.#byInstance.delete(instanceId);
     this.#disown(member);
   }

@@ -11,6 +11,7 @@ import {
   consumerGroupTargetAssignmentMetadataValue,
 } from "@chronik/kafka-protocol";
 import type { CoordinatorRecord } from "../../runtime/ports.ts";
+import { ownProtocols } from "../group-member.ts";
 import type { MemberAssignment, MemberMetadata, MemberState } from "./member.ts";
 import { type OwnedPartitions, partitionsOf, topicPartitionsOf } from "./owned-partitions.ts";
 import type { ConsumerGroupRecord } from "./stored-consumer-group.ts";
@@ -55,9 +56,13 @@ function encodeEpoch({
 }
 
 function encodeMember(metadata: MemberMetadata): Uint8Array {
-  const { topicNames, topicRegex, assignor, ...rest } = metadata;
+  const { topicNames, topicRegex, assignor, classic, ...rest } = metadata;
   const fields = { ...rest, subscribedTopicNames: topicNames, subscribedTopicRegex: topicRegex };
-  const value = { ...fields, serverAssignor: assignor, classicMemberMetadata: null };
+  const classicMemberMetadata =
+    classic === undefined
+      ? null
+      : { sessionTimeoutMs: classic.sessionTimeoutMs, supportedProtocols: classic.protocols };
+  const value = { ...fields, serverAssignor: assignor, classicMemberMetadata };
   return consumerGroupMemberMetadataValue.encode(value, VERSION);
 }
 
@@ -108,6 +113,8 @@ export function decodeConsumerRecord({ key, value }: CoordinatorRecord): Consume
 
 function decodeMember(bytes: Uint8Array): MemberMetadata {
   const { value } = consumerGroupMemberMetadataValue.decode(bytes);
+  const classic = value.classicMemberMetadata;
+  const protocols = ownProtocols(classic?.supportedProtocols ?? []);
   return {
     instanceId: value.instanceId,
     rackId: value.rackId,
@@ -117,6 +124,8 @@ function decodeMember(bytes: Uint8Array): MemberMetadata {
     topicRegex: value.subscribedTopicRegex || null,
     rebalanceTimeoutMs: value.rebalanceTimeoutMs,
     assignor: value.serverAssignor,
+    // If the tagged field is absent, it decodes to a structure without protocols.
+    ...(protocols.length > 0 && { classic: { sessionTimeoutMs: classic!.sessionTimeoutMs, protocols } }),
   };
 }
 

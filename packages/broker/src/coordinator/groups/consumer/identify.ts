@@ -19,10 +19,13 @@ export function identify(roster: Roster, request: HeartbeatRequest): Sender {
   const { memberId, memberEpoch, instanceId } = request;
   const member = instanceId === null ? roster.find(memberId) : roster.findInstance(instanceId);
   if (member === undefined) return memberEpoch === 0 ? NEWCOMER : rejected(errorCodes.UNKNOWN_MEMBER_ID);
+  if (member.memberId === memberId && member.isClassic) return rejected(errorCodes.UNKNOWN_MEMBER_ID);
   if (member.memberId === memberId)
     return isFenced(member, request) ? fenced(member, memberEpoch) : { kind: "member", member };
   if (memberEpoch > 0) return rejected(errorCodes.FENCED_INSTANCE_ID);
-  if (member.assignment.memberEpoch === LEAVE_STATIC_MEMBER_EPOCH) return { kind: "successor", predecessor: member };
+  // A static member of the classic protocol shuts down without leaving.
+  const isReleased = member.isClassic || member.assignment.memberEpoch === LEAVE_STATIC_MEMBER_EPOCH;
+  if (isReleased) return { kind: "successor", predecessor: member };
   return rejected(errorCodes.UNRELEASED_INSTANCE_ID, `the instance id is in use by member ${member.memberId}`);
 }
 

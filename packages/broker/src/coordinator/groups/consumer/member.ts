@@ -1,3 +1,5 @@
+import { sameProtocols } from "../group-member.ts";
+import type { GroupProtocol } from "../group-messages.ts";
 import type { OwnedPartitions } from "./owned-partitions.ts";
 
 /** Metadata reported by a member of a consumer protocol group. */
@@ -13,6 +15,14 @@ export interface MemberMetadata {
   readonly rebalanceTimeoutMs: number;
   /** Name of the preferred assignor, or null. */
   readonly assignor: string | null;
+  /** Present if the member uses the classic protocol. */
+  readonly classic?: ClassicMetadata;
+}
+
+export interface ClassicMetadata {
+  readonly sessionTimeoutMs: number;
+  /** In the member's order of preference; never empty. */
+  readonly protocols: readonly GroupProtocol[];
 }
 
 /** Member metadata in a request. Null fields are unchanged since the previous request. */
@@ -67,7 +77,9 @@ export function isSameMetadata(one: MemberMetadata, other: MemberMetadata): bool
     one.instanceId === other.instanceId &&
     one.rackId === other.rackId &&
     one.clientId === other.clientId &&
-    one.clientHost === other.clientHost
+    one.clientHost === other.clientHost &&
+    one.classic?.sessionTimeoutMs === other.classic?.sessionTimeoutMs &&
+    sameProtocols(one.classic?.protocols ?? [], other.classic?.protocols ?? [])
   );
 }
 

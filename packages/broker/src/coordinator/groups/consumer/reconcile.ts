@@ -28,7 +28,7 @@ export function reconcile(member: MemberAssignment, target: Target): MemberAssig
     SIMULATION: globalThis.chronikSometimes?.("a member of the consumer protocol has to give up partitions");
     return { ...moved(member, member.memberEpoch), state: "revoking", assigned: kept, revoking };
   }
-  const { assigned, isComplete } = withFreeOnes(kept, target);
+  const { assigned, isComplete } = withFreeOnes(kept, member.revoking, target);
   const next = moved(member, target.epoch);
   const state = isComplete ? "stable" : "waiting";
   const isSame = state === member.state && next.memberEpoch === member.memberEpoch && assigned === kept;
@@ -39,14 +39,19 @@ function moved(member: MemberAssignment, memberEpoch: number): MemberAssignment 
   return { ...member, memberEpoch, previousMemberEpoch: member.memberEpoch };
 }
 
-function withFreeOnes(kept: OwnedPartitions, target: Target): { assigned: OwnedPartitions; isComplete: boolean } {
+/** `released` are the partitions that the member has just revoked, which are free for it too. */
+function withFreeOnes(
+  kept: OwnedPartitions,
+  released: OwnedPartitions,
+  target: Target,
+): { assigned: OwnedPartitions; isComplete: boolean } {
   const assigned = new Map([...kept].map(([topicId, partitions]) => [topicId, new Map(partitions)]));
   let isComplete = true;
   let isChanged = false;
   for (const [topicId, partitions] of target.partitions) {
     for (const partition of partitions) {
       if (hasPartition(kept, topicId, partition)) continue;
-      if (!target.isFree(topicId, partition)) {
+      if (!target.isFree(topicId, partition) && !hasPartition(released, topicId, partition)) {
         isComplete = false;
         continue;
       }

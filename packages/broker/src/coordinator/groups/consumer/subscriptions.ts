@@ -37,6 +37,10 @@ export class Subscriptions {
     this.#hasAuthorizer = hasAuthorizer;
   }
 
+  get topics(): TopicNames {
+    return this.#topics;
+  }
+
   /** Changes when topics are created or deleted. */
   get version(): unknown {
     return this.#topics.version;

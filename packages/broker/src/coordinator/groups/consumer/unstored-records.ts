@@ -11,6 +11,9 @@ export interface RecordKey {
   readonly memberId: string;
 }
 
+/** A write that makes the records before it take effect. Calls `done` once. */
+export type Commit = (done: (isStored: boolean) => void) => void;
+
 /** An in-flight batch. */
 interface Batch {
   readonly number: number;
@@ -31,6 +34,7 @@ export class UnstoredRecords {
   #batches = 0;
   /** First batch whose success implies that all earlier records are stored; Infinity while a rewrite is pending. */
   #completeFrom = 0;
+  #commit: Commit | null = null;
 
   /** @param persist Must call `done` asynchronously, in call order. */
   constructor(
@@ -45,11 +49,26 @@ export class UnstoredRecords {
     this.#changed.set(`${kind} ${memberId}`, { kind, memberId });
   }
 
+  /** Reports no write as stored until `commit` has succeeded. It runs only after a complete state has been written. */
+  commitWith(commit: Commit): void {
+    this.#commit = commit;
+  }
+
   /**
    * Writes the dirty records. Calls `done`, possibly before returning, when all changes so far are stored or have
    * failed.
    */
   store(done: (isStored: boolean) => void): void {
+    this.#flush((isStored) => {
+      if (!isStored || this.#commit === null) return done(isStored);
+      this.#commit((isCommitted) => {
+        if (isCommitted) this.#commit = null;
+        done(isCommitted);
+      });
+    });
+  }
+
+  #flush(done: (isStored: boolean) => void): void {
     const keys = [...this.#changed.values()];
     this.#changed.clear();
     for (const records of inBatches(keys.map(this.#recordOf))) this.#write(records);
