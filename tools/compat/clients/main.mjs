@@ -12,6 +12,7 @@ import { checkFranzGo } from "./franz-go.mjs";
 import { checkKafkaTools } from "./kafka-tools.mjs";
 import { checkKafkaJs } from "./kafkajs.mjs";
 import { checkKcat } from "./kcat.mjs";
+import { checkProtocolMigration } from "./protocol-migration.mjs";
 import { checkConfluentKafka, checkKafkaPython } from "./python.mjs";
 import { checkStreams } from "./streams.mjs";
 
@@ -23,6 +24,7 @@ const CLIENTS = {
   "kafka-python": checkKafkaPython,
   "franz-go": checkFranzGo,
   java: checkKafkaTools,
+  "protocol-migration": checkProtocolMigration,
   streams: checkStreams,
   connect: checkConnect,
 };

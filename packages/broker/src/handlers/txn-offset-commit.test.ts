@@ -1,6 +1,7 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import { describe, expect, test } from "vitest";
 import { CoordinatorBench, endTransaction } from "../coordinator/groups/testing/coordinator-bench.ts";
+import { settle, TestConsumer } from "../coordinator/groups/testing/test-consumer.ts";
 import { call, versionsOf } from "../coordinator/testing/handler-call.ts";
 import { offsetFetchHandler } from "./offset-fetch.ts";
 import { txnOffsetCommitHandler } from "./txn-offset-commit.ts";
@@ -77,6 +78,17 @@ describe("errors are mapped to those that the client's version supports", () => 
     const { bench, commit } = setUp();
     bench.transactions.errors.push(error);
     expect(errorsIn(call(commit, version, request(0)).response)).toEqual([expected]);
+  });
+
+  test.each([
+    [5, errorCodes.ILLEGAL_GENERATION, errorCodes.ILLEGAL_GENERATION],
+    [6, errorCodes.GROUP_ID_NOT_FOUND, errorCodes.STALE_MEMBER_EPOCH],
+  ])("version %i: an unknown group is %i, and a wrong member epoch is %i", (version, unknown, stale) => {
+    const { bench, groups, commit } = setUp();
+    const send = () => errorsIn(call(commit, version, { ...request(0), memberId: "a", generationId: 9 }).response);
+    expect(send()).toEqual([unknown]);
+    settle(bench, groups, new TestConsumer("a"));
+    expect(send()).toEqual([stale]);
   });
 });
 

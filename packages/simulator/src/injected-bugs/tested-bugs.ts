@@ -707,6 +707,27 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
     },
   },
   {
+    name: "an upgrade forgets the partitions of the classic members (KIP-848)",
+    package: "broker",
+    find: "    stored.members.set(memberId, { metadata, target, assignment });",
+    replace:
+      "    stored.members.set(memberId, { metadata, target, assignment: { ...assignment, assigned: new Map() } });",
+    test: {
+      file: "packages/broker/src/coordinator/groups/mixed-group.sim.test.ts",
+      name: "groups keep their invariants while their members switch protocols",
+    },
+  },
+  {
+    name: "the partitions of a cooperative member are reassigned before it revokes them (KIP-848)",
+    package: "broker",
+    find: '    this.#reconcile(member, sender.kind === "member" ? owned : new Map());',
+    replace: "    this.#reconcile(member, new Map());",
+    test: {
+      file: "packages/broker/src/coordinator/groups/mixed-group.sim.test.ts",
+      name: "groups keep their invariants while their members switch protocols",
+    },
+  },
+  {
     name: "a group record counts as stored although its write failed (KIP-848)",
     package: "broker",
     find: "      this.#completeFrom = Number.POSITIVE_INFINITY;",

@@ -230,7 +230,9 @@ function withConsumerProtocol(clients: readonly ClientPlan[], seed: number): Cli
   const random = new SeededRandom(Math.imul(seed, 0xc2b2ae35));
   return clients.map((client) => {
     if (client.kind !== "group" || random.chance(0.4)) return client;
-    return { ...client, protocol: random.pick(["consumer", "mixed"] as const) };
+    if (random.chance(0.5)) return { ...client, protocol: "consumer" };
+    // Members switch protocols only when they restart.
+    return { ...client, protocol: "mixed", churnMs: client.churnMs || 300 };
   });
 }
 

@@ -1,8 +1,12 @@
 /** Converts the state of a running group between the classic protocol and the consumer protocol (KIP-848). */
 import type { TopicId } from "../../metadata/image.ts";
 import type { ConsumerGroup } from "./consumer/consumer-group.ts";
-import { readAssignment, readSubscription, writeAssignment } from "./consumer/embedded-protocol.ts";
-import type { MemberMetadata } from "./consumer/member.ts";
+import {
+  type ClassicSubscription,
+  readAssignment,
+  readSubscription,
+  writeAssignment,
+} from "./consumer/embedded-protocol.ts";
 import { NO_PARTITIONS, type Partitions } from "./consumer/owned-partitions.ts";
 import { StoredConsumerGroup } from "./consumer/stored-consumer-group.ts";
 import type { Group } from "./group.ts";
@@ -18,11 +22,9 @@ const STANDARD_ASSIGNORS: ReadonlySet<string> = new Set(["range", "roundrobin", 
 export const FEATURE_LEVEL_TOO_LOW = "a group can mix protocols only after all nodes of the cluster have been upgraded";
 
 /** A classic member and the partitions that it may be consuming. */
-interface Claim {
+interface Claim extends ClassicSubscription {
   readonly memberId: string;
-  readonly metadata: MemberMetadata;
   readonly assigned: Partitions;
-  readonly owned: Partitions;
 }
 
 /**
@@ -114,7 +116,7 @@ function claimsOf(group: Group, topics: TopicNames): Claim[] | string {
 
 /**
  * Gives each partition to one member. A cooperative member may still consume a partition that the last assignment
- * omits, so it keeps what it reported as owned, unless that was assigned to another member.
+ * omits, so it keeps what it reported as owned, unless another member has a more recent claim.
  */
 function ownersOf(claims: readonly Claim[]): ReadonlyMap<string, Partitions> {
   const owners = new Map(claims.map(({ memberId }) => [memberId, new Map<TopicId, Set<number>>()]));
@@ -122,7 +124,7 @@ function ownersOf(claims: readonly Claim[]): ReadonlyMap<string, Partitions> {
   const add = (to: Map<TopicId, Set<number>>, topicId: TopicId, partition: number) =>
     to.set(topicId, (to.get(topicId) ?? new Set<number>()).add(partition));
   for (const source of ["assigned", "owned"] as const) {
-    for (const claim of claims) {
+    for (const claim of claims.toSorted((one, other) => other.generationId - one.generationId)) {
       for (const [topicId, partitions] of claim[source]) {
         for (const partition of partitions) {
           if (taken.get(topicId)?.has(partition)) continue;

@@ -18,6 +18,8 @@ export interface ClassicSubscription {
   readonly metadata: MemberMetadata;
   /** Partitions that the member keeps during a rebalance. Empty with an eager assignor (KIP-429). */
   readonly owned: Partitions;
+  /** The generation in which it owned them; -1 if unknown. */
+  readonly generationId: number;
 }
 
 /** Reads the subscription of the member's preferred protocol. Returns the reason if it cannot be used. */
@@ -37,7 +39,7 @@ export function readSubscription(client: ClassicClient, topics: TopicNames): Cla
     assignor: null,
     classic: { sessionTimeoutMs, protocols },
   };
-  return { metadata, owned: existing(subscription.ownedPartitions, topics) };
+  return { metadata, owned: existing(subscription.ownedPartitions, topics), generationId: subscription.generationId };
 }
 
 /** Reads an assignment from a group leader. Returns undefined if it is not in the consumer format. */
@@ -75,8 +77,8 @@ function existing(named: readonly { topic: string; partitions: readonly number[]
   return partitionsOf(
     named.flatMap(({ topic, partitions }) => {
       const topicId = topics.idOf(topic);
-      const count = topics.partitionCount(topic) ?? 0;
-      return topicId === undefined ? [] : [{ topicId, partitions: partitions.filter((i) => i >= 0 && i < count) }];
+      // The partition count is not checked, because the client's metadata may be newer than this node's.
+      return topicId === undefined ? [] : [{ topicId, partitions: partitions.filter((i) => i >= 0) }];
     }),
   );
 }

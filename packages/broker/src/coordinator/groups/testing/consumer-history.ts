@@ -4,6 +4,8 @@ import { OffsetHistory } from "./offset-history.ts";
 /** Coverage marks that the runs must reach to be meaningful. */
 export type ReachedByConsumers =
   | "response lost"
+  | "classic member stored"
+  | "downgrade stored"
   | "commit acknowledged"
   | "commit in doubt"
   | "commit rejected"

@@ -6,6 +6,7 @@ import type { StoredRecord } from "../stored-record.ts";
 import { check } from "./check.ts";
 import { ConsumerHistory } from "./consumer-history.ts";
 import { GROUP_OPTIONS } from "./group-transcript.ts";
+import { SimClassicConsumer } from "./sim-classic-consumer.ts";
 import { type ConsumerContext, SESSION_TIMEOUT_MS, SimConsumer } from "./sim-consumer.ts";
 import { type Destination, NODE_COUNT, PARTITION_COUNT, SimCoordinators } from "./sim-coordinators.ts";
 import { SimTransactions } from "./sim-producer.ts";
@@ -15,18 +16,28 @@ const GROUP_IDS = ["a", "b", "c"];
 const MEMBERS_PER_GROUP = 4;
 const HEARTBEAT_INTERVAL_MS = 1000;
 
-/** Like {@link GroupSimulation}, with consumer protocol groups and with topics being created and deleted. */
+type Member = SimConsumer | SimClassicConsumer;
+
+/**
+ * Like {@link GroupSimulation}, with consumer protocol groups and with topics being created and deleted. With `isMixed`,
+ * the groups start as classic groups, and migrate back and forth by rolling restart.
+ */
 export class ConsumerSimulation {
   readonly history = new ConsumerHistory();
   readonly #random: SeededRandom;
   readonly #turns = new ManualTurns();
   readonly #topics: SimTopics;
   readonly #coordinators: SimCoordinators;
-  readonly #members: SimConsumer[] = [];
+  readonly #members: Member[] = [];
+  readonly #around: ConsumerContext;
+  readonly #isMixed: boolean;
+  /** Groups whose members are returning to the classic protocol. */
+  readonly #rollingBack = new Set<string>();
   /** Every assignment that has been committed to the log. */
   readonly #stored = new Set<string>();
 
-  constructor(seed: number) {
+  constructor(seed: number, { isMixed = false } = {}) {
+    this.#isMixed = isMixed;
     this.#random = new SeededRandom(seed);
     this.#topics = new SimTopics(this.#random, NODE_COUNT);
     const consumers = {
@@ -48,16 +59,18 @@ export class ConsumerSimulation {
       nowMs: () => this.#turns.nowMs,
       topicNames: this.#topics.names,
       ordersId: this.#topics.newest.idOf(ORDERS)!,
+      ordersPartitionCount: () => this.#topics.newest.partitionCount(ORDERS)!,
       onAssignment: (groupId, { memberId, memberEpoch, assignment }) => {
         this.#coordinators.replay(partitionOfKey(groupId, PARTITION_COUNT));
         const what = described(groupId, memberId, memberEpoch, assignment);
         check(this.#stored.has(what), `a member received an assignment that is not stored: ${what}`);
       },
     };
+    this.#around = around;
     for (const groupId of GROUP_IDS) {
       for (let i = 0; i < MEMBERS_PER_GROUP; i++) {
         const instanceId = i === 0 ? `static-${groupId}` : null;
-        this.#members.push(new SimConsumer({ groupId, instanceId, around }));
+        this.#members.push(new (isMixed ? SimClassicConsumer : SimConsumer)({ groupId, instanceId, around }));
       }
     }
     this.#coordinators.start();
@@ -65,6 +78,7 @@ export class ConsumerSimulation {
 
   run(stepCount: number): void {
     for (let step = 0; step < stepCount; step++) {
+      if (this.#isMixed && this.#random.percent(3)) this.#roll(this.#random.pick(GROUP_IDS));
       this.#step(this.#random.below(1000));
       this.#turns.endTurn();
     }
@@ -75,6 +89,11 @@ export class ConsumerSimulation {
     this.#coordinators.log.failures.length = 0;
     this.#coordinators.deliverAllChanges();
     for (let node = 0; node < NODE_COUNT; node++) this.#topics.learnAll(node, this.#coordinators.node(node));
+    // The first group ends as a classic group. The others have a consumer protocol member, and possibly classic ones.
+    for (const [index, member] of this.#isMixed ? this.#members.entries() : []) {
+      if (member.groupId === GROUP_IDS[0]) this.#replace(member, SimClassicConsumer);
+      else if (index % MEMBERS_PER_GROUP === 1) this.#replace(member, SimConsumer);
+    }
     for (let round = 0; round < 200; round++) {
       for (const member of this.#members) member.act(this.#destination(member.groupId, 100), { calm: true });
       for (let partition = 0; partition < PARTITION_COUNT; partition++) this.#coordinators.log.commit(partition);
@@ -106,7 +125,21 @@ export class ConsumerSimulation {
     member.act(this.#destination(member.groupId, 90), { calm: false });
   }
 
-  #removeMember(member: SimConsumer): void {
+  /** Restarts the group's next member with the other protocol, or reverses the direction if none is left. */
+  #roll(groupId: string): void {
+    const Wanted = this.#rollingBack.has(groupId) ? SimClassicConsumer : SimConsumer;
+    const left = this.#members.filter((member) => member.groupId === groupId && !(member instanceof Wanted));
+    if (left.length > 0) this.#replace(this.#random.pick(left), Wanted);
+    else if (!this.#rollingBack.delete(groupId)) this.#rollingBack.add(groupId);
+  }
+
+  #replace(member: Member, Successor: typeof SimConsumer | typeof SimClassicConsumer): void {
+    const { groupId, instanceId } = member;
+    member.leave(this.#destination(groupId, 90));
+    this.#members[this.#members.indexOf(member)] = new Successor({ groupId, instanceId, around: this.#around });
+  }
+
+  #removeMember(member: Member): void {
     const { groupId, memberId } = member;
     const { coordinator } = this.#destination(groupId, 100);
     member.removedByOperator();
@@ -127,6 +160,9 @@ export class ConsumerSimulation {
   }
 
   #noteStored(record: StoredRecord): void {
+    if (record.kind === "member" && record.value?.classic) this.history.mark("classic member stored");
+    const hasClassicMembers = record.kind === "group" && (record.value?.members.length ?? 0) > 0;
+    if (hasClassicMembers && record.value?.leaderId === null) this.history.mark("downgrade stored");
     if (record.kind !== "assignment" || record.value === null) return;
     const { memberEpoch, assigned } = record.value;
     this.#stored.add(described(record.groupId, record.memberId, memberEpoch, topicPartitionsOf(assigned)));
@@ -134,9 +170,13 @@ export class ConsumerSimulation {
 
   #checkGroup(groupId: string): void {
     const members = this.#members.filter((member) => member.groupId === groupId);
-    const description = this.#destination(groupId, 100).coordinator.describeConsumers(groupId);
+    const { coordinator } = this.#destination(groupId, 100);
+    const isClassic = members.every((member) => member instanceof SimClassicConsumer);
+    const description = isClassic ? coordinator.describe(groupId) : coordinator.describeConsumers(groupId);
     check(typeof description !== "number", `${groupId} cannot be described: ${description}`);
-    const { state, epoch, assignor } = description;
+    const { state } = description;
+    const { epoch, assignor } =
+      "epoch" in description ? description : { epoch: description.generationId, assignor: "" };
     const epochs = members.map((member) => member.epoch);
     check(state === "Stable", `${groupId} is ${state} in epoch ${epoch}, its members are in ${epochs}`);
     check(new Set([epoch, ...epochs]).size === 1, `${groupId} is in epoch ${epoch}, its members are in ${epochs}`);
@@ -164,7 +204,7 @@ export class ConsumerSimulation {
   }
 }
 
-function topicsOf({ subscription }: SimConsumer, topics: readonly [name: string, topicId: string][]): string[] {
+function topicsOf({ subscription }: Member, topics: readonly [name: string, topicId: string][]): string[] {
   const { topicNames, topicRegex } = subscription;
   const isWanted = (name: string) =>
     topicNames.includes(name) || (topicRegex !== "" && new RegExp(`^(${topicRegex})$`).test(name));

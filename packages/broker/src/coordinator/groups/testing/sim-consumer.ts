@@ -20,6 +20,7 @@ export interface ConsumerContext {
   readonly topicNames: readonly string[];
   /** Id of the topic whose offsets are committed. */
   readonly ordersId: string;
+  ordersPartitionCount(): number;
   /** Called with each assignment that a member receives. */
   onAssignment(groupId: string, response: HeartbeatResult & { readonly assignment: readonly TopicPartitions[] }): void;
 }
@@ -157,7 +158,7 @@ export class SimConsumer implements Owner {
     else if (what < 80) this.#commit(to);
     else if (what < 90) this.#fetch(to);
     else if (what < 96) this.#subscription = this.#subscribe();
-    else this.#leave(to);
+    else this.leave(to);
   }
 
   #subscribe(): Subscription {
@@ -271,7 +272,8 @@ export class SimConsumer implements Owner {
     this.restart();
   }
 
-  #leave(to: Destination): void {
+  /** Simulates a clean shutdown and restart. */
+  leave(to: Destination): void {
     const isForAWhile = this.instanceId !== null && this.#random.percent(80);
     const identity = this.#identity(isForAWhile ? LEAVE_STATIC_MEMBER_EPOCH : LEAVE_GROUP_EPOCH);
     this.#loseAll();
