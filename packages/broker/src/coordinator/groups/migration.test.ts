@@ -57,11 +57,13 @@ function heartbeat(at: GroupCoordinator, { memberId, generationId }: JoinResult,
 const typeOf = (at: GroupCoordinator) => at.list().groups[0]?.type;
 
 describe("a running group", () => {
-  test.each([false, true])("is upgraded and downgraded (failover after every step: %s)", (failsOver) => {
+  test.each([false, true])("is upgraded and downgraded (compaction and failover after every step: %s)", (failsOver) => {
     const { bench, first, rejoin, modern, stored, ...setup } = setUp();
     let { at } = setup;
     const step = () => {
-      if (failsOver) at = bench.lead(1 - bench.nodes.indexOf(at));
+      if (!failsOver) return;
+      bench.log.compact(0);
+      at = bench.lead(1 - bench.nodes.indexOf(at));
     };
     settle(bench, at, modern);
     step();

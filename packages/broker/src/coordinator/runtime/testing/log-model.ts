@@ -101,6 +101,19 @@ export class LogModel {
     if (this.autoCommit) this.commit(partition);
   }
 
+  /** Removes superseded records and tombstones from the committed batches, which must not be transactional. */
+  compact(partition: number): void {
+    const { batches, committedCount } = this.#partition(partition);
+    const seenKeys = new Set<string>();
+    const isKept = ({ key, value }: CoordinatorRecord) =>
+      !seenKeys.has(key.join()) && seenKeys.add(key.join()) && value !== null;
+    for (let i = committedCount - 1; i >= 0; i--) {
+      const { logged, done } = batches[i]!;
+      if (logged.kind !== "records") continue;
+      batches[i] = { logged: { ...logged, records: logged.records.toReversed().filter(isKept).reverse() }, done };
+    }
+  }
+
   /** Returns one node's view of the log. */
   seenBy(node: number): CoordinatorLog {
     return {
