@@ -34,7 +34,11 @@ export function viewOf(nodes: LocalNodes, group: string, coordinator: number): P
 
 /** Resolves when all changes to groups so far are stored and visible in responses. */
 export async function untilGroupsSettled(nodes: LocalNodes): Promise<void> {
-  for (const { groupId, coordinator } of await listLocalGroups(nodes)) await committedBy(nodes, groupId, coordinator);
+  for (const nodeId of nodes.responsive) {
+    // A loading node lists no groups. Do not wait for it: loading may depend on a node that the test has stopped.
+    const { groups } = await nodes.ask(nodeId, listGroups, {});
+    for (const { groupId } of groups) await committedBy(nodes, groupId, nodeId);
+  }
 }
 
 /** @throws ControlError NOT_NOW if the group has no coordinator yet. */
