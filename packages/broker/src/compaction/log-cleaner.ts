@@ -72,6 +72,19 @@ export class LogCleaner {
     this.#compaction?.abort();
   }
 
+  /**
+   * Starts a pass over a log now, regardless of its dirty ratio and of `min.compaction.lag.ms`. Returns false if
+   * another pass is running. `done` is not called if the cleaner stops first.
+   *
+   * @param endOffset A segment boundary, at or below both the last stable offset and the end of the replaceable range.
+   */
+  compactNow(partition: Partition, endOffset: number, done: (error: Error | null) => void): boolean {
+    if (this.#compaction !== null || this.#stopped) return false;
+    this.#timer?.cancel();
+    this.#begin(partition, { endOffset }, done);
+    return true;
+  }
+
   /** Finds the next log to compact. */
   #scan(): void {
     const partitions = [...this.#init.partitions()].filter(({ config }) => config.compaction !== null);
@@ -104,6 +117,8 @@ export class LogCleaner {
     this.#checkpointMs = nowMs;
     SIMULATION: globalThis.chronikSometimes?.("the log cleaner asks for a checkpoint");
     this.#init.checkpoint((error) => {
+      // A pass that `compactNow` has started schedules the next scan itself.
+      if (this.#compaction !== null) return;
       if (error === null) this.#later(PAUSE_MS, () => this.#scan());
       else this.start();
     });
@@ -126,7 +141,11 @@ export class LogCleaner {
     this.#init.logger.warn("log compaction failed and will be retried", fields);
   }
 
-  #begin(partition: Partition, { endOffset }: Dirtiness): void {
+  #begin(
+    partition: Partition,
+    { endOffset }: Pick<Dirtiness, "endOffset">,
+    done?: (error: Error | null) => void,
+  ): void {
     const { clock, retentionTime, compression, thread, keyBytesMax } = this.#init;
     const { replica, config } = partition;
     const compaction = new LogCompaction({
@@ -162,6 +181,7 @@ export class LogCleaner {
         this.#postpone(partition, error);
       }
       this.#later(PAUSE_MS, () => this.#scan());
+      done?.(error);
     });
   }
 
@@ -190,6 +210,7 @@ export class LogCleaner {
 
   #later(delayMs: number, work: () => void): void {
     if (this.#stopped) return;
+    this.#timer?.cancel();
     this.#timer = this.#init.timers.set(delayMs, work);
   }
 }

@@ -290,6 +290,18 @@ export class JournaledLog implements OwnedLog {
     Object.assign(this.home.settings, settings);
   }
 
+  roll(): boolean {
+    this.#catchUp();
+    this.#condition.requireOnline();
+    const active = this.#files.store?.states.at(-1);
+    if (active === undefined) return false;
+    if (active.sizeBytes === 0) return !this.#files.gathering;
+    // The last checkpoint lists this segment as the active one, so it must not be replaced before the next checkpoint.
+    this.replaceable.coverage.truncateAt(active.baseOffset);
+    this.#changes++;
+    return this.#onFiles((files) => files.roll());
+  }
+
   keepState(state: DerivedState): void {
     this.#kept.keep(state);
   }

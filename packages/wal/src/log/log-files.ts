@@ -112,6 +112,13 @@ export class LogFiles implements EffectExecutor {
     return this.#effects.empty && this.#pacedCount === 0 && this.segments.writeAhead(batch, bytesMax);
   }
 
+  /** Seals the active segment. Returns false if changes are pending, which must reach that segment first. */
+  roll(): boolean {
+    if (!this.#effects.empty || this.#pacedCount > 0) return false;
+    this.segments.roll();
+    return true;
+  }
+
   append(write: WriteEffect): void {
     this.#effects.push(write);
     const { frames } = write;

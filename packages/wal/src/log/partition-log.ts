@@ -178,6 +178,14 @@ export interface PartitionLog extends ReplicaLog {
   /** Returns the segments, oldest first. */
   segments(): readonly SegmentInfo[];
 
+  /**
+   * Seals the active segment unless it is empty, so that it can be replaced after the next checkpoint. Optional.
+   *
+   * @returns False if earlier changes have not reached the files yet. The caller may retry on a later turn.
+   * @throws WalError as {@link read} does.
+   */
+  roll?(): boolean;
+
   /** Changes the settings for subsequent appends. */
   configure(settings: Partial<LogSettings>): void;
 }

@@ -68,6 +68,33 @@ describe("SegmentReplacement", () => {
     }
   });
 
+  test("replaces a segment that was rolled on demand, but only after the next checkpoint", () => {
+    const fixture = new WalFixture();
+    const log = grown(fixture);
+    expect([log.roll!(), log.roll!()]).toEqual([true, true]);
+    expect(log.segments().map(({ baseOffset }) => baseOffset)).toEqual([0, 4, 8, 10]);
+    expect(log.replaceable.endOffset).toBe(8);
+    fixture.checkpoint();
+    keepOnly(log, 9, { baseOffset: 0, endOffset: 10 }).commit(fixture.outcomes.done("commit"));
+    fixture.settle();
+    fixture.cutPower(1);
+    expect(fixture.offsets(fixture.log())).toEqual([0, 9]);
+    inspectIntact(fixture.disk);
+  });
+
+  test("loses nothing if power fails between a roll on demand and the next checkpoint", () => {
+    for (let seed = 1; seed <= 20; seed++) {
+      const fixture = new WalFixture();
+      const log = grown(fixture);
+      log.roll!();
+      fixture.append(log, { payloadBytes: 100 });
+      fixture.settle();
+      if (seed % 3 === 0) fixture.kill();
+      fixture.cutPower(seed);
+      expect(fixture.offsets(fixture.log())).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10]);
+    }
+  });
+
   test("can be replaced again before a checkpoint", () => {
     const fixture = new WalFixture();
     const log = grown(fixture);

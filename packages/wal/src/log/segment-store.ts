@@ -314,6 +314,11 @@ export class SegmentStore {
     if (this.snapshots.removeBelow(this.startOffset)) this.directoryDirty = true;
   }
 
+  /** Seals the active segment and starts an empty one. The active segment must not be empty. */
+  roll(): void {
+    this.#roll(this.endOffset);
+  }
+
   /** Swaps in replacement segments for those with the same offsets. */
   replace(replacement: Replacement): void {
     const { segments: states } = replacement;
