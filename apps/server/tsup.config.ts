@@ -8,7 +8,10 @@ import { licenses } from "./licenses.ts";
 import { requiredBuiltins } from "./required-builtins.ts";
 
 /** The public type declarations. They import nothing else. */
-const DECLARATIONS = ["index.d.ts", "embedded/start.d.ts", "embedded/types.d.ts"];
+const DECLARATIONS = [
+  "index.d.ts",
+  ...["connect", "protocol-names", "start", "types"].map((name) => `embedded/${name}.d.ts`),
+];
 
 export default defineConfig({
   ...baseOptions,

@@ -16,7 +16,10 @@ it("the CLI reference matches the help of every command", async () => {
 });
 
 it("the API reference matches the doc comments, and covers every export", async () => {
-  const text = apiPage(read("../src/embedded/start.ts"), read("../src/embedded/types.ts"));
+  const text = apiPage(
+    read("../src/embedded/start.ts") + read("../src/embedded/connect.ts"),
+    read("../src/embedded/types.ts"),
+  );
   const exported = read("../src/index.ts").match(/\bstart\w+|(?<=^ {2})[A-Z]\w+(?=,$)/gm) ?? [];
   expect(exported.length).toBeGreaterThan(10);
   expect(exported.filter((name) => !text.includes(`\n## ${name}\n`))).toEqual([]);

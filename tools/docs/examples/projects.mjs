@@ -69,12 +69,20 @@ async function runExample({ name, runner, project, tarball, clients, steps }) {
   }
 }
 
-/** Runs all examples of the page as one test file. */
+/** Runs the examples of the page as one test file. Those that name their file form a second project. */
 async function runPage(steps, project, { timeoutFlags }) {
   const blocks = codeBlocks(join(root, "docs/testing/nodejs.md")).filter(({ language }) => language === "js");
-  writeFileSync(join(project, "test/page.test.js"), blocks.map(({ code }) => code).join("\n"));
+  const fileOf = ({ above }) => /^`([\w.-]+)`:$/.exec(above)?.[1];
+  const unnamed = blocks.filter((block) => fileOf(block) === undefined);
+  writeFileSync(join(project, "test/page.test.js"), unnamed.map(({ code }) => code).join("\n"));
   await steps.try("vitest: docs/testing/nodejs.md", () =>
     runCommand(`npx vitest run ${timeoutFlags} test/page.test.js`, project),
+  );
+  const shared = join(project, "shared");
+  mkdirSync(shared);
+  for (const block of blocks.filter(fileOf)) writeFileSync(join(shared, fileOf(block)), block.code);
+  await steps.try("vitest: the globalSetup of docs/testing/nodejs.md", () =>
+    runCommand(`npx vitest run --root shared ${timeoutFlags}`, project),
   );
 }
 

@@ -1,5 +1,6 @@
 import { join } from "node:path";
 import { type Address, formatAddress } from "@chronik/common";
+import { declaredListeners } from "../config/declared-listeners.ts";
 import type { ConfigValues } from "./member.ts";
 
 export const HOST = "127.0.0.1";
@@ -20,17 +21,29 @@ export interface NodeLocation {
   /** 0 selects an ephemeral port. */
   readonly raftPort: number;
   readonly dataDir: string;
+  /** The client listener's protocol, which is also its name. Default: PLAINTEXT. */
+  readonly protocol?: string | undefined;
 }
 
-export function nodeConfigs({ nodeId, port, raftPort, dataDir }: NodeLocation): ConfigValues {
+export function nodeConfigs({ nodeId, port, raftPort, dataDir, protocol = "PLAINTEXT" }: NodeLocation): ConfigValues {
   return {
     ...FOR_TESTS,
     "node.id": nodeId,
     "log.dirs": dataDir,
     // Binds both loopback addresses, because clients may resolve localhost to either.
-    listeners: `PLAINTEXT://localhost:${port},CONTROLLER://${HOST}:${raftPort}`,
-    "advertised.listeners": `PLAINTEXT://${HOST}:${port}`,
+    listeners: `${protocol}://localhost:${port},CONTROLLER://${HOST}:${raftPort}`,
+    "advertised.listeners": `${protocol}://${HOST}:${port}`,
   };
+}
+
+/** Applies the caller's settings. The default advertised address is dropped if its listener no longer exists. */
+export function withOverrides(defaults: ConfigValues, overrides: ConfigValues = {}): ConfigValues {
+  const { "advertised.listeners": _advertised, ...others } = defaults;
+  const { listeners } = overrides;
+  if (listeners === undefined) return { ...defaults, ...overrides };
+  const { clients } = declaredListeners([{ name: "listeners", value: String(listeners), origin: "configs" }]);
+  const hasDefault = clients.some(({ name }) => name.toUpperCase() === "PLAINTEXT");
+  return { ...(hasDefault ? defaults : others), ...overrides };
 }
 
 export interface InitialVoter {

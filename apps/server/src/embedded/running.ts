@@ -1,8 +1,9 @@
 import type { Lifetime } from "../node/lifetime.ts";
+import { clientSettingsOf } from "./client-settings.ts";
 import { Controls } from "./controls/controls.ts";
 import type { Testbed } from "./controls/testbed.ts";
 import type { Forks } from "./forks.ts";
-import type { KafkaNode, RunningCluster, RunningKafka, RunningNode } from "./types.ts";
+import type { ClientSettings, KafkaNode, RunningCluster, RunningKafka, RunningNode } from "./types.ts";
 
 /** The resources that belong to a set of embedded nodes. */
 export interface RunningParts<Kafka> {
@@ -10,6 +11,7 @@ export interface RunningParts<Kafka> {
   readonly lifetime: Lifetime;
   readonly forks: Forks<Kafka>;
   readonly testbed: Testbed;
+  readonly controlUrl: string | null;
 }
 
 /** The handle that `startNode` and `startCluster` return. */
@@ -28,6 +30,14 @@ export class Running<Kafka> extends Controls implements RunningKafka {
 
   get bootstrapServers(): string {
     return this.brokers.join(",");
+  }
+
+  get clientSettings(): ClientSettings {
+    return clientSettingsOf(this.brokers, this.#parts.testbed.security);
+  }
+
+  get controlUrl(): string | null {
+    return this.#parts.controlUrl;
   }
 
   fork(): Promise<Kafka> {

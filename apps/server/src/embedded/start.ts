@@ -6,15 +6,17 @@ import type { Machine } from "../node/machine.ts";
 import { RAFT_LISTENER } from "../node/peer-network.ts";
 import { removeAbsentMembers } from "./absent-members.ts";
 import { ClusterNetwork, virtualAddressOf } from "./cluster-network.ts";
-import { HOST, memberConfigs, nodeConfigs } from "./configs.ts";
+import { HOST, memberConfigs, nodeConfigs, withOverrides } from "./configs.ts";
 import { formatValue } from "./controls/control-error.ts";
 import type { Controls } from "./controls/controls.ts";
+import { serveControls } from "./controls/http/control-server.ts";
 import { Testbed } from "./controls/testbed.ts";
 import { Forks, type ForksOptions, withLifetime } from "./forks.ts";
 import { type ConfigValues, Member } from "./member.ts";
 import { openStorage } from "./open-storage.ts";
 import { RestartableNode } from "./restartable-node.ts";
 import { EmbeddedCluster, EmbeddedNode } from "./running.ts";
+import { resolveSecurity, securityConfigs, storeScramUser } from "./security.ts";
 import { silentLogger } from "./silent-logger.ts";
 import { expectStartOptions, warnOnce } from "./start-options.ts";
 import type { Storage } from "./storage.ts";
@@ -35,8 +37,9 @@ const NODES_DEFAULT = 3;
  */
 export async function startNode(options: NodeOptions = {}): Promise<RunningNode> {
   expectStartOptions("startNode()", options);
+  const testbed = new Testbed(await resolveSecurity(options));
   return withLifetime(async (lifetime) => {
-    const environment = { storage: await openStorage(options, lifetime), lifetime, testbed: new Testbed() };
+    const environment = { storage: await openStorage(options, lifetime), lifetime, testbed };
     return withTopics(await runNode(options, environment), options);
   });
 }
@@ -57,8 +60,9 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Runnin
   if (!Number.isInteger(count) || count < 1)
     throw new ServerError("INVALID_CONFIGURATION", `nodes must be an integer of at least 1, not ${formatValue(count)}`);
   const nodeIds = Array.from({ length: count }, (_, at) => at + 1);
+  const testbed = new Testbed(await resolveSecurity(options));
   return withLifetime(async (lifetime) => {
-    const environment = { storage: await openStorage(options, lifetime, nodeIds), lifetime, testbed: new Testbed() };
+    const environment = { storage: await openStorage(options, lifetime, nodeIds), lifetime, testbed };
     return withTopics(await runCluster(nodeIds, options, environment), options);
   });
 }
@@ -82,12 +86,20 @@ async function withTopics<Kafka extends RunningNode | RunningCluster>(
 async function runNode(options: NodeOptions, environment: Environment): Promise<EmbeddedNode> {
   const { storage, lifetime, testbed } = environment;
   const { machine, dataDir } = storage.locationOf(1);
-  const configs = nodeConfigs({ nodeId: 1, port: options.port ?? 0, raftPort: 0, dataDir });
+  const configs = nodeConfigs({
+    nodeId: 1,
+    port: options.port ?? 0,
+    raftPort: 0,
+    dataDir,
+    protocol: testbed.security?.protocol,
+  });
   const { member, node } = await startMember(environment, configs, { options, machine });
+  await storeScramUser(testbed);
   const start = (copy: Storage, forkLifetime: Lifetime) =>
     copied(testbed, (own) => runNode({ ...options, port: 0 }, { storage: copy, lifetime: forkLifetime, testbed: own }));
+  const controlUrl = options.httpControls ? await serveControls(lifetime, testbed, node.nodeId) : null;
   const forks = await forksOf(lifetime, { members: [member], storage, start });
-  return new EmbeddedNode([node], { lifetime, forks, testbed });
+  return new EmbeddedNode([node], { lifetime, forks, testbed, controlUrl });
 }
 
 async function runCluster(
@@ -113,17 +125,20 @@ async function runCluster(
     nodeIds.map((nodeId) => {
       const { machine, dataDir } = storage.locationOf(nodeId);
       const raftPort = held.get(nodeId)!;
-      const configs = memberConfigs({ nodeId, port: 0, raftPort: raftPort.port, dataDir }, initialVoters, clusterId);
+      const location = { nodeId, port: 0, raftPort: raftPort.port, dataDir, protocol: testbed.security?.protocol };
+      const configs = memberConfigs(location, initialVoters, clusterId);
       return startMember(environment, configs, { options, machine: { ...machine, wires }, raftPort });
     }),
   );
   const members = started.map(({ member }) => member);
+  await storeScramUser(testbed);
   await untilAllKnow(members);
   const start = (copy: Storage, forkLifetime: Lifetime) =>
     copied(testbed, (own) => runCluster(nodeIds, options, { storage: copy, lifetime: forkLifetime, testbed: own }));
   const nodes = started.map(({ node }) => node);
+  const controlUrl = options.httpControls ? await serveControls(lifetime, testbed, nodes[0]!.nodeId) : null;
   const forks = await forksOf(lifetime, { members, storage, start });
-  return new EmbeddedCluster(nodes, { lifetime, forks, testbed });
+  return new EmbeddedCluster(nodes, { lifetime, forks, testbed, controlUrl });
 }
 
 async function copied<Kafka>(testbed: Testbed, run: (own: Testbed) => Promise<Kafka>): Promise<Kafka> {
@@ -149,7 +164,8 @@ async function startMember(
   const { options, machine, raftPort } = how;
   const { logger = silentLogger } = options;
   const warn = options.logger === undefined ? warnOnce : undefined;
-  const member = new Member({ configs: { ...configs, ...options.configs }, logger, warn, machine, testbed });
+  const defaults = { ...configs, ...(testbed.security && securityConfigs(testbed.security)) };
+  const member = new Member({ configs: withOverrides(defaults, options.configs), logger, warn, machine, testbed });
   const node = new RestartableNode({ nodeId: Number(configs["node.id"]), member, testbed, raftPort });
   await lifetime.start(
     () => node.start(),

@@ -1,4 +1,11 @@
-/** The public types of the embedded API. This file has no imports, so that its declarations are self-contained. */
+/** The public types of the embedded API. Its declarations are published, so it must not import other packages. */
+import type { KnownApiName, KnownErrorName } from "./protocol-names.ts";
+
+/** An API name from the Kafka protocol guide, such as `"Produce"`. Editors complete the names; any string compiles. */
+export type ApiName = KnownApiName | (string & {});
+
+/** A Kafka error name, such as `"NOT_LEADER_OR_FOLLOWER"`. Editors complete the names; any string compiles. */
+export type ErrorName = KnownErrorName | (string & {});
 
 /** Receives the log messages of embedded nodes. `console` satisfies this interface. */
 export interface KafkaLogger {
@@ -22,7 +29,61 @@ export interface KafkaOptions {
    * data directory is left unchanged.
    */
   readonly topics?: readonly (string | TopicOptions)[];
+  /**
+   * Secures the client listener with TLS, SASL or both: `"SASL_SSL"`. The certificate and the user are generated, and
+   * `clientSettings` has what a client needs to connect. Default: plaintext without authentication.
+   */
+  readonly security?: SecurityOptions["protocol"] | SecurityOptions;
+  /**
+   * Serves the test controls over HTTP at `controlUrl`, for `connect` and for other languages. Any process on this
+   * machine can then call them and read `clientSettings`. Default: false.
+   */
+  readonly httpControls?: boolean;
 }
+
+/** The security of the client listener. Connections between the nodes of a cluster are not affected. */
+export interface SecurityOptions {
+  /** Kafka's `security.protocol`. With TLS, the nodes present a generated, self-signed certificate. */
+  readonly protocol: "PLAINTEXT" | "SSL" | "SASL_PLAINTEXT" | "SASL_SSL";
+  /** The SASL mechanism. Default: `"PLAIN"`. */
+  readonly mechanism?: "PLAIN" | "SCRAM-SHA-256" | "SCRAM-SHA-512";
+  /** The name of the SASL user. Default: `"test"`. */
+  readonly username?: string;
+  /** The password of the SASL user. Default: a random one. */
+  readonly password?: string;
+}
+
+/** Settings with which a client connects: the addresses, and the certificate and user of the option `security`. */
+export interface ClientSettings {
+  /** For KafkaJS: `new Kafka(kafka.clientSettings.kafkajs)`. */
+  readonly kafkajs: KafkaJsSettings;
+  /** For clients that are based on librdkafka, such as `@confluentinc/kafka-javascript` and `node-rdkafka`. */
+  readonly librdkafka: LibrdkafkaSettings;
+}
+
+/** Options of the KafkaJS constructor. */
+export interface KafkaJsSettings {
+  /** The `host:port` pair of each node. */
+  readonly brokers: string[];
+  /** The certificate to trust, in PEM format. Present with TLS. */
+  readonly ssl?: { ca: string[] };
+  /** The user. Present with SASL. */
+  readonly sasl?: KafkaJsSasl;
+}
+
+/** The KafkaJS option `sasl`. */
+export type KafkaJsSasl = Record<"username" | "password", string> &
+  ({ mechanism: "plain" } | { mechanism: "scram-sha-256" } | { mechanism: "scram-sha-512" });
+
+/** Configuration properties of librdkafka. Those for TLS and SASL are present only if the listener uses them. */
+export type LibrdkafkaSettings = {
+  "bootstrap.servers": string;
+  "security.protocol"?: "plaintext" | "ssl" | "sasl_plaintext" | "sasl_ssl";
+  "ssl.ca.pem"?: string;
+  "sasl.mechanism"?: string;
+  "sasl.username"?: string;
+  "sasl.password"?: string;
+};
 
 /** A topic to create. */
 export interface TopicOptions {
@@ -41,21 +102,27 @@ export interface TopicOptions {
 /** A record to write: either just its value, or an object with its fields. Strings are stored as UTF-8. */
 export type RecordToProduce = string | Uint8Array | RecordFields;
 
+/** A key, value or header value to write. Strings are stored as UTF-8. */
+export type RecordContent = string | Uint8Array | null;
+
 /** The fields of a record to write. */
 export interface RecordFields {
   /** The record key. Default: null. */
-  readonly key?: string | Uint8Array | null;
+  readonly key?: RecordContent;
   /** The record value. Default: null, which is a tombstone. */
-  readonly value?: string | Uint8Array | null;
-  /** Header values by name. Default: none. */
-  readonly headers?: Readonly<Record<string, string | Uint8Array | null>>;
+  readonly value?: RecordContent;
+  /** Header values by name. An array repeats the header. Default: none. */
+  readonly headers?: Readonly<Record<string, RecordContent | readonly RecordContent[]>>;
   /** The target partition. Default: chosen by key as Kafka's clients do, or round-robin for records without a key. */
   readonly partition?: number;
   /** Milliseconds since the Unix epoch, or a date. Default: the current time. */
   readonly timestamp?: number | Date;
 }
 
-/** A record read from a topic. */
+/**
+ * A record read from a topic, as a plain object. `keyBytes`, `valueBytes` and `headerList` are not enumerable, so they
+ * are left out when the record is printed, compared or copied.
+ */
 export interface StoredRecord {
   /** The partition that holds the record. */
   readonly partition: number;
@@ -67,11 +134,23 @@ export interface StoredRecord {
   readonly key: string | null;
   /** The value, decoded as UTF-8. Use `valueBytes` for binary values. */
   readonly value: string | null;
-  /** Header values by name, decoded as UTF-8. */
+  /** Header values by name, decoded as UTF-8. A repeated header has its last value; `headerList` has all of them. */
   readonly headers: Readonly<Record<string, string | null>>;
-  /** The raw key. Not included when the record is printed or compared. */
+  /** The raw key. */
   readonly keyBytes: Uint8Array | null;
-  /** The raw value. Not included when the record is printed or compared. */
+  /** The raw value. */
+  readonly valueBytes: Uint8Array | null;
+  /** All headers in their stored order, including repeated ones. */
+  readonly headerList: readonly StoredHeader[];
+}
+
+/** One header of a record. */
+export interface StoredHeader {
+  /** The header name. */
+  readonly key: string;
+  /** The value, decoded as UTF-8. */
+  readonly value: string | null;
+  /** The raw value. Not enumerable. */
   readonly valueBytes: Uint8Array | null;
 }
 
@@ -92,7 +171,7 @@ export interface NextRequests extends RequestFilter {
 /** A request received from a client. */
 export interface ReceivedRequest {
   /** The API name from the Kafka protocol guide, such as `"Produce"` or `"JoinGroup"`. */
-  readonly api: string;
+  readonly api: ApiName;
   /** The API version of the request. */
   readonly version: number;
   /** The sender's `client.id`. */
@@ -108,7 +187,7 @@ export interface ReceivedRequest {
    * The name of the first error in the response, such as `"NOT_LEADER_OR_FOLLOWER"`, or `"NONE"` on success. Null if no
    * response has been sent.
    */
-  readonly error: string | null;
+  readonly error: ErrorName | null;
 }
 
 /** Selects where the data is stored. */
@@ -157,6 +236,41 @@ export interface KafkaControls {
    */
   createTopic(topic: string | TopicOptions): Promise<void>;
   /**
+   * Deletes a topic with its records. Resolves when no node knows it any longer.
+   *
+   * @param topic The name of an existing topic.
+   * @throws Error if the topic does not exist.
+   * @example
+   * ```ts
+   * await kafka.deleteTopic("orders");
+   * ```
+   */
+  deleteTopic(topic: string): Promise<void>;
+  /**
+   * Deletes all records of a topic, whatever its `cleanup.policy`. The topic, its settings and the committed offsets
+   * remain, and new records continue at the next offset, so connected clients keep working.
+   *
+   * @param topic The name of an existing topic.
+   * @throws Error if the topic does not exist.
+   * @example
+   * ```ts
+   * afterEach(() => kafka.emptyTopic("orders"));
+   * ```
+   */
+  emptyTopic(topic: string): Promise<void>;
+  /**
+   * Compacts a topic now, including its active segments, so that only the latest record of each key remains. Ignores
+   * `min.cleanable.dirty.ratio` and `min.compaction.lag.ms`. Tombstones remain for `delete.retention.ms`, as in Kafka.
+   *
+   * @param topic The name of a topic whose `cleanup.policy` includes `compact`.
+   * @throws Error if the topic does not exist, is not a compacted topic, or has an open transaction.
+   * @example
+   * ```ts
+   * await kafka.compactTopic("prices");
+   * ```
+   */
+  compactTopic(topic: string): Promise<void>;
+  /**
    * Writes records to a topic without a client. Resolves when all of them are acknowledged.
    *
    * @param topic The name of an existing topic.
@@ -185,6 +299,24 @@ export interface KafkaControls {
     topic: string,
     options?: { readonly isolationLevel?: "read_uncommitted" | "read_committed" },
   ): Promise<StoredRecord[]>;
+  /**
+   * Waits until a topic has at least `count` records, and returns all of its records.
+   *
+   * @param topic The topic name. The topic may be created during the wait.
+   * @param count The minimum number of records in all partitions together.
+   * @param options `isolationLevel` is the same as for `records`. `timeoutMs` defaults to 4 seconds, which is below the
+   *   default timeout of Vitest and Jest.
+   * @throws Error on timeout. The message has the number of records that were found.
+   * @example
+   * ```ts
+   * const [invoice] = await kafka.untilRecords("invoices", 1);
+   * ```
+   */
+  untilRecords(
+    topic: string,
+    count: number,
+    options?: { readonly isolationLevel?: "read_uncommitted" | "read_committed"; readonly timeoutMs?: number },
+  ): Promise<StoredRecord[]>;
 
   /**
    * Responds to the next request of an API with an error, without executing it.
@@ -200,7 +332,7 @@ export interface KafkaControls {
    * kafka.failNext("Produce", "NOT_LEADER_OR_FOLLOWER", { topic: "orders", times: 2 });
    * ```
    */
-  failNext(api: string, error: string | number, which?: NextRequests): void;
+  failNext(api: ApiName, error: ErrorName | number, which?: NextRequests): void;
   /**
    * Executes the next request of an API but delays its response. Later responses on the same connection wait for it.
    *
@@ -213,7 +345,7 @@ export interface KafkaControls {
    * kafka.delayNext("Fetch", 2000);
    * ```
    */
-  delayNext(api: string, delayMs: number, which?: NextRequests): void;
+  delayNext(api: ApiName, delayMs: number, which?: NextRequests): void;
   /**
    * Closes the connection that sends the next request of an API, without executing the request.
    *
@@ -225,7 +357,7 @@ export interface KafkaControls {
    * kafka.disconnectNext("OffsetCommit", { clientId: "billing" });
    * ```
    */
-  disconnectNext(api: string, which?: NextRequests): void;
+  disconnectNext(api: ApiName, which?: NextRequests): void;
   /**
    * Executes the next request of an API, then closes the connection instead of responding. Use it to check that a
    * producer's retry creates no duplicates, which requires idempotence.
@@ -238,9 +370,9 @@ export interface KafkaControls {
    * kafka.dropNextResponse("Produce", { topic: "orders" });
    * ```
    */
-  dropNextResponse(api: string, which?: NextRequests): void;
+  dropNextResponse(api: ApiName, which?: NextRequests): void;
   /** @deprecated Use `dropNextResponse`. */
-  loseNextAnswer(api: string, which?: NextRequests): void;
+  loseNextAnswer(api: ApiName, which?: NextRequests): void;
   /**
    * Removes all pending faults.
    *
@@ -293,7 +425,7 @@ export interface KafkaControls {
    * expect(kafka.requests({ api: "Produce", topic: "orders" })).toHaveLength(2);
    * ```
    */
-  requests(filter?: RequestFilter & { readonly api?: string }): ReceivedRequest[];
+  requests(filter?: RequestFilter & { readonly api?: ApiName }): ReceivedRequest[];
 }
 
 /** A node or cluster that runs in this process. Supports `await using`. */
@@ -302,6 +434,10 @@ export interface RunningKafka extends KafkaControls, AsyncDisposable {
   readonly bootstrapServers: string;
   /** The same addresses as an array, for the KafkaJS option `brokers`. */
   readonly brokers: string[];
+  /** Complete client settings, including those for the option `security`. */
+  readonly clientSettings: ClientSettings;
+  /** The URL to pass to `connect`, or null without the option `httpControls`. Each fork has its own. */
+  readonly controlUrl: string | null;
   /**
    * Stops all nodes, closes their connections, and deletes the data unless `dataDir` was set. Further calls have no
    * effect.
@@ -395,4 +531,39 @@ export interface RunningCluster extends RunningKafka {
    * ```
    */
   fork(): Promise<RunningCluster>;
+}
+
+/** Options of `connect`. */
+export interface ConnectOptions {
+  /** The admin token, if the URL is an admin port with `chronik.admin.token`. */
+  readonly token?: string;
+}
+
+/** The test controls over HTTP. Every method returns a promise, so await `failNext` and the other faults too. */
+export type RemoteControls = {
+  [Name in keyof Omit<KafkaControls, "loseNextAnswer">]: (
+    ...values: Parameters<KafkaControls[Name]>
+  ) => Promise<Awaited<ReturnType<KafkaControls[Name]>>>;
+};
+
+/** The result of `connect`. In the result of `requests`, the bytes in a request body are base64 strings. */
+export interface RemoteKafka extends RemoteControls {
+  /** Comma-separated `host:port` pairs of the nodes that were running when `connect` was called. */
+  readonly bootstrapServers: string;
+  /** The same addresses as an array. */
+  readonly brokers: string[];
+  /** Complete client settings, including those for the option `security`. */
+  readonly clientSettings: ClientSettings;
+  /**
+   * Suspends a node, as `KafkaNode.pause` does.
+   *
+   * @param nodeId Default: the first node.
+   */
+  pause(nodeId?: number): Promise<void>;
+  /**
+   * Resumes a paused node.
+   *
+   * @param nodeId Default: the first node.
+   */
+  resume(nodeId?: number): Promise<void>;
 }

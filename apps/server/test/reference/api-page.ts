@@ -7,7 +7,7 @@ import { fenced, GENERATED, page, wrap } from "./markdown.ts";
 const DOC = String.raw`(?:\/\*\*((?:(?!\*\/)[^])*)\*\/\s*)?`;
 const FUNCTION = new RegExp(String.raw`${DOC}^export (?:async )?function (\w+)(.*) \{$`, "gm");
 const TYPE = new RegExp(
-  String.raw`${DOC}^export (?:type (\w+)( =[^;]*);|interface (\w+)(?: extends ([^{]*))? \{(?:\}|\n([^]*?)^\}))`,
+  String.raw`${DOC}^export (?:type (\w+)( = \{\n[^]*?^\}| =[^;]*);|interface (\w+)(?: extends ([^{]*))? \{(?:\}|\n([^]*?)^\}))`,
   "gm",
 );
 const MEMBER = new RegExp(String.raw`${DOC}^ *(?:readonly )?((\w+)[^]*?);$`, "gm");
@@ -18,7 +18,7 @@ const MEMBER = new RegExp(String.raw`${DOC}^ *(?:readonly )?((\w+)[^]*?);$`, "gm
  */
 export function apiPage(functions: string, types: string): string {
   const introduction =
-    "`@chronik/server` exports two functions and the types below. [Test with Node.js](../testing/nodejs.md) shows " +
+    "`@chronik/server` exports three functions and the types below. [Test with Node.js](../testing/nodejs.md) shows " +
     "how to use them in a test suite.";
   return page([
     "# API reference",

@@ -1,4 +1,5 @@
 import type { BrokerNode, ClientConnection, ClientSession, Endpoint, PeerConnectionEvent } from "@chronik/broker";
+import { type LocalReplica, localReplicas } from "@chronik/broker/internal";
 import type { Broker } from "../../node/broker.ts";
 import type { Gate } from "./gate.ts";
 
@@ -92,6 +93,10 @@ export class ControlledBroker implements Broker {
 
   checkpoint(done: (error: Error | null) => void): void {
     this.#node.checkpoint(done);
+  }
+
+  replicasOf(topic: string): LocalReplica[] {
+    return localReplicas(this.#node, topic);
   }
 
   /** Opens the gate first, because a paused node could not hand over its leaderships. */

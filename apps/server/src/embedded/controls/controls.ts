@@ -16,10 +16,14 @@ import { expectOptions } from "./known-options.ts";
 import { untilGroupsSettled } from "./local-groups.ts";
 import { expectInteger } from "./named.ts";
 import { produceRecords } from "./produce-records.ts";
-import { readRecords } from "./read-records.ts";
-import { withRetries } from "./retry.ts";
+import { readRecords, readRecordsOnce } from "./read-records.ts";
+import { pause, transientReason, withRetries } from "./retry.ts";
 import type { Testbed } from "./testbed.ts";
+import { compactTopic, deleteTopic, emptyTopic } from "./topic-cleanup.ts";
 import { partitionsOf } from "./topic-partitions.ts";
+
+/** Below the 5 seconds after which Vitest and Jest fail a test without a diagnosis. */
+const RECORDS_TIMEOUT_MS = 4000;
 
 /** Implements the test controls for the nodes in this process. */
 export class Controls extends DeprecatedControls implements KafkaControls {
@@ -45,6 +49,18 @@ export class Controls extends DeprecatedControls implements KafkaControls {
     }
   }
 
+  async deleteTopic(topic: string): Promise<void> {
+    await deleteTopic(this.#open, topic);
+  }
+
+  async emptyTopic(topic: string): Promise<void> {
+    await emptyTopic(this.#open, topic);
+  }
+
+  async compactTopic(topic: string): Promise<void> {
+    await compactTopic(this.#open, topic);
+  }
+
   async produce(topic: string, records: readonly RecordToProduce[]): Promise<void> {
     const { nodes, signal } = this.#testbed;
     if (!Array.isArray(records)) throw invalid("records must be a list");
@@ -53,13 +69,33 @@ export class Controls extends DeprecatedControls implements KafkaControls {
 
   async records(topic: string, options: { isolationLevel?: IsolationLevel } = {}): Promise<StoredRecord[]> {
     expectOptions("records()", options);
-    const { isolationLevel = "read_uncommitted" } = options;
-    if (!Object.hasOwn(ISOLATION, isolationLevel)) {
-      throw invalid(
-        `isolationLevel must be ${Object.keys(ISOLATION).join(" or ")}, not ${formatValue(isolationLevel)}`,
-      );
+    return readRecords(this.#testbed, topic, isolationOf(options));
+  }
+
+  async untilRecords(
+    topic: string,
+    count: number,
+    options: { isolationLevel?: IsolationLevel; timeoutMs?: number } = {},
+  ): Promise<StoredRecord[]> {
+    expectOptions("untilRecords()", options);
+    if (typeof topic !== "string") throw invalid(`topic must be a topic name, not ${formatValue(topic)}`);
+    expectInteger("count", count, 0);
+    const isolation = isolationOf(options);
+    const { nodes, signal } = this.#testbed;
+    const { timeoutMs = RECORDS_TIMEOUT_MS } = options;
+    const endMs = performance.now() + expectInteger("timeoutMs", timeoutMs, 0);
+    for (;;) {
+      const found = (await this.#hasTopic(topic).catch(transientReason))
+        ? await readRecordsOnce(nodes, topic, isolation).catch(transientReason)
+        : "the topic does not exist";
+      if (typeof found !== "string" && found.length >= count) return found;
+      if (performance.now() >= endMs) {
+        const reason = typeof found === "string" ? found : `it has ${found.length}`;
+        const message = `topic ${topic} did not reach a record count of ${count} within ${timeoutMs} ms: ${reason}`;
+        throw new ControlError("TIMED_OUT", message);
+      }
+      await pause(signal);
     }
-    return readRecords(this.#testbed, topic, isolationLevel);
   }
 
   failNext(api: string, error: string | number, which?: NextRequests): void {
@@ -115,6 +151,14 @@ export class Controls extends DeprecatedControls implements KafkaControls {
       throw error;
     }
   }
+}
+
+function isolationOf(options: { isolationLevel?: IsolationLevel }): IsolationLevel {
+  const { isolationLevel = "read_uncommitted" } = options;
+  if (!Object.hasOwn(ISOLATION, isolationLevel)) {
+    throw invalid(`isolationLevel must be ${Object.keys(ISOLATION).join(" or ")}, not ${formatValue(isolationLevel)}`);
+  }
+  return isolationLevel;
 }
 
 function optionsOf(topic: string | TopicOptions): TopicOptions {

@@ -4,7 +4,7 @@ import { committedBy, coordinatorOf, listLocalGroups, viewOf } from "./local-gro
 import type { LocalNodes } from "./local-nodes.ts";
 import { expectInteger } from "./named.ts";
 import { hasUnreadRecords } from "./read-records.ts";
-import { pause } from "./retry.ts";
+import { pause, transientReason } from "./retry.ts";
 import type { Testbed } from "./testbed.ts";
 import { readableParts } from "./topic-offsets.ts";
 import { partitionsOf } from "./topic-partitions.ts";
@@ -110,10 +110,4 @@ async function describeGroups(nodes: LocalNodes): Promise<string> {
   if (groups.length === 0) return "no groups exist";
   const more = groups.length > LISTED_GROUPS_MAX ? ` and ${groups.length - LISTED_GROUPS_MAX} more` : "";
   return `existing groups: ${groups.slice(0, LISTED_GROUPS_MAX).join(", ")}${more}`;
-}
-
-/** Returns the message of a transient error and rethrows any other error. */
-function transientReason(error: unknown): string {
-  if (error instanceof ControlError && (error.code === "NOT_NOW" || error.code === "NOT_RUNNING")) return error.message;
-  throw error;
 }

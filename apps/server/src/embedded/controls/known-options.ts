@@ -1,5 +1,14 @@
 import { DEPRECATED_OPTIONS } from "../deprecated.ts";
-import type { ClusterOptions, KafkaControls, NextRequests, NodeOptions, RecordFields, TopicOptions } from "../types.ts";
+import type {
+  ClusterOptions,
+  ConnectOptions,
+  KafkaControls,
+  NextRequests,
+  NodeOptions,
+  RecordFields,
+  SecurityOptions,
+  TopicOptions,
+} from "../types.ts";
 import { formatValue, invalid } from "./control-error.ts";
 
 /** Makes the compiler check that every option is listed. */
@@ -11,6 +20,8 @@ const START = {
   topics: true,
   memory: true,
   dataDir: true,
+  security: true,
+  httpControls: true,
   ...DEPRECATED_OPTIONS,
 } as const;
 const NODE: Names<NodeOptions> = { ...START, port: true };
@@ -32,15 +43,21 @@ const REQUESTS: Names<NonNullable<Parameters<KafkaControls["requests"]>[0]>> = {
 const CONSUMED: Names<NonNullable<Parameters<KafkaControls["untilConsumed"]>[1]>> = { topic: true, timeoutMs: true };
 
 const READ: Names<NonNullable<Parameters<KafkaControls["records"]>[1]>> = { isolationLevel: true };
+const AWAITED: Names<NonNullable<Parameters<KafkaControls["untilRecords"]>[2]>> = { ...READ, timeoutMs: true };
+const SECURITY: Names<SecurityOptions> = { protocol: true, mechanism: true, username: true, password: true };
+const CONNECT: Names<ConnectOptions> = { token: true };
 
 /** Keyed by the function or object that takes the options. */
 const OPTIONS = {
   "startNode()": NODE,
   "startCluster()": CLUSTER,
+  "connect()": CONNECT,
+  security: SECURITY,
   "a topic": TOPIC,
   "a record": RECORD,
   "a request filter": NEXT,
   "records()": READ,
+  "untilRecords()": AWAITED,
   "requests()": REQUESTS,
   "untilConsumed()": CONSUMED,
 } as const;

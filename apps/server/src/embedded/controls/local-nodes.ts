@@ -1,4 +1,5 @@
 import { BrokerNode, type BrokerNodeInit, type InterceptRequest } from "@chronik/broker";
+import { formatAddress } from "@chronik/common";
 import type { AnyApi, RequestInputOf, ResponseOf } from "@chronik/kafka-protocol";
 import type { Broker } from "../../node/broker.ts";
 import { ControlError } from "./control-error.ts";
@@ -58,6 +59,12 @@ export class LocalNodes {
     return [...this.#running].filter(([, { gate }]) => !gate.isClosed).map(([nodeId]) => nodeId);
   }
 
+  /** The advertised address of each running node's first client listener, in order of node id. */
+  get addresses(): string[] {
+    const nodes = [...this.#running].sort(([one], [other]) => one - other);
+    return nodes.flatMap(([, { broker }]) => broker.endpoints.slice(0, 1).map(formatAddress));
+  }
+
   pause(nodeId: number): void {
     const node = this.#require(nodeId);
     node.gate.close();
@@ -86,10 +93,7 @@ export class LocalNodes {
     version: number = api.versionMax,
   ): Promise<ResponseOf<Api>> {
     const node = this.#running.get(nodeId);
-    if (node === undefined || node.gate.isClosed) {
-      const why = node === undefined ? "is not running in this process" : "is paused";
-      return Promise.reject(new ControlError("NOT_NOW", `the responsible node ${nodeId} ${why}`));
-    }
+    if (node === undefined || node.gate.isClosed) return Promise.reject(unavailable(nodeId, node));
     const { broker, requests } = node;
     const listener = broker.endpoints[0]?.listener ?? "";
     return sendLocalRequest(broker, listener, { api, version, body, signal: requests.signal });
@@ -102,11 +106,36 @@ export class LocalNodes {
     return Promise.reject(new ControlError("NOT_RUNNING", "no node is running: all are stopped or paused"));
   }
 
+  /**
+   * Runs an operation directly on a node's broker, and resolves with the value that it passes to `done`.
+   *
+   * @throws ControlError as {@link ask} does.
+   */
+  async call<Result>(
+    nodeId: number,
+    operation: (broker: ControlledBroker, done: (result: Result) => void) => void,
+  ): Promise<Result> {
+    const node = this.#running.get(nodeId);
+    if (node === undefined || node.gate.isClosed) throw unavailable(nodeId, node);
+    const { signal } = node.requests;
+    let abort = () => {};
+    return new Promise<Result>((resolve, reject) => {
+      abort = () => reject(signal.reason);
+      signal.addEventListener("abort", abort);
+      operation(node.broker, resolve);
+    }).finally(() => signal.removeEventListener("abort", abort));
+  }
+
   #require(nodeId: number): LocalNode {
     const node = this.#running.get(nodeId);
     if (node === undefined) throw new ControlError("NOT_RUNNING", `node ${nodeId} is not running`);
     return node;
   }
+}
+
+function unavailable(nodeId: number, node: LocalNode | undefined): ControlError {
+  const why = node === undefined ? "is not running in this process" : "is paused";
+  return new ControlError("NOT_NOW", `the responsible node ${nodeId} ${why}`);
 }
 
 function abortRequests(node: LocalNode, why: string): void {

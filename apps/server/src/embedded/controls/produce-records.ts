@@ -28,7 +28,7 @@ export async function produceRecords(
   let withoutKey = 0;
   for (const record of records) {
     const fields = fieldsOf(record);
-    const input = encode(fields);
+    const input = encodeRecord(fields);
     const partition = fields.partition ?? (input.key === null ? withoutKey++ % count : partitionOf(input.key, count));
     if (expectInteger("partition", partition, 0) >= count)
       throw invalid(`topic ${topic} has no partition ${partition}: it has ${count}, numbered from 0`);
@@ -85,7 +85,8 @@ function* batchesOf(records: readonly RecordInput[]): Generator<readonly RecordI
   if (batch.length > 0) yield batch;
 }
 
-function fieldsOf(record: RecordToProduce): RecordFields {
+/** @throws ControlError if the value is not a record. */
+export function fieldsOf(record: RecordToProduce): RecordFields {
   if (typeof record === "string" || record instanceof Uint8Array) return { value: record };
   if (typeof record !== "object" || record === null || Array.isArray(record))
     throw invalid(
@@ -96,11 +97,14 @@ function fieldsOf(record: RecordToProduce): RecordFields {
   return record;
 }
 
-function encode({ key, value, headers = {}, timestamp = Date.now() }: RecordFields): RecordInput {
+/** @throws ControlError if a field has the wrong type. */
+export function encodeRecord({ key, value, headers = {}, timestamp = Date.now() }: RecordFields): RecordInput {
   return {
     key: bytesOf(key, "key"),
     value: bytesOf(value, "value"),
-    headers: Object.entries(headers).map(([name, each]) => ({ key: name, value: bytesOf(each, `header ${name}`) })),
+    headers: Object.entries(headers).flatMap(([name, values]) =>
+      [values].flat().map((each) => ({ key: name, value: bytesOf(each, `header ${name}`) })),
+    ),
     timestamp: expectInteger("timestamp", Number(timestamp), 0),
   };
 }

@@ -1,9 +1,10 @@
 import { AbortedTransactions, ISOLATION, type IsolationLevel } from "@chronik/client";
 import { nodeDecompression } from "@chronik/common/compression";
-import { type DecodedRecord, decodeRecords, fetch, isControlBatch, readBatches } from "@chronik/kafka-protocol";
+import { decodeRecords, fetch, isControlBatch, readBatches } from "@chronik/kafka-protocol";
 import type { StoredRecord } from "../types.ts";
 import type { LocalNodes } from "./local-nodes.ts";
 import { expectNoError, withRetries } from "./retry.ts";
+import { storedRecord } from "./stored-record.ts";
 import { type ReadablePart, readableParts } from "./topic-offsets.ts";
 import { type PartitionLocation, partitionsOf } from "./topic-partitions.ts";
 
@@ -19,13 +20,20 @@ export function readRecords(
   topic: string,
   isolation: IsolationLevel,
 ): Promise<StoredRecord[]> {
-  return withRetries(signal, async () => {
-    const records: StoredRecord[] = [];
-    for (const part of await readableParts(nodes, await partitionsOf(nodes, topic), isolation)) {
-      for (const record of await readPart(nodes, part, isolation)) records.push(record);
-    }
-    return records;
-  });
+  return withRetries(signal, () => readRecordsOnce(nodes, topic, isolation));
+}
+
+/** Like {@link readRecords}, but throws a transient error instead of retrying. */
+export async function readRecordsOnce(
+  nodes: LocalNodes,
+  topic: string,
+  isolation: IsolationLevel,
+): Promise<StoredRecord[]> {
+  const records: StoredRecord[] = [];
+  for (const part of await readableParts(nodes, await partitionsOf(nodes, topic), isolation)) {
+    for (const record of await readPart(nodes, part, isolation)) records.push(record);
+  }
+  return records;
 }
 
 async function readPart(nodes: LocalNodes, part: ReadablePart, isolation: IsolationLevel): Promise<StoredRecord[]> {
@@ -34,7 +42,7 @@ async function readPart(nodes: LocalNodes, part: ReadablePart, isolation: Isolat
     const { bytes, positions, nextOffset } = await fetchBatches(nodes, part, { offset, isolation, ...READ_LIMITS });
     for (const position of positions) {
       for (const record of decodeRecords(bytes, position, { compression: nodeDecompression })) {
-        if (record.offset >= offset && record.offset < part.end) records.push(new ReadRecord(part.partition, record));
+        if (record.offset >= offset && record.offset < part.end) records.push(storedRecord(part.partition, record));
       }
     }
     offset = nextOffset;
@@ -81,37 +89,4 @@ async function fetchBatches(
     if (!aborted.has(header) && !isControlBatch(header.attributes)) positions.push(position);
   }
   return { bytes, positions, nextOffset };
-}
-
-/** The raw bytes are getters, so they are left out when a record is printed or compared. */
-class ReadRecord implements StoredRecord {
-  readonly partition: number;
-  readonly offset: number;
-  readonly timestamp: number;
-  readonly key: string | null;
-  readonly value: string | null;
-  readonly headers: Readonly<Record<string, string | null>>;
-  readonly #record: DecodedRecord;
-
-  constructor(partition: number, record: DecodedRecord) {
-    this.partition = partition;
-    this.offset = record.offset;
-    this.timestamp = record.timestamp;
-    this.key = text(record.key);
-    this.value = text(record.value);
-    this.headers = Object.fromEntries(record.headers.map(({ key, value }) => [key, text(value)]));
-    this.#record = record;
-  }
-
-  get keyBytes(): Uint8Array | null {
-    return this.#record.key;
-  }
-
-  get valueBytes(): Uint8Array | null {
-    return this.#record.value;
-  }
-}
-
-function text(bytes: Uint8Array | null): string | null {
-  return bytes === null ? null : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString();
 }

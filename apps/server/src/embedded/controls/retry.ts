@@ -39,3 +39,9 @@ export function expectNoError(
   const why = errorMessage || info?.message || "unknown error";
   throw new ControlError(info?.retriable ? "NOT_NOW" : "REFUSED", `${what}: ${why} (${info?.name ?? errorCode})`);
 }
+
+/** Returns the message of a transient error and rethrows any other error. */
+export function transientReason(error: unknown): string {
+  if (error instanceof ControlError && (error.code === "NOT_NOW" || error.code === "NOT_RUNNING")) return error.message;
+  throw error;
+}

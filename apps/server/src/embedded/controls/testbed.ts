@@ -1,6 +1,7 @@
 import type { InterceptRequest } from "@chronik/broker";
 import { nodeClock } from "@chronik/common";
 import { nodeTimers } from "@chronik/wal/node";
+import type { Security } from "../client-settings.ts";
 import { ControlError } from "./control-error.ts";
 import { errorIn } from "./error-response.ts";
 import { Faults } from "./faults.ts";
@@ -14,20 +15,23 @@ import { SkippedTime } from "./skipped-time.ts";
 /** The state shared by the nodes under test control. Their brokers come from `nodes.createBroker`. */
 export class Testbed {
   readonly time: SkippedTime;
+  /** Null unless the nodes were started with the option `security`. */
+  readonly security: Security | null;
   readonly faults = new Faults();
   readonly log = new RequestLog();
   readonly nodes: LocalNodes;
   readonly #closed = new AbortController();
 
   /** @param time Default: real time with nothing skipped. */
-  constructor(time = new SkippedTime({ clock: nodeClock, timers: nodeTimers })) {
+  constructor(security: Security | null = null, time = new SkippedTime({ clock: nodeClock, timers: nodeTimers })) {
+    this.security = security;
     this.time = time;
     this.nodes = new LocalNodes({ time, interceptOf: (nodeId) => this.#interceptOf(nodeId) });
   }
 
-  /** Returns a testbed for a fork, with the same skipped time. */
+  /** Returns a testbed for a fork, with the same security and skipped time. */
   fork(): Testbed {
-    return new Testbed(this.time.fork());
+    return new Testbed(this.security, this.time.fork());
   }
 
   /**

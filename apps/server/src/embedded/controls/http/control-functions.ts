@@ -1,9 +1,11 @@
 import { z } from "zod";
+import { clientSettingsOf } from "../../client-settings.ts";
 import { DEPRECATED_ROUTES } from "../../deprecated.ts";
-import type { TopicOptions } from "../../types.ts";
+import type { StoredRecord, TopicOptions } from "../../types.ts";
 import { invalid } from "../control-error.ts";
 import { Controls } from "../controls.ts";
 import type { Testbed } from "../testbed.ts";
+import { withRawFields } from "./json-records.ts";
 
 /** Takes the named arguments of a parsed JSON body. */
 export type ControlFunction = (values: unknown) => unknown;
@@ -11,12 +13,17 @@ export type ControlFunction = (values: unknown) => unknown;
 const text = z.string();
 const number = z.number();
 const config = z.union([text, number, z.boolean()]);
+/** Text, or bytes as `{"base64": "…"}`. */
+const content = z.union([
+  text,
+  z.strictObject({ base64: z.base64() }).transform(({ base64 }) => Buffer.from(base64, "base64")),
+]);
 const record = z.union([
   text,
   z.strictObject({
-    key: text.nullish(),
-    value: text.nullish(),
-    headers: z.record(text, text.nullable()).optional(),
+    key: content.nullish(),
+    value: content.nullish(),
+    headers: z.record(text, z.union([content.nullable(), z.array(content.nullable())])).optional(),
     partition: number.optional(),
     timestamp: number.optional(),
   }),
@@ -28,6 +35,7 @@ const topic = {
   configs: z.record(text, config).optional(),
   records: z.array(record).optional(),
 };
+const read = { topic: text, isolationLevel: text.optional(), raw: z.boolean().optional() };
 const filter = { topic: text.optional(), clientId: text.optional() };
 /** Selects the requests that a fault affects. `times` also accepts "all", because JSON cannot represent Infinity. */
 const which = {
@@ -46,10 +54,19 @@ export function controlFunctions(testbed: Testbed, nodeId: number): ReadonlyMap<
     ],
     [
       "records",
-      validated({ topic: text, isolationLevel: text.optional() }, ({ topic: name, ...rest }) =>
-        kafka.records(name, rest as never),
+      validated(read, async ({ topic: name, raw, ...rest }) => shown(await kafka.records(name, rest as never), raw)),
+    ],
+    [
+      "untilRecords",
+      validated(
+        { ...read, count: number, timeoutMs: number.optional() },
+        async ({ topic: name, count, raw, ...rest }) =>
+          shown(await kafka.untilRecords(name, count, rest as never), raw),
       ),
     ],
+    ["deleteTopic", validated({ topic: text }, (each) => kafka.deleteTopic(each.topic))],
+    ["emptyTopic", validated({ topic: text }, (each) => kafka.emptyTopic(each.topic))],
+    ["compactTopic", validated({ topic: text }, (each) => kafka.compactTopic(each.topic))],
     [
       "failNext",
       validated({ api: text, error: z.union([text, number]), ...which }, ({ api, error, ...rest }) =>
@@ -84,11 +101,16 @@ export function controlFunctions(testbed: Testbed, nodeId: number): ReadonlyMap<
         kafka.requests(each as never).map((request) => ({ ...request, body: request.body })),
       ),
     ],
-    ["pause", validated({}, () => testbed.nodes.pause(nodeId))],
-    ["resume", validated({}, () => testbed.nodes.resume(nodeId))],
+    ["pause", validated({ nodeId: number.default(nodeId) }, (each) => testbed.nodes.pause(each.nodeId))],
+    ["resume", validated({ nodeId: number.default(nodeId) }, (each) => testbed.nodes.resume(each.nodeId))],
+    ["clientSettings", validated({}, () => clientSettingsOf(testbed.nodes.addresses, testbed.security))],
   ]);
   for (const [alias, name] of DEPRECATED_ROUTES) functions.set(alias, functions.get(name)!);
   return functions;
+}
+
+function shown(records: StoredRecord[], raw = false): StoredRecord[] {
+  return raw ? records.map(withRawFields) : records;
 }
 
 /**

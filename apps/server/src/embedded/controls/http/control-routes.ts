@@ -2,6 +2,7 @@ import type { IncomingMessage, RequestListener, ServerResponse } from "node:http
 import { readBody } from "@chronik/common";
 import { ControlError, invalid } from "../control-error.ts";
 import type { Testbed } from "../testbed.ts";
+import { ERROR_CODE_HEADER } from "./call-route.ts";
 import { controlFunctions } from "./control-functions.ts";
 
 const PREFIX = "/test/";
@@ -27,7 +28,10 @@ export function controlRoutes(testbed: Testbed, nodeId: number): RequestListener
         .then(call)
         .then(
           (result) => respond(response, 200, result ?? null),
-          (error: Error) => respond(response, statusOf(error), { error: error.message }),
+          (error: Error) => {
+            if (error instanceof ControlError) response.setHeader(ERROR_CODE_HEADER, error.code);
+            respond(response, statusOf(error), { error: error.message });
+          },
         );
     }
   };

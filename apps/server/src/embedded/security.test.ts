@@ -1,0 +1,86 @@
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { Kafka, type KafkaConfig, logLevel } from "kafkajs";
+import { expect, onTestFinished, test } from "vitest";
+import { startCluster, startNode } from "./start.ts";
+import type { NodeOptions } from "./types.ts";
+
+async function topicsSeenWith(settings: KafkaConfig): Promise<string[]> {
+  const admin = new Kafka({ ...settings, logLevel: logLevel.NOTHING, retry: { retries: 0 } }).admin();
+  try {
+    await admin.connect();
+    return await admin.listTopics();
+  } finally {
+    await admin.disconnect();
+  }
+}
+
+function closed<Running extends { close(): Promise<void> }>(kafka: Running): Running {
+  onTestFinished(() => kafka.close());
+  return kafka;
+}
+
+test.each<NodeOptions["security"] & {}>([
+  "SSL",
+  { protocol: "SASL_PLAINTEXT", username: "ada lovelace", password: 'a"b\\c;,]' },
+  { protocol: "SASL_SSL", mechanism: "SCRAM-SHA-512" },
+])("the client settings for %j work after a restart and in a fork", async (security) => {
+  const kafka = closed(await startNode({ memory: true, security, topics: [{ name: "orders", records: ["tea"] }] }));
+  const settings = kafka.clientSettings.kafkajs;
+  await kafka.stop();
+  await kafka.start();
+  expect(await topicsSeenWith(settings)).toEqual(["orders"]);
+  const copy = closed(await kafka.fork());
+  expect(await topicsSeenWith(copy.clientSettings.kafkajs)).toEqual(["orders"]);
+  expect(await copy.records("orders")).toHaveLength(1);
+  await expect(topicsSeenWith({ brokers: kafka.brokers })).rejects.toThrow();
+});
+
+test("every node of a cluster authenticates the user, and rejects a wrong password", async () => {
+  const security = { protocol: "SASL_SSL", mechanism: "SCRAM-SHA-256", password: "secret" } as const;
+  const cluster = closed(await startCluster({ memory: true, security }));
+  const { kafkajs, librdkafka } = cluster.clientSettings;
+  for (const broker of cluster.brokers) expect(await topicsSeenWith({ ...kafkajs, brokers: [broker] })).toEqual([]);
+  const sasl = { ...cluster.clientSettings.kafkajs.sasl!, password: "wrong" };
+  await expect(topicsSeenWith({ ...kafkajs, sasl })).rejects.toThrow(/SASL/);
+  await expect(topicsSeenWith({ ...kafkajs, ssl: true })).rejects.toThrow(/self.signed/);
+  expect(librdkafka).toEqual({
+    "bootstrap.servers": cluster.bootstrapServers,
+    "security.protocol": "sasl_ssl",
+    "ssl.ca.pem": kafkajs.ssl!.ca[0],
+    "sasl.mechanism": "SCRAM-SHA-256",
+    "sasl.username": "test",
+    "sasl.password": "secret",
+  });
+});
+
+test("a SCRAM user is added to an existing data directory", async () => {
+  const dataDir = mkdtempSync(join(tmpdir(), "security-"));
+  onTestFinished(() => rmSync(dataDir, { recursive: true }));
+  await (await startNode({ dataDir, topics: ["orders"] })).close();
+  const kafka = closed(await startNode({ dataDir, security: { protocol: "SASL_SSL", mechanism: "SCRAM-SHA-256" } }));
+  expect(await topicsSeenWith(kafka.clientSettings.kafkajs)).toEqual(["orders"]);
+});
+
+test.each([startNode, startCluster])("a listener in configs needs no advertised address (%#)", async (start) => {
+  const configs = {
+    listeners: "SASL_PLAINTEXT://127.0.0.1:0",
+    "sasl.enabled.mechanisms": "SCRAM-SHA-256",
+    "chronik.bootstrap.users": "SCRAM-SHA-256=[name=admin,password=secret]",
+  };
+  const { brokers } = closed(await start({ memory: true, topics: ["orders"], configs }));
+  const sasl = { mechanism: "scram-sha-256", username: "admin", password: "secret" } as const;
+  expect(await topicsSeenWith({ brokers, sasl })).toEqual(["orders"]);
+});
+
+test.each([
+  [{ security: "TLS" }, "security.protocol must be one of PLAINTEXT, SSL, SASL_PLAINTEXT, SASL_SSL; not 'TLS'"],
+  [{ security: true }, "security takes an object"],
+  [{ security: { protocol: "SASL_SSL", user: "ada" } }, "security has no option 'user'"],
+  [{ security: { protocol: "SSL", username: "ada" } }, "SSL does not use SASL; use SASL_SSL"],
+  [{ security: { protocol: "SASL_SSL", password: 1234 } }, /^security.password must be a non-empty string\D*$/],
+  [{ security: "SSL", configs: { listeners: "PLAINTEXT://localhost:0" } }, "cannot be combined with listeners"],
+])("rejects %j", async (options, message) => {
+  await expect(startNode(options as NodeOptions)).rejects.toThrow(message);
+});
