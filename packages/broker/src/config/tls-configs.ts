@@ -59,7 +59,8 @@ export const TLS_CONFIGS = {
     default: "DEFAULT",
     doc:
       "Rules that map the distinguished name of a client certificate to a user name, as " +
-      "RULE:pattern/replacement/[LU]. The first matching rule applies. DEFAULT uses the full distinguished name.",
+      "RULE:pattern/replacement/[LU] with a Java regular expression. The first matching rule applies. DEFAULT uses " +
+      "the full distinguished name.",
   }),
   "ssl.endpoint.identification.algorithm": stringConfig({
     default: "https",

@@ -1,5 +1,6 @@
 import type { ServerError } from "@chronik/common";
 import { invalidSetting } from "../invalid-setting.ts";
+import { type JavaRegex, translateJavaRegex } from "./java-regex.ts";
 
 /** Maps a certificate's distinguished name to a user name. Returns undefined if no rule matches. */
 export type PrincipalRules = (distinguishedName: string) => string | undefined;
@@ -8,7 +9,8 @@ const RULE = /(DEFAULT)|RULE:((?:\\.|[^\\/])*)\/((?:\\.|[^\\/])*)\/([LU]?)/y;
 
 /**
  * Parses `ssl.principal.mapping.rules`: `DEFAULT`, or `RULE:pattern/replacement/` optionally followed by L or U for
- * lowercase or uppercase. A pattern must match the whole name, and the first matching rule applies.
+ * lowercase or uppercase. A pattern is a Java regular expression that must match the whole name, and the first matching
+ * rule applies.
  *
  * @throws ServerError if a rule is invalid.
  */
@@ -39,41 +41,55 @@ function* split(text: string): Iterable<PrincipalRules> {
 }
 
 function replacing(pattern: string, replacement: string, letters: string): PrincipalRules {
-  const [whole, every] = [compiled(`^(?:${pattern})$`, ""), compiled(pattern, "g")];
+  const regex = translate(pattern);
+  const parts = parseReplacement(replacement, regex);
+  const [whole, every] = [new RegExp(`^(?:${regex.source})$`, "u"), new RegExp(regex.source, "gu")];
   return (name) => {
     if (!whole.test(name)) return undefined;
-    const user = name.replace(every, (...found) => filled(replacement, found));
+    const user = name.replace(every, (match: string, ...rest: unknown[]) => {
+      const groups = rest.at(-1) as Readonly<Record<string, string | undefined>>;
+      return parts.map((part) => (typeof part === "string" ? part : part === 0 ? match : groups[`g${part}`])).join("");
+    });
     if (letters === "L") return user.toLowerCase();
     return letters === "U" ? user.toUpperCase() : user;
   };
 }
 
-/** Java patterns may contain (?i), which is a flag in JavaScript. */
-function compiled(pattern: string, flags: string): RegExp {
-  const ignoresCase = pattern.includes("(?i)");
+function translate(pattern: string): JavaRegex {
   try {
-    return new RegExp(pattern.replace("(?i)", ""), `${flags}${ignoresCase ? "i" : ""}`);
+    return translateJavaRegex(pattern);
   } catch (cause) {
-    throw problem(`"${pattern}" is not a valid JavaScript regular expression`, cause);
+    if (!(cause instanceof SyntaxError)) throw cause;
+    throw problem(`cannot use the Java regular expression "${pattern}": ${cause.message}`, cause);
   }
 }
 
 /**
- * Applies Java's replacement syntax: $1 to $99 refer to groups that exist, and a backslash escapes the next character.
+ * Splits a replacement into literal text and group numbers. In Java's syntax, `$1` and `${name}` refer to groups, and a
+ * backslash escapes the next character.
  */
-function filled(replacement: string, found: readonly unknown[]): string {
-  // The replacer's arguments are the match, the groups, the offset and the input.
-  const groups = found.slice(
-    0,
-    found.findIndex((each) => typeof each === "number"),
-  );
-  return replacement.replace(/\\(.)|\$(\d+)/gs, (written: string, letter?: string, digits?: string) => {
-    if (letter !== undefined) return letter;
-    for (let count = digits!.length; count > 0; count--) {
-      const group = Number(digits!.slice(0, count));
-      if (group < groups.length) return `${groups[group] ?? ""}${digits!.slice(count)}`;
+function parseReplacement(replacement: string, regex: JavaRegex): readonly (string | number)[] {
+  const invalid = (reason: string) => problem(`cannot use the replacement "${replacement}": ${reason}`);
+  // Kafka treats one reference to a missing group as text, provided that the pattern has groups.
+  let allowsMissingGroup = regex.groupCount > 0;
+  const tokens = replacement.matchAll(/\\(.)|\$(\d+)|\$\{(\w+)\}|./gsu);
+  return [...tokens].flatMap(([written, escaped, digits = "", name]) => {
+    if (written === "$") throw invalid("$ must be followed by a group number or {name}; write \\$ for a dollar sign");
+    if (!written.startsWith("$")) return [escaped ?? written];
+    let length = 1;
+    while (length < digits.length && Number(digits.slice(0, length + 1)) <= regex.groupCount) length++;
+    const group = name === undefined ? Number(digits.slice(0, length)) : regex.groupNames.get(name);
+    if (group === undefined || group > regex.groupCount) {
+      if (group === undefined || !allowsMissingGroup) throw invalid(`the pattern has no group ${written}`);
+      allowsMissingGroup = false;
+      return [written];
     }
-    return written;
+    if (regex.unreliableGroups.has(group)) {
+      throw invalid(
+        `${written} is not supported, because its group is inside a repetition, lookaround or atomic group`,
+      );
+    }
+    return [group, digits.slice(length)];
   });
 }
 
