@@ -3,7 +3,7 @@
 // Listeners
 export { dynamicListenerSettings } from "./dynamic-listener-settings.ts";
 // Shared with the client
-export { parseJaas } from "./jaas.ts";
+export { formatJaas, type LoginModule, parseJaas, parseJaasFile } from "./jaas.ts";
 export { type ListenerGuard, openListenerGuard } from "./listener-guard.ts";
 // Settings
 export { type ListenerSecurity, listenerSecurity } from "./listener-security.ts";

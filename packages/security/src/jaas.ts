@@ -10,10 +10,13 @@ export interface LoginModule {
 
 const FLAGS = ["required", "requisite", "sufficient", "optional"];
 const FORM = 'it must be: class.name required name="value" …;';
+const UNCLOSED_QUOTE = "a quote is not closed";
 
 interface Token {
   readonly kind: "word" | "text" | "sign";
   readonly text: string;
+  /** The offset in the input. */
+  readonly index: number;
 }
 
 /**
@@ -23,41 +26,95 @@ interface Token {
  */
 export function parseJaas(line: string): ParsedConfig<LoginModule> {
   const tokens = tokensOf(line);
-  if (typeof tokens === "string") return { ok: false, problem: tokens };
-  const [name, flag] = tokens;
+  if (tokens.some(isStrayQuote)) return { ok: false, problem: UNCLOSED_QUOTE };
+  const parsed = takeModule(tokens);
+  if (!parsed.ok || tokens.length === 0) return parsed;
+  return { ok: false, problem: "something follows the semicolon: there can be only one login module" };
+}
+
+/**
+ * Parses a JAAS file: sections such as `KafkaServer { … };`, each with any number of login modules. Unlike Java, it
+ * also accepts comment lines that start with `#`. Errors name a line, but never quote it.
+ */
+export function parseJaasFile(text: string): ParsedConfig<ReadonlyMap<string, readonly LoginModule[]>> {
+  const source = text.replace(/^[ \t]*#.*/gm, "");
+  const tokens = tokensOf(source);
+  const fail = (token: Token, problem: string) => {
+    return {
+      ok: false,
+      problem: `line ${source.slice(0, token.index).split(/\r\n|\r|\n/).length}: ${problem}`,
+    } as const;
+  };
+  const quote = tokens.find(isStrayQuote);
+  if (quote !== undefined) return fail(quote, UNCLOSED_QUOTE);
+  const sections = new Map<string, LoginModule[]>();
+  for (let name = tokens.shift(); name !== undefined; name = tokens.shift()) {
+    if (name.kind === "sign" || !takeSign(tokens, "{")) return fail(name, "expected a section: KafkaServer { … };");
+    if (sections.has(name.text)) return fail(name, "an earlier section has the same name");
+    const modules: LoginModule[] = [];
+    while (!takeSign(tokens, "}")) {
+      const [first] = tokens;
+      if (first === undefined) return fail(name, "the section is not closed");
+      const parsed = takeModule(tokens);
+      if (!parsed.ok) return fail(first, parsed.problem);
+      modules.push(parsed.value);
+    }
+    takeSign(tokens, ";");
+    sections.set(name.text, modules);
+  }
+  return { ok: true, value: sections };
+}
+
+/** Returns the value of `sasl.jaas.config` that {@link parseJaas} parses to this module. */
+export function formatJaas({ className, options }: LoginModule): string {
+  const quoted = (text: string) =>
+    `"${text.replace(/["\\]/g, "\\$&").replaceAll("\n", "\\n").replaceAll("\r", "\\r")}"`;
+  return `${[className, "required", ...[...options].map((option) => option.map(quoted).join("="))].join(" ")};`;
+}
+
+/** Removes one login module, including its semicolon, from the start of `tokens`. */
+function takeModule(tokens: Token[]): ParsedConfig<LoginModule> {
+  const [name, flag] = tokens.splice(0, 2);
   if (name === undefined) return { ok: false, problem: `there is no login module: ${FORM}` };
   if (name.kind === "sign" || flag === undefined || !FLAGS.includes(flag.text.toLowerCase())) {
     return { ok: false, problem: `the login module is not followed by ${FLAGS.join(", ")}: ${FORM}` };
   }
   const options = new Map<string, string>();
-  let at = 2;
-  for (; at < tokens.length && tokens[at]!.text !== ";"; at += 3) {
-    const [key, equals, value] = tokens.slice(at, at + 3);
+  while (!takeSign(tokens, ";")) {
+    if (tokens.length === 0 || takeSign(tokens, "}")) {
+      return { ok: false, problem: "there is no semicolon after the last option" };
+    }
+    const [key, equals, value] = tokens.splice(0, 3);
     if (key!.kind === "sign" || equals?.kind !== "sign" || equals.text !== "=" || !value || value.kind === "sign") {
       const place = `option ${options.size + 1} is not name="value"`;
       return { ok: false, problem: `${place}; quote values that contain more than letters and digits` };
     }
     options.set(key!.text, value.text);
   }
-  if (at >= tokens.length) return { ok: false, problem: "there is no semicolon after the last option" };
-  if (at < tokens.length - 1)
-    return { ok: false, problem: "something follows the semicolon: there can be only one login module" };
   return { ok: true, value: { className: name.text, options } };
+}
+
+function takeSign(tokens: Token[], sign: string): boolean {
+  const isNext = tokens[0]?.kind === "sign" && tokens[0].text === sign;
+  if (isNext) tokens.shift();
+  return isNext;
+}
+
+function isStrayQuote({ kind, text }: Token): boolean {
+  return kind === "sign" && (text === '"' || text === "'");
 }
 
 /** Matches one token: whitespace, a comment, a quoted string, a word, or any other character. */
 const TOKEN =
   /\s+|\/\/[^\r\n]*|\/\*.*?\*\/|"((?:[^"\\\r\n]|\\[^\r\n])*)"|'((?:[^'\\\r\n]|\\[^\r\n])*)'|([\w.$\u00a0-\uffff-]+)|(.)/gsu;
 
-/** Returns the tokens, or an error message. */
-function tokensOf(line: string): Token[] | string {
+function tokensOf(text: string): Token[] {
   const tokens: Token[] = [];
-  for (const [, double, single, word, sign] of line.matchAll(TOKEN)) {
+  for (const { 1: double, 2: single, 3: word, 4: sign, index } of text.matchAll(TOKEN)) {
     const quoted = double ?? single;
-    if (quoted !== undefined) tokens.push({ kind: "text", text: unescaped(quoted) });
-    else if (word !== undefined) tokens.push({ kind: "word", text: word });
-    else if (sign === '"' || sign === "'") return "a quote is not closed";
-    else if (sign !== undefined) tokens.push({ kind: "sign", text: sign });
+    if (quoted !== undefined) tokens.push({ kind: "text", text: unescaped(quoted), index });
+    else if (word !== undefined) tokens.push({ kind: "word", text: word, index });
+    else if (sign !== undefined) tokens.push({ kind: "sign", text: sign, index });
   }
   return tokens;
 }

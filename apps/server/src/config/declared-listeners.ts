@@ -16,6 +16,7 @@ export interface DeclaredListeners {
   /** Undefined if `listeners` does not contain the controller listener. */
   readonly controller: DeclaredListener | undefined;
   readonly controllerName: string;
+  readonly controllerProtocol: SecurityProtocol | undefined;
   /** Whether any listener uses TLS, including the controller and admin listeners. */
   readonly usesTls: boolean;
   readonly usesSasl: boolean;
@@ -40,11 +41,13 @@ export function declaredListeners(settings: readonly Setting[]): DeclaredListene
   });
   const controllerName = valueFor("controller.listener.names") ?? "CONTROLLER";
   const controller = all.find(({ name }) => name.toUpperCase() === controllerName.toUpperCase());
-  const used = [...all.map(({ protocol }) => protocol), protocols.get(controllerName.toUpperCase())];
+  const controllerProtocol = protocols.get(controllerName.toUpperCase());
+  const used = [...all.map(({ protocol }) => protocol), controllerProtocol];
   return {
     clients: all.filter((listener) => listener !== controller),
     controller,
     controllerName,
+    controllerProtocol,
     usesTls: used.some((one) => one?.endsWith("SSL")) || valueFor("chronik.admin.ssl")?.toLowerCase() === "true",
     usesSasl: used.some((one) => one?.startsWith("SASL_")),
   };

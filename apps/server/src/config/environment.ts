@@ -1,20 +1,29 @@
 import { isSecurityConfig } from "@chronik/broker/internal";
 import type { Setting } from "@chronik/common";
 import type { DeclaredListeners } from "./declared-listeners.ts";
+import { isImageVariable } from "./images/image-variables.ts";
+import { unescapeVariable } from "./variable-escapes.ts";
 
-type Environment = Readonly<Record<string, string | undefined>>;
+export type Environment = Readonly<Record<string, string | undefined>>;
 
 /**
  * Reads `KAFKA_*` variables as Apache Kafka's container image does: strips `KAFKA_`, maps `___` to `-`, `__` to `_` and
- * `_` to `.`, and converts to lowercase. Bitnami's prefix `KAFKA_CFG_` also works.
+ * `_` to `.`, and converts to lowercase. Bitnami's prefix `KAFKA_CFG_` also works. Values are unescaped like those in
+ * a properties file.
  */
-export function readEnvironment(environment: Environment): readonly Setting[] {
+export function readEnvironment(
+  environment: Environment,
+  warn: (message: string) => void = () => {},
+): readonly Setting[] {
   const { STORAGE_FORMAT_ARGS: formatArguments = "" } = environment;
   const settings: Setting[] = [...initialVoters(formatArguments), ...bootstrapUsers(formatArguments)];
   for (const [variable, value] of Object.entries(environment).sort(([a], [b]) => (a < b ? -1 : 1))) {
-    if (value === undefined || isUnrelated(variable, value)) continue;
+    if (value === undefined || isUnrelated(variable, value) || isImageVariable(variable)) continue;
     const name = CLUSTER_ID.has(variable) ? "cluster.id" : configName(variable);
-    if (name !== undefined) settings.push({ name, value, origin: variable, isVariable: true });
+    if (name === undefined) continue;
+    const unescaped = unescapeVariable(name, value);
+    if (unescaped.warning !== undefined) warn(`${variable}: ${unescaped.warning}`);
+    settings.push({ name, value: unescaped.value, origin: variable, isVariable: true });
   }
   return settings;
 }
@@ -64,8 +73,12 @@ const CLUSTER_ID: ReadonlySet<string> = new Set(["CLUSTER_ID", "KAFKA_KRAFT_CLUS
 const VARIABLE_MARKS: Readonly<Record<string, string>> = { "-": "___", _: "__", ".": "_" };
 const CONFIG_MARKS: Readonly<Record<string, string>> = { ___: "-", __: "_", _: "." };
 
+/** Bitnami's image keeps the single underscore in the listener names SASL_SSL and SASL_PLAINTEXT. */
+const BITNAMI_SASL_LISTENER =
+  /^KAFKA_CFG_LISTENER_NAME_SASL(?=_(?:SSL|PLAINTEXT)_(?:SSL|SASL|PLAIN|SCRAM|OAUTHBEARER|CONNECTIONS|MAX)_)/;
+
 function configName(variable: string): string | undefined {
-  const name = /^KAFKA_(?:CFG_)?(.+)$/.exec(variable)?.[1];
+  const name = /^KAFKA_(?:CFG_)?(.+)$/.exec(variable.replace(BITNAMI_SASL_LISTENER, "$&_"))?.[1];
   return name?.toLowerCase().replace(/___|__|_/g, (underscores) => CONFIG_MARKS[underscores]!);
 }
 
@@ -99,7 +112,7 @@ function bootstrapUsers(formatArguments: string): Setting[] {
  */
 const UNRELATED: readonly RegExp[] = [
   /^KAFKA_CREATE_TOPICS$/,
-  /^KAFKA_(HEAP_OPTS|OPTS|JVM_PERFORMANCE_OPTS|GC_LOG_OPTS|GC_LOG_ENABLED|CLASSPATH|DEBUG)$/,
+  /^KAFKA_(HEAP_OPTS|JVM_PERFORMANCE_OPTS|GC_LOG_OPTS|GC_LOG_ENABLED|CLASSPATH|DEBUG)$/,
   /^KAFKA_(JMX_\w+|LOG4J\w*|TOOLS_LOG4J\w*|HOME|VERSION|SCALA_VERSION)$/,
   /^KAFKA_(\w+_)?SERVICE_(HOST|PORT(_\w+)?)$/,
   /^KAFKA_(\w+_)?PORT_\d+_(TCP|UDP|SCTP)(_\w+)?$/,

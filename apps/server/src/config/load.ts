@@ -2,6 +2,7 @@ import type { Setting, Settings } from "@chronik/common";
 import { readPropertiesFile, ServerError } from "@chronik/common";
 import { declaredListeners } from "./declared-listeners.ts";
 import { isSharedName, readEnvironment, unprefixedVariables } from "./environment.ts";
+import { imageSettings } from "./images/image-settings.ts";
 import { mergeSettings } from "./merge.ts";
 import { type NodeConfig, resolveNodeConfig } from "./node-config.ts";
 import { listenersWith, type PortFlags } from "./port-flags.ts";
@@ -50,7 +51,8 @@ export function loadConfig(sources: ConfigSources): LoadedConfig {
 /** Like {@link loadConfig}, but returns the problems together with the warnings instead of throwing. */
 export function readConfig(sources: ConfigSources): ReadConfig {
   const file = sources.file === undefined ? NOTHING : readPropertiesFile(sources.file, sources.workingDir);
-  const environment = readEnvironment(sources.environment);
+  const escapeWarnings: string[] = [];
+  const environment = readEnvironment(sources.environment, (warning) => escapeWarnings.push(warning));
   const overrides = parseOverrides(sources.overrides);
   const below = [...file.settings, ...environment, ...overrides.settings];
   const ports = listenersWith(sources.ports ?? {}, below);
@@ -59,12 +61,13 @@ export function readConfig(sources: ConfigSources): ReadConfig {
   const variables = environment.map((setting): Setting => {
     return isSharedName(setting.name, listeners) ? { ...setting, isShared: true } : setting;
   });
-  const merged = mergeSettings([file.settings, variables, overrides.settings, flags], listeners);
+  const image = imageSettings({ ...sources, explicit: [...below, ...flags], listeners });
+  const merged = mergeSettings([image.settings, file.settings, variables, overrides.settings, flags], listeners);
   const { kept, prefixed } = merged;
   const resolved = resolveNodeConfig(merged.settings, { workingDir: sources.workingDir, kept, prefixed });
   const sourceOf = (setting: Setting): SettingSource => {
     if (file.settings.includes(setting)) return "file";
-    return variables.includes(setting) ? "variable" : "flag";
+    return variables.includes(setting) || image.settings.includes(setting) ? "variable" : "flag";
   };
   const set = [...merged.settings, ...prefixed, ...kept].map(([name, setting]) => [name, sourceOf(setting)] as const);
   return {
@@ -74,10 +77,11 @@ export function readConfig(sources: ConfigSources): ReadConfig {
       ...overrides.problems,
       ...ports.problems,
       ...unprefixedVariables(sources.environment, merged.settings),
+      ...image.problems,
       ...merged.problems,
       ...resolved.problems,
     ],
-    warnings: [...merged.warnings, ...resolved.warnings],
+    warnings: [...escapeWarnings, ...image.warnings, ...merged.warnings, ...resolved.warnings],
     setIn: new Map(set),
   };
 }

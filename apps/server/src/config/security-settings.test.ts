@@ -84,7 +84,7 @@ describe("a security setting prevents startup", () => {
   it.each([
     ["KAFKA_SSL_CLIENT_AUTH=REQUIRED", "must be none or requested or required"],
     ["KAFKA_LISTENER_NAME_TLS_SSL_CLIENT_AUTH=REQUIRED", "must be none or requested or required"],
-    ["KAFKA_TLS_CLIENT_AUTH=required", "did you mean KAFKA_SSL_CLIENT_AUTH"],
+    ["KAFKA_TLS_CLIENT_AUTHENTICATION=required", "did you mean KAFKA_SSL_CLIENT_AUTH"],
     ["KAFKA_SSL_TRUSTSTORE_LOCATON=/t", "did you mean KAFKA_SSL_TRUSTSTORE_LOCATION"],
     ["KAFKA_AUTHORIZER_CLASSNAME=x", "did you mean KAFKA_AUTHORIZER_CLASS_NAME"],
     ["KAFKA_CFG_SUPER_USER=User:a", "did you mean KAFKA_SUPER_USERS"],
@@ -108,7 +108,7 @@ describe("startup is not prevented", () => {
     KAFKA_SECURITY_PROTOCOL=SASL_PLAINTEXT KAFKA_SASL_PROTOCOL=SASL_SSL KAFKA_SASL_MECHANISM=PLAIN KAFKA_SASL_MECHANISMS=PLAIN
     KAFKA_SASL_USERNAME=a KAFKA_SASL_PASSWORD=b KAFKA_SASL_ENABLED=true KAFKA_SSL=true KAFKA_SSL_ENABLED=true
     KAFKA_SSL_CA_LOCATION=/ca KAFKA_SSL_KEY_LOCATION=/k KAFKA_SSL_CLIENT_CERT=/c KAFKA_SSL_CLIENT_KEY=/k
-    KAFKA_TLS_CLIENT_AUTH_CERT=/c KAFKA_SSL_TRUSTSTORE_PATH=/t KAFKA_SSL_KEYSTORE_FILENAME=k.p12 KAFKA_TLS_TYPE=PEM
+    KAFKA_TLS_CLIENT_AUTH_CERT=/c KAFKA_SSL_TRUSTSTORE_PATH=/t
     KAFKA_SASL_LOGIN_CALLBACK_HANDLER_CLASS=org.example.Handler KAFKA_SASL_LOGIN_READ_TIMEOUT_MS=5s
     KAFKA_PRODUCER_SASL_JAAS_CONFIG=x KAFKA_CLUSTERS_0_PROPERTIES_SASL_JAAS_CONFIG=x KAFKA_REST_SSL_CLIENT_AUTH=true
     KAFKA_REST_LISTENERS=http://:8082 KAFKA_UI_LISTENERS=x KAFKA_LISTENER_CONCURRENCY=3 KAFKA_LISTENER_IP=10.0.0.1
@@ -118,6 +118,14 @@ describe("startup is not prevented", () => {
     expect(withVariable(assignment).problems).toEqual([]);
     expect(withVariable(assignment, []).problems).toEqual([]);
   });
+
+  it.each(["KAFKA_SSL_KEYSTORE_FILENAME=k.p12", "KAFKA_TLS_TYPE=PEM"])(
+    "by %s if the node has a keystore",
+    (variable) => {
+      expect(withVariable(variable, [...SECURED, "ssl.keystore.location=/node"]).problems).toEqual([]);
+      expect(withVariable(variable, []).problems).toEqual([]);
+    },
+  );
 
   it("by a variable that resembles a setting that the node does not use or already has", () => {
     const variable = "KAFKA_SSL_TRUST_STORE_LOCATION=/client";
