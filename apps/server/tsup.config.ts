@@ -24,13 +24,15 @@ export default defineConfig({
     "recompression-worker": "src/adapters/threads/recompression-worker.ts",
     "compaction-worker": "src/adapters/threads/compaction-worker.ts",
     "console-worker": "../../packages/console/src/server/console-worker.ts",
-    "pkcs12-worker": "../../packages/security/src/tls/pkcs12-worker.ts",
+    "store-worker": "../../packages/security/src/tls/store-worker.ts",
   },
   splitting: false,
   platform: "node",
   // Bundling all workspace packages into one file speeds up startup by a third. npm packages under dependencies stay
   // external; those under devDependencies are bundled and tree-shaken.
   noExternal: [/^@chronik\//],
+  // jks-js requires it only on Node.js versions before 12.
+  external: ["node-rsa"],
   esbuildOptions(options, context) {
     baseOptions.esbuildOptions?.(options, context);
     options.conditions = ["source"];

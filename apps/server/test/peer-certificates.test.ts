@@ -22,11 +22,12 @@ interface Given {
   readonly holder: Holder;
   readonly trusts?: Holder;
   readonly superUsers?: string;
+  readonly isAlone?: boolean;
   readonly more?: readonly string[];
 }
 
 function configOf({ holder, trusts = authority, superUsers, more = [] }: Given) {
-  const isPlaintext = more.some((setting) => setting.includes("CONTROLLER:PLAINTEXT"));
+  const isPlaintext = more.some((setting) => /CONTROLLER:(SASL_)?PLAINTEXT/.test(setting));
   // A PLAINTEXT listener must not have TLS settings of its own.
   const ssl = isPlaintext ? "ssl." : "listener.name.controller.ssl.";
   const overrides = [
@@ -57,7 +58,13 @@ async function start(nodeId: number, given: Given) {
           tls?.close(),
     ),
   );
-  const { sockets, close } = await openPeerSecurity({ config, gates, clusterId: "orders", logger });
+  const { sockets, close } = await openPeerSecurity({
+    config,
+    gates,
+    clusterId: "orders",
+    logger,
+    isAlone: () => given.isAlone ?? false,
+  });
   const network = new TcpPeerNetwork({
     clusterId: "orders",
     nodeId,
@@ -182,4 +189,62 @@ test("a node warns about a shared truststore without client certificates, and re
   expect((await start(1, { holder: node, more, superUsers: "User:CN=node" })).lines).toEqual([]);
   const trustless = { holder: node, more: ["listener.name.controller.ssl.truststore.certificates="] };
   await expect(start(1, trustless)).rejects.toThrow("listener CONTROLLER: ssl.truststore.location: must be set");
+});
+
+const serverOnly = issue({ subject: ["CN=node"], issuer: authority, isServerOnly: true });
+const SECRET = "chronik.cluster.secret=the-secret-of-this-test";
+const LONG = "a-password-of-the-nodes";
+
+function sasl(protocol: string, mechanism: string, password: string, ...more: string[]): Given {
+  const module = `x.LoginModule required username="nodes" password="${password}";`;
+  const settings = [
+    `listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:${protocol}`,
+    `sasl.enabled.mechanisms=${mechanism}`,
+    `sasl.mechanism.controller.protocol=${mechanism}`,
+    `listener.name.controller.${mechanism.toLowerCase()}.sasl.jaas.config=${module}`,
+  ];
+  return { holder: node, more: [...settings, ...more] };
+}
+
+const plaintextNode = {
+  holder: node,
+  more: ["listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT"],
+};
+
+test.each<[string, Given]>([
+  ["PLAIN", sasl("SASL_PLAINTEXT", "PLAIN", "short")],
+  ["SCRAM over SASL_SSL", sasl("SASL_SSL", "SCRAM-SHA-512", LONG)],
+  ["a secret beside server-only certificates", { holder: serverOnly, more: [SECRET] }],
+])("nodes connect with %s", async (_, given) => {
+  const [a] = await dial(given, given);
+  await logged(a.lines, /connected to node 2/);
+});
+
+test("a SASL controller listener rejects another password, and plaintext", async () => {
+  const [a] = await dial(sasl("SASL_PLAINTEXT", "PLAIN", "wonder"), sasl("SASL_PLAINTEXT", "PLAIN", LONG));
+  await logged(a.lines, /does not accept the shared username and password \(listener.name.controller.plain.sasl/);
+  expect(a.lines.join()).not.toContain("wonder");
+  const [b] = await dial(plaintextNode, sasl("SASL_PLAINTEXT", "PLAIN", LONG));
+  await logged(b.lines, /accepts only encrypted connections/);
+});
+
+test.each<[string, Given, RegExp]>([
+  ["a server-only certificate", { holder: serverOnly }, /extendedKeyUsage=serverAuth,clientAuth/],
+  ["no truststore", { holder: node, more: ["listener.name.controller.ssl.truststore.certificates="] }, /truststore/],
+  ["OAUTHBEARER", sasl("SASL_PLAINTEXT", "OAUTHBEARER", LONG), /set sasl.mechanism.controller.protocol to PLAIN/],
+  ["no password", sasl("SASL_PLAINTEXT", "PLAIN", ""), /set the same username and password in listener.name/],
+  ["a short password for SASL_SSL", sasl("SASL_SSL", "PLAIN", "short"), /at least 16 random characters/],
+  [
+    "SASL_SSL with required certificates",
+    sasl("SASL_SSL", "PLAIN", LONG, "listener.name.controller.ssl.client.auth=required"),
+    /set CONTROLLER:SSL/,
+  ],
+])("with %s, only a single node starts, and it accepts no peers", async (_, given, change) => {
+  await expect(start(1, given)).rejects.toThrow(change);
+  const alone = { ...given, isAlone: true, more: [...(given.more ?? []), "chronik.cluster.plaintext=true"] };
+  const [a, b] = await dial(plaintextNode, alone);
+  expect(b.lines[0]).toMatch(/^no other node can join this one: .*or set chronik.cluster.secret/);
+  await logged(a.lines, /accepts only encrypted connections/);
+  const [c] = await dial(alone, alone);
+  await logged(c.lines, /does not accept chronik.cluster.secret/);
 });

@@ -41,7 +41,7 @@ function whyIneffective(name: string, guards: readonly ListenerGuard[]): string 
   const misplacement = misplacementOf(name, listeners);
   if (misplacement !== undefined) return misplacement.reason;
   const isOtherMechanism = name.endsWith(".sasl.jaas.config") && !name.endsWith(".plain.sasl.jaas.config");
-  return isOtherMechanism ? "only the PLAIN mechanism reads sasl.jaas.config" : null;
+  return isOtherMechanism ? "only the PLAIN mechanism reads sasl.jaas.config while the node runs" : null;
 }
 
 function checkUsers({ listener, signIn }: ListenerGuard, settings: ReadonlyMap<string, string>): string | null {

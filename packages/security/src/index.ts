@@ -8,7 +8,6 @@ export { type ListenerGuard, openListenerGuard } from "./listener-guard.ts";
 // Settings
 export { type ListenerSecurity, listenerSecurity } from "./listener-security.ts";
 // Connections between nodes
-export { openPeerCertificates } from "./peers/peer-certificates.ts";
 export { openPeerSecurity, type PeerSecurity } from "./peers/peer-security.ts";
 export { unprotectedPeerPortWarning } from "./peers/unprotected-peer-port.ts";
 export { checkPrefixedSettings, hasKnownPrefix, type NamedListener } from "./prefixed-settings.ts";

@@ -1,6 +1,7 @@
 import { ServerError } from "@chronik/common";
 import type { ListenerSecurity } from "./listener-security.ts";
 import { createAuthenticator, type DynamicAuthenticator } from "./sasl/create-authenticator.ts";
+import { checkJwksStores } from "./sasl/login-options.ts";
 import type { AuthenticatorTools } from "./sasl/mechanism.ts";
 import { ListenerTls } from "./tls/listener-tls.ts";
 
@@ -20,16 +21,21 @@ export interface ListenerGuard {
 export async function openListenerGuard(listener: GuardedListener, tools: AuthenticatorTools): Promise<ListenerGuard> {
   const { name, security } = listener;
   const { protocol } = security;
-  const signIn = protocol.startsWith("SASL_") ? authenticatorFor(listener, tools) : undefined;
+  const signIn = protocol.startsWith("SASL_") ? await authenticatorFor(listener, tools) : undefined;
   const tls = protocol.endsWith("SSL")
     ? await ListenerTls.open({ listener: name, security, logger: tools.logger })
     : undefined;
   return { listener, tls, signIn };
 }
 
-function authenticatorFor({ name, security }: GuardedListener, tools: AuthenticatorTools): DynamicAuthenticator {
+async function authenticatorFor(
+  { name, security }: GuardedListener,
+  tools: AuthenticatorTools,
+): Promise<DynamicAuthenticator> {
   try {
-    return createAuthenticator(security.settings, tools);
+    const authenticator = createAuthenticator(security.settings, tools);
+    if (authenticator.mechanisms.includes("OAUTHBEARER")) await checkJwksStores(security.settings);
+    return authenticator;
   } catch (error) {
     if (!(error instanceof ServerError)) throw error;
     throw new ServerError(error.code, `listener ${name}: ${error.message}`);

@@ -46,9 +46,9 @@ export function resolveAccess(values: NodeConfigValues, context: Context): Acces
       "requires chronik.admin.token with a different value; otherwise console users can read /metrics and /status",
     );
   }
-  const hasCertificates = listeners?.raftSecurity.protocol === "SSL";
+  const isEncrypted = listeners?.raftSecurity.protocol !== "PLAINTEXT";
   const plaintextPeers = values["chronik.cluster.plaintext"];
-  if (plaintextPeers && !hasCertificates && clusterSecrets.length === 0) {
+  if (plaintextPeers && !isEncrypted && clusterSecrets.length === 0) {
     parser.warning("chronik.cluster.plaintext", "has no effect: nodes do not encrypt without chronik.cluster.secret");
   }
   const adminSecurity = values["chronik.admin.ssl"] ? listenerSecurity(ADMIN_LISTENER, "SSL", context.settings) : null;

@@ -31,7 +31,6 @@ export interface ListenerAddresses {
   readonly controllerName: string;
   readonly clientListeners: readonly ClientListenerConfig[];
   readonly raft: Address;
-  /** PLAINTEXT or SSL. */
   readonly raftSecurity: ListenerSecurity;
   /** The address advertised to other nodes. Port 0 stands for the port that the listener is bound to. */
   readonly raftAdvertised: Address;
@@ -58,7 +57,7 @@ export function resolveListeners(
   const listeners = parser.items("listeners", values.listeners, parseNamedAddress);
   if (controller === undefined || listeners === undefined) return undefined;
   const protocols = listenerProtocols(values, listeners, { parser, controller });
-  if (protocols === undefined || !checkListeners(listeners, protocols, { parser, controller })) return undefined;
+  if (protocols === undefined || !checkListeners(listeners, protocols, parser)) return undefined;
   const securityOf = (name: string) => listenerSecurity(name, protocols.get(name) ?? "PLAINTEXT", context.settings);
 
   const clients = listeners.filter(({ listener }) => listener !== controller);
@@ -102,20 +101,13 @@ function controllerName(values: NodeConfigValues, parser: SettingsParser): strin
 function checkListeners(
   listeners: readonly NamedAddress[],
   protocols: ReadonlyMap<string, SecurityProtocol>,
-  { parser, controller }: { parser: SettingsParser; controller: string },
+  parser: SettingsParser,
 ): boolean {
   const before = parser.problems.length;
   for (const { listener } of listeners) {
     if (protocols.has(listener)) continue;
     const advice = `add ${listener}:PLAINTEXT to listener.security.protocol.map`;
     parser.problem("listeners", `${listener} has no protocol; ${advice}`);
-  }
-  const between = protocols.get(controller);
-  if (between?.startsWith("SASL_")) {
-    const message =
-      `${controller}:${between}: SASL is not supported between nodes; use ${controller}:SSL ` +
-      "with ssl.client.auth=required";
-    parser.problem("listener.security.protocol.map", message);
   }
   const names = listeners.map(({ listener }) => listener);
   const twice = names.find((name, index) => names.indexOf(name) < index);

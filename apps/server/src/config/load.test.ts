@@ -277,11 +277,6 @@ describe("reports all problems at once, one sentence each", () => {
     ["listeners=PLAINTEXT://a:1,PLAINTEXT://b:2", "--override: listeners: PLAINTEXT is listed twice"],
     ["listeners=PLAINTEXT://:1,CONTROLLER://:1", "--override: listeners: port 1 is listed twice"],
     [
-      "listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:SASL_SSL",
-      "--override: listener.security.protocol.map: CONTROLLER:SASL_SSL: SASL is not supported between nodes; " +
-        "use CONTROLLER:SSL with ssl.client.auth=required",
-    ],
-    [
       "listener.security.protocol.map=PLAINTEXT:TLS",
       '--override: listener.security.protocol.map: "PLAINTEXT:TLS" is not name:protocol, where protocol is one ' +
         "of PLAINTEXT, SSL, SASL_PLAINTEXT, SASL_SSL",

@@ -25,10 +25,10 @@ export function warnOfUnusedSecurity(
     }
   }
   const hasMechanisms = values["sasl.enabled.mechanisms"].some((mechanism) => mechanism !== "GSSAPI");
-  if (hasMechanisms && !protocols.some((protocol) => protocol.startsWith("SASL_"))) {
+  if (hasMechanisms && ![...protocols, raftSecurity.protocol].some((protocol) => protocol.startsWith("SASL_"))) {
     parser.warning("sasl.enabled.mechanisms", "has no effect: no listener uses SASL");
   }
-  if (hasPeerTls || clusterSecrets.length > 0) return;
+  if (raftSecurity.protocol !== "PLAINTEXT" || clusterSecrets.length > 0) return;
   const unprotected =
     "does not protect replication: nodes use the controller listener, which is PLAINTEXT; make it SSL or " +
     "set chronik.cluster.secret";

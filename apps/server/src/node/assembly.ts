@@ -29,7 +29,7 @@ import type { NodePorts } from "./ready-message.ts";
 import { shutDown } from "./shutdown.ts";
 import { startAdmin } from "./start-admin.ts";
 import { StartupProgress } from "./startup-progress.ts";
-import { hasStoredPeers } from "./stored-peers.ts";
+import { hasStoredPeers, isOnlyNode } from "./stored-peers.ts";
 
 export interface ChronikNodeOptions {
   readonly config: NodeConfig;
@@ -192,7 +192,8 @@ export class Assembly {
       compactionThread: await membership.start(() => compactionThread({ logger }), close),
     };
     const toBroker = { config, raftPort, ...own, logger, wires, broker: () => broker };
-    const network = await startPeerNetwork(membership, { ...toBroker, gates: listeners.gates });
+    const isAlone = () => isOnlyNode(config, this.machine.diskOf(directory));
+    const network = await startPeerNetwork(membership, { ...toBroker, gates: listeners.gates, isAlone });
     this.#network = network;
     const disk = this.machine.diskOf(directory, this.#observers.onSynced);
     const settings = { listenerSettings: listeners.settings, ...this.#observers.ports };

@@ -35,11 +35,14 @@ export interface PeerNetworkOptions {
  */
 export async function startPeerNetwork(
   lifetime: Lifetime,
-  options: PeerNetworkOptions & { readonly gates: readonly ListenerGuard[] },
+  options: PeerNetworkOptions & { readonly gates: readonly ListenerGuard[]; readonly isAlone: () => boolean },
 ): Promise<TcpPeerNetwork> {
-  const { config, gates, clusterId, logger, wires } = options;
+  const { config, gates, clusterId, logger, isAlone, wires } = options;
   const { sockets } = await lifetime.start(
-    () => (wires === undefined ? openPeerSecurity({ config, gates, clusterId, logger }) : { sockets: wires.sockets }),
+    () =>
+      wires === undefined
+        ? openPeerSecurity({ config, gates, clusterId, logger, isAlone })
+        : { sockets: wires.sockets },
     (security: PeerSecurity) => security.close?.(),
   );
   return lifetime.start(

@@ -77,6 +77,12 @@ describe("foreignNodeConfig", () => {
     ["sasl.kerberos.min.time.before.relogin", "200", "kept"],
     ["transaction.partition.verification.enable", "false", "kept"],
     ["transaction.two.phase.commit.enable", "true", "ignored"],
+    ...["OAuthBearerLoginCallbackHandler", "secured.OAuthBearerLoginCallbackHandler"].map((name) => [
+      "listener.name.app.oauthbearer.sasl.login.callback.handler.class",
+      `org.apache.kafka.common.security.oauthbearer.${name}`,
+      "kept",
+    ]),
+    ["sasl.login.callback.handler.class", "com.example.OAuthBearerLoginCallbackHandler", "unsupported"],
   ])("%s=%s is %s", (name, value, kind) => expect(foreignNodeConfig(name, value)).toMatchObject({ kind }));
 
   it("treats an unspecified value as a non-default value", () => {

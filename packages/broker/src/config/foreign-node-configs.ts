@@ -104,6 +104,27 @@ const DEFAULTS: ReadonlyMap<string, string> = new Map([
   ["transaction.two.phase.commit.enable", "false"],
 ]);
 
+const OAUTHBEARER_PACKAGE = "org.apache.kafka.common.security.oauthbearer.";
+
+/** Kafka's own OAUTHBEARER classes. They obtain the broker's own token, or verify tokens as Chronik does. */
+const OAUTHBEARER_CLASSES: ReadonlyMap<string, readonly string[]> = new Map([
+  ["sasl.client.callback.handler.class", ["internals.OAuthBearerSaslClientCallbackHandler"]],
+  [
+    "sasl.login.callback.handler.class",
+    [
+      "OAuthBearerLoginCallbackHandler",
+      "secured.OAuthBearerLoginCallbackHandler",
+      "internals.unsecured.OAuthBearerUnsecuredLoginCallbackHandler",
+    ],
+  ],
+  ["sasl.login.class", ["internals.OAuthBearerRefreshingLogin"]],
+  [
+    "sasl.oauthbearer.jwt.retriever.class",
+    ["ClientCredentialsJwtRetriever", "FileJwtRetriever", "JwtBearerJwtRetriever"],
+  ],
+  ["sasl.oauthbearer.jwt.validator.class", ["BrokerJwtValidator"]],
+]);
+
 /**
  * Classifies a Kafka configuration that Chronik does not implement. Returns undefined for any other name.
  *
@@ -119,6 +140,9 @@ export function foreignNodeConfig(name: string, value?: string): ForeignConfig |
   const [kind, reason] = classification;
   if (kind !== "kept" && value !== undefined && isDefault(name, value)) {
     return { kind: "kept", reason: "it is Kafka's default" };
+  }
+  if (OAUTHBEARER_CLASSES.get(name)?.some((each) => value?.trim() === `${OAUTHBEARER_PACKAGE}${each}`)) {
+    return { kind: "kept", reason: "OAUTHBEARER is built in, and a node does not fetch tokens for itself" };
   }
   return { kind, reason };
 }

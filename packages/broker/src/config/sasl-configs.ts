@@ -27,8 +27,8 @@ export const SASL_CONFIGS = {
   }),
   "sasl.jaas.config": passwordConfig({
     doc:
-      "The JAAS configuration of a mechanism, in Kafka's format. For PLAIN, it lists the users. Must be prefixed " +
-      "with listener.name.<name>.<mechanism>.",
+      "The JAAS configuration of a mechanism, in Kafka's format. For PLAIN, it lists the users. For OAUTHBEARER, " +
+      "its ssl.* options apply to the JWKS endpoint. Must be prefixed with listener.name.<name>.<mechanism>.",
   }),
   "sasl.server.max.receive.size": intConfig({
     default: 524_288,
@@ -38,8 +38,8 @@ export const SASL_CONFIGS = {
   "sasl.server.callback.handler.class": stringConfig({
     default: null,
     doc:
-      "The name of Kafka's built-in OAUTHBEARER callback handler (the package name is optional). Other classes " +
-      "cannot be loaded.",
+      "The name of one of Kafka's built-in OAUTHBEARER callback handlers (the package name is optional). Other " +
+      "classes cannot be loaded.",
   }),
   "connection.failed.authentication.delay.ms": intConfig({
     default: 100,
@@ -107,8 +107,13 @@ export const SASL_CONFIGS = {
     default: "sub",
     doc: "The name of the token claim that contains the user name.",
   }),
-  "sasl.mechanism.controller.protocol": keptText("GSSAPI", "nodes do not use SASL to authenticate each other."),
-  "sasl.mechanism.inter.broker.protocol": keptText("GSSAPI", "nodes do not use SASL to authenticate each other."),
+  "sasl.mechanism.controller.protocol": stringConfig({
+    default: "GSSAPI",
+    doc:
+      "The mechanism whose sasl.jaas.config has the username and password that all nodes share, if the controller " +
+      "listener uses SASL: PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512.",
+  }),
+  "sasl.mechanism.inter.broker.protocol": keptText("GSSAPI", "nodes communicate only through the controller listener."),
   "sasl.login.connect.timeout.ms": keptInt(null, NO_LOGIN_TOKEN),
   "sasl.login.read.timeout.ms": keptInt(null, NO_LOGIN_TOKEN),
   "sasl.login.refresh.buffer.seconds": keptInt(300, NO_LOGIN_TOKEN),

@@ -4,15 +4,15 @@ import { booleanConfig, choiceConfig, listConfig, passwordConfig, stringConfig }
 export const TLS_CONFIGS = {
   "ssl.keystore.location": stringConfig({
     default: null,
-    doc: "The PEM or PKCS12 file that contains the node's certificate and private key. It is reloaded when it changes.",
+    doc: "The PEM, PKCS12 or JKS file with the node's certificate and private key. It is reloaded when it changes.",
   }),
   "ssl.keystore.type": stringConfig({
     default: "JKS",
     doc:
-      "The keystore format: PEM or PKCS12. The format of a file is detected automatically. Must be PEM if " +
+      "The keystore format: PEM, PKCS12 or JKS. The format of a file is detected automatically. Must be PEM if " +
       "ssl.keystore.key is used.",
   }),
-  "ssl.keystore.password": passwordConfig({ doc: "The password of a PKCS12 keystore." }),
+  "ssl.keystore.password": passwordConfig({ doc: "The password of a PKCS12 or JKS keystore." }),
   "ssl.key.password": passwordConfig({ doc: "The password of the private key, if the key is encrypted separately." }),
   "ssl.keystore.key": passwordConfig({
     doc: "The private key in PEM format, as an alternative to ssl.keystore.location.",
@@ -23,16 +23,16 @@ export const TLS_CONFIGS = {
   "ssl.truststore.location": stringConfig({
     default: null,
     doc:
-      "The PEM or PKCS12 file that contains the trusted CA certificates. It is reloaded when it changes. Defaults to " +
+      "The PEM, PKCS12 or JKS file with the trusted CA certificates. It is reloaded when it changes. Defaults to " +
       "the CAs that Node.js trusts.",
   }),
   "ssl.truststore.type": stringConfig({
     default: "JKS",
     doc:
-      "The truststore format: PEM or PKCS12. The format of a file is detected automatically. Must be PEM if " +
+      "The truststore format: PEM, PKCS12 or JKS. The format of a file is detected automatically. Must be PEM if " +
       "ssl.truststore.certificates is used.",
   }),
-  "ssl.truststore.password": passwordConfig({ doc: "The password of a PKCS12 truststore." }),
+  "ssl.truststore.password": passwordConfig({ doc: "The password of a PKCS12 truststore. Optional for JKS." }),
   "ssl.truststore.certificates": passwordConfig({
     doc: "The trusted certificates in PEM format, as an alternative to ssl.truststore.location.",
   }),

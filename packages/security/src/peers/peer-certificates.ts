@@ -2,6 +2,7 @@ import type { Logger } from "@chronik/broker";
 import { ServerError } from "@chronik/common";
 import type { PeerCertificates } from "@chronik/transport-tcp";
 import type { ListenerGuard } from "../listener-guard.ts";
+import { allowsUsage, certificatesIn } from "../tls/certificates.ts";
 import type { HandshakeRules } from "../tls/client-handshakes.ts";
 import { ListenerTls } from "../tls/listener-tls.ts";
 import {
@@ -12,12 +13,15 @@ import {
   principalOf,
   resolveNodePolicy,
 } from "./node-principals.ts";
-import type { PeerConfig } from "./peer-config.ts";
+import { controllerListenerName, type PeerConfig } from "./peer-config.ts";
 
 const TRUSTSTORE = ["ssl.truststore.location", "ssl.truststore.certificates"] as const;
+const NO_CA =
+  `${TRUSTSTORE[0]}: must be set, because otherwise any publicly trusted certificate would be accepted as a node: ` +
+  "set it to the CA of the node certificates";
 
 /**
- * Loads the certificates of the controller listener.
+ * Loads the certificates of the controller listener. Returns a problem if they are good only for a server.
  *
  * @param guards The client listeners, whose truststores show whether clients share a CA with the nodes.
  * @throws ServerError if the TLS settings are invalid or unsafe.
@@ -26,16 +30,16 @@ export async function openPeerCertificates(
   config: PeerConfig,
   guards: readonly ListenerGuard[],
   logger: Logger,
-): Promise<{ readonly certificates: PeerCertificates; readonly close: () => void }> {
+): Promise<{ readonly certificates: PeerCertificates; readonly close: () => void } | { readonly problem: string }> {
   const { raftSecurity: security } = config;
   const { settings } = security;
-  const listener = config.broker.nodeConfigs.get("controller.listener.names")?.value ?? "CONTROLLER";
-  if (!TRUSTSTORE.some((name) => settings.get(name))) {
-    const message =
-      "must be set to the CA of the node certificates; otherwise any publicly trusted certificate would be accepted";
-    throw new ServerError("INVALID_CONFIGURATION", `listener ${listener}: ${TRUSTSTORE[0]}: ${message}`);
-  }
+  const listener = controllerListenerName(config);
   const tls = await ListenerTls.open({ listener, security, logger });
+  const problem = keyUsageProblem(tls.rules) ?? (TRUSTSTORE.some((name) => settings.get(name)) ? undefined : NO_CA);
+  if (problem !== undefined) {
+    tls.close();
+    return { problem };
+  }
   const clients = guards.flatMap((guard) =>
     guard.tls === undefined ? [] : [[guard.listener.name, guard.tls] as const],
   );
@@ -57,7 +61,8 @@ export async function openPeerCertificates(
   for (const reloading of [tls, ...clients.map(([, each]) => each)]) {
     reloading.validateReloads((rules) => {
       const next = policyWith((each) => (each === reloading ? rules : each.rules));
-      return next.kind === "invalid" ? next.problem : undefined;
+      if (next.kind === "invalid") return next.problem;
+      return reloading === tls ? keyUsageProblem(rules) : undefined;
     });
   }
   const certificates: PeerCertificates = {
@@ -66,6 +71,19 @@ export async function openPeerCertificates(
     judge: ({ raw }) => nodeRejectionReason(currentPolicy(), principalOf(raw, tls.rules)),
   };
   return { certificates, close: () => tls.close() };
+}
+
+/** A node presents its certificate both when it accepts a connection and when it opens one. */
+function keyUsageProblem({ context }: HandshakeRules): string | undefined {
+  const chain = certificatesIn(context.cert as string);
+  const missing = (["clientAuth", "serverAuth"] as const).find(
+    (usage) => !chain.every((one) => allowsUsage(one, usage)),
+  );
+  if (missing === undefined) return undefined;
+  return (
+    `nodes authenticate each other in both directions, but the extendedKeyUsage of the certificate or its CA lacks ` +
+    `${missing}: use a certificate with extendedKeyUsage=serverAuth,clientAuth`
+  );
 }
 
 function principalSettingsOf({ broker, raftSecurity, voters }: PeerConfig, listener: string): NodePrincipalSettings {

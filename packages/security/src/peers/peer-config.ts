@@ -9,3 +9,7 @@ export interface PeerConfig {
   readonly access: { readonly clusterSecrets: readonly string[]; readonly plaintextPeers: boolean };
   readonly broker: { readonly nodeConfigs: ReadonlyMap<string, { readonly value: string }> };
 }
+
+export function controllerListenerName({ broker }: PeerConfig): string {
+  return broker.nodeConfigs.get("controller.listener.names")?.value ?? "CONTROLLER";
+}

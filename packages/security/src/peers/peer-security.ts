@@ -1,8 +1,17 @@
+import { randomBytes } from "node:crypto";
 import type { Logger } from "@chronik/broker";
-import { clusterKey, type Sockets, secureSockets } from "@chronik/transport-tcp";
+import { isLoopback, ServerError } from "@chronik/common";
+import {
+  type ClusterKey,
+  clusterKey,
+  type PeerCertificates,
+  type Sockets,
+  secureSockets,
+} from "@chronik/transport-tcp";
 import type { ListenerGuard } from "../listener-guard.ts";
 import { openPeerCertificates } from "./peer-certificates.ts";
-import type { PeerConfig } from "./peer-config.ts";
+import { controllerListenerName, type PeerConfig } from "./peer-config.ts";
+import { saslCredentials } from "./sasl-credentials.ts";
 
 const SECRET = "chronik.cluster.secret";
 const CERTIFICATE = "the certificate (listener.name.controller.ssl.*)";
@@ -14,33 +23,83 @@ export interface PeerSecurity {
   close?(): void;
 }
 
-/**
- * Sets up authentication and encryption between nodes. Key derivation takes about 0.1 s per secret.
- *
- * @throws ServerError if the security settings are invalid.
- */
-export async function openPeerSecurity(options: {
+export interface PeerSecurityOptions {
   readonly config: PeerConfig;
   /** The client listeners. */
   readonly gates: readonly ListenerGuard[];
   readonly clusterId: string;
   readonly logger: Logger;
-}): Promise<PeerSecurity> {
-  const { config, gates, clusterId, logger } = options;
+  /** Returns whether the node is the only one in its cluster. Default: it is not. */
+  readonly isAlone?: () => boolean;
+}
+
+/** What the protocol of the controller listener contributes to authentication. */
+interface ListenerCredentials {
+  /** For messages. */
+  readonly name: string;
+  readonly keys: readonly ClusterKey[];
+  readonly certificates?: PeerCertificates;
+  readonly close?: () => void;
+}
+
+/**
+ * Sets up authentication and encryption between nodes. Key derivation takes about 0.1 s per secret.
+ *
+ * @throws ServerError if the security settings are invalid.
+ */
+export async function openPeerSecurity(options: PeerSecurityOptions): Promise<PeerSecurity> {
+  const { config, clusterId, logger } = options;
   const { clusterSecrets, plaintextPeers: plaintext } = config.access;
   const keys = clusterSecrets.map((secret) => clusterKey(secret, clusterId));
-  if (config.raftSecurity.protocol !== "SSL") {
-    if (keys.length === 0) return { sockets: undefined };
-    return { sockets: secureSockets({ credentials: { keys }, credentialName: SECRET, plaintext }) };
+  const withSecretOnly = () => ({
+    sockets: secureSockets({ credentials: { keys }, credentialName: SECRET, plaintext }),
+  });
+  if (config.raftSecurity.protocol === "PLAINTEXT")
+    return keys.length === 0 ? { sockets: undefined } : withSecretOnly();
+
+  const own = await openListenerCredentials(options);
+  if ("problem" in own) {
+    const problem = `listener ${controllerListenerName(config)}: ${own.problem}`;
+    if (keys.length === 0) return rejectAllPeers(problem, options);
+    logger.warn(`nodes authenticate only with ${SECRET}, because of ${problem}`);
+    return withSecretOnly();
   }
-  const { certificates, close } = await openPeerCertificates(config, gates, logger);
-  if (keys.length === 0) {
-    return { sockets: secureSockets({ credentials: { certificates }, credentialName: CERTIFICATE, plaintext }), close };
+  const credentialName = keys.length === 0 ? own.name : `${own.name} or ${SECRET}`;
+  if (keys.length > 0) {
+    logger.info(
+      `nodes may authenticate with ${credentialName}: remove one of them when all nodes have been restarted with both`,
+    );
   }
-  logger.info(
-    `nodes may authenticate with a certificate or with ${SECRET}: remove one of them when all nodes ` +
-      "have been restarted with both",
-  );
-  const credentialName = `${CERTIFICATE} or ${SECRET}`;
-  return { sockets: secureSockets({ credentials: { keys, certificates }, credentialName, plaintext }), close };
+  const { certificates, close } = own;
+  const keyed = { keys: [...keys, ...own.keys] };
+  const credentials = certificates === undefined ? keyed : { certificates, ...(keys.length > 0 && keyed) };
+  return { sockets: secureSockets({ credentials, credentialName, plaintext }), ...(close && { close }) };
+}
+
+async function openListenerCredentials(
+  options: PeerSecurityOptions,
+): Promise<ListenerCredentials | { readonly problem: string }> {
+  const { config, gates, clusterId, logger } = options;
+  if (config.raftSecurity.protocol === "SSL") {
+    const opened = await openPeerCertificates(config, gates, logger);
+    return "problem" in opened ? opened : { name: CERTIFICATE, keys: [], ...opened };
+  }
+  const found = saslCredentials(controllerListenerName(config), config.raftSecurity);
+  if ("problem" in found) return found;
+  if (found.warning !== undefined && !isLoopback(config.raftListener.host)) logger.warn(found.warning);
+  return { name: `the shared username and password (${found.setting})`, keys: [clusterKey(found.secret, clusterId)] };
+}
+
+/**
+ * Lets a single node start although it cannot authenticate peers. Its port then requires a key that no other process
+ * has, so the port is never less protected than configured.
+ *
+ * @throws ServerError if the cluster has other nodes.
+ */
+function rejectAllPeers(problem: string, { isAlone, logger }: PeerSecurityOptions): PeerSecurity {
+  const advice = `${problem}, or set ${SECRET} to the same value on all nodes`;
+  if (!isAlone?.()) throw new ServerError("INVALID_CONFIGURATION", advice);
+  logger.warn(`no other node can join this one: ${advice}`);
+  const keys = [{ id: randomBytes(12).toString("hex"), bytes: randomBytes(32) }];
+  return { sockets: secureSockets({ credentials: { keys }, credentialName: SECRET }) };
 }

@@ -9,7 +9,7 @@ export function unprotectedPeerPortWarning(config: PeerConfig, port: number): st
   const { access, raftListener, raftSecurity } = config;
   if (isLoopback(raftListener.host)) return null;
   const address = formatAddress({ host: raftListener.host || "0.0.0.0", port });
-  if (access.clusterSecrets.length === 0 && raftSecurity.protocol !== "SSL") {
+  if (access.clusterSecrets.length === 0 && raftSecurity.protocol === "PLAINTEXT") {
     return (
       `nodes communicate without encryption at ${address}, and anyone who can reach that port can read and ` +
       "change all data: set chronik.cluster.secret to the same value on all nodes"

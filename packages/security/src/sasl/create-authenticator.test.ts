@@ -43,8 +43,11 @@ it.each<[string, Record<string, string>, RegExp]>([
   ["OAUTHBEARER", { [KEYS]: import.meta.url }, /the file has no keys/],
   [
     "OAUTHBEARER",
-    { [HANDLER]: `${PACKAGE}.internals.unsecured.OAuthBearerUnsecuredValidatorCallbackHandler` },
-    /unsigned tokens/,
+    {
+      [HANDLER]: `${PACKAGE}.internals.unsecured.OAuthBearerUnsecuredValidatorCallbackHandler`,
+      [KEYS]: "file:///keys",
+    },
+    /unsigned tokens, but sasl.oauthbearer.jwks.endpoint.url is also set/,
   ],
   ["OAUTHBEARER", { [HANDLER]: "com.example.Handler" }, /Java classes cannot be loaded/],
 ])("explains the invalid setting: %j with %j", (mechanisms, settings, problem) => {

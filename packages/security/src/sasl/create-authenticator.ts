@@ -6,7 +6,9 @@ import { plainUsers } from "./plain-users.ts";
 import { SaslSettings } from "./sasl-settings.ts";
 import { scram } from "./scram.ts";
 import type { ScramMechanism } from "./scram-crypto.ts";
+import { type CheckToken, checkToken } from "./token-check.ts";
 import { tokenRules } from "./token-rules.ts";
+import { unsignedTokenCheck, usesUnsignedTokens } from "./unsigned-tokens.ts";
 
 /** The SASL authenticator of one listener, whose PLAIN users can change at runtime. */
 export interface DynamicAuthenticator extends SaslProvider {
@@ -26,7 +28,7 @@ const MECHANISMS: Readonly<Record<string, (settings: SaslSettings, tools: Authen
   PLAIN: (settings) => plain(plainUsers(settings)),
   "SCRAM-SHA-256": (settings) => builtInScram("SCRAM-SHA-256", settings),
   "SCRAM-SHA-512": (settings) => builtInScram("SCRAM-SHA-512", settings),
-  OAUTHBEARER: (settings, tools) => oauthBearer(tokenRules(settings, tools)),
+  OAUTHBEARER: (settings, tools) => oauthBearer(tokenCheck(settings, tools)),
 };
 
 const ENABLED = "sasl.enabled.mechanisms";
@@ -73,6 +75,12 @@ export function createAuthenticator(
       }
     },
   };
+}
+
+function tokenCheck(settings: SaslSettings, tools: AuthenticatorTools): CheckToken {
+  if (usesUnsignedTokens(settings)) return unsignedTokenCheck(settings, tools);
+  const rules = tokenRules(settings, tools);
+  return (token) => checkToken(token, rules);
 }
 
 /** A custom callback handler decides who may authenticate, so it must not be ignored. */

@@ -2,7 +2,7 @@ import type { SaslExchange, SaslStep } from "@chronik/broker";
 import { readBearerMessage } from "./bearer-message.ts";
 import { impersonationRejected, type Mechanism, malformed } from "./mechanism.ts";
 import { KeysMissingError } from "./signing-keys.ts";
-import { checkToken, TokenError, type TokenRules } from "./token-check.ts";
+import { type CheckToken, TokenError } from "./token-check.ts";
 
 const MECHANISM = "OAUTHBEARER";
 /** The error challenge of RFC 7628. The client replies with one more message and is rejected only then. */
@@ -10,24 +10,24 @@ const INVALID_TOKEN = '{"status":"invalid_token"}';
 
 type Done = (step: SaslStep) => void;
 
-/** OAUTHBEARER: authenticates with a JWT signed by a trusted issuer (RFC 7628). */
-export function oauthBearer(rules: TokenRules): Mechanism {
-  return () => new BearerExchange(rules);
+/** OAUTHBEARER: authenticates with a JWT (RFC 7628). */
+export function oauthBearer(check: CheckToken): Mechanism {
+  return () => new BearerExchange(check);
 }
 
 class BearerExchange implements SaslExchange {
-  readonly #rules: TokenRules;
+  readonly #check: CheckToken;
   #hasFailed = false;
 
-  constructor(rules: TokenRules) {
-    this.#rules = rules;
+  constructor(check: CheckToken) {
+    this.#check = check;
   }
 
   next(message: Uint8Array, done: Done): void {
     if (this.#hasFailed) return done({ kind: "refused", reason: INVALID_TOKEN });
     const initial = readBearerMessage(message);
     if (initial === null) return done(malformed(MECHANISM));
-    checkToken(initial.token, this.#rules).then(
+    this.#check(initial.token).then(
       ({ user, endsAtMs }) => {
         if (initial.authorizationId !== "" && initial.authorizationId !== user)
           return done(impersonationRejected(user));

@@ -1,6 +1,9 @@
 import { readFile } from "node:fs/promises";
+import type { IncomingMessage } from "node:http";
 import type { Clock, Logger } from "@chronik/broker";
 import type { CryptoKey, JWSHeaderParameters } from "jose";
+import type { StoreSettings } from "../tls/stores.ts";
+import { readTlsOptions } from "../tls/tls-options.ts";
 
 const FETCH_MS_MAX = 10_000;
 const BYTES_MAX = 1024 * 1024;
@@ -15,6 +18,8 @@ const UNKNOWN_KEY_PAUSE_MS = 10_000;
 export interface SigningKeysOptions {
   /** `https:`, `file:`, or `http:` on loopback. */
   readonly url: URL;
+  /** The `ssl.*` settings for an `https:` URL. The stores are read for each fetch, so they can be replaced. */
+  readonly tls?: StoreSettings;
   readonly refreshMs: number;
   /** Exponential backoff after a failed fetch. */
   readonly retry: { readonly backoffMs: number; readonly backoffMsMax: number };
@@ -88,9 +93,9 @@ export class SigningKeys {
   }
 
   async #load(): Promise<KeySet> {
-    const { url, clock, logger } = this.#options;
+    const { url, tls = new Map(), clock, logger } = this.#options;
     try {
-      const text = await (url.protocol === "file:" ? readFile(url, "utf8") : download(url));
+      const text = await (url.protocol === "file:" ? readFile(url, "utf8") : download(url, tls));
       const { createLocalJWKSet } = await import("jose");
       const keys = createLocalJWKSet(JSON.parse(text)) as KeySet;
       this.#keys = keys;
@@ -110,12 +115,24 @@ export class SigningKeys {
 }
 
 /** Does not follow redirects, so keys come only from the configured URL. */
-async function download(url: URL): Promise<string> {
-  const response = await fetch(url, { redirect: "error", signal: AbortSignal.timeout(FETCH_MS_MAX) });
-  if (response.status !== 200) throw new Error(`the server responded with status ${response.status}`);
+async function download(url: URL, tls: StoreSettings): Promise<string> {
+  const isSecure = url.protocol === "https:";
+  const { get } = await (isSecure ? import("node:https") : import("node:http"));
+  const options = {
+    ...(isSecure && (await readTlsOptions(tls)).context),
+    headers: { accept: "application/json, */*", connection: "close", "user-agent": "chronik" },
+    signal: AbortSignal.timeout(FETCH_MS_MAX),
+  };
+  const response = await new Promise<IncomingMessage>((resolve, reject) =>
+    get(url, options, resolve).on("error", reject),
+  );
+  if (response.statusCode !== 200) {
+    response.destroy();
+    throw new Error(`the server responded with status ${response.statusCode}`);
+  }
   const chunks: Uint8Array[] = [];
   let bytes = 0;
-  for await (const chunk of response.body ?? []) {
+  for await (const chunk of response) {
     bytes += chunk.byteLength;
     if (bytes > BYTES_MAX) throw new Error(`the response exceeds ${BYTES_MAX} bytes`);
     chunks.push(chunk);
@@ -123,7 +140,7 @@ async function download(url: URL): Promise<string> {
   return Buffer.concat(chunks).toString("utf8");
 }
 
-/** `fetch` reports only "fetch failed" and puts the reason in `cause`. */
-function reasonOf({ message, cause }: Error): string {
-  return cause instanceof Error ? `${message}: ${cause.message || (cause as { code?: string }).code}` : message;
+/** An error for several addresses has no message, and a timeout is reported as the cause of an abort. */
+function reasonOf({ message, code, cause }: NodeJS.ErrnoException): string {
+  return code === "ABORT_ERR" && cause instanceof Error ? cause.message : message || String(code);
 }

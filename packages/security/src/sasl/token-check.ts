@@ -36,6 +36,8 @@ export interface CheckedToken {
   readonly endsAtMs: number;
 }
 
+export type CheckToken = (token: string) => Promise<CheckedToken>;
+
 /** The reason why a token is invalid. */
 export class TokenError extends Error {
   override readonly name = "TokenError";
@@ -48,12 +50,19 @@ export class TokenError extends Error {
  *
  * @throws TokenError if it is invalid, or KeysMissingError if it cannot be verified.
  */
-export async function checkToken(token: string, rules: TokenRules): Promise<CheckedToken> {
-  const { errors } = await import("jose");
-  try {
+export function checkToken(token: string, rules: TokenRules): Promise<CheckedToken> {
+  return translateErrors(async () => {
     const payload = await verified(token, rules);
     checkScopes(payload[rules.scopeClaim], rules.scopeClaim);
     return { user: userOf(payload, rules.subClaim), endsAtMs: payload.exp! * 1000 };
+  });
+}
+
+/** Runs a check, and turns the errors of the JWT library into {@link TokenError}. */
+export async function translateErrors(check: () => Promise<CheckedToken>): Promise<CheckedToken> {
+  const { errors } = await import("jose");
+  try {
+    return await check();
   } catch (error) {
     if (!(error instanceof errors.JOSEError)) throw error;
     throw new TokenError(messageOf(error));
@@ -87,7 +96,7 @@ async function verified(token: string, rules: TokenRules): Promise<JWTPayload> {
   }
 }
 
-function userOf(payload: JWTPayload, claim: string): string {
+export function userOf(payload: JWTPayload, claim: string): string {
   const user = payload[claim];
   if (typeof user === "string" && user.trim() !== "") return user.trim();
   throw new TokenError(`its claim ${claim} contains no user name`);

@@ -1,11 +1,12 @@
 import { readFileSync } from "node:fs";
+import { jwksTlsSettings } from "./login-options.ts";
 import type { AuthenticatorTools } from "./mechanism.ts";
 import type { SaslSettings } from "./sasl-settings.ts";
 import { SigningKeys } from "./signing-keys.ts";
 import type { TokenRules } from "./token-check.ts";
 
-const URL_SETTING = "sasl.oauthbearer.jwks.endpoint.url";
-const HANDLER_SETTING = "sasl.server.callback.handler.class";
+export const URL_SETTING = "sasl.oauthbearer.jwks.endpoint.url";
+export const HANDLER_SETTING = "sasl.server.callback.handler.class";
 const HANDLER = "OAuthBearerValidatorCallbackHandler";
 const HOUR_MS = 3_600_000;
 
@@ -22,6 +23,7 @@ export function tokenRules(settings: SaslSettings, tools: AuthenticatorTools): T
   const keys = new SigningKeys({
     ...tools,
     url: keysUrl(settings),
+    tls: jwksTlsSettings(settings),
     refreshMs: settings.number("sasl.oauthbearer.jwks.endpoint.refresh.ms", HOUR_MS),
     retry: {
       backoffMs: settings.number("sasl.oauthbearer.jwks.endpoint.retry.backoff.ms", 100),
@@ -62,11 +64,7 @@ function requireOptOut(claim: "audience" | "issuer", settings: SaslSettings, { l
 function checkHandler(settings: SaslSettings): void {
   const name = settings.text(HANDLER_SETTING)?.split(".").at(-1);
   if (name === undefined || name === HANDLER) return;
-  const problem =
-    name === "OAuthBearerUnsecuredValidatorCallbackHandler"
-      ? "it accepts unsigned tokens, so any client could authenticate as any user"
-      : "Java classes cannot be loaded";
-  throw settings.problem(HANDLER_SETTING, `${problem}: remove it and set ${URL_SETTING}`);
+  throw settings.problem(HANDLER_SETTING, `Java classes cannot be loaded: remove it and set ${URL_SETTING}`);
 }
 
 function keysUrl(settings: SaslSettings): URL {

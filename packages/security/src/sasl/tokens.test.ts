@@ -1,11 +1,14 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { createServer, type Server } from "node:http";
+import { createServer as createHttpsServer } from "node:https";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { exportJWK, generateKeyPair, SignJWT } from "jose";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { openListenerGuard } from "../listener-guard.ts";
+import { issue } from "../testing/certificates.ts";
 import { authenticatorWith, logged, NOW_MS, send, Users } from "../testing/sasl-client.ts";
 
 const NOW = NOW_MS / 1000;
@@ -204,5 +207,84 @@ describe("keys from a server", () => {
       reason: expect.stringMatching(/cannot fetch the token signing keys/),
     });
     expect(warnings).toEqual([expect.stringMatching(/cannot fetch the token signing keys/)]);
+  });
+});
+
+const HANDLER = "oauthbearer.sasl.server.callback.handler.class";
+const PACKAGE = "org.apache.kafka.common.security.oauthbearer";
+const login = (options: string) => ({
+  "oauthbearer.sasl.jaas.config": `${PACKAGE}.OAuthBearerLoginModule required ${options};`,
+});
+
+describe("keys from an HTTPS server", () => {
+  it("are accepted only if the truststore in sasl.jaas.config has the server's CA", async () => {
+    const ca = issue({ subject: ["CN=ca"], isAuthority: true });
+    const { key, certificate: cert } = issue({ subject: ["CN=localhost"], issuer: ca });
+    const body = await keySet(known);
+    const server = createHttpsServer({ key, cert }, (_request, response) => response.end(body));
+    await new Promise<void>((done) => server.listen(0, "localhost", done));
+    onTestFinished(() => void server.close());
+    const own = { "sasl.oauthbearer.jwks.endpoint.url": `https://localhost:${(server.address() as AddressInfo).port}` };
+    const trusting = login(`ssl.truststore.certificates="${ca.certificate.replace(/\s+/g, " ")}"`);
+    const message = messageWith(await token());
+    expect((await signInBy(message, { ...own, ...trusting })).step).toMatchObject({ kind: "signedIn" });
+    expect((await signInBy(message, own)).step).toMatchObject({ kind: "refused", mayRetry: true });
+  });
+
+  it("need a readable truststore at startup", async () => {
+    const own = {
+      "sasl.oauthbearer.jwks.endpoint.url": "https://localhost/keys",
+      ...login('ssl.truststore.location="/gone"'),
+    };
+    const security = {
+      protocol: "SASL_PLAINTEXT",
+      settings: new Map(Object.entries({ ...settings, ...own })),
+    } as const;
+    const logger = { debug() {}, info() {}, warn() {}, error() {} };
+    const tools = { clock: { nowMs: () => NOW_MS, monotonicMs: () => 0 }, logger, fetchesKeys: false };
+    await expect(openListenerGuard({ name: "APP", security }, tools)).rejects.toThrow(
+      "listener APP: oauthbearer.sasl.jaas.config: ssl.truststore.location=/gone: the file does not exist",
+    );
+  });
+});
+
+describe("unsigned tokens", () => {
+  const enabled = { "sasl.enabled.mechanisms": "OAUTHBEARER" };
+  const forTests = login('unsecuredLoginStringClaim_sub="node"');
+  const outcome = (own: Record<string, string>, claims: object) => {
+    const jwt = `${encoded({ alg: "none" })}.${encoded({ ...CLAIMS, ...claims })}.`;
+    return send(authenticatorWith({ ...enabled, ...own }).begin("OAUTHBEARER", users), messageWith(jwt));
+  };
+
+  it.each([forTests, { [HANDLER]: `${PACKAGE}.internals.unsecured.OAuthBearerUnsecuredValidatorCallbackHandler` }])(
+    "are accepted, with a warning, after %j",
+    async (own) => {
+      const warnings: string[] = [];
+      authenticatorWith({ ...enabled, ...own }, { warn: (message) => void warnings.push(message) });
+      expect(warnings).toEqual([expect.stringContaining("any client can authenticate as any user")]);
+      expect(await outcome(own, { exp: NOW + 0.5 })).toMatchObject({ principal: "User:alice", endsAtMs: NOW_MS + 500 });
+      for (const exp of [NOW - 1, undefined]) expect(await outcome(own, { exp })).toMatchObject(INVALID);
+    },
+  );
+
+  it("follow Kafka's validator options", async () => {
+    const own = login(
+      'unsecuredValidatorPrincipalClaimName="email" unsecuredValidatorRequiredScope="a b" ' +
+        'unsecuredValidatorScopeClaimName="scp" unsecuredValidatorAllowableClockSkewMs="3000"',
+    );
+    expect(await outcome(own, { email: "e", scp: ["b", "a"], exp: NOW - 2 })).toMatchObject({ principal: "User:e" });
+    expect(await outcome(own, { email: "e", scp: "a" })).toMatchObject(INVALID);
+  });
+
+  it("are rejected by a listener with a JWKS endpoint", async () => {
+    expect(await outcome({ ...settings, ...forTests }, {})).toMatchObject(INVALID);
+  });
+
+  it.each([
+    login(""),
+    { ...forTests, "sasl.oauthbearer.expected.audience": "kafka" },
+    { ...forTests, [HANDLER]: `${PACKAGE}.secured.OAuthBearerValidatorCallbackHandler` },
+  ])("do not stand in for a forgotten JWKS endpoint with %j", (own) => {
+    expect(() => authenticatorWith({ ...enabled, ...own })).toThrow(/jwks.endpoint.url: set it to/);
   });
 });

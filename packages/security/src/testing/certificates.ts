@@ -13,6 +13,8 @@ export interface CertificateOptions {
   /** Default: self-signed. */
   readonly issuer?: Holder;
   readonly isAuthority?: boolean;
+  /** Whether the extended key usage is only serverAuth. */
+  readonly isServerOnly?: boolean;
   /** Default: yesterday. */
   readonly fromDay?: number;
   /** Default: tomorrow. */
@@ -57,7 +59,8 @@ function signerOf(key: string): forge.pki.rsa.PrivateKey {
 }
 
 /** Issues a certificate for localhost. Its key differs from those of the previous fifteen. */
-export function issue({ subject, issuer, isAuthority = false, fromDay = -1, toDay = 1 }: CertificateOptions): Holder {
+export function issue(options: CertificateOptions): Holder {
+  const { subject, issuer, isAuthority = false, isServerOnly = false, fromDay = -1, toDay = 1 } = options;
   const { publicKey, privateKey } = nextKey();
   const certificate = forge.pki.createCertificate();
   certificate.publicKey = forge.pki.publicKeyFromPem(publicKey);
@@ -75,6 +78,7 @@ export function issue({ subject, issuer, isAuthority = false, fromDay = -1, toDa
   certificate.setExtensions([
     { name: "basicConstraints", cA: isAuthority, critical: true },
     { name: "subjectAltName", altNames: [{ type: 2, value: "localhost" }] },
+    ...(isServerOnly ? [{ name: "extKeyUsage", serverAuth: true }] : []),
   ]);
   certificate.sign(signerOf(issuer?.key ?? privateKey), forge.md.sha256.create());
   return { key: privateKey, certificate: forge.pki.certificateToPem(certificate) };

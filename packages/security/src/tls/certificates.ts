@@ -47,6 +47,13 @@ export function validityProblem({ validFrom, validTo }: X509Certificate, nowMs =
   return undefined;
 }
 
+const EXTENDED_KEY_USAGES = { serverAuth: "1.3.6.1.5.5.7.3.1", clientAuth: "1.3.6.1.5.5.7.3.2" } as const;
+
+/** Returns whether the extended key usage allows a purpose. A certificate without that extension allows all. */
+export function allowsUsage({ keyUsage }: X509Certificate, usage: keyof typeof EXTENDED_KEY_USAGES): boolean {
+  return keyUsage?.includes(EXTENDED_KEY_USAGES[usage]) ?? true;
+}
+
 function dayOf(text: string): string {
   return new Date(text).toISOString().slice(0, 10);
 }

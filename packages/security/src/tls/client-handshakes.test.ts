@@ -204,3 +204,24 @@ it("new certificates apply to new connections, and invalid ones change nothing",
   expect(after.getPeerCertificate().subject.CN).toBe("renewed");
   await next();
 });
+
+describe("a client certificate with the name of its CA", () => {
+  const subject = ["CN=authority"];
+
+  it.each(VERSIONS)("is accepted with %s", async (maxVersion) => {
+    const { port, next } = await listen({ clientAuth: "required" });
+    client(port, { ...shows(issue({ subject, issuer: authority })), maxVersion });
+    expect(await next()).toMatchObject({ principal: "User:CN=authority" });
+  });
+
+  it.each([
+    ["it is self-signed", () => issue({ subject })],
+    ["it has expired", () => issue({ subject, issuer: authority, fromDay: -3, toDay: -2 })],
+    ["its trusted issuer is not a CA", () => issue({ subject: ["CN=node"], issuer: node })],
+  ])("is rejected if %s", async (_, make) => {
+    const context = { ...RULES.context, ca: [authority.certificate, node.certificate] };
+    const { port, next } = await listen({ clientAuth: "required", context });
+    client(port, shows(make()));
+    expect(await next()).toEqual({ refused: expect.stringContaining("the client's certificate") });
+  });
+});

@@ -11,6 +11,7 @@ import {
   TOO_SLOW,
 } from "./handshake-failure.ts";
 import type { PrincipalRules } from "./principal-rules.ts";
+import { isSignedBySameNameCa } from "./same-name-issuer.ts";
 
 export interface HandshakeRules {
   readonly context: SecureContextOptions;
@@ -144,7 +145,7 @@ export class ClientHandshakes {
       secured.destroy();
       return;
     }
-    const { clientAuth, principalRules } = this.#rules;
+    const { context, clientAuth, principalRules } = this.#rules;
     const certificate = clientAuth === "none" ? undefined : secured.getPeerX509Certificate();
     const reject = (reason: string, alert = CERTIFICATE_UNKNOWN) => {
       sendRejectionAlert(secured, socket, alert);
@@ -154,7 +155,11 @@ export class ClientHandshakes {
       if (clientAuth === "required") return reject(NO_CERTIFICATE, BAD_CERTIFICATE);
       return this.#settle(socket, { socket: secured, principal: undefined });
     }
-    if (!secured.authorized) return reject(certificateFault(String(secured.authorizationError)));
+    if (!secured.authorized) {
+      const code = String(secured.authorizationError);
+      const isTrusted = code === "DEPTH_ZERO_SELF_SIGNED_CERT" && isSignedBySameNameCa(certificate, context);
+      if (!isTrusted) return reject(certificateFault(code));
+    }
     if (principalRules === null) return this.#settle(socket, { socket: secured, principal: undefined });
     const name = subjectOf(certificate.raw);
     const user = principalRules(name);

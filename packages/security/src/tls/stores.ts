@@ -1,13 +1,13 @@
 /**
  * Reads Kafka's keystore and truststore settings (`ssl.keystore.*` and `ssl.truststore.*`) for listeners and clients.
- * Supports PEM files, inline PEM and PKCS12 files.
+ * Supports PEM files, inline PEM, and PKCS12 and JKS files. The format is detected, whatever type is declared.
  */
 import { createPrivateKey, type KeyObject, X509Certificate } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { systemErrorCode } from "@chronik/common";
 import { invalidSetting } from "../invalid-setting.ts";
 import { certificatesIn, chainFrom, privateKeysIn, revocationsIn, validityProblem } from "./certificates.ts";
-import { type ReadPkcs12, readPkcs12 } from "./read-pkcs12.ts";
+import { type DecodeStore, decodeOnWorker } from "./decode-on-worker.ts";
 
 /** A private key with its certificate chain. */
 export interface KeyStore {
@@ -33,7 +33,7 @@ export type StoreSettings = ReadonlyMap<string, string>;
 
 export interface StoreTools {
   /** Default: a worker thread, which is available only in the built package. */
-  readonly readPkcs12?: ReadPkcs12;
+  readonly decodeStore?: DecodeStore;
 }
 
 /**
@@ -49,15 +49,15 @@ export async function readKeyStore(settings: StoreSettings, tools: StoreTools = 
     if (location !== null) throw invalidSetting("ssl.keystore.location", "ssl.keystore.key is also set; remove one");
     if (!key) throw invalidSetting("ssl.keystore.key", "must be set together with ssl.keystore.certificate.chain");
     if (!chain) throw invalidSetting("ssl.keystore.certificate.chain", "must be set together with ssl.keystore.key");
-    const found = fromPem(`${key}\n${chain}`, settings, "ssl.keystore.key");
+    const found = await fromPem(`${key}\n${chain}`, { settings, setting: "ssl.keystore.key", tools });
     return joined(found, null, "ssl.keystore.certificate.chain");
   }
   if (location === null) return undefined;
   const setting = `ssl.keystore.location=${location}`;
   const bytes = await read(location, setting);
   const found = isPem(bytes)
-    ? fromPem(bytes.toString(), settings, setting)
-    : await fromPkcs12(bytes, { settings, which: "ssl.keystore", location, tools });
+    ? await fromPem(bytes.toString(), { settings, setting, tools })
+    : await fromBinary(bytes, { settings, which: "ssl.keystore", location, tools });
   return joined(found, location, setting);
 }
 
@@ -77,7 +77,7 @@ export async function readTrustStore(settings: StoreSettings, tools: StoreTools 
   const setting = `ssl.truststore.location=${location}`;
   const bytes = await read(location, setting);
   if (isPem(bytes)) return trusted(bytes.toString(), location, setting);
-  const { certificates } = await fromPkcs12(bytes, { settings, which: "ssl.truststore", location, tools });
+  const { certificates } = await fromBinary(bytes, { settings, which: "ssl.truststore", location, tools });
   if (certificates.length === 0) throw invalidSetting(setting, "there is no certificate in it");
   return { certificates, revocations: [], file: location };
 }
@@ -101,23 +101,42 @@ async function read(location: string, setting: string): Promise<Buffer> {
 }
 
 function isPem(bytes: Buffer): boolean {
-  return bytes.includes("-----BEGIN ");
+  return magicOf(bytes) !== JKS_MAGIC && bytes.includes("-----BEGIN ");
 }
 
-function fromPem(pem: string, settings: StoreSettings, setting: string): Found {
-  const keys = privateKeysIn(pem).map((key) => openKey(key, settings.get("ssl.key.password"), setting));
-  return { keys, certificates: pemCertificates(pem, setting) };
+interface PemSource {
+  readonly settings: StoreSettings;
+  readonly setting: string;
+  readonly tools: StoreTools;
 }
 
-function openKey(pem: string, password: string | undefined, setting: string): KeyObject {
+async function fromPem(pem: string, source: PemSource): Promise<Found> {
+  const keys = await Promise.all(privateKeysIn(pem).map((key) => openKey(key, source)));
+  return { keys, certificates: pemCertificates(pem, source.setting) };
+}
+
+async function openKey(pem: string, { settings, setting, tools }: PemSource): Promise<KeyObject> {
+  const password = settings.get("ssl.key.password") ?? "";
   const isEncrypted = /ENCRYPTED/.test(pem);
   if (isEncrypted && !password) throw invalidSetting(setting, "the key is encrypted; set ssl.key.password");
   try {
-    return createPrivateKey(isEncrypted ? { key: pem, passphrase: password! } : pem);
+    return createPrivateKey(isEncrypted ? { key: pem, passphrase: password } : pem);
   } catch (cause) {
-    if (isEncrypted) throw invalidSetting("ssl.key.password", `cannot decrypt the key of ${setting}`, cause);
-    throw invalidSetting(setting, "the private key cannot be read", cause);
+    if (!isEncrypted) throw invalidSetting(setting, "the private key cannot be read", cause);
+    const wrongPassword = invalidSetting("ssl.key.password", `cannot decrypt the key of ${setting}`, cause);
+    const base64 = /BEGIN ENCRYPTED PRIVATE KEY-+([^-]*)/.exec(pem)?.[1];
+    if (base64 === undefined) throw wrongPassword;
+    // The key may use a scheme that OpenSSL has disabled.
+    const store = { format: "PKCS8", bytes: Buffer.from(base64, "base64"), password, keyPassword: password } as const;
+    const decoded = await (tools.decodeStore ?? decodeOnWorker)(store);
+    if (!("failure" in decoded)) return fromDer(decoded.keys[0]!);
+    if (decoded.failure !== "unreadable") throw wrongPassword;
+    throw invalidSetting(setting, `${decoded.message}; convert the key with openssl pkcs8 -topk8 -v2 aes256`);
   }
+}
+
+function fromDer(key: Uint8Array): KeyObject {
+  return createPrivateKey({ key: Buffer.from(key), format: "der", type: "pkcs8" });
 }
 
 function pemCertificates(pem: string, setting: string): X509Certificate[] {
@@ -128,7 +147,7 @@ function pemCertificates(pem: string, setting: string): X509Certificate[] {
   }
 }
 
-async function fromPkcs12(
+async function fromBinary(
   bytes: Buffer,
   from: {
     readonly settings: StoreSettings;
@@ -140,46 +159,61 @@ async function fromPkcs12(
   const { which, location, tools } = from;
   const setting = `${which}.location=${location}`;
   const password = from.settings.get(`${which}.password`) ?? "";
-  if (JAVA_FORMATS.includes(bytes.toString("hex", 0, 4))) throw invalidSetting(setting, toConvert(location));
+  const ownKeyPassword = from.settings.get("ssl.key.password");
+  const keyPassword = which === "ssl.keystore" ? ownKeyPassword || password : null;
+  if (magicOf(bytes) === JCEKS_MAGIC) throw invalidSetting(setting, `JCEKS is not supported; ${toConvert(location)}`);
+  const format = magicOf(bytes) === JKS_MAGIC ? "JKS" : "PKCS12";
   // PKCS12 starts with a DER SEQUENCE.
-  if (bytes[0] !== 0x30) throw invalidSetting(setting, "the file is neither PEM nor PKCS12");
-  try {
-    const { keys, certificates } = await (tools.readPkcs12 ?? readPkcs12)(bytes, password);
-    return {
-      keys: keys.map((key) => createPrivateKey({ key: Buffer.from(key), format: "der", type: "pkcs8" })),
-      certificates: certificates.map((certificate) => new X509Certificate(certificate)),
-    };
-  } catch (cause) {
-    const { message } = cause as Error;
-    if (!/password|decrypt|MAC could not/i.test(message)) {
-      throw invalidSetting(setting, `the file cannot be read as PKCS12 (${message})`, cause);
+  if (format === "PKCS12" && bytes[0] !== 0x30) throw invalidSetting(setting, "the file is not PEM, PKCS12 or JKS");
+  const unreadable = (reason: string) => {
+    const advice = format === "JKS" ? `; if Java reads it, ${toConvert(location)}` : "";
+    return invalidSetting(setting, `the file cannot be read as ${format} (${reason})${advice}`);
+  };
+  const decoded = await (tools.decodeStore ?? decodeOnWorker)({ format, bytes, password, keyPassword });
+  if (!("failure" in decoded)) {
+    try {
+      const certificates = decoded.certificates.map((certificate) => new X509Certificate(certificate));
+      return { keys: decoded.keys.map(fromDer), certificates };
+    } catch (error) {
+      throw unreadable((error as Error).message);
     }
-    const reason = password === "" ? "must be set: the file has a password" : `wrong password for ${location}`;
-    throw invalidSetting(`${which}.password`, reason, cause);
   }
+  const { failure, message } = decoded;
+  if (failure === "unreadable") throw unreadable(message);
+  if (failure === "keyPassword" && keyPassword !== "") {
+    const subject = `${message} in ${location}`;
+    const reason = ownKeyPassword ? `wrong password for ${subject}` : `must be set: ${subject} has its own password`;
+    throw invalidSetting("ssl.key.password", reason);
+  }
+  const reason = password === "" ? "must be set: the file has a password" : `wrong password for ${location}`;
+  throw invalidSetting(`${which}.password`, reason);
 }
 
-/** The magic numbers of JKS and JCEKS files. */
-const JAVA_FORMATS: readonly string[] = ["feedfeed", "cececece"];
+const JKS_MAGIC = "feedfeed";
+const JCEKS_MAGIC = "cececece";
+
+function magicOf(bytes: Buffer): string {
+  return bytes.toString("hex", 0, 4);
+}
 
 function toConvert(location: string): string {
-  const target = `${location.replace(/\.(jks|keystore|truststore)$/i, "")}.p12`;
-  const command = `keytool -importkeystore -srckeystore ${location} -destkeystore ${target} -deststoretype PKCS12`;
-  return `JKS files are not supported; convert it: ${command}`;
+  const target = `${location.replace(/\.(jks|jceks|keystore|truststore)$/i, "")}.p12`;
+  return `convert it: keytool -importkeystore -srckeystore ${location} -destkeystore ${target} -deststoretype PKCS12`;
 }
 
-/** Returns the first key that has a certificate, with its chain. */
+/** Returns the first key that has a certificate, with its chain. Prefers a certificate that is currently valid. */
 function joined({ keys, certificates }: Found, file: string | null, setting: string): KeyStore {
   if (keys.length === 0) throw invalidSetting(setting, "there is no private key in it");
   if (certificates.length === 0) throw invalidSetting(setting, "there is no certificate in it");
-  for (const key of keys) {
-    const leaf = certificates.find((certificate) => certificate.checkPrivateKey(key));
-    if (leaf === undefined) continue;
-    const fault = validityProblem(leaf);
-    const warnings = fault === undefined ? [] : [`${setting}: its certificate ${fault}`];
-    return { key, chain: chainFrom(leaf, certificates), file, warnings };
-  }
-  throw invalidSetting(setting, "the private key does not belong to the certificate");
+  const pairs = keys.flatMap((key) =>
+    certificates
+      .filter((leaf) => leaf.checkPrivateKey(key))
+      .map((leaf) => ({ key, leaf, fault: validityProblem(leaf) })),
+  );
+  const pair = pairs.find(({ fault }) => fault === undefined) ?? pairs[0];
+  if (pair === undefined) throw invalidSetting(setting, "the private key does not belong to the certificate");
+  const warnings = pair.fault === undefined ? [] : [`${setting}: its certificate ${pair.fault}`];
+  return { key: pair.key, chain: chainFrom(pair.leaf, certificates), file, warnings };
 }
 
 function trusted(pem: string, file: string | null, setting: string): TrustStore {

@@ -1,6 +1,6 @@
 import type { Logger } from "@chronik/broker";
 import { nodeClock, ServerError } from "@chronik/common";
-import { type ListenerGuard, ListenerTls, openListenerGuard, openPeerCertificates } from "@chronik/security";
+import { type ListenerGuard, ListenerTls, openListenerGuard, openPeerSecurity } from "@chronik/security";
 import { makeNodeDisk } from "@chronik/wal/node";
 import { openFilesLimit } from "../../adapters/file-limit.ts";
 import { ADMIN_LISTENER } from "../../config/access.ts";
@@ -9,7 +9,7 @@ import type { NodeConfig } from "../../config/node-config.ts";
 import { openToOthers } from "../../config/open-to-others.ts";
 import { shareOpenFiles } from "../../node/open-files.ts";
 import { logStartupWarnings } from "../../node/startup-warnings.ts";
-import { hasStoredPeers } from "../../node/stored-peers.ts";
+import { hasStoredPeers, isOnlyNode } from "../../node/stored-peers.ts";
 import { configSourcesOf, type StartFlags } from "../flags.ts";
 import { topicsAtStart } from "../start/topics-at-start.ts";
 
@@ -63,9 +63,9 @@ async function validateSecurity(config: NodeConfig): Promise<Findings> {
   const warnings: string[] = [];
   const warn = (message: string) => void warnings.push(message);
   const logger: Logger = { debug() {}, info() {}, warn, error: warn };
-  const attempt = async (open: () => Promise<{ close(): void } | undefined>) => {
+  const attempt = async (open: () => Promise<{ close?(): void } | undefined>) => {
     try {
-      (await open())?.close();
+      (await open())?.close?.();
     } catch (error) {
       problems.push(...messagesOf(error));
     }
@@ -79,7 +79,10 @@ async function validateSecurity(config: NodeConfig): Promise<Findings> {
       return gate.tls;
     });
   }
-  if (config.raftSecurity.protocol === "SSL") await attempt(() => openPeerCertificates(config, gates, logger));
+  if (config.raftSecurity.protocol !== "PLAINTEXT") {
+    const isAlone = () => isOnlyNode(config, makeNodeDisk(rejectWrites));
+    await attempt(() => openPeerSecurity({ config, gates, clusterId: config.clusterId ?? "", logger, isAlone }));
+  }
   const { adminSecurity: security } = config.access;
   if (config.adminListener !== null && security !== null) {
     await attempt(() => ListenerTls.open({ listener: ADMIN_LISTENER, security, logger }));

@@ -40,3 +40,4 @@ authority -revoke "$work/revoked.crt"
 authority -gencrl -crldays 36500 -out "$work/crl.pem"
 cat ca.pem "$work/crl.pem" > truststore-revocations.pem
 rm -r "$work"
+sh make-java.sh
