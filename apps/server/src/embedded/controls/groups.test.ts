@@ -1,5 +1,11 @@
 import { Cluster, describeGroup, findGroups, PLAINTEXT } from "@chronik/client";
-import { consumerGroupHeartbeat, errorCodes, offsetCommit } from "@chronik/kafka-protocol";
+import {
+  consumerGroupHeartbeat,
+  consumerProtocolSubscription,
+  errorCodes,
+  joinGroup,
+  offsetCommit,
+} from "@chronik/kafka-protocol";
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { askNode } from "../../../test/ask-node.ts";
 import { startNode } from "../start.ts";
@@ -108,5 +114,29 @@ test("describes consumer protocol members, which a fork removes and advanceTime 
     },
   ]);
   await kafka.advanceTime(60_000);
+  expect((await describeGroup(client, "shop")).members).toEqual([]);
+});
+
+test("the controls see the classic members of a consumer protocol group", async () => {
+  const commit = await join("shop", { subscribedTopicNames: ["orders"] });
+  await commit(2);
+  const protocols = [{ name: "range", metadata: consumerProtocolSubscription.encode({ topics: ["payments"] }, 3) }];
+  const timeouts = { sessionTimeoutMs: 120_000, rebalanceTimeoutMs: 60_000 };
+  const body = { groupId: "shop", memberId: "", protocolType: "consumer", protocols, ...timeouts };
+  expect(await askNode(addressOf(kafka), joinGroup, body, 3)).toMatchObject({ errorCode: errorCodes.NONE });
+  const client = clientOf(kafka);
+  expect((await describeGroup(client, "shop")).members).toMatchObject([
+    { protocol: "consumer", topics: ["orders"] },
+    { protocol: "classic", topics: ["payments"] },
+  ]);
+  await kafka.produce("payments", ["1"]);
+  await expect(kafka.untilConsumed("shop", { timeoutMs: 0 })).rejects.toThrow("nothing of payments-0");
+  const fork = await kafka.fork();
+  onTestFinished(() => fork.close());
+  expect((await describeGroup(clientOf(fork), "shop")).members).toEqual([]);
+  await kafka.advanceTime(60_000);
+  // The group is downgraded when its last consumer protocol member expires.
+  expect(await describeGroup(client, "shop")).toMatchObject({ type: "classic", members: [{ protocol: "classic" }] });
+  await kafka.advanceTime(180_000);
   expect((await describeGroup(client, "shop")).members).toEqual([]);
 });
