@@ -9,6 +9,7 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import kafkajs from "kafkajs";
 import { startCluster, startNode } from "../../../apps/server/dist/index.js";
+import { nodeDisk, openLog } from "../../../packages/wal/dist/nodejs/index.js";
 import { root, run } from "../../../scripts/bootstrap.mjs";
 
 assert.equal(process.platform, "win32");
@@ -80,6 +81,26 @@ const checks = {
       assert.deepEqual(await valuesOf(kafka, "expiring"), ["b1"]);
       assert.equal(namesIn(join(dataDir, "expiring-0"), /\.log$/).length, 1);
     });
+  },
+
+  async "the WAL adapter: open files and the directory lock"(directory) {
+    nodeDisk.makeFolder(directory);
+    const [first, second] = [join(directory, "first"), join(directory, "second")];
+    const opened = [nodeDisk.open(first, "create"), nodeDisk.open(second, "create")];
+    nodeDisk.rename(second, first);
+    nodeDisk.remove(first);
+    opened.push(nodeDisk.open(first, "create"));
+    assert.deepEqual(nodeDisk.list(directory), ["first"]);
+    nodeDisk.remove(directory);
+    assert.equal(nodeDisk.exists(directory), false);
+    nodeDisk.makeFolder(directory);
+    for (const file of opened) file.close();
+    assert.deepEqual(readdirSync(directory), []);
+
+    const log = await openLog(directory);
+    await assert.rejects(openLog(directory.toUpperCase()), { code: "folderInUse" });
+    await log.close();
+    await (await openLog(directory)).close();
   },
 
   async "chronik start: directory lock, kill and recovery"(dataDir) {
