@@ -164,6 +164,10 @@ describe("the node logs why it rejects", () => {
     ["protocol type", { ...subscribing(), protocolType: "connect" }],
     ["no assignor in common", subscribing([], "other")],
     ["not in the consumer format", {}],
+    [
+      "invalid UTF-8",
+      { protocols: [{ name: "range", metadata: Uint8Array.of(0, 0, 0, 0, 0, 1, 0, 1, 255, 0, 0, 0, 0) }] },
+    ],
   ])("a classic member: %s", (reason, request) => {
     const { bench, at, modern } = setUp();
     settle(bench, at, modern);

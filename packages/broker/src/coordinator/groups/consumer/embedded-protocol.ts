@@ -28,6 +28,9 @@ export function readSubscription(client: ClassicClient, topics: TopicNames): Cla
   if (protocolsBytes(protocols) > PROTOCOLS_BYTES_MAX) return `its subscription exceeds ${PROTOCOLS_BYTES_MAX} bytes`;
   const subscription = protocols[0] && parsed(() => consumerProtocolSubscription.decode(protocols[0]!.metadata).value);
   if (subscription === undefined) return "its subscription is not in the consumer format";
+  // Each invalid byte decodes to a replacement character of three bytes, so the text might not fit into a record.
+  const texts = [...subscription.topics, subscription.rackId ?? ""];
+  if (texts.some((text) => text.includes("\ufffd"))) return "its subscription contains invalid UTF-8";
   const metadata: MemberMetadata = {
     instanceId: client.groupInstanceId,
     rackId: subscription.rackId || null,
