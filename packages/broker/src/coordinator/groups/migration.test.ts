@@ -206,3 +206,17 @@ test("a revoked partition returns with the acknowledgement if its new owner has 
   b.leave(at);
   expect(beat()).toBe(4);
 });
+
+test("an assignment is repeated until the member acknowledges it", () => {
+  const bench = new CoordinatorBench();
+  const at = bench.lead(0);
+  const a = new TestConsumer("a");
+  settle(bench, at, a);
+  settle(bench, at, new TestConsumer("b"));
+  a.send(at, { owned: null });
+  bench.turns.endTurn();
+  a.take(a.send(at, { owned: null }).response!);
+  expect(a.partitions).toHaveLength(2);
+  settle(bench, at, a);
+  expect(a.send(at, { owned: null }).response!.assignment).toBeNull();
+});

@@ -36,7 +36,7 @@ import {
   type MemberMetadata,
   metadataAfter,
 } from "./member.ts";
-import { NO_PARTITIONS, type Partitions, topicPartitionsOf } from "./owned-partitions.ts";
+import { areAmong, countOf, NO_PARTITIONS, type Partitions, topicPartitionsOf } from "./owned-partitions.ts";
 import { reconcile } from "./reconcile.ts";
 import { type ConsumerGroupRecord, NEW_ASSIGNMENT, type StoredConsumerGroup } from "./stored-consumer-group.ts";
 import type { Subscriptions } from "./subscriptions.ts";
@@ -348,7 +348,14 @@ export class ConsumerGroup {
     this.#renew(member);
     if (isChanged || this.#targets.areOutdated()) this.#retarget();
     this.#reconcile(member, request.owned);
-    const includesAssignment = isFullRequest(request) || member.assignment.assigned !== assigned;
+    const { owned } = request;
+    // A member that misses the response to its join sends epoch 0 again.
+    if (request.memberEpoch === 0) member.hasAcknowledged = true;
+    else if (member.assignment.assigned !== assigned) member.hasAcknowledged = false;
+    else if (owned !== null)
+      member.hasAcknowledged ||= countOf(owned) === countOf(assigned) && areAmong(owned, assigned);
+    // A response may be lost, and a client does not always send a full request after a timeout.
+    const includesAssignment = isFullRequest(request) || !member.hasAcknowledged;
     return {
       ...NO_ERROR,
       memberId: member.memberId,

@@ -12,6 +12,8 @@ export class ConsumerMember implements Subscriber {
   target: Partitions = new Map();
   /** See {@link Subscriber}. */
   maySee: ((topic: string) => boolean) | null = null;
+  /** False from a change of its assignment until the member reports that it owns exactly those partitions. */
+  hasAcknowledged = true;
   /** Monotonic time at which the session expires. */
   sessionDeadlineMs = Number.POSITIVE_INFINITY;
   /**
