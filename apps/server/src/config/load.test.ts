@@ -406,3 +406,18 @@ it("silently keeps harmless settings for DescribeConfigs", () => {
   expect(warnings).toEqual([]);
   expect(config.broker.nodeConfigs.get("num.io.threads")).toEqual({ value: "16", source: "static" });
 });
+
+it("warns about an ignored value that clients could notice", () => {
+  const overrides = ["fetch.max.bytes=2000", "transaction.partition.verification.enable=false", "log.roll.jitter.ms=0"];
+  expect(load({ overrides }).warnings).toEqual([
+    expect.stringMatching(/^--override: fetch.max.bytes=2000 has no effect: /),
+    expect.stringMatching(/^--override: transaction.partition.verification.enable=false has no effect: /),
+  ]);
+  expect(load({ overrides: ["group.consumer.session.timeout.ms=5000"] }).warnings).toEqual([
+    expect.stringContaining("so members expire between their heartbeats"),
+  ]);
+});
+
+it("passes offsets.retention.check.interval.ms to the broker", () => {
+  expect(overridden("offsets.retention.check.interval.ms=1000").broker.offsetsRetentionCheckIntervalMs).toBe(1000);
+});

@@ -14,6 +14,7 @@ import { aclOptions, checkAcls } from "./acl-options.ts";
 import { type ConnectionLimits, clientWindows, connectionLimits } from "./connection-limits.ts";
 import { variableOf } from "./environment.ts";
 import { type Identities, resolveIdentities } from "./identities.ts";
+import { ignoredValueWarnings } from "./ignored-values.ts";
 import { type ClientListenerConfig, type ListenerAddresses, resolveListeners } from "./listener-addresses.ts";
 import { queuedBytesDefault } from "./memory-shares.ts";
 import { isOwnAddress } from "./own-address.ts";
@@ -109,7 +110,8 @@ export function resolveNodeConfig(
   if (listeners) warnOfUnusedSecurity(values, parser, listeners, access);
   const misplaced = listeners && checkPrefixedSettings(prefixed, namedListeners(listeners, access), variableOf);
   const problems = [...parser.problems, ...(misplaced?.problems ?? [])];
-  const warnings = [...parser.warnings, ...(misplaced?.warnings ?? [])];
+  const ignored = ignoredValueWarnings([...settings, ...kept]);
+  const warnings = [...parser.warnings, ...ignored, ...(misplaced?.warnings ?? [])];
   if (problems.length > 0 || !voters || !bootstrapServers || !listeners) {
     return { config: undefined, problems, warnings };
   }
@@ -188,6 +190,13 @@ function checkGroupTimeouts(values: NodeConfigValues, parser: SettingsParser): v
   const [min, max] = [values["group.min.session.timeout.ms"], values["group.max.session.timeout.ms"]];
   if (min > max) {
     parser.problem("group.min.session.timeout.ms", `${min} is more than group.max.session.timeout.ms, which is ${max}`);
+  }
+  const { "group.consumer.session.timeout.ms": session, "group.consumer.heartbeat.interval.ms": heartbeat } = values;
+  if (heartbeat >= session) {
+    parser.warnings.push(
+      `group.consumer.heartbeat.interval.ms (${heartbeat}) is not less than group.consumer.session.timeout.ms ` +
+        `(${session}), so members expire between their heartbeats`,
+    );
   }
 }
 
@@ -342,6 +351,7 @@ function brokerOptions(
     offsetsTopicReplicationFactor: values["offsets.topic.replication.factor"],
     offsetsTopicSegmentBytes: values["offsets.topic.segment.bytes"],
     offsetsRetentionMinutes: values["offsets.retention.minutes"],
+    offsetsRetentionCheckIntervalMs: values["offsets.retention.check.interval.ms"],
     offsetMetadataBytesMax: values["offset.metadata.max.bytes"],
     groupInitialRebalanceDelayMs: values["group.initial.rebalance.delay.ms"],
     groupSessionTimeoutMsMin: values["group.min.session.timeout.ms"],

@@ -122,6 +122,8 @@ export interface BrokerOptions {
   readonly offsetsTopicReplicationFactor: number;
   readonly offsetsTopicSegmentBytes: number;
   readonly offsetsRetentionMinutes: number;
+  /** Default: ten minutes. */
+  readonly offsetsRetentionCheckIntervalMs?: number;
   readonly offsetMetadataBytesMax: number;
   readonly groupInitialRebalanceDelayMs: number;
   readonly groupSessionTimeoutMsMin: number;

@@ -35,6 +35,9 @@ const NAMES: ReadonlyMap<string, Classification> = new Map<string, Classificatio
   ["create.topic.policy.class.name", ["unsupported", NO_CLASSES]],
   ["follower.fetch.last.tiered.offset.enable", ["kept", NO_TIERS]],
   ["follower.replication.throttled.rate", ["kept", NO_RATES]],
+  ["group.consumer.assignment.interval.ms", ["kept", "assignments are computed without delay"]],
+  ["group.consumer.assignor.offload.enable", ["kept", "assignments are computed on the event loop"]],
+  ["group.consumer.regex.refresh.interval.ms", ["kept", "patterns are matched again when topics or ACLs change"]],
   ["host.name", ["ignored", "use listeners instead"]],
   ["kafka.metrics.reporters", ["ignored", NO_METRICS]],
   ["leader.replication.throttled.rate", ["kept", NO_RATES]],
@@ -81,7 +84,6 @@ const NAMES: ReadonlyMap<string, Classification> = new Map<string, Classificatio
 const FAMILIES: readonly (readonly [prefix: string, classification: Classification])[] = [
   ["controller.performance.", ["kept", "controller performance is not sampled"]],
   ["errors.deadletterqueue.", ["kept", NO_SHARE_GROUPS]],
-  ["group.consumer.", ["kept", "Chronik has no such setting for consumer groups"]],
   ["group.share.", ["kept", NO_SHARE_GROUPS]],
   ["group.streams.", ["kept", "streams groups are not supported"]],
   ["internal.", ["kept", "only Kafka's own tests set it"]],

@@ -12,6 +12,7 @@ export {
 export { effectiveTopicConfig } from "./effective-topic-config.ts";
 export { type ForeignConfig, foreignNodeConfig } from "./foreign-node-configs.ts";
 export { GROUP_CONFIGS, isGroupConfigName } from "./group-configs.ts";
+export { whyValueIgnored } from "./ignored-values.ts";
 export { canonicalAddress } from "./ip-address.ts";
 export { isListenerConfig, LISTENER_PREFIX, prefixedConfig } from "./listener-configs.ts";
 export { nearestName } from "./nearest-name.ts";

@@ -98,9 +98,6 @@ export const KEPT_NODE_CONFIGS = {
     "offsets.load.buffer.size": [5_242_880, 1],
     "transaction.state.log.load.buffer.size": [5_242_880, 1],
   }),
-  ...longs("expired offsets are checked for every ten minutes.", {
-    "offsets.retention.check.interval.ms": [600_000, 1],
-  }),
   ...ints("committed offsets are stored uncompressed.", { "offsets.topic.compression.codec": [0] }),
   ...ints("a response contains as many partitions as the client requests.", {
     "max.request.partition.size.limit": [2000, 1],

@@ -230,6 +230,11 @@ const GROUPS = {
     min: 1,
     doc: "How long the committed offsets of an empty group are retained, in minutes.",
   }),
+  "offsets.retention.check.interval.ms": longConfig({
+    default: 600_000,
+    min: 1,
+    doc: "The interval in milliseconds between checks for expired offsets.",
+  }),
   "offset.metadata.max.bytes": intConfig({
     default: 4096,
     min: 0,

@@ -29,6 +29,9 @@ it("creates a metadata log from another broker's state", () => {
   const quota = [{ entityType: "user", entityName: "alice" }];
   expect(metadata.addQuota(quota, "producer_byte_rate", 1000)).toBeNull();
   expect(metadata.addQuota(quota, "cups_of_tea", 3)).toMatch(/unknown quota cups_of_tea/);
+  // The other broker's limits may have allowed this value.
+  expect(metadata.setGroupConfig("g", "consumer.session.timeout.ms", "90000")).toBeNull();
+  expect(metadata.setGroupConfig("g", "consumer.tea", "1")).toMatch(/unknown group configuration/);
   metadata.beginProducerIdsAt(8000);
 
   const scheduler = new SimScheduler(new SeededRandom(1));
@@ -51,6 +54,7 @@ it("creates a metadata log from another broker's state", () => {
     { ...common, leaderEpoch: 7 },
   ]);
   expect([...image!.nodes.keys()]).toEqual([0]);
+  expect([...image!.groupConfigs.get("g")!.configs]).toEqual([["consumer.session.timeout.ms", "90000"]]);
   expect(image!.nextProducerId).toBe(8000);
   expect(image!.access.clientQuotas.size).toBe(1);
 });

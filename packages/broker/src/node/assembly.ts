@@ -43,6 +43,7 @@ import { LEVELS } from "../metadata/feature-level.ts";
 import { topicNamed } from "../metadata/image.ts";
 import { isInternalTopic, OFFSETS_TOPIC, TRANSACTIONS_TOPIC } from "../metadata/internal-topics.ts";
 import { LiveConfig } from "../metadata/live-config.ts";
+import { logIgnoredConfigs } from "../metadata/log-ignored-configs.ts";
 import { MetadataLog } from "../metadata/metadata-log.ts";
 import { METADATA_RULES } from "../metadata/metadata-rules.ts";
 import { logEarlyAcks, unsyncedReplicas } from "../partition/early-acks.ts";
@@ -191,6 +192,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
       ports.listenerSettings?.use(listenerSettings(config.dynamic.node));
     }
     changeLog.imageChanged(before, after, delta);
+    logIgnoredConfigs(ports.logger, { before, after }, delta);
     logEarlyAcks(ports.logger, [...delta.topicsCreated, ...delta.configsChanged]);
     const deleted = delta.topicsDeleted.map(({ name }) => name);
     if (deleted.length > 0) groups.topicsDeleted(new Set(deleted));

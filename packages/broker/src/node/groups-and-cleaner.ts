@@ -66,7 +66,7 @@ export function makeGroups(
       mayMixProtocols: () => image().featureLevel >= LEVELS.mixedGroups,
       offsetMetadataLengthMax: options.offsetMetadataBytesMax,
       offsetsRetentionMs: options.offsetsRetentionMinutes * MS_PER_MINUTE,
-      offsetsRetentionCheckIntervalMs: OFFSETS_RETENTION_CHECK_INTERVAL_MS,
+      offsetsRetentionCheckIntervalMs: options.offsetsRetentionCheckIntervalMs ?? OFFSETS_RETENTION_CHECK_INTERVAL_MS,
     },
   });
 }
