@@ -14,7 +14,8 @@ const UNOBSERVABLE: Readonly<Record<string, RegExp>> = {
   "changes only latency or throughput":
     /\.linger\.ms$|throttled|replication\.quota|io\.max\.bytes\.per\.second$|^add\.partitions\.to\.txn\.retry/,
   "concerns traffic between nodes":
-    /^(num\.)?replica\.|^controller\.(quorum|socket)\.|inter\.broker|^broker\.heartbeat|^socket\.connection\.setup|^request\.timeout|^sasl\.(login|mechanism\.controller)\./,
+    /^(num\.)?replica\.|^controller\.(quorum|socket)\.|inter\.broker|^broker\.heartbeat/,
+  "concerns connections that the node opens": /^socket\.connection\.setup|^request\.timeout|^sasl\.(login|mechanism)\./,
   "concerns the node's own OAuth login":
     /^sasl\.oauthbearer\.(assertion\.|client\.credentials\.|scope$|token\.endpoint)/,
   "concerns files or the metadata log":

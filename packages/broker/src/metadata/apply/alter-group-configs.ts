@@ -25,7 +25,7 @@ export function applyAlterGroupConfigs(image: MetadataImage, command: AlterGroup
   if (configs.size === 0) return accept({ ...image, groupConfigs: groupConfigs.without(groupId) });
   const length = [...configs].reduce((sum, [name, value]) => sum + name.length + value.length, groupId.length);
   if (length > GROUP_CONFIGS_LENGTH_MAX) {
-    const message = `the group's id and configurations have ${length} characters; the limit is ${GROUP_CONFIGS_LENGTH_MAX}`;
+    const message = `group id and configurations have ${length} characters; the limit is ${GROUP_CONFIGS_LENGTH_MAX}`;
     return reject(image, errorCodes.INVALID_CONFIG, message);
   }
   if (before === NONE && groupConfigs.size >= CONFIGURED_GROUPS_MAX) {
