@@ -259,7 +259,7 @@ describe("applyCommand", () => {
       { numRuns: 600 },
     );
     // A generator whose commands are never accepted would prove nothing.
-    expect(accepted.size).toBe(17);
+    expect(accepted.size).toBe(18);
     expect(Math.min(...accepted.values())).toBeGreaterThan(20);
   });
 
