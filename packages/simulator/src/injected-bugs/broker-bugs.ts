@@ -227,7 +227,7 @@ export const BROKER_BUGS: readonly InjectedBug[] = [
     package: "broker",
     find:
       "    if (error !== errorCodes.NONE) return error;\n" +
-      "    if (from.generationId !== this.generationId) return errorCodes.ILLEGAL_GENERATION;\n    // The member knows the new",
+      "    if (!this.#rebalance.isCurrent(from.memberId, from.generationId)) return errorCodes.ILLEGAL_GENERATION;\n    // The member knows the new",
     replace: "    if (error === errorCodes.UNKNOWN_MEMBER_ID) return errorCodes.NONE;\n    // The member knows the new",
   },
   {
@@ -239,7 +239,7 @@ export const BROKER_BUGS: readonly InjectedBug[] = [
   {
     name: "a partition is reassigned before its owner has revoked it (KIP-848)",
     package: "broker",
-    find: "      if (!target.isFree(topicId, partition)) {",
+    find: "      if (!target.isFree(topicId, partition) && !hasPartition(released, topicId, partition)) {",
     replace: "      if (!target.isFree(topicId, partition) && partition < 0) {",
   },
   {

@@ -225,12 +225,13 @@ function withTransactions(clients: readonly ClientPlan[], seed: number): ClientP
   return [...readers, ...Array.from({ length: random.pick([1, 1, 2]) }, () => generateTransactions(random))];
 }
 
-/** 30% of all groups use the consumer protocol, and another 30% mix both protocols. */
+/** 40% of all groups use the consumer protocol, and another 30% mix both protocols. */
 function withConsumerProtocol(clients: readonly ClientPlan[], seed: number): ClientPlan[] {
   const random = new SeededRandom(Math.imul(seed, 0xc2b2ae35));
   return clients.map((client) => {
-    if (client.kind !== "group" || random.chance(0.4)) return client;
-    if (random.chance(0.5)) return { ...client, protocol: "consumer" };
+    if (client.kind !== "group") return client;
+    if (random.chance(0.4)) return { ...client, protocol: "consumer" };
+    if (random.chance(0.5)) return client;
     // Members switch protocols only when they restart.
     return { ...client, protocol: "mixed", churnMs: client.churnMs || 300 };
   });
