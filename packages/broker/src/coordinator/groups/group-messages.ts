@@ -1,5 +1,4 @@
-import type { ConsumerGroupState } from "./consumer/heartbeat-messages.ts";
-import type { GroupState } from "./group-state.ts";
+import type { ConsumerGroupState, GroupState } from "./group-state.ts";
 
 /**
  * Version-independent requests and results of the classic group protocol. The handlers translate them. Bytes in

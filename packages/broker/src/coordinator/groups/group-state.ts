@@ -10,6 +10,9 @@
  */
 export type GroupState = "Empty" | "PreparingRebalance" | "CompletingRebalance" | "Stable" | "Dead";
 
+/** States of a consumer protocol group, as named by Kafka's tools. */
+export type ConsumerGroupState = "Empty" | "Reconciling" | "Stable" | "Dead";
+
 const STATES_BEFORE: Readonly<Record<GroupState, readonly GroupState[]>> = {
   Empty: ["PreparingRebalance"],
   PreparingRebalance: ["Empty", "CompletingRebalance", "Stable"],

@@ -13,6 +13,7 @@ import {
   type SyncRequest,
   type SyncResult,
 } from "../group-messages.ts";
+import type { ConsumerGroupState } from "../group-state.ts";
 import { CONSUMER_PROTOCOL_TYPE } from "../subscriptions.ts";
 import { checkSync, identifyInGeneration, identifyJoining, mustRejoin, protocolProblem } from "./classic-members.ts";
 import { type CommitVerdict, commitVerdict, transactionalCommitVerdict } from "./commit-verdict.ts";
@@ -20,7 +21,6 @@ import { ConsumerMember, Roster } from "./consumer-member.ts";
 import { readSubscription, writeAssignment } from "./embedded-protocol.ts";
 import {
   type ConsumerGroupDescription,
-  type ConsumerGroupState,
   failedHeartbeat,
   type HeartbeatRequest,
   type HeartbeatResult,

@@ -1,3 +1,4 @@
+import type { ConsumerGroupState } from "../group-state.ts";
 import type { MemberMetadata, MemberUpdate } from "./member.ts";
 import type { Partitions, TopicPartitions } from "./owned-partitions.ts";
 
@@ -30,9 +31,6 @@ export interface ConsumerGroupDescription {
   readonly assignor: string;
   readonly members: readonly DescribedConsumerMember[];
 }
-
-/** Group states, as named by Kafka's tools. */
-export type ConsumerGroupState = "Empty" | "Reconciling" | "Stable" | "Dead";
 
 export interface DescribedConsumerMember {
   readonly memberId: string;
