@@ -81,6 +81,7 @@ export const KNOWN_MARKS: readonly string[] = [
   "an eligible replica outside of the ISR is elected",
   "an initial voter that lost its disk does not bootstrap",
   "an out-of-order sequence is rejected",
+  "buffered segment data is flushed",
   "compaction waits for the disk",
   "failed logs are reported to the metadata",
   "groups are loaded",

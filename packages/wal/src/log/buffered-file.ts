@@ -54,6 +54,7 @@ export class BufferedFile implements DiskFile, FlushTarget {
         this.#end += count;
       }
     }
+    this.#shared.appended();
     if (this.#end - (this.#flushEnd ?? this.#start) >= flushBytes) this.#shared.flushSoon(this, true);
   }
 
@@ -173,7 +174,7 @@ export class BufferedFile implements DiskFile, FlushTarget {
       this.#start = position;
       this.#end = position;
     }
-    if (this.#hasFailed || position !== this.#end || end === position) return false;
+    if (this.#hasFailed || this.#shared.isClosed || position !== this.#end || end === position) return false;
     const missing = this.#pageCount(this.#start, end) - this.#pages.length;
     return missing === 0 || this.#shared.takePages(this, this.#pages, missing);
   }

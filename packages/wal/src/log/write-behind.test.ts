@@ -23,13 +23,23 @@ function start(options = {}) {
 }
 
 describe("write-behind", () => {
-  test("serves acknowledged batches from memory, and writes them within a second", () => {
+  test("serves acknowledged batches from memory, and writes them as soon as the appends pause", () => {
     const { fixture, log, writtenBytes } = start();
     fixture.append(log, BATCH, BATCH, BATCH);
     fixture.settle();
     expect([log.durableEndOffset, fixture.offsets(log), writtenBytes()]).toEqual([3, [0, 1, 2], 0]);
-    fixture.scheduler.advance(1000);
+    fixture.scheduler.advance(40);
     expect(writtenBytes()).toBe(300);
+  });
+
+  test("writes once a second while appends keep arriving", () => {
+    const { fixture, log, writtenBytes } = start({ writeBehindBytes: 1024 * KIB });
+    const written = Array.from({ length: 100 }, () => {
+      fixture.append(log, BATCH);
+      fixture.scheduler.advance(10);
+      return writtenBytes();
+    });
+    expect(written.slice(-2)).toEqual([0, 10_000]);
   });
 
   test("loses nothing if the process is killed before the flush", () => {

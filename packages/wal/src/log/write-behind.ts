@@ -8,6 +8,8 @@ const FILE_PAGES_MAX = 128;
 const FLUSH_PAGES = 16;
 /** Interval at which all buffered data is flushed, so that tools that read segment files are not far behind. */
 const FLUSH_INTERVAL_MS = 1000;
+/** All buffered data is also flushed once this long has passed without an append. */
+const QUIET_MS = 20;
 /** Flushes in flight. The thread pool is small, and the journal must always find a free thread. */
 const FLUSHES_MAX = 1;
 /** Data is buffered only while the disk has this many times the budget free. */
@@ -49,6 +51,11 @@ export class WriteBehind {
     this.#isScheduled = false;
     this.#startFlushes();
   };
+  readonly #checkQuiet = (): void => {
+    this.#quietTimer = this.#isQuiet ? null : this.#init.timers.set(QUIET_MS, this.#checkQuiet);
+    if (this.#isQuiet) this.#flushAll();
+    this.#isQuiet = true;
+  };
   #freePages: Uint8Array[] = [];
   #pagesInUse = 0;
   /** Pages that may be taken before the free disk space is checked again. */
@@ -57,6 +64,8 @@ export class WriteBehind {
   #flushes = 0;
   #isScheduled = false;
   #timer: TimerHandle | null = null;
+  #quietTimer: TimerHandle | null = null;
+  #isQuiet = true;
   #onClosed: (() => void) | null = null;
 
   constructor(init: WriteBehindInit) {
@@ -73,7 +82,7 @@ export class WriteBehind {
 
   /** Adds `count` pages to a file's list. Returns false, and adds none, if the file must write synchronously. */
   takePages(file: FlushTarget, pages: Uint8Array[], count: number): boolean {
-    if (this.isClosed || this.#pagesInUse + count > PAGES_MAX || pages.length + count > FILE_PAGES_MAX) return false;
+    if (this.#pagesInUse + count > PAGES_MAX || pages.length + count > FILE_PAGES_MAX) return false;
     this.#timer ??= this.#init.timers.set(FLUSH_INTERVAL_MS, () => this.#endInterval());
     if (!this.#checkSpace(count)) return false;
     for (let taken = 0; taken < count; taken++) pages.push(this.#freePages.pop() ?? new Uint8Array(this.pageBytes));
@@ -88,6 +97,12 @@ export class WriteBehind {
     if (!isEmpty) return;
     this.#buffering.delete(file);
     this.#due.delete(file);
+  }
+
+  /** Called for every buffered append. */
+  appended(): void {
+    this.#isQuiet = false;
+    this.#quietTimer ??= this.#init.timers.set(QUIET_MS, this.#checkQuiet);
   }
 
   /** Queues a flush, which never starts synchronously. */
@@ -114,6 +129,7 @@ export class WriteBehind {
   close(done: () => void): void {
     this.#onClosed = done;
     this.#timer?.cancel();
+    this.#quietTimer?.cancel();
     if (this.#flushes === 0) done();
   }
 
@@ -144,6 +160,10 @@ export class WriteBehind {
       return;
     }
     this.#timer = this.#init.timers.set(FLUSH_INTERVAL_MS, () => this.#endInterval());
+    this.#flushAll();
+  }
+
+  #flushAll(): void {
     for (const file of this.#buffering) this.#due.set(file, false);
     this.#startFlushes();
   }
