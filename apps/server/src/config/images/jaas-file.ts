@@ -124,7 +124,7 @@ function addListener(context: ImageContext, listener: DeclaredListener, file: Ja
   }
 }
 
-/** Replaces references to system properties, as Java does. The message omits the name, which may be part of a password. */
+/** Replaces references to system properties, as Java does. Errors omit the name, which may be part of a password. */
 function expand(value: string, { label, properties }: JaasFile, report: string[]): string {
   return value.replace(/\$\{(?!\{)([^}]*)\}/g, (reference, name: string) => {
     const property = properties.get(name);
