@@ -86,6 +86,9 @@ importers:
       fast-check:
         specifier: 4.10.2
         version: 4.10.2
+      jks-js:
+        specifier: 1.1.7
+        version: 1.1.7
       node-forge:
         specifier: 1.4.5
         version: 1.4.5
