@@ -90,7 +90,7 @@ export class LogStart {
     const offset = Math.min(logStartOffset, highWatermark);
     if (offset <= replica.logStartOffset) return;
     SIMULATION: globalThis.chronikSometimes?.("records are deleted from the start of a log");
-    replica.log.deleteBefore(offset, (error) => {
+    replica.deleteBefore(offset, (error) => {
       if (error !== null) return this.#owner.fail(error);
       this.#host.durableAdvanced(key);
       this.settle();

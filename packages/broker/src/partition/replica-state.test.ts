@@ -34,6 +34,17 @@ describe("a replica's producers", () => {
     expect(replica.checkSequence(retried(1))).toEqual({ kind: "append" });
   });
 
+  it("survive a deletion that follows a truncation", () => {
+    const log = new MemoryPartitionLog();
+    const replica = loaded(log);
+    for (const sequence of [0, 1]) replica.appendAsFollower(replicated(sequence), () => {});
+    replica.truncateTo(1, () => {});
+    log.sync();
+    replica.deleteBefore(1, () => {});
+    log.sync();
+    expect(replica.checkSequence(retried(0))).toEqual({ kind: "duplicate", baseOffset: 0 });
+  });
+
   it("exclude a batch that the log rejected, so that its retry to the new leader is not a duplicate", () => {
     const log = new MemoryPartitionLog();
     const replica = loaded(log);

@@ -290,6 +290,16 @@ export class ReplicaState implements ReplicaLog, DerivedState {
     this.compacted.truncateTo(this.log.logEndOffset);
   }
 
+  /** Producer state that a truncation has invalidated is rebuilt first, while the log still has its batches. */
+  deleteBefore(offset: number, done: (error: Error | null) => void): void {
+    try {
+      if (this.#producersStale) this.#rebuildProducers();
+    } catch (error) {
+      return done(error as Error);
+    }
+    this.log.deleteBefore(offset, done);
+  }
+
   resetTo(offset: number, done: (error: Error | null) => void): void {
     try {
       // The leader may have lost these records, for example with its disk.
