@@ -22,6 +22,8 @@ export interface ClusterKnobs {
   readonly peerLimits?: Partial<PeerNetworkLimits>;
   /** Default: 0.5 to 1.5 ms. */
   readonly diskLatency?: DiskLatency;
+  /** See `SimDisk.writesLater`. Default false. */
+  readonly writesLater?: boolean;
   /** Per node, in id order. Default 0. */
   readonly clockSkewPpm?: readonly number[];
   /** Maximum duration of an event loop turn. Default 0.2. */

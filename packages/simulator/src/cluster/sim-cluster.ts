@@ -159,6 +159,7 @@ export class SimCluster {
       trace,
       streams,
       diskLatency: knobs.diskLatency ?? DEFAULT_DISK_LATENCY,
+      writesLater: knobs.writesLater ?? false,
       clockSkewPpm: knobs.clockSkewPpm?.[id - this.#firstId] ?? 0,
       ...(knobs.turnMsMax !== undefined && { turnMsMax: knobs.turnMsMax }),
       boot: (ports) => this.#boot(id, ports),
