@@ -89,9 +89,11 @@ export class FetchedPartition implements PartitionResponse {
     this.highWatermark = highWatermark;
     this.logStartOffset = replica.logStartOffset;
     const lastRead = lastFetchedEpoch < 0 ? null : epochEnd(replica, lastFetchedEpoch);
+    // As in Kafka, a leader tells a client that sent its last epoch where to resume, even beyond the end of the log.
+    const isPastEnd = fetchOffset > replica.logEndOffset && (lastRead === null || this.#leaderEpoch === undefined);
     // If the log never had such an early epoch, it has none of the records that the client read, so the client must
     // reset.
-    if (fetchOffset < replica.logStartOffset || fetchOffset > replica.logEndOffset || lastRead === undefined) {
+    if (fetchOffset < replica.logStartOffset || isPastEnd || lastRead === undefined) {
       SIMULATION: globalThis.chronikSometimes?.("a fetch is out of range");
       this.errorCode = errorCodes.OFFSET_OUT_OF_RANGE;
       return this.drop();

@@ -198,6 +198,7 @@ describe("Produce and Fetch", () => {
       )!.responses[0]!.partitions[0]!.divergingEpoch;
     expect(read({})).toEqual({ epoch: -1, endOffset: -1 });
     expect(read({ lastFetchedEpoch: 7 })).toEqual({ epoch: 0, endOffset: 1 });
+    expect(read({ fetchOffset: 5 })).toEqual({ epoch: 0, endOffset: 1 });
   });
 
   it("returns nothing to a client whose last epoch is older than the whole log", () => {
