@@ -21,6 +21,11 @@ export interface FetchOptions {
   readonly reset?: "earliest" | "latest";
   /** Pause after an empty response. After other responses, the next fetch is sent immediately. Default 0. */
   readonly pollIntervalMs?: number;
+  /**
+   * Whether to rely on the diverging epoch in fetch responses (KIP-595) after a leader change, instead of validating
+   * the position with OffsetForLeaderEpoch first. Default false.
+   */
+  readonly validatesByFetch?: boolean;
 }
 
 export interface FetcherOptions extends FetchOptions {
@@ -137,7 +142,7 @@ export class Fetcher {
         waiting = true;
         this.#cluster.refresh();
       } else if (position.offset === null) this.#reset(position, leader);
-      else if (position.lastEpoch >= 0 && position.checkedEpoch < leader.epoch) this.#check(position, leader);
+      else if (this.#needsCheck(position, leader)) this.#check(position, leader);
       else if (!this.#fetchingNodes.has(leader.nodeId)) {
         const positions = byNode.get(leader.nodeId);
         if (positions === undefined) byNode.set(leader.nodeId, [position]);
@@ -255,6 +260,10 @@ export class Fetcher {
     listOffset(this.#cluster, leader, query, (found) => {
       this.#endLookup(position, found !== null, () => this.#seek(position, found!.offset, "reset"));
     });
+  }
+
+  #needsCheck({ lastEpoch, checkedEpoch }: Position, leader: PartitionLeader): boolean {
+    return this.#options.validatesByFetch !== true && lastEpoch >= 0 && checkedEpoch < leader.epoch;
   }
 
   /** Validates the position with a new leader (KIP-320). */

@@ -204,6 +204,8 @@ function generateClients(
       maxWaitMs: random.pick([0, 100, 500]),
       fetchBytesMax: random.pick([1, 4 * KIB, MIB]),
       from: random.pick([null, null, null, 0, 100_000]),
+      // Group members and other consumers cover validation with OffsetForLeaderEpoch.
+      ...(knobs.uncleanElections && index === 0 && { validatesByFetch: true }),
     });
   }
   if (random.chance(0.5)) clients.push(generateGroup(random));

@@ -130,6 +130,8 @@ export interface ConsumerPlan {
   readonly from: number | null;
   /** Whether it uses read_committed. Default false. */
   readonly readCommitted?: boolean;
+  /** Whether it detects truncation from fetch responses instead of with OffsetForLeaderEpoch. Default false. */
+  readonly validatesByFetch?: boolean;
 }
 
 export interface GroupPlan {

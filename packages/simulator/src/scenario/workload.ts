@@ -132,11 +132,12 @@ export class Workload {
         return;
       }
       case "consumer": {
-        const { maxWaitMs, fetchBytesMax: maxBytes, from, readCommitted = false } = plan;
+        const { maxWaitMs, fetchBytesMax: maxBytes, from, readCommitted = false, validatesByFetch = false } = plan;
         const pollIntervalMs = maxWaitMs === 0 ? 50 : 0;
         const where = from === null ? {} : { from };
         const own = { maxWaitMs, maxBytes, partitionMaxBytes: maxBytes, pollIntervalMs, readCommitted, ...where };
-        this.consumers.push(new Consumer({ ...this.clientOptions(`c${index}`), topic: TOPIC, partitions, ...own }));
+        const options = { ...this.clientOptions(`c${index}`), topic: TOPIC, partitions, validatesByFetch };
+        this.consumers.push(new Consumer({ ...options, ...own }));
         return;
       }
       case "group":
