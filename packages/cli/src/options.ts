@@ -26,6 +26,13 @@ export function addClientOptions(command: Command): Command {
     );
 }
 
+/** Adds the options of a command that deletes or moves something. See `confirm`. */
+export function addConfirmOptions(command: Command): Command {
+  return command
+    .option("--dry-run", "Show what would change, without changing it")
+    .option("-y, --yes", "Do not ask for confirmation");
+}
+
 function parseServers(text: string): readonly Address[] {
   return text.split(",").map((each) => {
     const parsed = parseServer(each.trim());

@@ -1,0 +1,49 @@
+import { createInterface } from "node:readline";
+import type { Readable, Writable } from "node:stream";
+import { escapeLine, UsageError } from "@chronik/common";
+
+/** The flags of a command that deletes or moves something. `addConfirmOptions` declares them. */
+export interface ConfirmFlags {
+  readonly dryRun?: true;
+  readonly yes?: true;
+}
+
+export interface Terminal {
+  readonly input: Readable & { readonly isTTY?: boolean };
+  readonly output: Writable;
+}
+
+export interface ConfirmOptions {
+  /** Whether to proceed without a terminal and without `--yes`. For commands that released scripts run that way. */
+  readonly proceedsInScripts?: boolean;
+  readonly terminal?: Terminal;
+}
+
+/**
+ * Asks the user to confirm a change, unless `--yes` is given. The caller handles `--dry-run` first.
+ *
+ * @param question The change as a question, such as "Delete topic orders and its 12 records?".
+ * @throws UsageError if there is no terminal, or an error with the code `CANCELED` if the user declines.
+ */
+export async function confirm(question: string, { yes }: ConfirmFlags, options: ConfirmOptions = {}): Promise<void> {
+  if (yes) return;
+  const { proceedsInScripts = false, terminal = { input: process.stdin, output: process.stderr } } = options;
+  if (terminal.input.isTTY !== true) {
+    if (proceedsInScripts) return;
+    throw new UsageError(`${question} Add --yes to confirm, or --dry-run to preview the change.`);
+  }
+  if (/^y(es)?$/i.test((await ask(`${escapeLine(question)} [y/N] `, terminal)).trim())) return;
+  throw Object.assign(new Error("canceled; nothing was changed"), { code: "CANCELED" });
+}
+
+/** Resolves to the line that the user enters, which is empty at the end of the input. */
+async function ask(prompt: string, { input, output }: Terminal): Promise<string> {
+  output.write(prompt);
+  const lines = createInterface({ input, terminal: false });
+  try {
+    for await (const line of lines) return line;
+    return "";
+  } finally {
+    lines.close();
+  }
+}
