@@ -14,6 +14,7 @@ import {
 } from "node:fs";
 import { dirname } from "node:path";
 import { performance } from "node:perf_hooks";
+import { slice } from "../log/slice.ts";
 import type { Done } from "../log/types.ts";
 import type { DiskFile } from "../ports.ts";
 import { blockFreer } from "./block-freer.ts";
@@ -102,7 +103,7 @@ export class NodeFile implements DiskFile {
     for (const buffer of buffers) size += buffer.length;
     let written = writevSync(this.#fd, buffers, position);
     while (written < size) {
-      const count = writevSync(this.#fd, withoutFirst(buffers, written), position + written);
+      const count = writevSync(this.#fd, slice(buffers, written, size), position + written);
       if (count === 0) throw new Error(`a write stopped after ${written} of ${size} bytes without an error`);
       written += count;
     }
@@ -253,16 +254,6 @@ function writeAll(
   writev(fd, buffers, position, (error, count) => {
     if (error !== null || count === size) return done(error);
     if (count === 0) return done(new Error(`a write of ${size} bytes made no progress and reported no error`));
-    writeAll(fd, { buffers: withoutFirst(buffers, count), position: position + count }, done);
+    writeAll(fd, { buffers: slice(buffers, count, size), position: position + count }, done);
   });
-}
-
-/** Returns the unwritten part of the buffers after a short write. */
-function withoutFirst(buffers: readonly Uint8Array[], bytes: number): Uint8Array[] {
-  let index = 0;
-  let skip = bytes;
-  while (index < buffers.length && skip >= buffers[index]!.length) skip -= buffers[index++]!.length;
-  const rest = buffers.slice(index);
-  if (skip > 0) rest[0] = rest[0]!.subarray(skip);
-  return rest;
 }
