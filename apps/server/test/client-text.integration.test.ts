@@ -83,7 +83,8 @@ for (const [shell, flags, setup] of [
   ["zsh", "-f", "autoload -U compinit; compinit -uD; source <(chronik completion zsh)"],
   ["fish", "--no-config", "chronik completion fish | source"],
 ] as const) {
-  it.runIf(has("script", shell))(`${shell} completes shell syntax as one argument (needs ${shell})`, async () => {
+  const title = `${shell} completes shell syntax as one argument (needs ${shell})`;
+  it.runIf(has("script", shell))(title, { tags: "long" }, async () => {
     const recorded = join(directory, "arguments");
     const terminal = onTerminal(`${shell} ${flags} -i`);
     terminal.type(`${setup}; printf 'set%s\\n' up\n`);

@@ -75,7 +75,9 @@ describe("a contender", () => {
     expect(performance.now() - startMs).toBeLessThan(1000);
   });
 
-  it("on another machine takes over from a stalled owner, which notices before its next write", async () => {
+  it("on another machine takes over from a stalled owner, which notices before its next write", {
+    tags: "long",
+  }, async () => {
     const owner = await ownElsewhere();
     owner.kill("SIGSTOP");
     const { size } = statSync(join(directory, "records"));
