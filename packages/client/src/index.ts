@@ -38,7 +38,7 @@ export { scram } from "./sasl/scram.ts";
 export { ISOLATION, type IsolationLevel } from "./topics/isolation.ts";
 // Topics and partitions.
 export { readMinInSync } from "./topics/min-in-sync.ts";
-export { OFFSET_SPECS, type OffsetSpec, parseOffsetSpec } from "./topics/offset-spec.ts";
+export { OFFSET_SPECS, type OffsetSpec, parseDuration, parseOffsetSpec } from "./topics/offset-spec.ts";
 export {
   EARLIEST,
   findOffsets,

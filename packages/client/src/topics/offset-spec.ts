@@ -1,3 +1,5 @@
+import { nodeClock } from "@chronik/common";
+
 /** A log position as given on the command line. */
 export type OffsetSpec =
   | { readonly kind: "start" }
@@ -6,21 +8,42 @@ export type OffsetSpec =
   | { readonly kind: "time"; readonly timestamp: number };
 
 /** The forms that {@link parseOffsetSpec} accepts, for help and error messages. */
-export const OFFSET_SPECS = "start, end, an offset, or a time like 2026-01-31T12:00:00Z";
+export const OFFSET_SPECS = "start, end, an offset, a time like 2026-01-31T12:00:00Z, or an age like 1h";
 
-const WORDS: Readonly<Record<string, OffsetSpec>> = {
-  start: { kind: "start" },
-  beginning: { kind: "start" },
-  earliest: { kind: "start" },
-  end: { kind: "end" },
-  latest: { kind: "end" },
-};
+const WORDS: ReadonlyMap<string, OffsetSpec> = new Map([
+  ["start", { kind: "start" }],
+  ["beginning", { kind: "start" }],
+  ["earliest", { kind: "start" }],
+  ["end", { kind: "end" }],
+  ["latest", { kind: "end" }],
+]);
 
-/** Returns null if the text is not one of {@link OFFSET_SPECS}. */
-export function parseOffsetSpec(text: string): OffsetSpec | null {
-  const word = WORDS[text.toLowerCase()];
+const UNIT_MS = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000, w: 604_800_000 } as const;
+const DURATION_PART = /(\d+(?:\.\d+)?)(ms|s|m|h|d|w)/gy;
+
+/** Returns the milliseconds of a duration such as `90s`, `1.5h` or `1d12h`, or null if the text is not one. */
+export function parseDuration(text: string): number | null {
+  const parts = [...text.matchAll(DURATION_PART)];
+  if (parts.length === 0 || parts.map(([part]) => part).join("") !== text) return null;
+  const each = parts.map(([, count, unit]) => Number(count) * UNIT_MS[unit as keyof typeof UNIT_MS]);
+  const total = Math.round(each.reduce((sum, ms) => sum + ms));
+  return Number.isSafeInteger(total) ? total : null;
+}
+
+/**
+ * Returns null if the text is not one of {@link OFFSET_SPECS}. An age, also written `-1h`, is the time that long before
+ * `nowMs`.
+ */
+export function parseOffsetSpec(text: string, nowMs: number = nodeClock.nowMs()): OffsetSpec | null {
+  const word = WORDS.get(text.toLowerCase());
   if (word !== undefined) return word;
   if (/^\d+$/.test(text)) return Number.isSafeInteger(Number(text)) ? { kind: "offset", offset: Number(text) } : null;
-  const timestamp = /^\d{4}-\d\d-\d\d/.test(text) ? Date.parse(text) : Number.NaN;
-  return Number.isNaN(timestamp) ? null : { kind: "time", timestamp };
+  const ageMs = parseDuration(text.replace(/^-/, ""));
+  const timestamp = ageMs === null ? parseTime(text) : nowMs - ageMs;
+  // ListOffsets gives negative timestamps other meanings, such as the end of the log.
+  return Number.isNaN(timestamp) ? null : { kind: "time", timestamp: Math.max(0, timestamp) };
+}
+
+function parseTime(text: string): number {
+  return /^\d{4}-\d\d-\d\d/.test(text) ? Date.parse(text) : Number.NaN;
 }
