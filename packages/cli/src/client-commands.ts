@@ -2,6 +2,7 @@
 export { readClusterNames } from "./completion/cluster-names.ts";
 export { deleteGroupsCommand, describeGroupsCommand, listGroupsCommand, resetGroup } from "./groups/group-commands.ts";
 export { demoteMember, listMembers, promoteMember, removeMember } from "./members/member-commands.ts";
+export { listPartitions } from "./partitions/list-partitions.ts";
 export { consume } from "./records/consume.ts";
 export { produce } from "./records/produce.ts";
 export { showStatus } from "./status/status.ts";

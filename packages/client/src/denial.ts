@@ -6,11 +6,18 @@ import type { ClientSettings } from "./client-settings.ts";
  */
 const OPERATIONS: Readonly<Record<string, string>> = {
   AddRaftVoter: "alter",
+  AlterClientQuotas: "alter the configurations of",
+  AlterUserScramCredentials: "alter",
+  CreateAcls: "alter",
   CreatePartitions: "alter",
   CreateTopics: "create",
+  DeleteAcls: "alter",
   DeleteGroups: "delete",
+  DeleteRecords: "delete records of",
   DeleteTopics: "delete",
+  DescribeClientQuotas: "describe the configurations of",
   DescribeConfigs: "describe the configurations of",
+  DescribeProducers: "read",
   Fetch: "read",
   Heartbeat: "read",
   IncrementalAlterConfigs: "alter the configurations of",

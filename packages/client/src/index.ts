@@ -3,12 +3,17 @@
  * a `Cluster` and add discovery, retries and error messages.
  */
 
+// ACLs, users and quotas.
+export * from "./access/acl.ts";
+export { addAcls, listAcls, removeAcls } from "./access/acls.ts";
+export * from "./access/users.ts";
 // Connections, errors and retries.
 export { ClientError } from "./client-error.ts";
 // TLS and SASL settings.
 export { type ClientSettings, PLAINTEXT, type TlsSettings } from "./client-settings.ts";
 export { Cluster, type Destination, isRetriableError, RETRY_TIMEOUT_MS, withRetries } from "./cluster.ts";
 export { type CommandConfig, readCommandConfig } from "./command-config/read-command-config.ts";
+export * from "./configs/configs.ts";
 export type { RequestOptions } from "./connection/connection.ts";
 // Consumer groups.
 export {
@@ -58,4 +63,6 @@ export {
   type TopicPartition,
   unknownTopic,
 } from "./topics/partitions.ts";
+export { type ReplicaSizes, readReplicaSizes } from "./topics/replica-sizes.ts";
+export { type Trim, trimPartitions } from "./topics/trim.ts";
 export { within } from "./within.ts";

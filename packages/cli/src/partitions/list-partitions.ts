@@ -1,0 +1,64 @@
+import {
+  ClientError,
+  type Cluster,
+  comparePartitions,
+  findPartitions,
+  keyOf,
+  type ReplicaSizes,
+  readReplicaSizes,
+} from "@chronik/client";
+import { errorCodes } from "@chronik/kafka-protocol";
+import { note } from "../note.ts";
+import type { Output } from "../output.ts";
+import { formatBytes } from "../status/status-lines.ts";
+import { printTable } from "../table.ts";
+import { type CommandFlags, withCluster } from "../with-cluster.ts";
+
+export interface ListPartitionsFlags extends CommandFlags {
+  readonly internal?: true;
+  readonly underReplicated?: true;
+  readonly offline?: true;
+}
+
+/** `chronik partitions list`. */
+export function listPartitions(names: readonly string[], flags: ListPartitionsFlags, output: Output): Promise<number> {
+  return withCluster(flags, async (cluster) => {
+    for (const name of names) await findPartitions(cluster, name);
+    const { topics } = await cluster.describe(names.length > 0 ? [...new Set(names)] : null);
+    const sizes = await readSizesIfAllowed(cluster);
+    const partitions = topics
+      .filter(({ isInternal }) => !isInternal || flags.internal || names.length > 0)
+      .flatMap(({ name, partitions: own }) =>
+        own.map(({ partitionIndex: partition, leaderId, replicaNodes: replicas, isrNodes: inSync }) => {
+          const topic = name!;
+          const byNode = sizes.get(keyOf({ topic, partition })) ?? new Map<number, number>();
+          const bytes = byNode.get(leaderId) ?? (byNode.size > 0 ? Math.max(...byNode.values()) : null);
+          const leader = leaderId < 0 ? null : leaderId;
+          return { topic, partition, leader, replicas, inSync, bytes, replicaBytes: Object.fromEntries(byNode) };
+        }),
+      )
+      .filter(({ leader }) => !flags.offline || leader === null)
+      .filter(({ replicas, inSync }) => !flags.underReplicated || inSync.length < replicas.length)
+      .sort(comparePartitions);
+    printTable(output, flags, partitions, {
+      TOPIC: ({ topic }) => topic,
+      PARTITION: ({ partition }) => partition,
+      LEADER: ({ leader }) => leader ?? "none",
+      REPLICAS: ({ replicas }) => replicas.join(","),
+      "IN SYNC": ({ inSync }) => inSync.join(","),
+      SIZE: ({ bytes }) => (bytes === null ? "-" : formatBytes(bytes)),
+    });
+    return 0;
+  });
+}
+
+/** Sizes require a permission on the cluster, which the owner of a topic often lacks. */
+async function readSizesIfAllowed(cluster: Cluster): Promise<ReplicaSizes> {
+  try {
+    return await readReplicaSizes(cluster);
+  } catch (error) {
+    if (!(error instanceof ClientError) || error.kafkaCode !== errorCodes.CLUSTER_AUTHORIZATION_FAILED) throw error;
+    note(`sizes are not shown: ${error.message}`);
+    return new Map();
+  }
+}

@@ -1,0 +1,93 @@
+import { describeConfigs, errorCodes, incrementalAlterConfigs } from "@chronik/kafka-protocol";
+import type { Cluster, Destination } from "../cluster.ts";
+import { unknownTopic } from "../topics/partitions.ts";
+
+/** The owner of a configuration. `cluster` holds the dynamic defaults of all brokers. */
+export type ConfigResource =
+  | { readonly type: "topic" | "group"; readonly name: string }
+  | { readonly type: "broker"; readonly id: number }
+  | { readonly type: "cluster" };
+
+/** Where a value is set: dynamically on a type of resource, in the node's startup configuration, or nowhere. */
+export type ConfigSource = ConfigResource["type"] | "static" | "default";
+
+export interface Config {
+  readonly name: string;
+  /** Null if the value is unset or sensitive. */
+  readonly value: string | null;
+  readonly source: ConfigSource;
+  readonly sensitive: boolean;
+  readonly readOnly: boolean;
+  readonly documentation: string | null;
+}
+
+/** A new value for a setting. Null deletes the override. */
+export interface ConfigChange {
+  readonly name: string;
+  readonly value: string | null;
+}
+
+const RESOURCE_TYPES = { topic: 2, broker: 4, cluster: 4, group: 32 } as const;
+const SOURCES: Readonly<Record<number, ConfigSource>> = {
+  1: "topic",
+  2: "broker",
+  3: "cluster",
+  4: "static",
+  8: "group",
+};
+const SET = 0;
+const DELETE = 1;
+
+/** Returns the name of a resource for messages, such as "topic orders". */
+export function configResourceName(resource: ConfigResource): string {
+  if (resource.type === "cluster") return "the cluster";
+  return resource.type === "broker" ? `broker ${resource.id}` : `${resource.type} ${resource.name}`;
+}
+
+/** Reads all settings of a resource, sorted by name. For the cluster, brokers report only the dynamic defaults. */
+export async function readConfigs(
+  cluster: Cluster,
+  resource: ConfigResource,
+  from: Destination = destinationOf(resource),
+): Promise<Config[]> {
+  const resources = [{ ...encode(resource), configurationKeys: null }];
+  const body = { resources, includeSynonyms: false, includeDocumentation: true };
+  const result = (await cluster.request(from, describeConfigs, body)).results[0]!;
+  if (resource.type === "topic" && result.errorCode === errorCodes.UNKNOWN_TOPIC_OR_PARTITION) {
+    throw unknownTopic(resource.name);
+  }
+  cluster.checkResponse(describeConfigs, configResourceName(resource), result);
+  const configs = result.configs.map(({ name, value, configSource, isSensitive, readOnly, documentation }) => ({
+    name,
+    value: isSensitive ? null : value,
+    source: SOURCES[configSource] ?? "default",
+    sensitive: isSensitive,
+    readOnly,
+    documentation: documentation || null,
+  }));
+  return configs.sort((a, b) => (a.name < b.name ? -1 : 1));
+}
+
+/** Sets and deletes settings of one resource atomically. Other settings keep their values. */
+export async function changeConfigs(
+  cluster: Cluster,
+  resource: ConfigResource,
+  changes: readonly ConfigChange[],
+  { validateOnly = false }: { readonly validateOnly?: boolean } = {},
+): Promise<void> {
+  const configs = changes.map(({ name, value }) => ({ name, value, configOperation: value === null ? DELETE : SET }));
+  const body = { resources: [{ ...encode(resource), configs }], validateOnly };
+  const { responses } = await cluster.request(destinationOf(resource), incrementalAlterConfigs, body);
+  cluster.checkResponse(incrementalAlterConfigs, configResourceName(resource), responses[0]!);
+}
+
+/** Only a broker itself knows and validates its configuration. */
+function destinationOf(resource: ConfigResource): Destination {
+  return resource.type === "broker" ? resource.id : "any";
+}
+
+function encode(resource: ConfigResource): { readonly resourceType: number; readonly resourceName: string } {
+  const resourceType = RESOURCE_TYPES[resource.type];
+  if (resource.type === "cluster") return { resourceType, resourceName: "" };
+  return { resourceType, resourceName: resource.type === "broker" ? String(resource.id) : resource.name };
+}

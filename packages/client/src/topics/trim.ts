@@ -1,0 +1,39 @@
+import { groupBy } from "@chronik/common";
+import { deleteRecords, errorCodes } from "@chronik/kafka-protocol";
+import { type Cluster, withRetries } from "../cluster.ts";
+import { findLeaders, type TopicPartition } from "./partitions.ts";
+
+export interface Trim extends TopicPartition {
+  /** The first offset to keep, or `LATEST` to delete all records. */
+  readonly offset: number;
+}
+
+/** How long a leader waits for its followers. Shorter than the client's request timeout. */
+const TIMEOUT_MS = 20_000;
+
+/** DeleteRecords responses carry no error messages. */
+const REASONS: Readonly<Record<number, string>> = {
+  [errorCodes.POLICY_VIOLATION]: "records can be deleted only if the topic's cleanup.policy includes delete",
+  [errorCodes.INVALID_TOPIC_EXCEPTION]: "records of an internal topic cannot be deleted",
+};
+
+/** Deletes the records before an offset in each partition, and waits until the replicas have done so too. */
+export function trimPartitions(cluster: Cluster, trims: readonly Trim[]): Promise<void> {
+  return withRetries(async () => {
+    const leaders = await findLeaders(cluster, trims);
+    await Promise.all([...leaders].map(([leader, led]) => trimOnLeader(cluster, leader, led)));
+  });
+}
+
+async function trimOnLeader(cluster: Cluster, leader: number, trims: readonly Trim[]): Promise<void> {
+  const topics = [...groupBy(trims, ({ topic }) => topic)].map(([name, own]) => {
+    return { name, partitions: own.map(({ partition, offset }) => ({ partitionIndex: partition, offset })) };
+  });
+  const response = await cluster.request(leader, deleteRecords, { topics, timeoutMs: TIMEOUT_MS });
+  for (const { name: topic, partitions } of response.topics) {
+    for (const { partitionIndex: partition, errorCode } of partitions) {
+      const errorMessage = REASONS[errorCode] ?? null;
+      cluster.checkResponse(deleteRecords, { topic, partition }, { errorCode, errorMessage });
+    }
+  }
+}
