@@ -16,6 +16,7 @@ export { type CommandConfig, readCommandConfig } from "./command-config/read-com
 export * from "./configs/configs.ts";
 export type { RequestOptions } from "./connection/connection.ts";
 // Consumer groups.
+export { findInactiveGroup, planOffsetReset, removeGroup } from "./groups/group-changes.ts";
 export {
   describeGroup,
   findGroup,
@@ -64,5 +65,6 @@ export {
   unknownTopic,
 } from "./topics/partitions.ts";
 export { type ReplicaSizes, readReplicaSizes } from "./topics/replica-sizes.ts";
+export { addTopics, removeTopics } from "./topics/topic-changes.ts";
 export { type Trim, trimPartitions } from "./topics/trim.ts";
 export { within } from "./within.ts";

@@ -1,18 +1,13 @@
 import {
-  ClientError,
   commitOffsets,
   describeGroup,
-  findGroup,
   findGroups,
-  findPartitions,
   type GroupDescription,
-  keyOf,
   type OffsetSpec,
-  resolveOffsets,
-  unknownGroup,
+  planOffsetReset,
+  removeGroup,
   withRetries,
 } from "@chronik/client";
-import { deleteGroups, errorCodes } from "@chronik/kafka-protocol";
 import { Failures } from "../failures.ts";
 import { type Output, printOutcome } from "../output.ts";
 import { printTable, table } from "../table.ts";
@@ -75,13 +70,9 @@ export function deleteGroupsCommand(names: readonly string[], flags: CommandFlag
   return withCluster(flags, async (cluster) => {
     const failures = new Failures();
     for (const name of names) {
-      const coordinator = await cluster.coordinatorOf(name);
-      const { results } = await cluster.request(coordinator, deleteGroups, { groupsNames: [name] });
-      const { errorCode, errorMessage } = results[0]!;
-      if (errorCode === errorCodes.NONE)
-        printOutcome(output, flags, `deleted group ${name}`, { group: name, result: "deleted" });
-      else if (errorCode === errorCodes.GROUP_ID_NOT_FOUND) failures.add(unknownGroup(name));
-      else failures.add(cluster.responseError(deleteGroups, `group ${name}`, errorCode, errorMessage));
+      const error = await removeGroup(cluster, name);
+      if (error === null) printOutcome(output, flags, `deleted group ${name}`, { group: name, result: "deleted" });
+      else failures.add(error);
     }
     failures.end();
     return 0;
@@ -91,18 +82,9 @@ export function deleteGroupsCommand(names: readonly string[], flags: CommandFlag
 /** `chronik groups reset`. */
 export function resetGroup(group: string, flags: ResetFlags, output: Output): Promise<number> {
   return withCluster(flags, async (cluster) => {
-    const { members, committed } = await findGroup(cluster, group);
-    if (members.length > 0) throw hasMembers(group, members);
-    if (flags.topic.length === 0 && committed.length === 0) throw unknownGroup(group);
-    const topics = flags.topic.length > 0 ? flags.topic : [...new Set(committed.map(({ topic }) => topic))];
-    const all = (await Promise.all(topics.map((topic) => findPartitions(cluster, topic)))).flat();
-    const partitions = all.filter(({ partition }) => flags.partition === undefined || partition === flags.partition);
-    const targets = await resolveOffsets(cluster, partitions, flags.to);
-    const before = new Map(committed.map((each) => [keyOf(each), each.offset]));
-    const offsets = partitions.map((each) => ({ ...each, offset: targets.get(keyOf(each))! }));
+    const offsets = await planOffsetReset(cluster, group, { ...flags, topics: flags.topic });
     if (flags.yes) await withRetries(() => commitOffsets(cluster, { group, offsets }));
-    const changes = offsets.map(({ topic, partition, offset: to }) => {
-      const from = before.get(keyOf({ topic, partition })) ?? null;
+    const changes = offsets.map(({ topic, partition, from, offset: to }) => {
       return { group, topic, partition, from, to, isChanged: flags.yes === true };
     });
     printTable(output, flags, changes, {
@@ -114,10 +96,4 @@ export function resetGroup(group: string, flags: ResetFlags, output: Output): Pr
     if (!flags.yes && !flags.json) output.line("Dry run: nothing was changed. Add --yes to reset the offsets.");
     return 0;
   });
-}
-
-/** Active members would overwrite the reset with their own positions. */
-function hasMembers(group: string, members: GroupDescription["members"]): ClientError {
-  const message = `group ${group} has active members (${members.length}); stop them before resetting its offsets`;
-  return new ClientError("REFUSED", message);
 }

@@ -1,20 +1,6 @@
-import {
-  type Cluster,
-  findLeaders,
-  findPartitions,
-  lookUpPartitions,
-  RETRY_TIMEOUT_MS,
-  unknownTopic,
-  withRetries,
-} from "@chronik/client";
+import { addTopics, type Cluster, findPartitions, RETRY_TIMEOUT_MS, removeTopics } from "@chronik/client";
 import { UsageError } from "@chronik/common";
-import {
-  createPartitions,
-  createTopics,
-  deleteTopics,
-  errorCodes,
-  incrementalAlterConfigs,
-} from "@chronik/kafka-protocol";
+import { createPartitions, errorCodes, incrementalAlterConfigs } from "@chronik/kafka-protocol";
 import { Failures } from "../failures.ts";
 import { type Output, printOutcome } from "../output.ts";
 import { printTable, table } from "../table.ts";
@@ -47,8 +33,6 @@ export interface AlterFlags extends CommandFlags {
 const TOPIC = 2;
 const SET = 0;
 const DELETE = 1;
-/** Selects the cluster's default. */
-const DEFAULT = -1;
 
 /** `chronik topics list`. */
 export function listTopics(flags: ListFlags, output: Output): Promise<number> {
@@ -98,27 +82,15 @@ function linesOf({ topic, configs, partitions }: TopicDescription): string[] {
 /** `chronik topics create`. */
 export function createTopicsCommand(names: readonly string[], flags: CreateFlags, output: Output): Promise<number> {
   return withCluster(flags, async (cluster) => {
-    const topics = names.map((name) => ({
-      name,
-      numPartitions: flags.partitions ?? DEFAULT,
-      replicationFactor: flags.replicationFactor ?? DEFAULT,
-      assignments: [],
-      configs: flags.config,
-    }));
-    const body = { topics, timeoutMs: RETRY_TIMEOUT_MS, validateOnly: false };
-    const response = await cluster.request(await cluster.controller(), createTopics, body);
+    const { partitions, replicationFactor, config: configs } = flags;
+    const topics = names.map((name) => ({ name, partitions, replicationFactor, configs }));
     const failures = new Failures();
-    for (const { name, errorCode, errorMessage } of response.topics) {
-      const exists = errorCode === errorCodes.TOPIC_ALREADY_EXISTS;
-      if (exists && flags.ifNotExists) {
+    for (const { name, error } of await addTopics(cluster, topics)) {
+      if (error === null) printOutcome(output, flags, `created topic ${name}`, { topic: name, result: "created" });
+      else if (error.kafkaCode === errorCodes.TOPIC_ALREADY_EXISTS && flags.ifNotExists) {
         const text = `topic ${name} already exists and was not changed`;
         printOutcome(output, flags, text, { topic: name, result: "exists" });
-      } else if (errorCode !== errorCodes.NONE)
-        failures.add(cluster.responseError(createTopics, `topic ${name}`, errorCode, errorMessage));
-      else {
-        await withRetries(async () => findLeaders(cluster, await lookUpPartitions(cluster, name)));
-        printOutcome(output, flags, `created topic ${name}`, { topic: name, result: "created" });
-      }
+      } else failures.add(error);
     }
     failures.end();
     return 0;
@@ -128,15 +100,10 @@ export function createTopicsCommand(names: readonly string[], flags: CreateFlags
 /** `chronik topics delete`. */
 export function deleteTopicsCommand(names: readonly string[], flags: CommandFlags, output: Output): Promise<number> {
   return withCluster(flags, async (cluster) => {
-    const body = { topicNames: names, timeoutMs: RETRY_TIMEOUT_MS };
-    // Version 6 and later can also identify topics by id.
-    const response = await cluster.request(await cluster.controller(), deleteTopics, body, { versionMax: 5 });
     const failures = new Failures();
-    for (const { name, errorCode, errorMessage } of response.responses) {
-      if (errorCode === errorCodes.NONE) {
-        printOutcome(output, flags, `deleted topic ${name}`, { topic: name, result: "deleted" });
-      } else if (errorCode === errorCodes.UNKNOWN_TOPIC_OR_PARTITION) failures.add(unknownTopic(name!));
-      else failures.add(cluster.responseError(deleteTopics, `topic ${name}`, errorCode, errorMessage));
+    for (const { name, error } of await removeTopics(cluster, names)) {
+      if (error === null) printOutcome(output, flags, `deleted topic ${name}`, { topic: name, result: "deleted" });
+      else failures.add(error);
     }
     failures.end();
     return 0;
