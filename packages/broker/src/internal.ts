@@ -1,4 +1,12 @@
 /** Internals that other Chronik packages use. They have no stability guarantee and may change in any release. */
+export {
+  type MovePlan,
+  type PlanInput,
+  type PlannedMove,
+  type PlannedNode,
+  type PlannedPartition,
+  planMoves,
+} from "./balance/plan-moves.ts";
 export { connectionIncarnation } from "./cluster/quorum/incarnation.ts";
 export { runBatchJob } from "./compaction/batch-job.ts";
 export * from "./config/index.ts";

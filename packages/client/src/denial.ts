@@ -6,6 +6,7 @@ import type { ClientSettings } from "./client-settings.ts";
  */
 const OPERATIONS: Readonly<Record<string, string>> = {
   AddRaftVoter: "alter",
+  AlterPartitionReassignments: "alter",
   AlterClientQuotas: "alter the configurations of",
   AlterUserScramCredentials: "alter",
   CreateAcls: "alter",
@@ -18,6 +19,7 @@ const OPERATIONS: Readonly<Record<string, string>> = {
   DescribeClientQuotas: "describe the configurations of",
   DescribeConfigs: "describe the configurations of",
   DescribeProducers: "read",
+  ElectLeaders: "alter",
   Fetch: "read",
   Heartbeat: "read",
   IncrementalAlterConfigs: "alter the configurations of",

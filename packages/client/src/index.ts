@@ -27,6 +27,11 @@ export { GroupMember } from "./groups/group-member.ts";
 export { commitOffsets, readCommitted } from "./groups/group-offsets.ts";
 export { type GroupMemberView, type GroupView, readGroupView } from "./groups/group-view.ts";
 export { findGroups, groupsOn } from "./groups/groups.ts";
+// Reassignments and leader elections.
+export { type Election, electPartitionLeaders } from "./reassignments/elections.ts";
+export { addedReplicas, listReassignments, type Reassignment } from "./reassignments/list.ts";
+export { cancelReassignments, type ReassignmentOutcome, startReassignments } from "./reassignments/reassignments.ts";
+export { MoveThrottle } from "./reassignments/throttle.ts";
 // Producing and consuming.
 export { AbortedTransactions } from "./records/aborted-transactions.ts";
 export {

@@ -1,0 +1,58 @@
+import { groupBy } from "@chronik/common";
+import { alterPartitionReassignments, errorCodes } from "@chronik/kafka-protocol";
+import type { ClientError } from "../client-error.ts";
+import { type Cluster, RETRY_TIMEOUT_MS, withRetries } from "../cluster.ts";
+import { keyOf, type TopicPartition } from "../topics/partitions.ts";
+import { listReassignments, type Reassignment } from "./list.ts";
+import { MoveThrottle } from "./throttle.ts";
+
+export interface ReassignmentOutcome extends Reassignment {
+  /** Null if the cluster accepted the change. */
+  readonly error: ClientError | null;
+}
+
+/** Starts reassignments, or changes the targets of those in progress. Retries during a controller failover. */
+export function startReassignments(cluster: Cluster, moves: readonly Reassignment[]): Promise<ReassignmentOutcome[]> {
+  return alter(cluster, moves, ({ to }) => to);
+}
+
+/**
+ * Cancels the reassignments of these partitions (default: all), and removes the throttles that were set for them.
+ * Omits partitions that are not being reassigned.
+ */
+export async function cancelReassignments(
+  cluster: Cluster,
+  partitions?: readonly TopicPartition[],
+): Promise<ReassignmentOutcome[]> {
+  const keys = partitions && new Set(partitions.map(keyOf));
+  const moves = (await listReassignments(cluster)).filter((move) => keys?.has(keyOf(move)) ?? true);
+  const outcomes = await alter(cluster, moves, () => null);
+  await new MoveThrottle(cluster).release();
+  return outcomes.filter(({ error }) => error?.kafkaCode !== errorCodes.NO_REASSIGNMENT_IN_PROGRESS);
+}
+
+async function alter(
+  cluster: Cluster,
+  moves: readonly Reassignment[],
+  replicasOf: (move: Reassignment) => readonly number[] | null,
+): Promise<ReassignmentOutcome[]> {
+  if (moves.length === 0) return [];
+  const topics = [...groupBy(moves, ({ topic }) => topic)].map(([name, own]) => ({
+    name,
+    partitions: own.map((move) => ({ partitionIndex: move.partition, replicas: replicasOf(move) })),
+  }));
+  const { responses } = await withRetries(async () => {
+    const response = await cluster.request("any", alterPartitionReassignments, { topics, timeoutMs: RETRY_TIMEOUT_MS });
+    cluster.checkResponse(alterPartitionReassignments, "the reassignments", response);
+    return response;
+  });
+  const errors = new Map<string, ClientError>();
+  for (const { name: topic, partitions } of responses) {
+    for (const { partitionIndex: partition, errorCode, errorMessage } of partitions) {
+      if (errorCode === errorCodes.NONE) continue;
+      const error = cluster.responseError(alterPartitionReassignments, { topic, partition }, errorCode, errorMessage);
+      errors.set(keyOf({ topic, partition }), error);
+    }
+  }
+  return moves.map((move) => ({ ...move, error: errors.get(keyOf(move)) ?? null }));
+}
