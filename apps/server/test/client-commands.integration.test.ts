@@ -73,7 +73,7 @@ async function write(topic: string, text: string, more: Partial<ProduceFlags> = 
   async function* input() {
     yield Buffer.from(text);
   }
-  const given: ProduceFlags = { ...flags, header: [], compression: "none", ...more };
+  const given: ProduceFlags = { ...flags, header: [], ...more };
   const interruption = new Interruption(new EventEmitter());
   expect(await writeLines(topic, given, { input: input(), interruption })).toBe(0);
 }
@@ -89,7 +89,7 @@ async function read(topic: string, more: Partial<ConsumeFlags> = {}): Promise<st
   });
   const given: ConsumeFlags = { ...flags, from: { kind: "start" }, isolationLevel: "read_uncommitted", ...more };
   const interruption = new Interruption(new EventEmitter());
-  expect(await printRecords(topic, given, { output, interruption })).toBe(0);
+  expect(await printRecords([topic], given, { output, interruption })).toBe(0);
   return printed;
 }
 

@@ -6,6 +6,7 @@ export class Interruption {
   signal: NodeJS.Signals | null = null;
   /** Resolves when the signal arrives. */
   readonly asked: Promise<void>;
+  readonly #waiters = new Set<(result: undefined) => void>();
 
   constructor(source: NodeJS.EventEmitter = process) {
     this.asked = new Promise((resolve) => {
@@ -14,8 +15,21 @@ export class Interruption {
         // Restore the default action for the next signal.
         for (const each of SIGNALS) source.off(each, onSignal);
         resolve();
+        for (const wake of this.#waiters) wake(undefined);
       };
       for (const each of SIGNALS) source.on(each, onSignal);
+    });
+  }
+
+  /**
+   * Returns the result of `work`, or undefined if the signal arrives first. Use it in loops: racing against `asked`
+   * keeps every result in memory until the signal arrives.
+   */
+  race<Result>(work: Promise<Result>): Promise<Result | undefined> {
+    return new Promise((resolve, reject) => {
+      if (this.signal !== null) resolve(undefined);
+      this.#waiters.add(resolve);
+      work.then(resolve, reject).finally(() => this.#waiters.delete(resolve));
     });
   }
 }

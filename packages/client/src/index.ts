@@ -41,7 +41,8 @@ export {
   type Position,
 } from "./records/partition-reader.ts";
 export { partitionOf } from "./records/partitioner.ts";
-export { type ProducedRecord, Producer } from "./records/producer.ts";
+export type { ProducedRecord } from "./records/produced-batch.ts";
+export { Producer } from "./records/producer.ts";
 export type { SaslClient } from "./sasl/exchange.ts";
 export { plain } from "./sasl/plain.ts";
 export { scram } from "./sasl/scram.ts";
@@ -67,6 +68,7 @@ export {
   keyOf,
   lookUpPartitions,
   type TopicPartition,
+  topicExists,
   unknownTopic,
 } from "./topics/partitions.ts";
 export { type ReplicaSizes, readReplicaSizes } from "./topics/replica-sizes.ts";

@@ -1,5 +1,5 @@
 /** Internals that other Chronik packages use. They have no stability guarantee and may change in any release. */
-export { crcOfWholeBatch } from "./records/batch-header.ts";
+export { crcOfWholeBatch, stampExactTimestamp } from "./records/batch-header.ts";
 export { RecordsCheck } from "./records/check-records.ts";
 export { producerSnapshotSize } from "./storage/producer-snapshot.ts";
 export * from "./storage/transaction-snapshot.ts";

@@ -8,32 +8,60 @@ import { parseNumber } from "../run-command.ts";
 export function addRecordCommands(program: Command): void {
   clientCommand(program, "produce")
     .description("Write each line of a file or standard input to a topic as a record")
-    .argument("<topic>", "Topic name; created if missing and the cluster allows automatic creation")
+    .argument("[topic]", "Topic name; created if missing and the cluster allows automatic creation")
     .argument("[file]", "Input file (default or -: standard input)")
-    .option("--key <key>", "Use this key for all records")
-    .option("--key-separator <text>", "Split each line into a key and a value at this text")
-    .option("--header <name=value>", "Add a header to all records (repeatable)", collecting(parsePair), [])
+    .option("-t, --topic <name>", "Topic name, instead of the argument")
+    .option("-k, --key <key>", "Use this key for all records")
+    .option("-K, --key-separator <text>", "Split each line into a key and a value at this text")
+    .option("-H, --header <name=value>", "Add a header to all records (repeatable)", collecting(parsePair), [])
     .option("--json", 'Read each line as JSON, e.g. {"key": "k", "value": "v", "headers": {"name": "text"}}')
+    .option("-D, --delimiter <text>", "Split the input into records at this text instead of at line endings")
+    .addOption(
+      new Option("--whole-file", "Write the whole input as one record, byte for byte").conflicts([
+        "delimiter",
+        "keepBlank",
+      ]),
+    )
     .option(
-      "--partition <number>",
+      "--encoding <label>",
+      "Encoding of the input, such as windows-1252, or binary to keep every byte (default: by byte order mark, or utf-8)",
+    )
+    .addOption(new Option("--keep-blank", "Write blank lines as records instead of skipping them").conflicts("json"))
+    .option(
+      "-p, --partition <number>",
       "Write to this partition (default: chosen by key, as in Kafka's clients)",
       parseNumber,
     )
     .addOption(
-      new Option("--compression <codec>", "Compress batches with this codec")
-        .choices(["none", "gzip", "snappy", "lz4", "zstd"])
-        .default("none"),
+      new Option("--repartition", "With --json, assign records by key and not by their partition field").conflicts(
+        "partition",
+      ),
+    )
+    .addOption(
+      new Option("-z, --compression <codec>", "Compress batches with this codec").choices([
+        "none",
+        "gzip",
+        "snappy",
+        "lz4",
+        "zstd",
+      ]),
     )
     .addHelpText("after", PRODUCE_HELP)
     .action(lazyAction("produce"));
   clientCommand(program, "consume")
-    .description("Print the records of a topic and exit at the end of the log")
-    .argument("<topic>")
+    .description("Print the records of one or more topics and exit at the end of the log")
+    .argument("[topic...]", "Topic names")
+    .option("-t, --topic <name>", "Topic name, instead of an argument (repeatable)", collecting(String), [])
     .option("-f, --follow", "Keep waiting for new records")
     .addOption(
-      new Option("--from <position>", `Read from ${OFFSET_SPECS}`)
+      new Option("-o, --from <position>", `Read from ${OFFSET_SPECS}`)
         .argParser(toOffsetSpec)
         .default({ kind: "start" }, "start"),
+    )
+    .addOption(
+      new Option("--until <position>", "Stop before this offset or time, given as for --from")
+        .argParser(toOffsetSpec)
+        .conflicts("follow"),
     )
     .addOption(new Option("--from-beginning", "Same as --from start").hideHelp())
     .addOption(
@@ -44,12 +72,15 @@ export function addRecordCommands(program: Command): void {
     )
     .option("-n, --max-messages <count>", "Exit after this many records", parseCount)
     .option(
-      "--group <name>",
+      "-g, --group <name>",
       "Consume as a member of this group; --from applies to partitions without a committed offset",
     )
-    .option("--partition <number>", "Read only this partition", parseNumber)
+    .option("-p, --partition <number>", "Read only this partition", parseNumber)
     .option("--json", "Print one JSON object per record, with key, headers, partition, offset and timestamp")
-    .option("--key-separator <text>", "Print each key before its value, separated by this text")
+    .option("-K, --key-separator <text>", "Print each key before its value, separated by this text")
+    .addOption(
+      new Option("-F, --format <template>", "Print each record with this template").conflicts(["json", "keySeparator"]),
+    )
     .addOption(
       new Option("--isolation-level <level>", "Choose whether records of open and aborted transactions are printed")
         .choices(["read_uncommitted", "read_committed"])
@@ -59,13 +90,18 @@ export function addRecordCommands(program: Command): void {
     .action(lazyAction("consume"));
 }
 
+const ESCAPES = String.raw`\t, \n, \r, \0, \\ and \xNN`;
+
 const PRODUCE_HELP = `
 Examples:
   chronik produce orders                              Type one record per line; finish with Ctrl-D
   chronik produce orders orders.txt                   Write each line of a file
   echo "17:shipped" | chronik produce orders --key-separator :
+  chronik produce orders orders.tsv -K '\\t'           Split keys from values at a tab
+  chronik produce images logo.png --whole-file        Write a file as one record
   chronik consume orders --json | chronik produce copy --json
 
+Separators and delimiters accept the escapes ${ESCAPES}.
 Exits with code 0 once all in-sync replicas have acknowledged every record, and with 1 otherwise.`;
 
 const CONSUME_HELP = `
@@ -74,5 +110,13 @@ Examples:
   chronik consume orders --last                       Print the last ten records
   chronik consume orders --last 1 --follow --json     Print the last record and all new ones
   chronik consume orders --group billing              Resume from the group's committed offsets
+  chronik consume orders refunds -F '%t %k %v\\n'      Print two topics with a template
+  chronik consume orders --from 2h --until 1h         Print the records from two hours to one hour ago
 
+Placeholders of --format:
+  %t  topic        %k  key (also %k{hex}, %k{base64})      %K  key size in bytes, -1 if null
+  %p  partition    %v  value (also %v{hex}, %v{base64})    %V  value size in bytes, -1 if null
+  %o  offset       %d  timestamp in ms (also %d{iso})      %h  headers as name=value,name=value
+
+%% prints a percent sign. Templates and separators accept the escapes ${ESCAPES}.
 With --group, offsets are committed only for records that were printed.`;

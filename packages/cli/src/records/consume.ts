@@ -16,7 +16,7 @@ import {
   resolveOffsets,
   type TopicPartition,
 } from "@chronik/client";
-import { nodeClock, nonBlocking } from "@chronik/common";
+import { nodeClock, nonBlocking, UsageError } from "@chronik/common";
 import { Interruption } from "../interruption.ts";
 import { note } from "../note.ts";
 import type { ExitStatus } from "../run-command.ts";
@@ -24,26 +24,30 @@ import { type ClusterFlags, withCluster } from "../with-cluster.ts";
 import { readLastRecords } from "./last-records.ts";
 import { NonBlockingOutput } from "./non-blocking-output.ts";
 import { Printer } from "./printer.ts";
+import { chooseFormat, type FormatFlags } from "./record-format.ts";
 
-export interface ConsumeFlags extends ClusterFlags {
+export interface ConsumeFlags extends ClusterFlags, FormatFlags {
+  readonly topic?: readonly string[];
   readonly from: OffsetSpec;
+  readonly until?: OffsetSpec;
   readonly last?: number;
   readonly follow?: true;
   readonly group?: string;
   readonly partition?: number;
   readonly maxMessages?: number;
-  readonly json?: true;
-  readonly keySeparator?: string;
   readonly isolationLevel: IsolationLevel;
 }
 
 /** How often offsets are committed while records are printed. */
 const COMMIT_MS = 1000;
 
-/** `chronik consume`: prints the records of a topic. */
-export function consume(topic: string, flags: ConsumeFlags): Promise<ExitStatus> {
+/** `chronik consume`: prints the records of one or more topics. */
+export function consume(names: readonly string[], flags: ConsumeFlags): Promise<ExitStatus> {
+  // A topic name cannot contain a comma.
+  const topics = [...new Set([...names, ...(flags.topic ?? [])].flatMap((name) => name.split(",")))].filter(Boolean);
+  if (topics.length === 0) throw new UsageError("specify a topic, for example: chronik consume orders");
   const output = new NonBlockingOutput({ fd: nonBlocking(process.stdout) });
-  return printRecords(topic, flags, { output, interruption: new Interruption(), isTerminal: process.stdout.isTTY });
+  return printRecords(topics, flags, { output, interruption: new Interruption(), isTerminal: process.stdout.isTTY });
 }
 
 interface Destination {
@@ -54,18 +58,17 @@ interface Destination {
 
 /** Prints the requested records, or stops early on a signal. */
 export function printRecords(
-  topic: string,
+  topics: readonly string[],
   flags: ConsumeFlags,
   { output, interruption, isTerminal = false }: Destination,
 ): Promise<ExitStatus> {
   const printer = new Printer(output, {
-    json: flags.json ?? false,
-    keySeparator: flags.keySeparator ?? null,
+    format: chooseFormat(flags),
     recordsMax: flags.maxMessages ?? Number.POSITIVE_INFINITY,
     isTerminal,
   });
   return withCluster(flags, async (cluster) => {
-    const consumer = new TopicConsumer({ cluster, topic, flags, printer, interruption });
+    const consumer = new TopicConsumer({ cluster, topics, flags, printer, interruption });
     await (flags.group === undefined ? consumer.readAlone() : consumer.readInGroup(flags.group));
     if (interruption.signal !== null) return interruption.signal;
     if (printer.count === 0 && process.stderr.isTTY) note("no records; --follow waits for new ones");
@@ -75,7 +78,7 @@ export function printRecords(
 
 interface Parts {
   readonly cluster: Cluster;
-  readonly topic: string;
+  readonly topics: readonly string[];
   readonly flags: ConsumeFlags;
   readonly printer: Printer;
   readonly interruption: Interruption;
@@ -107,16 +110,16 @@ class TopicConsumer {
 
   /** Consumes the partitions assigned to this member and commits the offsets of printed records. */
   async readInGroup(group: string): Promise<void> {
-    const { topic, interruption, printer } = this.#parts;
+    const { topics, interruption, printer } = this.#parts;
     await this.#partitions();
     // Use separate connections so that a long fetch cannot delay a heartbeat.
     const cluster = this.#parts.cluster.clone();
-    const member = new GroupMember(cluster, { group, topics: [topic] });
+    const member = new GroupMember(cluster, { group, topics });
     try {
       for (let isDone = false; !isDone && interruption.signal === null; ) {
-        const assigned = await Promise.race([member.join(), interruption.asked]);
+        const assigned = await interruption.race(member.join());
         if (!assigned) return;
-        if (assigned.length === 0) note(`group ${group} assigned no partition of ${topic} to this member`);
+        if (assigned.length === 0) note(`group ${group} assigned no partition of ${topics.join(", ")} to this member`);
         const committed = new Map(
           (await readCommitted(cluster, group, assigned)).map((each) => [keyOf(each), each.offset]),
         );
@@ -183,7 +186,7 @@ class TopicConsumer {
     const reader = new PartitionReader(cluster, positions, this.#reading);
     while (!reader.isDone && !printer.isFull && interruption.signal === null) {
       if (isOver()) return false;
-      const records = await Promise.race([reader.next(), interruption.asked]);
+      const records = await interruption.race(reader.next());
       if (!records) break;
       await printer.print(records);
       // Also advance past offsets without records, such as transaction markers.
@@ -194,7 +197,11 @@ class TopicConsumer {
   }
 
   async #partitions(): Promise<readonly TopicPartition[]> {
-    const { cluster, topic, flags } = this.#parts;
+    return (await Promise.all(this.#parts.topics.map((topic) => this.#partitionsOf(topic)))).flat();
+  }
+
+  async #partitionsOf(topic: string): Promise<readonly TopicPartition[]> {
+    const { cluster, flags } = this.#parts;
     const partitions = await findPartitions(cluster, topic);
     if (flags.partition === undefined) return partitions;
     const chosen = partitions.filter(({ partition }) => partition === flags.partition);
@@ -203,9 +210,10 @@ class TopicConsumer {
     throw new ClientError("REFUSED", message);
   }
 
+  /** Returns the offsets at which to stop. */
   async #ends(partitions: readonly TopicPartition[]): Promise<ReadonlyMap<string, number>> {
     const { cluster, flags } = this.#parts;
-    const ends = await findOffsets(cluster, partitions, LATEST);
+    const ends = await resolveOffsets(cluster, partitions, flags.until ?? { kind: "end" });
     if (flags.isolationLevel === "read_uncommitted") return ends;
     // Fetch the last stable offsets second, so that records written in between do not look blocked.
     const committed = await findOffsets(cluster, partitions, LATEST, flags.isolationLevel);
@@ -213,7 +221,7 @@ class TopicConsumer {
     if (waiting.length > 0) {
       note(`some records of ${waiting.join(", ")} are held back until an open transaction completes`);
     }
-    return committed;
+    return new Map([...ends].map(([key, end]) => [key, Math.min(end, committed.get(key)!)]));
   }
 
   /** Returns the committed offsets, falling back to `--from` for partitions without one. */

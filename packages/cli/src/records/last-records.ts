@@ -39,7 +39,7 @@ async function readTail(
     const records: ConsumedRecord[] = [];
     const reader = new PartitionReader(cluster, [{ ...partition, offset: from, end }], options);
     while (!reader.isDone) {
-      records.push(...(await reader.next()));
+      for (const record of await reader.next()) records.push(record);
       if (records.length > count) records.splice(0, records.length - count);
     }
     if (records.length >= count || from === start) return records;

@@ -3,6 +3,7 @@ import { expect, it } from "vitest";
 import { OutputClosed } from "../output.ts";
 import { NonBlockingOutput } from "./non-blocking-output.ts";
 import { Printer, type PrinterOptions } from "./printer.ts";
+import { chooseFormat } from "./record-format.ts";
 
 const record = (partition: number, offset: number, value: string): ConsumedRecord => ({
   ...{ topic: "t", partition, offset, timestamp: 1, key: null, headers: [] },
@@ -21,11 +22,11 @@ function slowOutput(): { written: () => string; output: NonBlockingOutput } {
   return { written: () => written, output: new NonBlockingOutput({ fd: 1, write }) };
 }
 
-const options: PrinterOptions = { json: false, keySeparator: null, recordsMax: Number.POSITIVE_INFINITY };
+const options: PrinterOptions = { format: chooseFormat({}), recordsMax: Number.POSITIVE_INFINITY };
 
 it("prints whole lines to a slow reader and tracks its position", async () => {
   const { written, output } = slowOutput();
-  const printer = new Printer(output, { ...options, keySeparator: "=" });
+  const printer = new Printer(output, { ...options, format: chooseFormat({ keySeparator: "=" }) });
   await printer.print([record(0, 4, "one"), record(1, 9, "two"), record(0, 5, "three")]);
   expect(written()).toBe("=one\n=two\n=three\n");
   expect([...printer.printed]).toEqual([

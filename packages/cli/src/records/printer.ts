@@ -1,23 +1,19 @@
 import { type ConsumedRecord, keyOf } from "@chronik/client";
-import { escapeLine, escapeLines } from "@chronik/common";
+import { escapeLines } from "@chronik/common";
 import type { NonBlockingOutput } from "./non-blocking-output.ts";
-import { recordToJson } from "./record-json.ts";
+import type { RecordFormat } from "./record-format.ts";
 
 export interface PrinterOptions {
-  readonly json: boolean;
-  /** If set, each key is printed before its value. */
-  readonly keySeparator: string | null;
+  readonly format: RecordFormat;
   readonly recordsMax: number;
   /** If true, control characters in keys and values are escaped. Pipes and files get the exact bytes. */
   readonly isTerminal?: boolean;
 }
 
-const NEWLINE = Buffer.from("\n");
-const NOTHING = new Uint8Array(0);
 /** Bytes to accumulate per write. */
 const WRITE_BYTES = 256 * 1024;
 
-/** Prints one line per record and tracks the printed position of each partition. */
+/** Prints records and tracks the printed position of each partition. */
 export class Printer {
   readonly #output: NonBlockingOutput;
   readonly #options: PrinterOptions;
@@ -50,7 +46,7 @@ export class Printer {
     let lines: Uint8Array[] = [];
     let bytes = 0;
     for (const record of wanted) {
-      const line = this.#line(record);
+      const line = this.#render(record);
       pending.push(record);
       lines.push(line);
       bytes += line.length;
@@ -64,11 +60,8 @@ export class Printer {
     }
   }
 
-  #line(record: ConsumedRecord): Uint8Array {
-    const { json, keySeparator, isTerminal } = this.#options;
-    if (json) return Buffer.from(`${escapeLine(JSON.stringify(recordToJson(record)))}\n`);
-    const key = keySeparator === null ? [] : [record.key ?? NOTHING, Buffer.from(keySeparator)];
-    const line = Buffer.concat([...key, record.value ?? NOTHING, NEWLINE]);
-    return isTerminal ? Buffer.from(escapeLines(line.toString())) : line;
+  #render(record: ConsumedRecord): Uint8Array {
+    const bytes = this.#options.format(record);
+    return this.#options.isTerminal ? Buffer.from(escapeLines(bytes.toString())) : bytes;
   }
 }

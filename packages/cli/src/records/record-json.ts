@@ -1,94 +1,141 @@
+/** The format that `consume --json` prints and `produce --json` reads. It can represent every record exactly. */
+import { isUtf8 } from "node:buffer";
 import type { ConsumedRecord, ProducedRecord } from "@chronik/client";
 import type { RecordHeader } from "@chronik/kafka-protocol";
 import { BadInput } from "./bad-input.ts";
+import { membersOf, partsOf } from "./json-source.ts";
 
-const strict = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
+/** Longer text is printed as Base64: with escapes, it could exceed the maximum length of a string. */
+const TEXT_BYTES_MAX = 32 * 1024 * 1024;
+const EXAMPLE = '{"key": "k", "value": "v", "headers": {"name": "text"}}';
+const HEADER_FIELDS = ["key", "value", "keyBase64", "valueBase64"];
+const RECORD_FIELDS = [...HEADER_FIELDS, "headers", "partition", "timestamp", "topic", "offset"];
 
-/**
- * Converts a record to the format that `consume --json` prints and `produce --json` reads. Bytes that are not UTF-8 are
- * Base64-encoded under another name, such as `valueBase64`.
- */
-export function recordToJson({ topic, partition, offset, timestamp, key, value, headers }: ConsumedRecord): object {
-  const named = headers.map((header) => ({ key: header.key, ...field("value", header.value) }));
-  return { topic, partition, offset, timestamp, ...field("key", key), ...field("value", value), headers: named };
+const utf8 = new TextDecoder("utf-8", { ignoreBOM: true });
+
+/** Returns a record as JSON. Bytes that are not UTF-8 are Base64-encoded under another name, such as `valueBase64`. */
+export function recordToJson(record: ConsumedRecord): string {
+  const { topic, partition, offset, timestamp, exactTimestamp, key, value } = record;
+  const headers = record.headers.map((header) => ({
+    ...(header.keyBytes ? field("key", header.keyBytes) : { key: header.key }),
+    ...field("value", header.value),
+  }));
+  const position = JSON.stringify({ topic, partition, offset }).slice(0, -1);
+  const contents = JSON.stringify({ ...field("key", key), ...field("value", value), headers }).slice(1);
+  return `${position},"timestamp":${exactTimestamp ?? timestamp},${contents}`;
 }
 
 function field(name: "key" | "value", bytes: Uint8Array | null): object {
   if (bytes === null) return { [name]: null };
-  try {
-    return { [name]: strict.decode(bytes) };
-  } catch {
-    return { [`${name}Base64`]: Buffer.from(bytes).toString("base64") };
-  }
+  if (bytes.length <= TEXT_BYTES_MAX && isUtf8(bytes)) return { [name]: utf8.decode(bytes) };
+  return { [`${name}Base64`]: Buffer.from(bytes).toString("base64") };
 }
 
 /** The record fields given by a JSON line. The rest come from flags or defaults. */
 export interface JsonRecord extends Pick<ProducedRecord, "key" | "value" | "headers" | "partition"> {
-  readonly timestamp: number | null;
+  readonly time: Pick<ProducedRecord, "timestamp" | "exactTimestamp"> | null;
+  /** Whether the line has an offset, in which case `partition` is that of the topic it was consumed from. */
+  readonly isCopy: boolean;
 }
+
+/** The source text of the members of an object, by name. Members whose value is null are omitted. */
+type Fields = ReadonlyMap<string, string>;
 
 /** @throws BadInput */
 export function recordFromJson(line: Uint8Array, origin: string): JsonRecord {
-  const fields = parseObject(line, origin);
-  const unknown = Object.keys(fields).find((name) => !FIELDS.has(name));
-  if (unknown !== undefined) {
-    throw new BadInput(`${origin}: unknown field "${unknown}"; expected ${[...FIELDS].slice(0, 5).join(", ")}`);
-  }
-  const { partition, timestamp } = fields;
+  const fields = fieldsOf(validObject(line, origin), RECORD_FIELDS, origin);
   return {
     key: bytesOf(fields, "key", origin),
     value: bytesOf(fields, "value", origin),
-    headers: headersOf(fields.headers, origin),
-    partition: expectInteger(partition, `${origin}: partition`),
-    timestamp: expectInteger(timestamp, `${origin}: timestamp`),
+    headers: headersOf(fields.get("headers"), origin),
+    partition: partitionOf(fields.get("partition"), origin),
+    time: timeOf(fields.get("timestamp"), origin),
+    isCopy: fields.has("offset"),
   };
 }
 
-/** `topic` and `offset` are accepted and ignored, so that the output of `consume` can be produced again. */
-const FIELDS: ReadonlySet<string> = new Set([
-  ...["key", "value", "headers", "partition", "timestamp"],
-  ...["keyBase64", "valueBase64", "topic", "offset"],
-]);
-
-function parseObject(line: Uint8Array, origin: string): Record<string, unknown> {
-  let parsed: unknown;
+function validObject(line: Uint8Array, origin: string): string {
+  if (!isUtf8(line)) throw new BadInput(`${origin} is not valid UTF-8; put binary data in keyBase64 or valueBase64`);
+  // This also removes the byte order marks that concatenating files leaves.
+  const text = utf8.decode(line).trim();
   try {
-    parsed = JSON.parse(strict.decode(line));
+    JSON.parse(text);
   } catch (error) {
-    throw new BadInput(`${origin} is not JSON: ${(error as Error).message}`);
+    throw new BadInput(`${origin} is not JSON (${(error as Error).message}); write one object per line`);
   }
-  if (typeof parsed === "object" && parsed !== null && !Array.isArray(parsed)) return parsed as Record<string, unknown>;
-  throw new BadInput(`${origin} is not a JSON object like {"key": "k", "value": "v", "headers": {"name": "text"}}`);
+  if (text.startsWith("{")) return text;
+  throw new BadInput(`${origin} is not a JSON object like ${EXAMPLE}`);
 }
 
-/** Values other than strings are serialized as JSON. */
-function bytesOf(fields: Record<string, unknown>, name: "key" | "value", origin: string): Uint8Array | null {
-  const base64 = fields[`${name}Base64`];
-  if (base64 !== undefined) {
-    if (typeof base64 === "string") return Buffer.from(base64, "base64");
-    throw new BadInput(`${origin}: ${name}Base64 must be a string`);
+function fieldsOf(object: string, known: readonly string[], origin: string): Fields {
+  const fields = new Map<string, string>();
+  for (const [name, source] of membersOf(object)) {
+    if (!known.includes(name)) throw new BadInput(`${origin}: unknown field "${name}"; expected ${known.join(", ")}`);
+    if (fields.has(name)) throw new BadInput(`${origin}: the field "${name}" appears twice`);
+    fields.set(name, source);
   }
-  const plain = fields[name];
-  if (plain === undefined || plain === null) return null;
-  return Buffer.from(typeof plain === "string" ? plain : JSON.stringify(plain));
+  for (const [name, source] of fields) if (source === "null") fields.delete(name);
+  return fields;
+}
+
+function bytesOf(fields: Fields, name: "key" | "value", origin: string): Buffer | null {
+  const base64 = fields.get(`${name}Base64`);
+  if (base64 === undefined) return sourceToBytes(fields.get(name) ?? "null", `${origin}: ${name}`);
+  if (fields.has(name)) throw new BadInput(`${origin}: specify either ${name} or ${name}Base64`);
+  if (!base64.startsWith('"')) throw new BadInput(`${origin}: ${name}Base64 must be a string`);
+  const text = (JSON.parse(base64) as string).replace(/\s/g, "").replace(/={1,2}$/, "");
+  const bytes = Buffer.from(text, "base64");
+  // Node.js skips invalid characters instead of rejecting them.
+  if (!/[^\w+/-]/.test(text) && text.length % 4 !== 1) return bytes;
+  throw new BadInput(`${origin}: ${name}Base64 is not valid Base64`);
+}
+
+/** A string stands for its contents. A number, boolean, object or array is stored exactly as it is written. */
+function sourceToBytes(source: string, what: string): Buffer | null {
+  if (source === "null") return null;
+  return Buffer.from(source.startsWith('"') ? wellFormed(JSON.parse(source), what) : source);
+}
+
+function wellFormed(text: string, what: string): string {
+  const surrogate = /\p{Cs}/u.exec(text)?.[0];
+  if (surrogate === undefined) return text;
+  throw new BadInput(`${what} contains the lone surrogate ${JSON.stringify(surrogate)}, which UTF-8 cannot encode`);
 }
 
 /** Accepts the printed form, `[{"key": "name", "value": "text"}]`, and the short form, `{"name": "text"}`. */
-function headersOf(headers: unknown, origin: string): RecordHeader[] {
-  if (headers === undefined || headers === null) return [];
-  if (typeof headers !== "object") throw new BadInput(`${origin}: headers must be an object like {"name": "text"}`);
-  if (!Array.isArray(headers)) {
-    return Object.entries(headers).map(([key, value]) => ({ key, value: bytesOf({ value }, "value", origin) }));
-  }
-  return headers.map((header: Record<string, unknown> | null) => {
-    const key = header?.key;
-    if (typeof key !== "string") throw new BadInput(`${origin}: a header must have a string key`);
-    return { key, value: bytesOf(header!, "value", origin) };
-  });
+function headersOf(source: string | undefined, origin: string): RecordHeader[] {
+  if (source === undefined) return [];
+  if (source.startsWith("[")) return partsOf(source).map((header) => headerOf(header, origin));
+  if (!source.startsWith("{")) throw new BadInput(`${origin}: headers must be an object like {"name": "text"}`);
+  return membersOf(source).map(([name, value]) => ({
+    key: wellFormed(name, `${origin}: a header key`),
+    value: sourceToBytes(value, `${origin}: a header value`),
+  }));
 }
 
-function expectInteger(value: unknown, what: string): number | null {
-  if (value === undefined || value === null) return null;
-  if (Number.isSafeInteger(value) && (value as number) >= 0) return value as number;
-  throw new BadInput(`${what} must be a non-negative integer`);
+function headerOf(source: string, origin: string): RecordHeader {
+  const inHeader = `${origin}, in a header`;
+  const fields = fieldsOf(source.startsWith("{") ? source : "{}", HEADER_FIELDS, inHeader);
+  if (!(fields.get("key") ?? fields.get("keyBase64"))?.startsWith('"')) {
+    throw new BadInput(`${origin}: a header must have a string key`);
+  }
+  const keyBytes = bytesOf(fields, "key", inHeader)!;
+  return { key: keyBytes.toString(), keyBytes, value: bytesOf(fields, "value", inHeader) };
+}
+
+function partitionOf(source: string | undefined, origin: string): number | null {
+  if (source === undefined) return null;
+  const partition = Number(source);
+  if (Number.isSafeInteger(partition) && partition >= 0) return partition;
+  throw new BadInput(`${origin}: partition must be a non-negative integer`);
+}
+
+function timeOf(source: string | undefined, origin: string): JsonRecord["time"] {
+  if (source === undefined) return null;
+  const timestamp = Number(source);
+  if (Number.isSafeInteger(timestamp)) return { timestamp };
+  const exactTimestamp = /^-?\d{1,19}$/.test(source) ? BigInt(source) : null;
+  if (exactTimestamp !== null && exactTimestamp === BigInt.asIntN(64, exactTimestamp))
+    return { timestamp, exactTimestamp };
+  throw new BadInput(`${origin}: timestamp must be a 64-bit integer, in milliseconds since 1970`);
 }

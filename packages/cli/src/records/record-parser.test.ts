@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { type RecordFlags, RecordParser } from "./record-parser.ts";
 
 function parse(flags: Partial<RecordFlags>, ...lines: string[]) {
-  const parser = new RecordParser({ header: [], ...flags });
+  const parser = new RecordParser({ header: [], ...flags }, 3);
   const { records, problem } = parser.parse(
     lines.map((line, index) => ({ bytes: Buffer.from(line), number: index + 1 })),
     1000,
@@ -40,4 +40,17 @@ it("lets a JSON line override the flags", () => {
     [5, 1],
     [1000, null],
   ]);
+});
+
+it("accepts escapes in the separator, and other backslashes as they are", () => {
+  expect(parse({ keySeparator: "\\t" }, "k\tv").shown).toEqual([["k", "v"]]);
+  expect(parse({ keySeparator: "\\x1f\\\\" }, "k\x1f\\v").shown).toEqual([["k", "v"]]);
+  expect(parse({ keySeparator: "\\|" }, "k\\|v").shown).toEqual([["k", "v"]]);
+});
+
+it("maps the partitions of copied records onto those of the topic", () => {
+  const lines = ['{"partition": 2, "offset": 0, "key": "k"}', '{"partition": 4, "offset": 0}', '{"partition": 4}'];
+  const partitions = (flags: Partial<RecordFlags>) => parse(flags, ...lines).records.map(({ partition }) => partition);
+  expect(partitions({ json: true })).toEqual([2, 1, 4]);
+  expect(partitions({ json: true, repartition: true })).toEqual([null, 1, 1]);
 });

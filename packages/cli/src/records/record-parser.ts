@@ -1,8 +1,9 @@
 import type { ProducedRecord } from "@chronik/client";
 import type { RecordHeader } from "@chronik/kafka-protocol";
 import { BadInput } from "./bad-input.ts";
+import { unescapeBytes } from "./escapes.ts";
 import type { Line } from "./lines.ts";
-import { recordFromJson } from "./record-json.ts";
+import { type JsonRecord, recordFromJson } from "./record-json.ts";
 
 export interface RecordFlags {
   readonly key?: string;
@@ -10,29 +11,34 @@ export interface RecordFlags {
   readonly header: readonly { readonly name: string; readonly value: string }[];
   readonly json?: true;
   readonly partition?: number;
+  readonly repartition?: true;
 }
 
 /** Converts input lines to records according to the flags. */
 export class RecordParser {
-  readonly #isJson: boolean;
+  readonly #flags: RecordFlags;
+  readonly #partitionCount: number;
   readonly #key: Uint8Array | null;
-  readonly #partition: number | null;
   readonly #headers: readonly RecordHeader[];
   readonly #separator: Buffer | null;
+  /** Number of copied records whose partition does not exist in the topic. */
+  remapped = 0;
 
-  constructor({ json, key, partition, header, keySeparator }: RecordFlags) {
-    this.#isJson = json ?? false;
+  constructor(flags: RecordFlags, partitionCount: number) {
+    const { key, header, keySeparator } = flags;
+    this.#flags = flags;
+    this.#partitionCount = partitionCount;
     this.#key = key === undefined ? null : Buffer.from(key);
-    this.#partition = partition ?? null;
     this.#headers = header.map(({ name, value }) => ({ key: name, value: Buffer.from(value) }));
-    this.#separator = keySeparator === undefined ? null : Buffer.from(keySeparator);
+    this.#separator = keySeparator === undefined ? null : unescapeBytes(keySeparator);
   }
 
   /** Returns the records before the first invalid line, and that line's error. */
   parse(lines: readonly Line[], nowMs: number): { readonly records: ProducedRecord[]; readonly problem: unknown } {
     const records: ProducedRecord[] = [];
+    const { json } = this.#flags;
     try {
-      for (const line of lines) records.push(this.#isJson ? this.#fromJson(line, nowMs) : this.#fromText(line, nowMs));
+      for (const line of lines) records.push(json ? this.#fromJson(line, nowMs) : this.#fromText(line, nowMs));
       return { records, problem: null };
     } catch (problem) {
       return { records, problem };
@@ -40,24 +46,34 @@ export class RecordParser {
   }
 
   #fromJson({ bytes, number }: Line, nowMs: number): ProducedRecord {
-    const { key, value, headers, partition, timestamp } = recordFromJson(bytes, `line ${number}`);
+    const given = recordFromJson(bytes, `line ${number}`);
+    const key = given.key ?? this.#key;
     return {
-      timestamp: timestamp ?? nowMs,
-      key: key ?? this.#key,
-      value,
-      headers: [...headers, ...this.#headers],
-      partition: this.#partition ?? partition,
+      key,
+      value: given.value,
+      headers: [...given.headers, ...this.#headers],
+      partition: this.#flags.partition ?? this.#partitionOf(given, key !== null),
       line: number,
+      ...(given.time ?? { timestamp: nowMs }),
     };
+  }
+
+  /** Copies all records of a source partition to the same partition, which preserves their order. */
+  #partitionOf({ partition, isCopy }: JsonRecord, hasKey: boolean): number | null {
+    if (partition === null) return null;
+    if (this.#flags.repartition) return hasKey ? null : partition % this.#partitionCount;
+    if (!isCopy || partition < this.#partitionCount) return partition;
+    this.remapped++;
+    return partition % this.#partitionCount;
   }
 
   #fromText({ bytes, number }: Line, timestamp: number): ProducedRecord {
     const headers = this.#headers;
-    const partition = this.#partition;
+    const { partition = null, keySeparator } = this.#flags;
     if (this.#separator === null) return { timestamp, key: this.#key, value: bytes, headers, partition, line: number };
-    const at = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).indexOf(this.#separator);
+    const at = bytes.indexOf(this.#separator);
     if (at < 0)
-      throw new BadInput(`line ${number} has no "${this.#separator}" between a key and a value (--key-separator)`);
+      throw new BadInput(`line ${number} has no "${keySeparator}" between a key and a value (--key-separator)`);
     const value = bytes.subarray(at + this.#separator.length);
     return { timestamp, key: bytes.subarray(0, at), value, headers, partition, line: number };
   }

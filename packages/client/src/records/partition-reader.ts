@@ -128,16 +128,21 @@ export class PartitionReader {
     const positions = new Map(asked.map((position) => [keyOf(position), position]));
     const records: ConsumedRecord[] = [];
     this.#emptyResponses = isEmpty(response) ? this.#emptyResponses + 1 : 0;
-    for (const { topic, partitions } of responses) {
-      for (const found of partitions) {
-        const position = positions.get(keyOf({ topic, partition: found.partitionIndex }))!;
-        if (found.errorCode === errorCodes.OFFSET_OUT_OF_RANGE) await this.#skipDeleted(position);
-        else if (found.errorCode !== errorCodes.NONE) {
-          throw this.#cluster.responseError(fetch, position, found.errorCode);
-        } else for (const record of readRecords(position, found, this.#options.isolation)) records.push(record);
-        if (this.#emptyResponses >= EMPTY_RESPONSES_MAX && position.end <= found.highWatermark)
-          position.offset = position.end;
-      }
+    const results = responses.flatMap(({ topic, partitions }) =>
+      partitions.map((found) => ({
+        found,
+        position: positions.get(keyOf({ topic, partition: found.partitionIndex }))!,
+      })),
+    );
+    // Handle errors first: a throw after a position has advanced would drop the records of that partition.
+    for (const { found, position } of results) {
+      if (found.errorCode === errorCodes.OFFSET_OUT_OF_RANGE) await this.#skipDeleted(position);
+      else this.#cluster.checkResponse(fetch, position, found);
+    }
+    for (const { found, position } of results) {
+      for (const record of readRecords(position, found, this.#options.isolation)) records.push(record);
+      if (this.#emptyResponses >= EMPTY_RESPONSES_MAX && position.end <= found.highWatermark)
+        position.offset = position.end;
     }
     return records;
   }
@@ -186,12 +191,13 @@ function* readRecords(
   const aborted = new AbortedTransactions(isolation === "read_committed" ? (abortedTransactions ?? []) : []);
   for (const { header, position: at } of readBatches(bytes)) {
     if (!aborted.has(header) && !isControlBatch(header.attributes)) {
-      for (const record of decodeRecords(bytes, at, { compression: nodeDecompression })) {
-        const { offset, timestamp, key, value, headers } = record;
-        if (offset < position.offset || offset >= position.end) continue;
-        yield { topic: position.topic, partition: partitionIndex, offset, timestamp, key, value, headers };
+      for (const record of decodeRecords(bytes, at, { compression: nodeDecompression, lossless: true })) {
+        if (record.offset < position.offset || record.offset >= position.end) continue;
+        yield { topic: position.topic, partition: partitionIndex, ...record };
       }
     }
-    position.offset = Math.max(position.offset, header.baseOffset + header.lastOffsetDelta + 1);
+    // The end offset may be inside the batch, and a group must not commit the records after it.
+    const next = Math.min(header.baseOffset + header.lastOffsetDelta + 1, position.end);
+    position.offset = Math.max(position.offset, next);
   }
 }

@@ -1,34 +1,24 @@
-import { type Compress, compressorFor } from "@chronik/common/compression";
-import {
-  type CompressionCodec,
-  encodeBatch,
-  errorCodes,
-  initProducerId,
-  produce,
-  type RecordHeader,
-} from "@chronik/kafka-protocol";
+import { type CompressionCodec, errorCodes, initProducerId, produce } from "@chronik/kafka-protocol";
 import { ClientError } from "../client-error.ts";
 import { type Cluster, withRetries } from "../cluster.ts";
 import { findLeaders, findPartitions, type TopicPartition } from "../topics/partitions.ts";
 import { partitionOf } from "./partitioner.ts";
-
-export interface ProducedRecord {
-  readonly key: Uint8Array | null;
-  readonly value: Uint8Array | null;
-  readonly headers: readonly RecordHeader[];
-  readonly timestamp: number;
-  /** Null to partition by key, or to use the sticky partition if there is no key. */
-  readonly partition: number | null;
-  /** Input line number, for error messages. */
-  readonly line: number;
-}
+import {
+  type BatchEncoder,
+  batchEncoder,
+  fallbackEncoders,
+  type ProducedRecord,
+  sizeOf,
+  takeBatch,
+} from "./produced-batch.ts";
 
 export interface ProducerOptions {
   readonly topic: string;
   readonly compression: CompressionCodec;
+  /** Whether to compress a record that exceeds the topic's size limit, which applies after compression. */
+  readonly compressesOversized?: boolean;
 }
 
-const BATCH_BYTES_MAX = 512 * 1024;
 /** Buffer limit above which `send` applies backpressure. */
 const WAITING_BYTES_MAX = 16 * 1024 * 1024;
 /**
@@ -38,7 +28,6 @@ const WAITING_BYTES_MAX = 16 * 1024 * 1024;
 const STICKY_BYTES = 64 * 1024;
 const REQUEST_TIMEOUT_MS = 30_000;
 const DELIVERY_MS_MAX = 60_000;
-const RECORD_OVERHEAD_BYTES = 32;
 
 const TOO_LARGE: ReadonlySet<number> = new Set([errorCodes.MESSAGE_TOO_LARGE, errorCodes.RECORD_LIST_TOO_LARGE]);
 
@@ -55,9 +44,8 @@ interface PartitionQueue extends TopicPartition {
 export class Producer {
   readonly #cluster: Cluster;
   readonly #queues: readonly PartitionQueue[];
-  readonly #compress: Compress;
-  readonly #codec: CompressionCodec;
-  readonly #producer: { readonly producerId: number; readonly producerEpoch: number };
+  readonly #parts: ProducerParts;
+  #acknowledged = 0;
   #waitingBytes = 0;
   #sticky: number;
   #stickyBytes = 0;
@@ -69,10 +57,18 @@ export class Producer {
     this.#cluster = cluster;
     const idle = { sequence: 0, isSending: false, leader: null };
     this.#queues = parts.partitions.map((partition) => ({ ...partition, ...idle, waiting: [] }));
-    this.#compress = parts.compress;
-    this.#codec = parts.codec;
-    this.#producer = parts.producer;
-    this.#sticky = parts.first;
+    this.#parts = parts;
+    // Vary the first partition so that many short-lived producers spread their records.
+    this.#sticky = parts.producer.producerId % parts.partitions.length;
+  }
+
+  get partitionCount(): number {
+    return this.#queues.length;
+  }
+
+  /** Number of records that the cluster has acknowledged. */
+  get acknowledged(): number {
+    return this.#acknowledged;
   }
 
   /**
@@ -80,7 +76,8 @@ export class Producer {
    *
    * @throws ClientError
    */
-  static async open(cluster: Cluster, { topic, compression }: ProducerOptions): Promise<Producer> {
+  static async open(cluster: Cluster, options: ProducerOptions): Promise<Producer> {
+    const { topic, compression, compressesOversized = false } = options;
     const partitions = await findPartitions(cluster, topic, true);
     const producer = await withRetries(async () => {
       const response = await cluster.request("any", initProducerId, {
@@ -90,10 +87,8 @@ export class Producer {
       cluster.checkResponse(initProducerId, "cannot get a producer id", response);
       return response;
     });
-    const compress = await compressorFor({ codec: compression, level: compression === "gzip" ? -1 : 3 });
-    // Vary the first partition so that many short-lived producers spread their records.
-    const first = producer.producerId % partitions.length;
-    return new Producer(cluster, { partitions, producer, compress, codec: compression, first });
+    const encoder = await batchEncoder(compression);
+    return new Producer(cluster, { partitions, producer, encoder, compressesOversized });
   }
 
   /**
@@ -119,13 +114,15 @@ export class Producer {
    * @throws ClientError as {@link send} does.
    */
   flush(): Promise<void> {
+    this.#pump();
     return this.#until(() => this.#queues.every(({ waiting, isSending }) => waiting.length === 0 && !isSending));
   }
 
   async #until(holds: () => boolean): Promise<void> {
     for (;;) {
-      if (this.#failure !== null) throw this.#failure;
-      if (holds()) return;
+      if (this.#failure === null && holds()) return;
+      // Wait for the batches of other partitions, so that `acknowledged` is final when the caller sees the failure.
+      if (this.#failure !== null && !this.#queues.some(({ isSending }) => isSending)) throw this.#failure;
       await new Promise<void>((resolve) => {
         this.#onProgress = resolve;
       });
@@ -152,11 +149,12 @@ export class Producer {
     for (const queue of this.#queues) {
       if (queue.isSending || queue.waiting.length === 0 || this.#failure !== null) continue;
       queue.isSending = true;
-      const batch = takeBatch(queue);
+      const batch = takeBatch(queue.waiting);
       this.#write(queue, batch).then(
         () => this.#written(queue, batch),
         (error) => {
-          this.#failure = error;
+          queue.isSending = false;
+          this.#failure ??= error;
           this.#onProgress();
         },
       );
@@ -173,25 +171,44 @@ export class Producer {
   /** Writes a batch, splitting it in half if it exceeds the topic's size limit. */
   async #write(queue: PartitionQueue, records: readonly ProducedRecord[]): Promise<void> {
     try {
-      await this.#writeBatch(queue, records);
+      await this.#writeSmallEnough(queue, records);
       // Sequence numbers wrap to 0 after the largest int32.
       queue.sequence = (queue.sequence + records.length) % 2 ** 31;
+      this.#acknowledged += records.length;
     } catch (error) {
       if (!(error instanceof ClientError)) throw error;
-      if (TOO_LARGE.has(error.kafkaCode ?? 0) && records.length > 1) {
+      if (isTooLarge(error) && records.length > 1) {
         const half = Math.ceil(records.length / 2);
         await this.#write(queue, records.slice(0, half));
         return this.#write(queue, records.slice(half));
       }
       const [first, last] = [records[0]!.line, records.at(-1)!.line];
       const which = first === last ? `line ${first}` : `some of lines ${first} to ${last} were`;
-      throw new ClientError(error.code, `${which} not written: ${error.message}`, { cause: error });
+      // A retriable error leaves open whether the broker has stored the batch.
+      const outcome = error.code === "REFUSED" ? "not written" : "not acknowledged";
+      throw new ClientError(error.code, `${which} ${outcome}: ${error.message}`, { cause: error });
     }
   }
 
+  /** Writes a batch, and tries stronger compression if it is a single record that the topic rejects as too large. */
+  async #writeSmallEnough(queue: PartitionQueue, records: readonly ProducedRecord[]): Promise<void> {
+    const { encoder, producer, compressesOversized } = this.#parts;
+    const batch = { records, ...producer, baseSequence: queue.sequence };
+    if (!compressesOversized || records.length > 1) return this.#writeBatch(queue, encoder(batch));
+    let rejection: unknown;
+    for await (const each of fallbackEncoders(encoder, records[0]!)) {
+      try {
+        return await this.#writeBatch(queue, each(batch));
+      } catch (error) {
+        if (!isTooLarge(error)) throw error;
+        rejection = error;
+      }
+    }
+    throw rejection;
+  }
+
   /** Retries the same batch until it is acknowledged. The broker deduplicates retries. */
-  #writeBatch(queue: PartitionQueue, records: readonly ProducedRecord[]): Promise<void> {
-    const encoded = this.#encode(queue, records);
+  #writeBatch(queue: PartitionQueue, encoded: Uint8Array): Promise<void> {
     const body = {
       acks: -1,
       timeoutMs: REQUEST_TIMEOUT_MS,
@@ -214,39 +231,15 @@ export class Producer {
     };
     return withRetries(attempt, { timeoutMs: DELIVERY_MS_MAX });
   }
-
-  #encode({ sequence }: PartitionQueue, records: readonly ProducedRecord[]): Uint8Array {
-    const codec = this.#codec;
-    const compression = codec !== "none" && {
-      codec,
-      with: { compress: (_: string, plain: Uint8Array) => this.#compress(plain), decompress: unreachable },
-    };
-    return encodeBatch({ records, ...this.#producer, baseSequence: sequence, ...(compression && { compression }) });
-  }
 }
 
 interface ProducerParts {
   readonly partitions: readonly TopicPartition[];
   readonly producer: { readonly producerId: number; readonly producerEpoch: number };
-  readonly compress: Compress;
-  readonly codec: CompressionCodec;
-  /** The partition that the first records without a key go to. */
-  readonly first: number;
+  readonly encoder: BatchEncoder;
+  readonly compressesOversized: boolean;
 }
 
-function takeBatch(queue: PartitionQueue): ProducedRecord[] {
-  let bytes = 0;
-  let count = 0;
-  while (count < queue.waiting.length && (count === 0 || bytes + sizeOf(queue.waiting[count]!) <= BATCH_BYTES_MAX)) {
-    bytes += sizeOf(queue.waiting[count++]!);
-  }
-  return queue.waiting.splice(0, count);
-}
-
-function sizeOf({ key, value }: ProducedRecord): number {
-  return (key?.length ?? 0) + (value?.length ?? 0) + RECORD_OVERHEAD_BYTES;
-}
-
-function unreachable(): never {
-  throw new Error("the producer never decompresses");
+function isTooLarge(error: unknown): boolean {
+  return error instanceof ClientError && TOO_LARGE.has(error.kafkaCode ?? 0);
 }

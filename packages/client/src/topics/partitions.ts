@@ -33,9 +33,7 @@ export function comparePartitions(a: TopicPartition, b: TopicPartition): number 
 export async function findPartitions(cluster: Cluster, topic: string, creating = false): Promise<TopicPartition[]> {
   // An unknown topic gets a shorter timeout than other retriable errors.
   const lookUp = () =>
-    withRetries(() => lookUpPartitions(cluster, topic, creating), {
-      isRetriable: (error) => isRetriableError(error) && !isUnknownTopic(error),
-    });
+    withRetries(() => lookUpPartitions(cluster, topic, creating), { isRetriable: isRetriableExceptUnknownTopic });
   const timeoutMs = creating ? CREATION_MS : NEW_TOPIC_MS;
   try {
     const found = await withRetries(lookUp, { timeoutMs, isRetriable: isUnknownTopic });
@@ -43,6 +41,23 @@ export async function findPartitions(cluster: Cluster, topic: string, creating =
   } catch (error) {
     throw isUnknownTopic(error) ? unknownTopic(topic) : error;
   }
+}
+
+/** Returns whether a topic exists, without creating it. */
+export async function topicExists(cluster: Cluster, topic: string): Promise<boolean> {
+  // Another broker may just have created the topic, in which case `findPartitions` waits for its metadata.
+  const find = (await cluster.brokers()).length > 1 ? findPartitions : lookUpPartitions;
+  try {
+    await withRetries(() => find(cluster, topic), { isRetriable: isRetriableExceptUnknownTopic });
+    return true;
+  } catch (error) {
+    if (isUnknownTopic(error)) return false;
+    throw error;
+  }
+}
+
+function isRetriableExceptUnknownTopic(error: unknown): boolean {
+  return isRetriableError(error) && !isUnknownTopic(error);
 }
 
 function isUnknownTopic(error: unknown): boolean {

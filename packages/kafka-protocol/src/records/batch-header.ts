@@ -27,6 +27,7 @@ const OFFSET_LEADER_EPOCH = 12;
 const OFFSET_MAGIC = 16;
 const OFFSET_CRC = 17;
 const OFFSET_ATTRIBUTES = 21;
+const OFFSET_BASE_TIMESTAMP = 27;
 const OFFSET_MAX_TIMESTAMP = 35;
 
 const ATTRIBUTE_CODEC = 0x07;
@@ -95,7 +96,7 @@ export function readBatchHeader(bytes: Uint8Array, position = 0): BatchHeaderRes
       crc: int32At(bytes, position + OFFSET_CRC) >>> 0,
       attributes: int16At(bytes, position + OFFSET_ATTRIBUTES),
       lastOffsetDelta: int32At(bytes, position + 23),
-      baseTimestamp: int64At(bytes, position + 27),
+      baseTimestamp: int64At(bytes, position + OFFSET_BASE_TIMESTAMP),
       maxTimestamp: int64At(bytes, position + OFFSET_MAX_TIMESTAMP),
       producerId: int64At(bytes, position + 43),
       producerEpoch: int16At(bytes, position + 51),
@@ -177,6 +178,21 @@ export function stampTimestamps(
 /** Computes the CRC of the whole batch of `sizeBytes` at `position` and sets it. */
 export function stampCrc(bytes: Uint8Array, position: number, sizeBytes: number): void {
   setInt32At(bytes, position + OFFSET_CRC, computeCrc(bytes, position, sizeBytes));
+}
+
+/** Sets the timestamp of a batch with one record, to a value that a number cannot hold, and updates the CRC. */
+export function stampExactTimestamp(batch: Uint8Array, timestamp: bigint): void {
+  const view = new DataView(batch.buffer, batch.byteOffset);
+  view.setBigInt64(OFFSET_BASE_TIMESTAMP, timestamp);
+  view.setBigInt64(OFFSET_MAX_TIMESTAMP, timestamp > NO_TIMESTAMP ? timestamp : BigInt(NO_TIMESTAMP));
+  stampCrc(batch, 0, batch.length);
+}
+
+/** Returns the timestamp of a record of the batch, without rounding it. */
+export function exactTimestampOf(batch: Uint8Array, attributes: number, delta: bigint): bigint {
+  const view = new DataView(batch.buffer, batch.byteOffset);
+  if (isLogAppendTime(attributes)) return view.getBigInt64(OFFSET_MAX_TIMESTAMP);
+  return BigInt.asIntN(64, view.getBigInt64(OFFSET_BASE_TIMESTAMP) + delta);
 }
 
 /** Returns the batch's compression codec, or null if Kafka does not define the codec id. */

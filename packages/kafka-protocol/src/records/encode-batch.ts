@@ -130,7 +130,8 @@ function encodePayload(batch: BatchInput, baseTimestamp: number): Uint8Array {
 }
 
 function writeRecord(writer: Writer, record: RecordInput, timestampDelta: number, offsetDelta: number): void {
-  const headers = record.headers?.map((header) => ({ key: encodeText(header.key), value: header.value })) ?? [];
+  const headers =
+    record.headers?.map(({ key, keyBytes, value }) => ({ key: keyBytes ?? encodeText(key), value })) ?? [];
   let length = 1 + varlongBytes(timestampDelta) + varlongBytes(offsetDelta) + varlongBytes(headers.length);
   length += nullableBytesSize(record.key) + nullableBytesSize(record.value);
   for (const header of headers) length += nullableBytesSize(header.key) + nullableBytesSize(header.value);

@@ -1,10 +1,11 @@
 import { ProtocolError } from "../error.ts";
 import { Reader } from "../wire/reader.ts";
-import { decodeText } from "../wire/text.ts";
+import { decodeText, encodeText } from "../wire/text.ts";
 import {
   BATCH_HEADER_BYTES,
   type BatchHeader,
   batchCompression,
+  exactTimestampOf,
   isLogAppendTime,
   readBatchHeader,
 } from "./batch-header.ts";
@@ -13,6 +14,8 @@ import type { Decompression } from "./compression.ts";
 /** A key-value header of a record. */
 export interface RecordHeader {
   readonly key: string;
+  /** The bytes of a key that is not UTF-8. Set only by `lossless` decoding, and encoded in place of `key`. */
+  readonly keyBytes?: Uint8Array;
   /** A view; see {@link decodeRecords}. */
   readonly value: Uint8Array | null;
 }
@@ -22,6 +25,8 @@ export interface DecodedRecord {
   readonly offset: number;
   /** Milliseconds since the Unix epoch. With LogAppendTime, this is the batch's max timestamp. */
   readonly timestamp: number;
+  /** The timestamp, if it is not a safe integer. Set only by `lossless` decoding. */
+  readonly exactTimestamp?: bigint;
   /** Views; see {@link decodeRecords}. */
   readonly key: Uint8Array | null;
   readonly value: Uint8Array | null;
@@ -34,6 +39,8 @@ export interface DecodeRecordsOptions {
   readonly compression?: Decompression;
   /** Maximum size of a batch's decompressed records. Default 256 MiB. */
   readonly decompressedBytesMax?: number;
+  /** Whether to set `exactTimestamp` and `keyBytes` if a number or a string cannot hold the value. Default false. */
+  readonly lossless?: boolean;
 }
 
 /** Default limit on the decompressed size of one batch. */
@@ -67,7 +74,13 @@ export function decodeRecords(bytes: Uint8Array, position = 0, options: DecodeRe
     throw new ProtocolError("INVALID_BATCH", `${count} records in ${payload.length} bytes`);
   }
   const decoded: DecodedRecord[] = [];
-  for (let i = 0; i < count; i++) decoded.push(readRecord(reader, header));
+  const { lossless = false } = options;
+  for (let i = 0; i < count; i++) {
+    const start = reader.position;
+    const record = readRecord(reader, header, lossless);
+    const mayBeRounded = lossless && Math.abs(record.timestamp) + Math.abs(header.baseTimestamp) >= 2 ** 53;
+    decoded.push(mayBeRounded ? withExactTimestamp(record, header, bytes.subarray(position), payload, start) : record);
+  }
   reader.close();
   return decoded;
 }
@@ -86,7 +99,31 @@ export function decompressPayload(header: BatchHeader, payload: Uint8Array, opti
   }
 }
 
-function readRecord(reader: Reader, header: BatchHeader): DecodedRecord {
+/** Reads the timestamp of the record at `start` in `payload` again, with 64-bit arithmetic. */
+function withExactTimestamp(
+  record: DecodedRecord,
+  { attributes }: BatchHeader,
+  batch: Uint8Array,
+  payload: Uint8Array,
+  start: number,
+): DecodedRecord {
+  let at = start;
+  const readVarlong = (): bigint => {
+    let coded = 0n;
+    for (let shift = 0n, byte = 0x80; byte >= 0x80; shift += 7n) {
+      byte = payload[at++]!;
+      coded |= BigInt(byte & 0x7f) << shift;
+    }
+    return (coded >> 1n) ^ -(coded & 1n);
+  };
+  readVarlong(); // The record's length.
+  at++; // Its attributes.
+  const exact = exactTimestampOf(batch, attributes, readVarlong());
+  const timestamp = Number(exact);
+  return { ...record, timestamp, ...(!Number.isSafeInteger(timestamp) && { exactTimestamp: exact }) };
+}
+
+function readRecord(reader: Reader, header: BatchHeader, lossless: boolean): DecodedRecord {
   const length = reader.varint();
   if (length < 0 || length > reader.remaining) {
     throw new ProtocolError("INVALID_LENGTH", `record of ${length} bytes, ${reader.remaining} left`);
@@ -97,7 +134,7 @@ function readRecord(reader: Reader, header: BatchHeader): DecodedRecord {
   const offsetDelta = reader.varint();
   const key = readNullableBytes(reader);
   const value = readNullableBytes(reader);
-  const headers = readHeaders(reader);
+  const headers = readHeaders(reader, lossless);
   if (reader.position !== end) {
     throw new ProtocolError("INVALID_LENGTH", `record ends at ${reader.position}, expected ${end}`);
   }
@@ -112,7 +149,7 @@ function readRecord(reader: Reader, header: BatchHeader): DecodedRecord {
 
 const NO_HEADERS: readonly RecordHeader[] = [];
 
-function readHeaders(reader: Reader): readonly RecordHeader[] {
+function readHeaders(reader: Reader, lossless: boolean): readonly RecordHeader[] {
   const count = reader.varint();
   if (count === 0) return NO_HEADERS;
   if (count < 0 || count * RECORD_HEADER_BYTES_MIN > reader.remaining) {
@@ -122,7 +159,10 @@ function readHeaders(reader: Reader): readonly RecordHeader[] {
   for (let i = 0; i < count; i++) {
     const key = readNullableBytes(reader);
     if (key === null) throw new ProtocolError("UNEXPECTED_NULL", "record header without a key");
-    headers.push({ key: decodeText(key, 0, key.length), value: readNullableBytes(reader) });
+    const text = decodeText(key, 0, key.length);
+    const value = readNullableBytes(reader);
+    const isMalformed = lossless && text.includes("\ufffd") && encodeText(text).some((byte, at) => byte !== key[at]);
+    headers.push(isMalformed ? { key: text, keyBytes: key, value } : { key: text, value });
   }
   return headers;
 }

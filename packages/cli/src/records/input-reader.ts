@@ -1,0 +1,83 @@
+import { isUtf8 } from "node:buffer";
+import { UsageError } from "@chronik/common";
+import { BadInput } from "./bad-input.ts";
+import { unescapeBytes } from "./escapes.ts";
+import { normalizeLineEndings } from "./line-endings.ts";
+import { type Line, NEWLINE, splitLines } from "./lines.ts";
+import { encodingNamed, toUtf8 } from "./text-encoding.ts";
+
+export interface InputFlags {
+  readonly delimiter?: string;
+  readonly wholeFile?: true;
+  readonly encoding?: string;
+  readonly keepBlank?: true;
+  readonly json?: true;
+}
+
+const BINARY = "binary";
+const CR = 0x0d;
+const WHITESPACE = Buffer.from(" \t\r\n");
+
+/**
+ * Splits the input of `chronik produce` into one piece per record. Text is converted to UTF-8, gets LF line endings, is
+ * split and is validated. Binary input is only split.
+ */
+export class InputReader {
+  readonly #flags: InputFlags;
+  readonly #delimiter: Buffer | null;
+  readonly #encoding: string;
+  /** Number of blank lines that were skipped. */
+  skipped = 0;
+  /** The first line that contains a carriage return as data, which may be a sign of mixed line endings. */
+  lineWithReturn: number | null = null;
+
+  /** @throws UsageError */
+  constructor(flags: InputFlags) {
+    const { delimiter = "\n", wholeFile, json, encoding = wholeFile && !json ? BINARY : "utf-8" } = flags;
+    if (delimiter === "") throw new UsageError("--delimiter is empty; to write one record, use --whole-file");
+    this.#flags = flags;
+    this.#delimiter = wholeFile ? null : unescapeBytes(delimiter);
+    this.#encoding = encoding === BINARY ? BINARY : encodingNamed(encoding);
+  }
+
+  /** @throws BadInput after yielding all lines before the invalid one. */
+  async *read(input: AsyncIterable<Buffer>): AsyncGenerator<Line[]> {
+    const delimiter = this.#delimiter;
+    if (this.#encoding === BINARY) return yield* splitLines(input, delimiter);
+    const { encoding, chunks } = await toUtf8(input, this.#encoding);
+    const keepsLineEndings = delimiter === null || delimiter.includes(CR);
+    for await (const lines of splitLines(keepsLineEndings ? chunks : normalizeLineEndings(chunks), delimiter)) {
+      const invalid = lines.find(({ bytes }) => !this.#isText(bytes));
+      const valid = invalid === undefined ? lines : lines.slice(0, lines.indexOf(invalid));
+      yield delimiter === null ? valid : this.#withoutBlanks(valid);
+      if (invalid !== undefined) throw notText(invalid, encoding);
+    }
+  }
+
+  /** NUL is valid UTF-8, but almost always means that the input has another encoding. */
+  #isText(bytes: Buffer): boolean {
+    return isUtf8(bytes) && (this.#flags.encoding !== undefined || !bytes.includes(0));
+  }
+
+  #withoutBlanks(lines: readonly Line[]): Line[] {
+    const kept: Line[] = [];
+    for (const line of lines) {
+      // With a custom delimiter, the newline that ends the file is not part of the last record.
+      const endsFile = line.isUnterminated && line.bytes.at(-1) === NEWLINE[0];
+      const bytes = endsFile ? line.bytes.subarray(0, -1) : line.bytes;
+      if (endsFile && bytes.length === 0) continue;
+      if (!this.#flags.keepBlank && bytes.every((byte) => WHITESPACE.includes(byte))) this.skipped++;
+      else kept.push({ bytes, number: line.number });
+      if (this.lineWithReturn === null && bytes.includes(CR)) this.lineWithReturn = line.number;
+    }
+    return kept;
+  }
+}
+
+function notText({ bytes, number }: Line, encoding: string): BadInput {
+  const [cause, likely] = bytes.includes(0)
+    ? ["contains NUL bytes, so the input is binary or UTF-16 without a byte order mark", "utf-16le"]
+    : [`is not valid ${encoding.toUpperCase()}`, "windows-1252"];
+  const advice = `specify the encoding, such as --encoding ${likely}, or keep the bytes with --encoding binary`;
+  return new BadInput(`line ${number} ${cause}; ${advice}`);
+}

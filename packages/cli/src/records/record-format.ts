@@ -1,0 +1,67 @@
+import type { ConsumedRecord } from "@chronik/client";
+import { escapeLine, UsageError } from "@chronik/common";
+import { unescapeBytes } from "./escapes.ts";
+import { recordToJson } from "./record-json.ts";
+
+/** Returns the bytes to print for a record, including the line ending. */
+export type RecordFormat = (record: ConsumedRecord) => Buffer;
+
+export interface FormatFlags {
+  readonly json?: true;
+  readonly format?: string;
+  readonly keySeparator?: string;
+}
+
+type Field = (record: ConsumedRecord) => Uint8Array | string | number | bigint | null;
+
+const NOTHING = Buffer.alloc(0);
+const NEWLINE = Buffer.from("\n");
+
+const FIELDS: Readonly<Record<string, Field>> = {
+  "%t": ({ topic }) => topic,
+  "%p": ({ partition }) => partition,
+  "%o": ({ offset }) => offset,
+  "%d": ({ timestamp, exactTimestamp }) => exactTimestamp ?? timestamp,
+  // `toJSON` returns null if the timestamp is outside the range of dates.
+  "%d{iso}": ({ timestamp }) => (timestamp === -1 ? null : new Date(timestamp).toJSON()),
+  "%k": ({ key }) => key,
+  "%k{hex}": ({ key }) => key && Buffer.from(key).toString("hex"),
+  "%k{base64}": ({ key }) => key && Buffer.from(key).toString("base64"),
+  "%K": ({ key }) => key?.length ?? -1,
+  "%v": ({ value }) => value,
+  "%v{hex}": ({ value }) => value && Buffer.from(value).toString("hex"),
+  "%v{base64}": ({ value }) => value && Buffer.from(value).toString("base64"),
+  "%V": ({ value }) => value?.length ?? -1,
+  "%h": ({ headers }) =>
+    Buffer.concat(headers.flatMap(({ key, value }, at) => [toBytes(`${at > 0 ? "," : ""}${key}=`), toBytes(value)])),
+  "%%": () => "%",
+};
+
+/** @throws UsageError if the template is invalid. */
+export function chooseFormat({ json, format, keySeparator }: FormatFlags): RecordFormat {
+  if (json || format === "json") return (record) => Buffer.from(`${escapeLine(recordToJson(record))}\n`);
+  if (format !== undefined) return compileTemplate(format);
+  if (keySeparator === undefined) return ({ value }) => Buffer.concat([value ?? NOTHING, NEWLINE]);
+  const separator = unescapeBytes(keySeparator);
+  return ({ key, value }) => Buffer.concat([key ?? NOTHING, separator, value ?? NOTHING, NEWLINE]);
+}
+
+function compileTemplate(template: string): RecordFormat {
+  const expected = `use ${Object.keys(FIELDS).join(" ")}, for example '%k\\t%v\\n'`;
+  const parts = template.split(/(%[a-zA-Z]\{\w+\}|%.?)/su);
+  if (parts.length === 1) throw new UsageError(`--format has no placeholder; ${expected}`);
+  const fields = parts.map((part, index): Field => {
+    if (index % 2 === 0) {
+      const literal = unescapeBytes(part);
+      return () => literal;
+    }
+    const field = FIELDS[part];
+    if (field === undefined) throw new UsageError(`--format has the unknown placeholder ${part}; ${expected}`);
+    return field;
+  });
+  return (record) => Buffer.concat(fields.map((field) => toBytes(field(record))));
+}
+
+function toBytes(value: ReturnType<Field>): Uint8Array {
+  return value instanceof Uint8Array ? value : Buffer.from(String(value ?? ""));
+}
