@@ -48,7 +48,7 @@ it("a leader reports the lag of its followers, including out-of-sync ones", () =
   expect(values.get("kafka_server_replicamanager_underreplicatedpartitions")).toBeGreaterThan(0);
 });
 
-it("group lag includes partitions of which the coordinator has no replica", () => {
+it("group lag includes partitions without a local replica, and those without a committed offset", () => {
   const { world, client } = started();
   const assignments = world.cluster.ids.map((id, partitionIndex) => ({ partitionIndex, brokerIds: [id] }));
   const topic = { name: "t", numPartitions: -1, replicationFactor: -1, assignments };
@@ -59,7 +59,7 @@ it("group lag includes partitions of which the coordinator has no replica", () =
     const found = client.ask(1, findCoordinator, { keyType: 0, coordinatorKeys: [GROUP] }, { version: 4 });
     coordinator = found?.coordinators[0]?.nodeId ?? -1;
     if (coordinator < 0) return false;
-    const partitions = assignments.map(({ partitionIndex }) => ({ partitionIndex, committedOffset: 0 }));
+    const partitions = assignments.slice(0, 1).map(({ partitionIndex }) => ({ partitionIndex, committedOffset: 0 }));
     const body = { groupId: GROUP, topics: [{ name: "t", partitions }] };
     const response = client.ask(coordinator, offsetCommit, body, { version: 8 });
     return response?.topics[0]?.partitions.every(({ errorCode }) => errorCode === errorCodes.NONE) === true;

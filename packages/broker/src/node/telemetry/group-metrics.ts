@@ -4,19 +4,21 @@ import type { CommittedOffset } from "../../coordinator/groups/group-metadata.ts
 import { memberCountOf } from "../../coordinator/groups/shard-image.ts";
 import { type MetadataImage, type TopicImage, topicNamed } from "../../metadata/image.ts";
 import type { Metric, Sample } from "../../metrics/metric.ts";
+import type { LogOffsets } from "./high-watermark-requests.ts";
 
 export interface GroupSource {
   /** Undefined while the node has not started. */
   groups(): GroupCoordinator | undefined;
   image(): MetadataImage;
-  /** The partition's high watermark; undefined if this node does not know it. */
-  highWatermark(topicId: string, partition: number): number | undefined;
+  /** Undefined if this node does not know the partition's offsets. */
+  offsets(topicId: string, partition: number): LogOffsets | undefined;
 }
 
 interface Position {
   readonly partition: number;
-  readonly committed: number;
-  /** Undefined if the high watermark is unknown. */
+  /** Undefined if the group has not committed an offset, in which case all records count as lag. */
+  readonly committed: number | undefined;
+  /** Undefined if the log's offsets are unknown. */
   readonly lag: number | undefined;
 }
 
@@ -85,13 +87,18 @@ function* positionsOf(source: GroupSource): Iterable<TopicPositions> {
 
 function* positionsIn(
   source: GroupSource,
-  { topicId }: TopicImage,
-  partitions: ReadonlyMap<number, CommittedOffset>,
+  { topicId, partitions }: TopicImage,
+  commits: ReadonlyMap<number, CommittedOffset>,
 ): Iterable<Position> {
-  for (const [partition, { offset: committed, topicId: committedIn }] of partitions) {
-    // The offset belongs to a deleted topic of the same name.
-    if (committedIn !== topicId && committedIn !== ZERO_UUID) continue;
-    const end = source.highWatermark(topicId, partition);
-    yield { partition, committed, lag: end === undefined ? undefined : Math.max(0, end - committed) };
+  // Other offsets belong to a deleted topic of the same name.
+  const isCurrent = (commit: CommittedOffset) => commit.topicId === topicId || commit.topicId === ZERO_UUID;
+  if (![...commits.values()].some(isCurrent)) return;
+  for (const { partition } of partitions) {
+    const commit = commits.get(partition);
+    const committed = commit !== undefined && isCurrent(commit) ? commit.offset : undefined;
+    const log = source.offsets(topicId, partition);
+    const from = committed ?? log?.logStartOffset;
+    const lag = log === undefined || from === undefined ? undefined : Math.max(0, log.highWatermark - from);
+    yield { partition, committed, lag };
   }
 }

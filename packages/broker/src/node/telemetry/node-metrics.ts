@@ -10,7 +10,7 @@ import type { BrokerStats } from "../broker-stats.ts";
 import { ClusterTally } from "./cluster-tally.ts";
 import { controllerMetrics } from "./controller-metrics.ts";
 import { groupMetrics } from "./group-metrics.ts";
-import { handleHighWatermarksRequest } from "./high-watermark-requests.ts";
+import { handleHighWatermarksRequest, type LogOffsets } from "./high-watermark-requests.ts";
 import { raftMetrics } from "./raft-metrics.ts";
 import { RemotePartitions } from "./remote-partitions.ts";
 import { replicaMetrics } from "./replica-metrics.ts";
@@ -53,7 +53,7 @@ export class NodeMetrics implements MetricSource {
       ...groupMetrics({
         groups: () => opened()?.groups,
         image: () => opened()?.metadata.image ?? EMPTY_IMAGE,
-        highWatermark: (topicId, partition) => this.#highWatermark(topicId, partition),
+        offsets: (topicId, partition) => this.#offsets(topicId, partition),
       }),
       ...raftMetrics(() => opened()?.loop.status()),
       ...storageMetrics({ wal: () => opened()?.wal, volume: () => this.#volume() }),
@@ -72,7 +72,7 @@ export class NodeMetrics implements MetricSource {
   asked(request: Uint8Array, respond: (bytes: Uint8Array) => void): boolean {
     return handleHighWatermarksRequest(request, respond, (topicId, partition) => {
       const replica = this.#options.opened()?.replicas.partition(topicId, partition);
-      return replica?.leadingEpoch === undefined ? undefined : replica.highWatermark;
+      return replica?.leadingEpoch === undefined ? undefined : this.#offsets(topicId, partition);
     });
   }
 
@@ -91,9 +91,10 @@ export class NodeMetrics implements MetricSource {
     this.#cluster = cluster;
   }
 
-  #highWatermark(topicId: string, partition: number): number | undefined {
+  #offsets(topicId: string, partition: number): LogOffsets | undefined {
     const replica = this.#options.opened()?.replicas.partition(topicId, partition);
-    return replica === undefined ? this.#remotePartitions.highWatermark(topicId, partition) : replica.highWatermark;
+    if (replica === undefined) return this.#remotePartitions.offsets(topicId, partition);
+    return { highWatermark: replica.highWatermark, logStartOffset: replica.replica.logStartOffset };
   }
 
   #volume(): DiskVolume | undefined {

@@ -3,7 +3,7 @@ import type { PartitionKey } from "@chronik/wal";
 import { PartitionMap } from "@chronik/wal/internal";
 import { type MetadataImage, NO_LEADER } from "../../metadata/image.ts";
 import type { Address, PeerNetwork } from "../../ports.ts";
-import { encodeHighWatermarksRequest, readHighWatermarks } from "./high-watermark-requests.ts";
+import { encodeHighWatermarksRequest, type LogOffsets, readHighWatermarks } from "./high-watermark-requests.ts";
 
 /** Timeout of a request to another node. */
 const TIMEOUT_MS = 1000;
@@ -22,23 +22,23 @@ export interface OtherNodes {
 
 interface Wanted extends PartitionKey {
   /** Undefined if the leader did not return it in the last poll. */
-  highWatermark: number | undefined;
+  offsets: LogOffsets | undefined;
   asksLeft: number;
 }
 
 /**
- * Caches the high watermarks of partitions without a local replica. Each poll asks the leaders for the partitions that
+ * Caches the offsets of partitions without a local replica. Each poll asks the leaders for the partitions that
  * were recently read.
  */
 export class RemotePartitions {
   readonly #wanted = new PartitionMap<Wanted>();
 
-  highWatermark(topicId: string, partition: number): number | undefined {
+  offsets(topicId: string, partition: number): LogOffsets | undefined {
     const key = { topicId, partition };
     const known = this.#wanted.get(key);
-    if (known === undefined) this.#wanted.set(key, { ...key, highWatermark: undefined, asksLeft: IDLE_POLLS_MAX });
+    if (known === undefined) this.#wanted.set(key, { ...key, offsets: undefined, asksLeft: IDLE_POLLS_MAX });
     else known.asksLeft = IDLE_POLLS_MAX;
-    return known?.highWatermark;
+    return known?.offsets;
   }
 
   /** Polls the leaders. Calls `done` when all requests have completed, unless the node has stopped. */
@@ -51,7 +51,7 @@ export class RemotePartitions {
     if (open === 0) return done();
     for (const { address, wanted } of requests) {
       const onResult = (result: Uint8Array | Error) => {
-        for (const one of wanted) one.highWatermark = undefined;
+        for (const one of wanted) one.offsets = undefined;
         if (!(result instanceof Error)) this.#update(result);
         if (--open === 0) done();
       };
@@ -60,9 +60,9 @@ export class RemotePartitions {
   }
 
   #update(response: Uint8Array): void {
-    readHighWatermarks(response, (key, highWatermark) => {
+    readHighWatermarks(response, (key, offsets) => {
       const wanted = this.#wanted.get(key);
-      if (wanted !== undefined) wanted.highWatermark = highWatermark;
+      if (wanted !== undefined) wanted.offsets = offsets;
     });
   }
 
@@ -75,7 +75,7 @@ export class RemotePartitions {
       }
       const leader = topics.get(wanted.topicId)?.partitions[wanted.partition]?.leader ?? NO_LEADER;
       const others = byLeader.get(leader);
-      if (leader === NO_LEADER) wanted.highWatermark = undefined;
+      if (leader === NO_LEADER) wanted.offsets = undefined;
       else if (others === undefined) byLeader.set(leader, [wanted]);
       else if (others.length < PARTITIONS_PER_REQUEST) others.push(wanted);
     }
