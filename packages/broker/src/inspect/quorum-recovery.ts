@@ -47,7 +47,12 @@ export interface RecoveryPlan {
   /** The cluster instance id ({@link MetadataImage.birth}); null if there is none. */
   readonly birth: string | null;
   readonly topicCount: number;
-  /** Partitions (`topic-partition`) for which this node has every acknowledged record, according to its metadata. */
+  /** The other nodes that `chronik start --nodes` runs on this node's machine. */
+  readonly sameMachine: readonly NodeId[];
+  /**
+   * Partitions (`topic-partition`) for which this node, or one of `intactNodes`, has every acknowledged record according
+   * to this node's metadata.
+   */
   readonly complete: readonly string[];
   /** Partitions whose local replica may lack records. */
   readonly behind: readonly string[];
@@ -58,10 +63,12 @@ export interface RecoveryPlan {
 /**
  * Describes a recovery without changing anything. The node must be stopped.
  *
+ * @param intactNodes Other nodes that keep their data directories, and whose replicas therefore count as local.
  * @throws as `storedRaftLog` and `storedImages` do.
  */
 export function planRecovery(
   target: WithDataDir<RecoveryTarget>,
+  intactNodes: readonly NodeId[] = [],
 ): RecoveryPlan | { readonly refusal: RecoveryRefusal } {
   const { disk, nodeId } = target;
   const log = storedRaftLog(disk, dataDirOf(target));
@@ -70,7 +77,10 @@ export function planRecovery(
   if (!result.ok) return { refusal: result.reason };
   const survivor = inspectSurvivor({ id: nodeId, log });
   const { birth = null, topics } = image;
-  return { survivor, report: result.report, birth, topicCount: topics.size, ...partitionsOf(image, nodeId) };
+  const machineOf = (id: NodeId) => image.nodes.get(id)?.machine ?? id;
+  const sameMachine = [...image.nodes.keys()].filter((id) => id !== nodeId && machineOf(id) === machineOf(nodeId));
+  const partitions = partitionsOf(image, [nodeId, ...intactNodes]);
+  return { survivor, report: result.report, birth, topicCount: topics.size, sameMachine, ...partitions };
 }
 
 /**
@@ -146,13 +156,13 @@ function roleChangesOf(image: MetadataImage, { excludedVoters, previousConfigura
 
 function partitionsOf(
   { topics }: MetadataImage,
-  nodeId: NodeId,
+  nodes: readonly NodeId[],
 ): Pick<RecoveryPlan, "complete" | "behind" | "elsewhere"> {
   const found = { complete: [] as string[], behind: [] as string[], elsewhere: [] as string[] };
   for (const { name, partitions } of topics.values()) {
     for (const { partition, replicas, isr, elr = [], failed = [] } of partitions) {
-      const holdsAll = (isr.includes(nodeId) || elr.includes(nodeId)) && !failed.includes(nodeId);
-      const where = holdsAll ? "complete" : replicas.includes(nodeId) ? "behind" : "elsewhere";
+      const holdsAll = nodes.some((id) => (isr.includes(id) || elr.includes(id)) && !failed.includes(id));
+      const where = holdsAll ? "complete" : nodes.some((id) => replicas.includes(id)) ? "behind" : "elsewhere";
       found[where].push(`${name}-${partition}`);
     }
   }

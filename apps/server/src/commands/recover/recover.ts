@@ -1,10 +1,13 @@
+import { resolve } from "node:path";
 import type { MetaProperties } from "@chronik/broker/internal";
 import { nodeRandom } from "@chronik/broker/node";
 import { planRecovery, type RecoveryPlan, recoverQuorum } from "@chronik/broker/recovery";
 import type { Output } from "@chronik/cli";
 import { existingDirectory } from "@chronik/common";
+import type { Survivor } from "@chronik/raft-core";
 import { nodeDisk, nodeTimers } from "@chronik/wal/node";
 import { lockDirectory, requireMeta } from "../storage/stopped-node.ts";
+import { findMachineDirectories } from "./machine-directories.ts";
 import { rankAmong, readSurvivor, type SurvivorRecord } from "./survivor-record.ts";
 
 export interface RecoverFlags {
@@ -22,6 +25,9 @@ export class RecoveryRejectedError extends Error {
   readonly code = "RECOVERY_REFUSED";
 }
 
+/** The data directories of the other nodes on the same machine, by node id. */
+type Neighbors = ReadonlyMap<number, string>;
+
 /** Maximum number of partitions listed per category. */
 const NAMED_MAX = 20;
 
@@ -35,16 +41,20 @@ export async function recoverMember(argument: string, flags: RecoverFlags, outpu
   const directory = existingDirectory(argument);
   const meta = requireMeta(directory);
   const advice = "if the cluster cannot recover on its own, stop the node first";
-  const lock = await lockDirectory(directory, RecoveryRejectedError, advice);
+  const locks = [await lockDirectory(directory, RecoveryRejectedError, advice)];
   try {
-    const plan = planOf(directory, meta);
-    const own = { clusterId: meta.clusterId, birth: plan.birth, survivor: plan.survivor };
+    const alone = planOf(directory, meta);
+    const neighbors = findMachineDirectories(resolve(directory), meta, alone.sameMachine);
+    for (const path of neighbors.values()) locks.push(await lockDirectory(path, RecoveryRejectedError, advice));
+    const plan = neighbors.size === 0 ? alone : planOf(directory, meta, [...neighbors.keys()]);
+    const sameMachine = neighbors.size === 0 ? {} : { sameMachine: survivorsIn(neighbors) };
+    const own = { clusterId: meta.clusterId, birth: plan.birth, survivor: plan.survivor, ...sameMachine };
     if (flags.json) {
       output.json({ ...own, clusterInstanceId: own.birth });
       return 0;
     }
-    printPlan(plan, meta, output);
-    const objection = await compare(own, plan, flags, output);
+    printPlan(plan, meta, neighbors, output);
+    const objection = await compare(own, plan, neighbors, flags, output);
     if (objection !== null && !(flags.yes && flags.acceptLoss)) throw new RecoveryRejectedError(objection);
     if (!flags.yes) {
       output.line("Dry run: nothing was changed. Add --yes to recover.");
@@ -52,17 +62,25 @@ export async function recoverMember(argument: string, flags: RecoverFlags, outpu
     }
     await execute(directory, meta.nodeId);
     output.line(
-      `Node ${meta.nodeId} is now the only voter. Start it, then start the other nodes with empty data ` +
-        "directories: they join and become voters automatically.",
+      `Node ${meta.nodeId} is now the only voter. Start ${neighbors.size === 0 ? "it" : "the nodes of this machine"}, ` +
+        "then start the other nodes with empty data directories: they join and become voters automatically.",
     );
     return 0;
   } finally {
-    await lock.release();
+    for (const lock of locks) await lock.release();
   }
 }
 
-function planOf(directory: string, { nodeId }: MetaProperties): RecoveryPlan {
-  const plan = planRecovery({ disk: nodeDisk, dataFolder: directory, nodeId });
+/** Omits nodes without usable metadata. Their replicas still count. */
+function survivorsIn(neighbors: Neighbors): Survivor[] {
+  return [...neighbors].flatMap(([nodeId, path]) => {
+    const plan = planRecovery({ disk: nodeDisk, dataFolder: path, nodeId });
+    return "refusal" in plan ? [] : [plan.survivor];
+  });
+}
+
+function planOf(directory: string, { nodeId }: MetaProperties, intactNodes: readonly number[] = []): RecoveryPlan {
+  const plan = planRecovery({ disk: nodeDisk, dataFolder: directory, nodeId }, intactNodes);
   if (!("refusal" in plan)) return plan;
   const reasons = {
     soleVoter: `node ${nodeId} is already the only voter of its cluster; start it normally`,
@@ -75,16 +93,24 @@ function planOf(directory: string, { nodeId }: MetaProperties): RecoveryPlan {
 function printPlan(
   { survivor, report, ...plan }: RecoveryPlan,
   { nodeId, clusterId }: MetaProperties,
+  neighbors: Neighbors,
   output: Output,
 ): void {
   const { voters } = report.previousConfiguration;
-  const { excludedVoters, assumedCommitted } = report;
+  const { assumedCommitted } = report;
+  const excludedVoters = report.excludedVoters.filter((voter) => !neighbors.has(voter));
+  const here = neighbors.size === 0 ? "this node" : "this machine";
   const dead = `${excludedVoters.length === 1 ? "Node" : "Nodes"} ${excludedVoters.join(", ")}`;
   output.line(`Node ${nodeId} would become the only voter of cluster ${clusterId}, using the data in this directory.`);
   output.line(
     `Do this only if a majority of the voters (${voters.join(", ")}) is permanently lost. Otherwise, restart them.`,
   );
   output.line("");
+  for (const id of plan.sameMachine) {
+    const path = neighbors.get(id);
+    const fate = path === undefined ? "its data directory was NOT found" : `keep its data directory, ${path}`;
+    output.line(`  Node ${id} runs on this machine too: ${fate}`);
+  }
   output.line(
     `  Metadata: ${plan.topicCount} topics; ${survivor.lastIndex} entries, of which ${survivor.commit} ` +
       "are known to be committed.",
@@ -96,8 +122,8 @@ function printPlan(
   }
   output.line("  LOST: committed metadata that did not reach this node, such as recently created topics.");
   output.line(`  Partitions with all acknowledged records, according to this node's metadata: ${plan.complete.length}`);
-  printPartitions("Partitions that would be offline because this node may lack records", plan.behind, output);
-  printPartitions("Partitions that would be offline because this node has no replica", plan.elsewhere, output);
+  printPartitions(`Partitions that would be offline because ${here} may lack records`, plan.behind, output);
+  printPartitions(`Partitions that would be offline because ${here} has no replica`, plan.elsewhere, output);
   if (plan.behind.length + plan.elsewhere.length > 0) {
     output.line("  Once all nodes are up, bring each offline partition back with its remaining data:");
     output.line(
@@ -105,7 +131,9 @@ function printPlan(
         "--bootstrap-server <host:port>",
     );
   }
-  output.line(`  ${dead} must never be started with the old data directory again, only with an empty one.`);
+  if (excludedVoters.length > 0) {
+    output.line(`  ${dead} must never be started with the old data directory again, only with an empty one.`);
+  }
   output.line("");
 }
 
@@ -119,6 +147,7 @@ function printPartitions(which: string, partitions: readonly string[], output: O
 async function compare(
   own: SurvivorRecord,
   { report }: RecoveryPlan,
+  neighbors: Neighbors,
   flags: RecoverFlags,
   output: Output,
 ): Promise<string | null> {
@@ -130,9 +159,9 @@ async function compare(
           "<file>, then here with --compare <file>.",
       );
     }
-    return null;
+    if (neighbors.size === 0) return null;
   }
-  const records = [own, ...(await Promise.all(flags.compare.map(readSurvivor)))];
+  const records = [own, ...(await Promise.all((flags.compare ?? []).map(readSurvivor)))];
   const ranked = rankAmong(records);
   output.line("Survivors, best recovery source first:");
   for (const { survivor, complete } of ranked) {
@@ -150,7 +179,8 @@ async function compare(
   }
   const best = ranked[0]!.survivor.id;
   if (best === own.survivor.id) return null;
-  return `node ${best} has more data than this node: recover from there, or discard that data with --yes --accept-loss`;
+  const there = neighbors.get(best) ?? "there";
+  return `node ${best} has more data than this node: recover from ${there}, or discard that data with --yes --accept-loss`;
 }
 
 function execute(directory: string, nodeId: number): Promise<void> {
@@ -163,5 +193,5 @@ function execute(directory: string, nodeId: number): Promise<void> {
     defer,
     timers: nodeTimers,
   };
-  return new Promise((resolve, reject) => recoverQuorum(context, (error) => (error ? reject(error) : resolve())));
+  return new Promise((done, reject) => recoverQuorum(context, (error) => (error ? reject(error) : done())));
 }

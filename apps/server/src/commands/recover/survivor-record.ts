@@ -8,6 +8,8 @@ export interface SurvivorRecord {
   /** The cluster instance id, or null for clusters that predate it. */
   readonly birth: string | null;
   readonly survivor: Survivor;
+  /** The other nodes that `chronik start --nodes` runs on the same machine. */
+  readonly sameMachine?: readonly Survivor[] | undefined;
 }
 
 async function parseSurvivor(text: string): Promise<SurvivorRecord> {
@@ -43,5 +45,7 @@ export function rankAmong(records: readonly SurvivorRecord[]): readonly RankedSu
         "node's; they cannot be compared",
     );
   }
-  return rankSurvivors(records.map(({ survivor }) => survivor));
+  // A node appears twice if the files of several nodes of one machine are given.
+  const survivors = records.flatMap(({ survivor, sameMachine = [] }) => [survivor, ...sameMachine]);
+  return rankSurvivors([...new Map(survivors.map((each) => [each.id, each])).values()]);
 }
