@@ -9,6 +9,7 @@ import type { Setting } from "@chronik/common";
 import { type Address, formatAddress, parseClusterId, parseServer, parseVoter, type Voter } from "@chronik/common";
 import type { ListenerSecurity } from "@chronik/security";
 import { checkPrefixedSettings, type NamedListener } from "@chronik/security";
+import { readMetaProperties } from "../data-dir/meta-properties.ts";
 import { type Access, ADMIN_LISTENER, resolveAccess } from "./access.ts";
 import { aclOptions, checkAcls } from "./acl-options.ts";
 import { type ConnectionLimits, clientWindows, connectionLimits } from "./connection-limits.ts";
@@ -97,14 +98,14 @@ export function resolveNodeConfig(
   const others = otherServers(bootstrapServers ?? [], listeners);
   const joins = ownVoter === undefined && others.length > 0;
   if (!joins && bootstrapServers) checkIsVoter(values, parser, voters ?? []);
-  checkClusterId(values, parser, joins || (voters?.length ?? 1) > 1);
+  const dataDir = resolvePath(workingDir, logDirOf(values));
+  const clusterId = resolveClusterId(values, parser, { dataDir, hasOthers: joins || (voters?.length ?? 1) > 1 });
   checkDataDir(values, parser);
   checkGroupTimeouts(values, parser);
   checkCompactionLags(values, parser);
   checkReplicaSelector(values, parser);
   const access = resolveAccess(values, { parser, workingDir, listeners, settings: all });
   checkAcls(values, parser);
-  const dataDir = resolvePath(workingDir, logDirOf(values));
   const identities = resolveIdentities(values, parser, { workingDir, dataDir });
   parser.checkPrefixed(prefixed);
   if (listeners) warnOfUnusedSecurity(values, parser, listeners, access);
@@ -127,6 +128,7 @@ export function resolveNodeConfig(
     access,
     workingDir,
     dataDir,
+    clusterId,
     identities,
   };
   return { config: assemble(resolved), problems, warnings };
@@ -172,13 +174,25 @@ function checkIsVoter(values: NodeConfigValues, parser: SettingsParser, voters: 
   );
 }
 
-function checkClusterId(values: NodeConfigValues, parser: SettingsParser, hasOthers: boolean): void {
-  const given = values["cluster.id"];
-  if (given) parser.items("cluster.id", [given], parseClusterId);
-  else if (hasOthers) {
-    const how = "CLUSTER_ID, --cluster-id, or cluster.id in the file";
-    parser.problem("cluster.id", `must be set to the same value on every node of a multi-node cluster (${how})`);
+/** As in Kafka, a data directory that has been formatted or imported supplies the id. */
+function resolveClusterId(
+  values: NodeConfigValues,
+  parser: SettingsParser,
+  { dataDir, hasOthers }: { readonly dataDir: string; readonly hasOthers: boolean },
+): string | null {
+  const given = values["cluster.id"] || null;
+  if (given !== null) parser.items("cluster.id", [given], parseClusterId);
+  if (given !== null || !hasOthers) return given;
+  let why = "";
+  try {
+    const stored = readMetaProperties(dataDir);
+    if (stored !== null) return stored.clusterId;
+  } catch (error) {
+    why = `, because it cannot be read from the data directory: ${(error as Error).message}`;
   }
+  const how = "CLUSTER_ID, --cluster-id, or cluster.id in the file";
+  parser.problem("cluster.id", `must be set to the same value on every node of a multi-node cluster (${how})${why}`);
+  return null;
 }
 
 function checkDataDir(values: NodeConfigValues, parser: SettingsParser): void {
@@ -227,6 +241,7 @@ interface Resolved {
   readonly access: Access;
   readonly workingDir: string;
   readonly dataDir: string;
+  readonly clusterId: string | null;
   readonly identities: Identities;
 }
 
@@ -251,7 +266,7 @@ function assemble(resolved: Resolved): NodeConfig {
   const voters = new Map(initialVoters.map(({ nodeId: id, host, port }) => [id, { host, port }]));
   return {
     nodeId,
-    clusterId: values["cluster.id"] || null,
+    clusterId: resolved.clusterId,
     dataDir,
     voters,
     raftListener: listeners.raft,

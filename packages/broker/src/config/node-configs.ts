@@ -61,7 +61,8 @@ const IDENTITY = {
     default: null,
     doc:
       "The cluster ID: up to 64 letters, digits, hyphens and underscores. A single-node cluster generates one at " +
-      "first start. In a larger cluster, it must be set to the same value on all nodes.",
+      "first start. In a larger cluster, it must be set to the same value on all nodes at their first start. After " +
+      "that, and after an import, the ID in the data directory is used.",
   }),
   "broker.rack": stringConfig({
     default: null,

@@ -63,7 +63,9 @@ export async function importKafka(
     await target.discard();
     throw withAdvice(error, path);
   });
-  await target.finish({ clusterId: plan.source.clusterId ?? drawKafkaUuid(), nodeId, directoryId: node.directoryId });
+  const clusterId = plan.source.clusterId ?? drawKafkaUuid();
+  await target.finish({ clusterId, nodeId, directoryId: node.directoryId });
+  print(`Cluster id: ${clusterId}. This node reads it from its data directory; new nodes need it as --cluster-id.`);
   printResult(plan, result, print);
   return 0;
 }
