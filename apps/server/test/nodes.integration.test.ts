@@ -46,6 +46,7 @@ it("start --nodes runs several nodes, restarts a killed one, and stops them all"
   nodes = new ChronikProcess(["start", "--nodes", "3", ...flags], { cwd });
   const servers = [1, 2, 3].map((nodeId) => `localhost:${portOf(nodeId)}`);
   await nodes.prints(`all nodes are ready; bootstrap servers: ${servers.join(",")}`);
+  expect(nodes.stdout).toContain(`console: http://127.0.0.1:${base + 200}\n`);
   const led = await leaders();
   expect([...led].sort()).toEqual([1, 1, 2, 2, 3, 3]);
 

@@ -1,7 +1,7 @@
 import { resolve } from "node:path";
 import { DescriptorSink, nonBlocking, ServerError } from "@chronik/common";
 import type { CommonFlags } from "./flags.ts";
-import { EXIT_FLUSH_MS_MAX, exitWithError } from "./process-output.ts";
+import { EXIT_FLUSH_MS_MAX, exitCodeOf, exitWithError } from "./process-output.ts";
 import { type ClusterLayout, findClusterId, nodeOverrides } from "./supervisor/layout.ts";
 import { checkNode, checkNoListenerIsWeakened, startCommand } from "./supervisor/node-command.ts";
 import { runUntilSignal, STOP_MS_MAX } from "./supervisor/run-until-signal.ts";
@@ -44,6 +44,6 @@ async function prepare(layout: ClusterLayout, flags: ClusterFlags): Promise<Read
     return overrides;
   } catch (error) {
     if (!(error instanceof ServerError)) throw error;
-    return exitWithError(error.message);
+    return exitWithError(error.message, exitCodeOf(error));
   }
 }

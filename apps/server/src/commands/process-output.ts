@@ -1,6 +1,6 @@
 /** The output and the exit of the commands that run nodes. A slow reader must never block them. */
 import type { Logger } from "@chronik/broker";
-import { DescriptorSink, escapeLine, nonBlocking } from "@chronik/common";
+import { DescriptorSink, escapeLine, nonBlocking, ServerError } from "@chronik/common";
 import { createLogger } from "../adapters/logging.ts";
 import type { CommonFlags } from "./flags.ts";
 
@@ -13,6 +13,12 @@ export function loggerFor({ logFormat: format, logLevel: level }: CommonFlags, s
   sink.onLeftOut = (leftOut) =>
     logger.warn("log lines were dropped because the output was not read in time", { leftOut });
   return logger;
+}
+
+/** Returns 2 for invalid usage, in which every problem names the option that caused it, and otherwise 1. */
+export function exitCodeOf(error: unknown): number {
+  const isInvalid = error instanceof ServerError && error.code === "INVALID_CONFIGURATION";
+  return isInvalid && error.message.split("\n").every((problem) => problem.startsWith("--")) ? 2 : 1;
 }
 
 /** Prints a message to standard error, prefixing each line, and exits. */

@@ -13,4 +13,6 @@ export interface NodePorts {
 /** Sent to the parent process over the IPC channel, if there is one. */
 export interface ReadyMessage extends NodePorts {
   readonly kind: "ready";
+  /** The URL of the admin listener and the console, or null if it is disabled. */
+  readonly adminUrl: string | null;
 }

@@ -1,6 +1,7 @@
 /** The startup sequence of a node. Each step logs one line, and `/readyz` reports the current one. */
 import { ForgottenError } from "@chronik/broker";
 import { formatAddress } from "@chronik/common";
+import { adminUrlOf } from "./admin-url.ts";
 import type { Assembly, Opened } from "./assembly.ts";
 import { waitForLeader } from "./leader-wait.ts";
 import { listenForPeers, unreachablePeers } from "./peer-network.ts";
@@ -78,6 +79,8 @@ async function joinAndServe(node: Assembly, opened: Opened): Promise<NodePorts |
   await listeners.listen();
   if (stopping.aborted) return null;
   const ports = node.ports(opened);
-  progress.completed(`Kafka listener opened, node is ready: ${listeners}`, { peers: ports.peers, admin: ports.admin });
+  const url = adminUrlOf(config, ports.admin);
+  const fields = { peers: ports.peers, admin: ports.admin, ...(url !== null && { console: url }) };
+  progress.completed(`Kafka listener opened, node is ready: ${listeners}`, fields);
   return ports;
 }

@@ -1,6 +1,6 @@
-import { type Address, formatAddress, isWildcard, LOOPBACK } from "@chronik/common";
 import type { NodeConfig } from "../../config/node-config.ts";
 import { withDeprecatedFields } from "../../deprecated.ts";
+import { adminUrlOf } from "../../node/admin-url.ts";
 import type { NodePorts } from "../../node/ready-message.ts";
 
 /** The output of `--print json`, for test harnesses. */
@@ -11,13 +11,7 @@ export interface ReadyLine extends NodePorts {
   readonly pid: number;
 }
 
-export function readyLine(ports: NodePorts, { adminListener, dataDir }: NodeConfig, pid: number): string {
-  const admin = adminListener && ports.admin && { host: adminListener.host, port: ports.admin };
-  const adminUrl = admin ? `http://${formatAddress(localAddressOf(admin))}` : null;
-  const line: ReadyLine = { ...ports, adminUrl, dataDir, pid };
+export function readyLine(ports: NodePorts, config: NodeConfig, pid: number): string {
+  const line: ReadyLine = { ...ports, adminUrl: adminUrlOf(config, ports.admin), dataDir: config.dataDir, pid };
   return `${JSON.stringify(withDeprecatedFields(line))}\n`;
-}
-
-function localAddressOf({ host, port }: Address): Address {
-  return { host: isWildcard(host) ? LOOPBACK : host, port };
 }

@@ -4,7 +4,7 @@ import { DescriptorSink, nonBlocking, ServerError } from "@chronik/common";
 import type { LoadedConfig } from "../../config/load.ts";
 import { openDataDir } from "../../data-dir/data-dir.ts";
 import { type StartFlags, settingsOf } from "../flags.ts";
-import { EXIT_FLUSH_MS_MAX, exitWithError, loggerFor } from "../process-output.ts";
+import { EXIT_FLUSH_MS_MAX, exitCodeOf, exitWithError, loggerFor } from "../process-output.ts";
 import {
   checkMachine,
   dataDirOf,
@@ -77,7 +77,7 @@ async function prepare(flags: StartFlags, { config: first, setIn }: LoadedConfig
     return commands;
   } catch (error) {
     if (!(error instanceof ServerError)) throw error;
-    return exitWithError(error.message);
+    return exitWithError(error.message, exitCodeOf(error));
   }
 }
 

@@ -7,13 +7,14 @@ import { DescriptorSink, nodeClock, nonBlocking, ServerError, type ServerErrorCo
 import { type LoadedConfig, loadConfig } from "../../config/load.ts";
 import type { NodeConfig } from "../../config/node-config.ts";
 import { controlled } from "../../embedded/controls/http/controlled.ts";
+import { adminUrlOf } from "../../node/admin-url.ts";
 import type { Broker } from "../../node/broker.ts";
 import { ChronikNode } from "../../node/chronik-node.ts";
 import { reduceGcFrequency } from "../../node/gc-tuning.ts";
 import type { ReadyMessage } from "../../node/ready-message.ts";
 import { type EndOtlp, startOtlp } from "../../telemetry/otlp/start-otlp.ts";
 import { configSourcesOf, type StartFlags } from "../flags.ts";
-import { EXIT_FLUSH_MS_MAX, exitWithError, loggerFor } from "../process-output.ts";
+import { EXIT_FLUSH_MS_MAX, exitCodeOf, exitWithError, loggerFor } from "../process-output.ts";
 import { onStopSignals, STOP_MESSAGE } from "../stop-signals.ts";
 import { EXIT_CODES } from "../supervisor/exit-codes.ts";
 import { createStartupTopics, localRequester } from "./create-topics.ts";
@@ -92,7 +93,7 @@ export async function start(flags: StartFlags): Promise<void> {
     if (signal.aborted) return;
     const sending = startOtlp({ environment: process.env, telemetry: node.telemetry, config, logger });
     endTelemetry = () => sending.then((endSending) => endSending());
-    notifyParent({ kind: "ready", ...ports });
+    notifyParent({ kind: "ready", ...ports, adminUrl: adminUrlOf(config, ports.admin) });
     if (flags.print !== undefined) {
       new DescriptorSink({ fd: nonBlocking(process.stdout) }).write(readyLine(ports, config, process.pid));
     }
@@ -193,6 +194,6 @@ function exitOnBugs(logger: Logger, exit: Exit): void {
 function fail(error: unknown, { machine }: StartFlags): never {
   const isExpected = error instanceof ServerError || (error instanceof Error && "code" in error);
   const isMisconfigured = error instanceof ServerError && !TRANSIENT_ERRORS.includes(error.code);
-  const exitCode = machine !== undefined && isMisconfigured ? EXIT_CODES.misconfigured : 1;
+  const exitCode = machine !== undefined && isMisconfigured ? EXIT_CODES.misconfigured : exitCodeOf(error);
   exitWithError(isExpected ? error.message : ((error as Error).stack ?? String(error)), exitCode);
 }

@@ -18,8 +18,8 @@ export interface NodeProcessOptions {
   /** The program and its arguments. */
   readonly command: readonly [string, ...string[]];
   readonly onLine: (line: string) => void;
-  /** Called when the node is ready, with its comma-separated `host:port` addresses. */
-  readonly onReady: (bootstrapServers: string) => void;
+  /** Called when the node is ready, with its comma-separated `host:port` addresses and its admin URL. */
+  readonly onReady: (bootstrapServers: string, adminUrl: string | null) => void;
 }
 
 const STDERR_LINES_MAX = 20;
@@ -46,8 +46,8 @@ export class NodeProcess {
     createInterface({ input: this.#child.stdout! }).on("line", onLine);
     createInterface({ input: this.#child.stderr! }).on("line", onError);
     this.#child.on("message", (message) => {
-      const { kind, bootstrapServers } = (message ?? {}) as Partial<ReadyMessage>;
-      if (kind === "ready") onReady(bootstrapServers ?? "");
+      const { kind, bootstrapServers, adminUrl } = (message ?? {}) as Partial<ReadyMessage>;
+      if (kind === "ready") onReady(bootstrapServers ?? "", adminUrl ?? null);
     });
     this.#ended = new Promise((resolve) => {
       const end = (description: string, code: number | null) => {

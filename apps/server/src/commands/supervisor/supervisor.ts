@@ -37,8 +37,8 @@ export class Supervisor {
   readonly #options: SupervisorOptions;
   /** The most recent process of each node. */
   readonly #nodes = new Map<number, NodeProcess>();
-  /** The client addresses of each node that has been ready. */
-  readonly #ready = new Map<number, string>();
+  /** The addresses of each node that has been ready. */
+  readonly #ready = new Map<number, { readonly bootstrapServers: string; readonly adminUrl: string | null }>();
   readonly #stopping = new AbortController();
   #allClean = true;
   #hasReportedReady = false;
@@ -113,8 +113,8 @@ export class Supervisor {
   async #runOnce(nodeId: number, command: Command): Promise<NodeExit> {
     const { print, printNodeLine = (id, line) => print(`[${id}] ${line}`) } = this.#options;
     const onLine = (line: string) => printNodeLine(nodeId, line);
-    const onReady = (bootstrapServers: string) => {
-      this.#ready.set(nodeId, bootstrapServers);
+    const onReady = (bootstrapServers: string, adminUrl: string | null) => {
+      this.#ready.set(nodeId, { bootstrapServers, adminUrl });
       this.#reportReady();
     };
     const node = new NodeProcess({ nodeId, command, onLine, onReady });
@@ -147,7 +147,11 @@ export class Supervisor {
     const awaited = restarts === undefined ? this.#running().map(({ nodeId }) => nodeId) : [...commands.keys()];
     if (this.#hasReportedReady || awaited.length === 0 || !awaited.every((nodeId) => this.#ready.has(nodeId))) return;
     this.#hasReportedReady = true;
-    print(readyLine(awaited.map((nodeId) => this.#ready.get(nodeId)!)));
+    const ready = awaited.map((nodeId) => this.#ready.get(nodeId)!);
+    // Every node's console shows the whole cluster.
+    const url = ready[0]!.adminUrl;
+    if (url !== null) print(`console: ${url}`);
+    print(readyLine(ready.map(({ bootstrapServers }) => bootstrapServers)));
   }
 
   #running(): NodeProcess[] {
