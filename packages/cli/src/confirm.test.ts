@@ -22,3 +22,8 @@ test("without a terminal, requires --yes unless released scripts run the command
   await expect(confirm("Delete?", { yes: true }, piped)).resolves.toBeUndefined();
   await expect(confirm("Delete?", {}, { ...piped, proceedsInScripts: true })).resolves.toBeUndefined();
 });
+
+test("a released command does not ask if its output is redirected, since the question may be invisible", async () => {
+  const options = { terminal: { ...terminal("n\n"), isRedirected: true }, proceedsInScripts: true };
+  await expect(confirm("Delete?", {}, options)).resolves.toBeUndefined();
+});

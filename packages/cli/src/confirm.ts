@@ -1,5 +1,6 @@
 import { createInterface } from "node:readline";
 import type { Readable, Writable } from "node:stream";
+import { isatty } from "node:tty";
 import { escapeLine, UsageError } from "@chronik/common";
 
 /** The flags of a command that deletes or moves something. `addConfirmOptions` declares them. */
@@ -11,10 +12,12 @@ export interface ConfirmFlags {
 export interface Terminal {
   readonly input: Readable & { readonly isTTY?: boolean };
   readonly output: Writable;
+  /** Whether standard output or standard error goes to a pipe or a file. */
+  readonly isRedirected?: boolean;
 }
 
 export interface ConfirmOptions {
-  /** Whether to proceed without a terminal and without `--yes`. For commands that released scripts run that way. */
+  /** Whether to proceed without `--yes` if any standard stream is redirected. For commands that released scripts run. */
   readonly proceedsInScripts?: boolean;
   readonly terminal?: Terminal;
 }
@@ -27,13 +30,18 @@ export interface ConfirmOptions {
  */
 export async function confirm(question: string, { yes }: ConfirmFlags, options: ConfirmOptions = {}): Promise<void> {
   if (yes) return;
-  const { proceedsInScripts = false, terminal = { input: process.stdin, output: process.stderr } } = options;
+  const { proceedsInScripts = false, terminal = terminalOfProcess() } = options;
+  if (proceedsInScripts && terminal.isRedirected) return;
   if (terminal.input.isTTY !== true) {
     if (proceedsInScripts) return;
     throw new UsageError(`${question} Add --yes to confirm, or --dry-run to preview the change.`);
   }
   if (/^y(es)?$/i.test((await ask(`${escapeLine(question)} [y/N] `, terminal)).trim())) return;
   throw Object.assign(new Error("canceled; nothing was changed"), { code: "CANCELED" });
+}
+
+function terminalOfProcess(): Terminal {
+  return { input: process.stdin, output: process.stderr, isRedirected: !(isatty(1) && isatty(2)) };
 }
 
 /** Resolves to the line that the user enters, which is empty at the end of the input. */

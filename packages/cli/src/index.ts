@@ -5,6 +5,7 @@
 
 // Command definitions.
 export { addClientCommands } from "./add-client-commands.ts";
+export { applyConventions, findCommand } from "./conventions.ts";
 // Output.
 export { note } from "./note.ts";
 // Running a command and parsing its options.

@@ -1,29 +1,12 @@
 /** Options that several commands share. */
 
-import { OFFSET_SPECS, type OffsetSpec, parseOffsetSpec } from "@chronik/client";
-import { type Address, parseServer } from "@chronik/common";
-import { type Command, InvalidArgumentError, Option } from "commander";
-import { withUsageExit } from "./run-command.ts";
+import { OFFSET_SPECS, type OffsetSpec, parseDuration, parseOffsetSpec } from "@chronik/client";
+import { type Command, InvalidArgumentError } from "commander";
+import { addClientOptions } from "./connection-options.ts";
 
 /** Adds a subcommand that connects to a cluster. */
 export function clientCommand(parent: Command, name: string): Command {
-  return addClientOptions(withUsageExit(parent.command(name)));
-}
-
-/** Adds the connection options of the client commands. */
-export function addClientOptions(command: Command): Command {
-  return command
-    .addOption(
-      new Option(
-        "-b, --bootstrap-server <host:port,…>",
-        "Connect to these brokers (default: bootstrap.servers from --command-config, or localhost:9092)",
-      ).argParser(parseServers),
-    )
-    .addOption(
-      new Option("--command-config <file>", "Read TLS and SASL settings from a Kafka client properties file").env(
-        "CHRONIK_COMMAND_CONFIG",
-      ),
-    );
+  return addClientOptions(parent.command(name));
 }
 
 /** Adds the options of a command that deletes or moves something. See `confirm`. */
@@ -31,14 +14,6 @@ export function addConfirmOptions(command: Command): Command {
   return command
     .option("--dry-run", "Show what would change, without changing it")
     .option("-y, --yes", "Do not ask for confirmation");
-}
-
-function parseServers(text: string): readonly Address[] {
-  return text.split(",").map((each) => {
-    const parsed = parseServer(each.trim());
-    if (parsed.ok) return parsed.value;
-    throw new InvalidArgumentError(`${each} is not host:port.`);
-  });
 }
 
 /** Wraps a parser for a repeatable option. */
@@ -50,6 +25,13 @@ export function parseCount(text: string): number {
   const count = Number(text);
   if (/^\d+$/.test(text) && count >= 1 && count <= 2 ** 31 - 1) return count;
   throw new InvalidArgumentError("It must be a positive integer.");
+}
+
+/** Parses a number of seconds, or a duration such as `5m`, into seconds. */
+export function parseSeconds(text: string): number {
+  const ms = parseDuration(/^\d+$/.test(text) ? `${text}s` : text);
+  if (ms !== null) return ms / 1000;
+  throw new InvalidArgumentError("It must be a number of seconds, or a duration like 90s, 5m or 1h.");
 }
 
 /** `name=value`; the value may be empty. */

@@ -6,7 +6,8 @@ export const usageOutput: OutputConfiguration = {
   writeErr(text) {
     if (!printsJson()) process.stderr.write(text);
   },
-  outputError(text, write) {
+  outputError(error, write) {
+    const text = withoutSecrets(error);
     if (!printsJson()) return write(text);
     const message = text
       .replace(/^error: /, "")
@@ -15,3 +16,10 @@ export const usageOutput: OutputConfiguration = {
     process.stderr.write(`${JSON.stringify({ error: "USAGE", message })}\n`);
   },
 };
+
+/** Commander quotes what it rejects, which may be `--pasword=secret` or an address with `user:secret@`. */
+function withoutSecrets(text: string): string {
+  return text
+    .replace(/(unknown option '[^=']+)=.*'/s, "$1'")
+    .replace(/(--bootstrap-server [^']*' argument ').*@/s, "$1…@");
+}

@@ -1,20 +1,15 @@
-import { Cluster, type CommandConfig, PLAINTEXT, readCommandConfig } from "@chronik/client";
+import { Cluster, readCommandConfig } from "@chronik/client";
 import type { Address } from "@chronik/common";
+import { type ClusterFlags, withVariables } from "./connection-options.ts";
 import { note } from "./note.ts";
 import type { JsonFlag } from "./output.ts";
 
-export interface ClusterFlags {
-  /** Overrides bootstrap.servers in the properties file. */
-  readonly bootstrapServer?: readonly Address[];
-  /** Path of a Kafka client properties file. An empty string, as from an empty environment variable, means none. */
-  readonly commandConfig?: string;
-}
+export type { ClusterFlags };
 
 /** The flags that every command that prints results accepts. */
 export type CommandFlags = ClusterFlags & JsonFlag;
 
 const SERVERS_DEFAULT: readonly Address[] = [{ host: "localhost", port: 9092 }];
-const NOTHING: CommandConfig = { settings: PLAINTEXT, servers: null, warnings: [] };
 
 /**
  * Runs `work` against a cluster and closes the connections. Fails immediately if no broker is reachable at the start.
@@ -32,9 +27,10 @@ export async function withCluster<Result>(
   }
 }
 
-/** Creates a client from the flags, without connecting. */
-export async function findCluster({ bootstrapServer, commandConfig }: ClusterFlags): Promise<Cluster> {
-  const config = commandConfig ? await readCommandConfig(commandConfig) : NOTHING;
-  for (const warning of config.warnings) note(warning);
-  return new Cluster(bootstrapServer ?? config.servers ?? SERVERS_DEFAULT, config.settings);
+/** Creates a client from the flags, the environment and the properties file, in that order, without connecting. */
+export async function findCluster(flags: ClusterFlags): Promise<Cluster> {
+  const { commandConfig, ...overrides } = withVariables(flags, process.env);
+  const { servers, settings, warnings } = await readCommandConfig(commandConfig || null, overrides);
+  for (const warning of warnings) note(warning);
+  return new Cluster(servers ?? SERVERS_DEFAULT, settings);
 }

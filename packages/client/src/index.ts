@@ -12,7 +12,12 @@ export { ClientError } from "./client-error.ts";
 // TLS and SASL settings.
 export { type ClientSettings, PLAINTEXT, type TlsSettings } from "./client-settings.ts";
 export { Cluster, type Destination, isRetriableError, RETRY_TIMEOUT_MS, withRetries } from "./cluster.ts";
-export { type CommandConfig, readCommandConfig } from "./command-config/read-command-config.ts";
+export { type BootstrapServer, parseBootstrapServers } from "./command-config/bootstrap-servers.ts";
+export {
+  type CommandConfig,
+  type ConnectionOverrides,
+  readCommandConfig,
+} from "./command-config/read-command-config.ts";
 export * from "./configs/configs.ts";
 export type { RequestOptions } from "./connection/connection.ts";
 // Consumer groups.
@@ -21,8 +26,10 @@ export {
   describeGroup,
   findGroup,
   type GroupDescription,
+  linkTo,
   unknownGroup,
 } from "./groups/group-description.ts";
+export { consumedTopics, type GroupPositions, type PartitionLag, readLags } from "./groups/group-lag.ts";
 export { GroupMember } from "./groups/group-member.ts";
 export { commitOffsets, readCommitted } from "./groups/group-offsets.ts";
 export { type GroupMemberView, type GroupView, readGroupView } from "./groups/group-view.ts";

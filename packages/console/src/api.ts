@@ -213,7 +213,8 @@ export interface GroupDetails {
   readonly offsets: readonly {
     readonly topic: string;
     readonly partition: number;
-    readonly committed: string;
+    /** Null if the group has not committed an offset, in which case all records count as lag. */
+    readonly committed: string | null;
     readonly end: string | null;
     readonly lag: string | null;
     /** The member that the partition is assigned to. */

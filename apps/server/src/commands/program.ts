@@ -1,4 +1,4 @@
-import { addClientCommands, collecting, usageOutput } from "@chronik/cli";
+import { addClientCommands, applyConventions, collecting, usageOutput } from "@chronik/cli";
 import { Command } from "commander";
 import { cluster } from "./cluster.ts";
 import { addConfigCommands } from "./config/commands.ts";
@@ -76,7 +76,7 @@ export function createProgram(version: string): Command {
   addStorageCommands(program);
   addImportCommand(program);
   addForkCommand(program);
-  return program;
+  return applyConventions(program);
 }
 
 const EXAMPLES = `
@@ -93,4 +93,5 @@ Examples:
   chronik member list                          List the nodes of a running cluster
   chronik log verify .chronik/node-1           Check a data directory for corruption
 
+Nouns work in singular and plural, ls stands for list, and rm for delete: chronik topic ls.
 KAFKA_* variables work as in Kafka's container image: KAFKA_NUM_PARTITIONS=3 sets num.partitions.`;

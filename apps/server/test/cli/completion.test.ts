@@ -28,6 +28,16 @@ describe("completion suggests", () => {
     ]);
   });
 
+  it("aliases, and what follows them", async () => {
+    expect([await wordsFor("topic"), await wordsFor("topic r"), await wordsFor("status --us")]).toEqual([
+      ["topics"],
+      ["rm"],
+      ["--user"],
+    ]);
+    expect(await wordsFor("topic rm ")).toEqual(NAMES.topics);
+    expect(await wordsFor("group describe -t orders -g ")).toEqual(NAMES.groups);
+  });
+
   it("unused and repeatable options", async () => {
     expect(await wordsFor("status --w")).toEqual(["--wait", "--watch"]);
     expect(await wordsFor("status --wait 5 --w")).toEqual(["--watch"]);

@@ -63,6 +63,9 @@ it("chronik topics prints each result as JSON", async () => {
     { partition: 0, ...partition, start: 0, end: 0 },
     { partition: 1, ...partition, start: 0, end: 0 },
   ]);
+  expect(await printed((output) => deleteTopicsCommand(["orders"], { ...flags, dryRun: true }, output))).toEqual([
+    { topic: "orders", result: "wouldDelete", partitions: 2 },
+  ]);
   expect(await printed((output) => deleteTopicsCommand(["orders"], flags, output))).toEqual([
     { topic: "orders", result: "deleted" },
   ]);
@@ -88,6 +91,9 @@ it("chronik groups prints each result as JSON", async () => {
       members: [],
       partitions: [{ ...place, committed: 0, end: 2, lag: 2, member: null }],
     },
+  ]);
+  expect(await printed((output) => deleteGroupsCommand(["billing"], { ...flags, dryRun: true }, output))).toEqual([
+    { group: "billing", result: "wouldDelete" },
   ]);
   expect(await printed((output) => deleteGroupsCommand(["billing"], flags, output))).toEqual([
     { group: "billing", result: "deleted" },

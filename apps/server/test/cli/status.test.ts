@@ -14,7 +14,7 @@ import {
   statusLines,
   withCluster,
 } from "@chronik/cli/testing";
-import { Cluster, commitOffsets } from "@chronik/client";
+import { ClientError, Cluster, commitOffsets } from "@chronik/client";
 import { errorCodes } from "@chronik/kafka-protocol";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { startCluster } from "../../src/embedded/start.ts";
@@ -68,6 +68,18 @@ describe("chronik status", () => {
       "groups",
     ]);
     expect(output.text).toMatch(/^cluster: +healthy, .*\nnodes: +3 up, node \d is the metadata leader\n/);
+  });
+
+  it("includes partitions without a committed offset in the lag", async () => {
+    await cluster.createTopic({
+      name: "half",
+      partitions: 2,
+      records: [0, 1, 1].map((partition) => ({ partition, value: "a" })),
+    });
+    const offsets = [{ topic: "half", partition: 0, offset: 1 }];
+    await withCluster(flags, (client) => commitOffsets(client, { group: "audit", offsets }));
+    expect((await status({ wait: 60 })).groups).toContainEqual({ group: "audit", lag: 2 });
+    await cluster.deleteTopic("half");
   });
 
   it("exits with 1 and lists affected partitions while a node is down; --wait exits with 0 on recovery", async () => {
@@ -184,6 +196,14 @@ describe("cluster problems", () => {
       return readLogDirs(asked, 1, []);
     };
     expect([(await read(2 ** 26))?.disk?.isFull, (await read(2 ** 26 - 1))?.disk?.isFull]).toEqual([false, true]);
+  });
+
+  it("a node of a version without DescribeLogDirs is up, with unknown disk usage", async () => {
+    const unsupported = new ClientError("REFUSED", "no version in common", {
+      kafkaCode: errorCodes.UNSUPPORTED_VERSION,
+    });
+    const older = Object.assign(new Cluster([]), { request: () => Promise.reject(unsupported) });
+    expect(await readLogDirs(older, 1, [])).toEqual({ disk: null, sizes: new Map() });
   });
 
   it("a dedicated Apache Kafka controller is up if it recently fetched from the leader", async () => {

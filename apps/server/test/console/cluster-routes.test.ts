@@ -115,11 +115,13 @@ test("shows consumer group lag", async () => {
     type: "classic",
     state: "Empty",
     coordinator: 1,
-    offsetCount: 2,
+    offsetCount: 3,
     totalLag: "1",
     members: [],
     offsets: [place],
   });
+  const uncommitted = { topic: "payments", partition: 0, committed: null, end: "0", lag: "0", memberId: null };
+  expect((await browser.get("/api/groups/billing%2Feu")).body).toHaveProperty("offsets.1", uncommitted);
 });
 
 test("rejects an invalid record", async () => {

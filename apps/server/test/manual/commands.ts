@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { findCommand } from "@chronik/cli";
 import type { Command } from "commander";
 import { createProgram } from "../../src/commands/program.ts";
 import { commandsOf, inlineCode, type Page } from "./markdown.ts";
@@ -98,7 +99,7 @@ function chronikProblems(program: Command, words: readonly string[]): string[] {
     } else if (command.commands.length > 0 && !words[index - 1]?.startsWith("-")) {
       // `list|describe` stands for several commands.
       const names = word.split("|");
-      const found = names.map((name) => command.commands.find((one) => one.name() === name));
+      const found = names.map((name) => findCommand(command, name));
       if (found.includes(undefined)) return [...problems, `${command.name()} has no command ${word}`];
       command = found[0]!;
     }

@@ -49,12 +49,14 @@ export async function completionLines(
 const fetchFromCluster: FetchNames = async (which, options) => {
   const flags: Record<string, unknown> = {};
   for (const [option, value] of options) flags[option.attributeName()] = parsed(option, value);
-  const commandConfig = flags.commandConfig ?? process.env.CHRONIK_COMMAND_CONFIG;
-  return (await loadClientCommands()).readClusterNames(which, { ...flags, commandConfig } as ClusterFlags);
+  // With an invalid address, the credentials would go to the default one.
+  if ("bootstrapServer" in flags && flags.bootstrapServer === undefined) return [];
+  return (await loadClientCommands()).readClusterNames(which, flags as ClusterFlags);
 };
 
 /** Returns undefined if the value is invalid. */
 function parsed(option: Option, value: string): unknown {
+  if (option.isBoolean()) return true;
   try {
     return option.parseArg?.(value, undefined as never) ?? value;
   } catch {

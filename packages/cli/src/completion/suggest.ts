@@ -35,11 +35,18 @@ function namesIn({ command, current, options }: Typed): readonly Suggestion[] {
   const help = command.createHelp();
   if (!current.startsWith("-")) {
     const inner = help.visibleCommands(command).filter((each) => each.name() !== "help");
-    return inner.map((each) => ({ word: each.name(), description: each.description() }));
+    return inner.map((each) => {
+      // An alias is suggested only if the name does not fit, so that each command appears once.
+      const word = [each.name(), ...each.aliases()].find((name) => name.startsWith(current)) ?? each.name();
+      return { word, description: each.description() };
+    });
   }
   // Suggest an option again only if it is repeatable.
   const left = help.visibleOptions(command).filter((option) => !options.has(option) || isRepeatable(option));
-  return left.map(({ long, short, description }) => ({ word: long ?? short!, description }));
+  return left.map(({ long, short, description }) => {
+    const fitsOnlyAlias = short?.startsWith("--") && short.startsWith(current) && !long!.startsWith(current);
+    return { word: fitsOnlyAlias ? short! : (long ?? short!), description };
+  });
 }
 
 /** `chronik config list` accepts parts of setting names in place of the file. */

@@ -1,4 +1,5 @@
 import type { Argument, Command, Option } from "commander";
+import { findCommand } from "../conventions.ts";
 
 /** The parsed command line up to the cursor. */
 export interface Typed {
@@ -60,7 +61,7 @@ class Line {
   }
 
   #readName(word: string): void {
-    const inner = this.#arguments === 0 ? this.#command.commands.find((each) => each.name() === word) : undefined;
+    const inner = this.#arguments === 0 ? findCommand(this.#command, word) : undefined;
     if (inner === undefined) this.#arguments++;
     else this.#command = inner;
   }

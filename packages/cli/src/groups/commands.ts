@@ -1,14 +1,12 @@
 import { OFFSET_SPECS } from "@chronik/client";
 import { type Command, Option } from "commander";
 import { lazyAction } from "../load-client-commands.ts";
-import { clientCommand, collecting, toOffsetSpec } from "../options.ts";
-import { parseNumber, withUsageExit } from "../run-command.ts";
+import { addConfirmOptions, clientCommand, collecting, toOffsetSpec } from "../options.ts";
+import { parseNumber } from "../run-command.ts";
 
 /** `chronik groups …`. */
 export function addGroupCommands(program: Command): void {
-  const groups = withUsageExit(program.command("groups")).description(
-    "List, describe, reset and delete consumer groups",
-  );
+  const groups = program.command("groups").description("List, describe, reset and delete consumer groups");
   clientCommand(groups, "list")
     .description("List groups and their states")
     .option("--json", "Print one JSON object per line")
@@ -16,6 +14,7 @@ export function addGroupCommands(program: Command): void {
   clientCommand(groups, "describe")
     .argument("<group...>")
     .description("Show committed offsets, lag and members")
+    .option("--topic <name>", "Show only the partitions of this topic (repeatable)", collecting(String), [])
     .option("--json", "Print one JSON object per line")
     .action(lazyAction("describeGroupsCommand"));
   clientCommand(groups, "reset")
@@ -29,10 +28,11 @@ export function addGroupCommands(program: Command): void {
       [],
     )
     .option("--partition <number>", "Reset only this partition of each topic", parseNumber)
+    .addOption(new Option("--dry-run", "Show the new offsets without committing them (the default)").conflicts("yes"))
     .option("--yes", "Apply the reset")
     .option("--json", "Print one JSON object per line")
     .action(lazyAction("resetGroup"));
-  clientCommand(groups, "delete")
+  addConfirmOptions(clientCommand(groups, "delete"))
     .argument("<group...>")
     .description("Delete empty groups and their offsets")
     .option("--json", "Print one JSON object per line")

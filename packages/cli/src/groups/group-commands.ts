@@ -1,17 +1,26 @@
 import {
+  ClientError,
+  type Cluster,
   commitOffsets,
   describeGroup,
+  findGroup,
   findGroups,
   type GroupDescription,
   type OffsetSpec,
   planOffsetReset,
   removeGroup,
+  unknownGroup,
   withRetries,
 } from "@chronik/client";
+import { type ConfirmFlags, confirm } from "../confirm.ts";
 import { Failures } from "../failures.ts";
 import { type Output, printOutcome } from "../output.ts";
 import { printTable, table } from "../table.ts";
 import { type CommandFlags, withCluster } from "../with-cluster.ts";
+
+export interface DescribeFlags extends CommandFlags {
+  readonly topic?: readonly string[];
+}
 
 export interface ResetFlags extends CommandFlags {
   readonly to: OffsetSpec;
@@ -36,10 +45,12 @@ export function listGroupsCommand(flags: CommandFlags, output: Output): Promise<
 }
 
 /** `chronik groups describe`. */
-export function describeGroupsCommand(names: readonly string[], flags: CommandFlags, output: Output): Promise<number> {
+export function describeGroupsCommand(names: readonly string[], flags: DescribeFlags, output: Output): Promise<number> {
   return withCluster(flags, async (cluster) => {
     for (const name of names) {
-      const group = await describeGroup(cluster, name);
+      const found = await describeGroup(cluster, name);
+      const partitions = found.partitions.filter(({ topic }) => !flags.topic?.length || flags.topic.includes(topic));
+      const group = { ...found, partitions };
       printOutcome(output, flags, linesOf(group), group);
     }
     return 0;
@@ -66,17 +77,32 @@ function linesOf({ group, type, state, members, partitions }: GroupDescription):
 }
 
 /** `chronik groups delete`. */
-export function deleteGroupsCommand(names: readonly string[], flags: CommandFlags, output: Output): Promise<number> {
+export function deleteGroupsCommand(
+  names: readonly string[],
+  flags: CommandFlags & ConfirmFlags,
+  output: Output,
+): Promise<number> {
   return withCluster(flags, async (cluster) => {
+    const what = names.length === 1 ? `group ${names[0]} and its` : `groups ${names.join(", ")} and their`;
+    if (!flags.dryRun) await confirm(`Delete ${what} committed offsets?`, flags, { proceedsInScripts: true });
+    const [verb, result] = flags.dryRun ? ["would delete", "wouldDelete"] : ["deleted", "deleted"];
     const failures = new Failures();
     for (const name of names) {
-      const error = await removeGroup(cluster, name);
-      if (error === null) printOutcome(output, flags, `deleted group ${name}`, { group: name, result: "deleted" });
+      const error = await (flags.dryRun ? checkDeletion : removeGroup)(cluster, name);
+      if (error === null) printOutcome(output, flags, `${verb} group ${name}`, { group: name, result });
       else failures.add(error);
     }
     failures.end();
     return 0;
   });
+}
+
+/** Returns the reason why the coordinator would not delete a group, or null. */
+async function checkDeletion(cluster: Cluster, group: string): Promise<ClientError | null> {
+  const { exists, members } = await findGroup(cluster, group);
+  if (!exists) return unknownGroup(group);
+  if (members.length === 0) return null;
+  return new ClientError("REFUSED", `group ${group} has active members (${members.length}); stop them first`);
 }
 
 /** `chronik groups reset`. */

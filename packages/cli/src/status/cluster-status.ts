@@ -11,7 +11,7 @@ export interface ClusterStatus {
   readonly metadataLeader: number | null;
   readonly nodes: readonly NodeStatus[];
   readonly partitions: PartitionsStatus;
-  /** Groups with committed offsets, or null if they could not be read. */
+  /** Groups with committed offsets or subscriptions, or null if they could not be read. */
   readonly groups: readonly GroupLag[] | null;
 }
 

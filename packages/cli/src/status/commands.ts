@@ -1,23 +1,24 @@
 import type { Command } from "commander";
 import { lazyAction } from "../load-client-commands.ts";
-import { addClientOptions } from "../options.ts";
-import { parseNumber, withUsageExit } from "../run-command.ts";
+import { clientCommand, parseSeconds } from "../options.ts";
 
 /** `chronik status`. */
 export function addStatusCommand(program: Command): void {
-  const command = withUsageExit(program.command("status"))
+  clientCommand(program, "status")
     .description("Show cluster health (exit code 0 if healthy, 1 if not)")
     .addOption(
       program
-        .createOption("--wait <seconds>", "Wait up to this long for the cluster to become healthy")
-        .argParser(parseNumber)
+        .createOption(
+          "--wait <duration>",
+          "Wait up to this long for the cluster to become healthy (seconds, or e.g. 5m)",
+        )
+        .argParser(parseSeconds)
         .conflicts("watch"),
     )
     .option("--watch", "Refresh until Ctrl-C; in a pipe, print only changes")
     .option("--json", "Print one JSON object (with --watch, one per line)")
     .addHelpText("after", HELP)
     .action(lazyAction("showStatus"));
-  addClientOptions(command);
 }
 
 const HELP = `
@@ -25,5 +26,5 @@ A cluster is healthy if every node is up and has free disk space, the metadata q
 is in sync.
 
 Examples:
-  chronik status --wait 300 && restart-the-next-node     Pace a rolling restart or upgrade
+  chronik status --wait 5m && restart-the-next-node      Pace a rolling restart or upgrade
   chronik status --json | jq -r '.problems[]'            List the current problems`;

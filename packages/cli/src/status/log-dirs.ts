@@ -1,6 +1,6 @@
-import { type Cluster, isRetriableError, keyOf, within } from "@chronik/client";
+import { ClientError, type Cluster, isRetriableError, keyOf, within } from "@chronik/client";
 import { groupBy } from "@chronik/common";
-import { describeLogDirs, type ResponseOf } from "@chronik/kafka-protocol";
+import { describeLogDirs, errorCodes, type ResponseOf } from "@chronik/kafka-protocol";
 import type { DiskStatus } from "./cluster-status.ts";
 import { isUnderReplicated, type ReplicatedPartition } from "./replicas.ts";
 
@@ -32,6 +32,9 @@ export async function readLogDirs(
     return { disk: diskOf(response.results), sizes: sizesOf(response.results) };
   } catch (error) {
     if (isRetriableError(error)) return null;
+    // During a rolling upgrade, some nodes run a version without DescribeLogDirs. They did respond to ApiVersions.
+    const isOlder = error instanceof ClientError && error.kafkaCode === errorCodes.UNSUPPORTED_VERSION;
+    if (isOlder) return { disk: null, sizes: new Map() };
     throw error;
   }
 }

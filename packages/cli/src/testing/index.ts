@@ -2,6 +2,7 @@
 export { completionLines } from "../completion/commands.ts";
 export type { ShellName } from "../completion/shells.ts";
 export type { FetchNames } from "../completion/suggest.ts";
+export { SECURITY_OPTIONS_TITLE } from "../connection-options.ts";
 export { Interruption } from "../interruption.ts";
 export { type Member, membersOf, type Quorum, readMembers } from "../members/members.ts";
 export { type ConsumeFlags, printRecords } from "../records/consume.ts";

@@ -1,13 +1,10 @@
 import type { Command } from "commander";
 import { lazyAction } from "../load-client-commands.ts";
-import { clientCommand, collecting, parseCount, parsePair } from "../options.ts";
-import { withUsageExit } from "../run-command.ts";
+import { addConfirmOptions, clientCommand, collecting, parseCount, parsePair } from "../options.ts";
 
 /** `chronik topics …`. */
 export function addTopicCommands(program: Command): void {
-  const topics = withUsageExit(program.command("topics")).description(
-    "List, describe, create, alter and delete topics",
-  );
+  const topics = program.command("topics").description("List, describe, create, alter and delete topics");
   clientCommand(topics, "list")
     .description("List topics with their partition counts and replication factors")
     .option("--internal", "Include internal topics")
@@ -44,7 +41,7 @@ export function addTopicCommands(program: Command): void {
     .option("--partitions <count>", "Increase the number of partitions to this count", parseCount)
     .option("--json", "Print one JSON object per line")
     .action(lazyAction("alterTopic"));
-  clientCommand(topics, "delete")
+  addConfirmOptions(clientCommand(topics, "delete"))
     .argument("<topic...>")
     .description("Delete topics and all their records")
     .option("--json", "Print one JSON object per line")

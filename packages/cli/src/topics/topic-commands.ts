@@ -1,8 +1,10 @@
-import { addTopics, type Cluster, findPartitions, RETRY_TIMEOUT_MS, removeTopics } from "@chronik/client";
+import { addTopics, ClientError, type Cluster, findPartitions, RETRY_TIMEOUT_MS, removeTopics } from "@chronik/client";
 import { UsageError } from "@chronik/common";
 import { createPartitions, errorCodes, incrementalAlterConfigs } from "@chronik/kafka-protocol";
+import { type ConfirmFlags, confirm } from "../confirm.ts";
 import { Failures } from "../failures.ts";
 import { type Output, printOutcome } from "../output.ts";
+import { counting } from "../status/problems.ts";
 import { printTable, table } from "../table.ts";
 import { type CommandFlags, withCluster } from "../with-cluster.ts";
 import { describeTopics, type TopicDescription } from "./topic-description.ts";
@@ -98,8 +100,15 @@ export function createTopicsCommand(names: readonly string[], flags: CreateFlags
 }
 
 /** `chronik topics delete`. */
-export function deleteTopicsCommand(names: readonly string[], flags: CommandFlags, output: Output): Promise<number> {
+export function deleteTopicsCommand(
+  names: readonly string[],
+  flags: CommandFlags & ConfirmFlags,
+  output: Output,
+): Promise<number> {
   return withCluster(flags, async (cluster) => {
+    if (flags.dryRun) return previewDeletion(cluster, names, flags, output);
+    const what = names.length === 1 ? `topic ${names[0]} and all its` : `topics ${names.join(", ")} and all their`;
+    await confirm(`Delete ${what} records?`, flags, { proceedsInScripts: true });
     const failures = new Failures();
     for (const { name, error } of await removeTopics(cluster, names)) {
       if (error === null) printOutcome(output, flags, `deleted topic ${name}`, { topic: name, result: "deleted" });
@@ -108,6 +117,27 @@ export function deleteTopicsCommand(names: readonly string[], flags: CommandFlag
     failures.end();
     return 0;
   });
+}
+
+async function previewDeletion(
+  cluster: Cluster,
+  names: readonly string[],
+  flags: CommandFlags,
+  output: Output,
+): Promise<number> {
+  const failures = new Failures();
+  for (const topic of names) {
+    try {
+      const { length: partitions } = await findPartitions(cluster, topic);
+      const text = `would delete topic ${topic} with ${counting(partitions, "partition")}`;
+      printOutcome(output, flags, text, { topic, result: "wouldDelete", partitions });
+    } catch (error) {
+      if (!(error instanceof ClientError)) throw error;
+      failures.add(error);
+    }
+  }
+  failures.end();
+  return 0;
 }
 
 /** `chronik topics alter`. */

@@ -4,9 +4,9 @@ import { UsageError } from "@chronik/common";
 export class Properties {
   /** Exposed for the keystore reader. */
   readonly values: ReadonlyMap<string, string>;
-  readonly #file: string;
+  readonly #file: string | null;
 
-  constructor(file: string, settings: readonly { readonly name: string; readonly value: string }[]) {
+  constructor(file: string | null, settings: readonly { readonly name: string; readonly value: string }[]) {
     this.#file = file;
     this.values = new Map(settings.map(({ name, value }) => [name, value.trim()]));
   }
@@ -22,6 +22,6 @@ export class Properties {
   }
 
   invalidFile(sentence: string): UsageError {
-    return new UsageError(`${this.#file}: ${sentence}`);
+    return new UsageError(this.#file === null ? sentence : `${this.#file}: ${sentence}`);
   }
 }

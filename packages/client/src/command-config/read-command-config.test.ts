@@ -5,7 +5,7 @@ import { pathToFileURL } from "node:url";
 import { STORES } from "@chronik/security/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { PLAINTEXT } from "../client-settings.ts";
-import { readCommandConfig } from "./read-command-config.ts";
+import { type ConnectionOverrides, readCommandConfig } from "./read-command-config.ts";
 
 const JAAS =
   'sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required username="al" password="s3cret";';
@@ -17,15 +17,15 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(directory, { recursive: true }));
 
-function read(text: string) {
+function read(text: string, overrides?: ConnectionOverrides) {
   const file = join(directory, "client.properties");
   writeFileSync(file, text);
-  return readCommandConfig(file);
+  return readCommandConfig(file, overrides);
 }
 
 /** Returns the client's first SASL message. */
-async function firstMessage(text: string): Promise<string> {
-  const { sasl } = (await read(text)).settings;
+async function firstMessage(text: string, overrides?: ConnectionOverrides): Promise<string> {
+  const { sasl } = (await read(text, overrides)).settings;
   return Buffer.from(sasl!.begin().next().value!).toString();
 }
 
@@ -96,6 +96,45 @@ describe("the --command-config file", () => {
     await expect(rejected).rejects.toMatchObject({
       name: "UsageError",
       message: expect.not.stringContaining("s3cret"),
+    });
+  });
+});
+
+describe("command-line settings", () => {
+  const at = (protocol: string) => ({ bootstrapServer: [{ host: "a", port: 1, protocol }] });
+  const user = { saslUsername: "bo", saslPassword: " pw" };
+
+  it("use TLS and SASL if any source asks for them", async () => {
+    const uses = async (text: string, overrides: ConnectionOverrides) => {
+      const { tls, sasl } = (await read(text, overrides)).settings;
+      return [tls !== null, sasl?.mechanism ?? null];
+    };
+    expect(await uses("", at("PLAINTEXT"))).toEqual([false, null]);
+    expect(await uses("security.protocol=PLAINTEXT", at("SSL"))).toEqual([true, null]);
+    expect(await uses("security.protocol=SSL", { ...at("PLAINTEXT"), tls: false })).toEqual([true, null]);
+    expect(await uses("bootstrap.servers=a:1,SSL://b:1", {})).toEqual([true, null]);
+    expect(await uses("", { tlsCa: `${STORES}ca.pem` })).toEqual([true, null]);
+    expect(await uses("", { ...at("SASL_SSL"), ...user })).toEqual([true, "SCRAM-SHA-256"]);
+    expect(await uses("", { ...user, saslMechanism: "plain" })).toEqual([false, "PLAIN"]);
+  });
+
+  it("replace the credentials in the file", async () => {
+    expect(await firstMessage(`${SASL}PLAIN\n${JAAS}`, user)).toBe("\0bo\0 pw");
+    expect(await firstMessage(`${SASL}PLAIN\n${JAAS}`, { saslPassword: "new" })).toBe("\0al\0new");
+  });
+
+  it.each<[string, ConnectionOverrides, RegExp]>([
+    ["", at("SASL_SSL"), /^SASL authentication needs a user name and a password/],
+    [`${SASL}PLAIN\n${JAAS}`, { saslUsername: "bo" }, /^SASL authentication needs/],
+    ["", { ...user, saslMechanism: "GSSAPI" }, /^--sasl-mechanism must be/],
+    ["", { tlsCa: "/not/there" }, /^--tls-ca.*does not exist/],
+    ["", { tlsCa: "" }, /^--tls-ca must name a file/],
+    ["", { tlsKey: "key.pem" }, /add --tls-cert/],
+    ["", { tlsCert: `${STORES}ca.pem` }, /^--tls-cert.*no private key/],
+  ])("are rejected if incomplete (%#)", async (text, overrides, message) => {
+    await expect(read(text, overrides)).rejects.toMatchObject({
+      name: "UsageError",
+      message: expect.stringMatching(message),
     });
   });
 });

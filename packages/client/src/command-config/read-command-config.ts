@@ -1,47 +1,69 @@
 import { nearestName } from "@chronik/broker/internal";
-import { type Address, parseServer, readPropertiesFile, type Setting, UsageError } from "@chronik/common";
+import { type Address, readPropertiesFile, type Setting, UsageError } from "@chronik/common";
 import { type ClientSettings, PLAINTEXT } from "../client-settings.ts";
+import { type BootstrapServer, PROTOCOLS, parseBootstrapServers } from "./bootstrap-servers.ts";
 import { KNOWN_PROPERTIES, UNSUPPORTED_PROPERTIES } from "./known-properties.ts";
 import { Properties } from "./properties.ts";
-import { saslSettings } from "./sasl-settings.ts";
-import { tlsSettings } from "./tls-settings.ts";
+import { type SaslOverrides, saslSettings } from "./sasl-settings.ts";
+import { type TlsOverrides, tlsSettings } from "./tls-settings.ts";
 
 export interface CommandConfig {
   readonly settings: ClientSettings;
-  /** Null if the file does not set bootstrap.servers. */
+  /** Null if neither the file nor the overrides name any. */
   readonly servers: readonly Address[] | null;
   /** One sentence for each ignored or questionable property. */
   readonly warnings: readonly string[];
 }
 
-const PROTOCOLS: readonly string[] = ["PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"];
+/** Settings from the command line, named after its options. They take precedence over the file. */
+export interface ConnectionOverrides extends SaslOverrides, TlsOverrides {
+  readonly bootstrapServer?: readonly BootstrapServer[];
+  readonly tls?: boolean;
+}
+
+const NO_FILE = { settings: [], problems: [] };
 const NO_TLS = { tls: null, warnings: [] };
 const KNOWN: ReadonlySet<string> = new Set(KNOWN_PROPERTIES);
 
 /**
- * Reads a Kafka client properties file in the format that Kafka's own tools accept.
+ * Reads a Kafka client properties file in the format that Kafka's own tools accept. TLS is used if any source asks for
+ * it, and so is SASL: no source can turn off what another one requires.
  *
- * @throws UsageError explaining what to change in the file.
+ * @param file Null to use only the overrides.
+ * @throws UsageError explaining what to change.
  */
-export async function readCommandConfig(file: string): Promise<CommandConfig> {
-  const { settings, problems } = readPropertiesFile(file, process.cwd());
+export async function readCommandConfig(
+  file: string | null,
+  overrides: ConnectionOverrides = {},
+): Promise<CommandConfig> {
+  const { settings, problems } = file === null ? NO_FILE : readPropertiesFile(file, process.cwd());
   if (problems.length > 0) throw new UsageError(problems.join("\n"));
   const properties = new Properties(file, settings);
-  const protocol = properties.get("security.protocol")?.toUpperCase() ?? "PLAINTEXT";
-  if (!PROTOCOLS.includes(protocol)) {
-    throw properties.invalid("security.protocol", `must be one of ${PROTOCOLS.join(", ")}`);
-  }
-  const { tls, warnings } = protocol.endsWith("SSL") ? await tlsSettings(properties) : NO_TLS;
+  const configured = serversOf(properties);
+  const { bootstrapServer = [], saslUsername, saslPassword, saslMechanism, tlsCa, tlsCert, tlsKey } = overrides;
+  const schemes = [...(configured ?? []), ...bootstrapServer].flatMap(({ protocol }) => protocol ?? []);
+  const protocols = [protocolOf(properties), ...schemes];
+  const usesTls =
+    overrides.tls || (tlsCa ?? tlsCert ?? tlsKey) !== undefined || protocols.some((each) => each.endsWith("SSL"));
+  const usesSasl =
+    (saslUsername ?? saslPassword ?? saslMechanism) !== undefined || protocols.some((each) => each.startsWith("SASL"));
+  const { tls, warnings } = usesTls ? await tlsSettings(properties, overrides) : NO_TLS;
   return {
     settings: {
       clientId: properties.get("client.id") ?? PLAINTEXT.clientId,
       requestTimeoutMs: requestTimeoutMs(properties),
       tls,
-      sasl: protocol.startsWith("SASL") ? saslSettings(properties) : null,
+      sasl: usesSasl ? saslSettings(properties, overrides) : null,
     },
-    servers: serversOf(properties),
+    servers: overrides.bootstrapServer ?? configured,
     warnings: [...warnings, ...settings.flatMap(warningOf)],
   };
+}
+
+function protocolOf(properties: Properties): string {
+  const protocol = properties.get("security.protocol")?.toUpperCase() ?? "PLAINTEXT";
+  if (PROTOCOLS.includes(protocol)) return protocol;
+  throw properties.invalid("security.protocol", `must be one of ${PROTOCOLS.join(", ")}`);
 }
 
 function warningOf({ name, origin }: Setting): string[] {
@@ -65,13 +87,11 @@ function requestTimeoutMs(properties: Properties): number {
   throw properties.invalid(name, "must be a positive integer");
 }
 
-function serversOf(properties: Properties): readonly Address[] | null {
+function serversOf(properties: Properties): readonly BootstrapServer[] | null {
   const name = "bootstrap.servers";
-  const servers = properties.get(name)?.split(",");
-  if (servers === undefined) return null;
-  return servers.map((server) => {
-    const parsed = parseServer(server.trim());
-    if (parsed.ok) return parsed.value;
-    throw properties.invalid(name, parsed.problem);
-  });
+  const text = properties.get(name);
+  if (text === undefined) return null;
+  const parsed = parseBootstrapServers(text);
+  if (parsed.ok) return parsed.value;
+  throw properties.invalid(name, parsed.problem);
 }

@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
+import { UsageError } from "@chronik/common";
 import { isScram, parseJaas } from "@chronik/security";
 import { ClientError } from "../client-error.ts";
 import type { SaslClient } from "../sasl/exchange.ts";
@@ -14,27 +15,59 @@ const EXTENSION = "extension_";
 
 type Options = ReadonlyMap<string, string>;
 
+export interface SaslOverrides {
+  readonly saslUsername?: string;
+  readonly saslPassword?: string;
+  readonly saslMechanism?: string;
+}
+
+const MECHANISMS = "must be PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 or OAUTHBEARER";
+
 /**
  * Reads the `sasl.*` properties.
  *
  * @throws UsageError
  */
-export function saslSettings(properties: Properties): SaslClient {
-  const mechanism = properties.get("sasl.mechanism");
-  if (mechanism === "PLAIN") return plain(passwordOf(properties, mechanism));
-  if (mechanism === "OAUTHBEARER") return oauthBearerSettings(properties);
-  if (mechanism !== undefined && isScram(mechanism)) {
-    const isToken = optionsOf(properties).get("tokenauth")?.toLowerCase() === "true";
-    return scram({ mechanism, ...passwordOf(properties, mechanism), isToken });
+export function saslSettings(properties: Properties, overrides: SaslOverrides): SaslClient {
+  const mechanism =
+    overrides.saslMechanism?.toUpperCase() ??
+    properties.get("sasl.mechanism") ??
+    defaultMechanism(properties, overrides);
+  if (mechanism === "PLAIN") return plain(passwordOf(properties, overrides, mechanism));
+  if (mechanism === "OAUTHBEARER") {
+    if (!hasCredentials(overrides)) return oauthBearerSettings(properties);
+    throw new UsageError("OAUTHBEARER does not use a user name or password; choose another --sasl-mechanism");
   }
-  throw properties.invalid("sasl.mechanism", "must be PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 or OAUTHBEARER");
+  if (mechanism !== undefined && isScram(mechanism)) {
+    const isToken =
+      overrides.saslUsername === undefined && optionsOf(properties).get("tokenauth")?.toLowerCase() === "true";
+    return scram({ mechanism, ...passwordOf(properties, overrides, mechanism), isToken });
+  }
+  if (overrides.saslMechanism !== undefined) throw new UsageError(`--sasl-mechanism ${MECHANISMS}`);
+  throw properties.invalid("sasl.mechanism", MECHANISMS);
 }
 
-function passwordOf(properties: Properties, mechanism: string): Password {
+function hasCredentials({ saslUsername, saslPassword }: SaslOverrides): boolean {
+  return (saslUsername ?? saslPassword) !== undefined;
+}
+
+/** A file that configures SASL on its own must name the mechanism, because Kafka's default is GSSAPI. */
+function defaultMechanism(properties: Properties, overrides: SaslOverrides): string | undefined {
+  return hasCredentials(overrides) || !properties.get("security.protocol") ? "SCRAM-SHA-256" : undefined;
+}
+
+function passwordOf(properties: Properties, overrides: SaslOverrides, mechanism: string): Password {
   const options = optionsOf(properties);
-  const username = options.get("username");
-  const password = options.get("password");
+  const username = overrides.saslUsername ?? options.get("username");
+  // The password in the file belongs to the user in the file.
+  const password = overrides.saslPassword ?? (username === options.get("username") ? options.get("password") : "");
   if (username && password) return { username, password };
+  if (hasCredentials(overrides) || !properties.get("sasl.mechanism")) {
+    throw new UsageError(
+      "SASL authentication needs a user name and a password; set --sasl-username and --sasl-password, or " +
+        "CHRONIK_SASL_USERNAME and CHRONIK_SASL_PASSWORD",
+    );
+  }
   const module = mechanism === "PLAIN" ? "plain.PlainLoginModule" : "scram.ScramLoginModule";
   const example = `org.apache.kafka.common.security.${module} required username="…" password="…";`;
   throw properties.invalid(JAAS, `must specify a username and a password: ${example}`);

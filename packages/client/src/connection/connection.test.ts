@@ -75,7 +75,7 @@ describe("a TLS mismatch between client and broker", () => {
     const encrypted = await listen(createTlsServer(SERVER, kafka()));
     expect(await ask(encrypted, { tls: TRUSTING })).toBe("responded");
     expect(await ask(encrypted, {})).toMatch(
-      /\(it closed the connection; is security.protocol .* correct, or does the broker require TLS\?\)$/,
+      /\(it closed the connection; is security.protocol .* correct, or does the broker require --tls\?\)$/,
     );
     const untrusting = { ...TRUSTING, context: createSecureContext() };
     expect(await ask(encrypted, { tls: untrusting })).toMatch(/not signed by a trusted CA .*; set ssl.trust/);
@@ -108,13 +108,13 @@ describe("a SASL client", () => {
       "with a disabled mechanism",
       saslHandshake,
       { errorCode: errorCodes.UNSUPPORTED_SASL_MECHANISM, mechanisms: ["SCRAM-SHA-256"] },
-      /does not support PLAIN: set sasl.mechanism to one of SCRAM-SHA-256$/,
+      /does not support PLAIN: set --sasl-mechanism or sasl.mechanism to one of SCRAM-SHA-256$/,
     ],
     [
       "with a wrong password",
       saslAuthenticate,
       { errorCode: errorCodes.SASL_AUTHENTICATION_FAILED, errorMessage: "Invalid username or password." },
-      /PLAIN authentication with .* failed: Invalid username or password; check sasl.jaas.config/,
+      /PLAIN authentication with .* failed: Invalid username or password; check .* or sasl.jaas.config/,
     ],
   ])("reports what to change %s", async (_, api, members, words) => {
     const port = await listen(createServer(kafka(new Map([[api as AnyApi, members]]))));

@@ -6,6 +6,7 @@ import {
   decodeCorrelationId,
   decodeResponse,
   encodeRequest,
+  errorCodes,
   type RequestInputOf,
   type ResponseOf,
 } from "@chronik/kafka-protocol";
@@ -110,7 +111,7 @@ export class Connection {
     const version = Math.min(api.versionMax, options.versionMax ?? api.versionMax, server?.maxVersion ?? -1);
     if (version < Math.max(api.versionMin, server?.minVersion ?? 0)) {
       const message = `the broker at ${this.#address} has no version of ${api.name} in common with this client`;
-      return Promise.reject(new ClientError("REFUSED", message));
+      return Promise.reject(new ClientError("REFUSED", message, { kafkaCode: errorCodes.UNSUPPORTED_VERSION }));
     }
     return this.#send(api, body, { version, timeoutMs: options.timeoutMs ?? this.#settings.requestTimeoutMs });
   }
@@ -162,7 +163,7 @@ export class Connection {
 
   #receive(bytes: Uint8Array): void {
     if (this.#versions.size === 0 && isTlsRecord(bytes)) {
-      const message = `${this.#address} requires TLS: set security.protocol to SSL or SASL_SSL in ${FILE}`;
+      const message = `${this.#address} requires TLS: set security.protocol to SSL or SASL_SSL in ${FILE}, or add --tls`;
       return this.#stop(new ClientError("REFUSED", message));
     }
     try {
@@ -183,10 +184,10 @@ export class Connection {
     const { tls, sasl } = this.#settings;
     let hint = "";
     if (!this.#hasBegun && tls === null)
-      hint = `; is security.protocol in ${FILE} correct, or does the broker require TLS?`;
+      hint = `; is security.protocol in ${FILE} correct, or does the broker require --tls?`;
     else if (this.#hasBegun && !this.#hasResponded && sasl === null) {
       const protocol = tls === null ? "SASL_PLAINTEXT" : "SASL_SSL";
-      hint = `: if it requires authentication, set security.protocol to ${protocol} in ${FILE}`;
+      hint = `: if it requires authentication, set security.protocol to ${protocol} in ${FILE}, or add --sasl-username`;
     }
     return new ClientError("UNREACHABLE", `${this.#address} closed the connection${hint}`, { cause: failure });
   }

@@ -24,7 +24,7 @@ export function tlsFailure(error: unknown): string | null {
   const code = systemErrorCode(error) ?? "";
   if (!(error instanceof Error)) return null;
   if (UNTRUSTED.has(code)) {
-    return `presented a certificate that is not signed by a trusted CA (${code}); set ssl.truststore.location`;
+    return `presented a certificate that is not signed by a trusted CA (${code}); set ssl.truststore.location or --tls-ca`;
   }
   if (code === "ERR_TLS_CERT_ALTNAME_INVALID") {
     const names = (error as { cert?: { subjectaltname?: string; subject?: { CN?: string } } }).cert;
@@ -36,11 +36,11 @@ export function tlsFailure(error: unknown): string | null {
     return "presented a certificate that is not valid yet; " + "check the clocks of both hosts";
   if (code === "CERT_REVOKED") return "presented a revoked certificate; replace it";
   if (CLIENT_CERTIFICATE_ALERT.test(code)) {
-    return `requires a client certificate or rejected this one (${code}); check ssl.keystore.location`;
+    return `requires a client certificate or rejected this one (${code}); check ssl.keystore.location or --tls-cert`;
   }
   if (OTHER_VERSION.test(code)) return "supports none of the TLS versions in ssl.enabled.protocols";
   if (NO_TLS.test(code) || /wrong version number/.test(error.message)) {
-    return "does not use TLS: set security.protocol to PLAINTEXT or SASL_PLAINTEXT";
+    return "does not use TLS: set security.protocol to PLAINTEXT or SASL_PLAINTEXT, and remove the --tls options";
   }
   const { reason = error.message } = error as Error & { readonly reason?: string };
   return /^ERR_(SSL|TLS)|^EPROTO$/.test(code) ? `failed the TLS handshake: ${reason}` : null;

@@ -1,20 +1,14 @@
 import { ClientError } from "../client-error.ts";
 import { type Cluster, withRetries } from "../cluster.ts";
-import { findOffsets, LATEST } from "../topics/offsets.ts";
-import { comparePartitions, keyOf, type TopicPartition } from "../topics/partitions.ts";
+import { findOffsets } from "../topics/offsets.ts";
+import { keyOf, type TopicPartition } from "../topics/partitions.ts";
+import { consumedTopics, type PartitionLag, readLags } from "./group-lag.ts";
 import { type CommittedOffset, committedOn } from "./group-offsets.ts";
 import { type GroupCoordinatorLink, type GroupView, readGroupView, UNKNOWN_GROUP_STATE } from "./group-view.ts";
 
 export interface GroupDescription extends GroupView {
   readonly group: string;
-  readonly partitions: readonly (TopicPartition & {
-    /** Null if the group has not committed an offset. */
-    readonly committed: number | null;
-    /** Null if the partition was deleted. */
-    readonly end: number | null;
-    readonly lag: number | null;
-    readonly member: string | null;
-  })[];
+  readonly partitions: readonly (PartitionLag & { readonly member: string | null })[];
 }
 
 /** @throws ClientError if the group does not exist. */
@@ -22,19 +16,12 @@ export async function describeGroup(cluster: Cluster, group: string): Promise<Gr
   const { exists, type, state, members, committed } = await findGroup(cluster, group);
   if (!exists) throw unknownGroup(group);
   const owners = new Map(members.flatMap((each) => each.partitions.map((owned) => [keyOf(owned), each.member])));
-  const offsets = new Map(committed.map((each) => [keyOf(each), each.offset]));
-  const assigned = members.flatMap(({ partitions }) => partitions);
-  const topicPartitions = new Map(
-    [...committed, ...assigned].map(({ topic, partition }) => [keyOf({ topic, partition }), { topic, partition }]),
-  );
-  const ends = await findEnds(cluster, [...topicPartitions.values()]);
-  const partitions = [...topicPartitions].map(([key, topicPartition]) => {
-    const offset = offsets.get(key) ?? null;
-    const end = ends.get(key) ?? null;
-    const lag = offset === null || end === null ? null : Math.max(end - offset, 0);
-    return { ...topicPartition, committed: offset, end, lag, member: owners.get(key) ?? null };
+  const existing = await findPartitionsOf(cluster, consumedTopics({ members, committed }));
+  const [lags] = await readLags([{ members, committed }], existing, (wanted, timestamp) => {
+    const online = wanted.filter(({ isOnline }) => isOnline);
+    return findOffsets(cluster, online, timestamp);
   });
-  partitions.sort(comparePartitions);
+  const partitions = lags!.map((each) => ({ ...each, member: owners.get(keyOf(each)) ?? null }));
   return { group, type, state, members, partitions };
 }
 
@@ -42,19 +29,18 @@ export function unknownGroup(group: string): ClientError {
   return new ClientError("REFUSED", `group ${group} does not exist; list the groups with chronik groups list`);
 }
 
-/** Omits partitions of deleted topics. */
-async function findEnds(cluster: Cluster, topicPartitions: readonly TopicPartition[]): Promise<Map<string, number>> {
-  if (topicPartitions.length === 0) return new Map();
-  const { topics } = await cluster.describe([...new Set(topicPartitions.map(({ topic }) => topic))]);
-  const existing = new Set(
-    topics.flatMap(({ name, partitions }) =>
-      partitions.map(({ partitionIndex }) => keyOf({ topic: name!, partition: partitionIndex })),
-    ),
-  );
-  return findOffsets(
-    cluster,
-    topicPartitions.filter((topicPartition) => existing.has(keyOf(topicPartition))),
-    LATEST,
+/** Omits deleted topics, and those that the client may not describe. */
+async function findPartitionsOf(
+  cluster: Cluster,
+  names: readonly string[],
+): Promise<(TopicPartition & { readonly isOnline: boolean })[]> {
+  const { topics } = await cluster.describe(names);
+  return topics.flatMap(({ name, partitions }) =>
+    partitions.map(({ partitionIndex, leaderId }) => ({
+      topic: name!,
+      partition: partitionIndex,
+      isOnline: leaderId >= 0,
+    })),
   );
 }
 
@@ -80,7 +66,8 @@ export function findGroup(cluster: Cluster, group: string): Promise<GroupState> 
   });
 }
 
-function linkTo(cluster: Cluster, coordinator: number, group: string): GroupCoordinatorLink {
+/** Returns the connection to a known coordinator, for `readGroupView`. */
+export function linkTo(cluster: Cluster, coordinator: number, group: string): GroupCoordinatorLink {
   return {
     request: (api, body, versionMax) => cluster.request(coordinator, api, body, { versionMax }),
     check: (api, result) => cluster.checkResponse(api, `group ${group}`, result),

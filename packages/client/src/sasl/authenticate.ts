@@ -41,7 +41,10 @@ export async function authenticate(channel: SaslChannel, { mechanism, begin }: S
   } catch (error) {
     if (!(error instanceof ClientError) || error.code !== "REFUSED") throw error;
     const why = error.message.replace(/\.$/, "");
-    const hint = mechanism === "OAUTHBEARER" ? "get a new token" : `check sasl.jaas.config in ${FILE}`;
+    const hint =
+      mechanism === "OAUTHBEARER"
+        ? "get a new token"
+        : `check the user name, the password and --sasl-mechanism, or sasl.jaas.config in ${FILE}`;
     throw new ClientError("REFUSED", `${mechanism} authentication with ${channel.where} failed: ${why}; ${hint}`, {
       kafkaCode: errorCodes.SASL_AUTHENTICATION_FAILED,
       cause: error,
@@ -55,9 +58,13 @@ function handshakeError(
   { errorCode: kafkaCode, mechanisms }: ResponseOf<typeof saslHandshake>,
 ): ClientError {
   if (kafkaCode === errorCodes.UNSUPPORTED_SASL_MECHANISM) {
-    const message = `${where} does not support ${mechanism}: set sasl.mechanism to one of ${mechanisms.join(", ")}`;
+    const message = `${where} does not support ${mechanism}: set --sasl-mechanism or sasl.mechanism to one of ${mechanisms.join(", ")}`;
     return new ClientError("REFUSED", message, { kafkaCode });
   }
   const protocol = isEncrypted ? "SSL" : "PLAINTEXT";
-  return new ClientError("REFUSED", `${where} does not use SASL: set security.protocol to ${protocol}`, { kafkaCode });
+  return new ClientError(
+    "REFUSED",
+    `${where} does not use SASL: set security.protocol to ${protocol}, and remove the --sasl options`,
+    { kafkaCode },
+  );
 }

@@ -121,8 +121,8 @@ function Offsets({ group, member }: { group: GroupDetails; member: string | unde
       head: "Partition",
       cell: ({ topic, partition, committed }) => (
         <a
-          href={linkTo(["topics", topic], { partition: String(partition), from: "offset", offset: committed })}
-          title="Browse from the committed offset"
+          href={linkTo(["topics", topic], { partition: String(partition), from: "offset", offset: committed ?? "0" })}
+          title={committed === null ? "Browse from the start" : "Browse from the committed offset"}
         >
           {partition}
         </a>
@@ -130,7 +130,13 @@ function Offsets({ group, member }: { group: GroupDetails; member: string | unde
       isNumber: true,
       class: "w-number",
     },
-    { head: "Committed", cell: ({ committed }) => count(committed), isNumber: true, isExtra: true, class: "w-offset" },
+    {
+      head: "Committed",
+      cell: ({ committed }) => (committed === null ? "none" : count(committed)),
+      isNumber: true,
+      isExtra: true,
+      class: "w-offset",
+    },
     {
       head: "End",
       cell: ({ end }) => (end === null ? "unknown" : count(end)),

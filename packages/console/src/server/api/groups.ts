@@ -1,17 +1,19 @@
 import {
   type Cluster,
+  consumedTopics,
   findGroup,
   findGroups,
   type GroupMemberView,
+  type GroupPositions,
   keyOf,
-  LATEST,
-  type TopicPartition,
+  type PartitionLag,
+  readLags,
 } from "@chronik/client";
 import { groupBy } from "@chronik/common";
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { GroupDetails, GroupList } from "../../api.ts";
 import { type ApiRequest, pageIn, paginate, RequestError } from "./api-request.ts";
-import { type FoundOffset, lookUpOffsets } from "./offsets.ts";
+import { lookUpOffsets } from "./offsets.ts";
 
 const GROUPS_MAX = 100;
 const OFFSETS_MAX = 1000;
@@ -35,16 +37,11 @@ export async function readGroup({ cluster, query }: ApiRequest, [groupId]: reado
   if (await hasNoOffsetsTopic(cluster)) throw unknown;
   const { exists, coordinator, type, state, members, committed } = await findGroup(cluster, groupId!);
   if (!exists) throw unknown;
-  const ends = await endsOf(cluster, committed);
   const hidden = await findHiddenTopics(cluster, members);
   const owners = ownersOf(members);
-  const offsets = committed
-    .map(({ topic, partition, offset }) => {
-      const end = ends.get(keyOf({ topic, partition }))?.offset ?? null;
-      const lag = end === null ? null : Math.max(end - offset, 0);
-      return { topic, partition, offset, end, lag, memberId: owners.get(keyOf({ topic, partition })) ?? null };
-    })
-    .sort((a, b) => (a.topic === b.topic ? a.partition - b.partition : a.topic < b.topic ? -1 : 1));
+  const offsets = (await lagsOf(cluster, { members, committed })).map((each) => {
+    return { ...each, memberId: owners.get(keyOf(each)) ?? null };
+  });
   const lags = offsets.flatMap(({ lag }) => lag ?? []);
   return {
     groupId: groupId!,
@@ -64,8 +61,13 @@ export async function readGroup({ cluster, query }: ApiRequest, [groupId]: reado
           return { topic, partitions: own.map(({ partition }) => partition).sort((a, b) => a - b) };
         }),
     })),
-    offsets: paginate(offsets, page).map(({ offset, end, lag, ...each }) => {
-      return { ...each, committed: String(offset), end: end?.toString() ?? null, lag: lag?.toString() ?? null };
+    offsets: paginate(offsets, page).map(({ committed: offset, end, lag, ...each }) => {
+      return {
+        ...each,
+        committed: offset?.toString() ?? null,
+        end: end?.toString() ?? null,
+        lag: lag?.toString() ?? null,
+      };
     }),
   };
 }
@@ -90,20 +92,14 @@ function ownersOf(members: readonly GroupMemberView[]): ReadonlyMap<string, stri
   return new Map(members.flatMap(({ member, partitions }) => partitions.map((each) => [keyOf(each), member] as const)));
 }
 
-/** Returns the end offsets. Deleted topics are omitted. */
-async function endsOf(
-  cluster: Cluster,
-  partitionsToCheck: readonly TopicPartition[],
-): Promise<ReadonlyMap<string, FoundOffset>> {
-  if (partitionsToCheck.length === 0) return new Map();
-  const wanted = new Set(partitionsToCheck.map(keyOf));
-  const { topics } = await cluster.describe([...new Set(partitionsToCheck.map(({ topic }) => topic))]);
+async function lagsOf(cluster: Cluster, group: GroupPositions): Promise<PartitionLag[]> {
+  const { topics } = await cluster.describe(consumedTopics(group));
   const led = topics.flatMap(({ name, partitions }) =>
     partitions.map(({ partitionIndex, leaderId }) => ({ topic: name!, partition: partitionIndex, leaderId })),
   );
-  return lookUpOffsets(
-    cluster,
-    led.filter((each) => wanted.has(keyOf(each))),
-    { timestamp: LATEST },
-  );
+  const [lags] = await readLags([group], led, async (wanted, timestamp) => {
+    const found = await lookUpOffsets(cluster, wanted, { timestamp });
+    return new Map(Array.from(found, ([key, { offset }]) => [key, offset]));
+  });
+  return lags!;
 }

@@ -1,0 +1,95 @@
+import { findCommand } from "@chronik/cli";
+import type { Command } from "commander";
+import { afterEach, describe, expect, it, vi } from "vitest";
+import { createProgram } from "../../src/commands/program.ts";
+
+function tree(command: Command): Command[] {
+  return [command, ...command.commands.flatMap(tree)];
+}
+
+function pathOf(command: Command): string[] {
+  return command.parent === null ? [] : [...pathOf(command.parent), command.name()];
+}
+
+class Exit extends Error {}
+
+/** Parses a command line without running the command. */
+async function parse(words: readonly string[]) {
+  const program = createProgram("0.0.0");
+  const result = { code: null as unknown, printed: "", command: "", args: [] as unknown[], flags: {} };
+  const print = (text: string | Uint8Array) => {
+    result.printed += text;
+    return true;
+  };
+  vi.spyOn(process.stderr, "write").mockImplementation(print);
+  vi.spyOn(process.stdout, "write").mockImplementation(print);
+  vi.spyOn(process, "exit").mockImplementation((code) => {
+    result.code = code;
+    throw new Exit();
+  });
+  for (const command of tree(program).filter(({ commands }) => commands.length === 0)) {
+    command.action(() => {
+      Object.assign(result, { command: pathOf(command).join(" "), args: command.processedArgs, flags: command.opts() });
+    });
+  }
+  await program.parseAsync(words, { from: "user" }).catch((error) => {
+    if (!(error instanceof Exit)) throw error;
+  });
+  vi.restoreAllMocks();
+  return result;
+}
+
+const line = (text: string) => parse(text.split(" "));
+afterEach(() => vi.restoreAllMocks());
+
+describe("every command", () => {
+  const commands = tree(createProgram("0.0.0"));
+
+  it("exits with code 2 for an unknown option or subcommand, and for a missing subcommand", async () => {
+    for (const command of commands) {
+      const wrong = command.commands.length > 0 ? [["--nonsense"], ["nonsense"], []] : [["--nonsense"]];
+      for (const words of wrong.map((each) => [...pathOf(command), ...each])) {
+        expect((await parse(words)).code, words.join(" ")).toBe(2);
+      }
+    }
+    expect([(await line("topics --help")).code, (await line("--version")).code]).toEqual([0, 0]);
+  });
+
+  it("is found in singular and plural, and as ls or rm", () => {
+    for (const command of commands.slice(1)) {
+      const name = command.name();
+      const noun = name.endsWith("s") ? name.slice(0, -1) : `${name}s`;
+      const alias = command.commands.length > 0 ? noun : { list: "ls", delete: "rm", remove: "rm" }[name];
+      if (alias !== undefined) expect(findCommand(command.parent!, alias), `${name} as ${alias}`).toBeDefined();
+    }
+  });
+
+  it("that connects to a cluster accepts credentials and TLS options", () => {
+    for (const command of commands) {
+      const flags = command.options.map(({ long }) => long);
+      if (flags.includes("--bootstrap-server"))
+        expect(flags).toEqual(expect.arrayContaining(["--sasl-password", "--tls-ca"]));
+    }
+  });
+});
+
+it.each([
+  ["topic ls", { command: "topics list" }],
+  ["members rm 3", { command: "member remove", args: [3] }],
+  ["topic create -t a --topic b -p 3 -r 2", { args: [["a", "b"]], flags: { partitions: 3, replicationFactor: 2 } }],
+  ["topics alter --topic a -c x=y", { args: ["a"], flags: { config: [{ name: "x", value: "y" }] } }],
+  ["group reset -g g -t a --to start -y", { args: ["g"], flags: { topic: ["a"], yes: true } }],
+  ["status --wait 5m", { flags: { wait: 300 } }],
+  ["status --wait 5", { flags: { wait: 5 } }],
+  ["status --user al --password pw", { flags: { saslUsername: "al", saslPassword: "pw" } }],
+  ["status -b ssl://a:1", { flags: { bootstrapServer: [{ host: "a", port: 1, protocol: "SSL" }] } }],
+  ["topics describe", { code: 2, printed: expect.stringContaining("missing required argument 'topic'") }],
+  ["topics alter a --topic b", { code: 2 }],
+  ["groups reset g --to end --dry-run --yes", { code: 2 }],
+  ["status -b INTERNAL://a:1", { code: 2 }],
+])("parses %s", async (text, expected) => expect(await line(text)).toMatchObject(expected));
+
+it.each(["status --pasword=s3cret", "status -b SASL_SSL://al:s3cret@a:1", "status -b al:s3@cret@a:1"])(
+  "rejects %s without printing the password",
+  async (text) => expect(await line(text)).toMatchObject({ code: 2, printed: expect.not.stringMatching(/s3|cret/) }),
+);

@@ -1,0 +1,26 @@
+import { expect, it } from "vitest";
+import { EARLIEST } from "../topics/offsets.ts";
+import { keyOf } from "../topics/partitions.ts";
+import { readLags } from "./group-lag.ts";
+
+it("counts the retained records of partitions without a committed offset", async () => {
+  const existing = ["read", "subscribed", "other"].flatMap((topic) =>
+    [0, 1].map((partition) => ({ topic, partition })),
+  );
+  const committed = ["read", "deleted"].map((topic) => ({ topic, partition: 0, offset: 9 }));
+  const [lags] = await readLags(
+    [{ committed, members: [{ topics: ["subscribed"] }] }],
+    existing,
+    async (wanted, time) => {
+      const online = wanted.map(keyOf).filter((key) => key !== "subscribed-1");
+      return new Map(online.map((key) => [key, time === EARLIEST ? 4 : 10]));
+    },
+  );
+  expect(lags!.map((each) => [keyOf(each), each.committed, each.lag])).toEqual([
+    ["deleted-0", 9, null],
+    ["read-0", 9, 1],
+    ["read-1", null, 6],
+    ["subscribed-0", null, 6],
+    ["subscribed-1", null, null],
+  ]);
+});
