@@ -16,6 +16,7 @@ import {
 import { foreignNodeConfig } from "./foreign-node-configs.ts";
 import { isDynamicListenerConfig, prefixedConfig } from "./listener-configs.ts";
 import { isNodeConfigName, NODE_CONFIGS, type NodeConfigName } from "./node-configs.ts";
+import { THROTTLED_RATE_CONFIGS } from "./throttle-configs.ts";
 import { NODE_SYNONYMS, TOPIC_CONFIGS } from "./topic-configs.ts";
 
 export interface DynamicNodeConfig {
@@ -31,7 +32,9 @@ const ACTED_ON: ReadonlySet<string> = new Set<NodeConfigName>([
   "producer.id.expiration.ms",
 ]);
 
-const PACE = "Accepted for compatibility but has no effect: replicas catch up slightly faster than producers write.";
+/** Configurations that take effect but cannot be set at startup. */
+const DYNAMIC_ONLY: ReadonlyMap<string, ConfigDefinition<unknown>> = new Map(Object.entries(THROTTLED_RATE_CONFIGS));
+
 const TIERS = "Accepted for compatibility but has no effect: tiered storage is not supported.";
 const UNKNOWN = stringConfig({
   default: null,
@@ -75,11 +78,9 @@ const KEPT_NAMES: readonly NodeConfigName[] = [
 const KEPT: ReadonlyMap<string, ConfigDefinition<unknown>> = new Map<string, ConfigDefinition<unknown>>([
   ...KEPT_NAMES.map((name): [string, ConfigDefinition<unknown>] => [name, NODE_CONFIGS[name]]),
   ["follower.fetch.last.tiered.offset.enable", booleanConfig({ default: false, doc: TIERS })],
-  ["follower.replication.throttled.rate", limitConfig({ min: 0, doc: PACE })],
   ["group.consumer.assignment.interval.ms", atLeast(0, 1000, NOTHING)],
   ["group.share.assignment.interval.ms", atLeast(0, 1000, NOTHING)],
   ["group.streams.assignment.interval.ms", atLeast(0, 1000, NOTHING)],
-  ["leader.replication.throttled.rate", limitConfig({ min: 0, doc: PACE })],
   ["metric.reporters", listConfig({ default: "org.apache.kafka.common.metrics.JmxReporter", doc: NOTHING })],
   ["remote.fetch.max.wait.ms", atLeast(1, 500, TIERS)],
   ["remote.list.offsets.request.timeout.ms", longConfig({ default: 30_000, min: 1, doc: TIERS })],
@@ -101,6 +102,7 @@ export function dynamicNodeConfig(name: string): DynamicNodeConfig | undefined {
   // A cluster-wide value applies to all nodes, so they agree on it by construction.
   if (agreed !== undefined) return { definition: TOPIC_CONFIGS[agreed], isKept: false };
   if (isDynamicListenerConfig(name)) return { definition: prefixedConfig(name)!, isKept: false };
+  if (DYNAMIC_ONLY.has(name)) return { definition: DYNAMIC_ONLY.get(name)!, isKept: false };
   if (isUnknownConfig(name)) return { definition: UNKNOWN, isKept: true };
   if (!ACTED_ON.has(name) && !KEPT.has(name)) return undefined;
   const definition: ConfigDefinition<unknown> = isNodeConfigName(name) ? NODE_CONFIGS[name] : KEPT.get(name)!;
@@ -122,7 +124,7 @@ export function isUnknownConfig(name: string): boolean {
 
 /** Sorted names of the dynamic configurations and of {@link NODE_CONFIGS}. */
 export const SHOWN_NODE_CONFIGS: readonly string[] = [
-  ...new Set([...Object.keys(NODE_CONFIGS), ...KEPT.keys()]),
+  ...new Set([...Object.keys(NODE_CONFIGS), ...DYNAMIC_ONLY.keys(), ...KEPT.keys()]),
 ].sort();
 
 /** Returns whether the value must be hidden. */

@@ -18,7 +18,7 @@ const NO_ZOOKEEPER = "Chronik uses a Raft quorum instead of ZooKeeper; set contr
 const NO_CLASSES = "Java classes cannot be loaded";
 const NO_TIERS = "Chronik has no tiered storage";
 const NO_METRICS = "Chronik has no JMX metrics";
-const NO_RATES = "catch-up replication is throttled automatically";
+const DYNAMIC_ONLY = "it is a dynamic configuration; set it with chronik configs set";
 const NO_SHARE_GROUPS = "share groups are not supported";
 const CLIENT_RETRIES = "the client retries automatically";
 const FORMER = "Apache Kafka removed it in version 4";
@@ -34,13 +34,13 @@ const NAMES: ReadonlyMap<string, Classification> = new Map<string, Classificatio
   ["cordoned.log.dirs", ["unsupported", "a node has one data directory"]],
   ["create.topic.policy.class.name", ["unsupported", NO_CLASSES]],
   ["follower.fetch.last.tiered.offset.enable", ["kept", NO_TIERS]],
-  ["follower.replication.throttled.rate", ["kept", NO_RATES]],
+  ["follower.replication.throttled.rate", ["ignored", DYNAMIC_ONLY]],
   ["group.consumer.assignment.interval.ms", ["kept", "assignments are computed without delay"]],
   ["group.consumer.assignor.offload.enable", ["kept", "assignments are computed on the event loop"]],
   ["group.consumer.regex.refresh.interval.ms", ["kept", "patterns are matched again when topics or ACLs change"]],
   ["host.name", ["ignored", "use listeners instead"]],
   ["kafka.metrics.reporters", ["ignored", NO_METRICS]],
-  ["leader.replication.throttled.rate", ["kept", NO_RATES]],
+  ["leader.replication.throttled.rate", ["ignored", DYNAMIC_ONLY]],
   ["log.initial.task.delay.ms", ["kept", "the log cleaner and retention start when the node is ready"]],
   ["metadata.log.dir", ["ignored", "the metadata log is stored in the data directory"]],
   ["metric.reporters", ["ignored", NO_METRICS]],

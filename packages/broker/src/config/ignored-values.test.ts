@@ -12,7 +12,7 @@ const UNOBSERVABLE: Readonly<Record<string, RegExp>> = {
   "sizes threads, buffers or queues":
     /\.threads(\.|$)|\.buffer\.(size|bytes|max\.bytes|load\.factor)$|purgatory|backlog|^queued\.max\.requests$|offload/,
   "changes only latency or throughput":
-    /\.linger\.ms$|throttled|replication\.quota|io\.max\.bytes\.per\.second$|^add\.partitions\.to\.txn\.retry/,
+    /\.linger\.ms$|replication\.quota|io\.max\.bytes\.per\.second$|^add\.partitions\.to\.txn\.retry/,
   "concerns traffic between nodes":
     /^(num\.)?replica\.|^controller\.(quorum|socket)\.|inter\.broker|^broker\.heartbeat/,
   "concerns connections that the node opens": /^socket\.connection\.setup|^request\.timeout|^sasl\.(login|mechanism)\./,

@@ -1,16 +1,6 @@
-import {
-  booleanConfig,
-  type ConfigDefinition,
-  intConfig,
-  keptConfig,
-  limitConfig,
-  longConfig,
-  splitList,
-  stringConfig,
-} from "./config-definition.ts";
+import { booleanConfig, intConfig, keptConfig, limitConfig, longConfig, stringConfig } from "./config-definition.ts";
 
 const NO_TIERS = "tiered storage is not supported.";
-const NO_RATES = "catch-up replication is throttled automatically.";
 
 /**
  * Kafka topic configurations that are safe to ignore. They are accepted because tools write them back along with the
@@ -27,9 +17,7 @@ export const KEPT_TOPIC_CONFIGS = {
     longConfig({ default: 60_000, min: 0, doc: "files are deleted as soon as they have no readers." }),
   ),
   "flush.ms": keptConfig(limitConfig({ min: 0, doc: "every batch is submitted to disk immediately." })),
-  "follower.replication.throttled.replicas": keptConfig(replicasConfig(NO_RATES)),
   "index.interval.bytes": keptConfig(intConfig({ default: 4096, min: 0, doc: "indexes use their own interval." })),
-  "leader.replication.throttled.replicas": keptConfig(replicasConfig(NO_RATES)),
   "local.retention.bytes": keptConfig(longConfig({ default: -2, min: -2, doc: NO_TIERS })),
   "local.retention.ms": keptConfig(longConfig({ default: -2, min: -2, doc: NO_TIERS })),
   "max.decompressed.message.bytes": keptConfig(
@@ -65,18 +53,4 @@ export const FORMER_TOPIC_CONFIGS = {
 
 export function isFormerTopicConfig(name: string): boolean {
   return Object.hasOwn(FORMER_TOPIC_CONFIGS, name);
-}
-
-/** Accepts `*` or a list of partition:node pairs, such as `0:1,1:2`. */
-function replicasConfig(doc: string): ConfigDefinition<readonly string[], string> {
-  return {
-    type: "list",
-    default: "",
-    doc,
-    parse(text) {
-      const items = splitList(text);
-      if (items.join() === "*" || items.every((item) => /^\d+:\d+$/.test(item))) return { ok: true, value: items };
-      return { ok: false, problem: "must be * or a list of partition:node" };
-    },
-  };
 }

@@ -12,6 +12,7 @@ import {
   longConfig,
 } from "./config-definition.ts";
 import { FORMER_TOPIC_CONFIGS, KEPT_TOPIC_CONFIGS } from "./kept-topic-configs.ts";
+import { THROTTLED_REPLICAS_CONFIGS } from "./throttle-configs.ts";
 
 /** 1 to 9, and −1 for the library's default. */
 const gzipLevelConfig: ConfigDefinition<number, string> = {
@@ -26,6 +27,7 @@ const gzipLevelConfig: ConfigDefinition<number, string> = {
 
 /** Topic configurations that take effect. */
 const IMPLEMENTED = {
+  ...THROTTLED_REPLICAS_CONFIGS,
   "cleanup.policy": cleanupPolicyConfig,
   "compression.gzip.level": gzipLevelConfig,
   "compression.type": choiceConfig({

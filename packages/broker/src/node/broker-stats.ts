@@ -1,6 +1,10 @@
 import type { RequestCounts } from "../handlers/services.ts";
 import { TopicTraffics } from "../metrics/topic-traffic.ts";
 import type { ReplicaStats } from "../partition/replica-manager-options.ts";
+import { WindowedRate } from "../session/quotas/windowed-rate.ts";
+
+/** Kafka's default for the replication byte rates. */
+const REPLICATION_WINDOWS = { count: 11, sizeMs: 1000 };
 
 /** Broker counters, which only increase while the process runs. Plain numbers, because they are on the hot path. */
 export class BrokerStats implements RequestCounts, ReplicaStats {
@@ -15,4 +19,8 @@ export class BrokerStats implements RequestCounts, ReplicaStats {
   isrShrinks = 0;
   isrExpansions = 0;
   readonly topics = new TopicTraffics();
+  readonly throttled = {
+    leader: new WindowedRate(REPLICATION_WINDOWS),
+    follower: new WindowedRate(REPLICATION_WINDOWS),
+  };
 }

@@ -134,6 +134,11 @@ export class Partition {
     return this.#leadership?.inSync.committed ?? this.#image.isr;
   }
 
+  /** As leader: whether the high watermark waits for the follower, which is in the ISR or proposed for it. */
+  waitsFor(node: NodeId): boolean {
+    return this.isr.includes(node) || this.#leadership?.inSync.pending?.includes(node) === true;
+  }
+
   /** As leader: the log range of an in-sync follower; undefined if it has not reported. */
   followerLog(node: NodeId): FollowerLog | undefined {
     const progress = this.#leadership?.inSync.progressOf(node, this.#incarnationOf(node));

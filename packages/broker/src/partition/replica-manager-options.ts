@@ -7,6 +7,7 @@ import type { BrokerPorts } from "../ports.ts";
 import type { FormerProducers } from "./former-producers.ts";
 import type { IsrCounts } from "./isr-counts.ts";
 import type { IsrChange, PartitionConfig } from "./partition-host.ts";
+import type { ThrottleMeters } from "./throttle/replication-throttle.ts";
 
 /** The storage of a node's replica logs. */
 export type ReplicaLogs = Pick<Wal, "partitions" | "partition" | "createPartition" | "deletePartition" | "setAside">;
@@ -14,6 +15,8 @@ export type ReplicaLogs = Pick<Wal, "partitions" | "partition" | "createPartitio
 export interface ReplicaStats extends IsrCounts {
   /** Per-topic traffic. Default: not collected. */
   readonly topics?: TopicTraffics;
+  /** Throttled replication traffic. Default: not collected. */
+  readonly throttled?: ThrottleMeters;
 }
 
 export interface ReplicaManagerOptions {

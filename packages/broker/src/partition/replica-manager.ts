@@ -29,6 +29,7 @@ import type { LeadershipListener, ReplicaManagerOptions } from "./replica-manage
 import { ReplicaOffers } from "./replica-offers.ts";
 import { ReplicaState } from "./replica-state.ts";
 import { SlicedWork } from "./sliced-work.ts";
+import { ReplicationThrottle } from "./throttle/replication-throttle.ts";
 
 /** Interval at which partitions check for expired waiters and lagging followers. */
 const TICK_MS = 200;
@@ -61,6 +62,7 @@ export class ReplicaManager {
   readonly #connected = new Map<NodeId, number>();
   readonly #host: PartitionHost;
   readonly #source: ReplicationSource;
+  readonly #throttle: ReplicationThrottle;
   /** Null until {@link start}, because its session numbers derive from the node epoch. */
   #sink: ReplicationSink | null = null;
   readonly #failed: FailedReplicas;
@@ -103,7 +105,16 @@ export class ReplicaManager {
       featureLevel: () => this.#image!.featureLevel,
       propose: (replicas, done) => options.proposeOffers({ nodeEpoch: this.#nodeEpoch, replicas }, done),
     });
+    this.#throttle = new ReplicationThrottle({
+      self: options.self,
+      clock: options.ports.clock,
+      timers,
+      meters: options.stats.throttled,
+      waitsFor: (node, key) => this.#partitions.get(key)?.waitsFor(node) === true,
+      resume: (key) => this.#source.resumeThrottled(key),
+    });
     this.#source = new ReplicationSource({
+      throttle: this.#throttle,
       host: this.#sourceHost(),
       network: network.replication,
       timers,
@@ -152,6 +163,7 @@ export class ReplicaManager {
       }
     }
     this.#image = image;
+    this.#throttle.imageChanged(image);
     for (const topic of image.topics.values()) this.#applyTopic(topic);
     this.#work.add(() => {
       this.#starting = false;
@@ -166,6 +178,7 @@ export class ReplicaManager {
     const before = this.#image;
     if (before === null || before === image) return;
     this.#image = image;
+    this.#throttle.imageChanged(image);
     // The node may have been fenced and unfenced between the two images. That leaves a new registration object.
     const registration = image.nodes.get(this.#options.self);
     if (registration?.fenced === false && registration !== before.nodes.get(this.#options.self))
@@ -208,6 +221,7 @@ export class ReplicaManager {
       case "acknowledge":
         return this.#source.receive(node, message);
       default:
+        if (message.kind === "batches") this.#throttle.received(message);
         return this.#arrivals.receive(node, message);
     }
   }
@@ -240,6 +254,7 @@ export class ReplicaManager {
     this.#failed.stop();
     this.#offers.stop();
     this.#arrivals.stop();
+    this.#throttle.stop();
     for (const partition of this.#partitions.values()) {
       this.#sink?.unfollow(partition.key);
       this.#source.resigned(partition.key);
@@ -377,7 +392,7 @@ export class ReplicaManager {
       this.#source.becameLeader(key);
       for (const listener of this.#listeners) listener.becameLeader(topic, key.partition, image.leaderEpoch);
     }
-    if (leads) return;
+    if (leads) return this.#source.resumeThrottled(key);
     if (image.leader === NO_LEADER) return this.#sink?.unfollow(key);
     partition.replica.follows(image.leader);
     this.#sink?.follow(key, { leader: image.leader, leaderEpoch: image.leaderEpoch, log: partition.replica });
@@ -450,7 +465,11 @@ export class ReplicaManager {
       },
       hasFreeSpace: (node) => this.#image?.nodes.get(node)?.diskFull !== true,
       connectedIncarnation: (node) => this.#connected.get(node),
-      proposeIsr,
+      proposeIsr: (change, done) => {
+        // The high watermark waits for a follower as soon as it is proposed.
+        this.#source.resumeThrottled(change.key);
+        proposeIsr(change, done);
+      },
       appended: (key, run) => this.#source.appended(key, run),
       failed: (failure) => ports.timers.defer(() => this.#onFailed(failure)),
       durableAdvanced: (key) => this.#sink?.durableAdvanced(key),

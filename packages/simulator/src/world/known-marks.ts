@@ -28,6 +28,7 @@ export const KNOWN_MARKS: readonly string[] = [
   "a follower resets its log",
   "a follower resumes inside a compacted range",
   "a follower that catches up waits for the leader's disk",
+  "a follower waits for a replication throttle",
   "a follower truncates by its own epochs",
   "a follower's log diverges from its leader's",
   "a group is downgraded to the classic protocol",

@@ -12,6 +12,14 @@ export type {
   ToLeader,
   Unsubscribe,
 } from "./message.ts";
-export type { Leading, ReplicaLog, ReplicationNetwork, SinkHost, SourceHost, TurnEnd } from "./ports.ts";
+export type {
+  Leading,
+  ReplicaLog,
+  ReplicationNetwork,
+  SinkHost,
+  SourceHost,
+  SourceThrottle,
+  TurnEnd,
+} from "./ports.ts";
 export { type LeaderOf, ReplicationSink } from "./sink.ts";
 export { ReplicationSource } from "./source.ts";

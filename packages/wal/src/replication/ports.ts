@@ -94,6 +94,17 @@ export interface SourceHost {
   readFailed(key: PartitionKey, error: Error): void;
 }
 
+/** Limits what `ReplicationSource` sends to out-of-sync followers. It is never consulted for in-sync ones. */
+export interface SourceThrottle {
+  /**
+   * Returns how many bytes of the partition the follower may be sent now, or `Infinity`. Any positive result admits at
+   * least one batch. After 0, the follower waits until the owner calls `ReplicationSource.resumeThrottled`.
+   */
+  allowance(node: number, key: PartitionKey): number;
+  /** Reports the bytes sent under a finite allowance, and whether the follower has further batches to receive. */
+  sent(node: number, key: PartitionKey, sent: { readonly sizeBytes: number; readonly hasMore: boolean }): void;
+}
+
 /** The events that `ReplicationSink` reports to its owner. */
 export interface SinkHost {
   /**

@@ -7,7 +7,7 @@ import { defaultSourceLimits, type SourceLimits } from "./limits.ts";
 import { asError } from "./log-error.ts";
 import type { Acknowledge, Diverged, PartitionKey, Refused, Subscribe, ToLeader, Unsubscribe } from "./message.ts";
 import { PartitionMap } from "./partition-map.ts";
-import type { Leading, ReplicationNetwork, SourceHost, TurnEnd } from "./ports.ts";
+import type { Leading, ReplicationNetwork, SourceHost, SourceThrottle, TurnEnd } from "./ports.ts";
 import { StreamSender } from "./stream-sender.ts";
 import { Subscription } from "./subscription.ts";
 import { TurnWork } from "./turn-work.ts";
@@ -30,7 +30,7 @@ type SubscriptionKey = PartitionKey & { readonly session: number; readonly leade
  * - A subscription ends with its epoch, with its connection, or at the follower's request. The follower is notified
  *   unless it requested the end.
  * - No follower waits for another. Each node has its own window and queue, plus a second pair for its out-of-sync
- *   partitions, which are throttled in favor of producers ({@link CatchUpPace}).
+ *   partitions, which are throttled in favor of producers ({@link CatchUpPace}) and by the {@link SourceThrottle}.
  */
 export class ReplicationSource {
   readonly #host: SourceHost;
@@ -55,6 +55,7 @@ export class ReplicationSource {
     readonly timers: Timers & TurnEnd;
     readonly framing: BatchFraming;
     readonly limits?: Partial<SourceLimits>;
+    readonly throttle?: SourceThrottle;
   }) {
     this.#host = options.host;
     this.#timers = options.timers;
@@ -63,6 +64,7 @@ export class ReplicationSource {
     this.#sender = new StreamSender({
       network: options.network,
       reader: this.#reader,
+      throttle: options.throttle,
       events: {
         stillLeading: (subscription) => this.#stillLeading(subscription),
         unreadable: (subscription) => this.#readLater(subscription),
@@ -142,6 +144,17 @@ export class ReplicationSource {
    */
   becameLeader(key: PartitionKey): void {
     for (const subscription of this.#followersOf(key)) this.#stillLeading(subscription);
+  }
+
+  /** Asks the {@link SourceThrottle} again for the partition's followers that it has stopped. */
+  resumeThrottled(key: PartitionKey): void {
+    for (const subscription of this.#followers.get(key)?.values() ?? []) {
+      if (!subscription.isThrottled) continue;
+      subscription.isThrottled = false;
+      const stream = this.#stream(subscription.node);
+      stream.backlog.add(subscription);
+      this.#wake(stream);
+    }
   }
 
   /** Reports that this node no longer leads the partition. */

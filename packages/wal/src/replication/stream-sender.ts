@@ -3,7 +3,7 @@ import type { FollowerStream } from "./follower-stream.ts";
 import type { SourceLimits } from "./limits.ts";
 import { asError } from "./log-error.ts";
 import type { Batches } from "./message.ts";
-import type { Leading, ReplicationNetwork } from "./ports.ts";
+import type { Leading, ReplicationNetwork, SourceThrottle } from "./ports.ts";
 import type { Subscription } from "./subscription.ts";
 
 const NO_BYTES = new Uint8Array(0);
@@ -43,17 +43,20 @@ export class StreamSender {
   readonly #reader: BatchReader;
   readonly #events: SenderEvents;
   readonly #limits: SourceLimits;
+  readonly #throttle: SourceThrottle | undefined;
 
   constructor(options: {
     network: ReplicationNetwork;
     reader: BatchReader;
     events: SenderEvents;
     limits: SourceLimits;
+    throttle: SourceThrottle | undefined;
   }) {
     this.#network = options.network;
     this.#reader = options.reader;
     this.#events = options.events;
     this.#limits = options.limits;
+    this.#throttle = options.throttle;
   }
 
   flush(stream: FollowerStream): void {
@@ -102,20 +105,40 @@ export class StreamSender {
         return true;
       }
       const leading = this.#events.stillLeading(subscription);
-      if (leading === null || this.#awaitsDisk(stream, subscription, leading)) continue;
+      if (leading === null) continue;
+      const allowedBytes = this.#allowance(stream, subscription, leading);
+      if (allowedBytes === 0 || this.#awaitsDisk(stream, subscription, { leading, bytesMax: allowedBytes })) continue;
       const sentBytes = this.#sendBatches(stream, subscription, {
         leading,
-        bytesMax: Math.min(open, left, stream.allowance.leftBytes),
+        bytesMax: Math.min(open, left, stream.allowance.leftBytes, allowedBytes),
       });
       if (sentBytes === null) return false;
       left -= sentBytes;
       stream.allowance.leftBytes -= sentBytes;
+      if (allowedBytes === Number.POSITIVE_INFINITY) continue;
+      this.#throttle?.sent(stream.node, subscription, {
+        sizeBytes: sentBytes,
+        hasMore: stream.behind.has(subscription),
+      });
     }
     return true;
   }
 
+  /** Returns what the throttle allows. With 0, the subscription leaves the queue, so that later flushes skip it. */
+  #allowance(stream: FollowerStream, subscription: Subscription, { log }: Leading): number {
+    if (this.#throttle === undefined || subscription.nextOffset >= log.logEndOffset) return Number.POSITIVE_INFINITY;
+    const allowedBytes = this.#throttle.allowance(stream.node, subscription);
+    subscription.isThrottled = allowedBytes === 0;
+    if (subscription.isThrottled) stream.rest(subscription);
+    return allowedBytes;
+  }
+
   /** Whether the follower's next batches must first be prefetched. Starts the prefetch if none is running. */
-  #awaitsDisk(stream: FollowerStream, subscription: Subscription, { log }: Leading): boolean {
+  #awaitsDisk(
+    stream: FollowerStream,
+    subscription: Subscription,
+    { leading: { log }, bytesMax }: { readonly leading: Leading; readonly bytesMax: number },
+  ): boolean {
     const offset = subscription.nextOffset;
     if (log.readAhead === undefined || log.isRecent?.(offset) !== false || subscription.loaded?.offset === offset)
       return false;
@@ -124,7 +147,7 @@ export class StreamSender {
     SIMULATION: globalThis.chronikSometimes?.("a follower that catches up waits for the leader's disk");
     stream.isLoading = true;
     const { catchUpTurnBytes, messageBytesMax } = this.#limits;
-    log.readAhead({ offset, bytesMax: Math.min(catchUpTurnBytes, messageBytesMax) }, (part) => {
+    log.readAhead({ offset, bytesMax: Math.min(catchUpTurnBytes, messageBytesMax, bytesMax) }, (part) => {
       stream.isLoading = false;
       subscription.loaded = { offset, part };
       this.#events.loaded(stream);

@@ -29,6 +29,8 @@ export class Subscription implements PartitionKey {
   live = true;
   /** Whether the follower is out of sync, so that its bytes count against the catch-up window. */
   isBehind = false;
+  /** Whether it has left the send queues to wait for the `SourceThrottle`. */
+  isThrottled = false;
   /** The prefetched data and its offset. `part` is null if the prefetch returned nothing. */
   loaded: { readonly offset: number; readonly part: LoadedPart | null } | null = null;
   /** Whether the follower has yet to be told that its subscription was accepted. */

@@ -44,7 +44,12 @@ export class NodeMetrics implements MetricSource {
     const opened = () => options.opened() ?? undefined;
     this.metrics = [
       ...trafficMetrics(stats.topics),
-      ...replicaMetrics({ stats, tally: () => this.#replicas, replicas: () => opened()?.replicas.all() ?? [] }),
+      ...replicaMetrics({
+        stats,
+        tally: () => this.#replicas,
+        replicas: () => opened()?.replicas.all() ?? [],
+        monotonicMs: () => ports.clock.monotonicMs(),
+      }),
       ...controllerMetrics(
         () => this.#cluster,
         () => opened()?.changeLog.uncleanElections,

@@ -8,10 +8,11 @@ export interface ReplicaSource {
   /** Undefined while the node has not started. */
   tally(): ReplicaTally | undefined;
   replicas(): readonly Partition[];
+  monotonicMs(): number;
 }
 
 /** Kafka's replica manager metrics, and the lag of this node's followers. */
-export function replicaMetrics({ stats, tally, replicas }: ReplicaSource): readonly Metric[] {
+export function replicaMetrics({ stats, tally, replicas, monotonicMs }: ReplicaSource): readonly Metric[] {
   const count = (name: string, help: string, read: (tally: ReplicaTally) => number) =>
     gauge(`kafka_server_replicamanager_${name}`, help, () => {
       const known = tally();
@@ -43,6 +44,16 @@ export function replicaMetrics({ stats, tally, replicas }: ReplicaSource): reado
     ),
     counter("kafka_server_replicamanager_isrshrinks_total", "Number of ISR shrinks", () => stats.isrShrinks),
     counter("kafka_server_replicamanager_isrexpands_total", "Number of ISR expansions", () => stats.isrExpansions),
+    gauge(
+      "kafka_server_leaderreplication_byte_rate",
+      "Bytes per second sent under leader.replication.throttled.rate, averaged over 11 seconds",
+      () => stats.throttled.leader.perSecond(monotonicMs()),
+    ),
+    gauge(
+      "kafka_server_followerreplication_byte_rate",
+      "Bytes per second received under a follower-side throttle, averaged over 11 seconds",
+      () => stats.throttled.follower.perSecond(monotonicMs()),
+    ),
     lagMetric(
       "chronik_replication_lag_records",
       "Replication lag of a connected follower in records, summed over the partitions that this node leads",

@@ -41,6 +41,11 @@ export class WindowedRate {
     return Math.max(0, Math.round((sum * 1000) / limit - spanMs));
   }
 
+  perSecond(nowMs: number): number {
+    this.#forget(nowMs);
+    return (this.#samples.reduce((total, { sum }) => total + sum, 0) * 1000) / this.#spanMs(nowMs);
+  }
+
   /** Whether all samples have expired. */
   isIdle(nowMs: number): boolean {
     this.#forget(nowMs);
