@@ -27,6 +27,9 @@ export interface DynamicNodeConfig {
 
 const ACTED_ON: ReadonlySet<string> = new Set<NodeConfigName>([
   ...Object.values(NODE_SYNONYMS),
+  "auto.replica.rebalance.enable",
+  "auto.replica.rebalance.max.moves",
+  "auto.replica.rebalance.rate",
   "log.cleaner.backoff.ms",
   "log.cleaner.dedupe.buffer.size",
   "producer.id.expiration.ms",

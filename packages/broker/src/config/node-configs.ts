@@ -445,6 +445,25 @@ const NODE = {
       "The interval in seconds at which the controller checks for partitions that are not led " +
       "by their preferred leader.",
   }),
+  "auto.replica.rebalance.enable": booleanConfig({
+    default: false,
+    doc:
+      "Whether the controller evens out replicas and leaders after a node joins the cluster. Any manual " +
+      "reassignment ends the automatic rebalance. Use the same value on all nodes.",
+  }),
+  "auto.replica.rebalance.max.moves": intConfig({
+    default: 10,
+    min: 1,
+    max: 1000,
+    doc: "The maximum number of partitions that an automatic rebalance moves at a time.",
+  }),
+  "auto.replica.rebalance.rate": longConfig({
+    default: 52_428_800,
+    min: 1,
+    doc:
+      "The maximum bytes per second that each node receives for the moves of an automatic rebalance. It must " +
+      "exceed the produce rate of the partitions being moved. Use the same value on all nodes.",
+  }),
   "journal.commit.max.delay.ms": intConfig({
     default: 0,
     min: 0,

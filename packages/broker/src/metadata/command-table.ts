@@ -136,7 +136,8 @@ const COMMANDS: { readonly [Kind in CommandKind]: CommandDefinition<Kind> } = {
     apply: applyCreatePartitions,
   },
   alterReassignments: {
-    level: ({ grows }) => (grows ? LEVELS.accidents : LEVELS.operations),
+    level: ({ grows, rebalancesFor }) =>
+      rebalancesFor ? LEVELS.balancing : grows ? LEVELS.accidents : LEVELS.operations,
     write: writeAlterReassignments,
     read: readAlterReassignments,
     apply: applyAlterReassignments,

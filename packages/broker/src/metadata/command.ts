@@ -282,6 +282,11 @@ export interface AlterReassignments {
    * changed in the meantime. Requires feature level `accidents`.
    */
   readonly grows?: true;
+  /**
+   * Marks a step of the automatic rebalance for these joined nodes, and applies only while that is pending. A step
+   * without reassignments completes it. Never empty. Requires feature level `balancing`.
+   */
+  readonly rebalancesFor?: readonly NodeId[];
 }
 
 export interface Reassignment {

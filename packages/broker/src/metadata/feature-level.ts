@@ -31,10 +31,12 @@ export const LEVELS = {
   safeRecovery: 13,
   /** Group configurations, and groups with members of both protocols. */
   mixedGroups: 14,
+  /** Automatic rebalancing onto nodes that have joined. */
+  balancing: 15,
 } as const;
 
 /** The highest feature level that this version supports. Sent in every peer connection handshake. */
-export const FEATURE_LEVEL: number = LEVELS.mixedGroups;
+export const FEATURE_LEVEL: number = LEVELS.balancing;
 
 /** Assumed for clusters that have never set a level and for nodes that send none. */
 export const IMPLICIT_LEVEL: number = LEVELS.failedReplicas;

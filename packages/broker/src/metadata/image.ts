@@ -43,6 +43,15 @@ export interface MetadataImage {
   readonly groupConfigs: PersistentMap<GroupConfigsImage>;
   /** ACLs, credentials, quotas and delegation tokens. */
   readonly access: AccessImage;
+  /** Absent if no node awaits an automatic rebalance. See `apply/pending-rebalance.ts`. */
+  readonly pendingRebalance?: PendingRebalance;
+}
+
+export interface PendingRebalance {
+  /** The nodes that have joined since the last rebalance or manual reassignment. Never empty. */
+  readonly joined: readonly NodeId[];
+  /** Whether the controller has started moves. Every reassignment that removes a replica is then one of them. */
+  readonly hasStarted: boolean;
 }
 
 export interface GroupConfigsImage {

@@ -1,14 +1,22 @@
 import type { BrokerOptions, LogCleanerOptions, TransactionOptions } from "../config/broker-options.ts";
+import { ConfigError } from "../config/config-error.ts";
 import type { DynamicConfigs } from "../config/describe-configs.ts";
 import { dynamicNodeConfig, isSecretConfig } from "../config/dynamic-node-configs.ts";
 import { effectiveTopicConfig } from "../config/effective-topic-config.ts";
-import type { NodeConfigName } from "../config/node-configs.ts";
+import { NODE_CONFIGS, type NodeConfigName } from "../config/node-configs.ts";
 import { NODE_SYNONYMS, type TopicConfig } from "../config/topic-configs.ts";
 import type { Logger } from "../ports.ts";
 import { isSameConfigs } from "./apply/change-config.ts";
 import { ALL_NODES, type MetadataImage } from "./image.ts";
 
 type Configs = ReadonlyMap<string, string>;
+
+export interface AutoRebalanceConfig {
+  readonly isEnabled: boolean;
+  readonly movesMax: number;
+  /** Per receiving node. */
+  readonly bytesPerS: number;
+}
 
 const NONE: Configs = new Map();
 
@@ -73,6 +81,24 @@ export class LiveConfig {
         backoffMs: this.#number("log.cleaner.backoff.ms") ?? logCleaner.backoffMs,
       }
     );
+  }
+
+  get autoRebalance(): AutoRebalanceConfig {
+    return {
+      isEnabled: this.#value("auto.replica.rebalance.enable") as boolean,
+      movesMax: this.#value("auto.replica.rebalance.max.moves") as number,
+      bytesPerS: this.#value("auto.replica.rebalance.rate") as number,
+    };
+  }
+
+  /** Returns the dynamic value, or else the startup value or the default. */
+  #value(name: NodeConfigName): unknown {
+    const definition = NODE_CONFIGS[name];
+    const parsed = definition.parse(
+      this.#text(name) ?? this.#options.nodeConfigs.get(name)?.value ?? definition.default!,
+    );
+    if (!parsed.ok) throw new ConfigError(`${name} ${parsed.problem}`);
+    return parsed.value;
   }
 
   #currentTopicDefaults(): TopicConfig {

@@ -5,16 +5,24 @@ import { readTopicId, sint32, uint32, writeTopicId } from "./wire.ts";
 type Wire = chronik.metadata.v1.AlterReassignments.$Properties;
 type WireReassignment = chronik.metadata.v1.Reassignment.$Properties;
 
-export function writeAlterReassignments({ reassignments, keepsReplicationFactor, grows }: AlterReassignments): Wire {
-  return { reassignments: reassignments.map(writeReassignment), keepsReplicationFactor, ...(grows && { grows }) };
+export function writeAlterReassignments(command: AlterReassignments): Wire {
+  const { reassignments, keepsReplicationFactor, grows, rebalancesFor } = command;
+  return {
+    reassignments: reassignments.map(writeReassignment),
+    keepsReplicationFactor,
+    ...(grows && { grows }),
+    ...(rebalancesFor && { rebalancesFor: rebalancesFor.map((nodeId) => uint32(nodeId, "node id")) }),
+  };
 }
 
-export function readAlterReassignments({ reassignments, keepsReplicationFactor, grows }: Wire): AlterReassignments {
+export function readAlterReassignments(message: Wire): AlterReassignments {
+  const { reassignments, keepsReplicationFactor, grows, rebalancesFor } = message;
   return {
     kind: "alterReassignments",
     reassignments: (reassignments ?? []).map(readReassignment),
     keepsReplicationFactor: keepsReplicationFactor ?? false,
     ...(grows === true && { grows }),
+    ...(rebalancesFor?.length && { rebalancesFor }),
   };
 }
 

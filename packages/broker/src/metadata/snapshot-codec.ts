@@ -63,6 +63,9 @@ export function encodeSnapshot(
       configs: writeConfigs(configs),
     })),
     access: writeAccess(image.access),
+    ...(image.pendingRebalance && {
+      pendingRebalance: { ...image.pendingRebalance, joined: [...image.pendingRebalance.joined] },
+    }),
     groupConfigs: Array.from(image.groupConfigs, ([groupId, { configs }]) => ({
       groupId,
       configs: writeConfigs(configs),
@@ -125,6 +128,12 @@ export function decodeSnapshot(bytes: Uint8Array): MetadataSnapshot {
             message.groupConfigs.map(readGroupConfigs).map((group) => [group.groupId, group]),
           ),
           access: readAccess(message.access),
+          ...(message.pendingRebalance && {
+            pendingRebalance: {
+              joined: message.pendingRebalance.joined ?? [],
+              hasStarted: message.pendingRebalance.hasStarted ?? false,
+            },
+          }),
         },
         appliedRequests: message.appliedProposals.map(readAppliedRequest),
       };

@@ -5,6 +5,7 @@
 import { type Leadership, membersOf, type NodeId } from "@chronik/raft-core";
 import type { Wal } from "@chronik/wal";
 import type { DurableRaftLog } from "@chronik/wal/raft";
+import { AutoRebalance } from "../cluster/controller/auto-rebalance.ts";
 import { BootstrapUsers } from "../cluster/controller/bootstrap-users.ts";
 import { Controller } from "../cluster/controller/controller.ts";
 import { DiskReport } from "../cluster/controller/disk-report.ts";
@@ -99,6 +100,7 @@ export interface NodeAssembly {
   readonly controller: Controller;
   readonly leaderBalance: LeaderBalance;
   readonly replicaGrowth: ReplicaGrowth;
+  readonly autoRebalance: AutoRebalance;
   readonly featureUpgrade: FeatureUpgrade;
   readonly foundingUsers: BootstrapUsers;
   readonly expiredTokens: ExpiredTokens;
@@ -263,6 +265,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
       logger: ports.logger,
       offsetsTopicReplicationFactor: options.offsetsTopicReplicationFactor,
     }),
+    autoRebalance: new AutoRebalance({ ...ports, metadata, config: () => config.autoRebalance }),
     featureUpgrade: new FeatureUpgrade({
       nodeId: options.nodeId,
       metadata,
@@ -339,6 +342,7 @@ function makeReplicas(
     replicaLagMaxMs: options.replicaLagTimeMsMax,
     formerProducers,
     sourceLimits: { highWatermarkDelayMs: HIGH_WATERMARK_DELAY_MS, ...storage.replication },
+    rebalanceBytesPerS: () => config.autoRebalance.bytesPerS,
     partitionConfig: (topic) => partitionConfig(config, topic),
     proposeIsr: (change, done) => isrProposals.propose(change, done),
     proposeFailed: ({ nodeEpoch, failed }, done) =>

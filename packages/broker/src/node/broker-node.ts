@@ -288,7 +288,7 @@ export class BrokerNode {
     const before = this.#leadership;
     this.#leadership = leadership;
     const { metadata, controller, leaderBalance, replicaGrowth, featureUpgrade, quorum } = this.#open();
-    const { foundingUsers, expiredTokens } = this.#open();
+    const { autoRebalance, foundingUsers, expiredTokens } = this.#open();
     if (leadership.leader !== before.leader) {
       metadata.leaderChanged();
       this.#notifyLeaderWaiters();
@@ -297,6 +297,7 @@ export class BrokerNode {
       controller.start(leadership.term);
       leaderBalance.start();
       replicaGrowth.start();
+      autoRebalance.start();
       featureUpgrade.start();
       foundingUsers.start();
       expiredTokens.start();
@@ -305,6 +306,7 @@ export class BrokerNode {
       controller.stop();
       leaderBalance.stop();
       replicaGrowth.stop();
+      autoRebalance.stop();
       featureUpgrade.stop();
       foundingUsers.stop();
       expiredTokens.stop();
@@ -378,6 +380,7 @@ export class BrokerNode {
     controller.stop();
     leaderBalance.stop();
     replicaGrowth.stop();
+    opened.autoRebalance.stop();
     featureUpgrade.stop();
     opened.foundingUsers.close();
     opened.expiredTokens.stop();

@@ -29,6 +29,8 @@ export interface ReplicaManagerOptions {
   readonly formerProducers?: FormerProducers;
   /** Overrides of the limits on what is sent to followers. */
   readonly sourceLimits?: Partial<SourceLimits>;
+  /** Returns the current rate limit of an automatic rebalance. Default: no limit. */
+  readonly rebalanceBytesPerS?: () => number;
   /** Returns a topic's effective configuration. */
   readonly partitionConfig: (topic: TopicImage) => PartitionConfig;
   readonly proposeIsr: (change: IsrChange, done: (result: CommandResult) => void) => void;

@@ -12,6 +12,7 @@ import {
 } from "@chronik/wal";
 import { PartitionMap } from "@chronik/wal/internal";
 import { connectionIncarnation } from "../cluster/quorum/incarnation.ts";
+import { NO_LIMIT } from "../config/config-definition.ts";
 import type { DeprecatedReplicaStartOptions } from "../deprecated-options.ts";
 import { electionConfigs } from "../metadata/apply/election-configs.ts";
 import { type ImageDelta, imageDelta, mayHideRemoval } from "../metadata/delta.ts";
@@ -109,6 +110,7 @@ export class ReplicaManager {
       self: options.self,
       clock: options.ports.clock,
       timers,
+      rebalanceBytesPerS: options.rebalanceBytesPerS ?? (() => NO_LIMIT),
       meters: options.stats.throttled,
       waitsFor: (node, key) => this.#partitions.get(key)?.waitsFor(node) === true,
       resume: (key) => this.#source.resumeThrottled(key),

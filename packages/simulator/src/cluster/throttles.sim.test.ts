@@ -1,3 +1,4 @@
+import { readMetrics } from "@chronik/broker/testing";
 import { alterPartitionReassignments, createTopics, incrementalAlterConfigs, produce } from "@chronik/kafka-protocol";
 import { describe, expect, it } from "vitest";
 import { produceBody, TestClient } from "./testing/test-client.ts";
@@ -22,6 +23,9 @@ function setup() {
     world,
     client,
     sizeOf,
+    /** Returns the metric as a fraction of {@link RATE}. */
+    byteRate: (node: number, side: string) =>
+      readMetrics(world.cluster.node(node)!.metrics).get(`kafka_server_${side}replication_byte_rate`)! / RATE,
     /** Creates a topic with one partition of about 80,000 bytes. */
     fill(name: string, brokerIds: number[], { batchBytes = 2000, listed = ALL_LISTED as Record<string, string> } = {}) {
       const configs = Object.entries({ ...listed, "min.insync.replicas": "1" }).map(([name, value]) => ({
@@ -64,7 +68,7 @@ const about = (fraction: number) => expect.closeTo(fraction, -Math.log10(0.3));
 
 describe("replication throttles", () => {
   it("share a leader's rate among partitions and followers, whatever their batch sizes", () => {
-    const { world, fill, setRate, move, growth } = setup();
+    const { world, fill, setRate, move, growth, byteRate } = setup();
     fill("a", [1], { batchBytes: 1000 });
     fill("b", [1], { batchBytes: 4000 });
     setRate(1, LEADER_RATE, RATE);
@@ -74,13 +78,13 @@ describe("replication throttles", () => {
       ["b", 3],
     ];
     expect(growth(replicas, 11)).toEqual([about(0.5), about(0.5)]);
-    expect(world.cluster.inspect(1)).not.toBeNull();
+    expect(byteRate(1, "leader")).toEqual(about(1));
     setRate(1, LEADER_RATE, null);
     world.until(() => world.isr("a", 1).length + world.isr("b", 1).length === 4, 200);
   });
 
   it("hold a follower's rate across leaders, and give a slow leader's part to the others", () => {
-    const { fill, setRate, move, growth } = setup();
+    const { fill, setRate, move, growth, byteRate } = setup();
     fill("a", [1]);
     fill("b", [2]);
     setRate("", FOLLOWER_RATE, RATE);
@@ -92,6 +96,7 @@ describe("replication throttles", () => {
     expect(growth(replicas)).toEqual([about(0.5), about(0.5)]);
     setRate(2, LEADER_RATE, RATE / 10);
     expect(growth(replicas)).toEqual([about(0.9), about(0.1)]);
+    expect([byteRate(3, "follower"), byteRate(1, "leader")]).toEqual([about(0.8), 0]);
   });
 
   it("apply only to listed replicas that are out of sync, and follow a change of the rate", () => {

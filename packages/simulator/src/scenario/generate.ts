@@ -39,7 +39,23 @@ export function generate(seed: number, only?: readonly FaultKind[]): Plan {
   const faults = withCopyOnWrite(generateFaults(random, { knobs, safetyMs }, only), seed);
   const hasWrongClock = faults.some(({ kind }) => kind === "wrongClock") && !mayLoseRecords(knobs);
   const dated = hasWrongClock ? { ...knobs, compacted: false, retention: keepDays(random, knobs.retention) } : knobs;
-  return withinGuarantees({ seed, knobs: dated, clients, faults, safetyMs, healMs: HEAL_MS });
+  return withinGuarantees(withBalancing({ seed, knobs: dated, clients, faults, safetyMs, healMs: HEAL_MS }));
+}
+
+/** A quarter of all clusters throttle replication, and half of those that a node joins rebalance automatically. */
+function withBalancing(plan: Plan): Plan {
+  const random = new SeededRandom(Math.imul(plan.seed, 0x2545f491));
+  const rate = () => random.pick([200, 5 * KIB, 100 * KIB]);
+  const throttle = { leaderBytesPerS: rate(), followerBytesPerS: rate() };
+  const isThrottled = random.chance(0.25) && plan.knobs.nodeCount > 1;
+  const rebalances =
+    random.chance(0.5) && !mayLoseRecords(plan.knobs) && plan.faults.some(({ kind }) => kind === "join");
+  const knobs = {
+    ...plan.knobs,
+    ...(isThrottled && { throttle }),
+    ...(rebalances && { autoRebalanceMovesMax: random.pick([1, 10]) }),
+  };
+  return { ...plan, knobs };
 }
 
 /** Two thirds of all runs use write-behind. Half of those have a budget that a few batches exhaust. */

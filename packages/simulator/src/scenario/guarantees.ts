@@ -1,5 +1,5 @@
 import type { FaultKind, FaultPlan } from "./fault-plan.ts";
-import { mayLoseRecords, type Plan } from "./plan.ts";
+import { mayLoseRecords, movesPartitions, type Plan } from "./plan.ts";
 
 /** The cluster's state when a fault is about to start. */
 export interface Situation {
@@ -69,7 +69,7 @@ export const GUARANTEE_LIMITS: readonly GuaranteeLimit[] = [
     reason: "the full node cannot acknowledge anything, and new replicas must catch up first",
     keeps: (fault, { knobs, clients }) =>
       fault.kind !== "fullLeader" ||
-      (knobs.replicationFactor > knobs.minInsyncReplicas && clients.every(({ kind }) => kind !== "mover")),
+      (knobs.replicationFactor > knobs.minInsyncReplicas && !movesPartitions({ knobs, clients })),
     allows: (fault, { isrComplete, faultsInProgress }) =>
       fault.kind !== "fullLeader" || (isrComplete && !faultsInProgress),
   },

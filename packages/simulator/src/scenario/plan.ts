@@ -45,6 +45,10 @@ export interface Knobs {
   readonly raftSnapshotEntries?: number;
   /** If set, disks can write on another thread, and segments buffer this much. By default they cannot. */
   readonly writeBehindBytes?: number;
+  /** If set, the clients' topic has these replication throttles until the faults end. */
+  readonly throttle?: { readonly leaderBytesPerS: number; readonly followerBytesPerS: number };
+  /** If set, the controller rebalances when a node joins, with this many moves at a time. */
+  readonly autoRebalanceMovesMax?: number;
   /** Number of empty files that a journal preallocates. */
   readonly journalReadyFilesMax: number;
   /** Size of the journal's queue at which appends are rejected. */
@@ -76,6 +80,11 @@ export interface Knobs {
  */
 export function mayLoseRecords({ uncleanElections, flushMessages }: Pick<Knobs, "uncleanElections" | "flushMessages">) {
   return uncleanElections || flushMessages > 1;
+}
+
+/** Returns whether an operator or the controller reassigns partitions. */
+export function movesPartitions({ knobs, clients }: Pick<Plan, "knobs" | "clients">): boolean {
+  return knobs.autoRebalanceMovesMax !== undefined || clients.some(({ kind }) => kind === "mover");
 }
 
 /** Default retention of topics. */

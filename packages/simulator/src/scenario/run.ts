@@ -1,12 +1,13 @@
 import { Admin, LogReader, OffsetsReader, TimeReader } from "../client/index.ts";
 import { checkHistory, type FinalLog, timeQueries, whyTimeIsWrong } from "../history/index.ts";
 import { demand, Violation } from "../invariants/index.ts";
+import { THROTTLED_TOPIC_CONFIGS, throttleUntil } from "./balancing.ts";
 import { ClusterView } from "./cluster-view.ts";
 import { FaultInjector } from "./fault-injector.ts";
 import type { FaultKind } from "./fault-plan.ts";
 import { recoverFrom } from "./operator.ts";
 import type { RunStats } from "./outcome.ts";
-import type { Plan } from "./plan.ts";
+import { movesPartitions, type Plan } from "./plan.ts";
 import { rollBack } from "./rollback.ts";
 import { SimWorld } from "./sim-world.ts";
 import { WatchedHistory } from "./watched-history.ts";
@@ -106,6 +107,7 @@ export class Run {
       "cleanup.policy": knobs.compacted ? "compact" : "delete",
       "unclean.leader.election.enable": `${knobs.uncleanElections}`,
       ...(knobs.flushMessages > 1 && { "flush.messages": `${knobs.flushMessages}` }),
+      ...(knobs.throttle && THROTTLED_TOPIC_CONFIGS),
     };
     const admin = new Admin({ ...this.#workload.clientOptions("setup"), timeoutMs: this.#plan.healMs });
     let created = false;
@@ -134,6 +136,8 @@ export class Run {
     for (const fault of this.#plan.faults) {
       if (fault.atMs >= 0) queue.at(startMs + fault.atMs, () => this.#injector.begin(fault));
     }
+    const { throttle } = this.#plan.knobs;
+    if (throttle !== undefined) throttleUntil(this.world, throttle, startMs + this.#plan.safetyMs);
     this.#workload.start();
     queue.runUntil(() => this.#checkProgress(), this.#plan.safetyMs);
     this.#until("an accident does not end", () => (this.#injector.accidents.isInProgress ? "nodes are down" : null));
@@ -167,6 +171,12 @@ export class Run {
       const waiting = [...producers, ...admins, ...movers].find((client) => !client.idle);
       return waiting === undefined ? null : `${waiting.id} waits`;
     });
+    if (this.#plan.knobs.autoRebalanceMovesMax !== undefined) {
+      this.#until("an automatic rebalance does not complete", () => {
+        const pending = this.#view.image?.pendingRebalance;
+        return pending === undefined ? this.#view.whyUnhealthy() : `it is pending for nodes ${pending.joined}`;
+      });
+    }
     this.#until("a transaction stays open", () => this.#view.openTransaction());
     this.#keepAll();
     this.world.queue.runUntil(() => this.#checkProgress(), LATE_BYTES_MS);
@@ -211,11 +221,9 @@ export class Run {
     const topicsAtEnd = new Map(topics.map(({ name, partitions }) => [name, partitions.length]));
     const isDiscarded = ({ topic, partition, offset }: { topic: string; partition: number; offset: number }) =>
       topic === TOPIC && this.world.invariants.replicas.isDiscarded({ topicId: this.#topicId!, partition }, offset);
-    const { clients, knobs } = this.#plan;
-    const { compacted } = knobs;
+    const { compacted } = this.#plan.knobs;
     const mayForgetProducers =
-      this.world.cluster.machines.some(({ incarnationCount }) => incarnationCount > 1) ||
-      clients.some(({ kind }) => kind === "mover");
+      this.world.cluster.machines.some(({ incarnationCount }) => incarnationCount > 1) || movesPartitions(this.#plan);
     const configsAtEnd = new Map(topics.map(({ name, configs }) => [name, configs]));
     const atEnd = { logs, committedLogs, topicsAtEnd, configsAtEnd };
     const anomalies = checkHistory({ history: this.history, ...atEnd, isDiscarded, compacted, mayForgetProducers });

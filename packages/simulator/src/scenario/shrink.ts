@@ -117,6 +117,10 @@ class Shrinker {
   }
 
   async #simplifyKnobs(): Promise<void> {
+    for (const optional of ["throttle", "autoRebalanceMovesMax"] as const) {
+      const { [optional]: value, ...knobs } = this.#plan.knobs;
+      if (value !== undefined) await this.#try({ ...this.#plan, knobs });
+    }
     for (const change of simplerKnobs(this.#plan.knobs)) {
       await this.#try({ ...this.#plan, knobs: { ...this.#plan.knobs, ...change } });
     }

@@ -8,6 +8,7 @@ import { retentionTimeMax } from "../machine/retention-time-max.ts";
 import type { Death } from "../machine/sim-process.ts";
 import { SimNetwork } from "../network/index.ts";
 import { EventQueue, RandomStreams, Trace } from "../world/index.ts";
+import { autoRebalanceConfigs } from "./balancing.ts";
 import type { Knobs, Plan } from "./plan.ts";
 import { RunRecorder } from "./run-recorder.ts";
 
@@ -194,6 +195,7 @@ function clusterKnobs(knobs: Knobs) {
       replicaLagTimeMsMax: knobs.replicaLagTimeMsMax,
       brokerSessionTimeoutMs: knobs.brokerSessionTimeoutMs,
       leaderImbalanceCheckIntervalMs: knobs.leaderImbalanceCheckIntervalMs || null,
+      nodeConfigs: autoRebalanceConfigs(knobs),
     },
     storage: {
       journal: {

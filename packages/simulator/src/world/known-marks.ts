@@ -78,6 +78,8 @@ export const KNOWN_MARKS: readonly string[] = [
   "a waiting fetch times out",
   "a write waits until another file is synced",
   "an ISR change is rejected",
+  "an automatic rebalance completes",
+  "an automatic rebalance moves partitions",
   "an ISR change names a stale incarnation",
   "an eligible replica outside of the ISR is elected",
   "an initial voter that lost its disk does not bootstrap",

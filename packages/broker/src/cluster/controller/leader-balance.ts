@@ -73,7 +73,8 @@ export class LeaderBalance {
   }
 }
 
-function partitionsToMove(image: MetadataImage): TopicPartitions[] {
+/** Lists the partitions for one preferred leader election. */
+export function partitionsToMove(image: MetadataImage): TopicPartitions[] {
   const found: TopicPartitions[] = [];
   let remaining = ELECTIONS_MAX;
   for (const { topicId, partitions } of image.topics.values()) {

@@ -7,15 +7,29 @@ import { type Rejection, validateReplicas } from "./assignments.ts";
 import { changeEach } from "./change-each.ts";
 import { updatePartition } from "./election.ts";
 import { type ElectionContext, leastInSync } from "./eligible-replicas.ts";
-import type { Outcome } from "./outcome.ts";
+import { accept, type Outcome, reject } from "./outcome.ts";
+import { withoutJoined } from "./pending-rebalance.ts";
 import { type Assignment, originalReplicas, targetReplicas, towards } from "./reassignment.ts";
 
 /**
  * Starts, retargets or cancels each partition's reassignment. A rejected or duplicate partition is left unchanged. A
  * new target applies to the original replicas, not to the intermediate state of an unfinished reassignment. A manual
  * target also becomes the desired replica count, so the partition does not grow beyond it automatically.
+ *
+ * Any manual command ends a pending automatic rebalance, which would otherwise undo it.
  */
 export function applyAlterReassignments(image: MetadataImage, command: AlterReassignments): Outcome {
+  const { grows, rebalancesFor, reassignments } = command;
+  if (rebalancesFor === undefined) return reassignEach(grows ? image : withoutJoined(image), command);
+  const joined = image.pendingRebalance?.joined ?? [];
+  if (!rebalancesFor.every((nodeId) => joined.includes(nodeId))) {
+    return reject(image, errorCodes.INVALID_REQUEST, "the automatic rebalance has ended in the meantime");
+  }
+  if (reassignments.length === 0) return accept(withoutJoined(image, rebalancesFor));
+  return reassignEach({ ...image, pendingRebalance: { joined, hasStarted: true } }, command);
+}
+
+function reassignEach(image: MetadataImage, command: AlterReassignments): Outcome {
   return changeEach(image, command.reassignments, (partition, reassignment, context) =>
     reassign(image, partition, { ...command, ...reassignment }, context),
   );
@@ -41,7 +55,7 @@ function reassign(
       `replicas: at least ${needed} must remain, one of them in sync`;
     return { error: errorCodes.INVALID_REPLICA_ASSIGNMENT, message };
   }
-  const isManual = !wanted.grows && image.featureLevel >= LEVELS.accidents;
+  const isManual = !wanted.grows && wanted.rebalancesFor === undefined && image.featureLevel >= LEVELS.accidents;
   return updatePartition(partition, { assignment, ...(isManual && { replicasWanted: target.length }) }, context);
 }
 

@@ -7,6 +7,7 @@ import { failedAfter, mapPartitions, updatePartition } from "./election.ts";
 import type { ElectionContext } from "./eligible-replicas.ts";
 import { accept, type Outcome, reject } from "./outcome.ts";
 import { PartitionSet } from "./partition-set.ts";
+import { withJoined } from "./pending-rebalance.ts";
 import { isRemoved } from "./seat-node.ts";
 import { ledWithLoss, successors } from "./unsynced-replica.ts";
 
@@ -54,7 +55,7 @@ export function applyRegisterNode(image: MetadataImage, command: RegisterNode, e
   };
   const nodes = new Map(image.nodes).set(command.nodeId, after);
   const registered = { ...image, nodes, seats: withoutRemoval(image.seats, command.nodeId) };
-  if (before === undefined) return accept(registered);
+  if (before === undefined) return accept(withJoined(registered, command.nodeId));
   const failed = new PartitionSet(command.failed);
   const { stoppedIncarnation } = command;
   const hasCrashed = stoppedIncarnation !== undefined && stoppedIncarnation !== before.incarnation;

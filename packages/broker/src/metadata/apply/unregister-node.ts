@@ -4,6 +4,7 @@ import type { UnregisterNode } from "../command.ts";
 import type { MetadataImage } from "../image.ts";
 import { withNodeConfigs } from "./alter-node-configs.ts";
 import { accept, type Outcome, reject } from "./outcome.ts";
+import { withoutJoined } from "./pending-rebalance.ts";
 import { registrationOf } from "./registration-of.ts";
 
 /** Maximum number of partitions listed in the error message. */
@@ -27,7 +28,12 @@ export function applyUnregisterNode(image: MetadataImage, command: UnregisterNod
   const nodes = new Map(image.nodes);
   nodes.delete(nodeId);
   const seats = new Map(image.seats).set(nodeId, { nodeId, directoryId, role: "removed" });
-  return accept({ ...image, nodes, seats, nodeConfigs: withNodeConfigs(image, nodeId, new Map()) });
+  return accept({
+    ...withoutJoined(image, [nodeId]),
+    nodes,
+    seats,
+    nodeConfigs: withNodeConfigs(image, nodeId, new Map()),
+  });
 }
 
 /** The partitions that have a replica on the node, as `topic-partition`. */

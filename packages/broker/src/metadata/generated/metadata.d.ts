@@ -1363,6 +1363,9 @@ export namespace chronik {
                 /** AlterReassignments grows. */
                 grows: boolean;
 
+                /** AlterReassignments rebalancesFor. */
+                rebalancesFor: number[];
+
                 /**
                  * Encodes the specified AlterReassignments message. Does not implicitly {@link chronik.metadata.v1.AlterReassignments.verify|verify} messages.
                  * @param message AlterReassignments message or plain object to encode
@@ -1395,6 +1398,9 @@ export namespace chronik {
 
                     /** AlterReassignments grows */
                     grows?: (boolean|null);
+
+                    /** AlterReassignments rebalancesFor */
+                    rebalancesFor?: (number[]|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -2624,6 +2630,9 @@ export namespace chronik {
                 /** Snapshot groupConfigs. */
                 groupConfigs: chronik.metadata.v1.GroupConfigs.$Properties[];
 
+                /** Snapshot pendingRebalance. */
+                pendingRebalance?: (chronik.metadata.v1.PendingRebalance.$Properties|null);
+
                 /**
                  * Encodes the specified Snapshot message. Does not implicitly {@link chronik.metadata.v1.Snapshot.verify|verify} messages.
                  * @param message Snapshot message or plain object to encode
@@ -2684,12 +2693,78 @@ export namespace chronik {
                     /** Snapshot groupConfigs */
                     groupConfigs?: (chronik.metadata.v1.GroupConfigs.$Properties[]|null);
 
+                    /** Snapshot pendingRebalance */
+                    pendingRebalance?: (chronik.metadata.v1.PendingRebalance.$Properties|null);
+
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
                 }
 
                 /** Shape of a Snapshot. */
                 type $Shape = chronik.metadata.v1.Snapshot.$Properties;
+            }
+
+            /**
+             * Properties of a PendingRebalance.
+             * @deprecated Use chronik.metadata.v1.PendingRebalance.$Properties instead.
+             */
+            interface IPendingRebalance extends chronik.metadata.v1.PendingRebalance.$Properties {
+            }
+
+            /** Represents a PendingRebalance. */
+            class PendingRebalance {
+
+                /**
+                 * Constructs a new PendingRebalance.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: chronik.metadata.v1.PendingRebalance.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** PendingRebalance joined. */
+                joined: number[];
+
+                /** PendingRebalance hasStarted. */
+                hasStarted: boolean;
+
+                /**
+                 * Encodes the specified PendingRebalance message. Does not implicitly {@link chronik.metadata.v1.PendingRebalance.verify|verify} messages.
+                 * @param message PendingRebalance message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: chronik.metadata.v1.PendingRebalance.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a PendingRebalance message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {chronik.metadata.v1.PendingRebalance & chronik.metadata.v1.PendingRebalance.$Shape} PendingRebalance
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): chronik.metadata.v1.PendingRebalance & chronik.metadata.v1.PendingRebalance.$Shape;
+            }
+
+            namespace PendingRebalance {
+
+                /** Properties of a PendingRebalance. */
+                interface $Properties {
+
+                    /** PendingRebalance joined */
+                    joined?: (number[]|null);
+
+                    /** PendingRebalance hasStarted */
+                    hasStarted?: (boolean|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a PendingRebalance. */
+                type $Shape = chronik.metadata.v1.PendingRebalance.$Properties;
             }
 
             /**

@@ -2072,6 +2072,7 @@ export const chronik = $root.chronik = (() => {
 
                 const AlterReassignments = function (properties) {
                     this.reassignments = [];
+                    this.rebalancesFor = [];
                     if (properties)
                         for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
                             if (properties[keys[i]] != null && keys[i] !== "__proto__")
@@ -2081,6 +2082,7 @@ export const chronik = $root.chronik = (() => {
                 AlterReassignments.prototype.reassignments = $util.emptyArray;
                 AlterReassignments.prototype.keepsReplicationFactor = false;
                 AlterReassignments.prototype.grows = false;
+                AlterReassignments.prototype.rebalancesFor = $util.emptyArray;
 
                 AlterReassignments.encode = function (message, writer, _depth) {
                     if (!writer)
@@ -2096,6 +2098,8 @@ export const chronik = $root.chronik = (() => {
                         writer.uint32(16).bool(message.keepsReplicationFactor);
                     if (message.grows != null && $Object.hasOwnProperty.call(message, "grows") && message.grows !== false)
                         writer.uint32(24).bool(message.grows);
+                    if (message.rebalancesFor != null && message.rebalancesFor.length)
+                        writer.uint32(34).uint32s(message.rebalancesFor);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -2153,6 +2157,20 @@ export const chronik = $root.chronik = (() => {
                                     message.grows = value;
                                 else
                                     delete message.grows;
+                                continue;
+                            }
+                        case 4: {
+                                if (wireType === 2) {
+                                    if (!(message.rebalancesFor && message.rebalancesFor.length))
+                                        message.rebalancesFor = [];
+                                    reader.uint32s(message.rebalancesFor);
+                                    continue;
+                                }
+                                if (wireType !== 0)
+                                    break;
+                                if (!(message.rebalancesFor && message.rebalancesFor.length))
+                                    message.rebalancesFor = [];
+                                message.rebalancesFor.push(reader.uint32());
                                 continue;
                             }
                         }
@@ -4001,6 +4019,7 @@ export const chronik = $root.chronik = (() => {
                 Snapshot.prototype.nodeConfigs = $util.emptyArray;
                 Snapshot.prototype.access = $util.emptyArray;
                 Snapshot.prototype.groupConfigs = $util.emptyArray;
+                Snapshot.prototype.pendingRebalance = null;
 
                 Snapshot.encode = function (message, writer, _depth) {
                     if (!writer)
@@ -4040,6 +4059,8 @@ export const chronik = $root.chronik = (() => {
                     if (message.groupConfigs != null && message.groupConfigs.length)
                         for (let i = 0; i < message.groupConfigs.length; ++i)
                             $root.chronik.metadata.v1.GroupConfigs.encode(message.groupConfigs[i], writer.uint32(146).fork(), _depth + 1).ldelim();
+                    if (message.pendingRebalance != null && $Object.hasOwnProperty.call(message, "pendingRebalance"))
+                        $root.chronik.metadata.v1.PendingRebalance.encode(message.pendingRebalance, writer.uint32(154).fork(), _depth + 1).ldelim();
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -4174,6 +4195,12 @@ export const chronik = $root.chronik = (() => {
                                 message.groupConfigs.push($root.chronik.metadata.v1.GroupConfigs.decode(reader, reader.size(), $undefined, _depth + 1));
                                 continue;
                             }
+                        case 19: {
+                                if (wireType !== 2)
+                                    break;
+                                message.pendingRebalance = $root.chronik.metadata.v1.PendingRebalance.decode(reader, reader.size(), $undefined, _depth + 1, message.pendingRebalance);
+                                continue;
+                            }
                         }
                         reader.skipType(wireType, _depth, tag);
                         if (!reader.discardUnknown) {
@@ -4192,6 +4219,106 @@ export const chronik = $root.chronik = (() => {
                 };
 
                 return Snapshot;
+            })();
+
+            v1.PendingRebalance = (function() {
+
+                const PendingRebalance = function (properties) {
+                    this.joined = [];
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                PendingRebalance.prototype.joined = $util.emptyArray;
+                PendingRebalance.prototype.hasStarted = false;
+
+                PendingRebalance.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.joined != null && message.joined.length)
+                        writer.uint32(10).uint32s(message.joined);
+                    if (message.hasStarted != null && $Object.hasOwnProperty.call(message, "hasStarted") && message.hasStarted !== false)
+                        writer.uint32(16).bool(message.hasStarted);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                PendingRebalance.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.chronik.metadata.v1.PendingRebalance();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType === 2) {
+                                    if (!(message.joined && message.joined.length))
+                                        message.joined = [];
+                                    reader.uint32s(message.joined);
+                                    continue;
+                                }
+                                if (wireType !== 0)
+                                    break;
+                                if (!(message.joined && message.joined.length))
+                                    message.joined = [];
+                                message.joined.push(reader.uint32());
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.bool())
+                                    message.hasStarted = value;
+                                else
+                                    delete message.hasStarted;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return PendingRebalance;
             })();
 
             v1.GroupConfigs = (function() {

@@ -187,7 +187,11 @@ const commands: { readonly [Kind in CommandKind]: Variants<CommandOf<Kind>> } = 
     ),
   ],
   setFeatureLevel: [fc.constant({ kind: "setFeatureLevel" as const, level: FEATURE_LEVEL })],
-  alterReassignments: [fc.record(reassignments), fc.record({ ...reassignments, grows: fc.constant(true as const) })],
+  alterReassignments: [
+    fc.record(reassignments),
+    fc.record({ ...reassignments, grows: fc.constant(true as const) }),
+    fc.record({ ...reassignments, rebalancesFor: fc.array(uint32, { minLength: 1 }) }),
+  ],
 };
 
 const variants: readonly fc.Arbitrary<MetadataCommand>[] = Object.values(commands).flat();

@@ -29,6 +29,7 @@ export interface ReplicationThrottleOptions {
   readonly clock: Pick<Clock, "monotonicMs">;
   readonly timers: Timers;
   readonly meters: ThrottleMeters | undefined;
+  readonly rebalanceBytesPerS: () => number;
   /** Whether the follower is in the ISR or proposed for it. */
   readonly waitsFor: (node: NodeId, key: PartitionKey) => boolean;
   /** Called when a follower of the partition may be sent more. */
@@ -50,7 +51,7 @@ export class ReplicationThrottle implements SourceThrottle {
   /** Null while no rate is set anywhere. */
   #image: MetadataImage | null = null;
   #outgoing = new PartitionMap<Outgoing[]>();
-  /** The partitions that this node receives under its follower rate. */
+  /** The partitions that this node receives under a follower-side limit. */
   #incoming = new PartitionMap<Flow>();
   #budgets = new Map<string, ByteBudget>();
   readonly #waiting = new Set<Outgoing>();
@@ -65,7 +66,7 @@ export class ReplicationThrottle implements SourceThrottle {
   }
 
   imageChanged(image: MetadataImage): void {
-    const flows = throttledFlows(image);
+    const flows = throttledFlows(image, this.#options.rebalanceBytesPerS);
     if (flows === null && this.#image === null) return;
     this.#image = flows === null ? null : image;
     this.#replaceFlows(flows ?? []);
@@ -92,7 +93,7 @@ export class ReplicationThrottle implements SourceThrottle {
   sent(node: NodeId, key: PartitionKey, sent: { readonly sizeBytes: number; readonly hasMore: boolean }): void {
     const { meters, clock } = this.#options;
     const outgoing = this.#find(node, key)!;
-    if (outgoing.flow.limits.some(({ side }) => side === "leader"))
+    if (outgoing.flow.limits.some(({ kind }) => kind === "leader"))
       meters?.leader.add(sent.sizeBytes, clock.monotonicMs());
     outgoing.servedBytes += sent.sizeBytes;
     outgoing.grantedBytes -= sent.sizeBytes;
@@ -119,7 +120,7 @@ export class ReplicationThrottle implements SourceThrottle {
     const shares = sharesOf(flows, self);
     const budgets = new Map<string, ByteBudget>();
     const budgetOf = (limit: Limit) => {
-      const name = `${limit.side} ${limit.node}`;
+      const name = `${limit.kind} ${limit.node}`;
       const budget = budgets.get(name) ?? this.#budgets.get(name) ?? new ByteBudget();
       if (!budgets.has(name)) budget.setRate(shares.get(limit)!, clock.monotonicMs());
       budgets.set(name, budget);
@@ -129,7 +130,7 @@ export class ReplicationThrottle implements SourceThrottle {
     this.#incoming = new PartitionMap();
     for (const flow of flows) {
       const { key, leader, follower, limits } = flow;
-      if (follower === self && limits.some(({ side }) => side === "follower")) this.#incoming.set(key, flow);
+      if (follower === self && limits.some(({ kind }) => kind !== "leader")) this.#incoming.set(key, flow);
       if (leader !== self) continue;
       const { grantedBytes = 0, servedBytes = 0 } = this.#find(follower, key) ?? {};
       const replaced = { flow, budgets: limits.map(budgetOf), grantedBytes, servedBytes };

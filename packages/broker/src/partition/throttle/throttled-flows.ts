@@ -8,9 +8,10 @@ import { ALL_NODES, type MetadataImage, NO_LEADER, type TopicImage } from "../..
 
 export type Side = "leader" | "follower";
 
-/** One node's rate on one side. All flows that it limits share the same object. */
+/** One of a node's rates. All flows that it limits share the same object. */
 export interface Limit {
-  readonly side: Side;
+  /** `rebalance` limits a follower during an automatic rebalance. */
+  readonly kind: Side | "rebalance";
   readonly node: NodeId;
   readonly bytesPerS: number;
 }
@@ -32,29 +33,41 @@ function configuredLimits({ nodes, nodeConfigs }: MetadataImage): Record<Side, M
     for (const node of nodes.keys()) {
       const text = nodeConfigs.get(node)?.get(name) ?? nodeConfigs.get(ALL_NODES)?.get(name);
       const parsed = text === undefined ? undefined : THROTTLED_RATE_CONFIGS[name].parse(text);
-      if (parsed?.ok && parsed.value < NO_LIMIT) limits.set(node, { side, node, bytesPerS: parsed.value });
+      if (parsed?.ok && parsed.value < NO_LIMIT) limits.set(node, { kind: side, node, bytesPerS: parsed.value });
     }
     return limits;
   };
   return { leader: limitsOf("leader"), follower: limitsOf("follower") };
 }
 
+/** Returns each node's limit for the moves of an automatic rebalance, or none if there are no such moves. */
+function rebalanceLimits({ nodes, pendingRebalance }: MetadataImage, bytesPerS: () => number): Map<NodeId, Limit> {
+  const limited = pendingRebalance?.hasStarted ? [...nodes.keys()] : [];
+  return new Map(limited.map((node) => [node, { kind: "rebalance", node, bytesPerS: bytesPerS() }]));
+}
+
 /** Lists the throttled flows of the whole cluster, or returns null if no rate is set. */
-export function throttledFlows(image: MetadataImage): Flow[] | null {
+export function throttledFlows(image: MetadataImage, rebalanceBytesPerS: () => number): Flow[] | null {
   const rates = configuredLimits(image);
-  if (rates.leader.size + rates.follower.size === 0) return null;
+  const rebalance = rebalanceLimits(image, rebalanceBytesPerS);
+  if (rates.leader.size + rates.follower.size + rebalance.size === 0) return null;
   const flows: Flow[] = [];
   for (const topic of image.topics.values()) {
     const lagging = topic.partitions.filter(({ isr, replicas }) => isr.length < replicas.length);
     if (lagging.length === 0) continue;
     const isListed = { leader: listedReplicas(topic, "leader"), follower: listedReplicas(topic, "follower") };
-    for (const { partition, leader, replicas, isr } of lagging) {
+    for (const { partition, leader, replicas, isr, reassignment } of lagging) {
       if (leader === NO_LEADER) continue;
       const limitOf = (side: Side, node: NodeId) =>
         isListed[side](partition, node) ? rates[side].get(node) : undefined;
       for (const follower of replicas) {
         if (isr.includes(follower)) continue;
-        const limits = [limitOf("leader", leader), limitOf("follower", follower)].filter((one) => one !== undefined);
+        const isMove = reassignment?.adding.includes(follower) && reassignment.removing.length > 0;
+        const limits = [
+          limitOf("leader", leader),
+          limitOf("follower", follower),
+          isMove ? rebalance.get(follower) : undefined,
+        ].filter((one) => one !== undefined);
         if (limits.length === 0) continue;
         flows.push({ key: { topicId: topic.topicId, partition }, leader, follower, limits });
       }
