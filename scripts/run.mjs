@@ -43,6 +43,11 @@ const benchmarks = {
     package: "@chronik/server",
     file: "tools/bench/cluster/growth.ts",
   },
+  throttle: {
+    what: "Compare the rate of throttled partition moves with the configured rate",
+    package: "@chronik/server",
+    file: "tools/bench/cluster/throttle.ts",
+  },
   produce: {
     what: "Measure the cost of record validation in a produce request, for each codec",
     file: "tools/bench/node/produce.ts",
