@@ -1,8 +1,9 @@
 /** Applies a plan's replication throttles and automatic rebalancing to the cluster. */
 import type { BrokerOptions } from "@chronik/broker";
 import { inspectNode } from "@chronik/broker/testing";
+import type { SimCluster } from "../cluster/sim-cluster.ts";
+import type { EventQueue } from "../world/event-queue.ts";
 import type { Knobs } from "./plan.ts";
-import type { SimWorld } from "./sim-world.ts";
 
 const ALL_NODES = -1;
 const RETRY_MS = 250;
@@ -24,7 +25,11 @@ export function autoRebalanceConfigs({ autoRebalanceMovesMax }: Knobs): BrokerOp
 }
 
 /** Sets the cluster-wide rates, and raises them at `endMs`. A node that has other rates proposes the change. */
-export function throttleUntil(world: SimWorld, throttle: NonNullable<Knobs["throttle"]>, endMs: number): void {
+export function throttleUntil(
+  world: { readonly cluster: SimCluster; readonly queue: EventQueue },
+  throttle: NonNullable<Knobs["throttle"]>,
+  endMs: number,
+): void {
   const { cluster, queue } = world;
   const changes = (["leader", "follower"] as const).map((side) => ({
     name: `${side}.replication.throttled.rate`,
