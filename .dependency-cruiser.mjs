@@ -41,6 +41,7 @@ const brokerLayers = [
   "cluster/time",
   "cluster/quorum",
   "cluster/raft",
+  "balance",
   "metadata",
   "config",
   "metrics",
