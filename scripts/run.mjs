@@ -156,6 +156,7 @@ const commands = {
     const programs = {
       security: "tools/compat/security/main.ts",
       import: "tools/compat/import/main.ts",
+      admin: "tools/compat/admin.ts",
     };
     if (!Object.hasOwn(programs, rest[0] ?? "")) return foreground(join(root, "tools/compat/clients/main.mjs"), rest);
     turbo("build", "--filter=@chronik/server");

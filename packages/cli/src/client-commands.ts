@@ -1,11 +1,16 @@
 /** Commands that act as Kafka clients. They are bundled separately so that starting a node does not load them. */
+
+export * from "./acls/acl-commands.ts";
 export { readClusterNames } from "./completion/cluster-names.ts";
+export * from "./configs/config-commands.ts";
 export { deleteGroupsCommand, describeGroupsCommand, listGroupsCommand, resetGroup } from "./groups/group-commands.ts";
 export { demoteMember, listMembers, promoteMember, removeMember } from "./members/member-commands.ts";
 export { listPartitions } from "./partitions/list-partitions.ts";
+export * from "./quotas/quota-commands.ts";
 export { consume } from "./records/consume.ts";
 export { produce } from "./records/produce.ts";
 export { showStatus } from "./status/status.ts";
+export * from "./tokens/token-commands.ts";
 export {
   alterTopic,
   createTopicsCommand,
@@ -13,3 +18,6 @@ export {
   describeTopicsCommand,
   listTopics,
 } from "./topics/topic-commands.ts";
+export { trimTopic } from "./topics/trim-topic.ts";
+export * from "./transactions/transaction-commands.ts";
+export * from "./users/user-commands.ts";

@@ -47,3 +47,15 @@ export function toOffsetSpec(text: string): OffsetSpec {
   if (spec === null) throw new InvalidArgumentError(`It must be ${OFFSET_SPECS}.`);
   return spec;
 }
+
+/** Rejects an empty name, as from an unset shell variable. */
+export function parseName(text: string): string {
+  if (text === "") throw new InvalidArgumentError("It must not be empty.");
+  return text;
+}
+
+/** Accepts `alice` for `User:alice`. Brokers compare the type exactly, so `user:alice` is corrected too. */
+export function parsePrincipal(text: string): string {
+  const name = parseName(text.replace(/^user:/i, ""));
+  return name === text && /^\w+:/.test(text) ? text : `User:${name}`;
+}

@@ -6,6 +6,8 @@ export interface Output {
   line(text: string): void;
   /** Prints an object as one line of JSON. */
   json(value: object): void;
+  /** Writes what is buffered, for example before a prompt. */
+  flush?(): void;
 }
 
 /** The `--json` flag. */

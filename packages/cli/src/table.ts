@@ -30,3 +30,9 @@ export function table<Item>(items: readonly Item[], columns: Columns<Item>): str
       .trimEnd(),
   );
 }
+
+/** Formats a Kafka timestamp in UTC, to the second. Clients choose record timestamps, so it may not be a valid date. */
+export function formatTime(timestamp: number | null): string {
+  if (timestamp === null || timestamp < 0) return "-";
+  return new Date(timestamp).toJSON()?.replace(/\.\d+Z$/, "Z") ?? String(timestamp);
+}

@@ -79,11 +79,12 @@ export class Cluster {
     throw new ClientError("NOT_NOW", "the cluster has no controller: is a majority of the voters up?");
   }
 
-  /** Finds a group's coordinator, retrying while none is available. */
-  coordinatorOf(group: string): Promise<number> {
+  /** Finds the coordinator of a group or a transactional id, retrying while none is available. */
+  coordinatorOf(key: string, type: "group" | "transactional id" = "group"): Promise<number> {
+    const keyType = type === "group" ? 0 : 1;
     return withRetries(async () => {
-      const found = await this.request("any", findCoordinator, { key: group, keyType: 0 }, { versionMax: 3 });
-      this.checkResponse(findCoordinator, `group ${group}`, found);
+      const found = await this.request("any", findCoordinator, { key, keyType }, { versionMax: 3 });
+      this.checkResponse(findCoordinator, `${type} ${key}`, found);
       this.#brokers = new Map([...this.#brokers, [found.nodeId, { host: found.host, port: found.port }]]);
       return found.nodeId;
     });

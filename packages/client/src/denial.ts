@@ -30,8 +30,14 @@ const OPERATIONS: Readonly<Record<string, string>> = {
   RemoveRaftVoter: "alter",
   SyncGroup: "read",
   UnregisterBroker: "alter",
+  WriteTxnMarkers: "alter",
 };
 const DEFAULT_OPERATION = "describe";
+const RESOURCE_DENIALS: readonly number[] = [
+  errorCodes.GROUP_AUTHORIZATION_FAILED,
+  errorCodes.TOPIC_AUTHORIZATION_FAILED,
+  errorCodes.TRANSACTIONAL_ID_AUTHORIZATION_FAILED,
+];
 
 /**
  * Describes an authorization failure. Returns null for any other error.
@@ -43,15 +49,14 @@ export function denial({ name }: AnyApi, what: string, errorCode: number, settin
   const isOfTopics = name === "ConsumerGroupDescribe" && errorCode === errorCodes.TOPIC_AUTHORIZATION_FAILED;
   const resource = isOfTopics ? `all topics of ${what}` : resourceOf(errorCode, what);
   if (resource === null) return null;
-  return `authorization failed: ${principalOf(settings)} may not ${OPERATIONS[name] ?? DEFAULT_OPERATION} ${resource}`;
+  const isFencing = name === "InitProducerId" && errorCode === errorCodes.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
+  const operation = isFencing ? "write to" : (OPERATIONS[name] ?? DEFAULT_OPERATION);
+  return `authorization failed: ${principalOf(settings)} may not ${operation} ${resource}`;
 }
 
 function resourceOf(errorCode: number, what: string): string | null {
   if (errorCode === errorCodes.CLUSTER_AUTHORIZATION_FAILED) return "the cluster";
-  if (errorCode === errorCodes.GROUP_AUTHORIZATION_FAILED || errorCode === errorCodes.TOPIC_AUTHORIZATION_FAILED) {
-    return what;
-  }
-  return null;
+  return RESOURCE_DENIALS.includes(errorCode) ? what : null;
 }
 
 function principalOf({ sasl, tls }: ClientSettings): string {

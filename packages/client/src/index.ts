@@ -3,9 +3,11 @@
  * a `Cluster` and add discovery, retries and error messages.
  */
 
-// ACLs, users and quotas.
+// ACLs, quotas, delegation tokens and users.
 export * from "./access/acl.ts";
 export { addAcls, listAcls, removeAcls } from "./access/acls.ts";
+export * from "./access/quotas.ts";
+export * from "./access/tokens.ts";
 export * from "./access/users.ts";
 // Connections, errors and retries.
 export { ClientError } from "./client-error.ts";
@@ -81,4 +83,7 @@ export {
 export { type ReplicaSizes, readReplicaSizes } from "./topics/replica-sizes.ts";
 export { addTopics, removeTopics } from "./topics/topic-changes.ts";
 export { type Trim, trimPartitions } from "./topics/trim.ts";
+// Transactions.
+export * from "./transactions/open-transactions.ts";
+export * from "./transactions/transactions.ts";
 export { within } from "./within.ts";

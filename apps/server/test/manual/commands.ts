@@ -11,6 +11,7 @@ const SOURCES: Readonly<Record<string, string>> = {
   clients: "tools/compat/clients/main.mjs",
   "clients -- security": "tools/compat/security/main.ts",
   "clients -- import": "tools/compat/import/main.ts",
+  "clients -- admin": "tools/compat/admin.ts",
   fuzz: "tools/fuzz/requests/main.ts",
   model: "packages/simulator/src/model/flags.ts",
   "raft:bugs": "tools/fuzz/raft/arguments.ts",

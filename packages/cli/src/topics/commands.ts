@@ -1,10 +1,11 @@
 import type { Command } from "commander";
 import { lazyAction } from "../load-client-commands.ts";
-import { addConfirmOptions, clientCommand, collecting, parseCount, parsePair } from "../options.ts";
+import { addConfirmOptions, clientCommand, collecting, parseCount, parsePair, toOffsetSpec } from "../options.ts";
+import { parseNumber } from "../run-command.ts";
 
 /** `chronik topics …`. */
 export function addTopicCommands(program: Command): void {
-  const topics = program.command("topics").description("List, describe, create, alter and delete topics");
+  const topics = program.command("topics").description("List, describe, create, alter, delete and trim topics");
   clientCommand(topics, "list")
     .description("List topics with their partition counts and replication factors")
     .option("--internal", "Include internal topics")
@@ -46,4 +47,11 @@ export function addTopicCommands(program: Command): void {
     .description("Delete topics and all their records")
     .option("--json", "Print one JSON object per line")
     .action(lazyAction("deleteTopicsCommand"));
+  addConfirmOptions(clientCommand(topics, "trim"))
+    .argument("<topic>")
+    .description("Delete a topic's records before an offset or a time")
+    .requiredOption("--before <position>", "end (all records), an offset, a time, or an age like 7d", toOffsetSpec)
+    .option("--partition <number>", "Trim only this partition (repeatable)", collecting(parseNumber), [])
+    .option("--json", "Print one JSON object per line")
+    .action(lazyAction("trimTopic"));
 }

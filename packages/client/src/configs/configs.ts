@@ -1,5 +1,6 @@
 import { describeConfigs, errorCodes, incrementalAlterConfigs } from "@chronik/kafka-protocol";
 import type { Cluster, Destination } from "../cluster.ts";
+import { awaitPropagation } from "../propagation.ts";
 import { unknownTopic } from "../topics/partitions.ts";
 
 /** The owner of a configuration. `cluster` holds the dynamic defaults of all brokers. */
@@ -79,6 +80,22 @@ export async function changeConfigs(
   const body = { resources: [{ ...encode(resource), configs }], validateOnly };
   const { responses } = await cluster.request(destinationOf(resource), incrementalAlterConfigs, body);
   cluster.checkResponse(incrementalAlterConfigs, configResourceName(resource), responses[0]!);
+}
+
+/** Waits until the result of {@link changeConfigs} is visible to the next {@link readConfigs}. */
+export function awaitConfigs(
+  cluster: Cluster,
+  resource: ConfigResource,
+  changes: readonly ConfigChange[],
+): Promise<void> {
+  return awaitPropagation(cluster, async (broker) => {
+    if (resource.type === "broker" && resource.id !== broker) return true;
+    const overrides = (await readConfigs(cluster, resource, broker)).filter(({ source }) => source === resource.type);
+    return changes.every(({ name, value }) => {
+      const found = overrides.find((each) => each.name === name);
+      return value === null ? found === undefined : found !== undefined && (found.value ?? value) === value;
+    });
+  });
 }
 
 /** Only a broker itself knows and validates its configuration. */

@@ -1,0 +1,60 @@
+import { ACL_OPERATIONS, type AclOperation } from "@chronik/client";
+import { type Command, InvalidArgumentError, Option } from "commander";
+import { lazyAction } from "../load-client-commands.ts";
+import { addConfirmOptions, clientCommand, collecting, parseName, parsePrincipal } from "../options.ts";
+
+const CREATE_EXAMPLES = `
+Examples:
+  chronik acls create --principal alice --producer --topic orders
+  chronik acls create --principal bob --consumer --topic orders --group reports
+  chronik acls create --principal alice --operation all --topic alice. --prefixed
+  chronik acls create --principal '*' --deny --host 10.1.0.0/16 --operation all --topic orders`;
+
+/** `chronik acls …`. */
+export function addAclCommands(program: Command): void {
+  const acls = program.command("acls").description("List, create and delete access control entries");
+  addAclOptions(clientCommand(acls, "list"))
+    .description("List the ACLs that apply to the given principals and resources, including wildcards and prefixes")
+    .action(lazyAction("listAclsCommand"));
+  addAclOptions(clientCommand(acls, "create"))
+    .description("Allow or deny operations on resources (by default: allow, from any host)")
+    .option("--dry-run", "Show what would change, without changing it")
+    .addHelpText("after", CREATE_EXAMPLES)
+    .action(lazyAction("createAclsCommand"));
+  addConfirmOptions(addAclOptions(clientCommand(acls, "delete")))
+    .description("Delete the ACLs that match all given options exactly")
+    .action(lazyAction("deleteAclsCommand"));
+}
+
+/** All three commands take the same options, so that a `create` line can be listed or undone by changing the verb. */
+function addAclOptions(command: Command): Command {
+  const names = collecting(parseName);
+  return command
+    .option("--principal <principal>", "User:alice, alice, or '*' for all (repeatable)", collecting(parsePrincipal), [])
+    .addOption(new Option("--allow", "ACLs that allow").conflicts("deny"))
+    .option("--deny", "ACLs that deny, which take precedence")
+    .option("--host <address>", "Client IP address or range (repeatable)", names, [])
+    .option("--operation <operation,…>", "read, write, describe-configs, all, … (repeatable)", addOperations, [])
+    .option("--producer", "The operations of a producer, on --topic and --transactional-id")
+    .option("--consumer", "The operations of a consumer, on --topic and --group")
+    .option("-t, --topic <topic>", "Topic, or '*' for all (repeatable)", names, [])
+    .option("-g, --group <group>", "Group, or '*' for all (repeatable)", names, [])
+    .option("--cluster", "The cluster")
+    .option("--transactional-id <id>", "Transactional id, or '*' for all (repeatable)", names, [])
+    .option("--delegation-token <id>", "Delegation token, or '*' for all (repeatable)", names, [])
+    .option("--token-owner <principal>", "Owner of delegation tokens (repeatable)", collecting(parsePrincipal), [])
+    .option("--prefixed", "The resource names are prefixes")
+    .option("--json", "Print one JSON object per line");
+}
+
+/** Accepts the spellings of all tools: `DescribeConfigs`, `DESCRIBE_CONFIGS` and `describe-configs`. */
+function addOperations(text: string, before: readonly AclOperation[]): readonly AclOperation[] {
+  const all = Object.keys(ACL_OPERATIONS) as AclOperation[];
+  const normalize = (name: string) => name.trim().toLowerCase().replace(/[-_]/g, "");
+  const added = text.split(",").map((name) => {
+    const found = all.find((each) => normalize(each) === normalize(name));
+    if (found !== undefined) return found;
+    throw new InvalidArgumentError(`It must be one of ${all.join(", ").toLowerCase().replaceAll("_", "-")}.`);
+  });
+  return [...before, ...added];
+}

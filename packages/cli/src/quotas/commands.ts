@@ -1,0 +1,44 @@
+import { type Command, Option } from "commander";
+import { lazyAction } from "../load-client-commands.ts";
+import { addConfirmOptions, clientCommand, parseName } from "../options.ts";
+
+const SET_HELP = `
+Quotas:
+  producer_byte_rate, consumer_byte_rate  Bytes per second and node, such as 500kB or 10MiB
+  request_percentage                      Share of a node's request processing time
+  controller_mutation_rate                Partitions created or deleted per second
+  connection_creation_rate                New connections per second (only for --ip and --default-ip)
+
+Examples:
+  chronik quotas set --client-id app producer_byte_rate=10MiB consumer_byte_rate=20MiB
+  chronik quotas set --default-user request_percentage=50`;
+
+/** `chronik quotas …`. */
+export function addQuotaCommands(program: Command): void {
+  const quotas = program.command("quotas").description("List, set and delete client quotas");
+  addEntityOptions(clientCommand(quotas, "list"))
+    .description("List all quotas, or those that are set for the given user, client id or address")
+    .action(lazyAction("listQuotasCommand"));
+  addEntityOptions(clientCommand(quotas, "set"))
+    .description("Set quotas for a user, a client id, both, or an IP address")
+    .argument("<quota=value...>")
+    .option("--dry-run", "Validate the change, without applying it")
+    .addHelpText("after", SET_HELP)
+    .action(lazyAction("setQuotasCommand"));
+  addConfirmOptions(addEntityOptions(clientCommand(quotas, "delete")))
+    .description("Delete quotas of a user, a client id, both, or an IP address")
+    .argument("[quota...]", "Quotas to delete (default: all)")
+    .action(lazyAction("deleteQuotasCommand"));
+}
+
+function addEntityOptions(command: Command): Command {
+  const ofClients = ["user", "defaultUser", "clientId", "defaultClientId"];
+  return command
+    .option("--user <user>", "This user", parseName)
+    .addOption(new Option("--default-user", "Each user without a quota of its own").conflicts("user"))
+    .option("--client-id <id>", "This client id", parseName)
+    .addOption(new Option("--default-client-id", "Each client id without a quota of its own").conflicts("clientId"))
+    .addOption(new Option("--ip <address>", "This IP address").argParser(parseName).conflicts(ofClients))
+    .addOption(new Option("--default-ip", "Each address without a quota of its own").conflicts([...ofClients, "ip"]))
+    .option("--json", "Print one JSON object per line");
+}

@@ -1,0 +1,37 @@
+import { parseDuration } from "@chronik/client";
+import { type Command, InvalidArgumentError } from "commander";
+import { lazyAction } from "../load-client-commands.ts";
+import { addConfirmOptions, clientCommand, collecting, parsePrincipal } from "../options.ts";
+
+/** `chronik tokens …`. */
+export function addTokenCommands(program: Command): void {
+  const tokens = program.command("tokens").description("List, create, renew and expire delegation tokens");
+  clientCommand(tokens, "list")
+    .description("List the tokens that you may see")
+    .option("--show-hmac", "Include each token's HMAC, which is its password")
+    .option("--json", "Print one JSON object per line")
+    .action(lazyAction("listTokensCommand"));
+  clientCommand(tokens, "create")
+    .description("Create a token, and print its id and HMAC")
+    .option("--owner <principal>", "Create the token for another user", parsePrincipal)
+    .option("--renewer <principal>", "Let this user renew and expire it (repeatable)", collecting(parsePrincipal), [])
+    .option("--max-lifetime <duration>", "Limit renewals to this time from now, such as 12h", parseLifetime)
+    .option("--json", "Print one JSON object per line")
+    .action(lazyAction("createTokenCommand"));
+  clientCommand(tokens, "renew")
+    .description("Postpone a token's expiry, up to its maximum lifetime")
+    .argument("<token-id>")
+    .option("--json", "Print one JSON object per line")
+    .action(lazyAction("renewTokenCommand"));
+  addConfirmOptions(clientCommand(tokens, "expire"))
+    .description("Revoke a token immediately")
+    .argument("<token-id>")
+    .option("--json", "Print one JSON object per line")
+    .action(lazyAction("expireTokenCommand"));
+}
+
+function parseLifetime(text: string): number {
+  const ms = parseDuration(text);
+  if (ms === null || ms === 0) throw new InvalidArgumentError("It must be a duration such as 30m, 12h or 7d.");
+  return ms;
+}

@@ -1,0 +1,35 @@
+import type { Command } from "commander";
+import { lazyAction } from "../load-client-commands.ts";
+import { addConfirmOptions, clientCommand, collecting } from "../options.ts";
+import { parseNumber } from "../run-command.ts";
+
+const ABORT_EXAMPLES = `
+Examples:
+  chronik transactions abort copier
+  chronik transactions abort --topic orders --partition 0 --start-offset 4711`;
+
+/** `chronik transactions …`. */
+export function addTransactionCommands(program: Command): void {
+  const transactions = program.command("transactions").description("List, describe and abort transactions");
+  clientCommand(transactions, "list")
+    .description("List transactional ids with their states, or the transactions that are open in partitions")
+    .option("--open", "List the open transactions of each partition, with their start offsets")
+    .option("--hanging", "Like --open, but only those that no coordinator will end")
+    .option("-t, --topic <topic>", "Like --open, but only in this topic (repeatable)", collecting(String), [])
+    .option("--json", "Print one JSON object per line")
+    .action(lazyAction("listTransactionsCommand"));
+  clientCommand(transactions, "describe")
+    .description("Show the state, producer, timeout and partitions of a transaction")
+    .argument("<transactional-id...>")
+    .option("--json", "Print one JSON object per line")
+    .action(lazyAction("describeTransactionsCommand"));
+  addConfirmOptions(clientCommand(transactions, "abort"))
+    .description("Abort a transaction and fence its producer, or abort a hanging transaction in one partition")
+    .argument("[transactional-id]")
+    .option("-t, --topic <topic>", "Topic of the hanging transaction")
+    .option("-p, --partition <number>", "Partition of the hanging transaction", parseNumber)
+    .option("--start-offset <offset>", "First offset of the hanging transaction", parseNumber)
+    .option("--json", "Print one JSON object per line")
+    .addHelpText("after", ABORT_EXAMPLES)
+    .action(lazyAction("abortTransactionCommand"));
+}
