@@ -20,7 +20,7 @@ const checks = {
   clients: "Test third-party Kafka clients and tools against a cluster",
   windows: "Run the server on Node.js for Windows, under Wine (needs Wine)",
   console: "Test the console in Chromium, including keyboard use and small screens",
-  examples: "Run the examples, the guides and the files in deploy/ (needs Maven)",
+  examples: "Run the examples, the guides and the files in deploy/",
   size: "Check the bundle size of raft-core against its limit",
   tests: "Run the long tests in full, including real clusters that lose disks, grow and upgrade",
 };

@@ -1,11 +1,10 @@
 // Follows docs/operations/security.md from top to bottom on three real nodes. Only host names, ports and paths differ
 // from the page. A code block that this script cannot follow is an error, so nothing on the page goes untested.
 import { mkdirSync, writeFileSync } from "node:fs";
-import { delimiter, join } from "node:path";
+import { join } from "node:path";
 import { installCommand } from "./command.mjs";
 import { ConfiguredCluster } from "./configured-cluster.mjs";
 import { exported } from "./follow.mjs";
-import { installKafkaTools } from "./kafka-tools.mjs";
 import { codeBlocks } from "./markdown.mjs";
 import { Terminal } from "./terminal.mjs";
 
@@ -26,10 +25,6 @@ export async function followSecurity({ steps, directory, tarball, root }) {
   const project = join(directory, "security");
   mkdirSync(project);
   const environment = await installCommand({ directory, tarball });
-  const hasTools = await steps.try("security: install Kafka's tools (needs Maven and Java 17)", async () => {
-    environment.PATH = [await installKafkaTools(join(directory, "kafka-tools")), environment.PATH].join(delimiter);
-  });
-  if (!hasTools) return;
   const cluster = await ConfiguredCluster.prepare(project, environment);
   const blocks = codeBlocks(join(root, "docs/operations/security.md"));
   try {

@@ -53,14 +53,14 @@ const IMPLEMENTATIONS: Readonly<Record<string, unknown>> = {
 const directory = mkdtempSync(join(tmpdir(), "chronik-admin-"));
 let node: RunningNode;
 beforeAll(async () => {
-  const config = {
+  const configs = {
     ...BROKER_SETTINGS,
     listeners: "CLIENTS://127.0.0.1:0,CONTROLLER://127.0.0.1:0",
     "listener.security.protocol.map": "CLIENTS:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT",
     "chronik.bootstrap.users": ADMIN_USER,
     "super.users": "User:admin",
   };
-  node = await startNode({ memory: true, config });
+  node = await startNode({ memory: true, configs });
 });
 afterAll(async () => {
   await node.close();

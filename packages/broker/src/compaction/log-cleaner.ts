@@ -19,7 +19,7 @@ const CHECKS_PER_TURN = 250;
 
 const UNREADABLE =
   "log compaction kept records that cannot be decoded; consumers cannot read them either. Delete them with " +
-  "kafka-delete-records, or seek past them";
+  "chronik topics trim, or seek past them";
 
 export interface LogCleanerInit {
   readonly partitions: () => Iterable<Partition>;

@@ -11,8 +11,8 @@ const authorizerClass: ConfigDefinition<boolean, null> = {
   type: "string",
   default: null,
   doc:
-    `Set to ${CLASSES[0]} to authorize requests with the cluster's ACLs, which are managed with kafka-acls. Also ` +
-    "set super.users, or no user can add the first ACL. Must be the same on all nodes. By default, all requests " +
+    `Set to ${CLASSES[0]} to authorize requests with the cluster's ACLs, which are managed with chronik acls. ` +
+    "Also set super.users, or no user can add the first ACL. Must be the same on all nodes. By default, all requests " +
     "are allowed.",
   parse(text) {
     const name = text.trim();

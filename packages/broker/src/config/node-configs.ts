@@ -200,8 +200,8 @@ const TOPICS = {
     default: false,
     doc:
       "Whether topics created through this node get unclean.leader.election.enable=true unless the request sets " +
-      "it. Existing topics are not affected. To change the default for all topics, use kafka-configs " +
-      "--entity-default.",
+      "it. Existing topics are not affected. To change the default for all topics, use chronik configs set " +
+      "--cluster.",
   }),
 } as const;
 

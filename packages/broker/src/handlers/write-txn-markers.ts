@@ -15,7 +15,7 @@ const TIMEOUT_MS = 30_000;
  * WriteTxnMarkers (key 27).
  *
  * Behavior: writes markers to the partitions that this node leads, and responds when they are committed. Operators use
- * it through `kafka-transactions abort` to end hanging transactions. Chronik's own coordinators use peer requests
+ * it through `chronik transactions abort` to end hanging transactions. Chronik's own coordinators use peer requests
  * instead.
  *
  * Version notes: v2 adds the transaction's `transaction.version`.

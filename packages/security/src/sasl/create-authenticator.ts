@@ -88,7 +88,7 @@ function builtInScram(name: ScramMechanism, settings: SaslSettings): Mechanism {
   const setting = "sasl.server.callback.handler.class";
   const handler = settings.own(setting);
   if (handler === null || handler.endsWith(".ScramServerCallbackHandler")) return scram(name);
-  throw settings.problem(setting, "Java classes cannot be loaded; remove it and create SCRAM users with kafka-configs");
+  throw settings.problem(setting, "Java classes cannot be loaded; remove it and create SCRAM users with chronik users");
 }
 
 function enabledMechanisms(settings: SaslSettings): readonly string[] {
