@@ -3,6 +3,7 @@ import { stdin } from "node:process";
 import { ClientError, type Cluster, Producer, topicExists } from "@chronik/client";
 import { nodeClock, systemErrorCode, UsageError } from "@chronik/common";
 import type { CompressionCodec } from "@chronik/kafka-protocol";
+import { counted } from "../counted.ts";
 import { Interruption } from "../interruption.ts";
 import { note } from "../note.ts";
 import type { ExitStatus } from "../run-command.ts";
@@ -112,10 +113,6 @@ function noteAdjustments(
   if (flags.json) return;
   if (skipped > 0) note(`skipped ${counted(skipped, "blank line")}; --keep-blank writes blank lines as records`);
   if (lineWithReturn !== null) note(`line ${lineWithReturn} contains a carriage return, which is kept in the record`);
-}
-
-function counted(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? "" : "s"}`;
 }
 
 /** @throws BadInput */
