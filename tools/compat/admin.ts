@@ -80,7 +80,7 @@ async function main(libs: string): Promise<boolean> {
       console.log(`ok      ${name}`);
     } catch (error) {
       hasPassed = false;
-      console.log(`FAILED  ${name}\n${(error as Error).stack}`);
+      console.log(`FAILED  ${name}\n`, error);
     }
   }
   await kafka.stop();

@@ -57,7 +57,7 @@ export class AdminSession {
   }
 
   fails(line: string, message: RegExp, login?: string): Promise<void> {
-    return assert.rejects(this.text(line, login), message, line);
+    return assert.rejects(this.text(line, login), message);
   }
 
   async withProducer(transactionalId: string | null, work: (producer: Producer) => Promise<unknown>): Promise<void> {

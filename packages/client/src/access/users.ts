@@ -35,7 +35,8 @@ export interface UserPassword {
 
 /** Lists the users that have SCRAM credentials, sorted by name. */
 export async function listUsers(cluster: Cluster, from: Destination = "any"): Promise<ScramUser[]> {
-  const response = await cluster.request(from, describeUserScramCredentials, { users: null });
+  // Null also selects all users, but Kafka 4.4 then never responds to a client that lacks the permission.
+  const response = await cluster.request(from, describeUserScramCredentials, { users: [] });
   cluster.checkResponse(describeUserScramCredentials, "users", response);
   const users = response.results.map(({ user, credentialInfos, ...status }) => {
     cluster.checkResponse(describeUserScramCredentials, `user ${user}`, status);
