@@ -1,5 +1,5 @@
-// Tests the console in a real browser against a fake cluster: content, keyboard use, narrow screens and axe's
-// accessibility rules.
+// Tests the console in a real browser: its views against a fake cluster, and its actions against a secured node. Covers
+// content, keyboard use, narrow screens and axe's accessibility rules.
 import { join } from "node:path";
 import { ensureInstalled, root, run } from "../../scripts/bootstrap.mjs";
 
@@ -7,7 +7,8 @@ const HELP = `npm run verify console -- [--install] [<file name pattern>] [-t <t
 
   --install   Install Debian's chromium package first (needs root and the package archive)
 
-Uses the Chromium or Chrome given by CHROMIUM, or the first one on PATH.`;
+Uses the Chromium or Chrome given by CHROMIUM, or the first one on PATH. If SCREENSHOTS names a directory, the
+tests of the actions save screenshots there.`;
 
 const args = process.argv.slice(2);
 if (args.includes("--help")) {

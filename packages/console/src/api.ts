@@ -42,6 +42,8 @@ export interface Session {
   readonly mechanisms: readonly SignIn["mechanism"][];
   /** Why the console cannot query this node and what to change, or null. */
   readonly problem: string | null;
+  /** Null if only ACLs limit what the viewer can change. */
+  readonly writeLimit: WriteLimit | null;
 }
 
 export interface SignIn {
@@ -176,7 +178,13 @@ export interface ProduceRecord {
   readonly partition?: number;
   readonly key: string | null;
   readonly value: string | null;
-  readonly headers?: Readonly<Record<string, string>>;
+  /** An array keeps the order and can repeat a name. */
+  readonly headers?: readonly NameValue[] | Readonly<Record<string, string>>;
+}
+
+export interface NameValue {
+  readonly name: string;
+  readonly value: string;
 }
 
 export interface Produced {
@@ -224,3 +232,93 @@ export interface GroupDetails {
 
 /** `GET /api/timeline?from=&to=`, in milliseconds since the Unix epoch. Default: the last 15 minutes. */
 export type ClusterTimeline = Timeline;
+
+// Administrative actions. Each returns `{}` unless noted. docs/reference/admin-api.md lists the routes.
+
+/** A limit on changes through the console, which applies in addition to the viewer's ACLs. */
+export interface WriteLimit {
+  /** Whether producing records is exempt. Every other change is rejected. */
+  readonly allowsProducing: boolean;
+  /** A message for the viewer. */
+  readonly reason: string;
+}
+
+/** The body of `POST /api/topics`. The cluster's defaults apply to omitted fields. */
+export interface NewTopic {
+  readonly name: string;
+  readonly partitions?: number | undefined;
+  readonly replicationFactor?: number | undefined;
+  readonly configs?: readonly NameValue[] | undefined;
+}
+
+/** The body of `PATCH /api/topics/<name>/configs`. A null value removes the override. */
+export interface ConfigChanges {
+  readonly changes: readonly { readonly name: string; readonly value: string | null }[];
+}
+
+export interface PartitionId {
+  readonly topic: string;
+  readonly partition: number;
+}
+
+/** `GET /api/groups/<id>/reset-preview?to=&topic=`: the offsets that a reset would commit. */
+export interface ResetPreview {
+  readonly offsets: readonly (PartitionId & { readonly committed: string | null; readonly offset: string })[];
+}
+
+/** The body of `PATCH /api/groups/<id>/offsets`. */
+export interface NewOffsets {
+  readonly offsets: readonly (PartitionId & { readonly offset: string })[];
+}
+
+/** `GET /api/users`: the SCRAM users, sorted by name. */
+export interface UserList {
+  readonly users: readonly {
+    readonly user: string;
+    readonly credentials: readonly { readonly mechanism: string; readonly iterations: number }[];
+  }[];
+}
+
+/** The body of `POST /api/users`. `DELETE` takes only `user`. */
+export interface NewUser {
+  readonly user: string;
+  readonly password: string;
+}
+
+/** `GET /api/acls`. `POST` and `DELETE` take `{ acls }`. */
+export interface AclList {
+  /** Null if the cluster has no authorizer. */
+  readonly acls: readonly AclEntry[] | null;
+  /** The operations that apply to each resource type, besides `ALL`. */
+  readonly operations: Readonly<Record<string, readonly string[]>>;
+}
+
+/** An ACL in Kafka's spelling, such as `ALLOW`, `DESCRIBE_CONFIGS`, `TOPIC` and `PREFIXED`. */
+export interface AclEntry {
+  readonly principal: string;
+  readonly permission: string;
+  readonly operation: string;
+  readonly resourceType: string;
+  readonly patternType: string;
+  readonly resourceName: string;
+  readonly host: string;
+}
+
+/** `GET /api/reassignments`. `DELETE` takes `{ partitions }`, an array of {@link PartitionId}, and cancels them. */
+export interface ReassignmentList {
+  readonly reassignments: readonly (PartitionId & {
+    readonly from: readonly number[];
+    readonly to: readonly number[];
+    /** The size of the partition, and of its smallest new replica. Null if unknown. */
+    readonly sizeBytes: number | null;
+    readonly copiedBytes: number | null;
+  })[];
+}
+
+/** The response to `DELETE /api/reassignments`. */
+export interface Cancellation {
+  /** Excludes reassignments that had already completed. */
+  readonly canceled: number;
+  /** Why the replication throttle could not be removed, or null. */
+  readonly throttleProblem: string | null;
+}

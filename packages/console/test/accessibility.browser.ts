@@ -1,14 +1,11 @@
 import { readFile } from "node:fs/promises";
-import { createRequire } from "node:module";
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
-import type axe from "axe-core";
-import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
+import { problemsOf } from "./axe.ts";
 import { browserSessions } from "./visit.ts";
 
 const visit = browserSessions();
-const AXE = createRequire(import.meta.url).resolve("axe-core/axe.min.js");
 const DOWNLOAD_MAX = 60_000;
 
 const VIEWS = [
@@ -80,15 +77,3 @@ test("the page is a small download", async () => {
   const size = files.reduce((total, file) => total + gzipSync(file).length, 0);
   expect(size).toBeLessThan(DOWNLOAD_MAX);
 });
-
-/** Returns the axe violations, one entry each. */
-async function problemsOf(page: Page): Promise<string[]> {
-  if (!(await page.evaluate(() => "axe" in window))) {
-    // The content security policy blocks script elements, but not evaluate().
-    await page.evaluate(await readFile(AXE, "utf8"));
-  }
-  const { violations } = await page.evaluate(() => (window as unknown as { axe: typeof axe }).axe.run());
-  return violations.flatMap(({ id, nodes }) =>
-    nodes.map(({ html, failureSummary }) => `${id}: ${html}\n${failureSummary}`),
-  );
-}

@@ -4,7 +4,7 @@ import { openBrowser } from "./browser.ts";
 import { MockServer } from "./mock/server.ts";
 
 /** Tests wait for conditions. This timeout only stops a test that hangs. */
-const TIMEOUT_MS = 120_000;
+export const TIMEOUT_MS = 120_000;
 
 export interface Visit {
   readonly page: Page;

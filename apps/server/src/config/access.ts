@@ -16,6 +16,7 @@ export interface Access {
   readonly adminToken: string | null;
   /** Opens only the console. Null unless there is also an admin token. */
   readonly consoleToken: string | null;
+  readonly consoleMode: NodeConfigValues["chronik.console.mode"];
   /** Null if the admin listener uses plain HTTP. */
   readonly adminSecurity: ListenerSecurity | null;
 }
@@ -52,7 +53,8 @@ export function resolveAccess(values: NodeConfigValues, context: Context): Acces
     parser.warning("chronik.cluster.plaintext", "has no effect: nodes do not encrypt without chronik.cluster.secret");
   }
   const adminSecurity = values["chronik.admin.ssl"] ? listenerSecurity(ADMIN_LISTENER, "SSL", context.settings) : null;
-  return { clusterSecrets, plaintextPeers, adminToken, consoleToken, adminSecurity };
+  const consoleMode = values["chronik.console.mode"];
+  return { clusterSecrets, plaintextPeers, adminToken, consoleToken, consoleMode, adminSecurity };
 }
 
 function readToken(name: SecretName, values: NodeConfigValues, context: Context): string | null {

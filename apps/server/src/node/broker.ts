@@ -20,6 +20,6 @@ export type Broker = Pick<
   | "diskFull"
   | "status"
 > &
-  Partial<Pick<BrokerNode, "connectionRate" | "credentialVersion" | "fullNodes" | "metrics" | "stats">>;
+  Partial<Pick<BrokerNode, "connectionRate" | "credentialVersion" | "fullNodes" | "hasHostAcls" | "metrics" | "stats">>;
 
 export type BrokerFactory = (init: BrokerNodeInit) => Broker;

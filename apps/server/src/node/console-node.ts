@@ -1,4 +1,5 @@
 import type { Logger } from "@chronik/broker";
+import { isLoopback } from "@chronik/common";
 import type { ConsoleNode, Rates } from "@chronik/console/server";
 import { denialOf, isToken } from "../admin/admin-access.ts";
 import { findCrossSiteProblem } from "../admin/cross-site.ts";
@@ -14,7 +15,7 @@ export interface ConsoleNodeOptions {
   readonly logger: Logger;
   readonly progress: Pick<StartupProgress, "isReady" | "description">;
   /** Return the current instance, or undefined before it has started. */
-  readonly broker: () => Pick<Broker, "credentialVersion" | "fullNodes"> | undefined;
+  readonly broker: () => Pick<Broker, "credentialVersion" | "fullNodes" | "hasHostAcls"> | undefined;
   readonly listeners: () =>
     | (Pick<ClientListeners, "ports" | "certificateOf"> & Partial<Pick<ClientListeners, "gates">>)
     | undefined;
@@ -25,7 +26,7 @@ export interface ConsoleNodeOptions {
 /** Returns the console's view of this node. */
 export function createConsoleNode(options: ConsoleNodeOptions): ConsoleNode {
   const { config, clusterId, logger, progress, broker, listeners, rates } = options;
-  const { adminToken, consoleToken, adminSecurity } = config.access;
+  const { adminToken, consoleToken, consoleMode, adminSecurity } = config.access;
   const requiresToken = adminToken !== null;
   let version: string | undefined;
   return {
@@ -40,6 +41,8 @@ export function createConsoleNode(options: ConsoleNodeOptions): ConsoleNode {
       crossSiteProblemOf: (headers) => findCrossSiteProblem(headers, requiresToken),
     },
     hasAuthorizer: config.broker.acls !== undefined,
+    mode: consoleMode,
+    isLocalOnly: !requiresToken && config.adminListener !== null && isLoopback(config.adminListener.host),
     isEncrypted: adminSecurity !== null,
     listeners: config.clientListeners,
     raftSecurity: config.raftSecurity,
@@ -58,6 +61,7 @@ export function createConsoleNode(options: ConsoleNodeOptions): ConsoleNode {
       const gate = listeners()?.gates?.find(({ listener }) => listener.name === name);
       return () => currentVersion() !== firstVersion || gate?.signIn?.isUserRemoved?.(mechanism, username) === true;
     },
+    hasHostAcls: (principal) => broker()?.hasHostAcls?.(principal) ?? true,
     facts: () => ({
       rates: rates(),
       fullNodes: broker()?.fullNodes ?? [],

@@ -1,5 +1,5 @@
 import { principalListConfig } from "./acl-configs.ts";
-import { booleanConfig, passwordConfig, stringConfig } from "./config-definition.ts";
+import { booleanConfig, choiceConfig, passwordConfig, stringConfig } from "./config-definition.ts";
 
 /** Authentication between nodes and access to the admin listener. */
 export const ACCESS_CONFIGS = {
@@ -41,6 +41,14 @@ export const ACCESS_CONFIGS = {
   "chronik.console.token.file": stringConfig({
     default: null,
     doc: "File that contains chronik.console.token, as an alternative to setting it directly.",
+  }),
+  "chronik.console.mode": choiceConfig({
+    choices: ["auto", "read-only", "read-write"],
+    default: "auto",
+    doc:
+      "What viewers can change through the console, within their ACLs. read-only rejects every change, including " +
+      "producing. read-write allows all actions. auto allows producing, and allows administrative actions if the " +
+      "console is local to the node's machine, or if viewers sign in and their ACLs name no hosts.",
   }),
   "chronik.admin.ssl": booleanConfig({
     default: false,

@@ -4,6 +4,7 @@ import { PeerConnections } from "../cluster/quorum/peer-connections.ts";
 import type { BrokerOptions } from "../config/broker-options.ts";
 import { dataDirOf, type WithDataDir } from "../deprecated-options.ts";
 import { BrokerError, type BrokerErrorCode, ForgottenError } from "../errors.ts";
+import { hasHostAcls } from "../handlers/authorization/host-acls.ts";
 import type { Endpoint } from "../metadata/image.ts";
 import { NO_NODE } from "../metadata/raft-id.ts";
 import { credentialVersion } from "../metadata/scram-credentials.ts";
@@ -222,6 +223,11 @@ export class BrokerNode {
    */
   credentialVersion(mechanism: string, user: string): number | undefined {
     return this.#opened === null ? undefined : credentialVersion(this.#opened.metadata.image, mechanism, user);
+  }
+
+  /** Whether an ACL that applies to a principal names a host. True until the metadata is loaded. */
+  hasHostAcls(principal: string): boolean {
+    return this.#opened === null || hasHostAcls(this.#opened.metadata.image.access.acls, principal);
   }
 
   /** The connection rate quota of an address, per second; undefined if there is none. */

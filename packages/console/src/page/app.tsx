@@ -1,4 +1,5 @@
 import { useEffect, useErrorBoundary, useRef } from "preact/hooks";
+import { CompletionNotice, useCompletions } from "./actions/completion.tsx";
 import { useAddress } from "./navigation.ts";
 import { Failure } from "./parts/notice.tsx";
 import { RequestError } from "./request.ts";
@@ -13,6 +14,7 @@ export function App() {
   const address = useAddress();
   const { session, error } = state;
   const [crash, resetError] = useErrorBoundary();
+  const completions = useCompletions();
   useSearchKey();
 
   const hasAccess = session !== undefined && (!session.needsSignIn || session.principal !== null);
@@ -38,11 +40,14 @@ export function App() {
         ) : session.problem !== null ? (
           <Failure error={new RequestError(session.problem, 0)} retry={state.reload} />
         ) : hasAccess ? (
-          <SessionContext.Provider value={session}>{view.content}</SessionContext.Provider>
+          <SessionContext.Provider key={completions.count} value={session}>
+            {view.content}
+          </SessionContext.Provider>
         ) : (
           <SignInForm session={session} signIn={state.signIn} />
         )}
       </main>
+      <CompletionNotice message={completions.message} />
     </>
   );
 }

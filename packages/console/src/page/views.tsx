@@ -1,4 +1,6 @@
 import type { ComponentChild } from "preact";
+import { AccessView } from "./actions/access-view.tsx";
+import { ReassignmentsView } from "./actions/reassignments-view.tsx";
 import type { Address } from "./address.ts";
 import { ClusterView } from "./views/cluster.tsx";
 import { GroupView } from "./views/group.tsx";
@@ -26,6 +28,8 @@ export function viewOf({ path, query }: Address): View {
     if (name === undefined) return { title: "Groups", content: <GroupsView query={query} /> };
     return { title: name, content: <GroupView key={name} groupId={name} query={query} /> };
   }
+  if (section === "access") return { title: "Access", content: <AccessView part={name} query={query} /> };
+  if (section === "reassignments") return { title: "Reassignments", content: <ReassignmentsView /> };
   if (section === "settings") return { title: "Settings", content: <SettingsView node={name} query={query} /> };
   if (section === "timeline") return { title: "Timeline", content: <TimelineView query={query} /> };
   return { title: "Page not found", content: <NotFound /> };

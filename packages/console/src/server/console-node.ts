@@ -13,6 +13,10 @@ export interface ConsoleNode {
   readonly access: ConsoleAccess;
   /** Whether ACLs can hide topics from a viewer. */
   readonly hasAuthorizer: boolean;
+  /** The value of `chronik.console.mode`. */
+  readonly mode: "auto" | "read-only" | "read-write";
+  /** Whether the admin port is set up for this machine alone: it is bound to loopback and has no token. */
+  readonly isLocalOnly: boolean;
   /** Whether the admin port uses HTTPS. */
   readonly isEncrypted: boolean;
   /** The client listeners. The console connects to one of them. */
@@ -26,6 +30,8 @@ export interface ConsoleNode {
   bindingOf(listener: Listener): { readonly port: number; readonly certificate: string | null };
   /** Returns a function that reports whether the user has been deleted since this call, even if created again. */
   watchUser(listener: Listener, signIn: SignIn): () => boolean;
+  /** Returns whether an ACL that applies to the principal names a host. */
+  hasHostAcls(principal: string): boolean;
   facts(): NodeFacts;
 }
 

@@ -5,6 +5,7 @@ import type { SignIn } from "../api.ts";
 import { SessionCookie } from "./access/cookie.ts";
 import { Sessions } from "./access/sessions.ts";
 import type { Visit } from "./access/visit.ts";
+import { permits, writeLimitOf } from "./access/write-policy.ts";
 import type { ConsoleNode, Denial } from "./console-node.ts";
 import { ask, forward, type JobResult } from "./forward.ts";
 import { availableListener, chooseListener, type ListenerChoice, ownHost } from "./listener-choice.ts";
@@ -141,8 +142,7 @@ export class Console {
         this.#requestsInFlight--;
         release();
       });
-      const isReading = request.method === "GET" || request.method === "HEAD";
-      if (!isReading && !this.#sessions.isCsrfToken(request.headers[CSRF_HEADER], id)) {
+      if (!isReading(request) && !this.#sessions.isCsrfToken(request.headers[CSRF_HEADER], id)) {
         const error = `The ${CSRF_HEADER} header must contain the session's csrfToken. Reload the page.`;
         return sendError(response, 403, { error });
       }
@@ -178,6 +178,11 @@ export class Console {
     const listenerChoice = availableListener(this.#listenerChoice, this.#node);
     if (typeof listenerChoice === "string") return sendError(response, 503, { error: listenerChoice });
     if (listenerChoice.mechanisms.length > 0 && session.signIn === null) return sendError(response, 401, SIGN_IN_FIRST);
+    const limit = isReading(request)
+      ? null
+      : writeLimitOf(this.#node, request.headers, session.signIn?.username ?? null);
+    if (limit !== null && !permits(limit, request.method!, url))
+      return sendError(response, 403, { error: limit.reason });
     const body = await readBody(request, BODY_BYTES_MAX);
     if (body === null) {
       const error = `The request exceeds ${BODY_BYTES_MAX / 1024 / 1024} MiB. Use a Kafka client for larger records.`;
@@ -207,6 +212,10 @@ export class Console {
     const endpoint = { nodeId: this.#node.nodeId, host: ownHost(listener), port, tls };
     return { ...apiRequest, viewer, endpoint, facts: this.#node.facts() };
   }
+}
+
+function isReading({ method }: IncomingMessage): boolean {
+  return method === "GET" || method === "HEAD";
 }
 
 function viewerOf({ id, session: { signIn } }: Visit): Viewer {

@@ -5,6 +5,7 @@ import type { Session as SessionResponse, SignIn } from "../api.ts";
 import type { SessionCookie } from "./access/cookie.ts";
 import { SESSIONS_MAX, Sessions } from "./access/sessions.ts";
 import type { Visit } from "./access/visit.ts";
+import { writeLimitOf } from "./access/write-policy.ts";
 import type { ConsoleNode } from "./console-node.ts";
 import type { JobResult } from "./forward.ts";
 import { availableListener, type ListenerChoice } from "./listener-choice.ts";
@@ -92,7 +93,7 @@ export class SessionRoutes {
     sendError(visit.response, 503, { error });
   }
 
-  #sendSession({ response, session }: Visit, id: string): void {
+  #sendSession({ request, response, session }: Visit, id: string): void {
     const { node, sessions, cookie, listenerChoice } = this.#parts;
     const mechanisms = typeof listenerChoice === "string" ? [] : listenerChoice.mechanisms;
     const anonymous = mechanisms.length === 0 && typeof listenerChoice !== "string" ? "User:ANONYMOUS" : null;
@@ -105,6 +106,7 @@ export class SessionRoutes {
       csrfToken: sessions.csrfTokenOf(id),
       mechanisms,
       problem: typeof listenerChoice === "string" ? listenerChoice : null,
+      writeLimit: writeLimitOf(node, request.headers, session.signIn?.username ?? null),
     };
     response.setHeader("set-cookie", cookie.write(id));
     sendJson(response, 200, body);

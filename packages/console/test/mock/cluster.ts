@@ -11,6 +11,7 @@ export const SESSION: Session = {
   csrfToken: "csrf",
   mechanisms: ["SCRAM-SHA-256", "PLAIN"],
   problem: null,
+  writeLimit: null,
 };
 
 export const OVERVIEW: Overview = {

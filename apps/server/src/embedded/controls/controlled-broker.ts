@@ -33,6 +33,10 @@ export class ControlledBroker implements Broker {
     return this.#node.fullNodes;
   }
 
+  hasHostAcls(principal: string): boolean {
+    return this.#node.hasHostAcls(principal);
+  }
+
   recover(): void {
     this.#node.recover();
   }

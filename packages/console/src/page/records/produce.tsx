@@ -1,5 +1,7 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { Produced, ProduceRecord } from "../../api.ts";
+import { numberIn, pairsIn, textIn } from "../actions/form.ts";
+import { useCanProduce } from "../actions/permitted.ts";
 import { linkTo } from "../address.ts";
 import { Untrusted } from "../parts/text.tsx";
 import { ask } from "../request.ts";
@@ -15,6 +17,15 @@ type Outcome = { readonly kind: "none" | "waiting" } | { readonly kind: "failed"
 interface Written {
   readonly kind: "written";
   readonly at: Produced;
+}
+
+export function ProduceButton({ onClick }: { onClick: () => void }) {
+  if (!useCanProduce()) return null;
+  return (
+    <button type="button" class="primary" onClick={onClick}>
+      Produce a record
+    </button>
+  );
 }
 
 /** Produces one record. Stays open and keeps its input for the next one. */
@@ -99,21 +110,11 @@ export function ProduceDialog({ topic, partitionCount, close, onWritten }: Props
 
 /** @throws Error with a message for the form if the input is invalid. */
 function recordIn(form: FormData): ProduceRecord {
-  const text = (name: string) => String(form.get(name) ?? "");
-  const headers = text("headers")
-    .split("\n")
-    .filter((line) => line.trim() !== "")
-    .map(headerIn);
+  const [key, partition] = [textIn(form, "key"), numberIn(form, "partition")];
   return {
-    key: text("key") === "" ? null : text("key"),
-    value: form.has("deletion") ? null : text("value"),
-    ...(text("partition") === "" ? {} : { partition: Number(text("partition")) }),
-    ...(headers.length === 0 ? {} : { headers: Object.fromEntries(headers) }),
+    key: key === "" ? null : key,
+    value: form.has("deletion") ? null : textIn(form, "value"),
+    ...(partition === undefined ? {} : { partition }),
+    headers: pairsIn(form, "headers", "Headers"),
   };
-}
-
-function headerIn(line: string): [name: string, value: string] {
-  const at = line.indexOf("=");
-  if (at <= 0) throw new Error(`Headers must have the form name=value: ${line}`);
-  return [line.slice(0, at).trim(), line.slice(at + 1).trim()];
 }

@@ -6,6 +6,8 @@ const SECTIONS = [
   { section: "cluster", path: [], name: "Cluster" },
   { section: "topics", path: ["topics"], name: "Topics" },
   { section: "groups", path: ["groups"], name: "Groups" },
+  { section: "access", path: ["access"], name: "Access" },
+  { section: "reassignments", path: ["reassignments"], name: "Reassignments" },
   { section: "settings", path: ["settings"], name: "Settings" },
   { section: "timeline", path: ["timeline"], name: "Timeline" },
 ] as const;
@@ -45,6 +47,7 @@ export function Header({ state, section, hasAccess }: { state: SessionState; sec
               </button>
             </>
           )}
+          {session.writeLimit?.allowsProducing === false && <span title={session.writeLimit.reason}>read-only</span>}
           <span class="node-name" title={`Chronik ${session.version}, cluster ${session.clusterId}`}>
             node {session.nodeId}
           </span>

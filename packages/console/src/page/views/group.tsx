@@ -1,4 +1,5 @@
 import type { GroupDetails } from "../../api.ts";
+import { GroupActions } from "../actions/group-actions.tsx";
 import { linkTo, type Query } from "../address.ts";
 import { count, counted, sum } from "../format.ts";
 import { readGroup } from "../group-reader.ts";
@@ -20,6 +21,7 @@ export function GroupView({ groupId, query }: { groupId: string; query: Query })
           <Untrusted text={groupId} />
         </h1>
         <p class="muted">{group.data === undefined ? "\u00a0" : factsOf(group.data)}</p>
+        {group.data !== undefined && <GroupActions group={group.data} />}
       </div>
       <Loaded of={group}>
         {(data) => (

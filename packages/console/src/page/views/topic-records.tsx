@@ -8,7 +8,7 @@ import { type Following, useFollowing } from "../records/follow.ts";
 import { idOf, RecordTable } from "../records/list.tsx";
 import { type Pages, usePages } from "../records/pages.ts";
 import { RecordPanel, recordIdIn } from "../records/panel.tsx";
-import { ProduceDialog } from "../records/produce.tsx";
+import { ProduceButton, ProduceDialog } from "../records/produce.tsx";
 import { recordQueryOf, startPositionOf } from "../records/start-position.ts";
 import { Toolbar } from "../records/toolbar.tsx";
 
@@ -59,9 +59,7 @@ export function RecordsView({ topic, partitionCount, query }: Props) {
           >
             Follow
           </button>
-          <button type="button" class="primary" onClick={() => setIsProducing(true)}>
-            Produce a record
-          </button>
+          <ProduceButton onClick={() => setIsProducing(true)} />
         </div>
       </div>
       <StatusLine pages={pages} following={following} isSearching={recordQuery.search !== undefined}>

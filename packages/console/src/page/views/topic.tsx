@@ -1,4 +1,5 @@
 import type { TopicDetails } from "../../api.ts";
+import { TopicActions } from "../actions/topic-actions.tsx";
 import { linkTo, type Query } from "../address.ts";
 import { counted } from "../format.ts";
 import { useLive } from "../live.ts";
@@ -32,6 +33,7 @@ export function TopicView({ name, part, query }: { name: string; part: string | 
           {/* Reserve the line, so that the layout does not shift when the data loads. */}
           {partitionCount === undefined ? "\u00a0" : counted(partitionCount, "partition")}
         </p>
+        {topic.data !== undefined && <TopicActions topic={topic.data} />}
       </div>
       <Tabs
         label={`Views of ${name}`}

@@ -1,4 +1,5 @@
 import type { TopicList } from "../../api.ts";
+import { CreateTopic } from "../actions/topic-actions.tsx";
 import { linkTo, type Query, queryText } from "../address.ts";
 import { count, counted } from "../format.ts";
 import { useLive } from "../live.ts";
@@ -47,6 +48,7 @@ export function TopicsView({ query }: { query: Query }) {
           value={search}
           onSearch={(text) => replaceAddress(["topics"], { search: text })}
         />
+        <CreateTopic />
       </div>
       <Loaded of={topics}>
         {(data) => (

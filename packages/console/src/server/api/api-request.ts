@@ -14,6 +14,8 @@ export interface ApiRequest {
   readonly cluster: Cluster;
   /** Returns a client with dedicated connections, for slow or large requests. */
   readonly ownCluster: () => Cluster;
+  /** The viewer's Kafka user, or null for an anonymous viewer. */
+  readonly username: string | null;
   readonly query: URLSearchParams;
   readonly body: Uint8Array;
   readonly facts: NodeFacts;
@@ -23,6 +25,9 @@ export interface ApiRequest {
   /** Aborted when the viewer disconnects. */
   readonly signal: AbortSignal;
 }
+
+/** @param names The path segments that match `*`. */
+export type Handler = (request: ApiRequest, names: readonly string[]) => Promise<unknown>;
 
 /** A response that is streamed instead of sent as one JSON body. */
 export class StreamedResponse {

@@ -24,6 +24,9 @@ const INVALID: ReadonlySet<number> = new Set([
   errorCodes.INVALID_GROUP_ID,
   errorCodes.INVALID_REQUEST,
   errorCodes.INVALID_RECORD,
+  errorCodes.INVALID_CONFIG,
+  errorCodes.INVALID_PARTITIONS,
+  errorCodes.INVALID_REPLICATION_FACTOR,
 ]);
 
 const TOO_LARGE: ReadonlySet<number> = new Set([errorCodes.MESSAGE_TOO_LARGE, errorCodes.RECORD_LIST_TOO_LARGE]);
@@ -41,7 +44,7 @@ export function failureOf(error: unknown, isAuthenticated: boolean): Failure | n
   if (error instanceof RequestError) return { status: error.status, body: { error: withPeriod(error.message) } };
   if (!(error instanceof ClientError)) return null;
   const { code, kafkaCode, message, cause } = error;
-  if (kafkaCode !== null && DENIALS.has(kafkaCode)) {
+  if (isDenial(error)) {
     return { status: 403, body: { error: withPeriod(message), signIn: isAuthenticated } };
   }
   if (kafkaCode === errorCodes.SASL_AUTHENTICATION_FAILED) {
@@ -49,6 +52,11 @@ export function failureOf(error: unknown, isAuthenticated: boolean): Failure | n
     return { status: 401, body: { error: withPeriod(`authentication failed: ${why}`), signIn: true } };
   }
   return { status: statusOf(code, kafkaCode), body: { error: withPeriod(withoutFlags(message)) } };
+}
+
+/** Returns whether the broker rejected a request because of an ACL. */
+export function isDenial({ kafkaCode }: ClientError): boolean {
+  return kafkaCode !== null && DENIALS.has(kafkaCode);
 }
 
 function statusOf(code: ClientError["code"], kafkaCode: number | null): number {

@@ -2,35 +2,34 @@ import { partitionOf as partitionForKey } from "@chronik/client";
 import { encodeBatch, errorCodes, produce } from "@chronik/kafka-protocol";
 import * as z from "zod/mini";
 import type { Produced } from "../../api.ts";
-import { parseJson } from "../parse-json.ts";
-import { type ApiRequest, RequestError } from "./api-request.ts";
+import type { ApiRequest } from "./api-request.ts";
 import { type DescribedTopic, describeTopic, isOffline, noLeader, partitionOf } from "./described-topic.ts";
+import { parseBody } from "./request-body.ts";
 
+const HEADER = z.strictObject({ name: z.string(), value: z.string() });
 const RECORD = z.strictObject({
   partition: z.optional(z.int().check(z.minimum(0))),
   key: z.nullable(z.string()),
   value: z.nullable(z.string()),
-  headers: z.optional(z.record(z.string(), z.string())),
+  headers: z.optional(z.union([z.array(HEADER), z.record(z.string(), z.string())])),
 });
 
 const TIMEOUT_MS = 10_000;
 
 /** `POST topics/<name>/records` */
 export async function produceRecord({ cluster, body }: ApiRequest, [name]: readonly string[]): Promise<Produced> {
-  const given = RECORD.safeParse(parseJson(body));
-  if (!given.success) {
-    const where = given.error.issues[0]!.path.join(".");
-    const form = '{"key": "…" or null, "value": "…" or null}, optionally with "partition" and "headers"';
-    throw new RequestError(400, `the record must be JSON like ${form}${where === "" ? "" : `; ${where} is invalid`}`);
-  }
-  const { key, value, headers = {}, partition } = given.data;
+  const form = '{"key": "…" or null, "value": "…" or null}, optionally with "partition" and "headers"';
+  const { key, value, headers = [], partition } = parseBody(body, RECORD, form);
+  const pairs = Array.isArray(headers)
+    ? headers.map((each) => [each.name, each.value] as const)
+    : Object.entries(headers);
   const keyBytes = bytesOf(key);
   const chosen = choosePartition(await describeTopic(cluster, name!), partition ?? null, keyBytes);
   const record = {
     timestamp: Date.now(),
     key: keyBytes,
     value: bytesOf(value),
-    headers: Object.entries(headers).map(([header, text]) => ({ key: header, value: Buffer.from(text) })),
+    headers: pairs.map(([header, text]) => ({ key: header, value: Buffer.from(text) })),
   };
   const partitionData = [{ index: chosen.partitionIndex, records: encodeBatch({ records: [record] }) }];
   const request = { acks: -1, timeoutMs: TIMEOUT_MS, topicData: [{ name: name!, partitionData }] };

@@ -1,5 +1,6 @@
 import type { Job } from "../thread/messages.ts";
-import { type ApiRequest, RequestError } from "./api-request.ts";
+import { ACTION_ROUTES } from "./actions/routes.ts";
+import { type ApiRequest, type Handler, RequestError } from "./api-request.ts";
 import { readBrokerConfigs } from "./configs.ts";
 import { listAllGroups, readGroup } from "./groups.ts";
 import { readOverview } from "./overview.ts";
@@ -9,9 +10,6 @@ import { followTopic } from "./records/follow.ts";
 import { readRecords } from "./records/records.ts";
 import { readTopic } from "./topic-details.ts";
 import { listTopicNames, listTopics } from "./topics.ts";
-
-/** @param names The path segments that match `*`. */
-type Handler = (request: ApiRequest, names: readonly string[]) => Promise<unknown>;
 
 interface Route {
   readonly method: string;
@@ -33,6 +31,7 @@ const ROUTES: readonly Route[] = [
   route("GET configs/broker/*", readBrokerConfigs),
   route("GET groups", listAllGroups),
   route("GET groups/*", readGroup),
+  ...Object.entries(ACTION_ROUTES).map(([definition, handler]) => route(definition, handler)),
 ];
 
 function route(definition: string, handler: Handler): Route {

@@ -84,6 +84,7 @@ class JobServer {
         own.push(made);
         return new RequestScopedCluster(made, settings, { ...limits, timeoutMs: Number.POSITIVE_INFINITY });
       },
+      username: job.viewer.signIn?.username ?? null,
       query: new URLSearchParams(job.url.split("?")[1]),
       body: job.body,
       facts: job.facts,

@@ -1,0 +1,137 @@
+import { request } from "node:http";
+import { addTopics } from "@chronik/client";
+import { expect, onTestFinished, test } from "vitest";
+import { Browser } from "./browser.ts";
+import { TestConsole } from "./running-console.ts";
+import { configOf, serveConsole } from "./serve-console.ts";
+
+const TOKEN = "the-token-of-this-test";
+const SECURE = {
+  listeners: "SASL_PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0",
+  "sasl.enabled.mechanisms": "SCRAM-SHA-256",
+  "chronik.bootstrap.users": "SCRAM-SHA-256=[name=admin,password=admin-secret]",
+  "super.users": "User:admin",
+  "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+  "chronik.admin.token": TOKEN,
+};
+const RECORD = { key: null, value: "tea" };
+const ACTIONS = [
+  ["POST", "/api/topics"],
+  ["PATCH", "/api/topics/orders/configs"],
+  ["DELETE", "/api/topics/orders/records"],
+  ["DELETE", "/api/topics/orders"],
+  ["PATCH", "/api/groups/billing/offsets"],
+  ["DELETE", "/api/groups/billing"],
+  ["POST", "/api/users"],
+  ["DELETE", "/api/users"],
+  ["POST", "/api/acls"],
+  ["DELETE", "/api/acls"],
+  ["DELETE", "/api/reassignments"],
+  ["PUT", "/api/a-future-route"],
+] as const;
+
+let node: TestConsole;
+
+async function open(configs: Readonly<Record<string, string>> = {}): Promise<Browser> {
+  node = await TestConsole.start({ configs });
+  onTestFinished(() => node.close());
+  const browser = node.browser();
+  if ("chronik.admin.token" in configs) await browser.send("POST", "/api/token", { token: TOKEN });
+  await browser.open();
+  return browser;
+}
+
+function failure(status: number, text: string) {
+  return { status, body: { error: expect.stringContaining(text) } };
+}
+
+async function expectNoActions(browser: Browser, reason: string): Promise<void> {
+  for (const [method, path] of ACTIONS) {
+    expect(await browser.send(method, path, {}), `${method} ${path}`).toMatchObject(failure(403, reason));
+  }
+}
+
+test("a read-only console rejects every change, including producing", async () => {
+  const browser = await open({ "chronik.console.mode": "read-only" });
+  await expectNoActions(browser, "read-only");
+  expect(await browser.send("POST", "/api/topics/orders/records", RECORD)).toMatchObject(failure(403, "read-only"));
+  expect((await browser.get("/api/topics")).status).toBe(200);
+});
+
+test("an anonymous viewer can only produce if the admin port has a token", async () => {
+  const browser = await open({ "chronik.admin.token": TOKEN });
+  await addTopics(node.client(), [{ name: "orders", configs: [] }]);
+  await expectNoActions(browser, "chronik.console.mode=read-write");
+  expect((await browser.send("POST", "/api/topics/orders/records", RECORD)).status).toBe(200);
+});
+
+test("an anonymous viewer has no actions if the admin port is configured for other machines", async () => {
+  const config = configOf({ "chronik.admin.host": "0.0.0.0" });
+  const served = await serveConsole({ config, ports: {}, broker: () => undefined });
+  onTestFinished(() => served.close());
+  const browser = new Browser(served.url);
+  expect((await browser.open()).writeLimit).toMatchObject({ reason: expect.stringContaining("do not sign in") });
+});
+
+test("every action requires the CSRF token, the console's own origin and its own host name", async () => {
+  const browser = await open();
+  const { csrfToken } = await browser.open();
+  const statusOf = (method: string, path: string, headers: Record<string, string>) =>
+    new Promise((resolve, reject) => {
+      const options = { method, headers: { cookie: browser.cookie, "x-chronik-console": csrfToken, ...headers } };
+      request(node.url + path, options, (response) => resolve(response.resume().statusCode))
+        .on("error", reject)
+        .end();
+    });
+  const forgeries = [
+    { "x-chronik-console": "" },
+    { origin: "http://pages.example" },
+    { "sec-fetch-site": "cross-site" },
+    { host: "pages.example" },
+  ];
+  for (const [method, path] of ACTIONS) {
+    for (const headers of forgeries) expect(await statusOf(method, path, headers), `${method} ${path}`).toBe(403);
+  }
+  expect(await statusOf("POST", "/api/topics", {})).toBe(400);
+});
+
+test("explains invalid, repeated and outdated actions", async () => {
+  const browser = await open({ "chronik.admin.token": TOKEN, "chronik.console.mode": "read-write" });
+  const create = (topic: object) => browser.send("POST", "/api/topics", topic);
+  expect(await create({ name: "a b" })).toMatchObject(failure(400, "INVALID_TOPIC"));
+  expect(await create({ name: "orders", partitions: 2 ** 31 })).toMatchObject(failure(400, "partitions is invalid"));
+  const compacted = { name: "orders", configs: [{ name: "cleanup.policy", value: "compact" }] };
+  expect(await create(compacted)).toEqual({ status: 200, body: {} });
+  expect(await create(compacted)).toMatchObject(failure(409, "TOPIC_ALREADY_EXISTS"));
+  expect(await browser.send("DELETE", "/api/topics/orders/records")).toMatchObject(failure(409, "cleanup.policy"));
+  const changes = [{ name: "retention.ms", value: "soon" }];
+  expect(await browser.send("PATCH", "/api/topics/orders/configs", { changes })).toMatchObject(failure(400, "soon"));
+  expect(await browser.send("DELETE", "/api/topics/gone")).toMatchObject(failure(409, "does not exist"));
+
+  const offsets = [{ topic: "orders", partition: 0, offset: "0" }];
+  const reset = () => browser.send("PATCH", "/api/groups/billing/offsets", { offsets });
+  expect(await reset()).toMatchObject(failure(409, "does not exist"));
+  expect(await browser.get("/api/groups/billing/reset-preview?to=soon")).toMatchObject(failure(400, "an offset"));
+  expect((await browser.get("/api/acls")).body.acls).toBeNull();
+});
+
+test("a remote user has no actions while a host-specific ACL applies", async () => {
+  const browser = await open(SECURE);
+  expect(await browser.send("POST", "/api/topics", { name: "orders" })).toMatchObject({ status: 401 });
+  await browser.send("POST", "/api/session", {
+    mechanism: "SCRAM-SHA-256",
+    username: "admin",
+    password: "admin-secret",
+  });
+  const replacement = { user: "admin", password: "another" };
+  expect(await browser.send("POST", "/api/users", replacement)).toMatchObject(failure(409, "already exists"));
+  expect(await browser.send("DELETE", "/api/users", { user: "admin" })).toMatchObject(failure(409, "signed in as"));
+
+  const acl = { permission: "ALLOW", operation: "ALL", resourceType: "TOPIC", patternType: "LITERAL" };
+  for (const principal of ["User:bob", "User:*"]) {
+    const acls = [{ ...acl, principal, resourceName: "*", host: "127.0.0.1" }];
+    expect((await browser.send("POST", "/api/acls", { acls })).status).toBe(200);
+  }
+  await expectNoActions(browser, "host-specific ACLs");
+  expect((await browser.open()).writeLimit).toMatchObject({ allowsProducing: true });
+});

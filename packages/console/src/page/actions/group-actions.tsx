@@ -1,0 +1,187 @@
+import { useEffect, useState } from "preact/hooks";
+import type { GroupDetails, NewOffsets, ResetPreview } from "../../api.ts";
+import { count, counted, distance, sum } from "../format.ts";
+import { Untrusted } from "../parts/text.tsx";
+import { ask, asRequestError } from "../request.ts";
+import { visible } from "../text.ts";
+import { Action, ActionDialog } from "./dialog.tsx";
+import { Select } from "./select.tsx";
+
+type Offsets = ResetPreview["offsets"];
+
+const POSITIONS = [
+  ["start", "Oldest record"],
+  ["end", "End of the log"],
+  ["time", "A time"],
+  ["offset", "An offset"],
+] as const;
+const PREVIEW_ROWS_MAX = 500;
+
+export function GroupActions({ group }: { group: GroupDetails }) {
+  const { groupId, members } = group;
+  const path = `groups/${encodeURIComponent(groupId)}`;
+  const remove = async () => {
+    await ask(path, { method: "DELETE" });
+    return { message: `Deleted group ${groupId}.`, path: ["groups"] };
+  };
+  return (
+    <div class="actions">
+      {group.offsets.length > 0 && (
+        <Action label="Reset offsets">
+          <ResetDialog group={group} path={path} />
+        </Action>
+      )}
+      <Action label="Delete">
+        <ActionDialog
+          title="Delete group"
+          subject={groupId}
+          consequence={
+            members.length > 0
+              ? `The group has ${counted(members.length, "active member")}. Stop its consumers before you delete it.`
+              : "This permanently deletes the group's committed offsets. A consumer that joins it later starts " +
+                "according to auto.offset.reset, so it may skip records or read them again."
+          }
+          confirmLabel="Delete group"
+          isDestructive
+          isReady={members.length === 0}
+          run={remove}
+        />
+      </Action>
+    </div>
+  );
+}
+
+function ResetDialog({ group: { groupId, offsets, members }, path }: { group: GroupDetails; path: string }) {
+  const [topic, setTopic] = useState("");
+  const [position, setPosition] = useState("start");
+  const [given, setGiven] = useState("");
+  const preview = usePreview(path, topic, specOf(position, given), members.length);
+  const topics = [...new Set(offsets.map((each) => each.topic))];
+  // Commits exactly what the viewer has seen, even if the log has grown since.
+  const run = async () => {
+    const body: NewOffsets = { offsets: preview.offsets!.map(({ committed: _, ...offset }) => offset) };
+    await ask(`${path}/offsets`, { method: "PATCH", body });
+    return { message: `Reset ${counted(body.offsets.length, "offset")} of group ${groupId}.` };
+  };
+  const choose = (chosen: string) => {
+    setPosition(chosen);
+    setGiven("");
+  };
+  return (
+    <ActionDialog
+      title="Reset offsets of group"
+      subject={groupId}
+      consequence={`This replaces the committed offsets. ${preview.offsets ? effectOf(preview.offsets) : ""}`}
+      confirmLabel="Reset offsets"
+      isDestructive
+      isReady={preview.offsets !== undefined}
+      run={run}
+    >
+      <div class="pair">
+        <Select
+          label="Topic"
+          value={topic}
+          options={[["", "All topics"], ...topics.map((name) => [name, name] as const)]}
+          onChange={setTopic}
+        />
+        <Select label="Reset to" value={position} options={POSITIONS} onChange={choose} />
+      </div>
+      {position === "time" && (
+        <label>
+          Local time
+          <input type="datetime-local" step={1} onInput={(event) => setGiven(event.currentTarget.value)} />
+        </label>
+      )}
+      {position === "offset" && (
+        <label>
+          Offset
+          <input inputMode="numeric" onInput={(event) => setGiven(event.currentTarget.value.trim())} />
+        </label>
+      )}
+      {preview.failure !== undefined && (
+        <p class="form-error" role="alert">
+          {visible(preview.failure)}
+        </p>
+      )}
+      {preview.offsets !== undefined && <PreviewTable offsets={preview.offsets} />}
+    </ActionDialog>
+  );
+}
+
+/** Returns the `to` parameter of the preview, or null while the input is incomplete. */
+function specOf(position: string, given: string): string | null {
+  if (position === "offset") return /^\d+$/.test(given) ? given : null;
+  if (position !== "time") return position;
+  return Number.isNaN(Date.parse(given)) ? null : new Date(given).toISOString();
+}
+
+interface Preview {
+  readonly offsets?: Offsets;
+  readonly failure?: string;
+}
+
+/**
+ * Fetches the preview, and never returns that of an earlier choice.
+ *
+ * @param memberCount A change fetches it again, because a group with members cannot be reset.
+ */
+function usePreview(path: string, topic: string, to: string | null, memberCount: number): Preview {
+  const key = JSON.stringify([topic, to, memberCount]);
+  const [known, setKnown] = useState<Preview & { readonly key?: string }>({});
+  useEffect(() => {
+    if (to === null) return;
+    const abort = new AbortController();
+    ask<ResetPreview>(`${path}/reset-preview`, { query: { topic, to }, signal: abort.signal }).then(
+      ({ offsets }) => setKnown({ key, offsets }),
+      (error) => abort.signal.aborted || setKnown({ key, failure: asRequestError(error).message }),
+    );
+    return () => abort.abort();
+  }, [key]);
+  return known.key === key ? known : {};
+}
+
+function effectOf(offsets: Offsets): string {
+  const moves = offsets.map(({ committed, offset }) => distance(committed, offset) ?? 0n);
+  const back = Number(-sum(moves.filter((move) => move < 0n)));
+  const forward = Number(sum(moves.filter((move) => move > 0n)));
+  const effects = [
+    back > 0 && `read up to ${counted(back, "record")} again`,
+    forward > 0 && `skip up to ${counted(forward, "record")}`,
+  ].filter(Boolean);
+  return effects.length === 0 ? "No existing offset moves." : `Consumers will ${effects.join(" and ")}.`;
+}
+
+function PreviewTable({ offsets }: { offsets: Offsets }) {
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll it
+    <section class="preview" aria-label="Preview" tabIndex={0}>
+      <table>
+        <thead>
+          <tr>
+            <th scope="col">Partition</th>
+            <th scope="col" class="number">
+              Committed
+            </th>
+            <th scope="col" class="number">
+              New offset
+            </th>
+          </tr>
+        </thead>
+        <tbody>
+          {offsets.slice(0, PREVIEW_ROWS_MAX).map(({ topic, partition, committed, offset }) => (
+            <tr key={`${topic}-${partition}`}>
+              <td>
+                <Untrusted text={`${topic}-${partition}`} />
+              </td>
+              <td class="number">{committed === null ? "none" : count(committed)}</td>
+              <td class="number">{count(offset)}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {offsets.length > PREVIEW_ROWS_MAX && (
+        <p class="muted">and {counted(offsets.length - PREVIEW_ROWS_MAX, "more partition")}</p>
+      )}
+    </section>
+  );
+}

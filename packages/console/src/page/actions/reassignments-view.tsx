@@ -1,0 +1,109 @@
+import type { Cancellation, ReassignmentList } from "../../api.ts";
+import { linkTo } from "../address.ts";
+import { bytes, counted } from "../format.ts";
+import { useLive } from "../live.ts";
+import { Bar } from "../parts/bar.tsx";
+import { Empty, Loaded } from "../parts/notice.tsx";
+import { type Column, Table } from "../parts/table.tsx";
+import { Untrusted } from "../parts/text.tsx";
+import { ask } from "../request.ts";
+import { Action, ActionDialog } from "./dialog.tsx";
+import { LimitNote } from "./limit-note.tsx";
+import { useActionColumn } from "./permitted.ts";
+
+type Reassignment = ReassignmentList["reassignments"][number];
+
+const COLUMNS: readonly Column<Reassignment>[] = [
+  {
+    head: "Partition",
+    cell: (each) => (
+      <a href={linkTo(["topics", each.topic, "partitions"])}>
+        <Untrusted text={nameOf(each)} />
+      </a>
+    ),
+  },
+  { head: "From nodes", cell: ({ from }) => from.join(", "), isExtra: true },
+  { head: "To nodes", cell: ({ to }) => to.join(", "), isExtra: true },
+  {
+    head: "Size",
+    cell: ({ sizeBytes }) => (sizeBytes === null ? "unknown" : bytes(sizeBytes)),
+    isNumber: true,
+    isExtra: true,
+    class: "w-number",
+  },
+  { head: "Copied", cell: (each) => <Progress of={each} />, isNumber: true, class: "w-bar" },
+];
+
+export function ReassignmentsView() {
+  const list = useLive<ReassignmentList>("reassignments", 2000);
+  const all = list.data?.reassignments ?? [];
+  const cancelOne = (each: Reassignment) => (
+    <Action label="Cancel" subject={`the reassignment of ${nameOf(each)}`} class="quiet">
+      <CancelDialog reassignments={[each]} />
+    </Action>
+  );
+  const columns = [...COLUMNS, ...useActionColumn(cancelOne)];
+  return (
+    <>
+      <div class="title">
+        <h1>Reassignments</h1>
+        <p class="muted">{all.length > 0 && `${counted(all.length, "partition")} moving`}</p>
+        {all.length > 1 && (
+          <Action label="Cancel all">
+            <CancelDialog reassignments={all} />
+          </Action>
+        )}
+      </div>
+      <LimitNote />
+      <Loaded of={list}>
+        {() =>
+          all.length === 0 ? (
+            <Empty title="No partitions are moving" command="chronik rebalance">
+              To even out the replicas across the nodes, run:
+            </Empty>
+          ) : (
+            <Table caption="Reassignments" columns={columns} rows={all} rowKey={nameOf} />
+          )
+        }
+      </Loaded>
+    </>
+  );
+}
+
+function Progress({ of: { sizeBytes, copiedBytes } }: { of: Reassignment }) {
+  if (sizeBytes === null || copiedBytes === null) return <span class="muted">unknown</span>;
+  const share = sizeBytes === 0 ? 1 : Math.min(1, copiedBytes / sizeBytes);
+  return <Bar share={share}>{Math.floor(share * 100)}%</Bar>;
+}
+
+function CancelDialog({ reassignments }: { reassignments: readonly Reassignment[] }) {
+  const only = reassignments.length === 1 ? reassignments[0]! : null;
+  const what = only === null ? counted(reassignments.length, "reassignment") : `the reassignment of ${nameOf(only)}`;
+  const result =
+    only === null
+      ? "Each partition keeps its original replicas"
+      : `The partition stays on ${only.from.length === 1 ? "node" : "nodes"} ${only.from.join(", ")}`;
+  const run = async () => {
+    const partitions = reassignments.map(({ topic, partition }) => ({ topic, partition }));
+    const done = await ask<Cancellation>("reassignments", { method: "DELETE", body: { partitions } });
+    const remark = done.throttleProblem === null ? "" : ` The throttle was not removed: ${done.throttleProblem}.`;
+    return { message: `Canceled ${counted(done.canceled, "reassignment")}.${remark}` };
+  };
+  return (
+    <ActionDialog
+      title={`Cancel ${what}`}
+      consequence={
+        `${result}, and the data that was copied to new replicas is discarded. ` +
+        "Reassignments that have already completed are not reverted."
+      }
+      confirmLabel={only === null ? "Cancel reassignments" : "Cancel reassignment"}
+      dismissLabel="Keep moving"
+      isDestructive
+      run={run}
+    />
+  );
+}
+
+function nameOf({ topic, partition }: Reassignment): string {
+  return `${topic}-${partition}`;
+}

@@ -1,0 +1,56 @@
+import {
+  ACL_OPERATIONS,
+  ACL_OPERATIONS_BY_RESOURCE,
+  ACL_PATTERN_TYPES,
+  ACL_PERMISSIONS,
+  ACL_RESOURCE_TYPES,
+  type Acl,
+  addAcls,
+  ClientError,
+  listAcls,
+  removeAcls,
+} from "@chronik/client";
+import { errorCodes } from "@chronik/kafka-protocol";
+import * as z from "zod/mini";
+import type { AclList } from "../../../api.ts";
+import type { ApiRequest } from "../api-request.ts";
+import { parseBody } from "../request-body.ts";
+import { NAME } from "./fields.ts";
+
+const ACL = z.strictObject({
+  principal: NAME,
+  permission: nameIn(ACL_PERMISSIONS),
+  operation: nameIn(ACL_OPERATIONS),
+  resourceType: nameIn(ACL_RESOURCE_TYPES),
+  patternType: nameIn(ACL_PATTERN_TYPES),
+  resourceName: NAME,
+  host: NAME,
+});
+const ACLS = z.strictObject({ acls: z.array(ACL).check(z.minLength(1)) });
+
+/** `GET acls` */
+export async function readAcls({ cluster }: ApiRequest): Promise<AclList> {
+  const acls = await listAcls(cluster).catch((error) => {
+    if (error instanceof ClientError && error.kafkaCode === errorCodes.SECURITY_DISABLED) return null;
+    throw error;
+  });
+  return { acls, operations: ACL_OPERATIONS_BY_RESOURCE };
+}
+
+/** `POST acls` */
+export async function createAcls({ cluster, body }: ApiRequest): Promise<void> {
+  await addAcls(cluster, aclsIn(body));
+}
+
+/** `DELETE acls` */
+export async function deleteAcls({ cluster, body }: ApiRequest): Promise<void> {
+  await removeAcls(cluster, aclsIn(body));
+}
+
+function aclsIn(body: Uint8Array): readonly Acl[] {
+  return parseBody(body, ACLS, '{"acls": […]}, with entries as GET /api/acls returns them').acls;
+}
+
+function nameIn<Name extends string>(codes: Readonly<Record<Name, number>>): z.ZodMiniType<Name> {
+  return z.literal(Object.keys(codes) as Name[]);
+}

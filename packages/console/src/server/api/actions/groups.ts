@@ -1,0 +1,48 @@
+import {
+  commitOffsets,
+  findInactiveGroup,
+  OFFSET_SPECS,
+  parseOffsetSpec,
+  planOffsetReset,
+  removeGroup,
+  unknownGroup,
+  withRetries,
+} from "@chronik/client";
+import * as z from "zod/mini";
+import type { NewOffsets, ResetPreview } from "../../../api.ts";
+import { type ApiRequest, RequestError } from "../api-request.ts";
+import { parseBody } from "../request-body.ts";
+import { PARTITION } from "./fields.ts";
+
+/** Fifteen digits are always a safe integer. */
+const OFFSET = z.string().check(z.regex(/^\d{1,15}$/));
+const OFFSETS = z.strictObject({
+  offsets: z.array(z.strictObject({ ...PARTITION, offset: OFFSET })).check(z.minLength(1)),
+});
+
+/** `GET groups/<id>/reset-preview` */
+export async function previewReset({ cluster, query }: ApiRequest, [group]: readonly string[]): Promise<ResetPreview> {
+  const to = parseOffsetSpec(query.get("to") ?? "");
+  if (to === null) throw new RequestError(400, `the new position must be ${OFFSET_SPECS}`);
+  const planned = await planOffsetReset(cluster, group!, { to, topics: query.getAll("topic") });
+  return {
+    offsets: planned.map(({ topic, partition, from, offset }) => {
+      return { topic, partition, committed: from === null ? null : String(from), offset: String(offset) };
+    }),
+  };
+}
+
+/** `PATCH groups/<id>/offsets` */
+export async function resetOffsets({ cluster, body }: ApiRequest, [group]: readonly string[]): Promise<void> {
+  const given = parseBody<NewOffsets>(body, OFFSETS, '{"offsets": [{"topic": "…", "partition": 0, "offset": "0"}]}');
+  // A commit would recreate a group that was deleted after the preview.
+  if (!(await findInactiveGroup(cluster, group!)).exists) throw unknownGroup(group!);
+  const offsets = given.offsets.map((each) => ({ ...each, offset: Number(each.offset) }));
+  await withRetries(() => commitOffsets(cluster, { group: group!, offsets }));
+}
+
+/** `DELETE groups/<id>` */
+export async function deleteGroup({ cluster }: ApiRequest, [group]: readonly string[]): Promise<void> {
+  const error = await removeGroup(cluster, group!);
+  if (error !== null) throw error;
+}

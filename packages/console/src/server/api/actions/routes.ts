@@ -1,0 +1,42 @@
+import { ClientError } from "@chronik/client";
+import type { Handler } from "../api-request.ts";
+import { isDenial } from "../failure.ts";
+import { createAcls, deleteAcls, readAcls } from "./acls.ts";
+import { deleteGroup, previewReset, resetOffsets } from "./groups.ts";
+import { cancelMoves, readMoves } from "./reassignments.ts";
+import { configureTopic, createTopic, deleteTopic, emptyTopic } from "./topics.ts";
+import { createUser, readUsers, removeUser } from "./users.ts";
+
+const RESET = "Read on the group and on its topics";
+
+/** The administrative actions and the lists that they work on, each with the ACL permission that it requires. */
+export const ACTION_ROUTES: Readonly<Record<string, Handler>> = {
+  "POST topics": requiring("Create on the topic or on the cluster", createTopic),
+  "PATCH topics/*/configs": requiring("AlterConfigs on the topic", configureTopic),
+  "DELETE topics/*/records": requiring("Delete on the topic", emptyTopic),
+  "DELETE topics/*": requiring("Delete on the topic", deleteTopic),
+  "GET groups/*/reset-preview": requiring(RESET, previewReset),
+  "PATCH groups/*/offsets": requiring(RESET, resetOffsets),
+  "DELETE groups/*": requiring("Delete on the group", deleteGroup),
+  "GET users": requiring("Describe on the cluster", readUsers),
+  "POST users": requiring("Alter on the cluster", createUser),
+  "DELETE users": requiring("Alter on the cluster", removeUser),
+  "GET acls": requiring("Describe on the cluster", readAcls),
+  "POST acls": requiring("Alter on the cluster", createAcls),
+  "DELETE acls": requiring("Alter on the cluster", deleteAcls),
+  "GET reassignments": requiring("Describe on the cluster", readMoves),
+  "DELETE reassignments": requiring("Alter on the cluster", cancelMoves),
+};
+
+/** Adds the permission to a denial, which may come from a preliminary request that needs less. */
+function requiring(permission: string, handler: Handler): Handler {
+  return async (request, names) => {
+    try {
+      return (await handler(request, names)) ?? {};
+    } catch (error) {
+      if (!(error instanceof ClientError) || !isDenial(error)) throw error;
+      const message = `${error.message}. Required permission: ${permission}`;
+      throw new ClientError(error.code, message, { kafkaCode: error.kafkaCode! });
+    }
+  };
+}

@@ -1,0 +1,441 @@
+/** The console's actions against a real node, as a user with the permissions and as one who may only look. */
+import { join } from "node:path";
+import {
+  type Acl,
+  type AclOperation,
+  addAcls,
+  addTopics,
+  type Cluster,
+  commitOffsets,
+  EARLIEST,
+  findGroup,
+  findOffsets,
+  findPartitions,
+  LATEST,
+  listAcls,
+  listReassignments,
+  listUsers,
+  readCommitted,
+  readConfigs,
+  startReassignments,
+  upsertUser,
+} from "@chronik/client";
+import { encodeBatch, produce } from "@chronik/kafka-protocol";
+import type { Browser, Locator, Page } from "playwright-core";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import type { RecordList } from "../src/api.ts";
+import { problemsOf } from "./axe.ts";
+import { openBrowser } from "./browser.ts";
+import { CONSOLE_TOKEN, passwordOf, SecuredNode } from "./secured-node.ts";
+import { heading, TIMEOUT_MS } from "./visit.ts";
+
+const WIDE = { width: 1200, height: 720 };
+const NARROW = { width: 360, height: 740 };
+
+let browser: Browser;
+let node: SecuredNode;
+let root: Cluster;
+
+beforeAll(async () => {
+  node = await SecuredNode.create();
+  await node.start();
+  browser = await openBrowser();
+  root = node.client("root");
+  for (const user of ["ada", "bob", "eve"]) await upsertUser(root, user, { password: passwordOf(user) });
+  // Ada has exactly the permissions that the messages and the manual name, and Bob has none of them.
+  await addAcls(root, [
+    ...allow("ada", "TOPIC", ["CREATE", "ALTER_CONFIGS", "DELETE", "READ", "WRITE"]),
+    ...allow("ada", "GROUP", ["READ", "DELETE"]),
+    ...allow("ada", "CLUSTER", ["ALTER"]),
+    ...allow("bob", "TOPIC", ["READ", "DESCRIBE_CONFIGS"]),
+    ...allow("bob", "GROUP", ["DESCRIBE"]),
+    ...allow("bob", "CLUSTER", ["DESCRIBE"]),
+  ]);
+});
+afterAll(async () => {
+  await browser?.close();
+  await node?.close();
+});
+
+test("creates a topic", async () => {
+  const create = async (page: Page) => {
+    const dialog = await open(page, "Create topic");
+    await dialog.getByLabel("Name", { exact: true }).fill("orders");
+    await dialog.getByLabel("Partitions").fill("3");
+    await dialog.getByLabel("Settings").fill("retention.ms=60000");
+    return dialog;
+  };
+  await expectDenied(await create(await visit("bob", "#/topics")), "Create on the topic or on the cluster");
+  expect(await topicNames()).not.toContain("orders");
+
+  const page = await visit("ada", "#/topics");
+  const dialog = await create(page);
+  await inspect(page, "create-topic");
+  await dialog.getByLabel("Replication factor").fill("9");
+  await confirm(dialog);
+  await dialog.getByRole("alert").getByText("INVALID_REPLICATION_FACTOR").waitFor();
+  await dialog.getByLabel("Replication factor").fill("");
+  await complete(dialog, "Created topic orders.");
+  await heading(page, "orders").waitFor();
+  await button(page, "Configure").waitFor();
+  await inspect(page, "topic");
+  expect(await findPartitions(root, "orders")).toHaveLength(3);
+  expect(await retentionOf("orders")).toMatchObject({ value: "60000" });
+});
+
+test("changes a topic's setting and removes the override", async () => {
+  await fill("metrics");
+  const change = async (page: Page) => {
+    const dialog = await open(page, "Configure");
+    await dialog.getByLabel("Value").fill("86400000");
+    await dialog.getByText("retention.ms changes from 604800000 to 86400000").waitFor();
+    return dialog;
+  };
+  await expectDenied(await change(await visit("bob", "#/topics/metrics")), "AlterConfigs on the topic");
+  expect(await retentionOf("metrics")).toMatchObject({ source: "default" });
+
+  const page = await visit("ada", "#/topics/metrics/settings");
+  await complete(await change(page), "Changed retention.ms of topic metrics.");
+  await page.getByText("topic override").waitFor();
+  expect(await retentionOf("metrics")).toMatchObject({ source: "topic", value: "86400000" });
+  const dialog = await open(page, "Configure");
+  await dialog.getByLabel("Remove the override").check();
+  await inspect(page, "configure-topic");
+  await confirm(dialog);
+  await expect.poll(() => retentionOf("metrics")).toMatchObject({ source: "default" });
+});
+
+test("empties a topic after its name is typed", async () => {
+  await fill("clicks");
+  const starts = async () => [...(await findOffsets(root, await findPartitions(root, "clicks"), EARLIEST)).values()];
+  await expectDenied(await openTyped(await visit("bob", "#/topics/clicks"), "Empty", "clicks"), "Delete on the topic");
+  expect(await starts()).toEqual([0, 0]);
+
+  const page = await visit("ada", "#/topics/clicks");
+  const dialog = await openTyped(page, "Empty", "clicks");
+  await inspect(page, "empty-topic");
+  await complete(dialog, "Emptied topic clicks.");
+  await page.getByText(/^No records/).waitFor();
+  expect(await starts()).toEqual([10, 10]);
+});
+
+test("deletes a topic after its name is typed", async () => {
+  await fill("drafts");
+  const denied = await openTyped(await visit("bob", "#/topics/drafts"), "Delete", "drafts");
+  await expectDenied(denied, "Delete on the topic");
+  await inspect(denied.page(), "delete-topic-denied");
+
+  const page = await visit("ada", "#/topics/drafts");
+  await openTyped(page, "Delete", "drafts");
+  await page.keyboard.press("Escape");
+  await page.locator("dialog").waitFor({ state: "detached" });
+  expect(await page.evaluate(() => document.activeElement?.textContent)).toBe("Delete");
+  expect(await topicNames()).toContain("drafts");
+  await complete(await openTyped(page, "Delete", "drafts"), "Deleted topic drafts.");
+  await heading(page, "Topics").waitFor();
+  await inspect(page, "topics");
+  expect(await topicNames()).not.toContain("drafts");
+});
+
+test("previews a reset, and commits the offsets of the preview", async () => {
+  await fill("invoices", "billing");
+  const committed = async () => (await readCommitted(root, "billing")).map(({ offset }) => offset);
+  const denied = await open(await visit("bob", "#/groups/billing"), "Reset offsets");
+  await expectDenied(denied, "Read on the group and on its topics");
+
+  const page = await visit("ada", "#/groups/billing");
+  const dialog = await open(page, "Reset offsets");
+  await dialog.getByText("Consumers will read up to 8 records again.").waitFor();
+  await dialog.getByLabel("Reset to").selectOption("An offset");
+  expect(await submitOf(dialog).isDisabled()).toBe(true);
+  await dialog.getByRole("textbox", { name: "Offset" }).fill("5");
+  await dialog.getByText("Consumers will skip up to 2 records.").waitFor();
+  await dialog.getByLabel("Reset to").selectOption("A time");
+  await dialog.getByLabel("Local time").fill("2001-02-03T04:05:06");
+  await dialog.getByText("Consumers will read up to 8 records again.").waitFor();
+  await dialog.getByLabel("Reset to").selectOption("End of the log");
+  await dialog.getByRole("row", { name: "invoices-1 4 10" }).waitFor();
+  await inspect(page, "reset-offsets");
+  expect(await committed()).toEqual([4, 4]);
+  await append("invoices");
+  await complete(dialog, "Reset 2 offsets of group billing.");
+  expect(await committed()).toEqual([10, 10]);
+});
+
+test("deletes a group", async () => {
+  const group = "<b>ship/ping?</b>";
+  const address = `#/groups/${encodeURIComponent(group)}`;
+  await fill("parcels", group);
+  await expectDenied(await open(await visit("bob", address), "Delete"), "Delete on the group");
+  expect((await findGroup(root, group)).exists).toBe(true);
+
+  const page = await visit("ada", address);
+  const dialog = await open(page, "Delete");
+  await inspect(page, "delete-group");
+  await complete(dialog, `Deleted group ${group}.`);
+  await heading(page, "Consumer groups").waitFor();
+  expect((await findGroup(root, group)).exists).toBe(false);
+});
+
+test("lists, creates and deletes users", async () => {
+  const names = async () => (await listUsers(root)).map(({ user }) => user);
+  const create = async (page: Page) => {
+    const dialog = await open(page, "Create user");
+    await dialog.getByLabel("Name").fill("carol");
+    for (const field of await dialog.getByLabel("password").all()) await field.fill("pässword");
+    return dialog;
+  };
+  await (await visit("eve", "#/access")).getByText("Required permission: Describe on the cluster.").waitFor();
+  const bob = await visit("bob", "#/access");
+  await expectDenied(await create(bob), "Alter on the cluster");
+  await bob.keyboard.press("Escape");
+  await expectDenied(await open(bob, "Delete user eve"), "Alter on the cluster");
+  expect(await names()).toEqual(["ada", "bob", "eve", "root"]);
+
+  const page = await visit("ada", "#/access");
+  const dialog = await create(page);
+  await inspect(page, "create-user");
+  await dialog.getByLabel("Repeat").fill("password");
+  await confirm(dialog);
+  await dialog.getByText("The passwords do not match.").waitFor();
+  await dialog.getByLabel("Repeat").fill("pässword");
+  await complete(dialog, "Created user carol.");
+  expect(await node.client("carol", "pässword").brokers()).toEqual([1]);
+  await button(page, "Delete user carol").waitFor();
+  await inspect(page, "users");
+  const deletion = await open(page, "Delete user carol");
+  await inspect(page, "delete-user");
+  await complete(deletion, "Deleted user carol.");
+  expect(await names()).not.toContain("carol");
+});
+
+test("lists, creates and deletes ACLs", async () => {
+  const phrase = "allows User:eve the Write operation on topics that start with audit-";
+  const ofEve = async () => (await listAcls(root)).filter(({ principal }) => principal === "User:eve");
+  const create = async (page: Page) => {
+    const dialog = await open(page, "Create ACL");
+    await dialog.getByLabel("Principal").fill("eve");
+    await dialog.getByLabel("Match").selectOption("Prefixed");
+    await dialog.getByLabel("Name prefix").fill("audit-");
+    await dialog.getByLabel("Operation").selectOption("Write");
+    await dialog.getByText(phrase).waitFor();
+    return dialog;
+  };
+  await (await visit("eve", "#/access/acls")).getByText("Required permission: Describe on the cluster.").waitFor();
+  const page = await visit("ada", "#/access/acls");
+  const bob = await visit("bob", "#/access/acls");
+  await expectDenied(await create(bob), "Alter on the cluster");
+  expect(await ofEve()).toEqual([]);
+
+  const dialog = await create(page);
+  await inspect(page, "create-acl");
+  await complete(dialog, `Created an ACL that ${phrase}.`);
+  await button(page, `Delete the ACL that ${phrase}`).waitFor();
+  await inspect(page, "acls");
+  await bob.reload();
+  await expectDenied(await open(bob, `Delete the ACL that ${phrase}`), "Alter on the cluster");
+  expect(await ofEve()).toMatchObject([{ operation: "WRITE", patternType: "PREFIXED", resourceName: "audit-" }]);
+
+  const before = await listAcls(root);
+  const deletion = await open(page, `Delete the ACL that ${phrase}`);
+  await inspect(page, "delete-acl");
+  await complete(deletion, `Deleted the ACL that ${phrase}.`);
+  expect(await listAcls(root)).toEqual(before.filter(({ principal }) => principal !== "User:eve"));
+});
+
+test("produces a record with repeated headers", async () => {
+  await addTopics(root, [{ name: "traces", configs: [] }]);
+  const write = async (page: Page) => {
+    const dialog = await open(page, "Produce a record");
+    await dialog.getByLabel("Headers").fill("hop=a\n2=b\nhop=c");
+    await confirm(dialog);
+    return dialog;
+  };
+  await (await write(await visit("bob", "#/topics/traces"))).getByText("User:bob may not write to topic").waitFor();
+  const page = await visit("ada", "#/topics/traces");
+  await (await write(page)).getByRole("link", { name: "partition 0, offset 0" }).waitFor();
+  const { records }: RecordList = await page.evaluate(async () => (await fetch("/api/topics/traces/records")).json());
+  expect(records[0]!.headers.map(({ name, value }) => `${name}=${value!.text}`)).toEqual(["hop=a", "2=b", "hop=c"]);
+});
+
+test("shows and cancels reassignments", async () => {
+  await fill("archive");
+  await fill("backup");
+  // A reassignment to a stopped node stays in progress.
+  const other = await SecuredNode.create();
+  onTestFinished(() => other.close());
+  await other.start("--node-id", "2", "--join", node.raftAddress);
+  await other.stop();
+  const page = await visit("ada", "#/reassignments");
+  await page.getByText("No partitions are moving").waitFor();
+  await inspect(page, "reassignments-empty");
+  await move("archive");
+  await move("backup");
+
+  await (await visit("eve", "#/reassignments")).getByText("Required permission: Describe on the cluster.").waitFor();
+  const one = "Cancel the reassignment of archive-1";
+  await expectDenied(await open(await visit("bob", "#/reassignments"), one), "Alter on the cluster");
+  await page.getByText("4 partitions moving").waitFor();
+  await page.getByRole("row", { name: /archive-0 1 2 \d+ B 0%/ }).waitFor();
+  await inspect(page, "reassignments");
+  const dialog = await open(page, one);
+  await inspect(page, "cancel-reassignment");
+  await complete(dialog, "Canceled 1 reassignment.");
+  const left = await listReassignments(root);
+  expect(left.map(({ topic, partition }) => `${topic}-${partition}`)).toEqual(["archive-0", "backup-0", "backup-1"]);
+  await page.getByText("3 partitions moving").waitFor();
+  await complete(await open(page, "Cancel all"), "Canceled 3 reassignments.");
+  expect(await listReassignments(root)).toEqual([]);
+  // Leaves a row for the next test, which shares the node.
+  await move("archive");
+});
+
+test("a read-only console shows no actions, and rejects those of a page that was already open", async () => {
+  await fill("ledger", "auditors");
+  const stale = await visit("root", "#/topics/ledger");
+  const dialog = await openTyped(stale, "Empty", "ledger");
+  await node.stop();
+  await node.start("--override", "chronik.console.mode=read-only");
+  // The restart ended the session. Signing in on another tab renews it without reloading the first.
+  const page = await stale.context().newPage();
+  await signIn(page, "root", "#/topics");
+  await confirm(dialog);
+  await dialog.getByText("This console is read-only").waitFor();
+  expect([...(await findOffsets(root, await findPartitions(root, "ledger"), EARLIEST)).values()]).toEqual([0, 0]);
+
+  await page.getByRole("banner").getByText("read-only").waitFor();
+  for (const [address, text] of [
+    ["#/topics", "ledger"],
+    ["#/topics/ledger", "1:9"],
+    ["#/groups/auditors", "ledger"],
+    ["#/access", "SCRAM-SHA-256"],
+    ["#/reassignments", /archive-0|No partitions are moving/],
+    ["#/access/acls", "User:ada"],
+  ] as const) {
+    await page.goto(node.url + address);
+    await page.getByRole("main").getByText(text).first().waitFor();
+    const actions = page.getByRole("button", { name: /^(Create|Configure|Empty|Delete|Reset|Cancel|Produce)/ });
+    expect(await actions.count(), address).toBe(0);
+  }
+  await inspect(page, "read-only");
+});
+
+function allow(user: string, resourceType: Acl["resourceType"], operations: readonly AclOperation[]): Acl[] {
+  const resourceName = resourceType === "CLUSTER" ? "kafka-cluster" : "*";
+  const entry = { principal: `User:${user}`, permission: "ALLOW", patternType: "LITERAL", host: "*" } as const;
+  return operations.map((operation) => ({ ...entry, resourceType, resourceName, operation }));
+}
+
+/** Creates a topic with ten records in each of two partitions, of which the group has consumed four. */
+async function fill(topic: string, group?: string): Promise<void> {
+  await addTopics(root, [{ name: topic, partitions: 2, replicationFactor: 1, configs: [] }]);
+  await append(topic);
+  const partitions = await findPartitions(root, topic);
+  expect([...(await findOffsets(root, partitions, LATEST)).values()]).toEqual([10, 10]);
+  if (group === undefined) return;
+  await findGroup(root, group);
+  await commitOffsets(root, { group, offsets: partitions.map((each) => ({ ...each, offset: 4 })) });
+}
+
+async function append(topic: string): Promise<void> {
+  const records = Array.from({ length: 10 }, () => ({ timestamp: Date.now(), key: null, value: Buffer.from("tea") }));
+  const partitionData = [0, 1].map((index) => ({ index, records: encodeBatch({ records }) }));
+  const request = { acks: -1, timeoutMs: TIMEOUT_MS, topicData: [{ name: topic, partitionData }] };
+  await root.request("any", produce, request, { versionMax: 12 });
+}
+
+async function move(topic: string): Promise<void> {
+  const moves = (await findPartitions(root, topic)).map((each) => ({ ...each, from: [1], to: [2] }));
+  expect((await startReassignments(root, moves)).map(({ error }) => error)).toEqual([null, null]);
+}
+
+async function topicNames(): Promise<(string | null)[]> {
+  return (await root.describe(null)).topics.map(({ name }) => name);
+}
+
+async function retentionOf(name: string) {
+  return (await readConfigs(root, { type: "topic", name })).find((config) => config.name === "retention.ms");
+}
+
+/** Opens the console in a new browser session. */
+async function visit(user: string, address: string): Promise<Page> {
+  const context = await browser.newContext({ viewport: WIDE });
+  context.setDefaultTimeout(TIMEOUT_MS);
+  const errors: string[] = [];
+  context.on("weberror", (failure) => errors.push(failure.error().message));
+  onTestFinished(async () => {
+    await context.close();
+    expect(errors, "errors in the page").toEqual([]);
+  });
+  const page = await context.newPage();
+  await signIn(page, user, address);
+  return page;
+}
+
+async function signIn(page: Page, user: string, address: string): Promise<void> {
+  await page.goto(node.url + address);
+  await page.getByLabel("Token").fill(CONSOLE_TOKEN);
+  await page.keyboard.press("Enter");
+  await page.getByLabel("Name").fill(user);
+  await page.getByLabel("Password").fill(passwordOf(user));
+  await page.keyboard.press("Enter");
+  await button(page, "Sign out").waitFor();
+}
+
+function button(page: Page, name: string): Locator {
+  return page.getByRole("button", { name, exact: true });
+}
+
+async function open(page: Page, action: string): Promise<Locator> {
+  await button(page, action).click();
+  return page.getByRole("dialog");
+}
+
+/** Opens a dialog that is confirmed only by the exact name of its subject. */
+async function openTyped(page: Page, action: string, name: string): Promise<Locator> {
+  const dialog = await open(page, action);
+  await dialog.getByText("This permanently deletes").waitFor();
+  await page.keyboard.type(name.slice(0, -1));
+  expect(await submitOf(dialog).isDisabled()).toBe(true);
+  await page.keyboard.type(name.slice(-1));
+  return dialog;
+}
+
+function submitOf(dialog: Locator): Locator {
+  return dialog.locator("button[type=submit]");
+}
+
+function confirm(dialog: Locator): Promise<void> {
+  return submitOf(dialog).click();
+}
+
+async function complete(dialog: Locator, message: string): Promise<void> {
+  await confirm(dialog);
+  await dialog.page().getByText(message, { exact: true }).waitFor();
+}
+
+async function expectDenied(dialog: Locator, permission: string): Promise<void> {
+  await confirm(dialog);
+  const message = await dialog.getByRole("alert").textContent();
+  expect(message).toMatch(new RegExp(`User:bob may not .+\\. Required permission: ${permission}\\.$`));
+}
+
+/** Checks the current view for accessibility in both color schemes, and that it fits a narrow screen. */
+async function inspect(page: Page, name: string): Promise<void> {
+  const save = async (variant: string) => {
+    const directory = process.env.SCREENSHOTS;
+    if (directory !== undefined) await page.screenshot({ path: join(directory, `${name}-${variant}.png`) });
+  };
+  for (const colorScheme of ["dark", "light"] as const) {
+    await page.emulateMedia({ colorScheme });
+    await save(colorScheme);
+    expect(await problemsOf(page), `${name}, ${colorScheme}`).toEqual([]);
+  }
+  await page.setViewportSize(NARROW);
+  await save("narrow");
+  const overflows = await page.evaluate(() =>
+    [...document.querySelectorAll("html, dialog")].some((each) => each.scrollWidth > each.clientWidth),
+  );
+  expect(overflows, `${name}, narrow`).toBe(false);
+  await page.setViewportSize(WIDE);
+}

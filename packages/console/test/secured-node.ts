@@ -1,0 +1,88 @@
+import { type ChildProcess, spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdtempSync, rmSync } from "node:fs";
+import { type AddressInfo, createServer } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { Cluster, PLAINTEXT, scram } from "@chronik/client";
+
+const CHRONIK = fileURLToPath(new URL("../../../apps/server/dist/chronik.js", import.meta.url));
+const HOST = "127.0.0.1";
+
+export const CONSOLE_TOKEN = "the-console-token-of-this-test";
+
+export const passwordOf = (user: string): string => `${user}-secret`;
+
+/** A process of the built server with SCRAM, ACLs and tokens. Its only user, `root`, is a super user. */
+export class SecuredNode {
+  readonly #directory = mkdtempSync(join(tmpdir(), "console-browser-"));
+  readonly #ports: Readonly<Record<"client" | "raft" | "admin", number>>;
+  readonly #clients: Cluster[] = [];
+  #process: ChildProcess | undefined;
+
+  private constructor([client, raft, admin]: readonly number[]) {
+    this.#ports = { client: client!, raft: raft!, admin: admin! };
+  }
+
+  static async create(): Promise<SecuredNode> {
+    const servers = [0, 1, 2].map(() => createServer().listen(0, HOST));
+    await Promise.all(servers.map((server) => once(server, "listening")));
+    const node = new SecuredNode(servers.map((server) => (server.address() as AddressInfo).port));
+    await Promise.all(servers.map((server) => once(server.close(), "close")));
+    return node;
+  }
+
+  get url(): string {
+    return `http://${HOST}:${this.#ports.admin}/`;
+  }
+
+  get raftAddress(): string {
+    return `${HOST}:${this.#ports.raft}`;
+  }
+
+  /** Resolves when the node is ready. */
+  async start(...flags: readonly string[]): Promise<void> {
+    const settings = [
+      `listeners=SASL_PLAINTEXT://${HOST}:${this.#ports.client},CONTROLLER://${this.raftAddress}`,
+      "sasl.enabled.mechanisms=SCRAM-SHA-256",
+      `chronik.bootstrap.users=SCRAM-SHA-256=[name=root,password=${passwordOf("root")}]`,
+      "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+      "super.users=User:root",
+      "chronik.admin.token=the-admin-token-of-this-test",
+      `chronik.console.token=${CONSOLE_TOKEN}`,
+      `chronik.admin.port=${this.#ports.admin}`,
+      "offsets.topic.num.partitions=1",
+    ].flatMap((setting) => ["--override", setting]);
+    const args = ["start", "--data", this.#directory, "--cluster-id", "test", "--print", "json", ...settings, ...flags];
+    const child = spawn(process.execPath, [CHRONIK, ...args], { stdio: ["ignore", "pipe", "pipe"] });
+    this.#process = child;
+    let log = "";
+    child.stderr.on("data", (bytes) => {
+      log += bytes;
+    });
+    await new Promise((resolve, reject) => {
+      child.stdout.once("data", resolve);
+      child.once("close", () => reject(new Error(`the node exited:\n${log}`)));
+    });
+  }
+
+  client(username: string, password = passwordOf(username)): Cluster {
+    const sasl = scram({ mechanism: "SCRAM-SHA-256", username, password });
+    const client = new Cluster([{ host: HOST, port: this.#ports.client }], { ...PLAINTEXT, sasl });
+    this.#clients.push(client);
+    return client;
+  }
+
+  /** Stops the process and keeps its data. */
+  async stop(): Promise<void> {
+    const child = this.#process;
+    if (child?.exitCode === null && child.kill("SIGTERM")) await once(child, "close");
+  }
+
+  async close(): Promise<void> {
+    for (const client of this.#clients) client.close();
+    await this.stop();
+    rmSync(this.#directory, { recursive: true });
+  }
+}
