@@ -39,6 +39,12 @@ export class Cluster {
     this.#settings = settings;
   }
 
+  /** Whether the client authenticates as this user with this SASL mechanism. */
+  authenticatesAs(user: string, mechanism: string): boolean {
+    const { sasl } = this.#settings;
+    return sasl?.mechanism === mechanism && sasl.principal === `User:${user}`;
+  }
+
   /** Returns a client of the same cluster with its own connections. */
   clone(): Cluster {
     return new Cluster(this.#servers, this.#settings);

@@ -85,6 +85,7 @@ export const ADMIN_STEPS: Readonly<Record<string, (cli: AdminSession) => Promise
     await cli.prints("users update ann --password two", [{ mechanisms, result: "updated" }]);
     await cli.fails("users delete ann", /--yes/);
     await cli.fails("users delete ann anne --yes", /anne does not exist/);
+    await cli.fails("users delete ann admin --yes", /authenticated as user admin/);
     await cli.prints("users delete ann --dry-run", results("wouldDelete"));
     await cli.prints("users delete ann --mechanism sha-512 --yes", results("deleted"));
     const credentials = [{ mechanism: "SCRAM-SHA-256", iterations: 5000 }];

@@ -81,6 +81,10 @@ export function deleteUsersCommand(names: readonly string[], flags: UserFlags, o
     const items = [...new Set(names)].map((user) => {
       const credentials = userNamed(users, user).credentials.filter((each) => !only || each.mechanism === only);
       if (credentials.length === 0) throw new ClientError("REFUSED", `user ${user} has no credential for ${only}`);
+      // The broker would close the connection before the remaining credentials are deleted.
+      if (credentials.some(({ mechanism }) => cluster.authenticatesAs(user, mechanism))) {
+        throw new ClientError("REFUSED", `you are authenticated as user ${user}; delete it as another user`);
+      }
       return { user, credentials };
     });
     const apply = async () => {
