@@ -22,7 +22,7 @@ const BATCH_BYTES_MAX = 512 * 1024;
 const RECORD_OVERHEAD_BYTES = 32;
 const HEADER_OVERHEAD_BYTES = 2;
 /** Brokers close the connection, without an error code, if a request exceeds `socket.request.max.bytes` (100 MiB). */
-const UNCOMPRESSED_BYTES_MAX = 99 * 1024 * 1024;
+export const REQUEST_BYTES_USUAL_MAX = 99 * 1024 * 1024;
 /** The codec that every consumer supports comes first, and the slowest setting last. */
 const FALLBACKS = [
   ["gzip", 9],
@@ -72,7 +72,7 @@ export async function batchEncoder(codec: CompressionCodec, level = codec === "g
 
 /** Yields the encoders to try, in order, until a record fits the topic's size limit. */
 export async function* fallbackEncoders(preferred: BatchEncoder, record: ProducedRecord): AsyncGenerator<BatchEncoder> {
-  if (sizeOf(record) <= UNCOMPRESSED_BYTES_MAX) yield preferred;
+  if (sizeOf(record) <= REQUEST_BYTES_USUAL_MAX) yield preferred;
   for (const [codec, level] of FALLBACKS) yield batchEncoder(codec, level);
 }
 

@@ -1,6 +1,6 @@
 import { type CompressionCodec, errorCodes, initProducerId, produce } from "@chronik/kafka-protocol";
 import { ClientError } from "../client-error.ts";
-import { type Cluster, withRetries } from "../cluster.ts";
+import { type Cluster, isRetriableError, withRetries } from "../cluster.ts";
 import { findLeaders, findPartitions, type TopicPartition } from "../topics/partitions.ts";
 import { partitionOf } from "./partitioner.ts";
 import {
@@ -8,6 +8,7 @@ import {
   batchEncoder,
   fallbackEncoders,
   type ProducedRecord,
+  REQUEST_BYTES_USUAL_MAX,
   sizeOf,
   takeBatch,
 } from "./produced-batch.ts";
@@ -229,7 +230,13 @@ export class Producer {
       }
       throw this.#cluster.responseError(produce, queue, errorCode, errorMessage);
     };
-    return withRetries(attempt, { timeoutMs: DELIVERY_MS_MAX });
+    const isRetriable = (error: unknown) => {
+      const isDisconnect = error instanceof ClientError && error.code === "UNREACHABLE";
+      if (!isDisconnect || encoded.length <= REQUEST_BYTES_USUAL_MAX) return isRetriableError(error);
+      const message = `the connection failed, probably because ${encoded.length} bytes exceed socket.request.max.bytes`;
+      throw new ClientError(error.code, message, { cause: error });
+    };
+    return withRetries(attempt, { timeoutMs: DELIVERY_MS_MAX, isRetriable });
   }
 }
 
