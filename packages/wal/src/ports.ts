@@ -11,6 +11,11 @@ export interface DiskFile {
    * without it, reading old records with {@link read} blocks the event loop.
    */
   readLater?(target: Uint8Array, position: number, done: (error: Error | null, sizeBytes: number) => void): void;
+  /**
+   * Like {@link readLater}, but reads from the device if possible, and leaves the page cache as it is. Optional:
+   * without it, the scrubber reads through the cache.
+   */
+  readUncached?(target: Uint8Array, position: number, done: (error: Error | null, sizeBytes: number) => void): void;
   /** Writes all buffers consecutively at `position`, or throws. Keeps no reference to them. */
   write(buffers: readonly Uint8Array[], position: number): void;
   /**

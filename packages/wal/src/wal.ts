@@ -1,4 +1,4 @@
-import { NEXT_CHECKPOINT_FILE } from "./checkpoint/checkpoint.ts";
+import { CHECKPOINT_FILE, NEXT_CHECKPOINT_FILE } from "./checkpoint/checkpoint.ts";
 import { Checkpointer, type LogRecord, makeNextCheckpointFile } from "./checkpoint/checkpointer.ts";
 import { CheckpointTrigger } from "./checkpoint/trigger.ts";
 import { type DirectoryOption, directoryOf } from "./directory-option.ts";
@@ -26,6 +26,9 @@ import { removeKept } from "./recovery/kept-batches.ts";
 import { recover } from "./recovery/recover.ts";
 import type { PartitionKey } from "./replication/message.ts";
 import { RetainedLogs } from "./retained/retained-logs.ts";
+import { scanCheckpoint } from "./scrub/checkpoint-scan.ts";
+import { type LogScanOptions, type LogVerdict, scanLog } from "./scrub/log-scan.ts";
+import type { Corruption, Scan } from "./scrub/scan.ts";
 import { syncDirectory } from "./sync-directory.ts";
 import { asciiBytes, asciiText } from "./text.ts";
 import { Trash } from "./trash.ts";
@@ -369,6 +372,29 @@ export class Wal {
         this.#closeLogs(() => done(closeError));
       }, asciiBytes(shutdownMarker));
     });
+  }
+
+  /** Verifies a partition's log without taking it out of service. For the scrubber; not a stable API. */
+  *scrubLog(key: PartitionKey, options: LogScanOptions): Scan<LogVerdict> {
+    const record = this.#records.get(keyOf(key));
+    return record === undefined ? "changed" : yield* scanLog(record.log, options);
+  }
+
+  /** Verifies the part of the journal that the next startup reads. For the scrubber; not a stable API. */
+  scrubJournal(stepBytes: number): Scan<Corruption | null> {
+    return this.#journal.scrub(stepBytes);
+  }
+
+  /** Verifies the checkpoint file, which the next {@link checkpoint} replaces. For the scrubber; not a stable API. */
+  scrubCheckpoint(stepBytes: number): Scan<Corruption | null> {
+    const { ended } = this.#checkpointer;
+    const isCurrent = () => !this.#checkpointer.running && this.#checkpointer.ended === ended;
+    return scanCheckpoint({ disk: this.#init.disk, path: `${this.#directory}/${CHECKPOINT_FILE}`, stepBytes, isCurrent });
+  }
+
+  /** Calls `done` once everything appended so far is durable, so that background I/O can yield to the journal. */
+  flushed(done: Done): void {
+    this.#journal.flushed(done);
   }
 
   stats(): WalStats {

@@ -88,15 +88,21 @@ export function readCheckpoint(disk: Disk, directory: string): Checkpoint {
   return decodeCheckpoint(bytes, path);
 }
 
-export function decodeCheckpoint(bytes: Uint8Array, path: string): Checkpoint {
-  const corrupt = (what: string) => new CorruptionError("checkpointDamaged", { file: path, position: 0 }, what);
+/** Returns why the contents of a checkpoint file are corrupt, or null if they are intact. */
+export function checkpointProblem(bytes: Uint8Array): string | null {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-  if (bytes.length < HEADER_BYTES || view.getUint32(0, true) !== MAGIC) throw corrupt("not a checkpoint file");
-  if (view.getUint32(4, true) !== VERSION) throw corrupt(`unknown format version ${view.getUint32(4, true)}`);
+  if (bytes.length < HEADER_BYTES || view.getUint32(0, true) !== MAGIC) return "not a checkpoint file";
+  if (view.getUint32(4, true) !== VERSION) return `unknown format version ${view.getUint32(4, true)}`;
   const end = HEADER_BYTES + view.getUint32(12, true);
-  if (end > bytes.length) throw corrupt("the file is truncated");
-  if (crc32c(bytes.subarray(12, end)) !== view.getUint32(8, true)) throw corrupt("checksum mismatch");
-  const body = new ByteReader(bytes.subarray(HEADER_BYTES, end));
+  if (end > bytes.length) return "the file is truncated";
+  return crc32c(bytes.subarray(12, end)) === view.getUint32(8, true) ? null : "checksum mismatch";
+}
+
+export function decodeCheckpoint(bytes: Uint8Array, path: string): Checkpoint {
+  const problem = checkpointProblem(bytes);
+  if (problem !== null) throw new CorruptionError("checkpointDamaged", { file: path, position: 0 }, problem);
+  const bodyBytes = new DataView(bytes.buffer, bytes.byteOffset).getUint32(12, true);
+  const body = new ByteReader(bytes.subarray(HEADER_BYTES, HEADER_BYTES + bodyBytes));
   const replayFrom = body.uint53();
   const nextStream = body.uint32();
   const entries: CheckpointEntry[] = [];

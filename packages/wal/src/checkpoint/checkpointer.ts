@@ -73,6 +73,8 @@ interface NotedEntry extends CheckpointEntry {
 export class Checkpointer {
   /** Bytes appended to a log before its derived state is snapshotted again. */
   stateSnapshotBytes: number;
+  /** Number of checkpoints that have ended, successfully or not. */
+  ended = 0;
   readonly #init: CheckpointerInit;
   readonly #slices: { readonly perTurn: number; readonly defer: Defer };
   #running = false;
@@ -106,6 +108,7 @@ export class Checkpointer {
     this.#running = true;
     this.#checkpoint((error) => {
       this.#running = false;
+      this.ended++;
       if (this.#waiting.length > 0) this.#begin();
       for (const done of served) done(error);
     });

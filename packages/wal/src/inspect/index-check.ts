@@ -3,6 +3,8 @@ import { OFFSET_ENTRY_BYTES } from "../log/offset-index.ts";
 import { TIME_ENTRY_BYTES } from "../log/time-index.ts";
 import type { BatchFrame, Disk } from "../ports.ts";
 
+type ReadFile = (path: string) => Uint8Array | null;
+
 /** An invalid index entry. `position` is the entry's position in the index file. */
 export interface IndexMismatch {
   readonly file: string;
@@ -19,12 +21,12 @@ export class IndexCheck {
   readonly #times: Entries;
   readonly #baseOffset: number;
 
-  /** Reads the current contents of both index files. */
-  constructor(disk: Disk, segment: { readonly directory: string; readonly baseOffset: number }) {
+  /** @param read Returns the contents of an index file, or null if it does not exist. */
+  constructor(read: ReadFile, segment: { readonly directory: string; readonly baseOffset: number }) {
     const { directory, baseOffset } = segment;
     this.#baseOffset = baseOffset;
-    this.#offsets = new Entries(disk, `${directory}/${segmentFileName(baseOffset, "index")}`, OFFSET_ENTRY_BYTES);
-    this.#times = new Entries(disk, `${directory}/${segmentFileName(baseOffset, "timeindex")}`, TIME_ENTRY_BYTES);
+    this.#offsets = new Entries(read, `${directory}/${segmentFileName(baseOffset, "index")}`, OFFSET_ENTRY_BYTES);
+    this.#times = new Entries(read, `${directory}/${segmentFileName(baseOffset, "timeindex")}`, TIME_ENTRY_BYTES);
   }
 
   /** Null if the file does not exist. */
@@ -88,8 +90,8 @@ class Entries {
   mismatch: IndexMismatch | null = null;
   #entry = 0;
 
-  constructor(disk: Disk, file: string, entryBytes: number) {
-    const bytes = readWhole(disk, file);
+  constructor(read: ReadFile, file: string, entryBytes: number) {
+    const bytes = read(file);
     this.#file = file;
     this.#entryBytes = entryBytes;
     this.view = new DataView(bytes?.buffer ?? new ArrayBuffer(0), bytes?.byteOffset, bytes?.byteLength);
@@ -112,7 +114,8 @@ class Entries {
   }
 }
 
-function readWhole(disk: Disk, path: string): Uint8Array | null {
+/** Returns null if the file does not exist. */
+export function readWhole(disk: Disk, path: string): Uint8Array | null {
   if (!disk.exists(path)) return null;
   const file = disk.open(path, "read");
   try {

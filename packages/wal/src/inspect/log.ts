@@ -5,7 +5,7 @@ import type { SegmentState } from "../log/segment-state.ts";
 import type { BatchFrame, BatchFraming, Disk } from "../ports.ts";
 import { KeptBatches } from "../recovery/kept-batches.ts";
 import { BatchSearch } from "./batch-search.ts";
-import { IndexCheck } from "./index-check.ts";
+import { readWhole, IndexCheck } from "./index-check.ts";
 import { type SegmentLimits, SegmentWalk, type WalkEvents } from "./segment-walk.ts";
 import type { StoredLog } from "./wal-directory.ts";
 
@@ -192,7 +192,7 @@ class LogInspector {
 
   #segment(baseOffset: number, path: string, limits: SegmentLimits): void {
     const { disk, framing } = this.#init;
-    const indexes = new IndexCheck(disk, { directory: this.#directory, baseOffset });
+    const indexes = new IndexCheck((path) => readWhole(disk, path), { directory: this.#directory, baseOffset });
     const file = disk.open(path, "read");
     try {
       const reader = new WindowReader(file, WINDOW_BYTES);

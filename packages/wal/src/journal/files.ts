@@ -34,6 +34,13 @@ export interface JournalFilesInit {
   readonly onFailure: (error: unknown) => void;
 }
 
+/** A file whose groups, up to the one with `lastSequence`, are durable and are read at the next startup. */
+export interface DurableFile extends ScannedFile {
+  readonly path: string;
+  /** False once the file is released or the journal is closed. */
+  isCurrent(): boolean;
+}
+
 /**
  * Manages the lifecycle of journal files: ready → active → filled → released → ready again under a new number.
  * `file-size.ts` determines their size.
@@ -115,6 +122,18 @@ export class JournalFiles {
   /** Total size of all files, including ready and released ones. */
   get sizeBytes(): number {
     return totalBytes([this.#active, ...this.#ready, ...this.#released, ...this.#filled]);
+  }
+
+  /** Lists the files that hold frames up to `durableSequence`, oldest first. */
+  durableFiles(durableSequence: number): DurableFile[] {
+    const isActiveEmpty = this.#filled.at(-1)?.lastSequence === durableSequence;
+    const active = isActiveEmpty ? [] : [{ number: this.#active.number, lastSequence: durableSequence }];
+    return [...this.#filled, ...active].map(({ number, lastSequence }) => ({
+      number,
+      lastSequence,
+      path: this.#path(journalFileName(number)),
+      isCurrent: () => !this.#closed && number >= (this.#filled[0] ?? this.#active).number,
+    }));
   }
 
   advance(sizeBytes: number): void {

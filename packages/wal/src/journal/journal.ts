@@ -1,3 +1,5 @@
+import { scanJournalFiles } from "../scrub/journal-scan.ts";
+import type { Corruption, Scan } from "../scrub/scan.ts";
 import { directoryOf } from "../directory-option.ts";
 import { assert, isOutOfSpace, WalError } from "../errors.ts";
 import { slice } from "../log/slice.ts";
@@ -198,6 +200,11 @@ export class Journal {
       this.#init.onRefused?.();
       throw new WalError("diskFull", "the journal is full, and the disk has no space for another file");
     }
+  }
+
+  /** Verifies what the next startup reads. For the scrubber; not a stable API. */
+  scrub(stepBytes: number): Scan<Corruption | null> {
+    return scanJournalFiles({ disk: this.#init.disk, files: this.#files.durableFiles(this.#durableSequence) }, stepBytes);
   }
 
   /** Calls `done` once all earlier appends are durable and their callbacks have run. */

@@ -349,7 +349,11 @@ function headerAt(reader: WindowReader, position: number, fileNumber: number): G
   // Fast path: after a crash every remaining sector of two files is probed, and most hold zeros.
   if (reader.byteAt(position) !== (GROUP_MAGIC & 0xff)) return null;
   const bytes = reader.peek(position, GROUP_HEADER_BYTES);
-  if (!bytes) return null;
+  return bytes && groupHeaderOf(bytes, fileNumber);
+}
+
+/** Parses a group header. Returns null if it is invalid or belongs to another file number. */
+export function groupHeaderOf(bytes: Uint8Array, fileNumber: number): GroupHeader | null {
   const view = viewOf(bytes);
   if (view.getUint32(0, true) !== GROUP_MAGIC) return null;
   const checksum = crc32c(bytes.subarray(GROUP_CHECKED_FROM, GROUP_HEADER_BYTES));
@@ -358,7 +362,8 @@ function headerAt(reader: WindowReader, position: number, fileNumber: number): G
   return header.fileNumber === fileNumber && header.frameCount > 0 ? header : null;
 }
 
-function isGroupIntact(group: Uint8Array, header: GroupHeader): boolean {
+/** Whether all frames of a group, given without its padding, have valid checksums. */
+export function isGroupIntact(group: Uint8Array, header: GroupHeader): boolean {
   const view = viewOf(group);
   const seed = view.getUint32(GROUP_CHECKSUM_AT, true);
   let at = GROUP_HEADER_BYTES;

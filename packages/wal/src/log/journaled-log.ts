@@ -234,6 +234,11 @@ export class JournaledLog implements OwnedLog {
     return this.#epochs.entries;
   }
 
+  /** Returns the epoch in which an offset was written, or −1 if it precedes the first epoch. */
+  epochAt(offset: number): number {
+    return this.#epochs.at(offset);
+  }
+
   endOffsetForEpoch(epoch: number): { epoch: number; endOffset: number } | undefined {
     return this.#epochs.endOffsetFor(epoch, this.#logEndOffset);
   }

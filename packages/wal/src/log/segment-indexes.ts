@@ -6,6 +6,14 @@ import { type TimeEntry, TimeIndex } from "./time-index.ts";
 /** An intact index never has a gap of this many intervals between batch starts, whatever the batch size. */
 const INTERVALS_WITHOUT_ENTRY_MAX = 64;
 
+/** A batch that has index entries. */
+export interface IndexedBatch {
+  readonly lastOffset: number;
+  readonly position: number;
+  /** The segment's largest timestamp up to this batch. */
+  readonly latest: TimeEntry;
+}
+
 interface OpenIndexes {
   readonly offsets: OffsetIndex;
   readonly times: TimeIndex;
@@ -50,12 +58,15 @@ export class SegmentIndexes {
    * @param latest The segment's largest timestamp up to this batch.
    */
   add({ lastOffset, sizeBytes }: BatchFrame, position: number, latest: TimeEntry): void {
-    if (this.#bytesSinceEntry > this.#home.settings.indexIntervalBytes) {
-      this.offsets.append(lastOffset, position);
-      if (latest.timestamp >= 0) this.times.appendLarger(latest);
-      this.#bytesSinceEntry = 0;
-    }
+    if (this.#bytesSinceEntry > this.#home.settings.indexIntervalBytes) this.append({ lastOffset, position, latest });
     this.#bytesSinceEntry += sizeBytes;
+  }
+
+  /** Adds the entries of a batch, whatever its distance from the previous one. */
+  append({ lastOffset, position, latest }: IndexedBatch): void {
+    this.offsets.append(lastOffset, position);
+    if (latest.timestamp >= 0) this.times.appendLarger(latest);
+    this.#bytesSinceEntry = 0;
   }
 
   /** Removes the entries from the given batch boundary on. */

@@ -151,7 +151,7 @@ export class SegmentStore {
 
   /** The base offset of the batch that contains `offset`. */
   batchStart(offset: number): number {
-    const segment = this.#segmentOf(offset);
+    const segment = this.segmentOf(offset);
     const { position, frame } = segment.locate(offset);
     segment.requireIntact(position, frame);
     return frame.baseOffset;
@@ -165,7 +165,7 @@ export class SegmentStore {
   /** See `PartitionLog.readAhead`. `range.offset` must be below the end of the store. */
   readAhead({ offset, bytesMax }: StoreRange, done: (part: SegmentPart | null) => void): void {
     const hint = this.#hintAt(offset);
-    const segment = hint?.segment ?? this.#segmentOf(offset);
+    const segment = hint?.segment ?? this.segmentOf(offset);
     const position = hint?.position ?? segment.positionBefore(offset);
     loadPart(this.#home.context, segment, { offset, position, sizeBytes: Math.min(bytesMax, READ_BYTES_MAX) }, done);
   }
@@ -173,7 +173,7 @@ export class SegmentStore {
   /** Reads whole batches from one segment. See `ReplicaLog.read`. `range.offset` must be below the end of the store. */
   read(range: StoreRange): Uint8Array {
     const { loaded } = range;
-    if (loaded instanceof SegmentPart && loaded.isValidFor(range.offset, this.#segmentOf(range.offset))) {
+    if (loaded instanceof SegmentPart && loaded.isValidFor(range.offset, this.segmentOf(range.offset))) {
       return this.#readLoaded(range, loaded);
     }
     const { segment, position } = this.#locate(range.offset);
@@ -252,7 +252,7 @@ export class SegmentStore {
 
   /** See `PartitionLog.sizeBetween`. */
   sizeBetween(offset: number, endOffset: number): number {
-    const segment = this.#segmentOf(offset);
+    const segment = this.segmentOf(offset);
     if (segment !== this.#active || endOffset > segment.endOffset) return Number.POSITIVE_INFINITY;
     const end = endOffset === segment.endOffset ? segment.sizeBytes : this.#locate(endOffset).position;
     return end - this.#locate(offset).position;
@@ -273,7 +273,7 @@ export class SegmentStore {
   truncateTo(offset: number): void {
     if (offset < this.startOffset) return this.reset(offset);
     this.#home.context.pool.admit(this.#active.file);
-    this.#segmentOf(offset).file.requireNoFlush();
+    this.segmentOf(offset).file.requireNoFlush();
     this.#removeSnapshotsAbove(offset);
     this.#recent.truncateAt(offset);
     this.#forgetHints();
@@ -461,7 +461,7 @@ export class SegmentStore {
   #locate(offset: number): BatchLocation {
     const hint = this.#hintAt(offset);
     if (hint !== undefined) return hint;
-    const segment = this.#segmentOf(offset);
+    const segment = this.segmentOf(offset);
     const { position, frame } = segment.locate(offset);
     return { offset: frame.baseOffset, segment, position };
   }
@@ -483,7 +483,8 @@ export class SegmentStore {
     this.#nextHint = 0;
   }
 
-  #segmentOf(offset: number): Segment {
+  /** Returns the segment that contains `offset`, or the nearest one. */
+  segmentOf(offset: number): Segment {
     let low = 0;
     let high = this.#segments.length - 1;
     if (offset >= this.#segments[high]!.baseOffset) return this.#segments[high]!;

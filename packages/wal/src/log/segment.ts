@@ -5,7 +5,7 @@ import type { PooledFile } from "./file-pool.ts";
 import { SEGMENT_FILE_KINDS, type SegmentFileKind } from "./kafka-files.ts";
 import { SegmentAge } from "./segment-age.ts";
 import type { SegmentContext } from "./segment-context.ts";
-import { SegmentIndexes } from "./segment-indexes.ts";
+import { type IndexedBatch, SegmentIndexes } from "./segment-indexes.ts";
 import { type SegmentHome, type SegmentState, segmentPath, stateOfEmpty } from "./segment-state.ts";
 import type { TimeEntry } from "./time-index.ts";
 import type { LogSettings } from "./types.ts";
@@ -297,6 +297,14 @@ export class Segment {
       position += frame.sizeBytes;
       next = frame.lastOffset + 1;
     }
+    this.#indexes.store();
+  }
+
+  /** Replaces all index entries with those that a scan of the intact segment has collected. */
+  replaceIndexes(batches: readonly IndexedBatch[]): void {
+    this.#indexes.clear();
+    for (const batch of batches) this.#indexes.append(batch);
+    if (this.#max.timestamp >= 0) this.#indexes.times.appendLarger(this.#max);
     this.#indexes.store();
   }
 

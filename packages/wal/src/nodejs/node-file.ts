@@ -19,7 +19,7 @@ import type { Done } from "../log/types.ts";
 import type { DiskFile } from "../ports.ts";
 import { blockFreer } from "./block-freer.ts";
 import { closeFile } from "./close-file.ts";
-import { openDirect, writeDirect } from "./direct-write.ts";
+import { openDirect, readDirect, writeDirect } from "./direct-io.ts";
 import { fsyncDirectoryNow } from "./directory-sync.ts";
 import { files } from "./files.ts";
 
@@ -95,6 +95,19 @@ export class NodeFile implements DiskFile {
       });
     };
     readFrom(0);
+  }
+
+  readUncached(target: Uint8Array, position: number, done: (error: Error | null, sizeBytes: number) => void): void {
+    const directFd = openDirect(this.#fd, "read");
+    if (directFd === null) return this.readLater(target, position, done);
+    const ended = (outcome: Error | "unsupported" | number): void => {
+      // This may be the last descriptor of a file that was deleted meanwhile.
+      blockFreer.close(directFd);
+      if (outcome === "unsupported") this.readLater(target, position, done);
+      else if (typeof outcome === "number") done(null, outcome);
+      else done(outcome, 0);
+    };
+    if (!readDirect(directFd, { target, position }, ended)) ended("unsupported");
   }
 
   write(buffers: readonly Uint8Array[], position: number): void {

@@ -16,6 +16,7 @@ import { WalError } from "../errors.ts";
 import { Journal } from "../journal/journal.ts";
 import type { JournalOptions } from "../journal/options.ts";
 import type { Defer, Disk, Timers } from "../ports.ts";
+import type { Corruption, Scan } from "../scrub/scan.ts";
 import { type Checkpoint, encodeCheckpoint, encodeWrite, FRAME } from "./log-codec.ts";
 import { LogRecovery } from "./log-recovery.ts";
 import { RaftLogError } from "./raft-log-error.ts";
@@ -119,6 +120,11 @@ export class DurableRaftLog implements RaftLog {
     };
     if (write.compaction === undefined) this.#write(FRAME.write, encodeWrite(write), written);
     else this.#checkpoint(written);
+  }
+
+  /** Verifies the stored entries and snapshot. For the scrubber; not a stable API. */
+  scrub(stepBytes: number): Scan<Corruption | null> {
+    return this.#journal.scrub(stepBytes);
   }
 
   /** Makes all appends durable, then closes the files. */

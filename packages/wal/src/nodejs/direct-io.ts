@@ -1,8 +1,9 @@
 /*
  * Durable writes with `O_DIRECT | O_DSYNC`. Compared with a write and an `fdatasync`, they take one system call on
  * another thread, and they do not fill the page cache with a journal that is read only after a crash.
+ * The scrubber's direct reads share the aligned buffers.
  */
-import { constants, openSync, statfsSync, write } from "node:fs";
+import { constants, openSync, read, statfsSync, write } from "node:fs";
 import { slice } from "../log/slice.ts";
 import { systemErrorCode } from "./system-error.ts";
 
@@ -14,6 +15,8 @@ const FILE_SYSTEM_TYPES = new Set([0xef53, 0x58465342, 0x9123683e, 0x794c7630]);
 const BUFFER_BYTES = 2 * 1024 * 1024;
 /** Shared by all nodes in the process. Only buffers that have been used take physical memory. */
 const BUFFER_COUNT = 8;
+/** A multiple of the logical block size of common devices. */
+const ALIGNMENT_BYTES = 4096;
 const WASM_PAGE_BYTES = 64 * 1024;
 
 /** Declared here so that the package compiles without the DOM types. */
@@ -32,12 +35,13 @@ function allocateBuffers(): Uint8Array[] {
   }
 }
 
-/** Opens a second descriptor of an open file, for {@link writeDirect}. Returns null if that is not possible. */
-export function openDirect(fd: number): number | null {
+/** Opens a second descriptor of an open file, for direct I/O. Returns null if that is not possible. */
+export function openDirect(fd: number, use: "read" | "write" = "write"): number | null {
   const path = `/proc/self/fd/${fd}`;
   try {
     if (!FILE_SYSTEM_TYPES.has(statfsSync(path).type)) return null;
-    return openSync(path, constants.O_WRONLY | constants.O_DIRECT | constants.O_DSYNC);
+    const access = use === "read" ? constants.O_RDONLY : constants.O_WRONLY | constants.O_DSYNC;
+    return openSync(path, access | constants.O_DIRECT);
   } catch {
     // The caller falls back to the first descriptor, which reports any real problem with the file.
     return null;
@@ -76,5 +80,31 @@ export function writeDirect(
     });
   };
   writeFrom(0);
+  return true;
+}
+
+/**
+ * Reads from the device. Returns false, and never calls `done`, if no aligned buffer is free or large enough.
+ *
+ * @param done Gets the number of bytes read, or `"unsupported"` if the device rejects the alignment.
+ */
+export function readDirect(
+  fd: number,
+  { target, position }: { readonly target: Uint8Array; readonly position: number },
+  done: (outcome: Error | "unsupported" | number) => void,
+): boolean {
+  const skipped = position % ALIGNMENT_BYTES;
+  const length = Math.ceil((skipped + target.length) / ALIGNMENT_BYTES) * ALIGNMENT_BYTES;
+  freeBuffers ??= allocateBuffers();
+  const free = freeBuffers;
+  const aligned = length <= BUFFER_BYTES ? free.pop() : undefined;
+  if (aligned === undefined) return false;
+  read(fd, aligned, 0, length, position - skipped, (error, count) => {
+    const bytes = aligned.subarray(skipped, error === null ? Math.min(count, skipped + target.length) : 0);
+    target.set(bytes);
+    free.push(aligned);
+    if (error === null) done(bytes.length);
+    else done(systemErrorCode(error) === "EINVAL" ? "unsupported" : error);
+  });
   return true;
 }
