@@ -36,6 +36,7 @@ const brokerLayers = [
   "coordinator/delivery",
   "coordinator/runtime",
   "compaction",
+  "scrubber",
   "partition",
   "cluster/controller",
   "cluster/time",

@@ -7,5 +7,5 @@ export type { SegmentState } from "./log/segment-state.ts";
 export * from "./replication/divergence.ts";
 export { PartitionMap } from "./replication/partition-map.ts";
 export type { LogCorruption, LogVerdict } from "./scrub/log-scan.ts";
-export type { Corruption, Scan, ScanStep } from "./scrub/scan.ts";
+export type { Scan, ScanStep } from "./scrub/scan.ts";
 export type { ScanPosition } from "./scrub/segment-scan.ts";

@@ -389,7 +389,12 @@ export class Wal {
   scrubCheckpoint(stepBytes: number): Scan<Corruption | null> {
     const { ended } = this.#checkpointer;
     const isCurrent = () => !this.#checkpointer.running && this.#checkpointer.ended === ended;
-    return scanCheckpoint({ disk: this.#init.disk, path: `${this.#directory}/${CHECKPOINT_FILE}`, stepBytes, isCurrent });
+    return scanCheckpoint({
+      disk: this.#init.disk,
+      path: `${this.#directory}/${CHECKPOINT_FILE}`,
+      stepBytes,
+      isCurrent,
+    });
   }
 
   /** Calls `done` once everything appended so far is durable, so that background I/O can yield to the journal. */

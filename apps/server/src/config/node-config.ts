@@ -392,6 +392,11 @@ function brokerOptions(
     logCleaner: values["log.cleaner.enable"]
       ? { keyBytesMax: values["log.cleaner.dedupe.buffer.size"], backoffMs: values["log.cleaner.backoff.ms"] }
       : null,
+    scrubber: {
+      bytesPerSecond: values["log.scrubber.io.max.bytes.per.second"],
+      intervalMs: values["log.scrubber.interval.ms"],
+    },
+    diskFreeWarningPercent: values["disk.free.warning.percent"],
     journalCommitDelayMsMax: values["journal.commit.max.delay.ms"],
     requestBytesMax: values["socket.request.max.bytes"],
     quotaWindows: {

@@ -11,6 +11,9 @@ const FOR_TESTS: ConfigValues = {
   "group.initial.rebalance.delay.ms": 0,
   "offsets.topic.num.partitions": 5,
   "transaction.state.log.num.partitions": 5,
+  // Test data is short-lived, and the test machine's disk is not the node's concern.
+  "log.scrubber.io.max.bytes.per.second": 0,
+  "disk.free.warning.percent": 0,
   "chronik.admin.port": 0,
 };
 

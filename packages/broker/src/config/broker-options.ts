@@ -34,6 +34,16 @@ export interface LogCleanerOptions {
   readonly backoffMs: number;
 }
 
+/** Background verification of the stored data. */
+export interface ScrubberOptions {
+  /** Maximum read rate. With 0, the node only verifies logs from which other nodes want to repair theirs. */
+  readonly bytesPerSecond: number;
+  /** Pause between two passes over all data. */
+  readonly intervalMs: number;
+  /** Maximum size of one read. Default: 128 KiB. */
+  readonly stepBytes?: number;
+}
+
 export interface TransactionOptions {
   /** Maximum transaction timeout that a producer may request. */
   readonly timeoutMsMax: number;
@@ -149,6 +159,10 @@ export interface BrokerOptions {
 
   /** Null if log compaction is disabled. */
   readonly logCleaner: LogCleanerOptions | null;
+  /** Default: the node has no scrubber. */
+  readonly scrubber?: ScrubberOptions;
+  /** Free disk space, in percent, below which the node warns. Default: 0, which disables the warning. */
+  readonly diskFreeWarningPercent?: number;
   readonly journalCommitDelayMsMax: number;
   readonly requestBytesMax: number;
   /** Maximum number of concurrent fetch sessions. Default: 1000. */

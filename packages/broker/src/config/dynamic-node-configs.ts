@@ -32,6 +32,7 @@ const ACTED_ON: ReadonlySet<string> = new Set<NodeConfigName>([
   "auto.replica.rebalance.rate",
   "log.cleaner.backoff.ms",
   "log.cleaner.dedupe.buffer.size",
+  "log.scrubber.io.max.bytes.per.second",
   "producer.id.expiration.ms",
 ]);
 

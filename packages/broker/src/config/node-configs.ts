@@ -473,6 +473,26 @@ const NODE = {
       "Higher values give larger groups but add latency. With 0, only batches that arrive while the disk is busy " +
       "are grouped.",
   }),
+  "log.scrubber.io.max.bytes.per.second": longConfig({
+    default: 1_048_576,
+    min: 0,
+    doc:
+      "The rate at which the scrubber reads stored data in the background to find corruption. At the default rate, " +
+      "a pass takes about 12 days per terabyte. 0 disables the scrubber.",
+  }),
+  "log.scrubber.interval.ms": intConfig({
+    default: 3_600_000,
+    min: 100,
+    doc: "The time in milliseconds that the scrubber waits after it has verified all data, before it starts again.",
+  }),
+  "disk.free.warning.percent": intConfig({
+    default: 10,
+    min: 0,
+    max: 80,
+    doc:
+      "The percentage of free space on the data directory's file system below which the node logs a warning and " +
+      "sets chronik_disk_low. 0 disables the warning.",
+  }),
   "chronik.admin.host": stringConfig({
     default: "127.0.0.1",
     doc: "The address that the admin HTTP listener (readiness, status, metrics and the console) binds to.",

@@ -20,6 +20,7 @@ import { applyFenceNode } from "./apply/fence-node.ts";
 import { applyOfferReplicas } from "./apply/offer-replicas.ts";
 import type { Outcome } from "./apply/outcome.ts";
 import { applyRegisterNode } from "./apply/register-node.ts";
+import { applyRepairReplica } from "./apply/repair-replica.ts";
 import type { MetadataRules } from "./apply/rules.ts";
 import { applySeatNode } from "./apply/seat-node.ts";
 import { applySetDiskFull } from "./apply/set-disk-full.ts";
@@ -47,7 +48,14 @@ import {
   writeRegisterNode,
 } from "./node-codec.ts";
 import { readAlterReassignments, writeAlterReassignments } from "./reassignment-codec.ts";
-import { readChangeIsr, readOfferedReplica, writeChangeIsr, writeOfferedReplica } from "./replica-codec.ts";
+import {
+  readChangeIsr,
+  readOfferedReplica,
+  readRepairReplica,
+  writeChangeIsr,
+  writeOfferedReplica,
+  writeRepairReplica,
+} from "./replica-codec.ts";
 import { readCreatePartitions, readCreateTopic, writeCreatePartitions, writeCreateTopic } from "./topic-codec.ts";
 import {
   corrupt,
@@ -173,6 +181,12 @@ const COMMANDS: { readonly [Kind in CommandKind]: CommandDefinition<Kind> } = {
       failed: readTopicPartitions(failed ?? []),
     }),
     apply: applyFailReplicas,
+  },
+  repairReplica: {
+    level: () => LEVELS.balancing,
+    write: writeRepairReplica,
+    read: readRepairReplica,
+    apply: applyRepairReplica,
   },
   offerReplicas: {
     level: () => LEVELS.operations,

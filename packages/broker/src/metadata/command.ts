@@ -24,6 +24,7 @@ export type MetadataCommand =
   | AllocateProducerIds
   | FailReplicas
   | SetDiskFull
+  | RepairReplica
   | SeatNode
   | UnregisterNode
   | SetFeatureLevel
@@ -257,6 +258,20 @@ export interface FailReplicas {
   /** Applies to this registration only. */
   readonly nodeEpoch: number;
   readonly failed: readonly TopicPartitions[];
+}
+
+/** Like {@link FailReplicas} for one log that is corrupt but still in service. `source` becomes the leader. */
+export interface RepairReplica {
+  readonly kind: "repairReplica";
+  readonly nodeId: NodeId;
+  /** Applies to this registration only. */
+  readonly nodeEpoch: number;
+  readonly topicId: TopicId;
+  readonly partition: number;
+  /** Applies in this partition epoch only. */
+  readonly partitionEpoch: number;
+  /** An in-sync replica that has verified its log. */
+  readonly source: NodeId;
 }
 
 /**

@@ -31,7 +31,7 @@ export const LEVELS = {
   safeRecovery: 13,
   /** Group configurations, and groups with members of both protocols. */
   mixedGroups: 14,
-  /** Automatic rebalancing onto nodes that have joined. */
+  /** Automatic rebalancing onto nodes that have joined, and repairs of corrupt replicas. */
   balancing: 15,
 } as const;
 

@@ -68,6 +68,11 @@ export class LiveConfig {
     return this.#number("producer.id.expiration.ms") ?? this.#options.producerExpiration.idleMsMax;
   }
 
+  /** 0 if the scrubber is disabled. */
+  get scrubberBytesPerSecond(): number {
+    return this.#number("log.scrubber.io.max.bytes.per.second") ?? this.#options.scrubber?.bytesPerSecond ?? 0;
+  }
+
   get transactions(): TransactionOptions {
     return this.#options.transactions;
   }

@@ -1,4 +1,4 @@
-import type { IsrRequest, OfferedReplica } from "./command.ts";
+import type { IsrRequest, OfferedReplica, RepairReplica } from "./command.ts";
 import type { chronik } from "./generated/metadata.js";
 import {
   readLogEnd,
@@ -49,5 +49,26 @@ export function readOfferedReplica(message: chronik.metadata.v1.OfferedReplica.$
     partition: message.partition ?? 0,
     leaderEpoch: message.leaderEpoch ?? 0,
     ...readLogEnd(message),
+  };
+}
+
+export function writeRepairReplica(command: RepairReplica): chronik.metadata.v1.RepairReplica.$Properties {
+  return {
+    ...writeNodeEpoch(command),
+    topicId: writeTopicId(command.topicId),
+    partition: uint32(command.partition, "partition"),
+    partitionEpoch: uint32(command.partitionEpoch, "partition epoch"),
+    source: writeNodeId(command.source),
+  };
+}
+
+export function readRepairReplica(message: chronik.metadata.v1.RepairReplica.$Properties): RepairReplica {
+  return {
+    kind: "repairReplica",
+    ...readNodeEpoch(message),
+    topicId: readTopicId(message.topicId),
+    partition: message.partition ?? 0,
+    partitionEpoch: message.partitionEpoch ?? 0,
+    source: readNodeId(message.source),
   };
 }

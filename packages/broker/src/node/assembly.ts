@@ -56,7 +56,9 @@ import { producerSearch } from "../partition/producer-search.ts";
 import { ReplicaManager } from "../partition/replica-manager.ts";
 import { RetentionSchedule } from "../partition/retention-schedule.ts";
 import type { BrokerPorts } from "../ports.ts";
+import { Scrubber } from "../scrubber/scrubber.ts";
 import type { BrokerStats } from "./broker-stats.ts";
+import { DiskSpaceWarning } from "./disk-space-warning.ts";
 import { makeCleaner, makeGroups } from "./groups-and-cleaner.ts";
 import { makeServices } from "./services.ts";
 import { openStorage, type StorageTuning } from "./storage.ts";
@@ -117,6 +119,9 @@ export interface NodeAssembly {
   readonly transactionAnswers: PeerTransactionHandler;
   /** Null if log compaction is disabled. */
   readonly cleaner: LogCleaner | null;
+  /** Null if the options have none. */
+  readonly scrubber: Scrubber | null;
+  readonly diskSpaceWarning: DiskSpaceWarning;
   readonly handlers: ReadonlyMap<number, Handler>;
 }
 
@@ -186,8 +191,20 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
   const groups = makeGroups(services, directories.groups, retentionTime, links.coordinators);
   const transactions = makeTransactions(services, { directories, retentionTime, delivery: links.markers });
   const changeLog = new ChangeLog({ ...options, ...ports, isController: () => loop.basicStatus().role === "leader" });
+  const scrubber =
+    options.scrubber === undefined
+      ? null
+      : new Scrubber({
+          ...{ ports, wal, raftLog, metadata, replicas, addressOf },
+          self: options.nodeId,
+          incarnation: options.incarnation,
+          dataDir: options.dataFolder,
+          options: options.scrubber,
+          bytesPerSecond: () => config.scrubberBytesPerSecond,
+        });
   metadata.onChange((before, after) => {
     config.imageChanged(after);
+    scrubber?.reconfigured();
     const delta = imageDelta(before, after);
     replicas.imageChanged(after, delta);
     if (delta.nodeConfigsChanged.includes(options.nodeId)) {
@@ -242,6 +259,8 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
     transactions,
     transactionAnswers: links.peerHandler,
     cleaner: makeCleaner(services, { retentionTime, wal }),
+    scrubber,
+    diskSpaceWarning: new DiskSpaceWarning(ports, options.dataFolder, options.diskFreeWarningPercent ?? 0),
     ticker,
     leaderWatch: new LeaderWatch({
       timers: ports.timers,

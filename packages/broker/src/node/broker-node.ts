@@ -127,8 +127,11 @@ export class BrokerNode {
   /** Handles a peer request, possibly from a node that is not a member; see `PeerNetwork.ask`. */
   onQuestion(request: Uint8Array, respond: (bytes: Uint8Array) => void): void {
     if (this.#opened === null || !this.#opened.loop.running) return;
-    const { quorum, transactionAnswers } = this.#opened;
-    const isHandled = transactionAnswers.asked(request, respond) || this.metrics.asked(request, respond);
+    const { quorum, transactionAnswers, scrubber } = this.#opened;
+    const isHandled =
+      transactionAnswers.asked(request, respond) ||
+      this.metrics.asked(request, respond) ||
+      scrubber?.asked(request, respond);
     if (!isHandled) quorum.asked(request, respond);
   }
 
@@ -167,6 +170,7 @@ export class BrokerNode {
   register(endpoints: readonly Endpoint[], done: () => void): void {
     const { registration, replicas, retention, producerExpiration, metadata, quorum, cleaner, foundingUsers } =
       this.#open();
+    const { scrubber, diskSpaceWarning } = this.#open();
     this.#whenReady(() => {
       if (quorum.isOutdated) return this.#reportOutdated();
       const { nodeId, directoryId } = this.#options;
@@ -177,6 +181,8 @@ export class BrokerNode {
           retention.start();
           producerExpiration.start();
           cleaner?.start();
+          scrubber?.start();
+          diskSpaceWarning.start();
           if (this.#options.peering.autoJoin) quorum.autoJoin.start();
           quorum.whenAddressesConfirmed(() => foundingUsers.whenCreated(done));
         });
@@ -397,6 +403,8 @@ export class BrokerNode {
     groups.close();
     transactions.close();
     opened.cleaner?.stop();
+    opened.scrubber?.stop();
+    opened.diskSpaceWarning.stop();
     retention.stop();
     producerExpiration.stop();
     replicas.stop();

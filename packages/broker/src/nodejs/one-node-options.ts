@@ -55,6 +55,11 @@ export function oneNodeOptions(options: OneNodeOptions): BrokerOptions {
       keyBytesMax: standard("log.cleaner.dedupe.buffer.size"),
       backoffMs: standard("log.cleaner.backoff.ms"),
     },
+    scrubber: {
+      bytesPerSecond: standard("log.scrubber.io.max.bytes.per.second"),
+      intervalMs: standard("log.scrubber.interval.ms"),
+    },
+    diskFreeWarningPercent: standard("disk.free.warning.percent"),
     journalCommitDelayMsMax: standard("journal.commit.max.delay.ms"),
     requestBytesMax: standard("socket.request.max.bytes"),
     retentionCheckIntervalMs: standard("log.retention.check.interval.ms"),

@@ -1,5 +1,6 @@
 import type { NodeId } from "@chronik/raft-core";
 import {
+  CorruptionError,
   type PartitionKey,
   type PartitionLog,
   type ReplicationMessage,
@@ -486,7 +487,10 @@ export class ReplicaManager {
         if (partition === undefined) return "unknown";
         const leaderEpoch = partition.leadingEpoch;
         if (leaderEpoch === undefined) return this.#isUnfitLeader(partition) ? "logError" : "notLeader";
-        return { log: partition.replica, leaderEpoch, highWatermark: partition.highWatermark, inSync: partition.isr };
+        const { replica: log, highWatermark, isr: inSync, image } = partition;
+        // The refill of a failed replica must not take the last copy offline over records that no client has asked for.
+        const staysOnline = inSync.length === 1 && image.failed !== undefined;
+        return { log, leaderEpoch, highWatermark, inSync, staysOnline };
       },
       followerDurable: (node, key, durableEndOffset) =>
         this.#partitions.get(key)?.followerDurable(node, durableEndOffset),
@@ -494,6 +498,9 @@ export class ReplicaManager {
         this.#partitions.get(key)?.logStart.followerStart(node, logStartOffset),
       readFailed: (key, error) => {
         const partition = this.#partitions.get(key);
+        if (error instanceof CorruptionError && partition?.replica.log.state === "online") {
+          return this.#failed.sourceIsCorrupt(partition, error);
+        }
         partition?.fail(error);
         if (partition?.fault !== null) return;
         const fields = { topic: partition.topic, partition: key.partition, reason: error.message };

@@ -737,4 +737,44 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
       name: "consumer protocol groups keep their invariants",
     },
   },
+  {
+    name: "the scrubber takes the last copy offline",
+    package: "broker",
+    find: "if (obstacle !== null) return this.#postpone(repair, obstacle);",
+    replace: "if (obstacle !== null) return repair.corruption.quarantine();",
+    test: {
+      file: "packages/simulator/src/cluster/scrubber.sim.test.ts",
+      name: "keeps the only copy in service",
+    },
+  },
+  {
+    name: "the scrubber discards a copy although no other replica is intact",
+    package: "broker",
+    find: 'if (response === "intact") return this.#leave(',
+    replace: 'if (response !== "pending") return this.#leave(',
+    test: {
+      file: "packages/simulator/src/cluster/scrubber.sim.test.ts",
+      name: "discards nothing if all replicas are corrupt in different places",
+    },
+  },
+  {
+    name: "two corrupt replicas leave the ISR at once",
+    package: "broker",
+    find: "if (partition.partitionEpoch !== command.partitionEpoch) {\n      const message",
+    replace: "if (partition.partitionEpoch < 0) {\n      const message",
+    test: {
+      file: "packages/simulator/src/cluster/scrubber.sim.test.ts",
+      name: "repairs two corrupt replicas one after the other",
+    },
+  },
+  {
+    name: "a refill takes the last copy offline",
+    package: "broker",
+    find: "const staysOnline = inSync.length === 1 &&",
+    replace: "const staysOnline = inSync.length === 0 &&",
+    test: {
+      file: "packages/simulator/src/cluster/scrubber.sim.test.ts",
+      name: "keeps the last log in service if the source dies during the refill",
+    },
+  },
 ];

@@ -23,11 +23,7 @@ export type SegmentCorruption = BitFlip | { readonly path: string; readonly lost
 
 /** Picks a corruption for a segment of one of the node's logs. Returns null if they are all empty. */
 export function pickSegmentCorruption(disk: SimDisk, random: SeededRandom): SegmentCorruption | null {
-  const paths = disk
-    .list(DATA_DIR)
-    .filter((name) => /-\d+$/.test(name))
-    .flatMap((directory) => disk.list(`${DATA_DIR}/${directory}`).map((name) => `${DATA_DIR}/${directory}/${name}`))
-    .filter((path) => path.endsWith(".log") && disk.contents(path).length > 0);
+  const paths = logFiles(disk, ".log");
   if (paths.length === 0) return null;
   const path = random.pick(paths);
   if (random.chance(0.3)) return { path, lost: random.pick(["end", "all"]) };
@@ -35,6 +31,23 @@ export function pickSegmentCorruption(disk: SimDisk, random: SeededRandom): Segm
   if (batches.length === 0) return null;
   const { header, position } = random.pick(batches);
   return { path, position: position + random.below(header.sizeBytes), mask: 1 << random.below(8) };
+}
+
+/** Picks a bit in an offset index or a time index. Returns null if they are all empty. */
+export function pickIndexCorruption(disk: SimDisk, random: SeededRandom): BitFlip | null {
+  const paths = logFiles(disk, "index");
+  if (paths.length === 0) return null;
+  const path = random.pick(paths);
+  return { path, position: random.below(disk.contents(path).length), mask: 1 << random.below(8) };
+}
+
+/** Lists the files of all partition logs that have this suffix and are not empty. */
+function logFiles(disk: SimDisk, suffix: string): string[] {
+  return disk
+    .list(DATA_DIR)
+    .filter((name) => /-\d+$/.test(name))
+    .flatMap((directory) => disk.list(`${DATA_DIR}/${directory}`).map((name) => `${DATA_DIR}/${directory}/${name}`))
+    .filter((path) => path.endsWith(suffix) && disk.contents(path).length > 0);
 }
 
 /** Stops at a large batch that is still being written, because its header is written last. */

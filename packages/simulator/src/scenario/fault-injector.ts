@@ -4,7 +4,7 @@ import { hostOf, LISTENER } from "../cluster/addresses.ts";
 import type { SimMachine } from "../machine/sim-machine.ts";
 import { oneWay, ring, split, type Way } from "../network/index.ts";
 import { Accidents } from "./accidents.ts";
-import { corruptSegment, pickJournalCorruption, pickSegmentCorruption } from "./bit-rot.ts";
+import { corruptSegment, pickIndexCorruption, pickJournalCorruption, pickSegmentCorruption } from "./bit-rot.ts";
 import type { ClusterView } from "./cluster-view.ts";
 import { type Accident, durationOf, type FaultPlan, isAccident, type Target } from "./fault-plan.ts";
 import { mayBegin } from "./guarantees.ts";
@@ -178,6 +178,8 @@ export class FaultInjector {
         return this.#rot(machine);
       case "segmentRot":
         return this.#rotSegment(machine);
+      case "indexRot":
+        return this.#rotIndex(machine);
       case "diskError":
       case "diskFull":
       case "slowDisk":
@@ -305,6 +307,13 @@ export class FaultInjector {
     this.#isCorrupt = corruptSegment(machine.disk, rot, random);
     this.#replacing = machine.id;
     return () => machine.start();
+  }
+
+  #rotIndex(machine: SimMachine): (() => void) | null {
+    const rot = pickIndexCorruption(machine.disk, this.#world.streams.stream("index rot"));
+    if (rot === null) return null;
+    machine.rot(rot.path, rot.position, rot.mask);
+    return () => {};
   }
 
   #restartLoop(machine: SimMachine, { times, durationMs }: { times: number; durationMs: number }): () => void {

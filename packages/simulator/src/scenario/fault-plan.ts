@@ -105,7 +105,9 @@ export type DiskFault =
    * The process is killed, a log segment is corrupted, and it restarts. It must not serve corrupt data, and the other
    * replicas repair the log once it detects the corruption.
    */
-  | { readonly kind: "segmentRot"; readonly target: Target };
+  | { readonly kind: "segmentRot"; readonly target: Target }
+  /** Flips a bit in an index of a running node. Readers and the scrubber rebuild the index. */
+  | { readonly kind: "indexRot"; readonly target: Target };
 
 /** Membership changes. They are not faults, but a cluster is more vulnerable if its quorum changes during one. */
 export type MemberFault =

@@ -148,6 +148,7 @@ const GENERATORS: FaultGenerators<FaultKind> = {
   wipe: (random, picker) => ({ kind: "wipe", target: picker.one(), durationMs: duration(random) }),
   rot: (random, picker) => ({ kind: "rot", target: picker.one(), durationMs: duration(random) }),
   segmentRot: (_, picker) => ({ kind: "segmentRot", target: picker.one() }),
+  indexRot: (_, picker) => ({ kind: "indexRot", target: picker.one() }),
   clockSkew: (random, picker) => ({
     kind: "clockSkew",
     target: picker.one(),

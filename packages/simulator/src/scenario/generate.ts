@@ -39,7 +39,8 @@ export function generate(seed: number, only?: readonly FaultKind[]): Plan {
   const faults = withCopyOnWrite(generateFaults(random, { knobs, safetyMs }, only), seed);
   const hasWrongClock = faults.some(({ kind }) => kind === "wrongClock") && !mayLoseRecords(knobs);
   const dated = hasWrongClock ? { ...knobs, compacted: false, retention: keepDays(random, knobs.retention) } : knobs;
-  return withinGuarantees(withBalancing({ seed, knobs: dated, clients, faults, safetyMs, healMs: HEAL_MS }));
+  const plan = withBalancing({ seed, knobs: dated, clients, faults, safetyMs, healMs: HEAL_MS });
+  return withinGuarantees(withScrubber(plan, only));
 }
 
 /** A quarter of all clusters throttle replication, and half of those that a node joins rebalance automatically. */
@@ -56,6 +57,22 @@ function withBalancing(plan: Plan): Plan {
     ...(rebalances && { autoRebalanceMovesMax: random.pick([1, 10]) }),
   };
   return { ...plan, knobs };
+}
+
+/** One fifth of all runs have the scrubber. Half of those get bit rot for it to find, unless faults are restricted. */
+function withScrubber(plan: Plan, only?: readonly FaultKind[]): Plan {
+  const random = new SeededRandom(Math.imul(plan.seed, 0x2545f491));
+  if (!random.chance(0.2)) return plan;
+  const knobs = { ...plan.knobs, scrubStepBytes: random.pick([KIB, 4 * KIB, 64 * KIB]) };
+  if (only !== undefined || plan.faults.length === 0 || random.chance(0.5)) return { ...plan, knobs };
+  const rot = (["indexRot", "segmentRot", "segmentRot"] as const).map((kind): FaultPlan => {
+    return {
+      kind,
+      target: random.pick(["leaderOf0", "followerOf0"] as const),
+      atMs: between(random, plan.safetyMs >> 1, plan.safetyMs - 1),
+    };
+  });
+  return { ...plan, knobs, faults: [...plan.faults, ...rot].sort((one, other) => one.atMs - other.atMs) };
 }
 
 /** Two thirds of all runs use write-behind. Half of those have a budget that a few batches exhaust. */

@@ -49,6 +49,8 @@ export interface Knobs {
   readonly throttle?: { readonly leaderBytesPerS: number; readonly followerBytesPerS: number };
   /** If set, the controller rebalances when a node joins, with this many moves at a time. */
   readonly autoRebalanceMovesMax?: number;
+  /** If set, nodes run the scrubber, which reads at most this much at a time. */
+  readonly scrubStepBytes?: number;
   /** Number of empty files that a journal preallocates. */
   readonly journalReadyFilesMax: number;
   /** Size of the journal's queue at which appends are rejected. */

@@ -1,5 +1,6 @@
 import { Violation } from "../invariants/index.ts";
 import { deterministically, Marks } from "../world/index.ts";
+import type { FaultKind } from "./fault-plan.ts";
 import type { Outcome } from "./outcome.ts";
 import type { Plan } from "./plan.ts";
 import { Run } from "./run.ts";
@@ -12,6 +13,15 @@ export interface RunOptions {
   readonly report?: boolean;
 }
 
+/** The faults after which a file can be corrupt or unreadable. */
+const CORRUPTING: ReadonlySet<FaultKind> = new Set(["rot", "segmentRot", "diskError", "damageFolder"]);
+
+/** The scrubber must not mistake retention, compaction, truncation or a crash for corruption. */
+function requireNoFalseAlarm({ faults }: Plan, { counts }: Marks): void {
+  if (!counts.has("the scrubber finds corruption") || faults.some(({ kind }) => CORRUPTING.has(kind))) return;
+  throw new Violation("the scrubber reports corruption in intact data", "no fault of the plan corrupts a file");
+}
+
 /** Runs a plan. The same plan always has the same outcome, on every machine. */
 export function runPlan(plan: Plan, { trace = false, report = false }: RunOptions = {}): Outcome {
   const marks = new Marks();
@@ -20,6 +30,7 @@ export function runPlan(plan: Plan, { trace = false, report = false }: RunOption
   let violation: Violation | null = null;
   try {
     deterministically(() => marks.counting(() => run.execute()));
+    requireNoFalseAlarm(plan, marks);
   } catch (error) {
     if (!(error instanceof Violation)) throw error;
     violation = error;

@@ -34,6 +34,9 @@ const RECENT_BYTES = 4096;
 const SLICE_BYTES = 256;
 /** Small enough that many appends are written only to their segments. */
 const IN_PLACE_BYTES_MIN = 400;
+/** Fast enough that a run has several passes of the scrubber. */
+const SCRUB_STEPS_PER_S = 64;
+const SCRUB_INTERVAL_MS = 300;
 /** Small enough that the journal writes many groups over several event loop turns. */
 const JOURNAL_WRITE_BYTES_MAX = 4096;
 
@@ -157,6 +160,7 @@ function nodeOf(host: string): number {
 function clusterKnobs(knobs: Knobs) {
   const { nodeCount, replicationFactor, minInsyncReplicas, segmentBytes, journalFileBytes, raftJournalFileBytes } =
     knobs;
+  const { scrubStepBytes: stepBytes } = knobs;
   return {
     nodeCount,
     rackCount: knobs.rackCount,
@@ -177,6 +181,9 @@ function clusterKnobs(knobs: Knobs) {
         retentionBytes: knobs.retention.sizeBytes,
       },
       logCleaner: LOG_CLEANER,
+      ...(stepBytes !== undefined && {
+        scrubber: { stepBytes, bytesPerSecond: SCRUB_STEPS_PER_S * stepBytes, intervalMs: SCRUB_INTERVAL_MS },
+      }),
       partitionCountDefault: knobs.partitionCount,
       replicationFactorDefault: replicationFactor,
       offsetsTopicPartitionCount: knobs.offsetsTopicPartitionCount,

@@ -23,6 +23,7 @@ export const KNOWN_MARKS: readonly string[] = [
   "a fetch is out of range",
   "a fetch reads from the disk",
   "a fetch that waited is satisfied",
+  "a file changes while it is scrubbed",
   "a follower appends a large batch over several turns",
   "a follower has missed tombstones that the leader has removed",
   "a follower resets its log",
@@ -116,4 +117,8 @@ export const KNOWN_MARKS: readonly string[] = [
   "the metadata log has lost its tail",
   "the only in-sync log has failed",
   "the response to a marker request is lost",
+  "the scrubber finds corruption",
+  "the scrubber postpones a repair",
+  "the scrubber rebuilds an index",
+  "the scrubber repairs a log",
 ];

@@ -5,7 +5,7 @@ import type { SegmentState } from "../log/segment-state.ts";
 import type { BatchFrame, BatchFraming, Disk } from "../ports.ts";
 import { KeptBatches } from "../recovery/kept-batches.ts";
 import { BatchSearch } from "./batch-search.ts";
-import { readWhole, IndexCheck } from "./index-check.ts";
+import { IndexCheck, readWhole } from "./index-check.ts";
 import { type SegmentLimits, SegmentWalk, type WalkEvents } from "./segment-walk.ts";
 import type { StoredLog } from "./wal-directory.ts";
 

@@ -1,10 +1,10 @@
-import { scanJournalFiles } from "../scrub/journal-scan.ts";
-import type { Corruption, Scan } from "../scrub/scan.ts";
 import { directoryOf } from "../directory-option.ts";
 import { assert, isOutOfSpace, WalError } from "../errors.ts";
 import { slice } from "../log/slice.ts";
 import { parentOf } from "../paths.ts";
 import type { DiskFile } from "../ports.ts";
+import { scanJournalFiles } from "../scrub/journal-scan.ts";
+import type { Corruption, Scan } from "../scrub/scan.ts";
 import { CommitDelay } from "./commit-delay.ts";
 import { JournalFiles } from "./files.ts";
 import { type EncodedGroup, GroupEncoder, type PendingFrame, payloadChecksum, sizeOf } from "./group-encoder.ts";
@@ -204,7 +204,10 @@ export class Journal {
 
   /** Verifies what the next startup reads. For the scrubber; not a stable API. */
   scrub(stepBytes: number): Scan<Corruption | null> {
-    return scanJournalFiles({ disk: this.#init.disk, files: this.#files.durableFiles(this.#durableSequence) }, stepBytes);
+    return scanJournalFiles(
+      { disk: this.#init.disk, files: this.#files.durableFiles(this.#durableSequence) },
+      stepBytes,
+    );
   }
 
   /** Calls `done` once all earlier appends are durable and their callbacks have run. */

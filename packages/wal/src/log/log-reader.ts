@@ -1,4 +1,4 @@
-import { OffsetOutOfRangeError } from "../errors.ts";
+import { CorruptionError, OffsetOutOfRangeError } from "../errors.ts";
 import type { LogFiles } from "./log-files.ts";
 import type { OwnedLog } from "./log-owner.ts";
 import type { StoreRange } from "./segment-store.ts";
@@ -28,7 +28,16 @@ export class LogReader {
   read(range: ReadRange): Uint8Array {
     const whole = this.#readable(range);
     if (whole === null) return this.#access.files.waiting?.read(range) ?? NOTHING;
-    return this.#access.onFiles((files) => files.segments.read(whole));
+    const read = this.#access.onFiles((files) => {
+      try {
+        return files.segments.read(whole);
+      } catch (error) {
+        if (range.staysOnline === true && error instanceof CorruptionError) return error;
+        throw error;
+      }
+    });
+    if (read instanceof CorruptionError) throw read;
+    return read;
   }
 
   readInto(range: ReadRange, target: Uint8Array): number {

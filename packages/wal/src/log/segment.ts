@@ -288,14 +288,21 @@ export class Segment {
     let next = start?.frame.baseOffset ?? this.baseOffset;
     if (start) this.#indexes.truncate(position, next);
     else this.#indexes.clear();
+    const max = this.#max;
     this.#max = NO_TIME;
     this.#start();
-    while (next < endOffset) {
-      const frame = this.#frameAt(position, next);
-      this.requireIntact(position, frame);
-      this.#index(frame, position);
-      position += frame.sizeBytes;
-      next = frame.lastOffset + 1;
+    try {
+      while (next < endOffset) {
+        const frame = this.#frameAt(position, next);
+        this.requireIntact(position, frame);
+        this.#index(frame, position);
+        position += frame.sizeBytes;
+        next = frame.lastOffset + 1;
+      }
+    } catch (error) {
+      // The log may stay in service, and retention must not see the maximum of only some batches.
+      this.#max = max;
+      throw error;
     }
     this.#indexes.store();
   }

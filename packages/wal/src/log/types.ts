@@ -22,6 +22,8 @@ export interface ReadRange {
   readonly endOffset?: number;
   /** The result of `PartitionLog.readAhead` for this offset. Ignored if stale. */
   readonly loaded?: LoadedPart;
+  /** If true, `read` throws on corruption without quarantining the log. Default: false. */
+  readonly staysOnline?: boolean;
 }
 
 /** Prefetched bytes of a log. Only the log can determine whether they are still valid. */

@@ -44,3 +44,20 @@ test("a large file is freed in steps, unless it has another hard link", async ()
   closeSync(observer);
   expect(readFileSync(link!)).toHaveLength(20 * MIB);
 });
+
+test.each([
+  [0, 4096, 4096],
+  [4097, 5000, 5000],
+  [9990, 100, 10],
+  [10_001, 100, 0],
+])("an uncached read at %i of %i bytes returns %i bytes", async (position, length, count) => {
+  const path = join(directory, `uncached-${position}`);
+  const contents = randomBytes(10_000);
+  writeFileSync(path, contents);
+  const file = nodeDisk.open(path, "read");
+  const target = Buffer.alloc(length);
+  const outcome = await new Promise((resolve) => file.readUncached!(target, position, (...args) => resolve(args)));
+  file.close();
+  expect(outcome).toEqual([null, count]);
+  expect(target.subarray(0, count)).toEqual(contents.subarray(position, position + count));
+});

@@ -74,6 +74,8 @@ export interface Leading {
   readonly highWatermark: number;
   /** The nodes whose acknowledgements producers wait for. They are served before followers that are catching up. */
   readonly inSync: readonly number[];
+  /** Whether the log must stay in service even if a read for a follower finds corruption. Default: false. */
+  readonly staysOnline?: boolean;
 }
 
 /** The interface between `ReplicationSource` and its owner. */

@@ -190,14 +190,14 @@ export class StreamSender {
   #read(
     stream: FollowerStream,
     subscription: Subscription,
-    { leading: { log }, bytesMax }: { readonly leading: Leading; readonly bytesMax: number },
+    { leading: { log, staysOnline = false }, bytesMax }: { readonly leading: Leading; readonly bytesMax: number },
   ): BatchRun | null {
     const offset = subscription.nextOffset;
     if (offset >= log.logEndOffset) {
       stream.rest(subscription);
       return null;
     }
-    const range = { offset, bytesMax: Math.min(this.#limits.messageBytesMax, bytesMax) };
+    const range = { offset, bytesMax: Math.min(this.#limits.messageBytesMax, bytesMax), staysOnline };
     const loaded = subscription.loaded?.part;
     subscription.loaded = null;
     try {

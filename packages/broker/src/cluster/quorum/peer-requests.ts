@@ -8,8 +8,8 @@
  * - `clock`: the machine's wall clock.
  * - `producer`: a producer's last sequence in a deleted topic whose name was reused. Former replicas know it.
  *
- * `markers` and `partitions` serve transactions (see `coordinator/delivery/`), and `highWatermarks` serves monitoring
- * (see `node/telemetry/`).
+ * `markers` and `partitions` serve transactions (see `coordinator/delivery/`), `highWatermarks` serves monitoring (see
+ * `node/telemetry/`), and `verifyLog` serves repairs (see `scrubber/`).
  *
  * A node does not respond to a kind that it does not know.
  */
@@ -93,6 +93,7 @@ export const KINDS = {
   partitions: 7,
   highWatermarks: 8,
   transactionOutcomes: 9,
+  verifyLog: 10,
 } as const;
 
 /** Prefixes the body with its kind, one of {@link KINDS}. */

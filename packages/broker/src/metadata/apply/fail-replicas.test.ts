@@ -4,6 +4,33 @@ import { createTopic, FIRST_PARTITION, TestCluster, TOPIC_ID } from "../testing/
 
 const clusterOf = (...nodes: number[]) => new TestCluster().register(1, 2, 3).topicOn(...nodes);
 
+describe("repairReplica", () => {
+  const repair = (cluster: TestCluster, nodeId: number, source: number) => {
+    const { nodeEpoch } = cluster.node(nodeId);
+    const { partitionEpoch } = cluster.partition();
+    const key = { topicId: TOPIC_ID, partition: 0 };
+    return { kind: "repairReplica", nodeId, nodeEpoch, ...key, partitionEpoch, source } as const;
+  };
+
+  it("makes the source the leader, and applies only the first of two concurrent repairs", () => {
+    const cluster = clusterOf(1, 2, 3);
+    const [first, second] = [repair(cluster, 1, 3), repair(cluster, 2, 3)];
+    cluster.do(first);
+    expect(cluster.apply(second).error).toBe(errorCodes.INVALID_UPDATE_VERSION);
+    expect(cluster.state).toBe("3@1 [2,3] failed 1");
+  });
+
+  it("is rejected unless the source is another in-sync replica", () => {
+    const cluster = clusterOf(1, 2);
+    cluster.changeIsr(1);
+    const { state } = cluster;
+    for (const source of [1, 2, 3]) {
+      expect(cluster.apply(repair(cluster, 1, source)).error).toBe(errorCodes.INELIGIBLE_REPLICA);
+    }
+    expect(cluster.state).toBe(state);
+  });
+});
+
 describe("failReplicas", () => {
   it("moves the leadership to the next in-sync replica and takes the failed one out of the ISR", () => {
     const cluster = clusterOf(1, 2, 3);

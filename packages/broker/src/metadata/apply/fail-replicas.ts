@@ -29,7 +29,8 @@ export function applyFailReplicas(image: MetadataImage, command: FailReplicas): 
   return accept(changed);
 }
 
-function afterFailure(partition: PartitionImage, nodeId: NodeId, context: ElectionContext): PartitionImage {
+/** Returns the partition after the node's replica has failed. */
+export function afterFailure(partition: PartitionImage, nodeId: NodeId, context: ElectionContext): PartitionImage {
   const inOfMany = partition.isr.length > 1 && partition.isr.includes(nodeId);
   return updatePartition(
     partition,

@@ -53,11 +53,12 @@ export const chronik = $root.chronik = (() => {
                 Proposal.prototype.alterNodeConfigs = null;
                 Proposal.prototype.alterAccess = null;
                 Proposal.prototype.alterGroupConfigs = null;
+                Proposal.prototype.repairReplica = null;
 
                 let $oneOfFields;
 
                 $Object.defineProperty(Proposal.prototype, "command", {
-                    get: $util.oneOfGetter($oneOfFields = ["registerNode", "fenceNode", "unfenceNode", "createTopic", "deleteTopic", "changeIsr", "allocateProducerIds", "failReplicas", "createPartitions", "electLeaders", "alterTopicConfigs", "alterReassignments", "seatNode", "unregisterNode", "setFeatureLevel", "offerReplicas", "changeIsrs", "setDiskFull", "alterNodeConfigs", "alterAccess", "alterGroupConfigs"]),
+                    get: $util.oneOfGetter($oneOfFields = ["registerNode", "fenceNode", "unfenceNode", "createTopic", "deleteTopic", "changeIsr", "allocateProducerIds", "failReplicas", "createPartitions", "electLeaders", "alterTopicConfigs", "alterReassignments", "seatNode", "unregisterNode", "setFeatureLevel", "offerReplicas", "changeIsrs", "setDiskFull", "alterNodeConfigs", "alterAccess", "alterGroupConfigs", "repairReplica"]),
                     set: $util.oneOfSetter($oneOfFields)
                 });
 
@@ -120,6 +121,8 @@ export const chronik = $root.chronik = (() => {
                         $root.chronik.metadata.v1.AlterAccess.encode(message.alterAccess, writer.uint32(330).fork(), _depth + 1).ldelim();
                     if (message.alterGroupConfigs != null && $Object.hasOwnProperty.call(message, "alterGroupConfigs"))
                         $root.chronik.metadata.v1.AlterGroupConfigs.encode(message.alterGroupConfigs, writer.uint32(338).fork(), _depth + 1).ldelim();
+                    if (message.repairReplica != null && $Object.hasOwnProperty.call(message, "repairReplica"))
+                        $root.chronik.metadata.v1.RepairReplica.encode(message.repairReplica, writer.uint32(346).fork(), _depth + 1).ldelim();
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -343,6 +346,13 @@ export const chronik = $root.chronik = (() => {
                                     break;
                                 message.alterGroupConfigs = $root.chronik.metadata.v1.AlterGroupConfigs.decode(reader, reader.size(), $undefined, _depth + 1, message.alterGroupConfigs);
                                 message.command = "alterGroupConfigs";
+                                continue;
+                            }
+                        case 43: {
+                                if (wireType !== 2)
+                                    break;
+                                message.repairReplica = $root.chronik.metadata.v1.RepairReplica.decode(reader, reader.size(), $undefined, _depth + 1, message.repairReplica);
+                                message.command = "repairReplica";
                                 continue;
                             }
                         }
@@ -1404,6 +1414,148 @@ export const chronik = $root.chronik = (() => {
                 };
 
                 return FailReplicas;
+            })();
+
+            v1.RepairReplica = (function() {
+
+                const RepairReplica = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                RepairReplica.prototype.nodeId = 0;
+                RepairReplica.prototype.nodeEpoch = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                RepairReplica.prototype.topicId = $util.newBuffer([]);
+                RepairReplica.prototype.partition = 0;
+                RepairReplica.prototype.partitionEpoch = 0;
+                RepairReplica.prototype.source = 0;
+
+                RepairReplica.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.nodeId != null && $Object.hasOwnProperty.call(message, "nodeId") && message.nodeId !== 0)
+                        writer.uint32(8).uint32(message.nodeId);
+                    if (message.nodeEpoch != null && $Object.hasOwnProperty.call(message, "nodeEpoch") && (typeof message.nodeEpoch === "object" ? message.nodeEpoch.low || message.nodeEpoch.high : message.nodeEpoch !== 0))
+                        writer.uint32(16).uint64(message.nodeEpoch);
+                    if (message.topicId != null && $Object.hasOwnProperty.call(message, "topicId") && message.topicId.length)
+                        writer.uint32(26).bytes(message.topicId);
+                    if (message.partition != null && $Object.hasOwnProperty.call(message, "partition") && message.partition !== 0)
+                        writer.uint32(32).uint32(message.partition);
+                    if (message.partitionEpoch != null && $Object.hasOwnProperty.call(message, "partitionEpoch") && message.partitionEpoch !== 0)
+                        writer.uint32(40).uint32(message.partitionEpoch);
+                    if (message.source != null && $Object.hasOwnProperty.call(message, "source") && message.source !== 0)
+                        writer.uint32(48).uint32(message.source);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                RepairReplica.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.chronik.metadata.v1.RepairReplica();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.uint32())
+                                    message.nodeId = value;
+                                else
+                                    delete message.nodeId;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.nodeEpoch = value;
+                                else
+                                    delete message.nodeEpoch;
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.bytes()).length)
+                                    message.topicId = value;
+                                else
+                                    delete message.topicId;
+                                continue;
+                            }
+                        case 4: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.uint32())
+                                    message.partition = value;
+                                else
+                                    delete message.partition;
+                                continue;
+                            }
+                        case 5: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.uint32())
+                                    message.partitionEpoch = value;
+                                else
+                                    delete message.partitionEpoch;
+                                continue;
+                            }
+                        case 6: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.uint32())
+                                    message.source = value;
+                                else
+                                    delete message.source;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return RepairReplica;
             })();
 
             v1.Config = (function() {

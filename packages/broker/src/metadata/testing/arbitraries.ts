@@ -109,6 +109,12 @@ const commands: { readonly [Kind in CommandKind]: Variants<CommandOf<Kind>> } = 
   setDiskFull: [
     fc.record({ kind: fc.constant("setDiskFull" as const), nodeId, nodeEpoch: uint64, diskFull: fc.boolean() }),
   ],
+  repairReplica: [
+    fc.record({
+      kind: fc.constant("repairReplica" as const),
+      ...{ nodeId, nodeEpoch: uint64, topicId, partition: uint32, partitionEpoch: uint32, source: nodeId },
+    }),
+  ],
   alterAccess: [
     fc.record({
       kind: fc.constant("alterAccess" as const),

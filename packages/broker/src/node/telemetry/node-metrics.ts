@@ -1,5 +1,4 @@
 import type { NodeId } from "@chronik/raft-core";
-import type { DiskVolume } from "@chronik/wal";
 import type { BrokerOptions } from "../../config/broker-options.ts";
 import { EMPTY_IMAGE } from "../../metadata/image.ts";
 import type { Metric, MetricSource } from "../../metrics/metric.ts";
@@ -7,6 +6,7 @@ import { RequestMeter } from "../../metrics/request-meter.ts";
 import type { BrokerPorts } from "../../ports.ts";
 import type { NodeAssembly } from "../assembly.ts";
 import type { BrokerStats } from "../broker-stats.ts";
+import { volumeOf } from "../disk-space-warning.ts";
 import { ClusterTally } from "./cluster-tally.ts";
 import { controllerMetrics } from "./controller-metrics.ts";
 import { groupMetrics } from "./group-metrics.ts";
@@ -16,6 +16,7 @@ import { RemotePartitions } from "./remote-partitions.ts";
 import { replicaMetrics } from "./replica-metrics.ts";
 import { ReplicaTally } from "./replica-tally.ts";
 import { requestMetrics } from "./request-metrics.ts";
+import { scrubberMetrics } from "./scrubber-metrics.ts";
 import { storageMetrics } from "./storage-metrics.ts";
 import { trafficMetrics } from "./traffic-metrics.ts";
 
@@ -61,7 +62,12 @@ export class NodeMetrics implements MetricSource {
         offsets: (topicId, partition) => this.#offsets(topicId, partition),
       }),
       ...raftMetrics(() => opened()?.loop.status()),
-      ...storageMetrics({ wal: () => opened()?.wal, volume: () => this.#volume() }),
+      ...storageMetrics({
+        wal: () => opened()?.wal,
+        volume: () => volumeOf(ports, options.options.dataFolder),
+        isLow: () => opened()?.diskSpaceWarning.isLow,
+      }),
+      ...scrubberMetrics(() => opened()?.scrubber ?? undefined),
     ];
   }
 
@@ -100,15 +106,5 @@ export class NodeMetrics implements MetricSource {
     const replica = this.#options.opened()?.replicas.partition(topicId, partition);
     if (replica === undefined) return this.#remotePartitions.offsets(topicId, partition);
     return { highWatermark: replica.highWatermark, logStartOffset: replica.replica.logStartOffset };
-  }
-
-  #volume(): DiskVolume | undefined {
-    const { ports, options } = this.#options;
-    try {
-      return ports.disk.volume?.(options.dataFolder);
-    } catch {
-      // Writers detect and log disk errors.
-      return undefined;
-    }
   }
 }

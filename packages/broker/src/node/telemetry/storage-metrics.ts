@@ -6,13 +6,19 @@ export interface StorageSource {
   wal(): Wal | undefined;
   /** Undefined if it cannot be determined. */
   volume(): DiskVolume | undefined;
+  /** Whether free space is low. Undefined while the node has not started. */
+  isLow(): boolean | undefined;
 }
 
-export function storageMetrics({ wal, volume }: StorageSource): readonly Metric[] {
+export function storageMetrics({ wal, volume, isLow }: StorageSource): readonly Metric[] {
   return [
     gauge("chronik_disk_full", "1 while this node rejects records because its disk is full", () => {
       const opened = wal();
       return opened && Number(opened.diskFull);
+    }),
+    gauge("chronik_disk_low", "1 after free disk space has fallen below disk.free.warning.percent", () => {
+      const low = isLow();
+      return low === undefined ? undefined : Number(low);
     }),
     gauge(
       "chronik_disk_size_bytes",

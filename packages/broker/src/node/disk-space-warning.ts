@@ -1,0 +1,63 @@
+import type { DiskVolume, TimerHandle } from "@chronik/wal";
+import type { BrokerPorts } from "../ports.ts";
+
+const CHECK_INTERVAL_MS = 10_000;
+/** The warning ends only at this multiple of the threshold, so that usage around the threshold is logged once. */
+const RECOVERY_FACTOR = 1.2;
+
+/** Returns the file system of a directory, or undefined if it cannot be determined. */
+export function volumeOf({ disk }: Pick<BrokerPorts, "disk">, directory: string): DiskVolume | undefined {
+  try {
+    return disk.volume?.(directory);
+  } catch {
+    // Writers detect and log disk errors.
+    return undefined;
+  }
+}
+
+/** Warns when the free space falls below a threshold, and again each time it has halved. */
+export class DiskSpaceWarning {
+  readonly #ports: Pick<BrokerPorts, "disk" | "timers" | "logger">;
+  readonly #directory: string;
+  readonly #thresholdPercent: number;
+  /** The free space at the last warning. Null while there is enough. */
+  #warnedPercent: number | null = null;
+  #timer: TimerHandle | null = null;
+
+  /** @param thresholdPercent 0 disables the warning. */
+  constructor(ports: Pick<BrokerPorts, "disk" | "timers" | "logger">, directory: string, thresholdPercent: number) {
+    this.#ports = ports;
+    this.#directory = directory;
+    this.#thresholdPercent = thresholdPercent;
+  }
+
+  get isLow(): boolean {
+    return this.#warnedPercent !== null;
+  }
+
+  start(): void {
+    if (this.#thresholdPercent === 0) return;
+    const volume = volumeOf(this.#ports, this.#directory);
+    if (volume !== undefined && volume.totalBytes > 0) this.#check(volume);
+    this.#timer = this.#ports.timers.set(CHECK_INTERVAL_MS, () => this.start());
+  }
+
+  stop(): void {
+    this.#timer?.cancel();
+  }
+
+  #check({ usableBytes: freeBytes, totalBytes }: DiskVolume): void {
+    const { logger } = this.#ports;
+    const percent = (100 * freeBytes) / totalBytes;
+    const fields = { directory: this.#directory, freeBytes, freePercent: Math.floor(10 * percent) / 10 };
+    const warned = this.#warnedPercent;
+    // Below 1%, the next message is that the disk is full.
+    if (warned === null ? percent < this.#thresholdPercent : warned >= 1 && percent <= warned / 2) {
+      this.#warnedPercent = percent;
+      logger.warn("the disk is filling up: add space, lower the retention or move partitions to other nodes", fields);
+    } else if (warned !== null && percent >= this.#thresholdPercent * RECOVERY_FACTOR) {
+      this.#warnedPercent = null;
+      logger.info("the disk has enough free space again", fields);
+    }
+  }
+}

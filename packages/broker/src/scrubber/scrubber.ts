@@ -1,0 +1,249 @@
+import type { NodeId } from "@chronik/raft-core";
+import type { Wal } from "@chronik/wal";
+import type { LogVerdict, Scan, ScanPosition, ScanStep } from "@chronik/wal/internal";
+import type { DurableRaftLog } from "@chronik/wal/raft";
+import type { ScrubberOptions } from "../config/broker-options.ts";
+import { partitionId } from "../metadata/partition-id.ts";
+import type { Metadata } from "../metadata/ports.ts";
+import type { Partition } from "../partition/partition.ts";
+import type { ReplicaManager } from "../partition/replica-manager.ts";
+import type { Address, BrokerPorts, LogFields } from "../ports.ts";
+import { readPosition, type ScrubPosition, writePosition } from "./position-file.ts";
+import { fieldsOf, Repairs } from "./repairs.ts";
+import { ScanRunner } from "./scan-runner.ts";
+import { SourceVerifier } from "./source-verifier.ts";
+import { decodeVerifyRequest, encodeVerifyResponse } from "./verify-request.ts";
+
+/** A read of this size takes about a millisecond. */
+const STEP_BYTES = 128 * 1024;
+/** Minimum rate, in steps per second, at which a log is verified for a repair: 32 MiB/s with the default step. */
+const REPAIR_STEPS_PER_SECOND = 256;
+/** Maximum delay of the first pass, which lets a restarted node catch up first. */
+const START_DELAY_MS_MAX = 10_000;
+const SAVE_INTERVAL_MS = 30_000;
+/** Stands for the journals and the checkpoint in a position. It sorts after every partition id. */
+const NODE_FILES = "node";
+/** Separates two logs, so that many empty ones are not all handled in one event loop turn. */
+const PAUSE: ScanStep = { sizeBytes: 0, run: (done) => done() };
+
+export interface ScrubberInit {
+  readonly self: NodeId;
+  readonly incarnation: string;
+  readonly dataDir: string;
+  readonly options: ScrubberOptions;
+  /** The current rate, which may differ from the one in `options`. 0 pauses the scrubber. */
+  readonly bytesPerSecond: () => number;
+  readonly ports: Pick<BrokerPorts, "clock" | "timers" | "random" | "disk" | "network" | "logger">;
+  readonly wal: Wal;
+  readonly raftLog: DurableRaftLog;
+  readonly metadata: Metadata;
+  readonly replicas: Pick<ReplicaManager, "all" | "partition">;
+  readonly addressOf: (node: NodeId) => Address | undefined;
+}
+
+/**
+ * Verifies all stored data in the background, reports corruption, and has it repaired (ADR 47).
+ *
+ * A pass visits the logs in the order of their partition ids and then the node's own files, as a ring. It starts where
+ * the previous process stopped, or at a random place, so that the copies of a record are verified at different times.
+ */
+export class Scrubber {
+  /** Counted since the process started. */
+  readonly totals = { readBytes: 0, passes: 0, corruptions: 0, repairs: 0 };
+  readonly #init: ScrubberInit;
+  readonly #stepBytes: number;
+  readonly #runner: ScanRunner;
+  readonly #repairRunner: ScanRunner;
+  readonly #repairs: Repairs;
+  readonly #verifier: SourceVerifier;
+  #isStarted = false;
+  /** The rate at which the current pass was started. */
+  #bytesPerSecond = 0;
+  #position: ScrubPosition | null = null;
+  #savedMs = 0;
+  #cannotSave = false;
+  #corruptJournals = 0;
+
+  constructor(init: ScrubberInit) {
+    this.#init = init;
+    const { ports, wal, bytesPerSecond } = init;
+    const stepBytes = init.options.stepBytes ?? STEP_BYTES;
+    this.#stepBytes = stepBytes;
+    const onRead = (sizeBytes: number) => {
+      this.totals.readBytes += sizeBytes;
+    };
+    const shared = { ...ports, wal, stepBytes, onRead };
+    this.#runner = new ScanRunner({ ...shared, bytesPerSecond });
+    this.#repairRunner = new ScanRunner({
+      ...shared,
+      bytesPerSecond: () => Math.max(bytesPerSecond(), REPAIR_STEPS_PER_SECOND * stepBytes),
+    });
+    this.#repairs = new Repairs({ ...init, ...ports, onRepair: () => this.totals.repairs++ });
+    this.#verifier = new SourceVerifier({
+      clock: ports.clock,
+      runner: this.#repairRunner,
+      scan: (partition) => this.#scanLog(partition, {}),
+      isCorrupt: (partition) => this.#repairs.has(partition),
+    });
+  }
+
+  /** Number of logs and journals that are known to be corrupt and are still in use. */
+  get unrepaired(): number {
+    return this.#repairs.count + this.#corruptJournals;
+  }
+
+  /** Call it once the replicas are open. */
+  start(): void {
+    this.#isStarted = true;
+    this.#restart(Math.min(this.#init.options.intervalMs, START_DELAY_MS_MAX));
+  }
+
+  /** Called when the dynamic configuration may have changed. A new rate starts a pass at the current position. */
+  reconfigured(): void {
+    if (this.#isStarted && this.#init.bytesPerSecond() !== this.#bytesPerSecond) this.#restart(0);
+  }
+
+  stop(): void {
+    this.#isStarted = false;
+    this.#runner.stop();
+    this.#repairRunner.stop();
+    this.#repairs.stop();
+    this.#save();
+  }
+
+  /** Handles another node's request to verify a log, even while the rate is 0. Returns false for other requests. */
+  asked(bytes: Uint8Array, respond: (bytes: Uint8Array) => void): boolean {
+    const request = decodeVerifyRequest(bytes);
+    if (request === undefined) return false;
+    const { self, replicas } = this.#init;
+    const isServed = this.#isStarted && request.source === self;
+    const partition = isServed ? replicas.partition(request.topicId, request.partition) : undefined;
+    respond(encodeVerifyResponse(this.#verifier.poll(partition)));
+    return true;
+  }
+
+  #restart(delayMs: number): void {
+    this.#bytesPerSecond = this.#init.bytesPerSecond();
+    if (this.#bytesPerSecond === 0) return this.#runner.stop();
+    this.#runner.run(this.#pass(), delayMs, (outcome) => {
+      if (outcome instanceof Error) this.#skipped(outcome, {});
+      else this.totals.passes++;
+      this.#save();
+      this.#restart(this.#init.options.intervalMs);
+    });
+  }
+
+  *#pass(): Scan<void> {
+    const { replicas, ports, dataDir } = this.#init;
+    const keys = new Map(replicas.all().map(({ key }) => [partitionId(key), key]));
+    const origin = this.#position ?? readPosition(ports.disk, dataDir) ?? this.#randomPosition();
+    const logs = [...keys.keys(), NODE_FILES].sort();
+    const visits: { log: string; from?: ScanPosition; toOffset?: number }[] = [
+      ...logs.filter((log) => log >= origin.log).map((log) => (log === origin.log ? { log, from: origin } : { log })),
+      ...logs.filter((log) => log < origin.log).map((log) => ({ log })),
+      ...(origin.offset > 0 && keys.has(origin.log) ? [{ log: origin.log, toOffset: origin.offset }] : []),
+    ];
+    for (const [at, { log, ...range }] of visits.entries()) {
+      yield PAUSE;
+      const key = keys.get(log);
+      if (key === undefined) {
+        // These files have no position of their own. If the node stops now, it continues after them.
+        this.#moveTo({ log: visits[at + 1]?.log ?? log, offset: 0, position: 0 });
+        yield* this.#scanNodeFiles();
+        continue;
+      }
+      const partition = replicas.partition(key.topicId, key.partition);
+      const onProgress = (offset: number, position: number) => this.#moveTo({ log, offset, position });
+      if (partition?.fault === null) yield* this.#scanLog(partition, { ...range, onProgress });
+    }
+    // The next pass, also after a restart, starts with a whole log.
+    this.#position = { log: origin.log, offset: 0, position: 0 };
+  }
+
+  #randomPosition(): ScrubPosition {
+    const { replicas, ports } = this.#init;
+    const pick = <Item>(items: readonly Item[]) => items[ports.random.below(Math.max(1, items.length))];
+    const partition = pick(replicas.all());
+    if (partition === undefined) return { log: NODE_FILES, offset: 0, position: 0 };
+    const offset = pick(partition.replica.log.segments())?.baseOffset ?? 0;
+    return { log: partitionId(partition.key), offset, position: 0 };
+  }
+
+  /** Returns the error if the log cannot be scanned now, for example for lack of file descriptors. */
+  *#scanLog(
+    partition: Partition,
+    part: { from?: ScanPosition; toOffset?: number; onProgress?: (offset: number, position: number) => void },
+  ): Scan<LogVerdict | Error> {
+    const { wal, ports } = this.#init;
+    let verdict: LogVerdict;
+    try {
+      verdict = yield* wal.scrubLog(partition.key, {
+        ...part,
+        stepBytes: this.#stepBytes,
+        onIndexRebuilt: (mismatch) => {
+          ports.logger.warn("the scrubber rebuilt an incorrect index", { ...fieldsOf(partition), ...mismatch });
+        },
+      });
+    } catch (error) {
+      this.#skipped(error as Error, fieldsOf(partition));
+      return error as Error;
+    }
+    if (typeof verdict !== "string") {
+      const { file, position, offset, reason } = verdict;
+      this.#report("a partition log", { ...fieldsOf(partition), offset, file, position, reason });
+      this.#repairs.add(partition, verdict);
+    } else if (verdict === "intact" && part.toOffset === undefined && !part.from?.offset) {
+      this.#repairs.remove(partition);
+    }
+    return verdict;
+  }
+
+  *#scanNodeFiles(): Scan<void> {
+    const { wal, raftLog, ports } = this.#init;
+    const advice =
+      "at its next start, a node of a cluster replicates this data again, but a single node fails: copy its topics " +
+      "to another cluster before you stop it";
+    const metadataLog = yield* raftLog.scrub(this.#stepBytes);
+    if (metadataLog !== null) this.#report("the metadata log", { ...metadataLog, advice });
+    const journal = yield* wal.scrubJournal(this.#stepBytes);
+    if (journal !== null) this.#report("the journal", { ...journal, advice });
+    this.#corruptJournals = Number(metadataLog !== null) + Number(journal !== null);
+    const checkpoint = yield* wal.scrubCheckpoint(this.#stepBytes);
+    if (checkpoint === null) return;
+    this.#report("the checkpoint", { ...checkpoint });
+    wal.checkpoint((error) => {
+      if (error !== null) return ports.logger.error("cannot rewrite the corrupt checkpoint", { reason: error.message });
+      this.totals.repairs++;
+      ports.logger.info("rewrote the corrupt checkpoint");
+    });
+  }
+
+  #report(what: string, fields: LogFields): void {
+    SIMULATION: globalThis.chronikSometimes?.("the scrubber finds corruption");
+    this.totals.corruptions++;
+    this.#init.ports.logger.error(`the scrubber found corruption in ${what}`, fields);
+  }
+
+  #skipped({ message: reason }: Error, fields: { topic?: string; partition?: number }): void {
+    this.#init.ports.logger.warn("the scrubber skips data that it cannot read now", { ...fields, reason });
+  }
+
+  #moveTo(position: ScrubPosition): void {
+    this.#position = position;
+    if (this.#init.ports.clock.monotonicMs() - this.#savedMs >= SAVE_INTERVAL_MS) this.#save();
+  }
+
+  #save(): void {
+    const { ports, dataDir } = this.#init;
+    if (this.#position === null) return;
+    this.#savedMs = ports.clock.monotonicMs();
+    try {
+      writePosition(ports.disk, dataDir, this.#position);
+      this.#cannotSave = false;
+    } catch (error) {
+      const { message: reason } = error as Error;
+      if (!this.#cannotSave) ports.logger.warn("cannot save the position of the scrubber", { reason });
+      this.#cannotSave = true;
+    }
+  }
+}

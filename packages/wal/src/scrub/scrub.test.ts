@@ -1,0 +1,134 @@
+import { describe, expect, test } from "vitest";
+import { emptyBatch } from "../../test/kafka-batch.ts";
+import { segmentFile, WalFixture } from "../../test/wal-fixture.ts";
+import { WAL_DIRECTORY } from "../../test/wal-rig.ts";
+import type { PartitionLog } from "../log/partition-log.ts";
+import type { LogCorruption, LogScanOptions } from "./log-scan.ts";
+import type { Scan } from "./scan.ts";
+
+const BATCH_BYTES = 81;
+const STEP_BYTES = 100;
+
+/** Ten checkpointed batches in two epochs, four per segment, with an index entry for every other batch. */
+function setup() {
+  const fixture = new WalFixture({ options: { log: { segmentBytesMax: 4 * BATCH_BYTES, indexIntervalBytes: 100 } } });
+  const log = fixture.create();
+  for (let at = 0; at < 10; at++) fixture.append(log, { leaderEpoch: at < 5 ? 1 : 2, maxTimestamp: 10 * at });
+  fixture.settle();
+  fixture.checkpoint();
+  const rebuilt: string[] = [];
+  /** @param between Called while each read is in flight, with its number. */
+  const run = <Result>(scan: Scan<Result>, between: (step: number) => void = () => {}): Result => {
+    for (let step = 0; ; step++) {
+      const next = scan.next();
+      if (next.done) return next.value;
+      expect(next.value.sizeBytes).toBeLessThanOrEqual(STEP_BYTES);
+      next.value.run(() => {});
+      between(step);
+      fixture.settle();
+    }
+  };
+  const scan = (options: Partial<LogScanOptions> = {}, between?: (step: number) => void) => {
+    const onIndexRebuilt = ({ file }: { file: string }) => void rebuilt.push(file);
+    return run(fixture.wal.scrubLog(log, { stepBytes: STEP_BYTES, onIndexRebuilt, ...options }), between);
+  };
+  return { fixture, log, rebuilt, run, scan };
+}
+
+describe("a scan of a log", () => {
+  test("finds a flipped bit in any byte of a batch, and leaves the log in service", () => {
+    const { fixture, log, scan } = setup();
+    const file = fixture.file(segmentFile(4));
+    for (let at = BATCH_BYTES; at < 2 * BATCH_BYTES; at++) {
+      fixture.disk.rot(file, at, 0x01);
+      expect(scan(), `byte ${at}`).toMatchObject({ file, position: BATCH_BYTES, offset: 5 });
+      fixture.disk.rot(file, at, 0x01);
+    }
+    expect([scan(), log.state]).toEqual(["intact", "online"]);
+  });
+
+  test("finds a missing, a short and an unreadable segment", () => {
+    const { fixture, scan } = setup();
+    const file = fixture.file(segmentFile(4));
+    const lift = fixture.disk.plant({ on: "open", path: segmentFile(4), code: "EIO", times: 100 });
+    expect(scan()).toMatchObject({ file, offset: 4 });
+    lift();
+    fixture.disk.place(file, fixture.disk.contents(file).slice(0, -1));
+    expect(scan()).toMatchObject({ file, reason: "the file ends here" });
+    fixture.disk.remove(file);
+    expect(scan()).toMatchObject({ file, offset: 4 });
+  });
+
+  test("ignores corruption in deleted records", () => {
+    const { fixture, log, scan } = setup();
+    fixture.disk.rot(fixture.file(segmentFile(4)), 70);
+    const found = scan() as LogCorruption;
+    log.deleteBefore(5, () => {});
+    expect([found.offset, found.isCurrent(), scan()]).toEqual([4, false, "intact"]);
+  });
+
+  test.each(["index", "timeindex"])("rebuilds the %s after a flipped bit in any byte", (kind) => {
+    const { fixture, rebuilt, scan } = setup();
+    const file = fixture.file(segmentFile(4, kind));
+    const intact = fixture.disk.contents(file);
+    for (let at = 0; at < intact.length; at++) {
+      fixture.disk.rot(file, at, 0x04);
+      expect([scan(), rebuilt.splice(0), fixture.disk.contents(file)], `byte ${at}`).toEqual([
+        "intact",
+        [file],
+        intact,
+      ]);
+    }
+    expect(intact.length).toBeGreaterThan(0);
+  });
+
+  test("resumes in a segment, and does not mistake a wrong position for corruption", () => {
+    const { scan } = setup();
+    const offsets: number[] = [];
+    scan({ from: { offset: 6, position: 2 * BATCH_BYTES }, onProgress: (offset) => offsets.push(offset) });
+    expect(offsets).toEqual([6, 7, 8, 9]);
+    for (const position of [1, BATCH_BYTES, 10_000]) expect(scan({ from: { offset: 6, position } })).toBe("intact");
+  });
+
+  const changes: Record<string, (log: PartitionLog, fixture: WalFixture) => void> = {
+    retention: (log) => log.deleteBefore(8, () => {}),
+    truncation: (log, fixture) => {
+      log.truncateTo(5, () => {});
+      fixture.append(log, { leaderEpoch: 3, payloadBytes: 7 }, { payloadBytes: 50 });
+    },
+    compaction: (log) => {
+      const replacement = log.replaceable.begin({ baseOffset: 0, endOffset: 4 });
+      replacement.append(emptyBatch({ baseOffset: 0, lastOffset: 3, leaderEpoch: 1 }));
+      replacement.commit(() => {});
+    },
+    "a reset": (log) => log.resetTo(0, () => {}),
+    "a deletion": (log, fixture) => fixture.wal.deletePartition(log),
+  };
+
+  test.each(Object.keys(changes))("reports nothing if it races with %s at any read", (name) => {
+    for (let at = 0; at < 16; at++) {
+      const { fixture, log, rebuilt, scan } = setup();
+      const verdict = scan({}, (step) => step === at && changes[name]!(log, fixture));
+      expect([typeof verdict, rebuilt], `read ${at}`).toEqual(["string", []]);
+    }
+  });
+});
+
+describe("a scan of the node's files", () => {
+  test("finds corruption in the journal", () => {
+    const { fixture, run } = setup();
+    expect(run(fixture.wal.scrubJournal(STEP_BYTES))).toBeNull();
+    const file = `${WAL_DIRECTORY}/journal/${fixture.disk.list(`${WAL_DIRECTORY}/journal`)[0]}`;
+    fixture.disk.rot(file, 50);
+    expect(run(fixture.wal.scrubJournal(STEP_BYTES))).toMatchObject({ file, position: 0 });
+  });
+
+  test("finds corruption in the checkpoint, unless it is being replaced", () => {
+    const { fixture, run } = setup();
+    const file = `${WAL_DIRECTORY}/checkpoint`;
+    fixture.disk.rot(file, 20);
+    expect(run(fixture.wal.scrubCheckpoint(STEP_BYTES))).toMatchObject({ file });
+    expect(run(fixture.wal.scrubCheckpoint(STEP_BYTES), () => fixture.wal.checkpoint(() => {}))).toBeNull();
+    expect(run(fixture.wal.scrubCheckpoint(STEP_BYTES))).toBeNull();
+  });
+});
