@@ -85,6 +85,11 @@ const benchmarks = {
     source: true,
     nodeFlags: ["--max-old-space-size=16384"],
   },
+  scrubber: {
+    what: "Measure what the scrubber adds to the p99 latency of a producer",
+    package: "@chronik/server",
+    file: "tools/bench/cluster/scrubber.ts",
+  },
   tls: {
     what: "Compare the throughput cost of TLS with Apache Kafka",
     package: "@chronik/server",

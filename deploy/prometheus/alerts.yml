@@ -44,14 +44,14 @@ groups:
           summary: "{{ $labels.instance }} rejects produce requests because its disk is full"
       - alert: ChronikDiskFillsUp
         expr: >-
-          chronik_disk_usable_bytes / chronik_disk_size_bytes < 0.1
+          chronik_disk_low == 1
           or predict_linear(chronik_disk_usable_bytes[6h], 24 * 3600) < 0
             and chronik_disk_usable_bytes offset 1h
         for: 15m
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} has less than 10% free disk space or will run out within a day"
+          summary: "{{ $labels.instance }} is low on disk space or will run out within a day"
       - alert: ChronikReplicaFailed
         expr: kafka_server_replicamanager_offlinereplicacount > 0
         for: 1m
@@ -59,6 +59,19 @@ groups:
           severity: warning
         annotations:
           summary: "Offline replicas on {{ $labels.instance }}: {{ $value }}"
+      - alert: ChronikCorruptionFound
+        expr: increase(chronik_scrubber_corruptions_total[1h]) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "The scrubber found corruption on {{ $labels.instance }}"
+      - alert: ChronikCorruptionUnrepaired
+        expr: chronik_scrubber_unrepaired_logs > 0
+        for: 1h
+        labels:
+          severity: critical
+        annotations:
+          summary: "Corrupt logs on {{ $labels.instance }} that could not be repaired: {{ $value }}"
       - alert: ChronikNodeOut
         expr: sum by (job) (kafka_controller_kafkacontroller_fencedbrokercount) > 0
         for: 10m

@@ -222,6 +222,11 @@ export class Cluster {
     return [...this.#processes.values()].filter((node) => node.isAwake).map(({ nodeId }) => nodeId);
   }
 
+  /** Returns the base URL of a node's admin listener. */
+  adminUrl(nodeId: number): string {
+    return `http://${HOST}:${this.#ports.get(nodeId)!.admin}`;
+  }
+
   /** Reads a node's Raft term from its admin listener. */
   async raftTerm(nodeId: number): Promise<number> {
     const term = (await this.#status(nodeId)).raft?.term;
@@ -237,7 +242,7 @@ export class Cluster {
   async #status(
     nodeId: number,
   ): Promise<{ readonly raft?: { readonly term?: number }; readonly featureLevel?: number }> {
-    const response = await fetch(`http://${HOST}:${this.#ports.get(nodeId)!.admin}/status`);
+    const response = await fetch(`${this.adminUrl(nodeId)}/status`);
     return (await response.json()) as object;
   }
 

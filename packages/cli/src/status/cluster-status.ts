@@ -34,6 +34,8 @@ export interface DiskStatus {
   readonly totalBytes: number;
   readonly freeBytes: number;
   readonly isFull: boolean;
+  /** Whether the free space is below the node's warning threshold. This does not make a cluster unhealthy. */
+  readonly isLow?: boolean;
 }
 
 /** Partition names such as `orders-0`, worst first. A partition can appear in several lists. */

@@ -4,6 +4,7 @@ import type { ClusterStatus, NodeStatus } from "./cluster-status.ts";
 import { markControllers } from "./controllers.ts";
 import { readGroupLags } from "./group-lags.ts";
 import { catchingUp, type LogDirs, readLogDirs } from "./log-dirs.ts";
+import { markLowDisk } from "./low-disk.ts";
 import { problemsOf } from "./problems.ts";
 import { classifyPartitions, partitionsOf, type ReplicatedPartition } from "./replicas.ts";
 
@@ -31,7 +32,7 @@ async function readOnce(cluster: Cluster): Promise<ClusterStatus> {
   // connection, so it delays no other.
   const [quorum, ...responses] = await Promise.all([
     readQuorum(cluster, { timeoutMs: LEADER_MS_MAX }).catch(nullIfLeaderless),
-    ...up.map(async (id) => [id, await readLogDirs(cluster, id, all)] as const),
+    ...up.map(async (id) => [id, await markLowDisk(cluster, id, await readLogDirs(cluster, id, all))] as const),
   ]);
   const logDirs: ReadonlyMap<number, LogDirs | null> = new Map(responses);
   const members = await markControllers(cluster, membersOf(quorum, brokers), quorum);

@@ -2,16 +2,21 @@ import { expect, test } from "vitest";
 import type { ClusterStatus } from "./cluster-status.ts";
 import { statusLines } from "./status-lines.ts";
 
-function diskChangeKey(fullNodeId: number) {
+function diskLine(fullNodeId: number, isLow = false) {
   const nodes = [1, 2].map((nodeId) => {
-    const disk = { isFull: nodeId === fullNodeId, usableBytes: 0, totalBytes: 100 };
+    const disk = { isFull: nodeId === fullNodeId, isLow, freeBytes: 5, totalBytes: 100 };
     return { nodeId, role: "voter", state: "up", disk, catchingUp: { partitions: 0, bytes: 0 } };
   });
   const partitions = { total: 0, offline: [], belowMinInSync: [], underReplicated: [] };
   const status = { healthy: false, problems: [], clusterId: "c", metadataLeader: 1, nodes, partitions, groups: [] };
-  return statusLines(status as unknown as ClusterStatus).find(({ title }) => title === "disks")!.changeKey;
+  return statusLines(status as unknown as ClusterStatus).find(({ title }) => title === "disks")!;
 }
 
 test("--watch reports that another node's disk is full", () => {
-  expect([diskChangeKey(1), diskChangeKey(2)]).toEqual(["1", "2"]);
+  expect([diskLine(1).changeKey, diskLine(2).changeKey]).toEqual(["1", "2"]);
+});
+
+test("warns of disks that are filling up, also with --watch", () => {
+  expect(diskLine(0, true).text).toBe("FILLING UP on node 1, 2; least free space on node 1: 5 bytes (5%)");
+  expect(diskLine(0, true).changeKey).not.toBe(diskLine(0).changeKey);
 });

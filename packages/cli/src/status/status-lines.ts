@@ -16,13 +16,15 @@ const TITLE_WIDTH = 13;
 export function statusLines(status: ClusterStatus): readonly StatusLine[] {
   const { healthy, problems, clusterId, nodes, partitions } = status;
   if (!healthy && nodes.length === 0) return [line("cluster", `UNHEALTHY: ${problems.join("; ")}`)];
-  const fullDisks = nodes.filter(({ disk }) => disk?.isFull).map(({ nodeId }) => nodeId);
+  const diskStates = nodes.flatMap(({ nodeId, disk }) =>
+    disk?.isFull ? [`${nodeId}`] : disk?.isLow ? [`${nodeId} low`] : [],
+  );
   return [
     line("cluster", `${healthy ? "healthy" : "UNHEALTHY"}${clusterId === null ? "" : `, ${clusterId}`}`),
     line("nodes", nodesText(status)),
     line("partitions", partitionsText(partitions)),
     line("catching up", catchingUpText(nodes)),
-    { ...line("disks", disksText(nodes)), changeKey: fullDisks.join() },
+    { ...line("disks", disksText(nodes)), changeKey: diskStates.join() },
     { ...line("groups", groupsText(status.groups)), changeKey: "" },
   ];
 }
@@ -74,7 +76,9 @@ function disksText(nodes: readonly NodeStatus[]): string {
   if (full.length > 0) return `FULL on node ${full.join(", ")}`;
   if (least === undefined) return "usage not reported";
   const percent = Math.floor((100 * least.freeBytes) / Math.max(1, least.totalBytes));
-  return `none full; least free space on node ${least.nodeId}: ${formatBytes(least.freeBytes)} (${percent}%)`;
+  const low = known.filter(({ isLow }) => isLow).map(({ nodeId }) => nodeId);
+  const state = low.length > 0 ? `FILLING UP on node ${low.join(", ")}` : "none full";
+  return `${state}; least free space on node ${least.nodeId}: ${formatBytes(least.freeBytes)} (${percent}%)`;
 }
 
 function groupsText(groups: readonly GroupLag[] | null): string {
