@@ -1,18 +1,22 @@
+/*
+ * The file has one position per line: first the scrubber's own, then those of unrepaired corruption. Scans do not trust
+ * a position, so any contents are harmless.
+ */
 import type { Disk } from "@chronik/wal";
 import type { ScanPosition } from "@chronik/wal/internal";
 
 const FILE = "scrubber.position";
-/** The contents are padded to this size, so that overwriting them needs no free space and no truncation. */
-const FILE_BYTES = 128;
-const CONTENTS = /^(\S+) (\d{1,15}) (\d{1,10}) *\n/;
+/** The contents are cut or padded to this size, so that overwriting them needs no free space and no truncation. */
+const FILE_BYTES = 4096;
+const LINES = /^(\S+) (\d{1,15}) (\d{1,10})\n/gm;
 
-/** Where the scrubber is. `log` is a partition id, or any other text that sorts among those. */
+/** A place in the node's data. `log` is a partition id, or any other text that sorts among those. */
 export interface ScrubPosition extends ScanPosition {
   readonly log: string;
 }
 
-/** Returns null if the file is missing, unreadable or malformed. Scans do not trust the position, so any is harmless. */
-export function readPosition(disk: Disk, dataDir: string): ScrubPosition | null {
+/** Skips malformed lines. Returns nothing if the file is missing or unreadable. */
+export function readPositions(disk: Disk, dataDir: string): ScrubPosition[] {
   const bytes = new Uint8Array(FILE_BYTES);
   try {
     const file = disk.open(`${dataDir}/${FILE}`, "read");
@@ -22,16 +26,18 @@ export function readPosition(disk: Disk, dataDir: string): ScrubPosition | null 
       file.close();
     }
   } catch {
-    return null;
+    return [];
   }
-  const match = CONTENTS.exec(String.fromCharCode(...bytes));
-  return match && { log: match[1]!, offset: Number(match[2]), position: Number(match[3]) };
+  return Array.from(String.fromCharCode(...bytes).matchAll(LINES), ([, log, offset, position]) => {
+    return { log: log!, offset: Number(offset), position: Number(position) };
+  });
 }
 
 /** Overwrites the file without a sync. Throws the disk's error. */
-export function writePosition(disk: Disk, dataDir: string, { log, offset, position }: ScrubPosition): void {
+export function writePositions(disk: Disk, dataDir: string, positions: readonly ScrubPosition[]): void {
   const path = `${dataDir}/${FILE}`;
-  const text = `${`${log} ${offset} ${position}`.padEnd(FILE_BYTES - 1)}\n`;
+  const lines = positions.map(({ log, offset, position }) => `${log} ${offset} ${position}\n`);
+  const text = lines.join("").slice(0, FILE_BYTES).padEnd(FILE_BYTES);
   const file = disk.open(path, disk.exists(path) ? "open" : "create");
   try {
     file.write([Uint8Array.from(text, (character) => character.charCodeAt(0))], 0);

@@ -54,9 +54,9 @@ export class Repairs {
     this.#options = options;
   }
 
-  /** Number of corrupt logs that are still in service. */
-  get count(): number {
-    return this.#repairs.size;
+  /** The corrupt logs that are still in service. */
+  get pending(): readonly Readonly<Pick<Repair, "partition" | "corruption">>[] {
+    return [...this.#repairs.values()];
   }
 
   has(partition: Partition): boolean {

@@ -8,7 +8,7 @@ import type { Metadata } from "../metadata/ports.ts";
 import type { Partition } from "../partition/partition.ts";
 import type { ReplicaManager } from "../partition/replica-manager.ts";
 import type { Address, BrokerPorts, LogFields } from "../ports.ts";
-import { readPosition, type ScrubPosition, writePosition } from "./position-file.ts";
+import { readPositions, type ScrubPosition, writePositions } from "./position-file.ts";
 import { fieldsOf, Repairs } from "./repairs.ts";
 import { ScanRunner } from "./scan-runner.ts";
 import { SourceVerifier } from "./source-verifier.ts";
@@ -60,6 +60,8 @@ export class Scrubber {
   /** The rate at which the current pass was started. */
   #bytesPerSecond = 0;
   #position: ScrubPosition | null = null;
+  /** Corruption that the previous process left unrepaired, until it has been checked again. */
+  #suspects: ScrubPosition[] = [];
   #savedMs = 0;
   #cannotSave = false;
   #corruptJournals = 0;
@@ -89,7 +91,7 @@ export class Scrubber {
 
   /** Number of logs and journals that are known to be corrupt and are still in use. */
   get unrepaired(): number {
-    return this.#repairs.count + this.#corruptJournals;
+    return this.#repairs.pending.length + this.#corruptJournals;
   }
 
   /** Call it once the replicas are open. */
@@ -107,8 +109,8 @@ export class Scrubber {
     this.#isStarted = false;
     this.#runner.stop();
     this.#repairRunner.stop();
-    this.#repairs.stop();
     this.#save();
+    this.#repairs.stop();
   }
 
   /** Handles another node's request to verify a log, even while the rate is 0. Returns false for other requests. */
@@ -136,7 +138,22 @@ export class Scrubber {
   *#pass(): Scan<void> {
     const { replicas, ports, dataDir } = this.#init;
     const keys = new Map(replicas.all().map(({ key }) => [partitionId(key), key]));
-    const origin = this.#position ?? readPosition(ports.disk, dataDir) ?? this.#randomPosition();
+    if (this.#position === null) {
+      const [position = this.#randomPosition(), ...suspects] = readPositions(ports.disk, dataDir);
+      this.#position = position;
+      this.#suspects = suspects;
+    }
+    const origin = this.#position;
+    const servedPartition = (log: string) => {
+      const key = keys.get(log);
+      const partition = key && replicas.partition(key.topicId, key.partition);
+      return partition?.fault === null ? partition : undefined;
+    };
+    for (const from of [...this.#suspects]) {
+      const partition = servedPartition(from.log);
+      if (partition !== undefined) yield* this.#scanLog(partition, { from, toOffset: from.offset });
+      this.#suspects.shift();
+    }
     const logs = [...keys.keys(), NODE_FILES].sort();
     const visits: { log: string; from?: ScanPosition; toOffset?: number }[] = [
       ...logs.filter((log) => log >= origin.log).map((log) => (log === origin.log ? { log, from: origin } : { log })),
@@ -145,16 +162,15 @@ export class Scrubber {
     ];
     for (const [at, { log, ...range }] of visits.entries()) {
       yield PAUSE;
-      const key = keys.get(log);
-      if (key === undefined) {
+      if (log === NODE_FILES) {
         // These files have no position of their own. If the node stops now, it continues after them.
         this.#moveTo({ log: visits[at + 1]?.log ?? log, offset: 0, position: 0 });
         yield* this.#scanNodeFiles();
         continue;
       }
-      const partition = replicas.partition(key.topicId, key.partition);
+      const partition = servedPartition(log);
       const onProgress = (offset: number, position: number) => this.#moveTo({ log, offset, position });
-      if (partition?.fault === null) yield* this.#scanLog(partition, { ...range, onProgress });
+      if (partition !== undefined) yield* this.#scanLog(partition, { ...range, onProgress });
     }
     // The next pass, also after a restart, starts with a whole log.
     this.#position = { log: origin.log, offset: 0, position: 0 };
@@ -192,6 +208,7 @@ export class Scrubber {
       const { file, position, offset, reason } = verdict;
       this.#report("a partition log", { ...fieldsOf(partition), offset, file, position, reason });
       this.#repairs.add(partition, verdict);
+      this.#save();
     } else if (verdict === "intact" && part.toOffset === undefined && !part.from?.offset) {
       this.#repairs.remove(partition);
     }
@@ -237,8 +254,11 @@ export class Scrubber {
     const { ports, dataDir } = this.#init;
     if (this.#position === null) return;
     this.#savedMs = ports.clock.monotonicMs();
+    const unrepaired = this.#repairs.pending
+      .map(({ partition, corruption }) => ({ log: partitionId(partition.key), offset: corruption.offset, position: 0 }))
+      .filter(({ log }) => this.#suspects.every((suspect) => suspect.log !== log));
     try {
-      writePosition(ports.disk, dataDir, this.#position);
+      writePositions(ports.disk, dataDir, [this.#position, ...unrepaired, ...this.#suspects]);
       this.#cannotSave = false;
     } catch (error) {
       const { message: reason } = error as Error;

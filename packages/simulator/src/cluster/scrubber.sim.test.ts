@@ -102,6 +102,19 @@ describe("the scrubber", () => {
     expect(client.produce(TOPIC, ["new"])?.errorCode).toBe(errorCodes.NONE);
   });
 
+  it("checks unrepaired corruption first after a restart", () => {
+    const { world, machine, corrupt, scrubberOf, setRate } = setup([1]);
+    corrupt(1, 8);
+    world.until(() => scrubberOf(1).unrepaired === 1);
+    setRate("512");
+    machine(1).terminate();
+    world.until(() => !machine(1).isUp);
+    machine(1).start();
+    world.until(() => world.cluster.readyNodes.includes(1) && scrubberOf(1).unrepaired === 1);
+    // One segment and its indexes, twice.
+    expect(scrubberOf(1).totals.readBytes).toBeLessThan(1100);
+  });
+
   it("discards nothing if all replicas are corrupt in different places", () => {
     const { world, corrupt, states, isrSizeMin, scrubberOf } = setup([1, 2, 3], { minInsyncReplicas: 1 });
     for (const node of [1, 2, 3]) corrupt(node, 4 * node);

@@ -27,6 +27,17 @@ export function pickSegmentCorruption(disk: SimDisk, random: SeededRandom): Segm
   if (paths.length === 0) return null;
   const path = random.pick(paths);
   if (random.chance(0.3)) return { path, lost: random.pick(["end", "all"]) };
+  return pickBatchBit(disk, path, random);
+}
+
+/** Picks a bit in a segment other than the last of its log. Returns null if there is none. */
+export function pickSealedCorruption(disk: SimDisk, random: SeededRandom): BitFlip | null {
+  const directoryOf = (path = "") => path.slice(0, path.lastIndexOf("/"));
+  const paths = logFiles(disk, ".log").filter((path, at, all) => directoryOf(path) === directoryOf(all[at + 1]));
+  return paths.length === 0 ? null : pickBatchBit(disk, random.pick(paths), random);
+}
+
+function pickBatchBit(disk: SimDisk, path: string, random: SeededRandom): BitFlip | null {
   const batches = completeBatches(disk.contents(path));
   if (batches.length === 0) return null;
   const { header, position } = random.pick(batches);

@@ -4,7 +4,13 @@ import { hostOf, LISTENER } from "../cluster/addresses.ts";
 import type { SimMachine } from "../machine/sim-machine.ts";
 import { oneWay, ring, split, type Way } from "../network/index.ts";
 import { Accidents } from "./accidents.ts";
-import { corruptSegment, pickIndexCorruption, pickJournalCorruption, pickSegmentCorruption } from "./bit-rot.ts";
+import {
+  corruptSegment,
+  pickIndexCorruption,
+  pickJournalCorruption,
+  pickSealedCorruption,
+  pickSegmentCorruption,
+} from "./bit-rot.ts";
 import type { ClusterView } from "./cluster-view.ts";
 import { type Accident, durationOf, type FaultPlan, isAccident, type Target } from "./fault-plan.ts";
 import { mayBegin } from "./guarantees.ts";
@@ -177,7 +183,7 @@ export class FaultInjector {
       case "rot":
         return this.#rot(machine);
       case "segmentRot":
-        return this.#rotSegment(machine);
+        return this.#rotSegment(machine, fault.live === true);
       case "indexRot":
         return this.#rotIndex(machine);
       case "diskError":
@@ -299,14 +305,14 @@ export class FaultInjector {
     };
   }
 
-  #rotSegment(machine: SimMachine): (() => void) | null {
+  #rotSegment(machine: SimMachine, isLive: boolean): (() => void) | null {
     const random = this.#world.streams.stream("segment rot");
-    const rot = pickSegmentCorruption(machine.disk, random);
+    const rot = (isLive ? pickSealedCorruption : pickSegmentCorruption)(machine.disk, random);
     if (rot === null) return null;
-    machine.kill();
+    if (!isLive) machine.kill();
     this.#isCorrupt = corruptSegment(machine.disk, rot, random);
     this.#replacing = machine.id;
-    return () => machine.start();
+    return isLive ? () => {} : () => machine.start();
   }
 
   #rotIndex(machine: SimMachine): (() => void) | null {

@@ -103,9 +103,10 @@ export type DiskFault =
   | { readonly kind: "rot"; readonly target: Target; readonly durationMs: number }
   /**
    * The process is killed, a log segment is corrupted, and it restarts. It must not serve corrupt data, and the other
-   * replicas repair the log once it detects the corruption.
+   * replicas repair the log once it detects the corruption. With `live`, the node keeps running and a bit flips in a
+   * sealed segment, where only a read or the scrubber finds it.
    */
-  | { readonly kind: "segmentRot"; readonly target: Target }
+  | { readonly kind: "segmentRot"; readonly target: Target; readonly live?: boolean }
   /** Flips a bit in an index of a running node. Readers and the scrubber rebuild the index. */
   | { readonly kind: "indexRot"; readonly target: Target };
 

@@ -59,19 +59,21 @@ function withBalancing(plan: Plan): Plan {
   return { ...plan, knobs };
 }
 
-/** One fifth of all runs have the scrubber. Half of those get bit rot for it to find, unless faults are restricted. */
+/** One fifth of all runs have the scrubber. Most of those get bit rot for it to find, unless faults are restricted. */
 function withScrubber(plan: Plan, only?: readonly FaultKind[]): Plan {
   const random = new SeededRandom(Math.imul(plan.seed, 0x2545f491));
   if (!random.chance(0.2)) return plan;
   const knobs = { ...plan.knobs, scrubStepBytes: random.pick([KIB, 4 * KIB, 64 * KIB]) };
-  if (only !== undefined || plan.faults.length === 0 || random.chance(0.5)) return { ...plan, knobs };
-  const rot = (["indexRot", "segmentRot", "segmentRot"] as const).map((kind): FaultPlan => {
-    return {
-      kind,
-      target: random.pick(["leaderOf0", "followerOf0"] as const),
-      atMs: between(random, plan.safetyMs >> 1, plan.safetyMs - 1),
-    };
+  if (only !== undefined || random.chance(0.3)) return { ...plan, knobs };
+  const somewhere = () => ({
+    target: random.pick(["leaderOf0", "followerOf0"] as const),
+    atMs: between(random, plan.safetyMs >> 2, plan.safetyMs - 1),
   });
+  // A segment is corrupted only while the cluster is healthy, so some of these are skipped.
+  const rot: FaultPlan[] = [
+    { kind: "indexRot", ...somewhere() },
+    ...Array.from({ length: 3 }, () => ({ kind: "segmentRot", live: true, ...somewhere() }) as const),
+  ];
   return { ...plan, knobs, faults: [...plan.faults, ...rot].sort((one, other) => one.atMs - other.atMs) };
 }
 

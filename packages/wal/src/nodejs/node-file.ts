@@ -101,8 +101,7 @@ export class NodeFile implements DiskFile {
     const directFd = openDirect(this.#fd, "read");
     if (directFd === null) return this.readLater(target, position, done);
     const ended = (outcome: Error | "unsupported" | number): void => {
-      // This may be the last descriptor of a file that was deleted meanwhile.
-      blockFreer.close(directFd);
+      closeFile(directFd);
       if (outcome === "unsupported") this.readLater(target, position, done);
       else if (typeof outcome === "number") done(null, outcome);
       else done(outcome, 0);

@@ -133,7 +133,7 @@ export class SegmentScan {
       this.offset = frame.lastOffset + 1;
     }
     if (this.offset !== endOffset) reader.corrupt(position, `found offset ${this.offset}, expected ${endOffset}`);
-    // An empty segment is not read, so no read has noticed a change.
+    // A scan that resumes at the end reads nothing, so no read has noticed a change.
     if (!this.isCurrent) reader.corrupt(position, "the segment has changed");
   }
 
