@@ -760,8 +760,8 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
   {
     name: "two corrupt replicas leave the ISR at once",
     package: "broker",
-    find: "if (partition.partitionEpoch !== command.partitionEpoch) {\n      const message",
-    replace: "if (partition.partitionEpoch < 0) {\n      const message",
+    find: "if (partition.partitionEpoch !== partitionEpoch) {",
+    replace: "if (partition.partitionEpoch < partitionEpoch) {",
     test: {
       file: "packages/simulator/src/cluster/scrubber.sim.test.ts",
       name: "repairs two corrupt replicas one after the other",

@@ -61,7 +61,7 @@ function withBalancing(plan: Plan): Plan {
 
 /** One fifth of all runs have the scrubber. Most of those get bit rot for it to find, unless faults are restricted. */
 function withScrubber(plan: Plan, only?: readonly FaultKind[]): Plan {
-  const random = new SeededRandom(Math.imul(plan.seed, 0x2545f491));
+  const random = new SeededRandom(Math.imul(plan.seed, 0x7feb352d));
   if (!random.chance(0.2)) return plan;
   const knobs = { ...plan.knobs, scrubStepBytes: random.pick([KIB, 4 * KIB, 64 * KIB]) };
   if (only !== undefined || random.chance(0.3)) return { ...plan, knobs };

@@ -15,10 +15,10 @@ export function applyRepairReplica(image: MetadataImage, command: RepairReplica)
   const found = registrationOf(image, command);
   if ("rejection" in found) return found.rejection;
 
-  const { nodeId, source } = command;
+  const { nodeId, partitionEpoch, source } = command;
   const outcome = changeEach(image, [command], (partition, _, context) => {
-    if (partition.partitionEpoch !== command.partitionEpoch) {
-      const message = `the partition epoch is ${partition.partitionEpoch}, not ${command.partitionEpoch}`;
+    if (partition.partitionEpoch !== partitionEpoch) {
+      const message = `the partition epoch is ${partition.partitionEpoch}, not ${partitionEpoch}`;
       return { error: errorCodes.INVALID_UPDATE_VERSION, message };
     }
     const after = afterFailure(partition, nodeId, context);
