@@ -5,7 +5,7 @@
 import type { Disk } from "@chronik/wal";
 import type { ScanPosition } from "@chronik/wal/internal";
 
-const FILE = "scrubber.position";
+const FILE = "scrubber-position";
 /** The contents are cut or padded to this size, so that overwriting them needs no free space and no truncation. */
 const FILE_BYTES = 4096;
 const LINES = /^(\S+) (\d{1,15}) (\d{1,10})\n/gm;

@@ -7,7 +7,7 @@ import { TestCluster } from "./testing/test-cluster.ts";
 
 const TOPIC = "t";
 const VALUES = Array.from({ length: 20 }, (_, index) => `record-${index}.`);
-const POSITION_FILE = "/data/scrubber.position";
+const POSITION_FILE = "/data/scrubber-position";
 const SCRUBBER = { stepBytes: 1024, bytesPerSecond: 64 * 1024, intervalMs: 500 };
 
 /** A partition with {@link VALUES} in several segments on the given nodes. The first one leads. */

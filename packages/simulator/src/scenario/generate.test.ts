@@ -64,6 +64,7 @@ describe("generated plans", () => {
           "ring",
           "rot",
           "segmentRot",
+          "indexRot",
           "slowDisk",
           "slowLink",
           "split",

@@ -26,8 +26,13 @@ export function planFromJson(text: string): Plan {
   if (![undefined, "restoreAll", "recoverStale"].includes(plan.rollback)) {
     throw new Error(`"rollback" must be "restoreAll" or "recoverStale", not ${JSON.stringify(plan.rollback)}`);
   }
-  const { writeBehindBytes: _1, throttle: _2, autoRebalanceMovesMax: _3, scrubStepBytes: _4, ...required } =
-    generate(1).knobs;
+  const {
+    writeBehindBytes: _1,
+    throttle: _2,
+    autoRebalanceMovesMax: _3,
+    scrubStepBytes: _4,
+    ...required
+  } = generate(1).knobs;
   requireKeys(plan.knobs, required, "knobs");
   return plan as Plan;
 }
