@@ -78,6 +78,15 @@ describe("cleanBatch", () => {
     expect(headerOf(cleaned)).toMatchObject({ ...kept, lastOffsetDelta: 2, recordsCount: 1, maxTimestamp: 500 });
   });
 
+  it("preserves a header key that is not UTF-8", () => {
+    const headers = [{ key: "\ufffd", keyBytes: Uint8Array.of(0xff), value: null }];
+    const cleaned = clean(
+      encodeBatch({ ...BATCH, records: [record("a"), { ...record("b"), headers }] }),
+      rules({ a: 50 }),
+    );
+    expect(decodeRecords(cleaned!, 0, { lossless: true }).map((kept) => kept.headers)).toEqual([headers]);
+  });
+
   it("keeps the header of an empty batch only if producer state depends on it", () => {
     const all = { a: 50, b: 50, c: 50 };
     expect(clean(encodeBatch(BATCH), rules(all))).toBeNull();

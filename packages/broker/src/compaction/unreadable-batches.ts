@@ -21,7 +21,7 @@ export class UnreadableBatches {
   /** Returns the records of the batch at `position`, or null if they cannot be decoded. */
   decode(bytes: Uint8Array, position: number, compression: Decompression): readonly DecodedRecord[] | null {
     try {
-      return decodeRecords(bytes, position, { compression });
+      return decodeRecords(bytes, position, { compression, lossless: true });
     } catch (error) {
       if (!(error instanceof ProtocolError)) throw error;
       const view = new DataView(bytes.buffer, bytes.byteOffset + position);
