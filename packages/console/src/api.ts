@@ -65,7 +65,9 @@ export interface Overview {
     readonly leaderCount: number;
     readonly replicaCount: number;
   }[];
+  /** Includes internal topics. */
   readonly topicCount: number;
+  readonly internalTopicCount: number;
   readonly partitions: {
     readonly total: number;
     readonly underReplicated: number;
@@ -74,12 +76,23 @@ export interface Overview {
   };
   /** The throughput of the responding node over the last few seconds. */
   readonly rates: { readonly recordsInPerS: number; readonly bytesInPerS: number; readonly bytesOutPerS: number };
+  readonly clusterThroughput: {
+    /** The sum over all nodes. */
+    readonly rates: Overview["rates"];
+    /** Online nodes that did not report their throughput, and are therefore not included. */
+    readonly missingNodes: readonly number[];
+  };
 }
 
-/** `GET /api/topics?search=&offset=&limit=`: up to 100 topics, sorted by name. */
+/**
+ * `GET /api/topics?search=&internal=&offset=&limit=`: up to 100 topics, sorted by name. `internal=false` omits internal
+ * topics.
+ */
 export interface TopicList {
   /** Number of matching topics. */
   readonly total: number;
+  /** Number of internal topics that match `search`, even if they are omitted. */
+  readonly internalCount: number;
   readonly topics: readonly {
     readonly name: string;
     readonly isInternal: boolean;
@@ -87,6 +100,26 @@ export interface TopicList {
     readonly replicationFactor: number;
     readonly underReplicated: number;
     readonly offline: number;
+  }[];
+}
+
+/**
+ * `GET /api/topic-usage`, with the parameters of {@link TopicList}. It is a separate route because it queries every
+ * node, and the list must not wait for a slow one. A value is null if it is not available.
+ */
+export interface TopicUsage {
+  /** Set if the viewer may not read sizes. */
+  readonly sizesDenied: string | null;
+  readonly topics: readonly {
+    readonly name: string;
+    /** The size on disk of one replica of each partition. */
+    readonly sizeBytes: number | null;
+    /** The sum of the offset ranges, which includes transaction markers and compacted records. */
+    readonly recordCount: string | null;
+    /** Number of groups that have committed offsets for the topic and that the viewer may describe. */
+    readonly groupCount: number | null;
+    /** The first ten of those groups, sorted by id. */
+    readonly groups: readonly string[];
   }[];
 }
 
@@ -129,8 +162,11 @@ export interface ConfigEntry {
  * or forward from `offset` or `timestamp`. `cursor` is `older` or `newer` of a previous response, and replaces
  * `partition`, `offset` and `timestamp`.
  *
- * `GET /api/topics/<name>/follow?partition=&search=&cursor=` streams new records as server-sent events, one
- * {@link RecordView} each. The event `skipped` carries {@link Skipped}. The final event `end` carries an
+ * The filters `search`, `key`, `header` (`name` or `name=value`) and `field` (`path` or `path=value`, in a JSON value)
+ * ignore case, and a record must pass all of them. `aborted=true` includes the records of aborted transactions.
+ *
+ * `GET /api/topics/<name>/follow?partition=&cursor=`, with the same filters, streams new records as server-sent events,
+ * one {@link RecordView} each. The event `skipped` carries {@link Skipped}. The final event `end` carries an
  * {@link ApiError}, for example if the topic was deleted. Close the `EventSource` then, or it reconnects.
  */
 export interface RecordList {
@@ -162,9 +198,24 @@ export interface RecordView {
   readonly key: Content | null;
   readonly value: Content | null;
   readonly headers: readonly { readonly name: string; readonly value: Content | null }[];
+  /** Absent if `read_committed` consumers receive the record. */
+  readonly transaction?: TransactionMark;
 }
 
-/** `GET /api/topics/<name>/records/<partition>/<offset>/value` (or `/key`) downloads all bytes. */
+/**
+ * Why `read_committed` consumers do not receive a record:
+ *
+ * - `open`: its transaction has not ended
+ * - `blocked`: it follows the start of another transaction that is still open
+ * - `aborted`: its transaction was aborted
+ * - `unknown`: it is blocked, and its own transaction ended too far ahead in the log to look up the result
+ */
+export type TransactionMark = "open" | "blocked" | "aborted" | "unknown";
+
+/**
+ * `GET /api/topics/<name>/records/<partition>/<offset>/value` (or `/key`) downloads all bytes. An aborted record
+ * requires `aborted=true`. The file name ends with the record's {@link TransactionMark}, if it has one.
+ */
 export interface Content {
   /** The full size in bytes. `text` may be only a prefix. */
   readonly sizeBytes: number;

@@ -13,12 +13,13 @@ const VIEWS = [
   ["#/topics", "orders"],
   ["#/topics/orders", "5:399"],
   ["#/topics/odd?record=0:2", "Showing the beginning"],
+  ["#/topics/ledger?aborted=1", "held back"],
   ["#/topics/wide/partitions", "in sync"],
   ["#/topics/orders/settings", "retention.ms"],
   ["#/groups", "billing"],
   ["#/groups/billing", "billing-2"],
   ["#/settings", "setting.number.7"],
-  ["#/timeline", "node 3 stops"],
+  ["#/timeline", "Node 3 is stopping."],
   ["#/topics/gone", "There is no topic gone."],
 ] as const;
 

@@ -37,6 +37,42 @@ test("a search reports how many records it scanned", async () => {
   await page.getByText(/^\d+ records found in 200 scanned\.$/).waitFor();
 });
 
+test("the filters apply to further pages and to following", async () => {
+  const { page, mock } = await visit("#/topics/orders");
+  for (const [name, text] of Object.entries({ Key: "c*", Header: "source=shop", "JSON field": "to=Oslo" })) {
+    await page.getByRole("searchbox", { name, exact: true }).fill(text);
+    await page.keyboard.press("Enter");
+  }
+  await page.getByLabel("Show aborted records").click();
+  const filters = "key=c*&header=source%3Dshop&field=to%3DOslo&aborted=true";
+  const requests = () => mock.state.requests.join("\n");
+  await expect.poll(requests).toContain(`records?${filters}&limit`);
+  await page.getByRole("button", { name: "More" }).click();
+  await expect.poll(requests).toContain(`records?${filters}&cursor=older`);
+  await page.getByRole("button", { name: "Follow" }).click();
+  await expect.poll(requests).toContain(`follow?${filters}&cursor=newer`);
+});
+
+test("marks the records of transactions, and updates a mark when its transaction ends", async () => {
+  const { page, mock } = await visit("#/topics/ledger?live=1");
+  const row = (text: string) =>
+    page.getByRole("row", { name: new RegExp(`null ${text.replace(/ (?=entry)/, " ?")}$`) });
+  await row("uncommitted entry 2").waitFor();
+  await row("held back entry 3").waitFor();
+  expect(await page.getByText("entry 1").count()).toBe(0);
+
+  // The stream reports the record as uncommitted, and the next read has its result.
+  await page.getByText("Following new records.").waitFor();
+  mock.emit("message", { ...recordAt(TOPICS.find(({ name }) => name === "ledger")!, 0, 1), transaction: "open" });
+  await row("aborted entry 1").waitFor();
+
+  await page.getByRole("link", { name: "0:1" }).click();
+  await record(page, "0:1").getByText("Its transaction was aborted.").waitFor();
+  const link = record(page, "0:1").getByRole("link", { name: "Download" });
+  expect(await link.getAttribute("href")).toMatch(/\/0\/1\/value\?aborted=true$/);
+  expect(await link.getAttribute("download")).toBe("ledger-0-1-aborted.txt");
+});
+
 test("opens a record by click, by keyboard and by address", async () => {
   const { page } = await visit("#/topics/orders");
   await page.getByRole("link", { name: "5:399" }).click();

@@ -25,7 +25,8 @@ test("the layout does not shift when data updates", async () => {
     }).observe({ type: "layout-shift" });
   });
   const { overview } = mock.state;
-  mock.state.overview = { ...overview, rates: { recordsInPerS: 1_204_511, bytesInPerS: 3, bytesOutPerS: 9e9 } };
+  const rates = { recordsInPerS: 1_204_511, bytesInPerS: 3, bytesOutPerS: 9e9 };
+  mock.state.overview = { ...overview, clusterThroughput: { rates, missingNodes: [] } };
   await page.getByText("1,204,511/s").waitFor();
   mock.state.isBroken = true;
   await page.getByText("Showing the last known data").first().waitFor();
@@ -61,6 +62,29 @@ test("searches topics and reflects the search in the address", async () => {
   await heading(page, "All partitions are in sync").waitFor();
   await page.goForward();
   await page.getByRole("link", { name: "orders" }).waitFor();
+});
+
+test("the topic list shows usage, and internal topics only on request", async () => {
+  const { page, mock, go } = await visit("#/topics");
+  await page.getByRole("row", { name: /^orders .* 2,400 240 kB billing ?, search and 1 more$/ }).waitFor();
+  const internal = page.getByRole("link", { name: "__consumer_offsets" });
+  expect(await internal.count()).toBe(0);
+  await page.getByLabel("Show internal topics").click();
+  await internal.waitFor();
+
+  mock.state.sizesDenied = "User:bob may not describe the cluster";
+  await go("#/topics?search=offsets");
+  await page.getByRole("link", { name: "Show 1 internal topic" }).click();
+  await page.getByText("Sizes are hidden: User:bob may not describe the cluster.").waitFor();
+  expect(await page.getByRole("columnheader").allTextContents()).not.toContain("Size");
+});
+
+test("shows events as sentences, and names the nodes that the throughput lacks", async () => {
+  const { page, mock } = await visit("#/");
+  await page.getByText("Node 3 is stopping.").waitFor();
+  const { overview } = mock.state;
+  mock.state.overview = { ...overview, clusterThroughput: { ...overview.clusterThroughput, missingNodes: [2, 3] } };
+  await page.getByText("Nodes 2 and 3 did not report any figures.").waitFor();
 });
 
 test("renders only the visible rows of ten thousand partitions", async () => {

@@ -1,6 +1,6 @@
 import type { Logger } from "@chronik/broker";
 import { isLoopback } from "@chronik/common";
-import type { ConsoleNode, Rates } from "@chronik/console/server";
+import type { ConsoleNode, NodeTimeline } from "@chronik/console/server";
 import { denialOf, isToken } from "../admin/admin-access.ts";
 import { findCrossSiteProblem } from "../admin/cross-site.ts";
 import type { NodeConfig } from "../config/node-config.ts";
@@ -19,13 +19,12 @@ export interface ConsoleNodeOptions {
   readonly listeners: () =>
     | (Pick<ClientListeners, "ports" | "certificateOf"> & Partial<Pick<ClientListeners, "gates">>)
     | undefined;
-  /** Returns the node's current throughput. */
-  readonly rates: () => Rates;
+  readonly throughput: Pick<NodeTimeline, "rates" | "clusterThroughput">;
 }
 
 /** Returns the console's view of this node. */
 export function createConsoleNode(options: ConsoleNodeOptions): ConsoleNode {
-  const { config, clusterId, logger, progress, broker, listeners, rates } = options;
+  const { config, clusterId, logger, progress, broker, listeners, throughput } = options;
   const { adminToken, consoleToken, consoleMode, adminSecurity } = config.access;
   const requiresToken = adminToken !== null;
   let version: string | undefined;
@@ -63,7 +62,8 @@ export function createConsoleNode(options: ConsoleNodeOptions): ConsoleNode {
     },
     hasHostAcls: (principal) => broker()?.hasHostAcls?.(principal) ?? true,
     facts: () => ({
-      rates: rates(),
+      rates: throughput.rates,
+      clusterThroughput: throughput.clusterThroughput,
       fullNodes: broker()?.fullNodes ?? [],
       minInsyncReplicas: config.broker.topicDefaults?.minInsyncReplicas ?? 1,
     }),

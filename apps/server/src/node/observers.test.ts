@@ -16,7 +16,15 @@ async function rig(adminListener: { host: string; port: number } | null = { host
   const status = { nodes: [{ nodeId: 1 }, { nodeId: 2 }, { nodeId: 3 }] } as unknown as NodeStatus;
   const produced = new DurationHistogram();
   const requests = { of: (api: object) => (api === produce ? { latencies: produced } : undefined) };
-  const broker = { stats, status: () => status, metrics: { requests } } as unknown as Broker;
+  // Node 1 has twice the traffic of this node, and node 3 does not respond.
+  const requestPeerTraffic = (done: (traffic: Map<number, typeof stats | null>) => void) =>
+    done(
+      new Map([
+        [1, { ...stats, recordsIn: 2 * stats.recordsIn }],
+        [3, null],
+      ]),
+    );
+  const broker = { stats, status: () => status, metrics: { requests, requestPeerTraffic } } as unknown as Broker;
   const progress = new StartupProgress(silentLogger, () => false);
   const lifetime = new Lifetime();
   const config = { nodeId: 2, adminListener };
@@ -65,6 +73,7 @@ test("records request latencies and current rates", async () => {
     { name: "Produce latency", curve: "p99", unit: "ms", node: 2, points: [[1_010_000, expect.closeTo(80, -1)]] },
   ]);
   expect(timeline!.rates).toEqual({ recordsInPerS: 100, bytesInPerS: 0, bytesOutPerS: 0 });
+  expect(timeline!.clusterThroughput).toMatchObject({ rates: { recordsInPerS: 300 }, missingNodes: [3] });
 });
 
 test("limits the response size and reports where to continue", async () => {

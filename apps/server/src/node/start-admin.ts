@@ -6,7 +6,7 @@ import { ADMIN_LISTENER } from "../config/access.ts";
 import { type ConsoleNodeOptions, createConsoleNode } from "./console-node.ts";
 import type { Lifetime } from "./lifetime.ts";
 
-export type AdminOptions = Omit<ConsoleNodeOptions, "rates"> &
+export type AdminOptions = Omit<ConsoleNodeOptions, "throughput"> &
   Omit<AdminFeatures, "console"> & {
     /** Undefined if the admin listener is disabled. */
     readonly timeline: NodeTimeline | undefined;
@@ -25,7 +25,7 @@ export async function startAdmin(lifetime: Lifetime, options: AdminOptions): Pro
   // The build puts the page next to the bundle.
   const files = new URL("./console/", import.meta.url);
   const { handlers } = await lifetime.start(
-    () => new Console({ node: createConsoleNode({ ...options, rates: () => timeline.rates }), files, timeline }),
+    () => new Console({ node: createConsoleNode({ ...options, throughput: timeline }), files, timeline }),
     (console) => console.close(),
   );
   const security = access.adminSecurity;

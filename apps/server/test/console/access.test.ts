@@ -2,7 +2,7 @@ import { pbkdf2Sync } from "node:crypto";
 import { once } from "node:events";
 import { request } from "node:http";
 import { type AddressInfo, createServer } from "node:net";
-import { type Cluster, plain, scram } from "@chronik/client";
+import { type Cluster, commitOffsets, plain, scram } from "@chronik/client";
 import { nodeClock } from "@chronik/common";
 import { EventMemory, REQUESTS_MAX, SESSIONS_MAX } from "@chronik/console/server/testing";
 import type { Timeline } from "@chronik/console/timeline";
@@ -199,6 +199,15 @@ test("a restricted user with the console token cannot read the name of a hidden 
   expect(textsOf(await browser.get("/api/timeline"))).toEqual(["node fenced", "ISR shrunk: open-0"]);
   expect((await browser.get("/api/topic-names")).body).toEqual(["open"]);
   expect((await browser.get("/api/groups/open")).body.members).toMatchObject([{ assignment: [] }]);
+  for (const group of ["hidden", "billing"]) {
+    await commitOffsets(client, { group, offsets: [{ topic: "open", partition: 0, offset: 0 }] });
+  }
+  const billing = { ...acl, resourceType: 3, resourceName: "billing", principal: "User:bob" };
+  await client.request("any", createAcls, { creations: [billing] });
+  expect((await browser.get("/api/topic-usage")).body).toEqual({
+    sizesDenied: expect.stringContaining("bob"),
+    topics: [{ name: "open", sizeBytes: null, recordCount: "0", groupCount: 1, groups: ["billing"] }],
+  });
   const bearer = { authorization: `Bearer ${consoleToken}` };
   for (const path of ["/metrics", "/status"]) expect((await browser.get(path, bearer)).status).toBe(401);
   expect((await running.browser().get("/api/timeline", bearer)).status).toBe(401);

@@ -124,6 +124,25 @@ test("shows consumer group lag", async () => {
   expect((await browser.get("/api/groups/billing%2Feu")).body).toHaveProperty("offsets.1", uncommitted);
 });
 
+test("reports the size, record count and consumers of topics, and can omit internal ones", async () => {
+  const cluster = node.client();
+  const topics = [{ name: "used", numPartitions: 2, replicationFactor: 1 }];
+  await cluster.request("any", createTopics, { topics, timeoutMs: 30_000 });
+  for (const partition of [0, 1, 1]) {
+    await browser.send("POST", "/api/topics/used/records", { partition, key: null, value: "x".repeat(1000) });
+  }
+  await commitOffsets(cluster, { group: "users", offsets: [{ topic: "used", partition: 1, offset: 1 }] });
+  const [usage] = (await browser.get("/api/topic-usage?search=used")).body.topics;
+  expect(usage).toMatchObject({ name: "used", recordCount: "3", groupCount: 1, groups: ["users"] });
+  expect(Math.floor(usage.sizeBytes / 1000)).toBe(3);
+  expect((await browser.get("/api/topics?search=__")).body).toMatchObject({ total: 1, internalCount: 1 });
+  expect((await browser.get("/api/topics?search=__&internal=false")).body).toEqual({
+    total: 0,
+    internalCount: 1,
+    topics: [],
+  });
+});
+
 test("rejects an invalid record", async () => {
   const write = (topic: string, record: unknown) => browser.send("POST", `/api/topics/${topic}/records`, record);
   expect((await write("orders", { key: 5, value: "" })).body.error).toContain("key is invalid");

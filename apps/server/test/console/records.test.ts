@@ -3,7 +3,7 @@ import { type Cluster, Producer } from "@chronik/client";
 import type { RecordList, RecordView } from "@chronik/console/api";
 import { type CompressionCodec, createTopics, deleteTopics } from "@chronik/kafka-protocol";
 import { Kafka, logLevel } from "kafkajs";
-import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import type { Browser } from "./browser.ts";
 import { TestConsole } from "./running-console.ts";
 
@@ -113,31 +113,90 @@ test.each(["gzip", "snappy", "lz4", "zstd"] as const)("reads batches compressed 
   expect(valuesOf(await list(codec, "?limit=5"))).toEqual(range(25, 30));
 });
 
-test("omits aborted records and holds back those of open transactions", async () => {
-  await createTopic("ledger");
+/** Returns a function that begins a transaction with one record. */
+async function transactionalProducer(topic: string, transactionalId: string) {
   const kafka = new Kafka({ brokers: [`127.0.0.1:${node.port}`], logLevel: logLevel.NOTHING });
-  const producer = kafka.producer({ transactionalId: "ledger", idempotent: true, maxInFlightRequests: 1 });
+  const retry = { initialRetryTime: 20, retries: 20 };
+  const producer = kafka.producer({ transactionalId, idempotent: true, maxInFlightRequests: 1, retry });
   await producer.connect();
-  const send = async (value: string) => {
+  onTestFinished(() => producer.disconnect());
+  return async (value: string) => {
     const transaction = await producer.transaction();
-    await transaction.send({ topic: "ledger", messages: [{ value }] });
+    await transaction.send({ topic, messages: [{ value }] });
     return transaction;
   };
-  try {
-    await (await send("value 1")).commit();
-    await (await send("value 2")).abort();
-    await (await send("value 3")).commit();
-    const open = await send("value 4");
-    // The producer gets the EndTxn response before the partition has the marker.
-    const values = async () => valuesOf(await list("ledger"));
-    await vi.waitFor(async () => expect(await values()).toEqual([1, 3]), WAIT);
-    expect(valuesOf(await list("ledger", "?offset=0"))).toEqual([1, 3]);
-    expect(await browser.get("/api/topics/ledger/records/0/2/value")).toMatchObject({ status: 404 });
-    await open.commit();
-    await vi.waitFor(async () => expect(await values()).toEqual([1, 3, 4]), WAIT);
-  } finally {
-    await producer.disconnect();
+}
+
+function marksOf({ records }: { readonly records: readonly RecordView[] }): string[] {
+  return records.map(({ value, transaction = "stable" }) => `${value!.text.replace("value ", "")} ${transaction}`);
+}
+
+test("marks the records in and after an open transaction, and aborted ones on request", async () => {
+  await createTopic("ledger");
+  const [send, sendOther] = await Promise.all([
+    transactionalProducer("ledger", "one"),
+    transactionalProducer("ledger", "other"),
+  ]);
+  await (await send("value 1")).commit();
+  await (await send("value 2")).abort();
+  const open = await send("value 3");
+  await write("ledger", 1, { from: 4 });
+  await (await sendOther("value 5")).abort();
+  await (await sendOther("value 6")).commit();
+  const all = ["1 stable", "2 aborted", "3 open", "4 blocked", "5 aborted", "6 blocked"];
+  const marks = async (query = "") => marksOf(await list("ledger", query));
+  // The producer gets the EndTxn response before the partition has the marker.
+  await vi.waitFor(async () => expect(await marks("?aborted=true")).toEqual(all), WAIT);
+  for (const query of ["", "?offset=0", "?timestamp=0"]) {
+    expect(await marks(query)).toEqual(["1 stable", "3 open", "4 blocked", "6 blocked"]);
   }
+  expect(await marks("?search=VALUE%205&aborted=true")).toEqual(["5 aborted"]);
+  expect(await marks("?key=KEY%204")).toEqual(["4 blocked"]);
+  const paged: string[] = [];
+  for (let cursor: string | null = ""; cursor !== null; ) {
+    const page = await list("ledger", `?aborted=true&limit=1&cursor=${cursor}`);
+    paged.unshift(...marksOf(page));
+    cursor = page.older;
+  }
+  expect(paged).toEqual(all);
+
+  expect(await browser.get("/api/topics/ledger/records/0/2/value")).toMatchObject({ status: 404 });
+  const download = await browser.fetch("/api/topics/ledger/records/0/2/value?aborted=true");
+  expect(download.headers.get("content-disposition")).toContain("ledger-0-2-value-aborted.txt");
+  expect(await download.text()).toBe("value 2");
+
+  await open.commit();
+  await vi.waitFor(async () => expect(await marks()).toEqual(["1 stable", "3 stable", "4 stable", "6 stable"]), WAIT);
+});
+
+test("follows and downloads after an open transaction, and finds distant markers", { tags: ["long"] }, async () => {
+  await createTopic("distant");
+  const begin = async (value: string) => (await transactionalProducer("distant", value))(`value ${value}`);
+  const [, near, far] = [await begin("1"), await begin("2"), await begin("3")];
+  const gone = new AbortController();
+  const events = follow("/api/topics/distant/follow?cursor=n.0.0", gone.signal);
+  expect((await events.next()).value).toMatchObject({ data: { offset: "0", transaction: "open" } });
+  gone.abort();
+
+  const producer = await Producer.open(cluster, { topic: "distant", compression: "none" });
+  const fill = async (megabytes: number) => {
+    for (let line = 0; line < megabytes; line++) {
+      await producer.send([
+        { key: null, value: Buffer.alloc(1_000_000), headers: [], timestamp: 1, partition: 0, line },
+      ]);
+      await producer.flush();
+    }
+  };
+  const marks = async () => marksOf(await list("distant", "?offset=0&limit=3&aborted=true"));
+  await fill(3);
+  await near.abort();
+  await vi.waitFor(async () => expect(await marks()).toEqual(["1 open", "2 aborted", "3 open"]), WAIT);
+  await fill(10);
+  await far.abort();
+  await vi.waitFor(async () => expect(await marks()).toEqual(["1 open", "2 aborted", "3 unknown"]), WAIT);
+  const download = await browser.fetch("/api/topics/distant/records/0/0/value");
+  expect(download.headers.get("content-disposition")).toContain("distant-0-0-value-open.txt");
+  expect(await download.text()).toBe("value 1");
 });
 
 test("lists a prefix of a large value, and downloads all of it", async () => {

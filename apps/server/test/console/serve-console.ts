@@ -39,7 +39,7 @@ export async function serveConsole(options: ServedConsoleOptions): Promise<Serve
     logger: silentLogger,
     progress,
     broker,
-    rates: () => NO_RATES,
+    throughput: { rates: NO_RATES, clusterThroughput: { rates: NO_RATES, missingNodes: [] } },
     listeners: () => ({ ports: new Map(Object.entries(ports)), certificateOf: () => certificate ?? null }),
   });
   const served = new Console({ node, files: pathToFileURL("/no-page/"), startThread: threadHere, timeline });

@@ -31,7 +31,7 @@ export const LEVELS = {
   safeRecovery: 13,
   /** Group configurations, and groups with members of both protocols. */
   mixedGroups: 14,
-  /** Automatic rebalancing onto nodes that have joined, and repairs of corrupt replicas. */
+  /** Automatic rebalancing onto nodes that have joined, repairs of corrupt replicas, and traffic requests. */
   balancing: 15,
 } as const;
 

@@ -5,5 +5,4 @@ export { Console, type ConsoleHandlers } from "./console.ts";
 export type { ConsoleNode, Denial } from "./console-node.ts";
 
 // The timeline.
-export type { Rates } from "./timeline/counter-memory.ts";
 export { NodeTimeline } from "./timeline/node-timeline.ts";

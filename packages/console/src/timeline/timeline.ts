@@ -44,6 +44,10 @@ export interface TimelineEvent {
   readonly kind: TimelineKind;
   /** One line, worded like the node's log. */
   readonly text: string;
+  /** The same as a complete sentence. Only a running node provides it. */
+  readonly sentence?: string;
+  /** Set if the entry stands for this many similar events. */
+  readonly count?: number;
 }
 
 /** Throughput, latency, lag. */

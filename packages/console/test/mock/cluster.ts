@@ -27,8 +27,10 @@ export const OVERVIEW: Overview = {
     replicaCount: 10_008,
   })),
   topicCount: TOPICS.length,
+  internalTopicCount: 1,
   partitions: { total: 10_008, underReplicated: 0, underMinIsr: 0, offline: 0 },
-  rates: { recordsInPerS: 1204, bytesInPerS: 310_000, bytesOutPerS: 628_000 },
+  rates: { recordsInPerS: 401, bytesInPerS: 103_000, bytesOutPerS: 209_000 },
+  clusterThroughput: { rates: { recordsInPerS: 1204, bytesInPerS: 310_000, bytesOutPerS: 628_000 }, missingNodes: [] },
 };
 
 const READERS = ["billing-1", "billing-2", MARKUP];
@@ -76,7 +78,7 @@ export const TIMELINE: Timeline = {
   isWallClock: true,
   nodes: [1, 2, 3],
   events: [
-    { atMs: FIRST_RECORD_MS + 200_000, node: 3, kind: "process", text: "node 3 stops" },
+    { atMs: FIRST_RECORD_MS + 200_000, node: 3, kind: "process", text: "stopping", sentence: "Node 3 is stopping." },
     { atMs: FIRST_RECORD_MS + 201_000, node: 2, kind: "election", text: "node 2 leads the metadata quorum in term 4" },
   ],
   series: [

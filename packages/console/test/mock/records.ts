@@ -11,6 +11,7 @@ export function listRecords(topic: MockTopic, written: readonly RecordView[], qu
   const isForward = query.has("offset") || query.has("timestamp") || direction === "newer";
   const sorted = all
     .filter((record) => Number(record.offset) >= from && record.timestampMs! >= timestampMs)
+    .filter((record) => record.transaction !== "aborted" || query.has("aborted"))
     .sort((one, other) => one.timestampMs! - other.timestampMs!);
   const begin = isForward ? Number(place ?? 0) : Math.max(0, Number(place ?? sorted.length) - limit);
   const end = isForward ? Math.min(sorted.length, begin + limit) : Number(place ?? sorted.length);

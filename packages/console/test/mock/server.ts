@@ -7,7 +7,7 @@ import { fileURLToPath } from "node:url";
 import type { ConfigEntry, Overview, ProduceRecord, RecordView, Session } from "../../src/api.ts";
 import { GROUPS, OVERVIEW, SESSION, TIMELINE } from "./cluster.ts";
 import { listRecords } from "./records.ts";
-import { detailsOf, HUGE_BYTES, TOPICS, text } from "./topics.ts";
+import { detailsOf, HUGE_BYTES, TOPICS, text, usageOf } from "./topics.ts";
 
 const PAGE = fileURLToPath(new URL("../../../../apps/server/dist/console/", import.meta.url));
 const FILES: Readonly<Record<string, string>> = {
@@ -28,6 +28,7 @@ export interface MockState {
   /** Makes every API request fail. */
   isBroken: boolean;
   hasTopics: boolean;
+  sizesDenied: string | null;
   readonly written: RecordView[];
   /** The requests received, formatted like `GET /api/…`. */
   readonly requests: string[];
@@ -41,6 +42,7 @@ export class MockServer {
     needsToken: false,
     isBroken: false,
     hasTopics: true,
+    sizesDenied: null,
     written: [],
     requests: [],
   };
@@ -109,6 +111,7 @@ export class MockServer {
     if (section === "session") return this.#session(request, response);
     if (section === "overview") return send(response, 200, state.overview);
     if (section === "timeline") return send(response, 200, TIMELINE);
+    if (section === "topic-usage") return send(response, 200, usageOf(state.sizesDenied));
     if (section === "configs") return send(response, 200, SETTINGS);
     if (section === "groups") return this.#groups(name, query, response);
     if (section !== "topics") return send(response, 404, { error: "There is nothing here." });
@@ -143,17 +146,18 @@ export class MockServer {
 
   #topics(query: URLSearchParams, response: ServerResponse) {
     const found = this.state.hasTopics ? TOPICS.filter(({ name }) => name.includes(query.get("search") ?? "")) : [];
-    const topics = found.map(({ name, partitionCount }) => {
+    const regular = found.filter(({ name }) => !name.startsWith("__"));
+    const topics = (query.get("internal") === "false" ? regular : found).map(({ name, partitionCount }) => {
       return {
         name,
-        isInternal: false,
+        isInternal: name.startsWith("__"),
         partitionCount,
         replicationFactor: 3,
         underReplicated: name === "orders" ? 1 : 0,
         offline: 0,
       };
     });
-    send(response, 200, { total: topics.length, topics });
+    send(response, 200, { total: topics.length, internalCount: found.length - regular.length, topics });
   }
 
   #groups(id: string | undefined, query: URLSearchParams, response: ServerResponse) {

@@ -1,4 +1,4 @@
-import type { Content, RecordView, TopicDetails } from "../../src/api.ts";
+import type { Content, RecordView, TopicDetails, TopicUsage } from "../../src/api.ts";
 
 /** A topic whose records are generated on demand, so that it can have any size. */
 export interface MockTopic {
@@ -9,6 +9,8 @@ export interface MockTopic {
   readonly valueAt: (partition: number, offset: number) => Content | null;
   readonly keyAt: (partition: number, offset: number) => Content | null;
   readonly headers?: RecordView["headers"];
+  /** By offset. */
+  readonly marks?: readonly RecordView["transaction"][];
 }
 
 export const FIRST_RECORD_MS = Date.UTC(2026, 11, 24, 6, 0, 0);
@@ -49,6 +51,15 @@ export const TOPICS: readonly MockTopic[] = [
     valueAt: (_, offset) => text(`row ${offset}`),
   },
   { name: "quiet", partitionCount: 1, recordCount: 0, keyAt: () => null, valueAt: () => null },
+  {
+    name: "ledger",
+    partitionCount: 1,
+    recordCount: 4,
+    keyAt: () => null,
+    valueAt: (_, offset) => text(`entry ${offset}`),
+    marks: [undefined, "aborted", "open", "blocked"],
+  },
+  { name: "__consumer_offsets", partitionCount: 50, recordCount: 0, keyAt: () => null, valueAt: () => null },
 ];
 
 const ODD_VALUES: readonly (Content | null)[] = [
@@ -86,6 +97,7 @@ function orderAt(partition: number, offset: number): string {
 }
 
 export function recordAt(topic: MockTopic, partition: number, offset: number): RecordView {
+  const transaction = topic.marks?.[offset];
   return {
     partition,
     offset: String(offset),
@@ -93,7 +105,18 @@ export function recordAt(topic: MockTopic, partition: number, offset: number): R
     key: topic.keyAt(partition, offset),
     value: topic.valueAt(partition, offset),
     headers: topic.headers ?? [],
+    ...(transaction && { transaction }),
   };
+}
+
+export function usageOf(sizesDenied: string | null): TopicUsage {
+  const topics = TOPICS.map(({ name, partitionCount, recordCount }) => {
+    const groups = name === "orders" ? ["billing", "search", "shipping"] : [];
+    const records = partitionCount * recordCount;
+    const sizeBytes = sizesDenied === null ? records * 100 : null;
+    return { name, sizeBytes, recordCount: String(records), groupCount: groups.length, groups };
+  });
+  return { sizesDenied, topics };
 }
 
 export function detailsOf(topic: MockTopic, offset: number, limit: number): TopicDetails {

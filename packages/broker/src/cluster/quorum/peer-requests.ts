@@ -8,8 +8,8 @@
  * - `clock`: the machine's wall clock.
  * - `producer`: a producer's last sequence in a deleted topic whose name was reused. Former replicas know it.
  *
- * `markers` and `partitions` serve transactions (see `coordinator/delivery/`), `highWatermarks` serves monitoring (see
- * `node/telemetry/`), and `verifyLog` serves repairs (see `scrubber/`).
+ * `markers` and `partitions` serve transactions (see `coordinator/delivery/`), `highWatermarks` and `traffic` serve
+ * monitoring (see `node/telemetry/`), and `verifyLog` serves repairs (see `scrubber/`).
  *
  * A node does not respond to a kind that it does not know.
  */
@@ -94,6 +94,7 @@ export const KINDS = {
   highWatermarks: 8,
   transactionOutcomes: 9,
   verifyLog: 10,
+  traffic: 11,
 } as const;
 
 /** Prefixes the body with its kind, one of {@link KINDS}. */

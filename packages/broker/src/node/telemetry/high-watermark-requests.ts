@@ -80,7 +80,7 @@ export function handleHighWatermarksRequest(
 }
 
 /** Returns undefined for malformed input from a peer. */
-function decoded<Value>(decode: () => Value): Value | undefined {
+export function decoded<Value>(decode: () => Value): Value | undefined {
   try {
     return decode();
   } catch (error) {

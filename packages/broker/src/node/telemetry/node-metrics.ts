@@ -12,13 +12,14 @@ import { controllerMetrics } from "./controller-metrics.ts";
 import { groupMetrics } from "./group-metrics.ts";
 import { handleHighWatermarksRequest, type LogOffsets } from "./high-watermark-requests.ts";
 import { raftMetrics } from "./raft-metrics.ts";
-import { RemotePartitions } from "./remote-partitions.ts";
+import { type OtherNodes, RemotePartitions } from "./remote-partitions.ts";
 import { replicaMetrics } from "./replica-metrics.ts";
 import { ReplicaTally } from "./replica-tally.ts";
 import { requestMetrics } from "./request-metrics.ts";
 import { scrubberMetrics } from "./scrubber-metrics.ts";
 import { storageMetrics } from "./storage-metrics.ts";
 import { trafficMetrics } from "./traffic-metrics.ts";
+import { handleTrafficRequest, type PeerTraffic, requestTraffic } from "./traffic-requests.ts";
 
 export interface NodeMetricsOptions {
   readonly ports: BrokerPorts;
@@ -72,15 +73,21 @@ export class NodeMetrics implements MetricSource {
   }
 
   ask(done: () => void): void {
-    const opened = this.#options.opened();
-    if (opened === null) return done();
-    const { metadata, quorum } = opened;
-    const addressOf = (node: NodeId) => quorum.addressOf(node);
-    this.#remotePartitions.ask({ image: metadata.image, addressOf, network: this.#options.ports.network }, done);
+    const others = this.#otherNodes();
+    if (others === null) done();
+    else this.#remotePartitions.ask(others, done);
+  }
+
+  /** Collects the client traffic counters of the other nodes. Does not call `done` if the node stops first. */
+  requestPeerTraffic(done: (traffic: PeerTraffic) => void): void {
+    const others = this.#otherNodes();
+    if (others === null) done(new Map());
+    else requestTraffic(this.#options.options.nodeId, others, done);
   }
 
   /** Handles a monitoring request from another node. Returns false for other kinds. */
   asked(request: Uint8Array, respond: (bytes: Uint8Array) => void): boolean {
+    if (handleTrafficRequest(request, respond, this.#options.stats)) return true;
     return handleHighWatermarksRequest(request, respond, (topicId, partition) => {
       const replica = this.#options.opened()?.replicas.partition(topicId, partition);
       return replica?.leadingEpoch === undefined ? undefined : this.#offsets(topicId, partition);
@@ -100,6 +107,13 @@ export class NodeMetrics implements MetricSource {
     const cluster = new ClusterTally();
     yield* cluster.read(opened.metadata.image);
     this.#cluster = cluster;
+  }
+
+  #otherNodes(): OtherNodes | null {
+    const opened = this.#options.opened();
+    if (opened === null) return null;
+    const addressOf = (node: NodeId) => opened.quorum.addressOf(node);
+    return { image: opened.metadata.image, addressOf, network: this.#options.ports.network };
   }
 
   #offsets(topicId: string, partition: number): LogOffsets | undefined {

@@ -13,7 +13,7 @@ export function Bar({ share, tone, children }: { share: number; tone?: "warn"; c
   );
 }
 
-/** A status label. Healthy states are muted; the others have a color and an icon as well as text. */
+/** A status label. The text of healthy states is muted, so that the others stand out. */
 export function State({ tone, children }: { tone: "good" | "warn" | "bad"; children: ComponentChildren }) {
   return <span class={`state ${tone}`}>{children}</span>;
 }

@@ -5,7 +5,7 @@ interface Props {
   readonly value: string;
   /** Called on Enter or blur. */
   readonly onChange: (value: string) => void;
-  readonly type?: "text" | "number" | "datetime-local";
+  readonly type?: "text" | "search" | "number" | "datetime-local";
   readonly placeholder?: string;
   /** For number inputs. */
   readonly max?: number;
@@ -28,6 +28,8 @@ export function Field({ label, value, onChange, type = "text", placeholder, max,
         max={max}
         step={type === "datetime-local" ? 1 : undefined}
         placeholder={placeholder}
+        spellcheck={false}
+        autocapitalize="none"
         value={text}
         onInput={(event) => setText(event.currentTarget.value)}
         onChange={(event) => onChange(event.currentTarget.value)}

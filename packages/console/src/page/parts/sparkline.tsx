@@ -2,26 +2,24 @@
 interface Props {
   /** In ascending time order. */
   readonly points: readonly (readonly [atMs: number, value: number])[];
-  readonly fromMs: number;
-  readonly toMs: number;
 }
 
 const WIDTH = 1000;
 const HEIGHT = 100;
 
-export function Sparkline({ points, fromMs, toMs }: Props) {
+export function Sparkline({ points }: Props) {
+  const fromMs = points[0]?.[0] ?? 0;
+  const spanMs = (points.at(-1)?.[0] ?? 0) - fromMs || 1;
   const top = ceiling(Math.max(0, ...points.map(([, value]) => value)));
-  const x = (atMs: number) => ((atMs - fromMs) / (toMs - fromMs)) * WIDTH;
+  const x = (atMs: number) => ((atMs - fromMs) / spanMs) * WIDTH;
   const y = (value: number) => HEIGHT - 2 - (value / top) * (HEIGHT - 6);
   const line = points.map(([atMs, value]) => `${x(atMs).toFixed(1)} ${y(value).toFixed(1)}`).join("L");
-  const first = points[0];
-  const last = points.at(-1);
   return (
     <svg class="sparkline" viewBox={`0 0 ${WIDTH} ${HEIGHT}`} preserveAspectRatio="none" aria-hidden="true">
       <path class="ground" d={`M0 ${HEIGHT - 0.5}H${WIDTH}`} />
-      {first !== undefined && last !== undefined && points.length > 1 && (
+      {points.length > 1 && (
         <>
-          <path class="area" d={`M${x(first[0])} ${HEIGHT}L${line}L${x(last[0])} ${HEIGHT}Z`} />
+          <path class="area" d={`M0 ${HEIGHT}L${line}L${WIDTH} ${HEIGHT}Z`} />
           <path class="line" d={`M${line}`} />
         </>
       )}

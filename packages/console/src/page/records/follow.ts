@@ -16,27 +16,28 @@ export interface Following extends Arrivals {
 interface Wanted {
   readonly topic: string;
   readonly partition: string | undefined;
-  readonly search: string | undefined;
+  readonly filters: Readonly<Record<string, string | undefined>>;
   /** Undefined disables following. */
   readonly cursor: string | undefined;
   /** Whether the viewer is reading the list, in which case new records are buffered. */
   readonly isHeld: () => boolean;
 }
 
-export function useFollowing({ topic, partition, search, cursor, isHeld }: Wanted): Following {
+export function useFollowing({ topic, partition, filters, cursor, isHeld }: Wanted): Following {
   const [arrivals, setArrivals] = useState(NO_ARRIVALS);
   const [status, setStatus] = useState<Pick<Following, "state" | "error">>({ state: "off", error: "" });
   const held = useRef(isHeld);
   held.current = isHeld;
+  const query = cursor === undefined ? undefined : queryText({ partition, ...filters, cursor });
 
   useEffect(() => {
     setArrivals(NO_ARRIVALS);
-    if (cursor === undefined) {
+    if (query === undefined) {
       setStatus({ state: "off", error: "" });
       return;
     }
     const path = `/api/topics/${encodeURIComponent(topic)}/follow`;
-    const source = new EventSource(path + queryText({ partition, search, cursor }));
+    const source = new EventSource(path + query);
     const duplicates = new DuplicateFilter();
     let received: RecordView[] = [];
     let skipped = 0;
@@ -69,7 +70,7 @@ export function useFollowing({ topic, partition, search, cursor, isHeld }: Wante
       clearInterval(timer);
       source.close();
     };
-  }, [topic, partition, search, cursor]);
+  }, [topic, query]);
 
   return { ...arrivals, ...status, show: () => setArrivals(showWaiting) };
 }

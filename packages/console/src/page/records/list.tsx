@@ -2,6 +2,7 @@ import type { RecordView } from "../../api.ts";
 import { clock, day, time } from "../format.ts";
 import { Preview } from "../parts/content.tsx";
 import { type Column, Table } from "../parts/table.tsx";
+import { TransactionTag } from "./transaction-tag.tsx";
 
 interface Props {
   readonly topic: string;
@@ -31,7 +32,15 @@ export function RecordTable({ topic, records, chosen, newRows, linkTo, choose }:
       class: "w-place",
     },
     { head: "Key", cell: (record) => <Preview content={record.key} />, isExtra: true, class: "w-key" },
-    { head: "Value", cell: (record) => <Preview content={record.value} /> },
+    {
+      head: "Value",
+      cell: (record) => (
+        <>
+          <TransactionTag mark={record.transaction} />
+          <Preview content={record.value} />
+        </>
+      ),
+    },
   ];
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: this only moves focus between the links inside

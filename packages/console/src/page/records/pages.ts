@@ -2,6 +2,7 @@ import { useCallback, useEffect, useRef, useState } from "preact/hooks";
 import type { RecordList, RecordView } from "../../api.ts";
 import { queryText } from "../address.ts";
 import { ask, asRequestError, type RequestError } from "../request.ts";
+import { filtersOf } from "./start-position.ts";
 
 const PAGE = 100;
 
@@ -46,7 +47,7 @@ export function usePages(topic: string, recordQuery: RecordQuery, isBackwards: b
       abort.current = new AbortController();
       const { signal } = abort.current;
       setState(({ error: _, ...old }) => ({ ...old, isLoading: true }));
-      const query = cursor === null ? recordQuery : { search: recordQuery.search, cursor };
+      const query = cursor === null ? recordQuery : { ...filtersOf(recordQuery), cursor };
       const done = { asked, isBackwards, isLoading: false };
       try {
         const path = `topics/${encodeURIComponent(topic)}/records`;

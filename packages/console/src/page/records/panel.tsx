@@ -6,6 +6,7 @@ import { useLive } from "../live.ts";
 import { FullContent, Preview } from "../parts/content.tsx";
 import { Empty, Loaded } from "../parts/notice.tsx";
 import { Untrusted } from "../parts/text.tsx";
+import { MARKS, TransactionTag } from "./transaction-tag.tsx";
 
 export interface RecordId {
   readonly partition: string;
@@ -51,7 +52,7 @@ export function RecordPanel({ topic, id, known, close }: Props) {
 
 /** Loads a linked record that is not in the list. */
 function Fetched({ topic, id }: { topic: string; id: RecordId }) {
-  const query = queryText({ partition: id.partition, offset: id.offset, limit: 1 });
+  const query = queryText({ partition: id.partition, offset: id.offset, limit: 1, aborted: "true" });
   const result = useLive<RecordList>(`topics/${encodeURIComponent(topic)}/records${query}`);
   return (
     <Loaded of={result}>
@@ -70,14 +71,22 @@ function isShort({ encoding, sizeBytes }: Content): boolean {
 }
 
 function Details({ topic, record }: { topic: string; record: RecordView }) {
-  const { partition, offset, timestampMs, key, value, headers } = record;
+  const { partition, offset, timestampMs, key, value, headers, transaction } = record;
   const path = `topics/${encodeURIComponent(topic)}/records/${partition}/${offset}`;
-  const fileName = `${topic}-${partition}-${offset}`;
+  // A pending record may be aborted by the time of the download.
+  const query = transaction === undefined ? "" : "?aborted=true";
+  const fileName = `${topic}-${partition}-${offset}${transaction === undefined ? "" : `-${transaction}`}`;
   return (
     <>
       {timestampMs !== null && (
         <p class="muted">
           <time>{time(timestampMs)}</time>
+        </p>
+      )}
+      {transaction !== undefined && (
+        <p>
+          <TransactionTag mark={transaction} />
+          {MARKS[transaction].description}
         </p>
       )}
       <h3>Key</h3>
@@ -86,7 +95,7 @@ function Details({ topic, record }: { topic: string; record: RecordView }) {
           <Preview content={key} isWhole />
         </p>
       ) : (
-        <FullContent content={key} path={`${path}/key`} fileName={`${fileName}-key`} label="Key" />
+        <FullContent content={key} path={`${path}/key${query}`} fileName={`${fileName}-key`} label="Key" />
       )}
       {headers.length > 0 && (
         <>
@@ -111,7 +120,7 @@ function Details({ topic, record }: { topic: string; record: RecordView }) {
       ) : (
         <FullContent
           content={value}
-          path={`${path}/value`}
+          path={`${path}/value${query}`}
           fileName={fileName + (value.encoding === "json" ? ".json" : value.encoding === "text" ? ".txt" : "")}
           label="Value"
         />

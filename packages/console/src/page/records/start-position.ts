@@ -15,10 +15,19 @@ export function recordQueryOf(query: Query): Readonly<Record<string, string | un
   const timestampMs = Date.parse(query.time ?? "");
   return {
     partition: integerOrUndefined(query.partition),
-    search: query.search,
+    ...filtersOf(query),
     offset: position === "oldest" ? "0" : position === "offset" ? (integerOrUndefined(query.offset) ?? "0") : undefined,
     timestamp: position === "time" ? String(Number.isNaN(timestampMs) ? 0 : timestampMs) : undefined,
   };
+}
+
+/** Returns the parameters that select records. They apply to every page, and to following. */
+export function filtersOf({ search, key, header, field, aborted }: Readonly<Partial<Query>>) {
+  return { search, key, header, field, aborted: aborted === undefined ? undefined : "true" };
+}
+
+export function isSearching({ search, key, header, field }: Query): boolean {
+  return [search, key, header, field].some(Boolean);
 }
 
 function integerOrUndefined(text: string | undefined): string | undefined {

@@ -1,6 +1,7 @@
 import type { Query } from "../address.ts";
 import { Field } from "../parts/field.tsx";
 import { Search } from "../parts/search.tsx";
+import { Toggle } from "../parts/toggle.tsx";
 import { fromField, START_POSITIONS, type StartPosition, startPositionOf, toField } from "./start-position.ts";
 
 interface Props {
@@ -66,6 +67,35 @@ export function Toolbar({ query, partitionCount, change }: Props) {
         />
       )}
       <Search label="Search records" value={query.search ?? ""} onSearch={(search) => change({ search })} />
+    </fieldset>
+  );
+}
+
+const FILTERS = [
+  { name: "key", label: "Key", example: "customer-*" },
+  { name: "header", label: "Header", example: "source=shop" },
+  { name: "field", label: "JSON field", example: "order.id=42" },
+] as const;
+
+export function Filters({ query, change }: Omit<Props, "partitionCount">) {
+  return (
+    <fieldset class="tools record-filters" aria-label="Content filters">
+      {FILTERS.map(({ name, label, example }) => (
+        <Field
+          key={name}
+          label={label}
+          type="search"
+          class="text"
+          placeholder={`e.g. ${example}`}
+          value={query[name] ?? ""}
+          onChange={(text) => change({ [name]: text })}
+        />
+      ))}
+      <Toggle
+        label="Show aborted records"
+        isOn={query.aborted !== undefined}
+        onChange={(isOn) => change({ aborted: isOn ? "1" : undefined })}
+      />
     </fieldset>
   );
 }

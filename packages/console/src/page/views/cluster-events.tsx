@@ -1,9 +1,9 @@
 import type { Timeline } from "../../timeline/timeline.ts";
-import { clock, count } from "../format.ts";
+import { clock, counted } from "../format.ts";
 import { Untrusted } from "../parts/text.tsx";
 import { latestBursts } from "./latest-events.ts";
 
-const SHOWN = 4;
+const SHOWN = 5;
 
 export function LatestEvents({ timeline }: { timeline: Timeline }) {
   const bursts = latestBursts(timeline, SHOWN);
@@ -14,15 +14,14 @@ export function LatestEvents({ timeline }: { timeline: Timeline }) {
       </h2>
       {bursts.length === 0 && <p class="muted">No events in the last few minutes.</p>}
       <ol class="events">
-        {bursts.map(({ first: { atMs, node, text }, count: many }) => (
+        {bursts.map(({ event: { atMs, node, text, sentence = text }, others }) => (
           <li key={`${atMs} ${node} ${text}`}>
             <time class="muted">{clock(atMs).slice(0, 8)}</time>
             <div>
-              <p class="event">
-                {node !== null && `node ${node}: `}
-                <Untrusted text={text} />
+              <p>
+                <Untrusted text={sentence} />
               </p>
-              {many > 1 && <p class="muted">and {count(many - 1)} more</p>}
+              {others > 0 && <p class="muted">{counted(others, "similar event")} followed.</p>}
             </div>
           </li>
         ))}

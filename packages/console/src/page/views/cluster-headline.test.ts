@@ -9,8 +9,10 @@ const HEALTHY: Overview = {
     return { nodeId, host: "127.0.0.1", port: 9092, rack: null, state: "online", leaderCount: 1, replicaCount: 3 };
   }),
   topicCount: 1,
+  internalTopicCount: 0,
   partitions: { total: 3, underReplicated: 0, underMinIsr: 0, offline: 0 },
   rates: { recordsInPerS: 0, bytesInPerS: 0, bytesOutPerS: 0 },
+  clusterThroughput: { rates: { recordsInPerS: 0, bytesInPerS: 0, bytesOutPerS: 0 }, missingNodes: [] },
 };
 const withNode = (state: "fenced" | "diskFull") =>
   HEALTHY.nodes.map((node) => (node.nodeId === 2 ? { ...node, state } : node));

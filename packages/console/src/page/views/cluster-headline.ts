@@ -10,7 +10,7 @@ export interface Headline {
 
 /** Returns the most severe condition of the cluster, or that it is healthy. */
 export function headlineOf({ controller, nodes, partitions, topicCount }: Overview): Headline {
-  const { total, offline, underMinIsr, underReplicated } = partitions;
+  const { offline, underMinIsr, underReplicated } = partitions;
   if (controller === null) {
     const description =
       "Clients can keep using existing leaders, but topics cannot be changed and failover is impossible until " +
@@ -25,7 +25,7 @@ export function headlineOf({ controller, nodes, partitions, topicCount }: Overvi
       description,
     };
   }
-  const full = nodes.filter((node) => node.state === "diskFull");
+  const full = nodes.filter((node) => node.state === "diskFull").map(({ nodeId }) => nodeId);
   if (full.length > 0) {
     return {
       tone: "bad",
@@ -41,7 +41,7 @@ export function headlineOf({ controller, nodes, partitions, topicCount }: Overvi
       description,
     };
   }
-  const fenced = nodes.filter((node) => node.state === "fenced");
+  const fenced = nodes.filter((node) => node.state === "fenced").map(({ nodeId }) => nodeId);
   if (fenced.length > 0) {
     return {
       tone: "warn",
@@ -61,11 +61,10 @@ export function headlineOf({ controller, nodes, partitions, topicCount }: Overvi
   return {
     tone: "good",
     title: "All partitions are in sync",
-    description: `All replicas of ${counted(total, "partition")} are in sync.`,
+    description: "The cluster is healthy.",
   };
 }
 
-function nodesOf(nodes: readonly { readonly nodeId: number }[]): string {
-  const ids = nodes.map((node) => node.nodeId);
+export function nodesOf(ids: readonly number[]): string {
   return ids.length === 1 ? `Node ${ids[0]}` : `Nodes ${ids.slice(0, -1).join(", ")} and ${ids.at(-1)}`;
 }

@@ -1,11 +1,11 @@
 import type { Overview } from "../../api.ts";
-import type { Timeline } from "../../timeline/timeline.ts";
+import type { Timeline, TimelineSeries } from "../../timeline/timeline.ts";
 import { bytes, count } from "../format.ts";
 import { Sparkline } from "../parts/sparkline.tsx";
+import { nodesOf } from "./cluster-headline.ts";
 
 interface Props {
-  readonly nodeId: number;
-  readonly rates: Overview["rates"];
+  readonly throughput: Overview["clusterThroughput"];
   /** The source of the charts. Undefined until loaded. */
   readonly timeline: Timeline | undefined;
 }
@@ -17,13 +17,16 @@ const CURVES = [
   { name: "bytesOutPerS", series: "Bytes out", text: (value: number) => `${bytes(value)}/s` },
 ] as const;
 
-/** The throughput of the node that serves the page. */
-export function Throughput({ nodeId, rates, timeline }: Props) {
-  const { fromMs = 0, toMs = 1 } = timeline ?? {};
+/** The throughput of the whole cluster. */
+export function Throughput({ throughput: { rates, missingNodes }, timeline }: Props) {
   return (
     <section aria-labelledby="throughput">
       <h2 id="throughput">
-        Throughput of node {nodeId} <span class="muted">in the last few minutes</span>
+        Cluster throughput{" "}
+        <span class="muted">
+          in the last few minutes
+          {missingNodes.length > 0 && `. ${nodesOf(missingNodes)} did not report any figures.`}
+        </span>
       </h2>
       <dl class="figures">
         {CURVES.map(({ name, series, text }) => (
@@ -31,15 +34,17 @@ export function Throughput({ nodeId, rates, timeline }: Props) {
             <dt>{series}</dt>
             <dd>{text(rates[name])}</dd>
             <dd aria-hidden="true">
-              <Sparkline
-                points={timeline?.series.find((one) => one.name === series && one.node === nodeId)?.points ?? []}
-                fromMs={fromMs}
-                toMs={toMs}
-              />
+              <Sparkline points={pointsOf(timeline, series)} />
             </dd>
           </div>
         ))}
       </dl>
     </section>
   );
+}
+
+/** A single node has no separate series for the cluster. */
+function pointsOf(timeline: Timeline | undefined, name: string): TimelineSeries["points"] {
+  const named = timeline?.series.filter((series) => series.name === name) ?? [];
+  return (named.find(({ node }) => node === null) ?? named[0])?.points ?? [];
 }

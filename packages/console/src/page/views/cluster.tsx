@@ -1,4 +1,3 @@
-import { useContext } from "preact/hooks";
 import type { Overview } from "../../api.ts";
 import type { Timeline } from "../../timeline/timeline.ts";
 import { linkTo } from "../address.ts";
@@ -8,7 +7,6 @@ import { Bar, State } from "../parts/bar.tsx";
 import { Empty, Loaded } from "../parts/notice.tsx";
 import { type Column, Table } from "../parts/table.tsx";
 import { Untrusted } from "../parts/text.tsx";
-import { SessionContext } from "../session.ts";
 import { LatestEvents } from "./cluster-events.tsx";
 import { headlineOf } from "./cluster-headline.ts";
 import { GroupLags } from "./cluster-lags.tsx";
@@ -29,14 +27,13 @@ const NODE_STATES = {
 export function ClusterView() {
   const overview = useLive<Overview>("overview", EVERY_MS);
   const timeline = useLive<Timeline>("timeline", TIMELINE_EVERY_MS).data;
-  const session = useContext(SessionContext);
   return (
     <Loaded of={overview}>
       {(data) => (
         <div class="cluster">
           <Headline overview={data} />
-          <Throughput nodeId={session!.nodeId} rates={data.rates} timeline={timeline} />
-          {data.topicCount === 0 && (
+          <Throughput throughput={data.clusterThroughput} timeline={timeline} />
+          {data.topicCount === data.internalTopicCount && (
             <Empty title="No topics yet" command="echo hello | chronik produce greetings">
               Produce a record to create one:
             </Empty>
@@ -47,7 +44,9 @@ export function ClusterView() {
               <Nodes overview={data} />
             </section>
             <section aria-labelledby="partitions">
-              <h2 id="partitions">Partitions</h2>
+              <h2 id="partitions">
+                Partitions {data.internalTopicCount > 0 && <span class="muted">including internal topics</span>}
+              </h2>
               <Partitions of={data.partitions} />
             </section>
           </div>
@@ -69,7 +68,8 @@ function Headline({ overview }: { overview: Overview }) {
       <p>
         {description}{" "}
         <span class="muted">
-          {counted(overview.nodes.length, "node")}, {counted(overview.topicCount, "topic")}
+          {counted(overview.nodes.length, "node")},{" "}
+          {counted(overview.topicCount - overview.internalTopicCount, "topic")}
           {overview.controller === null ? "." : `, node ${overview.controller} is the controller.`}
         </span>
       </p>

@@ -21,6 +21,7 @@ export function TimelineView({ query }: { query: Query }) {
     [rangeKey],
   );
   const timeline = useLive("timeline", range.kind === "last" ? EVERY_MS : null, read);
+  const described = useMemo(() => timeline.data && withSentences(timeline.data), [timeline.data]);
   const tabs = SPANS.map(({ last, minutes, name }) => ({
     name,
     href: linkTo(["timeline"], { last }),
@@ -32,10 +33,14 @@ export function TimelineView({ query }: { query: Query }) {
         <h1>Timeline</h1>
       </div>
       <Tabs label="Time range" tabs={tabs} />
-      {timeline.data !== undefined && <Drawn timeline={timeline.data} query={query} />}
+      {described !== undefined && <Drawn timeline={described} query={query} />}
       {timeline.error !== undefined && <Failure error={timeline.error} retry={timeline.reload} />}
     </>
   );
+}
+
+function withSentences(timeline: ClusterTimeline): ClusterTimeline {
+  return { ...timeline, events: timeline.events.map((event) => ({ ...event, text: event.sentence ?? event.text })) };
 }
 
 function isSame(one: Query, other: Query): boolean {

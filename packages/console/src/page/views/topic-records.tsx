@@ -4,13 +4,15 @@ import { linkTo, type Query } from "../address.ts";
 import { count, counted } from "../format.ts";
 import { replaceAddress } from "../navigation.ts";
 import { Empty, Failure } from "../parts/notice.tsx";
+import { useCurrentMarks } from "../records/current-marks.ts";
 import { type Following, useFollowing } from "../records/follow.ts";
 import { idOf, RecordTable } from "../records/list.tsx";
 import { type Pages, usePages } from "../records/pages.ts";
 import { RecordPanel, recordIdIn } from "../records/panel.tsx";
+
 import { ProduceButton, ProduceDialog } from "../records/produce.tsx";
-import { recordQueryOf, startPositionOf } from "../records/start-position.ts";
-import { Toolbar } from "../records/toolbar.tsx";
+import { filtersOf, isSearching, recordQueryOf, startPositionOf } from "../records/start-position.ts";
+import { Filters, Toolbar } from "../records/toolbar.tsx";
 
 interface Props {
   readonly topic: string;
@@ -25,10 +27,11 @@ export function RecordsView({ topic, partitionCount, query }: Props) {
   const recordQuery = recordQueryOf(query);
   const pages = usePages(topic, recordQuery, position === "newest");
   const isLive = query.live !== undefined;
+  const filters = filtersOf(query);
   const following = useFollowing({
     topic,
     partition: recordQuery.partition,
-    search: recordQuery.search,
+    filters,
     cursor: isLive ? pages.newer : undefined,
     isHeld: () => isBeingRead(list.current),
   });
@@ -37,7 +40,7 @@ export function RecordsView({ topic, partitionCount, query }: Props) {
   const change = (changes: Readonly<Record<string, string | undefined>>) =>
     replaceAddress(path, { ...query, record: undefined, ...changes });
   const linkToRecord = (record: string | undefined) => linkTo(path, { ...query, record });
-  const records = following.shown.length === 0 ? pages.records : [...following.shown, ...pages.records];
+  const records = useCurrentMarks(topic, [...following.shown, ...pages.records], filters);
   const chosen = recordIdIn(query.record);
   const close = () => {
     const row = list.current?.querySelector<HTMLElement>("a[aria-current]");
@@ -62,7 +65,8 @@ export function RecordsView({ topic, partitionCount, query }: Props) {
           <ProduceButton onClick={() => setIsProducing(true)} />
         </div>
       </div>
-      <StatusLine pages={pages} following={following} isSearching={recordQuery.search !== undefined}>
+      <Filters query={query} change={change} />
+      <StatusLine pages={pages} following={following} isSearching={isSearching(query)}>
         {recordQuery.partition === undefined && (pages.partitionsRead ?? partitionCount) < partitionCount && (
           <span>
             Showing the {counted(pages.partitionsRead!, "partition")} with the newest records. Select a partition to see
@@ -86,7 +90,8 @@ export function RecordsView({ topic, partitionCount, query }: Props) {
             pages={pages}
             isEmpty={records.length === 0}
             topic={topic}
-            isFiltered={isFiltered(recordQuery, position)}
+            isFiltered={isFiltered(query)}
+            linkToAborted={query.aborted === undefined ? linkTo(path, { ...query, aborted: "1" }) : null}
           />
         </div>
         {chosen !== null && (
@@ -117,12 +122,10 @@ function isBeingRead(list: HTMLElement | null): boolean {
   return list.querySelector("tbody:hover, tbody :focus-visible") !== null || list.getBoundingClientRect().top < 0;
 }
 
-function isFiltered(recordQuery: ReturnType<typeof recordQueryOf>, position: string): boolean {
+function isFiltered(query: Query): boolean {
+  const position = startPositionOf(query);
   return (
-    recordQuery.partition !== undefined ||
-    recordQuery.search !== undefined ||
-    position === "offset" ||
-    position === "time"
+    recordQueryOf(query).partition !== undefined || isSearching(query) || position === "offset" || position === "time"
   );
 }
 
@@ -169,11 +172,14 @@ function End({
   isEmpty,
   topic,
   isFiltered,
+  linkToAborted,
 }: {
   pages: Pages;
   isEmpty: boolean;
   topic: string;
   isFiltered: boolean;
+  /** Null if aborted records are already shown. */
+  linkToAborted: string | null;
 }) {
   const { isLoading, error, more } = pages;
   if (error !== undefined) return <Failure error={error} {...(more === null ? {} : { retry: more })} />;
@@ -189,5 +195,12 @@ function End({
   }
   if (!isEmpty) return <p class="more muted">No more records.</p>;
   if (isFiltered) return <Empty title="No matching records">Try another partition, start position or search.</Empty>;
+  if (pages.scanned > 0 && linkToAborted !== null) {
+    return (
+      <Empty title="All records were aborted">
+        <a href={linkToAborted}>Show aborted records</a>
+      </Empty>
+    );
+  }
   return <Empty title="No records yet" command={`echo hello | chronik produce ${topic}`} />;
 }

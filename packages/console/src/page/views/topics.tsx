@@ -1,4 +1,4 @@
-import type { TopicList } from "../../api.ts";
+import type { TopicList, TopicUsage } from "../../api.ts";
 import { CreateTopic } from "../actions/topic-actions.tsx";
 import { linkTo, type Query, queryText } from "../address.ts";
 import { count, counted } from "../format.ts";
@@ -10,6 +10,8 @@ import { Pager, pageOffsetIn } from "../parts/pager.tsx";
 import { Search } from "../parts/search.tsx";
 import { type Column, Table } from "../parts/table.tsx";
 import { Untrusted } from "../parts/text.tsx";
+import { Toggle } from "../parts/toggle.tsx";
+import { usageColumns } from "./topic-usage.tsx";
 
 const PAGE = 100;
 
@@ -19,34 +21,49 @@ const COLUMNS: readonly Column<Topic>[] = [
   {
     head: "Topic",
     cell: (topic) => (
-      <a href={linkTo(["topics", topic.name])}>
+      <a href={linkTo(["topics", topic.name])} title={topic.name}>
         <Untrusted text={topic.name} />
       </a>
     ),
   },
-  { head: "State", cell: (topic) => <TopicState topic={topic} />, class: "w-wide-state" },
-  { head: "Partitions", cell: (topic) => count(topic.partitionCount), isNumber: true, class: "w-number" },
+  { head: "State", cell: (topic) => <TopicState topic={topic} />, class: "w-topic-state" },
+  {
+    head: "Partitions",
+    cell: (topic) => count(topic.partitionCount),
+    isNumber: true,
+    isExtra: true,
+    class: "w-id",
+  },
   {
     head: "Replicas",
     cell: (topic) => count(topic.replicationFactor),
     isNumber: true,
     isExtra: true,
-    class: "w-number",
+    class: "w-id",
   },
 ];
 
 export function TopicsView({ query }: { query: Query }) {
-  const { search = "" } = query;
+  const { search = "", internal } = query;
   const from = pageOffsetIn(query.from);
-  const topics = useLive<TopicList>(`topics${queryText({ search, offset: from, limit: PAGE })}`, 5000);
+  const showsInternal = internal !== undefined;
+  const selection = queryText({ search, internal: String(showsInternal), offset: from, limit: PAGE });
+  const topics = useLive<TopicList>(`topics${selection}`, 5000);
+  const usage = useLive<TopicUsage>(`topic-usage${selection}`, 5000);
+  const columns = [...COLUMNS, ...usageColumns(usage)];
   return (
     <>
       <div class="title">
-        <h1>Topics</h1>
+        <h1 class="grows">Topics</h1>
         <Search
           label="Search topics"
           value={search}
-          onSearch={(text) => replaceAddress(["topics"], { search: text })}
+          onSearch={(text) => replaceAddress(["topics"], { search: text, internal })}
+        />
+        <Toggle
+          label="Show internal topics"
+          isOn={showsInternal}
+          onChange={(isOn) => replaceAddress(["topics"], { search, internal: isOn ? "1" : undefined })}
         />
         <CreateTopic />
       </div>
@@ -57,17 +74,18 @@ export function TopicsView({ query }: { query: Query }) {
               {search !== "" && `${counted(data.total, "topic")} found`}
             </p>
             {data.total === 0 ? (
-              <NoTopics search={search} />
+              <NoTopics search={search} internalCount={data.internalCount} />
             ) : (
-              <Table caption="Topics" columns={COLUMNS} rows={data.topics} rowKey={(topic) => topic.name} />
+              <Table caption="Topics" columns={columns} rows={data.topics} rowKey={(topic) => topic.name} />
             )}
             <Pager
               total={data.total}
               from={from}
               size={PAGE}
               noun="topics"
-              linkTo={(place) => linkTo(["topics"], { search, from: String(place || "") })}
+              linkTo={(place) => linkTo(["topics"], { search, internal, from: String(place || "") })}
             />
+            {usage.data?.sizesDenied && <p class="more muted">Sizes are hidden: {usage.data.sizesDenied}.</p>}
           </>
         )}
       </Loaded>
@@ -81,11 +99,15 @@ function TopicState({ topic }: { topic: Topic }) {
   return <State tone="good">{topic.isInternal ? "in sync, internal" : "in sync"}</State>;
 }
 
-function NoTopics({ search }: { search: string }) {
+function NoTopics({ search, internalCount }: { search: string; internalCount: number }) {
   if (search !== "") {
     return (
       <Empty title="No matching topics">
-        <a href="#/topics">Show all topics</a>
+        {internalCount === 0 ? (
+          <a href="#/topics">Show all topics</a>
+        ) : (
+          <a href={linkTo(["topics"], { search, internal: "1" })}>Show {counted(internalCount, "internal topic")}</a>
+        )}
       </Empty>
     );
   }

@@ -66,6 +66,18 @@ export function numberIn(query: URLSearchParams, name: string): number | null {
   throw new RequestError(400, `${name} must be a non-negative integer, not "${text.slice(0, 40)}"`);
 }
 
+/**
+ * Parses a boolean parameter.
+ *
+ * @throws RequestError if it is invalid.
+ */
+export function booleanIn(query: URLSearchParams, name: string): boolean | null {
+  const text = query.get(name);
+  if (text === null || text === "") return null;
+  if (text === "true" || text === "false") return text === "true";
+  throw new RequestError(400, `${name} must be true or false, not "${text.slice(0, 40)}"`);
+}
+
 export interface Page {
   readonly offset: number;
   readonly limit: number;

@@ -30,13 +30,13 @@ export type FoundOffset = Pick<OffsetResult, "offset" | "timestamp">;
 export async function lookUpOffsets(
   cluster: Cluster,
   partitions: readonly LedPartition[],
-  { timestamp, isolation = "read_uncommitted" }: Pick<OffsetQuery, "timestamp"> & Partial<OffsetQuery>,
+  { timestamp }: Pick<OffsetQuery, "timestamp">,
 ): Promise<ReadonlyMap<string, FoundOffset>> {
   const led = groupBy(
     partitions.filter(({ leaderId }) => leaderId >= 0),
     ({ leaderId }) => leaderId,
   );
-  const query = { timestamp, isolation };
+  const query = { timestamp, isolation: "read_uncommitted" } as const;
   const results = await Promise.allSettled(
     Array.from(led, ([leader, own]) => listInBatches(cluster, leader, own, query)),
   );

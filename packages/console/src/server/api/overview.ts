@@ -34,6 +34,7 @@ export async function readOverview({ cluster, facts, minIsr }: ApiRequest): Prom
       }))
       .sort((a, b) => a.nodeId - b.nodeId),
     topicCount: seen.length,
+    internalTopicCount: seen.filter(({ isInternal }) => isInternal).length,
     partitions: {
       total: partitions.length,
       underReplicated: partitions.filter(isUnderReplicated).length,
@@ -41,6 +42,7 @@ export async function readOverview({ cluster, facts, minIsr }: ApiRequest): Prom
       offline: partitions.filter(isOffline).length,
     },
     rates: facts.rates,
+    clusterThroughput: facts.clusterThroughput,
   };
 }
 

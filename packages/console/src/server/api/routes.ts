@@ -9,6 +9,7 @@ import { downloadContent } from "./records/download.ts";
 import { followTopic } from "./records/follow.ts";
 import { readRecords } from "./records/records.ts";
 import { readTopic } from "./topic-details.ts";
+import { readTopicUsage } from "./topic-usage.ts";
 import { listTopicNames, listTopics } from "./topics.ts";
 
 interface Route {
@@ -22,6 +23,7 @@ const ROUTES: readonly Route[] = [
   route("POST session", authenticateViewer),
   route("GET overview", readOverview),
   route("GET topic-names", listTopicNames),
+  route("GET topic-usage", readTopicUsage),
   route("GET topics", listTopics),
   route("GET topics/*", readTopic),
   route("GET topics/*/records", readRecords),

@@ -1,18 +1,30 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { TopicList } from "../../api.ts";
-import { type ApiRequest, pageIn, paginate } from "./api-request.ts";
+import { type ApiRequest, booleanIn, pageIn, paginate } from "./api-request.ts";
 import { type DescribedTopic, isOffline, isUnderReplicated } from "./described-topic.ts";
 
 const TOPICS_MAX = 100;
 
 /** `GET topics` */
-export async function listTopics({ cluster, query }: ApiRequest): Promise<TopicList> {
+export async function listTopics(request: ApiRequest): Promise<TopicList> {
+  const { topics, ...counts } = await findTopicPage(request);
+  return { ...counts, topics: topics.map(summaryOf) };
+}
+
+/** Returns the page of topics that the query selects. */
+export async function findTopicPage({
+  cluster,
+  query,
+}: ApiRequest): Promise<Omit<TopicList, "topics"> & { readonly topics: readonly DescribedTopic[] }> {
   const page = pageIn(query, TOPICS_MAX);
   const search = (query.get("search") ?? "").toLowerCase();
-  const topics = (await cluster.describe(null)).topics
+  const withInternal = booleanIn(query, "internal") ?? true;
+  const matching = (await cluster.describe(null)).topics
     .filter(({ name, errorCode }) => errorCode === errorCodes.NONE && name!.toLowerCase().includes(search))
     .sort((a, b) => (a.name! < b.name! ? -1 : 1));
-  return { total: topics.length, topics: paginate(topics, page).map(summaryOf) };
+  const regular = matching.filter(({ isInternal }) => !isInternal);
+  const topics = withInternal ? matching : regular;
+  return { total: topics.length, internalCount: matching.length - regular.length, topics: paginate(topics, page) };
 }
 
 /** `GET topic-names`: returns the names of all topics that the viewer may describe. */

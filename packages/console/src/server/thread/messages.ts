@@ -27,6 +27,7 @@ export interface ConsoleEndpoint {
 /** Node state that is not available through the Kafka protocol. */
 export interface NodeFacts {
   readonly rates: Overview["rates"];
+  readonly clusterThroughput: Overview["clusterThroughput"];
   /** The nodes that are out of service because their disks are full. */
   readonly fullNodes: readonly number[];
   /** The default for topics that do not set their own. */

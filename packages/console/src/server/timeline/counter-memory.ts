@@ -9,7 +9,7 @@ export const SAMPLES_MAX = (12 * 60 * 60 * 1000) / SAMPLE_MS;
 /** More points would not be visible on a screen. */
 const POINTS_MAX = 600;
 
-type Counts = Pick<BrokerStats, "recordsIn" | "bytesIn" | "bytesOut">;
+export type Counts = Pick<BrokerStats, "recordsIn" | "bytesIn" | "bytesOut">;
 
 /** A node's throughput. */
 export type Rates = Overview["rates"];
@@ -22,7 +22,7 @@ interface Measured extends Latencies {
   readonly syncMs: number;
 }
 
-const NOTHING: Counts = { recordsIn: 0, bytesIn: 0, bytesOut: 0 };
+export const NOTHING: Counts = { recordsIn: 0, bytesIn: 0, bytesOut: 0 };
 export const NO_RATES: Rates = { recordsInPerS: 0, bytesInPerS: 0, bytesOutPerS: 0 };
 
 /** A snapshot of the broker's counters. */
@@ -69,12 +69,12 @@ export class CounterMemory {
   }
 
   /** @param counts Null while there is no broker. */
-  add(counts: Counts | null, { atMs, nowMs, ...measured }: Measured & { atMs: number; nowMs: number }): void {
+  add(counts: Counts | null, { atMs, nowMs, ...measured }: Partial<Measured> & { atMs: number; nowMs: number }): void {
     const before = this.#snapshots[1];
     const { recordsIn, bytesIn, bytesOut } = counts ?? NOTHING;
     this.#snapshots = [before, { counts: { recordsIn, bytesIn, bytesOut }, ms: nowMs }];
     if (counts === null || nowMs <= before.ms) return;
-    const all: Rates & Measured = { ...ratesSince(before, counts, nowMs), ...measured };
+    const all: Rates & Partial<Measured> = { ...ratesSince(before, counts, nowMs), ...measured };
     this.#rows.push({ atMs, values: COLUMNS.map(({ of }) => all[of] ?? Number.NaN) });
     if (this.#rows.length >= SAMPLES_MAX * 1.1) this.#rows.splice(0, this.#rows.length - SAMPLES_MAX);
   }
@@ -90,7 +90,7 @@ export class CounterMemory {
   }
 
   /** Returns the series for a time range, downsampled if it is long. */
-  between(fromMs: number, toMs: number, node: number): TimelineSeries[] {
+  between(fromMs: number, toMs: number, node: number | null): TimelineSeries[] {
     const rows = this.#rows.filter(({ atMs }) => atMs >= fromMs && atMs < toMs);
     const size = Math.ceil(rows.length / POINTS_MAX);
     const groups = Array.from({ length: size === 0 ? 0 : Math.ceil(rows.length / size) }, (_, index) =>

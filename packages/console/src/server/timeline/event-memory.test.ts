@@ -24,11 +24,12 @@ test("a range includes the events that start in it or overlap it", () => {
   rig.nowMs += 1000;
   memory.add({ kind: "fencing", node: 2, phase: "ends", message: "node unfenced" });
   memory.add({ kind: "stall", node: 1, message: "event loop stalled", lastedMs: 1500 });
-  expect(memory.between(1_000_500, 1_001_500)).toEqual([
+  expect(memory.between(1_000_500, 1_001_500).map(({ sentence: _, ...event }) => event)).toEqual([
     { atMs: 1_000_000, endMs: 1_002_000, node: 2, kind: "fencing", text: "node fenced" },
     { atMs: 1_000_500, endMs: 1_002_000, node: 1, kind: "stall", text: "event loop stalled" },
     { atMs: 1_001_000, node: 2, kind: "isr", text: "ISR shrunk: orders-0" },
   ]);
+  expect(memory.between(1_000_000, 1_000_001)[0]!.sentence).toBe("Node 2 went offline and was fenced.");
   expect(memory.between(0, 1_000_000)).toEqual([]);
 });
 

@@ -1,6 +1,7 @@
 import type { Clock, ClusterEvent, LogFields } from "@chronik/broker";
 import { byTime, eventText, type ReportedEvent, withEnds } from "../../timeline/reported-events.ts";
 import type { TimelineEvent, TimelineKind } from "../../timeline/timeline.ts";
+import { burstSentence, eventSentence } from "./event-sentence.ts";
 
 /** A limit per kind, so that a night of ISR changes does not evict earlier elections. */
 export const EVENTS_PER_KIND_MAX = 2000;
@@ -55,9 +56,10 @@ export class EventMemory {
     }
     const values = fields?.();
     const text = eventText(message, values);
+    const sentence = eventSentence(node, message, values);
     const topic = topicOf(values);
     const interval = lastedMs === undefined ? {} : { atMs: nowMs - Math.round(lastedMs), endMs: nowMs };
-    this.#keep({ atMs: nowMs, node, kind, text, topic, ...(phase !== undefined && { phase }), ...interval });
+    this.#keep({ atMs: nowMs, node, kind, text, sentence, topic, ...(phase !== undefined && { phase }), ...interval });
   }
 
   /**
@@ -69,7 +71,9 @@ export class EventMemory {
     const isVisible = ({ topic }: StoredEvent) => topic === undefined || (visibleTopics?.has(topic) ?? true);
     const visible = [...this.#kinds.values()].flat().filter(isVisible);
     const all = visible.map(({ counted, topic: _topic, ...event }): ReportedEvent => {
-      return counted === undefined ? event : { ...event, text: `${event.text}: and ${counted} more` };
+      if (counted === undefined) return event;
+      const sentence = burstSentence(event.node, event.text, counted);
+      return { ...event, text: `${event.text}: and ${counted} more`, sentence, count: counted };
     });
     all.sort(byTime);
     const events = withEnds(all, Math.max(toMs, this.#clock.nowMs()));

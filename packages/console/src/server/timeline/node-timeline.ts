@@ -1,5 +1,7 @@
 import type { BrokerNode, BrokerPorts, Clock } from "@chronik/broker";
+import type { Overview } from "../../api.ts";
 import type { Timeline } from "../../timeline/timeline.ts";
+import { ClusterThroughput } from "./cluster-throughput.ts";
 import { CounterMemory, NO_RATES, type Rates, SAMPLE_MS } from "./counter-memory.ts";
 import { EventMemory } from "./event-memory.ts";
 import { RequestLatencies } from "./request-latencies.ts";
@@ -26,13 +28,14 @@ export const EVENTS_MAX = 5000;
 
 /**
  * The cluster's recent history since this process started, kept in bounded memory. Every node learns of elections,
- * leader and ISR changes, fencing, restarts and full disks from the metadata log. Stalls and counters cover only this
+ * leader and ISR changes, fencing, restarts and full disks from the metadata log. Stalls and latencies cover only this
  * node.
  */
 export class NodeTimeline {
   readonly #options: NodeTimelineOptions;
   readonly #events: EventMemory;
   readonly #counters: CounterMemory;
+  readonly #cluster: ClusterThroughput;
   readonly #latencies = new RequestLatencies();
   readonly #sinceMs: number;
   readonly ports: Required<Pick<BrokerPorts, "onEvent">>;
@@ -41,6 +44,7 @@ export class NodeTimeline {
   #sampledMs: number;
   #delayMs = 0;
   #syncMs = 0;
+  #hasHadPeers = false;
 
   constructor(options: NodeTimelineOptions) {
     const { clock, loop, progress, nodeId } = options;
@@ -55,6 +59,7 @@ export class NodeTimeline {
     };
     this.#sampledMs = clock.monotonicMs();
     this.#counters = new CounterMemory(this.#sampledMs);
+    this.#cluster = new ClusterThroughput(this.#sampledMs);
     this.stop = loop.subscribe((lateMs, nowMs) => this.#onTick(lateMs, nowMs), TICK_MS);
   }
 
@@ -63,6 +68,11 @@ export class NodeTimeline {
     const { clock, broker } = this.#options;
     const stats = broker()?.stats;
     return stats === undefined ? NO_RATES : this.#counters.ratesAt(clock.monotonicMs(), stats);
+  }
+
+  /** The current throughput of all nodes. */
+  get clusterThroughput(): Overview["clusterThroughput"] {
+    return this.#hasHadPeers ? this.#cluster.current : { rates: this.rates, missingNodes: [] };
   }
 
   /** Call with the duration of each file sync. */
@@ -94,15 +104,19 @@ export class NodeTimeline {
       toMs,
       isWallClock: true,
       nodes: [nodeId, ...others].sort((one, other) => one - other),
-      withoutProcess: others,
+      withoutProcess: others.toSorted((one, other) => one - other),
       events,
-      series: this.#counters.between(completeMs, toMs, nodeId),
+      series: [
+        ...this.#counters.between(completeMs, toMs, nodeId),
+        ...(this.#hasHadPeers ? this.#cluster.between(completeMs, toMs) : []),
+      ],
     };
   }
 
   #onTick(lateMs: number, nowMs: number): void {
     this.#delayMs = Math.max(this.#delayMs, lateMs);
-    if (lateMs >= STALL_MS) {
+    // Recovery blocks the event loop by design, and no client is waiting yet.
+    if (lateMs >= STALL_MS && this.#options.progress.isReady) {
       const message = "the event loop stalled";
       this.#events.add({ kind: "stall", node: this.#options.nodeId, message, lastedMs: lateMs });
     }
@@ -110,10 +124,16 @@ export class NodeTimeline {
   }
 
   #sample(nowMs: number): void {
-    const { clock, broker } = this.#options;
+    const { clock, broker, nodeId } = this.#options;
+    const atMs = clock.nowMs();
     const { stats = null, metrics } = broker() ?? {};
     const worst = { delayMs: this.#delayMs, syncMs: this.#syncMs };
-    this.#counters.add(stats, { atMs: clock.nowMs(), nowMs, ...worst, ...this.#latencies.sample(metrics?.requests) });
+    this.#counters.add(stats, { atMs, nowMs, ...worst, ...this.#latencies.sample(metrics?.requests) });
+    const own = stats && { recordsIn: stats.recordsIn, bytesIn: stats.bytesIn, bytesOut: stats.bytesOut };
+    metrics?.requestPeerTraffic((peers) => {
+      this.#hasHadPeers ||= peers.size > 0;
+      this.#cluster.add(new Map([...peers, [nodeId, own]]), { atMs, nowMs });
+    });
     this.#sampledMs = nowMs;
     this.#delayMs = 0;
     this.#syncMs = 0;

@@ -1,6 +1,6 @@
 import { isUtf8 } from "node:buffer";
-import type { DecodedRecord } from "@chronik/kafka-protocol";
 import type { Content, RecordView } from "../../../api.ts";
+import type { MarkedRecord } from "./marked-batches.ts";
 
 const TEXT_BYTES_MAX = 4096;
 /** The number of bytes whose base64 is `TEXT_BYTES_MAX` long. */
@@ -13,7 +13,8 @@ const HEADERS_MAX = 100;
 // biome-ignore lint/suspicious/noControlCharactersInRegex: these are the ones that are looked for.
 const CONTROL = /[\0-\x08\x0b\x0c\x0e-\x1f]/;
 
-export function viewOf(partition: number, { offset, timestamp, key, value, headers }: DecodedRecord): RecordView {
+export function viewOf(partition: number, record: MarkedRecord): RecordView {
+  const { offset, timestamp, key, value, headers, transaction } = record;
   return {
     partition,
     offset: String(offset),
@@ -21,6 +22,7 @@ export function viewOf(partition: number, { offset, timestamp, key, value, heade
     key: contentOf(key),
     value: contentOf(value),
     headers: headers.slice(0, HEADERS_MAX).map((header) => ({ name: header.key, value: contentOf(header.value) })),
+    ...(transaction && { transaction }),
   };
 }
 

@@ -1,8 +1,9 @@
 import { errorCodes, fetch } from "@chronik/kafka-protocol";
-import { type ApiRequest, RequestError, StreamedResponse } from "../api-request.ts";
+import type { TransactionMark } from "../../../api.ts";
+import { type ApiRequest, booleanIn, RequestError, StreamedResponse } from "../api-request.ts";
 import { describeTopic, isOffline, noLeader, partitionOf } from "../described-topic.ts";
 import { contentOf } from "./content.ts";
-import { batchesIn, fetchFrom } from "./fetching.ts";
+import { batchesIn, fetchMarked } from "./marked-batches.ts";
 
 const CHUNK_BYTES = 256 * 1024;
 const WAIT_MS = 500;
@@ -28,11 +29,12 @@ export async function downloadContent(request: ApiRequest, names: readonly strin
 }
 
 function responseOf(
-  bytes: Uint8Array,
+  { bytes, transaction }: Download,
   { topic, partition, offset, part }: RecordLocation,
   onEnd: () => void,
 ): StreamedResponse {
-  const name = `${topic}-${partition}-${offset}-${part}.${ENDINGS[contentOf(bytes)!.encoding]}`;
+  const mark = transaction === undefined ? "" : `-${transaction}`;
+  const name = `${topic}-${partition}-${offset}-${part}${mark}.${ENDINGS[contentOf(bytes)!.encoding]}`;
   const headers = {
     "content-type": "application/octet-stream",
     "content-length": String(bytes.length),
@@ -48,26 +50,36 @@ interface RecordLocation {
   readonly part: "key" | "value";
 }
 
+interface Download {
+  readonly bytes: Uint8Array;
+  readonly transaction: TransactionMark | undefined;
+}
+
 async function readContent(
-  { cluster, ownCluster }: ApiRequest,
+  { cluster, ownCluster, query }: ApiRequest,
   { part, ...location }: RecordLocation,
-): Promise<Uint8Array> {
+): Promise<Download> {
+  const withAborted = booleanIn(query, "aborted") ?? false;
   const { topic, partition, offset } = location;
   const described = partitionOf(await describeTopic(cluster, topic), partition);
   if (isOffline(described)) throw noLeader(`${topic}-${partition}`);
   const own = ownCluster();
   // Fetch only the batch that contains the record.
   const options = { topic, waitMs: WAIT_MS, partitionBytes: 1 };
-  const found = (await fetchFrom(own, described.leaderId, [location], options)).partitions[0]!;
+  const found = (await fetchMarked(own, described.leaderId, [location], options)).partitions[0]!;
   if (![errorCodes.NONE, errorCodes.OFFSET_OUT_OF_RANGE].some((code) => code === found.errorCode)) {
     throw own.responseError(fetch, location, found.errorCode);
   }
   for (const { records } of batchesIn(found, offset)) {
     const record = records.find((each) => each.offset === offset);
     if (record === undefined) continue;
-    const bytes = record[part];
-    if (bytes !== null) return bytes;
-    throw new RequestError(404, `the record at offset ${offset} of ${topic}-${partition} has no ${part}`);
+    const { [part]: bytes, transaction } = record;
+    const subject = `the record at offset ${offset} of ${topic}-${partition}`;
+    if (transaction === "aborted" && !withAborted) {
+      throw new RequestError(404, `${subject} was aborted; add aborted=true to download it`);
+    }
+    if (bytes !== null) return { bytes, transaction };
+    throw new RequestError(404, `${subject} has no ${part}`);
   }
   throw new RequestError(404, `there is no record at offset ${offset} of ${topic}-${partition}`);
 }

@@ -4,7 +4,7 @@ import { failureOf } from "../failure.ts";
 import { cursorIn, partitionsIn } from "./cursor.ts";
 import { Follower } from "./follower.ts";
 import { logRanges } from "./log-range.ts";
-import { searchFor } from "./search.ts";
+import { filtersIn } from "./search.ts";
 
 /** Headers for server-sent events. */
 const HEADERS = { "content-type": "text/event-stream; charset=utf-8", "x-accel-buffering": "no" };
@@ -15,7 +15,7 @@ export async function followTopic(request: ApiRequest, [name]: readonly string[]
   const cursor = cursorIn(query);
   if (cursor?.direction === "older")
     throw new RequestError(400, "following a topic requires a newer cursor, not an older one");
-  const matches = searchFor(query.get("search"));
+  const matches = filtersIn(query);
   const topic = await describeTopic(cluster, name!);
   const ranges = await logRanges(cluster, topic, partitionsIn(query, cursor));
   const positions = ranges.map(({ partition, end }) => ({ partition, offset: cursor?.offsets.get(partition) ?? end }));

@@ -6,7 +6,8 @@ import type { RecordView } from "../../../api.ts";
 import { RequestError } from "../api-request.ts";
 import { type DescribedTopic, describeTopic, leadersOf } from "../described-topic.ts";
 import { viewOf } from "./content.ts";
-import { batchesIn, type FetchedPartition, fetchFrom, type OffsetRange } from "./fetching.ts";
+import type { FetchedPartition, OffsetRange } from "./fetching.ts";
+import { batchesIn, fetchMarked, type MarkedPartition } from "./marked-batches.ts";
 import type { Matches } from "./search.ts";
 
 export interface FollowerOptions {
@@ -30,6 +31,8 @@ const PAUSE_MS = 250;
 const RECORDS_MAX = 50;
 /** A follower that lags this far jumps to just before the end. */
 const BEHIND_MAX = 10_000;
+/** How long to wait for a transaction to end, so that the records of short ones are sent with their result. */
+const TRANSACTION_WAIT_MS = 1000;
 const RETRY_MS = 250;
 /** A topic that is unknown for this long was deleted. A node that just started may briefly not know it. */
 const MISSING_MS_MAX = 1000;
@@ -38,6 +41,8 @@ const MISSING_MS_MAX = 1000;
 export class Follower {
   readonly #options: FollowerOptions;
   readonly #positions: { readonly partition: number; offset: number }[];
+  /** By partition: the last stable offset that blocked it most recently, and since when. */
+  readonly #blocked = new Map<number, { readonly offset: number; readonly sinceMs: number }>();
   #leaders: ReadonlyMap<number, number>;
   /** The error that kept a partition from being read in the last round. */
   #failure: unknown = null;
@@ -69,9 +74,10 @@ export class Follower {
     const { cluster, topic } = this.#options;
     const led = groupBy(this.#positions, ({ partition }) => this.#leaders.get(partition) ?? -1);
     const waitMs = led.size > 1 ? SHARED_WAIT_MS : WAIT_MS;
+    const options = { topic: topic.name!, waitMs, mayReadUnstable: (found: FetchedPartition) => this.#isStuck(found) };
     const results = await Promise.allSettled(
       [...led].map(([leader, positions]) => {
-        if (leader >= 0) return fetchFrom(cluster, leader, positions, { topic: topic.name!, waitMs });
+        if (leader >= 0) return fetchMarked(cluster, leader, positions, options);
         return Promise.reject(new ClientError("NOT_NOW", `a partition of ${topic.name} currently has no leader`));
       }),
     );
@@ -86,7 +92,16 @@ export class Follower {
     return { records: shown, skipped };
   }
 
-  #take(found: FetchedPartition): FollowUpdate {
+  /** Returns whether the same open transaction has blocked the partition for too long. */
+  #isStuck({ partitionIndex, lastStableOffset: offset }: FetchedPartition): boolean {
+    const nowMs = nodeClock.monotonicMs();
+    const known = this.#blocked.get(partitionIndex);
+    if (known?.offset === offset) return nowMs - known.sinceMs >= TRANSACTION_WAIT_MS;
+    this.#blocked.set(partitionIndex, { offset, sinceMs: nowMs });
+    return false;
+  }
+
+  #take(found: MarkedPartition): FollowUpdate {
     const position = this.#positions.find(({ partition }) => partition === found.partitionIndex)!;
     const { cluster, topic, matches } = this.#options;
     if (found.errorCode !== errorCodes.NONE) {
@@ -102,7 +117,7 @@ export class Follower {
       position.offset = Math.max(position.offset, batch.nextOffset);
       if (records.length > RECORDS_MAX) skipped += records.splice(0, records.length - RECORDS_MAX).length;
     }
-    const end = found.lastStableOffset;
+    const end = found.marks === undefined ? found.lastStableOffset : found.highWatermark;
     if (end - position.offset > BEHIND_MAX) {
       skipped += end - RECORDS_MAX - position.offset;
       position.offset = end - RECORDS_MAX;

@@ -5,7 +5,7 @@ import { type LedPartition, lookUpOffsets, NEWEST_TIME } from "../offsets.ts";
 /** The readable offset range of a partition. */
 export interface LogRange extends LedPartition {
   readonly start: number;
-  /** The last stable offset. Later records wait for a transaction to end. */
+  /** The high watermark. */
   readonly end: number;
 }
 
@@ -30,7 +30,7 @@ export async function logRanges(
   const together = candidates.length <= PARTITIONS_MAX ? candidates : await newestOf(cluster, candidates);
   const [starts, ends] = await Promise.all([
     lookUpOffsets(cluster, together, { timestamp: EARLIEST }),
-    lookUpOffsets(cluster, together, { timestamp: LATEST, isolation: "read_committed" }),
+    lookUpOffsets(cluster, together, { timestamp: LATEST }),
   ]);
   const ranges = together.flatMap((candidate) => {
     const [start, end] = [starts.get(keyOf(candidate)), ends.get(keyOf(candidate))];

@@ -8,7 +8,7 @@ import { type Cursor, cursorIn, cursorText, partitionsIn } from "./cursor.ts";
 import { type LogRange, logRanges } from "./log-range.ts";
 import { readBackward } from "./read-backward.ts";
 import { readForward } from "./read-forward.ts";
-import { searchFor } from "./search.ts";
+import { filtersIn } from "./search.ts";
 
 const LIMIT_DEFAULT = 50;
 const LIMIT_MAX = 200;
@@ -26,6 +26,7 @@ export async function readRecords(request: ApiRequest, [name]: readonly string[]
   const { cluster, query } = request;
   const limit = Math.min(Math.max(numberIn(query, "limit") ?? LIMIT_DEFAULT, 1), LIMIT_MAX);
   const cursor = cursorIn(query);
+  const matches = filtersIn(query);
   const partitions = partitionsIn(query, cursor);
   const ranges = await logRanges(cluster, await describeTopic(cluster, name!), partitions);
   const { direction, offsetOf } = await positionIn(request, cursor, ranges);
@@ -35,7 +36,6 @@ export async function readRecords(request: ApiRequest, [name]: readonly string[]
     const offset = offsetOf(range) ?? (isBackward ? end : start);
     return { partition, start, end, offset: Math.min(Math.max(offset, start), end) };
   });
-  const matches = searchFor(query.get("search"));
   const { records, scanned, offsets } = await request.limits.lists.during(() => {
     const untilMs = nodeClock.monotonicMs() + READING_MS_MAX;
     const options = { cluster: request.ownCluster(), topic: name!, limit, matches, untilMs };
@@ -72,7 +72,7 @@ async function positionIn(
   }
   if (offset !== null) return { direction: "newer", offsetOf: () => offset };
   if (timestamp === null) return { direction: "older", offsetOf: () => undefined };
-  const found = await lookUpOffsets(cluster, ranges, { timestamp, isolation: "read_committed" });
+  const found = await lookUpOffsets(cluster, ranges, { timestamp });
   return {
     direction: "newer",
     offsetOf(range) {

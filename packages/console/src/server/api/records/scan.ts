@@ -1,10 +1,11 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { ClientError, type Cluster, EARLIEST, keyOf } from "@chronik/client";
 import { groupBy, nodeClock } from "@chronik/common";
-import { type DecodedRecord, errorCodes, fetch } from "@chronik/kafka-protocol";
+import { errorCodes, fetch } from "@chronik/kafka-protocol";
 import { describeTopic, leadersOf } from "../described-topic.ts";
 import { lookUpOffsets } from "../offsets.ts";
-import { batchesIn, type FetchedPartition, fetchFrom, type OffsetRange } from "./fetching.ts";
+import type { OffsetRange } from "./fetching.ts";
+import { batchesIn, fetchMarked, type MarkedPartition, type MarkedRecord } from "./marked-batches.ts";
 
 export interface ScanOptions {
   readonly cluster: Cluster;
@@ -12,9 +13,10 @@ export interface ScanOptions {
   /** The deadline, on the monotonic clock. No batch is started after it. */
   readonly untilMs: number;
   /** Called for each record. Returning false stops reading that partition. */
-  readonly visit: (range: OffsetRange, record: DecodedRecord) => boolean;
+  readonly visit: (range: OffsetRange, record: MarkedRecord) => boolean;
 }
 
+/** The pause after an empty response. A fetch that waits would also wait at every open transaction. */
 const WAIT_MS = 200;
 const RETRY_MS = 50;
 /** After this many empty responses, the rest of the range is assumed to be compacted away. */
@@ -70,9 +72,10 @@ export class Scan {
       for (const range of ranges) this.#open.delete(range);
       return true;
     }
-    const { partitions, isThrottled } = await fetchFrom(cluster, leader, ranges, { topic, waitMs: WAIT_MS });
+    const { partitions, isThrottled } = await fetchMarked(cluster, leader, ranges, { topic, waitMs: 0 });
     const isSilent = !isThrottled && partitions.every(({ records }) => !records?.length);
     this.#emptyResponses = isSilent ? this.#emptyResponses + 1 : 0;
+    if (isSilent && partitions.every(({ errorCode }) => errorCode === errorCodes.NONE)) await sleep(WAIT_MS);
     let isLeaderValid = true;
     for (const found of partitions) {
       const range = ranges.find(({ partition }) => partition === found.partitionIndex);
@@ -86,7 +89,7 @@ export class Scan {
     return isLeaderValid;
   }
 
-  #take(range: OffsetRange, found: FetchedPartition): void {
+  #take(range: OffsetRange, found: MarkedPartition): void {
     if (this.#emptyResponses >= EMPTY_RESPONSES_MAX && found.highWatermark >= range.end) range.offset = range.end;
     for (const { records, nextOffset } of batchesIn(found, range.offset)) {
       for (const record of records) {

@@ -1,13 +1,66 @@
-import type { DecodedRecord } from "@chronik/kafka-protocol";
+import { booleanIn, RequestError } from "../api-request.ts";
+import { hasJsonField } from "./json-field.ts";
+import type { MarkedRecord } from "./marked-batches.ts";
+import { foldCase, patternOf } from "./text-pattern.ts";
 
-export type Matches = (record: DecodedRecord) => boolean;
+export type Matches = (record: MarkedRecord) => boolean;
 
-/** Returns a case-sensitive substring matcher for the key, value and headers. Empty text matches every record. */
-export function searchFor(text: string | null): Matches {
-  if (!text) return () => true;
-  const wanted = Buffer.from(text);
-  const isIn = (bytes: Uint8Array | null) =>
-    bytes !== null && Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).includes(wanted);
+/** By query parameter, cheapest first. */
+const FILTERS: Readonly<Record<string, (text: string) => Matches>> = {
+  key: keyFilter,
+  header: headerFilter,
+  search: textFilter,
+  field: fieldFilter,
+};
+
+/**
+ * Returns a matcher for the records that pass all filters of the query. A filter may be repeated.
+ *
+ * @throws RequestError if a filter is invalid.
+ */
+export function filtersIn(query: URLSearchParams): Matches {
+  const withAborted = booleanIn(query, "aborted") ?? false;
+  const filters = Object.entries(FILTERS).flatMap(([name, filterOf]) =>
+    query.getAll(name).flatMap((text) => (text === "" ? [] : [filterOf(text)])),
+  );
+  return (record) => (withAborted || record.transaction !== "aborted") && filters.every((filter) => filter(record));
+}
+
+function textFilter(text: string): Matches {
+  const wanted = foldCase(text);
+  const isIn = (bytes: Uint8Array | null) => bytes !== null && foldCase(textOf(bytes)).includes(wanted);
   return ({ key, value, headers }) =>
-    isIn(key) || isIn(value) || headers.some((header) => header.key.includes(text) || isIn(header.value));
+    isIn(key) || isIn(value) || headers.some((header) => foldCase(header.key).includes(wanted) || isIn(header.value));
+}
+
+function keyFilter(text: string): Matches {
+  const isWanted = patternOf(text);
+  return ({ key }) => key !== null && isWanted(textOf(key));
+}
+
+function headerFilter(text: string): Matches {
+  const { name, value } = parseCondition(text, "header", "source=shop");
+  const isName = patternOf(name);
+  const isValue = value === null ? null : patternOf(value);
+  return ({ headers }) =>
+    headers.some(
+      (header) => isName(header.key) && (isValue === null || (header.value !== null && isValue(textOf(header.value)))),
+    );
+}
+
+function fieldFilter(text: string): Matches {
+  const { name, value: wanted } = parseCondition(text, "field", "customer.id=42");
+  const hasField = hasJsonField(name, wanted);
+  return ({ value }) => value !== null && hasField(textOf(value));
+}
+
+/** Splits `name=value`. The value is null if it is missing or empty, as it is while the viewer is typing. */
+function parseCondition(text: string, filter: string, example: string): { name: string; value: string | null } {
+  const [name = "", value = ""] = text.split(/=(.*)/s, 2).map((part) => part.trim());
+  if (name === "") throw new RequestError(400, `the ${filter} filter must start with a name, as in ${example}`);
+  return { name, value: value === "" ? null : value };
+}
+
+function textOf(bytes: Uint8Array): string {
+  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString();
 }

@@ -1,12 +1,12 @@
 import { encodeBatch, type RecordInput } from "@chronik/kafka-protocol";
 import { expect, it } from "vitest";
-import { batchesIn, type FetchedPartition } from "./fetching.ts";
+import { batchesIn, type MarkedPartition } from "./marked-batches.ts";
 
 function record(value: string): RecordInput {
   return { timestamp: 1, key: null, value: Buffer.from(value) };
 }
 
-it("skips undecodable, control and aborted batches and continues after them", () => {
+it("skips undecodable and control batches, and marks aborted records", () => {
   const garbage = { compress: () => Buffer.from("no gzip"), decompress: () => new Uint8Array(0) };
   const transaction = { transactional: true, producerId: 7, producerEpoch: 0 };
   const batches = [
@@ -17,14 +17,16 @@ it("skips undecodable, control and aborted batches and continues after them", ()
     encodeBatch({ ...transaction, baseOffset: 5, baseSequence: 1, records: [record("e")] }),
   ];
   const found = { records: Buffer.concat(batches), abortedTransactions: [{ producerId: 7, firstOffset: 3 }] };
-  const read = [...batchesIn(found as unknown as FetchedPartition, 1)];
+  const read = [...batchesIn(found as unknown as MarkedPartition, 1)];
   expect(
     read.map(({ records, nextOffset }) => [records.map(({ value }) => Buffer.from(value!).toString()), nextOffset]),
   ).toEqual([
     [["b"], 2],
     [[], 3],
-    [[], 4],
+    [["d"], 4],
     [[], 5],
     [["e"], 6],
   ]);
+  const marks = read.flatMap(({ records }) => records.map(({ transaction }) => transaction));
+  expect(marks).toEqual([undefined, "aborted", undefined]);
 });

@@ -1,0 +1,35 @@
+import { expect, test } from "vitest";
+import { LEVELS } from "../../metadata/feature-level.ts";
+import type { MetadataImage } from "../../metadata/image.ts";
+import type { OtherNodes } from "./remote-partitions.ts";
+import { handleTrafficRequest, type PeerTraffic, requestTraffic } from "./traffic-requests.ts";
+
+const COUNTS = { recordsIn: 3, bytesIn: 2 ** 40, bytesOut: 7 };
+
+/** Node 2 responds, 3 times out, 4 sends a malformed response, 5 has no known address, and 6 is fenced. */
+function collect(featureLevel: number): PeerTraffic | undefined {
+  const nodes = new Map([1, 2, 3, 4, 5, 6].map((nodeId) => [nodeId, { nodeId, fenced: nodeId === 6 }]));
+  const others: OtherNodes = {
+    image: { nodes, featureLevel } as unknown as MetadataImage,
+    addressOf: (node) => (node === 5 ? undefined : { host: "127.0.0.1", port: node }),
+    network: {
+      ask({ port }, request, done) {
+        if (port === 2) handleTrafficRequest(request, done, COUNTS);
+        else done(port === 3 ? new Error("timed out") : Uint8Array.of(1));
+      },
+    },
+  };
+  let traffic: PeerTraffic | undefined;
+  requestTraffic(1, others, (result) => {
+    traffic = result;
+  });
+  return traffic;
+}
+
+test("collects the counters of the other unfenced nodes", () => {
+  expect(Object.fromEntries(collect(LEVELS.balancing)!)).toEqual({ 2: COUNTS, 3: null, 4: null, 5: null });
+});
+
+test("sends no request while some node may not support it", () => {
+  expect(collect(LEVELS.mixedGroups)!.get(2)).toBeNull();
+});
