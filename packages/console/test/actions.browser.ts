@@ -11,10 +11,12 @@ import {
   findGroup,
   findOffsets,
   findPartitions,
+  GroupMember,
   LATEST,
   listAcls,
   listReassignments,
   listUsers,
+  MoveThrottle,
   readCommitted,
   readConfigs,
   startReassignments,
@@ -162,6 +164,22 @@ test("previews a reset, and commits the offsets of the preview", async () => {
   expect(await committed()).toEqual([10, 10]);
 });
 
+test("neither resets nor deletes a group until its members have left", async () => {
+  await fill("payments", "refunds");
+  const member = new GroupMember(node.client("root"), { group: "refunds", topics: ["payments"] });
+  await member.join();
+  const page = await visit("ada", "#/groups/refunds");
+  const dialog = await open(page, "Delete");
+  await dialog.getByText("The group has 1 active member.").waitFor();
+  expect(await submitOf(dialog).isDisabled()).toBe(true);
+  await page.keyboard.press("Escape");
+  await open(page, "Reset offsets");
+  await dialog.getByText("stop them before resetting its offsets").waitFor();
+  expect(await submitOf(dialog).isDisabled()).toBe(true);
+  await member.leave();
+  await complete(dialog, "Reset 2 offsets of group refunds.");
+});
+
 test("deletes a group", async () => {
   const group = "<b>ship/ping?</b>";
   const address = `#/groups/${encodeURIComponent(group)}`;
@@ -286,6 +304,13 @@ test("shows and cancels reassignments", async () => {
   await page.getByText("3 partitions moving").waitFor();
   await complete(await open(page, "Cancel all"), "Canceled 3 reassignments.");
   expect(await listReassignments(root)).toEqual([]);
+
+  // Ada may not change the nodes' configuration, which does not prevent the cancellation.
+  await move("archive");
+  await new MoveThrottle(root).apply(await listReassignments(root), 1000);
+  await page.getByText("2 partitions moving").waitFor();
+  await confirm(await open(page, "Cancel all"));
+  await page.getByText(/^Canceled 2 reassignments\. The throttle was not removed: .*User:ada may not/).waitFor();
   // Leaves a row for the next test, which shares the node.
   await move("archive");
 });

@@ -52,6 +52,7 @@ export class SecuredNode {
       "chronik.admin.token=the-admin-token-of-this-test",
       `chronik.console.token=${CONSOLE_TOKEN}`,
       `chronik.admin.port=${this.#ports.admin}`,
+      "group.initial.rebalance.delay.ms=0",
       "offsets.topic.num.partitions=1",
     ].flatMap((setting) => ["--override", setting]);
     const args = ["start", "--data", this.#directory, "--cluster-id", "test", "--print", "json", ...settings, ...flags];
