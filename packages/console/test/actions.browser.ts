@@ -155,7 +155,7 @@ test("previews a reset, and commits the offsets of the preview", async () => {
   await dialog.getByLabel("Reset to").selectOption("A time");
   await dialog.getByLabel("Local time").fill("2001-02-03T04:05:06");
   await dialog.getByText("Consumers will read up to 8 records again.").waitFor();
-  await dialog.getByLabel("Reset to").selectOption("End of the log");
+  await dialog.getByLabel("Reset to").selectOption("Latest");
   await dialog.getByRole("row", { name: "invoices-1 4 10" }).waitFor();
   await inspect(page, "reset-offsets");
   expect(await committed()).toEqual([4, 4]);

@@ -10,8 +10,8 @@ import { Select } from "./select.tsx";
 type Offsets = ResetPreview["offsets"];
 
 const POSITIONS = [
-  ["start", "Oldest record"],
-  ["end", "End of the log"],
+  ["start", "Earliest"],
+  ["end", "Latest"],
   ["time", "A time"],
   ["offset", "An offset"],
 ] as const;
