@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { metadata } from "@chronik/kafka-protocol";
-import { afterEach, beforeEach, expect, it } from "vitest";
+import { afterEach, beforeEach, expect, it, onTestFinished } from "vitest";
 import { AdminClient } from "./admin-client.ts";
 import { ChronikProcess, childrenOf, eventually, findBasePort, isAlive } from "./chronik-process.ts";
 import { KafkaClient } from "./kafka-client.ts";
@@ -64,4 +64,44 @@ it("start --nodes runs several nodes, restarts a killed one, and stops them all"
   nodes.signal("SIGTERM");
   expect(await nodes.exited()).toBe(0);
   expect(pids.some(isAlive)).toBe(false);
+});
+
+it("member recover counts the replicas and logs of all nodes of the machine", { tags: "long" }, async () => {
+  const voters = ["--cluster-id", "c", "--voters", `1@127.0.0.1:${base + 100},11@127.0.0.1:${base + 101}`];
+  const start = (port: number, ...flags: string[]) => {
+    const listeners = `listeners=PLAINTEXT://localhost:${port},CONTROLLER://127.0.0.1:${port + 100}`;
+    return new ChronikProcess(["start", "--override", listeners, "--admin-port", "0", ...voters, ...flags], { cwd });
+  };
+  const run = async (...words: string[]) => {
+    const command = new ChronikProcess(words, { cwd });
+    return { code: await command.exited(), output: command.stdout + command.stderr };
+  };
+  const lost = start(base + 1, "--node-id", "11", "--data", "lost");
+  onTestFinished(() => lost.signal("SIGKILL"));
+  nodes = start(base, "--nodes", "3", "--data", "data");
+  await nodes.prints("all nodes are ready");
+  await run("topics", "create", TOPIC, "-p", "4", "-r", "1", "-b", `localhost:${base}`);
+  const led = await leaders();
+  expect(await run("member", "recover", "data")).toMatchObject({ code: 1, output: expect.stringContaining("in use") });
+  nodes.signal("SIGTERM");
+  await nodes.exited();
+  lost.signal("SIGKILL");
+
+  const { output: summary } = await run("member", "recover", "data/nodes/node-3", "--json");
+  expect(
+    JSON.parse(summary)
+      .sameMachine.map(({ id }: { id: number }) => id)
+      .sort(),
+  ).toEqual([1, 2]);
+  const { code, output } = await run("member", "recover", "data", "--yes");
+  expect(output).toContain(
+    `Node 2 runs on this machine too: keep its data directory, ${join(cwd, "data/nodes/node-2")}`,
+  );
+  expect(output).toContain(`offline because this machine has no replica: 1 (${TOPIC}-${led.indexOf(11)})`);
+  expect(code).toBe(0);
+
+  nodes = start(base, "--nodes", "3", "--data", "data");
+  await nodes.prints("all nodes are ready");
+  const expected = String(led.map((leader) => (leader === 11 ? -1 : leader)));
+  await eventually("the machine's partitions to have leaders", async () => String(await leaders()) === expected);
 });

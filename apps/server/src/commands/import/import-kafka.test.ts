@@ -18,6 +18,8 @@ import { Kafka, logLevel } from "kafkajs";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { KafkaSample } from "../../../test/kafka-sample.ts";
 import { RecordedOutput } from "../../../test/storage-directory.ts";
+import { readConfig } from "../../config/load.ts";
+import { readMetaProperties } from "../../data-dir/meta-properties.ts";
 import { startNode } from "../../embedded/start.ts";
 import type { RunningKafka } from "../../embedded/types.ts";
 import { type ImportFlags, importKafka } from "./import-kafka.ts";
@@ -359,3 +361,13 @@ async function offsetsOf(brokers: string[], groupId: string, topic: string): Pro
   await admin.disconnect();
   return fetched!.partitions.map(({ offset }) => Number(offset));
 }
+
+it("a configuration with several voters takes the cluster id from the imported directory", async () => {
+  const overrides = [`log.dirs=${data}`, "controller.quorum.voters=1@a:9192,2@b:9192,3@c:9192"];
+  const read = () => readConfig({ file: undefined, environment: {}, overrides, flags: [], workingDir: "/" });
+  expect(read().problems).toEqual([expect.stringMatching(/^cluster.id: must be set/)]);
+  await run();
+  const { clusterId } = readMetaProperties(data)!;
+  expect(printed()).toContain(`Cluster id: ${clusterId}`);
+  expect(read()).toMatchObject({ problems: [], config: { clusterId } });
+});
