@@ -35,8 +35,8 @@ export function addClientOptions(command: Command): Command {
 
 /** Adds the SASL and TLS options. Call it after the command's own options have been added. */
 export function addSecurityOptions(command: Command): void {
-  // Commands that manage users or quotas give these words another meaning.
-  const isTaken = command.options.some(({ long = "" }) => /^--(user|password)/.test(long));
+  // On commands that manage users, quotas or ACLs, these words have another meaning or would be mistaken for a filter.
+  const isTaken = command.options.some(({ flags }) => /--user|--password|<principal>/.test(flags));
   const [user, password] = isTaken ? ["", ""] : ["--user, ", "--password, "];
   for (const each of [
     option(`${user}--sasl-username <name>`, "Authenticate as this user"),

@@ -58,10 +58,11 @@ export function findCommand(parent: Command, word: string): Command | undefined 
 /** Accepts `--topic orders` and `--group billing` in place of a command's only argument, as Kafka's tools do. */
 function acceptNameAsOption(command: Command): void {
   const [argument, ...others] = command.registeredArguments;
-  if (argument === undefined || others.length > 0 || !argument.required || argument.parseArg !== undefined) return;
+  if (argument === undefined || others.length > 0 || argument.parseArg !== undefined) return;
   const name = argument.name();
   if (!["topic", "group"].includes(name) || hasFlag(command, `--${name}`)) return;
-  // The usage line continues to show the argument as required.
+  const { required } = argument;
+  // The usage line continues to show whether a name is required.
   command.usage(command.usage());
   argument.argOptional();
   const description = `Same as the <${name}> argument`;
@@ -70,7 +71,7 @@ function acceptNameAsOption(command: Command): void {
   );
   command.hook("preAction", () => {
     const names: string[] = [command.processedArgs[0] ?? [], command.getOptionValue(name) ?? []].flat();
-    if (names.length === 0) command.error(`error: missing required argument '${name}'`);
+    if (names.length === 0 && required) command.error(`error: missing required argument '${name}'`);
     if (names.length > 1 && !argument.variadic) command.error(`error: '${command.name()}' accepts only one ${name}`);
     command.processedArgs[0] = argument.variadic ? names : names[0];
     command.setOptionValue(name, undefined);

@@ -11,6 +11,6 @@ export { note } from "./note.ts";
 // Running a command and parsing its options.
 export { collecting } from "./options.ts";
 export { type JsonFlag, type Output, printOutcome } from "./output.ts";
-export { parseNumber, run, withUsageExit } from "./run-command.ts";
+export { parseNumber, run } from "./run-command.ts";
 export { type Columns, printTable } from "./table.ts";
 export { usageOutput } from "./usage-output.ts";

@@ -90,6 +90,7 @@ Examples:
   chronik produce orders orders.txt            Write each line of a file to a topic
   chronik consume orders --last                Print the last ten records
   chronik status                               Show cluster health
+  chronik acls list                            List who may access what
   chronik member list                          List the nodes of a running cluster
   chronik log verify .chronik/node-1           Check a data directory for corruption
 

@@ -58,6 +58,8 @@ describe("completion suggests", () => {
     expect(await wordsFor("consume orders --group ")).toEqual(NAMES.groups);
     expect(await wordsFor("groups reset team:billing --topic ")).toEqual(NAMES.topics);
     expect(await wordsFor("member promote ")).toEqual(NAMES.nodes);
+    expect(await wordsFor("configs describe --broker ")).toEqual(NAMES.nodes);
+    expect(await wordsFor("acls create --topic ")).toEqual(NAMES.topics);
   });
 
   it("no names for a new topic or after the last argument", async () => {
@@ -68,6 +70,7 @@ describe("completion suggests", () => {
   it("node and topic settings, without a trailing space", async () => {
     expect(await complete("start --override num.part")).toEqual(["open", expect.stringMatching(/^num.partitions=\t/)]);
     expect(await wordsFor("topics alter orders --delete-config ")).toEqual(Object.keys(TOPIC_CONFIGS));
+    expect(await wordsFor("configs set -t orders cleanup")).toEqual(["cleanup.policy="]);
     expect(await wordsFor("config list log.dir")).toEqual(["log.dir.failure.timeout.ms", "log.dirs"]);
   });
 

@@ -1,13 +1,14 @@
 import type { Command, Option } from "commander";
 import { loadClientCommands } from "../load-client-commands.ts";
-import { run, withUsageExit } from "../run-command.ts";
+import { run } from "../run-command.ts";
 import type { ClusterFlags } from "../with-cluster.ts";
 import { SHELL_NAMES, SHELLS, type ShellName } from "./shells.ts";
 import { type FetchNames, suggest } from "./suggest.ts";
 
 /** Adds `chronik completion`, and the hidden `chronik complete` that the generated scripts call. */
 export function addCompletionCommand(program: Command): void {
-  withUsageExit(program.command("completion"))
+  program
+    .command("completion")
     .description("Print a shell completion script for commands, options, topics and groups")
     .addArgument(program.createArgument("<shell>").choices(SHELL_NAMES))
     .addHelpText("after", HELP)
@@ -17,7 +18,8 @@ export function addCompletionCommand(program: Command): void {
         return 0;
       }),
     );
-  withUsageExit(program.command("complete", { hidden: true }))
+  program
+    .command("complete", { hidden: true })
     .addArgument(program.createArgument("<shell>").choices(SHELL_NAMES))
     .argument("[word...]")
     .action((shell: ShellName, words: readonly string[]) =>

@@ -69,11 +69,12 @@ async function valuesOf(
   const placeholder = placeholderOf(target);
   const name = target instanceof Option ? target.attributeName() : target.name();
   if (/^(file|directory)\b/.test(placeholder)) return "files";
-  const configs = configsFor(name, placeholder, command);
+  const configs = configsFor(name, placeholder, command) ?? liveConfigsFor(target, command, options);
   if (configs !== null) return configs;
   // A topic that is being created has no name to suggest.
-  if (!/^(name|topic|group|node)$/.test(placeholder) || command.name() === "create") return [];
-  const which = (["topics", "groups", "nodes"] as const).find((each) => each === `${name}s`);
+  if (command.name() === "create" && command.parent?.name() === "topics") return [];
+  const kind = placeholder === "name" ? name : placeholder;
+  const which = (["topics", "groups", "nodes"] as const).find((each) => each === `${kind}s`);
   const names = which === undefined ? [] : await fetchNames(which, options);
   return names.filter(isSafeToSuggest).map((word) => ({ word, description: "" }));
 }
@@ -96,9 +97,27 @@ function configsFor(name: string, placeholder: string, command: Command): readon
   const isOfTopic = command.parent?.name() === "topics" && /^(config|deleteConfig)$/.test(name);
   const isOfNode = name === "override" || (command.parent?.name() === "config" && name === "name");
   if (!isOfTopic && !isOfNode) return null;
-  const definitions = Object.entries(isOfTopic ? TOPIC_CONFIGS : NODE_CONFIGS);
+  return settingNames(isOfTopic ? TOPIC_CONFIGS : NODE_CONFIGS, placeholder);
+}
+
+/** The arguments of `chronik configs` are settings of the resource that an option selects. */
+function liveConfigsFor(
+  target: Option | Argument,
+  command: Command,
+  options: Typed["options"],
+): readonly Suggestion[] | null {
+  if (target instanceof Option || command.parent?.name() !== "configs") return null;
+  const given = new Set(Array.from(options.keys(), ({ long }) => long));
+  if (given.has("--group")) return [];
+  return settingNames(given.has("--topic") ? TOPIC_CONFIGS : NODE_CONFIGS, target.name());
+}
+
+function settingNames(
+  definitions: Readonly<Record<string, { readonly doc: string }>>,
+  placeholder: string,
+): Suggestion[] {
   const isPair = placeholder === "name=value";
-  return definitions.map(([word, { doc }]) => {
+  return Object.entries(definitions).map(([word, { doc }]) => {
     return isPair ? { word: `${word}=`, description: doc, isOpen: true } : { word, description: doc };
   });
 }

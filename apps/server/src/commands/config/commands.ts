@@ -1,4 +1,4 @@
-import { run, withUsageExit } from "@chronik/cli";
+import { run } from "@chronik/cli";
 import type { Command, Option } from "commander";
 import type { StartFlags } from "../flags.ts";
 import { type CheckFlags, checkConfig } from "./check.ts";
@@ -6,7 +6,8 @@ import { type ListFlags, listConfig } from "./list.ts";
 
 /** Adds `chronik config`, which inspects a node's configuration without starting it. */
 export function addConfigCommands(program: Command): void {
-  const config = withUsageExit(program.command("config"))
+  const config = program
+    .command("config")
     .description("Check or list a node's configuration without starting it")
     .addHelpText("after", HELP);
   command(program, config, "check")
@@ -34,7 +35,7 @@ export function addConfigCommands(program: Command): void {
 const WITHOUT_MEANING: ReadonlySet<keyof StartFlags> = new Set(["logFormat", "logLevel", "print", "supervised"]);
 
 function command(program: Command, parent: Command, name: string): Command {
-  const made = withUsageExit(parent.command(name));
+  const made = parent.command(name);
   const start = program.commands.find((each) => each.name() === "start")!;
   for (const option of start.options) made.addOption(isIrrelevant(option) ? hidden(option) : option);
   return made;

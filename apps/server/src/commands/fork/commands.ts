@@ -1,4 +1,4 @@
-import { run, withUsageExit } from "@chronik/cli";
+import { run } from "@chronik/cli";
 import { parseClusterId } from "@chronik/common";
 import { type Command, InvalidArgumentError } from "commander";
 import { type ForkFlags, forkCluster } from "./fork.ts";
@@ -9,7 +9,8 @@ Run this on every copied data directory before its first start, with the same ne
 
 /** Adds `chronik fork`. */
 export function addForkCommand(program: Command): void {
-  withUsageExit(program.command("fork"))
+  program
+    .command("fork")
     .description("Give copied data directories a new cluster id, so that the copy cannot join the original cluster")
     .argument("<directory...>", "Copies of data directories, not in use by any node")
     .requiredOption("--cluster-id <id>", "Cluster id of the copy; must differ from the original", parseId)

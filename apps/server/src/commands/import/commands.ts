@@ -1,10 +1,11 @@
-import { collecting, parseNumber, run, withUsageExit } from "@chronik/cli";
+import { collecting, parseNumber, run } from "@chronik/cli";
 import type { Command } from "commander";
 import { type ImportFlags, importKafka } from "./import-kafka.ts";
 
 /** Adds `chronik import`. */
 export function addImportCommand(program: Command): void {
-  withUsageExit(program.command("import"))
+  program
+    .command("import")
     .description(
       "Import the topics, records and consumer groups of a stopped Apache Kafka broker into a new data directory",
     )

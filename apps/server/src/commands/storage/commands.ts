@@ -1,4 +1,4 @@
-import { parseNumber, run, withUsageExit } from "@chronik/cli";
+import { parseNumber, run } from "@chronik/cli";
 import { type Command, InvalidArgumentError } from "commander";
 import { dumpJournals, type JournalDumpFlags } from "./journal-dump.ts";
 import { type JournalVerifyFlags, verifyJournals } from "./journal-verify.ts";
@@ -17,7 +17,8 @@ function addJournalCommands(program: Command): void {
     .command("journal")
     .description("Inspect the journals of a data directory (the node may be running)");
   const directoryHelp = "A data directory or a journal directory";
-  withUsageExit(journal.command("dump"))
+  journal
+    .command("dump")
     .description("Print every group and frame")
     .argument("<directory>", directoryHelp)
     .option("--raft", "Read only the Raft journal")
@@ -25,7 +26,8 @@ function addJournalCommands(program: Command): void {
     .option("--from <sequence>", "Start at this sequence number", parseNumber)
     .option("--json", "Print one JSON object per line")
     .action((directory: string, flags: JournalDumpFlags) => run((output) => dumpJournals(directory, flags, output)));
-  withUsageExit(journal.command("verify"))
+  journal
+    .command("verify")
     .description("Check journals for corruption (exit code 1 if any is found)")
     .argument("<directory>", directoryHelp)
     .option("--raft", "Read only the Raft journal")
@@ -39,7 +41,8 @@ function addJournalCommands(program: Command): void {
 function addLogCommands(program: Command): void {
   const log = program.command("log").description("Inspect and repair the partition logs of a data directory");
   const directoryHelp = "A data directory or a partition directory";
-  withUsageExit(log.command("dump"))
+  log
+    .command("dump")
     .description("Print segments and batches like kafka-dump-log (the node may be running)")
     .argument("<directory>", directoryHelp)
     .option("--partition <topic-n>", "Read only this partition")
@@ -47,13 +50,15 @@ function addLogCommands(program: Command): void {
     .option("--records", "Also print records")
     .option("--json", "Print one JSON object per line")
     .action((directory: string, flags: LogDumpFlags) => run((output) => dumpLogs(directory, flags, output)));
-  withUsageExit(log.command("verify"))
+  log
+    .command("verify")
     .description("Check logs for corruption (exit code 1 if any is found)")
     .argument("<directory>", directoryHelp)
     .option("--partition <topic-n>", "Read only this partition")
     .option("--json", "Print one JSON object per line")
     .action((directory: string, flags: LogVerifyFlags) => run((output) => verifyLogs(directory, flags, output)));
-  withUsageExit(log.command("repair"))
+  log
+    .command("repair")
     .description("Truncate a stopped node's log at its first corruption (dry run unless --yes is given)")
     .argument("<directory>", "The data directory")
     .requiredOption("--partition <topic-n>", "Partition to repair")
