@@ -2,7 +2,8 @@
  * Conventions that hold for every command. They are applied to the finished command tree, so that a new command needs
  * no code for them, and they never replace a name that a command declares itself.
  */
-import { type Command, Option } from "commander";
+import { parseDuration } from "@chronik/client";
+import { type Command, InvalidArgumentError, Option } from "commander";
 import { addSecurityOptions } from "./connection-options.ts";
 import { withUsageExit } from "./run-command.ts";
 
@@ -27,7 +28,8 @@ const SHORT_FLAGS: ReadonlyMap<string | undefined, string> = new Map([
 export function applyConventions(command: Command): Command {
   withUsageExit(command);
   addAliases(command);
-  acceptNameAsOption(command);
+  acceptArgumentsAsOptions(command);
+  for (const option of command.options) acceptDuration(option);
   addShortFlags(command);
   if (hasFlag(command, "--bootstrap-server")) addSecurityOptions(command);
   for (const child of command.commands) applyConventions(child);
@@ -55,26 +57,45 @@ export function findCommand(parent: Command, word: string): Command | undefined 
   return parent.commands.find((each) => each.name() === word || each.aliases().includes(word));
 }
 
-/** Accepts `--topic orders` and `--group billing` in place of a command's only argument, as Kafka's tools do. */
-function acceptNameAsOption(command: Command): void {
-  const [argument, ...others] = command.registeredArguments;
-  if (argument === undefined || others.length > 0 || argument.parseArg !== undefined) return;
-  const name = argument.name();
-  if (!["topic", "group"].includes(name) || hasFlag(command, `--${name}`)) return;
-  const { required } = argument;
-  // The usage line continues to show whether a name is required.
+/** Accepts `--topic`, `--partition` and `--group` in place of the arguments with those names, as Kafka's tools do. */
+function acceptArgumentsAsOptions(command: Command): void {
+  const all = command.registeredArguments;
+  const isReplaceable = (name: string) =>
+    ["topic", "partition", "group"].includes(name) && !hasFlag(command, `--${name}`);
+  if (all.length === 0 || !all.every((argument) => isReplaceable(argument.name()))) return;
+  // The usage line continues to show which arguments are required.
   command.usage(command.usage());
-  argument.argOptional();
-  const description = `Same as the <${name}> argument`;
-  command.addOption(
-    new Option(`--${name} <name>`, description).argParser((text, before: readonly string[] = []) => [...before, text]),
-  );
-  command.hook("preAction", () => {
-    const names: string[] = [command.processedArgs[0] ?? [], command.getOptionValue(name) ?? []].flat();
-    if (names.length === 0 && required) command.error(`error: missing required argument '${name}'`);
-    if (names.length > 1 && !argument.variadic) command.error(`error: '${command.name()}' accepts only one ${name}`);
-    command.processedArgs[0] = argument.variadic ? names : names[0];
-    command.setOptionValue(name, undefined);
+  for (const [index, argument] of all.entries()) {
+    const { required, variadic } = argument;
+    const name = argument.name();
+    argument.argOptional();
+    const parse = (text: string, before: readonly unknown[] = []) =>
+      before.concat(argument.parseArg?.(text, []) ?? text);
+    command.addOption(new Option(`--${name} <${name}>`, `Same as the ${name} argument`).argParser(parse));
+    command.hook("preAction", () => {
+      const values = [command.processedArgs[index] ?? [], command.getOptionValue(name) ?? []].flat();
+      if (values.length === 0 && required) command.error(`error: missing required argument '${name}'`);
+      if (values.length > 1 && !variadic) command.error(`error: '${command.name()}' accepts only one ${name}`);
+      // A partition without its topic must not select all topics.
+      if (values.length > 0 && index > 0 && command.processedArgs[index - 1] === undefined) {
+        command.error(`error: --${name} needs a ${all[index - 1]!.name()}`);
+      }
+      command.processedArgs[index] = variadic ? values : values[0];
+      command.setOptionValue(name, undefined);
+    });
+  }
+}
+
+/** Accepts a duration such as `5m` for an option that takes `<seconds>`. */
+function acceptDuration(option: Option): void {
+  const { parseArg } = option;
+  if (!option.flags.endsWith("<seconds>") || parseArg === undefined) return;
+  option.description += ", in seconds or as a duration like 5m";
+  option.argParser((text, before) => {
+    const ms = parseDuration(text);
+    if (ms !== null) return parseArg(String(Math.ceil(ms / 1000)), before);
+    if (/^\d+$/.test(text)) return parseArg(text, before);
+    throw new InvalidArgumentError("It must be a number of seconds, or a duration like 90s, 5m or 1h.");
   });
 }
 

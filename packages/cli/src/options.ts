@@ -1,6 +1,6 @@
 /** Options that several commands share. */
 
-import { OFFSET_SPECS, type OffsetSpec, parseDuration, parseOffsetSpec } from "@chronik/client";
+import { OFFSET_SPECS, type OffsetSpec, parseOffsetSpec } from "@chronik/client";
 import { type Command, InvalidArgumentError } from "commander";
 import { addClientOptions } from "./connection-options.ts";
 
@@ -25,13 +25,6 @@ export function parseCount(text: string): number {
   const count = Number(text);
   if (/^\d+$/.test(text) && count >= 1 && count <= 2 ** 31 - 1) return count;
   throw new InvalidArgumentError("It must be a positive integer.");
-}
-
-/** Parses a number of seconds, or a duration such as `5m`, into seconds. */
-export function parseSeconds(text: string): number {
-  const ms = parseDuration(/^\d+$/.test(text) ? `${text}s` : text);
-  if (ms !== null) return ms / 1000;
-  throw new InvalidArgumentError("It must be a number of seconds, or a duration like 90s, 5m or 1h.");
 }
 
 /** `name=value`; the value may be empty. */

@@ -80,6 +80,7 @@ it.each([
   ["topics alter --topic a -c x=y", { args: ["a"], flags: { config: [{ name: "x", value: "y" }] } }],
   ["group reset -g g -t a --to start -y", { args: ["g"], flags: { topic: ["a"], yes: true } }],
   ["status --wait 5m", { flags: { wait: 300 } }],
+  ["member promote 1 --timeout 1m30s", { flags: { timeout: 90 } }],
   ["status --wait 5", { flags: { wait: 5 } }],
   ["status --user al --password pw", { flags: { saslUsername: "al", saslPassword: "pw" } }],
   ["status -b ssl://a:1", { flags: { bootstrapServer: [{ host: "a", port: 1, protocol: "SSL" }] } }],

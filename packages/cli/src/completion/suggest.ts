@@ -68,7 +68,7 @@ async function valuesOf(
   if (target.argChoices !== undefined) return target.argChoices.map((word) => ({ word, description: "" }));
   const placeholder = placeholderOf(target);
   const name = target instanceof Option ? target.attributeName() : target.name();
-  if (/^(file|directory)\b/.test(placeholder)) return "files";
+  if (/^(file|path|directory)\b/.test(placeholder)) return "files";
   const configs = configsFor(name, placeholder, command) ?? liveConfigsFor(target, command, options);
   if (configs !== null) return configs;
   // A topic that is being created has no name to suggest.

@@ -1,6 +1,7 @@
 import type { Command } from "commander";
 import { lazyAction } from "../load-client-commands.ts";
-import { clientCommand, parseSeconds } from "../options.ts";
+import { clientCommand } from "../options.ts";
+import { parseNumber } from "../run-command.ts";
 
 /** `chronik status`. */
 export function addStatusCommand(program: Command): void {
@@ -8,11 +9,8 @@ export function addStatusCommand(program: Command): void {
     .description("Show cluster health (exit code 0 if healthy, 1 if not)")
     .addOption(
       program
-        .createOption(
-          "--wait <duration>",
-          "Wait up to this long for the cluster to become healthy (seconds, or e.g. 5m)",
-        )
-        .argParser(parseSeconds)
+        .createOption("--wait <seconds>", "Wait up to this long for the cluster to become healthy")
+        .argParser(parseNumber)
         .conflicts("watch"),
     )
     .option("--watch", "Refresh until Ctrl-C; in a pipe, print only changes")
