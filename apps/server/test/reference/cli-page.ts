@@ -14,7 +14,8 @@ export function cliPage(program: Command): string {
   const shared = [
     "## Options of all client commands",
     wrap(
-      "Every command that has `--bootstrap-server` also has these options, which are omitted above. Commands with an option for a user, a password or a principal accept only the `--sasl-` spellings.",
+      "Every command that has `--bootstrap-server` also has these options, which are omitted above. Commands with an " +
+        "option for a user, a password or a principal accept only `--sasl-username` and `--sasl-password`.",
     ),
     fenced(SECURITY_OPTIONS.exec(helpOf(status))![0].trim(), "text"),
   ];
