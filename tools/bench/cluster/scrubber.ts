@@ -60,11 +60,13 @@ type Send = () => Promise<void>;
 /** Creates a topic with one partition, and returns a function that produces one batch to it. */
 async function openTopic(nodes: Nodes, client: Cluster, name: string, batchBytes: number): Promise<Send> {
   const topics = [{ name, numPartitions: 1, replicationFactor: 3, assignments: [], configs: [] }];
-  await client.request(1, createTopics, { topics, timeoutMs: 10_000 });
+  const created = (await client.request(1, createTopics, { topics, timeoutMs: 10_000 })).topics[0]!;
+  client.checkResponse(createTopics, `topic ${name}`, created);
   await nodes.waitForSync(name);
   const { leader } = await nodes.partition(name, 1);
   const records = encodeBatch({ records: [{ timestamp: Date.now(), key: null, value: new Uint8Array(batchBytes) }] });
-  const body = { acks: -1, timeoutMs: 30_000, topicData: [{ name, partitionData: [{ index: 0, records }] }] };
+  const topicData = [{ name, topicId: created.topicId, partitionData: [{ index: 0, records }] }];
+  const body = { acks: -1, timeoutMs: 30_000, topicData };
   return async () => {
     const { responses } = await client.request(leader, produce, body);
     client.checkResponse(produce, `topic ${name}`, responses[0]!.partitionResponses[0]!);
