@@ -49,7 +49,7 @@ export class ComparisonWait {
     const named = partitions.slice(0, NAMED_MAX).map(({ topic, key }) => `${topic}-${key.partition}`);
     this.#init.logger.warn(
       "partitions have no leader: after a crash their logs must be compared with another in-sync replica. " +
-        "Start the missing nodes; if those are permanently lost, run kafka-leader-election --election-type unclean",
+        "Start the missing nodes; if those are permanently lost, run chronik partitions elect --unclean",
       { count: partitions.length, partitions: named.join(), nodes: [...missing].join() },
     );
   }

@@ -126,10 +126,7 @@ function printPlan(
   printPartitions(`Partitions that would be offline because ${here} has no replica`, plan.elsewhere, output);
   if (plan.behind.length + plan.elsewhere.length > 0) {
     output.line("  Once all nodes are up, bring each offline partition back with its remaining data:");
-    output.line(
-      "    kafka-leader-election --election-type unclean --topic <topic> --partition <n> " +
-        "--bootstrap-server <host:port>",
-    );
+    output.line("    chronik partitions elect <topic> <partition> --unclean --bootstrap-server <host:port>");
   }
   if (excludedVoters.length > 0) {
     output.line(`  ${dead} must never be started with the old data directory again, only with an empty one.`);

@@ -168,8 +168,8 @@ async function quarantineInstead(
     throw new RepairRejectedError(
       `according to this data directory, node ${nodeId} is the only member of the ISR of ${name} and will ` +
         "remain so: the other replicas may lack records, and would truncate their logs to match this one. To " +
-        "continue with the longest intact log, start this node as it is and run kafka-leader-election " +
-        `--election-type unclean --topic ${topic} --partition ${partition}; to continue with what is left here, ` +
+        "continue with the longest intact log, start this node as it is and run chronik partitions elect " +
+        `${topic} ${partition} --unclean; to continue with what is left here, ` +
         "truncate with --yes --accept-loss",
     );
   }

@@ -487,7 +487,7 @@ describe("log repair", () => {
     data = await StorageDirectory.make({ replicas: [1, 2], fenced: [2] });
     await corrupt();
     await expect(repair({ yes: true })).rejects.toThrow(
-      /node 1 is the only member of the ISR .* --election-type unclean .* --yes --accept-loss/,
+      /node 1 is the only member of the ISR .* partitions elect \S+ \d --unclean; .* --yes --accept-loss/,
     );
   });
 });
