@@ -1,5 +1,6 @@
 import type { Command } from "commander";
 import { addAclCommands } from "./acls/commands.ts";
+import { addRebalanceCommand } from "./balance/commands.ts";
 import { addCompletionCommand } from "./completion/commands.ts";
 import { addConfigCommands } from "./configs/commands.ts";
 import { addGroupCommands } from "./groups/commands.ts";
@@ -27,5 +28,6 @@ export function addClientCommands(program: Command): { readonly member: Command 
   addTokenCommands(program);
   addQuotaCommands(program);
   addStatusCommand(program);
+  addRebalanceCommand(program);
   return { member: addMemberCommands(program) };
 }

@@ -1,9 +1,14 @@
 /** Commands that act as Kafka clients. They are bundled separately so that starting a node does not load them. */
 
 export * from "./acls/acl-commands.ts";
+export { electLeadersCommand } from "./balance/elect.ts";
+export { movePartitions } from "./balance/move.ts";
+export { cancelMoves, listMoves } from "./balance/moves-in-progress.ts";
+export { rebalance } from "./balance/rebalance.ts";
 export { readClusterNames } from "./completion/cluster-names.ts";
 export * from "./configs/config-commands.ts";
 export { deleteGroupsCommand, describeGroupsCommand, listGroupsCommand, resetGroup } from "./groups/group-commands.ts";
+export { drainMembers } from "./members/drain.ts";
 export { demoteMember, listMembers, promoteMember, removeMember } from "./members/member-commands.ts";
 export { listPartitions } from "./partitions/list-partitions.ts";
 export * from "./quotas/quota-commands.ts";

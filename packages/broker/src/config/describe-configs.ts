@@ -122,6 +122,14 @@ export function describeNodeConfigs(
   return names.map((name) => describedOfNode(name, nodeSynonyms(name, nodeConfigs, dynamic)));
 }
 
+/** Describes the machine of a node that shares one, so that a client can keep replicas on separate machines. */
+export function describeMachine(machine: number): DescribedConfig {
+  const name = "chronik.machine.id";
+  const doc = "The id of the first node on this node's machine. It is derived from chronik.nodes and cannot be set.";
+  const synonyms = [{ name, value: String(machine), source: CONFIG_SOURCE.default }];
+  return described(name, { type: "int", doc }, { synonyms, readOnly: true });
+}
+
 /** Describes the dynamic cluster-wide defaults, sorted by name. */
 export function describeDefaultConfigs({ all }: DynamicConfigs): DescribedConfig[] {
   return [...all].sort().map(([name, value]) => {

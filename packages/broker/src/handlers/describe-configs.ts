@@ -3,6 +3,7 @@ import {
   type DescribedConfig,
   describeDefaultConfigs,
   describeGroupConfigs,
+  describeMachine,
   describeNodeConfigs,
   describeTopicConfigs,
   type NodeConfigMap,
@@ -76,7 +77,7 @@ function describe(services: Services, resource: Resource, request: Request): Res
 
 function lookUp(services: Services, resource: Resource): DescribedConfig[] | CommandResult {
   const { resourceType, resourceName } = resource;
-  const { nodeId, nodeConfigs } = services.options;
+  const { nodeId, nodeConfigs, machine } = services.options;
   const { dynamic } = services.config;
   if (resourceType === CONFIG_RESOURCE.topic) {
     const image = services.image();
@@ -87,7 +88,10 @@ function lookUp(services: Services, resource: Resource): DescribedConfig[] | Com
     return { error: errorCodes.UNKNOWN_TOPIC_OR_PARTITION, message: `topic ${resourceName} does not exist` };
   }
   if (resourceType === CONFIG_RESOURCE.broker) {
-    if (resourceName === String(nodeId)) return describeNodeConfigs(withCurrentDefaults(services), dynamic);
+    if (resourceName === String(nodeId)) {
+      const configs = describeNodeConfigs(withCurrentDefaults(services), dynamic);
+      return machine === undefined ? configs : [...configs, describeMachine(machine)];
+    }
     if (resourceName === "") return describeDefaultConfigs(dynamic);
     return otherNode(nodeId, resourceName);
   }

@@ -1,4 +1,5 @@
 import { type Command, Option } from "commander";
+import { addMoveOptions, parseNumbers } from "../balance/commands.ts";
 import { lazyAction } from "../load-client-commands.ts";
 import { clientCommand } from "../options.ts";
 import { parseNumber } from "../run-command.ts";
@@ -24,11 +25,20 @@ export function addMemberCommands(program: Command): Command {
     .description("Make a voter a learner; it keeps serving as a broker")
     .option("--json", "Print one JSON object")
     .action(lazyAction("demoteMember"));
-  clientCommand(member, "remove")
+  addMoveOptions(clientCommand(member, "drain"))
+    .argument("<node...>", "Node ids", parseNumbers)
+    .description("Move all replicas off nodes, whether they are running or not, and keep new replicas away")
+    .addOption(
+      new Option("--cancel", "Cancel the moves, and let the nodes receive replicas again").conflicts("throttle"),
+    )
+    .option("--json", "Print one JSON object per line")
+    .action(lazyAction("drainMembers"));
+  addMoveOptions(clientCommand(member, "remove"))
     .argument("<node>", "Node id", parseNumber)
-    .description("Permanently remove a node that hosts no replicas, whether it is running or not")
+    .description("Permanently remove a node, whether it is running or not")
+    .option("--drain", "Move the node's replicas to other nodes first (a terminal offers this)")
     .addOption(timeout())
-    .option("--json", "Print one JSON object")
+    .option("--json", "Print one JSON object per line")
     .action(lazyAction("removeMember"));
   return member;
 }

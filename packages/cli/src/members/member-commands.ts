@@ -2,9 +2,13 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { ClientError, type Cluster } from "@chronik/client";
 import { formatAddress, nodeClock } from "@chronik/common";
 import { addRaftVoter, type RequestInputOf, removeRaftVoter, unregisterBroker } from "@chronik/kafka-protocol";
+import type { MoveFlags } from "../balance/execute.ts";
+import { listError } from "../balance/plan.ts";
+import { confirm } from "../confirm.ts";
 import { type Output, printOutcome } from "../output.ts";
 import { printTable } from "../table.ts";
 import { type CommandFlags, withCluster } from "../with-cluster.ts";
+import { drain } from "./drain.ts";
 import { type Member, readMembers } from "./members.ts";
 
 export interface ChangeFlags extends CommandFlags {
@@ -12,8 +16,10 @@ export interface ChangeFlags extends CommandFlags {
   readonly timeout: number;
 }
 
-/** Maximum number of partitions listed in an error. */
-const NAMED_MAX = 20;
+export interface RemoveFlags extends ChangeFlags, MoveFlags {
+  readonly drain?: true;
+}
+
 const POLL_MS = 200;
 
 /** `chronik member list`. */
@@ -56,17 +62,19 @@ export function demoteMember(nodeId: number, flags: CommandFlags, output: Output
 }
 
 /** `chronik member remove`: permanently removes a node. */
-export function removeMember(nodeId: number, flags: ChangeFlags, output: Output): Promise<number> {
+export function removeMember(nodeId: number, flags: RemoveFlags, output: Output): Promise<number> {
   return withCluster(flags, async (cluster) => {
     const { partitions, others } = await findMember(cluster, nodeId);
-    if (partitions.length > 0) {
-      const named = partitions.slice(0, NAMED_MAX).join("\n  ");
-      const more = partitions.length > NAMED_MAX ? `\n  … and ${partitions.length - NAMED_MAX} more` : "";
-      const message =
-        `node ${nodeId} still has replicas of ${partitions.length} partitions; move them to other nodes ` +
-        `first:\n  ${named}${more}`;
-      throw new ClientError("REFUSED", message);
+    const mayDrain = flags.drain || (process.stdin.isTTY && !flags.yes);
+    if (partitions.length > 0 && !mayDrain) {
+      const problem = `node ${nodeId} still has replicas of ${partitions.length} partitions`;
+      throw listError(`${problem}; move them to other nodes first, or add --drain`, partitions);
     }
+    if (partitions.length > 0) {
+      const question = `Move all replicas off node ${nodeId}, then remove it permanently?`;
+      await drain({ cluster, flags, output }, [nodeId], question, { proceedsInScripts: true });
+    } else if (!flags.dryRun) await confirm(`Remove node ${nodeId} permanently?`, flags, { proceedsInScripts: true });
+    if (flags.dryRun) return succeed(output, flags, `would remove node ${nodeId}`, { nodeId, result: "wouldRemove" });
     // Send the request through another node, because the removed node may stop before it responds.
     await change(cluster, nodeId, unregisterBroker, { brokerId: nodeId }, others);
     await until(cluster, { nodeId, flags, output, waitsFor: "leave the cluster" }, (member) => member === undefined);

@@ -97,7 +97,10 @@ async function readPartitions(cluster: Cluster): Promise<Map<number, string[]>> 
   const held = new Map<number, string[]>();
   for (const { name, partitions } of topics) {
     for (const { partitionIndex, replicaNodes } of partitions) {
-      for (const node of replicaNodes) held.set(node, [...(held.get(node) ?? []), `${name}-${partitionIndex}`]);
+      for (const node of replicaNodes) {
+        if (!held.has(node)) held.set(node, []);
+        held.get(node)!.push(`${name}-${partitionIndex}`);
+      }
     }
   }
   return held;

@@ -1,4 +1,5 @@
 import type { Command } from "commander";
+import { addMoveCommands } from "../balance/commands.ts";
 import { lazyAction } from "../load-client-commands.ts";
 import { clientCommand } from "../options.ts";
 import { withUsageExit } from "../run-command.ts";
@@ -16,4 +17,5 @@ export function addPartitionCommands(program: Command): void {
     .option("--offline", "List only partitions that have no leader")
     .option("--json", "Print one JSON object per line")
     .action(lazyAction("listPartitions"));
+  addMoveCommands(partitions);
 }

@@ -7,6 +7,8 @@ import { isUnderReplicated, type ReplicatedPartition } from "./replicas.ts";
 /** A node's DescribeLogDirs results. */
 export interface LogDirs {
   readonly disk: DiskStatus | null;
+  /** Whether the node accepts no new replicas. */
+  readonly isCordoned: boolean;
   /** Replica sizes by partition name, for under-replicated partitions only. */
   readonly sizes: ReadonlyMap<string, number>;
 }
@@ -29,7 +31,9 @@ export async function readLogDirs(
   try {
     const response = await within(TIMEOUT_MS, cluster.request(nodeId, describeLogDirs, { topics }));
     cluster.checkResponse(describeLogDirs, `node ${nodeId}`, response);
-    return { disk: diskOf(response.results), sizes: sizesOf(response.results) };
+    const { results } = response;
+    const isCordoned = results.length > 0 && results.every((logDir) => logDir.isCordoned);
+    return { disk: diskOf(results), isCordoned, sizes: sizesOf(results) };
   } catch (error) {
     if (isRetriableError(error)) return null;
     // During a rolling upgrade, some nodes run a version without DescribeLogDirs. They did respond to ApiVersions.

@@ -1,4 +1,5 @@
 import type { Command } from "commander";
+import { addMoveOptions } from "../balance/commands.ts";
 import { lazyAction } from "../load-client-commands.ts";
 import { addConfirmOptions, clientCommand, collecting, parseCount, parsePair, toOffsetSpec } from "../options.ts";
 import { parseNumber } from "../run-command.ts";
@@ -29,9 +30,9 @@ export function addTopicCommands(program: Command): void {
     .option("--if-not-exists", "Succeed if the topic already exists")
     .option("--json", "Print one JSON object per line")
     .action(lazyAction("createTopicsCommand"));
-  clientCommand(topics, "alter")
+  addMoveOptions(clientCommand(topics, "alter"))
     .argument("<topic>")
-    .description("Change a topic's configuration or add partitions")
+    .description("Change a topic's configuration or replication factor, or add partitions")
     .option("--config <name=value>", "Set a topic configuration (repeatable)", collecting(parsePair), [])
     .option(
       "--delete-config <name>",
@@ -40,6 +41,7 @@ export function addTopicCommands(program: Command): void {
       [],
     )
     .option("--partitions <count>", "Increase the number of partitions to this count", parseCount)
+    .option("--replication-factor <count>", "Add or remove replicas until each partition has this many", parseCount)
     .option("--json", "Print one JSON object per line")
     .action(lazyAction("alterTopic"));
   addConfirmOptions(clientCommand(topics, "delete"))

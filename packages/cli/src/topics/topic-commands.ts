@@ -2,6 +2,8 @@ import { addTopics, ClientError, type Cluster, findPartitions, RETRY_TIMEOUT_MS,
 import { UsageError } from "@chronik/common";
 import { createPartitions, errorCodes, incrementalAlterConfigs } from "@chronik/kafka-protocol";
 import { type ConfirmFlags, confirm } from "../confirm.ts";
+import type { MoveFlags } from "../balance/execute.ts";
+import { changeReplicationFactor } from "../balance/replication-factor.ts";
 import { Failures } from "../failures.ts";
 import { type Output, printOutcome } from "../output.ts";
 import { counting } from "../status/problems.ts";
@@ -26,7 +28,8 @@ export interface CreateFlags extends CommandFlags {
   readonly ifNotExists?: true;
 }
 
-export interface AlterFlags extends CommandFlags {
+export interface AlterFlags extends MoveFlags {
+  readonly replicationFactor?: number;
   readonly partitions?: number;
   readonly config: readonly Configuration[];
   readonly deleteConfig: readonly string[];
@@ -142,16 +145,25 @@ async function previewDeletion(
 
 /** `chronik topics alter`. */
 export async function alterTopic(name: string, flags: AlterFlags, output: Output): Promise<number> {
-  const { partitions, config, deleteConfig } = flags;
+  const { partitions, replicationFactor, config, deleteConfig } = flags;
   const configs = [
     ...config.map((each) => ({ ...each, configOperation: SET })),
     ...deleteConfig.map((each) => ({ name: each, value: null, configOperation: DELETE })),
   ];
-  if (partitions === undefined && configs.length === 0) {
-    throw new UsageError("specify what to change: --config name=value, --delete-config name, or --partitions");
+  const movesOnly = partitions === undefined && configs.length === 0;
+  if (movesOnly && replicationFactor === undefined) {
+    throw new UsageError(
+      "specify what to change: --config name=value, --delete-config name, --partitions or --replication-factor",
+    );
+  }
+  if (!movesOnly && (flags.dryRun || flags.throttle !== undefined)) {
+    throw new UsageError("--dry-run and --throttle require --replication-factor as the only change");
   }
   return withCluster(flags, async (cluster) => {
     await findPartitions(cluster, name);
+    // First, so that a declined confirmation changes nothing, and new partitions get the new factor.
+    if (replicationFactor !== undefined)
+      await changeReplicationFactor({ cluster, flags, output }, name, replicationFactor);
     if (configs.length > 0) {
       const resources = [{ resourceType: TOPIC, resourceName: name, configs }];
       const { responses } = await cluster.request("any", incrementalAlterConfigs, { resources, validateOnly: false });

@@ -45,8 +45,6 @@ interface NodeRate {
 }
 
 export class MoveThrottle {
-  /** The nodes on which an operator's rate applies instead of the requested one. */
-  readonly operatorNodes = new Set<number>();
   readonly #cluster: Cluster;
   /** The marked rates. They are remembered because the topic that holds a marker may be deleted. */
   readonly #owned = new Map<string, NodeRate>();
@@ -64,6 +62,15 @@ export class MoveThrottle {
       if (value) return Number(value);
     }
     return null;
+  }
+
+  /** Returns the live nodes on which an operator's rate applies instead of ours. Call {@link load} first. */
+  nodesWithOperatorRate(): Promise<number[]> {
+    return withRetries(async () => {
+      const live = await this.#cluster.brokers();
+      const rates = await this.#availableRates(new Set(live));
+      return live.filter((id) => rates.filter(({ nodeId }) => nodeId === id).length < SIDES.length);
+    });
   }
 
   /** Throttles these moves. Call {@link load} first. Can be repeated. */
@@ -125,7 +132,6 @@ export class MoveThrottle {
     for (const nodeId of (await this.#cluster.brokers()).filter((each) => nodes.has(each))) {
       for (const rate of SIDES.map((side) => ({ side, nodeId }))) {
         if (this.#owned.has(rateKey(rate)) || (await this.#readRate(rate)) === undefined) rates.push(rate);
-        else this.operatorNodes.add(nodeId);
       }
     }
     return rates;

@@ -1,0 +1,116 @@
+import type { PlannedNode, PlannedPartition } from "@chronik/broker/internal";
+import {
+  ClientError,
+  type Cluster,
+  comparePartitions,
+  keyOf,
+  listReassignments,
+  type Reassignment,
+  readConfigs,
+  readReplicaSizes,
+  withRetries,
+} from "@chronik/client";
+import { errorCodes } from "@chronik/kafka-protocol";
+import { note } from "../note.ts";
+import { readLogDirs } from "../status/log-dirs.ts";
+
+export interface NodeLayout extends PlannedNode {
+  /** Null if unknown. */
+  readonly freeBytes: number | null;
+}
+
+export interface PartitionLayout extends PlannedPartition {
+  readonly bytes: number;
+  /** Size of each replica on a live node. */
+  readonly sizes: ReadonlyMap<number, number>;
+  readonly leader: number | null;
+  readonly inSync: readonly number[];
+  /** The reassignment in progress. `replicas` is its target. */
+  readonly move: Reassignment | null;
+}
+
+/** Partitions by key, in order. */
+export type Partitions = ReadonlyMap<string, PartitionLayout>;
+
+/** The nodes and replicas of a cluster. */
+export interface Layout {
+  readonly nodes: readonly NodeLayout[];
+  readonly partitions: Partitions;
+}
+
+export async function readLayout(cluster: Cluster): Promise<Layout> {
+  const partitions = await readPartitions(cluster, null);
+  const live = await withMachines(cluster, await readNodes(cluster));
+  const down = new Set([...partitions.values()].flatMap(({ replicas, move }) => [...replicas, ...(move?.from ?? [])]));
+  for (const { nodeId } of live) down.delete(nodeId);
+  const nodes = [...live, ...[...down].map(downNode)];
+  return { nodes: nodes.sort((a, b) => a.nodeId - b.nodeId), partitions };
+}
+
+export function downNode(nodeId: number): NodeLayout {
+  return { nodeId, rack: null, state: "down", freeBytes: null };
+}
+
+/** Reads the nodes that the cluster considers live. A node whose disk is full counts as cordoned. */
+export function readNodes(cluster: Cluster): Promise<NodeLayout[]> {
+  return withRetries(async () => {
+    const { brokers } = await cluster.describe([]);
+    return Promise.all(
+      brokers.map(async ({ nodeId, rack }): Promise<NodeLayout> => {
+        const logDirs = await readLogDirs(cluster, nodeId, []);
+        if (logDirs === null) return downNode(nodeId);
+        const state = logDirs.isCordoned || logDirs.disk?.isFull ? "cordoned" : "up";
+        return { nodeId, rack, state, freeBytes: logDirs.disk?.freeBytes ?? null };
+      }),
+    );
+  });
+}
+
+/** Adds the machines of the Chronik nodes that share one. */
+async function withMachines(cluster: Cluster, nodes: readonly NodeLayout[]): Promise<readonly NodeLayout[]> {
+  try {
+    return await Promise.all(
+      nodes.map(async (node) => {
+        if (node.state === "down") return node;
+        const configs = await withRetries(() => readConfigs(cluster, { type: "broker", id: node.nodeId }));
+        const machine = configs.find(({ name }) => name === "chronik.machine.id")?.value;
+        return machine ? { ...node, machine: Number(machine) } : node;
+      }),
+    );
+  } catch (error) {
+    if (!(error instanceof ClientError) || error.kafkaCode !== errorCodes.CLUSTER_AUTHORIZATION_FAILED) throw error;
+    note(`each node counts as a separate host, because ${error.message}`);
+    return nodes;
+  }
+}
+
+/** Reads the partitions of these topics (all if null). Omits deleted topics. */
+export function readPartitions(cluster: Cluster, topics: readonly string[] | null): Promise<Partitions> {
+  return withRetries(async () => {
+    // In this order, a move that ends in between is still listed, with the target that the metadata shows.
+    const moves = new Map((await listReassignments(cluster)).map((move) => [keyOf(move), move]));
+    const described = await cluster.describe(topics);
+    const allSizes = await readReplicaSizes(cluster);
+    const partitions = described.topics.flatMap(({ name, partitions: own }) =>
+      own.map(({ partitionIndex: partition, leaderId, replicaNodes, isrNodes: inSync }): PartitionLayout => {
+        const topic = name!;
+        const move = moves.get(keyOf({ topic, partition })) ?? null;
+        const sizes = allSizes.get(keyOf({ topic, partition })) ?? new Map<number, number>();
+        const replicas = move?.to ?? replicaNodes;
+        const bytes = sizes.get(leaderId) ?? Math.max(0, ...sizes.values());
+        const leader = leaderId < 0 ? null : leaderId;
+        const pinned = move !== null || leader === null || replicas.some((nodeId) => !inSync.includes(nodeId));
+        return { topic, partition, replicas, bytes, sizes, leader, inSync, move, pinned };
+      }),
+    );
+    return new Map(partitions.sort(comparePartitions).map((partition) => [keyOf(partition), partition]));
+  });
+}
+
+export function movesInProgress(partitions: Partitions): Reassignment[] {
+  return [...partitions.values()].flatMap(({ move }) => move ?? []);
+}
+
+export function isSameOrder(a: readonly number[], b: readonly number[]): boolean {
+  return a.length === b.length && a.every((nodeId, index) => nodeId === b[index]);
+}

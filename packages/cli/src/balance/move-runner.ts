@@ -1,0 +1,213 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import {
+  addedReplicas,
+  ClientError,
+  type Cluster,
+  isRetriableError,
+  keyOf,
+  type MoveThrottle,
+  type Reassignment,
+  startReassignments,
+} from "@chronik/client";
+import { nodeClock } from "@chronik/common";
+import { errorCodes } from "@chronik/kafka-protocol";
+import { note } from "../note.ts";
+import { counting } from "../status/problems.ts";
+import { isSameOrder, type NodeLayout, type Partitions, readNodes, readPartitions } from "./layout.ts";
+import { obstacleOf, progressOf, sum } from "./move-progress.ts";
+import type { ProgressBar } from "./progress-bar.ts";
+
+export interface MoveRunnerOptions {
+  /** The moves to start. `from` is the partition's replicas, or the target of its move in progress. */
+  readonly planned: readonly Reassignment[];
+  /** Moves in progress to wait for. */
+  readonly adopted: readonly Reassignment[];
+  readonly partitions: Partitions;
+  readonly throttle: MoveThrottle;
+  /** Bytes per second, or null for no throttle. */
+  readonly rate: number | null;
+  readonly batchSize: number;
+  readonly stallTimeoutMs: number;
+  readonly bar: ProgressBar;
+}
+
+/** The polling interval doubles while nothing completes. */
+const POLL_MS_MIN = 100;
+const POLL_MS_MAX = 1000;
+/** How long a node's metadata may lag before a move that it does not show counts as canceled. */
+const METADATA_LAG_MS = 3000;
+const STALL_REPORT_MS = 30_000;
+/** Limit for moves that copy nothing, which complete at once. */
+const INSTANT_MOVES_MAX = 1000;
+/** Maximum number of moves listed in a stall report. */
+const NAMED_MAX = 10;
+
+/**
+ * Runs moves in batches and waits for them. It keeps no state that a later run needs: that run plans again from the
+ * cluster's replicas and moves in progress. A move that is rejected, canceled or outdated stops further batches.
+ */
+export class MoveRunner {
+  readonly #cluster: Cluster;
+  readonly #options: MoveRunnerOptions;
+  readonly #pending: Set<Reassignment>;
+  /** The started moves, each with the time at which the cluster last showed it. */
+  readonly #running: Map<Reassignment, number>;
+  readonly #failures: string[] = [];
+  #partitions: Partitions;
+  #nodes: readonly NodeLayout[] = [];
+  #completedMoves = 0;
+  #completedBytes = 0;
+
+  constructor(cluster: Cluster, options: MoveRunnerOptions) {
+    this.#cluster = cluster;
+    this.#options = options;
+    this.#partitions = options.partitions;
+    this.#pending = new Set(options.planned);
+    this.#running = new Map(options.adopted.map((move) => [move, nodeClock.monotonicMs()]));
+  }
+
+  /** @throws ClientError if a move failed or nothing progressed within the stall timeout. */
+  async run(): Promise<void> {
+    const { throttle, rate, adopted, bar, stallTimeoutMs } = this.#options;
+    if (rate !== null) await throttle.apply(adopted, rate);
+    let progressMs = nodeClock.monotonicMs();
+    let leastLeft = Number.POSITIVE_INFINITY;
+    let reports = 0;
+    for (let pollMs = POLL_MS_MIN; ; pollMs = Math.min(POLL_MS_MAX, 2 * pollMs)) {
+      const completedBefore = this.#completedMoves;
+      const outage = await this.#step().then(() => null, retriableOrThrow);
+      if (this.#running.size === 0 && (this.#pending.size === 0 || this.#failures.length > 0)) break;
+      const left = this.#showProgress();
+      if (this.#completedMoves > completedBefore) pollMs = POLL_MS_MIN;
+      // The bytes left, unlike the bytes copied, also reveal a replica that copies more slowly than producers write.
+      if (this.#completedMoves > completedBefore || left < leastLeft) {
+        [progressMs, leastLeft, reports] = [nodeClock.monotonicMs(), left, 0];
+      }
+      const stalledMs = nodeClock.monotonicMs() - progressMs;
+      if (stalledMs > stallTimeoutMs) throw new ClientError("TIMED_OUT", this.#describeStall(stalledMs, outage));
+      if (stalledMs > STALL_REPORT_MS * 2 ** reports) {
+        reports++;
+        bar.clear();
+        note(this.#describeStall(stalledMs, outage));
+      }
+      await sleep(pollMs);
+    }
+    if (this.#failures.length === 0) return;
+    const moves = counting(adopted.length + this.#options.planned.length, "move");
+    const summary = `stopped after ${this.#completedMoves} of ${moves}; run the command again to plan the rest`;
+    throw new ClientError("REFUSED", [`${summary}:`, ...this.#failures.slice(0, NAMED_MAX)].join("\n  "));
+  }
+
+  async #step(): Promise<void> {
+    const topics = new Set([...this.#running.keys(), ...this.#pending].map(({ topic }) => topic));
+    this.#partitions = await readPartitions(this.#cluster, [...topics]);
+    this.#nodes = await readNodes(this.#cluster);
+    const areAllShown = await this.#collectFinished();
+    if (areAllShown && this.#failures.length === 0) await this.#start(this.#nextBatch());
+  }
+
+  /** Returns false if the cluster does not show a started move, which may have been canceled. */
+  async #collectFinished(): Promise<boolean> {
+    const nowMs = nodeClock.monotonicMs();
+    const finishedTopics = new Set<string>();
+    let areAllShown = true;
+    for (const [move, shownMs] of this.#running) {
+      const partition = this.#partitions.get(keyOf(move));
+      const hasTarget = partition !== undefined && isSameOrder(partition.replicas, move.to);
+      if (hasTarget && partition.move !== null) this.#running.set(move, nowMs);
+      else if (!hasTarget && nowMs - shownMs < METADATA_LAG_MS) areAllShown = false;
+      else {
+        this.#running.delete(move);
+        finishedTopics.add(move.topic);
+        if (hasTarget || partition === undefined) this.#complete(move);
+        else this.#failures.push(`${keyOf(move)}: the move was canceled or replaced`);
+      }
+    }
+    const { throttle, rate } = this.#options;
+    if (rate !== null && finishedTopics.size > 0) await throttle.releaseTopics([...finishedTopics]);
+    return areAllShown;
+  }
+
+  #nextBatch(): Reassignment[] {
+    const { batchSize } = this.#options;
+    // Refill only a half-empty batch, because each refill changes the throttle settings.
+    if (this.#running.size > batchSize / 2) return [];
+    const slots = { copying: batchSize - this.#running.size, instant: INSTANT_MOVES_MAX };
+    const batch: Reassignment[] = [];
+    for (const move of this.#pending) {
+      const kind = addedReplicas(move).length > 0 ? "copying" : "instant";
+      if (slots[kind] === 0 || obstacleOf(move, this.#partitions, this.#nodes) !== null) continue;
+      const conflict = this.#conflictOf(move);
+      if (conflict !== null) {
+        this.#failures.push(`${keyOf(move)}: ${conflict}`);
+        return [];
+      }
+      slots[kind]--;
+      batch.push(move);
+    }
+    return batch;
+  }
+
+  /** Returns how the cluster has changed since the move was planned, or null. */
+  #conflictOf(move: Reassignment): string | null {
+    const replicas = this.#partitions.get(keyOf(move))?.replicas ?? move.from;
+    // The replicas equal the target if an earlier request took effect but its response was lost.
+    if (isSameOrder(replicas, move.to)) return null;
+    if (!isSameOrder(replicas, move.from)) return "its replicas have changed since the plan was made";
+    const closed = this.#nodes.find(
+      ({ nodeId, state }) => state === "cordoned" && addedReplicas(move).includes(nodeId),
+    );
+    return closed === undefined ? null : `node ${closed.nodeId} is being drained, or its disk is full`;
+  }
+
+  async #start(batch: readonly Reassignment[]): Promise<void> {
+    const { throttle, rate } = this.#options;
+    // A new target applies to the original replicas, so those are the sources of the copy.
+    const copies = batch.map((move) => ({ ...move, from: this.#partitions.get(keyOf(move))?.move?.from ?? move.from }));
+    if (rate !== null) await throttle.apply(copies, rate);
+    for (const [index, { error }] of (await startReassignments(this.#cluster, batch)).entries()) {
+      const move = batch[index]!;
+      const isDeleted = error?.kafkaCode === errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
+      if (!isDeleted && isRetriableError(error)) continue;
+      this.#pending.delete(move);
+      if (isDeleted) this.#complete(move);
+      else if (error === null) this.#running.set(move, nodeClock.monotonicMs());
+      else this.#failures.push(error.message);
+    }
+  }
+
+  #complete(move: Reassignment): void {
+    this.#completedMoves++;
+    this.#completedBytes += progressOf(move, this.#partitions).bytes;
+  }
+
+  /** Returns the bytes that the running moves still have to copy. */
+  #showProgress(): number {
+    const running = [...this.#running.keys()].map((move) => progressOf(move, this.#partitions));
+    const pending = [...this.#pending].map((move) => progressOf(move, this.#partitions));
+    this.#options.bar.show({
+      moves: this.#options.adopted.length + this.#options.planned.length,
+      completedMoves: this.#completedMoves,
+      bytes: this.#completedBytes + sum([...running, ...pending].map(({ bytes }) => bytes)),
+      copiedBytes: this.#completedBytes + sum(running.map(({ copiedBytes }) => copiedBytes)),
+    });
+    return sum(running.map(({ bytes, copiedBytes }) => bytes - copiedBytes));
+  }
+
+  #describeStall(stalledMs: number, outage: ClientError | null): string {
+    const summary = `no progress for ${Math.round(stalledMs / 1000)} s`;
+    if (outage !== null) return `${summary}: ${outage.message}`;
+    const slow = "the new replicas are not catching up; is the throttle below the rate of the producers?";
+    const stalled = this.#running.size > 0 ? [...this.#running.keys()] : [...this.#pending];
+    const lines = stalled
+      .slice(0, NAMED_MAX)
+      .map((move) => `${keyOf(move)}: ${obstacleOf(move, this.#partitions, this.#nodes) ?? slow}`);
+    const advice = "started moves continue until you run chronik partitions cancel";
+    return [`${summary} in ${counting(stalled.length, "move")}; ${advice}:`, ...lines].join("\n  ");
+  }
+}
+
+function retriableOrThrow(error: unknown): ClientError {
+  if (isRetriableError(error)) return error as ClientError;
+  throw error;
+}

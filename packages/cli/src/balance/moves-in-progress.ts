@@ -1,0 +1,70 @@
+import { cancelReassignments, keyOf, listReassignments } from "@chronik/client";
+import type { ConfirmFlags } from "../confirm.ts";
+import { confirm } from "../confirm.ts";
+import { Failures } from "../failures.ts";
+import { note } from "../note.ts";
+import { type Output, printOutcome } from "../output.ts";
+import { counting } from "../status/problems.ts";
+import { formatBytes } from "../status/status-lines.ts";
+import { type Columns, printTable, table } from "../table.ts";
+import { type CommandFlags, withCluster } from "../with-cluster.ts";
+import { movesInProgress, type NodeLayout, type Partitions, readNodes, readPartitions } from "./layout.ts";
+import { type MoveProgress, obstacleOf, progressOf } from "./move-progress.ts";
+import { selectPartitions } from "./selection.ts";
+
+type DescribedMove = MoveProgress & { readonly stalled: string | null };
+
+const COLUMNS: Columns<DescribedMove> = {
+  PARTITION: keyOf,
+  FROM: ({ from }) => from.join(),
+  TO: ({ to }) => to.join(),
+  COPIED: ({ copiedBytes, bytes }) => `${formatBytes(copiedBytes)} of ${formatBytes(bytes)}`,
+  STATE: ({ stalled }) => (stalled === null ? "copying" : `stalled: ${stalled}`),
+};
+
+export function describeMoves(partitions: Partitions, nodes: readonly NodeLayout[]): DescribedMove[] {
+  return movesInProgress(partitions).map((move) => {
+    return { ...progressOf(move, partitions), stalled: obstacleOf(move, partitions, nodes) };
+  });
+}
+
+export function moveTable(moves: readonly DescribedMove[]): string[] {
+  return table(moves, COLUMNS);
+}
+
+/** `chronik partitions moves`. */
+export function listMoves(flags: CommandFlags, output: Output): Promise<number> {
+  return withCluster(flags, async (cluster) => {
+    printTable(output, flags, describeMoves(await readPartitions(cluster, null), await readNodes(cluster)), COLUMNS);
+    return 0;
+  });
+}
+
+/** `chronik partitions cancel` and `chronik rebalance --cancel`. */
+export function cancelMoves(
+  topic: string | undefined,
+  numbers: readonly number[],
+  flags: CommandFlags & ConfirmFlags,
+  output: Output,
+): Promise<number> {
+  return withCluster(flags, async (cluster) => {
+    const moves = (await listReassignments(cluster)).filter(await selectPartitions(cluster, topic, numbers));
+    if (moves.length === 0) note("no moves are in progress");
+    if (flags.dryRun) {
+      for (const move of moves) {
+        printOutcome(output, flags, `would cancel the move of ${keyOf(move)}`, { ...move, result: "wouldCancel" });
+      }
+      return 0;
+    }
+    if (moves.length > 0)
+      await confirm(`Cancel ${counting(moves.length, "move")} and discard the partial copies?`, flags);
+    const failures = new Failures();
+    // Without a selection, this includes the moves that a running command has started in the meantime.
+    for (const { error, ...move } of await cancelReassignments(cluster, topic === undefined ? undefined : moves)) {
+      if (error !== null) failures.add(error);
+      else printOutcome(output, flags, `canceled the move of ${keyOf(move)}`, { ...move, result: "canceled" });
+    }
+    failures.end();
+    return 0;
+  });
+}
