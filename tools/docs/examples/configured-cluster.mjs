@@ -5,6 +5,8 @@ import { runCommand } from "./steps.mjs";
 import { Terminal } from "./terminal.mjs";
 
 const NODES = [1, 2, 3];
+/** Includes the nodes that can be added. */
+const NODES_MAX = 5;
 const PORTS_OF_PAGE = ["9092", "9093", "9192", "9292"];
 /** These values name all nodes, and are the same on each. */
 const CLUSTER_WIDE = ["controller.quorum.voters", "chronik.cluster.node.principals"];
@@ -19,7 +21,7 @@ export class ConfiguredCluster {
   #terminals = new Map();
 
   static async prepare(project, environment) {
-    return new ConfiguredCluster(project, environment, await freePorts(NODES.length * PORTS_OF_PAGE.length));
+    return new ConfiguredCluster(project, environment, await freePorts(NODES_MAX * PORTS_OF_PAGE.length));
   }
 
   constructor(project, environment, ports) {
@@ -56,6 +58,12 @@ export class ConfiguredCluster {
     await Promise.all(NODES.map((node) => this.#startNode(node)));
   }
 
+  /** @param command A page's command that starts the node with its `server.properties`. */
+  async addNode(node, command) {
+    await this.#configure(node);
+    await this.#startNode(node, this.localize(command).replace("server.properties", `host${node}.properties`));
+  }
+
   async rollingRestart() {
     for (const node of NODES) {
       await this.#configure(node);
@@ -80,19 +88,22 @@ export class ConfiguredCluster {
       if (CLUSTER_WIDE.includes(name)) return line;
       return line.replaceAll("host1", `host${node}`).replace("/var/lib/chronik", join(this.#project, `data${node}`));
     });
-    const text = [...lines, `chronik.admin.port=${this.#port(node, "9292")}`].join("\n");
+    // An added node is not one of the initial voters.
+    const own = lines.filter((line) => NODES.includes(node) || !line.startsWith("controller.quorum.voters="));
+    const text = [...own, `chronik.admin.port=${this.#port(node, "9292")}`].join("\n");
     writeFileSync(join(this.#project, `host${node}.properties`), this.localize(text));
+    if (!NODES.includes(node)) return;
     const report = await runCommand(`chronik config check host${node}.properties`, this.#project, this.#environment);
     if (/^warning: (?!.*ulimit)/m.test(report)) throw new Error(`host${node}: ${report}`);
   }
 
-  async #startNode(node) {
-    const terminal = new Terminal(`exec chronik start host${node}.properties`, this.#project, this.#environment);
+  async #startNode(node, command = `chronik start host${node}.properties`) {
+    const terminal = new Terminal(`exec ${command}`, this.#project, this.#environment);
     this.#terminals.set(node, terminal);
     await terminal.prints("…node is ready…", (output) => output);
   }
 
   #port(node, portOfPage) {
-    return this.#ports[PORTS_OF_PAGE.indexOf(portOfPage) * NODES.length + Number(node) - 1];
+    return this.#ports[PORTS_OF_PAGE.indexOf(portOfPage) * NODES_MAX + Number(node) - 1];
   }
 }

@@ -9,6 +9,7 @@ import { ensureInstalled, root, run } from "../../../scripts/bootstrap.mjs";
 import { checkDeployFiles } from "./deploy.mjs";
 import { followFirstCluster } from "./first-cluster.mjs";
 import { installFromGit } from "./git.mjs";
+import { growAndShrink } from "./grow-and-shrink.mjs";
 import { tryImage } from "./image.mjs";
 import { followOperations } from "./operations.mjs";
 import { packServer } from "./pack.mjs";
@@ -19,7 +20,8 @@ import { followTutorial } from "./tutorial.mjs";
 
 const HELP = `npm run verify examples -- [--only <name>] [--confluent] [--keep]
 
-  --only <name>  Run one of vitest, jest, node-test, git, tutorial, first-cluster, operations, security, image, deploy
+  --only <name>  Run one of vitest, jest, node-test, git, tutorial, first-cluster, operations, security,
+                 grow-and-shrink, image, deploy
   --confluent    Also test @confluentinc/kafka-javascript. npm downloads its native addon from GitHub, or compiles
                  it in a few minutes with npm_config_build_from_source=true and CKJS_LINKING=dynamic
   --keep         Keep the working directories`;
@@ -39,6 +41,7 @@ try {
     "first-cluster": followFirstCluster,
     operations: followOperations,
     security: followSecurity,
+    "grow-and-shrink": growAndShrink,
     image: tryImage,
     deploy: checkDeployFiles,
   };

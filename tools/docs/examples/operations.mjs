@@ -8,7 +8,7 @@ import { followPage } from "./follow.mjs";
 import { fillDisk } from "./full-disk.mjs";
 
 /** The pages run in this order on the same cluster. */
-const PAGES = ["check-health", "backup-and-restore", "add-a-node", "remove-a-node"];
+const PAGES = ["check-health", "backup-and-restore"];
 
 export async function followOperations({ steps, directory, tarball, root }) {
   const environment = await installCommand({ directory, tarball });
@@ -33,8 +33,6 @@ async function follow(cluster, { project, root }) {
   await cluster.run("chronik consume orders --group billing > before.txt");
   // Delete the topic just before the page restores it.
   const toOwn = (code) => cluster.toOwn(code).replace("chronik topics create", "chronik topics delete orders\n$&");
-  // followPage stops the processes that a page started when it returns. Join the pages, so that the node that one page
-  // adds is still running when the next page removes it.
   const page = join(project, "pages.md");
   writeFileSync(page, PAGES.map((name) => readFileSync(join(root, `docs/operations/${name}.md`), "utf8")).join("\n"));
   await followPage({ page, project, environment: cluster.environment, toOwn });

@@ -9,7 +9,14 @@ import {
   rebalance,
   removeMember,
 } from "@chronik/cli/client-commands";
-import { Cluster, changeConfigs, listReassignments, MoveThrottle, readConfigs, startReassignments } from "@chronik/client";
+import {
+  Cluster,
+  changeConfigs,
+  listReassignments,
+  MoveThrottle,
+  readConfigs,
+  startReassignments,
+} from "@chronik/client";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { startCluster } from "../../src/embedded/start.ts";
 import type { RunningCluster } from "../../src/embedded/types.ts";
@@ -30,7 +37,10 @@ describe("moving replicas", { tags: ["long"], timeout: 120_000 }, () => {
     flags = { bootstrapServer, json: true, yes: true, batchSize: 2 };
     client = new Cluster(bootstrapServer);
     await running.createTopic({ name: "orders", partitions: 8, replicationFactor: 1 });
-    await running.produce("orders", Array.from({ length: 80 }, (_, index) => ({ value: "x", partition: index % 8 })));
+    await running.produce(
+      "orders",
+      Array.from({ length: 80 }, (_, index) => ({ value: "x", partition: index % 8 })),
+    );
   });
   afterAll(() => {
     client.close();
@@ -49,7 +59,9 @@ describe("moving replicas", { tags: ["long"], timeout: 120_000 }, () => {
 
   async function throttleSettings(): Promise<string[]> {
     const brokers = (await client.brokers()).sort().map((id) => ({ type: "broker", id }) as const);
-    const all = await Promise.all([...brokers, { type: "topic", name: "orders" } as const].map((each) => readConfigs(client, each)));
+    const all = await Promise.all(
+      [...brokers, { type: "topic", name: "orders" } as const].map((each) => readConfigs(client, each)),
+    );
     const own = all.flat().filter(({ name, source }) => name.includes("replication.throttled") && source !== "default");
     return own.map(({ name, value }) => `${name}=${value}`);
   }
@@ -66,7 +78,10 @@ describe("moving replicas", { tags: ["long"], timeout: 120_000 }, () => {
     await changeConfigs(client, { type: "topic", name: "orders" }, [{ name: LIST, value: "0:4,1:4" }]);
     const drained = await result((output) => drainMembers([4], { ...flags, throttle: 2 ** 24 }, output));
     expect(drained).toMatchObject({ result: "drained", nodes: [{}, {}, {}, { state: "cordoned", replicas: 0 }] });
-    await vi.waitFor(async () => expect(await throttleSettings()).toEqual([`${RATE}=99999999`, `${LIST}=0:4,1:4`]), WAIT);
+    await vi.waitFor(
+      async () => expect(await throttleSettings()).toEqual([`${RATE}=99999999`, `${LIST}=0:4,1:4`]),
+      WAIT,
+    );
     await changeConfigs(client, { type: "broker", id: 1 }, [{ name: RATE, value: null }]);
     await changeConfigs(client, { type: "topic", name: "orders" }, [{ name: LIST, value: null }]);
   });
@@ -97,7 +112,9 @@ describe("moving replicas", { tags: ["long"], timeout: 120_000 }, () => {
     await new MoveThrottle(client).apply(moves, 2 ** 24);
     await startReassignments(client, moves);
     expect(await result((output) => listMoves(flags, output))).toMatchObject({ stalled: "node 4 is down" });
-    await expect(rebalance({ ...flags, stallTimeout: 1 }, new RecordedOutput())).rejects.toThrow("orders-0: node 4 is down");
+    await expect(rebalance({ ...flags, stallTimeout: 1 }, new RecordedOutput())).rejects.toThrow(
+      "orders-0: node 4 is down",
+    );
     expect(await throttleSettings()).toContain(`${RATE}=${2 ** 24}`);
     expect(await result((output) => cancelMoves("orders", [0], flags, output))).toMatchObject({ result: "canceled" });
     await vi.waitFor(async () => expect(await throttleSettings()).toEqual([]), WAIT);
@@ -106,7 +123,9 @@ describe("moving replicas", { tags: ["long"], timeout: 120_000 }, () => {
   it("drains and removes a dead node without losing records", async () => {
     const remove = { ...flags, timeout: 60 };
     await expect(removeMember(4, remove, new RecordedOutput())).rejects.toThrow("still has replicas");
-    expect(await result((output) => removeMember(4, { ...remove, drain: true }, output))).toMatchObject({ result: "removed" });
+    expect(await result((output) => removeMember(4, { ...remove, drain: true }, output))).toMatchObject({
+      result: "removed",
+    });
     expect(await listReassignments(client)).toEqual([]);
     expect(await running.records("orders")).toHaveLength(80);
   });

@@ -3,6 +3,7 @@
  * Of its "per-broker" configurations, which concern listeners, only the credentials are dynamic; the others require a
  * restart.
  */
+
 import { AGREED_CONFIGS } from "./agreed-configs.ts";
 import {
   booleanConfig,
@@ -13,6 +14,7 @@ import {
   longConfig,
   stringConfig,
 } from "./config-definition.ts";
+import { CORDON_CONFIG, CORDONED_LOG_DIRS } from "./cordon-config.ts";
 import { foreignNodeConfig } from "./foreign-node-configs.ts";
 import { isDynamicListenerConfig, prefixedConfig } from "./listener-configs.ts";
 import { isNodeConfigName, NODE_CONFIGS, type NodeConfigName } from "./node-configs.ts";
@@ -37,7 +39,9 @@ const ACTED_ON: ReadonlySet<string> = new Set<NodeConfigName>([
 ]);
 
 /** Configurations that take effect but cannot be set at startup. */
-const DYNAMIC_ONLY: ReadonlyMap<string, ConfigDefinition<unknown>> = new Map(Object.entries(THROTTLED_RATE_CONFIGS));
+const DYNAMIC_ONLY: ReadonlyMap<string, ConfigDefinition<unknown>> = new Map(
+  Object.entries({ ...THROTTLED_RATE_CONFIGS, [CORDONED_LOG_DIRS]: CORDON_CONFIG }),
+);
 
 const TIERS = "Accepted for compatibility but has no effect: tiered storage is not supported.";
 const UNKNOWN = stringConfig({

@@ -31,7 +31,7 @@ const NAMES: ReadonlyMap<string, Classification> = new Map<string, Classificatio
   ["alter.config.policy.class.name", ["unsupported", NO_CLASSES]],
   ["client.quota.callback.class", ["unsupported", NO_CLASSES]],
   ["config.providers", ["unsupported", "values are used literally"]],
-  ["cordoned.log.dirs", ["unsupported", "a node has one data directory"]],
+  ["cordoned.log.dirs", ["unsupported", DYNAMIC_ONLY]],
   ["create.topic.policy.class.name", ["unsupported", NO_CLASSES]],
   ["follower.fetch.last.tiered.offset.enable", ["kept", NO_TIERS]],
   ["follower.replication.throttled.rate", ["ignored", DYNAMIC_ONLY]],

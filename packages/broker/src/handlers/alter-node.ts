@@ -1,4 +1,5 @@
 import { errorCodes } from "@chronik/kafka-protocol";
+import { CORDONED_LOG_DIRS } from "../config/cordon-config.ts";
 import { dynamicNodeConfig, isUnknownConfig, SHOWN_NODE_CONFIGS } from "../config/dynamic-node-configs.ts";
 import { foreignNodeConfig } from "../config/foreign-node-configs.ts";
 import { isDynamicListenerConfig, LISTENER_PREFIX, listenerSettings } from "../config/listener-configs.ts";
@@ -105,6 +106,7 @@ function validate(services: Services, command: AlterNodeConfigs): CommandResult 
 function whyNameRejected({ ports }: Services, nodeId: number, name: string): CommandResult | null {
   const dynamic = dynamicNodeConfig(name);
   if (dynamic === undefined || (dynamic.isKept && isSecurityConfig(name))) return notDynamic(name);
+  if (name === CORDONED_LOG_DIRS && nodeId === ALL_NODES) return ofOneNode(name);
   if (isDynamicListenerConfig(name)) {
     if (nodeId === ALL_NODES) return ofOneNode(name);
     const reason = ports.listenerSettings?.whyIneffective?.(name) ?? null;

@@ -1,4 +1,5 @@
 import { describeLogDirs, errorCodes, type RequestOf, type ResponseInputOf } from "@chronik/kafka-protocol";
+import { isCordoned } from "../metadata/cordoned-nodes.ts";
 import type { Partition } from "../partition/partition.ts";
 import { type ElementOf, type Handler, handler } from "./handler.ts";
 import type { Services } from "./services.ts";
@@ -14,10 +15,9 @@ const VOLUME_VERSION = 4;
  * DescribeLogDirs (key 35).
  *
  * Behavior: returns this node's replicas and their sizes, all in the single data directory. Clients query each node
- * separately. Requested replicas that are not on this node are omitted. There are no future replicas or cordoned
- * directories.
+ * separately. Requested replicas that are not on this node are omitted. There are no future replicas.
  *
- * Version notes: v4 adds the total and usable size of the volume.
+ * Version notes: v4 adds the total and usable size of the volume. v5 reports whether the node is cordoned.
  */
 export function describeLogDirsHandler(services: Services): Handler<typeof describeLogDirs> {
   return handler(describeLogDirs, (request, context, respond) => {
@@ -29,7 +29,8 @@ function describeDirectory(services: Services, { topics }: Request, version: num
   const { dataFolder: logDir } = services.options;
   try {
     const volume = version >= VOLUME_VERSION ? services.ports.disk.volume?.(logDir) : undefined;
-    return { errorCode: errorCodes.NONE, logDir, topics: describeReplicas(services, topics), ...volume };
+    const cordon = { isCordoned: isCordoned(services.image(), services.options.nodeId) };
+    return { errorCode: errorCodes.NONE, logDir, topics: describeReplicas(services, topics), ...volume, ...cordon };
   } catch (error) {
     services.ports.logger.warn("cannot read the size of the file system", {
       folder: logDir,

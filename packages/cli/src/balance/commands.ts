@@ -59,7 +59,12 @@ export function addMoveOptions(command: Command): Command {
   return addConfirmOptions(command)
     .option("--throttle <rate>", "Limit copying to this many bytes per second and node, such as 50MiB", parseRate)
     .option("--batch-size <count>", "Copy at most this many partitions at a time", parseCount, MOVE_DEFAULTS.batchSize)
-    .option("--stall-timeout <seconds>", "Fail after this long without progress", parseCount, MOVE_DEFAULTS.stallTimeout);
+    .option(
+      "--stall-timeout <seconds>",
+      "Fail after this long without progress",
+      parseCount,
+      MOVE_DEFAULTS.stallTimeout,
+    );
 }
 
 function addSelection(command: Command): Command {

@@ -1,9 +1,9 @@
 import { addTopics, ClientError, type Cluster, findPartitions, RETRY_TIMEOUT_MS, removeTopics } from "@chronik/client";
 import { UsageError } from "@chronik/common";
 import { createPartitions, errorCodes, incrementalAlterConfigs } from "@chronik/kafka-protocol";
-import { type ConfirmFlags, confirm } from "../confirm.ts";
 import type { MoveFlags } from "../balance/execute.ts";
 import { changeReplicationFactor } from "../balance/replication-factor.ts";
+import { type ConfirmFlags, confirm } from "../confirm.ts";
 import { Failures } from "../failures.ts";
 import { type Output, printOutcome } from "../output.ts";
 import { counting } from "../status/problems.ts";

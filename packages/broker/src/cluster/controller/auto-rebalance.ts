@@ -9,10 +9,12 @@
  * - An empty node that has not just joined was drained, and receives nothing.
  * - The plan is only a cache: a new controller plans again from the current placement.
  */
+
 import type { NodeId } from "@chronik/raft-core";
 import type { TimerHandle } from "@chronik/wal";
 import { type PlannedMove, planMoves } from "../../balance/plan-moves.ts";
 import type { MetadataCommand } from "../../metadata/command.ts";
+import { isCordoned } from "../../metadata/cordoned-nodes.ts";
 import { type MetadataImage, NO_LEADER, type PendingRebalance, topicNamed } from "../../metadata/image.ts";
 import type { AutoRebalanceConfig } from "../../metadata/live-config.ts";
 import type { Metadata } from "../../metadata/ports.ts";
@@ -159,6 +161,8 @@ function whyPaused(image: MetadataImage, hasStarted: boolean): string | null {
   for (const { nodeId, fenced, diskFull } of image.nodes.values()) {
     if (fenced) return `node ${nodeId} is down`;
     if (diskFull) return `the disk of node ${nodeId} is full`;
+    const hasReplicas = () => allPartitions(image).some(({ replicas }) => replicas.includes(nodeId));
+    if (isCordoned(image, nodeId) && hasReplicas()) return `node ${nodeId} is being drained`;
   }
   for (const { leader, replicas, isr, reassignment } of allPartitions(image)) {
     if (reassignment !== undefined) {
@@ -174,7 +178,10 @@ function plan(image: MetadataImage, joined: readonly NodeId[]): readonly Planned
   );
   const inUse = new Set([...joined, ...partitions.flatMap(({ replicas }) => replicas)]);
   const nodes = [...image.nodes.values()].map((node) => {
-    return { ...node, state: inUse.has(node.nodeId) ? ("up" as const) : ("cordoned" as const) };
+    return {
+      ...node,
+      state: inUse.has(node.nodeId) && !isCordoned(image, node.nodeId) ? ("up" as const) : ("cordoned" as const),
+    };
   });
   return planMoves({ nodes, partitions }).moves;
 }

@@ -9,10 +9,12 @@
  * - New replicas go to machines without one: a second replica on a machine adds cost but no durability.
  * - Preferred leaders are spread over all nodes; otherwise the cluster's first node would lead everything.
  */
+
 import type { NodeId } from "@chronik/raft-core";
 import type { TimerHandle } from "@chronik/wal";
 import { furtherReplicas } from "../../metadata/apply/further-replicas.ts";
 import type { Reassignment } from "../../metadata/command.ts";
+import { isCordoned } from "../../metadata/cordoned-nodes.ts";
 import { LEVELS } from "../../metadata/feature-level.ts";
 import type { MetadataImage, PartitionImage, TopicImage } from "../../metadata/image.ts";
 import { OFFSETS_TOPIC } from "../../metadata/internal-topics.ts";
@@ -37,7 +39,7 @@ export class ReplicaGrowth {
   readonly #options: ReplicaGrowthOptions;
   #timer: TimerHandle | null = null;
   /** The topics and nodes at the last check that found no work. There is none until they change. */
-  #settled: Pick<MetadataImage, "topics" | "nodes"> | null = null;
+  #settled: Pick<MetadataImage, "topics" | "nodes" | "nodeConfigs"> | null = null;
 
   constructor(options: ReplicaGrowthOptions) {
     this.#options = options;
@@ -83,10 +85,13 @@ export class ReplicaGrowth {
   }
 
   #additions(image: MetadataImage): Reassignment[] {
-    const { nodes, topics, featureLevel } = image;
+    const { nodes, nodeConfigs, topics, featureLevel } = image;
     if (featureLevel < LEVELS.accidents) return [];
-    if (this.#settled?.topics === topics && this.#settled.nodes === nodes) return [];
-    const candidates = [...nodes.values()].filter(({ fenced, diskFull }) => !fenced && !diskFull);
+    const settled = this.#settled;
+    if (settled?.topics === topics && settled.nodes === nodes && settled.nodeConfigs === nodeConfigs) return [];
+    const candidates = [...nodes.values()].filter(
+      ({ nodeId, fenced, diskFull }) => !fenced && !diskFull && !isCordoned(image, nodeId),
+    );
     const placementSeed = this.#options.random.below(2 ** 31);
     const addReplicas = furtherReplicas(nodes, { candidates, placementSeed, apart: true });
     const leadingFirst = spreadLeaders();
@@ -101,7 +106,7 @@ export class ReplicaGrowth {
         if (found.length === PARTITIONS_MAX) return found;
       }
     }
-    if (found.length === 0) this.#settled = { topics, nodes };
+    if (found.length === 0) this.#settled = { topics, nodes, nodeConfigs };
     return found;
   }
 

@@ -1,5 +1,6 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
+import { isCordoned } from "../cordoned-nodes.ts";
 import { LEVELS } from "../feature-level.ts";
 import type { MetadataImage, NodeRegistration, PartitionImage } from "../image.ts";
 import { electLeader } from "./election.ts";
@@ -21,8 +22,8 @@ export interface Rejection {
 export type Placement = { readonly assignments: readonly (readonly NodeId[])[] } | Rejection;
 
 /**
- * Spreads the replicas of new partitions over live nodes whose disks are not full. If there are too few of those, or
- * they are on too few machines, the remaining replicas go to the other nodes, which catch up later.
+ * Spreads the replicas of new partitions over live nodes that are neither full nor cordoned. If there are too few of
+ * those, or they are on too few machines, the remaining replicas go to the other nodes, which catch up later.
  */
 export function placeOnNodes(
   image: MetadataImage,
@@ -42,7 +43,8 @@ export function placeOnNodes(
     return { error: errorCodes.INVALID_REQUEST, message: "the placement seed is not a non-negative integer" };
   }
   const liveIds = live.map(({ nodeId }) => nodeId);
-  const availableIds = withFreeSpace(liveIds, image.nodes);
+  const uncordonedIds = liveIds.filter((nodeId) => !isCordoned(image, nodeId));
+  const availableIds = withFreeSpace(uncordonedIds.length > 0 ? uncordonedIds : liveIds, image.nodes);
   const available = live.filter(({ nodeId }) => availableIds.includes(nodeId));
   const onAvailable = { ...wanted, replicationFactor: replicasOn(available, nodes, replicationFactor) };
   const sharesMachines = available.some(({ machine }) => machine !== undefined);
