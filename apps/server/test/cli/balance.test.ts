@@ -58,7 +58,7 @@ describe("moving replicas", { tags: ["long"], timeout: 120_000 }, () => {
     result((output) => alterTopic("orders", { ...flags, config: [], deleteConfig: [], replicationFactor }, output));
 
   async function throttleSettings(): Promise<string[]> {
-    const brokers = (await client.brokers()).sort().map((id) => ({ type: "broker", id }) as const);
+    const brokers = [...(await client.brokers())].sort().map((id) => ({ type: "broker", id }) as const);
     const all = await Promise.all(
       [...brokers, { type: "topic", name: "orders" } as const].map((each) => readConfigs(client, each)),
     );

@@ -31,7 +31,7 @@ export interface MoveRunnerOptions {
   readonly bar: ProgressBar;
 }
 
-/** The polling interval doubles while nothing completes. */
+/** The polling interval doubles while no move starts or completes. */
 const POLL_MS_MIN = 100;
 const POLL_MS_MAX = 1000;
 /** How long a node's metadata may lag before a move that it does not show counts as canceled. */
@@ -74,13 +74,14 @@ export class MoveRunner {
     let leastLeft = Number.POSITIVE_INFINITY;
     let reports = 0;
     for (let pollMs = POLL_MS_MIN; ; pollMs = Math.min(POLL_MS_MAX, 2 * pollMs)) {
-      const completedBefore = this.#completedMoves;
+      const [completed, pending] = [this.#completedMoves, this.#pending.size];
       const outage = await this.#step().then(() => null, retriableOrThrow);
       if (this.#running.size === 0 && (this.#pending.size === 0 || this.#failures.length > 0)) break;
       const left = this.#showProgress();
-      if (this.#completedMoves > completedBefore) pollMs = POLL_MS_MIN;
+      const hasAdvanced = this.#completedMoves > completed || this.#pending.size < pending;
+      if (hasAdvanced) pollMs = POLL_MS_MIN;
       // The bytes left, unlike the bytes copied, also reveal a replica that copies more slowly than producers write.
-      if (this.#completedMoves > completedBefore || left < leastLeft) {
+      if (hasAdvanced || left < leastLeft) {
         [progressMs, leastLeft, reports] = [nodeClock.monotonicMs(), left, 0];
       }
       const stalledMs = nodeClock.monotonicMs() - progressMs;

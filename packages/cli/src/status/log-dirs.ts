@@ -38,7 +38,7 @@ export async function readLogDirs(
     if (isRetriableError(error)) return null;
     // During a rolling upgrade, some nodes run a version without DescribeLogDirs. They did respond to ApiVersions.
     const isOlder = error instanceof ClientError && error.kafkaCode === errorCodes.UNSUPPORTED_VERSION;
-    if (isOlder) return { disk: null, sizes: new Map() };
+    if (isOlder) return { disk: null, isCordoned: false, sizes: new Map() };
     throw error;
   }
 }
