@@ -203,7 +203,7 @@ describe("cluster problems", () => {
       kafkaCode: errorCodes.UNSUPPORTED_VERSION,
     });
     const older = Object.assign(new Cluster([]), { request: () => Promise.reject(unsupported) });
-    expect(await readLogDirs(older, 1, [])).toEqual({ disk: null, sizes: new Map() });
+    expect(await readLogDirs(older, 1, [])).toEqual({ disk: null, isCordoned: false, sizes: new Map() });
   });
 
   it("a dedicated Apache Kafka controller is up if it recently fetched from the leader", async () => {
