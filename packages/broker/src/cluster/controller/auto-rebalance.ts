@@ -125,7 +125,7 @@ export class AutoRebalance {
     const { movesMax } = config();
     const isCurrent = ({ topic, partition, from, to }: PlannedMove) =>
       `${topicNamed(image, topic)?.partitions[partition]?.replicas}` === `${from}` &&
-      to.every((nodeId) => image.nodes.has(nodeId));
+      to.every((nodeId) => image.nodes.has(nodeId) && (from.includes(nodeId) || !isCordoned(image, nodeId)));
     if (progress.moves.length === 0 || !progress.moves.slice(0, movesMax).every(isCurrent)) {
       progress.moves = plan(image, progress.joined);
     }
