@@ -1,6 +1,6 @@
 import type { NodeId } from "@chronik/raft-core";
 import { machineOf } from "../metadata/apply/machines.ts";
-import type { PlanInput, PlannedNode, PlannedPartition } from "./plan-moves.ts";
+import type { PlanInput, PlannedNode, PlannedPartition } from "./plan-input.ts";
 
 /** A partition while it is being planned. */
 export interface Draft {
