@@ -23,7 +23,7 @@ test("without a terminal, requires --yes unless released scripts run the command
   await expect(confirm("Delete?", {}, { ...piped, proceedsInScripts: true })).resolves.toBeUndefined();
 });
 
-test("a released command does not ask if its output is redirected, since the question may be invisible", async () => {
-  const options = { terminal: { ...terminal("n\n"), isRedirected: true }, proceedsInScripts: true };
+test("a released command does not ask in a script that runs on a terminal", async () => {
+  const options = { terminal: { ...terminal("n\n"), isScripted: true }, proceedsInScripts: true };
   await expect(confirm("Delete?", {}, options)).resolves.toBeUndefined();
 });

@@ -1,7 +1,7 @@
 import { createInterface } from "node:readline";
 import type { Readable, Writable } from "node:stream";
 import { isatty } from "node:tty";
-import { escapeLine, UsageError } from "@chronik/common";
+import { escapeLine, systemErrorCode, UsageError } from "@chronik/common";
 
 /** The flags of a command that deletes or moves something. `addConfirmOptions` declares them. */
 export interface ConfirmFlags {
@@ -12,12 +12,12 @@ export interface ConfirmFlags {
 export interface Terminal {
   readonly input: Readable & { readonly isTTY?: boolean };
   readonly output: Writable;
-  /** Whether standard output or standard error goes to a pipe or a file. */
-  readonly isRedirected?: boolean;
+  /** Whether another program started the command, or its output goes to a pipe or a file. */
+  readonly isScripted?: boolean;
 }
 
 export interface ConfirmOptions {
-  /** Whether to proceed without `--yes` if any standard stream is redirected. For commands that released scripts run. */
+  /** Whether to proceed without `--yes` unless a user typed the command. For commands that existing scripts run. */
   readonly proceedsInScripts?: boolean;
   readonly terminal?: Terminal;
 }
@@ -31,7 +31,7 @@ export interface ConfirmOptions {
 export async function confirm(question: string, { yes }: ConfirmFlags, options: ConfirmOptions = {}): Promise<void> {
   if (yes) return;
   const { proceedsInScripts = false, terminal = terminalOfProcess() } = options;
-  if (proceedsInScripts && terminal.isRedirected) return;
+  if (proceedsInScripts && terminal.isScripted) return;
   if (terminal.input.isTTY !== true) {
     if (proceedsInScripts) return;
     throw new UsageError(`${question} Add --yes to confirm, or --dry-run to preview the change.`);
@@ -41,7 +41,17 @@ export async function confirm(question: string, { yes }: ConfirmFlags, options: 
 }
 
 function terminalOfProcess(): Terminal {
-  return { input: process.stdin, output: process.stderr, isRedirected: !(isatty(1) && isatty(2)) };
+  return { input: process.stdin, output: process.stderr, isScripted: !(isatty(1) && isatty(2) && leadsProcessGroup()) };
+}
+
+/** An interactive shell starts each command in a process group of its own. A script does not, nor does Windows. */
+function leadsProcessGroup(): boolean {
+  try {
+    return process.platform !== "win32" && process.kill(-process.pid, 0);
+  } catch (error) {
+    if (systemErrorCode(error) === "ESRCH") return false;
+    throw error;
+  }
 }
 
 /** Resolves to the line that the user enters, which is empty at the end of the input. */
