@@ -1,4 +1,5 @@
 import { type Command, InvalidArgumentError, Option } from "commander";
+import { parseByteRate } from "../byte-rate.ts";
 import { lazyAction } from "../load-client-commands.ts";
 import { addConfirmOptions, clientCommand, parseCount } from "../options.ts";
 import { parseNumber } from "../run-command.ts";
@@ -84,11 +85,8 @@ function parseNodes(text: string): number[] {
   return nodes;
 }
 
-/** Parses bytes per second. `MB` is decimal; `M` and `MiB` are binary. */
 export function parseRate(text: string): number {
-  const [, number, prefix, unit] = /^(\d+(?:\.\d+)?) ?(?:([kmg])(i?b?)|b)?(?:\/s)?$/.exec(text.toLowerCase()) ?? [];
-  const power = prefix === undefined ? 0 : "kmg".indexOf(prefix) + 1;
-  const rate = Math.round(Number(number) * (unit === "b" ? 1000 : 1024) ** power);
-  if (Number.isSafeInteger(rate) && rate >= 1024) return rate;
+  const rate = parseByteRate(text);
+  if (rate !== null && rate >= 1024) return rate;
   throw new InvalidArgumentError("It must be a rate in bytes per second of at least 1KiB, such as 50MiB.");
 }

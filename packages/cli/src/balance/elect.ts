@@ -1,9 +1,9 @@
 import { electPartitionLeaders, keyOf } from "@chronik/client";
 import { type ConfirmFlags, confirm } from "../confirm.ts";
+import { counted } from "../counted.ts";
 import { Failures } from "../failures.ts";
 import { note } from "../note.ts";
 import { type Output, printOutcome } from "../output.ts";
-import { counting } from "../status/problems.ts";
 import { partitionsOf } from "../status/replicas.ts";
 import { type CommandFlags, withCluster } from "../with-cluster.ts";
 import { selectPartitions } from "./selection.ts";
@@ -38,7 +38,7 @@ export function electLeadersCommand(
       return 0;
     }
     if (flags.unclean) {
-      const partitions = counting(due.length, "partition");
+      const partitions = counted(due.length, "partition");
       await confirm(`Elect out-of-sync replicas for ${partitions}, and lose the records that they lack?`, flags);
     }
     const failures = new Failures();

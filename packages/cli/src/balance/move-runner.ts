@@ -11,8 +11,8 @@ import {
 } from "@chronik/client";
 import { nodeClock } from "@chronik/common";
 import { errorCodes } from "@chronik/kafka-protocol";
+import { counted } from "../counted.ts";
 import { note } from "../note.ts";
-import { counting } from "../status/problems.ts";
 import { isSameOrder, type NodeLayout, type Partitions, readNodes, readPartitions } from "./layout.ts";
 import { obstacleOf, progressOf, sum } from "./move-progress.ts";
 import type { ProgressBar } from "./progress-bar.ts";
@@ -94,7 +94,7 @@ export class MoveRunner {
       await sleep(pollMs);
     }
     if (this.#failures.length === 0) return;
-    const moves = counting(adopted.length + this.#options.planned.length, "move");
+    const moves = counted(adopted.length + this.#options.planned.length, "move");
     const summary = `stopped after ${this.#completedMoves} of ${moves}; run the command again to plan the rest`;
     throw new ClientError("REFUSED", [`${summary}:`, ...this.#failures.slice(0, NAMED_MAX)].join("\n  "));
   }
@@ -204,7 +204,7 @@ export class MoveRunner {
       .slice(0, NAMED_MAX)
       .map((move) => `${keyOf(move)}: ${obstacleOf(move, this.#partitions, this.#nodes) ?? slow}`);
     const advice = "started moves continue until you run chronik partitions cancel";
-    return [`${summary} in ${counting(stalled.length, "move")}; ${advice}:`, ...lines].join("\n  ");
+    return [`${summary} in ${counted(stalled.length, "move")}; ${advice}:`, ...lines].join("\n  ");
   }
 }
 

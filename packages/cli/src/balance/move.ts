@@ -1,8 +1,8 @@
 import { readFile } from "node:fs/promises";
 import { addedReplicas, keyOf, type Reassignment, startReassignments, type TopicPartition } from "@chronik/client";
 import { UsageError } from "@chronik/common";
+import { counted } from "../counted.ts";
 import { type Output, printOutcome } from "../output.ts";
-import { counting } from "../status/problems.ts";
 import { withCluster } from "../with-cluster.ts";
 import { approve, electPreferred, execute, type MoveFlags } from "./execute.ts";
 import { isSameOrder, type Layout, movesInProgress, readLayout } from "./layout.ts";
@@ -39,19 +39,19 @@ export async function movePartitions(
       (move) => keys.has(keyOf(move)) && !replaced.has(keyOf(move)),
     );
     const plan = { layout, moves, adopted };
-    if (!(await approve(context, plan, moves.length > 0 ? `Run ${counting(moves.length, "move")}?` : null))) return 0;
+    if (!(await approve(context, plan, moves.length > 0 ? `Run ${counted(moves.length, "move")}?` : null))) return 0;
     if (!flags.wait) {
       const errors = (await startReassignments(cluster, moves)).flatMap(({ error }) => error?.message ?? []);
       if (errors.length > 0)
-        throw listError(`${errors.length} of ${counting(moves.length, "move")} did not start`, errors);
-      const line = `started ${counting(moves.length, "move")}; watch them with chronik partitions moves`;
+        throw listError(`${errors.length} of ${counted(moves.length, "move")} did not start`, errors);
+      const line = `started ${counted(moves.length, "move")}; watch them with chronik partitions moves`;
       printOutcome(output, flags, line, { result: "started", moves: moves.length });
       return 0;
     }
     await execute(context, plan);
     await electPreferred(cluster, (each) => keys.has(keyOf(each)));
     const count = moves.length + adopted.length;
-    const line = count > 0 ? `completed ${counting(count, "move")}` : "nothing to move";
+    const line = count > 0 ? `completed ${counted(count, "move")}` : "nothing to move";
     printOutcome(output, flags, line, { result: count > 0 ? "moved" : "unchanged", moves: count });
     return 0;
   });

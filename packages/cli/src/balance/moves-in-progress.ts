@@ -1,10 +1,10 @@
 import { cancelReassignments, keyOf, listReassignments } from "@chronik/client";
 import type { ConfirmFlags } from "../confirm.ts";
 import { confirm } from "../confirm.ts";
+import { counted } from "../counted.ts";
 import { Failures } from "../failures.ts";
 import { note } from "../note.ts";
 import { type Output, printOutcome } from "../output.ts";
-import { counting } from "../status/problems.ts";
 import { formatBytes } from "../status/status-lines.ts";
 import { type Columns, printTable, table } from "../table.ts";
 import { type CommandFlags, withCluster } from "../with-cluster.ts";
@@ -57,7 +57,7 @@ export function cancelMoves(
       return 0;
     }
     if (moves.length > 0)
-      await confirm(`Cancel ${counting(moves.length, "move")} and discard the partial copies?`, flags);
+      await confirm(`Cancel ${counted(moves.length, "move")} and discard the partial copies?`, flags);
     const failures = new Failures();
     // Without a selection, this includes the moves that a running command has started in the meantime.
     for (const { error, ...move } of await cancelReassignments(cluster, topic === undefined ? undefined : moves)) {

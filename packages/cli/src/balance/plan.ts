@@ -1,7 +1,7 @@
 import { type PlanInput, planMoves } from "@chronik/broker/internal";
 import { addedReplicas, ClientError, keyOf, type Reassignment } from "@chronik/client";
+import { counted } from "../counted.ts";
 import { type JsonFlag, type Output, printOutcome } from "../output.ts";
-import { counting } from "../status/problems.ts";
 import { formatBytes } from "../status/status-lines.ts";
 import { table } from "../table.ts";
 import type { Layout, NodeLayout } from "./layout.ts";
@@ -28,7 +28,7 @@ export function plannedMoves({ nodes, partitions }: Layout, scope: NonNullable<P
   const { moves, blocked } = planMoves({ nodes, partitions: [...partitions.values()], scope });
   if (blocked.length === 0) return moves;
   const lines = blocked.map((each) => `${keyOf(each)}: ${each.reason}`);
-  throw listError(`${counting(blocked.length, "partition")} cannot be moved, so nothing was changed${advice}`, lines);
+  throw listError(`${counted(blocked.length, "partition")} cannot be moved, so nothing was changed${advice}`, lines);
 }
 
 /** Returns an error that lists its first details below the summary. */
@@ -85,8 +85,8 @@ export function printPlan(output: Output, flags: JsonFlag & { readonly dryRun?: 
     ...(moves.length > 0 ? [""] : []),
     ...nodeTable(before, after),
     "",
-    `plan: ${counting(moves.length, "move")}, copying ${counting(replicas, "replica")} (${formatBytes(bytes)})` +
-      (adopted.length > 0 ? `, and ${counting(adopted.length, "move")} already in progress` : ""),
+    `plan: ${counted(moves.length, "move")}, copying ${counted(replicas, "replica")} (${formatBytes(bytes)})` +
+      (adopted.length > 0 ? `, and ${counted(adopted.length, "move")} already in progress` : ""),
   ];
   printOutcome(output, flags, lines, { result: "planned", moves, inProgress: adopted, bytes, before, after });
   output.flush?.();

@@ -1,6 +1,6 @@
+import { counted } from "../counted.ts";
 import { note } from "../note.ts";
 import { type Output, printOutcome } from "../output.ts";
-import { counting } from "../status/problems.ts";
 import { withCluster } from "../with-cluster.ts";
 import { approve, electPreferred, execute, type MoveContext, type MoveFlags, printResult } from "./execute.ts";
 import { type Layout, movesInProgress, readLayout } from "./layout.ts";
@@ -18,7 +18,7 @@ export function rebalance(flags: RebalanceFlags, output: Output): Promise<number
   return withCluster(flags, async (cluster) => {
     const layout = await readLayout(cluster);
     const pinned = [...layout.partitions.values()].filter(({ pinned, move }) => pinned && move === null).length;
-    if (pinned > 0) note(`skipping ${counting(pinned, "partition")} with a replica that is down or out of sync`);
+    if (pinned > 0) note(`skipping ${counted(pinned, "partition")} with a replica that is down or out of sync`);
     if (flags.status) showStatus({ cluster, flags, output }, layout);
     else await run({ cluster, flags, output }, layout, pinned > 0);
     return 0;
@@ -27,7 +27,7 @@ export function rebalance(flags: RebalanceFlags, output: Output): Promise<number
 
 async function run(context: MoveContext, layout: Layout, isPartial: boolean): Promise<void> {
   const plan = { layout, moves: plannedMoves(layout, "all"), adopted: movesInProgress(layout.partitions) };
-  const question = plan.moves.length > 0 ? `Run ${counting(plan.moves.length, "move")}?` : null;
+  const question = plan.moves.length > 0 ? `Run ${counted(plan.moves.length, "move")}?` : null;
   if (!(await approve(context, plan, question))) return;
   await execute(context, plan);
   if (plan.adopted.length > 0) {
@@ -37,7 +37,7 @@ async function run(context: MoveContext, layout: Layout, isPartial: boolean): Pr
   }
   await electPreferred(context.cluster);
   const moves = plan.moves.length + plan.adopted.length;
-  const done = moves > 0 ? `completed ${counting(moves, "move")}` : "nothing to move";
+  const done = moves > 0 ? `completed ${counted(moves, "move")}` : "nothing to move";
   const line = `${done}; ${isPartial ? "run the command again when all replicas are in sync" : "the cluster is balanced"}`;
   await printResult(context, line, { result: moves > 0 ? "rebalanced" : "unchanged", moves });
 }
@@ -49,7 +49,7 @@ function showStatus({ flags, output }: MoveContext, layout: Layout): void {
   const balanced = needed + inProgress.length === 0;
   const summary = balanced
     ? "the cluster is balanced"
-    : `${counting(inProgress.length, "move")} in progress; chronik rebalance would start ${needed} more`;
+    : `${counted(inProgress.length, "move")} in progress; chronik rebalance would start ${needed} more`;
   const lines = [...(inProgress.length > 0 ? [...moveTable(inProgress), ""] : []), ...nodeTable(nodes), summary];
   printOutcome(output, flags, lines, { balanced, movesNeeded: needed, inProgress, nodes });
 }

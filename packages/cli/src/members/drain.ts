@@ -14,10 +14,10 @@ import { approve, electPreferred, execute, type MoveContext, type MoveFlags, pri
 import { downNode, movesInProgress, type NodeLayout, readLayout, readNodes } from "../balance/layout.ts";
 import { listError, type Plan, plannedMoves } from "../balance/plan.ts";
 import { type ConfirmOptions, confirm } from "../confirm.ts";
+import { counted } from "../counted.ts";
 import { Failures } from "../failures.ts";
 import { note } from "../note.ts";
 import { type Output, printOutcome } from "../output.ts";
-import { counting } from "../status/problems.ts";
 import { withCluster } from "../with-cluster.ts";
 import { readBrokers } from "./members.ts";
 
@@ -61,10 +61,7 @@ export async function drain(
   await electPreferred(cluster);
   if (plan.offline.length === 0) return true;
   const advice = "start a node that has their records, run chronik partitions elect --unclean, or delete their topics";
-  throw listError(
-    `cannot move ${counting(plan.offline.length, "partition")} without a leader; ${advice}`,
-    plan.offline,
-  );
+  throw listError(`cannot move ${counted(plan.offline.length, "partition")} without a leader; ${advice}`, plan.offline);
 }
 
 async function planDrain(cluster: Cluster, nodeIds: readonly number[]): Promise<Plan & { offline: string[] }> {
@@ -87,7 +84,7 @@ async function cancelDrain({ cluster, flags, output }: MoveContext, nodeIds: rea
   const down = nodeIds.filter((nodeId) => !live.includes(nodeId));
   await checkRegistered(cluster, down);
   const moves = (await listReassignments(cluster)).filter((move) => leaves(move, nodeIds));
-  const what = `${counting(moves.length, "move")} and let ${nodes} receive replicas again`;
+  const what = `${counted(moves.length, "move")} and let ${nodes} receive replicas again`;
   if (flags.dryRun)
     return printOutcome(output, flags, `would cancel ${what}`, { result: "wouldCancel", nodeIds, moves });
   await confirm(`Cancel ${what}?`, flags);

@@ -2,13 +2,10 @@ import type { Command } from "commander";
 import { addMoveCommands } from "../balance/commands.ts";
 import { lazyAction } from "../load-client-commands.ts";
 import { clientCommand } from "../options.ts";
-import { withUsageExit } from "../run-command.ts";
 
 /** `chronik partitions …`. */
 export function addPartitionCommands(program: Command): void {
-  const partitions = withUsageExit(program.command("partitions")).description(
-    "List and move partitions, and elect their leaders",
-  );
+  const partitions = program.command("partitions").description("List and move partitions, and elect their leaders");
   clientCommand(partitions, "list")
     .description("List partitions with their leaders, replicas and sizes")
     .argument("[topic...]", "Topics to list (default: all)")

@@ -1,4 +1,5 @@
 import { formatAddress } from "@chronik/common";
+import { counted } from "../counted.ts";
 import type { ClusterStatus, NodeStatus } from "./cluster-status.ts";
 
 /** Maximum number of partitions listed. */
@@ -9,15 +10,15 @@ type Observed = Pick<ClusterStatus, "metadataLeader" | "nodes" | "partitions">;
 /** Returns every reason why a cluster is unhealthy, one sentence each. */
 export function problemsOf({ metadataLeader, nodes, partitions }: Observed): readonly string[] {
   const { offline, belowMinInSync, underReplicated } = partitions;
-  const counted = (names: readonly string[], what: string) => {
-    return names.length === 0 ? [] : [`${counting(names.length, "partition")} ${what}: ${named(names)}`];
+  const withNames = (names: readonly string[], what: string) => {
+    return names.length === 0 ? [] : [`${counted(names.length, "partition")} ${what}: ${named(names)}`];
   };
   return [
     ...(metadataLeader === null ? ["the metadata quorum has no leader: is a majority of the voters up?"] : []),
     ...nodes.flatMap(problemOf),
-    ...counted(offline, "offline"),
-    ...counted(belowMinInSync, "below min.insync.replicas"),
-    ...counted(underReplicated, "under-replicated"),
+    ...withNames(offline, "offline"),
+    ...withNames(belowMinInSync, "below min.insync.replicas"),
+    ...withNames(underReplicated, "under-replicated"),
   ];
 }
 
@@ -31,8 +32,4 @@ function problemOf({ nodeId, state, behind, disk, address }: NodeStatus): readon
 /** Lists the first few names. */
 export function named(names: readonly string[]): string {
   return [...names.slice(0, NAMED_MAX), ...(names.length > NAMED_MAX ? ["…"] : [])].join(", ");
-}
-
-export function counting(count: number, what: string): string {
-  return `${count} ${what}${count === 1 ? "" : "s"}`;
 }

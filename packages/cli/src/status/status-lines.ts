@@ -1,5 +1,6 @@
+import { counted } from "../counted.ts";
 import type { ClusterStatus, GroupLag, NodeStatus, PartitionsStatus } from "./cluster-status.ts";
-import { counting, named } from "./problems.ts";
+import { named } from "./problems.ts";
 
 /** One line of the human-readable output of `chronik status`. */
 export interface StatusLine {
@@ -64,7 +65,7 @@ function partitionsText({ total, offline, belowMinInSync, underReplicated }: Par
 function catchingUpText(nodes: readonly NodeStatus[]): string {
   const late = nodes.filter(({ catchingUp }) => catchingUp.partitions > 0);
   const each = late.map(({ nodeId, catchingUp: { partitions, bytes } }) => {
-    return `node ${nodeId} with ${counting(partitions, "partition")}, about ${formatBytes(bytes)} remaining`;
+    return `node ${nodeId} with ${counted(partitions, "partition")}, about ${formatBytes(bytes)} remaining`;
   });
   return each.join("; ") || "none";
 }

@@ -4,9 +4,9 @@ import { createPartitions, errorCodes, incrementalAlterConfigs } from "@chronik/
 import type { MoveFlags } from "../balance/execute.ts";
 import { changeReplicationFactor } from "../balance/replication-factor.ts";
 import { type ConfirmFlags, confirm } from "../confirm.ts";
+import { counted } from "../counted.ts";
 import { Failures } from "../failures.ts";
 import { type Output, printOutcome } from "../output.ts";
-import { counting } from "../status/problems.ts";
 import { printTable, table } from "../table.ts";
 import { type CommandFlags, withCluster } from "../with-cluster.ts";
 import { describeTopics, type TopicDescription } from "./topic-description.ts";
@@ -132,7 +132,7 @@ async function previewDeletion(
   for (const topic of names) {
     try {
       const { length: partitions } = await findPartitions(cluster, topic);
-      const text = `would delete topic ${topic} with ${counting(partitions, "partition")}`;
+      const text = `would delete topic ${topic} with ${counted(partitions, "partition")}`;
       printOutcome(output, flags, text, { topic, result: "wouldDelete", partitions });
     } catch (error) {
       if (!(error instanceof ClientError)) throw error;
