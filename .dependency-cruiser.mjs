@@ -48,7 +48,7 @@ const brokerLayers = [
   "metrics",
 ];
 /** The server's directories from top to bottom. */
-const serverLayers = ["commands", "embedded", "node", "admin", "telemetry", "adapters", "data-dir", "config"];
+const serverLayers = ["commands", "embedded", "node", "admin", "telemetry", "adapters", "config", "data-dir"];
 
 /**
  * Returns the rules of a layered source tree. Its entry points may import any layer, a layer may import the layers
