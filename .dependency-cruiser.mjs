@@ -122,6 +122,7 @@ export default {
       to: { path: consoleServer },
     },
     boundary("packages/crc32c", []),
+    boundary("packages/schema-registry", []),
     boundary("packages/kafka-protocol", ["crc32c"]),
     boundary("packages/raft-core", []),
     boundary("packages/wal", ["crc32c", "raft-core"]),

@@ -1,0 +1,59 @@
+/** The interface that Avro, Protobuf and JSON Schema implement. Formats do no I/O and generate no code. */
+
+export type SchemaType = "AVRO" | "PROTOBUF" | "JSON";
+
+/** A schema with the text of everything that it references. */
+export interface SchemaSource {
+  readonly text: string;
+  /** The direct references. They form an acyclic graph, in which one object may be reachable by several paths. */
+  readonly references: readonly ReferencedSchema[];
+}
+
+export interface ReferencedSchema extends SchemaSource {
+  /** How the referencing schema names it: an Avro type name, a Protobuf import path or a JSON Schema `$ref`. */
+  readonly name: string;
+}
+
+export interface ParsedSchema {
+  /** The text as Confluent Schema Registry stores and returns it. Schemas with equal text are the same schema. */
+  readonly text: string;
+  /** The full name of the top-level record or first message, or a JSON Schema's title. */
+  readonly name: string | null;
+  /** Returns the text for `normalize=true`. */
+  normalize(): string;
+  /** Returns the text for a `format` query parameter such as `serialized`; {@link text} if the format is unknown. */
+  format(name: string): string;
+  /**
+   * Returns the reasons why this schema cannot read data that was written with `writer`, a schema of the same type.
+   *
+   * @throws InvalidSchemaError if the comparison exceeds a limit.
+   */
+  incompatibilities(writer: ParsedSchema, policy?: "STRICT" | "LENIENT"): string[];
+  /**
+   * Converts a payload to JSON text, without rounding 64-bit integers. The payload is what follows the schema id in a
+   * record, so for Protobuf it starts with the message indexes.
+   *
+   * @throws InvalidDataError
+   */
+  decode(payload: Uint8Array): string;
+  /**
+   * Converts JSON text to a payload. Accepts everything that {@link decode} returns.
+   *
+   * @param message The Protobuf message to encode. Default: the first one.
+   * @throws InvalidDataError that names the field if the JSON does not match the schema.
+   */
+  encode(json: string, message?: string): Uint8Array;
+}
+
+/** @throws InvalidSchemaError */
+export type ParseSchema = (source: SchemaSource) => ParsedSchema;
+
+/** A schema is malformed or exceeds a limit. The message includes the line and column, if there is a position. */
+export class InvalidSchemaError extends Error {
+  override readonly name = "InvalidSchemaError";
+}
+
+/** Data does not match its schema. */
+export class InvalidDataError extends Error {
+  override readonly name = "InvalidDataError";
+}

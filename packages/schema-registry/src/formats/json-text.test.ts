@@ -1,0 +1,26 @@
+import { expect, test } from "vitest";
+import { InvalidSchemaError } from "./format.ts";
+import { parseJson, printJson } from "./json-text.ts";
+
+const parsed = (text: string) => parseJson(text, InvalidSchemaError);
+
+test("keeps the digits of numbers and the order of members", () => {
+  const text = '{"b":9223372036854775807,"1":[1.0,-1e400,null,true],"__proto__":"é\\n"}';
+  expect(printJson(parsed(text).value)).toBe(text);
+});
+
+test("knows the position of a member", () => {
+  const { value, positionOf } = parsed('{\n  "a": [1, 2]\n}');
+  expect(positionOf(value as object, "a")).toBe("line 2, column 8");
+});
+
+test.each(["", "{", '{"a":1,}', "[1] x", "01", "{a:1}", '"\\x"', "NaN", '"a\nb"'])(
+  "rejects %j with a position",
+  (text) => {
+    expect(() => parsed(text)).toThrow(/invalid JSON at line \d+, column \d+/);
+  },
+);
+
+test.each([300, 100_000])("rejects %i levels of nesting", (depth) => {
+  expect(() => parsed("[".repeat(depth) + "]".repeat(depth))).toThrow("nested more than");
+});

@@ -1,0 +1,68 @@
+/** What the registry needs from its environment. */
+
+/** A record of the `_schemas` topic. A null value is a tombstone. */
+export interface LogRecord {
+  readonly key: Uint8Array | null;
+  readonly value: Uint8Array | null;
+}
+
+export interface StoredRecord extends LogRecord {
+  readonly offset: number;
+}
+
+/** Consecutive committed records. Offsets may have gaps, because the log is compacted. */
+export interface LogPage {
+  /** Identifies the log. It changes if the log is deleted and created again, after which it must be read from 0. */
+  readonly logId: string;
+  readonly records: readonly StoredRecord[];
+  /** The offset at which the next read continues. */
+  readonly nextOffset: number;
+  /** The end of the committed records. It covers every append that was acknowledged before the read began. */
+  readonly endOffset: number;
+}
+
+/** The end of a log, as a reader has seen it. */
+export interface LogPosition {
+  readonly logId: string;
+  readonly offset: number;
+}
+
+/**
+ * The ordered, durable log that holds the registry's state. Any number of registries may share it: because an append is
+ * conditional, a registry can only write a decision that it made with knowledge of all earlier ones.
+ *
+ * A method rejects if the log is unavailable. A rejected append may or may not have been written.
+ */
+export interface SchemaLog {
+  /** Returns records from `offset` on, up to a size that the log chooses. Does not wait for new records. */
+  read(offset: number): Promise<LogPage>;
+  /**
+   * Appends the records atomically if the log still ends at `expected`, and resolves to true once they are committed.
+   * Resolves to false without writing if the log has changed.
+   */
+  append(records: readonly LogRecord[], expected: LogPosition): Promise<boolean>;
+}
+
+/** What a request does: read schemas, register them, delete them, or read or change compatibility and mode. */
+export type Operation = "read" | "write" | "delete" | "describeConfigs" | "alterConfigs";
+
+/** The permissions of an authenticated client. */
+export interface Permissions {
+  /**
+   * Returns the subjects on which the operation is allowed, in the given order.
+   *
+   * @param subjects Null stands for the registry's global configuration.
+   */
+  filter(operation: Operation, subjects: readonly (string | null)[]): Promise<readonly (string | null)[]>;
+}
+
+export interface Authorizer {
+  /** The value of the `WWW-Authenticate` header of a 401 response. */
+  readonly challenge: string;
+  /** Resolves to null if the credentials are missing or wrong. */
+  authenticate(request: {
+    /** The `Authorization` header. */
+    readonly authorization: string | undefined;
+    readonly remoteAddress: string;
+  }): Promise<Permissions | null>;
+}
