@@ -33,10 +33,12 @@ export const LEVELS = {
   mixedGroups: 14,
   /** Automatic rebalancing onto nodes that have joined, repairs of corrupt replicas, and traffic requests. */
   balancing: 15,
+  /** The peer requests of the schema registry, and the topic settings for schema id validation. */
+  schemaRegistry: 16,
 } as const;
 
 /** The highest feature level that this version supports. Sent in every peer connection handshake. */
-export const FEATURE_LEVEL: number = LEVELS.balancing;
+export const FEATURE_LEVEL: number = LEVELS.schemaRegistry;
 
 /** Assumed for clusters that have never set a level and for nodes that send none. */
 export const IMPLICIT_LEVEL: number = LEVELS.failedReplicas;
