@@ -1,0 +1,164 @@
+import { describe, expect, test } from "vitest";
+import { InvalidDataError, InvalidSchemaError, type ReferencedSchema } from "../format.ts";
+import { LIMITS } from "../limits.ts";
+import { parseSchema } from "../parse-schema.ts";
+
+const parseText = (text: string, references: ReferencedSchema[] = []) => parseSchema("AVRO", { text, references });
+const parse = (schema: unknown, references?: ReferencedSchema[]) => parseText(JSON.stringify(schema), references);
+const record = (name: string, fields: Record<string, unknown>, extra = {}) => ({
+  type: "record",
+  name,
+  fields: Object.entries(fields).map(([field, type]) => ({ name: field, type })),
+  ...extra,
+});
+const withField = (field: object) => ({ type: "record", name: "R", fields: [{ name: "a", ...field }] });
+const enumOf = (symbols: string[], extra = {}) => ({ type: "enum", name: "E", symbols, ...extra });
+const arrayOf = (items: unknown) => ({ type: "array", items });
+const LIST = record("List", { next: ["null", "List"] });
+
+/** Returns records T0 to Tn, each of which contains the previous one twice. */
+const doubling = (count: number, leaf: string) =>
+  Array.from({ length: count + 1 }, (_, n) =>
+    record(`T${n}`, n === 0 ? { a: leaf } : { a: `T${n - 1}`, b: `T${n - 1}` }),
+  );
+
+describe("parsing", () => {
+  test.each([
+    ['{"type":"string"} // comment', '"string"'],
+    ['{"x":[1e3,1.50,1e-4,-0,"\\u001f//"],"type":"int"}', '{"type":"int","x":[1000.0,1.5,1.0E-4,0,"\\u001F//"]}'],
+    [
+      '{"aliases":["n.O"],"z":1,"fields":[{"default":9223372036854775807,"type":["null","long"],"name":"a"}],"name":"n.R","type":"record"}',
+      '{"type":"record","name":"R","namespace":"n","fields":[{"name":"a","type":["null","long"],"default":9223372036854775807}],"z":1,"aliases":["O"]}',
+    ],
+  ])("prints %s as Java does", (text, printed) => {
+    expect(parseText(text).text).toBe(printed);
+  });
+
+  test("moves a definition to its first use", () => {
+    const expected = record("R", { a: enumOf(["A"]), b: "E" });
+    expect(parse(record("R", { a: "E", b: enumOf(["A"]) })).text).toBe(JSON.stringify(expected));
+  });
+
+  test("normalization sorts properties", () => {
+    expect(parse({ type: "int", b: { d: 1, c: 2 }, a: 1 }).normalize()).toBe('{"type":"int","a":1,"b":{"c":2,"d":1}}');
+  });
+
+  test.each([
+    [record("R", { a: "Missing" }), 'undefined type "Missing" at line 1, column 58'],
+    [record("1R", {}), "invalid name"],
+    [record("a-b.R", {}), "invalid name"],
+    [["int", "int"], "duplicate union branch"],
+    [[["int"]], "cannot directly contain a union"],
+    [record("R", { a: enumOf(["A"]), b: enumOf(["B"]) }), "different definition"],
+    [enumOf(["A"], { default: "B" }), "not a symbol"],
+    [withField({ type: "int", default: 2 ** 31 }), "not a valid int"],
+    [{ type: "fixed", name: "F", size: -1 }, "non-negative"],
+  ])("rejects %j", (schema, message) => {
+    expect(() => parse(schema)).toThrow(InvalidSchemaError);
+    expect(() => parse(schema)).toThrow(message);
+  });
+
+  test("keeps referenced types as names, unless the format is resolved", () => {
+    const reference = { name: "E", text: JSON.stringify(enumOf(["A"])), references: [] };
+    const schema = parse(record("R", { a: "E" }), [reference, { ...reference }]);
+    expect(schema.text).toBe(JSON.stringify(record("R", { a: "E" })));
+    expect(schema.format("resolved")).toBe(JSON.stringify(record("R", { a: enumOf(["A"]) })));
+  });
+
+  test("enforces the limits", () => {
+    expect(() => parseText(`"int"${" ".repeat(LIMITS.schemaBytes)}`)).toThrow("the limit is");
+    const references = Array.from({ length: 1001 }, () => ({ name: "a", text: '"int"', references: [] }));
+    expect(() => parse("int", references)).toThrow("references more than");
+    expect(() => parse(doubling(100, "int").reverse())).toThrow("nested more than");
+  });
+});
+
+describe("compatibility", () => {
+  test.each([
+    ["double", "int"],
+    [["null", "long"], "int"],
+    [LIST, LIST],
+    [record("a.R", {}), record("b.R", { a: "int" })],
+    [record("New", {}, { aliases: ["Old"] }), record("Old", {})],
+    [withField({ type: "int", aliases: ["b"] }), record("R", { b: "int" })],
+    [withField({ type: "int", default: 1 }), record("R", {})],
+    [enumOf(["A"], { default: "A" }), enumOf(["A", "B"])],
+  ])("%j reads %j", (reader, writer) => {
+    expect(parse(reader).incompatibilities(parse(writer))).toEqual([]);
+  });
+
+  test.each([
+    [record("R", { a: arrayOf("int") }), record("R", { a: arrayOf("long") }), "TYPE_MISMATCH at R.a[]"],
+    [["null", record("R", { a: "int" })], record("R", {}), "READER_FIELD_MISSING_DEFAULT_VALUE at $.a"],
+    [["null", "int"], ["null", "string"], "MISSING_UNION_BRANCH at $"],
+    [record("A", {}), record("B", {}), "NAME_MISMATCH at A"],
+    [enumOf(["A"]), enumOf(["A", "B"]), "MISSING_ENUM_SYMBOLS at E"],
+    [{ type: "fixed", name: "F", size: 1 }, { type: "fixed", name: "F", size: 2 }, "FIXED_SIZE_MISMATCH at F"],
+    [withField({ type: "int", aliases: ["b"] }), record("R", { a: "int", b: "int" }), "AMBIGUOUS_FIELD_ALIAS at R.a"],
+  ])("%j cannot read %j", (reader, writer, reason) => {
+    expect(parse(reader).incompatibilities(parse(writer))).toEqual([expect.stringContaining(`${reason}: `)]);
+  });
+
+  test("compares a long chain of types that branches exponentially", () => {
+    const chain = (leaf: string) => parse(record("R", { [leaf]: doubling(2000, leaf), last: "T2000" }));
+    const reader = record("R", { last: "T2000" });
+    const types = { name: "types", text: JSON.stringify(doubling(2000, "int")), references: [] };
+    expect(parse(reader, [types]).incompatibilities(chain("long"))).toEqual([expect.stringContaining("TYPE_MISMATCH")]);
+  });
+});
+
+describe("data", () => {
+  const hex = (bytes: Uint8Array) => Buffer.from(bytes).toString("hex");
+
+  test.each([
+    ["long", "-9223372036854775808", "ffffffffffffffffff01"],
+    ["int", "64", "8001"],
+    ["float", "0.1", "cdcccc3d"],
+    ["double", '"-Infinity"', "000000000000f0ff"],
+    ["bytes", '"\\u0000ÿ"', "0400ff"],
+    ["string", '"é"', "04c3a9"],
+    [{ type: "map", values: "boolean" }, '{"a":true}', "0202610100"],
+    [LIST, '{"next":{"List":{"next":null}}}', "0200"],
+  ])("converts %j %s", (type, json, bytes) => {
+    expect(hex(parse(type).encode(json))).toBe(bytes);
+    expect(parse(type).decode(Buffer.from(bytes, "hex"))).toBe(json);
+  });
+
+  test.each([
+    ["float", '"NaN"', '"NaN"'],
+    [["null", "string", "int"], '"a"', '{"string":"a"}'],
+    [[record("A", { a: "int" }), record("B", { b: "int" })], '{"b":1}', '{"B":{"b":1}}'],
+    [withField({ type: ["null", "long", "double"], default: 1 }), "{}", '{"a":{"long":1}}'],
+  ])("%j accepts %s", (type, json, decoded) => {
+    expect(parse(type).decode(parse(type).encode(json))).toBe(decoded);
+  });
+
+  test.each([
+    [LIST, '{"next":{"next":null,"x":1}}', "$.next.x: not a field of record List"],
+    [LIST, "{}", "$.next: the field is missing"],
+    [arrayOf("int"), "[1,1.5]", "$[1]: expected int, but found 1.5"],
+    [["int", "long"], "1", "matches both int and long"],
+    ["bytes", '"€"', "up to U+00FF"],
+    [withField({ type: "R", default: {} }), "{}", "nested more than"],
+  ])("%j rejects %s", (type, json, message) => {
+    expect(() => parse(type).encode(json)).toThrow(InvalidDataError);
+    expect(() => parse(type).encode(json)).toThrow(message);
+  });
+
+  test("decodes a block that has a size", () => {
+    expect(parse(arrayOf("int")).decode(Uint8Array.of(3, 4, 2, 4, 0))).toBe("[1,2]");
+  });
+
+  test.each([
+    [arrayOf("null"), "feffffffffffffff7f00", "too many values"],
+    [doubling(60, "null"), "78", "too many values"],
+    [record("R", { a: "R" }), "", "nested more than"],
+    ["string", "feffffff0f", "unexpected end"],
+    ["string", "02ff", "UTF-8"],
+    ["int", "ffffffff7f", "more than 32 bits"],
+    ["int", "0000", "after the end"],
+    [["null"], "02", "no union branch"],
+  ])("rejects malformed payload %#", (type, bytes, message) => {
+    expect(() => parse(type).decode(Buffer.from(bytes, "hex"))).toThrow(message);
+  });
+});

@@ -1,0 +1,154 @@
+/** Converts Avro's binary encoding to its JSON encoding. Logical types appear as their underlying types. */
+import { Buffer, isUtf8 } from "node:buffer";
+import { InvalidDataError } from "../format.ts";
+import { LIMITS } from "../limits.ts";
+import { type AvroType, type CollectionType, type RecordType, typeName } from "./types.ts";
+import { MAX_OUTPUT, maxValues } from "./values.ts";
+
+export function decode(type: AvroType, payload: Uint8Array): string {
+  return new Decoder(payload).decode(type);
+}
+
+class Decoder {
+  readonly #bytes: Buffer;
+  #offset = 0;
+  #output = "";
+  #values = 0;
+
+  constructor(payload: Uint8Array) {
+    this.#bytes = Buffer.from(payload.buffer, payload.byteOffset, payload.byteLength);
+  }
+
+  decode(type: AvroType): string {
+    this.#value(type, 0);
+    if (this.#offset < this.#bytes.length) this.#fail("unexpected bytes after the end of the value");
+    return this.#output;
+  }
+
+  #value(type: AvroType, depth: number): void {
+    if (depth > LIMITS.depth) this.#fail(`the value is nested more than ${LIMITS.depth} levels deep`);
+    if (++this.#values > maxValues(this.#bytes.length)) this.#fail("too many values for the size of the payload");
+    if (type.kind === "record") this.#record(type, depth);
+    else if ("element" in type) this.#collection(type, depth);
+    else if (type.kind === "union") this.#branch(this.#select(type.branches, "union branch"), depth);
+    else this.#emit(this.#scalar(type));
+  }
+
+  #record(type: RecordType, depth: number): void {
+    let separator = "";
+    this.#emit("{");
+    for (const field of type.fields.values()) {
+      this.#emit(`${separator}"${field.name}":`);
+      this.#value(field.type, depth + 1);
+      separator = ",";
+    }
+    this.#emit("}");
+  }
+
+  #collection({ kind, element }: CollectionType, depth: number): void {
+    let separator = "";
+    this.#emit(kind === "array" ? "[" : "{");
+    for (let count = Number(this.#integer(64)); count !== 0; count = Number(this.#integer(64))) {
+      // A negative count is followed by the size of the block in bytes.
+      if (count < 0) this.#integer(64);
+      for (let left = Math.abs(count); left > 0; left--) {
+        this.#emit(kind === "array" ? separator : `${separator}${this.#string()}:`);
+        this.#value(element, depth + 1);
+        separator = ",";
+      }
+    }
+    this.#emit(kind === "array" ? "]" : "}");
+  }
+
+  #branch(type: AvroType, depth: number): void {
+    if (type.kind === "null") {
+      this.#emit("null");
+      return;
+    }
+    this.#emit(`{"${typeName(type)}":`);
+    this.#value(type, depth + 1);
+    this.#emit("}");
+  }
+
+  #scalar(type: AvroType): string {
+    switch (type.kind) {
+      case "boolean": {
+        const byte = this.#bytes[this.#advance(1)]!;
+        return byte > 1 ? this.#fail(`invalid boolean ${byte}`) : String(byte === 1);
+      }
+      case "int":
+        return String(this.#integer(32));
+      case "long":
+        return String(this.#integer(64));
+      case "float":
+        return printFloat(shortestFloat(this.#bytes.readFloatLE(this.#advance(4))));
+      case "double":
+        return printFloat(this.#bytes.readDoubleLE(this.#advance(8)));
+      case "string":
+        return this.#string();
+      case "bytes":
+      case "fixed":
+        return JSON.stringify(this.#slice(type.kind === "fixed" ? type.size : undefined).toString("latin1"));
+      case "enum":
+        return `"${this.#select(type.symbols, "enum symbol")}"`;
+      default:
+        return "null";
+    }
+  }
+
+  #string(): string {
+    const bytes = this.#slice();
+    return isUtf8(bytes) ? JSON.stringify(bytes.toString()) : this.#fail("a string is not valid UTF-8");
+  }
+
+  #slice(length = Number(this.#integer(64))): Buffer {
+    if (length < 0) this.#fail(`negative length ${length}`);
+    return this.#bytes.subarray(this.#advance(length), this.#offset);
+  }
+
+  #select<Item>(items: readonly Item[], what: string): Item {
+    const index = Number(this.#integer(32));
+    return items[index] ?? this.#fail(`there is no ${what} with index ${index}`);
+  }
+
+  /** Reads a variable-length zigzag integer. */
+  #integer(bits: 32 | 64): bigint {
+    let value = 0n;
+    for (let shift = 0; shift < bits; shift += 7) {
+      const byte = this.#bytes[this.#advance(1)]!;
+      value |= BigInt(byte & 0x7f) << BigInt(shift);
+      if (byte < 0x80 && BigInt.asUintN(bits, value) === value) return (value >> 1n) ^ -(value & 1n);
+    }
+    return this.#fail(`an integer has more than ${bits} bits`);
+  }
+
+  /** Consumes bytes and returns the offset of the first one. */
+  #advance(length: number): number {
+    if (length > this.#bytes.length - this.#offset) this.#fail("unexpected end of the payload");
+    this.#offset += length;
+    return this.#offset - length;
+  }
+
+  #emit(text: string): void {
+    if (this.#output.length + text.length > MAX_OUTPUT) this.#fail(`the JSON is longer than ${MAX_OUTPUT} characters`);
+    this.#output += text;
+  }
+
+  #fail(message: string): never {
+    throw new InvalidDataError(`invalid Avro data at byte ${this.#offset}: ${message}`);
+  }
+}
+
+/** Returns the number with the fewest digits that rounds to the same 32-bit float, such as 0.1 for 0.10000000149. */
+function shortestFloat(value: number): number {
+  for (let digits = 1; digits <= 9; digits++) {
+    const rounded = Number(value.toPrecision(digits));
+    if (Object.is(Math.fround(rounded), value)) return rounded;
+  }
+  return value;
+}
+
+function printFloat(value: number): string {
+  if (Object.is(value, -0)) return "-0.0";
+  return Number.isFinite(value) ? String(value) : `"${value}"`;
+}

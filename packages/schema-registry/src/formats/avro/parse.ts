@@ -1,0 +1,304 @@
+/** Parses Avro schemas by the rules of Apache Avro's Java library, which is more lenient than the specification. */
+import { InvalidSchemaError, type SchemaSource } from "../format.ts";
+import {
+  isArray,
+  isObject,
+  type Json,
+  type JsonDocument,
+  JsonNumber,
+  type JsonObject,
+  parseJson,
+  printJson,
+} from "../json-text.ts";
+import { printSignature } from "./print.ts";
+import {
+  type AvroType,
+  abbreviate,
+  type Definition,
+  describeType,
+  type EnumType,
+  type Field,
+  type FixedType,
+  isPrimitive,
+  type Name,
+  type NamedType,
+  type RecordType,
+  typeName,
+  type UnionType,
+} from "./types.ts";
+import { createDefaultValidator, integerOf, NON_FINITE } from "./values.ts";
+
+const TYPE_KEYS = ["type", "name", "namespace", "doc", "aliases", "fields", "items", "values", "size", "symbols"];
+const ENUM_KEYS = [...TYPE_KEYS, "default"];
+const FIELD_KEYS = ["name", "type", "doc", "default", "order", "aliases"];
+const ORDERS = ["ascending", "descending", "ignore"];
+const NO_PROPERTIES: JsonObject = new Map();
+const STRING_OR_COMMENT = /"[^"\\]*(?:\\.[^"\\]*)*"?|\/\/[^\r\n]*|\/\*.*?(?:\*\/|$)/gs;
+
+/** Parses a schema and its references. `referenced` has the full names of the types that the references define. */
+export function parseTypes(source: SchemaSource): { root: AvroType; referenced: ReadonlySet<string> } {
+  const defined = new Map<string, NamedType>();
+  const visited = new Set<SchemaSource>();
+  const parseReferences = ({ references }: SchemaSource): void => {
+    for (const reference of references) {
+      if (visited.has(reference)) continue;
+      visited.add(reference);
+      parseReferences(reference);
+      try {
+        new Parser(reference.text, defined).parse();
+      } catch (error) {
+        if (!(error instanceof InvalidSchemaError)) throw error;
+        throw new InvalidSchemaError(`in the reference ${quote(reference.name)}: ${error.message}`);
+      }
+    }
+  };
+  parseReferences(source);
+  const referenced = new Set(defined.keys());
+  return { root: new Parser(source.text, defined).parse(), referenced };
+}
+
+/** An object or array of the document, and the member or element that an error points to. */
+type Location = readonly [parent: object, key?: string | number];
+
+class Parser {
+  readonly #document: JsonDocument;
+  readonly #defined: Map<string, NamedType>;
+  /** Names that were used before their definition was complete. The definition is copied into the placeholder. */
+  readonly #pending = new Map<string, { placeholder: Name; at: Location }>();
+  /** Defaults are validated last, when all names are resolved. */
+  readonly #defaults: { field: Field; value: Json; at: Location }[] = [];
+
+  constructor(text: string, defined: Map<string, NamedType>) {
+    this.#document = parseJson(blankComments(text), InvalidSchemaError);
+    this.#defined = defined;
+  }
+
+  parse(): AvroType {
+    const { value } = this.#document;
+    const root = this.#type(value, "", [isObject(value) || isArray(value) ? value : []]);
+    for (const [name, { at }] of this.#pending) this.#fail(`undefined type ${quote(name)}`, at);
+    const isValid = createDefaultValidator();
+    for (const { field, value, at } of this.#defaults) {
+      if (isValid(field.type, value)) continue;
+      this.#fail(
+        `the default ${quote(value)} of field ${quote(field.name)} is not a valid ${describeType(field.type)}`,
+        at,
+      );
+    }
+    return root;
+  }
+
+  #type(json: Json, namespace: string, at: Location): AvroType {
+    if (typeof json === "string") return this.#lookUp(json, namespace, at);
+    if (isArray(json)) return this.#union(json, namespace);
+    if (!isObject(json)) this.#fail(`expected a type name, an object or a union, but found ${quote(json)}`, at);
+    const kind = this.#string(json, "type");
+    if (isPrimitive(kind)) return { kind, properties: propertiesOf(json, TYPE_KEYS) };
+    switch (kind) {
+      case "array":
+      case "map": {
+        const element = this.#member(json, kind === "array" ? "items" : "values", namespace);
+        return { kind, element, properties: propertiesOf(json, TYPE_KEYS) };
+      }
+      case "record":
+      case "error":
+        return this.#define(this.#record(json, namespace), json);
+      case "enum":
+        return this.#define(this.#enum(json, namespace), json);
+      case "fixed":
+        return this.#define(this.#fixed(json, namespace), json);
+      default:
+        return this.#fail(
+          `"type" must be a primitive type, record, error, enum, array, map or fixed, but is ${quote(kind)}`,
+          [json, "type"],
+        );
+    }
+  }
+
+  #member(json: JsonObject, key: string, namespace: string): AvroType {
+    return this.#type(this.#required(json, key), namespace, [json, key]);
+  }
+
+  #lookUp(name: string, namespace: string, at: Location): AvroType {
+    if (isPrimitive(name)) return { kind: name, properties: NO_PROPERTIES };
+    const fullName = namespace === "" || name.includes(".") ? name : `${namespace}.${name}`;
+    const type = this.#defined.get(fullName) ?? this.#defined.get(name);
+    if (type !== undefined) return type;
+    if (!this.#pending.has(fullName)) this.#pending.set(fullName, { placeholder: { name, namespace, fullName }, at });
+    return this.#pending.get(fullName)!.placeholder as NamedType;
+  }
+
+  #define(type: NamedType, json: JsonObject): NamedType {
+    const existing = this.#defined.get(type.fullName);
+    if (existing !== undefined) {
+      if (printSignature(existing) === printSignature(type)) return existing;
+      this.#fail(`the type ${quote(type.fullName)} already has a different definition`, [json, "name"]);
+    }
+    const definition = Object.assign(this.#pending.get(type.fullName)?.placeholder ?? {}, type);
+    this.#pending.delete(type.fullName);
+    this.#defined.set(type.fullName, definition);
+    return definition;
+  }
+
+  #union(json: readonly Json[], namespace: string): UnionType {
+    const indexes = new Map<string, number>();
+    const branches = json.map((element, index) => {
+      if (isArray(element)) this.#fail("a union cannot directly contain a union", [json, index]);
+      const branch = this.#type(element, namespace, [json, index]);
+      const name = typeName(branch);
+      if (indexes.has(name)) this.#fail(`duplicate union branch ${quote(name)}`, [json, index]);
+      indexes.set(name, index);
+      return branch;
+    });
+    return { kind: "union", branches, indexes };
+  }
+
+  #record(json: JsonObject, namespace: string): RecordType {
+    const definition = this.#definition(json, namespace, TYPE_KEYS);
+    const fields = new Map<string, Field>();
+    const list = this.#array(json, "fields");
+    for (const [index, element] of list.entries()) {
+      if (!isObject(element)) this.#fail("a field must be an object", [list, index]);
+      const field = this.#field(element, definition.namespace);
+      if (fields.has(field.name)) this.#fail(`duplicate field ${quote(field.name)}`, [element, "name"]);
+      fields.set(field.name, field);
+    }
+    return { kind: "record", isError: json.get("type") === "error", fields, ...definition };
+  }
+
+  #field(json: JsonObject, namespace: string): Field {
+    const name = this.#identifier(this.#string(json, "name"), [json, "name"]);
+    const type = this.#member(json, "type", namespace);
+    const order = json.has("order") ? this.#string(json, "order").toLowerCase() : "ascending";
+    if (!ORDERS.includes(order)) this.#fail(`"order" must be one of ${ORDERS.join(", ")}`, [json, "order"]);
+    let value = json.get("default");
+    const isFloat = type.kind === "float" || type.kind === "double";
+    if (isFloat && typeof value === "string") value = unquoteFloat(value);
+    const field: Field = {
+      name,
+      type,
+      doc: optionalString(json, "doc"),
+      default: value,
+      order,
+      aliases: [...new Set(this.#aliases(json))],
+      properties: propertiesOf(json, FIELD_KEYS),
+    };
+    if (value !== undefined && !(isFloat && NON_FINITE.has(value))) {
+      this.#defaults.push({ field, value, at: [json, "default"] });
+    }
+    return field;
+  }
+
+  #enum(json: JsonObject, namespace: string): EnumType {
+    const definition = this.#definition(json, namespace, ENUM_KEYS);
+    const indexes = new Map<string, number>();
+    const symbols = this.#strings(json, "symbols");
+    for (const [index, symbol] of symbols.entries()) {
+      if (indexes.has(symbol)) this.#fail(`duplicate enum symbol ${quote(symbol)}`, [symbols, index]);
+      indexes.set(this.#identifier(symbol, [symbols, index]), index);
+    }
+    const fallback = optionalString(json, "default");
+    if (fallback !== undefined && !indexes.has(fallback)) {
+      this.#fail(`the default ${quote(fallback)} is not a symbol of the enum`, [json, "default"]);
+    }
+    return { kind: "enum", symbols, indexes, default: fallback, ...definition };
+  }
+
+  #fixed(json: JsonObject, namespace: string): FixedType {
+    const size = integerOf(this.#required(json, "size"), "int");
+    if (size === undefined || size < 0n) this.#fail('"size" must be a non-negative 32-bit integer', [json, "size"]);
+    return { kind: "fixed", size: Number(size), ...this.#definition(json, namespace, TYPE_KEYS) };
+  }
+
+  #definition(json: JsonObject, enclosing: string, reserved: readonly string[]): Definition {
+    const text = this.#string(json, "name");
+    const name = this.#name(text, optionalString(json, "namespace") ?? enclosing, [json, "name"]);
+    if (isPrimitive(name.fullName)) this.#fail(`${quote(text)} is the name of a primitive type`, [json, "name"]);
+    if (name.namespace !== enclosing && name.namespace !== "") {
+      for (const part of name.namespace.split(".")) {
+        this.#identifier(part, [json, text.includes(".") ? "name" : "namespace"]);
+      }
+    }
+    const aliases = this.#aliases(json).map((alias) => this.#name(alias, name.namespace, [json, "aliases"]));
+    return {
+      ...name,
+      doc: optionalString(json, "doc"),
+      aliases: [...new Map(aliases.map((alias) => [alias.fullName, alias])).values()],
+      properties: propertiesOf(json, reserved),
+    };
+  }
+
+  #name(text: string, enclosing: string, at: Location): Name {
+    const dot = text.lastIndexOf(".");
+    const name = this.#identifier(text.slice(dot + 1), at);
+    const namespace = dot < 0 ? enclosing : text.slice(0, dot);
+    // Every name in a namespace repeats it, so a long one would multiply the size of the parsed schema.
+    if (namespace.length > 1000) this.#fail("the namespace is longer than 1000 characters", at);
+    return { name, namespace, fullName: namespace === "" ? name : `${namespace}.${name}` };
+  }
+
+  #identifier(text: string, at: Location): string {
+    if (/^[\p{L}_]/u.test(text) && !/[^\p{L}\p{Nd}_]|[\u{10000}-\u{10ffff}]/u.test(text)) return text;
+    return this.#fail(`invalid name ${quote(text)} (use letters, digits and _, and do not start with a digit)`, at);
+  }
+
+  #aliases(json: JsonObject): readonly string[] {
+    return json.has("aliases") ? this.#strings(json, "aliases") : [];
+  }
+
+  #required(json: JsonObject, key: string): Json {
+    const value = json.get(key);
+    return value === undefined ? this.#fail(`"${key}" is missing from the object`, [json]) : value;
+  }
+
+  #string(json: JsonObject, key: string): string {
+    const value = this.#required(json, key);
+    return typeof value === "string" ? value : this.#fail(`"${key}" must be a string`, [json, key]);
+  }
+
+  #array(json: JsonObject, key: string): readonly Json[] {
+    const value = this.#required(json, key);
+    return isArray(value) ? value : this.#fail(`"${key}" must be an array`, [json, key]);
+  }
+
+  #strings(json: JsonObject, key: string): readonly string[] {
+    const list = this.#array(json, key);
+    const index = list.findIndex((element) => typeof element !== "string");
+    return index < 0 ? (list as readonly string[]) : this.#fail(`"${key}" must contain only strings`, [list, index]);
+  }
+
+  #fail(message: string, at: Location): never {
+    throw new InvalidSchemaError(`${message} at ${this.#document.positionOf(...at)}`);
+  }
+}
+
+/** Replaces comments, which Java accepts, with spaces so that positions do not change. */
+function blankComments(text: string): string {
+  return text.replace(STRING_OR_COMMENT, (match) => {
+    const isComment = match.startsWith("//") || (match.startsWith("/*") && match.endsWith("*/"));
+    return isComment ? match.replace(/[^\r\n]+/g, (line) => " ".repeat(line.length)) : match;
+  });
+}
+
+/** Converts the default of a `float` or `double` field, which Java also accepts in quotes, to a number. */
+function unquoteFloat(text: string): Json {
+  const digits = /^[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?(?=[fd]?$)/i.exec(text.trim());
+  if (digits === null) return text;
+  const value = Number(digits[0]);
+  if (!Number.isFinite(value)) return String(value);
+  return new JsonNumber(Object.is(value, -0) ? "-0.0" : value.toExponential());
+}
+
+function optionalString(json: JsonObject, key: string): string | undefined {
+  const value = json.get(key);
+  return typeof value === "string" ? value : undefined;
+}
+
+function propertiesOf(json: JsonObject, reserved: readonly string[]): JsonObject {
+  const entries = [...json].filter(([key]) => !reserved.includes(key));
+  return entries.length === 0 ? NO_PROPERTIES : new Map(entries);
+}
+
+function quote(value: Json): string {
+  return abbreviate(printJson(value));
+}

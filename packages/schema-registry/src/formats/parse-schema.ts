@@ -1,0 +1,36 @@
+import { Buffer } from "node:buffer";
+import { parseAvro } from "./avro/index.ts";
+import {
+  InvalidSchemaError,
+  type ParsedSchema,
+  type ParseSchema,
+  type SchemaSource,
+  type SchemaType,
+} from "./format.ts";
+import { LIMITS } from "./limits.ts";
+
+const PARSERS: Partial<Record<SchemaType, ParseSchema>> = {
+  AVRO: parseAvro,
+};
+
+/** @throws InvalidSchemaError if the schema is malformed or exceeds a limit. */
+export function parseSchema(type: SchemaType, source: SchemaSource): ParsedSchema {
+  const parse = Object.hasOwn(PARSERS, type) ? PARSERS[type] : undefined;
+  if (parse === undefined) throw new InvalidSchemaError(`unsupported schema type ${JSON.stringify(type)}`);
+  checkLimits(source);
+  return parse(source);
+}
+
+function checkLimits(root: SchemaSource): void {
+  const sources = new Set([root]);
+  for (const { text, references } of sources) {
+    const bytes = Buffer.byteLength(text);
+    if (bytes > LIMITS.schemaBytes) {
+      throw new InvalidSchemaError(`the schema has ${bytes} bytes, but the limit is ${LIMITS.schemaBytes}`);
+    }
+    for (const reference of references) sources.add(reference);
+    if (sources.size - 1 > LIMITS.references) {
+      throw new InvalidSchemaError(`the schema references more than ${LIMITS.references} schemas`);
+    }
+  }
+}
