@@ -74,6 +74,9 @@ importers:
       dependency-cruiser:
         specifier: 17.4.3
         version: 17.4.3
+      diff:
+        specifier: 10.0.1
+        version: 10.0.1
       dockerfile-ast:
         specifier: 0.7.1
         version: 0.7.1
@@ -308,6 +311,9 @@ importers:
       '@chronik/kafka-protocol':
         specifier: workspace:^
         version: link:../kafka-protocol
+      '@chronik/schema-registry':
+        specifier: workspace:^
+        version: link:../schema-registry
       commander:
         specifier: 14.0.3
         version: 14.0.3
@@ -437,6 +443,9 @@ importers:
       '@humanwhocodes/momoa':
         specifier: 3.3.15
         version: 3.3.15
+      diff:
+        specifier: 10.0.1
+        version: 10.0.1
       protobufjs:
         specifier: 8.8.1
         version: 8.8.1
@@ -2468,6 +2477,9 @@ packages:
   detect-libc@2.1.2:
     resolution: {integrity: sha512-Btj2BOOO83o3WyH59e8MgXsxEQVcarkUOpEYrubB0urwnN10yQ364rsiByU11nZlqWYZm05i/of7io4mzihBtQ==}
     engines: {node: '>=8'}
+
+  diff@10.0.1:
+    resolution: {integrity: sha512-fWUzbsVHDNoW/++dd0s3nrRiidk2uU12VJYV+km5D1KrDmYeBytG2aNcdHQqB/M2dHGBtrKAV2/sFVCvk1392w==}
 
   dir-glob@3.0.1:
     resolution: {integrity: sha512-WkrWp9GR4KXfKGYzOLmTuGVi1UWFfws377n9cc55/tb6DuqyF6pcQ5AbiHEshaDpY9v6oaSr2XCDidGmMwdzIA==}
@@ -5209,6 +5221,8 @@ snapshots:
   detect-indent@6.1.0: {}
 
   detect-libc@2.1.2: {}
+
+  diff@10.0.1: {}
 
   dir-glob@3.0.1:
     dependencies:

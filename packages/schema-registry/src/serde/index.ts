@@ -1,0 +1,30 @@
+export { InvalidDataError, InvalidSchemaError, type SchemaType } from "../formats/format.ts";
+export {
+  describeSchemaId,
+  type Frame,
+  type FramedRecord,
+  type RecordPart,
+  readFrame,
+  type SchemaId,
+  schemaIdHeader,
+  writeFrame,
+} from "./framing.ts";
+export { type Decoded, type Encoder, RecordCodec } from "./record-codec.ts";
+export {
+  type RegisteredSchema,
+  RegistryClient,
+  type Schema,
+  type SchemaReference,
+  type SubjectVersion,
+  type Version,
+} from "./registry-client.ts";
+export { type DiffLine, diffSchemas, prettySchema } from "./schema-diff.ts";
+export {
+  type Credentials,
+  type HttpOptions,
+  httpTransport,
+  RegistryError,
+  type RegistryRequest,
+  type RegistryResponse,
+  type Transport,
+} from "./transport.ts";

@@ -1,0 +1,95 @@
+import { InvalidSchemaError, type ParsedSchema, type SchemaSource, type SchemaType } from "../formats/format.ts";
+import { LIMITS } from "../formats/limits.ts";
+import { parseSchema } from "../formats/parse-schema.ts";
+import { describeSchemaId, type Frame, type SchemaId, writeFrame } from "./framing.ts";
+import type { RegistryClient, Schema } from "./registry-client.ts";
+
+export interface Decoded {
+  readonly schemaType: SchemaType;
+  /** The data as JSON text, in which 64-bit integers keep all their digits. */
+  readonly json: string;
+}
+
+/**
+ * Converts JSON text to a key or value with a schema id.
+ *
+ * @throws InvalidDataError
+ */
+export type Encoder = (json: string) => Uint8Array;
+
+interface LoadedSchema {
+  readonly schemaType: SchemaType;
+  readonly parsed: ParsedSchema;
+}
+
+const MAX_CACHED_SCHEMAS = 1000;
+/** How long a failure is cached, so that the records of an unknown schema do not each cause a request. */
+const RETRY_AFTER_MS = 10_000;
+
+/** Decodes and encodes keys and values with the schemas of a registry, which it caches. */
+export class RecordCodec {
+  readonly #client: RegistryClient;
+  readonly #cache = new Map<string, { readonly schema: Promise<LoadedSchema>; expiresAt: number }>();
+
+  constructor(client: RegistryClient) {
+    this.#client = client;
+  }
+
+  /** Rejects with a `RegistryError`, an `InvalidSchemaError` or an `InvalidDataError`. */
+  async decode({ schema, payload }: Frame): Promise<Decoded> {
+    const { schemaType, parsed } = await this.#cached(schema);
+    return { schemaType, json: parsed.decode(payload) };
+  }
+
+  /** @param message The Protobuf message to encode. Default: the first one. */
+  async encoder(id: number, message?: string): Promise<Encoder> {
+    const { schemaType, parsed } = await this.#cached({ id });
+    if (message !== undefined && schemaType !== "PROTOBUF") {
+      throw new InvalidSchemaError(`only Protobuf has message names, but the schema with id ${id} is ${schemaType}`);
+    }
+    return (json) => writeFrame(id, parsed.encode(json, message));
+  }
+
+  /** Parses a schema, which need not be registered, with the references that it has in the registry. */
+  async parse(schema: Schema): Promise<ParsedSchema> {
+    return parseSchema(schema.schemaType, await this.#resolve(schema, new Map()));
+  }
+
+  #cached(id: SchemaId): Promise<LoadedSchema> {
+    const key = describeSchemaId(id);
+    const cached = this.#cache.get(key);
+    if (cached !== undefined && Date.now() < cached.expiresAt) return cached.schema;
+    const entry = { schema: this.#load(id), expiresAt: Number.POSITIVE_INFINITY };
+    entry.schema.catch(() => {
+      entry.expiresAt = Date.now() + RETRY_AFTER_MS;
+    });
+    this.#cache.set(key, entry);
+    if (this.#cache.size > MAX_CACHED_SCHEMAS) this.#cache.delete(this.#cache.keys().next().value!);
+    return entry.schema;
+  }
+
+  async #load(id: SchemaId): Promise<LoadedSchema> {
+    const schema = await this.#client.schema(id);
+    return { schemaType: schema.schemaType, parsed: await this.parse(schema) };
+  }
+
+  /** @param visited The versions that were fetched. The value is null while a version's own references are resolved. */
+  async #resolve(schema: Schema, visited: Map<string, SchemaSource | null>): Promise<SchemaSource> {
+    const references = [];
+    for (const { name, subject, version } of schema.references) {
+      const key = `version ${version} of ${subject}`;
+      let source = visited.get(key);
+      if (source === null) throw new InvalidSchemaError(`${key} references itself`);
+      if (source === undefined) {
+        if (visited.size >= LIMITS.references) {
+          throw new InvalidSchemaError(`the schema has more than ${LIMITS.references} references`);
+        }
+        visited.set(key, null);
+        source = await this.#resolve(await this.#client.version(subject, version, { deleted: true }), visited);
+        visited.set(key, source);
+      }
+      references.push({ name, ...source });
+    }
+    return { text: schema.schema, references };
+  }
+}

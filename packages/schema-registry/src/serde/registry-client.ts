@@ -1,0 +1,195 @@
+import type { SchemaType } from "../formats/format.ts";
+import type { SchemaId } from "./framing.ts";
+import { RegistryError, type RegistryRequest, type Transport } from "./transport.ts";
+
+export interface SchemaReference {
+  readonly name: string;
+  readonly subject: string;
+  readonly version: number;
+}
+
+export interface Schema {
+  readonly schemaType: SchemaType;
+  readonly schema: string;
+  readonly references: readonly SchemaReference[];
+}
+
+export interface SubjectVersion {
+  readonly subject: string;
+  readonly version: number;
+}
+
+export interface RegisteredSchema extends Schema, SubjectVersion {
+  readonly id: number;
+}
+
+export type Version = number | "latest";
+
+/** Includes soft-deleted subjects and versions. */
+type Deleted = { readonly deleted?: boolean | undefined };
+type Normalize = { readonly normalize?: boolean | undefined };
+
+/** Confluent's codes for a subject without its own compatibility level or mode, or without any schema. */
+const NOT_SET = [40401, 40408, 40409];
+
+/**
+ * A client for any registry with Confluent's REST API. All methods reject with a {@link RegistryError}. In the methods
+ * for settings, the subject null stands for the whole registry.
+ */
+export class RegistryClient {
+  readonly #transport: Transport;
+
+  constructor(transport: Transport) {
+    this.#transport = transport;
+  }
+
+  subjects(options: Deleted = {}): Promise<string[]> {
+    return this.#request("GET", pathOf(["subjects"], options), Array.isArray);
+  }
+
+  versions(subject: string, options: Deleted = {}): Promise<number[]> {
+    return this.#request("GET", pathOf(["subjects", subject, "versions"], options), Array.isArray);
+  }
+
+  async version(subject: string, version: Version, options: Deleted = {}): Promise<RegisteredSchema> {
+    const path = pathOf(["subjects", subject, "versions", version], options);
+    return withDefaults(await this.#request("GET", path, has("schema")));
+  }
+
+  async schema(schema: SchemaId): Promise<Schema> {
+    const path = pathOf("id" in schema ? ["schemas", "ids", schema.id] : ["schemas", "guids", schema.guid]);
+    return withDefaults(await this.#request("GET", path, has("schema")));
+  }
+
+  /** Returns the versions that have the schema with this id. */
+  versionsOf(id: number): Promise<SubjectVersion[]> {
+    return this.#request("GET", pathOf(["schemas", "ids", id, "versions"]), Array.isArray);
+  }
+
+  /** Returns the ids of the schemas that reference a version. */
+  referencedBy(subject: string, version: Version): Promise<number[]> {
+    return this.#request("GET", pathOf(["subjects", subject, "versions", version, "referencedby"]), Array.isArray);
+  }
+
+  /** Returns the version of the subject that has this schema, or null if there is none. */
+  async lookup(subject: string, schema: Schema, options: Normalize = {}): Promise<RegisteredSchema | null> {
+    const request = this.#request<RegisteredSchema>("POST", pathOf(["subjects", subject], options), has("id"), schema);
+    const found = await orNull(request, [40401, 40403]);
+    return found && withDefaults(found);
+  }
+
+  /** Returns the schema's id. */
+  async register(subject: string, schema: Schema, options: Normalize = {}): Promise<number> {
+    const path = pathOf(["subjects", subject, "versions"], options);
+    return (await this.#request<{ id: number }>("POST", path, has("id"), schema)).id;
+  }
+
+  /** Checks a schema against one version, or by default against those that the compatibility level requires. */
+  async check(
+    subject: string,
+    schema: Schema,
+    { version, normalize }: Normalize & { readonly version?: Version | undefined } = {},
+  ): Promise<{ compatible: boolean; messages: string[] }> {
+    const segments = ["compatibility", "subjects", subject, "versions", ...(version === undefined ? [] : [version])];
+    const path = pathOf(segments, { verbose: true, normalize });
+    type Verdict = { is_compatible: boolean; messages?: string[] };
+    const verdict = await this.#request<Verdict>("POST", path, has("is_compatible"), schema);
+    return { compatible: verdict.is_compatible, messages: verdict.messages ?? [] };
+  }
+
+  /** Deletes one version, or all if it is null, and returns their numbers. A permanent deletion follows a soft one. */
+  async delete(subject: string, version: number | null, options: { permanent?: boolean } = {}): Promise<number[]> {
+    const path = pathOf(["subjects", subject, ...(version === null ? [] : ["versions", version])], options);
+    return [await this.#request<number | number[]>("DELETE", path, () => true)].flat();
+  }
+
+  /** Returns the compatibility level, or null if the subject has none of its own. */
+  async compatibility(subject: string | null): Promise<string | null> {
+    const request = this.#request<{ compatibilityLevel?: string }>("GET", pathOf(["config", subject]), isObject);
+    return (await orNull(request, NOT_SET))?.compatibilityLevel ?? null;
+  }
+
+  /** Sets the compatibility level. Null removes the configuration. */
+  async setCompatibility(subject: string | null, compatibility: string | null): Promise<void> {
+    await this.#set(pathOf(["config", subject]), compatibility === null ? null : { compatibility });
+  }
+
+  /** Returns the mode, or null if the subject has none of its own. */
+  async mode(subject: string | null): Promise<string | null> {
+    const request = this.#request<{ mode: string }>("GET", pathOf(["mode", subject]), has("mode"));
+    return (await orNull(request, NOT_SET))?.mode ?? null;
+  }
+
+  /** Sets the mode. Null removes it. `force` allows IMPORT although schemas exist. */
+  async setMode(subject: string | null, mode: string | null, options: { force?: boolean } = {}): Promise<void> {
+    await this.#set(pathOf(["mode", subject], options), mode === null ? null : { mode });
+  }
+
+  #set(path: string, body: object | null): Promise<unknown> {
+    if (body !== null) return this.#request("PUT", path, isObject, body);
+    return orNull(
+      this.#request("DELETE", path, () => true),
+      NOT_SET,
+    );
+  }
+
+  async #request<T>(
+    method: RegistryRequest["method"],
+    path: string,
+    isExpected: (body: unknown) => boolean,
+    content?: object,
+  ): Promise<T> {
+    const { status, body } = await this.#transport({ method, path, ...(content && { body: JSON.stringify(content) }) });
+    const json = parseOrUndefined(body);
+    if (status >= 200 && status < 300 && json !== undefined && isExpected(json)) return json as T;
+    if (status >= 400 && isObject(json) && typeof json.message === "string") {
+      const errorCode = typeof json.error_code === "number" ? json.error_code : undefined;
+      throw new RegistryError(json.message, { status, errorCode });
+    }
+    const what = status >= 300 && status < 400 ? "a redirect, which is not followed" : "an unexpected response";
+    throw new RegistryError(`${method} ${path} returned ${what} (HTTP ${status}); check the schema registry URL`, {
+      status,
+    });
+  }
+}
+
+function pathOf(
+  segments: readonly (string | number | null)[],
+  flags: Record<string, boolean | undefined> = {},
+): string {
+  // An empty subject would turn the request into one for the whole registry.
+  if (segments.includes("")) throw new RegistryError("the subject name is empty");
+  const path = segments.flatMap((segment) => (segment === null ? [] : `/${encodeURIComponent(segment)}`)).join("");
+  const query = Object.keys(flags).flatMap((name) => (flags[name] ? `${name}=true` : []));
+  return query.length === 0 ? path : `${path}?${query.join("&")}`;
+}
+
+/** Registries omit the type of an Avro schema and an empty list of references. */
+function withDefaults<T extends Schema>(schema: T): T {
+  return { ...schema, schemaType: schema.schemaType ?? "AVRO", references: schema.references ?? [] };
+}
+
+async function orNull<T>(request: Promise<T>, errorCodes: readonly number[]): Promise<T | null> {
+  try {
+    return await request;
+  } catch (error) {
+    if (error instanceof RegistryError && errorCodes.includes(error.errorCode ?? 0)) return null;
+    throw error;
+  }
+}
+
+function parseOrUndefined(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}
+
+function isObject(body: unknown): body is Record<string, unknown> {
+  return typeof body === "object" && body !== null;
+}
+
+function has(member: string): (body: unknown) => boolean {
+  return (body) => isObject(body) && member in body;
+}
