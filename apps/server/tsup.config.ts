@@ -4,6 +4,7 @@ import { build } from "esbuild";
 import { defineConfig } from "tsup";
 import { baseOptions, tsc } from "../../tsup.base.ts";
 import { buildConsolePage } from "./console-page.ts";
+import { lazySerde, writeSerde } from "./lazy-serde.ts";
 import { licenses } from "./licenses.ts";
 import { requiredBuiltins } from "./required-builtins.ts";
 
@@ -39,10 +40,10 @@ export default defineConfig({
     options.inject = [...(options.inject ?? []), "./own-timers.ts"];
     options.banner = { js: "#!/usr/bin/env node" };
   },
-  esbuildPlugins: [licenses, requiredBuiltins],
+  esbuildPlugins: [lazySerde, licenses, requiredBuiltins],
   plugins: [{ name: "ascii", renderChunk: (code) => ({ code: asAscii(code) }) }],
   onSuccess: async () => {
-    await Promise.all([writeCommonJs(), writeTelemetrySdk(), writeDeclarations(), buildConsolePage()]);
+    await Promise.all([writeCommonJs(), writeTelemetrySdk(), writeSerde(), writeDeclarations(), buildConsolePage()]);
   },
 });
 

@@ -8,6 +8,7 @@ import { addMemberCommands } from "./members/commands.ts";
 import { addPartitionCommands } from "./partitions/commands.ts";
 import { addQuotaCommands } from "./quotas/commands.ts";
 import { addRecordCommands } from "./records/commands.ts";
+import { addSchemaCommands } from "./schemas/commands.ts";
 import { addStatusCommand } from "./status/commands.ts";
 import { addTokenCommands } from "./tokens/commands.ts";
 import { addTopicCommands } from "./topics/commands.ts";
@@ -20,6 +21,7 @@ export function addClientCommands(program: Command): { readonly member: Command 
   addRecordCommands(program);
   addTopicCommands(program);
   addPartitionCommands(program);
+  addSchemaCommands(program);
   addGroupCommands(program);
   addTransactionCommands(program);
   addConfigCommands(program);

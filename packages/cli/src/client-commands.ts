@@ -14,6 +14,9 @@ export { listPartitions } from "./partitions/list-partitions.ts";
 export * from "./quotas/quota-commands.ts";
 export { consume } from "./records/consume.ts";
 export { produce } from "./records/produce.ts";
+export { diffSchemaVersions } from "./schemas/diff.ts";
+export { checkSchema, deleteSchemas, listSchemas, registerSchema, showSchema } from "./schemas/schema-commands.ts";
+export { compatibilityCommand, modeCommand } from "./schemas/settings.ts";
 export { showStatus } from "./status/status.ts";
 export * from "./tokens/token-commands.ts";
 export {

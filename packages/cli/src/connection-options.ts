@@ -8,6 +8,13 @@ export interface ClusterFlags extends ConnectionOverrides {
   readonly commandConfig?: string;
 }
 
+export interface RegistryFlags extends ClusterFlags {
+  /** The URL of a schema registry. */
+  readonly schemaRegistry?: string;
+}
+
+const REGISTRY_VARIABLE = "CHRONIK_SCHEMA_REGISTRY";
+
 export const SECURITY_OPTIONS_TITLE = "Authentication and TLS options:";
 
 const VARIABLES = {
@@ -31,6 +38,17 @@ export function addClientOptions(command: Command): Command {
       ),
     )
     .addOption(option("--command-config <file>", "Read connection settings from a Kafka client properties file"));
+}
+
+/** Adds the option that selects a schema registry. */
+export function addRegistryOption(command: Command): Command {
+  const description = `Use this schema registry, by default the cluster's own (env: ${REGISTRY_VARIABLE})`;
+  return command.option("--schema-registry <url>", description);
+}
+
+/** Returns the registry's URL from the option or its variable. An empty variable counts as unset. */
+export function registryUrlOf(flags: RegistryFlags, environment: NodeJS.ProcessEnv): string | undefined {
+  return flags.schemaRegistry ?? (environment[REGISTRY_VARIABLE] || undefined);
 }
 
 /** Adds the SASL and TLS options. Call it after the command's own options have been added. */

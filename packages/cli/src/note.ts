@@ -43,6 +43,7 @@ export function isUsageError({ name }: Error): boolean {
   return name === "UsageError";
 }
 
-function isExpected(error: Error): boolean {
+/** Whether the message explains the error, so that no stack trace is needed. */
+export function isExpected(error: Error): boolean {
   return isUsageError(error) || (error as { code?: unknown }).code !== undefined;
 }

@@ -27,6 +27,12 @@ export function parseCount(text: string): number {
   throw new InvalidArgumentError("It must be a positive integer.");
 }
 
+/** Parses the version of a subject. */
+export function parseVersion(text: string): number | "latest" {
+  if (text === "latest" || /^[1-9]\d{0,8}$/.test(text)) return text === "latest" ? text : Number(text);
+  throw new InvalidArgumentError("It must be a positive integer or latest.");
+}
+
 /** `name=value`; the value may be empty. */
 export function parsePair(text: string): { readonly name: string; readonly value: string } {
   const equals = text.indexOf("=");

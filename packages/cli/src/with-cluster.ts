@@ -1,4 +1,4 @@
-import { Cluster, readCommandConfig } from "@chronik/client";
+import { Cluster, type CommandConfig, readCommandConfig } from "@chronik/client";
 import type { Address } from "@chronik/common";
 import { type ClusterFlags, withVariables } from "./connection-options.ts";
 import { note } from "./note.ts";
@@ -9,6 +9,12 @@ export type { ClusterFlags };
 /** The flags that every command that prints results accepts. */
 export type CommandFlags = ClusterFlags & JsonFlag;
 
+/** A client, and the settings from which it was created. */
+export interface Connection extends Pick<CommandConfig, "settings" | "properties"> {
+  readonly cluster: Cluster;
+  readonly servers: readonly Address[];
+}
+
 const SERVERS_DEFAULT: readonly Address[] = [{ host: "localhost", port: 9092 }];
 
 /**
@@ -16,21 +22,23 @@ const SERVERS_DEFAULT: readonly Address[] = [{ host: "localhost", port: 9092 }];
  */
 export async function withCluster<Result>(
   flags: ClusterFlags,
-  work: (cluster: Cluster) => Promise<Result>,
+  work: (cluster: Cluster, connection: Connection) => Promise<Result>,
 ): Promise<Result> {
-  const cluster = await findCluster(flags);
+  const connection = await readConnection(flags);
+  const { cluster } = connection;
   try {
     await cluster.describe([]);
-    return await work(cluster);
+    return await work(cluster, connection);
   } finally {
     cluster.close();
   }
 }
 
 /** Creates a client from the flags, the environment and the properties file, in that order, without connecting. */
-export async function findCluster(flags: ClusterFlags): Promise<Cluster> {
+export async function readConnection(flags: ClusterFlags): Promise<Connection> {
   const { commandConfig, ...overrides } = withVariables(flags, process.env);
-  const { servers, settings, warnings } = await readCommandConfig(commandConfig || null, overrides);
+  const { warnings, ...config } = await readCommandConfig(commandConfig || null, overrides);
   for (const warning of warnings) note(warning);
-  return new Cluster(servers ?? SERVERS_DEFAULT, settings);
+  const servers = config.servers ?? SERVERS_DEFAULT;
+  return { ...config, servers, cluster: new Cluster(servers, config.settings) };
 }

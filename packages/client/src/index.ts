@@ -20,6 +20,7 @@ export {
   type ConnectionOverrides,
   readCommandConfig,
 } from "./command-config/read-command-config.ts";
+export { type RegistrySettings, registrySettings } from "./command-config/registry-settings.ts";
 export * from "./configs/configs.ts";
 export type { RequestOptions } from "./connection/connection.ts";
 // Consumer groups.
@@ -52,7 +53,7 @@ export {
 export { partitionOf } from "./records/partitioner.ts";
 export type { ProducedRecord } from "./records/produced-batch.ts";
 export { Producer } from "./records/producer.ts";
-export type { SaslClient } from "./sasl/exchange.ts";
+export type { HttpCredentials, SaslClient } from "./sasl/exchange.ts";
 export { plain } from "./sasl/plain.ts";
 export { scram } from "./sasl/scram.ts";
 // Offsets.

@@ -103,6 +103,8 @@ export interface BrokerOptions {
    * available. Default: this node.
    */
   readonly machine?: NodeId;
+  /** Returns the URL of this node's schema registry for DescribeConfigs, or null if it is not listening. */
+  readonly schemaRegistryUrl?: () => string | null;
   /** Absolute path of the directory that holds all of the node's data. No other process may use it. */
   readonly dataDir?: string;
   /** The former name of `dataDir`, used if that is not set. `BrokerNode` requires only one of the two. */

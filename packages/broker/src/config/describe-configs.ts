@@ -130,6 +130,14 @@ export function describeMachine(machine: number): DescribedConfig {
   return described(name, { type: "int", doc }, { synonyms, readOnly: true });
 }
 
+/** Describes where the built-in schema registry listens, so that a client can find it. */
+export function describeSchemaRegistry(url: string): DescribedConfig {
+  const name = "chronik.schema.registry.url";
+  const doc = "The URL of this node's schema registry, with its bind address and its actual port. It cannot be set.";
+  const synonyms = [{ name, value: url, source: CONFIG_SOURCE.default }];
+  return described(name, { type: "string", doc }, { synonyms, readOnly: true });
+}
+
 /** Describes the dynamic cluster-wide defaults, sorted by name. */
 export function describeDefaultConfigs({ all }: DynamicConfigs): DescribedConfig[] {
   return [...all].sort().map(([name, value]) => {

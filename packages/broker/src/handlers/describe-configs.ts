@@ -5,6 +5,7 @@ import {
   describeGroupConfigs,
   describeMachine,
   describeNodeConfigs,
+  describeSchemaRegistry,
   describeTopicConfigs,
   type NodeConfigMap,
 } from "../config/describe-configs.ts";
@@ -90,7 +91,9 @@ function lookUp(services: Services, resource: Resource): DescribedConfig[] | Com
   if (resourceType === CONFIG_RESOURCE.broker) {
     if (resourceName === String(nodeId)) {
       const configs = describeNodeConfigs(withCurrentDefaults(services), dynamic);
-      return machine === undefined ? configs : [...configs, describeMachine(machine)];
+      if (machine !== undefined) configs.push(describeMachine(machine));
+      const registryUrl = services.options.schemaRegistryUrl?.();
+      return registryUrl ? [...configs, describeSchemaRegistry(registryUrl)] : configs;
     }
     if (resourceName === "") return describeDefaultConfigs(dynamic);
     return otherNode(nodeId, resourceName);

@@ -1,21 +1,28 @@
 import { type Cluster, groupsOn, within } from "@chronik/client";
-import { type ClusterFlags, findCluster } from "../with-cluster.ts";
+import type { RegistryFlags } from "../connection-options.ts";
+import { withRegistry } from "../schemas/open-registry.ts";
+import { readConnection } from "../with-cluster.ts";
 import type { ClusterNames } from "./suggest.ts";
 
 /** Short, because a user is waiting at the prompt. */
 const TIMEOUT_MS = 1000;
 
 /** Fetches names for completion. Silently returns none if the cluster is slow or unreachable. */
-export async function readClusterNames(which: ClusterNames, flags: ClusterFlags): Promise<readonly string[]> {
+export async function readClusterNames(which: ClusterNames, flags: RegistryFlags): Promise<readonly string[]> {
   try {
-    const cluster = await findCluster(flags);
+    if (which === "subjects")
+      return await within(
+        TIMEOUT_MS,
+        withRegistry(flags, ({ client }) => client.subjects()),
+      );
+    const { cluster } = await readConnection(flags);
     return await within(TIMEOUT_MS, READERS[which](cluster)).finally(() => cluster.close());
   } catch {
     return [];
   }
 }
 
-const READERS: Readonly<Record<ClusterNames, (cluster: Cluster) => Promise<string[]>>> = {
+const READERS: Readonly<Record<Exclude<ClusterNames, "subjects">, (cluster: Cluster) => Promise<string[]>>> = {
   async topics(cluster) {
     const { topics } = await cluster.describe(null);
     return topics

@@ -12,7 +12,7 @@ export interface Suggestion {
 }
 
 /** Kinds of names that must be fetched from the cluster. */
-export type ClusterNames = "topics" | "groups" | "nodes";
+export type ClusterNames = "topics" | "groups" | "nodes" | "subjects";
 /** Fetches names from the cluster given by the options. Never throws, since errors would disrupt the prompt. */
 export type FetchNames = (which: ClusterNames, options: Typed["options"]) => Promise<readonly string[]>;
 
@@ -74,7 +74,7 @@ async function valuesOf(
   // A topic that is being created has no name to suggest.
   if (command.name() === "create" && command.parent?.name() === "topics") return [];
   const kind = placeholder === "name" ? name : placeholder;
-  const which = (["topics", "groups", "nodes"] as const).find((each) => each === `${kind}s`);
+  const which = (["topics", "groups", "nodes", "subjects"] as const).find((each) => each === `${kind}s`);
   const names = which === undefined ? [] : await fetchNames(which, options);
   return names.filter(isSafeToSuggest).map((word) => ({ word, description: "" }));
 }

@@ -1,12 +1,13 @@
 import { OFFSET_SPECS } from "@chronik/client";
 import { type Command, Option } from "commander";
+import { addRegistryOption } from "../connection-options.ts";
 import { lazyAction } from "../load-client-commands.ts";
-import { clientCommand, collecting, parseCount, parsePair, toOffsetSpec } from "../options.ts";
+import { clientCommand, collecting, parseCount, parseName, parsePair, parseVersion, toOffsetSpec } from "../options.ts";
 import { parseNumber } from "../run-command.ts";
 
 /** `chronik produce` and `chronik consume`. */
 export function addRecordCommands(program: Command): void {
-  clientCommand(program, "produce")
+  const produce = addRegistryOption(clientCommand(program, "produce"))
     .description("Write each line of a file or standard input to a topic as a record")
     .argument("[topic]", "Topic name; created if missing and the cluster allows automatic creation")
     .argument("[file]", "Input file (default or -: standard input)")
@@ -48,7 +49,10 @@ export function addRecordCommands(program: Command): void {
     )
     .addHelpText("after", PRODUCE_HELP)
     .action(lazyAction("produce"));
-  clientCommand(program, "consume")
+  for (const option of [...encodeOptions("value"), ...encodeOptions("key")]) {
+    produce.addOption(option.helpGroup("Schema options (each implies --encode or --encode-key):"));
+  }
+  addRegistryOption(clientCommand(program, "consume"))
     .description("Print the records of one or more topics and exit at the end of the log")
     .argument("[topic...]", "Topic names")
     .option("-t, --topic <name>", "Topic name, instead of an argument (repeatable)", collecting(String), [])
@@ -86,8 +90,26 @@ export function addRecordCommands(program: Command): void {
         .choices(["read_uncommitted", "read_committed"])
         .default("read_uncommitted"),
     )
+    .option("--decode", "Print keys and values that have a schema id as JSON (default on a terminal)")
+    .addOption(new Option("--decode-only <part>", "Decode only keys or only values").choices(["key", "value"]))
+    .option("--no-decode", "Print keys and values as they are stored, even on a terminal")
     .addHelpText("after", CONSUME_HELP)
     .action(lazyAction("consume"));
+}
+
+function encodeOptions(part: "key" | "value"): Option[] {
+  const [encode, prefix] = part === "key" ? ["--encode-key", "--key-"] : ["--encode", "--"];
+  const subject = new Option(`${prefix}subject <subject>`, `Use this subject instead of <topic>-${part}`);
+  const version = new Option(`${prefix}schema-version <version>`, "Use this version instead of the latest");
+  return [
+    new Option(encode, `Read each ${part} as JSON, and encode it with the latest schema of <topic>-${part}`),
+    subject.argParser(parseName),
+    version.argParser(parseVersion),
+    new Option(`${prefix}schema-id <id>`, "Use the schema with this id")
+      .argParser(parseCount)
+      .conflicts([subject.attributeName(), version.attributeName()]),
+    new Option(`${prefix}message <name>`, "Encode this Protobuf message instead of the first one").argParser(parseName),
+  ];
 }
 
 const ESCAPES = String.raw`\t, \n, \r, \0, \\ and \xNN`;
@@ -99,6 +121,7 @@ Examples:
   echo "17:shipped" | chronik produce orders --key-separator :
   chronik produce orders orders.tsv -K '\\t'           Split keys from values at a tab
   chronik produce images logo.png --whole-file        Write a file as one record
+  chronik produce orders orders.jsonl --encode        Encode JSON with the schema of orders-value
   chronik consume orders --json | chronik produce copy --json
 
 Separators and delimiters accept the escapes ${ESCAPES}.
@@ -112,6 +135,7 @@ Examples:
   chronik consume orders --group billing              Resume from the group's committed offsets
   chronik consume orders refunds -F '%t %k %v\\n'      Print two topics with a template
   chronik consume orders --from 2h --until 1h         Print the records from two hours to one hour ago
+  chronik consume orders --decode | jq .total         Convert Avro or Protobuf records to JSON
 
 Placeholders of --format:
   %t  topic        %k  key (also %k{hex}, %k{base64})      %K  key size in bytes, -1 if null

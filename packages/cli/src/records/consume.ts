@@ -1,6 +1,7 @@
 import {
   ClientError,
   type Cluster,
+  type ConsumedRecord,
   EARLIEST,
   findOffsets,
   findPartitions,
@@ -17,16 +18,20 @@ import {
   type TopicPartition,
 } from "@chronik/client";
 import { nodeClock, nonBlocking, UsageError } from "@chronik/common";
+import type { RegistryFlags } from "../connection-options.ts";
+import { counted } from "../counted.ts";
 import { Interruption } from "../interruption.ts";
 import { note } from "../note.ts";
 import type { ExitStatus } from "../run-command.ts";
-import { type ClusterFlags, withCluster } from "../with-cluster.ts";
+import { findRegistry, openRegistry } from "../schemas/open-registry.ts";
+import { type Connection, withCluster } from "../with-cluster.ts";
 import { readLastRecords } from "./last-records.ts";
 import { NonBlockingOutput } from "./non-blocking-output.ts";
 import { Printer } from "./printer.ts";
+import { RecordDecoder } from "./record-decoder.ts";
 import { chooseFormat, type FormatFlags } from "./record-format.ts";
 
-export interface ConsumeFlags extends ClusterFlags, FormatFlags {
+export interface ConsumeFlags extends RegistryFlags, FormatFlags {
   readonly topic?: readonly string[];
   readonly from: OffsetSpec;
   readonly until?: OffsetSpec;
@@ -36,6 +41,8 @@ export interface ConsumeFlags extends ClusterFlags, FormatFlags {
   readonly partition?: number;
   readonly maxMessages?: number;
   readonly isolationLevel: IsolationLevel;
+  readonly decode?: boolean;
+  readonly decodeOnly?: "key" | "value";
 }
 
 /** How often offsets are committed while records are printed. */
@@ -67,13 +74,34 @@ export function printRecords(
     recordsMax: flags.maxMessages ?? Number.POSITIVE_INFINITY,
     isTerminal,
   });
-  return withCluster(flags, async (cluster) => {
-    const consumer = new TopicConsumer({ cluster, topics, flags, printer, interruption });
+  return withCluster(flags, async (cluster, connection) => {
+    const decoder = await openDecoder(flags, connection, isTerminal);
+    const consumer = new TopicConsumer({ cluster, topics, flags, printer, decoder, interruption });
     await (flags.group === undefined ? consumer.readAlone() : consumer.readInGroup(flags.group));
     if (interruption.signal !== null) return interruption.signal;
     if (printer.count === 0 && process.stderr.isTTY) note("no records; --follow waits for new ones");
-    return 0;
+    if (!decoder?.failed) return 0;
+    note(`printed ${counted(decoder.failed, "record")} with a key or value that could not be decoded`);
+    return asksToDecode(flags) ? 1 : 0;
   });
+}
+
+function asksToDecode({ decode, decodeOnly }: ConsumeFlags): boolean {
+  return decode ?? decodeOnly !== undefined;
+}
+
+/** Without a flag, only a terminal gets decoded records, and only if there is a registry. Pipes get the exact bytes. */
+async function openDecoder(
+  flags: ConsumeFlags,
+  connection: Connection,
+  isTerminal: boolean,
+): Promise<RecordDecoder | null> {
+  const parts = flags.decodeOnly === undefined ? (["key", "value"] as const) : [flags.decodeOnly];
+  if (asksToDecode(flags)) {
+    const registry = await openRegistry(flags, connection);
+    return new RecordDecoder(parts, async () => registry);
+  }
+  return isTerminal && flags.decode !== false ? new RecordDecoder(parts, () => findRegistry(flags, connection)) : null;
 }
 
 interface Parts {
@@ -81,6 +109,7 @@ interface Parts {
   readonly topics: readonly string[];
   readonly flags: ConsumeFlags;
   readonly printer: Printer;
+  readonly decoder: RecordDecoder | null;
   readonly interruption: Interruption;
 }
 
@@ -94,7 +123,7 @@ class TopicConsumer {
   }
 
   async readAlone(): Promise<void> {
-    const { cluster, flags, printer } = this.#parts;
+    const { cluster, flags } = this.#parts;
     const partitions = await this.#partitions();
     const ends = await this.#ends(partitions);
     let starts: ReadonlyMap<string, number>;
@@ -102,7 +131,7 @@ class TopicConsumer {
     else {
       const all = await findOffsets(cluster, partitions, EARLIEST);
       const options = { ...this.#reading, count: flags.last, starts: all, ends };
-      await printer.print(await readLastRecords(cluster, partitions, options));
+      await this.#print(await readLastRecords(cluster, partitions, options));
       starts = ends;
     }
     await this.#read(this.#positions(partitions, starts, ends), () => false);
@@ -187,13 +216,20 @@ class TopicConsumer {
     while (!reader.isDone && !printer.isFull && interruption.signal === null) {
       if (isOver()) return false;
       const records = await interruption.race(reader.next());
-      if (!records) break;
-      await printer.print(records);
+      if (!records || !(await this.#print(records))) break;
       // Also advance past offsets without records, such as transaction markers.
       if (!printer.isFull) for (const position of positions) printer.printed.set(keyOf(position), position.offset);
       await onPrinted();
     }
     return true;
+  }
+
+  /** Returns false, without printing, if a signal arrives while the records are decoded. */
+  async #print(records: readonly ConsumedRecord[]): Promise<boolean> {
+    const { printer, decoder, interruption } = this.#parts;
+    const decoded = decoder ? await interruption.race(decoder.decode(records.slice(0, printer.remaining))) : records;
+    if (decoded) await printer.print(decoded);
+    return decoded !== undefined;
   }
 
   async #partitions(): Promise<readonly TopicPartition[]> {

@@ -30,6 +30,11 @@ export class Printer {
     return this.#count;
   }
 
+  /** Number of records that may still be printed. */
+  get remaining(): number {
+    return this.#options.recordsMax - this.#count;
+  }
+
   /** Whether the record limit has been reached. */
   get isFull(): boolean {
     return this.#count >= this.#options.recordsMax;
@@ -41,7 +46,7 @@ export class Printer {
    * @throws OutputClosed if the reader has closed the pipe.
    */
   async print(records: readonly ConsumedRecord[]): Promise<void> {
-    const wanted = records.slice(0, this.#options.recordsMax - this.#count);
+    const wanted = records.slice(0, this.remaining);
     let pending: ConsumedRecord[] = [];
     let lines: Uint8Array[] = [];
     let bytes = 0;

@@ -1,23 +1,24 @@
-import { open } from "node:fs/promises";
 import { stdin } from "node:process";
 import { ClientError, type Cluster, Producer, topicExists } from "@chronik/client";
-import { nodeClock, systemErrorCode, UsageError } from "@chronik/common";
+import { nodeClock, UsageError } from "@chronik/common";
 import type { CompressionCodec } from "@chronik/kafka-protocol";
+import type { RegistryFlags } from "../connection-options.ts";
 import { counted } from "../counted.ts";
 import { Interruption } from "../interruption.ts";
 import { note } from "../note.ts";
 import type { ExitStatus } from "../run-command.ts";
-import { type ClusterFlags, withCluster } from "../with-cluster.ts";
+import { openRegistry, throwAsFailure } from "../schemas/open-registry.ts";
+import { withCluster } from "../with-cluster.ts";
 import { BadInput } from "./bad-input.ts";
 import { type InputFlags, InputReader } from "./input-reader.ts";
+import { openFile } from "./open-file.ts";
+import { type EncodeFlags, loadEncoders, schemaChoices } from "./record-encoder.ts";
 import { type RecordFlags, RecordParser } from "./record-parser.ts";
 
-export interface ProduceFlags extends ClusterFlags, InputFlags, RecordFlags {
+export interface ProduceFlags extends RegistryFlags, EncodeFlags, InputFlags, RecordFlags {
   readonly topic?: string;
   readonly compression?: CompressionCodec;
 }
-
-const READ_BYTES = 256 * 1024;
 
 /** `chronik produce`: writes each line of a file, or of standard input, as a record. */
 export async function produce(
@@ -29,7 +30,7 @@ export async function produce(
   if (topic === undefined) throw new UsageError("specify a topic, for example: chronik produce orders");
   if (extra !== undefined) throw new UsageError("specify the topic once: as an argument or with --topic");
   const isStandard = file === undefined || file === "-";
-  const input = isStandard ? stdin : await openFile(file);
+  const input = isStandard ? stdin : await openFile(file, "a file with one record per line");
   const onReady = () => {
     if (!isStandard || !stdin.isTTY) return;
     note(`${flags.wholeFile || flags.delimiter ? "" : "each line is a record; "}finish with Ctrl-D`);
@@ -50,11 +51,16 @@ export async function writeLines(
   flags: ProduceFlags,
   { input, interruption, onReady }: LinesInput,
 ): Promise<ExitStatus> {
-  const reader = new InputReader(flags);
-  return withCluster(flags, async (cluster) => {
+  const encoded = schemaChoices(flags);
+  // A whole file is binary by default, but one that is encoded with a schema is JSON text.
+  const reader = new InputReader(flags.wholeFile && encoded.has("value") ? { encoding: "utf-8", ...flags } : flags);
+  return withCluster(flags, async (cluster, connection) => {
+    // A missing schema must not leave a new topic behind.
+    const registry = encoded.size === 0 ? null : await openRegistry(flags, connection);
+    const encoders = registry === null ? undefined : await loadEncoders(registry, topic, flags).catch(throwAsFailure);
     const producer = await openProducer(cluster, topic, flags);
     onReady?.();
-    const parser = new RecordParser(flags, producer.partitionCount);
+    const parser = new RecordParser(flags, producer.partitionCount, encoders);
     const batches = reader.read(input);
     try {
       for (;;) {
@@ -113,17 +119,4 @@ function noteAdjustments(
   if (flags.json) return;
   if (skipped > 0) note(`skipped ${counted(skipped, "blank line")}; --keep-blank writes blank lines as records`);
   if (lineWithReturn !== null) note(`line ${lineWithReturn} contains a carriage return, which is kept in the record`);
-}
-
-/** @throws BadInput */
-async function openFile(path: string): Promise<AsyncIterable<Buffer>> {
-  try {
-    const file = await open(path);
-    if ((await file.stat()).isDirectory())
-      throw new BadInput(`${path} is a directory; specify a file with one record per line`);
-    return file.createReadStream({ highWaterMark: READ_BYTES });
-  } catch (error) {
-    if (systemErrorCode(error) === "ENOENT") throw new BadInput(`${path} does not exist`);
-    throw error;
-  }
 }

@@ -1,10 +1,10 @@
-import type { ConsumedRecord } from "@chronik/client";
 import { escapeLine, UsageError } from "@chronik/common";
 import { unescapeBytes } from "./escapes.ts";
+import type { PrintedRecord } from "./record-decoder.ts";
 import { recordToJson } from "./record-json.ts";
 
 /** Returns the bytes to print for a record, including the line ending. */
-export type RecordFormat = (record: ConsumedRecord) => Buffer;
+export type RecordFormat = (record: PrintedRecord) => Buffer;
 
 export interface FormatFlags {
   readonly json?: true;
@@ -12,7 +12,7 @@ export interface FormatFlags {
   readonly keySeparator?: string;
 }
 
-type Field = (record: ConsumedRecord) => Uint8Array | string | number | bigint | null;
+type Field = (record: PrintedRecord) => Uint8Array | string | number | bigint | null;
 
 const NOTHING = Buffer.alloc(0);
 const NEWLINE = Buffer.from("\n");
@@ -24,11 +24,11 @@ const FIELDS: Readonly<Record<string, Field>> = {
   "%d": ({ timestamp, exactTimestamp }) => exactTimestamp ?? timestamp,
   // `toJSON` returns null if the timestamp is outside the range of dates.
   "%d{iso}": ({ timestamp }) => (timestamp === -1 ? null : new Date(timestamp).toJSON()),
-  "%k": ({ key }) => key,
+  "%k": (record) => contentOf(record, "key"),
   "%k{hex}": ({ key }) => key && Buffer.from(key).toString("hex"),
   "%k{base64}": ({ key }) => key && Buffer.from(key).toString("base64"),
   "%K": ({ key }) => key?.length ?? -1,
-  "%v": ({ value }) => value,
+  "%v": (record) => contentOf(record, "value"),
   "%v{hex}": ({ value }) => value && Buffer.from(value).toString("hex"),
   "%v{base64}": ({ value }) => value && Buffer.from(value).toString("base64"),
   "%V": ({ value }) => value?.length ?? -1,
@@ -41,9 +41,15 @@ const FIELDS: Readonly<Record<string, Field>> = {
 export function chooseFormat({ json, format, keySeparator }: FormatFlags): RecordFormat {
   if (json || format === "json") return (record) => Buffer.from(`${escapeLine(recordToJson(record))}\n`);
   if (format !== undefined) return compileTemplate(format);
-  if (keySeparator === undefined) return ({ value }) => Buffer.concat([value ?? NOTHING, NEWLINE]);
+  if (keySeparator === undefined) return (record) => Buffer.concat([contentOf(record, "value"), NEWLINE]);
   const separator = unescapeBytes(keySeparator);
-  return ({ key, value }) => Buffer.concat([key ?? NOTHING, separator, value ?? NOTHING, NEWLINE]);
+  return (record) => Buffer.concat([contentOf(record, "key"), separator, contentOf(record, "value"), NEWLINE]);
+}
+
+/** Returns a key or value as JSON if it was decoded, and otherwise as it is stored. */
+function contentOf(record: PrintedRecord, part: "key" | "value"): Uint8Array {
+  const decoding = record.decoded?.[part];
+  return decoding !== undefined && "json" in decoding ? Buffer.from(decoding.json) : (record[part] ?? NOTHING);
 }
 
 function compileTemplate(template: string): RecordFormat {

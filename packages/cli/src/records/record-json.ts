@@ -1,28 +1,41 @@
 /** The format that `consume --json` prints and `produce --json` reads. It can represent every record exactly. */
 import { isUtf8 } from "node:buffer";
-import type { ConsumedRecord, ProducedRecord } from "@chronik/client";
+import type { ProducedRecord } from "@chronik/client";
 import type { RecordHeader } from "@chronik/kafka-protocol";
 import { BadInput } from "./bad-input.ts";
 import { membersOf, partsOf } from "./json-source.ts";
+import type { Decoding, PrintedRecord } from "./record-decoder.ts";
 
 /** Longer text is printed as Base64: with escapes, it could exceed the maximum length of a string. */
 const TEXT_BYTES_MAX = 32 * 1024 * 1024;
 const EXAMPLE = '{"key": "k", "value": "v", "headers": {"name": "text"}}';
 const HEADER_FIELDS = ["key", "value", "keyBase64", "valueBase64"];
 const RECORD_FIELDS = [...HEADER_FIELDS, "headers", "partition", "timestamp", "topic", "offset"];
+/** The fields that `consume --decode` adds. */
+const DECODED_FIELDS = ["Schema", "Decoded", "DecodeError"].flatMap((name) => [`key${name}`, `value${name}`]);
 
 const utf8 = new TextDecoder("utf-8", { ignoreBOM: true });
 
 /** Returns a record as JSON. Bytes that are not UTF-8 are Base64-encoded under another name, such as `valueBase64`. */
-export function recordToJson(record: ConsumedRecord): string {
+export function recordToJson(record: PrintedRecord): string {
   const { topic, partition, offset, timestamp, exactTimestamp, key, value } = record;
   const headers = record.headers.map((header) => ({
     ...(header.keyBytes ? field("key", header.keyBytes) : { key: header.key }),
     ...field("value", header.value),
   }));
   const position = JSON.stringify({ topic, partition, offset }).slice(0, -1);
-  const contents = JSON.stringify({ ...field("key", key), ...field("value", value), headers }).slice(1);
-  return `${position},"timestamp":${exactTimestamp ?? timestamp},${contents}`;
+  const contents = JSON.stringify({ ...field("key", key), ...field("value", value), headers }).slice(1, -1);
+  const decoded = decodedFields("key", record.decoded?.key) + decodedFields("value", record.decoded?.value);
+  return `${position},"timestamp":${exactTimestamp ?? timestamp},${contents}${decoded}}`;
+}
+
+/** Inserts the decoded JSON as text, because parsing it would round 64-bit integers. */
+function decodedFields(name: "key" | "value", decoding: Decoding | undefined): string {
+  if (decoding === undefined) return "";
+  const type = "error" in decoding ? undefined : decoding.schemaType;
+  const schema = `,"${name}Schema":${JSON.stringify({ ...decoding.schema, type })}`;
+  if ("error" in decoding) return `${schema},"${name}DecodeError":${JSON.stringify(decoding.error)}`;
+  return `${schema},"${name}Decoded":${decoding.json}`;
 }
 
 function field(name: "key" | "value", bytes: Uint8Array | null): object {
@@ -38,15 +51,22 @@ export interface JsonRecord extends Pick<ProducedRecord, "key" | "value" | "head
   readonly isCopy: boolean;
 }
 
-/** The source text of the members of an object, by name. Members whose value is null are omitted. */
+/** The source text of the members of an object, by name. Null members are omitted, except decoded ones. */
 type Fields = ReadonlyMap<string, string>;
 
-/** @throws BadInput */
-export function recordFromJson(line: Uint8Array, origin: string): JsonRecord {
-  const fields = fieldsOf(validObject(line, origin), RECORD_FIELDS, origin);
+/**
+ * @param encoded The parts that will be encoded with a schema, for which the decoded field takes precedence.
+ * @throws BadInput
+ */
+export function recordFromJson(
+  line: Uint8Array,
+  origin: string,
+  encoded: Pick<ReadonlySet<"key" | "value">, "has"> = new Set(),
+): JsonRecord {
+  const fields = fieldsOf(validObject(line, origin), RECORD_FIELDS, origin, DECODED_FIELDS);
   return {
-    key: bytesOf(fields, "key", origin),
-    value: bytesOf(fields, "value", origin),
+    key: contentOf(fields, "key", origin, encoded.has("key")),
+    value: contentOf(fields, "value", origin, encoded.has("value")),
     headers: headersOf(fields.get("headers"), origin),
     partition: partitionOf(fields.get("partition"), origin),
     time: timeOf(fields.get("timestamp"), origin),
@@ -67,15 +87,24 @@ function validObject(line: Uint8Array, origin: string): string {
   throw new BadInput(`${origin} is not a JSON object like ${EXAMPLE}`);
 }
 
-function fieldsOf(object: string, known: readonly string[], origin: string): Fields {
+function fieldsOf(object: string, known: readonly string[], origin: string, decoded: readonly string[] = []): Fields {
   const fields = new Map<string, string>();
   for (const [name, source] of membersOf(object)) {
-    if (!known.includes(name)) throw new BadInput(`${origin}: unknown field "${name}"; expected ${known.join(", ")}`);
+    if (!known.includes(name) && !decoded.includes(name))
+      throw new BadInput(`${origin}: unknown field "${name}"; expected ${known.join(", ")}`);
     if (fields.has(name)) throw new BadInput(`${origin}: the field "${name}" appears twice`);
     fields.set(name, source);
   }
-  for (const [name, source] of fields) if (source === "null") fields.delete(name);
+  for (const [name, source] of fields) if (source === "null" && !decoded.includes(name)) fields.delete(name);
   return fields;
+}
+
+function contentOf(fields: Fields, name: "key" | "value", origin: string, isEncoded: boolean): Buffer | null {
+  const decoded = fields.get(`${name}Decoded`);
+  if (decoded !== undefined && isEncoded) return Buffer.from(decoded);
+  const bytes = bytesOf(fields, name, origin);
+  if (decoded === undefined || bytes !== null) return bytes;
+  throw new BadInput(`${origin}: ${name}Decoded needs a schema; add ${name === "key" ? "--encode-key" : "--encode"}`);
 }
 
 function bytesOf(fields: Fields, name: "key" | "value", origin: string): Buffer | null {

@@ -3,6 +3,7 @@ import type { RecordHeader } from "@chronik/kafka-protocol";
 import { BadInput } from "./bad-input.ts";
 import { unescapeBytes } from "./escapes.ts";
 import type { Line } from "./lines.ts";
+import { type Encoders, encodeRecord } from "./record-encoder.ts";
 import { type JsonRecord, recordFromJson } from "./record-json.ts";
 
 export interface RecordFlags {
@@ -21,12 +22,14 @@ export class RecordParser {
   readonly #key: Uint8Array | null;
   readonly #headers: readonly RecordHeader[];
   readonly #separator: Buffer | null;
+  readonly #encoders: Encoders;
   /** Number of copied records whose partition does not exist in the topic. */
   remapped = 0;
 
-  constructor(flags: RecordFlags, partitionCount: number) {
+  constructor(flags: RecordFlags, partitionCount: number, encoders: Encoders = new Map()) {
     const { key, header, keySeparator } = flags;
     this.#flags = flags;
+    this.#encoders = encoders;
     this.#partitionCount = partitionCount;
     this.#key = key === undefined ? null : Buffer.from(key);
     this.#headers = header.map(({ name, value }) => ({ key: name, value: Buffer.from(value) }));
@@ -38,7 +41,10 @@ export class RecordParser {
     const records: ProducedRecord[] = [];
     const { json } = this.#flags;
     try {
-      for (const line of lines) records.push(json ? this.#fromJson(line, nowMs) : this.#fromText(line, nowMs));
+      for (const line of lines) {
+        const record = json ? this.#fromJson(line, nowMs) : this.#fromText(line, nowMs);
+        records.push(encodeRecord(record, this.#encoders));
+      }
       return { records, problem: null };
     } catch (problem) {
       return { records, problem };
@@ -46,7 +52,7 @@ export class RecordParser {
   }
 
   #fromJson({ bytes, number }: Line, nowMs: number): ProducedRecord {
-    const given = recordFromJson(bytes, `line ${number}`);
+    const given = recordFromJson(bytes, `line ${number}`, this.#encoders);
     const key = given.key ?? this.#key;
     return {
       key,

@@ -5,7 +5,7 @@ import { withIsWell } from "../deprecated.ts";
 import { note, printsJson } from "../note.ts";
 import { type Output, printOutcome } from "../output.ts";
 import type { ExitStatus } from "../run-command.ts";
-import { type CommandFlags, findCluster } from "../with-cluster.ts";
+import { type CommandFlags, readConnection } from "../with-cluster.ts";
 import type { ClusterStatus } from "./cluster-status.ts";
 import { readStatus, unreachable } from "./read-status.ts";
 import { formatLine, statusLines } from "./status-lines.ts";
@@ -25,7 +25,7 @@ const WAIT_POLL_MS = 500;
  * @param watcher For tests.
  */
 export async function showStatus(flags: StatusFlags, output: Output, watcher?: Watcher): Promise<ExitStatus> {
-  const cluster = await findCluster(flags);
+  const { cluster } = await readConnection(flags);
   try {
     if (flags.watch) return await watch(() => readOrUnreachable(cluster), flags, output, watcher);
     const status = flags.wait === undefined ? await readNow(cluster) : await untilHealthy(cluster, flags.wait);

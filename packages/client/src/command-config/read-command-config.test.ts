@@ -6,6 +6,7 @@ import { STORES } from "@chronik/security/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { PLAINTEXT } from "../client-settings.ts";
 import { type ConnectionOverrides, readCommandConfig } from "./read-command-config.ts";
+import { registrySettings } from "./registry-settings.ts";
 
 const JAAS =
   'sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required username="al" password="s3cret";';
@@ -29,9 +30,32 @@ async function firstMessage(text: string, overrides?: ConnectionOverrides): Prom
   return Buffer.from(sasl!.begin().next().value!).toString();
 }
 
+describe("the schema registry settings", () => {
+  const settingsOf = async (text: string) => registrySettings((await read(text)).properties);
+
+  it("have Confluent's names", async () => {
+    const text = `schema.registry.url=https://a, https://b
+      basic.auth.credentials.source=USER_INFO
+      basic.auth.user.info=al:p:w
+      schema.registry.ssl.truststore.location=${STORES}ca.pem`;
+    expect((await read(text)).warnings).toEqual([]);
+    expect(await settingsOf(text)).toEqual({
+      urls: ["https://a", "https://b"],
+      credentials: { username: "al", password: "p:w" },
+      tls: expect.objectContaining({ presentsCertificate: false }),
+    });
+    expect((await settingsOf("schema.registry.bearer.auth.token=t")).credentials).toEqual({ token: "t" });
+  });
+
+  it.each([
+    ["basic.auth.user.info=s3cret", /basic.auth.user.info: must be user:password$/],
+    ["schema.registry.ssl.truststore.location=/not/there", /^schema.registry.ssl.truststore.location/],
+  ])("reject %s", (text, message) => expect(settingsOf(text)).rejects.toThrow(message));
+});
+
 describe("the --command-config file", () => {
   it("may be empty or contain only irrelevant properties", async () => {
-    const nothing = { settings: PLAINTEXT, servers: null, warnings: [] };
+    const nothing = { settings: PLAINTEXT, servers: null, warnings: [], properties: expect.anything() };
     expect(await read("")).toEqual(nothing);
     expect(await read("retries=3\nacks=all\nmax.poll.records=5\nssl.truststore.location=/not/there")).toEqual(nothing);
   });

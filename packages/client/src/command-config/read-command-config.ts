@@ -4,6 +4,7 @@ import { type ClientSettings, PLAINTEXT } from "../client-settings.ts";
 import { type BootstrapServer, PROTOCOLS, parseBootstrapServers } from "./bootstrap-servers.ts";
 import { KNOWN_PROPERTIES, UNSUPPORTED_PROPERTIES } from "./known-properties.ts";
 import { Properties } from "./properties.ts";
+import { isRegistryProperty } from "./registry-settings.ts";
 import { type SaslOverrides, saslSettings } from "./sasl-settings.ts";
 import { type TlsOverrides, tlsSettings } from "./tls-settings.ts";
 
@@ -13,6 +14,8 @@ export interface CommandConfig {
   readonly servers: readonly Address[] | null;
   /** One sentence for each ignored or questionable property. */
   readonly warnings: readonly string[];
+  /** The contents of the file, for settings that only some commands read. */
+  readonly properties: Properties;
 }
 
 /** Settings from the command line, named after its options. They take precedence over the file. */
@@ -57,6 +60,7 @@ export async function readCommandConfig(
     },
     servers: overrides.bootstrapServer ?? configured,
     warnings: [...warnings, ...settings.flatMap(warningOf)],
+    properties,
   };
 }
 
@@ -73,7 +77,7 @@ function warningOf({ name, origin }: Setting): string[] {
 
 function withoutEffect(name: string): string | null {
   if (UNSUPPORTED_PROPERTIES.has(name)) return "chronik does not support it";
-  if (KNOWN.has(name)) return null;
+  if (KNOWN.has(name) || isRegistryProperty(name, (each) => KNOWN.has(each))) return null;
   const nearest = nearestName(name, KNOWN_PROPERTIES);
   return `unknown Kafka client property${nearest === undefined ? "" : `; did you mean ${nearest}?`}`;
 }

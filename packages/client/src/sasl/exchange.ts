@@ -6,6 +6,9 @@ import { ClientError } from "../client-error.ts";
  */
 export type SaslExchange = Generator<Uint8Array, void, Uint8Array>;
 
+/** Credentials for HTTP Basic or bearer authentication. */
+export type HttpCredentials = { readonly username: string; readonly password: string } | { readonly token: string };
+
 /** The client side of a SASL mechanism. */
 export interface SaslClient {
   /** Mechanism name, e.g. `SCRAM-SHA-256`. */
@@ -14,6 +17,8 @@ export interface SaslClient {
   readonly principal: string | null;
   /** Starts a new exchange. Called once per connection. */
   begin(): SaslExchange;
+  /** Returns the same credentials for the cluster's schema registry. Absent for a delegation token. */
+  readonly httpCredentials?: () => HttpCredentials;
 }
 
 /**

@@ -14,7 +14,7 @@ const END = "\x01";
 
 /** RFC 7628. */
 export function oauthBearer({ token, extensions }: OauthBearerOptions): SaslClient {
-  return { mechanism: "OAUTHBEARER", principal: null, begin };
+  return { mechanism: "OAUTHBEARER", principal: null, begin, httpCredentials: () => ({ token: token() }) };
 
   function* begin(): SaslExchange {
     const more = [...extensions].map(([name, value]) => `${name}=${value}${END}`).join("");

@@ -30,10 +30,11 @@ const HEADER = "n,,";
 
 /** SASL/SCRAM (RFC 5802). Both sides prove knowledge of the password without sending it. */
 export function scram(options: ScramOptions): SaslClient {
-  const { mechanism, username, isToken = false } = options;
+  const { mechanism, username, password, isToken = false } = options;
   const hash = SCRAM_HASHES[mechanism].name;
   const begin = () => scramExchange({ ...options, hash, nonce: randomBytes(NONCE_BYTES).toString("base64url") });
-  return { mechanism, principal: isToken ? null : `User:${username}`, begin };
+  if (isToken) return { mechanism, principal: null, begin };
+  return { mechanism, principal: `User:${username}`, begin, httpCredentials: () => ({ username, password }) };
 }
 
 /** @param options `nonce` must be new for each exchange. */

@@ -1,0 +1,70 @@
+import type { ConsumedRecord } from "@chronik/client";
+import {
+  type Decoded,
+  describeSchemaId,
+  type RecordPart,
+  readFrame,
+  type SchemaId,
+} from "@chronik/schema-registry/serde";
+import { isExpected, note } from "../note.ts";
+import { isSerdeError, type Registry } from "../schemas/open-registry.ts";
+
+/** The result for a key or value that has a schema id. */
+export type Decoding = { readonly schema: SchemaId } & (Decoded | { readonly error: string });
+
+export interface PrintedRecord extends ConsumedRecord {
+  readonly decoded?: { readonly [Part in RecordPart]?: Decoding };
+}
+
+/** Further failures are only counted, since every record of a topic may fail for its own reason. */
+const NOTES_MAX = 5;
+
+/** Decodes the keys and values that have a schema id, and reports those that it cannot decode. */
+export class RecordDecoder {
+  readonly #parts: readonly RecordPart[];
+  readonly #findRegistry: () => Promise<Registry | null>;
+  #registry: Promise<Registry | null> | undefined;
+  readonly #reasons = new Set<string>();
+  /** Number of records with a key or value that could not be decoded. */
+  failed = 0;
+
+  /** @param findRegistry Called at the first schema id. If it resolves to null, nothing is decoded. */
+  constructor(parts: readonly RecordPart[], findRegistry: () => Promise<Registry | null>) {
+    this.#parts = parts;
+    this.#findRegistry = findRegistry;
+  }
+
+  async decode(records: readonly ConsumedRecord[]): Promise<PrintedRecord[]> {
+    const results: PrintedRecord[] = [];
+    for (const record of records) {
+      const decoded: { [Part in RecordPart]?: Decoding } = {};
+      for (const part of this.#parts) {
+        const decoding = await this.#decodePart(record, part);
+        if (decoding !== null) decoded[part] = decoding;
+      }
+      if (Object.values(decoded).some((each) => "error" in each)) this.failed++;
+      results.push({ ...record, decoded });
+    }
+    return results;
+  }
+
+  async #decodePart(record: ConsumedRecord, part: RecordPart): Promise<Decoding | null> {
+    const frame = readFrame(record, part);
+    if (frame === null) return null;
+    const { schema } = frame;
+    try {
+      this.#registry ??= this.#findRegistry();
+      const registry = await this.#registry;
+      return registry && { schema, ...(await registry.codec.decode(frame)) };
+    } catch (error) {
+      if (!isSerdeError(error) && !isExpected(error as Error)) throw error;
+      const { message } = error as Error;
+      if (this.#reasons.size < NOTES_MAX && !this.#reasons.has(message)) {
+        this.#reasons.add(message);
+        const where = `${record.topic}-${record.partition} offset ${record.offset}`;
+        note(`cannot decode the ${part} at ${where} (schema ${describeSchemaId(schema)}): ${message}`);
+      }
+      return { schema, error: message };
+    }
+  }
+}

@@ -1,0 +1,110 @@
+import { type Command, InvalidArgumentError, Option } from "commander";
+import { addRegistryOption } from "../connection-options.ts";
+import { lazyAction } from "../load-client-commands.ts";
+import { addConfirmOptions, clientCommand, collecting, parseCount, parseName, parseVersion } from "../options.ts";
+
+const LEVELS = ["BACKWARD", "FORWARD", "FULL"].flatMap((level) => [level, `${level}_TRANSITIVE`]).concat("NONE");
+const MODES = ["READWRITE", "READONLY", "READONLY_OVERRIDE", "IMPORT"];
+
+/** `chronik schemas …`. */
+export function addSchemaCommands(program: Command): void {
+  const schemas = program
+    .command("schemas")
+    .description("List, show, register, check, compare and delete the schemas in a schema registry")
+    .addHelpText("after", HELP);
+  const command = (name: string, description: string) =>
+    addRegistryOption(clientCommand(schemas, name))
+      .description(description)
+      .option("--json", "Print one JSON object per line");
+  command("list", "List all subjects with their latest version, or all versions of the given subjects")
+    .argument("[subject...]")
+    .option("--deleted", "Include soft-deleted subjects and versions")
+    .action(lazyAction("listSchemas"));
+  command("show", "Print a schema")
+    .argument("[subject]")
+    .argument("[version]", "Version number (default: latest)", parseVersion)
+    .option("--id <id>", "Print the schema with this id, instead of a subject's", parseCount)
+    .option("--deleted", "Also find a soft-deleted version")
+    .action(lazyAction("showSchema"));
+  addSchemaInput(command("register", "Register a schema as the next version of a subject"))
+    .option("--dry-run", "Check the schema, without registering it")
+    .action(lazyAction("registerSchema"));
+  addSchemaInput(command("check", "Check a schema against a subject (exit code 0 if compatible, 1 if not)"))
+    .option(
+      "--against <version>",
+      "Check only this version (default: as the compatibility level requires)",
+      parseVersion,
+    )
+    .action(lazyAction("checkSchema"));
+  addFileOptions(command("diff", "Show the differences between two versions of a subject, or a version and a file"))
+    .argument("<subject>")
+    .argument(
+      "[version]",
+      "The older version (default: the one before the latest; with --file, the latest)",
+      parseVersion,
+    )
+    .argument("[newer]", "The newer version (default: latest)", parseVersion)
+    .option("-f, --file <file>", "Compare with the schema in this file")
+    .action(lazyAction("diffSchemaVersions"));
+  addConfirmOptions(command("delete", "Delete a subject or one of its versions"))
+    .argument("<subject>")
+    .argument("[version]", "Version number or latest (default: all versions)", parseVersion)
+    .option("--permanent", "Also remove the schemas, so that records which use them can no longer be decoded")
+    .action(lazyAction("deleteSchemas"));
+  addSetting(command("compatibility", "Show or change the compatibility level"), "level", LEVELS).action(
+    lazyAction("compatibilityCommand"),
+  );
+  addSetting(command("mode", "Show or change the mode, which determines whether schemas can be written"), "mode", MODES)
+    .option("--force", "Allow IMPORT although schemas exist")
+    .action(lazyAction("modeCommand"));
+}
+
+function addSchemaInput(command: Command): Command {
+  return addFileOptions(command)
+    .argument("<subject>", "Subject name; clients use <topic>-value and <topic>-key by default")
+    .argument("<file>", "An .avsc, .proto or .json file, or - for standard input")
+    .option("--normalize", "Normalize the schema first, so that the order of its properties does not matter");
+}
+
+function addFileOptions(command: Command): Command {
+  return command
+    .addOption(
+      choice("--type <type>", "Schema type, if the file extension does not give it", ["AVRO", "PROTOBUF", "JSON"]),
+    )
+    .option(
+      "--reference <name=subject:version>",
+      "Resolve a type name, import or $ref with this subject, by default its latest version (repeatable)",
+      collecting(parseReference),
+      [],
+    );
+}
+
+function addSetting(command: Command, noun: string, values: readonly string[]): Command {
+  return command
+    .argument("[subject]", "Subject name (default: the whole registry)", parseName)
+    .addOption(choice(`--set <${noun}>`, `Set the ${noun}`, values))
+    .addOption(new Option("--reset", `Remove the ${noun}, so that the default applies`).conflicts("set"));
+}
+
+/** Returns an option that accepts its choices in any case. */
+function choice(flags: string, description: string, values: readonly string[]): Option {
+  const option = new Option(flags, description).choices(values);
+  const parse = option.parseArg!;
+  return option.argParser((text, before) => parse(text.toUpperCase().replaceAll("-", "_"), before));
+}
+
+function parseReference(text: string): object {
+  const [, name, subject, version = "latest"] = /^([^=]+)=(.+?)(?::(\d+|latest))?$/s.exec(text) ?? [];
+  if (name === undefined) throw new InvalidArgumentError("It must be name=subject or name=subject:version.");
+  return { name, subject, version: parseVersion(version) };
+}
+
+const HELP = `
+Examples:
+  chronik schemas register orders-value order.avsc    Register a schema for the values of topic orders
+  chronik schemas list                                List all subjects
+  chronik schemas show orders-value                   Print the latest version
+  chronik schemas check orders-value order.avsc       Check a change, for example in CI
+  chronik schemas diff orders-value                   Show what the latest version changed
+  chronik schemas compatibility orders-value --set FULL
+  chronik schemas register orders-value order.proto --reference money.proto=money:1`;
