@@ -4,7 +4,12 @@ import { completionLines } from "@chronik/cli/testing";
 import { describe, expect, it } from "vitest";
 import { createProgram } from "../../src/commands/program.ts";
 
-const NAMES = { topics: ["orders", "payments"], groups: ["team:billing", "team:audit"], nodes: ["1", "2"] };
+const NAMES = {
+  topics: ["orders", "payments"],
+  groups: ["team:billing", "team:audit"],
+  nodes: ["1", "2"],
+  subjects: ["orders-value"],
+};
 
 /** Returns the completion output for a line. A trailing space produces an empty last word. */
 async function complete(line: string, shell: ShellName = "fish", askNames: FetchNames = async (which) => NAMES[which]) {
@@ -51,8 +56,9 @@ describe("completion suggests", () => {
     expect(await wordsFor("completion ")).toEqual(["bash", "zsh", "fish"]);
   });
 
-  it("names of topics, groups and nodes", async () => {
+  it("names of topics, groups, nodes and subjects", async () => {
     expect(await wordsFor("topics describe ")).toEqual(NAMES.topics);
+    expect(await wordsFor("schema show ")).toEqual(NAMES.subjects);
     expect(await wordsFor("topics describe orders --json p")).toEqual(["payments"]);
     expect(await wordsFor("consume --last 5 o")).toEqual(["orders"]);
     expect(await wordsFor("consume orders --group ")).toEqual(NAMES.groups);
