@@ -249,6 +249,17 @@ export interface RecordsReader {
   read(batch: Uint8Array, header: BatchHeader, rules: RecordRules, done: (report: RecordsReport) => void): void;
 }
 
+/** The subjects of a schema registry, for topics that validate schema ids. */
+export interface SubjectDirectory {
+  /**
+   * Calls `done` once, asynchronously, with whether a live version of the subject has the schema, or with an error if
+   * the registry is unavailable. The result covers every change that was acknowledged before the call, on any node.
+   *
+   * @param id A schema id, or a GUID in lowercase with hyphens.
+   */
+  hasSchema(subject: string, id: number | string, done: (result: boolean | Error) => void): void;
+}
+
 /** Recompresses batches on worker threads, for topics that set `compression.type`. */
 export interface BatchRecompressor {
   /**
@@ -471,6 +482,8 @@ export interface BrokerPorts {
   readonly recordsReader?: RecordsReader;
   /** Default: batches are stored as produced. */
   readonly recompressor?: BatchRecompressor;
+  /** Default: topics that validate schema ids reject every record that has one. */
+  readonly subjects?: SubjectDirectory | undefined;
   /** Runs expensive compaction jobs. Default: they run on the event loop. */
   readonly compactionThread?: BatchJobRunner;
   /**

@@ -88,6 +88,7 @@ export {
   decodeRecords,
   type RecordHeader,
 } from "./records/record.ts";
+export type { SchemaIdRules, SchemaIdUse } from "./records/schema-ids.ts";
 export { Codec, type CodecOptions } from "./schema/codec.ts";
 export {
   type ArrayField,

@@ -8,6 +8,7 @@ import {
 } from "./describe-configs.ts";
 import { FORMER_TOPIC_CONFIGS } from "./kept-topic-configs.ts";
 import { NODE_CONFIGS } from "./node-configs.ts";
+import { SCHEMA_VALIDATION_CONFIGS } from "./schema-validation-configs.ts";
 import { TOPIC_CONFIGS } from "./topic-configs.ts";
 
 const nodeConfigs: NodeConfigMap = new Map([
@@ -16,8 +17,10 @@ const nodeConfigs: NodeConfigMap = new Map([
   ["node.id", { value: "7", source: "static" }],
 ]);
 
-it("lists each topic configuration once, sorted by name, and removed ones only if they are set", () => {
-  const own = new Map(Object.keys(FORMER_TOPIC_CONFIGS).map((name) => [name, "1"]));
+it("lists each topic configuration once, sorted by name, and those that Kafka lacks only if they are set", () => {
+  const own = new Map(
+    Object.keys({ ...FORMER_TOPIC_CONFIGS, ...SCHEMA_VALIDATION_CONFIGS }).map((name) => [name, "1"]),
+  );
   const names = describeTopicConfigs(own, nodeConfigs).map((config) => config.name);
   expect(names).toEqual(Object.keys(TOPIC_CONFIGS).sort());
   const current = describeTopicConfigs(new Map(), nodeConfigs).map((config) => config.name);

@@ -4,6 +4,7 @@ import { GROUP_CONFIGS, INTERNAL_GROUP_CONFIGS } from "./group-configs.ts";
 import { isFormerTopicConfig } from "./kept-topic-configs.ts";
 import { prefixedConfig } from "./listener-configs.ts";
 import { isNodeConfigName, NODE_CONFIGS } from "./node-configs.ts";
+import { isSchemaValidationConfig } from "./schema-validation-configs.ts";
 import { NODE_SYNONYMS, TOPIC_CONFIGS, type TopicConfigName } from "./topic-configs.ts";
 
 /** One configuration as DescribeConfigs shows it (KIP-133, KIP-226, KIP-569). */
@@ -78,7 +79,8 @@ export function describeTopicConfigs(
   nodeConfigs: NodeConfigMap,
   dynamic: DynamicConfigs = NOTHING_SET,
 ): DescribedConfig[] {
-  const shown = Object.keys(TOPIC_CONFIGS).filter((name) => !isFormerTopicConfig(name) || overrides.has(name));
+  const isInKafka = (name: string) => !isFormerTopicConfig(name) && !isSchemaValidationConfig(name);
+  const shown = Object.keys(TOPIC_CONFIGS).filter((name) => isInKafka(name) || overrides.has(name));
   return (shown as TopicConfigName[]).sort().map((name) => {
     const own = overrides.get(name);
     const synonym = (NODE_SYNONYMS as Partial<Record<TopicConfigName, string>>)[name] ?? null;

@@ -12,6 +12,7 @@ import {
   longConfig,
 } from "./config-definition.ts";
 import { FORMER_TOPIC_CONFIGS, KEPT_TOPIC_CONFIGS } from "./kept-topic-configs.ts";
+import { SCHEMA_VALIDATION_CONFIGS } from "./schema-validation-configs.ts";
 import { THROTTLED_REPLICAS_CONFIGS } from "./throttle-configs.ts";
 
 /** 1 to 9, and −1 for the library's default. */
@@ -27,6 +28,7 @@ const gzipLevelConfig: ConfigDefinition<number, string> = {
 
 /** Topic configurations that take effect. */
 const IMPLEMENTED = {
+  ...SCHEMA_VALIDATION_CONFIGS,
   ...THROTTLED_REPLICAS_CONFIGS,
   "cleanup.policy": cleanupPolicyConfig,
   "compression.gzip.level": gzipLevelConfig,

@@ -1,9 +1,9 @@
 import {
   errorCodes,
+  errorInfo,
   isTransactionalBatch,
   produce,
   type RecordRules,
-  type RecordsReport,
   type RequestOf,
   type ResponseInputOf,
 } from "@chronik/kafka-protocol";
@@ -11,7 +11,13 @@ import type { AddPartitions } from "../coordinator/delivery/ports.ts";
 import { isCoordinatorTopic } from "../metadata/internal-topics.ts";
 import { BatchIntake } from "../partition/batch-intake.ts";
 import type { Partition } from "../partition/partition.ts";
-import { acceptBatch, type FramedBatch, frameProducedBatch, type RejectedBatch } from "../partition/produced-batch.ts";
+import {
+  acceptBatch,
+  type FramedBatch,
+  frameProducedBatch,
+  type IntakeReport,
+  type RejectedBatch,
+} from "../partition/produced-batch.ts";
 import { TurnQueue } from "../partition/turn-queue.ts";
 import type { Verification } from "../partition/verifications.ts";
 import type { RequestContext } from "../ports.ts";
@@ -72,7 +78,7 @@ interface Write {
 
 interface ReadBatch {
   readonly framed: FramedBatch;
-  readonly report: RecordsReport;
+  readonly report: IntakeReport;
   /** Set for a batch that opens a transaction in its partition. */
   readonly verification: Verification | null;
 }
@@ -188,7 +194,10 @@ class ProduceRequest {
     const { services, request, trace } = this.#job;
     const { clock } = services.ports;
     const checked = acceptBatch(framed, report, partition.config.logAppendTime ? clock.nowMs() : null);
-    if (checked.kind === "refused") return this.#reject(write, checked);
+    if (checked.kind === "refused") {
+      if (errorInfo(checked.error)?.retriable) partition.expectRetry(framed.header);
+      return this.#reject(write, checked);
+    }
     const wait = {
       acks: request.acks === ACKS_ALL ? ("all" as const) : ("leader" as const),
       deadlineMs: clock.monotonicMs() + Math.max(0, request.timeoutMs),
@@ -301,6 +310,7 @@ function recordRules({ config }: Partition, nowMs: number): RecordRules {
     timestampMin: logAppendTime ? -Infinity : Math.max(nowMs - timestampBeforeMaxMs, -TIMESTAMP_LIMIT),
     timestampMax: logAppendTime ? Infinity : Math.min(nowMs + timestampAfterMaxMs, TIMESTAMP_LIMIT),
     keysNeeded: compaction !== null,
+    schemaIds: config.schemaIds,
   };
 }
 

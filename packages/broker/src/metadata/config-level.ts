@@ -1,4 +1,5 @@
 import { isLargeLong, LONG_MAX, splitList } from "../config/config-definition.ts";
+import { isSchemaValidationConfig } from "../config/schema-validation-configs.ts";
 import { isTopicConfigName } from "../config/topic-configs.ts";
 import { LEVELS } from "./feature-level.ts";
 
@@ -49,6 +50,7 @@ export function levelOfConfigs(configs: Iterable<{ readonly name: string; readon
 }
 
 function levelOfConfig(name: string, value: string): number {
+  if (isSchemaValidationConfig(name)) return LEVELS.schemaRegistry;
   if (isNewValue(name, value)) return LEVELS.kafkaConfigs;
   if (KNOWN_TO_ACCIDENTS.has(name)) return LEVELS.accidents;
   if (KNOWN_TO_OPERATIONS.has(name)) return LEVELS.operations;

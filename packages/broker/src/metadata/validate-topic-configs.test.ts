@@ -22,6 +22,17 @@ describe("validateTopicConfigs", () => {
     expect(validate(["cleanup.policy", policy])).toBeNull();
   });
 
+  it("accepts schema id validation from its feature level on, with the topic name strategy only", () => {
+    const enabled = [{ name: "confluent.key.schema.validation", value: "true" }];
+    expect(validateTopicConfigs(enabled, LEVELS.schemaRegistry)).toBeNull();
+    expect(validateTopicConfigs(enabled, LEVELS.schemaRegistry - 1)).toContain("before every node");
+    const withStrategy = (name: string) =>
+      validate(["confluent.value.subject.name.strategy", `io.confluent.kafka.serializers.subject.${name}`]);
+    expect(withStrategy("TopicNameStrategy")).toBeNull();
+    expect(withStrategy("RecordNameStrategy")).toContain(".RecordNameStrategy is not supported");
+    expect(withStrategy("TopicRecordNameStrategy")).toContain(".TopicRecordNameStrategy is not supported");
+  });
+
   it("accepts the maximum long, meaning no limit, for every long configuration", () => {
     for (const [name, { type }] of Object.entries(TOPIC_CONFIGS)) {
       if (type === "long") expect(validate([name, "9223372036854775807"])).toBeNull();

@@ -8,6 +8,7 @@ import { BatchIntake } from "./batch-intake.ts";
 import type { Partition } from "./partition.ts";
 import { type FramedBatch, frameProducedBatch } from "./produced-batch.ts";
 
+const clock = { monotonicMs: () => 0, nowMs: () => 0 };
 const ANY: RecordRules = { timestampMin: -Infinity, timestampMax: Infinity, keysNeeded: false };
 const rules = { bytesMax: 1e9, segmentBytesMax: 1e9, zstd: true, logAppendTime: false };
 const decompression: Decompression = {
@@ -43,7 +44,7 @@ function rig() {
   const calls: ((report: RecordsReport) => void)[] = [];
   const recordsReader: RecordsReader = { read: (_batch, _header, _rules, done) => calls.push(done) };
   const turns = new ManualTurns();
-  const intake = new BatchIntake({ decompression, recordsReader, timers: turns });
+  const intake = new BatchIntake({ decompression, recordsReader, clock, timers: turns });
   const completed: string[] = [];
   const partitions = [partition(), partition()];
   const take = (name: string, partition: 0 | 1, framed: FramedBatch) =>
@@ -123,9 +124,9 @@ describe("BatchIntake", () => {
   });
 
   it("works without a worker thread", () => {
-    const reports: RecordsReport[] = [];
+    const reports: unknown[] = [];
     const large = batch(20_000, { compressed: true });
-    new BatchIntake({ decompression, timers: new ManualTurns() }).read(partition(), large, ANY, (report) =>
+    new BatchIntake({ decompression, clock, timers: new ManualTurns() }).read(partition(), large, ANY, (report) =>
       reports.push(report),
     );
     expect(reports).toEqual([{ ok: true, maxTimestamp: 1 }]);

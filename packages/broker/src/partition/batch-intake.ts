@@ -10,8 +10,9 @@ import { RecordsCheck } from "@chronik/kafka-protocol/internal";
 import type { BrokerPorts } from "../ports.ts";
 import { OrderedWork } from "./ordered-work.ts";
 import type { Partition } from "./partition.ts";
-import type { FramedBatch } from "./produced-batch.ts";
+import type { FramedBatch, IntakeReport } from "./produced-batch.ts";
 import { Recompression } from "./recompression.ts";
+import { SchemaValidation } from "./schema-validation.ts";
 
 /** Compressed batches within both sizes are read inline; offloading them would take as long. */
 const SMALL_BATCH_BYTES = 8 * 1024;
@@ -21,8 +22,8 @@ const RECORDS_PER_TURN = 100_000;
 
 /** A batch whose callback runs after those of earlier batches. */
 interface Waiting {
-  report: RecordsReport | null;
-  readonly done: (report: RecordsReport) => void;
+  report: IntakeReport | null;
+  readonly done: (report: IntakeReport) => void;
 }
 
 /** A batch that is read incrementally over several event loop turns. */
@@ -37,12 +38,13 @@ type IntakePorts = Pick<BrokerPorts, "decompression" | "recordsReader" | "timers
  * Validates the records of produced batches before they are appended.
  *
  * Invariant: the batches of a partition complete in arrival order, although large compressed ones are read on worker
- * threads and those with very many records over several event loop turns.
+ * threads, those with very many records over several event loop turns, and some wait for the schema registry.
  */
 export class BatchIntake {
   /** Recompresses batches first if their topic requires another codec. */
   readonly recompression: Recompression;
   readonly #ports: IntakePorts;
+  readonly #schemas: SchemaValidation;
   /** Large batches whose checksum is being verified, and the batches queued after them. */
   readonly #verifying = new OrderedWork<Partition>();
   /** Large batches that are being read and written ahead, and the batches queued after them. */
@@ -54,8 +56,9 @@ export class BatchIntake {
   #recordsRead = 0;
   #planned = false;
 
-  constructor(ports: IntakePorts & Pick<BrokerPorts, "recompressor">) {
+  constructor(ports: IntakePorts & Pick<BrokerPorts, "recompressor" | "clock" | "subjects">) {
     this.#ports = ports;
+    this.#schemas = new SchemaValidation(ports);
     this.recompression = new Recompression(ports);
   }
 
@@ -78,7 +81,7 @@ export class BatchIntake {
   }
 
   /** Validates a batch and calls `done` once, synchronously if there is nothing to wait for. */
-  read(partition: Partition, batch: FramedBatch, rules: RecordRules, done: (report: RecordsReport) => void): void {
+  read(partition: Partition, batch: FramedBatch, rules: RecordRules, done: (report: IntakeReport) => void): void {
     const isToBePrepared = isLarge(partition, batch.bytes.byteLength);
     if (!isToBePrepared && !this.#preparing.isBusy(partition)) return this.#read(partition, batch, rules, done);
     this.#preparing.add(partition, (next) =>
@@ -93,8 +96,10 @@ export class BatchIntake {
     );
   }
 
-  #read(partition: Partition, batch: FramedBatch, rules: RecordRules, done: (report: RecordsReport) => void): void {
-    const report = this.#readInline(batch, rules);
+  #read(partition: Partition, batch: FramedBatch, rules: RecordRules, done: (report: IntakeReport) => void): void {
+    const inline = this.#readInline(batch, rules);
+    const unconfirmed = inline === null ? null : this.#schemas.unconfirmed(partition.topic, inline);
+    const report = unconfirmed === null ? inline : null;
     let waiting = this.#waiting.get(partition);
     if (report !== null && waiting === undefined) return done(report);
     const entry: Waiting = { report, done };
@@ -104,10 +109,15 @@ export class BatchIntake {
     }
     waiting.push(entry);
     if (report !== null) return;
-    const onRead = (read: RecordsReport) => {
-      entry.report = read;
+    const complete = (result: IntakeReport) => {
+      entry.report = result;
       this.#drain(partition, waiting);
     };
+    const onRead = (read: RecordsReport, uses = this.#schemas.unconfirmed(partition.topic, read)) => {
+      if (uses === null) return complete(read);
+      this.#schemas.verify(uses, (rejection) => complete(rejection === null ? read : { ...rejection, ok: false }));
+    };
+    if (inline !== null) return onRead(inline, unconfirmed);
     const { bytes, header } = batch;
     if (batchCompression(header.attributes) !== "none") this.#ports.recordsReader!.read(bytes, header, rules, onRead);
     else this.#slow.push({ check: new RecordsCheck(bytes, header, rules), done: onRead });

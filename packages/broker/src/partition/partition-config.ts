@@ -1,5 +1,9 @@
 import { NO_LIMIT } from "../config/config-definition.ts";
-import { effectiveTopicConfig, STANDARD_TOPIC_CONFIG as STANDARD } from "../config/effective-topic-config.ts";
+import {
+  effectiveTopicConfig,
+  ownTopicConfig,
+  STANDARD_TOPIC_CONFIG as STANDARD,
+} from "../config/effective-topic-config.ts";
 import { isStrict } from "../metadata/acknowledged-early.ts";
 import type { TopicImage } from "../metadata/image.ts";
 import { type InternalTopicOptions, isInternalTopic, topicDefaults } from "../metadata/internal-topics.ts";
@@ -16,6 +20,8 @@ export function partitionConfig(options: InternalTopicOptions, topic: TopicImage
     ? Math.min(config.segmentMs, config.compaction.lagMsMax)
     : config.segmentMs;
   const deleteRetentionMs = Math.min(config.compaction.deleteRetentionMs, DELETE_RETENTION_MS_MAX);
+  const key = ownTopicConfig("confluent.key.schema.validation", topic.configs) ?? false;
+  const value = ownTopicConfig("confluent.value.schema.validation", topic.configs) ?? false;
   return {
     minInsyncReplicas: config.minInsyncReplicas,
     maxMessageBytes: config.messageBytesMax,
@@ -32,6 +38,7 @@ export function partitionConfig(options: InternalTopicOptions, topic: TopicImage
         ? null
         : { ageMs: limit(config.retentionMs), sizeBytes: limit(config.retentionBytes) },
     compression: config.compression ?? STANDARD.compression,
+    schemaIds: key || value ? { key, value } : undefined,
   };
 }
 

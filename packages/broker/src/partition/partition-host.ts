@@ -1,3 +1,4 @@
+import type { SchemaIdRules } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
 import type { BatchRun, PartitionKey } from "@chronik/wal";
 import type { CompactionConfig } from "../config/compaction-config.ts";
@@ -27,6 +28,8 @@ export interface PartitionConfig {
   readonly retention: Retention | null;
   /** The compression of stored batches. Default: as produced. */
   readonly compression?: StoredCompression;
+  /** The parts of a record whose schema id is validated. Default: none. */
+  readonly schemaIds?: SchemaIdRules | undefined;
 }
 
 /** The node services that a partition uses. */

@@ -18,7 +18,7 @@ import type { PartitionConfig, PartitionHost } from "./partition-host.ts";
 import type { SequenceVerdict } from "./producer-state.ts";
 import type { LeaderBatch, ReplicaState } from "./replica-state.ts";
 import type { TransactionEnd } from "./transaction-end.ts";
-import { UnknownProducers } from "./unknown-producers.ts";
+import { type BatchSequence, UnknownProducers } from "./unknown-producers.ts";
 import type { Verification } from "./verifications.ts";
 
 export type AppendOutcome =
@@ -198,6 +198,11 @@ export class Partition {
     return outcome;
   }
 
+  /** Records that a batch failed with a retriable error before {@link append}, so that later ones cannot overtake it. */
+  expectRetry(batch: BatchSequence): void {
+    if (this.#leadership !== null) this.#read(() => this.#unknownProducers.decided(batch, "refused"));
+  }
+
   #append(batch: LeaderBatch, wait: AppendWait, onCommitted: (error: number) => void): AppendOutcome {
     if (this.#fault !== null) return { kind: "refused", error: errorCodes.KAFKA_STORAGE_ERROR };
     const leadership = this.#leadership;
@@ -245,7 +250,7 @@ export class Partition {
    * An intervening marker invalidates the token. Null if the transaction is already open here, or if the batch can be
    * rejected without asking.
    */
-  verification(batch: Pick<LeaderBatch, "producerId" | "producerEpoch" | "baseSequence">): Verification | null {
+  verification(batch: BatchSequence): Verification | null {
     if (this.#leadership === null || this.isInDoubt(batch.producerId)) return null;
     return this.#read(() => this.replica.verification(batch));
   }

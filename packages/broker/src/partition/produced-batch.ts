@@ -38,6 +38,9 @@ export interface RejectedBatch {
   readonly records: readonly { readonly index: number; readonly message: string }[];
 }
 
+/** The result of validating the records of a batch, including their schema ids. */
+export type IntakeReport = RecordsReport | (RejectedBatch & { readonly ok: false });
+
 export interface BatchRules {
   /** `max.message.bytes`. */
   readonly bytesMax: number;
@@ -75,10 +78,10 @@ export function frameProducedBatch(records: Uint8Array | null, rules: BatchRules
  */
 export function acceptBatch(
   { bytes, header }: FramedBatch,
-  report: RecordsReport,
+  report: IntakeReport,
   appendTimeMs: number | null,
 ): CheckedBatch {
-  if (!report.ok) return rejectRecords(report);
+  if (!report.ok) return report.kind === "refused" ? report : rejectRecords(report);
   const maxTimestamp = appendTimeMs ?? report.maxTimestamp;
   stampTimestamps(bytes, 0, { maxTimestamp, logAppendTime: appendTimeMs !== null });
   const { producerId, producerEpoch, baseSequence, recordsCount: recordCount } = header;
@@ -216,6 +219,6 @@ function rejectInvalid({
   return rejected(isTimestamp ? errorCodes.INVALID_TIMESTAMP : errorCodes.INVALID_RECORD, message, faults);
 }
 
-function rejected(error: number, message: string, records: RejectedBatch["records"] = []): RejectedBatch {
+export function rejected(error: number, message: string, records: RejectedBatch["records"] = []): RejectedBatch {
   return { kind: "refused", error, message, records };
 }

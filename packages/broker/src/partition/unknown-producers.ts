@@ -8,6 +8,8 @@ const REJECTED_MAX = 1000;
 /** Maximum number of peer lookups per producer while some nodes do not respond. Clients retry after 100 ms or more. */
 const LOOKUPS_MAX = 5;
 
+export type BatchSequence = Pick<LeaderBatch, "producerId" | "producerEpoch" | "baseSequence">;
+
 interface RejectedProducer {
   producerEpoch: number;
   /** The sequence of the earliest batch that is still expected. */
@@ -79,12 +81,12 @@ export class UnknownProducers {
   }
 
   /** Records the outcome of any batch. The producer will resend a rejected one, whatever the reason. */
-  decided(batch: LeaderBatch, outcome: "appended" | "duplicate" | "refused"): void {
+  decided(batch: BatchSequence, outcome: "appended" | "duplicate" | "refused"): void {
     if (outcome === "refused") this.#noteRejected(batch);
     else if (this.#rejected.size > 0) this.#rejected.delete(batch.producerId);
   }
 
-  #noteRejected({ producerId, producerEpoch, baseSequence }: LeaderBatch): void {
+  #noteRejected({ producerId, producerEpoch, baseSequence }: BatchSequence): void {
     if (producerId === NO_PRODUCER_ID || this.#owner.replica.knowsProducer(producerId)) return;
     const known = this.#rejected.get(producerId);
     if (known === undefined) {

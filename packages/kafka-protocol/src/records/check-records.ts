@@ -5,6 +5,7 @@
 import { BATCH_HEADER_BYTES, type BatchHeader, batchCompression, NO_TIMESTAMP } from "./batch-header.ts";
 import type { Decompression } from "./compression.ts";
 import { decompressPayload } from "./record.ts";
+import { SchemaIdCollector, type SchemaIdRules, type SchemaIdUse } from "./schema-ids.ts";
 
 const LZ4_FLAGS_AT = 4;
 const LZ4_INDEPENDENT_BLOCKS = 0x20;
@@ -20,12 +21,14 @@ export interface RecordRules {
   readonly timestampMax: number;
   /** Whether every record needs a key. */
   readonly keysNeeded: boolean;
+  /** Requires schema ids and reports them, for the caller to verify. Default: keys and values are not read. */
+  readonly schemaIds?: SchemaIdRules | undefined;
 }
 
 /** A record that violates a rule, identified by its index in the batch. */
 export interface RecordFault {
   readonly index: number;
-  readonly kind: "timestamp" | "key";
+  readonly kind: "timestamp" | "key" | "schemaId";
   readonly message: string;
 }
 
@@ -35,6 +38,8 @@ export type RecordsReport =
       readonly ok: true;
       /** The max timestamp of the records, or −1 if none has a timestamp. */
       readonly maxTimestamp: number;
+      /** The distinct schema ids, if the rules require them. */
+      readonly schemaIds?: readonly SchemaIdUse[];
     }
   /** The records are malformed or do not match the header. `index` is the offending record, or −1 if there is none. */
   | { readonly ok: false; readonly kind: "broken"; readonly index: number; readonly message: string }
@@ -98,7 +103,14 @@ export class RecordsCheck {
   readonly #payload: Uint8Array;
   readonly #header: Pick<BatchHeader, "recordsCount" | "baseTimestamp">;
   readonly #rules: RecordRules;
-  readonly #progress: Progress = { index: 0, at: 0, maxTimestamp: NO_TIMESTAMP, faults: null, faultCount: 0 };
+  readonly #progress: Progress = {
+    index: 0,
+    at: 0,
+    maxTimestamp: NO_TIMESTAMP,
+    faults: null,
+    faultCount: 0,
+    ids: null,
+  };
 
   /** @param batch Bytes that start with an uncompressed batch. */
   constructor(batch: Uint8Array, header: BatchHeader, rules: RecordRules) {
@@ -120,6 +132,7 @@ interface Progress {
   maxTimestamp: number;
   faults: RecordFault[] | null;
   faultCount: number;
+  ids: SchemaIdCollector | null;
 }
 
 /**
@@ -146,11 +159,14 @@ function checkFrom(
     ({ index, at, maxTimestamp, faults, faultCount } = progress);
     end = Math.min(recordsCount, index + count);
   }
+  const ids = rules.schemaIds === undefined ? null : (progress?.ids ?? new SchemaIdCollector(payload, rules.schemaIds));
+  // Schema ids are read on the slow path, which keeps the fast path free of a branch for them.
+  const initialBits = ids === null ? 0 : 0x80;
   for (; index < end; index++) {
     const start = at;
     // 0x80 or more means that a varint is too long for the fast path or is unexpectedly negative. Bytes beyond the end
     // read as undefined and count as 0.
-    let slowPathBits = 0;
+    let slowPathBits = initialBits;
     let coded = payload[at++]!;
     if (coded >= 0x80) {
       slowPathBits |= payload[at]!;
@@ -200,6 +216,12 @@ function checkFrom(
       timestamp = baseTimestamp + read.timestampDelta;
       hasKey = read.hasKey;
       if (progress !== null) end = Math.max(index + 1, end - read.headerCount);
+      const message = ids === null ? null : ids.add(start, index);
+      if (message !== null) {
+        faults ??= [];
+        if (faultCount++ < FAULTS_MAX) faults.push({ index, kind: "schemaId", message });
+        continue;
+      }
     }
     if (timestamp > maxTimestamp) maxTimestamp = timestamp;
     if (timestamp <= timestampMax && timestamp >= timestampMin && (hasKey || !keysNeeded)) continue;
@@ -210,11 +232,12 @@ function checkFrom(
       faults.push(isKeyMissing ? keyFault(index) : timestampFault(index, timestamp, rules));
   }
   if (progress !== null && index < recordsCount) {
-    Object.assign(progress, { index, at, maxTimestamp, faults, faultCount });
+    Object.assign(progress, { index, at, maxTimestamp, faults, faultCount, ids });
     return null;
   }
   if (at !== payload.length) return broken(-1, "unexpected bytes after the last record");
-  return faults === null ? { ok: true, maxTimestamp } : { ok: false, kind: "faults", faults, count: faultCount };
+  if (faults !== null) return { ok: false, kind: "faults", faults, count: faultCount };
+  return ids === null ? { ok: true, maxTimestamp } : { ok: true, maxTimestamp, schemaIds: ids.uses };
 }
 
 /** Output of {@link readRecord}. One shared object suffices, because the caller consumes it immediately. */
