@@ -86,6 +86,11 @@ const benchmarks = {
     source: true,
     nodeFlags: ["--max-old-space-size=16384"],
   },
+  schemas: {
+    what: "Measure the schema registry's load time, and compare its lookups per second with Karapace",
+    package: "@chronik/server",
+    file: "tools/bench/cluster/schemas.ts",
+  },
   scrubber: {
     what: "Measure what the scrubber adds to the p99 latency of a producer",
     package: "@chronik/server",
