@@ -8,9 +8,11 @@ import {
   type SchemaType,
 } from "./format.ts";
 import { LIMITS } from "./limits.ts";
+import { parseProtobuf } from "./protobuf/index.ts";
 
 const PARSERS: Partial<Record<SchemaType, ParseSchema>> = {
   AVRO: parseAvro,
+  PROTOBUF: parseProtobuf,
 };
 
 /** @throws InvalidSchemaError if the schema is malformed or exceeds a limit. */

@@ -1,0 +1,137 @@
+/** The syntax tree of a .proto file. Names are as written, and comments are dropped. */
+import { FieldDescriptorProto_Type as Type } from "@bufbuild/protobuf/wkt";
+
+export interface Node {
+  /** The offset in the text. Absent in a tree that was built from a descriptor. */
+  readonly at?: number;
+}
+
+export interface Declaration extends Node {
+  readonly name: string;
+  readonly options: Option[];
+}
+
+/** A scalar as its literal (a string includes its quotes), a list, or a message in the text format. */
+export type Value = string | Value[] | { readonly entries: [name: string, value: Value][] };
+
+export interface Option extends Node {
+  /** The parts of the name. The name of an extension is in parentheses. */
+  readonly path: string[];
+  readonly value: Value;
+}
+
+export interface Field extends Declaration {
+  readonly label: "optional" | "required" | "repeated" | undefined;
+  /** For a map, the type of its values. */
+  readonly type: string;
+  readonly mapKey?: string;
+  readonly group?: Message;
+  readonly number: number;
+}
+
+/** An inclusive range of field or enum numbers. */
+export interface Range {
+  readonly from: number;
+  readonly to: number | "max";
+}
+
+export interface Reserved extends Node {
+  readonly items: (Range | string)[];
+}
+
+export interface Extensions extends Node {
+  readonly ranges: Range[];
+  readonly options: Option[];
+}
+
+export interface Oneof extends Declaration {
+  readonly fields: Field[];
+}
+
+export interface Extend extends Node {
+  readonly type: string;
+  readonly fields: Field[];
+}
+
+export interface Container {
+  readonly options: Option[];
+  readonly messages: Message[];
+  readonly enums: Enum[];
+  readonly extends: Extend[];
+}
+
+export interface Message extends Declaration, Container {
+  readonly reserved: Reserved[];
+  readonly fields: Field[];
+  readonly oneofs: Oneof[];
+  readonly extensions: Extensions[];
+}
+
+export interface Enum extends Declaration {
+  readonly reserved: Reserved[];
+  readonly values: (Declaration & { readonly number: number })[];
+}
+
+export interface Method extends Declaration {
+  readonly input: { readonly type: string; readonly stream: boolean };
+  readonly output: Method["input"];
+}
+
+export interface Service extends Declaration {
+  readonly methods: Method[];
+}
+
+export interface Import extends Node {
+  readonly path: string;
+  readonly modifier: "public" | "weak" | undefined;
+}
+
+export interface File extends Container {
+  /** "2023" is an edition. A file without a syntax statement is proto2. */
+  syntax: "proto2" | "proto3" | "2023" | undefined;
+  package: string | undefined;
+  readonly imports: Import[];
+  readonly services: Service[];
+}
+
+/** An error in one file. The loader converts it to an `InvalidSchemaError` with the line and column. */
+export class SourceError extends Error {
+  readonly at: number | undefined;
+
+  constructor(message: string, node?: Node) {
+    super(message);
+    this.at = node?.at;
+  }
+}
+
+export const MAX_FIELD_NUMBER = 2 ** 29 - 1;
+export const MAX_ENUM_NUMBER = 2 ** 31 - 1;
+
+export const SCALARS: ReadonlyMap<string, Type> = new Map(
+  "double float int64 uint64 int32 fixed64 fixed32 bool string bytes uint32 sfixed32 sfixed64 sint32 sint64"
+    .split(" ")
+    .map((name) => [name, Type[name.toUpperCase() as keyof typeof Type]]),
+);
+
+export function emptyMessage(name: string): Message {
+  return {
+    name,
+    options: [],
+    messages: [],
+    enums: [],
+    extends: [],
+    reserved: [],
+    fields: [],
+    oneofs: [],
+    extensions: [],
+  };
+}
+
+export function defaultJsonName(field: string): string {
+  return field.replace(/_+(.?)/g, (_, next: string) => next.toUpperCase());
+}
+
+/** Returns the name of the message that protoc generates for the entries of a map field. */
+export function mapEntryName(field: string): string {
+  return `${defaultJsonName(`_${field}`)}Entry`;
+}
