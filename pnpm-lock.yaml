@@ -446,9 +446,6 @@ importers:
       diff:
         specifier: 10.0.1
         version: 10.0.1
-      protobufjs:
-        specifier: 8.8.1
-        version: 8.8.1
       re2js:
         specifier: 2.10.0
         version: 2.10.0
