@@ -29,6 +29,7 @@ const brokerLayers = [
   "nodejs",
   "inspect",
   "node",
+  "schema-log",
   "session",
   "handlers",
   "coordinator/groups",

@@ -14,3 +14,11 @@ export type { NodeStatus, PartitionStatus } from "./node/status.ts";
 export { observeBroker } from "./node/telemetry.ts";
 export { kafkaBatchFraming } from "./partition/batch-framing.ts";
 export type * from "./ports.ts";
+export {
+  type SchemaLog,
+  SchemaLogError,
+  type SchemaLogErrorCode,
+  type SchemaLogPage,
+  type SchemaLogPosition,
+  type SchemaRecord,
+} from "./schema-log/types.ts";

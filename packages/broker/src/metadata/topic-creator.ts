@@ -12,6 +12,8 @@ export interface TopicRequest {
   readonly partitionCount: number;
   /** −1 for the broker's default. */
   readonly replicationFactor: number;
+  /** Replaces the broker's default replication factor. The topic grows to it as nodes join. */
+  readonly desiredReplicationFactor?: number;
   readonly assignments: readonly (readonly NodeId[])[] | null;
   readonly configs: readonly { readonly name: string; readonly value: string }[];
 }
@@ -137,7 +139,7 @@ export class TopicCreator {
     const { replicationFactor: asked, assignments } = request;
     if (asked !== -1 || assignments !== null) return { replicationFactor: asked };
     const { machineCount, topicsGrow } = this.#cluster();
-    const replicationFactor = this.#replicationFactor(request.name);
+    const replicationFactor = request.desiredReplicationFactor ?? this.#replicationFactor(request.name);
     const possible = Math.min(replicationFactor, machineCount);
     if (!topicsGrow) return { replicationFactor: possible };
     const majority = Math.floor(machineCount / 2) + 1;

@@ -56,6 +56,7 @@ import { producerSearch } from "../partition/producer-search.ts";
 import { ReplicaManager } from "../partition/replica-manager.ts";
 import { RetentionSchedule } from "../partition/retention-schedule.ts";
 import type { BrokerPorts } from "../ports.ts";
+import { SchemaLogService } from "../schema-log/schema-log-service.ts";
 import { Scrubber } from "../scrubber/scrubber.ts";
 import type { BrokerStats } from "./broker-stats.ts";
 import { DiskSpaceWarning } from "./disk-space-warning.ts";
@@ -117,6 +118,7 @@ export interface NodeAssembly {
   readonly transactions: TransactionCoordinator;
   /** Handles transaction requests from other nodes. */
   readonly transactionAnswers: PeerTransactionHandler;
+  readonly schemaLog: SchemaLogService;
   /** Null if log compaction is disabled. */
   readonly cleaner: LogCleaner | null;
   /** Null if the options have none. */
@@ -258,6 +260,18 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
     groups,
     transactions,
     transactionAnswers: links.peerHandler,
+    schemaLog: new SchemaLogService({
+      ...services,
+      addressOf,
+      syncMetadata: (done) =>
+        loop.readIndex(({ ok }) =>
+          ports.timers.defer(() => {
+            // The entries up to the read index have been applied, but may not have been published yet.
+            metadata.flush();
+            done(ok);
+          }),
+        ),
+    }),
     cleaner: makeCleaner(services, { retentionTime, wal }),
     scrubber,
     diskSpaceWarning: new DiskSpaceWarning(ports, options.dataFolder, options.diskFreeWarningPercent ?? 0),

@@ -10,6 +10,7 @@ import { NO_NODE } from "../metadata/raft-id.ts";
 import { credentialVersion } from "../metadata/scram-credentials.ts";
 import { logPossibleLoss } from "../partition/early-acks.ts";
 import type { BrokerPorts, ClientConnection, ClientSession, PeerConnectionEvent } from "../ports.ts";
+import type { SchemaLog } from "../schema-log/types.ts";
 import { authenticationServices } from "../session/authentication-services.ts";
 import { QuotaKeeper } from "../session/quotas/quota-keeper.ts";
 import { Session } from "../session/session.ts";
@@ -127,10 +128,11 @@ export class BrokerNode {
   /** Handles a peer request, possibly from a node that is not a member; see `PeerNetwork.ask`. */
   onQuestion(request: Uint8Array, respond: (bytes: Uint8Array) => void): void {
     if (this.#opened === null || !this.#opened.loop.running) return;
-    const { quorum, transactionAnswers, scrubber } = this.#opened;
+    const { quorum, transactionAnswers, schemaLog, scrubber } = this.#opened;
     const isHandled =
       transactionAnswers.asked(request, respond) ||
       this.metrics.asked(request, respond) ||
+      schemaLog.asked(request, respond) ||
       scrubber?.asked(request, respond);
     if (!isHandled) quorum.asked(request, respond);
   }
@@ -285,6 +287,11 @@ export class BrokerNode {
     return nodeStanding({ image: metadata.image, self: this.#options.nodeId, voters, hears });
   }
 
+  /** The log in which a schema registry stores its state. Use it only after {@link register} has completed. */
+  get schemaLog(): SchemaLog {
+    return this.#open().schemaLog;
+  }
+
   /** Whether this node currently rejects records because its disk is full. */
   get diskFull(): boolean {
     return this.#opened?.wal.diskFull === true;
@@ -402,6 +409,7 @@ export class BrokerNode {
     leaderWatch.stop();
     groups.close();
     transactions.close();
+    opened.schemaLog.stop();
     opened.cleaner?.stop();
     opened.scrubber?.stop();
     opened.diskSpaceWarning.stop();

@@ -292,8 +292,8 @@ export class Partition {
   }
 
   /**
-   * For tracing: calls back once when the log is durable locally up to the offset and once when it is committed, with
-   * an error code on failure or timeout.
+   * As leader: calls back once when the log is durable locally up to the offset and once when it is committed, with an
+   * error code on failure or timeout.
    */
   watch(endOffset: number, deadlineMs: number, on: Record<"durable" | "committed", (error: number) => void>): void {
     this.#await(endOffset, { acks: "leader", deadlineMs }, on.durable);

@@ -9,7 +9,8 @@
  * - `producer`: a producer's last sequence in a deleted topic whose name was reused. Former replicas know it.
  *
  * `markers` and `partitions` serve transactions (see `coordinator/delivery/`), `highWatermarks` and `traffic` serve
- * monitoring (see `node/telemetry/`), and `verifyLog` serves repairs (see `scrubber/`).
+ * monitoring (see `node/telemetry/`), `verifyLog` serves repairs (see `scrubber/`), and `schemaLog` serves the schema
+ * registry (see `schema-log/`).
  *
  * A node does not respond to a kind that it does not know.
  */
@@ -95,6 +96,7 @@ export const KINDS = {
   transactionOutcomes: 9,
   verifyLog: 10,
   traffic: 11,
+  schemaLog: 12,
 } as const;
 
 /** Prefixes the body with its kind, one of {@link KINDS}. */

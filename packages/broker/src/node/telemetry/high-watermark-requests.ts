@@ -1,6 +1,7 @@
 /** The peer request with which monitoring gets the start and end offsets of partitions that another node leads. */
-import { array, Codec, int32, int64, ProtocolError, uuid } from "@chronik/kafka-protocol";
+import { array, Codec, int32, int64, uuid } from "@chronik/kafka-protocol";
 import type { PartitionKey } from "@chronik/wal";
+import { decoded } from "../../cluster/quorum/decoded.ts";
 import { asPeerRequest, KINDS } from "../../cluster/quorum/peer-requests.ts";
 
 /** The range of a partition's readable records. */
@@ -77,14 +78,4 @@ export function handleHighWatermarksRequest(
   }));
   if (topics !== undefined) respond(responseCodec.encode({ topics }, VERSION));
   return true;
-}
-
-/** Returns undefined for malformed input from a peer. */
-export function decoded<Value>(decode: () => Value): Value | undefined {
-  try {
-    return decode();
-  } catch (error) {
-    if (error instanceof ProtocolError) return undefined;
-    throw error;
-  }
 }

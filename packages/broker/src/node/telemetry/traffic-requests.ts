@@ -1,10 +1,10 @@
 /** The peer request with which a node collects the client traffic counters of the other nodes. */
 import { Codec, int64 } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
+import { decoded } from "../../cluster/quorum/decoded.ts";
 import { KINDS } from "../../cluster/quorum/peer-requests.ts";
 import { LEVELS } from "../../metadata/feature-level.ts";
 import type { BrokerStats } from "../broker-stats.ts";
-import { decoded } from "./high-watermark-requests.ts";
 import type { OtherNodes } from "./remote-partitions.ts";
 
 export type TrafficCounts = Pick<BrokerStats, "recordsIn" | "bytesIn" | "bytesOut">;

@@ -1,0 +1,232 @@
+/**
+ * Implements {@link SchemaLog} on any node by calling the leader of `_schemas-0`, and serves such calls from other
+ * nodes. It does nothing until it is called.
+ *
+ * Every attempt begins with a Raft read index, so the topic and the leader epoch that it finds in the metadata were
+ * current after the call began. That rules out a deposed leader, and a topic that only seems to be missing.
+ */
+import { errorCodes } from "@chronik/kafka-protocol";
+import type { NodeId } from "@chronik/raft-core";
+import type { TimerHandle } from "@chronik/wal";
+import { decoded } from "../cluster/quorum/decoded.ts";
+import type { Services } from "../handlers/services.ts";
+import { LEVELS } from "../metadata/feature-level.ts";
+import { NO_LEADER, type TopicImage, topicNamed } from "../metadata/image.ts";
+import type { Address } from "../ports.ts";
+import { type LeaderRequest, type LeaderResponse, requestCodec, responseCodec, STATUS, VERSION } from "./messages.ts";
+import { sendTransfer, TransferReceiver } from "./peer-transfers.ts";
+import { SchemaLogLeader } from "./schema-log-leader.ts";
+import { checkPartitionCount, SCHEMAS_TOPIC, schemasTopicRequest } from "./schemas-topic.ts";
+import {
+  type SchemaLog,
+  SchemaLogError,
+  type SchemaLogPage,
+  type SchemaLogPosition,
+  type SchemaRecord,
+} from "./types.ts";
+
+const CALL_TIMEOUT_MS = 15_000;
+const CREATE_TIMEOUT_MS = 5000;
+/** The delay between attempts doubles from the first value to the second. */
+const BACKOFF_MS_MIN = 5;
+const BACKOFF_MS_MAX = 200;
+
+/** The log id while the topic does not exist. */
+const NO_LOG = "";
+
+export interface SchemaLogServiceOptions
+  extends Pick<Services, "options" | "ports" | "replicas" | "topics" | "image" | "propose"> {
+  readonly addressOf: (node: NodeId) => Address | undefined;
+  /** Calls back asynchronously: with true once `image` has every change that was committed before the call. */
+  readonly syncMetadata: (done: (isCurrent: boolean) => void) => void;
+}
+
+/** A read or an append in progress. */
+interface Call<Result> {
+  /** Ends the call, unless it has already ended. */
+  finish(result: Result | SchemaLogError): void;
+  /**
+   * Schedules another attempt. The last reason is reported if the call times out.
+   *
+   * @param isInDoubt Whether the failed request may have taken effect.
+   */
+  retry(reason: string, isInDoubt?: boolean): void;
+}
+
+export class SchemaLogService implements SchemaLog {
+  readonly #options: SchemaLogServiceOptions;
+  readonly #leader: SchemaLogLeader;
+  readonly #receiver: TransferReceiver;
+  readonly #calls = new Set<Call<never>>();
+  #isStopped = false;
+
+  constructor(options: SchemaLogServiceOptions) {
+    this.#options = options;
+    const { clock, timers, decompression } = options.ports;
+    const partition = (topicId: string) => options.replicas.partition(topicId, 0);
+    this.#leader = new SchemaLogLeader({ clock, timers, decompression, partition });
+    this.#receiver = new TransferReceiver(timers, (request, respond) => this.#serve(request, respond));
+  }
+
+  read(offset: number, done: (result: SchemaLogPage | SchemaLogError) => void): void {
+    this.#call<SchemaLogPage>(done, (topic, call) => {
+      if (topic === undefined) return call.finish({ logId: NO_LOG, records: [], nextOffset: 0, endOffset: 0 });
+      this.#send(topic, { offset, records: [] }, call, ({ records, nextOffset, endOffset }) => {
+        call.finish({ logId: topic.topicId, records, nextOffset, endOffset });
+      });
+    });
+  }
+
+  append(
+    records: readonly SchemaRecord[],
+    expected: SchemaLogPosition,
+    done: (result: boolean | SchemaLogError) => void,
+  ): void {
+    if (records.length === 0) throw new RangeError("an append needs at least one record");
+    const { offset } = expected;
+    /** The topic to which an earlier attempt may have written the records. */
+    let sentTo: string | null = null;
+    this.#call<boolean>(done, (topic, call) => {
+      const logId = topic?.topicId ?? NO_LOG;
+      if (sentTo !== null && sentTo !== logId) return call.finish(unknownOutcome("deleted"));
+      // A reader that found no topic has seen all of an empty one.
+      if (expected.logId === NO_LOG ? offset !== 0 : expected.logId !== logId) return call.finish(false);
+      if (topic === undefined) return this.#createTopic(call);
+      const retry = (reason: string, isInDoubt = false) => {
+        if (isInDoubt) sentTo = logId;
+        call.retry(reason);
+      };
+      this.#send(topic, { offset, records: [...records] }, { ...call, retry }, ({ status }) => {
+        if (status === STATUS.ok || sentTo === null) return call.finish(status === STATUS.ok);
+        // The conflict may be with an earlier attempt of this call.
+        this.#send(topic, { offset, records: [] }, call, (page) => call.finish(startsWith(page, offset, records)));
+      });
+    });
+  }
+
+  /** Handles a peer request, or returns false if it is of another kind. */
+  asked(request: Uint8Array, respond: (bytes: Uint8Array) => void): boolean {
+    return this.#receiver.asked(request, respond);
+  }
+
+  /** Fails the calls in progress and all later ones. */
+  stop(): void {
+    this.#isStopped = true;
+    this.#receiver.stop();
+    for (const call of [...this.#calls]) call.finish(unavailable("this node is shutting down"));
+  }
+
+  /** Runs `attempt` with the current topic until it finishes the call or the call times out. */
+  #call<Result>(
+    done: (result: Result | SchemaLogError) => void,
+    attempt: (topic: TopicImage | undefined, call: Call<Result>) => void,
+  ): void {
+    const { ports, image, syncMetadata } = this.#options;
+    const { timers } = ports;
+    let lastReason = "the request timed out";
+    let backoffMs = BACKOFF_MS_MIN;
+    let backoff: TimerHandle | null = null;
+    const deadline = timers.set(CALL_TIMEOUT_MS, () => call.finish(unavailable(lastReason)));
+    const call: Call<Result> = {
+      finish: (result) => {
+        if (!this.#calls.delete(call)) return;
+        deadline.cancel();
+        backoff?.cancel();
+        timers.defer(() => done(result));
+      },
+      retry: (reason) => {
+        if (!this.#calls.has(call)) return;
+        lastReason = reason;
+        backoff = timers.set(backoffMs, start);
+        backoffMs = Math.min(2 * backoffMs, BACKOFF_MS_MAX);
+      },
+    };
+    const start = () =>
+      syncMetadata((isCurrent) => {
+        if (!this.#calls.has(call)) return;
+        if (!isCurrent) return call.retry("this node cannot reach the metadata leader");
+        const topic = topicNamed(image(), SCHEMAS_TOPIC);
+        const problem = topic === undefined ? null : checkPartitionCount(topic);
+        if (problem === null) attempt(topic, call);
+        else call.finish(new SchemaLogError("invalidTopic", problem));
+      });
+    this.#calls.add(call);
+    if (this.#isStopped) this.stop();
+    else start();
+  }
+
+  #createTopic(call: Call<never>): void {
+    const { options, topics, propose } = this.#options;
+    const command = topics.command(schemasTopicRequest(options.offsetsTopicReplicationFactor));
+    propose(command, { timeoutMs: CREATE_TIMEOUT_MS }, ({ error, message }) => {
+      const reason = `cannot create topic ${SCHEMAS_TOPIC}: ${message}`;
+      if (error === errorCodes.INVALID_TOPIC_EXCEPTION) return call.finish(new SchemaLogError("invalidTopic", reason));
+      const exists = error === errorCodes.NONE || error === errorCodes.TOPIC_ALREADY_EXISTS;
+      call.retry(exists ? "the topic has just been created" : reason);
+    });
+  }
+
+  /** Sends a request to the leader. Passes on a success or a conflict, and retries or fails the call otherwise. */
+  #send(
+    { topicId, partitions }: TopicImage,
+    body: Pick<LeaderRequest, "offset" | "records">,
+    call: Call<never>,
+    onResponse: (response: LeaderResponse) => void,
+  ): void {
+    const { options, ports, image, addressOf } = this.#options;
+    if (this.#isStopped) return;
+    const { leader, leaderEpoch } = partitions[0]!;
+    if (leader === NO_LEADER) return call.retry("its partition has no leader");
+    const request = requestCodec.encode({ topicId, leaderEpoch, ...body }, VERSION);
+    const onResult = (result: Uint8Array | Error) => {
+      if (result instanceof Error) return call.retry(`the request to node ${leader} failed: ${result.message}`, true);
+      const response = decoded(() => responseCodec.decode(result, VERSION));
+      if (response === undefined) return call.retry(`node ${leader} sent a malformed response`, true);
+      const { status, message } = response;
+      if (status === STATUS.ok || status === STATUS.conflict) onResponse(response);
+      else if (status === STATUS.invalidTopic) call.finish(new SchemaLogError("invalidTopic", message));
+      else if (status === STATUS.tooLarge) call.finish(new SchemaLogError("tooLarge", message));
+      else call.retry(message, status === STATUS.inDoubt);
+    };
+    if (leader === options.nodeId) return this.#serve(request, onResult);
+    if (image().featureLevel < LEVELS.schemaRegistry) return call.retry("not all nodes have been upgraded");
+    const address = addressOf(leader);
+    if (address === undefined) call.retry(`the address of node ${leader} is not known`);
+    else sendTransfer(ports, address, request, onResult);
+  }
+
+  /** Local calls are encoded too, so that a page never shares memory with the log. */
+  #serve(bytes: Uint8Array, respond: (bytes: Uint8Array) => void): void {
+    const request = decoded(() => requestCodec.decode(bytes, VERSION));
+    if (request !== undefined)
+      this.#leader.handle(request, (response) => respond(responseCodec.encode(response, VERSION)));
+  }
+}
+
+/** Returns whether a page that was read from `offset` starts with the records, or an error if that cannot be known. */
+function startsWith(page: LeaderResponse, offset: number, records: readonly SchemaRecord[]): boolean | SchemaLogError {
+  const endOffset = offset + records.length;
+  // A page holds whole batches.
+  if (page.nextOffset < endOffset) return false;
+  const found = page.records.filter((record) => record.offset < endOffset);
+  const isSame = found.every(({ offset: at, key, value }) => {
+    const record = records[at - offset]!;
+    return isEqual(key, record.key) && isEqual(value, record.value);
+  });
+  return isSame && found.length < records.length ? unknownOutcome("compacted") : isSame;
+}
+
+function isEqual(a: Uint8Array | null, b: Uint8Array | null): boolean {
+  if (a === null || b === null) return a === b;
+  if (a.length !== b.length) return false;
+  for (let index = 0; index < a.length; index++) if (a[index] !== b[index]) return false;
+  return true;
+}
+
+function unknownOutcome(cause: "deleted" | "compacted"): SchemaLogError {
+  return new SchemaLogError("unavailable", `the outcome of the append is unknown: topic ${SCHEMAS_TOPIC} was ${cause}`);
+}
+
+function unavailable(reason: string): SchemaLogError {
+  return new SchemaLogError("unavailable", `topic ${SCHEMAS_TOPIC} is unavailable: ${reason}`);
+}

@@ -1,0 +1,60 @@
+/** The types of `BrokerNode.schemaLog`. */
+
+/** A record of the `_schemas` topic. A null value is a tombstone. */
+export interface SchemaRecord {
+  readonly key: Uint8Array | null;
+  readonly value: Uint8Array | null;
+}
+
+/** Consecutive committed records. Offsets may have gaps. */
+export interface SchemaLogPage {
+  /** The topic id, or an empty string while the topic does not exist. */
+  readonly logId: string;
+  readonly records: readonly (SchemaRecord & { readonly offset: number })[];
+  /** The offset at which the next read continues. At most `endOffset`. */
+  readonly nextOffset: number;
+  /** The end of the committed records. It covers every append that was acknowledged before the read began. */
+  readonly endOffset: number;
+}
+
+/** The end of the log, as a reader has seen it. */
+export interface SchemaLogPosition {
+  readonly logId: string;
+  readonly offset: number;
+}
+
+/**
+ * - `unavailable`: a later call may succeed. An append may or may not have been written.
+ * - `invalidTopic`: the `_schemas` topic cannot be used until an operator does what the message says.
+ * - `tooLarge`: the records exceed the topic's `max.message.bytes`.
+ */
+export type SchemaLogErrorCode = "unavailable" | "invalidTopic" | "tooLarge";
+
+/** The failure of a read or an append. */
+export class SchemaLogError extends Error {
+  override readonly name = "SchemaLogError";
+  readonly code: SchemaLogErrorCode;
+
+  constructor(code: SchemaLogErrorCode, message: string) {
+    super(message);
+    this.code = code;
+  }
+}
+
+/**
+ * The `_schemas` topic as a log with linearizable reads and conditional appends, available on every node. Each method
+ * retries through elections for up to 15 seconds, and calls `done` once, asynchronously.
+ */
+export interface SchemaLog {
+  /** Reads a page of records from `offset` on. A missing topic reads as an empty log and is not created. */
+  read(offset: number, done: (result: SchemaLogPage | SchemaLogError) => void): void;
+  /**
+   * Appends one or more records atomically if the log still ends at `expected`, and creates the topic if needed. The
+   * result is true once they are committed at that position, and false if the log has changed and nothing was written.
+   */
+  append(
+    records: readonly SchemaRecord[],
+    expected: SchemaLogPosition,
+    done: (result: boolean | SchemaLogError) => void,
+  ): void;
+}
