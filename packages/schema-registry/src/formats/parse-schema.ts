@@ -7,12 +7,14 @@ import {
   type SchemaSource,
   type SchemaType,
 } from "./format.ts";
+import { parseJsonSchema } from "./json-schema/index.ts";
 import { LIMITS } from "./limits.ts";
 import { parseProtobuf } from "./protobuf/index.ts";
 
-const PARSERS: Partial<Record<SchemaType, ParseSchema>> = {
+const PARSERS: Record<SchemaType, ParseSchema> = {
   AVRO: parseAvro,
   PROTOBUF: parseProtobuf,
+  JSON: parseJsonSchema,
 };
 
 /** @throws InvalidSchemaError if the schema is malformed or exceeds a limit. */

@@ -1,0 +1,217 @@
+import { describe, expect, test, vi } from "vitest";
+import { InvalidDataError, InvalidSchemaError, type ReferencedSchema } from "../format.ts";
+import { parseJsonSchema } from "./index.ts";
+
+const V4 = { $schema: "http://json-schema.org/draft-04/schema#" };
+const V2019 = { $schema: "https://json-schema.org/draft/2019-09/schema" };
+const V2020 = { $schema: "https://json-schema.org/draft/2020-12/schema" };
+const string = { type: "string" };
+const integer = { type: "integer" };
+const number = { type: "number" };
+const open = (properties: object, rest = {}) => ({ type: "object", properties, ...rest });
+const closed = (properties: object, rest = {}) => open(properties, { additionalProperties: false, ...rest });
+const textOf = (schema: unknown) => (typeof schema === "string" ? schema : JSON.stringify(schema));
+const parse = (schema: unknown, ...references: ReferencedSchema[]) =>
+  parseJsonSchema({ text: textOf(schema), references });
+const reference = (name: string, schema: unknown, ...references: ReferencedSchema[]) => ({
+  name,
+  text: textOf(schema),
+  references,
+});
+const reasons = (reader: unknown, writer: unknown) => parse(reader).incompatibilities(parse(writer));
+/** A schema with 2^levels paths to its leaf. */
+const branching = (keyword: string, levels: number, leaf: object) => ({
+  $ref: "#/$defs/0",
+  $defs: Array.from({ length: levels + 1 }, (_, level) => {
+    const next = { $ref: `#/$defs/${level + 1}` };
+    return level === levels ? leaf : { [keyword]: [next, next] };
+  }).reduce((all, schema, level) => Object.assign(all, { [level]: schema }), {}),
+});
+
+describe("parsing", () => {
+  test("stores compact text in the original order, and sorts members to normalize", () => {
+    const schema = parse('{ "title": "T",\n "maximum": 9223372036854775807, "enum": [2, 1.0] }');
+    expect(schema.text).toBe('{"title":"T","maximum":9223372036854775807,"enum":[2,1.0]}');
+    expect(schema.normalize()).toBe('{"enum":[2,1.0],"maximum":9223372036854775807,"title":"T"}');
+    expect(schema.name).toBe("T");
+  });
+
+  test.each([
+    ['{"properties":\n{"a":{"type":"text"}}}', "#/properties/a/type at line 2, column 14: expected null, boolean"],
+    [[], "expected a schema"],
+    [{ required: "a" }, "expected an array"],
+    [{ minLength: -1 }, "non-negative integer"],
+    [{ multipleOf: 0 }, "greater than 0"],
+    [{ anyOf: [] }, "at least one schema"],
+    [{ pattern: "[a" }, "incomplete group"],
+    [{ exclusiveMinimum: true }, "expected a number"],
+    [{ ...V2020, items: [string] }, "expected a schema"],
+    [{ $ref: "other.json" }, "never fetched"],
+    [{ $ref: "#/definitions/a" }, 'has no member "definitions"'],
+    [{ $ref: "#a" }, "no such anchor"],
+    [{ anyOf: [string, { $ref: "#" }] }, "refers to itself"],
+  ])("rejects %j", (schema, message) => {
+    expect(() => parse(schema)).toThrow(InvalidSchemaError);
+    expect(() => parse(schema)).toThrow(message);
+  });
+
+  test.each([
+    ["an escaped pointer", { $ref: "#/x/a~1b%20c", x: { "a/b c": string } }, []],
+    ["an anchor", { ...V2020, $ref: "#s", $defs: { a: { $anchor: "s", ...string } } }, []],
+    ["a draft 4 anchor", { ...V4, $ref: "#s", definitions: { a: { id: "#s", ...string } } }, []],
+    ["an $id", { $id: "urn:a:b", allOf: [{ $ref: "urn:s" }], $defs: { a: { $id: "urn:s", ...string } } }, []],
+    ["a reference", { $ref: "a.json#/$defs/s" }, [reference("a.json", { $defs: { s: string } })]],
+    ["a relative name", { $id: "app://x/d/r", $ref: "../s" }, [reference("app://x/s", string)]],
+    ["a reference's $id", { $ref: "urn:s" }, [reference("s", { $id: "urn:s", ...string })]],
+    ["a chain", { $ref: "d/a" }, [reference("d/a", { $ref: "b" }, reference("b", string))]],
+  ])("resolves %s", (_, schema, references) => {
+    expect(() => parse(schema, ...references).encode("1")).toThrow("expected string, but found integer");
+  });
+});
+
+describe("compatibility", () => {
+  const list = (value: object) => closed({ value, next: { $ref: "#" } });
+  const extended = (more: object) => ({
+    ...V2019,
+    allOf: [open({ a: string })],
+    properties: more,
+    unevaluatedProperties: false,
+  });
+  const conditional = (consequence: object) => `{"if":{"required":["a"]},"then":${textOf(open({ b: consequence }))}}`;
+
+  test.each<[string, unknown, unknown]>([
+    ["type", number, integer],
+    ["type list", { type: ["string", "null"] }, string],
+    ["enum", { enum: [1, 2, 3] }, '{"enum":[2.0,1]}'],
+    ["const", string, { const: "a" }],
+    ["64-bit maximum", '{"maximum":9223372036854775807}', '{"maximum":9223372036854775806}'],
+    ["exclusive minimum", { minimum: 0 }, { ...V4, minimum: 0, exclusiveMinimum: true }],
+    ["multipleOf", { multipleOf: 0.1 }, { multipleOf: 0.3 }],
+    ["maxLength", { maxLength: 5 }, { maxLength: 4 }],
+    ["pattern", string, { ...string, pattern: "(?=a)" }],
+    ["uniqueItems", {}, { uniqueItems: true }],
+    ["closed object", closed({ a: string, b: string }), closed({ a: string })],
+    ["open object", open({}), open({ a: string })],
+    ["content model", open({ a: string }), closed({ a: string })],
+    ["partially open object", open({ a: number }), open({}, { additionalProperties: integer })],
+    ["pattern property", open({ x1: number }), closed({}, { patternProperties: { "^x": integer } })],
+    [
+      "patterns",
+      closed({}, { patternProperties: { "^a_": string, "^b_": number } }),
+      closed({}, { patternProperties: { "^a_": string } }),
+    ],
+    ["required", closed({ a: string }), closed({ a: string }, { required: ["a"] })],
+    ["dependencies", { dependencies: { a: ["b"] } }, { ...V2019, dependentRequired: { a: ["b", "c"] } }],
+    ["tuple", { items: [string, number], additionalItems: false }, { ...V2020, prefixItems: [string], items: false }],
+    ["contains", { contains: number }, { contains: integer }],
+    ["oneOf", { oneOf: [string, number, { type: "null" }] }, { oneOf: [integer, string] }],
+    ["anyOf and types", { anyOf: [string, number] }, { type: ["string", "integer"] }],
+    ["allOf", { allOf: [string] }, { allOf: [{ minLength: 1 }, string] }],
+    ["not", { not: integer }, { not: number }],
+    ["if", conditional(number), conditional(integer)],
+    ["unevaluatedProperties", extended({ b: string }), extended({})],
+    ["recursion", list(number), list(integer)],
+    ["exponential branching", branching("allOf", 40, number), branching("allOf", 40, integer)],
+  ])("%s: the wider schema reads the narrower one, but not the reverse", (_, wide, narrow) => {
+    expect(reasons(wide, narrow)).toEqual([]);
+    expect(reasons(narrow, wide)).not.toEqual([]);
+    expect(reasons(narrow, narrow)).toEqual([]);
+  });
+
+  test("explains a property that is added to an open object, which LENIENT allows", () => {
+    const [before, after] = [parse(open({ a: string })), parse(open({ a: string, b: string }))];
+    expect(after.incompatibilities(before)).toEqual([
+      expect.stringMatching(/^#\/properties\/b: .*"additionalProperties": false.*LENIENT/),
+    ]);
+    expect(after.incompatibilities(before, "LENIENT")).toEqual([]);
+    expect(parse(open({ a: number })).incompatibilities(before, "LENIENT")).toEqual([
+      "#/properties/a: the writer allows type string, but the reader does not",
+    ]);
+  });
+
+  test("allows a new required property only with a default", () => {
+    expect(reasons(closed({ a: { default: 1 } }, { required: ["a"] }), closed({}))).toEqual([]);
+    expect(reasons(closed({ a: {} }, { required: ["a"] }), closed({}))).toEqual([expect.stringContaining("default")]);
+  });
+
+  test("allows a new alternative of oneOf that overlaps with another", () => {
+    expect(reasons({ oneOf: [open({ a: string }), open({ b: string })] }, { oneOf: [open({ a: string })] })).toEqual(
+      [],
+    );
+  });
+
+  test("finds a change in a referenced schema", () => {
+    const version = (schema: object) => parse(open({ a: { $ref: "a.json" } }), reference("a.json", schema));
+    expect(version(integer).incompatibilities(version(number))).toEqual([expect.stringMatching(/^a\.json#: /)]);
+  });
+
+  test("discards results that rest on a failed assumption about a recursive schema", () => {
+    const $defs = (value: object) => ({
+      a: closed({ b: { $ref: "#/$defs/b" }, value }),
+      b: closed({ a: { $ref: "#/$defs/a" } }),
+    });
+    const properties = { x: { $ref: "#/$defs/a" }, y: { $ref: "#/$defs/b" } };
+    const reader = { anyOf: [open({ x: properties.x }), open({ y: properties.y })], $defs: $defs(integer) };
+    expect(reasons(reader, open(properties, { $defs: $defs(number) }))).not.toEqual([]);
+  });
+
+  test("stops at the limit", { tags: "long" }, () => {
+    const unions = Array.from({ length: 30 }, () => ({ anyOf: [{ minimum: 1 }, { minimum: 2 }] }));
+    const writer = { allOf: [...unions, { anyOf: [string, string] }] };
+    expect(() => reasons(string, writer)).toThrow("too complex to compare");
+    expect(() => reasons(branching("anyOf", 40, number), branching("anyOf", 40, integer))).toThrow("too complex");
+  });
+});
+
+describe("data", () => {
+  test("keeps numbers exactly", () => {
+    const schema = parse({ items: number, uniqueItems: true });
+    const json = "[9007199254740992,9007199254740993,1.10,1e400]";
+    expect(schema.decode(schema.encode(json))).toBe(json);
+  });
+
+  test.each([
+    [open({ a: { items: { minimum: 1 } } }), '{"a":[1,0]}', "/a/1: 0 violates minimum 1"],
+    [{ required: ["toString"] }, "{}", 'the required property "toString" is missing'],
+    [closed({}), '{"__proto__":1}', "/__proto__: the schema allows no value here"],
+    [{ oneOf: [{ type: "null" }, open({ a: string })] }, '{"a":1}', "/a: expected string"],
+    [{ pattern: "^\\u0061\\p{L}$" }, '"a1"', "does not match the pattern"],
+    [{}, "{", "invalid JSON at line 1"],
+  ])("%j rejects %s", (schema, json, message) => {
+    expect(() => parse(schema).encode(json)).toThrow(InvalidDataError);
+    expect(() => parse(schema).encode(json)).toThrow(message);
+  });
+
+  test("rejects a payload that is not JSON in UTF-8", () => {
+    expect(() => parse({}).decode(Uint8Array.of(0x22, 0xff, 0x22))).toThrow(InvalidDataError);
+    expect(() => parse({}).decode(Uint8Array.of(0x7b))).toThrow(InvalidDataError);
+  });
+
+  test("stops validating at the limit", { tags: "long" }, () => {
+    expect(() => parse(branching("allOf", 40, {})).encode("null")).toThrow("validation takes more than");
+  });
+});
+
+describe("patterns", () => {
+  test("never reach RegExp", () => {
+    const pattern = "^(a+)+$";
+    const text = `${"a".repeat(100)}!`;
+    const constructed = vi.spyOn(globalThis, "RegExp");
+    try {
+      expect(() => parse({ pattern }).encode(`"${text}"`)).toThrow("does not match");
+      parse({ patternProperties: { [pattern]: false } }).encode(`{"${text}":1}`);
+      expect(reasons({ pattern }, { const: text })).toHaveLength(1);
+      expect(constructed.mock.calls.flat()).not.toContain(pattern);
+    } finally {
+      constructed.mockRestore();
+    }
+  });
+
+  test("fail only if RE2 must evaluate what it cannot express", () => {
+    const a = { pattern: "^(?!x)" };
+    expect(reasons(closed({ a, b: string }), closed({ a }))).toEqual([]);
+    parse(closed({ a })).encode("{}");
+    expect(() => parse(closed({ a })).encode('{"a":"y"}')).toThrow("#/properties/a/pattern: cannot evaluate");
+    expect(() => reasons(a, { const: "y" })).toThrow(InvalidSchemaError);
+  });
+});

@@ -1,0 +1,72 @@
+/** Exact comparison of JSON values. */
+import { isArray, isObject, type Json, JsonNumber, printJson } from "../json-text.ts";
+
+/** Disjoint kinds of values. The type `number` consists of `integer` and `fraction`. */
+export const KINDS = ["null", "boolean", "integer", "fraction", "string", "array", "object"] as const;
+export type Kind = (typeof KINDS)[number];
+
+/** The number `sign * 0.digits * 10^exponent`. The digits have no leading or trailing zeros. */
+interface Decimal {
+  readonly sign: number;
+  readonly digits: string;
+  readonly exponent: number;
+}
+
+function toDecimal({ text }: JsonNumber): Decimal {
+  const [, minus, whole = "", fraction = "", exponent = "0"] = /^(-?)(\d+)(?:\.(\d+))?(?:e(.+))?$/i.exec(text)!;
+  const digits = whole + fraction;
+  const start = digits.search(/[1-9]/);
+  if (start < 0) return { sign: 0, digits: "", exponent: 0 };
+  let end = digits.length;
+  while (digits[end - 1] === "0") end--;
+  return { sign: minus ? -1 : 1, digits: digits.slice(start, end), exponent: whole.length - start + Number(exponent) };
+}
+
+/** Returns a negative number if `a < b`, a positive number if `a > b`, and otherwise zero. */
+export function compareNumbers(a: JsonNumber, b: JsonNumber): number {
+  const [x, y] = [toDecimal(a), toDecimal(b)];
+  if (x.sign !== y.sign) return x.sign - y.sign;
+  return x.sign * (x.exponent - y.exponent || compareText(x.digits, y.digits));
+}
+
+export function compareText(a: string, b: string): number {
+  return a < b ? -1 : Number(a > b);
+}
+
+export function kindOf(value: Json): Kind {
+  if (value === null) return "null";
+  if (value instanceof JsonNumber) {
+    const { digits, exponent } = toDecimal(value);
+    return digits.length <= exponent ? "integer" : "fraction";
+  }
+  return isArray(value) ? "array" : (typeof value as Kind);
+}
+
+/** Sorts the members of all objects by name, and passes each number through `mapNumber`. */
+export function sortMembers(value: Json, mapNumber = (number: JsonNumber): JsonNumber => number): Json {
+  if (value instanceof JsonNumber) return mapNumber(value);
+  if (isArray(value)) return value.map((item) => sortMembers(item, mapNumber));
+  if (!isObject(value)) return value;
+  const members = [...value].sort(([a], [b]) => compareText(a, b));
+  return new Map(members.map(([name, member]) => [name, sortMembers(member, mapNumber)]));
+}
+
+/** Returns a text that two values share if JSON Schema considers them equal, such as `1` and `1.0`. */
+export function canonicalText(value: Json): string {
+  return printJson(
+    sortMembers(value, (number) => {
+      const { sign, digits, exponent } = toDecimal(number);
+      return new JsonNumber(`${sign < 0 ? "-" : ""}0.${digits}e${exponent}`);
+    }),
+  );
+}
+
+/** Shortens text for an error message. */
+export function abbreviate(text: string): string {
+  return text.length > 100 ? `${text.slice(0, 100)}...` : text;
+}
+
+/** Prints a value for an error message. */
+export function quote(value: Json): string {
+  return abbreviate(printJson(value));
+}
