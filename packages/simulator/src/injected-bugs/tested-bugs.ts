@@ -777,4 +777,34 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
       name: "keeps the last log in service if the source dies during the refill",
     },
   },
+  {
+    name: "the schema log accepts an append that is based on a stale read",
+    package: "broker",
+    find: "if (logEndOffset !== request.offset) return",
+    replace: "if (logEndOffset < request.offset) return",
+    test: {
+      file: "packages/simulator/src/cluster/schema-log-faults.sim.test.ts",
+      name: "the schema log is linearizable through crashes, partitions and pauses, seed 0",
+    },
+  },
+  {
+    name: "a new leader of the schema log serves reads before it knows the high watermark",
+    package: "broker",
+    find: "if (partition.highWatermark < partition.epochStartOffset!) {",
+    replace: "if (partition.highWatermark < 0) {",
+    test: {
+      file: "packages/simulator/src/cluster/schema-log.sim.test.ts",
+      name: "serves no stale read on a new leader that does not know the high watermark",
+    },
+  },
+  {
+    name: "a deposed leader of the schema log serves reads",
+    package: "broker",
+    find: "if (!isCurrent) return call.retry(",
+    replace: "if (!isCurrent && this.#isStopped) return call.retry(",
+    test: {
+      file: "packages/simulator/src/cluster/schema-log.sim.test.ts",
+      name: "serves no stale read on a deposed leader",
+    },
+  },
 ];
