@@ -1,4 +1,5 @@
 export { InvalidDataError, InvalidSchemaError, type SchemaType } from "./formats/format.ts";
+export { MemorySchemaLog } from "./memory-schema-log.ts";
 export type {
   Authorizer,
   LogPage,
@@ -9,3 +10,4 @@ export type {
   SchemaLog,
   StoredRecord,
 } from "./ports.ts";
+export { SchemaRegistry, type SchemaRegistryOptions } from "./schema-registry.ts";

@@ -1,0 +1,83 @@
+import { RegistryError } from "../errors.ts";
+import type { Operation, Permissions } from "../ports.ts";
+import type { Fields } from "../state/model.ts";
+import type { RegistryState } from "../state/registry-state.ts";
+import type { Store } from "../state/store.ts";
+
+const MAX_SUBJECT_LENGTH = 1024;
+
+/** An authenticated request, as a handler sees it. */
+export class Call {
+  readonly store: Store;
+  readonly query: URLSearchParams;
+  /** The subject in the path, after aliases are resolved. Null on a route without one. */
+  subject: string | null = null;
+  /** The version, id or GUID in the path. */
+  selector = "";
+  body: Fields = {};
+  /** Null if the registry has no authorizer. */
+  readonly #permissions: Permissions | null;
+
+  constructor(store: Store, permissions: Permissions | null, query: URLSearchParams) {
+    this.store = store;
+    this.#permissions = permissions;
+    this.query = query;
+  }
+
+  get state(): RegistryState {
+    return this.store.state;
+  }
+
+  flag(name: string): boolean {
+    return this.query.get(name)?.toLowerCase() === "true";
+  }
+
+  /** Applies the `offset` and `limit` parameters. A negative limit means no limit. */
+  page<T>(items: readonly T[]): T[] {
+    const offset = Math.max(0, this.#integer("offset", 0));
+    const limit = this.#integer("limit", -1);
+    return items.slice(offset, limit < 0 ? undefined : offset + limit);
+  }
+
+  /** Throws unless the operation is allowed on all of the subjects. */
+  async authorize(operation: Operation, subjects: readonly (string | null)[]): Promise<void> {
+    if (this.#permissions === null || subjects.length === 0) return;
+    const allowed = new Set(await this.#permissions.filter(operation, subjects));
+    const denied = subjects.find((subject) => !allowed.has(subject));
+    if (denied === undefined) return;
+    const resource = denied === null ? "the registry" : `subject '${denied}'`;
+    throw new RegistryError("forbidden", `User is denied operation ${operation} on ${resource}`);
+  }
+
+  /** Returns the items whose subject the client may read. */
+  async readable<T extends { readonly subject: string }>(items: readonly T[]): Promise<readonly T[]> {
+    if (this.#permissions === null || items.length === 0) return items;
+    const candidates = [...items];
+    const subjects = [...new Set(candidates.map(({ subject }) => subject))];
+    const allowed = new Set(await this.#permissions.filter("read", subjects));
+    return candidates.filter(({ subject }) => allowed.has(subject));
+  }
+
+  #integer(name: string, fallback: number): number {
+    const text = this.query.get(name);
+    if (text === null) return fallback;
+    if (!/^-?\d+$/.test(text)) throw new RegistryError("badRequest", `The parameter "${name}" must be an integer`);
+    return Number(text);
+  }
+}
+
+/** Removes the qualifier of the default context from a subject or a prefix, and rejects other contexts. */
+export function unqualify(name: string): string {
+  const subject = name.replace(/^:[.*]:/, "");
+  if (!subject.startsWith(":.")) return subject;
+  throw new RegistryError("invalidSubject", `Invalid subject '${name}': only the default context is supported`);
+}
+
+export function readSubject(name: string): string {
+  const subject = unqualify(name);
+  if (subject !== "" && subject.length <= MAX_SUBJECT_LENGTH && !/\p{Cc}/u.test(subject)) return subject;
+  throw new RegistryError(
+    "invalidSubject",
+    `Invalid subject: a subject has 1 to ${MAX_SUBJECT_LENGTH} characters, and no control characters`,
+  );
+}

@@ -1,0 +1,60 @@
+/** Applies a subject's compatibility level. The rules for a pair of schemas belong to their format. */
+import { InvalidSchemaError, type ParsedSchema } from "../formats/format.ts";
+import { type Fields, propertyOf, type Version } from "../state/model.ts";
+import type { RegistryState } from "../state/registry-state.ts";
+import { parserOf } from "../state/schema-parser.ts";
+import type { Call } from "./call.ts";
+import { type Candidate, readCandidate, resolveCandidate } from "./candidate.ts";
+import { isLatest, requireVersion } from "./versions.ts";
+
+const MAX_REASONS = 100;
+
+export async function testCompatibility(call: Call): Promise<Fields> {
+  const requested = await readCandidate(call);
+  const { state, selector } = call;
+  let versions = state.versions(call.subject!, false);
+  // A first version is compatible with the latest one.
+  if (isLatest(selector)) versions = versions.slice(-1);
+  else if (selector !== "") versions = [requireVersion(state, call.subject!, selector, false)];
+  const reasons = findIncompatibilities(state, call.subject!, resolveCandidate(call, requested), versions);
+  return { is_compatible: reasons.length === 0, messages: call.flag("verbose") ? reasons : undefined };
+}
+
+/** Returns the reasons why the candidate may not follow `versions`, for the latest version that it conflicts with. */
+export function findIncompatibilities(
+  state: RegistryState,
+  subject: string,
+  { schema, parsed }: Candidate,
+  versions: readonly Version[],
+): string[] {
+  const { compatibilityLevel: level, compatibilityPolicy, compatibilityGroup: group } = state.effectiveConfig(subject);
+  if (level === "NONE") return [];
+  const peers = versions.filter((stored) => !group || propertyOf(stored, group) === propertyOf(schema, group));
+  for (const stored of peers.slice(level.endsWith("_TRANSITIVE") ? 0 : -1).reverse()) {
+    const { version, schemaType } = stored;
+    if (schemaType !== schema.schemaType) {
+      return [`The new schema has the type ${schema.schemaType}, but version ${version} has the type ${schemaType}`];
+    }
+    const earlier = parseEarlier(state, stored);
+    const backward = level.startsWith("FORWARD") ? [] : parsed.incompatibilities(earlier, compatibilityPolicy);
+    const forward = level.startsWith("BACKWARD") ? [] : earlier.incompatibilities(parsed, compatibilityPolicy);
+    const reasons = [
+      ...backward.map((reason) => `The new schema cannot read data written with version ${version}: ${reason}`),
+      ...forward.map((reason) => `Version ${version} cannot read data written with the new schema: ${reason}`),
+    ];
+    if (reasons.length > 0) return reasons.slice(0, MAX_REASONS);
+  }
+  return [];
+}
+
+function parseEarlier(state: RegistryState, stored: Version): ParsedSchema {
+  try {
+    return parserOf(state).parseStored(stored);
+  } catch (error) {
+    if (!(error instanceof InvalidSchemaError)) throw error;
+    throw new InvalidSchemaError(
+      `cannot compare with version ${stored.version}, which is invalid (${error.message}); ` +
+        "delete that version or set the compatibility level to NONE",
+    );
+  }
+}

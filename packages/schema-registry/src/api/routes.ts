@@ -1,0 +1,99 @@
+import { RegistryError } from "../errors.ts";
+import type { Operation } from "../ports.ts";
+import { SCHEMA_TYPES } from "../state/model.ts";
+import type { Call } from "./call.ts";
+import { testCompatibility } from "./compatibility.ts";
+import { deleteSubject, deleteVersion } from "./delete.ts";
+import { register } from "./register.ts";
+import * as schemas from "./schemas.ts";
+import * as settings from "./settings.ts";
+import * as subjects from "./subjects.ts";
+
+export interface Route {
+  readonly method: string;
+  readonly path: string;
+  readonly segments: readonly string[];
+  /**
+   * The operation that the client needs on the subject in the path, or on the registry if the path has none.
+   * `filtered`: the handler returns only what the client may read. `constant`: the response reveals no state.
+   */
+  readonly access: Operation | "filtered" | "constant";
+  /** Whether the state catches up with the log before the handler runs. */
+  readonly catchesUp: boolean;
+  /** Whether an alias stands for its target. */
+  readonly followsAlias: boolean;
+  /** Returns the response body, or a promise of it. */
+  readonly handler: (call: Call) => unknown;
+}
+
+function route(line: string, access: Route["access"], handler: Route["handler"], options?: Partial<Route>): Route {
+  const [method, path] = line.split(" ") as [string, string];
+  const followsAlias = path.includes("/subjects/");
+  const catchesUp = access !== "constant";
+  return { method, path, segments: segmentsOf(path), access, handler, catchesUp, followsAlias, ...options };
+}
+
+export const ROUTES: readonly Route[] = [
+  route("GET /schemas/ids/{id}", "filtered", schemas.getSchemaById, { catchesUp: false }),
+  route("GET /schemas/ids/{id}/schema", "filtered", schemas.getSchemaTextById, { catchesUp: false }),
+  route("GET /schemas/ids/{id}/subjects", "filtered", schemas.listSubjectsOfId),
+  route("GET /schemas/ids/{id}/versions", "filtered", schemas.listVersionsOfId),
+  route("GET /schemas/guids/{guid}", "filtered", schemas.getSchemaByGuid),
+  route("GET /schemas/guids/{guid}/ids", "filtered", schemas.listIdsOfGuid),
+  route("GET /schemas", "filtered", schemas.listSchemas),
+  route("GET /schemas/types", "constant", () => SCHEMA_TYPES),
+  route("GET /subjects", "filtered", subjects.listSubjects),
+  route("POST /subjects/{subject}", "read", subjects.lookUpSchema),
+  route("DELETE /subjects/{subject}", "delete", deleteSubject),
+  route("GET /subjects/{subject}/metadata", "read", subjects.getVersionByMetadata),
+  route("GET /subjects/{subject}/versions", "read", subjects.listVersions),
+  route("POST /subjects/{subject}/versions", "write", register),
+  route("GET /subjects/{subject}/versions/{version}", "read", subjects.getVersion),
+  route("DELETE /subjects/{subject}/versions/{version}", "delete", deleteVersion),
+  route("GET /subjects/{subject}/versions/{version}/schema", "read", subjects.getVersionText),
+  route("GET /subjects/{subject}/versions/{version}/referencedby", "read", subjects.listReferrers),
+  route("POST /compatibility/subjects/{subject}/versions", "read", testCompatibility),
+  route("POST /compatibility/subjects/{subject}/versions/{version}", "read", testCompatibility),
+  ...["", "/{subject}"].flatMap((subject) => [
+    route(`GET /config${subject}`, "describeConfigs", settings.getConfig),
+    route(`PUT /config${subject}`, "alterConfigs", settings.updateConfig),
+    route(`DELETE /config${subject}`, "alterConfigs", settings.deleteConfig),
+    route(`GET /mode${subject}`, "describeConfigs", settings.getMode),
+    route(`PUT /mode${subject}`, "alterConfigs", settings.updateMode),
+    route(`DELETE /mode${subject}`, "alterConfigs", settings.deleteMode),
+  ]),
+  route("GET /contexts", "constant", () => ["."]),
+  route("GET /", "constant", () => ({})),
+];
+
+/** Returns the route of a request, and the decoded parameters in its path. */
+export function findRoute(method: string, path: string): { route: Route; subject?: string; selector?: string } {
+  const segments = segmentsOf(path);
+  const matches = (candidate: Route): boolean =>
+    candidate.segments.length === segments.length &&
+    candidate.segments.every((segment, index) => segment[0] === "{" || segment === segments[index]);
+  const wanted = method === "HEAD" ? "GET" : method;
+  const found = ROUTES.find((candidate) => candidate.method === wanted && matches(candidate));
+  if (found === undefined) {
+    if (ROUTES.some(matches)) throw new RegistryError("methodNotAllowed", "HTTP 405 Method Not Allowed");
+    throw new RegistryError("routeNotFound", "HTTP 404 Not Found");
+  }
+  const match: ReturnType<typeof findRoute> = { route: found };
+  for (const [index, segment] of found.segments.entries()) {
+    if (segment[0] === "{") match[segment === "{subject}" ? "subject" : "selector"] = decode(segments[index]!);
+  }
+  return match;
+}
+
+/** Ignores a leading double slash and a trailing slash, which clients produce when they join URLs. */
+function segmentsOf(path: string): string[] {
+  return path.replace(/^\/+|\/$/g, "").split("/");
+}
+
+function decode(segment: string): string {
+  try {
+    return decodeURIComponent(segment);
+  } catch {
+    throw new RegistryError("badRequest", "The path has an invalid percent-encoding");
+  }
+}

@@ -1,0 +1,94 @@
+import type { IncomingMessage, ServerResponse } from "node:http";
+import { Call, readSubject } from "./api/call.ts";
+import { readBody, rejectBrowserWrite, send } from "./api/http.ts";
+import { findRoute } from "./api/routes.ts";
+import { RegistryError } from "./errors.ts";
+import { InvalidSchemaError } from "./formats/format.ts";
+import type { Authorizer, Operation, Permissions, SchemaLog } from "./ports.ts";
+import { invalidSchema } from "./state/model.ts";
+import { Store } from "./state/store.ts";
+
+export interface SchemaRegistryOptions {
+  readonly log: SchemaLog;
+  /** Without an authorizer, every client may do everything. */
+  readonly authorizer?: Authorizer | undefined;
+  /** Receives unreadable records and the errors behind 5xx responses. Default: `process.emitWarning`. */
+  readonly onError?: ((error: Error) => void) | undefined;
+}
+
+/** A schema registry with Confluent's REST API. Any number of registries may share one log. */
+export class SchemaRegistry {
+  readonly #store: Store;
+  readonly #authorizer: Authorizer | undefined;
+  readonly #onError: (error: Error) => void;
+
+  constructor({ log, authorizer, onError = (error) => process.emitWarning(error) }: SchemaRegistryOptions) {
+    this.#store = new Store(log, onError);
+    this.#authorizer = authorizer;
+    this.#onError = onError;
+  }
+
+  /** A request listener for `node:http` and `node:https`. */
+  readonly handle = (request: IncomingMessage, response: ServerResponse): void => {
+    this.#respond(request)
+      .then((body) => send(response, 200, body))
+      .catch((error: unknown) => this.#fail(response, error));
+  };
+
+  /** Reads the log to its end. Optional, because requests do the same. Rejects if the log is unavailable. */
+  load(): Promise<void> {
+    return this.#store.catchUp();
+  }
+
+  /** Resolves to the subjects that have a live version of a schema. Rejects if the log is unavailable. */
+  async subjectsOf(schema: { readonly id: number } | { readonly guid: string }): Promise<string[]> {
+    await this.#store.catchUp();
+    const { byId, byGuid } = this.#store.state;
+    const versions = "id" in schema ? byId.get(schema.id) : byGuid.get(schema.guid.toLowerCase());
+    return [...new Set(versions.filter(({ deleted }) => !deleted).map(({ subject }) => subject))].sort();
+  }
+
+  /** Stops using the log. Requests that still need it fail with a retriable error. */
+  close(): void {
+    this.#store.close();
+  }
+
+  async #respond(request: IncomingMessage): Promise<unknown> {
+    rejectBrowserWrite(request);
+    const permissions = this.#authorizer ? await authenticate(this.#authorizer, request) : null;
+    const url = request.url ?? "/";
+    const pathEnd = url.includes("?") ? url.indexOf("?") : url.length;
+    const { route, subject, selector = "" } = findRoute(request.method ?? "GET", url.slice(0, pathEnd));
+    const call = new Call(this.#store, permissions, new URLSearchParams(url.slice(pathEnd)));
+    call.selector = selector;
+    if (subject !== undefined) call.subject = readSubject(subject);
+
+    const { access } = route;
+    const operation: Operation | null = access === "filtered" || access === "constant" ? null : access;
+    if (operation) await call.authorize(operation, [call.subject]);
+    if (route.method === "POST" || route.method === "PUT") call.body = await readBody(request);
+    if (route.catchesUp) await this.#store.catchUp();
+    const alias = route.followsAlias && call.state.configs.get(call.subject)?.alias;
+    if (operation && alias) {
+      call.subject = readSubject(alias);
+      await call.authorize(operation, [call.subject]);
+    }
+    return route.handler(call);
+  }
+
+  #fail(response: ServerResponse, error: unknown): void {
+    const known = error instanceof InvalidSchemaError ? invalidSchema(error.message) : error;
+    const { status, code, message } =
+      known instanceof RegistryError ? known : new RegistryError("internal", "Internal Server Error");
+    if (status === 401) response.setHeader("WWW-Authenticate", this.#authorizer!.challenge);
+    send(response, status, { error_code: code, message });
+    if (status >= 500) this.#onError(error instanceof Error ? error : new Error(String(error)));
+  }
+}
+
+async function authenticate(authorizer: Authorizer, { headers, socket }: IncomingMessage): Promise<Permissions> {
+  const { authorization } = headers;
+  const permissions = await authorizer.authenticate({ authorization, remoteAddress: socket.remoteAddress ?? "" });
+  if (!permissions) throw new RegistryError("unauthenticated", "Unauthorized");
+  return permissions;
+}
