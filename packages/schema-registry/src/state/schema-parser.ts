@@ -83,6 +83,8 @@ class SchemaParser {
   #parse({ schemaType, schema, references }: Schema): { parsed: ParsedSchema; size: number } {
     /** Null while a version's own references are being resolved. */
     const resolved = new Map<Version, ReferencedSchema[] | null>();
+    /** Formats count and parse each distinct object, so a schema that several others import must be one object. */
+    const sources = new Map<string, ReferencedSchema>();
     let size = 0;
     const resolve = ({ name, subject, version }: Reference): ReferencedSchema => {
       const stored = this.#state.version(subject, version);
@@ -102,7 +104,9 @@ class SchemaParser {
         }
         resolved.set(stored, stored.references.map(resolve));
       }
-      return { name, text: stored.schema, references: resolved.get(stored)! };
+      const key = JSON.stringify([name, subject, version]);
+      if (!sources.has(key)) sources.set(key, { name, text: stored.schema, references: resolved.get(stored)! });
+      return sources.get(key)!;
     };
     const parsed = parseSchema(schemaType, { text: schema, references: references.map(resolve) });
     return { parsed, size: size + schema.length };
