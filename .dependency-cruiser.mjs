@@ -49,7 +49,17 @@ const brokerLayers = [
   "metrics",
 ];
 /** The server's directories from top to bottom. */
-const serverLayers = ["commands", "embedded", "node", "admin", "telemetry", "adapters", "config", "data-dir"];
+const serverLayers = [
+  "commands",
+  "embedded",
+  "node",
+  "schema-registry",
+  "admin",
+  "telemetry",
+  "adapters",
+  "config",
+  "data-dir",
+];
 
 /**
  * Returns the rules of a layered source tree. Its entry points may import any layer, a layer may import the layers
@@ -146,6 +156,7 @@ export default {
     boundary("packages/kafka-import", ["common", "broker", "wal", "kafka-protocol"]),
     boundary("apps/server", [
       "kafka-import",
+      "schema-registry",
       "cli",
       "client",
       "common",

@@ -192,6 +192,9 @@ importers:
       '@chronik/raft-core':
         specifier: workspace:^
         version: link:../../packages/raft-core
+      '@chronik/schema-registry':
+        specifier: workspace:^
+        version: link:../../packages/schema-registry
       '@chronik/security':
         specifier: workspace:^
         version: link:../../packages/security

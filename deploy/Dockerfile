@@ -22,7 +22,8 @@ USER 1000:0
 WORKDIR /var/lib/chronik
 VOLUME /var/lib/chronik
 # Client, controller and admin ports. The admin port binds to loopback unless chronik.admin.host is set.
-EXPOSE 9092 9192 9292
+# The schema registry is off unless KAFKA_CHRONIK_SCHEMA_REGISTRY_LISTENER=0.0.0.0:8081 is set.
+EXPOSE 9092 9192 9292 8081
 HEALTHCHECK --interval=10s --timeout=5s --start-period=2m CMD ["node", "/etc/chronik/healthy.mjs"]
 # Exec form, so that the node is process 1 and receives the stop signal.
 ENTRYPOINT ["chronik"]

@@ -25,6 +25,7 @@ export default defineConfig({
     "recompression-worker": "src/adapters/threads/recompression-worker.ts",
     "compaction-worker": "src/adapters/threads/compaction-worker.ts",
     "console-worker": "../../packages/console/src/server/console-worker.ts",
+    "registry-worker": "src/schema-registry/registry-worker.ts",
     "store-worker": "../../packages/security/src/tls/store-worker.ts",
   },
   splitting: false,

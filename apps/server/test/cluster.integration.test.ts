@@ -32,6 +32,10 @@ it("runs three nodes, prints their addresses, stops cleanly, and restarts as the
     `bootstrap servers: 127.0.0.1:${base},127.0.0.1:${base + 1},127.0.0.1:${base + 2}\n`,
   );
   for (const node of [1, 2, 3]) expect(chronik.stdout).toContain(`[${node}] `);
+  const registries = /^schema registry: (\S+) \(also (\S+), (\S+)\)$/m.exec(chronik.stdout)!.slice(1);
+  const schema = { method: "POST", headers: { "content-type": "application/json" }, body: '{"schema":"\\"int\\""}' };
+  expect((await fetch(`${registries[1]}/subjects/counts/versions`, schema)).status).toBe(200);
+  for (const url of registries) expect(await (await fetch(`${url}/subjects`)).json()).toEqual(["counts"]);
   const ids = () => [1, 2, 3].map((node) => readFileSync(join(cwd, `.chronik/node-${node}/meta.properties`), "utf8"));
   const before = ids();
   const pids = childrenOf(chronik);
@@ -44,6 +48,8 @@ it("runs three nodes, prints their addresses, stops cleanly, and restarts as the
   expect(pids.some(isAlive)).toBe(false);
   const again = await start();
   expect(ids()).toEqual(before);
+  const [, registry] = /^schema registry: (http\S+)/m.exec(again.stdout)!;
+  expect(await (await fetch(`${registry}/subjects`)).json()).toEqual(["counts"]);
   again.signal("SIGTERM");
   expect(await again.exited()).toBe(0);
 });

@@ -10,6 +10,7 @@ export {
 export { connectionIncarnation } from "./cluster/quorum/incarnation.ts";
 export { runBatchJob } from "./compaction/batch-job.ts";
 export * from "./config/index.ts";
+export { SUBJECT_PREFIX } from "./handlers/authorization/acls.ts";
 export { LEADER_EPOCH_GAP } from "./inspect/advance-counters.ts";
 export { FEATURE_LEVEL } from "./metadata/feature-level.ts";
 export { LimitedLog } from "./metadata/limited-log.ts";

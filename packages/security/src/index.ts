@@ -2,6 +2,7 @@
 
 // Listeners
 export { dynamicListenerSettings } from "./dynamic-listener-settings.ts";
+export { HttpAuthenticator } from "./http/http-authenticator.ts";
 // Shared with the client
 export { formatJaas, type LoginModule, parseJaas, parseJaasFile } from "./jaas.ts";
 export { type ListenerGuard, openListenerGuard } from "./listener-guard.ts";

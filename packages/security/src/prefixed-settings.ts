@@ -5,7 +5,7 @@ import { type ListenerSecurity, ownPrefix } from "./listener-security.ts";
 
 export interface NamedListener {
   readonly name: string;
-  readonly role: "client" | "controller" | "admin";
+  readonly role: "client" | "controller" | "admin" | "registry";
   readonly security: ListenerSecurity;
 }
 
@@ -64,7 +64,8 @@ export function misplacementOf(
   if (outcomes.length > 0) return outcomes.includes(undefined) ? undefined : outcomes[0];
   const choices = [...new Set(listeners.map(({ name }) => `${spell(ownPrefix(name))}*`))].join(", ");
   const admin = setting.startsWith(ownPrefix("admin")) ? "set chronik.admin.ssl=true, or " : "";
-  return dangerous(`the node has no such listener; ${admin}use one of the prefixes ${choices}`);
+  const registry = setting.startsWith(ownPrefix("registry")) ? "set chronik.schema.registry.ssl=true, or " : "";
+  return dangerous(`the node has no such listener; ${admin}${registry}use one of the prefixes ${choices}`);
 }
 
 /** @param name Without the listener prefix. */
@@ -77,7 +78,10 @@ function misplacedOn({ name: listener, role, security }: NamedListener, name: st
   }
   const isTls = config.startsWith("ssl.");
   if (isTls ? !security.protocol.endsWith("SSL") : !security.protocol.startsWith("SASL_")) {
-    const advice = role === "admin" ? "remove it" : "change listener.security.protocol.map, or remove the setting";
+    const advice =
+      role === "admin" || role === "registry"
+        ? "remove it"
+        : "change listener.security.protocol.map, or remove the setting";
     const reason = `listener ${listener} is ${security.protocol} and does not use ${isTls ? "TLS" : "SASL"}; ${advice}`;
     return { reason, isHarmless: security.settings.get(name) === "none" };
   }

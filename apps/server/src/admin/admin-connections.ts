@@ -15,7 +15,7 @@ interface Connection {
 }
 
 /**
- * Limits the connections of the admin port without ever rejecting a new one, which might be a health probe.
+ * Limits the connections of an HTTP port without ever rejecting a new one, which might be a health probe.
  *
  * At the limit, the oldest connection of the address that has the most is closed. Connections whose request the node
  * is still working on are skipped. Those that are idle, in a TLS handshake, sending a request or reading a finished
@@ -31,6 +31,15 @@ export class AdminConnections {
   constructor(countMax: number, onEvicted: (address: string) => void) {
     this.#countMax = countMax;
     this.#onEvicted = onEvicted;
+  }
+
+  get count(): number {
+    return this.#connections.size;
+  }
+
+  /** Whether a request is being processed on any connection. */
+  get isBusy(): boolean {
+    return [...this.#connections.values()].some(isBusy);
   }
 
   /** Adds a TCP socket that has just been accepted. */

@@ -3,12 +3,15 @@ import { LOG_LEVELS, type LogLevel, type Setting } from "@chronik/common";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { LOG_FORMATS, type LogFormat } from "../adapters/logging.ts";
 import type { ConfigSources } from "../config/load.ts";
+import { REGISTRY_SETTING } from "../config/schema-registry.ts";
 
 /** Options that `start` and `cluster` share. */
 export interface CommonFlags {
   readonly config?: string;
   readonly override: readonly string[];
   readonly data?: string;
+  /** True for the flag without an address, false for `--no-schema-registry`. */
+  readonly schemaRegistry?: string | boolean;
   readonly logFormat: LogFormat;
   readonly logLevel: LogLevel;
 }
@@ -64,9 +67,16 @@ export function settingsOf(flags: StartFlags): Setting[] {
   add("controller.quorum.voters", flags.voters, "--voters");
   add("controller.quorum.bootstrap.servers", flags.join, "--join");
   add("chronik.admin.port", flags.adminPort, "--admin-port");
+  add(REGISTRY_SETTING, registryListenerOf(flags), "--schema-registry");
   add("chronik.nodes", flags.nodes, "--nodes");
   add("chronik.test.controls", flags.ephemeral && "true", "--ephemeral");
   return settings;
+}
+
+/** Returns the value of `chronik.schema.registry.listener` that the flags ask for. */
+export function registryListenerOf({ schemaRegistry }: CommonFlags): string | undefined {
+  if (typeof schemaRegistry !== "boolean") return schemaRegistry;
+  return schemaRegistry ? "auto" : "";
 }
 
 /** Parses `--base-port`, which must leave space for three nodes with three ports each. */

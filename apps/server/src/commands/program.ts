@@ -30,6 +30,10 @@ export function createProgram(version: string): Command {
       "--admin-port <port>",
       "Serve the admin HTTP API on this port of 127.0.0.1; 0 disables it (chronik.admin.port)",
     )
+    .option(
+      "--schema-registry [address]",
+      "Serve the schema registry at host:port; default: 127.0.0.1:8081 if free (chronik.schema.registry.listener)",
+    )
     .option("--nodes <n>", "Run this many nodes on this host, to use more CPU cores (chronik.nodes)")
     .option("--voters <id@host:port,…>", "Bootstrap a cluster with these initial voters (controller.quorum.voters)")
     .option(
@@ -70,6 +74,8 @@ export function createProgram(version: string): Command {
       parseBasePort,
       9092,
     )
+    .option("--schema-registry [address]", "Serve the schema registry at this host:port and the next two ports")
+    .option("--no-schema-registry", "Do not serve the schema registry, which by default uses port 8081 if it is free")
     .action(cluster);
   addConfigCommands(program);
   addRecoverCommand(addClientCommands(program).member);

@@ -21,6 +21,12 @@ import { queuedBytesDefault } from "./memory-shares.ts";
 import { isOwnAddress } from "./own-address.ts";
 import { SettingsParser } from "./parse-settings.ts";
 import { singleRoleProblem } from "./roles.ts";
+import {
+  REGISTRY_LISTENER,
+  registrySecurity,
+  resolveSchemaRegistry,
+  type SchemaRegistryConfig,
+} from "./schema-registry.ts";
 import { warnOfUnusedSecurity } from "./unused-security.ts";
 
 /** The configuration of a node: everything that is known before the data directory is read. */
@@ -42,6 +48,8 @@ export interface NodeConfig {
   readonly clientListeners: readonly ClientListenerConfig[];
   /** Null if disabled. Port 0 selects an ephemeral port. */
   readonly adminListener: Address | null;
+  /** Null if disabled. */
+  readonly schemaRegistry: SchemaRegistryConfig | null;
   /** Number of nodes on this machine, including this one. */
   readonly nodeCount: number;
   /** Whether the admin listener serves the test control routes. */
@@ -105,11 +113,13 @@ export function resolveNodeConfig(
   checkCompactionLags(values, parser);
   checkReplicaSelector(values, parser);
   const access = resolveAccess(values, { parser, workingDir, listeners, settings: all });
+  const schemaRegistry = listeners ? resolveSchemaRegistry(values, { parser, listeners, settings: all }) : null;
   checkAcls(values, parser);
   const identities = resolveIdentities(values, parser, { workingDir, dataDir });
   parser.checkPrefixed(prefixed);
   if (listeners) warnOfUnusedSecurity(values, parser, listeners, access);
-  const misplaced = listeners && checkPrefixedSettings(prefixed, namedListeners(listeners, access), variableOf);
+  const named = listeners && namedListeners(listeners, access, registrySecurity(values, all));
+  const misplaced = named && checkPrefixedSettings(prefixed, named, variableOf);
   const problems = [...parser.problems, ...(misplaced?.problems ?? [])];
   const ignored = ignoredValueWarnings([...settings, ...kept]);
   const warnings = [...parser.warnings, ...ignored, ...(misplaced?.warnings ?? [])];
@@ -126,6 +136,7 @@ export function resolveNodeConfig(
     joins,
     listeners,
     access,
+    schemaRegistry,
     workingDir,
     dataDir,
     clusterId,
@@ -135,11 +146,16 @@ export function resolveNodeConfig(
 }
 
 /** Returns every listener that a `listener.name.<name>.` prefix can refer to. */
-function namedListeners(listeners: ListenerAddresses, { adminSecurity }: Access): NamedListener[] {
+function namedListeners(
+  listeners: ListenerAddresses,
+  { adminSecurity }: Access,
+  registry: ListenerSecurity | null,
+): NamedListener[] {
   return [
     ...listeners.clientListeners.map(({ name, security }) => ({ name, role: "client", security }) as const),
     { name: listeners.controllerName, role: "controller", security: listeners.raftSecurity },
     ...(adminSecurity === null ? [] : [{ name: ADMIN_LISTENER, role: "admin", security: adminSecurity } as const]),
+    ...(registry === null ? [] : [{ name: REGISTRY_LISTENER, role: "registry", security: registry } as const]),
   ];
 }
 
@@ -239,6 +255,7 @@ interface Resolved {
   readonly joins: boolean;
   readonly listeners: ListenerAddresses;
   readonly access: Access;
+  readonly schemaRegistry: SchemaRegistryConfig | null;
   readonly workingDir: string;
   readonly dataDir: string;
   readonly clusterId: string | null;
@@ -275,6 +292,7 @@ function assemble(resolved: Resolved): NodeConfig {
     raftIsPrivate: listeners.raftIsPrivate,
     clientListeners: listeners.clientListeners,
     adminListener: adminPort === 0 ? null : { host: values["chronik.admin.host"], port: adminPort ?? 0 },
+    schemaRegistry: resolved.schemaRegistry,
     nodeCount: values["chronik.nodes"],
     testControls: values["chronik.test.controls"],
     connectionsMax: values["max.connections"],

@@ -30,6 +30,7 @@ export async function connect(url: string, options: ConnectOptions = {}): Promis
   return {
     brokers: [...brokers],
     bootstrapServers: brokers.join(","),
+    schemaRegistryUrl: await call<string>("schemaRegistryUrl"),
     get clientSettings() {
       return structuredClone(clientSettings);
     },

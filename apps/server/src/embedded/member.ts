@@ -40,9 +40,10 @@ export class Member {
    *
    * @param raftPort A port that is already reserved for the Raft listener.
    * @param clientPort A port that is already reserved for the first client listener.
+   * @param registryPort A port that is already reserved for the schema registry.
    * @throws ServerError if the node cannot start.
    */
-  async start(raftPort?: HeldPort, clientPort?: HeldPort): Promise<NodePorts> {
+  async start(raftPort?: HeldPort, clientPort?: HeldPort, registryPort?: HeldPort): Promise<NodePorts> {
     const { logger, machine, testbed } = this.#options;
     const config = this.#config();
     const node = new ChronikNode({
@@ -56,9 +57,11 @@ export class Member {
       ...(machine && { machine }),
       ...(raftPort && { raftPort }),
       ...(clientPort && { clientPort }),
+      ...(registryPort && { registryPort }),
       ...(testbed && config.testControls && { testControls: controlRoutes(testbed, config.nodeId) }),
     });
     this.#node = node;
+    testbed?.nodes.setRegistry(config.nodeId, () => node.schemaRegistry);
     try {
       const ports = await node.start();
       if (ports === null) throw this.#failure ?? new Error("the node was stopped while it was starting");

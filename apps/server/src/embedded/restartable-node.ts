@@ -17,12 +17,14 @@ export interface RestartableNodeOptions {
 interface KeptPorts {
   readonly client?: HeldPort;
   readonly raft?: HeldPort | undefined;
+  readonly registry?: HeldPort | undefined;
 }
 
 /** A node that can be stopped and restarted on the same ports. */
 export class RestartableNode implements KafkaNode {
   readonly nodeId: number;
   port = 0;
+  schemaRegistryUrl = "";
   readonly #options: RestartableNodeOptions;
   /** Null while the node is running. */
   #kept: KeptPorts | null;
@@ -39,7 +41,8 @@ export class RestartableNode implements KafkaNode {
     return this.#enqueue(async () => {
       const { member, testbed } = this.#options;
       if (testbed.signal.aborted || this.#kept === null) return;
-      const ports = await member.start(this.#kept.raft, this.#kept.client);
+      const ports = await member.start(this.#kept.raft, this.#kept.client, this.#kept.registry);
+      this.schemaRegistryUrl = ports.schemaRegistryUrl ?? "";
       this.port = Object.values(ports.listeners)[0]!;
       this.#kept = null;
     });
@@ -54,7 +57,9 @@ export class RestartableNode implements KafkaNode {
       stopping.catch(() => {});
       const client = await keepPort({ host: "localhost", port: this.port });
       const raft = raftPort && (await keepPort({ host: HOST, port: raftPort.port }));
-      this.#kept = { client, raft };
+      const registryPort = this.schemaRegistryUrl && Number(new URL(this.schemaRegistryUrl).port);
+      const registry = registryPort ? await keepPort({ host: HOST, port: registryPort }) : undefined;
+      this.#kept = { client, raft, registry };
       await stopping;
     });
   }
@@ -69,6 +74,7 @@ export class RestartableNode implements KafkaNode {
       await this.#options.member.stop();
       await this.#kept?.client?.release();
       await this.#kept?.raft?.release();
+      await this.#kept?.registry?.release();
     });
   }
 

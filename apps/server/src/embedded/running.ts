@@ -40,6 +40,10 @@ export class Running<Kafka> extends Controls implements RunningKafka {
     return this.#parts.controlUrl;
   }
 
+  get schemaRegistryUrl(): string {
+    return this.nodes[0]!.schemaRegistryUrl;
+  }
+
   fork(): Promise<Kafka> {
     return this.#parts.forks.fork();
   }

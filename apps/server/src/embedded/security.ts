@@ -56,13 +56,28 @@ function oneOf<Name extends string>(option: string, given: unknown, names: reado
 export function securityConfigs({ protocol, tls, user }: Security): ConfigValues {
   const prefix = `listener.name.${protocol.toLowerCase()}.`;
   return {
-    ...(tls && {
-      [`${prefix}ssl.keystore.type`]: "PEM",
-      [`${prefix}ssl.keystore.key`]: tls.key,
-      [`${prefix}ssl.keystore.certificate.chain`]: tls.certificate,
-    }),
+    ...(tls && keyStoreConfigs(prefix, tls)),
     ...(user && { "sasl.enabled.mechanisms": user.mechanism }),
     ...(user?.mechanism === "PLAIN" && { [`${prefix}plain.sasl.jaas.config`]: plainLoginOf(user) }),
+  };
+}
+
+/** Returns the settings of a schema registry on an ephemeral port, with TLS if the client listener has it. */
+export function registryConfigs(security: Security | null): ConfigValues {
+  const listener = { "chronik.schema.registry.listener": 0 };
+  if (!security?.tls) return listener;
+  return {
+    ...listener,
+    "chronik.schema.registry.ssl": true,
+    ...keyStoreConfigs("listener.name.registry.", security.tls),
+  };
+}
+
+function keyStoreConfigs(prefix: string, tls: NonNullable<Security["tls"]>): ConfigValues {
+  return {
+    [`${prefix}ssl.keystore.type`]: "PEM",
+    [`${prefix}ssl.keystore.key`]: tls.key,
+    [`${prefix}ssl.keystore.certificate.chain`]: tls.certificate,
   };
 }
 

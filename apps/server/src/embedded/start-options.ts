@@ -16,7 +16,7 @@ export function expectStartOptions(
   options: NodeOptions | ClusterOptions,
 ): void {
   expectOptions(caller, options);
-  const { logger, configs, httpControls = false } = options;
+  const { logger, configs, httpControls = false, schemaRegistry = false } = options;
   const dataDir = dataDirOf(options);
   if (logger !== undefined && LEVELS.some((level) => typeof logger?.[level] !== "function"))
     throw invalid(`logger must have the methods ${LEVELS.join(", ")}, like console; got ${formatValue(logger)}`);
@@ -24,6 +24,8 @@ export function expectStartOptions(
     throw invalid(`dataDir must be the path of a directory, not ${formatValue(dataDir)}`);
   if (typeof httpControls !== "boolean")
     throw invalid(`httpControls must be true or false, not ${formatValue(httpControls)}`);
+  if (typeof schemaRegistry !== "boolean")
+    throw invalid(`schemaRegistry must be true or false, not ${formatValue(schemaRegistry)}`);
   const port = "port" in options ? (options.port ?? 0) : 0;
   // A numeric string, as from an environment variable, is also accepted.
   if (!/^\d+$/.test(String(port)) || Number(port) > PORT_MAX)

@@ -16,7 +16,7 @@ import { type ConfigValues, Member } from "./member.ts";
 import { openStorage } from "./open-storage.ts";
 import { RestartableNode } from "./restartable-node.ts";
 import { EmbeddedCluster, EmbeddedNode } from "./running.ts";
-import { resolveSecurity, securityConfigs, storeScramUser } from "./security.ts";
+import { registryConfigs, resolveSecurity, securityConfigs, storeScramUser } from "./security.ts";
 import { silentLogger } from "./silent-logger.ts";
 import { expectStartOptions, warnOnce } from "./start-options.ts";
 import type { Storage } from "./storage.ts";
@@ -164,7 +164,11 @@ async function startMember(
   const { options, machine, raftPort } = how;
   const { logger = silentLogger } = options;
   const warn = options.logger === undefined ? warnOnce : undefined;
-  const defaults = { ...configs, ...(testbed.security && securityConfigs(testbed.security)) };
+  const defaults = {
+    ...configs,
+    ...(testbed.security && securityConfigs(testbed.security)),
+    ...(options.schemaRegistry && registryConfigs(testbed.security)),
+  };
   const member = new Member({ configs: withOverrides(defaults, options.configs), logger, warn, machine, testbed });
   const node = new RestartableNode({ nodeId: Number(configs["node.id"]), member, testbed, raftPort });
   await lifetime.start(

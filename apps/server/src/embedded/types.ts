@@ -39,6 +39,11 @@ export interface KafkaOptions {
    * machine can then call them and read `clientSettings`. Default: false.
    */
   readonly httpControls?: boolean;
+  /**
+   * Serves a schema registry with Confluent's REST API at `schemaRegistryUrl`. With `security`, it uses the same
+   * certificate, and the same user for HTTP Basic authentication. Default: false.
+   */
+  readonly schemaRegistry?: boolean;
 }
 
 /** The security of the client listener. Connections between the nodes of a cluster are not affected. */
@@ -439,6 +444,11 @@ export interface RunningKafka extends KafkaControls, AsyncDisposable {
   /** The URL to pass to `connect`, or null without the option `httpControls`. Each fork has its own. */
   readonly controlUrl: string | null;
   /**
+   * The URL of the first node's schema registry, or an empty string without the option `schemaRegistry`. It stays the
+   * same when the node restarts. Each fork has its own.
+   */
+  readonly schemaRegistryUrl: string;
+  /**
    * Stops all nodes, closes their connections, and deletes the data unless `dataDir` was set. Further calls have no
    * effect.
    *
@@ -457,6 +467,8 @@ export interface KafkaNode {
   readonly nodeId: number;
   /** The client port on 127.0.0.1. */
   readonly port: number;
+  /** The URL at which this node serves the schema registry, or an empty string without the option `schemaRegistry`. */
+  readonly schemaRegistryUrl: string;
   /**
    * Shuts the node down cleanly. It keeps its data and its port; connections to the port are closed immediately. Has no
    * effect on a stopped node.
@@ -554,6 +566,8 @@ export interface RemoteKafka extends RemoteControls {
   readonly brokers: string[];
   /** Complete client settings, including those for the option `security`. */
   readonly clientSettings: ClientSettings;
+  /** The URL of a running node's schema registry, or an empty string if the registry is off. */
+  readonly schemaRegistryUrl: string;
   /**
    * Suspends a node, as `KafkaNode.pause` does.
    *

@@ -15,6 +15,7 @@ import { openToOthers } from "../config/open-to-others.ts";
 import type { DataDir } from "../data-dir/data-dir.ts";
 import { withDirectoryErrors } from "../data-dir/directory-errors.ts";
 import { withDeprecatedFields } from "../deprecated.ts";
+import { NodeRegistry } from "../schema-registry/node-registry.ts";
 import { metricsRoute } from "../telemetry/metrics-route.ts";
 import type { NodeTelemetry } from "../telemetry/node-telemetry.ts";
 import type { Broker, BrokerFactory } from "./broker.ts";
@@ -43,6 +44,8 @@ export interface ChronikNodeOptions {
   readonly raftPort?: HeldPort;
   /** A port that is already reserved for the first client listener. */
   readonly clientPort?: HeldPort;
+  /** A port that is already reserved for the schema registry. */
+  readonly registryPort?: HeldPort;
   /** Serves `/test/` on the admin listener. */
   readonly testControls?: RequestListener | undefined;
 }
@@ -88,14 +91,24 @@ export class Assembly {
   /** Set after recovery. */
   #broker: Broker | undefined;
   #listeners: ClientListeners | undefined;
+  #registry: NodeRegistry | undefined;
 
   constructor(options: ChronikNodeOptions) {
     this.#options = options;
     this.logger = options.logger;
     this.machine = options.machine ?? realMachine;
-    const parts = () => ({ broker: this.#broker, network: this.#network, listeners: this.#listeners });
+    const parts = () => ({
+      broker: this.#broker,
+      network: this.#network,
+      listeners: this.#listeners,
+      registry: this.#registry,
+    });
     this.#observers = new Observers(parts, this.machine);
-    this.files = shareOpenFiles(openFilesLimit(), options.config.connectionsMax);
+    this.files = shareOpenFiles(
+      openFilesLimit(),
+      options.config.connectionsMax,
+      options.config.schemaRegistry !== null,
+    );
     const isFull = () => this.#broker?.diskFull === true;
     const standing = () => this.#broker?.standing() ?? null;
     this.progress = new StartupProgress(options.logger, isFull, () => this.#network?.distrust ?? null, standing);
@@ -110,12 +123,18 @@ export class Assembly {
     return this.#observers.telemetry;
   }
 
+  /** Undefined if the schema registry is off, and before the first startup step. */
+  get schemaRegistry(): NodeRegistry | undefined {
+    return this.#registry;
+  }
+
   ports({ listeners, raftPort }: Opened): NodePorts {
     return {
       bootstrapServers: listeners.endpoints.map(formatAddress).join(","),
       listeners: Object.fromEntries(listeners.ports),
       peers: raftPort.port,
       admin: this.#admin?.port ?? null,
+      ...(this.#registry?.url && { schemaRegistryUrl: this.#registry.url }),
     };
   }
 
@@ -171,6 +190,7 @@ export class Assembly {
       (planned) => planned.close(),
     );
     this.#listeners = listeners;
+    this.#registry = await this.#planRegistry(listeners);
     return { directory, listeners, config, raftPort };
   }
 
@@ -196,7 +216,7 @@ export class Assembly {
     const network = await startPeerNetwork(membership, { ...toBroker, gates: listeners.gates, isAlone });
     this.#network = network;
     const disk = this.machine.diskOf(directory, this.#observers.onSynced);
-    const settings = { listenerSettings: listeners.settings, ...this.#observers.ports };
+    const settings = { listenerSettings: listeners.settings, subjects: this.#registry, ...this.#observers.ports };
     const broker = createBroker({
       ports: { clock, timers, random, ...LIBRARIES, disk, ...threads, network, logger, ...settings },
       options: {
@@ -236,11 +256,30 @@ export class Assembly {
     this.#listeners?.stopAccepting();
     await starting;
     this.#listeners?.stopAccepting();
+    if (this.#registry !== undefined) await this.#registry.drain();
     try {
       await this.#membership.stop();
     } finally {
       await this.#running.stop();
     }
+  }
+
+  async #planRegistry({ gates }: ClientListeners): Promise<NodeRegistry | undefined> {
+    const { config, logger, registryPort } = this.#options;
+    if (config.schemaRegistry === null) return undefined;
+    const options = {
+      config: config.schemaRegistry,
+      logger,
+      broker: () => this.#broker,
+      guards: gates,
+      hasAcls: config.broker.acls !== undefined,
+      connectionsMax: this.files.adminConnections,
+      port: registryPort,
+    };
+    return this.#running.start(
+      () => NodeRegistry.plan(options),
+      (registry) => registry.close(),
+    );
   }
 
   #hasPeers(directory: DataDir): boolean {

@@ -20,6 +20,9 @@ export type Broker = Pick<
   | "diskFull"
   | "status"
 > &
-  Partial<Pick<BrokerNode, "connectionRate" | "credentialVersion" | "fullNodes" | "hasHostAcls" | "metrics" | "stats">>;
+  Partial<
+    Pick<BrokerNode, "connectionRate" | "credentialVersion" | "fullNodes" | "hasHostAcls" | "metrics" | "stats">
+  > &
+  Partial<Pick<BrokerNode, "allowsSubject" | "credentials" | "schemaLog">>;
 
 export type BrokerFactory = (init: BrokerNodeInit) => Broker;

@@ -1,3 +1,4 @@
+import type { NodeRegistry } from "../schema-registry/node-registry.ts";
 import type { NodeTelemetry } from "../telemetry/node-telemetry.ts";
 import { Assembly, type ChronikNodeOptions } from "./assembly.ts";
 import type { NodePorts } from "./ready-message.ts";
@@ -21,6 +22,11 @@ export class ChronikNode {
   /** The node's metrics and traces. */
   get telemetry(): NodeTelemetry {
     return this.#assembly.telemetry;
+  }
+
+  /** Undefined if the schema registry is off or the node has not started. */
+  get schemaRegistry(): NodeRegistry | undefined {
+    return this.#assembly.schemaRegistry;
   }
 
   /**

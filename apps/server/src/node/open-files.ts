@@ -27,13 +27,15 @@ export interface OpenFiles {
   readonly adminConnections: number;
 }
 
-export function shareOpenFiles(limit: number | null, connectionsMax: number): OpenFiles {
+/** @param hasRegistry Whether the schema registry is on. It may have as many connections as the admin listener. */
+export function shareOpenFiles(limit: number | null, connectionsMax: number, hasRegistry = false): OpenFiles {
   const extra = limit === null || limit >= HIGH_LIMIT ? ADMIN_CONNECTIONS_EXTRA : 0;
   const adminConnections = ADMIN_CONNECTIONS_MIN + extra;
   if (limit === null) {
     return { limit, partitionFiles: PARTITION_FILES_MAX, connections: Number.POSITIVE_INFINITY, adminConnections };
   }
-  const rest = limit - extra - Math.min(OWN_FILES, Math.floor(limit * OWN_SHARE));
+  const rest =
+    limit - extra - (hasRegistry ? adminConnections : 0) - Math.min(OWN_FILES, Math.floor(limit * OWN_SHARE));
   const wanted = Math.max(PARTITION_FILES_MIN, Math.floor(rest * PARTITION_SHARE), rest - connectionsMax);
   const partitionFiles = Math.min(PARTITION_FILES_MAX, wanted);
   return { limit, partitionFiles, connections: Math.max(1, rest - partitionFiles), adminConnections };

@@ -8,6 +8,8 @@ export interface NodePorts {
   readonly peers: number;
   /** Null if the admin listener is disabled. */
   readonly admin: number | null;
+  /** Absent if the schema registry is off. */
+  readonly schemaRegistryUrl?: string;
 }
 
 /** Sent to the parent process over the IPC channel, if there is one. */

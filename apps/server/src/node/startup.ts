@@ -75,12 +75,14 @@ async function joinAndServe(node: Assembly, opened: Opened): Promise<NodePorts |
   progress.completed("node is registered, its metadata is applied");
   warnOfTooManyPartitions({ config, files }, broker.status()?.partitions.length ?? 0, logger);
 
-  // 7. Open the Kafka listeners.
+  // 7. Open the schema registry and the Kafka listeners.
+  if (node.schemaRegistry !== undefined) await node.schemaRegistry.listen();
   await listeners.listen();
   if (stopping.aborted) return null;
   const ports = node.ports(opened);
   const url = adminUrlOf(config, ports.admin);
-  const fields = { peers: ports.peers, admin: ports.admin, ...(url !== null && { console: url }) };
+  const { peers, admin, schemaRegistryUrl: schemaRegistry } = ports;
+  const fields = { peers, admin, ...(url !== null && { console: url }), ...(schemaRegistry && { schemaRegistry }) };
   progress.completed(`Kafka listener opened, node is ready: ${listeners}`, fields);
   return ports;
 }

@@ -7,6 +7,7 @@ import type { LoopWatch } from "./loop-watch.ts";
 import { type ConnectionCounter, networkMetrics } from "./network-metrics.ts";
 import { OpenFiles, processMetrics } from "./process-metrics.ts";
 import { ProduceTraces } from "./produce-traces.ts";
+import { type RegistryMetricsSource, registryMetrics } from "./registry-metrics.ts";
 import { syncMetrics } from "./sync-metrics.ts";
 
 /** The current parts of a node. Each is undefined until it has started. */
@@ -14,6 +15,7 @@ export interface NodeParts {
   readonly broker: (Pick<BrokerNode, "status"> & Partial<Pick<BrokerNode, "metrics" | "stats">>) | undefined;
   readonly network: TcpPeerNetwork | undefined;
   readonly listeners: ConnectionCounter | undefined;
+  readonly registry?: RegistryMetricsSource | undefined;
 }
 
 /** The metrics and traces of one node. Apart from a few counters, they cost nothing until they are scraped. */
@@ -30,14 +32,16 @@ export class NodeTelemetry {
     this.#loop = new EventLoop(watch);
     const files = new OpenFiles();
     const peers = () => parts().network?.status() ?? [];
+    const registry = registryMetrics(() => parts().registry);
     this.#own = {
       metrics: [
         ...syncMetrics(this.#syncs),
         ...networkMetrics({ peers, listeners: () => parts().listeners }),
+        ...registry.metrics,
         ...this.#loop.metrics,
         ...processMetrics(files),
       ],
-      ask: (done) => files.sample(done),
+      ask: (done) => files.sample(() => registry.ask(done)),
       prepare: () => {
         this.#loop.sample();
         return [];

@@ -119,6 +119,11 @@ export const ADMIN_STEPS: Readonly<Record<string, (cli: AdminSession) => Promise
     await cli.prints(`acls delete ${producer} --yes`, results("deleted", 3));
     await cli.prints("acls delete --principal bo --yes", results("deleted", 3));
     await cli.prints("acls list", [denial]);
+    const everySubject = { resourceType: "TOPIC", resourceName: "Subject:", patternType: "PREFIXED" };
+    await cli.prints("acls create --principal bo --operation read --subject *", [everySubject]);
+    await cli.prints("acls list --subject sales-value", [everySubject]);
+    await cli.fails("acls create --principal bo --operation create --subject s", /CREATE does not apply to a subject/);
+    await cli.prints("acls delete --subject * --yes", results("deleted", 1));
   },
 
   async tokens(cli) {

@@ -14,6 +14,8 @@ const FILES = /\.(ts|js|mjs|md|json|properties|xml|py|yml)$/;
 const OTHERS = new Set([
   "SCRAM-SHA-256",
   "auto.offset.reset",
+  "basic.auth.user.info",
+  "bearer.auth.token",
   "bootstrap.servers",
   "client.id",
   "client.rack",
@@ -31,6 +33,7 @@ const OTHERS = new Set([
   "replication.policy.class",
   "request_percentage",
   "sasl.mechanism",
+  "schema.registry.url",
   "security.protocol",
   "service.instance.id",
   "spring.kafka.producer.properties.transaction.timeout.ms",

@@ -21,6 +21,7 @@ import { IDENTITY_CONFIGS } from "./identity-configs.ts";
 import { KEPT_NODE_CONFIGS } from "./kept-node-configs.ts";
 import { QUOTA_CONFIGS } from "./quota-configs.ts";
 import { SASL_CONFIGS } from "./sasl-configs.ts";
+import { SCHEMA_REGISTRY_CONFIGS } from "./schema-registry-configs.ts";
 import { TLS_CONFIGS } from "./tls-configs.ts";
 import { TOPIC_CONFIGS } from "./topic-configs.ts";
 
@@ -537,6 +538,7 @@ export const NODE_CONFIGS = {
   ...TLS_CONFIGS,
   ...SASL_CONFIGS,
   ...ACCESS_CONFIGS,
+  ...SCHEMA_REGISTRY_CONFIGS,
   ...IDENTITY_CONFIGS,
 } as const;
 

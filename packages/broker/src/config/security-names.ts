@@ -23,6 +23,7 @@ const SECURITY_NAMES: readonly string[] = [
   "controller.listener.names",
   "chronik.admin.host",
   "chronik.admin.port",
+  "chronik.schema.registry.ssl",
   ...[ACCESS_CONFIGS, ACL_CONFIGS, CONNECTION_CONFIGS, IDENTITY_CONFIGS, SASL_CONFIGS, TLS_CONFIGS]
     .flatMap((table) => Object.entries<ConfigDefinition<unknown>>(table))
     .flatMap(([name, { kept }]) => (kept ? [] : [name])),
@@ -42,6 +43,7 @@ const VARIANTS: readonly (readonly [pattern: RegExp, meant: string])[] = [
   [/^chronik\.(cluster\.)?secret/, "chronik.cluster.secret"],
   [/^chronik\.(admin\.)?(token|password|secret)/, "chronik.admin.token"],
   [/^chronik\.admin\.(tls|https)/, "chronik.admin.ssl"],
+  [/^chronik\.schema\.registry\.(ssl|tls|https)/, "chronik.schema.registry.ssl"],
 ];
 
 /** Returns whether the setting, given without a prefix, protects the node or its clients. */

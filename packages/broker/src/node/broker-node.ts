@@ -5,6 +5,8 @@ import type { BrokerOptions } from "../config/broker-options.ts";
 import { dataDirOf, type WithDataDir } from "../deprecated-options.ts";
 import { BrokerError, type BrokerErrorCode, ForgottenError } from "../errors.ts";
 import { hasHostAcls } from "../handlers/authorization/host-acls.ts";
+import { SubjectAuthorizer } from "../handlers/authorization/subject-authorizer.ts";
+import { credentialsOf } from "../metadata/credentials.ts";
 import type { Endpoint } from "../metadata/image.ts";
 import { NO_NODE } from "../metadata/raft-id.ts";
 import { credentialVersion } from "../metadata/scram-credentials.ts";
@@ -75,6 +77,7 @@ export class BrokerNode {
   readonly #quotas: QuotaKeeper;
   readonly #leaderWaiters = new Set<() => void>();
   #opened: NodeAssembly | null = null;
+  #subjects: SubjectAuthorizer | undefined;
   #isLeaving = false;
   #leadership: Leadership = { role: "follower", term: 0, leader: NO_NODE, ready: false };
   #abandonLeaving: (() => void) | null = null;
@@ -231,6 +234,19 @@ export class BrokerNode {
    */
   credentialVersion(mechanism: string, user: string): number | undefined {
     return this.#opened === null ? undefined : credentialVersion(this.#opened.metadata.image, mechanism, user);
+  }
+
+  /** Returns the current SCRAM credentials, for a service that authenticates its own clients. */
+  credentials(): ReturnType<typeof credentialsOf> {
+    return credentialsOf(this.#open().metadata.image, this.#ports.clock.nowMs());
+  }
+
+  /** Whether the ACLs allow an operation on a subject of the schema registry. True if the node does not use ACLs. */
+  allowsSubject(...query: Parameters<SubjectAuthorizer["allows"]>): boolean {
+    const { acls } = this.#options;
+    if (acls === undefined) return true;
+    this.#subjects ??= new SubjectAuthorizer(acls, () => this.#open().metadata.image.access.acls);
+    return this.#subjects.allows(...query);
   }
 
   /** Whether an ACL that applies to a principal names a host. True until the metadata is loaded. */

@@ -1,5 +1,6 @@
 /** Turns the options of `chronik acls` into ACLs to create, or into a filter. */
 import { isIP } from "node:net";
+import { SUBJECT_PREFIX } from "@chronik/broker/internal";
 import {
   ACL_CLUSTER_NAME,
   ACL_OPERATIONS_BY_RESOURCE,
@@ -24,6 +25,7 @@ export interface AclFlags {
   readonly transactionalId: readonly string[];
   readonly delegationToken: readonly string[];
   readonly tokenOwner: readonly string[];
+  readonly subject: readonly string[];
   readonly prefixed?: true;
 }
 
@@ -34,6 +36,7 @@ type Role = Partial<Record<AclResourceType, readonly AclOperation[]>>;
 const PRODUCER: Role = { TOPIC: ["WRITE", "DESCRIBE", "CREATE"], TRANSACTIONAL_ID: ["WRITE", "DESCRIBE"] };
 const CONSUMER: Role = { TOPIC: ["READ", "DESCRIBE"], GROUP: ["READ"] };
 const WILDCARD = "*";
+const SUBJECT_OPERATIONS: readonly AclOperation[] = ["READ", "WRITE", "DELETE", "DESCRIBE_CONFIGS", "ALTER_CONFIGS"];
 
 /** @throws UsageError if the options are incomplete, or describe an ACL that could never have an effect. */
 export function aclsToCreate(flags: AclFlags): Acl[] {
@@ -46,6 +49,9 @@ export function aclsToCreate(flags: AclFlags): Acl[] {
   if (flags.producer && flags.topic.length === 0) throw new UsageError("--producer requires --topic");
   if (flags.consumer && (flags.topic.length === 0 || flags.group.length === 0)) {
     throw new UsageError("--consumer requires --topic and --group");
+  }
+  if (flags.subject.length > 0 && (flags.producer || flags.consumer)) {
+    throw new UsageError("--subject requires --operation and cannot be combined with --producer or --consumer");
   }
   for (const host of flags.host) checkHost(host);
   for (const resource of resources) checkResource(resource, operationsOn(resource.resourceType, flags));
@@ -77,7 +83,8 @@ export function aclFilter(flags: AclFlags, mode: "exact" | "applying"): (acl: Ac
   const fits = (wanted: readonly string[], value: string, wildcard: string) =>
     wanted.length === 0 || wanted.includes(value) || (isApplying && value === wildcard);
   const fitsResource = (acl: Acl, { resourceType, resourceName, patternType }: Resource) => {
-    if (acl.resourceType !== resourceType) return false;
+    if (acl.resourceType !== resourceType || isAboutSubject(acl) !== isAboutSubject({ resourceType, resourceName }))
+      return false;
     if (!isApplying || flags.prefixed) return acl.patternType === patternType && acl.resourceName === resourceName;
     if (acl.patternType === "PREFIXED") return resourceName.startsWith(acl.resourceName);
     return fits([resourceName], acl.resourceName, WILDCARD);
@@ -108,7 +115,15 @@ function resourcesOf(flags: AclFlags): Resource[] {
     ...named("TRANSACTIONAL_ID", flags.transactionalId),
     ...named("DELEGATION_TOKEN", flags.delegationToken),
     ...named("USER", flags.tokenOwner),
+    ...flags.subject.flatMap((subject) =>
+      subject === WILDCARD ? named("TOPIC", [SUBJECT_PREFIX], true) : named("TOPIC", [SUBJECT_PREFIX + subject]),
+    ),
   ];
+}
+
+/** Kafka has no resource type for subjects, so their ACLs are topic ACLs with a name that no topic can have. */
+function isAboutSubject({ resourceType, resourceName }: Pick<Resource, "resourceType" | "resourceName">): boolean {
+  return resourceType === "TOPIC" && resourceName.startsWith(SUBJECT_PREFIX);
 }
 
 function hasOperations({ operation, producer, consumer }: AclFlags): boolean {
@@ -126,12 +141,13 @@ function checkHost(host: string): void {
 }
 
 function checkResource({ resourceType, resourceName, patternType }: Resource, operations: AclOperation[]): void {
-  const noun = resourceType.toLowerCase().replace("_", " ");
+  const isSubject = isAboutSubject({ resourceType, resourceName });
+  const noun = isSubject ? "subject" : resourceType.toLowerCase().replace("_", " ");
   if (resourceName.endsWith(WILDCARD) && (resourceName !== WILDCARD || patternType === "PREFIXED")) {
     const advice = "use '*' alone for all names, or --prefixed with a prefix that has no *";
     throw new UsageError(`the * in ${noun} ${resourceName} would not be a wildcard; ${advice}`);
   }
-  const valid = ACL_OPERATIONS_BY_RESOURCE[resourceType];
+  const valid = isSubject ? SUBJECT_OPERATIONS : ACL_OPERATIONS_BY_RESOURCE[resourceType];
   const invalid = operations.find((each) => each !== "ALL" && !valid.includes(each));
   if (invalid === undefined && operations.length > 0) return;
   const problem = `${invalid === undefined ? "no given operation applies" : `${invalid} does not apply`} to a ${noun}`;

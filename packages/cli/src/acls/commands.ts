@@ -8,6 +8,7 @@ Examples:
   chronik acls create --principal alice --producer --topic orders
   chronik acls create --principal bob --consumer --topic orders --group reports
   chronik acls create --principal alice --operation all --topic alice. --prefixed
+  chronik acls create --principal ci --operation write --subject '*'
   chronik acls create --principal '*' --deny --host 10.1.0.0/16 --operation all --topic orders`;
 
 /** `chronik acls …`. */
@@ -43,6 +44,7 @@ function addAclOptions(command: Command): Command {
     .option("--transactional-id <id>", "Transactional id, or '*' for all (repeatable)", names, [])
     .option("--delegation-token <id>", "Delegation token, or '*' for all (repeatable)", names, [])
     .option("--token-owner <principal>", "Owner of delegation tokens (repeatable)", collecting(parsePrincipal), [])
+    .option("--subject <subject>", "Subject of the schema registry, or '*' for all (repeatable)", names, [])
     .option("--prefixed", "The resource names are prefixes")
     .option("--json", "Print one JSON object per line");
 }

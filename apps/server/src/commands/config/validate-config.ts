@@ -7,6 +7,7 @@ import { ADMIN_LISTENER } from "../../config/access.ts";
 import { readConfig } from "../../config/load.ts";
 import type { NodeConfig } from "../../config/node-config.ts";
 import { openToOthers } from "../../config/open-to-others.ts";
+import { REGISTRY_LISTENER } from "../../config/schema-registry.ts";
 import { shareOpenFiles } from "../../node/open-files.ts";
 import { logStartupWarnings } from "../../node/startup-warnings.ts";
 import { hasStoredPeers, isOnlyNode } from "../../node/stored-peers.ts";
@@ -50,7 +51,7 @@ function problemsOfTopics({ topic = [] }: StartFlags): readonly string[] {
 function startupWarnings(given: NodeConfig): readonly string[] {
   const hasPeers = given.raftIsPrivate && hasStoredPeers(makeNodeDisk(rejectWrites), given.dataDir, given.nodeId);
   const config = hasPeers ? openToOthers(given) : given;
-  const files = shareOpenFiles(openFilesLimit(), config.connectionsMax);
+  const files = shareOpenFiles(openFilesLimit(), config.connectionsMax, config.schemaRegistry !== null);
   const warnings: string[] = [];
   const warn = (message: string) => void warnings.push(message);
   logStartupWarnings({ config, peerPort: config.raftListener.port, files }, { warn });
@@ -87,6 +88,8 @@ async function validateSecurity(config: NodeConfig): Promise<Findings> {
   if (config.adminListener !== null && security !== null) {
     await attempt(() => ListenerTls.open({ listener: ADMIN_LISTENER, security, logger }));
   }
+  const registry = config.schemaRegistry?.security;
+  if (registry) await attempt(() => ListenerTls.open({ listener: REGISTRY_LISTENER, security: registry, logger }));
   return { problems, warnings };
 }
 

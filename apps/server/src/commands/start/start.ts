@@ -145,13 +145,13 @@ function configure(flags: StartFlags, loaded: Loaded, { logger, exit }: { logger
       else logger.error(`fatal error, shutting down: ${error.message}`, { error });
       exit(error.code === "removed" && flags.machine !== undefined ? EXIT_CODES.removed : 1);
     };
-    const { createBroker, ...more } = config.testControls ? controlled(config) : ORDINARY;
+    const { createBroker, ...more } = config.testControls ? controlled(config, () => node.schemaRegistry) : ORDINARY;
     let broker: Broker;
     const keepBroker = (init: BrokerNodeInit) => {
       broker = createBroker(init);
       return broker;
     };
-    const node = new ChronikNode({ config, logger, createBroker: keepBroker, ...more, onFatal });
+    const node: ChronikNode = new ChronikNode({ config, logger, createBroker: keepBroker, ...more, onFatal });
     return { node, config, topics, broker: () => broker };
   } catch (error) {
     return fail(error, flags);

@@ -46,6 +46,6 @@ export function findClusterId(layout: ClusterLayout): string {
   return drawKafkaUuid();
 }
 
-function nodeDir({ dataDir }: ClusterLayout, nodeId: number): string {
+export function nodeDir({ dataDir }: ClusterLayout, nodeId: number): string {
   return join(dataDir, `node-${nodeId}`);
 }

@@ -1,6 +1,7 @@
 import { dirname, join } from "node:path";
 import { type Address, formatAddress, ServerError } from "@chronik/common";
 import type { NodeConfig } from "../../config/node-config.ts";
+import { registryOverride } from "../../config/schema-registry.ts";
 
 /** The port offset between consecutive nodes. */
 export const PORT_STEP = 10;
@@ -51,6 +52,7 @@ export function machineNodeOverrides(layout: MachineLayout, nodeId: number, clus
     `listeners=${listeners.join(",")}`,
     `advertised.listeners=${advertised.join(",")}`,
     ...(first.adminListener?.port ? [`chronik.admin.port=${first.adminListener.port + shift}`] : []),
+    ...(first.schemaRegistry === null ? [] : [registryOverride(first.schemaRegistry, shift)]),
     ...(nodeId === first.nodeId ? [] : joining(first)),
   ];
 }
@@ -86,8 +88,9 @@ export function checkMachine(layout: MachineLayout): void {
 }
 
 function portClashes(layout: MachineLayout): string[] {
-  const { clientListeners, raftListener, adminListener } = layout.first;
+  const { clientListeners, raftListener, adminListener, schemaRegistry } = layout.first;
   const ports = [...clientListeners.map(({ bind }) => bind.port), raftListener.port, adminListener?.port ?? 0];
+  if (schemaRegistry?.isPortOptional === false) ports.push(schemaRegistry.address.port);
   const owners = new Map<number, number>();
   for (const [index, nodeId] of nodeIdsOf(layout).entries()) {
     for (const port of new Set(ports.filter((each) => each !== 0).map((each) => each + index * PORT_STEP))) {

@@ -4,6 +4,7 @@ import { probeAddress } from "../../adapters/tcp-servers.ts";
 import { declaredListeners } from "../../config/declared-listeners.ts";
 import { readEnvironment } from "../../config/environment.ts";
 import { loadConfig } from "../../config/load.ts";
+import { REGISTRY_PURPOSE } from "../../schema-registry/node-registry.ts";
 
 /** Flags that apply to all nodes of one command. */
 export interface SharedFlags {
@@ -26,12 +27,15 @@ export async function checkNode(
   { config: file, setting }: Pick<SharedFlags, "config"> & { readonly setting?: string },
 ): Promise<void> {
   const sources = { file, environment: process.env, overrides, flags: [], workingDir: process.cwd() };
-  const { clientListeners, raftListener, adminListener } = loadConfig(sources).config;
+  const { clientListeners, raftListener, adminListener, schemaRegistry } = loadConfig(sources).config;
   const what = `node ${nodeId}`;
   const probe = (address: Address, own: string) => probeAddress(address, { what, setting: setting ?? own });
   for (const { bind } of clientListeners) await probe(bind, "listeners");
   await probe(raftListener, "listeners");
   if (adminListener !== null) await probe(adminListener, "chronik.admin.port");
+  if (schemaRegistry?.isPortOptional === false) {
+    await probeAddress(schemaRegistry.address, { what, setting: REGISTRY_PURPOSE.setting });
+  }
 }
 
 /**

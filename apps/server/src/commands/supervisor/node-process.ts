@@ -13,13 +13,17 @@ export interface NodeExit {
   readonly stderrTail: readonly string[];
 }
 
+export interface NodeAddresses extends Pick<ReadyMessage, "bootstrapServers" | "adminUrl"> {
+  readonly schemaRegistryUrl: string | undefined;
+}
+
 export interface NodeProcessOptions {
   readonly nodeId: number;
   /** The program and its arguments. */
   readonly command: readonly [string, ...string[]];
   readonly onLine: (line: string) => void;
-  /** Called when the node is ready, with its comma-separated `host:port` addresses and its admin URL. */
-  readonly onReady: (bootstrapServers: string, adminUrl: string | null) => void;
+  /** Called when the node is ready, with its addresses. */
+  readonly onReady: (addresses: NodeAddresses) => void;
 }
 
 const STDERR_LINES_MAX = 20;
@@ -46,8 +50,9 @@ export class NodeProcess {
     createInterface({ input: this.#child.stdout! }).on("line", onLine);
     createInterface({ input: this.#child.stderr! }).on("line", onError);
     this.#child.on("message", (message) => {
-      const { kind, bootstrapServers, adminUrl } = (message ?? {}) as Partial<ReadyMessage>;
-      if (kind === "ready") onReady(bootstrapServers ?? "", adminUrl ?? null);
+      const { kind, bootstrapServers, adminUrl, schemaRegistryUrl } = (message ?? {}) as Partial<ReadyMessage>;
+      if (kind !== "ready") return;
+      onReady({ bootstrapServers: bootstrapServers ?? "", adminUrl: adminUrl ?? null, schemaRegistryUrl });
     });
     this.#ended = new Promise((resolve) => {
       const end = (description: string, code: number | null) => {

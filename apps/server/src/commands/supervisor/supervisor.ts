@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { nodeClock } from "@chronik/common";
 import { EXIT_CODES } from "./exit-codes.ts";
-import { type NodeExit, NodeProcess } from "./node-process.ts";
+import { type NodeAddresses, type NodeExit, NodeProcess } from "./node-process.ts";
 import { RestartPause, type RestartPauseOptions } from "./restart-pause.ts";
 
 type Command = readonly [string, ...string[]];
@@ -38,7 +38,7 @@ export class Supervisor {
   /** The most recent process of each node. */
   readonly #nodes = new Map<number, NodeProcess>();
   /** The addresses of each node that has been ready. */
-  readonly #ready = new Map<number, { readonly bootstrapServers: string; readonly adminUrl: string | null }>();
+  readonly #ready = new Map<number, NodeAddresses>();
   readonly #stopping = new AbortController();
   #allClean = true;
   #hasReportedReady = false;
@@ -113,8 +113,8 @@ export class Supervisor {
   async #runOnce(nodeId: number, command: Command): Promise<NodeExit> {
     const { print, printNodeLine = (id, line) => print(`[${id}] ${line}`) } = this.#options;
     const onLine = (line: string) => printNodeLine(nodeId, line);
-    const onReady = (bootstrapServers: string, adminUrl: string | null) => {
-      this.#ready.set(nodeId, { bootstrapServers, adminUrl });
+    const onReady = (addresses: NodeAddresses) => {
+      this.#ready.set(nodeId, addresses);
       this.#reportReady();
     };
     const node = new NodeProcess({ nodeId, command, onLine, onReady });
@@ -151,6 +151,9 @@ export class Supervisor {
     // Every node's console shows the whole cluster.
     const url = ready[0]!.adminUrl;
     if (url !== null) print(`console: ${url}`);
+    const registries = ready.flatMap(({ schemaRegistryUrl }) => schemaRegistryUrl ?? []);
+    const others = registries.length > 1 ? ` (also ${registries.slice(1).join(", ")})` : "";
+    if (registries.length > 0) print(`schema registry: ${registries[0]}${others}`);
     print(readyLine(ready.map(({ bootstrapServers }) => bootstrapServers)));
   }
 

@@ -37,6 +37,21 @@ export class ControlledBroker implements Broker {
     return this.#node.hasHostAcls(principal);
   }
 
+  get schemaLog(): BrokerNode["schemaLog"] {
+    return {
+      read: (...call) => this.#gate.pass(() => this.#node.schemaLog.read(...call)),
+      append: (...call) => this.#gate.pass(() => this.#node.schemaLog.append(...call)),
+    };
+  }
+
+  credentials(): ReturnType<BrokerNode["credentials"]> {
+    return this.#node.credentials();
+  }
+
+  allowsSubject(...query: Parameters<BrokerNode["allowsSubject"]>): boolean {
+    return this.#node.allowsSubject(...query);
+  }
+
   recover(): void {
     this.#node.recover();
   }

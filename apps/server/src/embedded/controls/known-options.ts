@@ -22,6 +22,7 @@ const START = {
   dataDir: true,
   security: true,
   httpControls: true,
+  schemaRegistry: true,
   ...DEPRECATED_OPTIONS,
 } as const;
 const NODE: Names<NodeOptions> = { ...START, port: true };

@@ -2,6 +2,7 @@ import { BrokerNode, type BrokerNodeInit, type InterceptRequest } from "@chronik
 import { formatAddress } from "@chronik/common";
 import type { AnyApi, RequestInputOf, ResponseOf } from "@chronik/kafka-protocol";
 import type { Broker } from "../../node/broker.ts";
+import type { NodeRegistry } from "../../schema-registry/node-registry.ts";
 import { ControlError } from "./control-error.ts";
 import { ControlledBroker } from "./controlled-broker.ts";
 import { Gate } from "./gate.ts";
@@ -25,6 +26,7 @@ export interface LocalNodesOptions {
 export class LocalNodes {
   readonly #options: LocalNodesOptions;
   readonly #running = new Map<number, LocalNode>();
+  readonly #registries = new Map<number, () => NodeRegistry | undefined>();
 
   constructor(options: LocalNodesOptions) {
     this.#options = options;
@@ -63,6 +65,16 @@ export class LocalNodes {
   get addresses(): string[] {
     const nodes = [...this.#running].sort(([one], [other]) => one - other);
     return nodes.flatMap(([, { broker }]) => broker.endpoints.slice(0, 1).map(formatAddress));
+  }
+
+  /** Tells where to find a node's schema registry. */
+  setRegistry(nodeId: number, registry: () => NodeRegistry | undefined): void {
+    this.#registries.set(nodeId, registry);
+  }
+
+  /** The schema registry of a responsive node, or undefined if there is none. */
+  get registry(): NodeRegistry | undefined {
+    return this.responsive.map((nodeId) => this.#registries.get(nodeId)?.()).find((registry) => registry?.url);
   }
 
   pause(nodeId: number): void {

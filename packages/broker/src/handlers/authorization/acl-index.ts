@@ -8,6 +8,7 @@ import {
   PATTERN,
   PERMISSION,
   readAcl,
+  SUBJECT_PREFIX,
   writeAcl,
 } from "./acls.ts";
 import { type Host, hostTest } from "./hosts.ts";
@@ -94,6 +95,7 @@ export class AclIndex {
     };
     for (const patterns of [literal, prefixed]) {
       for (const [name, pattern] of patterns) {
+        if (name.startsWith(SUBJECT_PREFIX)) continue;
         if (permissionOn(pattern) === PERMISSION.allow && !isDenied(name)) return true;
       }
     }

@@ -23,6 +23,8 @@ export const CLUSTER = "kafka-cluster";
 export const ALL_OPERATIONS = 2;
 /** The literal name that matches every resource of a type. */
 export const ANY_RESOURCE = "*";
+/** Marks the topic ACLs that are about subjects of the schema registry. No topic name contains a colon. */
+export const SUBJECT_PREFIX = "Subject:";
 export const ANY_PRINCIPAL = "User:*";
 
 export const PERMISSION = { deny: 2, allow: 3 } as const;

@@ -103,6 +103,7 @@ export function controlFunctions(testbed: Testbed, nodeId: number): ReadonlyMap<
     ],
     ["pause", validated({ nodeId: number.default(nodeId) }, (each) => testbed.nodes.pause(each.nodeId))],
     ["resume", validated({ nodeId: number.default(nodeId) }, (each) => testbed.nodes.resume(each.nodeId))],
+    ["schemaRegistryUrl", validated({}, () => testbed.nodes.registry?.url ?? "")],
     ["clientSettings", validated({}, () => clientSettingsOf(testbed.nodes.addresses, testbed.security))],
   ]);
   for (const [alias, name] of DEPRECATED_ROUTES) functions.set(alias, functions.get(name)!);

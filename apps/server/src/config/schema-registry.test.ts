@@ -1,0 +1,54 @@
+import { describe, expect, it } from "vitest";
+import { readConfig } from "./load.ts";
+import { registryOverride } from "./schema-registry.ts";
+
+function read(listener: string, ...others: string[]) {
+  const overrides = [`chronik.schema.registry.listener=${listener}`, ...others];
+  const { config, ...found } = readConfig({ file: undefined, environment: {}, overrides, flags: [], workingDir: "/" });
+  return { registry: config?.schemaRegistry, problems: found.problems.join("\n"), warnings: found.warnings.join("\n") };
+}
+
+const SCRAM = "sasl.enabled.mechanisms=SCRAM-SHA-256";
+
+describe("the settings of the schema registry", () => {
+  it.each([
+    ["auto", "127.0.0.1", 8081],
+    ["9000", "127.0.0.1", 9000],
+    [":9000", "", 9000],
+    ["[::1]:0", "::1", 0],
+  ])("reads the address %s", (text, host, port) => {
+    expect(read(text).registry).toMatchObject({ address: { host, port }, isPortOptional: text === "auto" });
+  });
+
+  it("is off if empty, and rejects other text", () => {
+    expect(read("").registry).toBeNull();
+    expect(read("http://localhost:8081").problems).toContain("is not host:port, a port, or auto");
+    expect(read("auto", "chronik.schema.registry.tls=true").problems).toContain("chronik.schema.registry.ssl");
+  });
+
+  it("gives further nodes on a host their own ports", () => {
+    expect(registryOverride(read("0.0.0.0:8081").registry!, 10)).toMatch(/=0\.0\.0\.0:8091$/);
+    expect(registryOverride(read("auto").registry!, 10)).toMatch(/=127\.0\.0\.1:0$/);
+  });
+
+  it("warns if it is open to other hosts", () => {
+    expect(read("auto").warnings).toBe("");
+    expect(read("0.0.0.0:8081").warnings).toContain("does not authenticate its clients");
+  });
+
+  it("requires credentials if any listener does", () => {
+    const sasl = read("auto", "listeners=PLAINTEXT://:9092,SASL_PLAINTEXT://:9093", SCRAM);
+    expect(sasl.registry).toMatchObject({ allowsAnonymous: false, saslListener: "SASL_PLAINTEXT" });
+    expect(sasl.warnings).toContain("receives passwords and tokens without encryption");
+    const certificates = read("auto", "listeners=SSL://:9092", "ssl.client.auth=required");
+    expect(certificates.registry).toMatchObject({ allowsAnonymous: false });
+    expect(certificates.warnings).toContain("rejects all clients");
+  });
+
+  it("does not choose among several SASL listeners", () => {
+    const two = ["listeners=SASL_SSL://:9092,SASL_PLAINTEXT://:9093", SCRAM];
+    expect(read("auto", ...two).problems).toContain("must name one of the SASL listeners (SASL_SSL, SASL_PLAINTEXT)");
+    const { registry } = read("auto", ...two, "chronik.schema.registry.sasl.listener.name=sasl_ssl");
+    expect(registry?.saslListener).toBe("SASL_SSL");
+  });
+});

@@ -1,0 +1,105 @@
+import type { NodeConfigValues, ParsedConfig } from "@chronik/broker/internal";
+import { type Address, formatAddress, isLoopback, LOOPBACK, type Setting } from "@chronik/common";
+import { type ListenerSecurity, listenerSecurity } from "@chronik/security";
+import type { ListenerAddresses } from "./listener-addresses.ts";
+import type { SettingsParser } from "./parse-settings.ts";
+
+export const REGISTRY_SETTING = "chronik.schema.registry.listener";
+/** The listener name in `listener.name.registry.ssl.…`. */
+export const REGISTRY_LISTENER = "REGISTRY";
+/** The port at which clients of Confluent's registry expect it. */
+const USUAL_PORT = 8081;
+const PORT_MAX = 65_535;
+
+export interface SchemaRegistryConfig {
+  /** Port 0 selects an ephemeral port. */
+  readonly address: Address;
+  /** Whether an ephemeral port is used if that of `address` is taken. */
+  readonly isPortOptional: boolean;
+  /** Null if the registry uses plain HTTP. */
+  readonly security: ListenerSecurity | null;
+  /** The client listener whose SASL users and tokens the registry accepts. */
+  readonly saslListener: string | null;
+  /** Whether a request without credentials is served. */
+  readonly allowsAnonymous: boolean;
+}
+
+interface Context {
+  readonly parser: SettingsParser;
+  readonly listeners: ListenerAddresses;
+  /** All explicit settings, by name. */
+  readonly settings: ReadonlyMap<string, Setting>;
+}
+
+/** Returns null if the registry is off, or if its address is invalid. */
+export function resolveSchemaRegistry(values: NodeConfigValues, context: Context): SchemaRegistryConfig | null {
+  const { parser, listeners, settings } = context;
+  const text = values[REGISTRY_SETTING];
+  if (!text) return null;
+  const isPortOptional = text === "auto";
+  const usual = String(listeners.takesFreePorts ? 0 : USUAL_PORT);
+  const [address] = parser.items(REGISTRY_SETTING, [isPortOptional ? usual : text], parseAddress) ?? [];
+  if (address === undefined) return null;
+  const security = registrySecurity(values, settings);
+  const sasl = saslListenerOf(values, context);
+  const isAuthenticated = listeners.clientListeners.some((listener) => authenticates(listener.security));
+  const allowsAnonymous = !isAuthenticated || values["chronik.schema.registry.allow.anonymous"];
+  const checksCertificates = security !== null && authenticates(security);
+
+  const warn = (message: string) => parser.warnings.push(`the schema registry ${message}`);
+  if (sasl !== null && security === null) {
+    warn("receives passwords and tokens without encryption: set chronik.schema.registry.ssl=true");
+  }
+  if (!allowsAnonymous && sasl === null && !checksCertificates) {
+    warn("rejects all clients: set chronik.schema.registry.ssl=true and listener.name.registry.ssl.client.auth");
+  }
+  const isOpen = allowsAnonymous && security?.settings.get("ssl.client.auth") !== "required";
+  if (isOpen && !isLoopback(address.host) && !values["authorizer.class.name"]) {
+    warn("does not authenticate its clients: anyone who can reach its port can read, change and delete all schemas");
+  }
+  return { address, isPortOptional, security, saslListener: sasl, allowsAnonymous };
+}
+
+/** Returns the TLS settings, whether or not the registry is on, or null for plain HTTP. */
+export function registrySecurity(values: NodeConfigValues, settings: Context["settings"]): ListenerSecurity | null {
+  return values["chronik.schema.registry.ssl"] ? listenerSecurity(REGISTRY_LISTENER, "SSL", settings) : null;
+}
+
+/**
+ * Returns the `name=value` override for one of several nodes on a host. With `auto`, only the first node has a
+ * well-known port: the ports after 8081 are those of Kafka REST Proxy and Kafka Connect.
+ *
+ * @param shift The distance of the node's ports from those of the first node.
+ */
+export function registryOverride(first: SchemaRegistryConfig | null, shift: number): string {
+  if (first === null) return `${REGISTRY_SETTING}=`;
+  const { address, isPortOptional } = first;
+  if (isPortOptional && shift === 0) return `${REGISTRY_SETTING}=auto`;
+  const port = isPortOptional || address.port === 0 ? 0 : address.port + shift;
+  return `${REGISTRY_SETTING}=${formatAddress({ host: address.host, port })}`;
+}
+
+function parseAddress(text: string): ParsedConfig<Address> {
+  const [, host = LOOPBACK, port] = /^(?:(\[[0-9A-Fa-f:.%]+\]|[^:[\]/@]*):)?(\d+)$/.exec(text) ?? [];
+  if (port === undefined || Number(port) > PORT_MAX) {
+    return { ok: false, problem: `"${text}" is not host:port, a port, or auto` };
+  }
+  const plain = host === "localhost" ? LOOPBACK : host.replace(/^\[|\]$/g, "");
+  return { ok: true, value: { host: plain, port: Number(port) } };
+}
+
+function authenticates({ protocol, settings }: ListenerSecurity): boolean {
+  return protocol.startsWith("SASL_") || (protocol === "SSL" && (settings.get("ssl.client.auth") || "none") !== "none");
+}
+
+/** There is no default among several, because the users of an internal listener must not become valid elsewhere. */
+function saslListenerOf(values: NodeConfigValues, { parser, listeners }: Context): string | null {
+  const setting = "chronik.schema.registry.sasl.listener.name";
+  const names = listeners.clientListeners
+    .filter(({ security }) => security.protocol.startsWith("SASL_"))
+    .map(({ name }) => name);
+  const given = values[setting]?.toUpperCase();
+  if (given ? names.includes(given) : names.length <= 1) return given || (names[0] ?? null);
+  parser.problem(setting, `must name one of the SASL listeners (${names.join(", ") || "there are none"})`);
+  return null;
+}

@@ -1,0 +1,230 @@
+import type { SecureContextOptions } from "node:tls";
+import type { BrokerNode, Logger, SubjectDirectory } from "@chronik/broker";
+import { LimitedLog } from "@chronik/broker/internal";
+import { formatAddress, isLoopback, isWildcard, LOOPBACK, nodeClock } from "@chronik/common";
+import { HttpAuthenticator, type ListenerGuard, ListenerTls } from "@chronik/security";
+import { listenError, probeAddress } from "../adapters/tcp-servers.ts";
+import { REGISTRY_LISTENER, REGISTRY_SETTING, type SchemaRegistryConfig } from "../config/schema-registry.ts";
+import type { RegistryCounts } from "../telemetry/registry-metrics.ts";
+import { brokerLog } from "./broker-log.ts";
+import type { Caller, ClientCredentials, LocalRequest, LocalResponse, NodeCalls, SchemaIdentifier } from "./calls.ts";
+import { type RegistryThread, type StartThread, startThread } from "./registry-thread.ts";
+
+export const REGISTRY_PURPOSE = { what: "schema registry", setting: `${REGISTRY_SETTING} (--schema-registry)` };
+
+/** How long shutdown waits for the responses to requests that were already received. */
+const DRAIN_MS_MAX = 2000;
+const RESTART_DELAY_MS = 1000;
+/** Interval at which a reloaded certificate is passed to the registry's thread. */
+const TLS_CHECK_INTERVAL_MS = 1000;
+
+type Broker = Partial<Pick<BrokerNode, "allowsSubject" | "credentials" | "schemaLog">>;
+
+export interface NodeRegistryOptions {
+  readonly config: SchemaRegistryConfig;
+  readonly logger: Logger;
+  /** Returns the current broker, or undefined before its recovery. */
+  readonly broker: () => Broker | undefined;
+  readonly guards: readonly ListenerGuard[];
+  readonly hasAcls: boolean;
+  readonly connectionsMax: number;
+  /** A port that is already reserved for the listener. */
+  readonly port?: { readonly port: number; release(): Promise<void> } | undefined;
+  readonly startThread?: StartThread;
+}
+
+/**
+ * A node's handle on its schema registry, which runs on its own thread so that no schema can stall the broker. The
+ * thread keeps no state that is not in the log, so after a failure it is restarted on the same port.
+ */
+export class NodeRegistry implements SubjectDirectory {
+  /** Number of thread failures. */
+  restarts = 0;
+  readonly #options: NodeRegistryOptions;
+  readonly #tls: ListenerTls | undefined;
+  readonly #authenticator: HttpAuthenticator;
+  readonly #limitedLog: LimitedLog;
+  readonly #tlsTimer: NodeJS.Timeout | undefined;
+  #thread: Promise<RegistryThread>;
+  #sentTls: SecureContextOptions | null = null;
+  #restartTimer: NodeJS.Timeout | undefined;
+  /** Null until the listener is open. */
+  #port: number | null = null;
+  #isStopping = false;
+
+  private constructor(options: NodeRegistryOptions, tls: ListenerTls | undefined) {
+    const { config, logger, guards } = options;
+    this.#options = options;
+    this.#tls = tls;
+    this.#limitedLog = new LimitedLog({ logger, clock: nodeClock });
+    this.#authenticator = new HttpAuthenticator({
+      sasl: guards.find(({ listener }) => listener.name === config.saslListener)?.signIn,
+      credentials: () => this.#broker().credentials!(),
+      tls,
+      allowsAnonymous: config.allowsAnonymous,
+    });
+    this.#thread = this.#startThread();
+    this.#tlsTimer = tls && setInterval(() => this.#sendTls(tls), TLS_CHECK_INTERVAL_MS).unref();
+  }
+
+  /**
+   * Checks the port, loads the certificate and starts the thread, but does not accept connections yet.
+   *
+   * @throws ServerError (ADDRESS_NOT_USABLE or INVALID_CONFIGURATION).
+   */
+  static async plan(options: NodeRegistryOptions): Promise<NodeRegistry> {
+    const { config, logger, port } = options;
+    const { address, isPortOptional, security } = config;
+    if (port === undefined && !isPortOptional) await probeAddress(address, REGISTRY_PURPOSE);
+    const tls = security && (await ListenerTls.open({ listener: REGISTRY_LISTENER, security, logger }));
+    return new NodeRegistry(options, tls ?? undefined);
+  }
+
+  /** The URL for clients on this host, or null until the listener is open. */
+  get url(): string | null {
+    if (this.#port === null) return null;
+    const { host } = this.#options.config.address;
+    const address = formatAddress({ host: isWildcard(host) ? LOOPBACK : host, port: this.#port });
+    return `${this.#tls === undefined ? "http" : "https"}://${address}`;
+  }
+
+  /** @throws ServerError (ADDRESS_NOT_USABLE) if the address cannot be bound. */
+  async listen(): Promise<void> {
+    const { config, port: held } = this.#options;
+    const { channel } = await this.#thread;
+    const port = held?.port ?? config.address.port;
+    await held?.release();
+    try {
+      this.#port = await channel.call("listen", port).catch((error: Error) => {
+        if (config.isPortOptional && held === undefined) return channel.call("listen", 0);
+        throw error;
+      });
+    } catch (error) {
+      throw listenError(error, { ...config.address, port }, REGISTRY_PURPOSE);
+    }
+  }
+
+  /** Returns the subjects that have a live version of the schema. Rejects if the registry is unavailable. */
+  async subjectsOf(schema: SchemaIdentifier): Promise<readonly string[]> {
+    return (await this.#thread).channel.call("subjectsOf", schema);
+  }
+
+  hasSchema(subject: string, id: number | string, done: (result: boolean | Error) => void): void {
+    const schema = typeof id === "number" ? { id } : { guid: id };
+    this.subjectsOf(schema).then((subjects) => done(subjects.includes(subject)), done);
+  }
+
+  /** Sends a request to the REST API without the network. Rejects if the registry's thread is not running. */
+  async request(request: LocalRequest, caller: Caller): Promise<LocalResponse> {
+    return (await this.#thread).channel.call("request", request, caller);
+  }
+
+  async counts(): Promise<RegistryCounts> {
+    return (await this.#thread).channel.call("counts");
+  }
+
+  /** Closes the listener and waits briefly for the requests in flight. Calls from inside the process still work. */
+  async drain(): Promise<void> {
+    this.#isStopping = true;
+    clearTimeout(this.#restartTimer);
+    await new Promise<void>((resolve) => {
+      const deadline = setTimeout(resolve, DRAIN_MS_MAX);
+      const done = () => resolve(clearTimeout(deadline));
+      // A thread that has failed has nothing to drain.
+      this.#thread.then(({ channel }) => channel.call("drain")).then(done, done);
+    });
+  }
+
+  async close(): Promise<void> {
+    this.#isStopping = true;
+    clearTimeout(this.#restartTimer);
+    clearInterval(this.#tlsTimer);
+    this.#tls?.close();
+    await (await this.#thread).terminate();
+  }
+
+  async #startThread(): Promise<RegistryThread> {
+    const { config, hasAcls, connectionsMax, startThread: start = startThread } = this.#options;
+    const { address, allowsAnonymous, saslListener } = config;
+    const clientAuth = this.#tls?.rules.clientAuth ?? "none";
+    const thread = await start(this.#calls(), (error) => this.#onThreadExit(error));
+    this.#sentTls = this.#tls?.rules.context ?? null;
+    const settings = {
+      address,
+      tls: this.#sentTls,
+      clientAuth,
+      connectionsMax,
+      challenge: this.#authenticator.challenge,
+      controlsAccess: hasAcls || !allowsAnonymous || saslListener !== null || clientAuth !== "none",
+      checksHost: allowsAnonymous && isLoopback(address.host),
+    };
+    thread.channel.call("open", settings).catch((error: Error) => this.#warn("cannot start", error));
+    return thread;
+  }
+
+  #onThreadExit(error: Error): void {
+    if (this.#isStopping) return;
+    this.restarts++;
+    this.#options.logger.error(`${error.message}; restarting it`);
+    clearTimeout(this.#restartTimer);
+    this.#restartTimer = setTimeout(() => {
+      this.#thread = this.#startThread();
+      void this.#listenAgain();
+    }, RESTART_DELAY_MS);
+  }
+
+  /** Retries for as long as another process holds the port. */
+  async #listenAgain(): Promise<void> {
+    const { restarts } = this;
+    try {
+      if (this.#port !== null) await (await this.#thread).channel.call("listen", this.#port);
+    } catch (error) {
+      if (this.#isStopping || restarts !== this.restarts) return;
+      this.#warn("cannot reopen its port", error as Error);
+      this.#restartTimer = setTimeout(() => void this.#listenAgain(), RESTART_DELAY_MS);
+    }
+  }
+
+  #sendTls({ rules: { context } }: ListenerTls): void {
+    if (context === this.#sentTls) return;
+    this.#sentTls = context;
+    this.#thread
+      .then(({ channel }) => channel.call("changeTls", context))
+      .catch((error: Error) => this.#warn("cannot change its certificate", error));
+  }
+
+  #calls(): NodeCalls {
+    return {
+      ...brokerLog(() => this.#broker()),
+      authenticate: (credentials) => this.#authenticate(credentials),
+      filter: ({ principal, host }, operation, subjects) => {
+        const broker = this.#broker();
+        return subjects.filter((subject) => broker.allowsSubject!({ principal, clientHost: host }, operation, subject));
+      },
+      log: (level, message, fields, isLimited) => {
+        if (isLimited) this.#limitedLog.log(level, message, () => fields);
+        else this.#options.logger[level](message, fields);
+      },
+    };
+  }
+
+  async #authenticate(credentials: ClientCredentials): Promise<string | null> {
+    const outcome = await this.#authenticator.authenticate(credentials);
+    if ("principal" in outcome) return outcome.principal;
+    const { failure: reason } = outcome;
+    if (reason !== null) {
+      this.#limitedLog.log("info", "schema registry authentication failed", () => ({ host: credentials.host, reason }));
+    }
+    return null;
+  }
+
+  #broker(): Broker {
+    const broker = this.#options.broker();
+    if (broker === undefined) throw new Error("the node is not ready");
+    return broker;
+  }
+
+  #warn(what: string, { message: error }: Error): void {
+    if (!this.#isStopping) this.#limitedLog.warn(`the schema registry ${what}`, { error });
+  }
+}
