@@ -13,6 +13,7 @@ import { failover } from "./scenario/failover.ts";
 import { type RollingOptions, rolling } from "./scenario/rolling.ts";
 import { scale } from "./scenario/scale.ts";
 import type { Scenario } from "./scenario/scenario.ts";
+import { schemas } from "./scenario/schemas.ts";
 import { soak } from "./scenario/soak.ts";
 import { stoppedLeader } from "./scenario/stopped-leader.ts";
 import { transactions } from "./scenario/transactions.ts";
@@ -93,6 +94,9 @@ function createProgram(): Command {
     .option(...KILLS)
     .option(...SEED)
     .action((flags: Flags & ChosenFaults) => main(transactions(chooseFaults(flags)), flags));
+  verb(program, "schemas", "Kill the leader of _schemas during concurrent registrations, then verify all ids")
+    .option("--kills <count>", "Kill the leader this many times", parseCount, KILLS_BY_DEFAULT)
+    .action((flags: Flags & { kills: number }) => main(schemas(flags.kills), flags));
   verb(program, "rolling", "Restart the nodes one at a time under load, as in an upgrade")
     .option("--rounds <count>", "Restart each node this many times", parseCount, 1)
     .option(...SECURE)

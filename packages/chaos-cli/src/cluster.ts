@@ -67,6 +67,7 @@ export class Cluster {
   readonly #security: ClusterSecurity | undefined;
   readonly #onNodeAction: CurrentClusterOptions["onNodeAction"];
   #chronik: Command;
+  #settings: CurrentClusterOptions["overrides"];
 
   private constructor(options: CurrentClusterOptions, ports: ReadonlyMap<number, Ports>, security?: ClusterSecurity) {
     this.#options = options;
@@ -98,6 +99,11 @@ export class Cluster {
     return [...this.#ports.keys()];
   }
 
+  /** The ports of all nodes. */
+  get ports(): number[] {
+    return [...this.#ports.values()].flatMap(({ kafka, raft, admin }) => [kafka, raft, admin]);
+  }
+
   get bootstrapServers(): string[] {
     return [...this.#ports.values()].map(({ kafka }) => `${HOST}:${kafka}`);
   }
@@ -110,6 +116,11 @@ export class Cluster {
   /** Sets the command that nodes run from their next start. Defaults to the one in the options. */
   install(chronik: Command = this.#options.chronik): void {
     this.#chronik = chronik;
+  }
+
+  /** Sets further settings, each as name=value, that nodes use from their next start. */
+  configure(settings: (nodeId: number) => readonly string[]): void {
+    this.#settings = settings;
   }
 
   /** Starts these nodes, and resolves when all of them serve clients. */
@@ -263,6 +274,7 @@ export class Cluster {
       "group.initial.rebalance.delay.ms=0",
       ...(this.#security?.settings(nodeId) ?? []),
       ...(this.#options.overrides?.(nodeId) ?? []),
+      ...(this.#settings?.(nodeId) ?? []),
     ];
     const [program, ...args] = this.#chronik;
     return [program, ...args, "start", "--supervised", ...overrides.flatMap((each) => ["--override", each])];

@@ -10,13 +10,14 @@ const BASE_MAX = 32_000;
 const ATTEMPTS_MAX = 100;
 
 /**
- * Finds `count` consecutive free ports and returns the first.
+ * Finds `count` consecutive free ports that are not `reserved`, and returns the first.
  *
  * @throws Error if there are none.
  */
-export async function findFreePorts(count: number): Promise<number> {
+export async function findFreePorts(count: number, reserved: readonly number[] = []): Promise<number> {
   for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
     const base = BASE_MIN + Math.floor(Math.random() * (BASE_MAX - count - BASE_MIN));
+    if (reserved.some((port) => port >= base && port < base + count)) continue;
     if (await areFree(base, count)) return base;
   }
   throw new Error(`found no ${count} consecutive free ports; specify the first port with --base-port`);
