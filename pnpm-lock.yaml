@@ -47,12 +47,21 @@ importers:
       '@biomejs/biome':
         specifier: 2.6.8
         version: 2.6.8
+      '@bufbuild/protobuf':
+        specifier: 2.17.0
+        version: 2.17.0
+      '@cfworker/json-schema':
+        specifier: 4.1.8
+        version: 4.1.8
       '@changesets/cli':
         specifier: 2.31.1
         version: 2.31.1(@types/node@20.19.0)
       '@changesets/get-release-plan':
         specifier: 4.0.16
         version: 4.0.16
+      '@humanwhocodes/momoa':
+        specifier: 3.3.15
+        version: 3.3.15
       '@opentelemetry/api':
         specifier: 1.9.1
         version: 1.9.1
