@@ -5,6 +5,8 @@ export type {
   ClientSettings,
   ClusterOptions,
   ConnectOptions,
+  DecodedRecord,
+  DecodeOptions,
   ErrorName,
   KafkaControls,
   KafkaJsSasl,

@@ -2,7 +2,7 @@ import { formatValue, invalid } from "./controls/control-error.ts";
 import { callRoute } from "./controls/http/call-route.ts";
 import { type JsonRecord, recordFromJson, recordToJson } from "./controls/http/json-records.ts";
 import { expectOptions } from "./controls/known-options.ts";
-import type { ClientSettings, ConnectOptions, RecordToProduce, RemoteKafka } from "./types.ts";
+import type { ClientSettings, ConnectOptions, DecodedRecord, RecordToProduce, RemoteKafka } from "./types.ts";
 
 /**
  * Connects to the test controls of a node or cluster that runs in another process or thread, such as one that a
@@ -24,7 +24,8 @@ export async function connect(url: string, options: ConnectOptions = {}): Promis
   const call = <Result = void>(name: string, values: object = {}) =>
     callRoute(new URL(`/test/${name}`, url), options.token, values) as Promise<Result>;
   const read = async (name: string, values: object) =>
-    (await call<JsonRecord[]>(name, { ...values, raw: true })).map(recordFromJson);
+    // The caller's options determine the type of the keys and values.
+    (await call<JsonRecord[]>(name, { ...values, raw: true })).map(recordFromJson) as DecodedRecord<never, never>[];
   const clientSettings = await call<ClientSettings>("clientSettings");
   const { brokers } = clientSettings.kafkajs;
   return {
@@ -42,8 +43,8 @@ export async function connect(url: string, options: ConnectOptions = {}): Promis
     emptyTopic: (topic) => call("emptyTopic", { topic }),
     compactTopic: (topic) => call("compactTopic", { topic }),
     produce: async (topic, records) => call("produce", { topic, records: toJson(records) }),
-    records: async (topic, rest) => read("records", { topic, ...checked("records()", rest) }),
-    untilRecords: async (topic, count, rest) =>
+    records: async (topic: string, rest?: object) => read("records", { topic, ...checked("records()", rest) }),
+    untilRecords: async (topic: string, count: number, rest?: object) =>
       read("untilRecords", { topic, count, ...checked("untilRecords()", rest) }),
     failNext: async (api, error, which) => call("failNext", { api, error, ...checked(FILTER, which) }),
     delayNext: async (api, delayMs, which) => call("delayNext", { api, delayMs, ...checked(FILTER, which) }),

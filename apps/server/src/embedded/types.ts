@@ -149,6 +149,25 @@ export interface StoredRecord {
   readonly headerList: readonly StoredHeader[];
 }
 
+/** A record whose key and value were decoded with their schemas. */
+export interface DecodedRecord<Value = unknown, Key = unknown> extends Omit<StoredRecord, "key" | "value"> {
+  /** The decoded key. A key without a schema id is text, or null. */
+  readonly key: Key;
+  /** The decoded value. A value without a schema id is text, or null. */
+  readonly value: Value;
+}
+
+/** Options for reading records with their schemas. */
+export interface DecodeOptions {
+  /**
+   * Decodes the keys and values that have a schema id, or only one of the two. Needs the option `schemaRegistry`. The
+   * result is the JSON that `chronik consume --decode` prints, except that integers beyond 2^53 are strings.
+   */
+  readonly decode: true | "key" | "value";
+  /** The same as without `decode`. */
+  readonly isolationLevel?: "read_uncommitted" | "read_committed";
+}
+
 /** One header of a record. */
 export interface StoredHeader {
   /** The header name. */
@@ -288,6 +307,17 @@ export interface KafkaControls {
    */
   produce(topic: string, records: readonly RecordToProduce[]): Promise<void>;
   /**
+   * Returns all records of a topic, decoded with their Avro, Protobuf or JSON schemas.
+   *
+   * @throws Error if the topic does not exist, or if a record with a schema id cannot be decoded.
+   * @example
+   * ```ts
+   * const records = await kafka.records("orders", { decode: true });
+   * expect(records[0].value).toEqual({ id: 17, item: "tea" });
+   * ```
+   */
+  records<Value = unknown, Key = unknown>(topic: string, options: DecodeOptions): Promise<DecodedRecord<Value, Key>[]>;
+  /**
    * Reads all records of a topic, ordered by partition and offset.
    *
    * @param topic The name of an existing topic.
@@ -304,6 +334,20 @@ export interface KafkaControls {
     topic: string,
     options?: { readonly isolationLevel?: "read_uncommitted" | "read_committed" },
   ): Promise<StoredRecord[]>;
+  /**
+   * Waits like `untilRecords`, and decodes the records with their schemas.
+   *
+   * @throws Error on timeout, or if a record cannot be decoded.
+   * @example
+   * ```ts
+   * const [invoice] = await kafka.untilRecords<Invoice>("invoices", 1, { decode: true });
+   * ```
+   */
+  untilRecords<Value = unknown, Key = unknown>(
+    topic: string,
+    count: number,
+    options: DecodeOptions & { readonly timeoutMs?: number },
+  ): Promise<DecodedRecord<Value, Key>[]>;
   /**
    * Waits until a topic has at least `count` records, and returns all of its records.
    *
@@ -552,8 +596,8 @@ export interface ConnectOptions {
 }
 
 /** The test controls over HTTP. Every method returns a promise, so await `failNext` and the other faults too. */
-export type RemoteControls = {
-  [Name in keyof Omit<KafkaControls, "loseNextAnswer">]: (
+export type RemoteControls = Pick<KafkaControls, "records" | "untilRecords"> & {
+  [Name in keyof Omit<KafkaControls, "loseNextAnswer" | "records" | "untilRecords">]: (
     ...values: Parameters<KafkaControls[Name]>
   ) => Promise<Awaited<ReturnType<KafkaControls[Name]>>>;
 };

@@ -223,6 +223,7 @@ export class Assembly {
         ...config.broker,
         ...own,
         earlierDirectoryIds,
+        schemaRegistryUrl: () => this.#registry?.boundUrl ?? null,
         peering: { ...peering, address: withPort(peering.address, raftPort) },
       },
       storage: {

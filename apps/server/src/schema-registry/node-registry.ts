@@ -82,10 +82,13 @@ export class NodeRegistry implements SubjectDirectory {
 
   /** The URL for clients on this host, or null until the listener is open. */
   get url(): string | null {
-    if (this.#port === null) return null;
     const { host } = this.#options.config.address;
-    const address = formatAddress({ host: isWildcard(host) ? LOOPBACK : host, port: this.#port });
-    return `${this.#tls === undefined ? "http" : "https"}://${address}`;
+    return this.#urlAt(isWildcard(host) ? LOOPBACK : host);
+  }
+
+  /** Like {@link url}, but with the bind address, from which a remote client can tell whether it can connect. */
+  get boundUrl(): string | null {
+    return this.#urlAt(this.#options.config.address.host || "0.0.0.0");
   }
 
   /** @throws ServerError (ADDRESS_NOT_USABLE) if the address cannot be bound. */
@@ -141,6 +144,11 @@ export class NodeRegistry implements SubjectDirectory {
     clearInterval(this.#tlsTimer);
     this.#tls?.close();
     await (await this.#thread).terminate();
+  }
+
+  #urlAt(host: string): string | null {
+    if (this.#port === null) return null;
+    return `${this.#tls === undefined ? "http" : "https"}://${formatAddress({ host, port: this.#port })}`;
   }
 
   async #startThread(): Promise<RegistryThread> {

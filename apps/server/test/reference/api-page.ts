@@ -7,7 +7,7 @@ import { fenced, GENERATED, page, wrap } from "./markdown.ts";
 const DOC = String.raw`(?:\/\*\*((?:(?!\*\/)[^])*)\*\/\s*)?`;
 const FUNCTION = new RegExp(String.raw`${DOC}^export (?:async )?function (\w+)(.*) \{$`, "gm");
 const TYPE = new RegExp(
-  String.raw`${DOC}^export (?:type (\w+)( = \{\n[^]*?^\}| =[^;]*);|interface (\w+)(?: extends ([^{]*))? \{(?:\}|\n([^]*?)^\}))`,
+  String.raw`${DOC}^export (?:type (\w+)( = [^\n;]*\{\n[^]*?^\}| =[^;]*);|interface (\w+)(?:<[^>]*>)?(?: extends ([^{]*))? \{(?:\}|\n([^]*?)^\}))`,
   "gm",
 );
 const MEMBER = new RegExp(String.raw`${DOC}^ *(?:readonly )?((\w+)[^]*?);$`, "gm");
@@ -33,7 +33,7 @@ export function apiPage(functions: string, types: string): string {
       `## ${alias ?? name}`,
       ...blocksOf(doc),
       alias === undefined ? "" : fenced(`type ${alias}${definition}`, "ts"),
-      bases === undefined ? "" : wrap(`Extends ${bases.replace(/\w+/g, "`$&`")}.`),
+      bases === undefined ? "" : wrap(`Extends ${bases.replace(/\w+(<.*>)?/g, "`$&`")}.`),
       ...members(body),
     ]),
   ]);
@@ -41,13 +41,15 @@ export function apiPage(functions: string, types: string): string {
 
 function members(body: string): string[] {
   const properties: string[] = [];
-  const methods: string[] = [];
+  const methods = new Map<string, string[]>();
   for (const [, doc, text, name] of body.matchAll(MEMBER)) {
     const signature = text!.replaceAll("readonly ", "").replace(/^ {2}/gm, "");
-    if (signature.startsWith(`${name}(`)) methods.push(`### ${name}`, fenced(signature, "ts"), ...blocksOf(doc));
-    else properties.push(wrap(`- \`${signature}\`${doc === undefined ? "" : `: ${blocksOf(doc).join(" ")}`}`));
+    if (/^\w+[(<]/.test(signature)) {
+      // The general overload is declared last, and is shown first.
+      methods.set(name!, [fenced(signature, "ts"), ...blocksOf(doc), ...(methods.get(name!) ?? [])]);
+    } else properties.push(wrap(`- \`${signature}\`${doc === undefined ? "" : `: ${blocksOf(doc).join(" ")}`}`));
   }
-  return [properties.join("\n"), ...methods];
+  return [properties.join("\n"), ...[...methods].flatMap(([name, blocks]) => [`### ${name}`, ...blocks])];
 }
 
 function blocksOf(doc = ""): string[] {

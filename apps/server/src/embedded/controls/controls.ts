@@ -1,6 +1,8 @@
 import { ISOLATION, type IsolationLevel } from "@chronik/client";
 import { DeprecatedControls } from "../deprecated.ts";
 import type {
+  DecodedRecord,
+  DecodeOptions,
   KafkaControls,
   NextRequests,
   ReceivedRequest,
@@ -11,6 +13,7 @@ import type {
 } from "../types.ts";
 import { ControlError, formatValue, invalid } from "./control-error.ts";
 import { createTopic } from "./create-topic.ts";
+import { decoderOf } from "./decode-records.ts";
 import { untilConsumed } from "./group-progress.ts";
 import { expectOptions } from "./known-options.ts";
 import { untilGroupsSettled } from "./local-groups.ts";
@@ -24,6 +27,14 @@ import { partitionsOf } from "./topic-partitions.ts";
 
 /** Below the 5 seconds after which Vitest and Jest fail a test without a diagnosis. */
 const RECORDS_TIMEOUT_MS = 4000;
+
+interface ReadOptions {
+  readonly isolationLevel?: IsolationLevel;
+}
+
+interface Timeout {
+  readonly timeoutMs?: number;
+}
 
 /** Implements the test controls for the nodes in this process. */
 export class Controls extends DeprecatedControls implements KafkaControls {
@@ -67,28 +78,38 @@ export class Controls extends DeprecatedControls implements KafkaControls {
     await produceRecords({ nodes, signal }, topic, records);
   }
 
-  async records(topic: string, options: { isolationLevel?: IsolationLevel } = {}): Promise<StoredRecord[]> {
+  records<Value, Key>(topic: string, options: DecodeOptions): Promise<DecodedRecord<Value, Key>[]>;
+  records(topic: string, options?: ReadOptions): Promise<StoredRecord[]>;
+  async records(topic: string, options: Partial<DecodeOptions> = {}): Promise<DecodedRecord[]> {
     expectOptions("records()", options);
-    return readRecords(this.#testbed, topic, isolationOf(options));
+    const decode = decoderOf(this.#testbed.nodes, options.decode);
+    return decode(topic, await readRecords(this.#testbed, topic, isolationOf(options)));
   }
 
+  untilRecords<Value, Key>(
+    topic: string,
+    count: number,
+    options: DecodeOptions & Timeout,
+  ): Promise<DecodedRecord<Value, Key>[]>;
+  untilRecords(topic: string, count: number, options?: ReadOptions & Timeout): Promise<StoredRecord[]>;
   async untilRecords(
     topic: string,
     count: number,
-    options: { isolationLevel?: IsolationLevel; timeoutMs?: number } = {},
-  ): Promise<StoredRecord[]> {
+    options: Partial<DecodeOptions> & Timeout = {},
+  ): Promise<DecodedRecord[]> {
     expectOptions("untilRecords()", options);
     if (typeof topic !== "string") throw invalid(`topic must be a topic name, not ${formatValue(topic)}`);
     expectInteger("count", count, 0);
     const isolation = isolationOf(options);
     const { nodes, signal } = this.#testbed;
+    const decode = decoderOf(nodes, options.decode);
     const { timeoutMs = RECORDS_TIMEOUT_MS } = options;
     const endMs = performance.now() + expectInteger("timeoutMs", timeoutMs, 0);
     for (;;) {
       const found = (await this.#hasTopic(topic).catch(transientReason))
         ? await readRecordsOnce(nodes, topic, isolation).catch(transientReason)
         : "the topic does not exist";
-      if (typeof found !== "string" && found.length >= count) return found;
+      if (typeof found !== "string" && found.length >= count) return decode(topic, found);
       if (performance.now() >= endMs) {
         const reason = typeof found === "string" ? found : `it has ${found.length}`;
         const message = `topic ${topic} did not reach a record count of ${count} within ${timeoutMs} ms: ${reason}`;

@@ -1,4 +1,4 @@
-import type { StoredHeader, StoredRecord } from "../types.ts";
+import type { DecodedRecord, StoredHeader, StoredRecord } from "../types.ts";
 
 type Bytes = Uint8Array | null;
 
@@ -21,6 +21,15 @@ export function storedRecord(partition: number, { offset, timestamp, key, value,
     { partition, offset, timestamp, key: text(key), value: text(value), headers: byName },
     { keyBytes: key, valueBytes: value, headerList },
   );
+}
+
+/** Returns a copy with a decoded key and value. */
+export function withContents(
+  record: StoredRecord,
+  { key, value }: Pick<DecodedRecord, "key" | "value">,
+): DecodedRecord {
+  const { keyBytes, valueBytes, headerList } = record;
+  return withHidden({ ...record, key, value }, { keyBytes, valueBytes, headerList });
 }
 
 function withHidden<Shown extends object, Hidden extends object>(shown: Shown, hidden: Hidden): Shown & Hidden {

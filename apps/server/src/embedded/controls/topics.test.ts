@@ -51,7 +51,7 @@ test("partitions by key like Kafka's clients, and spreads records without a key"
 test("rejects unknown options", async () => {
   const typo = { name: "x", partition: 3 } as never;
   await expect(startNode({ memory: true, topic: "orders" } as never)).rejects.toThrow(
-    "startNode() has no option 'topic'; valid options: configs, logger, topics, memory, dataDir, security, httpControls, port",
+    "startNode() has no option 'topic'; valid options: configs, logger, topics, memory, dataDir, security, httpControls, schemaRegistry, port",
   );
   await expect(startCluster({ port: 0 } as never)).rejects.toThrow("startCluster() has no option 'port'");
   await expect(startNode({ memory: true, topics: [typo] })).rejects.toThrow("a topic has no option 'partition'");

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { clientSettingsOf } from "../../client-settings.ts";
 import { DEPRECATED_ROUTES } from "../../deprecated.ts";
-import type { StoredRecord, TopicOptions } from "../../types.ts";
+import type { DecodedRecord, TopicOptions } from "../../types.ts";
 import { invalid } from "../control-error.ts";
 import { Controls } from "../controls.ts";
 import type { Testbed } from "../testbed.ts";
@@ -35,7 +35,12 @@ const topic = {
   configs: z.record(text, config).optional(),
   records: z.array(record).optional(),
 };
-const read = { topic: text, isolationLevel: text.optional(), raw: z.boolean().optional() };
+const read = {
+  topic: text,
+  isolationLevel: text.optional(),
+  decode: z.union([z.boolean(), text]).optional(),
+  raw: z.boolean().optional(),
+};
 const filter = { topic: text.optional(), clientId: text.optional() };
 /** Selects the requests that a fault affects. `times` also accepts "all", because JSON cannot represent Infinity. */
 const which = {
@@ -110,7 +115,7 @@ export function controlFunctions(testbed: Testbed, nodeId: number): ReadonlyMap<
   return functions;
 }
 
-function shown(records: StoredRecord[], raw = false): StoredRecord[] {
+function shown(records: DecodedRecord[], raw = false): DecodedRecord[] {
   return raw ? records.map(withRawFields) : records;
 }
 

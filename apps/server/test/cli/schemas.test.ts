@@ -1,0 +1,189 @@
+import { EventEmitter } from "node:events";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { Readable } from "node:stream";
+import type { Output } from "@chronik/cli";
+import * as commands from "@chronik/cli/client-commands";
+import {
+  type ConsumeFlags,
+  Interruption,
+  NonBlockingOutput,
+  type ProduceFlags,
+  printRecords,
+  writeLines,
+} from "@chronik/cli/testing";
+import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
+import { connect } from "../../src/embedded/connect.ts";
+import { startNode } from "../../src/embedded/start.ts";
+import type { RunningNode } from "../../src/embedded/types.ts";
+import { RecordedOutput } from "../storage-directory.ts";
+
+const ID = { name: "id", type: "long" };
+const ITEM = { name: "item", type: "string", default: "" };
+const avro = (...fields: object[]) => JSON.stringify({ type: "record", name: "Order", fields }, null, 2);
+const ORDER = '{"id":9223372036854775807}';
+
+let kafka: RunningNode;
+let directory: string;
+let notes: string[];
+/** No test names the registry: the commands find it, and reuse the cluster's user and CA. */
+let flags: { bootstrapServer: { host: string; port: number }[]; reference: never[] };
+beforeAll(async () => {
+  const security = { protocol: "SASL_SSL", mechanism: "PLAIN", username: "al", password: "pw" } as const;
+  kafka = await startNode({ memory: true, schemaRegistry: true, httpControls: true, security });
+  directory = mkdtempSync(join(tmpdir(), "chronik-schemas-"));
+  const tlsCa = file("ca.pem", kafka.clientSettings.librdkafka["ssl.ca.pem"]!);
+  const user = { saslMechanism: "PLAIN", saslUsername: "al", saslPassword: "pw", tlsCa };
+  flags = { bootstrapServer: [{ host: "127.0.0.1", port: kafka.port }], reference: [], ...user };
+});
+afterAll(async () => {
+  await kafka.close();
+  rmSync(directory, { recursive: true });
+});
+beforeEach(() => {
+  notes = [];
+  const spy = vi.spyOn(process.stderr, "write").mockImplementation((text) => notes.push(String(text)) > 0);
+  return () => spy.mockRestore();
+});
+
+function file(name: string, contents: string | Buffer): string {
+  writeFileSync(join(directory, name), contents);
+  return join(directory, name);
+}
+
+async function run(command: (output: Output) => Promise<number>, code = 0): Promise<RecordedOutput> {
+  const output = new RecordedOutput();
+  expect(await command(output)).toBe(code);
+  return output;
+}
+
+const json = () => ({ ...flags, json: true as const });
+const register = async (subject: string, name: string, text: string | Buffer, more = {}) =>
+  (await run((output) => commands.registerSchema(subject, file(name, text), { ...json(), ...more }, output)))
+    .objects[0];
+const list = async (subject: string, more = {}) =>
+  (await run((output) => commands.listSchemas([subject], { ...json(), ...more }, output))).objects;
+
+function produce(topic: string, text: string, more: Partial<ProduceFlags>) {
+  const input = { input: Readable.from([Buffer.from(text)]), interruption: new Interruption(new EventEmitter()) };
+  return writeLines(topic, { ...flags, header: [], ...more }, input);
+}
+
+async function consume(topic: string, more: Partial<ConsumeFlags>, isTerminal = false) {
+  const chunks: Buffer[] = [];
+  const write = (_: number, bytes: Uint8Array) => chunks.push(Buffer.from(bytes)) && bytes.length;
+  const code = await printRecords(
+    [topic],
+    { ...flags, from: { kind: "start" }, isolationLevel: "read_uncommitted", ...more },
+    { output: new NonBlockingOutput({ fd: 1, write }), interruption: new Interruption(new EventEmitter()), isTerminal },
+  );
+  return { code, text: Buffer.concat(chunks).toString("latin1") };
+}
+
+describe("chronik schemas", () => {
+  it("registers files in any encoding, and checks, compares and deletes versions", async () => {
+    const first = { subject: "a", version: 1, id: expect.any(Number), schemaType: "AVRO" };
+    expect(await register("a", "a.avsc", avro(ID))).toEqual({ ...first, result: "registered" });
+    const windows = Buffer.from(`\ufeff${avro(ID).replaceAll("\n", "\r\n")}`, "utf16le");
+    expect(await register("a", "A.JSON", windows)).toEqual({ ...first, result: "exists" });
+    expect(await register("a", "a.avsc", avro(ID, ITEM), { dryRun: true })).toMatchObject({ result: "wouldRegister" });
+    expect(await list("a")).toEqual([{ ...first, deleted: false }]);
+
+    const broken = file("b.avsc", avro(ID, { name: "item", type: "string" }));
+    expect((await run((output) => commands.checkSchema("a", broken, json(), output), 1)).objects).toEqual([
+      { subject: "a", compatible: false, messages: expect.arrayContaining([expect.stringContaining("item")]) },
+    ]);
+    await register("a", "a.avsc", avro(ID, ITEM));
+    const diff = await run((output) => commands.diffSchemaVersions("a", undefined, undefined, flags, output));
+    expect(diff.lines.filter((line) => /^[+-]/.test(line))).toEqual([
+      "--- a version 1",
+      "+++ a version 2",
+      '+     {"name": "item", "type": "string", "default": ""}',
+    ]);
+    const withFile = { ...flags, file: join(directory, "a.avsc") };
+    const same = await run((output) => commands.diffSchemaVersions("a", undefined, undefined, withFile, output));
+    expect(same.lines).toEqual(["no differences"]);
+
+    await run((output) => commands.deleteSchemas("a", undefined, { ...flags, dryRun: true }, output));
+    await run((output) => commands.deleteSchemas("a", "latest", { ...flags, yes: true }, output));
+    expect(await list("a", { deleted: true })).toMatchObject([{ deleted: false }, { deleted: true }]);
+    await run((output) => commands.deleteSchemas("a", undefined, { ...flags, yes: true, permanent: true }, output));
+    await expect(list("a", { deleted: true })).rejects.toMatchObject({ code: "REFUSED" });
+  });
+
+  it("sets and resets the settings of a subject", async () => {
+    const level = async (more: object) =>
+      (await run((output) => commands.compatibilityCommand("b", { ...json(), ...more }, output))).objects;
+    expect(await level({ set: "FULL" })).toEqual([{ subject: "b", compatibility: "FULL", inherited: false }]);
+    expect(await level({ reset: true })).toEqual([{ subject: "b", compatibility: "BACKWARD", inherited: true }]);
+    await run((output) => commands.modeCommand("b", { ...flags, set: "READONLY" }, output));
+    await expect(register("b", "b.avsc", avro(ID))).rejects.toThrow(/read.?only/i);
+  });
+
+  it("does not send the cluster's credentials to a registry on another host", async () => {
+    const elsewhere = {
+      bootstrapServer: [{ host: "kafka.invalid", port: 9092 }],
+      schemaRegistry: kafka.schemaRegistryUrl,
+    };
+    await expect(list("a", elsewhere)).rejects.toThrow(
+      "credentials were not sent, because 127.0.0.1 is not a bootstrap",
+    );
+  });
+});
+
+describe("records with a schema", () => {
+  beforeAll(async () => {
+    await register("orders-key", "key.avsc", '"string"');
+    await register("orders-value", "order.avsc", avro(ID));
+    const lines = `{"key":"al","value":${ORDER}}\n{"key":"17","value":null}`;
+    await produce("orders", lines, { json: true, encode: true, encodeKey: true });
+  });
+
+  it("are decoded with --decode and on a terminal, but not in a pipe", async () => {
+    const decoded = { code: 0, text: `"al"=${ORDER}\n"17"=\n` };
+    expect(await consume("orders", { keySeparator: "=", decode: true })).toEqual(decoded);
+    expect(await consume("orders", { keySeparator: "=" }, true)).toEqual(decoded);
+    const stored = Buffer.from((await kafka.records("orders"))[0]!.valueBytes!).toString("latin1");
+    expect((await consume("orders", {})).text).toBe(`${stored}\n\n`);
+    expect((await consume("orders", { decode: false }, true)).text).not.toContain("id");
+  });
+
+  it("are copied exactly with their decoded fields, or encoded again with another schema", async () => {
+    const { text } = await consume("orders", { json: true, decode: true });
+    expect(text).toContain(`"type":"AVRO"},"valueDecoded":${ORDER}}\n`);
+    await produce("copy", text, { json: true });
+    expect((await consume("copy", { json: true, decode: true })).text).toBe(text.replaceAll('"orders"', '"copy"'));
+    await register("wider", "order.avsc", avro(ID, ITEM));
+    await produce("wider", text, { json: true, subject: "wider" });
+    expect((await consume("wider", { decode: true })).text).toBe('{"id":9223372036854775807,"item":""}\n\n');
+    await expect(produce("copy", '{"valueDecoded":1}', { json: true })).rejects.toThrow("add --encode");
+  });
+
+  it("stop produce at the first line that does not match, and create no topic without a schema", async () => {
+    await expect(produce("bad", '{"id":1}\n{"id":"x"}\n{"id":3}', { subject: "orders-value" })).rejects.toThrow(
+      /^line 2: cannot encode the value: .*\bid\b.*; 1 record was written$/,
+    );
+    await expect(produce("none", "1", { encode: true })).rejects.toThrow("none-value");
+    await expect(kafka.records("none")).rejects.toThrow();
+  });
+
+  it("are printed unchanged and reported if their schema is unknown", async () => {
+    await kafka.createTopic({ name: "mixed", records: ["text", "\0\0\0ZZdata"] });
+    expect(await consume("mixed", { decode: true })).toEqual({ code: 1, text: "text\n\0\0\0ZZdata\n" });
+    expect(notes[0]).toContain("cannot decode the value at mixed-0 offset 1 (schema id 23130)");
+    expect((await consume("mixed", {}, true)).code).toBe(0);
+    await expect(kafka.records("mixed", { decode: true })).rejects.toThrow(
+      "cannot decode the value at mixed-0 offset 1",
+    );
+    expect(await kafka.records("mixed", { decode: "key" })).toHaveLength(2);
+  });
+
+  it("are decoded by records(), also over HTTP", async () => {
+    for (const controls of [kafka, await connect(kafka.controlUrl!)]) {
+      const [first, second] = await controls.untilRecords<{ id: string }>("orders", 2, { decode: true });
+      expect([first!.key, first!.value.id, second!.value]).toEqual(["al", "9223372036854775807", null]);
+      expect(first!.valueBytes![0]).toBe(0);
+    }
+  });
+});
