@@ -93,7 +93,7 @@ export const LOOPBACK = "127.0.0.1";
 
 /** Returns whether the host is reachable only from this machine. */
 export function isLoopback(host: string): boolean {
-  return host === "localhost" || host === "::1" || host.startsWith("127.");
+  return host === "localhost" || host === "::1" || /^127(\.\d+){1,3}$/.test(host);
 }
 
 function withoutBrackets(host: string): string {

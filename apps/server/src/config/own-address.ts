@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { hostname, networkInterfaces } from "node:os";
-import { type Address, isWildcard } from "@chronik/common";
+import { type Address, isLoopback, isWildcard } from "@chronik/common";
 import type { ListenerAddresses } from "./listener-addresses.ts";
 
 /**
@@ -34,8 +34,4 @@ function hostsFile(): string {
     // Not every system has a hosts file.
     return "";
   }
-}
-
-function isLoopback(host: string): boolean {
-  return host === "localhost" || host === "::1" || host.startsWith("127.");
 }
