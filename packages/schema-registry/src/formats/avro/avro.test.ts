@@ -51,11 +51,18 @@ describe("parsing", () => {
     [[["int"]], "cannot directly contain a union"],
     [record("R", { a: enumOf(["A"]), b: enumOf(["B"]) }), "different definition"],
     [enumOf(["A"], { default: "B" }), "not a symbol"],
-    [withField({ type: "int", default: 2 ** 31 }), "not a valid int"],
     [{ type: "fixed", name: "F", size: -1 }, "non-negative"],
   ])("rejects %j", (schema, message) => {
     expect(() => parse(schema)).toThrow(InvalidSchemaError);
     expect(() => parse(schema)).toThrow(message);
+  });
+
+  test("keeps an invalid default, but never uses it", () => {
+    const schema = parse(withField({ type: "int", default: 2 ** 31 }));
+    expect(schema.text).toContain('"default":2147483648');
+    expect(schema.incompatibilities(parse(record("R", { a: "int" })))).toEqual([]);
+    expect(schema.incompatibilities(parse(record("R", {})))).toEqual([expect.stringContaining("no valid default")]);
+    expect(() => schema.encode("{}")).toThrow("$.a (default value)");
   });
 
   test("keeps referenced types as names, unless the format is resolved", () => {

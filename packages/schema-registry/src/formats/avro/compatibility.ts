@@ -157,11 +157,11 @@ class Checker {
           path,
           () => `the name and aliases of the reader's field match more than one of the writer's fields: ${list(names)}`,
         );
-      } else if (field.default === undefined) {
+      } else if (!field.hasValidDefault) {
         this.#report(
           "READER_FIELD_MISSING_DEFAULT_VALUE",
           path,
-          () => "the reader's field has no default value and is missing from the writer's schema",
+          () => "the reader's field has no valid default value and is missing from the writer's schema",
         );
       }
     }

@@ -15,7 +15,6 @@ import {
   type AvroType,
   abbreviate,
   type Definition,
-  describeType,
   type EnumType,
   type Field,
   type FixedType,
@@ -66,7 +65,7 @@ class Parser {
   /** Names that were used before their definition was complete. The definition is copied into the placeholder. */
   readonly #pending = new Map<string, { placeholder: Name; at: Location }>();
   /** Defaults are validated last, when all names are resolved. */
-  readonly #defaults: { field: Field; value: Json; at: Location }[] = [];
+  readonly #defaults: { field: Field; value: Json }[] = [];
 
   constructor(text: string, defined: Map<string, NamedType>) {
     this.#document = parseJson(blankComments(text), InvalidSchemaError);
@@ -78,13 +77,8 @@ class Parser {
     const root = this.#type(value, "", [isObject(value) || isArray(value) ? value : []]);
     for (const [name, { at }] of this.#pending) this.#fail(`undefined type ${quote(name)}`, at);
     const isValid = createDefaultValidator();
-    for (const { field, value, at } of this.#defaults) {
-      if (isValid(field.type, value)) continue;
-      this.#fail(
-        `the default ${quote(value)} of field ${quote(field.name)} is not a valid ${describeType(field.type)}`,
-        at,
-      );
-    }
+    // Confluent accepts an invalid default, so existing applications and imported schemas have them.
+    for (const { field, value } of this.#defaults) field.hasValidDefault = isValid(field.type, value);
     return root;
   }
 
@@ -179,13 +173,12 @@ class Parser {
       type,
       doc: optionalString(json, "doc"),
       default: value,
+      hasValidDefault: value !== undefined,
       order,
       aliases: [...new Set(this.#aliases(json))],
       properties: propertiesOf(json, FIELD_KEYS),
     };
-    if (value !== undefined && !(isFloat && NON_FINITE.has(value))) {
-      this.#defaults.push({ field, value, at: [json, "default"] });
-    }
+    if (value !== undefined && !(isFloat && NON_FINITE.has(value))) this.#defaults.push({ field, value });
     return field;
   }
 

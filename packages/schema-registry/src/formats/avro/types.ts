@@ -51,6 +51,8 @@ export interface Field extends Annotated {
   readonly type: AvroType;
   readonly doc: string | undefined;
   readonly default: Json | undefined;
+  /** False if the default is missing or does not match the type. Set when all names are resolved. */
+  hasValidDefault: boolean;
   readonly order: string;
   readonly aliases: readonly string[];
 }
