@@ -14,6 +14,7 @@ const CODES = {
   configNotFound: 40408,
   modeNotFound: 40409,
   methodNotAllowed: 405,
+  notAcceptable: 406,
   incompatible: 409,
   bodyTooLarge: 413,
   unsupportedMediaType: 415,

@@ -1,6 +1,6 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { Call, readSubject } from "./api/call.ts";
-import { readBody, rejectBrowserWrite, send } from "./api/http.ts";
+import { negotiateContentType, readBody, rejectBrowserWrite, send } from "./api/http.ts";
 import { findRoute } from "./api/routes.ts";
 import { RegistryError } from "./errors.ts";
 import { InvalidSchemaError } from "./formats/format.ts";
@@ -30,7 +30,7 @@ export class SchemaRegistry {
 
   /** A request listener for `node:http` and `node:https`. */
   readonly handle = (request: IncomingMessage, response: ServerResponse): void => {
-    this.#respond(request)
+    this.#respond(request, response)
       .then((body) => send(response, 200, body))
       .catch((error: unknown) => this.#fail(response, error));
   };
@@ -53,7 +53,8 @@ export class SchemaRegistry {
     this.#store.close();
   }
 
-  async #respond(request: IncomingMessage): Promise<unknown> {
+  async #respond(request: IncomingMessage, response: ServerResponse): Promise<unknown> {
+    negotiateContentType(request, response);
     rejectBrowserWrite(request);
     const permissions = this.#authorizer ? await authenticate(this.#authorizer, request) : null;
     const url = request.url ?? "/";

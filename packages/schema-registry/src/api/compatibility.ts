@@ -5,7 +5,7 @@ import type { RegistryState } from "../state/registry-state.ts";
 import { parserOf } from "../state/schema-parser.ts";
 import type { Call } from "./call.ts";
 import { type Candidate, readCandidate, resolveCandidate } from "./candidate.ts";
-import { isLatest, requireVersion } from "./versions.ts";
+import { isLatest, readVersionNumber, versionNotFound } from "./versions.ts";
 
 const MAX_REASONS = 100;
 
@@ -15,7 +15,12 @@ export async function testCompatibility(call: Call): Promise<Fields> {
   let versions = state.versions(call.subject!, false);
   // A first version is compatible with the latest one.
   if (isLatest(selector)) versions = versions.slice(-1);
-  else if (selector !== "") versions = [requireVersion(state, call.subject!, selector, false)];
+  else if (selector !== "") {
+    const number = readVersionNumber(selector);
+    versions = versions.filter(({ version }) => version === number);
+    // Unlike the other routes, this one does not report an unknown subject as such.
+    if (versions.length === 0) throw versionNotFound(selector);
+  }
   const reasons = findIncompatibilities(state, call.subject!, resolveCandidate(call, requested), versions);
   return { is_compatible: reasons.length === 0, messages: call.flag("verbose") ? reasons : undefined };
 }

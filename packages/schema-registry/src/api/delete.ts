@@ -75,7 +75,8 @@ function requireUnreferenced(state: RegistryState, versions: readonly Version[],
     if (state.referrers(stored).some((referrer) => !deleting.has(referrer) && (permanent || !referrer.deleted))) {
       throw new RegistryError(
         "referenced",
-        `One or more references exist to the schema (version ${stored.version} of subject '${stored.subject}')`,
+        "One or more references exist to the schema " +
+          `{magic=1,keytype=SCHEMA,subject=${stored.subject},version=${stored.version}}.`,
       );
     }
   }

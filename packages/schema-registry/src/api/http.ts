@@ -5,6 +5,8 @@ import { LIMITS } from "../formats/limits.ts";
 import { type Fields, isFields } from "../state/model.ts";
 
 const CONTENT_TYPE = "application/vnd.schemaregistry.v1+json";
+/** In the order of the registry's preference. */
+const RESPONSE_TYPES = [CONTENT_TYPE, "application/vnd.schemaregistry+json", "application/json"];
 /** A browser sends none of these to another origin without a preflight request, which the registry rejects. */
 const BODY_TYPES = /^application\/(json|octet-stream|vnd\.schemaregistry(\.v1)?\+json)\s*(;|$)/i;
 /** Leaves space for the escapes in a schema of the maximum size. */
@@ -16,6 +18,23 @@ export function rejectBrowserWrite({ method, headers }: IncomingMessage): void {
   if (headers.origin !== undefined || (headers["sec-fetch-site"] ?? "none") !== "none") {
     throw new RegistryError("forbidden", "Requests from web pages are not allowed");
   }
+}
+
+/** Sets the response's content type to the one that the `Accept` header prefers, and throws if it allows none. */
+export function negotiateContentType({ headers: { accept } }: IncomingMessage, response: ServerResponse): void {
+  if (!accept || accept === "*/*" || accept === CONTENT_TYPE) return;
+  const weights = new Map(
+    accept.split(",").map((range) => {
+      const weight = /;q=([\d.]+)/i.exec(range.replace(/\s/g, ""))?.[1] ?? 1;
+      return [range.split(";", 1)[0]!.trim().toLowerCase(), Number(weight)];
+    }),
+  );
+  // The most specific range applies. Java's HTTP client abbreviates "*/*" to "*".
+  const weightOf = (type: string): number =>
+    weights.get(type) ?? weights.get("application/*") ?? weights.get("*/*") ?? weights.get("*") ?? 0;
+  const best = RESPONSE_TYPES.reduce((a, b) => (weightOf(b) > weightOf(a) ? b : a));
+  if (!(weightOf(best) > 0)) throw new RegistryError("notAcceptable", "HTTP 406 Not Acceptable");
+  response.setHeader("Content-Type", best);
 }
 
 export async function readBody(request: IncomingMessage): Promise<Fields> {
@@ -57,7 +76,7 @@ function readText(request: IncomingMessage): Promise<string> {
 export function send(response: ServerResponse, status: number, body: unknown): void {
   const bytes = Buffer.isBuffer(body) ? body : Buffer.from(JSON.stringify(body));
   response.writeHead(status, {
-    "Content-Type": CONTENT_TYPE,
+    "Content-Type": response.getHeader("Content-Type") ?? CONTENT_TYPE,
     "Content-Length": bytes.length,
     "X-Content-Type-Options": "nosniff",
   });

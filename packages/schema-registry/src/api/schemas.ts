@@ -65,7 +65,8 @@ async function schemaById(call: Call): Promise<Version> {
 }
 
 function versionsWithId({ state, selector }: Call): readonly Version[] {
-  return /^\d+$/.test(selector) ? state.byId.get(Number(selector)) : [];
+  if (!/^-?\d+$/.test(selector)) throw new RegistryError("routeNotFound", "HTTP 404 Not Found");
+  return state.byId.get(Number(selector));
 }
 
 function versionsWithGuid({ state, selector }: Call): readonly Version[] {

@@ -1,6 +1,6 @@
 /** Finds stored versions, and converts them to responses. */
 import { RegistryError } from "../errors.ts";
-import { type Fields, isIntFrom, MAX_INT32, type Version, writeSchema } from "../state/model.ts";
+import { type Fields, isIntFrom, type Version, writeSchema } from "../state/model.ts";
 import type { RegistryState } from "../state/registry-state.ts";
 import { parserOf } from "../state/schema-parser.ts";
 import type { Call } from "./call.ts";
@@ -23,17 +23,23 @@ export function requireVersion(
   includeDeleted: boolean,
 ): Version {
   if (isLatest(selector)) return requireVersions(state, subject, includeDeleted).at(-1)!;
-  if (!/^\d+$/.test(selector) || !isIntFrom(1, Number(selector))) {
-    throw new RegistryError(
-      "invalidVersion",
-      `The specified version '${selector}' is not a valid version id. ` +
-        `Allowed values are between [1, ${MAX_INT32}] and the string "latest"`,
-    );
-  }
-  const stored = state.version(subject, Number(selector));
+  const stored = state.version(subject, readVersionNumber(selector));
   if (stored && (includeDeleted || !stored.deleted)) return stored;
   requireVersions(state, subject, includeDeleted);
-  throw new RegistryError("versionNotFound", `Version ${selector} not found.`);
+  throw versionNotFound(selector);
+}
+
+export function readVersionNumber(selector: string): number {
+  if (/^\d+$/.test(selector) && isIntFrom(1, Number(selector))) return Number(selector);
+  throw new RegistryError(
+    "invalidVersion",
+    `The specified version '${selector}' is not a valid version id. ` +
+      'Allowed values are between [1, 2^31-1] and the string "latest"',
+  );
+}
+
+export function versionNotFound(selector: string): RegistryError {
+  return new RegistryError("versionNotFound", `Version ${selector} not found.`);
 }
 
 /** Returns a schema's text in the format that the client asked for. */

@@ -74,7 +74,8 @@ export function isIntFrom(minimum: number, value: unknown): value is number {
 
 export function readSchema(fields: Fields): Schema {
   const { schema } = fields;
-  if (typeof schema !== "string" || schema === "") throw invalidSchema('"schema" must be a non-empty string');
+  if (schema === "") throw new RegistryError("invalidSchema", "Empty schema");
+  if (typeof schema !== "string") throw invalidSchema('"schema" must be a string');
   const schemaType = SCHEMA_TYPES.find((type) => type === (fields.schemaType || "AVRO"));
   if (schemaType === undefined) throw invalidSchema(`"schemaType" must be one of ${SCHEMA_TYPES.join(", ")}`);
   const references = fields.references ?? [];
