@@ -84,7 +84,7 @@ export function resolveCandidate({ state, subject, query }: Call, requested: Sch
 /** Returns the latest of the versions that equals the candidate. Metadata and rules count if the client sent them. */
 export function findVersion(
   state: RegistryState,
-  { requested, schema, normalize }: Candidate,
+  { requested, schema, parsed, normalize }: Candidate,
   versions: readonly Version[],
 ): Version | undefined {
   const isEqual = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
@@ -97,10 +97,12 @@ export function findVersion(
       matches(stored, "metadata") &&
       matches(stored, "ruleSet"),
   );
-  return (
+  const found =
     similar.findLast((stored) => stored.schema === schema.schema) ??
-    parserOf(state).withText(similar, schema.schema, normalize).at(-1)
-  );
+    parserOf(state).withText(similar, schema.schema, normalize).at(-1);
+  if (found || normalize || schema.schemaType !== "PROTOBUF" || similar.length === 0) return found;
+  // A descriptor does not preserve how its source was written, so only the normalized texts of the two forms are equal.
+  return parserOf(state).withText(similar, parsed.normalize(), true).at(-1);
 }
 
 function sortReferences(references: readonly Reference[]): Reference[] {

@@ -19,10 +19,10 @@ const PARSERS: Record<SchemaType, ParseSchema> = {
 
 /** @throws InvalidSchemaError if the schema is malformed or exceeds a limit. */
 export function parseSchema(type: SchemaType, source: SchemaSource): ParsedSchema {
-  const parse = Object.hasOwn(PARSERS, type) ? PARSERS[type] : undefined;
-  if (parse === undefined) throw new InvalidSchemaError(`unsupported schema type ${JSON.stringify(type)}`);
+  // The codec passes on the type that a remote registry reports, and other registries can have custom types.
+  if (!Object.hasOwn(PARSERS, type)) throw new InvalidSchemaError(`unsupported schema type ${JSON.stringify(type)}`);
   checkLimits(source);
-  return parse(source);
+  return PARSERS[type](source);
 }
 
 function checkLimits(root: SchemaSource): void {

@@ -1,0 +1,150 @@
+import { expect, test } from "vitest";
+import { type LogRecord, MemorySchemaLog } from "../src/index.ts";
+import { fixed, serve } from "./serve.ts";
+
+function record(key: object | string, value: object | string | null): LogRecord {
+  const bytes = (part: object | string) => Buffer.from(typeof part === "string" ? part : JSON.stringify(part));
+  return { key: bytes(key), value: value === null ? null : bytes(value) };
+}
+
+const schemaKey = (subject: string, version: number) => ({ keytype: "SCHEMA", subject, version, magic: 1 });
+
+function version(subject: string, number: number, id: number, fields?: object, key?: object): LogRecord {
+  const value = { subject, version: number, id, ...fixed(id), deleted: false, ...fields };
+  return record(key ?? schemaKey(subject, number), value);
+}
+
+async function load(records: readonly LogRecord[]) {
+  const log = new MemorySchemaLog(records);
+  const errors: string[] = [];
+  return { log, errors, send: await serve(log, undefined, ({ message }) => errors.push(message)) };
+}
+
+async function compact(log: MemorySchemaLog): Promise<LogRecord[]> {
+  const { records } = await log.read(0);
+  const latest = new Map(records.map((stored) => [String(stored.key), stored]));
+  return records.filter((stored) => stored.value !== null && latest.get(String(stored.key)) === stored);
+}
+
+test("writes keys byte for byte as Confluent does", async () => {
+  const { log, send } = await load([]);
+  const { guid } = (await send("POST /subjects/a/versions", { schema: '{"type":"int"}' })) as { guid: string };
+  await send("PUT /config", { compatibility: "FULL" });
+  await send("PUT /mode/a", { mode: "READWRITE" });
+  await send("DELETE /subjects/a");
+  await send("DELETE /subjects/a?permanent=true");
+  expect((await log.read(0)).records.map(({ key, value }) => `${key} ${value}`)).toEqual([
+    '{"keytype":"SCHEMA","subject":"a","version":1,"magic":1} ' +
+      `{"subject":"a","version":1,"id":1,"guid":"${guid}","schema":"\\"int\\"","deleted":false}`,
+    '{"keytype":"CONFIG","subject":null,"magic":0} {"compatibilityLevel":"FULL"}',
+    '{"keytype":"MODE","subject":"a","magic":0} {"subject":"a","mode":"READWRITE"}',
+    '{"keytype":"NOOP","subject":"__chronik_max_id","magic":0} {"id":1}',
+    '{"keytype":"DELETE_SUBJECT","subject":"a","magic":0} {"subject":"a","version":1}',
+    '{"keytype":"MODE","subject":"a","magic":0} null',
+    '{"keytype":"SCHEMA","subject":"a","version":1,"magic":1} null',
+    '{"keytype":"DELETE_SUBJECT","subject":"a","magic":0} null',
+  ]);
+});
+
+test("loads another registry's records, and finds a schema that it formatted differently", async () => {
+  const { send, errors } = await load([
+    record({ keytype: "NOOP", magic: 0 }, null),
+    record({ keytype: "CONFIG", subject: null, magic: 0 }, { compatibilityLevel: "FULL", alias: null }),
+    version("a", 3, 40, { schema: '{ "type": "string" }', references: null, metadata: null, ts: 1 }),
+    version("b", 1, 41),
+    record({ keytype: "DELETE_SUBJECT", subject: "b", magic: 0 }, { subject: "b", version: 1 }),
+    record({ keytype: "CLEAR_SUBJECT", subject: "b", magic: 0 }, { subject: "b" }),
+  ]);
+  expect(await send("GET /config")).toEqual({ compatibilityLevel: "FULL" });
+  expect(await send("GET /subjects?deleted=true")).toEqual(["a"]);
+  expect(await send("POST /subjects/a/versions", { schema: '"string"' })).toMatchObject({ id: 40, version: 3 });
+  expect(await send("POST /subjects/c/versions", fixed(1))).toMatchObject({ id: 42 });
+  expect(errors).toEqual([]);
+});
+
+test("loads a log in which compaction left only deletions", async () => {
+  const { send, errors } = await load([
+    version("a", 2, 7, { deleted: true }),
+    record(schemaKey("b", 1), null),
+    record({ keytype: "DELETE_SUBJECT", subject: "c", magic: 0 }, { subject: "c", version: 5 }),
+    record({ keytype: "CONFIG", subject: "c", magic: 0 }, null),
+  ]);
+  expect(await send("GET /subjects")).toEqual([]);
+  expect(await send("GET /schemas/ids/7")).toMatchObject(fixed(7));
+  expect(await send("POST /subjects/a/versions", fixed(7))).toMatchObject({ id: 7, version: 3 });
+  expect(await send("POST /subjects/c/versions", fixed(1))).toMatchObject({ id: 8, version: 1 });
+  expect(await send("GET /subjects")).toEqual(["a", "c"]);
+  expect(errors).toEqual([]);
+});
+
+test("deletes records with other key bytes, so that compaction does not bring them back", async () => {
+  const { log, send } = await load([
+    version("a", 1, 1, {}, { ...schemaKey("a", 1), seq: 0, node: 0 }),
+    version("a", 2, 2, {}, { subject: "a", version: 2, magic: 1, keytype: "SCHEMA" }),
+    record({ subject: "a", magic: 0, keytype: "CONFIG" }, { compatibilityLevel: "NONE" }),
+  ]);
+  expect(await send("DELETE /subjects/a/versions/1")).toBe(1);
+  expect(await send("DELETE /subjects/a")).toEqual([2]);
+  expect(await send("DELETE /subjects/a?permanent=true")).toEqual([1, 2]);
+  expect((await compact(log)).map(({ value }) => String(value))).toEqual(['{"id":2}']);
+});
+
+test("skips a record that lost a race, and the records of other contexts", async () => {
+  const { send, errors } = await load([
+    version("a", 1, 1, {}, { ...schemaKey("a", 1), seq: 0, node: 0 }),
+    version("b", 1, 1, fixed(2), { ...schemaKey("b", 1), seq: 0, node: 1 }),
+    version(":.staging:a", 1, 1, fixed(3)),
+    version(":.staging:a", 2, 2),
+  ]);
+  expect(await send("GET /schemas")).toMatchObject([{ subject: "a", ...fixed(1) }]);
+  expect(errors).toEqual([expect.stringContaining("lost a race"), expect.stringContaining('context ".staging"')]);
+});
+
+test("does not reuse an id that another registry gave to two schemas", async () => {
+  const { send, errors } = await load([version("a", 1, 1), version("b", 1, 1, fixed(2))]);
+  expect(await send("GET /schemas/ids/1?subject=a")).toMatchObject(fixed(1));
+  expect(await send("GET /schemas/ids/1?subject=b")).toMatchObject(fixed(2));
+  expect(await send("POST /subjects/c/versions", fixed(1))).toMatchObject({ id: 2 });
+  expect(errors).toEqual(["the log holds different schemas with the id 1"]);
+});
+
+test("reports unreadable records without quoting them, and does not issue their ids or versions", async () => {
+  const { send, errors } = await load([
+    { key: null, value: null },
+    record("secret", "secret"),
+    record({ keytype: "UNKNOWN" }, {}),
+    record(schemaKey("a", 1), '{"id":9,"schema":"secret'),
+    version("b", 1, 3),
+  ]);
+  expect(await send("GET /subjects")).toEqual(["b"]);
+  expect(await send("POST /subjects/a/versions", fixed(1))).toMatchObject({ id: 10, version: 2 });
+  expect(errors).toEqual([0, 1, 2, 3].map((offset) => expect.stringContaining(`offset ${offset}`)));
+  expect(errors.join()).not.toContain("secret");
+});
+
+test("issues no id while the id of a record is unreadable", async () => {
+  const { log, send } = await load([version("a", 1, 1), record(schemaKey("b", 1), "{")]);
+  expect(await send("POST /subjects/c/versions", fixed(2))).toBe(50001);
+  expect(await send("POST /subjects/d/versions", fixed(1))).toMatchObject({ id: 1 });
+  const { logId, endOffset } = await log.read(0);
+  await log.append([record(schemaKey("b", 1), null)], { logId, offset: endOffset });
+  expect(await send("POST /subjects/c/versions", fixed(2))).toMatchObject({ id: 2 });
+});
+
+test("serves the schemas of a reference cycle, but rejects a schema that depends on them", async () => {
+  const referencing = (subject: string) => ({ references: [{ name: "F", subject, version: 1 }] });
+  const { send } = await load([version("a", 1, 1, referencing("b")), version("b", 1, 2, referencing("a"))]);
+  expect(await send("GET /schemas/ids/1")).toMatchObject(referencing("b"));
+  expect(await send("POST /subjects/c/versions", { schema: '"F"', ...referencing("a") })).toBe(42201);
+  expect(await send("POST /subjects/a/versions", fixed(1))).toBe(42201);
+  await send("PUT /config/a", { compatibility: "NONE" });
+  expect(await send("POST /subjects/a/versions", fixed(1))).toMatchObject({ id: 3, version: 2 });
+});
+
+test("starts again from an empty state if the log is replaced", async () => {
+  let log = new MemorySchemaLog([version("a", 1, 5)]);
+  const send = await serve({ read: (offset) => log.read(offset), append: (records, at) => log.append(records, at) });
+  expect(await send("GET /subjects")).toEqual(["a"]);
+  log = new MemorySchemaLog([version("b", 1, 1), version("c", 1, 2)]);
+  expect(await send("GET /subjects")).toEqual(["b", "c"]);
+});
