@@ -1,5 +1,5 @@
 /** Runs three registries on one faulty log in simulated time, so that a seed always gives the same history. */
-import type { IncomingMessage, ServerResponse } from "node:http";
+import { type IncomingMessage, ServerResponse } from "node:http";
 import { Readable } from "node:stream";
 import { setImmediate } from "node:timers/promises";
 import { SeededRandom } from "@chronik/testkit";
@@ -77,13 +77,14 @@ interface Registered {
 function send<T>(registry: SchemaRegistry, line: string, body = {}): Promise<T | number> {
   const [method, url] = line.split(" ");
   const headers = { "content-type": "application/json" };
-  const request = Object.assign(Readable.from([Buffer.from(JSON.stringify(body))]), { method, url, headers });
+  const stream = Readable.from([Buffer.from(JSON.stringify(body))]);
+  const request = Object.assign(stream, { method, url, headers }) as unknown as IncomingMessage;
   return new Promise((resolve) => {
     const end = (bytes: Buffer) => {
       const json = JSON.parse(String(bytes));
       resolve(json.error_code ?? json);
     };
-    registry.handle(request as unknown as IncomingMessage, { writeHead() {}, end } as unknown as ServerResponse);
+    registry.handle(request, Object.assign(new ServerResponse(request), { end }));
   });
 }
 

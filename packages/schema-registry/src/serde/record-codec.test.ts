@@ -29,6 +29,11 @@ test("resolves references, and fetches a schema once", async () => {
   await expect(codec.encoder(7, "Order")).rejects.toThrow("only Protobuf has message names");
 });
 
+test("rejects a custom schema type of another registry", async () => {
+  const { codec } = codecOf({ "/schemas/ids/7": { schemaType: "XML", schema: "<schema/>" } });
+  await expect(codec.encoder(7)).rejects.toThrow('unsupported schema type "XML"');
+});
+
 test("rejects a cycle of references", async () => {
   const { codec } = codecOf({
     "/schemas/ids/7": { schema: '"int"', references },
