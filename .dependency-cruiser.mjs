@@ -107,7 +107,7 @@ export default {
   forbidden: [
     ...layerRules,
     boundary("packages/testkit", []),
-    boundary("packages/console", ["client", "common", "security", "broker", "kafka-protocol"]),
+    boundary("packages/console", ["client", "common", "security", "broker", "kafka-protocol", "schema-registry"]),
     {
       name: "console-page-stands-alone",
       comment: "the console's page, timeline and API types import neither its back end nor another package",

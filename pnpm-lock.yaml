@@ -390,6 +390,9 @@ importers:
       '@chronik/kafka-protocol':
         specifier: workspace:^
         version: link:../kafka-protocol
+      '@chronik/schema-registry':
+        specifier: workspace:^
+        version: link:../schema-registry
       '@chronik/security':
         specifier: workspace:^
         version: link:../security

@@ -44,6 +44,8 @@ export interface Session {
   readonly problem: string | null;
   /** Null if only ACLs limit what the viewer can change. */
   readonly writeLimit: WriteLimit | null;
+  /** Whether this node runs the schema registry. */
+  readonly hasSchemaRegistry: boolean;
 }
 
 export interface SignIn {
@@ -163,7 +165,8 @@ export interface ConfigEntry {
  * `partition`, `offset` and `timestamp`.
  *
  * The filters `search`, `key`, `header` (`name` or `name=value`) and `field` (`path` or `path=value`, in a JSON value)
- * ignore case, and a record must pass all of them. `aborted=true` includes the records of aborted transactions.
+ * ignore case, and a record must pass all of them. They also match decoded keys and values. `aborted=true` includes
+ * the records of aborted transactions.
  *
  * `GET /api/topics/<name>/follow?partition=&cursor=`, with the same filters, streams new records as server-sent events,
  * one {@link RecordView} each. The event `skipped` carries {@link Skipped}. The final event `end` carries an
@@ -222,6 +225,43 @@ export interface Content {
   readonly encoding: "json" | "text" | "base64";
   /** 4 KiB at most. */
   readonly text: string;
+  /** Present if a key or value has a schema id and the node runs the schema registry. */
+  readonly schema?: ContentSchema;
+}
+
+/**
+ * The result of decoding a key or value with the viewer's permissions. Appending `/decoded` to the path of the download
+ * returns the whole decoded text.
+ */
+export type ContentSchema = ({ readonly id: number } | { readonly guid: string }) &
+  ({ readonly type: SchemaType; readonly decoded: Content } | { readonly error: string });
+
+export type SchemaType = "AVRO" | "PROTOBUF" | "JSON";
+
+/** `GET /api/subjects?search=&offset=&limit=`: up to 100 of the subjects that the viewer may see, sorted by name. */
+export interface SubjectList {
+  readonly total: number;
+  readonly subjects: readonly {
+    readonly subject: string;
+    /** Null if the viewer may not read the subject's schemas. */
+    readonly latest: { readonly version: number; readonly id: number; readonly type: SchemaType } | null;
+  }[];
+}
+
+/** `GET /api/subjects/<name>?version=&compare=`: one version of a subject, by default the latest. */
+export interface SubjectDetails {
+  readonly subject: string;
+  readonly versions: readonly number[];
+  /** The level in effect for the subject, or null if the viewer may not read it. */
+  readonly compatibility: string | null;
+  readonly version: number;
+  readonly id: number;
+  readonly type: SchemaType;
+  readonly references: readonly { readonly name: string; readonly subject: string; readonly version: number }[];
+  /** Pretty-printed. */
+  readonly schema: string;
+  /** The changes from the version `compare` to this one, or null without that parameter. */
+  readonly diff: readonly { readonly kind: "same" | "added" | "removed"; readonly text: string }[] | null;
 }
 
 /** The body of `POST /api/topics/<name>/records`, which returns {@link Produced}. */

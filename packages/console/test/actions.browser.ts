@@ -1,5 +1,4 @@
 /** The console's actions against a real node, as a user with the permissions and as one who may only look. */
-import { join } from "node:path";
 import {
   type Acl,
   type AclOperation,
@@ -26,13 +25,10 @@ import { encodeBatch, produce } from "@chronik/kafka-protocol";
 import type { Browser, Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import type { RecordList } from "../src/api.ts";
-import { problemsOf } from "./axe.ts";
 import { openBrowser } from "./browser.ts";
+import { inspect, WIDE } from "./inspect.ts";
 import { CONSOLE_TOKEN, passwordOf, SecuredNode } from "./secured-node.ts";
 import { heading, TIMEOUT_MS } from "./visit.ts";
-
-const WIDE = { width: 1200, height: 720 };
-const NARROW = { width: 360, height: 740 };
 
 let browser: Browser;
 let node: SecuredNode;
@@ -443,24 +439,4 @@ async function expectDenied(dialog: Locator, permission: string): Promise<void> 
   await confirm(dialog);
   const message = await dialog.getByRole("alert").textContent();
   expect(message).toMatch(new RegExp(`User:bob may not .+\\. Required permission: ${permission}\\.$`));
-}
-
-/** Checks the current view for accessibility in both color schemes, and that it fits a narrow screen. */
-async function inspect(page: Page, name: string): Promise<void> {
-  const save = async (variant: string) => {
-    const directory = process.env.SCREENSHOTS;
-    if (directory !== undefined) await page.screenshot({ path: join(directory, `${name}-${variant}.png`) });
-  };
-  for (const colorScheme of ["dark", "light"] as const) {
-    await page.emulateMedia({ colorScheme });
-    await save(colorScheme);
-    expect(await problemsOf(page), `${name}, ${colorScheme}`).toEqual([]);
-  }
-  await page.setViewportSize(NARROW);
-  await save("narrow");
-  const overflows = await page.evaluate(() =>
-    [...document.querySelectorAll("html, dialog")].some((each) => each.scrollWidth > each.clientWidth),
-  );
-  expect(overflows, `${name}, narrow`).toBe(false);
-  await page.setViewportSize(WIDE);
 }

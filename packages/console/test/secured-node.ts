@@ -17,16 +17,16 @@ export const passwordOf = (user: string): string => `${user}-secret`;
 /** A process of the built server with SCRAM, ACLs and tokens. Its only user, `root`, is a super user. */
 export class SecuredNode {
   readonly #directory = mkdtempSync(join(tmpdir(), "console-browser-"));
-  readonly #ports: Readonly<Record<"client" | "raft" | "admin", number>>;
+  readonly #ports: Readonly<Record<"client" | "raft" | "admin" | "registry", number>>;
   readonly #clients: Cluster[] = [];
   #process: ChildProcess | undefined;
 
-  private constructor([client, raft, admin]: readonly number[]) {
-    this.#ports = { client: client!, raft: raft!, admin: admin! };
+  private constructor([client, raft, admin, registry]: readonly number[]) {
+    this.#ports = { client: client!, raft: raft!, admin: admin!, registry: registry! };
   }
 
   static async create(): Promise<SecuredNode> {
-    const servers = [0, 1, 2].map(() => createServer().listen(0, HOST));
+    const servers = [0, 1, 2, 3].map(() => createServer().listen(0, HOST));
     await Promise.all(servers.map((server) => once(server, "listening")));
     const node = new SecuredNode(servers.map((server) => (server.address() as AddressInfo).port));
     await Promise.all(servers.map((server) => once(server.close(), "close")));
@@ -39,6 +39,11 @@ export class SecuredNode {
 
   get raftAddress(): string {
     return `${HOST}:${this.#ports.raft}`;
+  }
+
+  /** A free address for `--schema-registry`. */
+  get registryAddress(): string {
+    return `${HOST}:${this.#ports.registry}`;
   }
 
   /** Resolves when the node is ready. */

@@ -171,6 +171,7 @@ export class Assembly {
       progress: this.progress,
       broker: () => this.#broker,
       listeners: () => this.#listeners,
+      registry: () => this.schemaRegistry,
       timeline: this.#observers.timeline,
       status: () => this.#status(),
       metrics: metricsRoute(() => this.telemetry.sources()),

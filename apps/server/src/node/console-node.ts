@@ -4,6 +4,7 @@ import type { ConsoleNode, NodeTimeline } from "@chronik/console/server";
 import { denialOf, isToken } from "../admin/admin-access.ts";
 import { findCrossSiteProblem } from "../admin/cross-site.ts";
 import type { NodeConfig } from "../config/node-config.ts";
+import type { NodeRegistry } from "../schema-registry/node-registry.ts";
 import { readVersion } from "../version.ts";
 import type { Broker } from "./broker.ts";
 import type { ClientListeners } from "./client-listeners.ts";
@@ -19,15 +20,21 @@ export interface ConsoleNodeOptions {
   readonly listeners: () =>
     | (Pick<ClientListeners, "ports" | "certificateOf"> & Partial<Pick<ClientListeners, "gates">>)
     | undefined;
+  readonly registry: () => Pick<NodeRegistry, "request"> | undefined;
   readonly throughput: Pick<NodeTimeline, "rates" | "clusterThroughput">;
 }
 
 /** Returns the console's view of this node. */
 export function createConsoleNode(options: ConsoleNodeOptions): ConsoleNode {
-  const { config, clusterId, logger, progress, broker, listeners, throughput } = options;
+  const { config, clusterId, logger, progress, broker, listeners, registry, throughput } = options;
   const { adminToken, consoleToken, consoleMode, adminSecurity } = config.access;
   const requiresToken = adminToken !== null;
   let version: string | undefined;
+  const readRegistry: ConsoleNode["readRegistry"] = async (path, caller) => {
+    const running = registry();
+    if (running === undefined) throw new Error("it has not started yet");
+    return running.request({ method: "GET", path }, caller);
+  };
   return {
     nodeId: config.nodeId,
     clusterId,
@@ -45,6 +52,7 @@ export function createConsoleNode(options: ConsoleNodeOptions): ConsoleNode {
     isEncrypted: adminSecurity !== null,
     listeners: config.clientListeners,
     raftSecurity: config.raftSecurity,
+    readRegistry: config.schemaRegistry === null ? null : readRegistry,
     version() {
       version ??= readVersion();
       return version;

@@ -24,16 +24,18 @@ export class TestConsole {
   readonly port: number;
   /** The broker's counters. */
   readonly stats: BrokerNode["stats"];
+  readonly registry: ChronikNode["schemaRegistry"];
   readonly #stops: readonly (() => void | Promise<void>)[];
   readonly #clusters: Cluster[] = [];
 
   private constructor(
-    { url, port, stats }: Pick<TestConsole, "url" | "port" | "stats">,
+    { url, port, stats, registry }: Pick<TestConsole, "url" | "port" | "stats" | "registry">,
     stops: readonly (() => void | Promise<void>)[],
   ) {
     this.url = url;
     this.port = port;
     this.stats = stats;
+    this.registry = registry;
     this.#stops = stops;
   }
 
@@ -61,9 +63,17 @@ export class TestConsole {
       },
     });
     const ports = (await node.start())!;
-    const served = await serveConsole({ config, ports: ports.listeners, broker: () => broker, certificate, timeline });
+    const registry = node.schemaRegistry;
+    const served = await serveConsole({
+      config,
+      ports: ports.listeners,
+      broker: () => broker,
+      registry: () => registry,
+      certificate,
+      timeline,
+    });
     const port = Object.values(ports.listeners)[0]!;
-    return new TestConsole({ url: served.url, port, stats: broker!.stats }, [
+    return new TestConsole({ url: served.url, port, stats: broker!.stats, registry }, [
       () => served.close(),
       () => node.stop(),
       () => rmSync(directory, { recursive: true }),

@@ -13,6 +13,7 @@ export interface ServedConsoleOptions {
   /** By listener. */
   readonly ports: Readonly<Record<string, number>>;
   readonly broker: ConsoleNodeOptions["broker"];
+  readonly registry?: ConsoleNodeOptions["registry"] | undefined;
   /** The certificate of the client listeners, if they use TLS. */
   readonly certificate?: string | undefined;
   readonly timeline?: ConsoleOptions["timeline"] | undefined;
@@ -31,7 +32,7 @@ const NO_TIMELINE: ConsoleOptions["timeline"] = {
 
 /** Serves the console API on its own admin port, without the page. Jobs run on this thread instead of a worker. */
 export async function serveConsole(options: ServedConsoleOptions): Promise<ServedConsole> {
-  const { config, ports, broker, certificate, timeline = NO_TIMELINE } = options;
+  const { config, ports, broker, registry = () => undefined, certificate, timeline = NO_TIMELINE } = options;
   const progress = { isReady: true, description: "ready" };
   const node = createConsoleNode({
     config,
@@ -39,6 +40,7 @@ export async function serveConsole(options: ServedConsoleOptions): Promise<Serve
     logger: silentLogger,
     progress,
     broker,
+    registry,
     throughput: { rates: NO_RATES, clusterThroughput: { rates: NO_RATES, missingNodes: [] } },
     listeners: () => ({ ports: new Map(Object.entries(ports)), certificateOf: () => certificate ?? null }),
   });

@@ -6,6 +6,8 @@ import { ClusterView } from "./views/cluster.tsx";
 import { GroupView } from "./views/group.tsx";
 import { GroupsView } from "./views/groups.tsx";
 import { SettingsView } from "./views/settings.tsx";
+import { SubjectView } from "./views/subject.tsx";
+import { SubjectsView } from "./views/subjects.tsx";
 import { TimelineView } from "./views/timeline.tsx";
 import { TopicView } from "./views/topic.tsx";
 import { TopicsView } from "./views/topics.tsx";
@@ -27,6 +29,10 @@ export function viewOf({ path, query }: Address): View {
   if (section === "groups") {
     if (name === undefined) return { title: "Groups", content: <GroupsView query={query} /> };
     return { title: name, content: <GroupView key={name} groupId={name} query={query} /> };
+  }
+  if (section === "schemas") {
+    if (name === undefined) return { title: "Schemas", content: <SubjectsView query={query} /> };
+    return { title: name, content: <SubjectView key={name} subject={name} query={query} /> };
   }
   if (section === "access") return { title: "Access", content: <AccessView part={name} query={query} /> };
   if (section === "reassignments") return { title: "Reassignments", content: <ReassignmentsView /> };

@@ -13,7 +13,7 @@ import { sendError, sendJson } from "./responses.ts";
 import { SessionRoutes } from "./session-routes.ts";
 import { serveFile } from "./static-files.ts";
 import { ConsoleThread, type ConsoleThreadOptions } from "./thread/console-thread.ts";
-import type { Job, Viewer } from "./thread/messages.ts";
+import type { Job, RegistryCaller, Viewer } from "./thread/messages.ts";
 import type { NodeTimeline } from "./timeline/node-timeline.ts";
 import { serveTimeline } from "./timeline/timeline-route.ts";
 import { TrustedCas } from "./trusted-cas.ts";
@@ -69,7 +69,7 @@ export class Console {
     this.#node = node;
     this.#listenerChoice = listenerChoice;
     this.#trustedCas = new TrustedCas([...ownSecurity, node.raftSecurity]);
-    this.#thread = new ConsoleThread({ logger: node.logger, ...(start && { start }) });
+    this.#thread = new ConsoleThread({ logger: node.logger, readRegistry: node.readRegistry, ...(start && { start }) });
     this.#cookie = new SessionCookie(node, node.isEncrypted);
     const sessionRoutes = new SessionRoutes({
       node,
@@ -189,8 +189,9 @@ export class Console {
       return sendError(response, 413, { error });
     }
     const job = await this.#jobOf({ method: request.method!, url, body }, viewerOf(visit), listenerChoice);
+    const registry = this.#node.readRegistry === null ? {} : { registryCaller: registryCallerOf(visit) };
     // The browser may have disconnected while the body was being read.
-    if (!response.destroyed) forward(this.#thread, job, response);
+    if (!response.destroyed) forward(this.#thread, { ...job, ...registry }, response);
   }
 
   async #verifyCredentials(signIn: SignIn, listenerChoice: ListenerChoice): Promise<JobResult | null> {
@@ -220,6 +221,11 @@ function isReading({ method }: IncomingMessage): boolean {
 
 function viewerOf({ id, session: { signIn } }: Visit): Viewer {
   return signIn === null ? { id: "", signIn: null } : { id: id!, signIn };
+}
+
+function registryCallerOf({ request, session: { signIn } }: Visit): RegistryCaller {
+  const host = (request.socket.remoteAddress ?? "").replace(/^::ffff:(?=\d+\.)/, "");
+  return signIn === null ? { host } : { host, principal: `User:${signIn.username}` };
 }
 
 function deny({ response }: Visit, { status, description }: Denial): void {

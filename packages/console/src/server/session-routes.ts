@@ -107,6 +107,7 @@ export class SessionRoutes {
       mechanisms,
       problem: typeof listenerChoice === "string" ? listenerChoice : null,
       writeLimit: writeLimitOf(node, request.headers, session.signIn?.username ?? null),
+      hasSchemaRegistry: node.readRegistry !== null,
     };
     response.setHeader("set-cookie", cookie.write(id));
     sendJson(response, 200, body);

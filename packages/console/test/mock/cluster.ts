@@ -9,6 +9,7 @@ export const SESSION: Session = {
   needsSignIn: false,
   principal: null,
   csrfToken: "csrf",
+  hasSchemaRegistry: false,
   mechanisms: ["SCRAM-SHA-256", "PLAIN"],
   problem: null,
   writeLimit: null,

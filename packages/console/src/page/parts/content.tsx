@@ -10,9 +10,15 @@ const PREVIEW_MAX = 300;
 /** The most text that a browser lays out without a noticeable pause. */
 const FULL_TEXT_BYTES_MAX = 1_000_000;
 
+/** Returns the decoded form of a key or value if it has one, or else its stored form. */
+export function shownOf(content: Content): Content {
+  return content.schema !== undefined && "decoded" in content.schema ? content.schema.decoded : content;
+}
+
 /** A one-line preview of a key or value. With `isWhole`, shows all the text that was loaded. */
-export function Preview({ content, isWhole = false }: { content: Content | null; isWhole?: boolean }) {
-  if (content === null) return <span class="muted">null</span>;
+export function Preview({ content: stored, isWhole = false }: { content: Content | null; isWhole?: boolean }) {
+  if (stored === null) return <span class="muted">null</span>;
+  const content = shownOf(stored);
   if (content.sizeBytes === 0) return <span class="muted">empty</span>;
   if (content.encoding === "base64") return <span class="muted">{bytes(content.sizeBytes)} of binary data</span>;
   const text = isWhole ? content.text : content.text.slice(0, PREVIEW_MAX).replace(/\s+/g, " ");
@@ -23,19 +29,23 @@ interface Props {
   readonly content: Content;
   /** The API path of the full content. */
   readonly path: string;
+  /** The query string for `path`, including its `?`, or an empty string. */
+  readonly query: string;
   readonly fileName: string;
   readonly label: string;
 }
 
 /** Shows a key or value. If it is truncated, offers to load or download the rest. */
-export function FullContent({ content, path, fileName, label }: Props) {
+export function FullContent({ content: stored, path, query, fileName, label }: Props) {
+  const content = shownOf(stored);
+  const isDecoded = content !== stored;
   const [whole, setFullText] = useState<string>();
   const [error, setError] = useState("");
   const isTruncated = content.sizeBytes > sizeOf(content);
   const isText = content.encoding !== "base64";
   const readAll = async () => {
     try {
-      setFullText(await (await send(path)).text());
+      setFullText(await (await send(`${path}${isDecoded ? "/decoded" : ""}${query}`)).text());
     } catch (failure) {
       setError((failure as Error).message);
     }
@@ -52,15 +62,15 @@ export function FullContent({ content, path, fileName, label }: Props) {
         <span class="muted">
           {isTruncated && whole === undefined
             ? `Showing the beginning of ${bytes(content.sizeBytes)}`
-            : bytes(content.sizeBytes)}
+            : bytes(stored.sizeBytes)}
         </span>
         {isTruncated && isText && whole === undefined && content.sizeBytes <= FULL_TEXT_BYTES_MAX && (
           <button type="button" class="quiet" onClick={readAll}>
             Show all
           </button>
         )}
-        <a href={`/api/${path}`} download={fileName}>
-          Download
+        <a href={`/api/${path}${query}`} download={fileName}>
+          {isDecoded ? "Download original bytes" : "Download"}
         </a>
         <span role="alert">{error}</span>
       </p>

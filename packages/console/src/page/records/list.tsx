@@ -2,6 +2,7 @@ import type { RecordView } from "../../api.ts";
 import { clock, day, time } from "../format.ts";
 import { Preview } from "../parts/content.tsx";
 import { type Column, Table } from "../parts/table.tsx";
+import { SchemaTag } from "./schema-note.tsx";
 import { TransactionTag } from "./transaction-tag.tsx";
 
 interface Props {
@@ -37,6 +38,7 @@ export function RecordTable({ topic, records, chosen, newRows, linkTo, choose }:
       cell: (record) => (
         <>
           <TransactionTag mark={record.transaction} />
+          <SchemaTag content={record.value} />
           <Preview content={record.value} />
         </>
       ),

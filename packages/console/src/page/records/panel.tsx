@@ -3,9 +3,10 @@ import type { Content, RecordList, RecordView } from "../../api.ts";
 import { queryText } from "../address.ts";
 import { time } from "../format.ts";
 import { useLive } from "../live.ts";
-import { FullContent, Preview } from "../parts/content.tsx";
+import { FullContent, Preview, shownOf } from "../parts/content.tsx";
 import { Empty, Loaded } from "../parts/notice.tsx";
 import { Untrusted } from "../parts/text.tsx";
+import { SchemaNote } from "./schema-note.tsx";
 import { MARKS, TransactionTag } from "./transaction-tag.tsx";
 
 export interface RecordId {
@@ -90,12 +91,13 @@ function Details({ topic, record }: { topic: string; record: RecordView }) {
         </p>
       )}
       <h3>Key</h3>
+      <SchemaNote content={key} />
       {key === null || isShort(key) ? (
         <p class="short">
           <Preview content={key} isWhole />
         </p>
       ) : (
-        <FullContent content={key} path={`${path}/key${query}`} fileName={`${fileName}-key`} label="Key" />
+        <FullContent content={key} path={`${path}/key`} query={query} fileName={`${fileName}-key`} label="Key" />
       )}
       {headers.length > 0 && (
         <>
@@ -115,12 +117,14 @@ function Details({ topic, record }: { topic: string; record: RecordView }) {
         </>
       )}
       <h3>Value</h3>
-      {value === null || value.sizeBytes === 0 ? (
+      <SchemaNote content={value} />
+      {value === null || shownOf(value).sizeBytes === 0 ? (
         <Preview content={value} />
       ) : (
         <FullContent
           content={value}
-          path={`${path}/value${query}`}
+          path={`${path}/value`}
+          query={query}
           fileName={fileName + (value.encoding === "json" ? ".json" : value.encoding === "text" ? ".txt" : "")}
           label="Value"
         />

@@ -6,6 +6,7 @@ const SECTIONS = [
   { section: "cluster", path: [], name: "Cluster" },
   { section: "topics", path: ["topics"], name: "Topics" },
   { section: "groups", path: ["groups"], name: "Groups" },
+  { section: "schemas", path: ["schemas"], name: "Schemas" },
   { section: "access", path: ["access"], name: "Access" },
   { section: "reassignments", path: ["reassignments"], name: "Reassignments" },
   { section: "settings", path: ["settings"], name: "Settings" },
@@ -24,7 +25,7 @@ export function Header({ state, section, hasAccess }: { state: SessionState; sec
       </a>
       {hasAccess && (
         <nav aria-label="Console">
-          {SECTIONS.map((one) => (
+          {SECTIONS.filter((one) => one.section !== "schemas" || session?.hasSchemaRegistry).map((one) => (
             <a
               key={one.section}
               class="tab"

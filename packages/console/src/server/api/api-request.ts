@@ -1,4 +1,5 @@
 import type { Cluster } from "@chronik/client";
+import type { Transport } from "@chronik/schema-registry/serde";
 import type { NodeFacts } from "../thread/messages.ts";
 import type { MinIsr } from "./min-isr.ts";
 import type { Semaphore } from "./semaphore.ts";
@@ -14,6 +15,8 @@ export interface ApiRequest {
   readonly cluster: Cluster;
   /** Returns a client with dedicated connections, for slow or large requests. */
   readonly ownCluster: () => Cluster;
+  /** Reads the schema registry with the viewer's identity. Null if the node does not run the registry. */
+  readonly registry: Transport | null;
   /** The viewer's Kafka user, or null for an anonymous viewer. */
   readonly username: string | null;
   readonly query: URLSearchParams;
@@ -43,7 +46,7 @@ export class StreamedResponse {
 /** The request is invalid or refers to something that does not exist. */
 export class RequestError extends Error {
   override readonly name = "RequestError";
-  readonly status: 400 | 404 | 405 | 409 | 410 | 413 | 503;
+  readonly status: 400 | 403 | 404 | 405 | 409 | 410 | 413 | 503;
 
   constructor(status: RequestError["status"], message: string) {
     super(message);

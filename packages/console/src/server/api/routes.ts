@@ -5,9 +5,10 @@ import { readBrokerConfigs } from "./configs.ts";
 import { listAllGroups, readGroup } from "./groups.ts";
 import { readOverview } from "./overview.ts";
 import { produceRecord } from "./produce.ts";
-import { downloadContent } from "./records/download.ts";
+import { downloadContent, downloadDecoded } from "./records/download.ts";
 import { followTopic } from "./records/follow.ts";
 import { readRecords } from "./records/records.ts";
+import { listSubjects, readSubject } from "./subjects.ts";
 import { readTopic } from "./topic-details.ts";
 import { readTopicUsage } from "./topic-usage.ts";
 import { listTopicNames, listTopics } from "./topics.ts";
@@ -29,10 +30,13 @@ const ROUTES: readonly Route[] = [
   route("GET topics/*/records", readRecords),
   route("POST topics/*/records", produceRecord),
   route("GET topics/*/records/*/*/*", downloadContent),
+  route("GET topics/*/records/*/*/*/decoded", downloadDecoded),
   route("GET topics/*/follow", followTopic),
   route("GET configs/broker/*", readBrokerConfigs),
   route("GET groups", listAllGroups),
   route("GET groups/*", readGroup),
+  route("GET subjects", listSubjects),
+  route("GET subjects/*", readSubject),
   ...Object.entries(ACTION_ROUTES).map(([definition, handler]) => route(definition, handler)),
 ];
 

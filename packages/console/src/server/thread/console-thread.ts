@@ -1,6 +1,6 @@
 import { Worker } from "node:worker_threads";
 import type { Logger } from "@chronik/broker";
-import type { FromThread, Job, ToThread } from "./messages.ts";
+import type { FromThread, Job, ReadRegistry, ToThread } from "./messages.ts";
 
 /** Receives the response to one job. */
 export interface ResponseSink {
@@ -16,9 +16,12 @@ export type ThreadPort = Pick<Worker, "postMessage" | "on" | "terminate" | "unre
 
 export interface ConsoleThreadOptions {
   readonly logger: Logger;
+  readonly readRegistry?: ReadRegistry | null;
   /** Default: the built worker next to this file. */
   readonly start?: () => ThreadPort;
 }
+
+type RegistryMessage = Extract<FromThread, { kind: "registry" }>;
 
 /** The thread is terminated after this idle time to free its memory. */
 const IDLE_MS = 10 * 60_000;
@@ -29,14 +32,16 @@ const IDLE_MS = 10 * 60_000;
  */
 export class ConsoleThread {
   readonly #logger: Logger;
+  readonly #readRegistry: ReadRegistry | null;
   readonly #start: () => ThreadPort;
   readonly #sinks = new Map<number, ResponseSink>();
   #thread: ThreadPort | null = null;
   #lastId = 0;
   #idle: NodeJS.Timeout | undefined;
 
-  constructor({ logger, start }: ConsoleThreadOptions) {
+  constructor({ logger, readRegistry = null, start }: ConsoleThreadOptions) {
     this.#logger = logger;
+    this.#readRegistry = readRegistry;
     this.#start = start ?? (() => new Worker(new URL("./console-worker.js", import.meta.url)));
   }
 
@@ -69,7 +74,10 @@ export class ConsoleThread {
     const thread = this.#start();
     // The thread must not keep the process alive. Abandoning its work loses no data.
     thread.unref();
-    thread.on("message", (message: FromThread) => this.#onMessage(message));
+    thread.on("message", (message: FromThread) => {
+      if (message.kind === "registry") void this.#relayToRegistry(thread, message);
+      else this.#onMessage(message);
+    });
     thread.on("error", (error) => this.#onThreadError(thread, error));
     return thread;
   }
@@ -78,7 +86,15 @@ export class ConsoleThread {
     this.#thread?.postMessage(message);
   }
 
-  #onMessage(message: FromThread): void {
+  async #relayToRegistry(thread: ThreadPort, { call, path, caller }: RegistryMessage): Promise<void> {
+    const response = await this.#readRegistry!(path, caller).catch(({ message }: Error) => ({
+      status: 503,
+      body: JSON.stringify({ message: `the schema registry is unavailable: ${message}` }),
+    }));
+    thread.postMessage({ kind: "registry", call, response } satisfies ToThread);
+  }
+
+  #onMessage(message: Exclude<FromThread, RegistryMessage>): void {
     if (message.kind === "fault") {
       const { request, error } = message;
       return this.#logger.error("a request to the console failed", { request, error });

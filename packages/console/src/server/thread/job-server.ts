@@ -1,12 +1,13 @@
 import type { MessagePort } from "node:worker_threads";
 import { Cluster } from "@chronik/client";
+import type { RegistryResponse, Transport } from "@chronik/schema-registry/serde";
 import { type ApiRequest, StreamedResponse } from "../api/api-request.ts";
 import { failureOf } from "../api/failure.ts";
 import { MinIsr } from "../api/min-isr.ts";
 import { dispatch } from "../api/routes.ts";
 import { Semaphore } from "../api/semaphore.ts";
 import { abortable } from "./abortable.ts";
-import type { FromThread, Job, ToThread } from "./messages.ts";
+import type { FromThread, Job, RegistryCaller, ToThread } from "./messages.ts";
 import { RequestScopedCluster } from "./request-scoped-cluster.ts";
 import { ViewerClusters } from "./viewer-clusters.ts";
 
@@ -37,6 +38,8 @@ class JobServer {
   readonly #clusters = new ViewerClusters();
   readonly #minIsr = new MinIsr();
   readonly #limits = { lists: new Semaphore(4), downloads: new Semaphore(4) };
+  readonly #registryCalls = new Map<number, (response: RegistryResponse) => void>();
+  #lastRegistryCall = 0;
 
   constructor(post: Post) {
     this.#post = post;
@@ -46,6 +49,7 @@ class JobServer {
     if (message.kind === "job") void this.#run(message.job);
     else if (message.kind === "next") this.#running.get(message.id)?.next();
     else if (message.kind === "cancel") this.#running.get(message.id)?.gone.abort();
+    else if (message.kind === "registry") this.#registryCalls.get(message.call)?.(message.response);
     else {
       for (const { viewer, gone } of this.#running.values()) if (viewer === message.viewer) gone.abort();
       this.#clusters.forget(message.viewer);
@@ -84,6 +88,7 @@ class JobServer {
         own.push(made);
         return new RequestScopedCluster(made, settings, { ...limits, timeoutMs: Number.POSITIVE_INFINITY });
       },
+      registry: job.registryCaller === undefined ? null : this.#registryTransport(job.registryCaller, signal),
       username: job.viewer.signIn?.username ?? null,
       query: new URLSearchParams(job.url.split("?")[1]),
       body: job.body,
@@ -91,6 +96,16 @@ class JobServer {
       limits: this.#limits,
       minIsr: this.#minIsr,
       signal,
+    };
+  }
+
+  #registryTransport(caller: RegistryCaller, signal: AbortSignal): Transport {
+    return ({ path }) => {
+      signal.throwIfAborted();
+      const call = ++this.#lastRegistryCall;
+      const response = new Promise<RegistryResponse>((resolve) => this.#registryCalls.set(call, resolve));
+      this.#post({ kind: "registry", call, path, caller });
+      return abortable(signal, response).finally(() => this.#registryCalls.delete(call));
     };
   }
 

@@ -1,4 +1,5 @@
 /** The messages between the node and the console's thread. Plain data only. */
+import type { RegistryResponse } from "@chronik/schema-registry/serde";
 import type { Overview, SignIn } from "../../api.ts";
 
 /** The identity behind a request. */
@@ -34,6 +35,12 @@ export interface NodeFacts {
   readonly minInsyncReplicas: number;
 }
 
+/** A viewer as a client of the schema registry. Without a principal, the registry may reject the viewer. */
+export type RegistryCaller = { readonly host: string } | { readonly host: string; readonly principal: string };
+
+/** Sends a `GET` request to the node's schema registry. Rejects if the registry is not running. */
+export type ReadRegistry = (path: string, caller: RegistryCaller) => Promise<RegistryResponse>;
+
 /** One request of a browser. */
 export interface Job {
   readonly id: number;
@@ -44,6 +51,8 @@ export interface Job {
   readonly viewer: Viewer;
   readonly endpoint: ConsoleEndpoint;
   readonly facts: NodeFacts;
+  /** Present if the job may read the schema registry. */
+  readonly registryCaller?: RegistryCaller;
 }
 
 export type ToThread =
@@ -52,6 +61,8 @@ export type ToThread =
   | { readonly kind: "next"; readonly id: number }
   /** The browser is no longer waiting for the response. */
   | { readonly kind: "cancel"; readonly id: number }
+  /** The response to the `registry` message with the same `call`. */
+  | { readonly kind: "registry"; readonly call: number; readonly response: RegistryResponse }
   /** The session is over. */
   | { readonly kind: "forget"; readonly viewer: string };
 
@@ -65,5 +76,7 @@ export type FromThread =
   | { readonly kind: "chunk"; readonly id: number; readonly bytes: Uint8Array }
   /** `isComplete` is false if the response failed midway. */
   | { readonly kind: "end"; readonly id: number; readonly isComplete: boolean }
+  /** A `GET` request to the schema registry. */
+  | { readonly kind: "registry"; readonly call: number; readonly path: string; readonly caller: RegistryCaller }
   /** An internal error, for the node's log. */
   | { readonly kind: "fault"; readonly request: string; readonly error: Error };

@@ -1,6 +1,6 @@
 import { isUtf8 } from "node:buffer";
 import type { Content, RecordView } from "../../../api.ts";
-import type { MarkedRecord } from "./marked-batches.ts";
+import type { Decoding, ReadableRecord } from "./decoder.ts";
 
 const TEXT_BYTES_MAX = 4096;
 /** The number of bytes whose base64 is `TEXT_BYTES_MAX` long. */
@@ -13,17 +13,24 @@ const HEADERS_MAX = 100;
 // biome-ignore lint/suspicious/noControlCharactersInRegex: these are the ones that are looked for.
 const CONTROL = /[\0-\x08\x0b\x0c\x0e-\x1f]/;
 
-export function viewOf(partition: number, record: MarkedRecord): RecordView {
-  const { offset, timestamp, key, value, headers, transaction } = record;
+export function viewOf(partition: number, record: ReadableRecord): RecordView {
+  const { offset, timestamp, key, value, headers, transaction, decodings } = record;
   return {
     partition,
     offset: String(offset),
     timestampMs: timestamp < 0 ? null : timestamp,
-    key: contentOf(key),
-    value: contentOf(value),
+    key: withSchema(contentOf(key), decodings?.key),
+    value: withSchema(contentOf(value), decodings?.value),
     headers: headers.slice(0, HEADERS_MAX).map((header) => ({ name: header.key, value: contentOf(header.value) })),
     ...(transaction && { transaction }),
   };
+}
+
+function withSchema(content: Content | null, decoding: Decoding | undefined): Content | null {
+  if (content === null || decoding === undefined) return content;
+  if ("error" in decoding) return { ...content, schema: decoding };
+  const { json, ...schema } = decoding;
+  return { ...content, schema: { ...schema, decoded: { ...contentOf(Buffer.from(json))!, encoding: "json" } } };
 }
 
 /** The result shares no memory with `bytes`, which may be a small view of a large response. */

@@ -1,16 +1,29 @@
 import { errorCodes, fetch } from "@chronik/kafka-protocol";
-import type { TransactionMark } from "../../../api.ts";
 import { type ApiRequest, booleanIn, RequestError, StreamedResponse } from "../api-request.ts";
 import { describeTopic, isOffline, noLeader, partitionOf } from "../described-topic.ts";
 import { contentOf } from "./content.ts";
-import { batchesIn, fetchMarked } from "./marked-batches.ts";
+import { decoderOf } from "./decoder.ts";
+import { batchesIn, fetchMarked, type MarkedRecord } from "./marked-batches.ts";
 
 const CHUNK_BYTES = 256 * 1024;
 const WAIT_MS = 500;
 const ENDINGS = { json: "json", text: "txt", base64: "bin" } as const;
 
 /** `GET topics/<name>/records/<partition>/<offset>/value`, or `/key` */
-export async function downloadContent(request: ApiRequest, names: readonly string[]): Promise<StreamedResponse> {
+export function downloadContent(request: ApiRequest, names: readonly string[]): Promise<StreamedResponse> {
+  return download(request, names, readContent);
+}
+
+/** `GET topics/<name>/records/<partition>/<offset>/value/decoded`, or `/key/decoded` */
+export function downloadDecoded(request: ApiRequest, names: readonly string[]): Promise<StreamedResponse> {
+  return download(request, names, readDecoded);
+}
+
+async function download(
+  request: ApiRequest,
+  names: readonly string[],
+  read: typeof readContent,
+): Promise<StreamedResponse> {
   const [topic, partition, offset, part] = names as [string, string, string, string];
   if (part !== "key" && part !== "value")
     throw new RequestError(404, "only the key or the value of a record can be downloaded");
@@ -21,7 +34,7 @@ export async function downloadContent(request: ApiRequest, names: readonly strin
   if (!downloads.enter()) throw new RequestError(503, "too many downloads are in progress on this node; try again");
   try {
     const location = { topic, partition: Number(partition), offset: Number(offset), part } as const;
-    return responseOf(await readContent(request, location), location, () => downloads.leave());
+    return responseOf(await read(request, location), location, () => downloads.leave());
   } catch (error) {
     downloads.leave();
     throw error;
@@ -29,7 +42,7 @@ export async function downloadContent(request: ApiRequest, names: readonly strin
 }
 
 function responseOf(
-  { bytes, transaction }: Download,
+  { bytes, record: { transaction } }: Download,
   { topic, partition, offset, part }: RecordLocation,
   onEnd: () => void,
 ): StreamedResponse {
@@ -52,7 +65,16 @@ interface RecordLocation {
 
 interface Download {
   readonly bytes: Uint8Array;
-  readonly transaction: TransactionMark | undefined;
+  readonly record: MarkedRecord;
+}
+
+async function readDecoded(request: ApiRequest, location: RecordLocation): Promise<Download> {
+  const { record } = await readContent(request, location);
+  const decode = await decoderOf(request);
+  const decoding = (await decode(record)).decodings?.[location.part];
+  if (decoding !== undefined && "json" in decoding) return { bytes: Buffer.from(decoding.json), record };
+  const reason = decoding?.error ?? "it has no schema id, or this node does not run the schema registry";
+  throw new RequestError(409, `cannot decode the ${location.part}: ${reason}`);
 }
 
 async function readContent(
@@ -78,7 +100,7 @@ async function readContent(
     if (transaction === "aborted" && !withAborted) {
       throw new RequestError(404, `${subject} was aborted; add aborted=true to download it`);
     }
-    if (bytes !== null) return { bytes, transaction };
+    if (bytes !== null) return { bytes, record };
     throw new RequestError(404, `${subject} has no ${part}`);
   }
   throw new RequestError(404, `there is no record at offset ${offset} of ${topic}-${partition}`);

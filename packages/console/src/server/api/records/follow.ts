@@ -2,6 +2,7 @@ import { type ApiRequest, RequestError, StreamedResponse } from "../api-request.
 import { describeTopic } from "../described-topic.ts";
 import { failureOf } from "../failure.ts";
 import { cursorIn, partitionsIn } from "./cursor.ts";
+import { decoderOf } from "./decoder.ts";
 import { Follower } from "./follower.ts";
 import { logRanges } from "./log-range.ts";
 import { filtersIn } from "./search.ts";
@@ -19,8 +20,9 @@ export async function followTopic(request: ApiRequest, [name]: readonly string[]
   const topic = await describeTopic(cluster, name!);
   const ranges = await logRanges(cluster, topic, partitionsIn(query, cursor));
   const positions = ranges.map(({ partition, end }) => ({ partition, offset: cursor?.offsets.get(partition) ?? end }));
-  const own = request.ownCluster();
-  return new StreamedResponse(HEADERS, eventsOf(new Follower({ cluster: own, topic, positions, matches }), signal));
+  const decode = await decoderOf(request);
+  const follower = new Follower({ cluster: request.ownCluster(), topic, positions, decode, matches });
+  return new StreamedResponse(HEADERS, eventsOf(follower, signal));
 }
 
 /** Streams records as server-sent events until the viewer disconnects or the topic can no longer be followed. */

@@ -6,6 +6,7 @@ import type { RecordView } from "../../../api.ts";
 import { RequestError } from "../api-request.ts";
 import { type DescribedTopic, describeTopic, leadersOf } from "../described-topic.ts";
 import { viewOf } from "./content.ts";
+import type { Decode } from "./decoder.ts";
 import type { FetchedPartition, OffsetRange } from "./fetching.ts";
 import { batchesIn, fetchMarked, type MarkedPartition } from "./marked-batches.ts";
 import type { Matches } from "./search.ts";
@@ -14,6 +15,7 @@ export interface FollowerOptions {
   readonly cluster: Cluster;
   readonly topic: DescribedTopic;
   readonly positions: readonly Pick<OffsetRange, "partition" | "offset">[];
+  readonly decode: Decode;
   readonly matches: Matches;
 }
 
@@ -81,10 +83,11 @@ export class Follower {
         return Promise.reject(new ClientError("NOT_NOW", `a partition of ${topic.name} currently has no leader`));
       }),
     );
-    const found = results.flatMap((result) => {
+    const found: FollowUpdate[] = [];
+    for (const result of results) {
       if (result.status === "rejected") this.#failure = result.reason;
-      return result.status === "rejected" ? [] : result.value.partitions.map((partition) => this.#take(partition));
-    });
+      else for (const partition of result.value.partitions) found.push(await this.#take(partition));
+    }
     const records = found.flatMap((each) => each.records);
     records.sort((a, b) => (a.timestampMs ?? 0) - (b.timestampMs ?? 0));
     const shown = records.slice(-RECORDS_MAX);
@@ -101,9 +104,9 @@ export class Follower {
     return false;
   }
 
-  #take(found: MarkedPartition): FollowUpdate {
+  async #take(found: MarkedPartition): Promise<FollowUpdate> {
     const position = this.#positions.find(({ partition }) => partition === found.partitionIndex)!;
-    const { cluster, topic, matches } = this.#options;
+    const { cluster, topic, decode, matches } = this.#options;
     if (found.errorCode !== errorCodes.NONE) {
       const place = { topic: topic.name!, partition: position.partition };
       this.#failure = cluster.responseError(fetch, place, found.errorCode);
@@ -113,7 +116,10 @@ export class Follower {
     const records: RecordView[] = [];
     let skipped = 0;
     for (const batch of batchesIn(found, position.offset)) {
-      for (const record of batch.records) if (matches(record)) records.push(viewOf(position.partition, record));
+      for (const stored of batch.records) {
+        const record = await decode(stored);
+        if (matches(record)) records.push(viewOf(position.partition, record));
+      }
       position.offset = Math.max(position.offset, batch.nextOffset);
       if (records.length > RECORDS_MAX) skipped += records.splice(0, records.length - RECORDS_MAX).length;
     }

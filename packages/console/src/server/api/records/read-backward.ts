@@ -114,7 +114,7 @@ class BackwardReader {
     tails: readonly Tail[],
     { span, untilMs }: { readonly span: number; readonly untilMs: number },
   ): Promise<{ readonly isWhole: boolean; readonly passed: number }> {
-    const { cluster, topic, limit, matches } = this.#options;
+    const { cluster, topic, limit, decode, matches } = this.#options;
     const found = new Map<number, Found>();
     const stretches = tails.map(({ partition, start, low }) => {
       found.set(partition, { records: [], cutAt: null, firstMs: null });
@@ -125,6 +125,7 @@ class BackwardReader {
       cluster,
       topic,
       untilMs,
+      decode,
       visit({ partition }, record) {
         const own = found.get(partition)!;
         own.firstMs ??= record.timestamp;

@@ -1,6 +1,7 @@
 import type { Cluster } from "@chronik/client";
 import type { RecordView } from "../../../api.ts";
 import { viewOf } from "./content.ts";
+import type { Decode } from "./decoder.ts";
 import type { OffsetRange } from "./fetching.ts";
 import { byPartition, pick } from "./merge.ts";
 import { Scan } from "./scan.ts";
@@ -10,6 +11,7 @@ export interface ReadOptions {
   readonly cluster: Cluster;
   readonly topic: string;
   readonly limit: number;
+  readonly decode: Decode;
   readonly matches: Matches;
   /** The deadline, on the monotonic clock. */
   readonly untilMs: number;
@@ -25,7 +27,7 @@ export interface ReadRecords {
 /** Returns the oldest records from the given offsets on. */
 export async function readForward(
   ranges: readonly OffsetRange[],
-  { cluster, topic, limit, matches, untilMs }: ReadOptions,
+  { cluster, topic, limit, decode, matches, untilMs }: ReadOptions,
 ): Promise<ReadRecords> {
   const found = new Map<number, RecordView[]>(ranges.map(({ partition }) => [partition, []]));
   const stretches = ranges.map((range) => ({ ...range }));
@@ -33,6 +35,7 @@ export async function readForward(
     cluster,
     topic,
     untilMs,
+    decode,
     visit({ partition }, record) {
       const own = found.get(partition)!;
       if (matches(record)) own.push(viewOf(partition, record));

@@ -5,6 +5,7 @@ import { type ApiRequest, numberIn, RequestError } from "../api-request.ts";
 import { describeTopic } from "../described-topic.ts";
 import { lookUpOffsets } from "../offsets.ts";
 import { type Cursor, cursorIn, cursorText, partitionsIn } from "./cursor.ts";
+import { decoderOf } from "./decoder.ts";
 import { type LogRange, logRanges } from "./log-range.ts";
 import { readBackward } from "./read-backward.ts";
 import { readForward } from "./read-forward.ts";
@@ -36,9 +37,10 @@ export async function readRecords(request: ApiRequest, [name]: readonly string[]
     const offset = offsetOf(range) ?? (isBackward ? end : start);
     return { partition, start, end, offset: Math.min(Math.max(offset, start), end) };
   });
+  const decode = await decoderOf(request);
   const { records, scanned, offsets } = await request.limits.lists.during(() => {
     const untilMs = nodeClock.monotonicMs() + READING_MS_MAX;
-    const options = { cluster: request.ownCluster(), topic: name!, limit, matches, untilMs };
+    const options = { cluster: request.ownCluster(), topic: name!, limit, decode, matches, untilMs };
     return isBackward ? readBackward(bounds, options) : readForward(bounds, options);
   });
   // The page covers the offsets between where the read began and where it stopped.

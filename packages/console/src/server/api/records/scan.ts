@@ -4,16 +4,18 @@ import { groupBy, nodeClock } from "@chronik/common";
 import { errorCodes, fetch } from "@chronik/kafka-protocol";
 import { describeTopic, leadersOf } from "../described-topic.ts";
 import { lookUpOffsets } from "../offsets.ts";
+import type { Decode, ReadableRecord } from "./decoder.ts";
 import type { OffsetRange } from "./fetching.ts";
-import { batchesIn, fetchMarked, type MarkedPartition, type MarkedRecord } from "./marked-batches.ts";
+import { batchesIn, fetchMarked, type MarkedPartition } from "./marked-batches.ts";
 
 export interface ScanOptions {
   readonly cluster: Cluster;
   readonly topic: string;
   /** The deadline, on the monotonic clock. No batch is started after it. */
   readonly untilMs: number;
+  readonly decode: Decode;
   /** Called for each record. Returning false stops reading that partition. */
-  readonly visit: (range: OffsetRange, record: MarkedRecord) => boolean;
+  readonly visit: (range: OffsetRange, record: ReadableRecord) => boolean;
 }
 
 /** The pause after an empty response. A fetch that waits would also wait at every open transaction. */
@@ -84,19 +86,19 @@ export class Scan {
       else if (found.errorCode === errorCodes.OFFSET_OUT_OF_RANGE) await this.#skipDeleted(range, leader);
       else if (found.errorCode !== errorCodes.NONE) {
         throw cluster.responseError(fetch, { topic, partition: range.partition }, found.errorCode);
-      } else this.#take(range, found);
+      } else await this.#take(range, found);
     }
     return isLeaderValid;
   }
 
-  #take(range: OffsetRange, found: MarkedPartition): void {
+  async #take(range: OffsetRange, found: MarkedPartition): Promise<void> {
     if (this.#emptyResponses >= EMPTY_RESPONSES_MAX && found.highWatermark >= range.end) range.offset = range.end;
     for (const { records, nextOffset } of batchesIn(found, range.offset)) {
       for (const record of records) {
         if (record.offset >= range.end) break;
         this.count++;
         range.offset = record.offset + 1;
-        if (this.#options.visit(range, record)) continue;
+        if (this.#options.visit(range, await this.#options.decode(record))) continue;
         this.#open.delete(range);
         return;
       }

@@ -1,9 +1,9 @@
 import { booleanIn, RequestError } from "../api-request.ts";
+import type { Decoding, ReadableRecord } from "./decoder.ts";
 import { hasJsonField } from "./json-field.ts";
-import type { MarkedRecord } from "./marked-batches.ts";
 import { foldCase, patternOf } from "./text-pattern.ts";
 
-export type Matches = (record: MarkedRecord) => boolean;
+export type Matches = (record: ReadableRecord) => boolean;
 
 /** By query parameter, cheapest first. */
 const FILTERS: Readonly<Record<string, (text: string) => Matches>> = {
@@ -29,13 +29,20 @@ export function filtersIn(query: URLSearchParams): Matches {
 function textFilter(text: string): Matches {
   const wanted = foldCase(text);
   const isIn = (bytes: Uint8Array | null) => bytes !== null && foldCase(textOf(bytes)).includes(wanted);
-  return ({ key, value, headers }) =>
-    isIn(key) || isIn(value) || headers.some((header) => foldCase(header.key).includes(wanted) || isIn(header.value));
+  const isInDecoded = (decoding: Decoding | undefined) => foldCase(jsonOf(decoding) ?? "").includes(wanted);
+  return ({ key, value, headers, decodings }) =>
+    isIn(key) ||
+    isIn(value) ||
+    isInDecoded(decodings?.key) ||
+    isInDecoded(decodings?.value) ||
+    headers.some((header) => foldCase(header.key).includes(wanted) || isIn(header.value));
 }
 
 function keyFilter(text: string): Matches {
   const isWanted = patternOf(text);
-  return ({ key }) => key !== null && isWanted(textOf(key));
+  // A decoded string is compared without its quotes.
+  const isDecoded = (json: string | null) => json !== null && isWanted(json.startsWith('"') ? JSON.parse(json) : json);
+  return ({ key, decodings }) => key !== null && (isWanted(textOf(key)) || isDecoded(jsonOf(decodings?.key)));
 }
 
 function headerFilter(text: string): Matches {
@@ -51,7 +58,7 @@ function headerFilter(text: string): Matches {
 function fieldFilter(text: string): Matches {
   const { name, value: wanted } = parseCondition(text, "field", "customer.id=42");
   const hasField = hasJsonField(name, wanted);
-  return ({ value }) => value !== null && hasField(textOf(value));
+  return ({ value, decodings }) => value !== null && hasField(jsonOf(decodings?.value) ?? textOf(value));
 }
 
 /** Splits `name=value`. The value is null if it is missing or empty, as it is while the viewer is typing. */
@@ -59,6 +66,10 @@ function parseCondition(text: string, filter: string, example: string): { name: 
   const [name = "", value = ""] = text.split(/=(.*)/s, 2).map((part) => part.trim());
   if (name === "") throw new RequestError(400, `the ${filter} filter must start with a name, as in ${example}`);
   return { name, value: value === "" ? null : value };
+}
+
+function jsonOf(decoding: Decoding | undefined): string | null {
+  return decoding !== undefined && "json" in decoding ? decoding.json : null;
 }
 
 function textOf(bytes: Uint8Array): string {
