@@ -168,6 +168,7 @@ const commands = {
       security: "tools/compat/security/main.ts",
       import: "tools/compat/import/main.ts",
       admin: "tools/compat/admin.ts",
+      schemas: "tools/compat/schemas/main.mjs",
     };
     if (!Object.hasOwn(programs, rest[0] ?? "")) return foreground(join(root, "tools/compat/clients/main.mjs"), rest);
     turbo("build", "--filter=@chronik/server");

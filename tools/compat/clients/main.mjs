@@ -39,6 +39,7 @@ const HELP = `npm run verify clients -- [--only <client>] [--kafka-libs <dir>] [
 
 Related checks, each with its own --help:
   npm run verify clients -- security    TLS and authentication
+  npm run verify clients -- schemas     Schema registry clients
   npm run verify clients -- import      Migration from Apache Kafka`;
 
 const flags = parseFlags();

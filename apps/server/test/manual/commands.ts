@@ -12,6 +12,7 @@ const SOURCES: Readonly<Record<string, string>> = {
   "clients -- security": "tools/compat/security/main.ts",
   "clients -- import": "tools/compat/import/main.ts",
   "clients -- admin": "tools/compat/admin.ts",
+  "clients -- schemas": "tools/compat/schemas/main.mjs",
   fuzz: "tools/fuzz/requests/main.ts",
   model: "packages/simulator/src/model/flags.ts",
   "raft:bugs": "tools/fuzz/raft/arguments.ts",

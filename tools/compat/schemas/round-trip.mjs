@@ -1,0 +1,41 @@
+// The part that both JavaScript registry clients share. KafkaJS carries their records.
+import { createRequire } from "node:module";
+import { join } from "node:path";
+import { json } from "node:stream/consumers";
+import kafkajs from "kafkajs";
+
+/** Loads a package from the directory in which the client was installed. */
+export const requireClient = createRequire(join(process.argv[2], "package.json"));
+export const testCase = await json(process.stdin);
+
+/**
+ * Runs the case and prints its result. `encode` registers a version and returns its encoded value. `statusOf` returns
+ * the HTTP status of the client's error.
+ */
+export async function roundTrip({ encode, decode, statusOf }) {
+  const { brokers, topic, versions, incompatible } = testCase;
+  const kafka = new kafkajs.Kafka({ brokers, logLevel: kafkajs.logLevel.NOTHING });
+  const producer = kafka.producer();
+  await producer.connect();
+  for (const version of versions) await producer.send({ topic, messages: [{ value: await encode(version) }] });
+  await producer.disconnect();
+
+  const rejectedWith = await encode(incompatible).then(
+    () => 200,
+    (error) => statusOf(error) ?? Promise.reject(error),
+  );
+
+  const consumer = kafka.consumer({ groupId: topic, maxWaitTimeInMs: 100 });
+  await consumer.subscribe({ topic, fromBeginning: true });
+  const values = [];
+  await new Promise((resolve, reject) => {
+    const eachMessage = async ({ message }) => {
+      if (values.push(message.value) === versions.length) resolve();
+    };
+    consumer.run({ eachMessage }).catch(reject);
+  });
+  await consumer.disconnect();
+  const consumed = [];
+  for (const value of values) consumed.push(await decode(value));
+  console.log(JSON.stringify({ rejectedWith, consumed }));
+}
