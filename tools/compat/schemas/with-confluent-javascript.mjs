@@ -2,7 +2,7 @@
 import { requireClient, roundTrip, testCase } from "./round-trip.mjs";
 
 const confluent = requireClient("@confluentinc/schemaregistry");
-const { create, createFileRegistry, fromJson, toJson } = requireClient("@bufbuild/protobuf");
+const { createFileRegistry, fromJson } = requireClient("@bufbuild/protobuf");
 const { FileDescriptorSetSchema } = requireClient("@bufbuild/protobuf/wkt");
 const { registry, type, topic, subject, reference } = testCase;
 const { VALUE } = confluent.SerdeType;
@@ -20,7 +20,6 @@ function protobuf() {
     const files = fromJson(FileDescriptorSetSchema, { file: [reference.descriptor, descriptor] });
     return createFileRegistry(files).getMessage("shop.Order");
   };
-  const latest = orderOf(testCase.versions.at(-1));
   return {
     encode(version) {
       const order = orderOf(version);
@@ -28,8 +27,10 @@ function protobuf() {
       serializer.registry.add(order);
       return serializer.serialize(topic, fromJson(order, version.value));
     },
-    decode: async (bytes) =>
-      toJson(latest, create(latest, { note: "", ...(await deserializer.deserialize(topic, bytes)) })),
+    async decode(bytes) {
+      const message = await deserializer.deserialize(topic, bytes);
+      return JSON.parse(JSON.stringify(message, (key, value) => (key === "$typeName" ? undefined : value)));
+    },
     statusOf,
   };
 }
