@@ -21,7 +21,7 @@ export const CLIENTS = {
     async missing({ python }) {
       const modules = ["avro", "json_schema", "protobuf"].map((name) => `confluent_kafka.schema_registry.${name}`);
       if (await works([python, "-c", `import ${modules.join(", ")}`])) return undefined;
-      return "pip install -r tools/compat/schemas/requirements.txt; in a virtual environment, add --python <its python>";
+      return "pip install -r tools/compat/schemas/requirements.txt, and select that Python with --python";
     },
     prepare: (_run, { python }) => [python, "-B", join(SOURCE, "with_confluent_kafka.py")],
   },

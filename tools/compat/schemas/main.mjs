@@ -13,7 +13,8 @@ import { CLIENTS } from "./clients.mjs";
 const HELP = `npm run verify clients -- schemas [--only <client>] [--python <program>]
 
 In each format, each client registers a schema with a reference, evolves it, and produces and consumes records through
-a topic that validates schema ids. Then \`chronik consume --decode\` decodes them. The npm and Go clients are downloaded.
+a topic that validates schema ids. Then \`chronik consume --decode\` decodes them.
+The npm and Go clients are downloaded on first use.
 
   --only <client>        Test only this client, which must be installed (repeatable). One of
                          ${Object.keys(CLIENTS).join(", ")}

@@ -49,10 +49,12 @@ func main() {
 	kafka := must(kgo.NewClient(kgo.SeedBrokers(input.Brokers...), kgo.ConsumeTopics(input.Topic)))
 	defer kafka.Close()
 
-	money := must(registry.CreateSchema(ctx, input.Reference.Subject, sr.Schema{Schema: input.Reference.Schema, Type: input.Type}))
+	shared := sr.Schema{Schema: input.Reference.Schema, Type: input.Type}
+	money := must(registry.CreateSchema(ctx, input.Reference.Subject, shared))
 	references := []sr.SchemaReference{{Name: input.Reference.Name, Subject: money.Subject, Version: money.Version}}
 	register := func(v version) (sr.SubjectSchema, error) {
-		return registry.CreateSchema(ctx, input.Subject, sr.Schema{Schema: v.Schema, Type: input.Type, References: references})
+		schema := sr.Schema{Schema: v.Schema, Type: input.Type, References: references}
+		return registry.CreateSchema(ctx, input.Subject, schema)
 	}
 
 	var serde sr.Serde
