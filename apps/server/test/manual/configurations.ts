@@ -14,6 +14,7 @@ const FILES = /\.(ts|js|mjs|md|json|properties|xml|py|yml)$/;
 const OTHERS = new Set([
   "SCRAM-SHA-256",
   "auto.offset.reset",
+  "auto.register.schemas",
   "basic.auth.user.info",
   "bearer.auth.token",
   "bootstrap.servers",
@@ -28,6 +29,7 @@ const OTHERS = new Set([
   "group.protocol",
   "group.remote.assignor",
   "isolation.level",
+  "normalize.schemas",
   "offsets.storage.topic",
   "producer_byte_rate",
   "replication.policy.class",
@@ -40,6 +42,7 @@ const OTHERS = new Set([
   "transaction.timeout.ms",
   "transaction.version",
   "transactional.id",
+  "use.latest.version",
 ]);
 
 /** Not one configuration of Kafka's, but topics for the start. */
