@@ -28,7 +28,7 @@ function partialTests() {
     .filter((directory) => existsSync(directory))
     .flatMap((directory) => readdirSync(directory, { recursive: true }).map((name) => join(directory, name)))
     .filter((file) => file.endsWith(".test.ts") && !file.endsWith(".integration.test.ts"))
-    .filter((file) => /\/test-size"|tags: \[?"long"/.test(readFileSync(file, "utf8")));
+    .filter((file) => /\/test-size"|tags: \[?"long"|@module-tag long/.test(readFileSync(file, "utf8")));
   if (found.length === 0) throw new Error("found no test that npm test shortens or skips");
   return found.map((file) => relative(root, file));
 }

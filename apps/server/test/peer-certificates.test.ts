@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import type { Logger } from "@chronik/broker";
 import { nodeClock } from "@chronik/common";
 import { openListenerGuard, openPeerSecurity } from "@chronik/security";

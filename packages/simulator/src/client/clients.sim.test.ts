@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { describe, expect, it } from "vitest";
 import { hostOf } from "../cluster/index.ts";
 import { describe as line } from "../history/index.ts";

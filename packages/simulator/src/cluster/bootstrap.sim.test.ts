@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { planRecovery, type RecoveryPlan, recoverQuorum } from "@chronik/broker/recovery";
 import { INITIAL_VOTERS_WAIT_MS } from "@chronik/broker/testing";
 import { type NodeId, rankSurvivors } from "@chronik/raft-core";

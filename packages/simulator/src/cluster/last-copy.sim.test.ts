@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { STANDARD_TOPIC_CONFIG } from "@chronik/broker";
 import { createTopics, electLeaders, errorCodes } from "@chronik/kafka-protocol";
 import { describe, expect, it } from "vitest";

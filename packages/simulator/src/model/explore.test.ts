@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { expect, test } from "vitest";
 import { QUIET } from "./bounds.ts";
 import { MODEL_BUGS } from "./model-bugs.ts";

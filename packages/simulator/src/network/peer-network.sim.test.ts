@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { runs } from "@chronik/testkit/test-size";
 import type { TransportErrorCode } from "@chronik/transport-tcp";
 import { describe, expect, test } from "vitest";

@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { expect, test } from "vitest";
 import type { FaultPlan } from "./fault-plan.ts";
 import { generate } from "./generate.ts";

@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { connect as connectPlain, type Socket } from "node:net";
 import { Duplex } from "node:stream";
 import { type ConnectionOptions, connect as connectTls, type TLSSocket } from "node:tls";
