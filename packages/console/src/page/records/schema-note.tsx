@@ -13,7 +13,7 @@ export function SchemaTag({ content }: { content: Content | null }) {
   return (
     <span class="tag schema-tag" title={`Decoded with schema ${idOf(schema)}`}>
       {SCHEMA_TYPES[schema.type]}
-      {"id" in schema && ` ${schema.id}`}
+      {"id" in schema && ` id ${schema.id}`}
     </span>
   );
 }

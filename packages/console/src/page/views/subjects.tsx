@@ -21,7 +21,7 @@ const COLUMNS: readonly Column<SubjectList["subjects"][number]>[] = [
       </a>
     ),
   },
-  { head: "Type", cell: ({ latest }) => latest && SCHEMA_TYPES[latest.type], class: "w-schema" },
+  { head: "Type", cell: ({ latest }) => latest && SCHEMA_TYPES[latest.type], isExtra: true, class: "w-schema" },
   { head: "Latest version", cell: ({ latest }) => latest?.version, isNumber: true, class: "w-schema" },
   { head: "Schema id", cell: ({ latest }) => latest?.id, isNumber: true, isExtra: true, class: "w-schema" },
 ];
