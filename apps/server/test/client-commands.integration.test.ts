@@ -235,7 +235,7 @@ describe("the client commands", () => {
     };
     expect(await list("secret")).toEqual([{ topic: "guarded", partitions: 1, replicas: 1 }]);
     await expect(list("wrong")).rejects.toThrow(
-      /SCRAM-SHA-256 authentication with .* failed: .*check sasl.jaas.config/,
+      /SCRAM-SHA-256 authentication with .* failed: .*check the user name.*sasl.jaas.config/,
     );
     guarded.signal("SIGKILL");
     await guarded.exited();

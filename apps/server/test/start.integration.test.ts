@@ -49,7 +49,7 @@ describe("chronik", () => {
 
   it("suggests a command for an unknown one", async () => {
     const expected = "error: unknown command 'strat'\n(Did you mean start?)\n(add --help for usage)\n";
-    expect(await fails(["strat"])).toEqual([1, expected]);
+    expect(await fails(["strat"])).toEqual([2, expected]);
   });
 });
 
