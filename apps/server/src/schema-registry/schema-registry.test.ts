@@ -54,6 +54,14 @@ async function startMember(configs: ConfigValues, protocol: string) {
 }
 
 describe("the option schemaRegistry", () => {
+  it("tells clients what to change if a producer has created _schemas without compaction", async () => {
+    const kafka = await closing(startNode({ memory: true, schemaRegistry: true, topics: ["_schemas"] }));
+    expect(await send(kafka.schemaRegistryUrl + VERSIONS, { body: STRING })).toMatchObject({
+      status: 500,
+      json: { message: expect.stringContaining("set cleanup.policy=compact") },
+    });
+  });
+
   it("keeps the schemas and the URL across a restart, and copies them to a fork", async () => {
     const kafka = await closing(startNode({ memory: true, schemaRegistry: true, httpControls: true }));
     const url = kafka.schemaRegistryUrl;

@@ -117,7 +117,7 @@ export class Store {
       if (found.some((stored, index) => stored && !isSameRecord(stored, records[index]!))) return false;
       if (found.every((stored) => stored !== undefined)) return true;
     }
-    throw new RegistryError("storeFailed", "The write may or may not have been stored; retry the request", failure);
+    throw logFailure("The write may or may not have been stored", failure?.cause);
   }
 
   /** Applies the new records in one step. Resolves to false if the state must be rebuilt instead. */
@@ -162,13 +162,19 @@ export class Store {
       if (offset < page.endOffset && page.nextOffset <= offset) throw new Error(`no progress at offset ${offset}`);
       return page;
     } catch (cause) {
-      throw new RegistryError("storeFailed", "The schema log is unavailable; retry the request", { cause });
+      throw logFailure("The schema log is unavailable", cause);
     }
   }
 
   #requireOpen(): void {
     if (this.#isClosed) throw new RegistryError("storeFailed", "The schema registry is shutting down");
   }
+}
+
+/** Includes the log's reason, which may be a misconfigured topic that no retry can fix. */
+function logFailure(what: string, cause: unknown): RegistryError {
+  const reason = cause instanceof Error ? cause.message : String(cause);
+  return new RegistryError("storeFailed", `${what}: ${reason}`, { cause });
 }
 
 function isSameRecord(stored: StoredRecord, record: LogRecord): boolean {
