@@ -1,9 +1,9 @@
 /** Describes the plan of an import and its result to the operator. */
-import { shellWord } from "@chronik/common";
+import { counted, shellWord } from "@chronik/common";
 import { DESCRIBE_COMMAND } from "./plan/described-configs.ts";
 import type { ImportPlan } from "./plan/plan-import.ts";
 import type { KafkaSource, SourcePartition } from "./source/kafka-source.ts";
-import { counted, listed, sizeText } from "./text.ts";
+import { listed, sizeText } from "./text.ts";
 import type { ImportResult } from "./write/write-import.ts";
 
 type Print = (line: string) => void;

@@ -1,7 +1,6 @@
 import { type Acl, aclKey, addAcls, ClientError, listAcls, removeAcls } from "@chronik/client";
-import { UsageError } from "@chronik/common";
+import { counted, UsageError } from "@chronik/common";
 import type { ConfirmFlags } from "../confirm.ts";
-import { counted } from "../counted.ts";
 import { DRY_RUN, previewAndApply } from "../destructive-change.ts";
 import type { Output } from "../output.ts";
 import { type Columns, printTable } from "../table.ts";

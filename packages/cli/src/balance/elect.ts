@@ -1,6 +1,6 @@
 import { electPartitionLeaders, keyOf } from "@chronik/client";
+import { counted } from "@chronik/common";
 import { type ConfirmFlags, confirm } from "../confirm.ts";
-import { counted } from "../counted.ts";
 import { Failures } from "../failures.ts";
 import { note } from "../note.ts";
 import { type Output, printOutcome } from "../output.ts";

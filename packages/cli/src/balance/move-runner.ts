@@ -9,9 +9,8 @@ import {
   type Reassignment,
   startReassignments,
 } from "@chronik/client";
-import { nodeClock } from "@chronik/common";
+import { counted, nodeClock } from "@chronik/common";
 import { errorCodes } from "@chronik/kafka-protocol";
-import { counted } from "../counted.ts";
 import { note } from "../note.ts";
 import { isSameOrder, type NodeLayout, type Partitions, readNodes, readPartitions } from "./layout.ts";
 import { obstacleOf, progressOf, sum } from "./move-progress.ts";

@@ -1,7 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { addedReplicas, keyOf, type Reassignment, startReassignments, type TopicPartition } from "@chronik/client";
-import { UsageError } from "@chronik/common";
-import { counted } from "../counted.ts";
+import { counted, UsageError } from "@chronik/common";
 import { type Output, printOutcome } from "../output.ts";
 import { withCluster } from "../with-cluster.ts";
 import { approve, electPreferred, execute, type MoveFlags } from "./execute.ts";

@@ -1,7 +1,7 @@
 import { cancelReassignments, keyOf, listReassignments } from "@chronik/client";
+import { counted } from "@chronik/common";
 import type { ConfirmFlags } from "../confirm.ts";
 import { confirm } from "../confirm.ts";
-import { counted } from "../counted.ts";
 import { Failures } from "../failures.ts";
 import { note } from "../note.ts";
 import { type Output, printOutcome } from "../output.ts";

@@ -1,6 +1,6 @@
 import { type PlanInput, planMoves } from "@chronik/broker/internal";
 import { addedReplicas, ClientError, keyOf, type Reassignment } from "@chronik/client";
-import { counted } from "../counted.ts";
+import { counted } from "@chronik/common";
 import { type JsonFlag, type Output, printOutcome } from "../output.ts";
 import { formatBytes } from "../status/status-lines.ts";
 import { table } from "../table.ts";

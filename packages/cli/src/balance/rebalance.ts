@@ -1,4 +1,4 @@
-import { counted } from "../counted.ts";
+import { counted } from "@chronik/common";
 import { note } from "../note.ts";
 import { type Output, printOutcome } from "../output.ts";
 import { withCluster } from "../with-cluster.ts";

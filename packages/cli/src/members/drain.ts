@@ -9,12 +9,12 @@ import {
   readConfigs,
   withRetries,
 } from "@chronik/client";
+import { counted } from "@chronik/common";
 import { errorCodes } from "@chronik/kafka-protocol";
 import { approve, electPreferred, execute, type MoveContext, type MoveFlags, printResult } from "../balance/execute.ts";
 import { downNode, movesInProgress, type NodeLayout, readLayout, readNodes } from "../balance/layout.ts";
 import { listError, type Plan, plannedMoves } from "../balance/plan.ts";
 import { type ConfirmOptions, confirm } from "../confirm.ts";
-import { counted } from "../counted.ts";
 import { Failures } from "../failures.ts";
 import { note } from "../note.ts";
 import { type Output, printOutcome } from "../output.ts";

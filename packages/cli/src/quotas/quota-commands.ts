@@ -1,8 +1,7 @@
 import { ClientError, changeQuotas, listQuotas, type Quota, type QuotaEntity, quotaEntityName } from "@chronik/client";
-import { UsageError } from "@chronik/common";
+import { counted, UsageError } from "@chronik/common";
 import { parseByteRate } from "../byte-rate.ts";
 import type { ConfirmFlags } from "../confirm.ts";
-import { counted } from "../counted.ts";
 import { DRY_RUN, previewAndApply } from "../destructive-change.ts";
 import type { Output } from "../output.ts";
 import { formatBytes } from "../status/status-lines.ts";

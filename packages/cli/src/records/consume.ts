@@ -17,9 +17,8 @@ import {
   resolveOffsets,
   type TopicPartition,
 } from "@chronik/client";
-import { nodeClock, nonBlocking, UsageError } from "@chronik/common";
+import { counted, nodeClock, nonBlocking, UsageError } from "@chronik/common";
 import type { RegistryFlags } from "../connection-options.ts";
-import { counted } from "../counted.ts";
 import { Interruption } from "../interruption.ts";
 import { note } from "../note.ts";
 import type { ExitStatus } from "../run-command.ts";

@@ -1,9 +1,8 @@
 import { stdin } from "node:process";
 import { ClientError, type Cluster, Producer, topicExists } from "@chronik/client";
-import { nodeClock, UsageError } from "@chronik/common";
+import { counted, nodeClock, UsageError } from "@chronik/common";
 import type { CompressionCodec } from "@chronik/kafka-protocol";
 import type { RegistryFlags } from "../connection-options.ts";
-import { counted } from "../counted.ts";
 import { Interruption } from "../interruption.ts";
 import { note } from "../note.ts";
 import type { ExitStatus } from "../run-command.ts";

@@ -1,8 +1,7 @@
-import { UsageError } from "@chronik/common";
+import { counted, UsageError } from "@chronik/common";
 import type { RegisteredSchema, RegistryClient, Schema, Version } from "@chronik/schema-registry/serde";
 import type { ConfirmFlags } from "../confirm.ts";
 import type { RegistryFlags } from "../connection-options.ts";
-import { counted } from "../counted.ts";
 import { DRY_RUN, previewAndApply } from "../destructive-change.ts";
 import { note } from "../note.ts";
 import { type JsonFlag, type Output, printOutcome } from "../output.ts";

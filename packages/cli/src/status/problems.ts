@@ -1,5 +1,4 @@
-import { formatAddress } from "@chronik/common";
-import { counted } from "../counted.ts";
+import { counted, formatAddress } from "@chronik/common";
 import type { ClusterStatus, NodeStatus } from "./cluster-status.ts";
 
 /** Maximum number of partitions listed. */

@@ -1,4 +1,4 @@
-import { counted } from "../counted.ts";
+import { counted } from "@chronik/common";
 import type { ClusterStatus, GroupLag, NodeStatus, PartitionsStatus } from "./cluster-status.ts";
 import { named } from "./problems.ts";
 

@@ -1,10 +1,9 @@
 import { addTopics, ClientError, type Cluster, findPartitions, RETRY_TIMEOUT_MS, removeTopics } from "@chronik/client";
-import { UsageError } from "@chronik/common";
+import { counted, UsageError } from "@chronik/common";
 import { createPartitions, errorCodes, incrementalAlterConfigs } from "@chronik/kafka-protocol";
 import type { MoveFlags } from "../balance/execute.ts";
 import { changeReplicationFactor } from "../balance/replication-factor.ts";
 import { type ConfirmFlags, confirm } from "../confirm.ts";
-import { counted } from "../counted.ts";
 import { Failures } from "../failures.ts";
 import { type Output, printOutcome } from "../output.ts";
 import { printTable, table } from "../table.ts";

@@ -8,8 +8,8 @@ import {
   resolveOffsets,
   trimPartitions,
 } from "@chronik/client";
+import { counted } from "@chronik/common";
 import type { ConfirmFlags } from "../confirm.ts";
-import { counted } from "../counted.ts";
 import { previewAndApply } from "../destructive-change.ts";
 import type { Output } from "../output.ts";
 import type { Columns } from "../table.ts";

@@ -6,12 +6,12 @@ import {
   TOPIC_CONFIGS,
 } from "@chronik/broker/internal";
 import { AdoptedMetadata, type AdoptingNode, type DroppedConfig } from "@chronik/broker/recovery";
-import { groupBy } from "@chronik/common";
+import { counted, groupBy } from "@chronik/common";
 import { ImportRejectedError } from "../import-rejected-error.ts";
 import { OFFSETS_TOPIC, TRANSACTIONS_TOPIC } from "../source/coordinator-logs.ts";
 import { ALL_BROKERS, type KafkaMetadata } from "../source/kafka-metadata.ts";
 import { type KafkaSource, SHARE_GROUPS_TOPIC, type SourceTopic } from "../source/kafka-source.ts";
-import { counted, listed } from "../text.ts";
+import { listed } from "../text.ts";
 import { type ChosenConfigs, chooseTopicConfigs, type SuppliedConfigs } from "./topic-configs.ts";
 
 /** The result of converting a Kafka cluster's metadata. */
