@@ -14,7 +14,7 @@ export interface ScanRunnerOptions {
   readonly clock: Clock;
   readonly timers: Timers;
   readonly stepBytes: number;
-  /** Must be positive while a scan runs. */
+  /** Returns the current limit on the read rate, which must be positive while a scan runs. */
   readonly bytesPerSecond: () => number;
   readonly onRead: (sizeBytes: number) => void;
 }

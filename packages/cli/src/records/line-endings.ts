@@ -3,7 +3,7 @@ const CR = 0x0d;
 /** If this much input follows a CR without any LF so far, CR is the line ending. */
 const LOOKAHEAD_BYTES = 1024 * 1024;
 
-/** Converts CRLF to LF. A CR by itself is a line ending only in input that has no LF; otherwise it is data. */
+/** Converts CRLF to LF. A lone CR is a line ending only in input that has no LF; otherwise it is data. */
 export async function* normalizeLineEndings(input: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
   /** Null until the kind of line ending is known. */
   let ending: RegExp | null = null;

@@ -4,7 +4,7 @@ import { BadInput } from "./bad-input.ts";
 export interface Line {
   /** The bytes without the delimiter. */
   readonly bytes: Buffer;
-  /** Number of the line on which it starts, from 1. */
+  /** Number of the input line on which these bytes start, counted from 1. */
   readonly number: number;
   /** Set if the input ended without a delimiter after it. */
   readonly isUnterminated?: true;

@@ -4,7 +4,7 @@ import { type ApiRequest, numberIn, pageIn, paginate, RequestError } from "./api
 
 const SUBJECTS_MAX = 100;
 
-/** By the registry's HTTP status. A 401 would make the page ask for a sign-in, which the console may not offer. */
+/** By the registry's HTTP status. A 401 would make the page ask for credentials, which the console may not accept. */
 const STATUS: Readonly<Record<number, RequestError["status"]>> = { 400: 400, 401: 403, 403: 403, 404: 404, 422: 400 };
 
 /** `GET subjects` */
