@@ -61,8 +61,15 @@ const declared: readonly AnyApi[] = [
   messages.consumerGroupDescribe,
   messages.listConfigResources,
   messages.describeTopicPartitions,
+  messages.shareGroupHeartbeat,
+  messages.shareGroupDescribe,
+  messages.shareFetch,
+  messages.shareAcknowledge,
   messages.addRaftVoter,
   messages.removeRaftVoter,
+  messages.describeShareGroupOffsets,
+  messages.alterShareGroupOffsets,
+  messages.deleteShareGroupOffsets,
 ];
 
 /** All declared APIs, by key. A broker does not necessarily serve all of them. */

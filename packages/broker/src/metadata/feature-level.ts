@@ -35,10 +35,12 @@ export const LEVELS = {
   balancing: 15,
   /** The peer requests of the schema registry, and the topic settings for schema id validation. */
   schemaRegistry: 16,
+  /** Share groups (KIP-932): their records, their state topic and its peer requests. */
+  shareGroups: 17,
 } as const;
 
 /** The highest feature level that this version supports. Sent in every peer connection handshake. */
-export const FEATURE_LEVEL: number = LEVELS.schemaRegistry;
+export const FEATURE_LEVEL: number = LEVELS.shareGroups;
 
 /** Assumed for clusters that have never set a level and for nodes that send none. */
 export const IMPLICIT_LEVEL: number = LEVELS.failedReplicas;
