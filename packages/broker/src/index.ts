@@ -1,5 +1,11 @@
 /** The public API, as documented in the README. */
-export type { BootstrapUser, BrokerOptions, LogCleanerOptions, QuotaWindows } from "./config/broker-options.ts";
+export type {
+  BootstrapUser,
+  BrokerOptions,
+  LogCleanerOptions,
+  QuotaWindows,
+  ShareGroupOptions,
+} from "./config/broker-options.ts";
 export type { NodeConfigMap, NodeConfigSetting } from "./config/describe-configs.ts";
 export { STANDARD_TOPIC_CONFIG } from "./config/effective-topic-config.ts";
 export type { TopicConfig } from "./config/topic-configs.ts";

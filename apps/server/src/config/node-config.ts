@@ -4,7 +4,14 @@
  */
 import { resolve as resolvePath } from "node:path";
 import type { BrokerOptions, NodeConfigSetting } from "@chronik/broker";
-import { NODE_CONFIGS, type NodeConfigName, type NodeConfigValues, prefixedConfig } from "@chronik/broker/internal";
+import {
+  type ConfigDefinition,
+  NODE_CONFIGS,
+  type NodeConfigName,
+  type NodeConfigValues,
+  prefixedConfig,
+  toShareGroupOptions,
+} from "@chronik/broker/internal";
 import type { Setting } from "@chronik/common";
 import { type Address, formatAddress, parseClusterId, parseServer, parseVoter, type Voter } from "@chronik/common";
 import type { ListenerSecurity } from "@chronik/security";
@@ -397,6 +404,7 @@ function brokerOptions(
       sizeMax: values["group.consumer.max.size"],
       migrationPolicy: values["group.consumer.migration.policy"],
     },
+    shareGroups: toShareGroupOptions(values),
     transactions: {
       timeoutMsMax: values["transaction.max.timeout.ms"],
       abortIntervalMs: values["transaction.abort.timed.out.transaction.cleanup.interval.ms"],
@@ -464,7 +472,9 @@ function nodeConfigs(
     const setting = settings.get(name);
     const standard = derived[name] ?? NODE_CONFIGS[name].default;
     const isSecret = NODE_CONFIGS[name].type === "password";
-    if (setting !== undefined) described.set(name, { value: isSecret ? "" : setting.value.trim(), source: "static" });
+    const definition: ConfigDefinition<unknown> = NODE_CONFIGS[name];
+    const applies = setting !== undefined && (!definition.lenient || definition.parse(setting.value).ok);
+    if (applies) described.set(name, { value: isSecret ? "" : setting.value.trim(), source: "static" });
     else if (standard !== null) described.set(name, { value: standard, source: "default" });
   }
   return described;

@@ -96,7 +96,7 @@ export class SettingsParser {
     const isCause = stray !== undefined && definition.parse(stray.rest).ok;
     const written = value.trim() === "" ? `${name} (empty)` : `${name}=${visible(value)}`;
     const line = `${origin}: ${written}${isCause ? `: ${stray.message}` : ` ${problem}`}`;
-    if (isShared) this.warnings.push(`${line}; it has no effect`);
+    if (isShared || definition.lenient) this.warnings.push(`${line}; it has no effect`);
     else this.problems.push(line);
   }
 

@@ -11,6 +11,11 @@ const FOR_TESTS: ConfigValues = {
   "group.initial.rebalance.delay.ms": 0,
   "offsets.topic.num.partitions": 5,
   "transaction.state.log.num.partitions": 5,
+  "share.coordinator.state.topic.num.partitions": 5,
+  // Lets a test give its share group short timeouts.
+  "group.share.min.record.lock.duration.ms": 1000,
+  "group.share.min.heartbeat.interval.ms": 1,
+  "group.share.min.session.timeout.ms": 1,
   // Test data is short-lived, and the test machine's disk is not the node's concern.
   "log.scrubber.io.max.bytes.per.second": 0,
   "disk.free.warning.percent": 0,

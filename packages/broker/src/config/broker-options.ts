@@ -16,6 +16,32 @@ export interface PeeringOptions {
   readonly autoJoin: boolean;
 }
 
+/** The node's settings for share groups (KIP-932). A group's own configurations override the first five. */
+export interface ShareGroupOptions {
+  readonly sessionTimeoutMs: number;
+  readonly heartbeatIntervalMs: number;
+  readonly recordLockDurationMs: number;
+  readonly deliveryCountLimit: number;
+  /** Maximum number of in-flight records per group and partition. */
+  readonly recordLocksMax: number;
+  /** Longest delay that a group may set for released records. */
+  readonly releaseBackoffMsMax: number;
+  /** Maximum number of members per group. */
+  readonly sizeMax: number;
+  /** Maximum number of share sessions on this node. */
+  readonly sessionsMax: number;
+  /** The `topic*` options apply when `__share_group_state` is created. */
+  readonly topicPartitionCount: number;
+  readonly topicReplicationFactor: number;
+  readonly topicMinInsyncReplicas: number;
+  readonly topicSegmentBytes: number;
+  /** Number of updates to a share partition's state between two snapshots. */
+  readonly updatesPerSnapshot: number;
+  /** Required prefix of the names of dead-letter topics. */
+  readonly deadLetterTopicPrefix: string;
+  readonly autoCreateDeadLetterTopics: boolean;
+}
+
 /** Sampling period of a rate: `count` windows, including the current one. */
 export interface QuotaWindows {
   readonly count: number;
@@ -151,6 +177,8 @@ export interface BrokerOptions {
     /** The directions in which a group with members may change its protocol. Default: `bidirectional`. */
     readonly migrationPolicy?: "bidirectional" | "upgrade" | "downgrade" | "disabled";
   };
+  /** Default for each option: as in Kafka. */
+  readonly shareGroups?: Partial<ShareGroupOptions>;
   readonly transactions: TransactionOptions;
   /** The first users of a new cluster. Ignored if the cluster has ever had users. Default: none. */
   readonly bootstrapUsers?: readonly BootstrapUser[];

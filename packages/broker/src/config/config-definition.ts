@@ -19,6 +19,8 @@ export interface ConfigDefinition<Value, Default extends string | null = string 
    * read back what they wrote.
    */
   readonly kept?: true;
+  /** Set if a node that is started with an invalid value logs a warning and uses the default instead of failing. */
+  readonly lenient?: true;
   /** Never throws. */
   parse(text: string): ParsedConfig<Value>;
 }

@@ -1,6 +1,6 @@
 import type { ConfigDefinition, ConfigType } from "./config-definition.ts";
 import { dynamicNodeConfig, isUnknownConfig, SHOWN_NODE_CONFIGS } from "./dynamic-node-configs.ts";
-import { GROUP_CONFIGS, INTERNAL_GROUP_CONFIGS } from "./group-configs.ts";
+import { GROUP_CONFIGS, INTERNAL_GROUP_CONFIGS, isReleaseBackoffConfig } from "./group-configs.ts";
 import { isFormerTopicConfig } from "./kept-topic-configs.ts";
 import { prefixedConfig } from "./listener-configs.ts";
 import { isNodeConfigName, NODE_CONFIGS } from "./node-configs.ts";
@@ -99,9 +99,8 @@ export function describeGroupConfigs(
   nodeConfigs: NodeConfigMap,
   dynamic: DynamicConfigs = NOTHING_SET,
 ): DescribedConfig[] {
-  const shown = Object.entries(GROUP_CONFIGS).filter(
-    ([name]) => !INTERNAL_GROUP_CONFIGS.has(name) || overrides.has(name),
-  );
+  const isInKafka = (name: string) => !INTERNAL_GROUP_CONFIGS.has(name) && !isReleaseBackoffConfig(name);
+  const shown = Object.entries(GROUP_CONFIGS).filter(([name]) => isInKafka(name) || overrides.has(name));
   return shown.map(([name, definition]) => {
     const synonyms = nodeSynonyms(`group.${name}`, nodeConfigs, dynamic);
     if (synonyms.at(-1)?.source !== CONFIG_SOURCE.default && definition.default !== null) {

@@ -1,28 +1,36 @@
 import type { BrokerOptions } from "./broker-options.ts";
-import { GROUP_CONFIGS, GROUP_LIMIT_CONFIGS, isGroupConfigName } from "./group-configs.ts";
+import type { ConfigValue } from "./config-definition.ts";
+import { GROUP_CONFIGS, type GroupConfigName, isGroupConfigName } from "./group-configs.ts";
 import { nearestName } from "./nearest-name.ts";
+import { isNodeConfigName, NODE_CONFIGS } from "./node-configs.ts";
+import { shareGroupOptions } from "./share-group-options.ts";
 
 type Configs = ReadonlyMap<string, string>;
-type NodeOptions = Pick<BrokerOptions, "nodeConfigs" | "consumerGroups">;
+type NodeLimits = Pick<BrokerOptions, "nodeConfigs" | "shareGroups">;
+type NodeOptions = NodeLimits & Pick<BrokerOptions, "consumerGroups">;
+type ValueOf<Name extends GroupConfigName> = ConfigValue<(typeof GROUP_CONFIGS)[Name]>;
+type NumericName = { [Name in GroupConfigName]: ValueOf<Name> extends number ? Name : never }[GroupConfigName];
 
-/** The `consumer.*` configurations that `group.consumer.min.*` and `group.consumer.max.*` limit. */
-const LIMITED = ["session.timeout.ms", "heartbeat.interval.ms", "assignment.interval.ms"] as const;
-type Limited = (typeof LIMITED)[number];
+/** A node setting that limits a group configuration. */
+interface Limit {
+  readonly name: string;
+  readonly value: number;
+}
 
 export interface GroupTimeouts {
   readonly sessionTimeoutMs: number;
   readonly heartbeatIntervalMs: number;
 }
 
-/**
- * Returns the timeouts of a consumer protocol group. Its overrides are clamped to this node's limits, because they may
- * have been validated by a node with other limits.
- */
+/** Returns the timeouts of a consumer protocol group. */
 export function effectiveGroupTimeouts(overrides: Configs | undefined, node: NodeOptions): GroupTimeouts {
   if (overrides === undefined) return node.consumerGroups;
-  const { sessionTimeoutMs, heartbeatIntervalMs } = clampedTimeouts(overrides, node);
+  return withTimelyHeartbeats(clampedTimeouts("consumer", overrides, node, node.consumerGroups));
+}
+
+/** Shortens the heartbeat interval if every member would expire between two heartbeats. */
+export function withTimelyHeartbeats({ sessionTimeoutMs, heartbeatIntervalMs }: GroupTimeouts): GroupTimeouts {
   if (heartbeatIntervalMs < sessionTimeoutMs) return { sessionTimeoutMs, heartbeatIntervalMs };
-  // Otherwise every member would expire between two heartbeats.
   return { sessionTimeoutMs, heartbeatIntervalMs: Math.ceil(sessionTimeoutMs / 3) };
 }
 
@@ -35,38 +43,73 @@ export function validateGroupConfig(name: string, value: string, node?: NodeOpti
   }
   const parsed = GROUP_CONFIGS[name].parse(value);
   if (!parsed.ok) return `${name}=${value} ${parsed.problem}`;
-  const setting = LIMITED.find((one) => name === `consumer.${one}`);
-  if (setting === undefined || node === undefined) return null;
-  const [min, max] = [limitOf("min", setting, node), limitOf("max", setting, node)];
-  if (Number(parsed.value) < min) return `${name}=${value} must be at least group.consumer.min.${setting} (${min})`;
-  if (Number(parsed.value) > max) return `${name}=${value} must be at most group.consumer.max.${setting} (${max})`;
+  if (node === undefined) return null;
+  const [min, max] = [limitOf("min", name, node), limitOf("max", name, node)];
+  if (min && Number(parsed.value) < min.value) return `${name}=${value} must be at least ${min.name} (${min.value})`;
+  if (max && Number(parsed.value) > max.value) return `${name}=${value} must be at most ${max.name} (${max.value})`;
   return null;
 }
 
-/** Returns why the overrides contradict each other or the node's defaults, or null. */
-export function validateGroupTimeouts(overrides: Configs, node: NodeOptions): string | null {
-  const { sessionTimeoutMs, heartbeatIntervalMs } = clampedTimeouts(overrides, node);
+/**
+ * Returns why the overrides contradict each other or the node's defaults, or null. Share group settings are checked
+ * only if one of them is among the `changed` names, because earlier versions stored them unchecked.
+ */
+export function validateGroupConfigs(overrides: Configs, changed: readonly string[], node: NodeOptions): string | null {
+  const problem = timeoutsProblem("consumer", clampedTimeouts("consumer", overrides, node, node.consumerGroups));
+  if (problem !== null || !changed.some((name) => name.startsWith("share."))) return problem;
+  const first = ownGroupConfig("share.release.backoff.ms", overrides) ?? 0;
+  const longest = ownGroupConfig("share.release.backoff.max.ms", overrides) ?? first;
+  if (longest < first) {
+    return `share.release.backoff.max.ms (${longest}) must be at least share.release.backoff.ms (${first})`;
+  }
+  return timeoutsProblem("share", clampedTimeouts("share", overrides, node, shareGroupOptions(node)));
+}
+
+function timeoutsProblem(type: string, { sessionTimeoutMs, heartbeatIntervalMs }: GroupTimeouts): string | null {
   if (heartbeatIntervalMs < sessionTimeoutMs) return null;
   return (
-    `consumer.session.timeout.ms (${sessionTimeoutMs}) must be greater than ` +
-    `consumer.heartbeat.interval.ms (${heartbeatIntervalMs})`
+    `${type}.session.timeout.ms (${sessionTimeoutMs}) must be greater than ` +
+    `${type}.heartbeat.interval.ms (${heartbeatIntervalMs})`
   );
 }
 
-function clampedTimeouts(overrides: Configs, node: NodeOptions): GroupTimeouts {
-  const clamped = (setting: Limited): number | undefined => {
-    const parsed = GROUP_CONFIGS[`consumer.${setting}`].parse(overrides.get(`consumer.${setting}`) ?? "");
-    if (!parsed.ok) return undefined;
-    return Math.max(limitOf("min", setting, node), Math.min(limitOf("max", setting, node), parsed.value));
-  };
+export function clampedTimeouts(
+  type: "consumer" | "share",
+  overrides: Configs,
+  node: NodeLimits,
+  defaults: GroupTimeouts,
+): GroupTimeouts {
   return {
-    sessionTimeoutMs: clamped("session.timeout.ms") ?? node.consumerGroups.sessionTimeoutMs,
-    heartbeatIntervalMs: clamped("heartbeat.interval.ms") ?? node.consumerGroups.heartbeatIntervalMs,
+    sessionTimeoutMs: clampedGroupConfig(`${type}.session.timeout.ms`, overrides, node) ?? defaults.sessionTimeoutMs,
+    heartbeatIntervalMs:
+      clampedGroupConfig(`${type}.heartbeat.interval.ms`, overrides, node) ?? defaults.heartbeatIntervalMs,
   };
 }
 
-function limitOf(side: "min" | "max", setting: Limited, { nodeConfigs }: NodeOptions): number {
-  const name = `group.consumer.${side}.${setting}` as const;
-  const parsed = GROUP_LIMIT_CONFIGS[name].parse(nodeConfigs.get(name)?.value ?? "");
-  return parsed.ok ? parsed.value : Number(GROUP_LIMIT_CONFIGS[name].default);
+/** Returns the group's override, or undefined if it has none or an earlier version stored an invalid one. */
+export function ownGroupConfig<Name extends GroupConfigName>(
+  name: Name,
+  overrides: Configs,
+): ValueOf<Name> | undefined {
+  const text = overrides.get(name);
+  const parsed = text === undefined ? undefined : GROUP_CONFIGS[name].parse(text);
+  return parsed?.ok ? (parsed.value as ValueOf<Name>) : undefined;
+}
+
+/** Like {@link ownGroupConfig}, within this node's limits. The node that validated the value may have had others. */
+export function clampedGroupConfig(name: NumericName, overrides: Configs, node: NodeLimits): number | undefined {
+  const value = ownGroupConfig(name, overrides);
+  if (value === undefined) return undefined;
+  return Math.max(limitOf("min", name, node)?.value ?? 0, Math.min(limitOf("max", name, node)?.value ?? value, value));
+}
+
+/** The limits of `<type>.<setting>` are the node's `group.<type>.min.<setting>` and `group.<type>.max.<setting>`. */
+function limitOf(side: "min" | "max", config: GroupConfigName, node: NodeLimits): Limit | undefined {
+  if (side === "max" && (config === "share.release.backoff.ms" || config === "share.release.backoff.max.ms")) {
+    return { name: "group.share.max.release.backoff.ms", value: shareGroupOptions(node).releaseBackoffMsMax };
+  }
+  const name = `group.${config.replace(".", `.${side}.`)}`;
+  if (!isNodeConfigName(name)) return undefined;
+  const parsed = NODE_CONFIGS[name].parse(node.nodeConfigs.get(name)?.value ?? "");
+  return { name, value: Number(parsed.ok ? parsed.value : NODE_CONFIGS[name].default) };
 }

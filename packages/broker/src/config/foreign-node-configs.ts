@@ -19,7 +19,7 @@ const NO_CLASSES = "Java classes cannot be loaded";
 const NO_TIERS = "Chronik has no tiered storage";
 const NO_METRICS = "Chronik has no JMX metrics";
 const DYNAMIC_ONLY = "it is a dynamic configuration; set it with chronik configs set";
-const NO_SHARE_GROUPS = "share groups are not supported";
+const SHARE_TUNING = "share groups need no such tuning";
 const CLIENT_RETRIES = "the client retries automatically";
 const FORMER = "Apache Kafka removed it in version 4";
 
@@ -83,14 +83,14 @@ const NAMES: ReadonlyMap<string, Classification> = new Map<string, Classificatio
 /** Unsupported feature areas, by name prefix. */
 const FAMILIES: readonly (readonly [prefix: string, classification: Classification])[] = [
   ["controller.performance.", ["kept", "controller performance is not sampled"]],
-  ["errors.deadletterqueue.", ["kept", NO_SHARE_GROUPS]],
-  ["group.share.", ["kept", NO_SHARE_GROUPS]],
+  ["errors.deadletterqueue.", ["kept", "dead letters are configured per group and topic"]],
+  ["group.share.", ["kept", SHARE_TUNING]],
   ["group.streams.", ["kept", "streams groups are not supported"]],
   ["internal.", ["kept", "only Kafka's own tests set it"]],
   ["password.encoder.", ["ignored", FORMER]],
   ["remote.", ["kept", NO_TIERS]],
   ["sasl.kerberos.", ["ignored", "Kerberos (GSSAPI) authentication is not supported"]],
-  ["share.coordinator.", ["kept", NO_SHARE_GROUPS]],
+  ["share.coordinator.", ["kept", SHARE_TUNING]],
   ["zookeeper.", ["unsupported", NO_ZOOKEEPER]],
 ];
 

@@ -8,29 +8,51 @@ import {
   longConfig,
   stringConfig,
 } from "./config-definition.ts";
+import { SHARE_CONFIGS } from "./share-configs.ts";
 
-const NO_SHARE = "share groups are not supported.";
 const NO_STREAMS = "streams groups are not supported.";
 
 const keptInt = (standard: number, min: number, doc: string) => keptConfig(intConfig({ default: standard, min, doc }));
 const keptBoolean = (standard: boolean, doc: string) => keptConfig(booleanConfig({ default: standard, doc }));
 
-/** An ISO 8601 duration in days, hours, minutes and seconds. */
-const DURATION = /^P(?!$)(\d+D)?(T(?!$)(\d+H)?(\d+M)?(\d+([.,]\d{0,9})?S)?)?$/i;
+/** A share group's override of the node setting `group.<name>`, with the minimum that Kafka requires. */
+function overrideOf(setting: ConfigDefinition<number, string>, min: number): ConfigDefinition<number, string> {
+  return intConfig({ default: Number(setting.default), min, doc: setting.doc });
+}
 
-const offsetResetConfig: ConfigDefinition<string, string> = {
-  ...stringConfig({ default: "latest", doc: NO_SHARE }),
+/** An ISO 8601 duration in days, hours, minutes and seconds. */
+const BY_DURATION = /^P(?!$)(?:(\d+)D)?(?:T(?!$)(?:(\d+)H)?(?:(\d+)M)?(?:(\d+(?:[.,]\d{0,9})?)S)?)?$/i;
+
+export type OffsetReset = "earliest" | "latest" | { readonly durationMs: number };
+
+const offsetResetConfig: ConfigDefinition<OffsetReset, string> = {
+  type: "string",
+  default: "latest",
+  doc: "Where a share group starts in a partition that it has not read: earliest, latest or by_duration:PnDTnHnMn.nS.",
   parse(text) {
     const value = text.trim();
-    const duration = /^by_duration:(.*)$/.exec(value)?.[1] ?? "";
-    if (value === "earliest" || value === "latest" || DURATION.test(duration)) return { ok: true, value };
-    return { ok: false, problem: "must be earliest, latest or by_duration:PnDTnHnMn.nS" };
+    if (value === "earliest" || value === "latest") return { ok: true, value };
+    const parts = BY_DURATION.exec(/^by_duration:(.*)$/.exec(value)?.[1] ?? "");
+    if (parts === null) return { ok: false, problem: "must be earliest, latest or by_duration:PnDTnHnMn.nS" };
+    const [days, hours, minutes, seconds] = parts.slice(1).map((part = "0") => Number(part.replace(",", ".")));
+    const durationMs = Math.round((((days! * 24 + hours!) * 60 + minutes!) * 60 + seconds!) * 1000);
+    return { ok: true, value: { durationMs: Math.min(durationMs, Number.MAX_SAFE_INTEGER) } };
+  },
+};
+
+const deadLetterTopicConfig: ConfigDefinition<string, string> = {
+  type: "string",
+  default: "",
+  doc: "The topic for a share group's records that are rejected or reach the delivery limit. If empty, there is none.",
+  parse(text) {
+    const value = text.trim();
+    return value.startsWith("__") ? { ok: false, problem: "must not start with __" } : { ok: true, value };
   },
 };
 
 /**
- * All group configurations, under their Kafka names. Those of share groups and streams groups are stored without
- * effect, as in a Kafka cluster that has these features disabled.
+ * All group configurations, under their Kafka names. Those of streams groups are stored without effect, as in a Kafka
+ * cluster that has this feature disabled.
  */
 export const GROUP_CONFIGS = {
   "consumer.assignment.interval.ms": keptInt(1000, 0, "assignments are computed without delay."),
@@ -45,20 +67,43 @@ export const GROUP_CONFIGS = {
     min: 1,
     doc: "The session timeout for members that use the consumer group protocol, in milliseconds.",
   }),
-  "errors.deadletterqueue.copy.record.enable": keptBoolean(false, NO_SHARE),
-  "errors.deadletterqueue.topic.name": keptConfig(stringConfig({ default: "", doc: NO_SHARE })),
-  "share.assignment.interval.ms": keptInt(1000, 0, NO_SHARE),
-  "share.assignor.offload.enable": keptBoolean(true, NO_SHARE),
-  "share.auto.offset.reset": keptConfig(offsetResetConfig),
-  "share.delivery.count.limit": keptInt(5, 2, NO_SHARE),
-  "share.heartbeat.interval.ms": keptInt(5000, 1, NO_SHARE),
-  "share.isolation.level": keptConfig(
-    choiceConfig({ choices: ["read_committed", "read_uncommitted"], default: "read_uncommitted", doc: NO_SHARE }),
-  ),
-  "share.partition.max.record.locks": keptInt(2000, 100, NO_SHARE),
-  "share.record.lock.duration.ms": keptInt(30_000, 1000, NO_SHARE),
-  "share.renew.acknowledge.enable": keptBoolean(true, NO_SHARE),
-  "share.session.timeout.ms": keptInt(45_000, 1, NO_SHARE),
+  "errors.deadletterqueue.copy.record.enable": booleanConfig({
+    default: false,
+    doc: "Whether a dead letter contains the key and value of the record that failed.",
+  }),
+  "errors.deadletterqueue.topic.name": deadLetterTopicConfig,
+  "share.assignment.interval.ms": keptInt(1000, 0, "assignments are computed without delay."),
+  "share.assignor.offload.enable": keptBoolean(true, "assignments are computed on the event loop."),
+  "share.auto.offset.reset": offsetResetConfig,
+  "share.delivery.count.limit": overrideOf(SHARE_CONFIGS["group.share.delivery.count.limit"], 2),
+  "share.heartbeat.interval.ms": overrideOf(SHARE_CONFIGS["group.share.heartbeat.interval.ms"], 1),
+  "share.isolation.level": choiceConfig({
+    choices: ["read_committed", "read_uncommitted"],
+    default: "read_uncommitted",
+    doc: "Whether a share group skips aborted records and waits for open transactions (read_committed) or not.",
+  }),
+  "share.partition.max.record.locks": overrideOf(SHARE_CONFIGS["group.share.partition.max.record.locks"], 100),
+  "share.record.lock.duration.ms": overrideOf(SHARE_CONFIGS["group.share.record.lock.duration.ms"], 1000),
+  "share.release.backoff.max.ms": intConfig({
+    default: 60_000,
+    min: 0,
+    doc: "The longest delay of a released record in the exponential mode, in milliseconds.",
+  }),
+  "share.release.backoff.mode": choiceConfig({
+    choices: ["off", "fixed", "exponential"],
+    default: "off",
+    doc: "How the next delivery of a released record is delayed: off, fixed, or exponential in its delivery count.",
+  }),
+  "share.release.backoff.ms": intConfig({
+    default: 2000,
+    min: 0,
+    doc: "The delay of a released record in the fixed mode, and its first delay in the exponential mode, in milliseconds.",
+  }),
+  "share.renew.acknowledge.enable": booleanConfig({
+    default: true,
+    doc: "Whether the members of a share group may renew the locks on their records.",
+  }),
+  "share.session.timeout.ms": overrideOf(SHARE_CONFIGS["group.share.session.timeout.ms"], 1),
   "streams.acceptable.recovery.lag": keptConfig(longConfig({ default: 10_000, min: 0, doc: NO_STREAMS })),
   "streams.assignment.interval.ms": keptInt(1000, 0, NO_STREAMS),
   "streams.assignor.name": keptConfig(stringConfig({ default: null, doc: NO_STREAMS })),
@@ -76,6 +121,11 @@ export type GroupConfigName = keyof typeof GROUP_CONFIGS;
 
 export function isGroupConfigName(name: string): name is GroupConfigName {
   return Object.hasOwn(GROUP_CONFIGS, name);
+}
+
+/** Returns whether the name is one of KIP-1395, which Kafka 4.4 and nodes below `LEVELS.shareGroups` reject. */
+export function isReleaseBackoffConfig(name: string): boolean {
+  return name.startsWith("share.release.backoff.");
 }
 
 /** The configurations that Kafka marks as internal. They are described only if a group sets them. */

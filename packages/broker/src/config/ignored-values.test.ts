@@ -26,7 +26,9 @@ const UNOBSERVABLE: Readonly<Record<string, RegExp>> = {
   "concerns the Java security providers": /^ssl\.(keymanager|trustmanager|secure\.random)\./,
   "concerns message formats that no supported client uses": /^message\.(downconversion|format)\./,
   "tunes tiered storage, which cannot be enabled": /remote\.|local\.retention|tiered/,
-  "tunes share or streams groups, which clients cannot join": /^(group\.)?(share|streams)\.|^errors\.deadletterqueue\./,
+  "tunes streams groups, which clients cannot join": /^(group\.)?streams\./,
+  "concerns how share group state is stored": /^share\.coordinator\.|^group\.share\.(persister|initialize)\./,
+  "selects an assignor, of which Kafka has only one": /^group\.share\.assignors$/,
 };
 
 const DEFINITIONS: [string, ConfigDefinition<unknown>][] = [
@@ -55,7 +57,7 @@ it.each([
   ["controlled.shutdown.enable", "true", " FALSE "],
   ["fetch.max.bytes", "57671680", "1048576"],
   ["group.coordinator.rebalance.protocols", "consumer, classic", "classic"],
-  ["group.coordinator.rebalance.protocols", "classic,consumer", "classic,consumer,share"],
+  ["group.coordinator.rebalance.protocols", "classic,consumer,share", "classic,consumer,streams"],
   ["max.decompressed.message.bytes", "2147483639", "1000000"],
   ["segment.index.bytes", "10485760", "100"],
   ["streams.num.standby.replicas", "0", "1"],

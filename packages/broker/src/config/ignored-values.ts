@@ -23,24 +23,23 @@ const otherThan = (numbers: readonly number[], reason: string): IgnoredSetting =
 const ASSIGNMENT_INTERVAL = otherThan([0], "assignments are computed without delay");
 const INDEX_SIZE = below(10 * MIB, "a full index does not roll a segment; use segment.bytes or segment.ms");
 const ROLL_JITTER = otherThan([0], "segments roll without jitter");
-const SHARE_GROUPS = equals("true", "share groups are not supported");
 const UNSTABLE_VERSIONS = equals("true", "there are no unstable versions");
 
 /** By name. Node, topic and group settings share a name only if they have the same meaning. */
 export const IGNORED_SETTINGS: ReadonlyMap<string, IgnoredSetting> = new Map([
   ["consumer.assignment.interval.ms", ASSIGNMENT_INTERVAL],
   ["controlled.shutdown.enable", equals("false", "a node always transfers its leaderships before it shuts down")],
-  ["errors.deadletterqueue.group.enable", SHARE_GROUPS],
   ["fetch.max.bytes", below(8 * MIB, "a response contains up to 8 MiB of records; set fetch.max.bytes on the client")],
   ["group.consumer.assignment.interval.ms", ASSIGNMENT_INTERVAL],
   [
     "group.coordinator.rebalance.protocols",
     {
-      differs: (value) => splitList(value).sort().join() !== "classic,consumer",
-      reason: "the classic and consumer protocols are always enabled, and no others are supported",
+      differs: (value) => !/^classic,consumer(,share)?$/.test(splitList(value).sort().join()),
+      reason: "the classic, consumer and share protocols are always enabled, and no others are supported",
     },
   ],
-  ["group.share.enable", SHARE_GROUPS],
+  ["group.share.assignment.interval.ms", ASSIGNMENT_INTERVAL],
+  ["group.share.enable", equals("false", "share groups are always enabled")],
   ["log.cleaner.threads", equals("0", "logs are compacted unless log.cleaner.enable=false")],
   ["log.index.size.max.bytes", INDEX_SIZE],
   ["log.roll.jitter.hours", ROLL_JITTER],
@@ -52,6 +51,8 @@ export const IGNORED_SETTINGS: ReadonlyMap<string, IgnoredSetting> = new Map([
   ["offsets.topic.compression.codec", otherThan([0], "committed offsets are stored uncompressed")],
   ["segment.index.bytes", INDEX_SIZE],
   ["segment.jitter.ms", ROLL_JITTER],
+  ["share.assignment.interval.ms", ASSIGNMENT_INTERVAL],
+  ["share.coordinator.state.topic.compression.codec", otherThan([0], "share group state is stored uncompressed")],
   ["transaction.partition.verification.enable", equals("false", "transactional writes are always verified")],
   ["unstable.api.versions.enable", UNSTABLE_VERSIONS],
   ["unstable.feature.versions.enable", UNSTABLE_VERSIONS],
@@ -61,8 +62,8 @@ export const IGNORED_SETTINGS: ReadonlyMap<string, IgnoredSetting> = new Map([
 export function whyValueIgnored(name: string, value: string): string | undefined {
   const setting = IGNORED_SETTINGS.get(name);
   if (setting !== undefined) return setting.differs(value.trim().toLowerCase()) ? setting.reason : undefined;
-  if (!isGroupConfigName(name) || name.startsWith("consumer.") || value.trim() === GROUP_CONFIGS[name].default) {
+  if (!isGroupConfigName(name) || !name.startsWith("streams.") || value.trim() === GROUP_CONFIGS[name].default) {
     return undefined;
   }
-  return `${name.startsWith("streams.") ? "streams" : "share"} groups are not supported`;
+  return "streams groups are not supported";
 }

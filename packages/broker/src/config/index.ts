@@ -24,4 +24,5 @@ export {
   type NodeConfigValues,
 } from "./node-configs.ts";
 export { closeSecurityNearMiss, isClientSecurityConfig, isSecurityConfig, securityNearMiss } from "./security-names.ts";
+export { toShareGroupOptions } from "./share-group-options.ts";
 export { isTopicConfigName, NODE_SYNONYMS, TOPIC_CONFIGS, type TopicConfigName } from "./topic-configs.ts";

@@ -10,9 +10,6 @@ export const KEPT_TOPIC_CONFIGS = {
   "compression.lz4.level": keptConfig(
     intConfig({ default: 9, min: 1, max: 17, doc: "the lz4 compressor has only one level." }),
   ),
-  "errors.deadletterqueue.group.enable": keptConfig(
-    booleanConfig({ default: false, doc: "share groups are not supported." }),
-  ),
   "file.delete.delay.ms": keptConfig(
     longConfig({ default: 60_000, min: 0, doc: "files are deleted as soon as they have no readers." }),
   ),

@@ -22,6 +22,7 @@ import { KEPT_NODE_CONFIGS } from "./kept-node-configs.ts";
 import { QUOTA_CONFIGS } from "./quota-configs.ts";
 import { SASL_CONFIGS } from "./sasl-configs.ts";
 import { SCHEMA_REGISTRY_CONFIGS } from "./schema-registry-configs.ts";
+import { SHARE_CONFIGS } from "./share-configs.ts";
 import { TLS_CONFIGS } from "./tls-configs.ts";
 import { TOPIC_CONFIGS } from "./topic-configs.ts";
 
@@ -531,6 +532,7 @@ export const NODE_CONFIGS = {
   ...TOPICS,
   ...GROUPS,
   ...GROUP_LIMIT_CONFIGS,
+  ...SHARE_CONFIGS,
   ...TRANSACTIONS,
   ...NODE,
   ...CONNECTION_CONFIGS,

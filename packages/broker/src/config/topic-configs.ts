@@ -28,6 +28,10 @@ const gzipLevelConfig: ConfigDefinition<number, string> = {
 
 /** Topic configurations that take effect. */
 const IMPLEMENTED = {
+  "errors.deadletterqueue.group.enable": booleanConfig({
+    default: false,
+    doc: "Whether share groups may use the topic as their dead-letter topic.",
+  }),
   ...SCHEMA_VALIDATION_CONFIGS,
   ...THROTTLED_REPLICAS_CONFIGS,
   "cleanup.policy": cleanupPolicyConfig,

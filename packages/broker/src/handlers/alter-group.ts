@@ -1,6 +1,6 @@
 import { errorCodes } from "@chronik/kafka-protocol";
-import { validateGroupConfig, validateGroupTimeouts } from "../config/effective-group-config.ts";
-import { GROUP_CONFIGS, isGroupConfigName } from "../config/group-configs.ts";
+import { validateGroupConfig, validateGroupConfigs } from "../config/effective-group-config.ts";
+import { GROUP_CONFIGS, isGroupConfigName, isReleaseBackoffConfig } from "../config/group-configs.ts";
 import { SUCCESS } from "../metadata/apply/outcome.ts";
 import type { AlterGroupConfigs, CommandResult } from "../metadata/command.ts";
 import { LEVELS } from "../metadata/feature-level.ts";
@@ -41,12 +41,16 @@ function validate(services: Services, command: AlterGroupConfigs): CommandResult
   if (result.error !== errorCodes.NONE) return result;
   const configs = image.groupConfigs.get(command.groupId)?.configs;
   if (configs === undefined) return result;
-  for (const { name } of command.changes) {
+  const changed = command.changes.map(({ name }) => name);
+  for (const name of changed) {
     const value = configs.get(name);
     const problem = value === undefined ? null : validateGroupConfig(name, value, services.options);
     if (problem !== null) return invalid(problem);
+    if (value !== undefined && isReleaseBackoffConfig(name) && image.featureLevel < LEVELS.shareGroups) {
+      return invalid(`${name} can be set once every node is up and runs this version`);
+    }
   }
-  const problem = validateGroupTimeouts(configs, services.options);
+  const problem = validateGroupConfigs(configs, changed, services.options);
   return problem === null ? result : invalid(problem);
 }
 
