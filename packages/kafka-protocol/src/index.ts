@@ -136,6 +136,20 @@ export {
   type ProducerSnapshotEntry,
   type ProducerSnapshotEntryInput,
 } from "./storage/producer-snapshot.ts";
+export {
+  shareGroupCurrentMemberAssignmentKey,
+  shareGroupCurrentMemberAssignmentValue,
+  shareGroupMemberMetadataKey,
+  shareGroupMemberMetadataValue,
+  shareGroupMetadataKey,
+  shareGroupMetadataValue,
+  shareGroupStatePartitionMetadataKey,
+  shareGroupStatePartitionMetadataValue,
+  shareGroupTargetAssignmentMemberKey,
+  shareGroupTargetAssignmentMemberValue,
+  shareGroupTargetAssignmentMetadataKey,
+  shareGroupTargetAssignmentMetadataValue,
+} from "./storage/share-groups.ts";
 export { transactionLogKey, transactionLogValue } from "./storage/transactions-topic.ts";
 export { Reader } from "./wire/reader.ts";
 export { isUuid, uuidFromBase64, uuidToBase64, ZERO_UUID } from "./wire/uuid.ts";

@@ -9,6 +9,12 @@ import {
   groupMetadataKey,
   offsetCommitKey,
   ProtocolError,
+  shareGroupCurrentMemberAssignmentKey,
+  shareGroupMemberMetadataKey,
+  shareGroupMetadataKey,
+  shareGroupStatePartitionMetadataKey,
+  shareGroupTargetAssignmentMemberKey,
+  shareGroupTargetAssignmentMetadataKey,
   transactionLogKey,
 } from "../src/index.ts";
 import { codecs, fromKafkaJson, type GoldenVector, goldenVectors, toHex } from "./support/golden.ts";
@@ -26,6 +32,12 @@ const keyCodecs = new Map<
   ["ConsumerGroupTargetAssignmentMetadataKey", { kind: 6, codec: consumerGroupTargetAssignmentMetadataKey }],
   ["ConsumerGroupTargetAssignmentMemberKey", { kind: 7, codec: consumerGroupTargetAssignmentMemberKey }],
   ["ConsumerGroupCurrentMemberAssignmentKey", { kind: 8, codec: consumerGroupCurrentMemberAssignmentKey }],
+  ["ShareGroupMemberMetadataKey", { kind: 10, codec: shareGroupMemberMetadataKey }],
+  ["ShareGroupMetadataKey", { kind: 11, codec: shareGroupMetadataKey }],
+  ["ShareGroupTargetAssignmentMetadataKey", { kind: 12, codec: shareGroupTargetAssignmentMetadataKey }],
+  ["ShareGroupTargetAssignmentMemberKey", { kind: 13, codec: shareGroupTargetAssignmentMemberKey }],
+  ["ShareGroupCurrentMemberAssignmentKey", { kind: 14, codec: shareGroupCurrentMemberAssignmentKey }],
+  ["ShareGroupStatePartitionMetadataKey", { kind: 15, codec: shareGroupStatePartitionMetadataKey }],
   ["TransactionLogKey", { kind: 0, codec: transactionLogKey }],
 ]);
 

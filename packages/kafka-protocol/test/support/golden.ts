@@ -13,6 +13,12 @@ import {
   type Fields,
   groupMetadataValue,
   offsetCommitValue,
+  shareGroupCurrentMemberAssignmentValue,
+  shareGroupMemberMetadataValue,
+  shareGroupMetadataValue,
+  shareGroupStatePartitionMetadataValue,
+  shareGroupTargetAssignmentMemberValue,
+  shareGroupTargetAssignmentMetadataValue,
   transactionLogValue,
   uuidFromBase64,
 } from "../../src/index.ts";
@@ -56,6 +62,12 @@ export const codecs: ReadonlyMap<string, Codec<Fields>> = new Map<string, Codec<
     consumerGroupTargetAssignmentMetadataValue,
     consumerGroupTargetAssignmentMemberValue,
     consumerGroupCurrentMemberAssignmentValue,
+    shareGroupMemberMetadataValue,
+    shareGroupMetadataValue,
+    shareGroupTargetAssignmentMetadataValue,
+    shareGroupTargetAssignmentMemberValue,
+    shareGroupCurrentMemberAssignmentValue,
+    shareGroupStatePartitionMetadataValue,
   ].map(({ codec }): [string, Codec<Fields>] => [codec.name, codec as unknown as Codec<Fields>]),
 ]);
 
