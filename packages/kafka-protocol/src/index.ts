@@ -136,6 +136,7 @@ export {
   type ProducerSnapshotEntry,
   type ProducerSnapshotEntryInput,
 } from "./storage/producer-snapshot.ts";
+
 export {
   shareGroupCurrentMemberAssignmentKey,
   shareGroupCurrentMemberAssignmentValue,
@@ -150,6 +151,9 @@ export {
   shareGroupTargetAssignmentMetadataKey,
   shareGroupTargetAssignmentMetadataValue,
 } from "./storage/share-groups.ts";
+
+export { shareSnapshotKey, shareSnapshotValue, shareUpdateKey, shareUpdateValue } from "./storage/share-state-topic.ts";
+
 export { transactionLogKey, transactionLogValue } from "./storage/transactions-topic.ts";
 export { Reader } from "./wire/reader.ts";
 export { isUuid, uuidFromBase64, uuidToBase64, ZERO_UUID } from "./wire/uuid.ts";

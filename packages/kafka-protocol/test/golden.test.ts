@@ -15,7 +15,10 @@ import {
   shareGroupStatePartitionMetadataKey,
   shareGroupTargetAssignmentMemberKey,
   shareGroupTargetAssignmentMetadataKey,
+  shareSnapshotKey,
+  shareUpdateKey,
   transactionLogKey,
+  uuidFromBase64,
 } from "../src/index.ts";
 import { codecs, fromKafkaJson, type GoldenVector, goldenVectors, toHex } from "./support/golden.ts";
 
@@ -38,6 +41,8 @@ const keyCodecs = new Map<
   ["ShareGroupTargetAssignmentMemberKey", { kind: 13, codec: shareGroupTargetAssignmentMemberKey }],
   ["ShareGroupCurrentMemberAssignmentKey", { kind: 14, codec: shareGroupCurrentMemberAssignmentKey }],
   ["ShareGroupStatePartitionMetadataKey", { kind: 15, codec: shareGroupStatePartitionMetadataKey }],
+  ["ShareSnapshotKey", { kind: 0, codec: shareSnapshotKey }],
+  ["ShareUpdateKey", { kind: 1, codec: shareUpdateKey }],
   ["TransactionLogKey", { kind: 0, codec: transactionLogKey }],
 ]);
 
@@ -102,8 +107,10 @@ describe("what Kafka's Java library writes", () => {
     const { codec, kind } = keyCodecs.get(message)!;
     for (const { json, bytes } of byMessage.get(message)!) {
       const key = Uint8Array.of(0, kind, ...bytes);
-      expect(codec.decode(key)).toEqual(json);
-      if (message !== "LegacyOffsetCommitKey") expect(codec.encode(json as never)).toEqual(key);
+      const { topicId } = json as { topicId?: string };
+      const fields = { ...json, ...(topicId !== undefined && { topicId: uuidFromBase64(topicId) }) };
+      expect(codec.decode(key)).toEqual(fields);
+      if (message !== "LegacyOffsetCommitKey") expect(codec.encode(fields as never)).toEqual(key);
     }
   });
 });

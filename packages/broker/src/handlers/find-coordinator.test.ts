@@ -8,6 +8,8 @@ const SELF = { nodeId: 1, host: "one", port: 9092 };
 const NO_NODE = { nodeId: -1, host: "", port: -1 };
 const GROUP = 0;
 const TRANSACTION = 1;
+const SHARE = 2;
+const SHARE_KEY = "a:group:q7vN3RIjTF6Jq83vEjRWeA:3";
 
 function directory(known: string) {
   const coordinator = (key: string, listener: string) =>
@@ -18,8 +20,16 @@ function directory(known: string) {
 function setUp(whyNot: string | null = null) {
   const groups = directory("group");
   const transactions = directory("transaction");
-  const handler = findCoordinatorHandler({ groups, transactions, offered: { whyNot: () => whyNot }, self: () => SELF });
-  return { handler, groups, transactions };
+  const shareState = directory(SHARE_KEY);
+  const handler = findCoordinatorHandler({
+    groups,
+    transactions,
+    shareState,
+    hasShareGroups: () => whyNot === null,
+    offered: { whyNot: () => whyNot },
+    self: () => SELF,
+  });
+  return { handler, groups, transactions, shareState };
 }
 
 test.each([0, 1, 2, 3])("one group, in version %i", (version) => {
@@ -53,10 +63,28 @@ test("creates only the matching internal topic if there is no coordinator", () =
   expect(transactions.ensureInternalTopic).toHaveBeenCalledOnce();
 });
 
-test("share groups have no coordinator", () => {
+test("finds the coordinator of a share partition from version 6 on", () => {
   const { handler } = setUp();
-  const { response } = call(handler, 6, { keyType: 2, coordinatorKeys: ["group"] });
-  expect(response?.coordinators).toMatchObject([{ ...NO_NODE, errorCode: errorCodes.INVALID_REQUEST }]);
+  const find = (version: number) => call(handler, version, { keyType: SHARE, coordinatorKeys: [SHARE_KEY] }).response;
+  expect(find(6)?.coordinators).toMatchObject([{ key: SHARE_KEY, ...NODE, errorCode: errorCodes.NONE }]);
+  expect(find(5)?.coordinators).toMatchObject([{ ...NO_NODE, errorCode: errorCodes.INVALID_REQUEST }]);
+});
+
+test.each(["group", "g:topic:0", " :q7vN3RIjTF6Jq83vEjRWeA:0", "g:q7vN3RIjTF6Jq83vEjRWeA:2147483648"])(
+  "rejects the share partition key %j",
+  (key) => {
+    const { handler, shareState } = setUp();
+    const { response } = call(handler, 6, { keyType: SHARE, coordinatorKeys: [key] });
+    expect(response?.coordinators).toMatchObject([{ ...NO_NODE, errorCode: errorCodes.INVALID_REQUEST }]);
+    expect(shareState.ensureInternalTopic).not.toHaveBeenCalled();
+  },
+);
+
+test("explains why share groups are not available yet", () => {
+  const { response } = call(setUp("nodes are too old").handler, 6, { keyType: SHARE, coordinatorKeys: [SHARE_KEY] });
+  expect(response?.coordinators).toMatchObject([
+    { errorCode: errorCodes.INVALID_REQUEST, errorMessage: expect.stringContaining("upgrade the others") },
+  ]);
 });
 
 test("explains why transactions are not available yet", () => {

@@ -2,6 +2,7 @@ import type { AddPartitions, EndTransaction } from "../coordinator/delivery/port
 import type { GroupCoordinator } from "../coordinator/groups/group-coordinator.ts";
 import type { TransactionCoordinator } from "../coordinator/transactions/transaction-coordinator.ts";
 import { brokerOn } from "../metadata/cluster-view.ts";
+import { LEVELS } from "../metadata/feature-level.ts";
 import { addOffsetsToTxnHandler } from "./add-offsets-to-txn.ts";
 import { addPartitionsToTxnHandler } from "./add-partitions-to-txn.ts";
 import { addRaftVoterHandler } from "./add-raft-voter.ts";
@@ -93,7 +94,7 @@ export interface TransactionPaths {
 export function handlerTable(
   services: Services,
   { groups, transactions, links }: Coordinators,
-  directories: Omit<CoordinatorDirectories, "offered" | "self">,
+  directories: Omit<CoordinatorDirectories, "offered" | "self" | "hasShareGroups">,
 ): ReadonlyMap<number, Handler> {
   const table = new Map<number, Handler>();
   const add = <Handlers extends readonly unknown[]>(...handlers: Handlers & WithRules<Handlers>): void => {
@@ -126,7 +127,9 @@ export function handlerTable(
   if (hashing !== undefined) add(alterUserScramCredentialsHandler(services, hashing));
   add(createDelegationTokenHandler(services), renewDelegationTokenHandler(services));
   add(expireDelegationTokenHandler(services), describeDelegationTokenHandler(services));
-  add(findCoordinatorHandler({ ...directories, offered, self }), joinGroupHandler(groups), syncGroupHandler(groups));
+  const hasShareGroups = () => image().featureLevel >= LEVELS.shareGroups;
+  add(findCoordinatorHandler({ ...directories, offered, self, hasShareGroups }));
+  add(joinGroupHandler(groups), syncGroupHandler(groups));
   add(consumerGroupHeartbeatHandler(groups, services), consumerGroupDescribeHandler(groups));
   add(heartbeatHandler(groups), leaveGroupHandler(groups), offsetCommitHandler(groups), offsetFetchHandler(groups));
   add(

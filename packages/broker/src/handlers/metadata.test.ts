@@ -73,8 +73,8 @@ describe("the internal coordinator topics", () => {
     const made = client.ask(createTopics, { topics, timeoutMs: 1000 })!.topics;
     expect(made.map(({ errorCode }) => errorCode)).toEqual(names.map(() => errorCodes.INVALID_REQUEST));
     const requested = { topics: [{ name: names[2]! }], allowAutoTopicCreation: true };
-    const found = client.ask(metadata, requested)!.topics;
-    expect(found.map(({ errorCode }) => errorCode)).toEqual([errorCodes.UNKNOWN_TOPIC_OR_PARTITION]);
+    // A Metadata request creates the coordinator's own topic, with its partition count.
+    expect(client.ask(metadata, requested)!.topics).toMatchObject([{ isInternal: true, partitions: { length: 2 } }]);
   });
 
   it("cannot be written by clients, who can still read and delete a client-created one", () => {

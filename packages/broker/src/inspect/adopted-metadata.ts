@@ -19,7 +19,7 @@ import { applyCommand } from "../metadata/apply/apply-command.ts";
 import type { MetadataCommand } from "../metadata/command.ts";
 import { FEATURE_LEVEL } from "../metadata/feature-level.ts";
 import { ALL_NODES, EMPTY_IMAGE, type MetadataImage, type TopicId } from "../metadata/image.ts";
-import { isInternalName } from "../metadata/internal-topics.ts";
+import { isCoordinatorTopic } from "../metadata/internal-topics.ts";
 import { METADATA_RULES } from "../metadata/metadata-rules.ts";
 import { raftIdOf } from "../metadata/raft-id.ts";
 import { mechanismOf, scramChanges } from "../metadata/scram-credentials.ts";
@@ -80,7 +80,7 @@ export class AdoptedMetadata {
       placementSeed: 0,
       assignments: null,
       configs,
-      ...(isInternalName(name) && { internal: true }),
+      ...(isCoordinatorTopic(name) && { internal: true }),
     });
     if (rejection !== null) return { refusal: rejection };
     const { topics } = this.#image;

@@ -1,4 +1,5 @@
 import type { BrokerOptions } from "../config/broker-options.ts";
+import { shareGroupOptions } from "../config/share-group-options.ts";
 import type { TopicConfig } from "../config/topic-configs.ts";
 import { LEVELS } from "./feature-level.ts";
 import type { MetadataImage, TopicImage } from "./image.ts";
@@ -9,41 +10,60 @@ export const OFFSETS_TOPIC = "__consumer_offsets";
 /** The topic that holds transaction state. */
 export const TRANSACTIONS_TOPIC = "__transaction_state";
 
-/** Kafka coordinator topics that Chronik does not use. */
-const RESERVED_TOPICS: readonly string[] = ["__share_group_state"];
+/** The topic that holds the delivery state of share groups. */
+export const SHARE_STATE_TOPIC = "__share_group_state";
+
+/** The feature level from which each internal topic can be created. */
+const CREATION_LEVELS: ReadonlyMap<string, number> = new Map([
+  [OFFSETS_TOPIC, 0],
+  [TRANSACTIONS_TOPIC, LEVELS.transactions],
+  [SHARE_STATE_TOPIC, LEVELS.shareGroups],
+]);
+
+/** Kafka's default of `max.message.bytes`. A snapshot of a share partition must fit, whatever the node's default is. */
+const SHARE_STATE_BATCH_BYTES = 1_048_588;
 
 type Topic = Pick<TopicImage, "name" | "internal">;
 
 /**
  * Whether a coordinator owns the topic. Clients may read it but not change or delete it. Excludes a topic named
- * {@link TRANSACTIONS_TOPIC} that a client created before the name was reserved.
+ * {@link TRANSACTIONS_TOPIC} or {@link SHARE_STATE_TOPIC} that a client created before the name was reserved.
  */
 export function isInternalTopic({ name, internal }: Topic): boolean {
   return name === OFFSETS_TOPIC || internal === true;
 }
 
-/** Whether coordinators create a topic of this name on demand. */
-export function isInternalName(name: string): boolean {
-  return name === OFFSETS_TOPIC || name === TRANSACTIONS_TOPIC;
-}
-
 /**
- * Whether the name is reserved, so that clients can neither create nor write to the topic. An older client-created
- * topic of that name can still be read and deleted, and keeps its own retention.
+ * Whether coordinators create a topic of this name on demand. Clients can neither create nor write to it. An older
+ * client-created topic of that name can still be read and deleted, and keeps its own retention.
  */
 export function isCoordinatorTopic(name: string): boolean {
-  return isInternalName(name) || RESERVED_TOPICS.includes(name);
+  return CREATION_LEVELS.has(name);
 }
 
 /** Whether the feature level allows creating this internal topic. */
 export function canBeCreated(name: string, { featureLevel }: Pick<MetadataImage, "featureLevel">): boolean {
-  return name === OFFSETS_TOPIC || (name === TRANSACTIONS_TOPIC && featureLevel >= LEVELS.transactions);
+  return featureLevel >= (CREATION_LEVELS.get(name) ?? Number.POSITIVE_INFINITY);
 }
 
-/** The defaults for a topic. Internal topics are compacted, since only the last record per key matters. */
+/** Whether the topic's coordinator deletes the superseded records itself. Compaction would lose some that it needs. */
+export function isPrunedTopic(topic: Topic): boolean {
+  return topic.name === SHARE_STATE_TOPIC && isInternalTopic(topic);
+}
+
+/** The defaults for a topic. Internal topics are compacted, unless their coordinator prunes them. */
 export function topicDefaults(topic: Topic, options: InternalTopicOptions): TopicConfig {
   const { topicDefaults: defaults } = options;
   if (!isInternalTopic(topic)) return defaults;
+  if (isPrunedTopic(topic)) {
+    return {
+      ...defaults,
+      segmentBytes: segmentBytes(topic, options),
+      cleanupPolicy: new Set(["delete"]),
+      retentionMs: -1,
+      messageBytesMax: Math.max(defaults.messageBytesMax, SHARE_STATE_BATCH_BYTES),
+    };
+  }
   const compacted = { ...defaults, segmentBytes: segmentBytes(topic, options), cleanupPolicy: new Set(["compact"]) };
   if (topic.name === OFFSETS_TOPIC) return compacted as TopicConfig;
   return { ...compacted, compression: { ...defaults.compression, type: "uncompressed" } } as TopicConfig;
@@ -56,18 +76,19 @@ export function shownTopicConfigs(
 ): ReadonlyMap<string, string> {
   if (!isInternalTopic(topic)) return topic.configs;
   const own = {
-    "cleanup.policy": "compact",
-    "compression.type": topic.name === OFFSETS_TOPIC ? "producer" : "uncompressed",
+    ...(isPrunedTopic(topic) ? { "cleanup.policy": "delete", "retention.ms": "-1" } : { "cleanup.policy": "compact" }),
+    "compression.type": topic.name === TRANSACTIONS_TOPIC ? "uncompressed" : "producer",
     "segment.bytes": String(segmentBytes(topic, options)),
   };
   return new Map([...Object.entries(own), ...topic.configs]);
 }
 
-function segmentBytes({ name }: Topic, { offsetsTopicSegmentBytes, transactions }: SegmentOptions): number {
-  return name === OFFSETS_TOPIC ? offsetsTopicSegmentBytes : transactions.topicSegmentBytes;
+function segmentBytes({ name }: Topic, options: SegmentOptions): number {
+  if (name === OFFSETS_TOPIC) return options.offsetsTopicSegmentBytes;
+  return (name === TRANSACTIONS_TOPIC ? options.transactions : shareGroupOptions(options)).topicSegmentBytes;
 }
 
-interface SegmentOptions extends Pick<BrokerOptions, "offsetsTopicSegmentBytes"> {
+interface SegmentOptions extends Pick<BrokerOptions, "offsetsTopicSegmentBytes" | "shareGroups"> {
   readonly transactions: Pick<BrokerOptions["transactions"], "topicSegmentBytes">;
 }
 

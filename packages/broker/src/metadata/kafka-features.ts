@@ -26,8 +26,8 @@ export const TRANSACTION_VERSION: KafkaFeature = {
 
 /**
  * The Kafka features that Chronik supports. Others are omitted because clients and tools would rely on them:
- * `metadata.version` and `kraft.version` describe Kafka's own records, and `share.version` and `streams.version`
- * announce protocols that are not implemented.
+ * `metadata.version` and `kraft.version` describe Kafka's own records, and `streams.version` announces a protocol that
+ * is not implemented.
  */
 export const KAFKA_FEATURES: readonly KafkaFeature[] = [
   {
@@ -43,6 +43,13 @@ export const KAFKA_FEATURES: readonly KafkaFeature[] = [
     maxVersion: 1,
     finalizedAt: (featureLevel) => (featureLevel >= LEVELS.consumerGroups ? 1 : 0),
     whyItStays: "groups that use the classic protocol are still served",
+  },
+  {
+    name: "share.version",
+    minVersion: 0,
+    maxVersion: 2,
+    finalizedAt: (featureLevel) => (featureLevel >= LEVELS.shareGroups ? 2 : 0),
+    whyItStays: "share groups cost nothing until a client uses one, and ACLs can restrict them",
   },
   TRANSACTION_VERSION,
 ];

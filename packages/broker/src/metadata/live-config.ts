@@ -59,6 +59,10 @@ export class LiveConfig {
     return this.#topicDefaults;
   }
 
+  get shareGroups(): NonNullable<BrokerOptions["shareGroups"]> {
+    return this.#options.shareGroups ?? {};
+  }
+
   get offsetsTopicSegmentBytes(): number {
     return this.#options.offsetsTopicSegmentBytes;
   }

@@ -1,10 +1,11 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
 import type { BrokerOptions } from "../config/broker-options.ts";
+import { shareGroupOptions } from "../config/share-group-options.ts";
 import { TOPIC_CONFIGS } from "../config/topic-configs.ts";
 import type { Random } from "../ports.ts";
 import type { CommandResult, CreateTopic, MetadataCommand } from "./command.ts";
-import { isInternalName, OFFSETS_TOPIC, TRANSACTIONS_TOPIC } from "./internal-topics.ts";
+import { isCoordinatorTopic, OFFSETS_TOPIC, SHARE_STATE_TOPIC, TRANSACTIONS_TOPIC } from "./internal-topics.ts";
 
 export interface TopicRequest {
   readonly name: string;
@@ -24,6 +25,7 @@ export type TopicDefaults = Pick<
   | "replicationFactorDefault"
   | "offsetsTopicPartitionCount"
   | "offsetsTopicReplicationFactor"
+  | "shareGroups"
   | "topicDefaults"
   | "uncleanElections"
 > & { readonly transactions: InternalTopicDefaults };
@@ -85,7 +87,7 @@ export class TopicCreator {
       ...this.#replication(request),
       ...this.#placement(),
       // Clients cannot create a topic of this name.
-      ...(request.name === TRANSACTIONS_TOPIC && { internal: true }),
+      ...(this.#stateTopic(request.name) !== undefined && { internal: true }),
       assignments: request.assignments,
       configs: this.#configs(request),
     };
@@ -95,7 +97,7 @@ export class TopicCreator {
    * Copies the node's unclean election default into the topic, because the metadata log does not know node defaults.
    */
   #configs({ name, configs }: TopicRequest): TopicRequest["configs"] {
-    if (!this.#defaults.uncleanElections || isInternalName(name)) return configs;
+    if (!this.#defaults.uncleanElections || isCoordinatorTopic(name)) return configs;
     if (configs.some((config) => config.name === UNCLEAN_ELECTIONS)) return configs;
     return [...configs, { name: UNCLEAN_ELECTIONS, value: "true" }];
   }
@@ -149,9 +151,13 @@ export class TopicCreator {
 
   #replicationFactor(name: string): number {
     if (name === OFFSETS_TOPIC) return this.#defaults.offsetsTopicReplicationFactor;
-    return name === TRANSACTIONS_TOPIC
-      ? this.#defaults.transactions.topicReplicationFactor
-      : this.replicationFactorDefault;
+    return this.#stateTopic(name)?.topicReplicationFactor ?? this.replicationFactorDefault;
+  }
+
+  /** Returns the settings of the transaction or share state topic, and undefined for any other name. */
+  #stateTopic(name: string): InternalTopicDefaults | undefined {
+    if (name === SHARE_STATE_TOPIC) return shareGroupOptions(this.#defaults);
+    return name === TRANSACTIONS_TOPIC ? this.#defaults.transactions : undefined;
   }
 
   #minInsyncReplicas({ configs }: TopicRequest): number {
@@ -162,17 +168,18 @@ export class TopicCreator {
   }
 
   #automatic(name: string): TopicRequest {
-    const { offsetsTopicPartitionCount, transactions } = this.#defaults;
+    const { offsetsTopicPartitionCount } = this.#defaults;
+    const stateTopic = this.#stateTopic(name);
     const asked = { name, replicationFactor: -1, assignments: null };
-    if (name !== TRANSACTIONS_TOPIC) {
+    if (stateTopic === undefined) {
       return { ...asked, partitionCount: name === OFFSETS_TOPIC ? offsetsTopicPartitionCount : -1, configs: [] };
     }
-    // A minimum above the machine count would block all transactions.
-    const minInsyncReplicas = Math.min(transactions.topicMinInsyncReplicas, this.#cluster().machineCount);
+    // A minimum above the machine count would block all writes.
+    const minInsyncReplicas = Math.min(stateTopic.topicMinInsyncReplicas, this.#cluster().machineCount);
     const configs = [
       { name: "min.insync.replicas", value: String(minInsyncReplicas) },
       { name: UNCLEAN_ELECTIONS, value: "false" },
     ];
-    return { ...asked, partitionCount: transactions.topicPartitionCount, configs };
+    return { ...asked, partitionCount: stateTopic.topicPartitionCount, configs };
   }
 }

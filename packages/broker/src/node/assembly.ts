@@ -42,7 +42,7 @@ import { byTopic } from "../metadata/command.ts";
 import { imageDelta } from "../metadata/delta.ts";
 import { LEVELS } from "../metadata/feature-level.ts";
 import { topicNamed } from "../metadata/image.ts";
-import { isInternalTopic, OFFSETS_TOPIC, TRANSACTIONS_TOPIC } from "../metadata/internal-topics.ts";
+import { isInternalTopic, OFFSETS_TOPIC, SHARE_STATE_TOPIC, TRANSACTIONS_TOPIC } from "../metadata/internal-topics.ts";
 import { LiveConfig } from "../metadata/live-config.ts";
 import { logIgnoredConfigs } from "../metadata/log-ignored-configs.ts";
 import { MetadataLog } from "../metadata/metadata-log.ts";
@@ -62,6 +62,7 @@ import type { BrokerStats } from "./broker-stats.ts";
 import { DiskSpaceWarning } from "./disk-space-warning.ts";
 import { makeCleaner, makeGroups } from "./groups-and-cleaner.ts";
 import { makeServices } from "./services.ts";
+import { makeShareGroups, type ShareGroups } from "./share-groups.ts";
 import { openStorage, type StorageTuning } from "./storage.ts";
 import { nodeTicker } from "./ticker.ts";
 import { linkTransactions } from "./transaction-links.ts";
@@ -118,6 +119,7 @@ export interface NodeAssembly {
   readonly transactions: TransactionCoordinator;
   /** Handles transaction requests from other nodes. */
   readonly transactionAnswers: PeerTransactionHandler;
+  readonly shareGroups: ShareGroups;
   readonly schemaLog: SchemaLogService;
   /** Null if log compaction is disabled. */
   readonly cleaner: LogCleaner | null;
@@ -188,7 +190,12 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
   const directoryOf = (topic: string) => {
     return new ImageCoordinatorDirectory({ topic, ...services, logger: ports.logger });
   };
-  const directories = { groups: directoryOf(OFFSETS_TOPIC), transactions: directoryOf(TRANSACTIONS_TOPIC) };
+  const directories = {
+    groups: directoryOf(OFFSETS_TOPIC),
+    transactions: directoryOf(TRANSACTIONS_TOPIC),
+    shareState: directoryOf(SHARE_STATE_TOPIC),
+  };
+  const shareGroups = makeShareGroups(services, { directory: directories.shareState, addressOf });
   const links = linkTransactions(services, addressOf, () => ({ groups, transactions }));
   const groups = makeGroups(services, directories.groups, retentionTime, links.coordinators);
   const transactions = makeTransactions(services, { directories, retentionTime, delivery: links.markers });
@@ -216,11 +223,14 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
     logIgnoredConfigs(ports.logger, { before, after }, delta);
     logEarlyAcks(ports.logger, [...delta.topicsCreated, ...delta.configsChanged]);
     const deleted = delta.topicsDeleted.map(({ name }) => name);
-    if (deleted.length > 0) groups.topicsDeleted(new Set(deleted));
+    if (deleted.length === 0) return;
+    groups.topicsDeleted(new Set(deleted));
+    shareGroups.coordinator.removeDeletedTopics();
   });
-  const coordinators = new Map<string, GroupCoordinator | TransactionCoordinator>([
+  const coordinators = new Map<string, Pick<GroupCoordinator, "becameLeader" | "resigned">>([
     [OFFSETS_TOPIC, groups],
     [TRANSACTIONS_TOPIC, transactions],
+    [SHARE_STATE_TOPIC, shareGroups.coordinator],
   ]);
   replicas.addLeadershipListener({
     becameLeader: (topic, partition, leaderEpoch) => {
@@ -260,6 +270,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
     groups,
     transactions,
     transactionAnswers: links.peerHandler,
+    shareGroups,
     schemaLog: new SchemaLogService({
       ...services,
       addressOf,

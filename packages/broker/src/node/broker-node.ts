@@ -131,9 +131,10 @@ export class BrokerNode {
   /** Handles a peer request, possibly from a node that is not a member; see `PeerNetwork.ask`. */
   onQuestion(request: Uint8Array, respond: (bytes: Uint8Array) => void): void {
     if (this.#opened === null || !this.#opened.loop.running) return;
-    const { quorum, transactionAnswers, schemaLog, scrubber } = this.#opened;
+    const { quorum, transactionAnswers, shareGroups, schemaLog, scrubber } = this.#opened;
     const isHandled =
       transactionAnswers.asked(request, respond) ||
+      shareGroups.asked(request, respond) ||
       this.metrics.asked(request, respond) ||
       schemaLog.asked(request, respond) ||
       scrubber?.asked(request, respond);
@@ -425,6 +426,7 @@ export class BrokerNode {
     leaderWatch.stop();
     groups.close();
     transactions.close();
+    opened.shareGroups.close();
     opened.schemaLog.stop();
     opened.cleaner?.stop();
     opened.scrubber?.stop();

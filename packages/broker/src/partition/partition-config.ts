@@ -6,7 +6,12 @@ import {
 } from "../config/effective-topic-config.ts";
 import { isStrict } from "../metadata/acknowledged-early.ts";
 import type { TopicImage } from "../metadata/image.ts";
-import { type InternalTopicOptions, isInternalTopic, topicDefaults } from "../metadata/internal-topics.ts";
+import {
+  type InternalTopicOptions,
+  isInternalTopic,
+  isPrunedTopic,
+  topicDefaults,
+} from "../metadata/internal-topics.ts";
 import type { PartitionConfig } from "./partition-host.ts";
 
 /** The delete horizon is a timestamp plus this value, and must stay a safe integer. */
@@ -31,7 +36,8 @@ export function partitionConfig(options: InternalTopicOptions, topic: TopicImage
     logAppendTime: config.messageTimestampType === "LogAppendTime",
     timestampAfterMaxMs: distance(config.messageTimestampAfterMaxMs ?? STANDARD.messageTimestampAfterMaxMs),
     timestampBeforeMaxMs: distance(config.messageTimestampBeforeMaxMs ?? STANDARD.messageTimestampBeforeMaxMs),
-    compaction: config.cleanupPolicy.has("compact") ? { ...config.compaction, deleteRetentionMs } : null,
+    compaction:
+      config.cleanupPolicy.has("compact") && !isPrunedTopic(topic) ? { ...config.compaction, deleteRetentionMs } : null,
     // Records of internal topics stay valid until they are superseded, so retention does not apply.
     retention:
       isInternalTopic(topic) || !config.cleanupPolicy.has("delete")

@@ -57,14 +57,15 @@ export interface ShareStateStore {
    */
   read(key: SharePartitionKey, leaderEpoch: number, done: (result: ShareState | number) => void): void;
   /**
-   * Merges a change into the state. Fails like {@link read}, or with FENCED_STATE_EPOCH.
+   * Merges a change into the state. Fails like {@link read}, with FENCED_STATE_EPOCH, or with
+   * MESSAGE_TOO_LARGE if the state would have more than 40,000 batches.
    *
    * @param change Its batches are only those that changed.
    */
   write(key: SharePartitionKey, change: ShareState, done: (error: number) => void): void;
   /**
    * Creates or resets the state. Repeating a call that has taken effect changes nothing. Fails with FENCED_STATE_EPOCH
-   * if the stored state epoch is higher.
+   * if the stored state epoch is higher, and with UNKNOWN_TOPIC_OR_PARTITION if the topic does not exist.
    */
   initialize(
     key: SharePartitionKey,
@@ -73,8 +74,13 @@ export interface ShareStateStore {
   ): void;
   /** Returns null if the state is not initialized. */
   summarize(key: SharePartitionKey, done: (result: ShareStateSummary | null | number) => void): void;
-  /** Succeeds if the state does not exist. */
-  delete(key: SharePartitionKey, done: (error: number) => void): void;
+  /**
+   * Succeeds if the state does not exist.
+   *
+   * @param stateEpoch Fails with FENCED_STATE_EPOCH if the stored state epoch is higher, so that a deposed group
+   * coordinator cannot delete state that its successor has initialized.
+   */
+  delete(key: SharePartitionKey, done: (error: number) => void, stateEpoch?: number): void;
 }
 
 /** Consecutive records of one share partition that were rejected or reached the delivery limit. */

@@ -193,6 +193,7 @@ function optionsOf(incarnation: string, directoryId: string): BrokerOptions {
       topicMinInsyncReplicas: 1,
       topicSegmentBytes: 1024 * 1024,
     },
+    shareGroups: { topicPartitionCount: 2, topicReplicationFactor: 1, topicMinInsyncReplicas: 1 },
     logCleaner: { keyBytesMax: 1024 * 1024, backoffMs: 15_000 },
     journalCommitDelayMsMax: 0,
     requestBytesMax: 100 * 1024 * 1024,

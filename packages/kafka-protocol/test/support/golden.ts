@@ -19,6 +19,8 @@ import {
   shareGroupStatePartitionMetadataValue,
   shareGroupTargetAssignmentMemberValue,
   shareGroupTargetAssignmentMetadataValue,
+  shareSnapshotValue,
+  shareUpdateValue,
   transactionLogValue,
   uuidFromBase64,
 } from "../../src/index.ts";
@@ -56,6 +58,8 @@ export const codecs: ReadonlyMap<string, Codec<Fields>> = new Map<string, Codec<
     consumerProtocolAssignment,
     offsetCommitValue,
     groupMetadataValue,
+    shareSnapshotValue,
+    shareUpdateValue,
     transactionLogValue,
     consumerGroupMetadataValue,
     consumerGroupMemberMetadataValue,

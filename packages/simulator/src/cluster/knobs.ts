@@ -85,6 +85,12 @@ export function defaultOptions(
       topicMinInsyncReplicas: Math.min(2, nodeCount),
       topicSegmentBytes: 1024 * 1024,
     },
+    shareGroups: {
+      topicPartitionCount: 2,
+      topicReplicationFactor: replicationFactor,
+      topicMinInsyncReplicas: Math.min(2, nodeCount),
+      topicSegmentBytes: 1024 * 1024,
+    },
     logCleaner: { keyBytesMax: 1024 * 1024, backoffMs: 1000 },
     journalCommitDelayMsMax: 0,
     retentionCheckIntervalMs: 300_000,

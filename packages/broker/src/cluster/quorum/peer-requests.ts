@@ -9,8 +9,8 @@
  * - `producer`: a producer's last sequence in a deleted topic whose name was reused. Former replicas know it.
  *
  * `markers` and `partitions` serve transactions (see `coordinator/delivery/`), `highWatermarks` and `traffic` serve
- * monitoring (see `node/telemetry/`), `verifyLog` serves repairs (see `scrubber/`), and `schemaLog` serves the schema
- * registry (see `schema-log/`).
+ * monitoring (see `node/telemetry/`), `verifyLog` serves repairs (see `scrubber/`), `schemaLog` serves the schema
+ * registry (see `schema-log/`), and `shareState` serves share groups (see `share/state/`).
  *
  * A node does not respond to a kind that it does not know.
  */
@@ -97,6 +97,7 @@ export const KINDS = {
   verifyLog: 10,
   traffic: 11,
   schemaLog: 12,
+  shareState: 13,
 } as const;
 
 /** Prefixes the body with its kind, one of {@link KINDS}. */

@@ -117,6 +117,12 @@ export class PartitionCoordinatorLog implements CoordinatorLog {
     );
   }
 
+  /** Deletes the committed records before `offset` on all replicas, if this node still leads the partition. */
+  deleteBefore(at: LedPartition, offset: number): void {
+    const partition = this.#options.partition(at.partition);
+    if (leads(partition, at)) partition.logStart.follow(offset);
+  }
+
   logStartOffset(index: number): number {
     return this.#partition(index).replica.logStartOffset;
   }

@@ -23,6 +23,7 @@ type DescribedGroup = ElementOf<ResponseInputOf<typeof consumerGroupDescribe>["g
 
 const GROUP_KEY_TYPE = 0;
 const TRANSACTION_KEY_TYPE = 1;
+const SHARE_KEY_TYPE = 2;
 
 const readGroup = (rights: Rights, { groupId }: { readonly groupId: string }) => rights.error("read", "group", groupId);
 
@@ -81,6 +82,7 @@ export const GROUP_RULES = [
 function coordinatorError(rights: Rights, { keyType }: RequestOf<typeof findCoordinator>, key: string): number {
   if (keyType === GROUP_KEY_TYPE) return rights.error("describe", "group", key);
   if (keyType === TRANSACTION_KEY_TYPE) return rights.error("describe", "transactionalId", key);
+  if (keyType === SHARE_KEY_TYPE) return rights.error("clusterAction", "cluster");
   // The handler rejects other key types.
   return errorCodes.NONE;
 }

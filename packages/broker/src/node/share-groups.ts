@@ -1,0 +1,72 @@
+import type { NodeId } from "@chronik/raft-core";
+import { shareGroupOptions } from "../config/share-group-options.ts";
+import { PartitionCoordinatorLog } from "../coordinator/runtime/coordinator-log.ts";
+import type { CoordinatorDirectory } from "../coordinator/runtime/ports.ts";
+import type { Services } from "../handlers/services.ts";
+import { topicNamed } from "../metadata/image.ts";
+import { SHARE_STATE_TOPIC } from "../metadata/internal-topics.ts";
+import type { Address } from "../ports.ts";
+import type { ShareStateStore } from "../share/ports.ts";
+import { PeerStateHandler } from "../share/state/peer-state-requests.ts";
+import { RoutedStateStore } from "../share/state/routed-state-store.ts";
+import { ShareCoordinator } from "../share/state/share-coordinator.ts";
+
+/** The parts of share groups on one node; see `share/ports.ts`. */
+export interface ShareGroups {
+  readonly coordinator: ShareCoordinator;
+  readonly store: ShareStateStore;
+  /** Handles a peer request. Returns false if it is not about share groups. */
+  asked(request: Uint8Array, respond: (bytes: Uint8Array) => void): boolean;
+  close(): void;
+}
+
+export interface ShareGroupsParts {
+  /** Locates the leaders of `__share_group_state`. */
+  readonly directory: CoordinatorDirectory;
+  readonly addressOf: (node: NodeId) => Address | undefined;
+}
+
+export function makeShareGroups(services: Services, { directory, addressOf }: ShareGroupsParts): ShareGroups {
+  const { options, ports, image } = services;
+  const { clock, timers, logger, network } = ports;
+  const coordinator = makeCoordinator(services, directory);
+  const stateHandler = new PeerStateHandler({ coordinator, timers, logger });
+  const store = new RoutedStateStore({
+    self: options.nodeId,
+    incarnation: options.incarnation,
+    image,
+    clock,
+    peers: { timers, logger, network, addressOf },
+    local: coordinator,
+    ensureTopic: () => directory.ensureInternalTopic(),
+  });
+  return {
+    coordinator,
+    store,
+    asked: (request, respond) => stateHandler.asked(request, respond),
+    close: () => {
+      store.close();
+      coordinator.close();
+    },
+  };
+}
+
+function makeCoordinator(
+  { options, ports, replicas, image }: Services,
+  directory: CoordinatorDirectory,
+): ShareCoordinator {
+  const { clock, timers, logger } = ports;
+  const log = new PartitionCoordinatorLog({
+    partition: (index) => {
+      const topic = topicNamed(image(), SHARE_STATE_TOPIC);
+      return topic === undefined ? undefined : replicas.partition(topic.topicId, index);
+    },
+    nowMs: () => clock.nowMs(),
+    timers,
+  });
+  return new ShareCoordinator({
+    ports: { clock, timers, logger, log, hasTopic: (topicId) => image().topics.has(topicId) },
+    directory,
+    updatesPerSnapshot: shareGroupOptions(options).updatesPerSnapshot,
+  });
+}
