@@ -2,6 +2,7 @@ import { consumerGroupDescribe, errorCodes } from "@chronik/kafka-protocol";
 import type { DescribedConsumerMember } from "../coordinator/groups/consumer/heartbeat-messages.ts";
 import type { TopicPartitions } from "../coordinator/groups/consumer/owned-partitions.ts";
 import type { GroupCoordinator } from "../coordinator/groups/group-coordinator.ts";
+import { wrongTypeMessage } from "../coordinator/groups/share/share-messages.ts";
 import { GROUP_OPERATIONS, OPERATIONS_NOT_ASKED } from "./authorized-operations.ts";
 import { type Handler, handler } from "./handler.ts";
 
@@ -25,7 +26,10 @@ export function consumerGroupDescribeHandler(groups: GroupCoordinator): Handler<
 
   function described(groupId: string) {
     const group = groupId === "" ? errorCodes.INVALID_GROUP_ID : groups.describeConsumers(groupId);
-    if (typeof group === "number") return { errorCode: group, errorMessage: null };
+    if (typeof group === "number") {
+      const errorMessage = groups.shareGroups.has(groupId) ? wrongTypeMessage(groupId, "consumer") : null;
+      return { errorCode: group, errorMessage };
+    }
     const { state, epoch, assignor, members } = group;
     return {
       groupState: state,

@@ -14,7 +14,7 @@ const FEATURE_LEVEL_TOO_LOW = failedHeartbeat(
 );
 
 /** A member's topic names are stored in one record, which must fit into a batch. */
-const TOPIC_NAMES_LENGTH_MAX = 256 * 1024;
+export const TOPIC_NAMES_LENGTH_MAX = 256 * 1024;
 
 type Request = RequestOf<typeof consumerGroupHeartbeat>;
 
@@ -51,7 +51,7 @@ export function consumerGroupHeartbeatHandler(
   });
 }
 
-function toResponse({ assignment, ...result }: HeartbeatResult) {
+export function toResponse({ assignment, ...result }: HeartbeatResult) {
   return { ...result, assignment: assignment === null ? null : { topicPartitions: assignment } };
 }
 

@@ -1,5 +1,6 @@
 import { describeGroups, errorCodes, errorInfo } from "@chronik/kafka-protocol";
 import type { GroupCoordinator } from "../coordinator/groups/group-coordinator.ts";
+import { wrongTypeMessage } from "../coordinator/groups/share/share-messages.ts";
 import { GROUP_OPERATIONS, OPERATIONS_NOT_ASKED } from "./authorized-operations.ts";
 import { type Handler, handler } from "./handler.ts";
 
@@ -18,7 +19,10 @@ export function describeGroupsHandler(groups: GroupCoordinator): Handler<typeof 
 
     function described(groupId: string) {
       const description = groups.describe(groupId);
-      if (typeof description === "number") return { groupId, ...undescribed(description, apiVersion) };
+      if (typeof description === "number") {
+        const message = groups.shareGroups.has(groupId) ? wrongTypeMessage(groupId, "classic") : undefined;
+        return { groupId, ...undescribed(description, apiVersion, message) };
+      }
       const { state, protocolType, protocolName, members } = description;
       return {
         groupId,
@@ -35,8 +39,8 @@ export function describeGroupsHandler(groups: GroupCoordinator): Handler<typeof 
   });
 }
 
-function undescribed(errorCode: number, apiVersion: number) {
+function undescribed(errorCode: number, apiVersion: number, message = errorInfo(errorCode)?.message) {
   if (errorCode !== errorCodes.GROUP_ID_NOT_FOUND) return { errorCode };
   if (apiVersion < 6) return { groupState: "Dead" };
-  return { groupState: "Dead", errorCode, errorMessage: errorInfo(errorCode)?.message ?? null };
+  return { groupState: "Dead", errorCode, errorMessage: message ?? null };
 }

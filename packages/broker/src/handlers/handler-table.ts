@@ -10,6 +10,7 @@ import { alterClientQuotasHandler } from "./alter-client-quotas.ts";
 import { alterConfigsHandler } from "./alter-configs.ts";
 import { alterPartitionReassignmentsHandler } from "./alter-partition-reassignments.ts";
 import { alterReplicaLogDirsHandler } from "./alter-replica-log-dirs.ts";
+import { alterShareGroupOffsetsHandler } from "./alter-share-group-offsets.ts";
 import { alterUserScramCredentialsHandler } from "./alter-user-scram-credentials.ts";
 import { apiVersionsHandler } from "./api-versions.ts";
 import { authorized } from "./authorization/authorized.ts";
@@ -23,6 +24,7 @@ import { createTopicsHandler } from "./create-topics.ts";
 import { deleteAclsHandler } from "./delete-acls.ts";
 import { deleteGroupsHandler } from "./delete-groups.ts";
 import { deleteRecordsHandler } from "./delete-records.ts";
+import { deleteShareGroupOffsetsHandler } from "./delete-share-group-offsets.ts";
 import { deleteTopicsHandler } from "./delete-topics.ts";
 import { describeAclsHandler } from "./describe-acls.ts";
 import { describeClientQuotasHandler } from "./describe-client-quotas.ts";
@@ -33,6 +35,7 @@ import { describeGroupsHandler } from "./describe-groups.ts";
 import { describeLogDirsHandler } from "./describe-log-dirs.ts";
 import { describeProducersHandler } from "./describe-producers.ts";
 import { describeQuorumHandler } from "./describe-quorum.ts";
+import { describeShareGroupOffsetsHandler, type ShareOffsetSources } from "./describe-share-group-offsets.ts";
 import { describeTopicPartitionsHandler } from "./describe-topic-partitions.ts";
 import { describeTransactionsHandler } from "./describe-transactions.ts";
 import { describeUserScramCredentialsHandler } from "./describe-user-scram-credentials.ts";
@@ -65,6 +68,9 @@ import { renewDelegationTokenHandler } from "./renew-delegation-token.ts";
 import { saslAuthenticateHandler } from "./sasl-authenticate.ts";
 import { saslHandshakeHandler } from "./sasl-handshake.ts";
 import type { Services } from "./services.ts";
+import { shareGroupDescribeHandler } from "./share-group-describe.ts";
+import { shareGroupHeartbeatHandler } from "./share-group-heartbeat.ts";
+import { shareGroupLookup } from "./share-group-lookup.ts";
 import { syncGroupHandler } from "./sync-group.ts";
 import { TransactionsOffered } from "./transactions-offered.ts";
 import { txnOffsetCommitHandler } from "./txn-offset-commit.ts";
@@ -77,6 +83,7 @@ export interface Coordinators {
   readonly groups: GroupCoordinator;
   readonly transactions: TransactionCoordinator;
   readonly links: TransactionPaths;
+  readonly shareGroups: ShareOffsetSources;
 }
 
 /** The connections between partitions and transaction coordinators. */
@@ -93,7 +100,7 @@ export interface TransactionPaths {
  */
 export function handlerTable(
   services: Services,
-  { groups, transactions, links }: Coordinators,
+  { groups, transactions, links, shareGroups }: Coordinators,
   directories: Omit<CoordinatorDirectories, "offered" | "self" | "hasShareGroups">,
 ): ReadonlyMap<number, Handler> {
   const table = new Map<number, Handler>();
@@ -131,6 +138,13 @@ export function handlerTable(
   add(findCoordinatorHandler({ ...directories, offered, self, hasShareGroups }));
   add(joinGroupHandler(groups), syncGroupHandler(groups));
   add(consumerGroupHeartbeatHandler(groups, services), consumerGroupDescribeHandler(groups));
+  const findShareGroup = shareGroupLookup(groups.shareGroups, services);
+  add(shareGroupHeartbeatHandler(findShareGroup), shareGroupDescribeHandler(findShareGroup, services));
+  add(describeShareGroupOffsetsHandler(findShareGroup, services, shareGroups));
+  add(
+    alterShareGroupOffsetsHandler(findShareGroup, services),
+    deleteShareGroupOffsetsHandler(findShareGroup, services),
+  );
   add(heartbeatHandler(groups), leaveGroupHandler(groups), offsetCommitHandler(groups), offsetFetchHandler(groups));
   add(
     describeGroupsHandler(groups),

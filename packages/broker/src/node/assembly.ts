@@ -197,7 +197,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
   };
   const shareGroups = makeShareGroups(services, { directory: directories.shareState, addressOf });
   const links = linkTransactions(services, addressOf, () => ({ groups, transactions }));
-  const groups = makeGroups(services, directories.groups, retentionTime, links.coordinators);
+  const groups = makeGroups(services, directories.groups, retentionTime, shareGroups.store, links.coordinators);
   const transactions = makeTransactions(services, { directories, retentionTime, delivery: links.markers });
   const changeLog = new ChangeLog({ ...options, ...ports, isController: () => loop.basicStatus().role === "leader" });
   const scrubber =
@@ -333,7 +333,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
     quorum,
     clocks,
     handlers: intercepted(
-      handlerTable(services, { groups, transactions, links }, directories),
+      handlerTable(services, { groups, transactions, links, shareGroups }, directories),
       ports.intercept,
       services.image,
     ),

@@ -4,6 +4,8 @@ import { skippingClock } from "../cluster/time/client-time.ts";
 import type { RetentionTime } from "../cluster/time/retention-time.ts";
 import { LogCleaner } from "../compaction/log-cleaner.ts";
 import { effectiveGroupTimeouts } from "../config/effective-group-config.ts";
+import { shareGroupOptions } from "../config/share-group-options.ts";
+import { shareGroupSettings } from "../config/share-group-settings.ts";
 import type { AddPartitions } from "../coordinator/delivery/ports.ts";
 import type { ConsumerGroupOptions } from "../coordinator/groups/consumer/consumer-group.ts";
 import { GroupCoordinator } from "../coordinator/groups/group-coordinator.ts";
@@ -16,6 +18,7 @@ import { LEVELS } from "../metadata/feature-level.ts";
 import { topicNamed } from "../metadata/image.ts";
 import { OFFSETS_TOPIC } from "../metadata/internal-topics.ts";
 import type { ClientTime, Timers } from "../ports.ts";
+import type { ShareStateStore } from "../share/ports.ts";
 
 const MS_PER_MINUTE = 60_000;
 /** Kafka's default of `offsets.retention.check.interval.ms`. */
@@ -26,6 +29,7 @@ export function makeGroups(
   services: Services,
   directory: ImageCoordinatorDirectory,
   retentionTime: RetentionTime,
+  states: ShareStateStore,
   transactions: AddPartitions = noCoordinators(services.ports.timers),
 ): GroupCoordinator {
   const { options, ports, replicas, image } = services;
@@ -53,6 +57,11 @@ export function makeGroups(
     ports: { clock, retentionTime, timers, random, logger, log, ...(clientTime && skipping(clientTime)) },
     directory,
     transactions,
+    shares: {
+      states,
+      sizeMax: shareGroupOptions(options).sizeMax,
+      settingsOf: (groupId) => shareGroupSettings(image().groupConfigs.get(groupId)?.configs, options),
+    },
     topics: new ImageTopicNames(image),
     hasAuthorizer: hasAuthorizer(services),
     options: {

@@ -2,6 +2,7 @@ import type { NodeId } from "@chronik/raft-core";
 import { shareGroupOptions } from "../config/share-group-options.ts";
 import { PartitionCoordinatorLog } from "../coordinator/runtime/coordinator-log.ts";
 import type { CoordinatorDirectory } from "../coordinator/runtime/ports.ts";
+import type { ShareOffsetSources } from "../handlers/describe-share-group-offsets.ts";
 import type { Services } from "../handlers/services.ts";
 import { topicNamed } from "../metadata/image.ts";
 import { SHARE_STATE_TOPIC } from "../metadata/internal-topics.ts";
@@ -10,11 +11,13 @@ import type { ShareStateStore } from "../share/ports.ts";
 import { PeerStateHandler } from "../share/state/peer-state-requests.ts";
 import { RoutedStateStore } from "../share/state/routed-state-store.ts";
 import { ShareCoordinator } from "../share/state/share-coordinator.ts";
+import { endOffsetsReader } from "./end-offsets.ts";
 
 /** The parts of share groups on one node; see `share/ports.ts`. */
 export interface ShareGroups {
   readonly coordinator: ShareCoordinator;
   readonly store: ShareStateStore;
+  readonly endOffsets: ShareOffsetSources["endOffsets"];
   /** Handles a peer request. Returns false if it is not about share groups. */
   asked(request: Uint8Array, respond: (bytes: Uint8Array) => void): boolean;
   close(): void;
@@ -43,6 +46,7 @@ export function makeShareGroups(services: Services, { directory, addressOf }: Sh
   return {
     coordinator,
     store,
+    endOffsets: endOffsetsReader(services, addressOf),
     asked: (request, respond) => stateHandler.asked(request, respond),
     close: () => {
       store.close();

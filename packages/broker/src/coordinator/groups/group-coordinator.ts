@@ -43,6 +43,9 @@ import type {
   TransactionalCommitRequest,
 } from "./offset-messages.ts";
 import type { ShardImage, StoredGroup } from "./shard-image.ts";
+import type { ShareGroupServices } from "./share/ports.ts";
+import { ShareGroupDirectory } from "./share/share-group-directory.ts";
+import { wrongTypeMessage } from "./share/share-messages.ts";
 import type { StoredRecord } from "./stored-record.ts";
 import type { TopicNames } from "./topic-names.ts";
 
@@ -52,7 +55,7 @@ export interface LeaveResult {
 }
 
 /**
- * Coordinates the consumer groups whose `__consumer_offsets` partition this node leads.
+ * Coordinates the consumer groups and share groups whose `__consumer_offsets` partition this node leads.
  *
  * The owner reports leadership changes ({@link becameLeader}, {@link resigned}) in metadata log order. Requests get
  * COORDINATOR_LOAD_IN_PROGRESS while their partition is loading, and NOT_COORDINATOR if this node does not lead it.
@@ -64,6 +67,7 @@ export class GroupCoordinator {
   readonly topics: TopicNames;
   /** The assignors that members of consumer protocol groups may request. */
   readonly assignors: readonly string[];
+  readonly shareGroups: ShareGroupDirectory;
   readonly #options: GroupOptions;
   readonly #timers: Timers;
   readonly #logger: Logger;
@@ -77,10 +81,11 @@ export class GroupCoordinator {
     options: GroupOptions;
     /** Adds or verifies the offsets partition in a transactional commit. */
     transactions: AddPartitions;
+    shares: ShareGroupServices;
     /** False if every client may describe every topic. Default: true. */
     hasAuthorizer?: boolean;
   }) {
-    const { ports, directory } = options;
+    const { ports, directory, transactions, shares } = options;
     this.topics = options.topics;
     this.assignors = options.options.consumers.assignors ?? DEFAULT_ASSIGNORS;
     this.#options = options.options;
@@ -88,8 +93,9 @@ export class GroupCoordinator {
     this.#logger = ports.logger;
     this.#patterns = new TopicPatterns(options.topics, new RegexScheduler(ports));
     const subscriptions = new Subscriptions(options.topics, this.#patterns, options.hasAuthorizer);
-    const kind = groupKind(ports, options.options, { transactions: options.transactions, subscriptions });
+    const kind = groupKind(ports, options.options, { transactions, subscriptions, shares });
     this.#runtime = new CoordinatorRuntime({ kind, ports, directory });
+    this.shareGroups = new ShareGroupDirectory(this.#runtime);
   }
 
   /** See {@link CoordinatorRuntime.becameLeader}. */
@@ -134,6 +140,7 @@ export class GroupCoordinator {
       respond(failedJoin(errorCodes.INCONSISTENT_GROUP_PROTOCOL, memberId));
     };
     if (typeof shard === "number") respond(failedJoin(shard, memberId));
+    else if (shard.shareGroups.has(groupId)) respond(failedJoin(errorCodes.INCONSISTENT_GROUP_PROTOCOL, ""));
     else if (memberId === "") shard.joinClassic(groupId, join);
     // A member id is valid only in the group that issued it, so do not create a group.
     else shard.with(groupId, false, join);
@@ -180,7 +187,9 @@ export class GroupCoordinator {
     const beat = () => {
       const shard = this.#runtime.shardOf(request.groupId);
       if (typeof shard === "number") respond(failedHeartbeat(shard));
-      else if (request.memberEpoch === 0) shard.joinConsumer(request.groupId, beatOf);
+      else if (shard.shareGroups.has(request.groupId)) {
+        respond(failedHeartbeat(errorCodes.GROUP_ID_NOT_FOUND, wrongTypeMessage(request.groupId, "consumer")));
+      } else if (request.memberEpoch === 0) shard.joinConsumer(request.groupId, beatOf);
       else shard.with(request.groupId, false, beatOf);
     };
     const beatOf = (group: AnyGroup | string | null) => {

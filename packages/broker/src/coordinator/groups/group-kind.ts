@@ -6,13 +6,14 @@ import type { Subscriptions } from "./consumer/subscriptions.ts";
 import type { GroupOptions } from "./group-options.ts";
 import { GroupShard } from "./group-shard.ts";
 import { ShardImage } from "./shard-image.ts";
+import type { ShareGroupServices } from "./share/ports.ts";
 import { decodeRecord, encodeRecord, type StoredRecord } from "./stored-record.ts";
 
 /** Plugs consumer groups into the coordinator runtime for `__consumer_offsets`. */
 export function groupKind(
   ports: CoordinatorPorts,
   options: GroupOptions,
-  { transactions, subscriptions }: { transactions: AddPartitions; subscriptions: Subscriptions },
+  services: { transactions: AddPartitions; subscriptions: Subscriptions; shares: ShareGroupServices },
 ): CoordinatorKind<StoredRecord, ShardImage, GroupShard> {
   return {
     topic: OFFSETS_TOPIC,
@@ -20,8 +21,7 @@ export function groupKind(
     encode: encodeRecord,
     decode: decodeRecord,
     makeState: () => new ShardImage(),
-    makeShard: ({ at, state, writer }) =>
-      new GroupShard({ at, image: state, writer, ports, options, transactions, subscriptions }),
+    makeShard: ({ at, state, writer }) => new GroupShard({ at, image: state, writer, ports, options, ...services }),
     onLoaded: ({ at, state, recordCount }) => {
       if (recordCount > 0) {
         SIMULATION: globalThis.chronikSometimes?.("groups are loaded");
@@ -29,7 +29,8 @@ export function groupKind(
       // Most partitions hold no groups; do not log each of them at every leader change.
       const level = recordCount > 0 ? "info" : "debug";
       const { partition, leaderEpoch } = at;
-      ports.logger[level]("groups loaded", { partition, leaderEpoch, groupCount: state.groups.size, recordCount });
+      const groupCount = state.groups.size + state.shareGroups.size;
+      ports.logger[level]("groups loaded", { partition, leaderEpoch, groupCount, recordCount });
     },
     onLoadCancelled: () => {
       SIMULATION: globalThis.chronikSometimes?.("leadership is lost while groups are loaded");

@@ -97,7 +97,7 @@ export interface ListedGroup {
   /** Empty for a group that never had members. */
   readonly protocolType: string;
   readonly state: GroupState | ConsumerGroupState;
-  readonly type: "classic" | "consumer";
+  readonly type: "classic" | "consumer" | "share";
 }
 
 export interface GroupDescription {

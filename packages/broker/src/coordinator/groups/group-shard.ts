@@ -24,6 +24,8 @@ import type {
 } from "./offset-messages.ts";
 import { inBatches } from "./record-batches.ts";
 import type { ShardImage, StoredGroup } from "./shard-image.ts";
+import { HostedShareGroups } from "./share/hosted-share-groups.ts";
+import type { ShareGroupServices } from "./share/ports.ts";
 import type { StoredRecord } from "./stored-record.ts";
 import { groupTombstones, offsetTombstone, topicTombstones } from "./tombstones.ts";
 
@@ -37,6 +39,7 @@ import { groupTombstones, offsetTombstone, topicTombstones } from "./tombstones.
  */
 export class GroupShard implements CoordinatorShard {
   readonly commits: OffsetCommits;
+  readonly shareGroups: HostedShareGroups;
   readonly #ports: CoordinatorPorts;
   readonly #options: GroupOptions;
   readonly #image: ShardImage;
@@ -53,6 +56,7 @@ export class GroupShard implements CoordinatorShard {
     options: GroupOptions;
     transactions: AddPartitions;
     subscriptions: Subscriptions;
+    shares: ShareGroupServices;
   }) {
     const { at, image, writer, ports, options, transactions, subscriptions } = setup;
     this.#ports = ports;
@@ -62,7 +66,9 @@ export class GroupShard implements CoordinatorShard {
     const stamps = new StampClock(ports.clock, image.newestStampMs);
     const groups = new HostedGroups({ ports, options, image, writer, stamps, subscriptions });
     this.#groups = groups;
-    this.commits = new OffsetCommits({ at, log: ports.log, options, groups, stamps, transactions });
+    const shareGroups = new HostedShareGroups({ ...setup, topics: subscriptions.topics, others: groups });
+    this.shareGroups = shareGroups;
+    this.commits = new OffsetCommits({ at, log: ports.log, options, groups, shareGroups, stamps, transactions });
     this.#scheduleExpiry();
   }
 
@@ -77,6 +83,7 @@ export class GroupShard implements CoordinatorShard {
       const type = group instanceof Group ? "classic" : "consumer";
       yield { groupId, protocolType: group.protocolType ?? "", state: group.state, type };
     }
+    yield* this.shareGroups.listed();
   }
 
   /** Returns null if there is no classic group with this id. */
@@ -115,6 +122,7 @@ export class GroupShard implements CoordinatorShard {
   }
 
   fetch(request: FetchOffsetsRequest, respond: (finish: FetchOffsetsResult) => void): void {
+    if (this.shareGroups.has(request.groupId)) return respond({ errorCode: errorCodes.GROUP_ID_NOT_FOUND, topics: [] });
     const group = this.#groups.get(request.groupId)?.group;
     const memberError =
       group instanceof ConsumerGroup && request.member ? group.checkFetch(request.member) : errorCodes.NONE;
@@ -130,6 +138,7 @@ export class GroupShard implements CoordinatorShard {
 
   /** Deletes an empty group and all its offsets. */
   deleteGroup(groupId: string, respond: (error: number) => void): void {
+    if (this.shareGroups.has(groupId)) return this.shareGroups.delete(groupId, respond);
     const hosted = this.#groups.get(groupId);
     if (hosted === undefined || hosted.group.state === "Dead") return respond(errorCodes.GROUP_ID_NOT_FOUND);
     if (hosted.group.state !== "Empty") return respond(errorCodes.NON_EMPTY_GROUP);
@@ -175,6 +184,7 @@ export class GroupShard implements CoordinatorShard {
 
   /** Deletes the offsets of deleted topics, so that a recreated topic does not inherit them. */
   topicsDeleted(topics: ReadonlySet<string>): void {
+    this.shareGroups.topicsDeleted();
     for (const [groupId, stored] of this.#image.groups) {
       const records = [...topics].flatMap((topic) => topicTombstones(groupId, stored, topic));
       if (records.length === 0) continue;
@@ -188,6 +198,7 @@ export class GroupShard implements CoordinatorShard {
   /** Closes the shard on loss of leadership or shutdown. Pending requests fail with NOT_COORDINATOR. */
   close(): void {
     this.#expiryTimer?.cancel();
+    this.shareGroups.close();
     this.#groups.close(errorCodes.NOT_COORDINATOR);
   }
 

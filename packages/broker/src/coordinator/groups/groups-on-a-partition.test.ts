@@ -15,6 +15,7 @@ import {
   offsetToCommit,
 } from "./testing/coordinator-bench.ts";
 import { GROUP_OPTIONS } from "./testing/group-transcript.ts";
+import { shareServices } from "./testing/share-services.ts";
 
 /** Creates a coordinator that loads its groups from the log. */
 function coordinator(turns: ManualTurns, log: CoordinatorLog): GroupCoordinator {
@@ -32,6 +33,7 @@ function coordinator(turns: ManualTurns, log: CoordinatorLog): GroupCoordinator 
     topics: { partitionCount: () => 4, nameOf: () => undefined, idOf: () => undefined, all: () => [], version: 0 },
     options: GROUP_OPTIONS,
     transactions: new HeldTransactions(),
+    shares: shareServices(turns),
   });
 }
 

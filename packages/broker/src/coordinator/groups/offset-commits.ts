@@ -9,12 +9,15 @@ import type { CommittedOffset } from "./group-metadata.ts";
 import type { GroupOptions } from "./group-options.ts";
 import type { HostedGroups } from "./hosted-groups.ts";
 import type { CommitRequest, OffsetToCommit, TransactionalCommitRequest } from "./offset-messages.ts";
+import type { HostedShareGroups } from "./share/hosted-share-groups.ts";
 import type { StoredRecord } from "./stored-record.ts";
 
 type Respond = (errors: readonly number[]) => void;
 
 /** From this `transaction.version` on, a write implicitly adds its partition to the transaction (KIP-890 part 2). */
 const IMPLICIT_PARTITIONS_VERSION = 2;
+
+const NOT_A_CONSUMER_GROUP = errorCodes.GROUP_ID_NOT_FOUND;
 
 /** The offsets to write for one request. */
 interface Commit {
@@ -31,6 +34,7 @@ export class OffsetCommits {
   readonly #log: Pick<CoordinatorLog, "verification">;
   readonly #options: GroupOptions;
   readonly #groups: HostedGroups;
+  readonly #shareGroups: Pick<HostedShareGroups, "has">;
   readonly #stamps: StampClock;
   readonly #transactions: AddPartitions;
 
@@ -39,6 +43,7 @@ export class OffsetCommits {
     log: Pick<CoordinatorLog, "verification">;
     options: GroupOptions;
     groups: HostedGroups;
+    shareGroups: Pick<HostedShareGroups, "has">;
     stamps: StampClock;
     transactions: AddPartitions;
   }) {
@@ -46,12 +51,14 @@ export class OffsetCommits {
     this.#log = setup.log;
     this.#options = setup.options;
     this.#groups = setup.groups;
+    this.#shareGroups = setup.shareGroups;
     this.#stamps = setup.stamps;
     this.#transactions = setup.transactions;
   }
 
   /** Responds with one error code per offset, in order. */
   commit(request: CommitRequest, respond: Respond): void {
+    if (this.#shareGroups.has(request.groupId)) return this.#writeAllowed(request, NOT_A_CONSUMER_GROUP, respond);
     this.#groups.with(request.groupId, request.generationId < 0, (group) => {
       this.#writeAllowed(request, group?.checkCommit(request) ?? missingGroupError(request), respond);
     });
@@ -78,6 +85,7 @@ export class OffsetCommits {
   /** The member is validated only now, because its partitions may have been reassigned during verification. */
   #commitVerified(request: TransactionalCommitRequest, producer: VerifiedProducer, respond: Respond): void {
     const { groupId, offsets } = request;
+    if (this.#shareGroups.has(groupId)) return respond(offsets.map(() => NOT_A_CONSUMER_GROUP));
     this.#groups.with(groupId, request.generationId < 0, (group) => {
       const verdict = group?.checkTransactionalCommit(request) ?? missingGroupError(request);
       this.#writeAllowed({ groupId, offsets, retentionMs: -1, producer }, verdict, respond);

@@ -1,5 +1,5 @@
 import { protocolsBytes } from "./consumer/embedded-protocol.ts";
-import type { MemberAssignment, MemberMetadata } from "./consumer/member.ts";
+import { EMPTY_METADATA, type MemberAssignment, type MemberMetadata } from "./consumer/member.ts";
 import { countOf, type OwnedPartitions, type Partitions } from "./consumer/owned-partitions.ts";
 import type { StoredRecord } from "./stored-record.ts";
 
@@ -35,11 +35,15 @@ function sizeBytesMax(record: StoredRecord): number {
   return RECORD_OVERHEAD_BYTES + BYTES_PER_CODE_UNIT * (record.groupId.length + ownLength) + valueBytesMax(record);
 }
 
-/** Covers only records that are written in bulk: tombstones and consumer protocol members. */
+/** Covers only records that are written in bulk: tombstones, and those of consumer protocol and share groups. */
 function valueBytesMax({ kind, value }: StoredRecord): number {
   if (value === null) return 0;
   if (kind === "member") return textBytesMax(value) + protocolsBytes(value.classic?.protocols ?? []);
-  if (kind === "target") return partitionBytes(value);
+  if (kind === "target" || kind === "shareTarget") return partitionBytes(value);
+  if (kind === "shareAssignment") return partitionBytes(value.assigned);
+  if (kind === "shareMember") return textBytesMax({ ...EMPTY_METADATA, ...value });
+  // There is one per write at most, and it can be large, so it gets a batch of its own.
+  if (kind === "sharePartitions") return BATCH_BYTES_MAX;
   return kind === "assignment" ? ownedBytes(value) : 0;
 }
 

@@ -3,6 +3,7 @@ import type { ShardState } from "../runtime/shard-state.ts";
 import { type ByPartition, removeFrom, setIn } from "./by-partition.ts";
 import { type ConsumerGroupRecord, StoredConsumerGroup } from "./consumer/stored-consumer-group.ts";
 import type { CommittedOffset, GroupMetadata } from "./group-metadata.ts";
+import { applyShareRecord, isShareRecord, type StoredShareGroup } from "./share/stored-share-group.ts";
 import type { StoredRecord } from "./stored-record.ts";
 
 /** The stored state of one group. */
@@ -41,6 +42,8 @@ export interface PendingOffset {
  * transaction committed. Compaction keeps the last record of a key, so it does not change the state.
  */
 export class ShardImage implements ShardState<StoredRecord> {
+  /** Share groups have no offsets here, and are not among {@link groups}. */
+  readonly shareGroups = new Map<string, StoredShareGroup>();
   readonly #groups = new Map<string, StoredGroup>();
   /** Pending offsets of all groups, by producer id. */
   readonly #pending = new Map<number, Set<PendingOffset>>();
@@ -62,6 +65,7 @@ export class ShardImage implements ShardState<StoredRecord> {
     this.#position++;
     const { groupId } = record;
     if (record.kind === "group") this.#applyGroup(groupId, record.value);
+    else if (isShareRecord(record)) applyShareRecord(this.shareGroups, record);
     else if (record.kind !== "offset") this.#applyConsumer(record);
     else if (record.value === null) this.#removeOffset(groupId, record.topic, record.partition);
     else {

@@ -11,6 +11,8 @@ import type { CoordinatorRecord } from "../runtime/ports.ts";
 import { decodeConsumerRecord, encodeConsumerRecord } from "./consumer/consumer-records.ts";
 import type { ConsumerGroupRecord } from "./consumer/stored-consumer-group.ts";
 import type { CommittedOffset, GroupMetadata } from "./group-metadata.ts";
+import { decodeShareRecord, encodeShareRecord } from "./share/share-records.ts";
+import { isShareRecord, type ShareGroupRecord } from "./share/stored-share-group.ts";
 
 /** A decoded record of `__consumer_offsets`, which uses Kafka's formats. A null value is a tombstone. */
 export type StoredRecord =
@@ -22,7 +24,8 @@ export type StoredRecord =
       readonly partition: number;
       readonly value: CommittedOffset | null;
     }
-  | ConsumerGroupRecord;
+  | ConsumerGroupRecord
+  | ShareGroupRecord;
 
 /** The version that added static membership. All readers support it. */
 const GROUP_VALUE_VERSION = 3;
@@ -39,6 +42,7 @@ export function encodeRecord(record: StoredRecord): CoordinatorRecord {
       value: record.value === null ? null : encodeGroup(record.value),
     };
   }
+  if (isShareRecord(record)) return encodeShareRecord(record);
   if (record.kind !== "offset") return encodeConsumerRecord(record);
   const { groupId, topic, partition, value } = record;
   return {
@@ -60,7 +64,7 @@ export function decodeRecord(record: CoordinatorRecord): StoredRecord | null {
       const value = record.value === null ? null : decodeOffset(record.value);
       return { kind: "offset", groupId: group, topic, partition, value };
     }
-    if (!groupMetadataKey.accepts(record.key)) return decodeConsumerRecord(record);
+    if (!groupMetadataKey.accepts(record.key)) return decodeConsumerRecord(record) ?? decodeShareRecord(record);
     const { group } = groupMetadataKey.decode(record.key);
     return { kind: "group", groupId: group, value: record.value === null ? null : decodeGroup(record.value) };
   } catch (error) {

@@ -4,6 +4,7 @@ import {
   alterClientQuotas,
   alterConfigs,
   alterPartitionReassignments,
+  alterShareGroupOffsets,
   alterUserScramCredentials,
   createAcls,
   createDelegationToken,
@@ -12,6 +13,7 @@ import {
   deleteAcls,
   deleteGroups,
   deleteRecords,
+  deleteShareGroupOffsets,
   deleteTopics,
   electLeaders,
   incrementalAlterConfigs,
@@ -79,6 +81,14 @@ export const ADMIN_CHANGES: ReadonlyMap<number, Describe> = new Map<number, Desc
     topics.flatMap(({ name, partitions }) =>
       done(partitions).map(({ partitionIndex }) => `${groupId}: ${name}-${partitionIndex}`),
     ),
+  ),
+  entry(alterShareGroupOffsets, ({ groupId }, { responses = [] }) =>
+    responses.flatMap(({ topicName, partitions }) =>
+      done(partitions).map(({ partitionIndex }) => `${groupId}: ${topicName}-${partitionIndex}`),
+    ),
+  ),
+  entry(deleteShareGroupOffsets, ({ groupId }, { responses }) =>
+    done(responses).map(({ topicName }) => `${groupId}: ${topicName}`),
   ),
   entry(addRaftVoter, ({ voterId }, response) => done([response]).map(() => `node ${voterId}`)),
   entry(removeRaftVoter, ({ voterId }, response) => done([response]).map(() => `node ${voterId}`)),

@@ -12,6 +12,7 @@ import { CLUSTER_CASES } from "./testing/cluster-cases.ts";
 import { CONFIG_CASES } from "./testing/config-cases.ts";
 import { DenyingNode } from "./testing/denying-node.ts";
 import { GROUP_CASES } from "./testing/group-cases.ts";
+import { SHARE_GROUP_CASES } from "./testing/share-group-cases.ts";
 import { TOKEN_CASES } from "./testing/token-cases.ts";
 import { TOPIC_CASES } from "./testing/topic-cases.ts";
 import { TRANSACTION_CASES } from "./testing/transaction-cases.ts";
@@ -21,6 +22,7 @@ const cases = [
   ...CONFIG_CASES,
   ...TOPIC_CASES,
   ...GROUP_CASES,
+  ...SHARE_GROUP_CASES,
   ...TRANSACTION_CASES,
   ...TOKEN_CASES,
 ].map((one) => {

@@ -1,12 +1,11 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import { inBatches } from "../record-batches.ts";
+import type { StoredRecord } from "../stored-record.ts";
 import type { ConsumerGroupRecord } from "./stored-consumer-group.ts";
 
-type Kind = ConsumerGroupRecord["kind"];
-
 /** Identifies a record within a group. */
-export interface RecordKey {
-  readonly kind: Kind;
+export interface RecordKey<Stored extends StoredRecord = ConsumerGroupRecord> {
+  readonly kind: Stored["kind"];
   /** Empty for group-level records. */
   readonly memberId: string;
 }
@@ -15,9 +14,9 @@ export interface RecordKey {
 export type Commit = (done: (isStored: boolean) => void) => void;
 
 /** An in-flight batch. */
-interface Batch {
+interface Batch<Stored> {
   readonly number: number;
-  readonly records: readonly ConsumerGroupRecord[];
+  readonly records: readonly Stored[];
   readonly waiting: ((isStored: boolean) => void)[];
 }
 
@@ -26,11 +25,11 @@ interface Batch {
  *
  * Invariant: a record whose write failed is rewritten with the next batch. No write is reported as stored until then.
  */
-export class UnstoredRecords {
-  readonly #recordOf: (key: RecordKey) => ConsumerGroupRecord;
-  readonly #persist: (records: readonly ConsumerGroupRecord[], done: (error: number) => void) => void;
-  readonly #changed = new Map<string, RecordKey>();
-  readonly #inFlight: Batch[] = [];
+export class UnstoredRecords<Stored extends StoredRecord = ConsumerGroupRecord> {
+  readonly #recordOf: (key: RecordKey<Stored>) => Stored;
+  readonly #persist: (records: readonly Stored[], done: (error: number) => void) => void;
+  readonly #changed = new Map<string, RecordKey<Stored>>();
+  readonly #inFlight: Batch<Stored>[] = [];
   #batches = 0;
   /** First batch whose success implies that all earlier records are stored; Infinity while a rewrite is pending. */
   #completeFrom = 0;
@@ -38,14 +37,14 @@ export class UnstoredRecords {
 
   /** @param persist Must call `done` asynchronously, in call order. */
   constructor(
-    recordOf: (key: RecordKey) => ConsumerGroupRecord,
-    persist: (records: readonly ConsumerGroupRecord[], done: (error: number) => void) => void,
+    recordOf: (key: RecordKey<Stored>) => Stored,
+    persist: (records: readonly Stored[], done: (error: number) => void) => void,
   ) {
     this.#recordOf = recordOf;
     this.#persist = persist;
   }
 
-  touch(kind: Kind, memberId = ""): void {
+  touch(kind: Stored["kind"], memberId = ""): void {
     this.#changed.set(`${kind} ${memberId}`, { kind, memberId });
   }
 
@@ -78,13 +77,13 @@ export class UnstoredRecords {
     else last.waiting.push(done);
   }
 
-  #write(records: readonly ConsumerGroupRecord[]): void {
-    const batch: Batch = { number: ++this.#batches, records, waiting: [] };
+  #write(records: readonly Stored[]): void {
+    const batch: Batch<Stored> = { number: ++this.#batches, records, waiting: [] };
     this.#inFlight.push(batch);
     this.#persist(records, (error) => this.#onWritten(batch, error));
   }
 
-  #onWritten(batch: Batch, error: number): void {
+  #onWritten(batch: Batch<Stored>, error: number): void {
     this.#inFlight.shift();
     if (error !== errorCodes.NONE) {
       this.#completeFrom = Number.POSITIVE_INFINITY;

@@ -21,6 +21,7 @@ import type {
 } from "../offset-messages.ts";
 import type { TopicNames } from "../topic-names.ts";
 import { GROUP_OPTIONS } from "./group-transcript.ts";
+import { shareServices } from "./share-services.ts";
 
 /** 2026-01-01. */
 const WALL_START_MS = 1_767_225_600_000;
@@ -38,6 +39,7 @@ export class CoordinatorBench {
   existingPartitionCount: number;
   /** Fake transaction coordinators that record their requests. */
   readonly transactions = new HeldTransactions();
+  readonly shares = shareServices(this.turns);
   /** Offset of the wall clock. */
   wallSkewMs = 0;
   #nextUuid = 1;
@@ -95,10 +97,10 @@ export class CoordinatorBench {
       ensureInternalTopic: () => undefined,
       partitionCount: () => this.existingPartitionCount,
     };
-    const { clock, turns, logger, topics } = this;
+    const { clock, turns, logger, topics, transactions, shares } = this;
     const retentionTime = new RetentionTime({ ...clock, isTrusted: true });
     const ports = { clock, retentionTime, timers: turns, random, logger, log: this.log.seenBy(node) };
-    return new GroupCoordinator({ ports, directory, topics, options, transactions: this.transactions });
+    return new GroupCoordinator({ ports, directory, topics, options, transactions, shares });
   }
 }
 

@@ -10,6 +10,7 @@ import type { GroupOptions } from "../group-options.ts";
 import { ShardImage } from "../shard-image.ts";
 import { decodeRecord, type StoredRecord } from "../stored-record.ts";
 import type { TopicNames } from "../topic-names.ts";
+import { shareServices } from "./share-services.ts";
 
 export const NODE_COUNT = 3;
 /** Partition count of `__consumer_offsets`. */
@@ -163,6 +164,7 @@ export class SimCoordinators {
       partitionCount: () => PARTITION_COUNT,
     };
     const { groups, topics, transactions } = this.#options;
-    return new GroupCoordinator({ ports, directory, topics: topics(node), options: groups, transactions });
+    const shares = shareServices(turns);
+    return new GroupCoordinator({ ports, directory, topics: topics(node), options: groups, transactions, shares });
   }
 }

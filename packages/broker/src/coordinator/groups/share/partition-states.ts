@@ -1,0 +1,190 @@
+import { errorCodes } from "@chronik/kafka-protocol";
+import { mapConcurrently } from "../../../handlers/map-concurrently.ts";
+import type { TopicId } from "../../../metadata/image.ts";
+import type { SharePartitionKey, ShareStateSummary } from "../../../share/ports.ts";
+import { hasPartition, type Partitions } from "../consumer/owned-partitions.ts";
+import type { ShareGroupPorts } from "./ports.ts";
+import type { StatePartitions } from "./stored-share-group.ts";
+
+/** A partition whose state is to be initialized. */
+export interface InitialState extends SharePartitionKey {
+  /** Null keeps existing state, and otherwise leaves the start offset to `share.auto.offset.reset`. */
+  readonly startOffset: number | null;
+}
+
+/** The steps of a change to the state of some partitions. */
+interface Change<Key> {
+  /** Records the intent. */
+  begin(): void;
+  /** Changes one partition's state. `stateEpoch` is higher than the stored one. */
+  apply(key: Key, state: { stateEpoch: number; exists: boolean }, done: (error: number) => void): void;
+  /** Records the outcome, given each partition's error code. Returns the error codes for {@link done}. */
+  end(errors: readonly number[]): readonly number[];
+  done(errors: readonly number[]): void;
+}
+
+/** Keeps a state epoch that is derived from an offset well within an int32. */
+const STATE_EPOCH_RANGE = 2 ** 30;
+
+/**
+ * Creates, resets and deletes a group's state in `__share_group_state`, and tracks which partitions have state. The
+ * caller runs one operation at a time.
+ *
+ * Invariants:
+ * - An intent is committed to the group's log before the state changes. A new coordinator therefore knows all state
+ *   that may exist, and completes an interrupted deletion.
+ * - A state epoch is at least the offset at which its intent was written. It therefore does not repeat when the group
+ *   is re-created, and it fences the delayed calls of earlier coordinators.
+ */
+export class PartitionStates implements StatePartitions {
+  readonly names: Map<TopicId, string>;
+  readonly initializing: Map<TopicId, Set<number>>;
+  readonly initialized: Map<TopicId, Set<number>>;
+  readonly deleting: Set<TopicId>;
+  readonly #groupId: string;
+  readonly #ports: ShareGroupPorts;
+  readonly #save: (done: (error: number) => void) => void;
+
+  /** @param save Writes {@link snapshot} to the group's log. Fails if the group has been unloaded. */
+  constructor(
+    { groupId, stored }: { groupId: string; stored: StatePartitions | null },
+    ports: ShareGroupPorts,
+    save: (done: (error: number) => void) => void,
+  ) {
+    this.#groupId = groupId;
+    this.#ports = ports;
+    this.#save = save;
+    this.names = new Map(stored?.names);
+    this.initializing = copyOf(stored?.initializing);
+    this.initialized = copyOf(stored?.initialized);
+    this.deleting = new Set(stored?.deleting);
+  }
+
+  snapshot(): StatePartitions {
+    return {
+      names: new Map(this.names),
+      initializing: copyOf(this.initializing),
+      initialized: copyOf(this.initialized),
+      deleting: new Set(this.deleting),
+    };
+  }
+
+  /** Whether the topic exists and has a partition that is not initialized. */
+  isIncomplete(topic: string): boolean {
+    const { topics } = this.#ports;
+    const topicId = topics.idOf(topic);
+    return topicId !== undefined && (this.initialized.get(topicId)?.size ?? 0) < topics.partitionCount(topic)!;
+  }
+
+  /** Returns the partitions of the topics that are not initialized. */
+  missing(topicNames: Iterable<string>): InitialState[] {
+    return [...topicNames]
+      .flatMap((topic) => (this.isIncomplete(topic) ? this.#keysOf(this.#ports.topics.idOf(topic)!) : []))
+      .filter(({ topicId, partition }) => !hasPartition(this.initialized, topicId, partition))
+      .map((key) => ({ ...key, startOffset: null }));
+  }
+
+  /** Forgets deleted topics, whose state the share coordinator removes. Returns true if there were any. */
+  forgetDeletedTopics(): boolean {
+    const deleted = [...this.names.keys()].filter((topicId) => this.#ports.topics.nameOf(topicId) === undefined);
+    for (const topicId of deleted) this.#forget(topicId);
+    return deleted.length > 0;
+  }
+
+  /** Calls `done` with one error code per partition, in order. */
+  initialize(wanted: readonly InitialState[], done: (errors: readonly number[]) => void): void {
+    if (wanted.length === 0) return done([]);
+    const unfinished = new Set(wanted.map(({ topicId }) => topicId).filter((topicId) => this.deleting.has(topicId)));
+    this.delete([...unfinished], (deletions) => {
+      const error = deletions.find((one) => one !== errorCodes.NONE);
+      if (error !== undefined) return done(wanted.map(() => error));
+      this.#change(wanted, {
+        begin: () => {
+          for (const key of wanted) {
+            if (!hasPartition(this.initialized, key.topicId, key.partition)) this.#add(this.initializing, key);
+          }
+        },
+        apply: (key, { stateEpoch, exists }, applied) => {
+          if (exists && key.startOffset === null) applied(errorCodes.NONE);
+          else this.#ports.states.initialize(key, { stateEpoch, startOffset: key.startOffset ?? -1 }, applied);
+        },
+        end: (errors) => {
+          for (const key of wanted.filter((_, i) => errors[i] === errorCodes.NONE)) {
+            const pending = this.initializing.get(key.topicId);
+            if (pending?.delete(key.partition) && pending.size === 0) this.initializing.delete(key.topicId);
+            this.#add(this.initialized, key);
+          }
+          return errors;
+        },
+        done,
+      });
+    });
+  }
+
+  /** Deletes the state of whole topics. Calls `done` with one error code per topic, in order. */
+  delete(topicIds: readonly TopicId[], done: (errors: readonly number[]) => void): void {
+    if (topicIds.length === 0) return done([]);
+    const keys = topicIds.flatMap((topicId) => this.#keysOf(topicId));
+    this.#change(keys, {
+      begin: () => {
+        for (const topicId of topicIds) {
+          this.initializing.delete(topicId);
+          this.initialized.delete(topicId);
+          this.deleting.add(topicId);
+        }
+      },
+      apply: (key, { stateEpoch }, applied) => this.#ports.states.delete(key, applied, stateEpoch),
+      end: (errors) => {
+        const failed = new Map(keys.flatMap(({ topicId }, i) => (errors[i] ? [[topicId, errors[i]]] : [])));
+        for (const topicId of topicIds) if (!failed.has(topicId)) this.#forget(topicId);
+        return topicIds.map((topicId) => failed.get(topicId) ?? errorCodes.NONE);
+      },
+      done,
+    });
+  }
+
+  /** The stored epochs are read before the intent is committed, so a deposed coordinator cannot outbid its successor. */
+  #change<Key extends SharePartitionKey>(keys: readonly Key[], change: Change<Key>): void {
+    type Found = { readonly key: Key; readonly summary: ShareStateSummary | null | number };
+    const find = (key: Key, found: (result: Found) => void) =>
+      this.#ports.states.summarize(key, (summary) => found({ key, summary }));
+    mapConcurrently(keys, find, (all) => {
+      const epochMin = this.#ports.logEndOffset() % STATE_EPOCH_RANGE;
+      change.begin();
+      this.#save((intentError) => {
+        const apply = ({ key, summary }: Found, applied: (error: number) => void) => {
+          if (intentError !== errorCodes.NONE) return applied(intentError);
+          if (typeof summary === "number") return applied(summary);
+          const stateEpoch = Math.max(epochMin, (summary?.stateEpoch ?? 0) + 1);
+          change.apply(key, { stateEpoch, exists: summary !== null }, applied);
+        };
+        mapConcurrently(all, apply, (errors) => {
+          const results = change.end(errors);
+          this.#save((error) => change.done(results.map((own) => own || error)));
+        });
+      });
+    });
+  }
+
+  #add(to: Map<TopicId, Set<number>>, { topicId, partition }: SharePartitionKey): void {
+    const name = this.#ports.topics.nameOf(topicId);
+    if (name === undefined) return;
+    this.names.set(topicId, name);
+    to.set(topicId, (to.get(topicId) ?? new Set()).add(partition));
+  }
+
+  #forget(topicId: TopicId): void {
+    for (const topics of [this.names, this.initializing, this.initialized, this.deleting]) topics.delete(topicId);
+  }
+
+  #keysOf(topicId: TopicId): SharePartitionKey[] {
+    const { topics } = this.#ports;
+    const name = topics.nameOf(topicId);
+    const length = name === undefined ? 0 : topics.partitionCount(name)!;
+    return Array.from({ length }, (_, partition) => ({ groupId: this.#groupId, topicId, partition }));
+  }
+}
+
+function copyOf(partitions: Partitions | undefined): Map<TopicId, Set<number>> {
+  return new Map([...(partitions ?? [])].map(([topicId, indexes]) => [topicId, new Set(indexes)]));
+}

@@ -1,0 +1,228 @@
+import { errorCodes } from "@chronik/kafka-protocol";
+import type { TimerHandle } from "@chronik/wal";
+import type { TopicId } from "../../../metadata/image.ts";
+import { failedHeartbeat, type HeartbeatResult } from "../consumer/heartbeat-messages.ts";
+import { type RecordKey, UnstoredRecords } from "../consumer/unstored-records.ts";
+import { type InitialState, PartitionStates } from "./partition-states.ts";
+import type { ShareGroupPorts } from "./ports.ts";
+import { ShareMembers } from "./share-members.ts";
+import {
+  GroupFailure,
+  type ShareGroupDescription,
+  type ShareGroupSummary,
+  type ShareHeartbeatRequest,
+} from "./share-messages.ts";
+import type { ShareGroupRecord, StoredShareGroup } from "./stored-share-group.ts";
+
+/** Heartbeat interval of a member whose partitions are being initialized, which usually takes a few milliseconds. */
+const INITIALIZING_INTERVAL_MS = 50;
+/** Delay before failed work is retried, and heartbeat interval of a member that waits for it or for a topic. */
+const RETRY_INTERVAL_MS = 500;
+
+/** One error code per item of the request, in order, or the error of the whole request. */
+export type AdminResult = readonly number[] | GroupFailure;
+
+/**
+ * State machine of one share group (KIP-932). As in Kafka, an empty group exists until it is deleted.
+ *
+ * Invariants:
+ * - A partition is assigned only after its state has been initialized.
+ * - Operations on the partitions' state run one at a time. No member joins while an admin request runs.
+ * - Heartbeat responses expose only committed state. Records of a failed write are rewritten with the next one.
+ */
+export class ShareGroup {
+  readonly groupId: string;
+  readonly #ports: ShareGroupPorts;
+  readonly #records: UnstoredRecords<ShareGroupRecord>;
+  readonly #states: PartitionStates;
+  readonly #members: ShareMembers;
+  /** The first operation is running. */
+  readonly #operations: ((finish: () => void) => void)[] = [];
+  #isAdministered = false;
+  #isDeleted = false;
+  /** The error for requests after the group was deleted or unloaded; 0 until then. */
+  #closedError: number = errorCodes.NONE;
+  #isMaintenanceQueued = false;
+  #retryTimer: TimerHandle | null = null;
+
+  constructor(groupId: string, stored: StoredShareGroup | null, ports: ShareGroupPorts) {
+    this.groupId = groupId;
+    this.#ports = ports;
+    this.#records = new UnstoredRecords<ShareGroupRecord>((key) => this.#recordOf(key), ports.persist);
+    this.#states = new PartitionStates({ groupId, stored: stored?.partitions ?? null }, ports, (done) => {
+      this.#records.touch("sharePartitions");
+      this.#store(done);
+    });
+    const owner = {
+      groupId,
+      assignable: () => this.#states.initialized,
+      touch: (kind: ShareGroupRecord["kind"], memberId?: string) => this.#records.touch(kind, memberId),
+      onExpired: () => this.#store(() => {}),
+    };
+    this.#members = new ShareMembers(owner, ports, stored);
+  }
+
+  get summary(): ShareGroupSummary {
+    const memberCount = this.#members.size;
+    const state = memberCount === 0 ? "Empty" : "Stable";
+    return { groupId: this.groupId, state, memberCount, partitions: this.#states.initialized };
+  }
+
+  describe(): ShareGroupDescription {
+    return { state: this.summary.state, epoch: this.#members.epoch, members: this.#members.describe() };
+  }
+
+  heartbeat(request: ShareHeartbeatRequest, respond: (response: HeartbeatResult) => void): void {
+    if (this.#isAdministered && request.memberEpoch === 0) {
+      return respond(failedHeartbeat(errorCodes.COORDINATOR_LOAD_IN_PROGRESS, "the group's offsets are being changed"));
+    }
+    const result = this.#members.heartbeat(request);
+    if (result.errorCode !== errorCodes.NONE) return respond(result);
+    const member = this.#members.find(request.memberId);
+    const isIncomplete = member?.metadata.topicNames.some((topic) => this.#states.isIncomplete(topic)) ?? false;
+    const heartbeatIntervalMs = member === undefined ? 0 : this.#intervalMs(isIncomplete, member.target.size === 0);
+    this.#store((error) => respond(error ? failedHeartbeat(error) : { ...result, heartbeatIntervalMs }));
+    if (isIncomplete && this.#retryTimer === null) this.maintain();
+  }
+
+  /** Sets the start offsets of partitions, and discards the state of their records. */
+  alterOffsets(offsets: readonly InitialState[], respond: (result: AdminResult) => void): void {
+    this.#administer(respond, (done) => {
+      // Gives a new group its first epoch, and stores it even if there are no offsets.
+      this.#members.retarget();
+      this.#store((error) => (error ? done(new GroupFailure(error)) : this.#states.initialize(offsets, done)));
+    });
+  }
+
+  /** Deletes the state of topics. A topic without state gets UNKNOWN_TOPIC_OR_PARTITION. */
+  deleteOffsets(topicIds: readonly TopicId[], respond: (result: AdminResult) => void): void {
+    this.#administer(respond, (done) => {
+      const known = [...new Set(topicIds)].filter((topicId) => this.#states.names.has(topicId));
+      this.#states.delete(known, (errors) => {
+        const byTopic = new Map(known.map((topicId, i) => [topicId, errors[i]!]));
+        done(topicIds.map((topicId) => byTopic.get(topicId) ?? errorCodes.UNKNOWN_TOPIC_OR_PARTITION));
+      });
+    });
+  }
+
+  /** Deletes the state of all partitions and then the group, which is closed if `respond` gets 0. */
+  delete(respond: (error: number) => void): void {
+    const respondWith = (result: AdminResult) =>
+      respond(result instanceof GroupFailure ? result.errorCode : result[0]!);
+    this.#administer(respondWith, (done) => {
+      this.#states.delete([...this.#states.names.keys()], (errors) => {
+        if (errors.some((error) => error !== errorCodes.NONE)) {
+          return done([this.#closedError || errorCodes.COORDINATOR_NOT_AVAILABLE]);
+        }
+        this.#isDeleted = true;
+        for (const kind of ["sharePartitions", "shareTargetEpoch", "shareGroup"] as const) this.#records.touch(kind);
+        this.#store((error) => {
+          if (error === errorCodes.NONE) this.close(errorCodes.COORDINATOR_NOT_AVAILABLE);
+          else this.#isDeleted = false;
+          done([error]);
+        });
+      });
+    });
+  }
+
+  /**
+   * Brings the partitions' state and the target assignment up to date with the topics and subscriptions, and completes
+   * work that failed or that an earlier coordinator left unfinished.
+   */
+  maintain(): void {
+    if (this.#isMaintenanceQueued) return;
+    this.#isMaintenanceQueued = true;
+    this.#enqueue((finish) => {
+      this.#isMaintenanceQueued = false;
+      if (this.#closedError !== errorCodes.NONE) return finish();
+      if (this.#states.forgetDeletedTopics()) this.#records.touch("sharePartitions");
+      this.#states.delete([...this.#states.deleting], (deletions) => {
+        this.#states.initialize(this.#states.missing(this.#members.topicNames), (initializations) => {
+          const error = [...deletions, ...initializations].find((one) => one !== errorCodes.NONE);
+          if (error !== undefined && this.#closedError === errorCodes.NONE) {
+            this.#ports.logger.warn("share group state could not be updated; retrying", {
+              groupId: this.groupId,
+              error,
+            });
+            this.#retryLater();
+          }
+          this.#members.retarget();
+          this.#store(finish);
+        });
+      });
+    });
+  }
+
+  /** Stops all timers and writes. Pending admin requests fail with `error`. */
+  close(error: number): void {
+    this.#closedError = error;
+    this.#members.close();
+    this.#retryTimer?.cancel();
+  }
+
+  #intervalMs(isIncomplete: boolean, isUnassigned: boolean): number {
+    const { heartbeatIntervalMs } = this.#ports.settingsOf(this.groupId);
+    if (isIncomplete && this.#retryTimer === null) return Math.min(heartbeatIntervalMs, INITIALIZING_INTERVAL_MS);
+    return isIncomplete || isUnassigned ? Math.min(heartbeatIntervalMs, RETRY_INTERVAL_MS) : heartbeatIntervalMs;
+  }
+
+  /** Runs an admin request when it is its turn, if the group is empty then. */
+  #administer(respond: (result: AdminResult) => void, run: (done: (result: AdminResult) => void) => void): void {
+    if (this.#members.size > 0) return respond(new GroupFailure(errorCodes.NON_EMPTY_GROUP));
+    this.#enqueue((finish) => {
+      const done = (result: AdminResult) => {
+        this.#isAdministered = false;
+        if (this.#states.deleting.size > 0) this.#retryLater();
+        respond(result);
+        finish();
+      };
+      const error = this.#closedError || (this.#members.size > 0 ? errorCodes.NON_EMPTY_GROUP : errorCodes.NONE);
+      if (error !== errorCodes.NONE) return done(new GroupFailure(error));
+      this.#isAdministered = true;
+      run(done);
+    });
+  }
+
+  #enqueue(operation: (finish: () => void) => void): void {
+    const runFirst = () =>
+      this.#operations[0]?.(() => {
+        // Deferred, so that a long queue of operations that finish at once does not overflow the stack.
+        const next = () => {
+          this.#operations.shift();
+          runFirst();
+        };
+        if (this.#operations.length > 1) this.#ports.timers.defer(next);
+        else next();
+      });
+    if (this.#operations.push(operation) === 1) runFirst();
+  }
+
+  #retryLater(): void {
+    if (this.#closedError !== errorCodes.NONE) return;
+    this.#retryTimer ??= this.#ports.timers.set(RETRY_INTERVAL_MS, () => {
+      this.#retryTimer = null;
+      this.maintain();
+    });
+  }
+
+  /** Writes the changed records. Calls `done`, possibly before returning, with 0 or an error code. */
+  #store(done: (error: number) => void): void {
+    if (this.#closedError !== errorCodes.NONE) return done(this.#closedError);
+    this.#records.store((isStored) => {
+      if (!isStored) this.#retryLater();
+      done(this.#closedError || (isStored ? errorCodes.NONE : errorCodes.COORDINATOR_NOT_AVAILABLE));
+    });
+  }
+
+  #recordOf({ kind, memberId }: RecordKey<ShareGroupRecord>): ShareGroupRecord {
+    const { groupId } = this;
+    if (kind === "sharePartitions") return { kind, groupId, value: this.#isDeleted ? null : this.#states.snapshot() };
+    if (kind === "shareGroup" || kind === "shareTargetEpoch") {
+      return { kind, groupId, value: this.#isDeleted ? null : { epoch: this.#members.epoch } };
+    }
+    const member = this.#members.find(memberId);
+    if (kind === "shareMember") return { kind, groupId, memberId, value: member?.metadata ?? null };
+    if (kind === "shareTarget") return { kind, groupId, memberId, value: member?.target ?? null };
+    return { kind, groupId, memberId, value: member?.assignment ?? null };
+  }
+}

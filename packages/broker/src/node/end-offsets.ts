@@ -1,0 +1,22 @@
+import type { NodeId } from "@chronik/raft-core";
+import type { ShareOffsetSources } from "../handlers/describe-share-group-offsets.ts";
+import type { Services } from "../handlers/services.ts";
+import type { Address } from "../ports.ts";
+import { RemotePartitions } from "./telemetry/remote-partitions.ts";
+
+/** Returns a function that gets the high watermarks of partitions from their leaders, on this node or on others. */
+export function endOffsetsReader(
+  { replicas, image, ports }: Pick<Services, "replicas" | "image" | "ports">,
+  addressOf: (node: NodeId) => Address | undefined,
+): ShareOffsetSources["endOffsets"] {
+  return (keys, done) => {
+    const remote = new RemotePartitions();
+    const endOffsetOf = ({ topicId, partition }: (typeof keys)[number]) => {
+      const replica = replicas.partition(topicId, partition);
+      return (replica?.leadingEpoch === undefined ? remote.offsets(topicId, partition) : replica)?.highWatermark;
+    };
+    // The first lookup registers the partitions that other nodes lead.
+    for (const key of keys) endOffsetOf(key);
+    remote.ask({ image: image(), addressOf, network: ports.network }, () => done(endOffsetOf));
+  };
+}
