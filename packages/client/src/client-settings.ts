@@ -1,4 +1,5 @@
 import type { checkServerIdentity, SecureContext } from "node:tls";
+import type { Advice } from "./connection/advice.ts";
 import type { SaslClient } from "./sasl/exchange.ts";
 
 export interface TlsSettings {
@@ -8,6 +9,10 @@ export interface TlsSettings {
   readonly verifiesHost: boolean;
   /** Custom host name verification. Defaults to that of Node.js. */
   readonly checkIdentity?: typeof checkServerIdentity;
+  /** Whether to verify that a trusted CA signed the broker's certificate. Default true. */
+  readonly verifiesChain?: boolean;
+  /** The name to request and verify instead of the broker's host name. */
+  readonly servername?: string;
   /** Whether the client presents a certificate to brokers that request one. */
   readonly presentsCertificate: boolean;
 }
@@ -21,6 +26,10 @@ export interface ClientSettings {
   readonly tls: TlsSettings | null;
   /** SASL settings, or null if the client is anonymous or authenticates with a certificate. */
   readonly sasl: SaslClient | null;
+  /** Remedies for error messages. Defaults to those for the command line. */
+  readonly advice?: Advice;
+  /** Closes all connections when it is aborted, and makes later requests fail without retries. */
+  readonly signal?: AbortSignal;
 }
 
 export const PLAINTEXT: ClientSettings = { clientId: "chronik-cli", requestTimeoutMs: 30_000, tls: null, sasl: null };

@@ -1,4 +1,3 @@
-import { setTimeout as sleep } from "node:timers/promises";
 import { type Address, escapeLine, nodeClock } from "@chronik/common";
 import {
   type AnyApi,
@@ -11,6 +10,7 @@ import {
 } from "@chronik/kafka-protocol";
 import { ClientError, responseError } from "./client-error.ts";
 import { type ClientSettings, PLAINTEXT } from "./client-settings.ts";
+import { COMMAND_LINE_ADVICE } from "./connection/advice.ts";
 import { Connection, type RequestOptions } from "./connection/connection.ts";
 import { denial } from "./denial.ts";
 
@@ -46,8 +46,8 @@ export class Cluster {
   }
 
   /** Returns a client of the same cluster with its own connections. */
-  clone(): Cluster {
-    return new Cluster(this.#servers, this.#settings);
+  clone(overrides: Partial<ClientSettings> = {}): Cluster {
+    return new Cluster(this.#servers, { ...this.#settings, ...overrides });
   }
 
   /** @throws ClientError */
@@ -65,9 +65,13 @@ export class Cluster {
    *
    * @param creating Whether to allow automatic creation of missing topics.
    */
-  async describe(topics: readonly string[] | null, creating = false): Promise<MetadataResponse> {
+  async describe(
+    topics: readonly string[] | null,
+    creating = false,
+    from: Destination = "any",
+  ): Promise<MetadataResponse> {
     const body = { topics: topics?.map((name) => ({ name })) ?? null, allowAutoTopicCreation: creating };
-    const response = await this.request("any", metadata, body);
+    const response = await this.request(from, metadata, body);
     this.#brokers = new Map(response.brokers.map(({ nodeId, host, port }) => [nodeId, { host, port }]));
     return response;
   }
@@ -135,7 +139,7 @@ export class Cluster {
   }
 
   #open(destination: Destination): Promise<Connection> {
-    const opening = destination === "any" ? this.#connectToAny() : this.#connectTo(destination);
+    const opening = destination === "any" ? this.#connectToAny() : this.openConnection(destination);
     this.#connections.set(destination, opening);
     return opening;
   }
@@ -153,13 +157,12 @@ export class Cluster {
     }
     const message = `cannot connect to a Kafka broker at ${failures.join(", ")}`;
     // If a server did accept the connection, the failure already ends with a configuration hint.
-    const hint = message.endsWith("?)")
-      ? ""
-      : "; start one with chronik start, or specify another with --bootstrap-server";
+    const hint = message.endsWith("?)") ? "" : `; ${(this.#settings.advice ?? COMMAND_LINE_ADVICE).noBroker}`;
     throw new ClientError("UNREACHABLE", `${message}${hint}`);
   }
 
-  async #connectTo(nodeId: number): Promise<Connection> {
+  /** Opens a connection that is not shared with other requests. The caller closes it. */
+  async openConnection(nodeId: number): Promise<Connection> {
     if (!this.#brokers.has(nodeId)) await this.describe([]);
     const address = this.#brokers.get(nodeId);
     if (address === undefined) throw new ClientError("NOT_NOW", `node ${nodeId} is offline`);
@@ -196,7 +199,7 @@ export async function withRetries<Result>(
       return await attempt();
     } catch (error) {
       if (!isRetriable(error) || nodeClock.monotonicMs() > deadlineMs) throw error;
-      await sleep(RETRY_MS);
+      await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
     }
   }
 }

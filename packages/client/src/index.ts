@@ -22,6 +22,7 @@ export {
 } from "./command-config/read-command-config.ts";
 export { type RegistrySettings, registrySettings } from "./command-config/registry-settings.ts";
 export * from "./configs/configs.ts";
+export type { Advice } from "./connection/advice.ts";
 export type { RequestOptions } from "./connection/connection.ts";
 // Consumer groups.
 export { findInactiveGroup, planOffsetReset, removeGroup } from "./groups/group-changes.ts";
@@ -53,9 +54,15 @@ export {
 export { partitionOf } from "./records/partitioner.ts";
 export type { ProducedRecord } from "./records/produced-batch.ts";
 export { Producer } from "./records/producer.ts";
+export { type RecordPosition, RecordSender, type SentRecord } from "./records/record-sender.ts";
 export type { HttpCredentials, SaslClient } from "./sasl/exchange.ts";
+export { oauthBearer } from "./sasl/oauth-bearer.ts";
 export { plain } from "./sasl/plain.ts";
 export { scram } from "./sasl/scram.ts";
+// Share consumer.
+export { Backoff, pause } from "./share/backoff.ts";
+export type { Acknowledgement, Delivery } from "./share/record-lock.ts";
+export { ShareConsumer, type ShareConsumerOptions } from "./share/share-consumer.ts";
 // Offsets.
 export { ISOLATION, type IsolationLevel } from "./topics/isolation.ts";
 // Topics and partitions.

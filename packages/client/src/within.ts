@@ -1,4 +1,3 @@
-import { setTimeout as sleep } from "node:timers/promises";
 import { ClientError } from "./client-error.ts";
 
 /**
@@ -7,15 +6,13 @@ import { ClientError } from "./client-error.ts";
  * @throws ClientError TIMED_OUT
  */
 export async function within<Result>(msMax: number, result: Promise<Result>): Promise<Result> {
-  const settled = new AbortController();
-  const timeout = sleep(msMax, undefined, { signal: settled.signal }).then(() => {
-    throw new ClientError("TIMED_OUT", `no response within ${msMax / 1000} s`);
+  let timer: NodeJS.Timeout | undefined;
+  const timeout = new Promise<never>((_, reject) => {
+    timer = setTimeout(() => reject(new ClientError("TIMED_OUT", `no response within ${msMax / 1000} s`)), msMax);
   });
-  // Avoid an unhandled rejection when the timer is aborted.
-  timeout.catch(() => {});
   try {
     return await Promise.race([result, timeout]);
   } finally {
-    settled.abort();
+    clearTimeout(timer);
   }
 }

@@ -13,9 +13,10 @@ import {
 import { ClientError } from "../client-error.ts";
 import type { ClientSettings } from "../client-settings.ts";
 import { authenticate } from "../sasl/authenticate.ts";
+import { type Advice, COMMAND_LINE_ADVICE } from "./advice.ts";
 import { FrameReader } from "./frame-reader.ts";
 import { openSocket } from "./open-socket.ts";
-import { FILE, isTlsRecord, tlsFailure } from "./tls-failure.ts";
+import { isTlsRecord, tlsFailure } from "./tls-failure.ts";
 
 const CONNECT_MS_MAX = 10_000;
 /** Fraction of the SASL session lifetime after which a connection accepts no new requests. */
@@ -29,6 +30,8 @@ interface PendingRequest {
 export interface RequestOptions {
   /** Highest version that the caller supports. Defaults to the latest. */
   readonly versionMax?: number;
+  /** Lowest version that the caller supports. Defaults to the earliest. */
+  readonly versionMin?: number;
   /** Overrides the request timeout, for requests that the broker may hold. */
   readonly timeoutMs?: number;
 }
@@ -37,9 +40,12 @@ export interface RequestOptions {
  * A connection to one broker. Requests are pipelined, and each uses the highest API version that both sides support.
  */
 export class Connection {
+  /** Called once, when the connection has closed. */
+  onClose: (why: ClientError) => void = () => {};
   readonly #socket: Socket;
   readonly #address: string;
   readonly #settings: ClientSettings;
+  readonly #advice: Advice;
   readonly #waiting = new Map<number, PendingRequest>();
   readonly #frames = new FrameReader();
   #versions: ReadonlyMap<number, { readonly minVersion: number; readonly maxVersion: number }> = new Map();
@@ -56,6 +62,7 @@ export class Connection {
     this.#socket = socket;
     this.#address = where;
     this.#settings = settings;
+    this.#advice = settings.advice ?? COMMAND_LINE_ADVICE;
     let failure: unknown;
     socket.on("data", (bytes: Buffer) => this.#receive(bytes));
     socket.on("error", (error) => {
@@ -69,7 +76,7 @@ export class Connection {
    * broker rejects the client.
    */
   static async open(address: Address, settings: ClientSettings): Promise<Connection> {
-    const socket = await openSocket(address, settings.tls, CONNECT_MS_MAX);
+    const socket = await openSocket(address, settings, CONNECT_MS_MAX);
     const connection = new Connection(socket, formatAddress(address), settings);
     try {
       await connection.#begin();
@@ -83,17 +90,25 @@ export class Connection {
   }
 
   async #begin(): Promise<void> {
-    const { sasl, tls } = this.#settings;
-    const timeoutMs = CONNECT_MS_MAX;
-    const { apiKeys } = await this.#send(apiVersions, {}, { version: 0, timeoutMs });
+    const { apiKeys } = await this.#send(apiVersions, {}, { version: 0, timeoutMs: CONNECT_MS_MAX });
     this.#versions = new Map(apiKeys.map((range) => [range.apiKey, range]));
-    if (sasl !== null) {
-      const request: Connection["request"] = (api, body) => this.request(api, body, { timeoutMs });
-      const beganMs = nodeClock.monotonicMs();
-      const lifetimeMs = await authenticate({ where: this.#address, isEncrypted: tls !== null, request }, sasl);
-      if (lifetimeMs > 0) this.#endsAtMs = beganMs + lifetimeMs * LIFETIME_SHARE;
-    }
+    await this.#authenticate();
     this.#hasBegun = true;
+  }
+
+  /** Renews the SASL session if it is about to expire (KIP-368). No request may be in flight until this resolves. */
+  async reauthenticateIfDue(): Promise<void> {
+    if (nodeClock.monotonicMs() >= this.#endsAtMs) await this.#authenticate();
+  }
+
+  async #authenticate(): Promise<void> {
+    const { sasl, tls } = this.#settings;
+    if (sasl === null) return;
+    const request: Connection["request"] = (api, body) => this.request(api, body, { timeoutMs: CONNECT_MS_MAX });
+    const beganMs = nodeClock.monotonicMs();
+    const channel = { where: this.#address, isEncrypted: tls !== null, advice: this.#advice, request };
+    const lifetimeMs = await authenticate(channel, sasl);
+    this.#endsAtMs = lifetimeMs > 0 ? beganMs + lifetimeMs * LIFETIME_SHARE : Number.POSITIVE_INFINITY;
   }
 
   /** Whether the connection accepts new requests. */
@@ -109,7 +124,7 @@ export class Connection {
   ): Promise<ResponseOf<Api>> {
     const server = this.#versions.get(api.key);
     const version = Math.min(api.versionMax, options.versionMax ?? api.versionMax, server?.maxVersion ?? -1);
-    if (version < Math.max(api.versionMin, server?.minVersion ?? 0)) {
+    if (version < Math.max(api.versionMin, options.versionMin ?? 0, server?.minVersion ?? 0)) {
       const message = `the broker at ${this.#address} has no version of ${api.name} in common with this client`;
       return Promise.reject(new ClientError("REFUSED", message, { kafkaCode: errorCodes.UNSUPPORTED_VERSION }));
     }
@@ -163,7 +178,7 @@ export class Connection {
 
   #receive(bytes: Uint8Array): void {
     if (this.#versions.size === 0 && isTlsRecord(bytes)) {
-      const message = `${this.#address} requires TLS: set security.protocol to SSL or SASL_SSL in ${FILE}, or add --tls`;
+      const message = `${this.#address} requires TLS: ${this.#advice.enableTls}`;
       return this.#stop(new ClientError("REFUSED", message));
     }
     try {
@@ -179,22 +194,22 @@ export class Connection {
    * mismatch.
    */
   #closeError(failure: unknown): ClientError {
-    const tlsError = tlsFailure(failure);
+    const tlsError = tlsFailure(failure, this.#advice);
     if (tlsError !== null) return new ClientError("REFUSED", `${this.#address} ${tlsError}`, { cause: failure });
     const { tls, sasl } = this.#settings;
     let hint = "";
-    if (!this.#hasBegun && tls === null)
-      hint = `; is security.protocol in ${FILE} correct, or does the broker require --tls?`;
+    if (!this.#hasBegun && tls === null) hint = `; ${this.#advice.maybeEnableTls}`;
     else if (this.#hasBegun && !this.#hasResponded && sasl === null) {
-      const protocol = tls === null ? "SASL_PLAINTEXT" : "SASL_SSL";
-      hint = `: if it requires authentication, set security.protocol to ${protocol} in ${FILE}, or add --sasl-username`;
+      hint = `: if it requires authentication, ${this.#advice.enableSasl(tls !== null)}`;
     }
     return new ClientError("UNREACHABLE", `${this.#address} closed the connection${hint}`, { cause: failure });
   }
 
   #stop(why: ClientError): void {
-    this.#end ??= why;
+    if (this.#end !== null) return;
+    this.#end = why;
     this.#socket.destroy();
-    for (const { fail } of [...this.#waiting.values()]) fail(this.#end);
+    for (const { fail } of [...this.#waiting.values()]) fail(why);
+    this.onClose(why);
   }
 }

@@ -1,7 +1,5 @@
 import { systemErrorCode } from "@chronik/common";
-
-/** How error messages refer to the client properties file. */
-export const FILE = "the --command-config file";
+import { type Advice, COMMAND_LINE_ADVICE } from "./advice.ts";
 
 const UNTRUSTED: ReadonlySet<string> = new Set([
   "CERT_REJECTED",
@@ -20,11 +18,11 @@ const CLIENT_CERTIFICATE_ALERT =
   /ALERT_(CERTIFICATE_REQUIRED|BAD_CERTIFICATE|CERTIFICATE_UNKNOWN|UNKNOWN_CA|CERTIFICATE_EXPIRED|UNSUPPORTED_CERTIFICATE|BAD_RECORD_MAC)/;
 
 /** Explains a TLS failure and its fix, worded to follow the broker's address. Returns null for other errors. */
-export function tlsFailure(error: unknown): string | null {
+export function tlsFailure(error: unknown, advice: Advice = COMMAND_LINE_ADVICE): string | null {
   const code = systemErrorCode(error) ?? "";
   if (!(error instanceof Error)) return null;
   if (UNTRUSTED.has(code)) {
-    return `presented a certificate that is not signed by a trusted CA (${code}); set ssl.truststore.location or --tls-ca`;
+    return `presented a certificate that is not signed by a trusted CA (${code}); ${advice.trustCa}`;
   }
   if (code === "ERR_TLS_CERT_ALTNAME_INVALID") {
     const names = (error as { cert?: { subjectaltname?: string; subject?: { CN?: string } } }).cert;
@@ -36,11 +34,11 @@ export function tlsFailure(error: unknown): string | null {
     return "presented a certificate that is not valid yet; " + "check the clocks of both hosts";
   if (code === "CERT_REVOKED") return "presented a revoked certificate; replace it";
   if (CLIENT_CERTIFICATE_ALERT.test(code)) {
-    return `requires a client certificate or rejected this one (${code}); check ssl.keystore.location or --tls-cert`;
+    return `requires a client certificate or rejected this one (${code}); ${advice.checkCertificate}`;
   }
-  if (OTHER_VERSION.test(code)) return "supports none of the TLS versions in ssl.enabled.protocols";
+  if (OTHER_VERSION.test(code)) return `supports none of the TLS versions in ${advice.tlsVersions}`;
   if (NO_TLS.test(code) || /wrong version number/.test(error.message)) {
-    return "does not use TLS: set security.protocol to PLAINTEXT or SASL_PLAINTEXT, and remove the --tls options";
+    return `does not use TLS: ${advice.disableTls}`;
   }
   const { reason = error.message } = error as Error & { readonly reason?: string };
   return /^ERR_(SSL|TLS)|^EPROTO$/.test(code) ? `failed the TLS handshake: ${reason}` : null;

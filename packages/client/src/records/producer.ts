@@ -1,17 +1,17 @@
-import { type CompressionCodec, errorCodes, initProducerId, produce } from "@chronik/kafka-protocol";
+import type { CompressionCodec } from "@chronik/kafka-protocol";
 import { ClientError } from "../client-error.ts";
-import { type Cluster, isRetriableError, withRetries } from "../cluster.ts";
-import { findLeaders, findPartitions, type TopicPartition } from "../topics/partitions.ts";
+import type { Cluster } from "../cluster.ts";
+import { findPartitions, type TopicPartition } from "../topics/partitions.ts";
 import { partitionOf } from "./partitioner.ts";
 import {
   type BatchEncoder,
   batchEncoder,
   fallbackEncoders,
   type ProducedRecord,
-  REQUEST_BYTES_USUAL_MAX,
   sizeOf,
   takeBatch,
 } from "./produced-batch.ts";
+import { isTooLarge, newProducerId, type ProducerId, type WriteTarget, writeBatch } from "./write-batch.ts";
 
 export interface ProducerOptions {
   readonly topic: string;
@@ -27,18 +27,12 @@ const WAITING_BYTES_MAX = 16 * 1024 * 1024;
  * in order.
  */
 const STICKY_BYTES = 64 * 1024;
-const REQUEST_TIMEOUT_MS = 30_000;
-const DELIVERY_MS_MAX = 60_000;
-
-const TOO_LARGE: ReadonlySet<number> = new Set([errorCodes.MESSAGE_TOO_LARGE, errorCodes.RECORD_LIST_TOO_LARGE]);
 
 /** A partition's send queue. Only one batch is in flight at a time, which preserves order. */
-interface PartitionQueue extends TopicPartition {
+interface PartitionQueue extends WriteTarget {
   waiting: ProducedRecord[];
   sequence: number;
   isSending: boolean;
-  /** Null if the leader must be looked up. */
-  leader: number | null;
 }
 
 /** An idempotent producer for one topic, with acks=all. */
@@ -80,14 +74,7 @@ export class Producer {
   static async open(cluster: Cluster, options: ProducerOptions): Promise<Producer> {
     const { topic, compression, compressesOversized = false } = options;
     const partitions = await findPartitions(cluster, topic, true);
-    const producer = await withRetries(async () => {
-      const response = await cluster.request("any", initProducerId, {
-        transactionalId: null,
-        transactionTimeoutMs: REQUEST_TIMEOUT_MS,
-      });
-      cluster.checkResponse(initProducerId, "cannot get a producer id", response);
-      return response;
-    });
+    const producer = await newProducerId(cluster);
     const encoder = await batchEncoder(compression);
     return new Producer(cluster, { partitions, producer, encoder, compressesOversized });
   }
@@ -192,14 +179,14 @@ export class Producer {
   }
 
   /** Writes a batch, and tries stronger compression if it is a single record that the topic rejects as too large. */
-  async #writeSmallEnough(queue: PartitionQueue, records: readonly ProducedRecord[]): Promise<void> {
+  async #writeSmallEnough(queue: PartitionQueue, records: readonly ProducedRecord[]): Promise<number> {
     const { encoder, producer, compressesOversized } = this.#parts;
     const batch = { records, ...producer, baseSequence: queue.sequence };
-    if (!compressesOversized || records.length > 1) return this.#writeBatch(queue, encoder(batch));
+    if (!compressesOversized || records.length > 1) return writeBatch(this.#cluster, queue, encoder(batch));
     let rejection: unknown;
     for await (const each of fallbackEncoders(encoder, records[0]!)) {
       try {
-        return await this.#writeBatch(queue, each(batch));
+        return await writeBatch(this.#cluster, queue, each(batch));
       } catch (error) {
         if (!isTooLarge(error)) throw error;
         rejection = error;
@@ -207,46 +194,11 @@ export class Producer {
     }
     throw rejection;
   }
-
-  /** Retries the same batch until it is acknowledged. The broker deduplicates retries. */
-  #writeBatch(queue: PartitionQueue, encoded: Uint8Array): Promise<void> {
-    const body = {
-      acks: -1,
-      timeoutMs: REQUEST_TIMEOUT_MS,
-      topicData: [{ name: queue.topic, partitionData: [{ index: queue.partition, records: encoded }] }],
-    };
-    const attempt = async () => {
-      const leader = queue.leader ?? [...(await findLeaders(this.#cluster, [queue])).keys()][0]!;
-      queue.leader = null;
-      // Version 13 and later use topic ids instead of names.
-      const response = await this.#cluster.request(leader, produce, body, {
-        versionMax: 12,
-        timeoutMs: 2 * REQUEST_TIMEOUT_MS,
-      });
-      const { errorCode, errorMessage } = response.responses[0]!.partitionResponses[0]!;
-      if (errorCode === errorCodes.NONE || errorCode === errorCodes.DUPLICATE_SEQUENCE_NUMBER) {
-        queue.leader = leader;
-        return;
-      }
-      throw this.#cluster.responseError(produce, queue, errorCode, errorMessage);
-    };
-    const isRetriable = (error: unknown) => {
-      const isDisconnect = error instanceof ClientError && error.code === "UNREACHABLE";
-      if (!isDisconnect || encoded.length <= REQUEST_BYTES_USUAL_MAX) return isRetriableError(error);
-      const message = `the connection failed, probably because ${encoded.length} bytes exceed socket.request.max.bytes`;
-      throw new ClientError(error.code, message, { cause: error });
-    };
-    return withRetries(attempt, { timeoutMs: DELIVERY_MS_MAX, isRetriable });
-  }
 }
 
 interface ProducerParts {
   readonly partitions: readonly TopicPartition[];
-  readonly producer: { readonly producerId: number; readonly producerEpoch: number };
+  readonly producer: ProducerId;
   readonly encoder: BatchEncoder;
   readonly compressesOversized: boolean;
-}
-
-function isTooLarge(error: unknown): boolean {
-  return error instanceof ClientError && TOO_LARGE.has(error.kafkaCode ?? 0);
 }

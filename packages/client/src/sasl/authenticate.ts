@@ -7,7 +7,7 @@ import {
   saslHandshake,
 } from "@chronik/kafka-protocol";
 import { ClientError } from "../client-error.ts";
-import { FILE } from "../connection/tls-failure.ts";
+import type { Advice } from "../connection/advice.ts";
 import type { SaslClient } from "./exchange.ts";
 
 /** A connection that carries no other requests during authentication. */
@@ -15,6 +15,7 @@ export interface SaslChannel {
   /** The broker's address, for error messages. */
   readonly where: string;
   readonly isEncrypted: boolean;
+  readonly advice: Advice;
   request<Api extends AnyApi>(api: Api, body: RequestInputOf<Api>): Promise<ResponseOf<Api>>;
 }
 
@@ -24,7 +25,8 @@ export interface SaslChannel {
  * @returns The session lifetime in milliseconds, or 0 if unlimited.
  * @throws ClientError REFUSED with advice.
  */
-export async function authenticate(channel: SaslChannel, { mechanism, begin }: SaslClient): Promise<number> {
+export async function authenticate(channel: SaslChannel, { mechanism, prepare, begin }: SaslClient): Promise<number> {
+  await prepare?.();
   const handshake = await channel.request(saslHandshake, { mechanism });
   if (handshake.errorCode !== errorCodes.NONE) throw handshakeError(channel, mechanism, handshake);
   const exchange = begin();
@@ -41,10 +43,7 @@ export async function authenticate(channel: SaslChannel, { mechanism, begin }: S
   } catch (error) {
     if (!(error instanceof ClientError) || error.code !== "REFUSED") throw error;
     const why = error.message.replace(/\.$/, "");
-    const hint =
-      mechanism === "OAUTHBEARER"
-        ? "get a new token"
-        : `check the user name, the password and --sasl-mechanism, or sasl.jaas.config in ${FILE}`;
+    const hint = mechanism === "OAUTHBEARER" ? "get a new token" : channel.advice.checkPassword;
     throw new ClientError("REFUSED", `${mechanism} authentication with ${channel.where} failed: ${why}; ${hint}`, {
       kafkaCode: errorCodes.SASL_AUTHENTICATION_FAILED,
       cause: error,
@@ -53,18 +52,13 @@ export async function authenticate(channel: SaslChannel, { mechanism, begin }: S
 }
 
 function handshakeError(
-  { where, isEncrypted }: SaslChannel,
+  { where, isEncrypted, advice }: SaslChannel,
   mechanism: string,
   { errorCode: kafkaCode, mechanisms }: ResponseOf<typeof saslHandshake>,
 ): ClientError {
   if (kafkaCode === errorCodes.UNSUPPORTED_SASL_MECHANISM) {
-    const message = `${where} does not support ${mechanism}: set --sasl-mechanism or sasl.mechanism to one of ${mechanisms.join(", ")}`;
+    const message = `${where} does not support ${mechanism}: set ${advice.mechanism} to one of ${mechanisms.join(", ")}`;
     return new ClientError("REFUSED", message, { kafkaCode });
   }
-  const protocol = isEncrypted ? "SSL" : "PLAINTEXT";
-  return new ClientError(
-    "REFUSED",
-    `${where} does not use SASL: set security.protocol to ${protocol}, and remove the --sasl options`,
-    { kafkaCode },
-  );
+  return new ClientError("REFUSED", `${where} does not use SASL: ${advice.disableSasl(isEncrypted)}`, { kafkaCode });
 }

@@ -15,6 +15,8 @@ export interface SaslClient {
   readonly mechanism: string;
   /** The client's principal, e.g. `User:alice`, or null if only the broker can determine it. */
   readonly principal: string | null;
+  /** Called before each exchange, for example to fetch a token. */
+  readonly prepare?: () => Promise<void>;
   /** Starts a new exchange. Called once per connection. */
   begin(): SaslExchange;
   /** Returns the same credentials for the cluster's schema registry. Absent for a delegation token. */

@@ -1,0 +1,84 @@
+import type { ConsumedRecord } from "../records/partition-reader.ts";
+import type { TopicPartition } from "../topics/partitions.ts";
+import type { OffsetRange } from "./acquired-records.ts";
+
+/** `release` makes a record available again, up to the group's delivery limit. `reject` ends its deliveries. */
+export type Acknowledgement = "accept" | "release" | "reject";
+
+/** One delivery of a record. The consumer renews its lock until it is acknowledged. */
+export interface Delivery {
+  readonly record: ConsumedRecord;
+  /** 1 for the first delivery. */
+  readonly deliveryCount: number;
+  /** Aborted if the lock is lost, after which another member may receive the record. */
+  readonly signal: AbortSignal;
+  /**
+   * Resolves when the broker has confirmed the acknowledgement. Must be called exactly once, even after the lock is
+   * lost, because the delivery counts against the consumer's capacity until then.
+   *
+   * @throws The signal's reason if the acknowledgement was not confirmed. It may still have taken effect.
+   */
+  acknowledge(type: Acknowledgement): Promise<void>;
+}
+
+export interface SharePartition extends TopicPartition {
+  readonly topicId: string;
+}
+
+/** Identifies a partition across the re-creation of its topic. */
+export function idOf(topicId: string, partition: number): string {
+  return `${topicId}:${partition}`;
+}
+
+/** The fraction of the lock duration after which a lock is renewed. */
+const RENEWAL_SHARE = 1 / 3;
+
+/** The acquisition lock of one record, or of a range of offsets that are not delivered. */
+export class RecordLock {
+  readonly partition: SharePartition;
+  readonly range: OffsetRange;
+  /** Null while the record is being processed. */
+  acknowledgement: Acknowledgement | "gap" | null = null;
+  /** Whether to send it without the partition's other locks, because the broker rejects all if one is invalid. */
+  isSentAlone = false;
+  renewAtMs = 0;
+  expiresAtMs = 0;
+  readonly #lost = new AbortController();
+  #waiter: { resolve(): void; reject(why: Error): void } | null = null;
+
+  constructor(partition: SharePartition, range: OffsetRange) {
+    this.partition = partition;
+    this.range = range;
+  }
+
+  get key(): string {
+    return `${idOf(this.partition.topicId, this.partition.partition)}:${this.range.firstOffset}`;
+  }
+
+  get signal(): AbortSignal {
+    return this.#lost.signal;
+  }
+
+  /** @param sentAtMs When the request was sent, which is no later than the broker started the lock's timer. */
+  extend(sentAtMs: number, durationMs: number): void {
+    this.renewAtMs = sentAtMs + durationMs * RENEWAL_SHARE;
+    this.expiresAtMs = sentAtMs + durationMs;
+  }
+
+  acknowledge(type: Acknowledgement): Promise<void> {
+    if (this.signal.aborted) return Promise.reject(this.signal.reason);
+    this.acknowledgement = type;
+    return new Promise((resolve, reject) => {
+      this.#waiter = { resolve, reject };
+    });
+  }
+
+  confirm(): void {
+    this.#waiter?.resolve();
+  }
+
+  lose(why: Error): void {
+    this.#lost.abort(why);
+    this.#waiter?.reject(why);
+  }
+}

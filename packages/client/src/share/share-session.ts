@@ -1,0 +1,364 @@
+import { groupBy, nodeClock } from "@chronik/common";
+import {
+  type AnyApi,
+  acknowledgeTypes,
+  errorCodes,
+  type RequestInputOf,
+  type ResponseOf,
+  type ShareFetchResponse,
+  shareAcknowledge,
+  shareAcquireModes,
+  shareFetch,
+  shareSessionEpochs,
+} from "@chronik/kafka-protocol";
+import { ClientError } from "../client-error.ts";
+import type { Cluster } from "../cluster.ts";
+import type { Connection } from "../connection/connection.ts";
+import type { ConsumedRecord } from "../records/partition-reader.ts";
+import { keyOf } from "../topics/partitions.ts";
+import { splitAcquired } from "./acquired-records.ts";
+import { Backoff } from "./backoff.ts";
+import { idOf, RecordLock, type SharePartition } from "./record-lock.ts";
+
+/** What a session needs from its consumer. */
+export interface SessionHost {
+  readonly cluster: Cluster;
+  readonly groupId: string;
+  readonly memberId: string;
+  onRecord(lock: RecordLock, record: ConsumedRecord, deliveryCount: number): void;
+  /** Called when the session can send its next request. */
+  onChange(): void;
+  /** Called when the node may no longer lead one of the partitions. */
+  onStaleLeader(): void;
+  onError(error: Error): void;
+}
+
+type FetchedPartition = ShareFetchResponse["responses"][number]["partitions"][number];
+
+const RESPONSE_BYTES_MAX = 16 * 1024 * 1024;
+/** Minimum interval between fetches from a node that has no records. */
+const IDLE_FETCH_INTERVAL_MS = 100;
+const EPOCH_MAX = 2 ** 31 - 1;
+/** Errors after which the node has none of the partition's locks. */
+const PARTITION_LOST: ReadonlySet<number | null> = new Set([
+  errorCodes.NOT_LEADER_OR_FOLLOWER,
+  errorCodes.FENCED_LEADER_EPOCH,
+  errorCodes.FENCED_STATE_EPOCH,
+  errorCodes.UNKNOWN_TOPIC_OR_PARTITION,
+  errorCodes.UNKNOWN_TOPIC_ID,
+]);
+
+/**
+ * The share session with one leader, and the locks acquired through it. The broker ends a session and releases its locks
+ * when the connection closes, so a session has its own connection. Session epochs allow one request at a time.
+ */
+export class ShareSession {
+  /** The partitions to fetch, by id. */
+  partitions: ReadonlyMap<string, SharePartition> = new Map();
+  /** Whether the last fetch acquired anything. */
+  hasRecords = false;
+  /** Number of records that the fetch in flight may acquire. */
+  reserved = 0;
+  fetchedAtMs = 0;
+  readonly #nodeId: number;
+  readonly #host: SessionHost;
+  readonly #locks = new Map<string, RecordLock>();
+  readonly #fetchFailures: Backoff;
+  readonly #acknowledgeFailures: Backoff;
+  #connection: Connection | null = null;
+  #epoch: number = shareSessionEpochs.open;
+  /** The partitions in the broker's session. */
+  #registered: ReadonlyMap<string, SharePartition> = new Map();
+  #isBusy = false;
+  #isClosed = false;
+  /** Fetches and acknowledgements take turns, so that neither starves the other. */
+  #hasFetchedLast = false;
+  #fetchAtMs = 0;
+  #acknowledgeAtMs = 0;
+
+  constructor(nodeId: number, host: SessionHost) {
+    this.#nodeId = nodeId;
+    this.#host = host;
+    this.#fetchFailures = new Backoff(host.onError);
+    this.#acknowledgeFailures = new Backoff(host.onError);
+  }
+
+  get hasLocks(): boolean {
+    return this.#locks.size > 0;
+  }
+
+  /** Whether an acknowledgement is waiting to be sent or confirmed. */
+  get hasAcknowledgements(): boolean {
+    for (const lock of this.#locks.values()) if (lock.acknowledgement !== null) return true;
+    return false;
+  }
+
+  /** Returns the next time after `nowMs` at which there may be something to do. */
+  nextDeadline(nowMs: number): number {
+    let next = Number.POSITIVE_INFINITY;
+    const consider = (atMs: number) => {
+      if (atMs > nowMs && atMs < next) next = atMs;
+    };
+    consider(this.#fetchAtMs);
+    consider(this.#acknowledgeAtMs);
+    for (const { renewAtMs, expiresAtMs } of this.#locks.values()) {
+      consider(renewAtMs);
+      consider(expiresAtMs);
+    }
+    return next;
+  }
+
+  /** Does what takes precedence over fetching: expires and renews locks, connects, and acknowledges in its turn. */
+  maintain(nowMs: number): void {
+    // If an acknowledgement is late, the broker decides whether it is too late.
+    const expired = this.#locksWith((lock) => lock.acknowledgement === null && lock.expiresAtMs <= nowMs);
+    if (expired.length > 0) this.#lose(expired, new ClientError("TIMED_OUT", "the lock expired before it was renewed"));
+    if (this.#isBusy) return;
+    if (this.#connection === null) {
+      if (this.partitions.size > 0 && nowMs >= this.#fetchAtMs) this.#run(() => this.#connect());
+    } else if (nowMs >= this.#acknowledgeAtMs) {
+      const due = this.#locksWith((lock) => lock.acknowledgement === null && lock.renewAtMs <= nowMs);
+      if (due.length > 0) this.#run(() => this.#acknowledge(due, true));
+      else if (this.#hasFetchedLast) this.flush(nowMs);
+    }
+  }
+
+  /** Sends the waiting acknowledgements, unless a request is in flight. */
+  flush(nowMs: number): void {
+    if (this.#isBusy || nowMs < this.#acknowledgeAtMs) return;
+    const waiting = this.#locksWith((lock) => lock.acknowledgement !== null);
+    if (waiting.length === 0) return;
+    this.#hasFetchedLast = false;
+    this.#run(() => this.#acknowledge(waiting, false));
+  }
+
+  canFetch(nowMs: number): boolean {
+    return !this.#isBusy && this.#connection !== null && this.partitions.size > 0 && nowMs >= this.#fetchAtMs;
+  }
+
+  fetch(maxRecords: number, maxWaitMs: number): void {
+    this.reserved = maxRecords;
+    this.#hasFetchedLast = true;
+    this.#run(() => this.#fetch(maxRecords, maxWaitMs));
+  }
+
+  /** Gives up the locks of the matching partitions. */
+  losePartitions(matches: (id: string) => boolean, why: Error): void {
+    this.#lose(
+      this.#locksWith(({ partition }) => matches(idOf(partition.topicId, partition.partition))),
+      why,
+    );
+  }
+
+  /** Closes the connection, which makes the broker end the session and release its locks. */
+  close(why: Error): void {
+    this.#isClosed = true;
+    this.#reset(why);
+  }
+
+  /** Runs the session's only request. After a failure the session's state is unknown, so it starts over. */
+  #run(request: () => Promise<void>): void {
+    this.#isBusy = true;
+    void request()
+      .catch((error) => this.#fail(error))
+      .finally(() => {
+        this.#isBusy = false;
+        this.reserved = 0;
+        this.#host.onChange();
+      });
+  }
+
+  #fail(error: Error): void {
+    if (this.#isClosed) return;
+    this.#reset(error);
+    this.#fetchAtMs = nodeClock.monotonicMs() + this.#fetchFailures.fail(error);
+    this.#host.onStaleLeader();
+    this.#host.onChange();
+  }
+
+  #reset(why: Error): void {
+    this.#connection?.close();
+    this.#connection = null;
+    this.#epoch = shareSessionEpochs.open;
+    this.#registered = new Map();
+    this.hasRecords = false;
+    this.#lose([...this.#locks.values()], why);
+  }
+
+  async #connect(): Promise<void> {
+    const connection = await this.#host.cluster.openConnection(this.#nodeId);
+    if (this.#isClosed) return connection.close();
+    this.#connection = connection;
+    connection.onClose = (why) => {
+      // A request in flight fails with the same error.
+      if (this.#connection === connection && !this.#isBusy) this.#fail(why);
+    };
+  }
+
+  async #request<Api extends typeof shareFetch | typeof shareAcknowledge>(
+    api: Api & AnyApi,
+    body: Partial<RequestInputOf<Api>>,
+  ): Promise<ResponseOf<Api>> {
+    const { cluster, groupId, memberId } = this.#host;
+    const connection = this.#connection!;
+    await connection.reauthenticateIfDue();
+    const request = { ...body, groupId, memberId, shareSessionEpoch: this.#epoch } as RequestInputOf<Api>;
+    // Version 2 added lock renewal and the record limit.
+    const response = await connection.request<Api>(api, request, { versionMin: 2 });
+    if (this.#isClosed) throw new ClientError("REFUSED", "the session is closed");
+    cluster.checkResponse(api, `group ${groupId}`, response as ShareFetchResponse);
+    this.#epoch = (this.#epoch % EPOCH_MAX) + 1;
+    return response;
+  }
+
+  async #fetch(maxRecords: number, maxWaitMs: number): Promise<void> {
+    const { partitions } = this;
+    const added = [...partitions].filter(([id]) => !this.#registered.has(id)).map(([, partition]) => partition);
+    const removed = [...this.#registered].filter(([id]) => !partitions.has(id)).map(([, partition]) => partition);
+    this.#registered = partitions;
+    this.fetchedAtMs = nodeClock.monotonicMs();
+    const response = await this.#request(shareFetch, {
+      maxWaitMs,
+      minBytes: 1,
+      maxBytes: RESPONSE_BYTES_MAX,
+      maxRecords,
+      batchSize: maxRecords,
+      shareAcquireMode: shareAcquireModes.recordLimit,
+      topics: byTopic(added, ({ partition }) => ({ partitionIndex: partition, acknowledgementBatches: [] })),
+      forgottenTopicsData: byTopic(removed, ({ partition }) => partition),
+    });
+    if (!this.hasRecords) this.#fetchAtMs = this.fetchedAtMs + IDLE_FETCH_INTERVAL_MS;
+    this.hasRecords = false;
+    let failure: ClientError | null = null;
+    for (const { topicId, partitions: results } of response.responses) {
+      for (const result of results) {
+        const id = idOf(topicId, result.partitionIndex);
+        const partition = partitions.get(id);
+        if (partition === undefined) continue;
+        if (result.errorCode === errorCodes.NONE) {
+          this.#receive(partition, result, response.acquisitionLockTimeoutMs);
+          continue;
+        }
+        failure = this.#host.cluster.responseError(shareFetch, partition, result.errorCode, result.errorMessage);
+        if (PARTITION_LOST.has(result.errorCode)) this.#losePartition(id, failure);
+      }
+    }
+    if (failure === null) this.#fetchFailures.reset();
+    else this.#fetchAtMs = nodeClock.monotonicMs() + this.#fetchFailures.fail(failure);
+    // One failing partition must not slow down the others.
+    if (this.hasRecords) this.#fetchAtMs = 0;
+  }
+
+  #receive(partition: SharePartition, { records, acquiredRecords }: FetchedPartition, lockMs: number): void {
+    for (const part of splitAcquired(records ?? new Uint8Array(0), acquiredRecords)) {
+      if (this.#isClosed) return;
+      this.hasRecords = true;
+      const { firstOffset, lastOffset } = part;
+      const lock = new RecordLock(partition, { firstOffset, lastOffset });
+      lock.extend(this.fetchedAtMs, lockMs);
+      // The broker would apply the acknowledgement of an earlier delivery to this one.
+      this.#locks.get(lock.key)?.lose(new ClientError("TIMED_OUT", "the record was delivered again"));
+      this.#locks.set(lock.key, lock);
+      if (part.kind === "record") {
+        const record = { topic: partition.topic, partition: partition.partition, ...part.record };
+        this.#host.onRecord(lock, record, part.deliveryCount);
+      } else if (part.kind === "gap") {
+        lock.acknowledgement = "gap";
+      } else {
+        // Another member may be able to read it. Otherwise it reaches the delivery limit.
+        lock.acknowledgement = "release";
+        const message = `cannot read offsets ${firstOffset} to ${lastOffset} of ${keyOf(partition)}: ${part.error.message}`;
+        this.#host.onError(new ClientError("REFUSED", message, { cause: part.error }));
+      }
+    }
+  }
+
+  /** Renewals are sent separately, so that a group that forbids them still accepts the acknowledgements. */
+  async #acknowledge(locks: readonly RecordLock[], isRenewAck: boolean): Promise<void> {
+    const groups = [...groupBy(locks, ({ partition }) => idOf(partition.topicId, partition.partition))];
+    const sent = groups.map(([id, all]) => {
+      const alone = all.find(({ isSentAlone }) => isSentAlone);
+      const own = alone ? [alone] : [...all].sort((a, b) => a.range.firstOffset - b.range.firstOffset);
+      return { ...own[0]!.partition, id, own };
+    });
+    const topics = byTopic(sent, ({ partition, own }) => ({
+      partitionIndex: partition,
+      acknowledgementBatches: own.map(({ range, acknowledgement }) => {
+        return { ...range, acknowledgeTypes: [acknowledgeTypes[acknowledgement ?? "renew"]] };
+      }),
+    }));
+    const sentAtMs = nodeClock.monotonicMs();
+    const { responses, acquisitionLockTimeoutMs } = await this.#request(shareAcknowledge, { isRenewAck, topics });
+    const results = new Map(
+      responses.flatMap(({ topicId, partitions }) =>
+        partitions.map((each) => [idOf(topicId, each.partitionIndex), each]),
+      ),
+    );
+    for (const { id, own, ...partition } of sent) {
+      // Kafka omits the id of a topic that it does not know.
+      const { errorCode, errorMessage } = results.get(id) ?? {
+        errorCode: errorCodes.UNKNOWN_TOPIC_ID,
+        errorMessage: null,
+      };
+      if (errorCode !== errorCodes.NONE) {
+        const error = this.#host.cluster.responseError(shareAcknowledge, partition, errorCode, errorMessage);
+        if (PARTITION_LOST.has(errorCode)) this.#losePartition(id, error);
+        else this.#handleRejection(own, isRenewAck, error);
+        continue;
+      }
+      this.#acknowledgeFailures.reset();
+      for (const lock of own) {
+        lock.isSentAlone = false;
+        if (isRenewAck) lock.extend(sentAtMs, acquisitionLockTimeoutMs);
+        else if (this.#forget(lock)) lock.confirm();
+      }
+    }
+  }
+
+  #handleRejection(locks: readonly RecordLock[], isRenewal: boolean, error: ClientError): void {
+    const nowMs = nodeClock.monotonicMs();
+    if (error.code === "NOT_NOW") {
+      this.#acknowledgeAtMs = nowMs + this.#acknowledgeFailures.fail(error);
+      this.#lose(
+        locks.filter(({ expiresAtMs }) => expiresAtMs <= nowMs),
+        error,
+      );
+    } else if (isRenewal && /\brenew\w* .*(not enabled|disabled)/i.test(error.message)) {
+      // Only the message distinguishes a group that forbids renewal from a lost lock.
+      for (const lock of locks) lock.renewAtMs = Number.POSITIVE_INFINITY;
+      this.#host.onError(error);
+    } else if (locks.length > 1) {
+      for (const lock of locks) lock.isSentAlone = true;
+    } else {
+      this.#lose(locks, error);
+    }
+  }
+
+  #losePartition(id: string, why: Error): void {
+    this.losePartitions((other) => other === id, why);
+    this.#host.onStaleLeader();
+  }
+
+  #lose(locks: readonly RecordLock[], why: Error): void {
+    for (const lock of locks) if (this.#forget(lock)) lock.lose(why);
+  }
+
+  /** Returns false if the lock was already lost. */
+  #forget(lock: RecordLock): boolean {
+    return this.#locks.get(lock.key) === lock && this.#locks.delete(lock.key);
+  }
+
+  #locksWith(matches: (lock: RecordLock) => boolean): RecordLock[] {
+    return [...this.#locks.values()].filter(matches);
+  }
+}
+
+function byTopic<Partition extends SharePartition, Encoded>(
+  partitions: readonly Partition[],
+  encode: (partition: Partition) => Encoded,
+): { topicId: string; partitions: Encoded[] }[] {
+  return [...groupBy(partitions, ({ topicId }) => topicId)].map(([topicId, own]) => ({
+    topicId,
+    partitions: own.map(encode),
+  }));
+}
