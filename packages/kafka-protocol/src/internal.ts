@@ -1,5 +1,6 @@
 /** Internals that other Chronik packages use. They have no stability guarantee and may change in any release. */
 export { crcOfWholeBatch, stampExactTimestamp } from "./records/batch-header.ts";
 export { RecordsCheck } from "./records/check-records.ts";
+export { decompressPayload } from "./records/record.ts";
 export { producerSnapshotSize } from "./storage/producer-snapshot.ts";
 export * from "./storage/transaction-snapshot.ts";

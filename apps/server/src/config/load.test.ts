@@ -348,6 +348,13 @@ describe("warns and continues", () => {
     ]);
   });
 
+  it("for an invalid share group setting, which earlier versions ignored", () => {
+    const { config, warnings } = load({ overrides: ["group.share.max.size=many", "group.share.max.share.sessions=9"] });
+    expect(warnings).toEqual([expect.stringMatching(/group.share.max.size=many must be .*; it has no effect$/)]);
+    expect(config.broker.shareGroups).toMatchObject({ sizeMax: 200, sessionsMax: 9 });
+    expect(config.broker.nodeConfigs.get("group.share.max.size")).toEqual({ value: "200", source: "default" });
+  });
+
   it("for unknown names, with a suggestion", () => {
     writeFileSync(join(directory, "p"), "confluent.x=1\nlog.dris=1\nnum.partitions\u00a0=1\n");
     expect(load({ file: "p", overrides: ["broker.rak=x"] }).warnings).toEqual([

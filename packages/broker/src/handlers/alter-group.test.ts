@@ -12,6 +12,7 @@ import { CONFIG_SOURCE } from "../config/describe-configs.ts";
 import type { CommandResult } from "../metadata/command.ts";
 import { LEVELS } from "../metadata/feature-level.ts";
 import { EMPTY_IMAGE } from "../metadata/image.ts";
+import { METADATA_RULES } from "../metadata/metadata-rules.ts";
 import { SimClient } from "../testing/sim-client.ts";
 import { SimNode } from "../testing/sim-node.ts";
 import { alterGroup } from "./alter-group.ts";
@@ -89,6 +90,10 @@ it("rejects invalid changes with a reason, and stores nothing", () => {
     [[HEARTBEAT, SET, "5000"], `${SESSION} (3000) must be greater than ${HEARTBEAT} (5000)`],
     [["session.timeout.ms", SET, "50000"], `did you mean ${SESSION}?`],
     [["share.auto.offset.reset", SET, "by_duration:1h"], "must be earliest, latest or by_duration"],
+    [["share.record.lock.duration.ms", SET, "1000"], "at least group.share.min.record.lock.duration.ms (15000)"],
+    [["share.delivery.count.limit", SET, "11"], "at most group.share.max.delivery.count.limit (10)"],
+    [["share.release.backoff.ms", SET, "60001"], "at most group.share.max.release.backoff.ms (60000)"],
+    [["errors.deadletterqueue.topic.name", SET, "__x"], "must not start with __"],
     [["streams.assignor.name", SET, "x".repeat(3000)], "the limit is 2048"],
   ];
   for (const [change, reason] of rejected) {
@@ -139,4 +144,17 @@ it("proposes nothing while a node runs an older version", () => {
     );
   }
   expect(results.map(({ error }) => error)).toEqual([INVALID_CONFIG, NONE]);
+});
+
+it("rejects the release backoff while a node does not know it", () => {
+  const options = { nodeConfigs: new Map() };
+  const image = () => ({ ...EMPTY_IMAGE, featureLevel: LEVELS.shareGroups - 1 });
+  const services = { options, image, metadataRules: METADATA_RULES } as unknown as Services;
+  const changes = [{ name: "share.release.backoff.mode", operation: "set" as const, value: "fixed" }];
+  const resource = { resourceType: GROUP, resourceName: "g", replace: false, changes };
+  const results: CommandResult[] = [];
+  alterGroup(services, resource, { validateOnly: false, propose: () => expect.unreachable() }, (result) =>
+    results.push(result),
+  );
+  expect(results).toEqual([{ error: INVALID_CONFIG, message: expect.stringContaining("once every node") }]);
 });

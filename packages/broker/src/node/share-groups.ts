@@ -1,12 +1,15 @@
 import type { NodeId } from "@chronik/raft-core";
 import { shareGroupOptions } from "../config/share-group-options.ts";
+import type { AddPartitions } from "../coordinator/delivery/ports.ts";
 import { PartitionCoordinatorLog } from "../coordinator/runtime/coordinator-log.ts";
 import type { CoordinatorDirectory } from "../coordinator/runtime/ports.ts";
 import type { ShareOffsetSources } from "../handlers/describe-share-group-offsets.ts";
+import { produceHandler } from "../handlers/produce.ts";
 import type { Services } from "../handlers/services.ts";
 import { topicNamed } from "../metadata/image.ts";
 import { SHARE_STATE_TOPIC } from "../metadata/internal-topics.ts";
 import type { Address } from "../ports.ts";
+import { DeadLetterService } from "../share/dead-letters/dead-letter-service.ts";
 import type { ShareStateStore } from "../share/ports.ts";
 import { PeerStateHandler } from "../share/state/peer-state-requests.ts";
 import { RoutedStateStore } from "../share/state/routed-state-store.ts";
@@ -18,6 +21,7 @@ export interface ShareGroups {
   readonly coordinator: ShareCoordinator;
   readonly store: ShareStateStore;
   readonly endOffsets: ShareOffsetSources["endOffsets"];
+  readonly deadLetters: DeadLetterService;
   /** Handles a peer request. Returns false if it is not about share groups. */
   asked(request: Uint8Array, respond: (bytes: Uint8Array) => void): boolean;
   close(): void;
@@ -28,6 +32,13 @@ export interface ShareGroupsParts {
   readonly directory: CoordinatorDirectory;
   readonly addressOf: (node: NodeId) => Address | undefined;
 }
+
+/** Dead letters have no transactional id, so the produce handler never calls this. */
+const NO_TRANSACTIONS: AddPartitions = {
+  addPartitions: () => {
+    throw new Error("dead letters are not transactional");
+  },
+};
 
 export function makeShareGroups(services: Services, { directory, addressOf }: ShareGroupsParts): ShareGroups {
   const { options, ports, image } = services;
@@ -43,12 +54,16 @@ export function makeShareGroups(services: Services, { directory, addressOf }: Sh
     local: coordinator,
     ensureTopic: () => directory.ensureInternalTopic(),
   });
+  const produce = produceHandler(services, NO_TRANSACTIONS);
+  const deadLetters = new DeadLetterService({ ...services, addressOf, produce });
   return {
     coordinator,
     store,
     endOffsets: endOffsetsReader(services, addressOf),
-    asked: (request, respond) => stateHandler.asked(request, respond),
+    deadLetters,
+    asked: (request, respond) => stateHandler.asked(request, respond) || deadLetters.asked(request, respond),
     close: () => {
+      deadLetters.stop();
       store.close();
       coordinator.close();
     },

@@ -9,12 +9,13 @@ import { errorCodes } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
 import type { TimerHandle } from "@chronik/wal";
 import { decoded } from "../cluster/quorum/decoded.ts";
+import { KINDS } from "../cluster/quorum/peer-requests.ts";
+import { sendTransfer, TransferReceiver } from "../cluster/quorum/peer-transfers.ts";
 import type { Services } from "../handlers/services.ts";
 import { LEVELS } from "../metadata/feature-level.ts";
 import { NO_LEADER, type TopicImage, topicNamed } from "../metadata/image.ts";
 import type { Address } from "../ports.ts";
 import { type LeaderRequest, type LeaderResponse, requestCodec, responseCodec, STATUS, VERSION } from "./messages.ts";
-import { sendTransfer, TransferReceiver } from "./peer-transfers.ts";
 import { SchemaLogLeader } from "./schema-log-leader.ts";
 import { checkPartitionCount, SCHEMAS_TOPIC, schemasTopicRequest } from "./schemas-topic.ts";
 import {
@@ -65,7 +66,7 @@ export class SchemaLogService implements SchemaLog {
     const { clock, timers, decompression } = options.ports;
     const partition = (topicId: string) => options.replicas.partition(topicId, 0);
     this.#leader = new SchemaLogLeader({ clock, timers, decompression, partition });
-    this.#receiver = new TransferReceiver(timers, (request, respond) => this.#serve(request, respond));
+    this.#receiver = new TransferReceiver(KINDS.schemaLog, timers, (request, respond) => this.#serve(request, respond));
   }
 
   read(offset: number, done: (result: SchemaLogPage | SchemaLogError) => void): void {
@@ -192,7 +193,7 @@ export class SchemaLogService implements SchemaLog {
     if (image().featureLevel < LEVELS.schemaRegistry) return call.retry("not all nodes have been upgraded");
     const address = addressOf(leader);
     if (address === undefined) call.retry(`the address of node ${leader} is not known`);
-    else sendTransfer(ports, address, request, onResult);
+    else sendTransfer(KINDS.schemaLog, ports, address, request, onResult);
   }
 
   /** Local calls are encoded too, so that a page never shares memory with the log. */

@@ -77,6 +77,7 @@ export const KNOWN_MARKS: readonly string[] = [
   "a transaction ends whose topic is deleted",
   "a transaction takes too long",
   "a waiting fetch times out",
+  "a write of dead letters fails",
   "a write waits until another file is synced",
   "an ISR change is rejected",
   "an automatic rebalance completes",

@@ -98,6 +98,7 @@ export const KINDS = {
   traffic: 11,
   schemaLog: 12,
   shareState: 13,
+  deadLetters: 14,
 } as const;
 
 /** Prefixes the body with its kind, one of {@link KINDS}. */

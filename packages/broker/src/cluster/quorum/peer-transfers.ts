@@ -1,5 +1,5 @@
 /**
- * Carries a request and its response between nodes in parts, because a peer request is limited to 1 MB and a schema is
+ * Carries a request and its response between nodes in parts, because a peer request is limited to 1 MB and records are
  * not. The caller drives the transfer: it sends the parts of the request in order, receives the first part of the
  * response for the last of them, and then requests the remaining parts. Most transfers take one round trip.
  *
@@ -8,9 +8,9 @@
  */
 import { bool, bytes, Codec, type Infer, int32, uuid } from "@chronik/kafka-protocol";
 import type { TimerHandle } from "@chronik/wal";
-import { decoded } from "../cluster/quorum/decoded.ts";
-import { asPeerRequest, KINDS } from "../cluster/quorum/peer-requests.ts";
-import type { Address, PeerNetwork, Random, Timers } from "../ports.ts";
+import type { Address, PeerNetwork, Random, Timers } from "../../ports.ts";
+import { decoded } from "./decoded.ts";
+import { asPeerRequest } from "./peer-requests.ts";
 
 const PART_BYTES = 1_000_000;
 const PART_TIMEOUT_MS = 5000;
@@ -43,6 +43,7 @@ type Respond = (bytes: Uint8Array) => void;
 
 /** Sends a request of any size. Calls `done` once, asynchronously, unless the network is closed. */
 export function sendTransfer(
+  kind: number,
   { network, random }: { readonly network: Pick<PeerNetwork, "ask">; readonly random: Pick<Random, "uuid"> },
   address: Address,
   request: Uint8Array,
@@ -62,7 +63,7 @@ export function sendTransfer(
       if (response.isLast) done(concat(received));
       else exchange(true, received.length * PART_BYTES);
     };
-    network.ask(address, asPeerRequest(KINDS.schemaLog, body), onResult, {
+    network.ask(address, asPeerRequest(kind, body), onResult, {
       moreFollow: true,
       timeoutMs: PART_TIMEOUT_MS,
     });
@@ -72,20 +73,22 @@ export function sendTransfer(
 
 /** The receiving side of {@link sendTransfer}. */
 export class TransferReceiver {
+  readonly #kind: number;
   readonly #timers: Timers;
   readonly #handle: (request: Uint8Array, respond: Respond) => void;
   /** By transfer id, least recently used first: the parts of a request so far, or a whole response. */
   readonly #kept = new Map<string, { readonly parts: readonly Uint8Array[]; readonly expiry: TimerHandle }>();
   #keptBytes = 0;
 
-  constructor(timers: Timers, handle: (request: Uint8Array, respond: Respond) => void) {
+  constructor(kind: number, timers: Timers, handle: (request: Uint8Array, respond: Respond) => void) {
+    this.#kind = kind;
     this.#timers = timers;
     this.#handle = handle;
   }
 
   /** Handles the peer request, or returns false if it is of another kind. A malformed request gets no response. */
   asked(bytes: Uint8Array, respond: Respond): boolean {
-    if (bytes[0] !== KINDS.schemaLog) return false;
+    if (bytes[0] !== this.#kind) return false;
     const request = decoded(() => requestCodec.decode(bytes, VERSION, 1));
     if (request === undefined) return true;
     const { transferId, isDownload, position, isLast, part } = request;

@@ -1,0 +1,93 @@
+/** Appends batches to a dead-letter topic on whichever node leads the partition, like a producer with acks=all. */
+import {
+  bytes,
+  Codec,
+  errorCodes,
+  type Infer,
+  int16,
+  int32,
+  type produce,
+  string,
+  uuid,
+} from "@chronik/kafka-protocol";
+import type { NodeId } from "@chronik/raft-core";
+import { decoded } from "../../cluster/quorum/decoded.ts";
+import { KINDS } from "../../cluster/quorum/peer-requests.ts";
+import { sendTransfer, TransferReceiver } from "../../cluster/quorum/peer-transfers.ts";
+import type { Handler } from "../../handlers/handler.ts";
+import type { Services } from "../../handlers/services.ts";
+import { NO_LEADER } from "../../metadata/image.ts";
+import type { Address, RequestContext } from "../../ports.ts";
+
+const VERSION = 0;
+const ONLY = { versions: "0", flexible: "0+" } as const;
+const requestFields = { topicId: uuid(), partition: int32(), batch: bytes() } as const;
+const responseFields = { error: int16(), message: string({ nullable: true }) } as const;
+const requestCodec = new Codec({ name: "DeadLetterRequest", ...ONLY, fields: requestFields });
+const responseCodec = new Codec({ name: "DeadLetterResponse", ...ONLY, fields: responseFields });
+
+export type AppendRequest = Infer<typeof requestFields>;
+export type AppendResult = Infer<typeof responseFields>;
+
+/** Shorter than the timeout of a peer request. */
+const COMMIT_TIMEOUT_MS = 3000;
+
+/** Version 13 names topics by id. */
+const PRODUCE_CONTEXT: RequestContext = {
+  apiVersion: 13,
+  clientId: null,
+  principal: "",
+  clientHost: "",
+  listener: "",
+  close: () => {},
+};
+
+export interface DeadLetterAppenderOptions extends Pick<Services, "options" | "ports" | "image"> {
+  readonly addressOf: (node: NodeId) => Address | undefined;
+  /** The handler of Produce requests, without authorization. */
+  readonly produce: Handler<typeof produce>;
+}
+
+export class DeadLetterAppender {
+  readonly #options: DeadLetterAppenderOptions;
+  readonly #receiver: TransferReceiver;
+
+  constructor(options: DeadLetterAppenderOptions) {
+    this.#options = options;
+    this.#receiver = new TransferReceiver(KINDS.deadLetters, options.ports.timers, (body, respond) => {
+      const request = decoded(() => requestCodec.decode(body, VERSION));
+      if (request !== undefined) this.#produce(request, (result) => respond(responseCodec.encode(result, VERSION)));
+    });
+  }
+
+  /** Calls `done` once, possibly synchronously. After an error, the batch may or may not have been appended. */
+  append(request: AppendRequest, done: (result: AppendResult) => void): void {
+    const { options, ports, image, addressOf } = this.#options;
+    const leader = image().topics.get(request.topicId)?.partitions[request.partition]?.leader ?? NO_LEADER;
+    if (leader === options.nodeId) return this.#produce(request, done);
+    const address = leader === NO_LEADER ? undefined : addressOf(leader);
+    if (address === undefined) return done({ error: errorCodes.LEADER_NOT_AVAILABLE, message: null });
+    sendTransfer(KINDS.deadLetters, ports, address, requestCodec.encode(request, VERSION), (response) => {
+      const result = response instanceof Error ? undefined : decoded(() => responseCodec.decode(response, VERSION));
+      done(result ?? { error: errorCodes.NETWORK_EXCEPTION, message: `the request to node ${leader} failed` });
+    });
+  }
+
+  /** Handles a peer request, or returns false if it is of another kind. */
+  asked(request: Uint8Array, respond: (bytes: Uint8Array) => void): boolean {
+    return this.#receiver.asked(request, respond);
+  }
+
+  stop(): void {
+    this.#receiver.stop();
+  }
+
+  #produce({ topicId, partition, batch }: AppendRequest, done: (result: AppendResult) => void): void {
+    const topicData = [{ name: "", topicId, partitionData: [{ index: partition, records: batch }] }];
+    const request = { transactionalId: null, acks: -1, timeoutMs: COMMIT_TIMEOUT_MS, topicData };
+    this.#options.produce.handle(request, PRODUCE_CONTEXT, (response) => {
+      const { errorCode, errorMessage } = response!.responses![0]!.partitionResponses![0]!;
+      done({ error: errorCode!, message: errorMessage ?? null });
+    });
+  }
+}

@@ -1,0 +1,155 @@
+import { gunzipSync, gzipSync } from "node:zlib";
+import {
+  type BatchInput,
+  type Compression,
+  type DecodedRecord,
+  decodeRecords,
+  encodeBatch,
+  errorCodes,
+  readBatches,
+} from "@chronik/kafka-protocol";
+import { expect, it } from "vitest";
+import type { Partition } from "../../partition/partition.ts";
+import type { Timers } from "../../ports.ts";
+import { DeadLetterRound } from "./dead-letter-round.ts";
+import { SourceRecords } from "./source-records.ts";
+
+const { MESSAGE_TOO_LARGE, NONE, NOT_ENOUGH_REPLICAS } = errorCodes;
+const text = (bytes: Uint8Array | null) => bytes && Buffer.from(bytes).toString();
+const gzip: Compression = { compress: (_, bytes) => gzipSync(bytes), decompress: (_, bytes) => gunzipSync(bytes) };
+
+/** Returns a batch whose records have the keys `k<offset>`, and the values `v<offset>` padded to `valueBytes`. */
+function batchOf(offsets: readonly number[], more: Partial<BatchInput> = {}, valueBytes = 0): Uint8Array {
+  const baseOffset = offsets[0]!;
+  const records = offsets.map((offset) => ({
+    timestamp: 1,
+    offsetDelta: offset - baseOffset,
+    key: Buffer.from(`k${offset}`),
+    value: Buffer.from(`v${offset}`.padEnd(valueBytes)),
+    headers: [{ key: "own", value: null }],
+  }));
+  return encodeBatch({ baseOffset, records, ...more });
+}
+
+interface Case {
+  readonly log: readonly Uint8Array[];
+  readonly ranges: readonly (readonly [number, number])[];
+  readonly copies?: boolean;
+  readonly logStartOffset?: number;
+  readonly bytesMax?: number;
+  readonly leaderError?: (batch: Uint8Array, appendedCount: number) => number;
+}
+
+function write({ log, ranges, copies = true, logStartOffset = 0, bytesMax = 1_000_000, leaderError }: Case) {
+  const turns: (() => void)[] = [];
+  const timers = { defer: (work: () => void) => void turns.push(work) } as Timers;
+  const read = ({ offset }: { offset: number }) =>
+    log.find((batch) => [...readBatches(batch)].some(({ header: h }) => offset <= h.baseOffset + h.lastOffsetDelta));
+  const partition = { leadingEpoch: 1, replica: { logStartOffset, isRecent: () => true, read } };
+  const result = { letters: [] as DecodedRecord[], outcomes: [] as number[], omittedCount: 0 };
+  const pending = ranges.map(([firstOffset, lastOffset], index) => ({
+    letters: {
+      groupId: "g",
+      topicId: "",
+      partition: 3,
+      firstOffset,
+      lastOffset,
+      deliveryCount: 2,
+      cause: "rejected" as const,
+    },
+    done: (error: number) => {
+      result.outcomes[index] = error;
+    },
+  }));
+  new DeadLetterRound(pending, {
+    source: new SourceRecords({ timers, decompression: gzip }, partition as unknown as Partition, copies),
+    sourceTopic: "jobs",
+    bytesMax,
+    nowMs: () => 7,
+    append: (batch, done) => {
+      const error = leaderError?.(batch, result.letters.length) ?? NONE;
+      if (error === NONE) result.letters.push(...decodeRecords(batch));
+      timers.defer(() => done({ error, message: null }));
+    },
+    onCopyOmitted: () => result.omittedCount++,
+    onWritten: (written) => {
+      for (const { done } of written) done(NONE);
+    },
+    onEnd: (failure, unwritten) => {
+      for (const { done } of unwritten) done(failure!.error);
+    },
+  }).run();
+  for (const turn of turns) turn();
+  const offsets = result.letters.map(({ headers }) => Number(text(headers[2]!.value)));
+  return { ...result, offsets, keys: result.letters.map(({ key }) => text(key)) };
+}
+
+it("writes the key, the value and Kafka's headers", () => {
+  const [letter] = write({ log: [batchOf([4, 5])], ranges: [[5, 5]] }).letters;
+  expect([letter!.timestamp, text(letter!.key), text(letter!.value)]).toEqual([7, "k5", "v5"]);
+  expect(letter!.headers.map(({ key, value }) => `${key}=${text(value)}`)).toEqual([
+    "__dlq.errors.topic=jobs",
+    "__dlq.errors.partition=3",
+    "__dlq.errors.offset=5",
+    "__dlq.errors.group=g",
+    "__dlq.errors.delivery.count=2",
+    "__dlq.errors.message=Offset rejected by client.",
+  ]);
+});
+
+it.each([true, false])("skips deleted and compacted offsets and markers (copies: %s)", (copies) => {
+  const compression = { codec: "gzip", with: gzip } as const;
+  const log = [
+    batchOf([0, 1, 2]),
+    batchOf([3], { control: true }),
+    batchOf([10, 12, 14, 1e9], { compression }),
+    batchOf([2e9]),
+  ];
+  const { offsets, keys, outcomes } = write({
+    log,
+    logStartOffset: 2,
+    copies,
+    ranges: [
+      [13, 2e9],
+      [0, 11],
+    ],
+  });
+  expect(offsets).toEqual([2, 10, 14, 1e9, 2e9]);
+  expect(keys).toEqual(offsets.map((offset) => (copies ? `k${offset}` : null)));
+  expect(outcomes).toEqual([NONE, NONE]);
+});
+
+it("writes a long range in several batches", () => {
+  const offsets = Array.from({ length: 1200 }, (_, offset) => offset);
+  const leaderError = ({ length }: Uint8Array) => (length > 60_000 ? NOT_ENOUGH_REPLICAS : NONE);
+  expect(write({ log: [batchOf(offsets)], ranges: [[0, 1199]], bytesMax: 50_000, leaderError }).offsets).toEqual(
+    offsets,
+  );
+});
+
+it.each([1000, 1_000_000])("omits the copy of a record that is too large (local limit: %d)", (bytesMax) => {
+  const log = [batchOf([0]), batchOf([1], {}, 2000), batchOf([2])];
+  const leaderError = ({ length }: Uint8Array) => (length > 1000 ? MESSAGE_TOO_LARGE : NONE);
+  const result = write({ log, ranges: [[0, 2]], bytesMax, leaderError });
+  expect(result).toMatchObject({ keys: ["k0", null, "k2"], omittedCount: 1, outcomes: [NONE] });
+});
+
+it("omits the copies of a batch that cannot be decompressed", () => {
+  const compression = { codec: "gzip", with: { ...gzip, compress: () => new Uint8Array(9) } } as const;
+  expect(write({ log: [batchOf([0, 1], { compression })], ranges: [[0, 1]] }).keys).toEqual([null, null]);
+});
+
+it("confirms only the ranges that are committed", () => {
+  const leaderError = (_: Uint8Array, appendedCount: number) => (appendedCount < 2 ? NONE : NOT_ENOUGH_REPLICAS);
+  const log = [batchOf([0, 1, 2], {}, 600)];
+  const { outcomes } = write({
+    log,
+    ranges: [
+      [0, 0],
+      [1, 2],
+    ],
+    bytesMax: 1000,
+    leaderError,
+  });
+  expect(outcomes).toEqual([NONE, NOT_ENOUGH_REPLICAS]);
+});

@@ -1,0 +1,143 @@
+import { encodeBatch, errorCodes, type RecordHeader, type RecordInput } from "@chronik/kafka-protocol";
+import type { DeadLetters } from "../ports.ts";
+import type { AppendResult } from "./dead-letter-appender.ts";
+import type { SourceRecord, SourceRecords } from "./source-records.ts";
+
+/** Kafka's texts. */
+const MESSAGES = {
+  rejected: "Offset rejected by client.",
+  deliveryLimit: "Offset delivery count exceeded the threshold.",
+} as const;
+
+/** A batch exceeds this size only if it has a single record. */
+const BATCH_BYTES = 512 * 1024;
+/** Upper bounds on what the encoding adds. */
+const RECORD_OVERHEAD_BYTES = 32;
+const HEADER_OVERHEAD_BYTES = 6;
+
+const TOO_LARGE: readonly number[] = [errorCodes.MESSAGE_TOO_LARGE, errorCodes.RECORD_LIST_TOO_LARGE];
+
+const encoder = new TextEncoder();
+
+export interface PendingLetters {
+  readonly letters: DeadLetters;
+  readonly done: (error: number) => void;
+}
+
+export interface RoundOptions {
+  readonly source: Pick<SourceRecords, "read">;
+  readonly sourceTopic: string;
+  /** The dead-letter topic's limit on the size of a batch, as far as this node knows it. */
+  readonly bytesMax: number;
+  readonly nowMs: () => number;
+  readonly append: (batch: Uint8Array, done: (result: AppendResult) => void) => void;
+  /** Called for a record that is too large for the dead-letter topic. */
+  readonly onCopyOmitted: () => void;
+  /** Called with the ranges whose dead letters have all been committed. */
+  readonly onWritten: (ranges: readonly PendingLetters[]) => void;
+  /** Called once. After an error, `unwritten` holds the remaining ranges. */
+  readonly onEnd: (failure: AppendResult | null, unwritten: readonly PendingLetters[]) => void;
+}
+
+type Letter = Omit<RecordInput, "timestamp">;
+
+/** Writes the dead letters of several ranges of one share partition in offset order, one batch at a time. */
+export class DeadLetterRound {
+  readonly #options: RoundOptions;
+  readonly #ranges: readonly PendingLetters[];
+  /** Number of ranges that have been written, and that have been added to batches. */
+  #writtenCount = 0;
+  #readCount = 0;
+  /** The next offset to read in the current range, and the records before it that are not in the batch yet. */
+  #nextOffset: number;
+  #unbatched: SourceRecord[] = [];
+  #batch: Letter[] = [];
+  #batchBytes = 0;
+
+  constructor(ranges: readonly PendingLetters[], options: RoundOptions) {
+    this.#options = options;
+    this.#ranges = ranges.toSorted((a, b) => a.letters.firstOffset - b.letters.firstOffset);
+    this.#nextOffset = this.#ranges[0]!.letters.firstOffset;
+  }
+
+  run(): void {
+    for (let range = this.#ranges[this.#readCount]; range !== undefined; range = this.#ranges[this.#readCount]) {
+      const { letters } = range;
+      while (this.#unbatched.length > 0) {
+        if (!this.#add(this.#unbatched.at(-1)!, letters)) return this.#flush(() => this.run());
+        this.#unbatched.pop();
+      }
+      if (this.#nextOffset <= letters.lastOffset) return this.#read(letters);
+      this.#nextOffset = this.#ranges[++this.#readCount]?.letters.firstOffset ?? 0;
+    }
+    this.#flush(() => this.#options.onEnd(null, []));
+  }
+
+  #read({ lastOffset }: DeadLetters): void {
+    this.#options.source.read(this.#nextOffset, lastOffset, (page) => {
+      if (typeof page === "number") return this.#fail({ error: page, message: "the records cannot be read" });
+      this.#unbatched = page.records.toReversed();
+      this.#nextOffset = page.nextOffset;
+      this.run();
+    });
+  }
+
+  /** Returns false if the batch is full. */
+  #add({ offset, key, value }: SourceRecord, letters: DeadLetters): boolean {
+    const { bytesMax, sourceTopic, onCopyOmitted } = this.#options;
+    const headers = headersOf(sourceTopic, offset, letters);
+    const copiedBytes = (key?.length ?? 0) + (value?.length ?? 0);
+    const fits = copiedBytes <= bytesMax;
+    const bytes = headers.reduce(
+      (sum, header) => sum + header.key.length + header.value!.length + HEADER_OVERHEAD_BYTES,
+      RECORD_OVERHEAD_BYTES + (fits ? copiedBytes : 0),
+    );
+    if (this.#batch.length > 0 && this.#batchBytes + bytes > Math.min(bytesMax, BATCH_BYTES)) return false;
+    if (!fits) onCopyOmitted();
+    // A view would keep the whole source batch in memory.
+    const copy = (field: Uint8Array | null) => (fits && field !== null ? new Uint8Array(field) : null);
+    this.#batch.push({ key: copy(key), value: copy(value), headers });
+    this.#batchBytes += bytes;
+    return true;
+  }
+
+  #flush(next: () => void): void {
+    const batch = this.#batch;
+    this.#batch = [];
+    this.#batchBytes = 0;
+    this.#send(batch, () => {
+      const written = this.#ranges.slice(this.#writtenCount, this.#readCount);
+      this.#writtenCount = this.#readCount;
+      this.#options.onWritten(written);
+      next();
+    });
+  }
+
+  /** Only the leader knows the exact size limit, so a batch that it finds too large is split or loses its copy. */
+  #send(batch: readonly Letter[], next: () => void): void {
+    if (batch.length === 0) return next();
+    const timestamp = this.#options.nowMs();
+    this.#options.append(encodeBatch({ records: batch.map((letter) => ({ ...letter, timestamp })) }), (result) => {
+      if (result.error === errorCodes.NONE) return next();
+      if (!TOO_LARGE.includes(result.error)) return this.#fail(result);
+      const half = batch.length >> 1;
+      if (half > 0) return this.#send(batch.slice(0, half), () => this.#send(batch.slice(half), next));
+      const letter = batch[0]!;
+      if (letter.key === null && letter.value === null) return this.#fail(result);
+      this.#options.onCopyOmitted();
+      this.#send([{ ...letter, key: null, value: null }], next);
+    });
+  }
+
+  #fail(failure: AppendResult): void {
+    this.#options.onEnd(failure, this.#ranges.slice(this.#writtenCount));
+  }
+}
+
+function headersOf(topic: string, offset: number, letters: DeadLetters): RecordHeader[] {
+  const { partition, groupId: group, deliveryCount, cause } = letters;
+  const fields = { topic, partition, offset, group, "delivery.count": deliveryCount, message: MESSAGES[cause] };
+  return Object.entries(fields).map(([name, value]) => {
+    return { key: `__dlq.errors.${name}`, value: encoder.encode(String(value)) };
+  });
+}

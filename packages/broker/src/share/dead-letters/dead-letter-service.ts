@@ -1,0 +1,142 @@
+/**
+ * Implements {@link DeadLetterWriter} (KIP-1191), and appends the dead letters that other nodes send.
+ *
+ * Ranges queue per share partition. A round writes everything that one partition has queued, and partitions take turns.
+ */
+import { errorCodes, errorInfo } from "@chronik/kafka-protocol";
+import { shareGroupSettings } from "../../config/share-group-settings.ts";
+import type { Services } from "../../handlers/services.ts";
+import { partitionConfig } from "../../partition/partition-config.ts";
+import type { DeadLetters, DeadLetterWriter } from "../ports.ts";
+import { type AppendResult, DeadLetterAppender, type DeadLetterAppenderOptions } from "./dead-letter-appender.ts";
+import { DeadLetterRound, type PendingLetters } from "./dead-letter-round.ts";
+import { findDeadLetterTopic } from "./dead-letter-topic.ts";
+import { SourceRecords } from "./source-records.ts";
+
+/** Bounds memory: a round holds one decompressed source batch and one batch of dead letters. */
+const ROUNDS_MAX = 4;
+/** The same warning is logged once per group in this time. */
+const LOG_INTERVAL_MS = 60_000;
+
+export type DeadLetterServiceOptions = DeadLetterAppenderOptions &
+  Pick<Services, "config" | "replicas" | "topics" | "propose">;
+
+export class DeadLetterService implements DeadLetterWriter {
+  /** Number of failed attempts to write dead letters. */
+  failureCount = 0;
+  /** Number of records that were too large to copy. */
+  omittedCopyCount = 0;
+  readonly #options: DeadLetterServiceOptions;
+  readonly #appender: DeadLetterAppender;
+  /** By share partition, in the order of their turns. */
+  readonly #queued = new Map<string, PendingLetters[]>();
+  readonly #running = new Set<string>();
+  readonly #logged = new Set<string>();
+  #loggedSinceMs = 0;
+  #isScheduled = false;
+  #isStopped = false;
+
+  constructor(options: DeadLetterServiceOptions) {
+    this.#options = options;
+    this.#appender = new DeadLetterAppender(options);
+  }
+
+  write(letters: DeadLetters, done: (error: number) => void): void {
+    const key = `${letters.topicId}:${letters.partition}:${letters.groupId}`;
+    const queue = this.#queued.get(key) ?? [];
+    this.#queued.set(key, queue);
+    queue.push({ letters, done });
+    this.#schedule();
+  }
+
+  /** Handles a peer request, or returns false if it is of another kind. */
+  asked(request: Uint8Array, respond: (bytes: Uint8Array) => void): boolean {
+    return this.#appender.asked(request, respond);
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    this.#queued.clear();
+    this.#appender.stop();
+  }
+
+  #schedule(): void {
+    if (this.#isScheduled || this.#isStopped) return;
+    this.#isScheduled = true;
+    this.#options.ports.timers.defer(() => {
+      this.#isScheduled = false;
+      for (const [key, ranges] of this.#queued) {
+        if (this.#running.size === ROUNDS_MAX) return;
+        if (this.#running.has(key)) continue;
+        this.#queued.delete(key);
+        this.#running.add(key);
+        this.#runRound(ranges, () => {
+          this.#running.delete(key);
+          if (this.#queued.size > 0) this.#schedule();
+        });
+      }
+    });
+  }
+
+  #runRound(ranges: readonly PendingLetters[], done: () => void): void {
+    const { options, ports, config, replicas, image } = this.#options;
+    const { groupId, topicId, partition } = ranges[0]!.letters;
+    const { deadLetters } = shareGroupSettings(image().groupConfigs.get(groupId)?.configs, options);
+    if (deadLetters === null) {
+      // The group no longer wants dead letters.
+      this.#complete(ranges, errorCodes.NONE);
+      return done();
+    }
+    const fields = { group: groupId, deadLetterTopic: deadLetters.topic };
+    const onEnd = (failure: AppendResult | null, unwritten: readonly PendingLetters[]) => {
+      if (failure !== null) {
+        SIMULATION: globalThis.chronikSometimes?.("a write of dead letters fails");
+        this.failureCount++;
+        const error = errorInfo(failure.error)?.name ?? String(failure.error);
+        const reason = failure.message === null ? error : `${error}: ${failure.message}`;
+        this.#warn("cannot write dead letters; the records are kept and the write is retried", fields, reason);
+        this.#complete(unwritten, failure.error);
+      }
+      done();
+    };
+    findDeadLetterTopic(this.#options, deadLetters.topic, (topic) => {
+      if ("error" in topic) return onEnd(topic, ranges);
+      const source = replicas.partition(topicId, partition);
+      if (source === undefined) return onEnd({ error: errorCodes.NOT_LEADER_OR_FOLLOWER, message: null }, ranges);
+      const { maxMessageBytes, segmentBytes } = partitionConfig(config, topic);
+      const target = { topicId: topic.topicId, partition: partition % topic.partitions.length };
+      new DeadLetterRound(ranges, {
+        source: new SourceRecords(ports, source, deadLetters.copiesRecord),
+        sourceTopic: source.topic,
+        bytesMax: Math.min(maxMessageBytes, segmentBytes),
+        nowMs: () => ports.clock.nowMs(),
+        append: (batch, appended) => {
+          if (!this.#isStopped) this.#appender.append({ ...target, batch }, appended);
+        },
+        onCopyOmitted: () => {
+          this.omittedCopyCount++;
+          const reason = "the record is too large; raise max.message.bytes of the dead-letter topic";
+          this.#warn("a dead letter is written without its key and value", fields, reason);
+        },
+        onWritten: (written) => this.#complete(written, errorCodes.NONE),
+        onEnd,
+      }).run();
+    });
+  }
+
+  #complete(ranges: readonly PendingLetters[], error: number): void {
+    this.#options.ports.timers.defer(() => {
+      for (const { done } of ranges) if (!this.#isStopped) done(error);
+    });
+  }
+
+  #warn(message: string, fields: { readonly group: string }, reason: string): void {
+    const { clock, logger } = this.#options.ports;
+    if (clock.monotonicMs() - this.#loggedSinceMs >= LOG_INTERVAL_MS) this.#logged.clear();
+    if (this.#logged.size === 0) this.#loggedSinceMs = clock.monotonicMs();
+    const key = `${message}:${fields.group}`;
+    if (this.#isStopped || this.#logged.has(key)) return;
+    this.#logged.add(key);
+    logger.warn(message, { ...fields, reason });
+  }
+}

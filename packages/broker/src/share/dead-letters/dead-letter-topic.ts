@@ -1,0 +1,45 @@
+import { errorCodes } from "@chronik/kafka-protocol";
+import { ownTopicConfig } from "../../config/effective-topic-config.ts";
+import { shareGroupOptions } from "../../config/share-group-options.ts";
+import type { Services } from "../../handlers/services.ts";
+import { type TopicImage, topicNamed } from "../../metadata/image.ts";
+import type { AppendResult } from "./dead-letter-appender.ts";
+
+const ENABLE = "errors.deadletterqueue.group.enable";
+const CREATE_TIMEOUT_MS = 5000;
+
+/**
+ * Finds a dead-letter topic, or creates it if the node allows that. Calls `done` once, possibly synchronously.
+ *
+ * Dead letters are written without a principal. As in Kafka, the node's prefix and the topic's own configuration are
+ * what keeps a principal that may alter a group from writing to any topic.
+ */
+export function findDeadLetterTopic(
+  { options, image, topics, propose }: Pick<Services, "options" | "image" | "topics" | "propose">,
+  name: string,
+  done: (result: TopicImage | AppendResult) => void,
+): void {
+  const { deadLetterTopicPrefix: prefix, autoCreateDeadLetterTopics } = shareGroupOptions(options);
+  if (!name.startsWith(prefix)) {
+    const message = `set the group's errors.deadletterqueue.topic.name to a name that starts with "${prefix}"`;
+    return done({ error: errorCodes.INVALID_CONFIG, message });
+  }
+  const find = (): TopicImage | AppendResult => {
+    const topic = topicNamed(image(), name);
+    if (topic === undefined) {
+      return { error: errorCodes.UNKNOWN_TOPIC_OR_PARTITION, message: `create the topic with ${ENABLE}=true` };
+    }
+    if (ownTopicConfig(ENABLE, topic.configs)) return topic;
+    return { error: errorCodes.INVALID_CONFIG, message: `set ${ENABLE}=true on the topic` };
+  };
+  if (!autoCreateDeadLetterTopics || topicNamed(image(), name) !== undefined) return done(find());
+  const configs = [
+    { name: ENABLE, value: "true" },
+    { name: "message.timestamp.type", value: "CreateTime" },
+  ];
+  const command = topics.command({ name, partitionCount: -1, replicationFactor: -1, assignments: null, configs });
+  propose(command, { timeoutMs: CREATE_TIMEOUT_MS }, ({ error, message }) => {
+    const exists = error === errorCodes.NONE || error === errorCodes.TOPIC_ALREADY_EXISTS;
+    done(exists ? find() : { error, message: `the topic cannot be created: ${message}` });
+  });
+}

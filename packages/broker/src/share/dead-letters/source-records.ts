@@ -1,0 +1,173 @@
+import {
+  BATCH_HEADER_BYTES,
+  type BatchHeader,
+  batchCompression,
+  errorCodes,
+  isControlBatch,
+  ProtocolError,
+  Reader,
+  readBatchHeader,
+} from "@chronik/kafka-protocol";
+import { decompressPayload } from "@chronik/kafka-protocol/internal";
+import type { LoadedPart } from "@chronik/wal";
+import type { Partition } from "../../partition/partition.ts";
+import type { BrokerPorts } from "../../ports.ts";
+
+/** A record that failed. Its key and value are null if they are not copied. */
+export interface SourceRecord {
+  readonly offset: number;
+  readonly key: Uint8Array | null;
+  readonly value: Uint8Array | null;
+}
+
+export interface SourcePage {
+  /** Keys and values are views of a whole batch. */
+  readonly records: readonly SourceRecord[];
+  readonly nextOffset: number;
+}
+
+const PAGE_RECORDS_MAX = 500;
+/** Maximum number of records that are skipped in one event loop turn. */
+const SKIPPED_RECORDS_MAX = 50_000;
+
+interface OpenBatch {
+  readonly header: BatchHeader;
+  /** At the first unread record. Null if only the offsets are needed, or if the records cannot be decoded. */
+  reader: Reader | null;
+  /** No unread record has a lower offset. */
+  nextOffset: number;
+}
+
+type SourcePorts = Pick<BrokerPorts, "timers" | "decompression" | "recompressor">;
+
+/**
+ * Reads failed records from a partition that this node leads, in bounded steps. It keeps one batch in memory, so that
+ * ascending reads decompress each batch once.
+ */
+export class SourceRecords {
+  readonly #ports: SourcePorts;
+  readonly #partition: Partition;
+  readonly #leaderEpoch: number | undefined;
+  readonly #copies: boolean;
+  #batch: OpenBatch | null = null;
+
+  constructor(ports: SourcePorts, partition: Partition, copies: boolean) {
+    this.#ports = ports;
+    this.#partition = partition;
+    this.#leaderEpoch = partition.leadingEpoch;
+    this.#copies = copies;
+  }
+
+  /** Calls `done` in a later turn with the first records of the range, possibly none, or with an error code. */
+  read(firstOffset: number, lastOffset: number, done: (result: SourcePage | number) => void): void {
+    this.#ports.timers.defer(() => {
+      if (!this.#isLeader()) return done(errorCodes.NOT_LEADER_OR_FOLLOWER);
+      const batch = this.#batch;
+      if (batch !== null && batch.nextOffset <= firstOffset && firstOffset < endOf(batch.header)) {
+        return done(this.#page(batch, firstOffset, lastOffset));
+      }
+      this.#batch = null;
+      const { replica } = this.#partition;
+      if (firstOffset < replica.logStartOffset) return done({ records: [], nextOffset: replica.logStartOffset });
+      if (replica.isRecent(firstOffset)) this.#open(firstOffset, null, done);
+      else replica.readAhead({ offset: firstOffset, bytesMax: 1 }, (loaded) => this.#open(firstOffset, loaded, done));
+    });
+  }
+
+  #isLeader(): boolean {
+    return this.#leaderEpoch !== undefined && this.#partition.leadingEpoch === this.#leaderEpoch;
+  }
+
+  /** Loads the first batch that ends after the offset, and returns an empty page. */
+  #open(offset: number, loaded: LoadedPart | null, done: (result: SourcePage | number) => void): void {
+    if (!this.#isLeader()) return done(errorCodes.NOT_LEADER_OR_FOLLOWER);
+    const { replica } = this.#partition;
+    if (offset < replica.logStartOffset) return done({ records: [], nextOffset: replica.logStartOffset });
+    let bytes: Uint8Array;
+    try {
+      bytes = replica.read({ offset, bytesMax: 1, ...(loaded && { loaded }) });
+    } catch (error) {
+      this.#partition.fail(error as Error);
+      return done(errorCodes.KAFKA_STORAGE_ERROR);
+    }
+    const first = readBatchHeader(bytes);
+    if (!first.ok) return done(errorCodes.OFFSET_NOT_AVAILABLE);
+    const { header } = first;
+    if (header.recordsCount === 0 || isControlBatch(header.attributes)) {
+      return done({ records: [], nextOffset: endOf(header) });
+    }
+    const opened = (payload: Uint8Array | null) => {
+      const reader = payload && new Reader(payload);
+      this.#batch = { header, reader, nextOffset: header.baseOffset };
+      done({ records: [], nextOffset: Math.max(offset, header.baseOffset) });
+    };
+    const hasGaps = header.recordsCount <= header.lastOffsetDelta;
+    // The log may reuse the memory of a read.
+    if (this.#copies || hasGaps) this.#decompress(new Uint8Array(bytes.subarray(0, header.sizeBytes)), header, opened);
+    else opened(null);
+  }
+
+  /** Passes the encoded records, or null if they cannot be decompressed. */
+  #decompress(bytes: Uint8Array, header: BatchHeader, done: (payload: Uint8Array | null) => void): void {
+    if (batchCompression(header.attributes) === "none") return done(bytes.subarray(BATCH_HEADER_BYTES));
+    const { recompressor, decompression } = this.#ports;
+    if (recompressor === undefined) return done(decompressed(bytes, header, decompression));
+    recompressor.recompress(bytes, { codec: "none", level: 0 }, (plain) => {
+      done(plain?.subarray(BATCH_HEADER_BYTES) ?? decompressed(bytes, header, decompression));
+    });
+  }
+
+  #page(batch: OpenBatch, firstOffset: number, lastOffset: number): SourcePage {
+    if (batch.reader !== null) {
+      try {
+        return this.#decodePage(batch, batch.reader, firstOffset, lastOffset);
+      } catch (error) {
+        if (!(error instanceof ProtocolError)) throw error;
+        // A record that no consumer can decode still gets its dead letter.
+        batch.reader = null;
+      }
+    }
+    batch.nextOffset = Math.min(lastOffset + 1, endOf(batch.header), firstOffset + PAGE_RECORDS_MAX);
+    const records = Array.from({ length: batch.nextOffset - firstOffset }, (_, index) => {
+      return { offset: firstOffset + index, key: null, value: null };
+    });
+    return { records, nextOffset: batch.nextOffset };
+  }
+
+  #decodePage(batch: OpenBatch, reader: Reader, firstOffset: number, lastOffset: number): SourcePage {
+    const records: SourceRecord[] = [];
+    for (let count = 0; count < SKIPPED_RECORDS_MAX && records.length < PAGE_RECORDS_MAX; count++) {
+      if (reader.remaining === 0) return { records, nextOffset: endOf(batch.header) };
+      const start = reader.position;
+      const record = new Reader(reader.view(reader.varint()));
+      record.int8(); // Attributes.
+      record.varlong(); // Timestamp delta.
+      const offset = batch.header.baseOffset + record.varint();
+      if (offset > lastOffset) {
+        reader.position = start;
+        return { records, nextOffset: lastOffset + 1 };
+      }
+      batch.nextOffset = offset + 1;
+      if (offset >= firstOffset) records.push({ offset, key: this.#field(record), value: this.#field(record) });
+    }
+    return { records, nextOffset: Math.max(firstOffset, batch.nextOffset) };
+  }
+
+  #field(record: Reader): Uint8Array | null {
+    const length = this.#copies ? record.varint() : -1;
+    return length === -1 ? null : record.view(length);
+  }
+}
+
+function endOf({ baseOffset, lastOffsetDelta }: BatchHeader): number {
+  return baseOffset + lastOffsetDelta + 1;
+}
+
+function decompressed(bytes: Uint8Array, header: BatchHeader, codecs: SourcePorts["decompression"]): Uint8Array | null {
+  try {
+    return decompressPayload(header, bytes.subarray(BATCH_HEADER_BYTES), { compression: codecs });
+  } catch (error) {
+    if (error instanceof ProtocolError) return null;
+    throw error;
+  }
+}
