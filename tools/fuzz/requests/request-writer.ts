@@ -8,6 +8,7 @@ import {
   oddText,
   plausibleNumber,
   plausibleText,
+  plausibleUuid,
   recordBatch,
 } from "./values.ts";
 
@@ -202,7 +203,7 @@ class RequestWriter {
       case "float64":
         return this.sink.float64(isOdd ? this.#random.pick([Number.NaN, Number.POSITIVE_INFINITY, -0]) : number);
       default:
-        return this.sink.raw(Buffer.from(this.#random.pick(this.#known.topicIds), "hex"));
+        return this.sink.raw(plausibleUuid(this.#known, this.#random));
     }
   }
 

@@ -11,12 +11,15 @@ import {
   fetch,
   joinGroup,
   produce,
+  shareAcknowledge,
+  shareFetch,
   syncGroup,
 } from "@chronik/kafka-protocol";
 import { Connection } from "./connection.ts";
 import { NodeProcess } from "./node-process.ts";
 import { SeededRandom } from "./random.ts";
 import { CORRELATION_ID, writeRequest } from "./request-writer.ts";
+import { ShareMembers } from "./share-members.ts";
 import { SteadyClient } from "./steady-client.ts";
 import { Transactions } from "./transactions.ts";
 import { KnownValues } from "./values.ts";
@@ -38,7 +41,10 @@ const TAKEN_BYTES_MAX = 64 * 1024 * 1024;
 /** Transactions are reopened after this many requests, because fuzzed requests end some of them. */
 const TRANSACTIONS_EVERY = 100;
 /** APIs that may wait for records, members or replicas for as long as the request specifies. */
-const MAY_WAIT: readonly AnyApi[] = [fetch, joinGroup, syncGroup, produce];
+const MAY_WAIT: readonly AnyApi[] = [fetch, joinGroup, syncGroup, produce, shareFetch];
+/** Few generated acknowledgements are valid, so each round sends these APIs several times. */
+const REPEATED_APIS: readonly AnyApi[] = [shareFetch, shareAcknowledge];
+const REPEATS = 5;
 const RESPONSE_MS_MAX = 60_000;
 const SHOWN_BYTES_MAX = 400;
 
@@ -120,11 +126,13 @@ class FuzzRun {
   async run(until: () => boolean): Promise<Omit<RunSummary, "grownBytes">> {
     const targets = await this.#targets();
     const transactions = new Transactions(this.#node.port, this.#known);
+    const shareMembers = new ShareMembers(this.#node.port);
     let requests = 0;
     const isOver = () => requests >= targets.length && until();
     for (; requests < ROUNDS * targets.length && !isOver(); requests++) {
       if (requests % TRANSACTIONS_EVERY === 0) await transactions.open();
       const target = targets[requests % targets.length]!;
+      this.#known.shareMember = await shareMembers.prepare(target.api, this.#openConnection());
       const frame = writeRequest(target, this.#known, this.#random);
       const which =
         `request ${requests}, ${target.api.name} v${target.version}, ` + `${frame.length} bytes: ${shown(frame)}`;
@@ -138,6 +146,7 @@ class FuzzRun {
       }
     }
     transactions.close();
+    shareMembers.close();
     this.#connection.close();
     await this.#awaitLate();
     return {
@@ -191,17 +200,17 @@ class FuzzRun {
     const { apiKeys } = decodeResponse({ api: apiVersions, version: 4, frame }).body;
     return apiKeys.flatMap(({ apiKey }) => {
       const api = apis.get(apiKey)!;
-      return Array.from({ length: api.versionMax - api.versionMin + 1 }, (_, i) => ({
+      const versions = Array.from({ length: api.versionMax - api.versionMin + 1 }, (_, i) => ({
         api,
         version: api.versionMin + i,
       }));
+      return Array.from({ length: REPEATED_APIS.includes(api) ? REPEATS : 1 }, () => versions).flat();
     });
   }
 
   /** Returns the longest turn and the memory growth during the request. */
   async #send({ api, version }: Target, frame: Buffer, which: string): Promise<{ turnMs: number; takenBytes: number }> {
-    if (this.#connection.isClosed) this.#connection = new Connection(this.#node.port);
-    const response = await this.#connection.ask(frame, WAIT_MS);
+    const response = await this.#openConnection().ask(frame, WAIT_MS);
     if (response === null) this.#closed++;
     else if (response === "silent") this.#leave(api, which);
     else this.#check(api, version, response);
@@ -211,6 +220,11 @@ class FuzzRun {
     const [logged] = this.#node.errors.splice(0);
     if (logged !== undefined) throw new Violation(`error ${api.name}`, `the node logged an error: ${logged}`);
     return { turnMs, takenBytes };
+  }
+
+  #openConnection(): Connection {
+    if (this.#connection.isClosed) this.#connection = new Connection(this.#node.port);
+    return this.#connection;
   }
 
   #leave(api: AnyApi, which: string): void {

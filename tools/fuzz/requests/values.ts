@@ -5,12 +5,23 @@ const KNOWN_MAX = 8;
 /** Fuzzed requests must not modify this topic. */
 export const STEADY_TOPIC = "steady";
 
+/** A member of a share group that has just opened a session and acquired records. */
+export interface ShareMember {
+  readonly memberId: string;
+  readonly memberEpoch: number;
+  /** The records are in partition 0 of this topic. */
+  readonly topicId: string;
+  readonly firstOffset: number;
+}
+
 /** Ids that are meaningful to the node, learned from its responses. */
 export class KnownValues {
   readonly topicIds: string[] = ["0".repeat(32)];
   readonly memberIds: string[] = [""];
   readonly producerIds: number[] = [-1, 0];
   readonly producerEpochs: number[] = [-1, 0, 1];
+  /** Set while a request of the share group APIs is generated. */
+  shareMember: ShareMember | null = null;
 
   /** Collects ids from anywhere in a response, except those of the steady client's topic. */
   learn(response: unknown): void {
@@ -40,6 +51,8 @@ function keepLatest<Value>(values: Value[], value: unknown): void {
 
 export const TOPICS = ["topic-0", "topic-1", "topic-2"];
 export const GROUPS = ["group-0", "group-1"];
+export const SHARE_GROUP = "share-group";
+export const SHARE_TOPIC = "jobs";
 export const TRANSACTIONAL_IDS = ["x", "transaction-1"];
 
 const NUMBERS: readonly (readonly [RegExp, readonly number[]])[] = [
@@ -56,7 +69,7 @@ const NUMBERS: readonly (readonly [RegExp, readonly number[]])[] = [
 ];
 
 const TEXTS: readonly (readonly [RegExp, readonly string[]])[] = [
-  [/group/i, GROUPS],
+  [/group/i, [...GROUPS, ...GROUPS, SHARE_GROUP]],
   [/transactional/i, ["", ...TRANSACTIONAL_IDS, ...TRANSACTIONAL_IDS]],
   [/protocoltype/i, ["consumer"]],
   [/protocol/i, ["range"]],
@@ -69,6 +82,8 @@ const TEXTS: readonly (readonly [RegExp, readonly string[]])[] = [
       "num.partitions",
       "segment.bytes",
       "consumer.session.timeout.ms",
+      "share.record.lock.duration.ms",
+      "errors.deadletterqueue.topic.name",
     ],
   ],
   [/value/i, ["compact", "delete", "1", "50000", "1000000", "true"]],
@@ -97,12 +112,39 @@ const ODD_TEXTS = [
 
 /** Returns a plausible value for a field with this name. */
 export function plausibleNumber(name: string, known: KnownValues, random: SeededRandom): number {
+  const ofMember = known.shareMember && random.chance(0.9) ? memberNumbers(name, known.shareMember) : undefined;
+  if (ofMember !== undefined) return random.pick(ofMember);
   if (/producerId/i.test(name)) return random.pick(known.producerIds);
   if (/producerEpoch/i.test(name)) return random.pick(known.producerEpochs);
   return random.pick(NUMBERS.find(([pattern]) => pattern.test(name))![1]);
 }
 
+function memberNumbers(name: string, { memberEpoch, firstOffset }: ShareMember): readonly number[] | undefined {
+  const numbers: Readonly<Record<string, readonly number[]>> = {
+    memberEpoch: [memberEpoch, memberEpoch, -1],
+    shareSessionEpoch: [1, 1, 1, 1, 0, -1],
+    partitionIndex: [0],
+    firstOffset: [firstOffset, firstOffset, firstOffset + 1],
+    lastOffset: [firstOffset + 1, firstOffset + 2],
+    acknowledgeTypes: [0, 1, 2, 3, 4],
+    shareAcquireMode: [0, 1],
+  };
+  return numbers[name];
+}
+
+export function plausibleUuid(known: KnownValues, random: SeededRandom): Uint8Array {
+  return Buffer.from(
+    known.shareMember && random.chance(0.9) ? known.shareMember.topicId : random.pick(known.topicIds),
+    "hex",
+  );
+}
+
 export function plausibleText(name: string, known: KnownValues, random: SeededRandom): Uint8Array {
+  if (known.shareMember !== null && random.chance(0.9)) {
+    if (name === "memberId") return Buffer.from(known.shareMember.memberId);
+    if (/group/i.test(name)) return Buffer.from(SHARE_GROUP);
+    if (/topicName/i.test(name)) return Buffer.from(SHARE_TOPIC);
+  }
   const texts = name === "memberId" ? known.memberIds : TEXTS.find(([pattern]) => pattern.test(name))![1];
   return Buffer.from(random.pick(texts));
 }
