@@ -365,7 +365,7 @@ export interface RequestContext extends RequestOrigin {
   readonly hasDelegationToken?: boolean;
   /** As in `ClientConnection.isOwn`. */
   readonly isOwn?: boolean;
-  /** Whether the client may read a topic. For Fetch, whose sessions remember topics. Absent if it may read all. */
+  /** Whether the client may read a topic. For fetch and share sessions. Absent if it may read all. */
   mayRead?(topic: string): boolean;
   /**
    * Whether the client may describe a topic. For the regular expressions of ConsumerGroupHeartbeat. Absent if it may

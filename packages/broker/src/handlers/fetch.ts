@@ -29,10 +29,13 @@ const SESSIONS_MAX = 1000;
  * its last fetched epoch. From v11 on, followers also serve clients that name a rack, and `replica.selector.class`
  * redirects them (KIP-392). v13 uses topic ids. v16 returns the new leader's endpoint (KIP-951).
  */
-export function fetchHandler(services: Services): Handler<typeof fetch> {
+export function fetchHandler(
+  services: Services,
+  disk: DiskFetches = new DiskFetches(services.ports.timers),
+): Handler<typeof fetch> {
   const { ports, options } = services;
   const sessions = new FetchSessions(ports, { sessionsMax: options.fetchSessionsMax ?? SESSIONS_MAX });
-  const node: FetchNode = { services, disk: new DiskFetches(ports.timers), sessions };
+  const node: FetchNode = { services, disk, sessions };
   return handler(fetch, (request, context, respond) => {
     services.stats.fetchRequests++;
     const received = { request, context, respond };

@@ -3,6 +3,7 @@ import type { GroupCoordinator } from "../coordinator/groups/group-coordinator.t
 import type { TransactionCoordinator } from "../coordinator/transactions/transaction-coordinator.ts";
 import { brokerOn } from "../metadata/cluster-view.ts";
 import { LEVELS } from "../metadata/feature-level.ts";
+import type { ShareDelivery } from "../share/delivery/share-delivery.ts";
 import { addOffsetsToTxnHandler } from "./add-offsets-to-txn.ts";
 import { addPartitionsToTxnHandler } from "./add-partitions-to-txn.ts";
 import { addRaftVoterHandler } from "./add-raft-voter.ts";
@@ -39,6 +40,7 @@ import { describeShareGroupOffsetsHandler, type ShareOffsetSources } from "./des
 import { describeTopicPartitionsHandler } from "./describe-topic-partitions.ts";
 import { describeTransactionsHandler } from "./describe-transactions.ts";
 import { describeUserScramCredentialsHandler } from "./describe-user-scram-credentials.ts";
+import { DiskFetches } from "./disk-fetches.ts";
 import { electLeadersHandler } from "./elect-leaders.ts";
 import { endTxnHandler } from "./end-txn.ts";
 import { expireDelegationTokenHandler } from "./expire-delegation-token.ts";
@@ -68,6 +70,8 @@ import { renewDelegationTokenHandler } from "./renew-delegation-token.ts";
 import { saslAuthenticateHandler } from "./sasl-authenticate.ts";
 import { saslHandshakeHandler } from "./sasl-handshake.ts";
 import type { Services } from "./services.ts";
+import { shareAcknowledgeHandler } from "./share-acknowledge.ts";
+import { shareFetchHandler } from "./share-fetch.ts";
 import { shareGroupDescribeHandler } from "./share-group-describe.ts";
 import { shareGroupHeartbeatHandler } from "./share-group-heartbeat.ts";
 import { shareGroupLookup } from "./share-group-lookup.ts";
@@ -83,7 +87,7 @@ export interface Coordinators {
   readonly groups: GroupCoordinator;
   readonly transactions: TransactionCoordinator;
   readonly links: TransactionPaths;
-  readonly shareGroups: ShareOffsetSources;
+  readonly shareGroups: ShareOffsetSources & { readonly delivery: ShareDelivery };
 }
 
 /** The connections between partitions and transaction coordinators. */
@@ -118,7 +122,10 @@ export function handlerTable(
   add(addPartitionsToTxnHandler(transactions), addOffsetsToTxnHandler(transactions), endTxnHandler(transactions));
   add(describeTransactionsHandler(transactions), listTransactionsHandler(services, transactions));
   add(txnOffsetCommitHandler(groups), writeTxnMarkersHandler(services, links.partitions));
-  add(fetchHandler(services), listOffsetsHandler(services), offsetForLeaderEpochHandler(services));
+  const disk = new DiskFetches(ports.timers);
+  const { delivery } = shareGroups;
+  add(shareFetchHandler({ services, delivery }, disk), shareAcknowledgeHandler({ services, delivery }));
+  add(fetchHandler(services, disk), listOffsetsHandler(services), offsetForLeaderEpochHandler(services));
   add(createTopicsHandler(services), deleteTopicsHandler(services), describeConfigsHandler(services));
   add(createPartitionsHandler(services), electLeadersHandler(services), describeTopicPartitionsHandler(services));
   add(alterPartitionReassignmentsHandler(services), listPartitionReassignmentsHandler(services));

@@ -2,6 +2,7 @@ import { errorCodes, type fetch, type ResponseInputOf } from "@chronik/kafka-pro
 import type { MetadataImage } from "../metadata/image.ts";
 import { ClosestReplica } from "./closest-replica.ts";
 import type { DiskFetches } from "./disk-fetches.ts";
+import { FetchBudget } from "./fetch-budget.ts";
 import type { FetchResults } from "./fetch-session.ts";
 import type { FetchSessions } from "./fetch-sessions.ts";
 import { type FetchedPartition, type FetchRules, READ_COMMITTED } from "./fetched-partition.ts";
@@ -12,11 +13,6 @@ import type { Services } from "./services.ts";
 
 type FetchResponse = ResponseInputOf<typeof fetch>;
 
-/**
- * Maximum response size, regardless of the request. It is read and verified in one event loop turn: 8 MiB take about 3
- * ms.
- */
-const RESPONSE_BYTES_MAX = 8 * 1024 * 1024;
 /** The first version with the client's rack (KIP-392). */
 const RACK_VERSION = 11;
 /** The first versions that return the current leader and its endpoint (KIP-951). */
@@ -40,23 +36,21 @@ export abstract class PendingFetch implements FetchResults {
   /** In the order in which they may use the response's byte budget. */
   readonly parts: FetchedPartition[] = [];
   readonly #rules: FetchRules;
-  readonly #bytesMax: number;
+  readonly #budget: FetchBudget;
   /** The replicas that may serve the client. A client without a rack reads only from leaders. */
   readonly #role: "leader" | "any";
   /** Null if the client is never redirected to a follower. */
   readonly #closest: ClosestReplica | null;
   #availableBytes = 0;
   #isUrgent = false;
-  /** Whether the fetch has waited for memory and has been granted some. */
-  #hasGrant = false;
 
   constructor(node: FetchNode, received: ReceivedFetch) {
     const { request, context } = received;
     this.node = node;
     this.received = received;
-    const quotaBytesMax = context.quota?.fetchedBytesMax ?? RESPONSE_BYTES_MAX;
-    this.#bytesMax = Math.min(request.maxBytes, RESPONSE_BYTES_MAX, quotaBytesMax);
-    this.#rules = { isolationLevel: request.isolationLevel, minBytes: Math.min(request.minBytes, this.#bytesMax) };
+    this.#budget = new FetchBudget(request.maxBytes, context);
+    const minBytes = Math.min(request.minBytes, this.#budget.responseBytesMax);
+    this.#rules = { isolationLevel: request.isolationLevel, minBytes };
     const hasRack = context.apiVersion >= RACK_VERSION && request.rackId !== "";
     const mayRedirect = hasRack && node.services.options.replicaSelector === "rackAware";
     this.#role = hasRack ? "any" : "leader";
@@ -84,9 +78,8 @@ export abstract class PendingFetch implements FetchResults {
   /** Reads as much as fits and responds. */
   readAndRespond(): void {
     const parts = this.parts.filter(({ availableBytes }) => availableBytes > 0);
-    const memoryBytes = this.#memoryBytes;
+    const { memoryBytes, bytesMax } = this.#budget;
     if (memoryBytes === 0 && parts.length > 0) return this.#awaitMemory();
-    const bytesMax = Math.min(this.#bytesMax, memoryBytes);
     if (parts.some(({ isRecent }) => !isRecent)) return this.node.disk.read(this, parts, bytesMax);
     let bytes = 0;
     for (const part of parts) bytes += part.read({ bytesLeft: bytesMax - bytes, isFirst: bytes === 0 });
@@ -97,26 +90,16 @@ export abstract class PendingFetch implements FetchResults {
    * Called when all reads are complete. If a batch exceeds the available memory, it is dropped and read again later.
    */
   respond(): void {
-    const memoryBytes = this.#memoryBytes;
-    if (this.#hasGrant || memoryBytes === Number.POSITIVE_INFINITY || this.#recordsBytes() <= memoryBytes)
-      return this.sendResponse();
+    if (this.#budget.allows(this.#recordsBytes())) return this.sendResponse();
     for (const part of this.parts) part.drop();
     this.#awaitMemory();
   }
 
   #awaitMemory(): void {
-    this.received.context.responseMemory?.wait(() => {
-      this.#hasGrant = true;
+    this.#budget.awaitMemory(() => {
       this.refresh(this.parts);
       this.readAndRespond();
     });
-  }
-
-  /** Number of bytes that the response memory pool currently allows. */
-  get #memoryBytes(): number {
-    const { responseMemory } = this.received.context;
-    if (responseMemory === undefined) return Number.POSITIVE_INFINITY;
-    return this.#hasGrant ? responseMemory.turnBytesMax : responseMemory.bytesMax;
   }
 
   #recordsBytes(): number {

@@ -1,6 +1,7 @@
-import { type AnyApi, errorCodes, fetch } from "@chronik/kafka-protocol";
+import { type AnyApi, errorCodes } from "@chronik/kafka-protocol";
 import { DurationHistogram } from "./duration-histogram.ts";
 import { type ErrorCodePaths, eachErrorCode, errorCodePaths } from "./error-code-paths.ts";
+import { isFetchApi } from "./fetch-apis.ts";
 
 /** Error codes start at −1 and have no large gaps. */
 const CODES = Math.max(...Object.values(errorCodes)) + 2;
@@ -24,7 +25,7 @@ export class ApiMeter {
 
   constructor(api: AnyApi) {
     this.api = api;
-    this.latencies = api === fetch ? new DurationHistogram() : this.times;
+    this.latencies = isFetchApi(api.key) ? new DurationHistogram() : this.times;
     this.requests = new Float64Array(api.versionMax + 1);
     this.#errorPaths = errorCodePaths(api.response.fields);
   }

@@ -10,11 +10,13 @@ import { topicNamed } from "../metadata/image.ts";
 import { SHARE_STATE_TOPIC } from "../metadata/internal-topics.ts";
 import type { Address } from "../ports.ts";
 import { DeadLetterService } from "../share/dead-letters/dead-letter-service.ts";
+import type { ShareDelivery } from "../share/delivery/share-delivery.ts";
 import type { ShareStateStore } from "../share/ports.ts";
 import { PeerStateHandler } from "../share/state/peer-state-requests.ts";
 import { RoutedStateStore } from "../share/state/routed-state-store.ts";
 import { ShareCoordinator } from "../share/state/share-coordinator.ts";
 import { endOffsetsReader } from "./end-offsets.ts";
+import { makeShareDelivery } from "./share-delivery.ts";
 
 /** The parts of share groups on one node; see `share/ports.ts`. */
 export interface ShareGroups {
@@ -22,6 +24,7 @@ export interface ShareGroups {
   readonly store: ShareStateStore;
   readonly endOffsets: ShareOffsetSources["endOffsets"];
   readonly deadLetters: DeadLetterService;
+  readonly delivery: ShareDelivery;
   /** Handles a peer request. Returns false if it is not about share groups. */
   asked(request: Uint8Array, respond: (bytes: Uint8Array) => void): boolean;
   close(): void;
@@ -61,6 +64,7 @@ export function makeShareGroups(services: Services, { directory, addressOf }: Sh
     store,
     endOffsets: endOffsetsReader(services, addressOf),
     deadLetters,
+    delivery: makeShareDelivery(services, { store, deadLetters }),
     asked: (request, respond) => stateHandler.asked(request, respond) || deadLetters.asked(request, respond),
     close: () => {
       deadLetters.stop();

@@ -3,12 +3,12 @@ import {
   apiVersions,
   decodeRequest,
   decodeRequestBody,
-  fetch as fetchApi,
   ProtocolError,
   type RequestHeader,
   unsupportedApiVersions,
 } from "@chronik/kafka-protocol";
 import type { Handler } from "../handlers/handler.ts";
+import { isFetchApi } from "../metrics/fetch-apis.ts";
 import type { RequestMeter } from "../metrics/request-meter.ts";
 import type { ClientConnection, ClientSession, ConnectionLifetime, Logger, RequestContext, Timers } from "../ports.ts";
 import { type AuthenticationServices, authenticatorFor, type SaslAuthenticator } from "./authentication.ts";
@@ -202,7 +202,7 @@ export class Session implements ClientSession {
     const { requests } = this.#options;
     let wokenMs: number | undefined;
     const context = this.#context(header);
-    if (handler.api === fetchApi && requests !== undefined) {
+    if (isFetchApi(header.apiKey) && requests !== undefined) {
       context.woken = () => {
         wokenMs = requests.nowMs();
       };
@@ -427,5 +427,5 @@ export class Session implements ClientSession {
 
 /** A frame starts with the two-byte API key. */
 function isFetch(frame: Uint8Array | undefined): boolean {
-  return frame !== undefined && frame[1] === fetchApi.key && frame[0] === 0;
+  return frame !== undefined && frame[0] === 0 && isFetchApi(frame[1]!);
 }

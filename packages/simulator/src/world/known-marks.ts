@@ -80,6 +80,7 @@ export const KNOWN_MARKS: readonly string[] = [
   "a write of dead letters fails",
   "a write waits until another file is synced",
   "an ISR change is rejected",
+  "an acquisition lock expires",
   "an automatic rebalance completes",
   "an automatic rebalance moves partitions",
   "an ISR change names a stale incarnation",

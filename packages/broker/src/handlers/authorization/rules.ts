@@ -7,6 +7,7 @@ import { DESCRIBE_TOPIC_PARTITIONS_RULE, METADATA_RULE } from "./metadata-rules.
 import { OFFSET_FETCH_RULE } from "./offset-fetch-rule.ts";
 import { PRODUCE_RULE } from "./produce-rule.ts";
 import type { Rule } from "./rule.ts";
+import { SHARE_DELIVERY_RULES } from "./share-delivery-rules.ts";
 import { SHARE_GROUP_RULES } from "./share-group-rules.ts";
 import { TOKEN_RULES } from "./token-rules.ts";
 import { TOPIC_RULES } from "./topic-rules.ts";
@@ -20,6 +21,7 @@ const rules = [
   ...SHARE_GROUP_RULES,
   ...TRANSACTION_RULES,
   ...TOKEN_RULES,
+  ...SHARE_DELIVERY_RULES,
   METADATA_RULE,
   DESCRIBE_TOPIC_PARTITIONS_RULE,
   OFFSET_FETCH_RULE,

@@ -1,4 +1,5 @@
 import {
+  type AnyApi,
   createPartitions,
   createTopics,
   deleteRecords,
@@ -14,7 +15,7 @@ import { failure, perItem, type Rule, sinceVersion } from "./rule.ts";
 
 /** Rules for topic requests. */
 export const TOPIC_RULES = [
-  fetchRule(),
+  readableTopics(fetch),
   perItem(listOffsets, "topics", "topics", {
     item: (rights, topic) => rights.topicError("describe", topic),
     denied: ({ name, partitions }, errorCode) => ({
@@ -72,12 +73,10 @@ export const TOPIC_RULES = [
   ),
 ] as const;
 
-/**
- * The Fetch handler authorizes topics itself, because a fetch session includes topics that the request does not name.
- */
-function fetchRule(): Rule<typeof fetch> {
+/** Lets the handler authorize topics itself, because a session includes topics that the request does not name. */
+export function readableTopics<Api extends AnyApi>(api: Api): Rule<Api> {
   return {
-    api: fetch,
+    api,
     authorize(request, rights) {
       const { context } = rights;
       // The context belongs to this request, and copying it would cost more than all the checks.

@@ -3,11 +3,11 @@ import {
   createPartitions,
   createTopics,
   deleteTopics,
-  fetch,
   metadata,
   produce,
   writeTxnMarkers,
 } from "@chronik/kafka-protocol";
+import { isFetchApi } from "../../metrics/fetch-apis.ts";
 import type { RequestContext, RequestQuota } from "../../ports.ts";
 import type { QuotaKeeper, Share } from "./quota-keeper.ts";
 import type { TokenBucket } from "./token-bucket.ts";
@@ -67,7 +67,7 @@ export class RequestUsage implements RequestQuota {
     this.#worked = keeper.worked.of(this.#user, this.#clientId, nowMs);
     this.#mutations = MUTATIONS_REJECTED_FROM.has(api) ? keeper.mutations.of(this.#user, this.#clientId, nowMs) : null;
     if (this.#worked !== null) this.#workedFromMs = nowMs;
-    if (api === fetch) this.#fetched = keeper.fetched.of(this.#user, this.#clientId, nowMs);
+    if (isFetchApi(api.key)) this.#fetched = keeper.fetched.of(this.#user, this.#clientId, nowMs);
     if (api === produce) this.#produced(requestBytes, nowMs);
   }
 

@@ -6,8 +6,14 @@ const names = ["secret", "open"];
 const secretDenied = { topicName: "secret", partitions: [{ ...partition, errorCode: NO_TOPIC }] };
 const secretAssignment = { topicPartitions: [{ topicName: "secret" }] };
 
-/** Cases for the share group requests that the group coordinator handles. */
+/** Cases for the share group requests. */
 export const SHARE_GROUP_CASES: readonly Case[] = [
+  ...[kafka.shareFetch, kafka.shareAcknowledge].map((api) => ({
+    api,
+    denied: ["read group hidden"],
+    request: { groupId: "hidden", memberId: "m" },
+    response: NOT_IN_GROUP,
+  })),
   ...when(
     kafka.shareGroupHeartbeat,
     { denied: ["read group hidden"], request: { groupId: "hidden", memberId: "m" }, response: NOT_IN_GROUP },

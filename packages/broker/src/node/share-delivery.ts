@@ -1,0 +1,24 @@
+import { skippingClock } from "../cluster/time/client-time.ts";
+import { shareGroupOptions } from "../config/share-group-options.ts";
+import { shareGroupSettings } from "../config/share-group-settings.ts";
+import type { Services } from "../handlers/services.ts";
+import type { DeliveryPorts } from "../share/delivery/context.ts";
+import { ShareDelivery } from "../share/delivery/share-delivery.ts";
+
+/** Creates the part of share groups that delivers the records of the partitions that this node leads. */
+export function makeShareDelivery(
+  { options, ports, image }: Pick<Services, "options" | "ports" | "image">,
+  parts: Pick<DeliveryPorts, "store" | "deadLetters">,
+): ShareDelivery {
+  const { clock, timers, clientTime, decompression, logger } = ports;
+  const deliveryPorts: DeliveryPorts = {
+    ...parts,
+    timers,
+    decompression,
+    logger,
+    clientClock: clientTime === undefined ? clock : skippingClock(clock, clientTime),
+    clientTimers: clientTime?.timers ?? timers,
+    settings: (groupId) => shareGroupSettings(image().groupConfigs.get(groupId)?.configs, options),
+  };
+  return new ShareDelivery(deliveryPorts, shareGroupOptions(options));
+}

@@ -1,0 +1,40 @@
+import type { Decompression } from "@chronik/kafka-protocol";
+import type { ShareGroupSettings } from "../../config/share-group-settings.ts";
+import type { Partition } from "../../partition/partition.ts";
+import type { Clock, Logger, Timers } from "../../ports.ts";
+import type { DeadLetterWriter, SharePartitionKey, ShareStateStore } from "../ports.ts";
+
+/** The dependencies of record delivery on one node. */
+export interface DeliveryPorts {
+  readonly store: ShareStateStore;
+  readonly deadLetters: DeadLetterWriter;
+  readonly timers: Timers;
+  /** The time that locks, backoff and `by_duration` follow, which tests can advance. */
+  readonly clientClock: Clock;
+  readonly clientTimers: Pick<Timers, "set">;
+  readonly decompression: Decompression;
+  readonly logger: Logger;
+  settings(groupId: string): ShareGroupSettings;
+}
+
+/** What the parts of one share partition have in common. It is valid for one leader epoch. */
+export interface PartitionContext {
+  readonly ports: DeliveryPorts;
+  readonly key: SharePartitionKey;
+  readonly partition: Partition;
+  readonly leaderEpoch: number;
+  readonly isClosed: boolean;
+  /** Discards the share partition. The next fetch loads it again. */
+  close(error: number): void;
+  /** Schedules the work that follows a change: storing it, waking fetches and setting the expiry timer. */
+  changed(): void;
+}
+
+const RETRY_MS = 500;
+
+/** Calls back after a pause, unless the share partition has been closed. */
+export function retryLater(context: PartitionContext, retry: () => void): void {
+  context.ports.timers.set(RETRY_MS, () => {
+    if (!context.isClosed) retry();
+  });
+}

@@ -1,0 +1,75 @@
+import { errorCodes, ProtocolError } from "@chronik/kafka-protocol";
+import type { Portions } from "../../partition/latest-batch.ts";
+import { TimestampLookup } from "../../partition/timestamp-lookup.ts";
+import type { ShareState } from "../ports.ts";
+import { type PartitionContext, retryLater } from "./context.ts";
+import { isFenced } from "./store-errors.ts";
+
+/** Interval at which a new leader checks whether it knows the high watermark. */
+const HIGH_WATERMARK_POLL_MS = 20;
+
+/**
+ * Reads the stored state of a share partition. If it has no start offset yet, applies `share.auto.offset.reset` and
+ * stores the result first: a later leader would choose another offset, and could skip records.
+ *
+ * Retries until it succeeds or the share partition is closed; `done` is called only on success.
+ */
+export function loadState(context: PartitionContext, done: (state: ShareState) => void): void {
+  const { ports, key, leaderEpoch } = context;
+  const fail = (error: number): void => {
+    if (isFenced(error) || error === errorCodes.CORRUPT_MESSAGE) context.close(error);
+    else retryLater(context, () => loadState(context, done));
+  };
+  const store = (state: ShareState): void =>
+    ports.store.write(key, state, (error) => {
+      if (context.isClosed) return;
+      if (error === errorCodes.NONE) done(state);
+      else fail(error);
+    });
+  ports.store.read(key, leaderEpoch, (stored) => {
+    if (context.isClosed) return;
+    if (typeof stored === "number") return fail(stored);
+    if (stored.startOffset >= 0) return done(stored);
+    const { stateEpoch } = stored;
+    findStartOffset(context, fail, (startOffset) =>
+      store({ stateEpoch, leaderEpoch, startOffset, deliveryCompleteCount: 0, batches: [] }),
+    );
+  });
+}
+
+function findStartOffset(context: PartitionContext, fail: (error: number) => void, done: (offset: number) => void) {
+  const { ports, partition } = context;
+  const portions = search(context);
+  const step = (): void => {
+    if (context.isClosed) return;
+    let portion: ReturnType<typeof portions.next>;
+    try {
+      portion = portions.next();
+    } catch (error) {
+      if (error instanceof ProtocolError) return fail(errorCodes.CORRUPT_MESSAGE);
+      partition.fail(error as Error);
+      return fail(errorCodes.KAFKA_STORAGE_ERROR);
+    }
+    if (portion.done) done(portion.value);
+    else if (portion.value !== undefined) partition.replica.readAhead(portion.value, step);
+    else ports.timers.set(isHighWatermarkKnown(context) ? 0 : HIGH_WATERMARK_POLL_MS, step);
+  };
+  step();
+}
+
+function* search(context: PartitionContext): Portions<number> {
+  const { ports, key, partition } = context;
+  const { offsetReset } = ports.settings(key.groupId);
+  if (offsetReset === "earliest") return partition.replica.logStartOffset;
+  while (!isHighWatermarkKnown(context)) yield;
+  const { highWatermark } = partition;
+  if (offsetReset === "latest") return highWatermark;
+  const timestampMs = Math.max(0, ports.clientClock.nowMs() - offsetReset.durationMs);
+  const found = yield* new TimestampLookup(ports.decompression).first(partition.replica, timestampMs, highWatermark);
+  return found?.offset ?? highWatermark;
+}
+
+/** A new leader's high watermark may be behind that of the previous leader (KIP-207). */
+function isHighWatermarkKnown({ partition }: PartitionContext): boolean {
+  return partition.highWatermark >= (partition.epochStartOffset ?? 0);
+}

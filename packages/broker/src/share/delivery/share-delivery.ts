@@ -1,0 +1,88 @@
+import { errorCodes, shareSessionEpochs } from "@chronik/kafka-protocol";
+import type { ShareGroupSettings } from "../../config/share-group-settings.ts";
+import type { ConnectionLifetime } from "../../ports.ts";
+import type { SharePartitionKey } from "../ports.ts";
+import type { DeliveryPorts } from "./context.ts";
+import type { SharePartition } from "./share-partition.ts";
+import { SharePartitions } from "./share-partitions.ts";
+import { ShareSession } from "./share-session.ts";
+import type { ShareDeliveryView, SharePartitionView } from "./view.ts";
+
+/** The sender of a request. Two principals that use the same member id are different members. */
+export interface ShareMember {
+  readonly principal: string;
+  readonly groupId: string;
+  readonly memberId: string;
+}
+
+/** The share sessions and share partitions of one node. */
+export class ShareDelivery implements ShareDeliveryView {
+  readonly #ports: DeliveryPorts;
+  readonly #sessionsMax: number;
+  readonly #partitions: SharePartitions;
+  /** By owner. `unbind` removes the session's callback from its connection. */
+  readonly #sessions = new Map<string, { readonly session: ShareSession; unbind(): void }>();
+
+  constructor(ports: DeliveryPorts, { sessionsMax }: { readonly sessionsMax: number }) {
+    this.#ports = ports;
+    this.#sessionsMax = sessionsMax;
+    this.#partitions = new SharePartitions(ports);
+  }
+
+  get sessionCount(): number {
+    return this.#sessions.size;
+  }
+
+  partitions(): Iterable<SharePartitionView> {
+    return this.#partitions.views();
+  }
+
+  findPartition(key: SharePartitionKey): SharePartition | undefined {
+    return this.#partitions.find(key);
+  }
+
+  settings(groupId: string): ShareGroupSettings {
+    return this.#ports.settings(groupId);
+  }
+
+  /** Opens a session that ends with the connection, or returns an error. It replaces the member's previous session. */
+  openSession(member: ShareMember, connection: ConnectionLifetime | undefined): ShareSession | number {
+    if (connection?.isOver) return errorCodes.SHARE_SESSION_NOT_FOUND;
+    const owner = ownerOf(member);
+    this.#remove(owner);
+    if (this.#sessions.size >= this.#sessionsMax) return errorCodes.SHARE_SESSION_LIMIT_REACHED;
+    const session = new ShareSession(member.groupId, owner, this.#partitions);
+    const onDisconnect = () => this.closeSession(session);
+    connection?.atEnd.add(onDisconnect);
+    this.#sessions.set(owner, { session, unbind: () => connection?.atEnd.delete(onDisconnect) });
+    return session;
+  }
+
+  /** Returns the member's session if the epoch is its next one or closes it, otherwise an error. */
+  resumeSession(member: ShareMember, epoch: number): ShareSession | number {
+    if (epoch === shareSessionEpochs.open) return errorCodes.INVALID_SHARE_SESSION_EPOCH;
+    const session = this.#sessions.get(ownerOf(member))?.session;
+    if (session === undefined) return errorCodes.SHARE_SESSION_NOT_FOUND;
+    if (epoch !== session.epoch && epoch !== shareSessionEpochs.close) return errorCodes.INVALID_SHARE_SESSION_EPOCH;
+    session.advance();
+    return session;
+  }
+
+  /** Ends a session and releases the member's records. */
+  closeSession({ groupId, owner, isClosed }: ShareSession): void {
+    if (isClosed) return;
+    this.#remove(owner);
+    for (const partition of this.#partitions.ofGroup(groupId)) partition.releaseAll(owner);
+  }
+
+  #remove(owner: string): void {
+    const entry = this.#sessions.get(owner);
+    this.#sessions.delete(owner);
+    entry?.unbind();
+    entry?.session.close();
+  }
+}
+
+function ownerOf({ principal, groupId, memberId }: ShareMember): string {
+  return JSON.stringify([principal, groupId, memberId]);
+}

@@ -1,0 +1,254 @@
+import { acknowledgeTypes, errorCodes } from "@chronik/kafka-protocol";
+import type { TimerHandle } from "@chronik/wal";
+import type { ShareGroupSettings } from "../../config/share-group-settings.ts";
+import type { Partition } from "../../partition/partition.ts";
+import type { SharePartitionKey, ShareState } from "../ports.ts";
+import { type Acknowledgement, invalidRecordState, type ShareError } from "./acknowledgements.ts";
+import { Archiver } from "./archiver.ts";
+import type { DeliveryPorts, PartitionContext } from "./context.ts";
+import { EpochCheck } from "./epoch-check.ts";
+import { InFlightRecords } from "./in-flight-records.ts";
+import { loadState } from "./load-state.ts";
+import { ReadSize } from "./read-size.ts";
+import { isSuspect, type ReadBatches, type Selection, type SelectionLimits, selectRecords } from "./select-records.ts";
+import { StateWriter } from "./state-writer.ts";
+import { clientError } from "./store-errors.ts";
+import type { DeliveryCounters, SharePartitionView } from "./view.ts";
+
+/** The next records that a fetch can acquire. */
+export interface Offer {
+  readonly offset: number;
+  /** Number of consecutive offsets that are available from there. */
+  readonly count: number;
+  /** Number of offsets from there that the in-flight limit allows. */
+  readonly countMax: number;
+  /** Whether they must be the only records of a response. */
+  readonly isIsolated: boolean;
+}
+
+export interface SharePartitionOptions {
+  readonly ports: DeliveryPorts;
+  readonly key: SharePartitionKey;
+  /** Led by this node. */
+  readonly partition: Partition;
+  readonly counters: DeliveryCounters;
+  onClosed(): void;
+}
+
+interface Loaded {
+  readonly records: InFlightRecords;
+  readonly writer: StateWriter;
+  readonly archiver: Archiver;
+}
+
+/**
+ * One partition as consumed by one share group, on the partition's leader. It connects the record state to the log, the
+ * share coordinator, timers and waiting fetches.
+ *
+ * It closes when the leader epoch ends, when the share coordinator fences it, or when it has no sessions, locks or
+ * writes in flight. A closed instance is never used again.
+ */
+export class SharePartition implements PartitionContext, SharePartitionView {
+  readonly ports: DeliveryPorts;
+  readonly key: SharePartitionKey;
+  readonly partition: Partition;
+  readonly leaderEpoch: number;
+  readonly counters: DeliveryCounters;
+  readonly readSize = new ReadSize();
+  /** The fetches that wait for records, oldest first. */
+  readonly waiters = new Set<{ wake(): void }>();
+  readonly #onClosed: () => void;
+  readonly #epochCheck = new EpochCheck(this);
+  #loaded: Loaded | null = null;
+  #closeError: number | null = null;
+  #sessionCount = 0;
+  #isReserved = false;
+  #isScheduled = false;
+  #expiry: { readonly atMs: number; readonly timer: TimerHandle } | null = null;
+
+  constructor({ ports, key, partition, counters, onClosed }: SharePartitionOptions) {
+    this.ports = ports;
+    this.key = key;
+    this.partition = partition;
+    this.leaderEpoch = partition.leadingEpoch!;
+    this.counters = counters;
+    this.#onClosed = onClosed;
+    partition.addFetchWaiter(this);
+    loadState(this, (state) => this.#onLoaded(state));
+  }
+
+  get topic(): string {
+    return this.partition.topic;
+  }
+
+  get inFlightCount(): number {
+    return this.#loaded?.records.acquiredCount ?? 0;
+  }
+
+  get isLoaded(): boolean {
+    return this.#loaded !== null;
+  }
+
+  get isClosed(): boolean {
+    return this.#closeError !== null;
+  }
+
+  /** Why it was closed; null while it is open. */
+  get closeError(): number | null {
+    return this.#closeError;
+  }
+
+  /** Implements `FetchWaiter`. */
+  get isOver(): boolean {
+    return this.isClosed;
+  }
+
+  /** Called when the partition's high watermark, log start offset or leadership changes. */
+  wake(): void {
+    if (this.partition.leadingEpoch !== this.leaderEpoch) this.close(errorCodes.NOT_LEADER_OR_FOLLOWER);
+    else if (this.waiters.size > 0 || this.#isBehindLogStart) this.changed();
+  }
+
+  /** Registers a session, and returns its ticket for {@link admits}. */
+  attach(): number {
+    this.#sessionCount++;
+    return this.#epochCheck.takeTicket();
+  }
+
+  detach(): void {
+    this.#sessionCount--;
+    this.changed();
+  }
+
+  /** Whether the state is loaded, and was current at some time after the session attached. */
+  admits(ticket: number): boolean {
+    return this.#epochCheck.hasPassed(ticket);
+  }
+
+  /** Returns null if no record can be acquired now. */
+  offer(): Offer | null {
+    if (this.#loaded === null || this.isClosed || this.#isReserved) return null;
+    const { records } = this.#loaded;
+    const { partition } = this;
+    const { isReadCommitted, deliveryCountLimit } = this.#settings();
+    const { firstOffset: offset, lastOffset, deliveryCount } = records.nextAvailable(partition.replica.logStartOffset);
+    const limitOffset = Math.max(records.windowEndOffset, deliveryCount > 0 ? lastOffset + 1 : 0);
+    const endOffset = isReadCommitted ? partition.lastStableOffset : partition.highWatermark;
+    const count = Math.min(lastOffset + 1, limitOffset, endOffset) - offset;
+    if (count <= 0) return null;
+    return { offset, count, countMax: limitOffset - offset, isIsolated: isSuspect(deliveryCount, deliveryCountLimit) };
+  }
+
+  /** Withholds offers until the returned function is called, so that two fetches do not read the same records. */
+  reserve(): () => void {
+    this.#isReserved = true;
+    return () => {
+      this.#isReserved = false;
+      this.changed();
+    };
+  }
+
+  /** Chooses records from what was read for an offer. Pass the result to {@link acquire} at once, or discard it. */
+  select(read: ReadBatches, limits: Omit<SelectionLimits, "deliveryCountLimit">): Selection {
+    const { deliveryCountLimit } = this.#settings();
+    this.readSize.observe(read.bytes);
+    this.changed();
+    return selectRecords(this.#loaded!.records, read, { ...limits, deliveryCountLimit });
+  }
+
+  acquire(owner: string, { ranges }: Selection): void {
+    this.#loaded!.records.acquire(owner, ranges);
+  }
+
+  /**
+   * Applies the acknowledgements at once, and calls back when they are committed or have failed, possibly
+   * synchronously. An offset that is already complete is also confirmed only when that is committed.
+   */
+  acknowledge(owner: string, list: readonly Acknowledgement[], done: (error: ShareError | null) => void): void {
+    if (this.#loaded === null) return done(invalidRecordState("This member holds no locks in the partition."));
+    const { records, writer } = this.#loaded;
+    const error = records.acknowledge(owner, list);
+    if (error !== null) return done(error);
+    this.changed();
+    // Locks are not stored.
+    if (list.every(({ type }) => type === acknowledgeTypes.renew)) return done(null);
+    writer.whenCommitted((code) =>
+      done(code === errorCodes.NONE ? null : { errorCode: clientError(code), errorMessage: null }),
+    );
+  }
+
+  releaseAll(owner: string): void {
+    this.#loaded?.records.releaseAll(owner);
+    this.changed();
+  }
+
+  changed(): void {
+    if (this.#isScheduled || this.isClosed) return;
+    this.#isScheduled = true;
+    this.ports.timers.defer(() => {
+      this.#isScheduled = false;
+      if (!this.isClosed) this.#settle();
+    });
+  }
+
+  close(error: number): void {
+    if (this.isClosed) return;
+    this.#closeError = error;
+    this.#expiry?.timer.cancel();
+    this.#onClosed();
+    // The caller may be in the middle of a leader change.
+    this.ports.timers.defer(() => {
+      this.#loaded?.writer.abandon(error);
+      for (const waiter of [...this.waiters]) waiter.wake();
+    });
+  }
+
+  #settings(): ShareGroupSettings {
+    return this.ports.settings(this.key.groupId);
+  }
+
+  get #isBehindLogStart(): boolean {
+    return this.#loaded !== null && this.#loaded.records.ranges.startOffset < this.partition.replica.logStartOffset;
+  }
+
+  #onLoaded(state: ShareState): void {
+    const { counters, ports } = this;
+    const nowMs = () => ports.clientClock.monotonicMs();
+    const records = new InFlightRecords(state, { counters, nowMs, settings: () => this.#settings() });
+    const writer = new StateWriter(this, records, state.stateEpoch);
+    this.#loaded = { records, writer, archiver: new Archiver(this, records, counters) };
+    this.#epochCheck.loaded(state.stateEpoch);
+    this.changed();
+  }
+
+  #settle(): void {
+    const loaded = this.#loaded;
+    if (loaded !== null) {
+      const { records, writer, archiver } = loaded;
+      // Acquired records can still be acknowledged after they were deleted, and `archiving` ones still need a letter.
+      if (this.#isBehindLogStart) records.skip(0, this.partition.replica.logStartOffset - 1);
+      archiver.resume();
+      writer.flush();
+      this.#expireAt(records.nextDeadlineMs);
+      for (const waiter of [...this.waiters]) {
+        if (this.offer() === null) break;
+        waiter.wake();
+      }
+    }
+    const isBusy = loaded?.writer.isWriting || loaded?.archiver.isWriting;
+    if (this.#sessionCount === 0 && !isBusy && this.inFlightCount === 0) this.close(errorCodes.NOT_LEADER_OR_FOLLOWER);
+  }
+
+  /** A timer that is too early is left running, so acknowledgements do not cancel and set timers. */
+  #expireAt(atMs: number): void {
+    if (atMs >= (this.#expiry?.atMs ?? Infinity)) return;
+    const { clientClock, clientTimers } = this.ports;
+    this.#expiry?.timer.cancel();
+    const timer = clientTimers.set(Math.max(0, Math.ceil(atMs - clientClock.monotonicMs())), () => {
+      this.#expiry = null;
+      this.#loaded!.records.expire();
+      this.changed();
+    });
+    this.#expiry = { atMs, timer };
+  }
+}
