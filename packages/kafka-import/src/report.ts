@@ -2,6 +2,7 @@
 import { counted, shellWord } from "@chronik/common";
 import { DESCRIBE_COMMAND } from "./plan/described-configs.ts";
 import type { ImportPlan } from "./plan/plan-import.ts";
+import { SHARE_STATE_TOPIC } from "./source/coordinator-logs.ts";
 import type { KafkaSource, SourcePartition } from "./source/kafka-source.ts";
 import { listed, sizeText } from "./text.ts";
 import type { ImportResult } from "./write/write-import.ts";
@@ -19,7 +20,8 @@ export function printPlan(plan: ImportPlan, print: Print): void {
   const partitions = topics.flatMap((topic) => topic.partitions);
   print(
     `  ${counted(topics.length, "topic")}, ${counted(partitions.length, "partition")}, ` +
-      `${sizeText(plan.totalBytes)}; ${counted(coordinators.groups.size, "consumer group")}`,
+      `${sizeText(plan.totalBytes)}; ${counted(coordinators.groups.size, "consumer group")}` +
+      (coordinators.shareGroups.size > 0 ? `, ${counted(coordinators.shareGroups.size, "share group")}` : ""),
   );
   if (cluster.taken.length > 0) print(`  ${cluster.taken.join(", ")}`);
   section(print, "Differences from Kafka:", [...coordinatorNotes(plan), ...cluster.differing]);
@@ -61,8 +63,8 @@ function spaceText({ links, copiedBytesMax, freeBytes }: ImportPlan): string {
   );
 }
 
-function coordinatorNotes({ coordinators }: ImportPlan): string[] {
-  const { transactions, otherGroups } = coordinators;
+function coordinatorNotes({ coordinators, source }: ImportPlan): string[] {
+  const { transactions, shareGroups, streamsGroups } = coordinators;
   const sentences: string[] = [];
   if (transactions.length > 0) {
     const ids = listed(transactions.map(({ transactionalId }) => transactionalId));
@@ -72,11 +74,15 @@ function coordinatorNotes({ coordinators }: ImportPlan): string[] {
         `${seconds} s after the transaction began`,
     );
   }
-  if (otherGroups.size > 0) {
-    const names = listed([...otherGroups]);
+  if (shareGroups.size > 0 && !source.topics.some(({ name }) => name === SHARE_STATE_TOPIC)) {
     sentences.push(
-      `share and streams groups (${names}): Kafka Streams needs group.protocol=classic; its offsets are kept`,
+      `share groups (${listed([...shareGroups])}): without ${SHARE_STATE_TOPIC}, they receive no records until ` +
+        "you reset their offsets or delete them",
     );
+  }
+  if (streamsGroups.size > 0) {
+    const names = listed([...streamsGroups]);
+    sentences.push(`streams groups (${names}): Kafka Streams needs group.protocol=classic; its offsets are kept`);
   }
   return sentences;
 }

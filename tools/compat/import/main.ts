@@ -23,6 +23,7 @@ const HELP = `npm run verify clients -- import --kafka-libs <dir> [options]
   --kafka-libs <dir>     Apache Kafka's jars (see docs/reference/clients.md)
   --crash                Kill the broker instead of shutting it down
   --sample <file>        Only archive a small Kafka log directory in this file, for tests
+  --share-groups         With --sample: archive a share group instead of the other contents
   --keep                 Keep data and logs (always kept after a mismatch)`;
 
 const HOST = "127.0.0.1";
@@ -35,6 +36,7 @@ const { values: flags } = parseArgs({
     "kafka-libs": { type: "string" },
     crash: { type: "boolean", default: false },
     sample: { type: "string" },
+    "share-groups": { type: "boolean", default: false },
     keep: { type: "boolean", default: false },
     help: { type: "boolean", short: "h", default: false },
   },
@@ -67,6 +69,9 @@ offsets.topic.num.partitions=1
 transaction.state.log.replication.factor=1
 transaction.state.log.min.isr=1
 transaction.state.log.num.partitions=1
+share.coordinator.state.topic.replication.factor=1
+share.coordinator.state.topic.min.isr=1
+share.coordinator.state.topic.num.partitions=3
 group.initial.rebalance.delay.ms=0
 log.cleaner.backoff.ms=200
 log.initial.task.delay.ms=500
@@ -102,10 +107,14 @@ async function contents({ libs, address }: Setup, ...args: readonly string[]): P
   await promisify(execFile)(...java(libs, "KafkaContents.java", address, ...args), { signal });
 }
 
+async function shareGroup({ libs, address }: Setup, step: "fill" | "check"): Promise<void> {
+  await promisify(execFile)(...java(libs, "ShareGroupContents.java", address, step), { signal });
+}
+
 async function makeSample(setup: Setup, file: string): Promise<void> {
   const kafka = await startKafka(setup);
   try {
-    await contents(setup, "fill", String(RECORDS.few));
+    await (flags["share-groups"] ? shareGroup(setup, "fill") : contents(setup, "fill", String(RECORDS.few)));
   } finally {
     await kafka.stop();
   }
@@ -135,6 +144,7 @@ async function migrate(setup: Setup): Promise<boolean> {
   let clients: ChildProcess | undefined;
   try {
     await contents(setup, "fill", String(RECORDS.many));
+    await shareGroup(setup, "fill");
     await contents(setup, "dump", join(directory, "kafka.txt"));
     await requireRejection(setup);
     console.log("Kafka is filled, and the import is rejected while it runs");
@@ -155,6 +165,7 @@ async function migrate(setup: Setup): Promise<boolean> {
     clients.stdin!.end("\n");
     const [code] = await once(clients, "exit");
     await contents(setup, "dump", join(directory, "chronik.txt"));
+    await shareGroup(setup, "check");
     return isSame(directory) && code === 0;
   } finally {
     await chronik.stop(STOP_MS_MAX);

@@ -8,9 +8,9 @@ import {
 import { AdoptedMetadata, type AdoptingNode, type DroppedConfig } from "@chronik/broker/recovery";
 import { counted, groupBy } from "@chronik/common";
 import { ImportRejectedError } from "../import-rejected-error.ts";
-import { OFFSETS_TOPIC, TRANSACTIONS_TOPIC } from "../source/coordinator-logs.ts";
+import { OFFSETS_TOPIC, SHARE_STATE_TOPIC, TRANSACTIONS_TOPIC } from "../source/coordinator-logs.ts";
 import { ALL_BROKERS, type KafkaMetadata } from "../source/kafka-metadata.ts";
-import { type KafkaSource, SHARE_GROUPS_TOPIC, type SourceTopic } from "../source/kafka-source.ts";
+import { type KafkaSource, type SourceTopic } from "../source/kafka-source.ts";
 import { listed } from "../text.ts";
 import { type ChosenConfigs, chooseTopicConfigs, type SuppliedConfigs } from "./topic-configs.ts";
 
@@ -26,7 +26,7 @@ export interface AdoptedCluster {
   readonly topicConfigs: ReadonlyMap<string, ChosenConfigs>;
 }
 
-const INTERNAL_TOPICS = [OFFSETS_TOPIC, TRANSACTIONS_TOPIC];
+const INTERNAL_TOPICS = [OFFSETS_TOPIC, TRANSACTIONS_TOPIC, SHARE_STATE_TOPIC];
 
 /**
  * Converts Kafka's metadata and notes every difference.
@@ -182,7 +182,6 @@ function adoptAccess(kafka: KafkaMetadata, metadata: AdoptedMetadata, notes: Not
 
 function noteUnsupported(kafka: KafkaMetadata, { left }: Notes): void {
   const names = [...kafka.topics.values()].map(({ name }) => name);
-  if (names.includes(SHARE_GROUPS_TOPIC)) left.push(`${SHARE_GROUPS_TOPIC}: share groups are not supported`);
   const tiered = names.filter((name) => kafka.configsOf("topic", name).get("remote.storage.enable") === "true");
   if (tiered.length > 0)
     left.push(`records that exist only in tiered storage (${listed(tiered)}): the imported logs start after them`);

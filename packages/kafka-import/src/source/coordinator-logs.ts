@@ -1,6 +1,6 @@
 /**
- * Scans `__consumer_offsets` and `__transaction_state` to report groups and transactions in the import plan, and to
- * decide how each transaction that is still open in a partition log must be completed.
+ * Scans the internal topics to report groups and transactions in the import plan, to decide how each transaction that
+ * is still open in a partition log must be completed, and to check that the state of share groups is readable.
  */
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
@@ -12,20 +12,27 @@ import {
   groupMetadataKey,
   isControlBatch,
   offsetCommitKey,
+  ProtocolError,
+  shareSnapshotKey,
+  shareSnapshotValue,
+  shareUpdateKey,
+  shareUpdateValue,
   type TransactionResult,
   transactionLogKey,
   transactionLogValue,
 } from "@chronik/kafka-protocol";
 import { isLogFileName } from "@chronik/wal/internal";
-import type { KafkaReplica } from "./kafka-log-dir.ts";
+import { ImportRejectedError } from "../import-rejected-error.ts";
+import { type KafkaReplica, replicaName } from "./kafka-log-dir.ts";
 import { SegmentReader } from "./segment-reader.ts";
 
 /** A summary of Kafka's coordinator logs. */
 export interface CoordinatorFindings {
-  /** Groups that have committed offsets or members. */
+  /** Consumer and streams groups that have committed offsets or members. */
   readonly groups: ReadonlySet<string>;
-  /** The share and streams groups among them, which Chronik does not support. */
-  readonly otherGroups: ReadonlySet<string>;
+  readonly shareGroups: ReadonlySet<string>;
+  /** Chronik keeps only their committed offsets. */
+  readonly streamsGroups: ReadonlySet<string>;
   readonly transactions: readonly LiveTransaction[];
   /** The last decided transaction of each transactional id. */
   readonly ended: readonly EndedTransaction[];
@@ -52,10 +59,12 @@ export interface LiveTransaction {
 
 export const OFFSETS_TOPIC = "__consumer_offsets";
 export const TRANSACTIONS_TOPIC = "__transaction_state";
+export const SHARE_STATE_TOPIC = "__share_group_state";
 
 /** Key types of groups that do not use the classic protocol. As in a classic key, the group id follows the type. */
 const CONSUMER_GROUP_KIND = 3;
-const OTHER_GROUP_KINDS = new Set([11, 17]);
+const SHARE_GROUP_KIND = 11;
+const STREAMS_GROUP_KIND = 17;
 /** Kafka's transaction status codes. */
 const ONGOING = 1;
 const DECIDED: ReadonlyMap<number, TransactionResult> = new Map([
@@ -68,20 +77,29 @@ interface Transactions {
   readonly ended: Map<string, EndedTransaction>;
 }
 
+/** @throws ImportRejectedError if the state of share groups is not readable. */
 export function readCoordinatorLogs(replicas: readonly KafkaReplica[]): CoordinatorFindings {
   const offsets = new Map<string, Set<string>>();
-  const otherGroups = new Set<string>();
+  const shareGroups = new Set<string>();
+  const streamsGroups = new Set<string>();
+  const byKind = new Map([
+    [SHARE_GROUP_KIND, shareGroups],
+    [STREAMS_GROUP_KIND, streamsGroups],
+  ]);
   const transactions: Transactions = { live: new Map(), ended: new Map() };
   for (const replica of replicas) {
     if (replica.topic === OFFSETS_TOPIC) {
-      eachRecord(replica, (record) => noteGroup(record, offsets, otherGroups));
+      eachRecord(replica, (record) => noteGroup(record, offsets, byKind));
     } else if (replica.topic === TRANSACTIONS_TOPIC) {
       eachRecord(replica, (record) => noteTransaction(record, transactions));
+    } else if (replica.topic === SHARE_STATE_TOPIC) {
+      eachRecord(replica, (record) => checkShareState(record, replica));
     }
   }
   return {
-    groups: new Set([...offsets.keys(), ...otherGroups]),
-    otherGroups,
+    groups: new Set([...offsets.keys(), ...streamsGroups]),
+    shareGroups,
+    streamsGroups,
     transactions: [...transactions.live.values()],
     ended: [...transactions.ended.values()],
   };
@@ -114,10 +132,11 @@ function eachRecord({ path }: KafkaReplica, note: (record: DecodedRecord) => voi
   }
 }
 
-function noteGroup({ key, value }: DecodedRecord, offsets: Map<string, Set<string>>, others: Set<string>): void {
+function noteGroup({ key, value }: DecodedRecord, offsets: Map<string, Set<string>>, byKind: ReadonlyMap<number, Set<string>>): void {
   if (key === null || key.length < 2) return;
   const kind = (key[0]! << 8) | key[1]!;
-  if (OTHER_GROUP_KINDS.has(kind)) {
+  const others = byKind.get(kind);
+  if (others !== undefined) {
     const group = groupIn(key);
     if (value === null) others.delete(group);
     else others.add(group);
@@ -136,6 +155,21 @@ function noteGroup({ key, value }: DecodedRecord, offsets: Map<string, Set<strin
 
 function groupIn(key: Uint8Array): string {
   return groupMetadataKey.decode(Uint8Array.of(0, groupMetadataKey.kinds[0]!, ...key.subarray(2))).group;
+}
+
+/** A record that the share coordinator cannot decode would make its whole partition unavailable. */
+function checkShareState({ key, value }: DecodedRecord, replica: KafkaReplica): void {
+  if (key === null || value === null) return;
+  try {
+    if (shareSnapshotKey.accepts(key)) shareSnapshotValue.decode(value);
+    else if (shareUpdateKey.accepts(key)) shareUpdateValue.decode(value);
+  } catch (error) {
+    if (!(error instanceof ProtocolError)) throw error;
+    throw new ImportRejectedError(
+      `${replicaName(replica)} has share group state in an unsupported format (${error.message}). Exclude the ` +
+        `state with --without ${SHARE_STATE_TOPIC}`,
+    );
+  }
 }
 
 function noteTransaction({ key, value }: DecodedRecord, { live, ended }: Transactions): void {

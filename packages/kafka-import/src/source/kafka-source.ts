@@ -33,9 +33,6 @@ export interface KafkaSource {
   readonly strays: readonly string[];
 }
 
-/** Never imported, because Chronik does not support share groups. */
-export const SHARE_GROUPS_TOPIC = "__share_group_state";
-
 /**
  * @throws UsageError if a path is not a Kafka log directory, or ImportRejectedError if they belong to different
  * clusters.
@@ -57,7 +54,7 @@ export function openKafkaLogDirs(paths: readonly string[]): KafkaLogDir[] {
  * @throws ImportRejectedError if the metadata log cannot be read.
  */
 export function readKafkaSource(directories: readonly KafkaLogDir[], unwanted: readonly string[]): KafkaSource {
-  const without = new Set([...unwanted, SHARE_GROUPS_TOPIC]);
+  const without = new Set(unwanted);
   const metadata = readNewestMetadata(directories);
   const replicas = directories.flatMap((directory) => directory.replicas).filter(({ topic }) => !without.has(topic));
   const known = metadata === null ? topicsOf(replicas) : [...metadata.topics.values()];
