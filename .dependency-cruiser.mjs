@@ -32,6 +32,7 @@ const brokerLayers = [
   "schema-log",
   "session",
   "handlers",
+  "share/state",
   "coordinator/groups",
   "coordinator/transactions",
   "coordinator/delivery",
@@ -94,7 +95,7 @@ export const layerRules = [
   ...layered("broker", "packages/broker/src", {
     entries: ["index", "internal", "deprecated"],
     layers: brokerLayers,
-    base: ["ports", "monitoring-ports", "errors", "deprecated-options"],
+    base: ["ports", "share/ports", "monitoring-ports", "errors", "deprecated-options"],
   }),
   ...layered("server", "apps/server/src", {
     entries: ["index", "chronik"],

@@ -193,6 +193,7 @@ public class KafkaContents {
   private Map<String, Object> groupsOf(Admin admin) throws Exception {
     Map<String, Object> groups = new HashMap<>();
     for (var group : admin.listGroups().all().get()) {
+      if (group.protocol().equals("share")) continue;
       var offsets = admin.listConsumerGroupOffsets(group.groupId()).partitionsToOffsetAndMetadata().get();
       Map<String, Object> sorted = new TreeMap<>();
       offsets.forEach((partition, offset) -> sorted.put(partition.toString(), offset));

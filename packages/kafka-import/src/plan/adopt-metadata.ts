@@ -10,7 +10,7 @@ import { counted, groupBy } from "@chronik/common";
 import { ImportRejectedError } from "../import-rejected-error.ts";
 import { OFFSETS_TOPIC, SHARE_STATE_TOPIC, TRANSACTIONS_TOPIC } from "../source/coordinator-logs.ts";
 import { ALL_BROKERS, type KafkaMetadata } from "../source/kafka-metadata.ts";
-import { type KafkaSource, type SourceTopic } from "../source/kafka-source.ts";
+import type { KafkaSource, SourceTopic } from "../source/kafka-source.ts";
 import { listed } from "../text.ts";
 import { type ChosenConfigs, chooseTopicConfigs, type SuppliedConfigs } from "./topic-configs.ts";
 

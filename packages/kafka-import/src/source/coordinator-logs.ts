@@ -132,7 +132,11 @@ function eachRecord({ path }: KafkaReplica, note: (record: DecodedRecord) => voi
   }
 }
 
-function noteGroup({ key, value }: DecodedRecord, offsets: Map<string, Set<string>>, byKind: ReadonlyMap<number, Set<string>>): void {
+function noteGroup(
+  { key, value }: DecodedRecord,
+  offsets: Map<string, Set<string>>,
+  byKind: ReadonlyMap<number, Set<string>>,
+): void {
   if (key === null || key.length < 2) return;
   const kind = (key[0]! << 8) | key[1]!;
   const others = byKind.get(kind);

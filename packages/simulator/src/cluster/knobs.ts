@@ -90,6 +90,7 @@ export function defaultOptions(
       topicReplicationFactor: replicationFactor,
       topicMinInsyncReplicas: Math.min(2, nodeCount),
       topicSegmentBytes: 1024 * 1024,
+      updatesPerSnapshot: 3,
     },
     logCleaner: { keyBytesMax: 1024 * 1024, backoffMs: 1000 },
     journalCommitDelayMsMax: 0,

@@ -67,6 +67,8 @@ export const KNOWN_MARKS: readonly string[] = [
   "a response waits for an earlier one",
   "a segment is full",
   "a session stops reading requests",
+  "a share coordinator does not respond",
+  "a share coordinator prunes its log",
   "a silent node is fenced",
   "a static member is replaced",
   "a static member of the consumer protocol comes back",

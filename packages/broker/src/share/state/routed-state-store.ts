@@ -12,7 +12,7 @@ import { shareStateProtocol } from "./peer-state-requests.ts";
 import type { ShareCoordinator } from "./share-coordinator.ts";
 
 /** How long a call is retried. Covers a failover, and is below the clients' default request timeout of 30 s. */
-export const CALL_TIMEOUT_MS = 10_000;
+const CALL_TIMEOUT_MS = 10_000;
 /** The first retry is immediate, and the delay then doubles from the minimum to the maximum. */
 const RETRY_MS_MIN = 5;
 const RETRY_MS_MAX = 200;
@@ -146,8 +146,12 @@ export class RoutedStateStore implements ShareStateStore {
     const { leader, leaderEpoch } = topic.partitions[partitionOfKey(id, topic.partitions.length)]!;
     if (leader === NO_LEADER) return done(errorCodes.COORDINATOR_NOT_AVAILABLE);
     const attempt = { kind, key, state, coordinatorEpoch: leaderEpoch, sequence: ++this.#sequence };
-    if (leader === self) local.execute(incarnation, attempt, done);
-    else this.#batcher.ask(leader, attempt, (result) => done(result ?? errorCodes.REQUEST_TIMED_OUT));
+    if (leader === self) return local.execute(incarnation, attempt, done);
+    this.#batcher.ask(leader, attempt, (result) => {
+      if (result !== null) return done(result);
+      SIMULATION: globalThis.chronikSometimes?.("a share coordinator does not respond");
+      done(errorCodes.REQUEST_TIMED_OUT);
+    });
   }
 
   #warnAboutForeignTopic(): void {

@@ -194,6 +194,7 @@ export class ShareShard implements CoordinatorShard {
     // A record in doubt may create a share partition that would get no snapshot.
     if (endOffset - this.#pruneOffset <= interval || this.#writer.isInDoubt(() => true)) return;
     this.#pruneOffset = endOffset;
+    SIMULATION: globalThis.chronikSometimes?.("a share coordinator prunes its log");
     const keys = this.#keys();
     let missing = keys.size;
     if (missing === 0) return log.deleteBefore(this.#at, endOffset);
