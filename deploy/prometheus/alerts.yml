@@ -95,6 +95,22 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.consumergroup }} has a growing lag of {{ $value | humanize }} on {{ $labels.topic }}"
+      - alert: ChronikShareGroupFallsBehind
+        expr: >-
+          sum by (job, group, topic) (chronik_share_lag) > 10000
+          and sum by (job, group, topic) (deriv(chronik_share_lag[15m])) > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.group }} has a growing lag of {{ $value | humanize }} on {{ $labels.topic }}"
+      - alert: ChronikDeadLettersFail
+        expr: rate(chronik_share_dead_letter_failures_total[5m]) > 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} cannot write dead letters, which stalls their share group"
       - alert: ChronikProducersFail
         expr: >-
           sum by (job, instance) (rate(kafka_network_requestmetrics_errors_total{request="Produce",error!="NONE"}[5m]))

@@ -8,6 +8,7 @@ import {
 import type { PartitionKey } from "@chronik/wal";
 import { partitionsOf, topicPartitionsOf } from "../coordinator/groups/consumer/owned-partitions.ts";
 import { GroupFailure } from "../coordinator/groups/share/share-messages.ts";
+import { shareLag } from "../share/lag.ts";
 import type { ShareStateStore, ShareStateSummary } from "../share/ports.ts";
 import { type ElementOf, type Handler, handler } from "./handler.ts";
 import { mapConcurrently } from "./map-concurrently.ts";
@@ -89,8 +90,5 @@ const UNKNOWN = { startOffset: -1, leaderEpoch: 0, lag: -1 };
 function position(summary: Summary, endOffset: number | undefined) {
   if (summary === null) return UNKNOWN;
   if (typeof summary === "number") return { ...UNKNOWN, ...outcomeOf(summary) };
-  const { startOffset, leaderEpoch, deliveryCompleteCount } = summary;
-  if (startOffset < 0 || deliveryCompleteCount < 0 || endOffset === undefined)
-    return { startOffset, leaderEpoch, lag: -1 };
-  return { startOffset, leaderEpoch, lag: Math.max(0, endOffset - startOffset - deliveryCompleteCount) };
+  return { startOffset: summary.startOffset, leaderEpoch: summary.leaderEpoch, lag: shareLag(summary, endOffset) };
 }

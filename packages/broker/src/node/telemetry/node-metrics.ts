@@ -9,7 +9,7 @@ import type { BrokerStats } from "../broker-stats.ts";
 import { volumeOf } from "../disk-space-warning.ts";
 import { ClusterTally } from "./cluster-tally.ts";
 import { controllerMetrics } from "./controller-metrics.ts";
-import { groupMetrics } from "./group-metrics.ts";
+import { type GroupSource, groupMetrics } from "./group-metrics.ts";
 import { handleHighWatermarksRequest, type LogOffsets } from "./high-watermark-requests.ts";
 import { raftMetrics } from "./raft-metrics.ts";
 import { type OtherNodes, RemotePartitions } from "./remote-partitions.ts";
@@ -17,6 +17,8 @@ import { replicaMetrics } from "./replica-metrics.ts";
 import { ReplicaTally } from "./replica-tally.ts";
 import { requestMetrics } from "./request-metrics.ts";
 import { scrubberMetrics } from "./scrubber-metrics.ts";
+import { ShareDeliveryTally } from "./share-delivery-tally.ts";
+import { shareMetrics } from "./share-metrics.ts";
 import { storageMetrics } from "./storage-metrics.ts";
 import { trafficMetrics } from "./traffic-metrics.ts";
 import { handleTrafficRequest, type PeerTraffic, requestTraffic } from "./traffic-requests.ts";
@@ -35,6 +37,7 @@ export class NodeMetrics implements MetricSource {
   readonly metrics: readonly Metric[];
   readonly #options: NodeMetricsOptions;
   readonly #remotePartitions = new RemotePartitions();
+  readonly #shareDeliveries = new ShareDeliveryTally();
   #replicas: ReplicaTally | undefined;
   /** Null if another node is the controller. */
   #cluster: ClusterTally | null | undefined;
@@ -44,6 +47,11 @@ export class NodeMetrics implements MetricSource {
     const { stats, ports } = options;
     this.requests = new RequestMeter(ports.clock);
     const opened = () => options.opened() ?? undefined;
+    const groups: GroupSource = {
+      groups: () => opened()?.groups,
+      image: () => opened()?.metadata.image ?? EMPTY_IMAGE,
+      offsets: (topicId, partition) => this.#offsets(topicId, partition),
+    };
     this.metrics = [
       ...trafficMetrics(stats.topics),
       ...replicaMetrics({
@@ -57,10 +65,11 @@ export class NodeMetrics implements MetricSource {
         () => opened()?.changeLog.uncleanElections,
       ),
       ...requestMetrics(this.requests),
-      ...groupMetrics({
-        groups: () => opened()?.groups,
-        image: () => opened()?.metadata.image ?? EMPTY_IMAGE,
-        offsets: (topicId, partition) => this.#offsets(topicId, partition),
+      ...groupMetrics(groups),
+      ...shareMetrics({
+        ...groups,
+        shareGroups: () => opened()?.shareGroups,
+        deliveries: () => this.#shareDeliveries.topics(),
       }),
       ...raftMetrics(() => opened()?.loop.status()),
       ...storageMetrics({
@@ -100,6 +109,7 @@ export class NodeMetrics implements MetricSource {
     const replicas = new ReplicaTally();
     yield* replicas.read(opened.replicas.all());
     this.#replicas = replicas;
+    yield* this.#shareDeliveries.read(opened.shareGroups.delivery.partitions());
     if (opened.loop.basicStatus().role !== "leader") {
       this.#cluster = null;
       return;

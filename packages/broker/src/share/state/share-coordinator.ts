@@ -5,7 +5,7 @@ import { coordinatorKey } from "./coordinator-key.ts";
 import type { Attempt, OperationResult } from "./operations.ts";
 import { type ShareCoordinatorPorts, ShareShard } from "./share-shard.ts";
 import { decodeStateRecord, encodeStateRecord, type StateRecord } from "./state-records.ts";
-import { StoredStates } from "./stored-states.ts";
+import { type StoredState, StoredStates } from "./stored-states.ts";
 
 /** Stores the state of the share partitions whose `__share_group_state` partition this node leads. */
 export class ShareCoordinator {
@@ -52,6 +52,11 @@ export class ShareCoordinator {
     const shard = this.#runtime.shardOf(coordinatorKey(attempt.key));
     if (typeof shard === "number") done(shard);
     else shard.execute(sender, attempt, done);
+  }
+
+  /** Yields the committed state of the loaded share partitions. */
+  *storedStates(): Iterable<StoredState> {
+    for (const shard of this.#runtime.shards()) yield* shard.storedStates();
   }
 
   removeDeletedTopics(): void {

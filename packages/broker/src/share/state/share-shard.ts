@@ -79,6 +79,10 @@ export class ShareShard implements CoordinatorShard {
     this.removeDeletedTopics();
   }
 
+  storedStates(): Iterable<StoredState> {
+    return this.#states.byKey.values();
+  }
+
   /** Calls `done` once, possibly before returning. `sender` identifies the sending process. */
   execute(sender: string, attempt: Attempt, done: (result: OperationResult) => void): void {
     const { kind, key, coordinatorEpoch, sequence } = attempt;
