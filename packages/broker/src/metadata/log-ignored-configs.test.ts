@@ -23,11 +23,11 @@ function warnings(before: MetadataImage, after: MetadataImage) {
 
 it("warns once per name about new values that have no effect", () => {
   const ofTopics = { "segment.index.bytes": "100", "segment.jitter.ms": "0" };
-  const ofGroup = { "share.isolation.level": "read_committed", "consumer.session.timeout.ms": "50000" };
+  const ofGroup = { "streams.num.standby.replicas": "1", "consumer.session.timeout.ms": "50000" };
   const first = imageWith(ofTopics, ofGroup);
   expect(warnings(EMPTY_IMAGE, first)).toMatchObject([
     { name: "segment.index.bytes", value: "100", others: 1 },
-    { group: "g", name: "share.isolation.level", reason: "share groups are not supported" },
+    { group: "g", name: "streams.num.standby.replicas", reason: "streams groups are not supported" },
   ]);
   const second = imageWith({ ...ofTopics, "segment.jitter.ms": "5" }, ofGroup);
   expect(warnings(first, second)).toMatchObject([{ name: "segment.jitter.ms" }]);

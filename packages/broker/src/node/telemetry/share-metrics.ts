@@ -84,7 +84,7 @@ function* lags(source: ShareSource): Iterable<Sample> {
     const log = source.offsets(key.topicId, key.partition);
     const lag = shareLag(state, log?.highWatermark);
     // Without members, nothing advances the start offset past the records that retention has deleted.
-    sum.value += lag < 0 ? Number.NaN : Math.min(lag, log!.highWatermark - log!.logStartOffset);
+    sum.value += lag < 0 ? Number.NaN : Math.min(lag, log!.highWatermark - (log!.logStartOffset ?? 0));
   }
   // Omit an incomplete sum, which would understate the lag.
   for (const sum of sums.values()) if (!Number.isNaN(sum.value)) yield sum;

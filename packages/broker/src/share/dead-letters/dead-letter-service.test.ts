@@ -1,0 +1,85 @@
+import {
+  createTopics,
+  findCoordinator,
+  incrementalAlterConfigs,
+  metadata,
+  shareAcknowledge,
+  shareFetch,
+  shareGroupHeartbeat,
+} from "@chronik/kafka-protocol";
+import { expect, it } from "vitest";
+import type { ShareGroupOptions } from "../../config/broker-options.ts";
+import { readMetrics } from "../../testing/read-metrics.ts";
+import { SimClient } from "../../testing/sim-client.ts";
+import { SimNode } from "../../testing/sim-node.ts";
+
+const [TOPIC, GROUP] = [2, 32];
+const REJECT = 3;
+const ENABLE = "errors.deadletterqueue.group.enable";
+
+/** Starts a node on which a member has rejected two of three records, and still holds the third. */
+function afterRejection(deadLetterTopic: string, shareGroups: Partial<ShareGroupOptions> = {}) {
+  const sim = new SimNode({ seed: 1, options: { shareGroups: { topicPartitionCount: 1, ...shareGroups } } });
+  sim.start();
+  const client = new SimClient(sim);
+  const set = (resourceType: number, resourceName: string, name: string, value: string) => {
+    const resources = [{ resourceType, resourceName, configs: [{ name, configOperation: 0, value }] }];
+    expect(client.ask(incrementalAlterConfigs, { resources, validateOnly: false })!.responses[0]!.errorCode).toBe(0);
+  };
+  client.createTopic("jobs");
+  client.produceAcked("jobs", ["a", "b", "c"]);
+  set(GROUP, "g", "share.auto.offset.reset", "earliest");
+  set(GROUP, "g", "errors.deadletterqueue.copy.record.enable", "true");
+  set(GROUP, "g", "errors.deadletterqueue.topic.name", deadLetterTopic);
+  const { topicId } = client.ask(metadata, { topics: [{ name: "jobs" }] })!.topics[0]!;
+  const member = { groupId: "g", memberId: "AAAAAAAAAAAAAAAAAAAAAQ" };
+  client.ask(findCoordinator, { keyType: 0, coordinatorKeys: ["g"] });
+  sim.eventually(() => {
+    client.ask(shareGroupHeartbeat, { ...member, memberEpoch: 0, subscribedTopicNames: ["jobs"] });
+    const topics = [{ topicId, partitions: [{ partitionIndex: 0, acknowledgementBatches: [] }] }];
+    const body = { ...member, shareSessionEpoch: 0, maxWaitMs: 100, minBytes: 1, maxRecords: 9, batchSize: 9, topics };
+    return client.ask(shareFetch, body)!.responses[0]?.partitions[0]?.acquiredRecords.length === 1;
+  });
+  const acknowledgementBatches = [{ firstOffset: 0, lastOffset: 1, acknowledgeTypes: [REJECT] }];
+  const topics = [{ topicId, partitions: [{ partitionIndex: 0, acknowledgementBatches }] }];
+  const acknowledged = client.ask(shareAcknowledge, { ...member, shareSessionEpoch: 1, topics })!;
+  expect(acknowledged.responses[0]!.partitions[0]!.errorCode).toBe(0);
+  const metric = (name: string, labels = '{group="g",topic="jobs"}') =>
+    readMetrics(sim.node.metrics).get(`chronik_share_${name}${labels}`);
+  return { sim, client, set, metric };
+}
+
+it("keeps rejected records until the dead-letter topic exists and is enabled", () => {
+  const { sim, client, set, metric } = afterRejection("dlq.jobs");
+  sim.advance(3000);
+  client.ask(createTopics, { topics: [{ name: "dlq.jobs", numPartitions: 1, replicationFactor: 1 }], timeoutMs: 5000 });
+  sim.advance(3000);
+  expect(client.consume("dlq.jobs")).toEqual([]);
+  expect(metric("dead_letter_failures_total", "")).toBeGreaterThan(1);
+  expect(metric("lag")).toBe(3);
+  set(TOPIC, "dlq.jobs", ENABLE, "true");
+  sim.eventually(() => metric("lag") === 1);
+  expect(client.consume("dlq.jobs")).toEqual(["a", "b"]);
+  expect([metric("dead_lettered_records_total"), metric("in_flight_records"), metric("sessions", "")]).toEqual([
+    2, 1, 1,
+  ]);
+  expect(metric("acknowledged_records_total", '{group="g",topic="jobs",type="reject"}')).toBe(2);
+  const warnings = sim.logger.lines.filter(({ message }) => message.startsWith("cannot write dead letters"));
+  expect(warnings).toMatchObject([{ fields: { group: "g", reason: expect.stringContaining("create the topic") } }]);
+});
+
+it("creates the topic if the node allows that, but only with the prefix", () => {
+  const { sim, client, set, metric } = afterRejection("failed", { autoCreateDeadLetterTopics: true });
+  sim.eventually(() => metric("dead_letter_failures_total", "")! > 0);
+  expect(client.offset("failed", -1)).toBeUndefined();
+  set(GROUP, "g", "errors.deadletterqueue.topic.name", "dlq.failed");
+  sim.eventually(() => metric("lag") === 1);
+  expect(client.consume("dlq.failed")).toEqual(["a", "b"]);
+});
+
+it("archives waiting records once the group has no dead-letter topic", () => {
+  const { sim, set, metric } = afterRejection("dlq.missing");
+  sim.eventually(() => metric("dead_letter_failures_total", "")! > 0);
+  set(GROUP, "g", "errors.deadletterqueue.topic.name", "");
+  sim.eventually(() => metric("lag") === 1);
+});
