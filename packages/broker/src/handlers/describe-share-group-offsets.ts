@@ -12,7 +12,6 @@ import { shareLag } from "../share/lag.ts";
 import type { ShareStateStore, ShareStateSummary } from "../share/ports.ts";
 import { type ElementOf, type Handler, handler } from "./handler.ts";
 import { mapConcurrently } from "./map-concurrently.ts";
-import { mapThrottled } from "./map-throttled.ts";
 import type { Services } from "./services.ts";
 import { type FindShareGroup, outcomeOf } from "./share-group-lookup.ts";
 
@@ -39,12 +38,11 @@ export interface ShareOffsetSources {
  */
 export function describeShareGroupOffsetsHandler(
   find: FindShareGroup,
-  services: Pick<Services, "image" | "ports">,
+  { image }: Pick<Services, "image">,
   sources: ShareOffsetSources,
 ): Handler<typeof describeShareGroupOffsets> {
-  const { image } = services;
   return handler(describeShareGroupOffsets, (request, _context, respond) => {
-    mapThrottled(request.groups, services, describeGroup, (groups) => respond({ groups }));
+    mapConcurrently(request.groups, describeGroup, (groups) => respond({ groups }));
   });
 
   function describeGroup({ groupId, topics }: WantedGroup, done: (result: GroupResult) => void): void {

@@ -1,6 +1,7 @@
 import {
   type AnyApi,
   describeGroups,
+  describeShareGroupOffsets,
   describeTransactions,
   findCoordinator,
   offsetFetch,
@@ -41,6 +42,7 @@ export const SPLITTABLE_LISTS: ReadonlyMap<AnyApi, SplittableList> = new Map<Any
     { request: ["transactionalIds"], response: ["transactionStates"], perTurn: 1000, keyOf: itself },
   ],
   [offsetFetch, { request: ["groups"], response: ["groups"], perTurn: 200, keyOf: everythingOf }],
+  [describeShareGroupOffsets, { request: ["groups"], response: ["groups"], perTurn: 100, keyOf: everythingOf }],
   [offsetForLeaderEpoch, { request: ["topics", "partitions"], response: ["topics", "partitions"], perTurn: 1000 }],
   [
     writeTxnMarkers,
@@ -91,7 +93,9 @@ export function inParts(handler: Handler, timers: Pick<Timers, "defer">): Handle
 }
 
 /** Only requests for all offsets of a group (null topics) are deduplicated. */
-function everythingOf(group: ElementOf<RequestOf<typeof offsetFetch>["groups"]>): unknown {
+function everythingOf(
+  group: ElementOf<RequestOf<typeof offsetFetch | typeof describeShareGroupOffsets>["groups"]>,
+): unknown {
   return group.topics === null ? group.groupId : group;
 }
 

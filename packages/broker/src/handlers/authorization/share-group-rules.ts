@@ -70,26 +70,37 @@ function describeOffsetsRule(): Rule<typeof describeShareGroupOffsets> {
       const { passed, denied } = split(request.groups, ({ groupId }) => rights.error("describe", "group", groupId));
       const denials = denied.map(({ item, errorCode }) => ({ groupId: item.groupId, ...failure(errorCode) }));
       if (passed.length === 0) return { response: { groups: denials } };
-      const topics = passed.map(
-        (group) => group.topics && split(group.topics, ({ topicName }) => rights.error("describe", "topic", topicName)),
-      );
+      const deniedTopics = new Map<string, ReturnType<typeof topicDenied>[]>();
+      const allowed = passed.map(({ groupId, topics }) => {
+        if (topics === null) return { groupId, topics };
+        const checked = split(topics, ({ topicName }) => rights.error("describe", "topic", topicName));
+        deniedTopics.set(
+          groupId,
+          checked.denied.map(({ item, errorCode }) => topicDenied(item, errorCode)),
+        );
+        return { groupId, topics: checked.passed };
+      });
       const complete = (response: OffsetsResponse): OffsetsResponse => {
-        const groups = (response.groups ?? []).map((group, i) => {
+        const groups = (response.groups ?? []).map((group) => {
           if (group.errorCode) return group;
-          const shown = group.topics?.filter(({ topicName = "" }) => rights.may("describe", "topic", topicName)) ?? [];
-          const hidden = (topics[i]?.denied ?? []).map(({ item: { topicName, partitions }, errorCode }) => ({
-            topicName,
-            partitions: partitions.map((partitionIndex) => ({
-              partitionIndex,
-              startOffset: -1,
-              ...failure(errorCode),
-            })),
-          }));
+          const { groupId = "", topics = [] } = group;
+          const shown = topics.filter(({ topicName = "" }) => rights.may("describe", "topic", topicName));
+          const hidden = deniedTopics.get(groupId) ?? [];
+          // Report them once, even if the request repeats the group.
+          deniedTopics.delete(groupId);
           return { ...group, topics: [...shown, ...hidden] };
         });
         return { ...response, groups: [...groups, ...denials] };
       };
-      return { request: { groups: passed.map((one, i) => ({ ...one, topics: topics[i]?.passed ?? null })) }, complete };
+      return { request: { groups: allowed }, complete };
     },
   };
+}
+
+function topicDenied(
+  { topicName, partitions }: { topicName: string; partitions: readonly number[] },
+  errorCode: number,
+) {
+  const denied = { startOffset: -1, ...failure(errorCode) };
+  return { topicName, partitions: partitions.map((partitionIndex) => ({ partitionIndex, ...denied })) };
 }

@@ -5,7 +5,7 @@ import { failedHeartbeat, type HeartbeatResult } from "../consumer/heartbeat-mes
 import { type RecordKey, UnstoredRecords } from "../consumer/unstored-records.ts";
 import { type InitialState, PartitionStates } from "./partition-states.ts";
 import type { ShareGroupPorts } from "./ports.ts";
-import { ShareMembers } from "./share-members.ts";
+import { type ShareMember, ShareMembers } from "./share-members.ts";
 import {
   GroupFailure,
   type ShareGroupDescription,
@@ -14,13 +14,17 @@ import {
 } from "./share-messages.ts";
 import type { ShareGroupRecord, StoredShareGroup } from "./stored-share-group.ts";
 
-/** Heartbeat interval of a member whose partitions are being initialized, which usually takes a few milliseconds. */
-const INITIALIZING_INTERVAL_MS = 50;
-/** Delay before failed work is retried, and heartbeat interval of a member that waits for it or for a topic. */
+/** First heartbeat interval of a member whose partitions are being initialized. It grows with the time waited. */
+const INITIALIZING_INTERVAL_MS = 25;
+/** Delay before failed work is retried, and the longest heartbeat interval of a member that waits for partitions. */
 const RETRY_INTERVAL_MS = 500;
 
 /** One error code per item of the request, in order, or the error of the whole request. */
 export type AdminResult = readonly number[] | GroupFailure;
+
+function isTransient(error: number): boolean {
+  return error !== errorCodes.NONE && error !== errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
+}
 
 /**
  * State machine of one share group (KIP-932). As in Kafka, an empty group exists until it is deleted.
@@ -43,6 +47,7 @@ export class ShareGroup {
   /** The error for requests after the group was deleted or unloaded; 0 until then. */
   #closedError: number = errorCodes.NONE;
   #isMaintenanceQueued = false;
+  #initializingSinceMs: number | null = null;
   #retryTimer: TimerHandle | null = null;
 
   constructor(groupId: string, stored: StoredShareGroup | null, ports: ShareGroupPorts) {
@@ -51,6 +56,7 @@ export class ShareGroup {
     this.#records = new UnstoredRecords<ShareGroupRecord>((key) => this.#recordOf(key), ports.persist);
     this.#states = new PartitionStates({ groupId, stored: stored?.partitions ?? null }, ports, (done) => {
       this.#records.touch("sharePartitions");
+      this.#members.retarget();
       this.#store(done);
     });
     const owner = {
@@ -80,7 +86,7 @@ export class ShareGroup {
     if (result.errorCode !== errorCodes.NONE) return respond(result);
     const member = this.#members.find(request.memberId);
     const isIncomplete = member?.metadata.topicNames.some((topic) => this.#states.isIncomplete(topic)) ?? false;
-    const heartbeatIntervalMs = member === undefined ? 0 : this.#intervalMs(isIncomplete, member.target.size === 0);
+    const heartbeatIntervalMs = member === undefined ? 0 : this.#intervalMs(member, isIncomplete);
     this.#store((error) => respond(error ? failedHeartbeat(error) : { ...result, heartbeatIntervalMs }));
     if (isIncomplete && this.#retryTimer === null) this.maintain();
   }
@@ -108,18 +114,16 @@ export class ShareGroup {
   /** Deletes the state of all partitions and then the group, which is closed if `respond` gets 0. */
   delete(respond: (error: number) => void): void {
     const respondWith = (result: AdminResult) =>
-      respond(result instanceof GroupFailure ? result.errorCode : result[0]!);
+      respond(result instanceof GroupFailure ? result.errorCode : errorCodes.NONE);
     this.#administer(respondWith, (done) => {
       this.#states.delete([...this.#states.names.keys()], (errors) => {
-        if (errors.some((error) => error !== errorCodes.NONE)) {
-          return done([this.#closedError || errorCodes.COORDINATOR_NOT_AVAILABLE]);
-        }
+        if (errors.some((error) => error !== errorCodes.NONE)) return done(this.#unavailable());
         this.#isDeleted = true;
         for (const kind of ["sharePartitions", "shareTargetEpoch", "shareGroup"] as const) this.#records.touch(kind);
         this.#store((error) => {
           if (error === errorCodes.NONE) this.close(errorCodes.COORDINATOR_NOT_AVAILABLE);
           else this.#isDeleted = false;
-          done([error]);
+          done(error === errorCodes.NONE ? [] : new GroupFailure(error));
         });
       });
     });
@@ -136,10 +140,14 @@ export class ShareGroup {
       this.#isMaintenanceQueued = false;
       if (this.#closedError !== errorCodes.NONE) return finish();
       if (this.#states.forgetDeletedTopics()) this.#records.touch("sharePartitions");
+      if (this.#states.deleting.size > 0) {
+        SIMULATION: globalThis.chronikSometimes?.("the deletion of a share group's state is resumed");
+      }
       this.#states.delete([...this.#states.deleting], (deletions) => {
         this.#states.initialize(this.#states.missing(this.#members.topicNames), (initializations) => {
           const error = [...deletions, ...initializations].find((one) => one !== errorCodes.NONE);
-          if (error !== undefined && this.#closedError === errorCodes.NONE) {
+          if (error === undefined) this.#initializingSinceMs = null;
+          else if (this.#closedError === errorCodes.NONE) {
             this.#ports.logger.warn("share group state could not be updated; retrying", {
               groupId: this.groupId,
               error,
@@ -160,10 +168,14 @@ export class ShareGroup {
     this.#retryTimer?.cancel();
   }
 
-  #intervalMs(isIncomplete: boolean, isUnassigned: boolean): number {
+  /** Returns the heartbeat interval, which is short while the member waits for partitions or for its topics. */
+  #intervalMs({ metadata, target }: ShareMember, isIncomplete: boolean): number {
     const { heartbeatIntervalMs } = this.#ports.settingsOf(this.groupId);
-    if (isIncomplete && this.#retryTimer === null) return Math.min(heartbeatIntervalMs, INITIALIZING_INTERVAL_MS);
-    return isIncomplete || isUnassigned ? Math.min(heartbeatIntervalMs, RETRY_INTERVAL_MS) : heartbeatIntervalMs;
+    const waitingMs = Math.min(heartbeatIntervalMs, RETRY_INTERVAL_MS);
+    if (!isIncomplete) return target.size === 0 && metadata.topicNames.length > 0 ? waitingMs : heartbeatIntervalMs;
+    const nowMs = this.#ports.clock.monotonicMs();
+    this.#initializingSinceMs ??= nowMs;
+    return Math.min(waitingMs, INITIALIZING_INTERVAL_MS + Math.floor((nowMs - this.#initializingSinceMs) / 4));
   }
 
   /** Runs an admin request when it is its turn, if the group is empty then. */
@@ -173,7 +185,8 @@ export class ShareGroup {
       const done = (result: AdminResult) => {
         this.#isAdministered = false;
         if (this.#states.deleting.size > 0) this.#retryLater();
-        respond(result);
+        // Admin clients retry only if the whole request fails.
+        respond(result instanceof GroupFailure || !result.some(isTransient) ? result : this.#unavailable());
         finish();
       };
       const error = this.#closedError || (this.#members.size > 0 ? errorCodes.NON_EMPTY_GROUP : errorCodes.NONE);
@@ -181,6 +194,10 @@ export class ShareGroup {
       this.#isAdministered = true;
       run(done);
     });
+  }
+
+  #unavailable(): GroupFailure {
+    return new GroupFailure(this.#closedError || errorCodes.COORDINATOR_NOT_AVAILABLE);
   }
 
   #enqueue(operation: (finish: () => void) => void): void {

@@ -113,18 +113,18 @@ export class ShareMembers {
       topics: new Set(metadata.topicNames.flatMap((name) => topics.idOf(name) ?? [])),
       before: target,
     }));
-    let isChanged = force || this.#epoch === 0;
-    for (const [memberId, target] of assignShares(subscribers, this.#owner.assignable())) {
-      const member = this.#members.get(memberId)!;
-      if (samePartitions(member.target, target)) continue;
-      member.target = target;
-      this.#owner.touch("shareTarget", memberId);
-      isChanged = true;
-    }
-    if (!isChanged) return;
+    const changed = [...assignShares(subscribers, this.#owner.assignable())].filter(
+      ([memberId, target]) => !samePartitions(this.#members.get(memberId)!.target, target),
+    );
+    if (changed.length === 0 && !force && this.#epoch > 0) return;
+    // The epoch is written first, so that a partial write does not change a target within an epoch.
     this.#epoch++;
     this.#owner.touch("shareGroup");
     this.#owner.touch("shareTargetEpoch");
+    for (const [memberId, target] of changed) {
+      this.#members.get(memberId)!.target = target;
+      this.#owner.touch("shareTarget", memberId);
+    }
   }
 
   close(): void {
@@ -205,6 +205,7 @@ export class ShareMembers {
       else memberIds.push(member.memberId);
     }
     if (memberIds.length === 0) return;
+    SIMULATION: globalThis.chronikSometimes?.("a share group member's session expires");
     const { groupId } = this.#owner;
     this.#ports.logger.info("share group members were removed: their session timed out", { groupId, memberIds });
     this.#remove(memberIds);
