@@ -6,12 +6,12 @@ import {
   type ResponseOf,
 } from "@chronik/kafka-protocol";
 import type { AddPartitionsRequest } from "../coordinator/delivery/ports.ts";
+import { mapConcurrently } from "../coordinator/runtime/map-concurrently.ts";
 import type { TransactionCoordinator } from "../coordinator/transactions/transaction-coordinator.ts";
 import { EPOCH_PER_TRANSACTION } from "../coordinator/transactions/transaction-metadata.ts";
 import { isCoordinatorTopic } from "../metadata/internal-topics.ts";
 import { fencedError } from "./end-txn.ts";
 import { type ElementOf, type Handler, handler } from "./handler.ts";
-import { mapConcurrently } from "./map-concurrently.ts";
 
 type Request = RequestOf<typeof addPartitionsToTxn>;
 type Topics = Request["v3AndBelowTopics"];

@@ -1,7 +1,7 @@
 import { deleteGroups, errorInfo, type ResponseInputOf } from "@chronik/kafka-protocol";
 import type { GroupCoordinator } from "../coordinator/groups/group-coordinator.ts";
+import { mapConcurrently } from "../coordinator/runtime/map-concurrently.ts";
 import { type ElementOf, type Handler, handler } from "./handler.ts";
-import { mapConcurrently } from "./map-concurrently.ts";
 
 type Result = ElementOf<ResponseInputOf<typeof deleteGroups>["results"]>;
 

@@ -8,10 +8,10 @@ import {
 import type { PartitionKey } from "@chronik/wal";
 import { partitionsOf, topicPartitionsOf } from "../coordinator/groups/consumer/owned-partitions.ts";
 import { GroupFailure } from "../coordinator/groups/share/share-messages.ts";
+import { mapConcurrently } from "../coordinator/runtime/map-concurrently.ts";
 import { shareLag } from "../share/lag.ts";
 import type { ShareStateStore, ShareStateSummary } from "../share/ports.ts";
 import { type ElementOf, type Handler, handler } from "./handler.ts";
-import { mapConcurrently } from "./map-concurrently.ts";
 import type { Services } from "./services.ts";
 import { type FindShareGroup, outcomeOf } from "./share-group-lookup.ts";
 

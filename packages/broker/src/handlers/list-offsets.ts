@@ -1,10 +1,10 @@
 import { errorCodes, listOffsets, ProtocolError, type RequestOf, type ResponseInputOf } from "@chronik/kafka-protocol";
 import type { ReadRange } from "@chronik/wal";
+import { mapConcurrently } from "../coordinator/runtime/map-concurrently.ts";
 import type { Portions } from "../partition/latest-batch.ts";
 import type { Partition } from "../partition/partition.ts";
 import { type TimestampedOffset, TimestampLookup } from "../partition/timestamp-lookup.ts";
 import { type ElementOf, type Handler, handler } from "./handler.ts";
-import { mapConcurrently } from "./map-concurrently.ts";
 import { findLed, findTopic } from "./partition-lookup.ts";
 import type { Services } from "./services.ts";
 

@@ -2,8 +2,8 @@ import { errorCodes, offsetFetch, type RequestOf, type ResponseInputOf, ZERO_UUI
 import type { GroupCoordinator } from "../coordinator/groups/group-coordinator.ts";
 import type { CommittedOffset } from "../coordinator/groups/group-metadata.ts";
 import type { FetchedTopic } from "../coordinator/groups/offset-messages.ts";
+import { mapConcurrently } from "../coordinator/runtime/map-concurrently.ts";
 import { type ElementOf, type Handler, handler } from "./handler.ts";
-import { mapConcurrently } from "./map-concurrently.ts";
 
 type Request = RequestOf<typeof offsetFetch>;
 type GroupResponse = ElementOf<ResponseInputOf<typeof offsetFetch>["groups"]>;

@@ -122,7 +122,6 @@ export class GroupShard implements CoordinatorShard {
   }
 
   fetch(request: FetchOffsetsRequest, respond: (finish: FetchOffsetsResult) => void): void {
-    if (this.shareGroups.has(request.groupId)) return respond({ errorCode: errorCodes.GROUP_ID_NOT_FOUND, topics: [] });
     const group = this.#groups.get(request.groupId)?.group;
     const memberError =
       group instanceof ConsumerGroup && request.member ? group.checkFetch(request.member) : errorCodes.NONE;

@@ -1,4 +1,5 @@
 import { errorCodes, type ShareAcknowledgeRequest } from "@chronik/kafka-protocol";
+import { mapConcurrently } from "../../coordinator/runtime/map-concurrently.ts";
 import { LEVELS } from "../../metadata/feature-level.ts";
 import type { Partition } from "../../partition/partition.ts";
 import type { RequestContext } from "../../ports.ts";
@@ -12,7 +13,6 @@ import type { ShareDelivery, ShareMember } from "../../share/delivery/share-deli
 import { partitionId } from "../../share/delivery/share-partitions.ts";
 import type { ShareSession } from "../../share/delivery/share-session.ts";
 import type { SharePartitionKey } from "../../share/ports.ts";
-import { mapConcurrently } from "../map-concurrently.ts";
 import { findLed, findReadable } from "../partition-lookup.ts";
 import type { Services } from "../services.ts";
 

@@ -1,7 +1,7 @@
 import { errorCodes } from "@chronik/kafka-protocol";
-import { mapConcurrently } from "../../../handlers/map-concurrently.ts";
 import type { TopicId } from "../../../metadata/image.ts";
 import type { SharePartitionKey, ShareStateSummary } from "../../../share/ports.ts";
+import { mapConcurrently } from "../../runtime/map-concurrently.ts";
 import { hasPartition, type Partitions } from "../consumer/owned-partitions.ts";
 import type { ShareGroupPorts } from "./ports.ts";
 import type { StatePartitions } from "./stored-share-group.ts";
