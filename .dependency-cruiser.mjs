@@ -153,6 +153,7 @@ export default {
     boundary("packages/common", ["broker", "wal", "kafka-protocol"]),
     boundary("packages/security", ["common", "broker", "transport-tcp"]),
     boundary("packages/client", ["common", "security", "broker", "kafka-protocol"]),
+    boundary("packages/queue", ["client", "common", "kafka-protocol"]),
     boundary("packages/cli", ["client", "common", "broker", "kafka-protocol", "schema-registry"]),
     boundary("packages/kafka-import", ["common", "broker", "wal", "kafka-protocol"]),
     boundary("apps/server", [

@@ -441,6 +441,34 @@ importers:
         specifier: workspace:^
         version: link:../testkit
 
+  packages/queue:
+    dependencies:
+      '@hpcc-js/wasm-zstd':
+        specifier: 1.12.5
+        version: 1.12.5
+      fzstd:
+        specifier: 0.1.1
+        version: 0.1.1
+      snappyjs:
+        specifier: 0.7.0
+        version: 0.7.0
+    devDependencies:
+      '@chronik/client':
+        specifier: workspace:^
+        version: link:../client
+      '@chronik/common':
+        specifier: workspace:^
+        version: link:../common
+      '@chronik/kafka-protocol':
+        specifier: workspace:^
+        version: link:../kafka-protocol
+      '@chronik/server':
+        specifier: workspace:^
+        version: link:../../apps/server
+      '@chronik/testkit':
+        specifier: workspace:^
+        version: link:../testkit
+
   packages/raft-core:
     devDependencies:
       '@chronik/testkit':

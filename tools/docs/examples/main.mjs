@@ -12,15 +12,16 @@ import { installFromGit } from "./git.mjs";
 import { growAndShrink } from "./grow-and-shrink.mjs";
 import { tryImage } from "./image.mjs";
 import { followOperations } from "./operations.mjs";
-import { packServer } from "./pack.mjs";
+import { pack } from "./pack.mjs";
 import { exampleSteps } from "./projects.mjs";
+import { runQueueExample } from "./queue.mjs";
 import { followSecurity } from "./security.mjs";
 import { Steps } from "./steps.mjs";
 import { followTutorial } from "./tutorial.mjs";
 
 const HELP = `npm run verify examples -- [--only <name>] [--confluent] [--keep]
 
-  --only <name>  Run one of vitest, jest, node-test, git, tutorial, first-cluster, operations, security,
+  --only <name>  Run one of vitest, jest, node-test, queue, git, tutorial, first-cluster, operations, security,
                  grow-and-shrink, image, deploy
   --confluent    Also test @confluentinc/kafka-javascript. npm downloads its native addon from GitHub, or compiles
                  it in a few minutes with npm_config_build_from_source=true and CKJS_LINKING=dynamic
@@ -28,14 +29,22 @@ const HELP = `npm run verify examples -- [--only <name>] [--confluent] [--keep]
 
 const flags = parseFlags();
 ensureInstalled();
-run("turbo", ["run", "build", "--filter=@chronik/server", "--output-logs=errors-only", "--log-order=grouped"]);
+run("turbo", [
+  "run",
+  "build",
+  "--filter=@chronik/server",
+  "--filter=@chronik/queue",
+  "--output-logs=errors-only",
+  "--log-order=grouped",
+]);
 
 const directory = mkdtempSync(join(tmpdir(), "chronik-examples-"));
 const steps = new Steps();
 try {
-  const tarball = packServer(directory);
+  const tarball = pack("apps/server", join(directory, "chronik-server.tgz"));
   const chosen = {
     ...exampleSteps({ directory, tarball, confluent: flags.confluent }),
+    queue: runQueueExample,
     git: installFromGit,
     tutorial: followTutorial,
     "first-cluster": followFirstCluster,

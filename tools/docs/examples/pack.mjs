@@ -1,18 +1,16 @@
 import { spawnSync } from "node:child_process";
-import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { root, toolEnvironment } from "../../../scripts/bootstrap.mjs";
 
-/** @returns The path of the tarball that `npm publish` would upload. */
-export function packServer(directory) {
-  const { status, stderr, stdout } = spawnSync("pnpm", ["pack", "--pack-destination", directory], {
-    cwd: join(root, "apps/server"),
+/** Packs a workspace package as `npm publish` would, and returns the path of the tarball. */
+export function pack(packageDirectory, tarball) {
+  const { status, stderr, stdout } = spawnSync("pnpm", ["pack", "--out", tarball], {
+    cwd: join(root, packageDirectory),
     env: toolEnvironment(),
     encoding: "utf8",
   });
-  const tarball = readdirSync(directory).find((name) => name.endsWith(".tgz"));
-  if (status !== 0 || tarball === undefined) throw new Error(`cannot pack the server\n${stdout}${stderr}`);
-  return join(directory, tarball);
+  if (status !== 0) throw new Error(`cannot pack ${packageDirectory}\n${stdout}${stderr}`);
+  return tarball;
 }
 
 /** The path that the docs use for the packed server. */

@@ -1,0 +1,126 @@
+/** Translates between the package's options and errors and those of the client. */
+import { setMaxListeners } from "node:events";
+import { createSecureContext } from "node:tls";
+import {
+  type Advice,
+  ClientError,
+  Cluster,
+  isRetriableError,
+  oauthBearer,
+  plain,
+  type SaslClient,
+  scram,
+  type TlsSettings,
+  within,
+} from "@chronik/client";
+import { type Address, parseServer } from "@chronik/common";
+import { errorInfo } from "@chronik/kafka-protocol";
+import { QueueError } from "./errors.ts";
+import type { ConnectionOptions, SaslOptions } from "./types.ts";
+
+const REQUEST_TIMEOUT_MS = 30_000;
+const ADVICE: Advice = {
+  noBroker: "check the brokers option",
+  enableTls: "set the ssl option",
+  disableTls: "remove the ssl option",
+  maybeEnableTls: "does the broker require the ssl option?",
+  maybeDisableTls: "does the broker use TLS?",
+  trustCa: "set ssl.ca",
+  checkCertificate: "check ssl.cert and ssl.key",
+  tlsVersions: "the range from ssl.minVersion to ssl.maxVersion",
+  mechanism: "sasl.mechanism",
+  checkPassword: "check sasl.username, sasl.password and sasl.mechanism",
+  enableSasl: () => "set the sasl option",
+  disableSasl: () => "remove the sasl option",
+};
+
+/**
+ * Returns a client that connects on demand, and disconnects when the signal is aborted.
+ *
+ * @throws TypeError if an option is invalid.
+ */
+export function connect(options: ConnectionOptions, signal: AbortSignal): Cluster {
+  const servers = parseBrokers(options?.brokers);
+  const { clientId = "chronik-queue", ssl, sasl } = options;
+  // Every connection listens to the signal.
+  setMaxListeners(0, signal);
+  return new Cluster(servers, {
+    clientId,
+    requestTimeoutMs: REQUEST_TIMEOUT_MS,
+    tls: ssl ? tlsSettings(ssl === true ? {} : ssl) : null,
+    sasl: sasl ? saslClient(sasl) : null,
+    advice: ADVICE,
+    signal,
+  });
+}
+
+/** @throws TypeError */
+export function checkName(what: string, name: string): string {
+  if (typeof name !== "string" || name === "") throw new TypeError(`${what} must be a non-empty string`);
+  return name;
+}
+
+/** Converts the client's errors to the public class, and wraps thrown values that are not errors. */
+export function publicError(error: unknown): Error {
+  if (error instanceof ClientError) {
+    const code = error.kafkaCode === null ? null : (errorInfo(error.kafkaCode)?.name ?? null);
+    return new QueueError(error.message, { retriable: isRetriableError(error), code, cause: error.cause });
+  }
+  if (error instanceof Error) return error;
+  return new Error(typeof error === "string" ? error : "a value that is not an Error was thrown", { cause: error });
+}
+
+function parseBrokers(brokers: ConnectionOptions["brokers"]): Address[] {
+  const list = typeof brokers === "string" ? brokers.split(",") : brokers;
+  if (!Array.isArray(list) || list.length === 0)
+    throw new TypeError('brokers must be a list such as ["localhost:9092"]');
+  return list.map((broker) => {
+    // Checked first, because the other problems quote the text.
+    if (String(broker).includes("@")) throw new TypeError("brokers cannot contain credentials; use the sasl option");
+    const parsed = parseServer(String(broker).trim());
+    if (!parsed.ok) throw new TypeError(`brokers: ${parsed.problem}`);
+    return parsed.value;
+  });
+}
+
+function tlsSettings(options: Exclude<ConnectionOptions["ssl"], boolean | undefined>): TlsSettings {
+  const { secureContext, checkServerIdentity, rejectUnauthorized, servername, cert, pfx } = options;
+  return {
+    context: secureContext ?? createSecureContext(options),
+    verifiesHost: true,
+    verifiesChain: rejectUnauthorized !== false,
+    presentsCertificate: (cert ?? pfx ?? secureContext) !== undefined,
+    ...(checkServerIdentity && { checkIdentity: checkServerIdentity }),
+    ...(servername && { servername }),
+  };
+}
+
+function saslClient(options: SaslOptions): SaslClient {
+  const mechanism = String(options.mechanism).toUpperCase();
+  if (mechanism === "OAUTHBEARER") return tokenClient(options);
+  if (mechanism !== "PLAIN" && mechanism !== "SCRAM-SHA-256" && mechanism !== "SCRAM-SHA-512") {
+    throw new TypeError("sasl.mechanism must be plain, scram-sha-256, scram-sha-512 or oauthbearer");
+  }
+  const { username, password } = options as Extract<SaslOptions, { username: string }>;
+  const credentials = {
+    username: checkName("sasl.username", username),
+    password: checkName("sasl.password", password),
+  };
+  return mechanism === "PLAIN" ? plain(credentials) : scram({ ...credentials, mechanism });
+}
+
+function tokenClient(options: SaslOptions): SaslClient {
+  const { oauthBearerProvider } = options as Extract<SaslOptions, { mechanism: "oauthbearer" }>;
+  if (typeof oauthBearerProvider !== "function") throw new TypeError("sasl.oauthBearerProvider must be a function");
+  let latest: SaslClient;
+  const prepare = async () => {
+    try {
+      const { value, extensions = {} } = await within(REQUEST_TIMEOUT_MS, oauthBearerProvider());
+      const token = checkName("the token's value", value);
+      latest = oauthBearer({ token: () => token, extensions: new Map(Object.entries(extensions)) });
+    } catch (cause) {
+      throw new ClientError("NOT_NOW", `sasl.oauthBearerProvider failed: ${publicError(cause).message}`, { cause });
+    }
+  };
+  return { mechanism: "OAUTHBEARER", principal: null, prepare, begin: () => latest.begin() };
+}

@@ -1,0 +1,117 @@
+import type { ConnectionOptions as TlsOptions } from "node:tls";
+
+export type SaslOptions =
+  | {
+      readonly mechanism: "plain" | "scram-sha-256" | "scram-sha-512";
+      readonly username: string;
+      readonly password: string;
+    }
+  | {
+      readonly mechanism: "oauthbearer";
+      /** Returns the token. Called for every connection and reauthentication. */
+      readonly oauthBearerProvider: () => Promise<{ value: string; extensions?: Record<string, string> }>;
+    };
+
+/** The options are named as in KafkaJS. */
+export interface ConnectionOptions {
+  /** Bootstrap servers as `host:port`, in an array or separated by commas. */
+  readonly brokers: readonly string[] | string;
+  /** Default `chronik-queue`. */
+  readonly clientId?: string | undefined;
+  /** True to use TLS with the default CAs, or options of `tls.connect()` such as `ca`, `cert` and `key`. */
+  readonly ssl?: boolean | TlsOptions | undefined;
+  readonly sasl?: SaslOptions | undefined;
+}
+
+export type Compression = "none" | "gzip" | "snappy" | "lz4" | "zstd";
+
+export interface QueueOptions<Data = unknown> extends ConnectionOptions {
+  /** Default `none`. */
+  readonly compression?: Compression | undefined;
+  /** Encodes a job's data. Default `JSON.stringify`. */
+  readonly serialize?: ((data: Data) => string | Uint8Array) | undefined;
+}
+
+/** Omitted settings keep their current values, which at first are the cluster's defaults. */
+export interface SetupOptions {
+  /** The share group of the workers. Defaults to the name of the topic. */
+  readonly group?: string | undefined;
+  /** Applies only if the topic is created. */
+  readonly partitions?: number | undefined;
+  /** Applies only to topics that are created. */
+  readonly replicationFactor?: number | undefined;
+  /** Maximum number of deliveries of a job. Brokers allow 2 to 10 by default. */
+  readonly attempts?: number | undefined;
+  /** Delay in milliseconds before a failed job is delivered again. Apache Kafka 4.4 does not support it. */
+  readonly backoff?:
+    | { readonly type: "fixed" | "exponential"; readonly delay: number; readonly maxDelay?: number | undefined }
+    | undefined;
+  /** Milliseconds after which the job of an unresponsive worker is delivered again. */
+  readonly lockDuration?: number | undefined;
+  /** The topic that receives a copy of each job that failed for good, or false to set up none. Default `dlq.<topic>`. */
+  readonly deadLetterTopic?: string | false | undefined;
+}
+
+export interface JobOptions {
+  /** Selects the partition. It does not order or deduplicate jobs. */
+  readonly key?: string | Uint8Array | undefined;
+  readonly headers?: Readonly<Record<string, string | Uint8Array>> | undefined;
+}
+
+export interface AddedJob {
+  /** `<partition>:<offset>`, which is unique in the topic and the same for all deliveries. */
+  readonly id: string;
+  readonly partition: number;
+  readonly offset: number;
+}
+
+export interface Job<Data = unknown> extends AddedJob {
+  readonly topic: string;
+  readonly data: Data;
+  /** The record's value before parsing. */
+  readonly value: Buffer | null;
+  readonly key: string | null;
+  /** If a name is repeated, its last value. */
+  readonly headers: Readonly<Record<string, string>>;
+  /** When the job was added, in milliseconds since the Unix epoch. */
+  readonly timestamp: number;
+  /** 1 for the first attempt. */
+  readonly deliveryCount: number;
+  /** Aborted if the worker loses the job's lock or is closed by force. Another worker may then run the job. */
+  readonly signal: AbortSignal;
+}
+
+/** Processes a job. Returning completes the job, and throwing fails this attempt. */
+export type Handler<Data = unknown, Result = unknown> = (job: Job<Data>) => Result | PromiseLike<Result>;
+
+export interface WorkerOptions<Data = unknown> extends ConnectionOptions {
+  /** The share group. Each group receives every job. Defaults to the name of the topic. */
+  readonly group?: string | undefined;
+  /** Maximum number of jobs in progress. Default 1. */
+  readonly concurrency?: number | undefined;
+  /** Decodes and validates a job's data. If it throws, the job fails without further attempts. Defaults to JSON. */
+  readonly parse?: ((value: Buffer) => Data) | undefined;
+  /**
+   * Whether to set the group's `share.auto.offset.reset` to `earliest` if it is not set, so that a new group also
+   * receives the jobs that were added before its first worker started. Default true.
+   */
+  readonly fromBeginning?: boolean | undefined;
+  /** Closes the worker gracefully when it is aborted. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+export interface WorkerEvents<Data = unknown, Result = unknown> {
+  /** The worker has joined its group. */
+  ready: [];
+  /** The handler is about to be called. */
+  active: [job: Job<Data>];
+  /** The handler has returned and the broker has confirmed it, so the job is not delivered again. */
+  completed: [job: Job<Data>, result: Result];
+  /** The handler has thrown, or the job could not be parsed, in which case its `data` is undefined. */
+  failed: [job: Job<Data | undefined>, error: Error];
+  /** The job's lock was lost or its outcome was not confirmed, so it may be delivered again. */
+  lockLost: [job: Job<Data | undefined>, error: Error];
+  /** A problem that is not specific to a job, or an exception from another listener. */
+  error: [error: Error];
+  closed: [];
+}
