@@ -303,7 +303,9 @@ export class ShareSession {
       if (errorCode !== errorCodes.NONE) {
         const error = this.#host.cluster.responseError(shareAcknowledge, partition, errorCode, errorMessage);
         if (PARTITION_LOST.has(errorCode)) this.#losePartition(id, error);
-        else this.#handleRejection(own, isRenewAck, error);
+        // Only the message distinguishes a group that forbids renewal from a lost lock.
+        else if (isRenewAck && /renewing/i.test(errorMessage ?? "")) this.#stopRenewing(own, error);
+        else this.#handleRejection(own, error);
         continue;
       }
       this.#acknowledgeFailures.reset();
@@ -315,7 +317,12 @@ export class ShareSession {
     }
   }
 
-  #handleRejection(locks: readonly RecordLock[], isRenewal: boolean, error: ClientError): void {
+  #stopRenewing(locks: readonly RecordLock[], why: Error): void {
+    for (const lock of locks) lock.renewAtMs = Number.POSITIVE_INFINITY;
+    this.#host.onError(why);
+  }
+
+  #handleRejection(locks: readonly RecordLock[], error: ClientError): void {
     const nowMs = nodeClock.monotonicMs();
     if (error.code === "NOT_NOW") {
       this.#acknowledgeAtMs = nowMs + this.#acknowledgeFailures.fail(error);
@@ -323,10 +330,6 @@ export class ShareSession {
         locks.filter(({ expiresAtMs }) => expiresAtMs <= nowMs),
         error,
       );
-    } else if (isRenewal && /\brenew\w* .*(not enabled|disabled)/i.test(error.message)) {
-      // Only the message distinguishes a group that forbids renewal from a lost lock.
-      for (const lock of locks) lock.renewAtMs = Number.POSITIVE_INFINITY;
-      this.#host.onError(error);
     } else if (locks.length > 1) {
       for (const lock of locks) lock.isSentAlone = true;
     } else {
