@@ -6,6 +6,8 @@ import {
   oddInt64,
   oddNumber,
   oddText,
+  plausibleCount,
+  plausibleFlag,
   plausibleNumber,
   plausibleText,
   plausibleUuid,
@@ -156,7 +158,7 @@ class RequestWriter {
 
   /** Usually writes a few elements, but sometimes hundreds, or many copies of one. */
   #array(name: string, element: FieldSpec): void {
-    const count = this.#isOdd() && this.#random.chance(0.3) ? MANY : this.#random.pick([0, 1, 1, 2, 3]);
+    const count = this.#isOdd() && this.#random.chance(0.3) ? MANY : plausibleCount(this.#known, this.#random);
     const writer = new RequestWriter({
       version: this.#version,
       flexible: this.#flexible,
@@ -189,7 +191,7 @@ class RequestWriter {
     const number = isOdd ? oddNumber(this.#random) : plausibleNumber(name, this.#known, this.#random);
     switch (kind) {
       case "bool":
-        return this.sink.int8(isOdd ? number : this.#random.below(2));
+        return this.sink.int8(isOdd ? number : plausibleFlag(name, this.#random));
       case "int8":
         return this.sink.int8(number);
       case "int16":

@@ -132,6 +132,16 @@ function memberNumbers(name: string, { memberEpoch, firstOffset }: ShareMember):
   return numbers[name];
 }
 
+/** Returns an array length. A share member has one partition, so several elements would be duplicates. */
+export function plausibleCount(known: KnownValues, random: SeededRandom): number {
+  return known.shareMember !== null && random.chance(0.8) ? 1 : random.pick([0, 1, 1, 2, 3]);
+}
+
+/** A renewal is valid only if most other fields are zero. */
+export function plausibleFlag(name: string, random: SeededRandom): number {
+  return name === "isRenewAck" ? Number(random.chance(0.1)) : random.below(2);
+}
+
 export function plausibleUuid(known: KnownValues, random: SeededRandom): Uint8Array {
   return Buffer.from(
     known.shareMember && random.chance(0.9) ? known.shareMember.topicId : random.pick(known.topicIds),
