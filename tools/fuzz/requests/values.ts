@@ -29,7 +29,7 @@ export class KnownValues {
     if ((response as { name?: unknown }).name === STEADY_TOPIC) return;
     for (const [name, value] of Object.entries(response)) {
       if (name === "topicId") keep(this.topicIds, value);
-      else if (name === "memberId") keep(this.memberIds, value);
+      else if (name === "memberId") keep(this.memberIds, value ?? "");
       else if (name === "producerId") keepLatest(this.producerIds, value);
       else if (name === "producerEpoch") keepLatest(this.producerEpochs, value);
       else this.learn(value);

@@ -10,7 +10,7 @@
  *
  * `markers` and `partitions` serve transactions (see `coordinator/delivery/`), `highWatermarks` and `traffic` serve
  * monitoring (see `node/telemetry/`), `verifyLog` serves repairs (see `scrubber/`), `schemaLog` serves the schema
- * registry (see `schema-log/`), and `shareState` serves share groups (see `share/state/`).
+ * registry (see `schema-log/`), and `shareState` and `deadLetters` serve share groups (see `share/`).
  *
  * A node does not respond to a kind that it does not know.
  */
