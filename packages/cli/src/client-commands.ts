@@ -7,7 +7,13 @@ export { cancelMoves, listMoves } from "./balance/moves-in-progress.ts";
 export { rebalance } from "./balance/rebalance.ts";
 export { readClusterNames } from "./completion/cluster-names.ts";
 export * from "./configs/config-commands.ts";
-export { deleteGroupsCommand, describeGroupsCommand, listGroupsCommand, resetGroup } from "./groups/group-commands.ts";
+export {
+  deleteGroupsCommand,
+  deleteOffsetsCommand,
+  describeGroupsCommand,
+  listGroupsCommand,
+  resetGroup,
+} from "./groups/group-commands.ts";
 export { drainMembers } from "./members/drain.ts";
 export { demoteMember, listMembers, promoteMember, removeMember } from "./members/member-commands.ts";
 export { listPartitions } from "./partitions/list-partitions.ts";

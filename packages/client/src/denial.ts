@@ -7,6 +7,7 @@ import type { ClientSettings } from "./client-settings.ts";
 const OPERATIONS: Readonly<Record<string, string>> = {
   AddRaftVoter: "alter",
   AlterPartitionReassignments: "alter",
+  AlterShareGroupOffsets: "read",
   AlterClientQuotas: "alter the configurations of",
   AlterUserScramCredentials: "alter",
   CreateAcls: "alter",
@@ -15,6 +16,7 @@ const OPERATIONS: Readonly<Record<string, string>> = {
   DeleteAcls: "alter",
   DeleteGroups: "delete",
   DeleteRecords: "delete records of",
+  DeleteShareGroupOffsets: "delete the offsets of",
   DeleteTopics: "delete",
   DescribeClientQuotas: "describe the configurations of",
   DescribeConfigs: "describe the configurations of",
@@ -26,6 +28,7 @@ const OPERATIONS: Readonly<Record<string, string>> = {
   InitProducerId: "write to any topic of",
   JoinGroup: "read",
   OffsetCommit: "read",
+  OffsetDelete: "delete the offsets of",
   Produce: "write to",
   RemoveRaftVoter: "alter",
   ShareAcknowledge: "read",
@@ -48,8 +51,9 @@ const RESOURCE_DENIALS: readonly number[] = [
  * @param what The resource, such as `topic orders`.
  */
 export function denial({ name }: AnyApi, what: string, errorCode: number, settings: ClientSettings): string | null {
-  // A consumer protocol group is hidden from clients that may not describe all of its topics.
-  const isOfTopics = name === "ConsumerGroupDescribe" && errorCode === errorCodes.TOPIC_AUTHORIZATION_FAILED;
+  // A consumer protocol group or share group is hidden from clients that may not describe all of its topics.
+  const hidesGroup = name === "ConsumerGroupDescribe" || name === "ShareGroupDescribe";
+  const isOfTopics = hidesGroup && errorCode === errorCodes.TOPIC_AUTHORIZATION_FAILED;
   const resource = isOfTopics ? `all topics of ${what}` : resourceOf(errorCode, what);
   if (resource === null) return null;
   const isFencing = name === "InitProducerId" && errorCode === errorCodes.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;

@@ -24,20 +24,27 @@ export { type RegistrySettings, registrySettings } from "./command-config/regist
 export * from "./configs/configs.ts";
 export type { Advice } from "./connection/advice.ts";
 export type { RequestOptions } from "./connection/connection.ts";
-// Consumer groups.
-export { findInactiveGroup, planOffsetReset, removeGroup } from "./groups/group-changes.ts";
+// Consumer groups and share groups.
+export { deleteOffsets, offsetsToDelete, planOffsetReset, removeGroup, resetOffsets } from "./groups/group-changes.ts";
 export {
   describeGroup,
   findGroup,
   type GroupDescription,
+  type GroupState,
   linkTo,
   unknownGroup,
 } from "./groups/group-description.ts";
 export { consumedTopics, type GroupPositions, type PartitionLag, readLags } from "./groups/group-lag.ts";
 export { GroupMember } from "./groups/group-member.ts";
-export { commitOffsets, readCommitted } from "./groups/group-offsets.ts";
-export { type GroupMemberView, type GroupView, readGroupView } from "./groups/group-view.ts";
-export { findGroups, groupsOn } from "./groups/groups.ts";
+export { commitOffsets, type GroupOffset, readCommitted } from "./groups/group-offsets.ts";
+export {
+  type GroupCoordinatorLink,
+  type GroupMemberView,
+  type GroupView,
+  ownersOf,
+  readGroupView,
+} from "./groups/group-view.ts";
+export { findGroups, groupsOn, type ListedGroup } from "./groups/groups.ts";
 // Reassignments and leader elections.
 export { type Election, electPartitionLeaders } from "./reassignments/elections.ts";
 export { addedReplicas, listReassignments, type Reassignment } from "./reassignments/list.ts";
@@ -59,7 +66,8 @@ export type { HttpCredentials, SaslClient } from "./sasl/exchange.ts";
 export { oauthBearer } from "./sasl/oauth-bearer.ts";
 export { plain } from "./sasl/plain.ts";
 export { scram } from "./sasl/scram.ts";
-// Share consumer.
+export { readShareOffsets, shareOffsetsOn } from "./share/admin-offsets.ts";
+// Share groups.
 export { Backoff, pause } from "./share/backoff.ts";
 export type { Acknowledgement, Delivery } from "./share/record-lock.ts";
 export { ShareConsumer, type ShareConsumerOptions } from "./share/share-consumer.ts";

@@ -73,10 +73,11 @@ describe("completion suggests", () => {
     expect(await wordsFor("topics alter orders ")).toEqual([]);
   });
 
-  it("node and topic settings, without a trailing space", async () => {
+  it("node, topic and group settings, without a trailing space", async () => {
     expect(await complete("start --override num.part")).toEqual(["open", expect.stringMatching(/^num.partitions=\t/)]);
     expect(await wordsFor("topics alter orders --delete-config ")).toEqual(Object.keys(TOPIC_CONFIGS));
     expect(await wordsFor("configs set -t orders cleanup")).toEqual(["cleanup.policy="]);
+    expect(await wordsFor("configs set -g mailers share.auto")).toEqual(["share.auto.offset.reset="]);
     expect(await wordsFor("config list log.dir")).toEqual(["log.dir.failure.timeout.ms", "log.dirs"]);
   });
 

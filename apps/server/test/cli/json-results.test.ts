@@ -3,6 +3,7 @@ import {
   alterTopic,
   createTopicsCommand,
   deleteGroupsCommand,
+  deleteOffsetsCommand,
   deleteTopicsCommand,
   demoteMember,
   describeGroupsCommand,
@@ -69,6 +70,29 @@ it("chronik topics prints each result as JSON", async () => {
   expect(await printed((output) => deleteTopicsCommand(["orders"], flags, output))).toEqual([
     { topic: "orders", result: "deleted" },
   ]);
+});
+
+it.each(["classic", "share"])("chronik groups creates a %s group and deletes its offsets", async (type) => {
+  const topic = `jobs-${type}`;
+  await cluster.createTopic({ name: topic, records: ["a", "b"] });
+  const place = { topic, partition: 0 };
+  const reset = { ...flags, to: { kind: "offset", offset: 1 }, topic: [topic], yes: true } as const;
+  const asShare = { ...reset, share: true } as const;
+  await printed((output) => resetGroup(type, type === "share" ? asShare : reset, output));
+  if (type !== "share")
+    await expect(printed((output) => resetGroup(type, asShare, output))).rejects.toThrow("is a consumer group");
+  await printed((output) => resetGroup(type, { ...reset, to: { kind: "start" }, topic: [] }, output));
+  const described = () => printed((output) => describeGroupsCommand([type], flags, output));
+  const partitions = [{ ...place, committed: 0, end: 2, lag: 2, member: null }];
+  expect(await described()).toEqual([{ group: type, type, state: "Empty", members: [], partitions }]);
+  const deleteOffsets = (name: string) =>
+    printed((output) => deleteOffsetsCommand(type, [name], { ...flags, yes: true }, output));
+  await expect(deleteOffsets("other")).rejects.toThrow(`group ${type} has no offsets for topic other`);
+  expect(await deleteOffsets(topic)).toEqual([{ group: type, ...place, offset: 0, result: "deleted" }]);
+  // A consumer group without members ends with its last offset.
+  if (type !== "share") return expect(described()).rejects.toThrow("does not exist");
+  expect(await described()).toMatchObject([{ partitions: [] }]);
+  await printed((output) => deleteGroupsCommand([type], flags, output));
 });
 
 it("chronik groups prints each result as JSON", async () => {

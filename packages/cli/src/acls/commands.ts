@@ -37,7 +37,7 @@ function addAclOptions(command: Command): Command {
     .option("--host <address>", "Client IP address or range (repeatable)", names, [])
     .option("--operation <operation,…>", "read, write, describe-configs, all, … (repeatable)", addOperations, [])
     .option("--producer", "The operations of a producer, on --topic and --transactional-id")
-    .option("--consumer", "The operations of a consumer, on --topic and --group")
+    .option("--consumer", "The operations of a consumer or share consumer, on --topic and --group")
     .option("-t, --topic <topic>", "Topic, or '*' for all (repeatable)", names, [])
     .option("-g, --group <group>", "Group, or '*' for all (repeatable)", names, [])
     .option("--cluster", "The cluster")

@@ -1,4 +1,4 @@
-import { NODE_CONFIGS, TOPIC_CONFIGS } from "@chronik/broker/internal";
+import { GROUP_CONFIGS, NODE_CONFIGS, TOPIC_CONFIGS } from "@chronik/broker/internal";
 import { escapeLine } from "@chronik/common";
 import { type Argument, type Command, Option } from "commander";
 import { readTyped, type Typed } from "./typed-words.ts";
@@ -108,7 +108,7 @@ function liveConfigsFor(
 ): readonly Suggestion[] | null {
   if (target instanceof Option || command.parent?.name() !== "configs") return null;
   const given = new Set(Array.from(options.keys(), ({ long }) => long));
-  if (given.has("--group")) return [];
+  if (given.has("--group")) return settingNames(GROUP_CONFIGS, target.name());
   return settingNames(given.has("--topic") ? TOPIC_CONFIGS : NODE_CONFIGS, target.name());
 }
 

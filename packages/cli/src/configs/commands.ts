@@ -7,7 +7,8 @@ const SET_EXAMPLES = `
 Examples:
   chronik configs set --cluster log.retention.ms=86400000
   chronik configs set --broker 2 log.cleaner.backoff.ms=60000
-  chronik configs set --topic orders cleanup.policy=compact,delete`;
+  chronik configs set --topic orders cleanup.policy=compact,delete
+  chronik configs set --group mailers share.auto.offset.reset=earliest`;
 
 /** `chronik configs …`. */
 export function addConfigCommands(program: Command): void {

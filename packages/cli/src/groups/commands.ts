@@ -6,14 +6,16 @@ import { parseNumber } from "../run-command.ts";
 
 /** `chronik groups …`. */
 export function addGroupCommands(program: Command): void {
-  const groups = program.command("groups").description("List, describe, reset and delete consumer groups");
+  const groups = program
+    .command("groups")
+    .description("List, describe, reset and delete consumer groups and share groups");
   clientCommand(groups, "list")
-    .description("List groups and their states")
+    .description("List groups with their states and types")
     .option("--json", "Print one JSON object per line")
     .action(lazyAction("listGroupsCommand"));
   clientCommand(groups, "describe")
     .argument("<group...>")
-    .description("Show committed offsets, lag and members")
+    .description("Show offsets, lag and members")
     .option("--topic <name>", "Show only the partitions of this topic (repeatable)", collecting(String), [])
     .option("--json", "Print one JSON object per line")
     .action(lazyAction("describeGroupsCommand"));
@@ -23,12 +25,13 @@ export function addGroupCommands(program: Command): void {
     .addOption(new Option("--to <position>", `Reset to ${OFFSET_SPECS}`).argParser(toOffsetSpec).makeOptionMandatory())
     .option(
       "--topic <name>",
-      "Reset only this topic (repeatable; default: all topics with committed offsets)",
+      "Reset only this topic (repeatable; default: all topics with offsets)",
       collecting(String),
       [],
     )
     .option("--partition <number>", "Reset only this partition of each topic", parseNumber)
-    .addOption(new Option("--dry-run", "Show the new offsets without committing them (the default)").conflicts("yes"))
+    .option("--share", "If the group does not exist, create a share group instead of a consumer group")
+    .addOption(new Option("--dry-run", "Show the new offsets without applying them (the default)").conflicts("yes"))
     .option("--yes", "Apply the reset")
     .option("--json", "Print one JSON object per line")
     .action(lazyAction("resetGroup"));
@@ -37,4 +40,10 @@ export function addGroupCommands(program: Command): void {
     .description("Delete empty groups and their offsets")
     .option("--json", "Print one JSON object per line")
     .action(lazyAction("deleteGroupsCommand"));
+  addConfirmOptions(clientCommand(groups, "delete-offsets"))
+    .argument("<group>")
+    .argument("<topic...>")
+    .description("Delete a group's offsets for topics that it no longer consumes")
+    .option("--json", "Print one JSON object per line")
+    .action(lazyAction("deleteOffsetsCommand"));
 }

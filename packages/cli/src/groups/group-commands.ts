@@ -1,22 +1,28 @@
 import {
   ClientError,
   type Cluster,
-  commitOffsets,
+  comparePartitions,
+  deleteOffsets,
   describeGroup,
   findGroup,
   findGroups,
   type GroupDescription,
+  keyOf,
   type OffsetSpec,
+  offsetsToDelete,
   planOffsetReset,
   removeGroup,
+  resetOffsets,
   unknownGroup,
-  withRetries,
 } from "@chronik/client";
+import { groupBy } from "@chronik/common";
 import { type ConfirmFlags, confirm } from "../confirm.ts";
+import { previewAndApply } from "../destructive-change.ts";
 import { Failures } from "../failures.ts";
 import { type Output, printOutcome } from "../output.ts";
-import { printTable, table } from "../table.ts";
+import { type Columns, printTable, table } from "../table.ts";
 import { type CommandFlags, withCluster } from "../with-cluster.ts";
+import { findShareGroup } from "./find-share-group.ts";
 
 export interface DescribeFlags extends CommandFlags {
   readonly topic?: readonly string[];
@@ -26,6 +32,7 @@ export interface ResetFlags extends CommandFlags {
   readonly to: OffsetSpec;
   readonly topic: readonly string[];
   readonly partition?: number;
+  readonly share?: true;
   readonly yes?: true;
 }
 
@@ -51,18 +58,42 @@ export function describeGroupsCommand(names: readonly string[], flags: DescribeF
       const found = await describeGroup(cluster, name);
       const partitions = found.partitions.filter(({ topic }) => !flags.topic?.length || flags.topic.includes(topic));
       const group = { ...found, partitions };
-      printOutcome(output, flags, linesOf(group), group);
+      printOutcome(output, flags, group.type === "share" ? shareLinesOf(group) : linesOf(group), group);
     }
     return 0;
   });
 }
 
-function linesOf({ group, type, state, members, partitions }: GroupDescription): string[] {
+function totalLag({ partitions }: GroupDescription): number {
+  return partitions.reduce((sum, each) => sum + (each.lag ?? 0), 0);
+}
+
+function shareLinesOf(description: GroupDescription): string[] {
+  const { group, state, members, partitions } = description;
+  const assigned = groupBy(
+    members.flatMap((member) => member.partitions),
+    keyOf,
+  );
+  return [
+    `share group ${group}: ${state}, ${members.length} members, lag ${totalLag(description)}`,
+    ...table(partitions, {
+      TOPIC: ({ topic }) => topic,
+      PARTITION: ({ partition }) => partition,
+      START: ({ committed }) => committed ?? "-",
+      END: ({ end }) => end ?? "-",
+      LAG: ({ lag }) => lag ?? "-",
+      MEMBERS: (partition) => assigned.get(keyOf(partition))?.length ?? 0,
+    }),
+    "",
+  ];
+}
+
+function linesOf(description: GroupDescription): string[] {
+  const { group, type, state, members, partitions } = description;
   const clients = new Map<string | null, string>(members.map((each) => [each.member, `${each.client} ${each.host}`]));
-  const lag = partitions.reduce((sum, each) => sum + (each.lag ?? 0), 0);
   const migrating = members.filter(({ protocol }) => protocol !== type).length;
   return [
-    `group ${group}: ${state}, ${members.length} members, lag ${lag}`,
+    `group ${group}: ${state}, ${members.length} members, lag ${totalLag(description)}`,
     ...(migrating > 0 ? [`${migrating} of ${members.length} members use the classic protocol`] : []),
     ...table(partitions, {
       TOPIC: ({ topic }) => topic,
@@ -105,11 +136,35 @@ async function checkDeletion(cluster: Cluster, group: string): Promise<ClientErr
   return new ClientError("REFUSED", `group ${group} has active members (${members.length}); stop them first`);
 }
 
+/** `chronik groups delete-offsets`. */
+export function deleteOffsetsCommand(
+  group: string,
+  names: readonly string[],
+  flags: CommandFlags & ConfirmFlags,
+  output: Output,
+): Promise<number> {
+  return withCluster(flags, async (cluster) => {
+    const topics = [...new Set(names)];
+    const items = offsetsToDelete(group, await findGroup(cluster, group), topics)
+      .map(({ topic, partition, offset }) => ({ group, topic, partition, offset }))
+      .sort(comparePartitions);
+    const columns: Columns<(typeof items)[number]> = {
+      TOPIC: ({ topic }) => topic,
+      PARTITION: ({ partition }) => partition,
+      OFFSET: ({ offset }) => offset ?? "-",
+    };
+    const what = `the offsets of group ${group} for ${topics.join(", ")}`;
+    const apply = () => deleteOffsets(cluster, group, topics);
+    return previewAndApply({ verb: "Delete", what, items, columns, apply }, flags, output);
+  });
+}
+
 /** `chronik groups reset`. */
 export function resetGroup(group: string, flags: ResetFlags, output: Output): Promise<number> {
   return withCluster(flags, async (cluster) => {
+    if (flags.share) await findShareGroup(cluster, group);
     const offsets = await planOffsetReset(cluster, group, { ...flags, topics: flags.topic });
-    if (flags.yes) await withRetries(() => commitOffsets(cluster, { group, offsets }));
+    if (flags.yes) await resetOffsets(cluster, group, offsets, flags.share ? "share" : "consumer");
     const changes = offsets.map(({ topic, partition, from, offset: to }) => {
       return { group, topic, partition, from, to, isChanged: flags.yes === true };
     });

@@ -79,6 +79,12 @@ export function addRecordCommands(program: Command): void {
       "-g, --group <name>",
       "Consume as a member of this group; --from applies to partitions without a committed offset",
     )
+    .addOption(
+      new Option(
+        "--share",
+        "With --group, consume as a member of a share group; --from applies to a new group",
+      ).conflicts(["until", "partition", "isolationLevel"]),
+    )
     .option("-p, --partition <number>", "Read only this partition", parseNumber)
     .option("--json", "Print one JSON object per record, with key, headers, partition, offset and timestamp")
     .option("-K, --key-separator <text>", "Print each key before its value, separated by this text")
@@ -133,6 +139,7 @@ Examples:
   chronik consume orders --last                       Print the last ten records
   chronik consume orders --last 1 --follow --json     Print the last record and all new ones
   chronik consume orders --group billing              Resume from the group's committed offsets
+  chronik consume jobs --group workers --share -n 1   Take one record from a share group's queue
   chronik consume orders refunds -F '%t %k %v\\n'      Print two topics with a template
   chronik consume orders --from 2h --until 1h         Print the records from two hours to one hour ago
   chronik consume orders --decode | jq .total         Convert Avro or Protobuf records to JSON
@@ -143,4 +150,5 @@ Placeholders of --format:
   %o  offset       %d  timestamp in ms (also %d{iso})      %h  headers as name=value,name=value
 
 %% prints a percent sign. Templates and separators accept the escapes ${ESCAPES}.
-With --group, offsets are committed only for records that were printed.`;
+With --group, offsets are committed only for records that were printed.
+With --share, printed records are accepted, and the command exits when the group has finished the existing records.`;

@@ -3,6 +3,7 @@ import {
   type Cluster,
   type ConsumedRecord,
   EARLIEST,
+  findGroup,
   findOffsets,
   findPartitions,
   GroupMember,
@@ -18,6 +19,7 @@ import {
   type TopicPartition,
 } from "@chronik/client";
 import { counted, nodeClock, nonBlocking, UsageError } from "@chronik/common";
+import { errorCodes } from "@chronik/kafka-protocol";
 import type { RegistryFlags } from "../connection-options.ts";
 import { Interruption } from "../interruption.ts";
 import { note } from "../note.ts";
@@ -29,6 +31,7 @@ import { NonBlockingOutput } from "./non-blocking-output.ts";
 import { Printer } from "./printer.ts";
 import { RecordDecoder } from "./record-decoder.ts";
 import { chooseFormat, type FormatFlags } from "./record-format.ts";
+import { ShareReader } from "./share-reader.ts";
 
 export interface ConsumeFlags extends RegistryFlags, FormatFlags {
   readonly topic?: readonly string[];
@@ -37,6 +40,7 @@ export interface ConsumeFlags extends RegistryFlags, FormatFlags {
   readonly last?: number;
   readonly follow?: true;
   readonly group?: string;
+  readonly share?: true;
   readonly partition?: number;
   readonly maxMessages?: number;
   readonly isolationLevel: IsolationLevel;
@@ -46,12 +50,15 @@ export interface ConsumeFlags extends RegistryFlags, FormatFlags {
 
 /** How often offsets are committed while records are printed. */
 const COMMIT_MS = 1000;
+/** The errors of an attempt to join a group that is not a consumer group. */
+const OTHER_GROUP_TYPE: readonly unknown[] = [errorCodes.INCONSISTENT_GROUP_PROTOCOL, errorCodes.GROUP_ID_NOT_FOUND];
 
 /** `chronik consume`: prints the records of one or more topics. */
 export function consume(names: readonly string[], flags: ConsumeFlags): Promise<ExitStatus> {
   // A topic name cannot contain a comma.
   const topics = [...new Set([...names, ...(flags.topic ?? [])].flatMap((name) => name.split(",")))].filter(Boolean);
   if (topics.length === 0) throw new UsageError("specify a topic, for example: chronik consume orders");
+  if (flags.share && flags.group === undefined) throw new UsageError("--share requires --group");
   const output = new NonBlockingOutput({ fd: nonBlocking(process.stdout) });
   return printRecords(topics, flags, { output, interruption: new Interruption(), isTerminal: process.stdout.isTTY });
 }
@@ -76,7 +83,8 @@ export function printRecords(
   return withCluster(flags, async (cluster, connection) => {
     const decoder = await openDecoder(flags, connection, isTerminal);
     const consumer = new TopicConsumer({ cluster, topics, flags, printer, decoder, interruption });
-    await (flags.group === undefined ? consumer.readAlone() : consumer.readInGroup(flags.group));
+    if (flags.group === undefined) await consumer.readAlone();
+    else await (flags.share ? consumer.readInShareGroup(flags.group) : consumer.readInGroup(flags.group));
     if (interruption.signal !== null) return interruption.signal;
     if (printer.count === 0 && process.stderr.isTTY) note("no records; --follow waits for new ones");
     if (!decoder?.failed) return 0;
@@ -136,6 +144,20 @@ class TopicConsumer {
     await this.#read(this.#positions(partitions, starts, ends), () => false);
   }
 
+  async readInShareGroup(group: string): Promise<void> {
+    const { flags, ...parts } = this.#parts;
+    const print = (records: readonly ConsumedRecord[]) => this.#print(records);
+    const partitions = await this.#partitions();
+    await new ShareReader({
+      ...parts,
+      group,
+      partitions,
+      from: flags.from,
+      follows: flags.follow === true,
+      print,
+    }).run();
+  }
+
   /** Consumes the partitions assigned to this member and commits the offsets of printed records. */
   async readInGroup(group: string): Promise<void> {
     const { topics, interruption, printer } = this.#parts;
@@ -156,6 +178,10 @@ class TopicConsumer {
         printer.printed.clear();
         isDone = await this.#readAsMember(member, positions, committed);
       }
+    } catch (error) {
+      const isOtherType = error instanceof ClientError && OTHER_GROUP_TYPE.includes(error.kafkaCode);
+      if (!isOtherType || (await findGroup(cluster, group)).type !== "share") throw error;
+      throw new ClientError("REFUSED", `group ${group} is a share group; add --share to consume as its member`);
     } finally {
       await member.leave();
       cluster.close();

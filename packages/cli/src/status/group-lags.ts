@@ -3,10 +3,12 @@ import {
   type Cluster,
   type GroupPositions,
   groupsOn,
+  type ListedGroup,
   linkTo,
   offsetsOnLeader,
   readGroupView,
   readLags,
+  shareOffsetsOn,
   within,
 } from "@chronik/client";
 import { groupBy } from "@chronik/common";
@@ -50,6 +52,15 @@ export async function readGroupLags(
 /** Reads the offsets and subscriptions of the groups that a node coordinates and that the client may describe. */
 async function readGroupsOn(cluster: Cluster, node: number): Promise<Group[]> {
   const listed = await groupsOn(cluster, node);
+  const others = listed.filter(({ groupType }) => groupType !== "share");
+  // The members of a share group do not matter, because only partitions with a start offset have a lag.
+  const shareGroups = [...(await shareOffsetsOn(cluster, node, listed))].map(([group, committed]): Group => {
+    return { group, type: "share", committed, members: [] };
+  });
+  return [...shareGroups, ...(await readConsumerGroups(cluster, node, others))];
+}
+
+async function readConsumerGroups(cluster: Cluster, node: number, listed: readonly ListedGroup[]): Promise<Group[]> {
   if (listed.length === 0) return [];
   const inactive = new Set(listed.filter(({ groupState }) => groupState === "Empty").map(({ groupId }) => groupId));
   const groups = listed.map(({ groupId }) => ({ groupId, topics: null }));

@@ -1,11 +1,12 @@
 import { deleteGroups, errorCodes } from "@chronik/kafka-protocol";
 import { ClientError } from "../client-error.ts";
-import type { Cluster } from "../cluster.ts";
+import { type Cluster, withRetries } from "../cluster.ts";
+import { alterShareOffsets, deleteShareOffsets } from "../share/admin-offsets.ts";
 import type { OffsetSpec } from "../topics/offset-spec.ts";
 import { resolveOffsets } from "../topics/offsets.ts";
 import { findPartitions, keyOf } from "../topics/partitions.ts";
 import { findGroup, type GroupState, unknownGroup } from "./group-description.ts";
-import type { CommittedOffset } from "./group-offsets.ts";
+import { type CommittedOffset, commitOffsets, deleteCommitted, type GroupOffset } from "./group-offsets.ts";
 
 export interface OffsetReset {
   readonly to: OffsetSpec;
@@ -14,20 +15,22 @@ export interface OffsetReset {
   readonly partition?: number | undefined;
 }
 
-/** The offset to commit for one partition. */
+/** The new offset of one partition. */
 export interface PlannedOffset extends CommittedOffset {
-  /** The current committed offset, or null if there is none. */
+  /** The current offset, or null if there is none. */
   readonly from: number | null;
 }
 
 /**
- * Computes the offsets of a reset without changing anything. `commitOffsets` applies them.
+ * Computes the offsets of a reset without changing anything. {@link resetOffsets} applies them.
  *
  * @throws ClientError if the group has members, or if it has no offsets and no topic is given.
  */
 export async function planOffsetReset(cluster: Cluster, group: string, reset: OffsetReset): Promise<PlannedOffset[]> {
-  const { committed } = await findInactiveGroup(cluster, group);
-  if (reset.topics.length === 0 && committed.length === 0) throw unknownGroup(group);
+  const { exists, committed } = await findInactiveGroup(cluster, group);
+  if (reset.topics.length === 0 && committed.length === 0) {
+    throw exists ? new ClientError("REFUSED", `group ${group} has no offsets; specify a topic`) : unknownGroup(group);
+  }
   const topics = reset.topics.length > 0 ? reset.topics : [...new Set(committed.map(({ topic }) => topic))];
   const all = (await Promise.all(topics.map((topic) => findPartitions(cluster, topic)))).flat();
   const partitions = all.filter(({ partition }) => reset.partition === undefined || partition === reset.partition);
@@ -38,12 +41,61 @@ export async function planOffsetReset(cluster: Cluster, group: string, reset: Of
   });
 }
 
+/**
+ * Sets the committed offsets of a consumer group, or the start offsets of a share group.
+ *
+ * @param creates The kind of group to create if it does not exist. If omitted, it must exist.
+ * @throws ClientError if the group has members.
+ */
+export async function resetOffsets(
+  cluster: Cluster,
+  group: string,
+  offsets: readonly CommittedOffset[],
+  creates?: "consumer" | "share",
+): Promise<void> {
+  const { exists, type } = await findInactiveGroup(cluster, group);
+  if (!exists && creates === undefined) throw unknownGroup(group);
+  const isShare = (exists ? type : creates) === "share";
+  await withRetries(() =>
+    isShare ? alterShareOffsets(cluster, group, offsets) : commitOffsets(cluster, { group, offsets }),
+  );
+}
+
+/**
+ * Returns the offsets that {@link deleteOffsets} would delete.
+ *
+ * @throws ClientError if the group has no offsets for one of the topics, or if its members prevent the deletion.
+ */
+export function offsetsToDelete(group: string, found: GroupState, topics: readonly string[]): GroupOffset[] {
+  if (!found.exists) throw unknownGroup(group);
+  const missing = topics.find((topic) => !found.committed.some((each) => each.topic === topic));
+  if (missing !== undefined) throw new ClientError("REFUSED", `group ${group} has no offsets for topic ${missing}`);
+  // A consumer group may keep the members that consume other topics.
+  const { length } = found.members.filter(
+    (member) => found.type === "share" || member.topics.some((topic) => topics.includes(topic)),
+  );
+  if (length > 0) throw new ClientError("REFUSED", `group ${group} has active members (${length}); stop them first`);
+  return found.committed.filter(({ topic }) => topics.includes(topic));
+}
+
+/**
+ * Deletes a group's offsets for whole topics, and keeps the group.
+ *
+ * @throws ClientError
+ */
+export async function deleteOffsets(cluster: Cluster, group: string, topics: readonly string[]): Promise<void> {
+  const found = await findGroup(cluster, group);
+  const offsets = offsetsToDelete(group, found, topics);
+  if (found.type === "share") await deleteShareOffsets(cluster, group, topics);
+  else await deleteCommitted(cluster, group, offsets);
+}
+
 /** @throws ClientError if the group has members, which would overwrite a reset with their own positions. */
-export async function findInactiveGroup(cluster: Cluster, group: string): Promise<GroupState> {
+async function findInactiveGroup(cluster: Cluster, group: string): Promise<GroupState> {
   const found = await findGroup(cluster, group);
   if (found.members.length === 0) return found;
   const message = `group ${group} has active members (${found.members.length}); stop them before resetting its offsets`;
-  throw new ClientError("REFUSED", message);
+  throw new ClientError("REFUSED", message, { kafkaCode: errorCodes.NON_EMPTY_GROUP });
 }
 
 /**

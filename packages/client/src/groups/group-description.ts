@@ -1,23 +1,32 @@
 import { ClientError } from "../client-error.ts";
 import { type Cluster, withRetries } from "../cluster.ts";
+import { readShareOffsets } from "../share/admin-offsets.ts";
 import { findOffsets } from "../topics/offsets.ts";
 import { keyOf, type TopicPartition } from "../topics/partitions.ts";
 import { consumedTopics, type PartitionLag, readLags } from "./group-lag.ts";
-import { type CommittedOffset, committedOn } from "./group-offsets.ts";
-import { type GroupCoordinatorLink, type GroupView, readGroupView, UNKNOWN_GROUP_STATE } from "./group-view.ts";
+import { committedOn, type GroupOffset } from "./group-offsets.ts";
+import {
+  type GroupCoordinatorLink,
+  type GroupView,
+  ownersOf,
+  readGroupView,
+  UNKNOWN_GROUP_STATE,
+} from "./group-view.ts";
 
 export interface GroupDescription extends GroupView {
   readonly group: string;
+  /** `member` is the owner of the partition, and always null in a share group. */
   readonly partitions: readonly (PartitionLag & { readonly member: string | null })[];
 }
 
 /** @throws ClientError if the group does not exist. */
 export async function describeGroup(cluster: Cluster, group: string): Promise<GroupDescription> {
-  const { exists, type, state, members, committed } = await findGroup(cluster, group);
+  const found = await findGroup(cluster, group);
+  const { exists, type, state, members } = found;
   if (!exists) throw unknownGroup(group);
-  const owners = new Map(members.flatMap((each) => each.partitions.map((owned) => [keyOf(owned), each.member])));
-  const existing = await findPartitionsOf(cluster, consumedTopics({ members, committed }));
-  const [lags] = await readLags([{ members, committed }], existing, (wanted, timestamp) => {
+  const owners = ownersOf(found);
+  const existing = await findPartitionsOf(cluster, consumedTopics(found));
+  const [lags] = await readLags([found], existing, (wanted, timestamp) => {
     const online = wanted.filter(({ isOnline }) => isOnline);
     return findOffsets(cluster, online, timestamp);
   });
@@ -49,7 +58,7 @@ export interface GroupState extends GroupView {
   /** False if the coordinator does not know the group and has no offsets for it. */
   readonly exists: boolean;
   readonly coordinator: number;
-  readonly committed: readonly CommittedOffset[];
+  readonly committed: readonly GroupOffset[];
 }
 
 /**
@@ -60,13 +69,15 @@ export interface GroupState extends GroupView {
 export function findGroup(cluster: Cluster, group: string): Promise<GroupState> {
   return withRetries(async () => {
     const coordinator = await cluster.coordinatorOf(group);
-    const view = await readGroupView(linkTo(cluster, coordinator, group), group);
-    const committed = await committedOn(cluster, coordinator, group);
+    const link = linkTo(cluster, coordinator, group);
+    const view = await readGroupView(link, group);
+    const committed =
+      view.type === "share" ? await readShareOffsets(link, group) : await committedOn(cluster, coordinator, group);
     return { ...view, exists: view.state !== UNKNOWN_GROUP_STATE || committed.length > 0, coordinator, committed };
   });
 }
 
-/** Returns the connection to a known coordinator, for `readGroupView`. */
+/** Returns the connection to a known coordinator, for `readGroupView` and `readShareOffsets`. */
 export function linkTo(cluster: Cluster, coordinator: number, group: string): GroupCoordinatorLink {
   return {
     request: (api, body, versionMax) => cluster.request(coordinator, api, body, { versionMax }),

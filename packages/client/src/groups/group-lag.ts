@@ -2,21 +2,26 @@
 import { groupBy } from "@chronik/common";
 import { EARLIEST, LATEST } from "../topics/offsets.ts";
 import { comparePartitions, keyOf, type TopicPartition } from "../topics/partitions.ts";
-import type { CommittedOffset } from "./group-offsets.ts";
-import type { GroupMemberView } from "./group-view.ts";
+import type { GroupOffset } from "./group-offsets.ts";
+import type { GroupMemberView, GroupProtocol } from "./group-view.ts";
 
 /** What determines the lag of a group. */
 export interface GroupPositions {
-  readonly committed: readonly CommittedOffset[];
+  /** Default: a consumer group. */
+  readonly type?: GroupProtocol;
+  readonly committed: readonly GroupOffset[];
   readonly members: readonly Pick<GroupMemberView, "topics">[];
 }
 
 export interface PartitionLag extends TopicPartition {
-  /** Null if the group has not committed an offset. */
+  /** The committed offset, or the start offset of a share group. Null if there is none. */
   readonly committed: number | null;
   /** Null if the partition was deleted or is offline. */
   readonly end: number | null;
-  /** Without a committed offset, all records of the partition count. Null if the log's offsets are unknown. */
+  /**
+   * Without a committed offset, all records of the partition count. Null if the log's offsets are unknown, or if a share
+   * group has no start offset: by default, it will skip the existing records.
+   */
   readonly lag: number | null;
 }
 
@@ -46,26 +51,25 @@ export async function readLags<Partition extends TopicPartition>(
   const consumed = new Set<Partition>();
   const uncommitted = new Set<Partition>();
   const positions = groups.map((group) => {
-    const own = new Map<string, TopicPartition & { readonly offset: number | null }>(
-      group.committed.map((each) => [keyOf(each), each]),
-    );
+    const own = new Map(group.committed.map((each) => [keyOf(each), each]));
     for (const each of consumedTopics(group).flatMap((topic) => byTopic.get(topic) ?? [])) {
       consumed.add(each);
       if (own.has(keyOf(each))) continue;
-      uncommitted.add(each);
-      own.set(keyOf(each), { ...each, offset: null });
+      if (group.type !== "share") uncommitted.add(each);
+      own.set(keyOf(each), { topic: each.topic, partition: each.partition, offset: null });
     }
     return [...own.values()].sort(comparePartitions);
   });
   const find = async (partitions: ReadonlySet<Partition>, timestamp: number) =>
     partitions.size === 0 ? new Map<string, number>() : lookUp([...partitions], timestamp);
   const [starts, ends] = await Promise.all([find(uncommitted, EARLIEST), find(consumed, LATEST)]);
-  return positions.map((own) =>
-    own.map(({ topic, partition, offset: committed }) => {
+  return positions.map((own, index) =>
+    own.map(({ topic, partition, offset: committed, lag: reported }) => {
       const key = keyOf({ topic, partition });
-      const from = committed ?? starts.get(key) ?? null;
+      const from = committed ?? (groups[index]!.type === "share" ? null : (starts.get(key) ?? null));
       const end = ends.get(key) ?? null;
-      return { topic, partition, committed, end, lag: from === null || end === null ? null : Math.max(0, end - from) };
+      const lag = reported ?? (from === null || end === null ? null : Math.max(0, end - from));
+      return { topic, partition, committed, end, lag };
     }),
   );
 }

@@ -1,10 +1,18 @@
 import { groupBy } from "@chronik/common";
-import { errorCodes, offsetCommit, offsetFetch } from "@chronik/kafka-protocol";
+import { errorCodes, offsetCommit, offsetDelete, offsetFetch } from "@chronik/kafka-protocol";
 import { type Cluster, withRetries } from "../cluster.ts";
 import type { TopicPartition } from "../topics/partitions.ts";
 
 export interface CommittedOffset extends TopicPartition {
   readonly offset: number;
+}
+
+/** The position of a group of any type in one partition. */
+export interface GroupOffset extends TopicPartition {
+  /** The committed offset, or the start offset of a share group. Null if a share group's is not set or not known. */
+  readonly offset: number | null;
+  /** The lag of a share group, which excludes the records after the start offset that are already done. */
+  readonly lag?: number;
 }
 
 /** Reads a group's committed offsets for the given partitions (all if null). Omits partitions without an offset. */
@@ -34,6 +42,8 @@ export async function committedOn(
     });
   // Version 8 and later batch several groups.
   const response = await cluster.request(coordinator, offsetFetch, { groupId: group, topics }, { versionMax: 7 });
+  // The id belongs to a share group, which has no committed offsets.
+  if (response.errorCode === errorCodes.GROUP_ID_NOT_FOUND) return [];
   cluster.checkResponse(offsetFetch, `group ${group}`, response);
   return response.topics.flatMap(({ name, partitions: found }) =>
     found.flatMap(({ partitionIndex, committedOffset, errorCode }) => {
@@ -74,5 +84,21 @@ export async function commitOffsets(cluster: Cluster, { group, offsets, member }
       const what = errorCode === errorCodes.TOPIC_AUTHORIZATION_FAILED ? `topic ${name}` : `group ${group}`;
       if (errorCode !== errorCodes.NONE) throw cluster.responseError(offsetCommit, what, errorCode);
     }
+  }
+}
+
+/** @throws ClientError if the coordinator rejects the change, for example because a member subscribes to a topic. */
+export async function deleteCommitted(
+  cluster: Cluster,
+  group: string,
+  partitions: readonly TopicPartition[],
+): Promise<void> {
+  const topics = [...groupBy(partitions, ({ topic }) => topic)].map(([name, own]) => {
+    return { name, partitions: own.map(({ partition }) => ({ partitionIndex: partition })) };
+  });
+  const response = await cluster.request(await cluster.coordinatorOf(group), offsetDelete, { groupId: group, topics });
+  cluster.checkResponse(offsetDelete, `group ${group}`, response);
+  for (const { name, partitions: results } of response.topics) {
+    for (const each of results) cluster.checkResponse(offsetDelete, `topic ${name}`, each);
   }
 }

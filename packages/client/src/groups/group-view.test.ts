@@ -17,6 +17,7 @@ function viewFrom(...descriptions: object[]) {
 }
 
 const DEAD = { groupState: "Dead", members: [] };
+const NOT_FOUND = { errorCode: errorCodes.GROUP_ID_NOT_FOUND };
 const ORDERS = [{ topic: "orders", partition: 1 }];
 const ASSIGNMENT = consumerProtocolAssignment.encode({ assignedPartitions: [{ topic: "orders", partitions: [1] }] }, 0);
 
@@ -43,11 +44,20 @@ it("reports the protocol of each member of a mixed group", async () => {
   });
 });
 
+it("reads a share group, and treats a broker that has them disabled as having none", async () => {
+  const assignment = { topicPartitions: ["orders", ""].map((topicName) => ({ topicName, partitions: [1] })) };
+  const members = [{ subscribedTopicNames: ["orders"], assignment }];
+  expect(await viewFrom(DEAD, NOT_FOUND, { groupState: "Stable", members })).toMatchObject({
+    type: "share",
+    members: [{ protocol: "share", topics: ["orders"], partitions: ORDERS }],
+  });
+  const disabled = { errorCode: errorCodes.UNSUPPORTED_VERSION };
+  expect(await viewFrom(DEAD, NOT_FOUND, disabled, DEAD)).toMatchObject({ state: "Dead" });
+});
+
 it("finds a group that is converted to the classic protocol between two requests", async () => {
   const converted = classic(encodeSubscription(["orders"]), ASSIGNMENT);
-  expect(await viewFrom(DEAD, { errorCode: errorCodes.GROUP_ID_NOT_FOUND }, converted)).toMatchObject({
-    state: "Stable",
-  });
+  expect(await viewFrom(DEAD, NOT_FOUND, NOT_FOUND, converted)).toMatchObject({ state: "Stable" });
 });
 
 it("does not mistake a failed request for a group without members", async () => {

@@ -1,6 +1,7 @@
 /**
  * One view of a group, whichever protocol it and its members use. Kafka describes classic groups with DescribeGroups,
- * and consumer protocol groups, which may also have classic members, with ConsumerGroupDescribe.
+ * consumer protocol groups, which may also have classic members, with ConsumerGroupDescribe, and share groups with
+ * ShareGroupDescribe.
  */
 import {
   type AnyApi,
@@ -10,12 +11,13 @@ import {
   ProtocolError,
   type RequestInputOf,
   type ResponseOf,
+  shareGroupDescribe,
 } from "@chronik/kafka-protocol";
 import { ClientError } from "../client-error.ts";
-import type { TopicPartition } from "../topics/partitions.ts";
+import { keyOf, type TopicPartition } from "../topics/partitions.ts";
 import { decodeAssignment } from "./range-assignor.ts";
 
-export type GroupProtocol = "classic" | "consumer";
+export type GroupProtocol = "classic" | "consumer" | "share";
 
 export interface GroupMemberView {
   /** The member id. */
@@ -33,7 +35,7 @@ export interface GroupMemberView {
   readonly topics: readonly string[];
   /** A subscription pattern that the coordinator evaluates. Classic members evaluate theirs and send the names. */
   readonly pattern: string | null;
-  /** The assigned partitions. */
+  /** The assigned partitions. Members of a share group may have the same partition. */
   readonly partitions: readonly TopicPartition[];
 }
 
@@ -51,6 +53,12 @@ export interface GroupCoordinatorLink {
   check(api: AnyApi, result: { readonly errorCode: number; readonly errorMessage: string | null }): void;
 }
 
+type DescribeApi = typeof consumerGroupDescribe | typeof shareGroupDescribe;
+
+interface Assignment {
+  readonly topicPartitions: readonly { readonly topicName: string; readonly partitions: readonly number[] }[];
+}
+
 /** The state that Kafka reports for an unknown group. */
 export const UNKNOWN_GROUP_STATE = "Dead";
 
@@ -63,8 +71,15 @@ const CLASSIC_MEMBER = 0;
 export async function readGroupView(coordinator: GroupCoordinatorLink, group: string): Promise<GroupView> {
   const classic = await readClassicGroup(coordinator, group);
   if (classic.state !== UNKNOWN_GROUP_STATE) return classic;
-  // If neither request finds the group, it may have been converted to the classic protocol between them.
-  return (await readConsumerGroup(coordinator, group)) ?? readClassicGroup(coordinator, group);
+  const other = (await readConsumerGroup(coordinator, group)) ?? (await readShareGroup(coordinator, group));
+  // If no request finds the group, it may have been converted to the classic protocol between them.
+  return other ?? readClassicGroup(coordinator, group);
+}
+
+/** Returns the member id for each assigned partition, by `keyOf`. No member of a share group owns a partition. */
+export function ownersOf({ type, members }: GroupView): ReadonlyMap<string, string> {
+  if (type === "share") return new Map();
+  return new Map(members.flatMap(({ member, partitions }) => partitions.map((each) => [keyOf(each), member] as const)));
 }
 
 async function readClassicGroup(coordinator: GroupCoordinatorLink, group: string): Promise<GroupView> {
@@ -91,39 +106,72 @@ async function readClassicGroup(coordinator: GroupCoordinatorLink, group: string
 
 /** Returns null if there is no consumer protocol group with this id. */
 async function readConsumerGroup(coordinator: GroupCoordinatorLink, group: string): Promise<GroupView | null> {
-  // The classic protocol allows an empty group id, but ConsumerGroupDescribe rejects it.
-  if (group === "") return null;
-  const response = await coordinator
-    .request(consumerGroupDescribe, { groupIds: [group] }, consumerGroupDescribe.versionMax)
-    .catch(nullIfUnsupported);
-  const found = response?.groups[0];
-  if (found === undefined) return null;
-  // Kafka returns UNSUPPORTED_VERSION if the consumer protocol is disabled.
-  const { GROUP_ID_NOT_FOUND, UNSUPPORTED_VERSION } = errorCodes;
-  if (found.errorCode === GROUP_ID_NOT_FOUND || found.errorCode === UNSUPPORTED_VERSION) return null;
-  coordinator.check(consumerGroupDescribe, found);
+  const found = await describeWith(consumerGroupDescribe, coordinator, group);
+  if (found === null) return null;
   const members = found.members.map((member): GroupMemberView => {
-    const assigned = member.assignment.topicPartitions;
-    const chosen = [...assigned, ...member.targetAssignment.topicPartitions].map(({ topicName }) => topicName);
-    // A deleted topic has no name, and stays assigned until the member's next heartbeat.
-    const exists = (topic: string) => topic !== "";
+    const assigned = partitionsIn(member.assignment);
+    const chosen = [...assigned, ...partitionsIn(member.targetAssignment)].map(({ topic }) => topic);
     return {
       member: member.memberId,
       instance: member.instanceId,
       client: member.clientId,
       host: member.clientHost,
       protocol: member.memberType === CLASSIC_MEMBER ? "classic" : "consumer",
-      topics: [...new Set([...member.subscribedTopicNames, ...chosen.filter(exists)])],
+      topics: [...new Set([...member.subscribedTopicNames, ...chosen])],
       pattern: member.subscribedTopicRegex || null,
-      partitions: assigned
-        .filter(({ topicName }) => exists(topicName))
-        .flatMap(({ topicName: topic, partitions }) => partitions.map((partition) => ({ topic, partition }))),
+      partitions: assigned,
     };
   });
   return { type: "consumer", state: found.groupState, members };
 }
 
-/** Older brokers do not support ConsumerGroupDescribe. */
+/** Returns null if there is no share group with this id. */
+async function readShareGroup(coordinator: GroupCoordinatorLink, group: string): Promise<GroupView | null> {
+  const found = await describeWith(shareGroupDescribe, coordinator, group);
+  if (found === null) return null;
+  const members = found.members.map((member): GroupMemberView => {
+    return {
+      member: member.memberId,
+      instance: null,
+      client: member.clientId,
+      host: member.clientHost,
+      protocol: "share",
+      topics: member.subscribedTopicNames,
+      pattern: null,
+      partitions: partitionsIn(member.assignment),
+    };
+  });
+  return { type: "share", state: found.groupState, members };
+}
+
+/** Returns null if the coordinator has no group of the API's type with this id. */
+async function describeWith<Api extends DescribeApi>(
+  api: Api,
+  coordinator: GroupCoordinatorLink,
+  group: string,
+): Promise<ResponseOf<Api>["groups"][number] | null> {
+  // The classic protocol allows an empty group id, but these APIs reject it.
+  if (group === "") return null;
+  const response = await coordinator
+    .request<DescribeApi>(api, { groupIds: [group] }, api.versionMax)
+    .catch(nullIfUnsupported);
+  const found = response?.groups[0];
+  if (found === undefined) return null;
+  // Kafka returns UNSUPPORTED_VERSION if the group type is disabled.
+  const { GROUP_ID_NOT_FOUND, UNSUPPORTED_VERSION } = errorCodes;
+  if (found.errorCode === GROUP_ID_NOT_FOUND || found.errorCode === UNSUPPORTED_VERSION) return null;
+  coordinator.check(api, found);
+  return found;
+}
+
+/** Omits deleted topics, which have no name and stay assigned until the member's next heartbeat. */
+function partitionsIn({ topicPartitions }: Assignment): TopicPartition[] {
+  return topicPartitions
+    .filter(({ topicName }) => topicName !== "")
+    .flatMap(({ topicName: topic, partitions }) => partitions.map((partition) => ({ topic, partition })));
+}
+
+/** Older brokers support neither ConsumerGroupDescribe nor ShareGroupDescribe. */
 function nullIfUnsupported(error: unknown): null {
   if (error instanceof ClientError && error.code === "REFUSED") return null;
   throw error;

@@ -1,13 +1,4 @@
-import {
-  commitOffsets,
-  findInactiveGroup,
-  OFFSET_SPECS,
-  parseOffsetSpec,
-  planOffsetReset,
-  removeGroup,
-  unknownGroup,
-  withRetries,
-} from "@chronik/client";
+import { OFFSET_SPECS, parseOffsetSpec, planOffsetReset, removeGroup, resetOffsets } from "@chronik/client";
 import * as z from "zod/mini";
 import type { NewOffsets, ResetPreview } from "../../../api.ts";
 import { type ApiRequest, RequestError } from "../api-request.ts";
@@ -33,12 +24,10 @@ export async function previewReset({ cluster, query }: ApiRequest, [group]: read
 }
 
 /** `PATCH groups/<id>/offsets` */
-export async function resetOffsets({ cluster, body }: ApiRequest, [group]: readonly string[]): Promise<void> {
+export async function applyReset({ cluster, body }: ApiRequest, [group]: readonly string[]): Promise<void> {
   const given = parseBody<NewOffsets>(body, OFFSETS, '{"offsets": [{"topic": "…", "partition": 0, "offset": "0"}]}');
-  // A commit would recreate a group that was deleted after the preview.
-  if (!(await findInactiveGroup(cluster, group!)).exists) throw unknownGroup(group!);
   const offsets = given.offsets.map((each) => ({ ...each, offset: Number(each.offset) }));
-  await withRetries(() => commitOffsets(cluster, { group: group!, offsets }));
+  await resetOffsets(cluster, group!, offsets);
 }
 
 /** `DELETE groups/<id>` */

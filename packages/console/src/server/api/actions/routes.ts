@@ -2,7 +2,7 @@ import { ClientError } from "@chronik/client";
 import type { Handler } from "../api-request.ts";
 import { isDenial } from "../failure.ts";
 import { createAcls, deleteAcls, readAcls } from "./acls.ts";
-import { deleteGroup, previewReset, resetOffsets } from "./groups.ts";
+import { applyReset, deleteGroup, previewReset } from "./groups.ts";
 import { cancelMoves, readMoves } from "./reassignments.ts";
 import { configureTopic, createTopic, deleteTopic, emptyTopic } from "./topics.ts";
 import { createUser, readUsers, removeUser } from "./users.ts";
@@ -16,7 +16,7 @@ export const ACTION_ROUTES: Readonly<Record<string, Handler>> = {
   "DELETE topics/*/records": requiring("Delete on the topic", emptyTopic),
   "DELETE topics/*": requiring("Delete on the topic", deleteTopic),
   "GET groups/*/reset-preview": requiring(RESET, previewReset),
-  "PATCH groups/*/offsets": requiring(RESET, resetOffsets),
+  "PATCH groups/*/offsets": requiring(RESET, applyReset),
   "DELETE groups/*": requiring("Delete on the group", deleteGroup),
   "GET users": requiring("Describe on the cluster", readUsers),
   "POST users": requiring("Alter on the cluster", createUser),
