@@ -42,6 +42,7 @@ export async function connect(url: string, options: ConnectOptions = {}): Promis
     deleteTopic: (topic) => call("deleteTopic", { topic }),
     emptyTopic: (topic) => call("emptyTopic", { topic }),
     compactTopic: (topic) => call("compactTopic", { topic }),
+    configureGroup: (group, configs) => call("configureGroup", { group, configs }),
     produce: async (topic, records) => call("produce", { topic, records: toJson(records) }),
     records: async (topic: string, rest?: object) => read("records", { topic, ...checked("records()", rest) }),
     untilRecords: async (topic: string, count: number, rest?: object) =>

@@ -63,8 +63,15 @@ export type KnownApiName =
   | "ConsumerGroupDescribe"
   | "ListConfigResources"
   | "DescribeTopicPartitions"
+  | "ShareGroupHeartbeat"
+  | "ShareGroupDescribe"
+  | "ShareFetch"
+  | "ShareAcknowledge"
   | "AddRaftVoter"
-  | "RemoveRaftVoter";
+  | "RemoveRaftVoter"
+  | "DescribeShareGroupOffsets"
+  | "AlterShareGroupOffsets"
+  | "DeleteShareGroupOffsets";
 
 export type KnownErrorName =
   | "UNKNOWN_SERVER_ERROR"

@@ -180,7 +180,7 @@ export interface StoredHeader {
 
 /** Selects requests. A request must match every field that is set. */
 export interface RequestFilter {
-  /** Matches requests that refer to this topic, possibly among others. */
+  /** Matches requests that refer to this topic, possibly among others or through their share session. */
   readonly topic?: string;
   /** Matches requests from clients with this `client.id`. */
   readonly clientId?: string;
@@ -294,6 +294,18 @@ export interface KafkaControls {
    * ```
    */
   compactTopic(topic: string): Promise<void>;
+  /**
+   * Sets configurations of a group, which does not have to exist yet. Its other configurations keep their values.
+   *
+   * @param group The group id.
+   * @param configs Group configurations, under Kafka's names.
+   * @throws Error if a name is unknown or a value is invalid.
+   * @example
+   * ```ts
+   * await kafka.configureGroup("mailers", { "share.auto.offset.reset": "earliest" });
+   * ```
+   */
+  configureGroup(group: string, configs: Readonly<Record<string, string | number | boolean>>): Promise<void>;
   /**
    * Writes records to a topic without a client. Resolves when all of them are acknowledged.
    *
@@ -433,8 +445,11 @@ export interface KafkaControls {
   resetFaults(): void;
 
   /**
-   * Advances the broker's time without waiting. Records and committed offsets expire, and consumer group members whose
+   * Advances the broker's time without waiting. Records and committed offsets expire, and group members whose
    * session times out are removed (and then rejoin). Resolves when all of these effects have been applied.
+   *
+   * In share groups, record locks and retry delays expire as well. Those records are then delivered again, or are
+   * dead-lettered, which may finish after this call: wait for it with `untilConsumed`.
    *
    * Existing records keep their timestamps, and records written afterwards are not aged. Compaction still follows the
    * real clock.
@@ -451,9 +466,13 @@ export interface KafkaControls {
    * Resolves when a consumer group has committed offsets for all records of its topics. Records of aborted transactions
    * are ignored. Records of open transactions count, so the call waits for them.
    *
-   * @param group The consumer group id.
+   * For a share group, it resolves when every record from the group's start offset on was accepted, was rejected or has
+   * reached the delivery limit, and the dead letters are written. By default, a share group starts at the end of the log:
+   * set `share.auto.offset.reset` with `configureGroup` if the test produces records first.
+   *
+   * @param group The id of a consumer group or share group. It does not have to exist yet.
    * @param options `topic` restricts the check to one topic. By default it covers every topic that the group subscribes
-   *   to or has committed offsets for. `timeoutMs` defaults to 30 seconds, which is longer than test runners wait.
+   *   to or has offsets for. `timeoutMs` defaults to 30 seconds, which is longer than test runners wait.
    *   So without `timeoutMs`, the diagnosis is also printed as a process warning after 3 seconds.
    * @throws Error on timeout. The message lists the partitions that were not fully consumed and the groups that exist.
    * @example

@@ -17,7 +17,7 @@ export async function untilReplicated(members: readonly Member[]): Promise<void>
 }
 
 /** Resolves when every node has applied the metadata that any of them has now, including all registrations. */
-export async function untilAllKnow(members: readonly Member[]): Promise<void> {
+export async function untilAllKnow(members: readonly Pick<Member, "status">[]): Promise<void> {
   const applied = () => members.flatMap((member) => member.status()?.raft.appliedIndex ?? []);
   const wanted = Math.max(...applied());
   await until(() => applied().every((index) => index >= wanted));

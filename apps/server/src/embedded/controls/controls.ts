@@ -11,6 +11,7 @@ import type {
   StoredRecord,
   TopicOptions,
 } from "../types.ts";
+import { configureGroup } from "./configure-group.ts";
 import { ControlError, formatValue, invalid } from "./control-error.ts";
 import { createTopic } from "./create-topic.ts";
 import { decoderOf } from "./decode-records.ts";
@@ -70,6 +71,10 @@ export class Controls extends DeprecatedControls implements KafkaControls {
 
   async compactTopic(topic: string): Promise<void> {
     await compactTopic(this.#open, topic);
+  }
+
+  async configureGroup(...call: Parameters<KafkaControls["configureGroup"]>): Promise<void> {
+    await configureGroup(this.#open.nodes, ...call);
   }
 
   async produce(topic: string, records: readonly RecordToProduce[]): Promise<void> {

@@ -107,7 +107,7 @@ function identity(name: string, { kind }: FieldSpec, requested: unknown): Struct
 }
 
 function isErrorCode(name: string): boolean {
-  return name === "errorCode" || name === "partitionErrorCode";
+  return name === "errorCode" || name === "partitionErrorCode" || name === "acknowledgeErrorCode";
 }
 
 /** The locations of error codes in a structure: true marks an error code, and an object a nested structure. */

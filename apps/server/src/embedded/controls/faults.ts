@@ -63,12 +63,10 @@ export class Faults {
   }
 
   /** Returns the fault to apply to this request, or undefined if it is handled normally. */
-  take(request: InterceptedRequest): Effect | undefined {
+  take(request: InterceptedRequest, sessionTopicIds: readonly string[]): Effect | undefined {
     if (this.#waiting.length === 0) return undefined;
-    const fault = this.#waiting.find(
-      ({ api, which }) =>
-        api.key === request.api.key && matchesFilter(which, { ...request, clientId: request.context.clientId }),
-    );
+    const filtered = { ...request, clientId: request.context.clientId, sessionTopicIds };
+    const fault = this.#waiting.find(({ api, which }) => api.key === request.api.key && matchesFilter(which, filtered));
     if (fault === undefined) return undefined;
     if (--fault.left === 0) this.#waiting = this.#waiting.filter((each) => each !== fault);
     return fault.effect;

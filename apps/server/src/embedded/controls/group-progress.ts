@@ -1,12 +1,14 @@
+import { type GroupOffset, type GroupView, keyOf } from "@chronik/client";
+import { counted } from "@chronik/common";
 import { metadata } from "@chronik/kafka-protocol";
 import { ControlError } from "./control-error.ts";
-import { committedBy, coordinatorOf, listLocalGroups, viewOf } from "./local-groups.ts";
+import { committedBy, coordinatorOf, listLocalGroups, shareOffsetsOf, viewOf } from "./local-groups.ts";
 import type { LocalNodes } from "./local-nodes.ts";
 import { expectInteger } from "./named.ts";
 import { hasUnreadRecords } from "./read-records.ts";
 import { pause, transientReason } from "./retry.ts";
 import type { Testbed } from "./testbed.ts";
-import { readableParts } from "./topic-offsets.ts";
+import { type ReadablePart, readableParts } from "./topic-offsets.ts";
 import { partitionsOf } from "./topic-partitions.ts";
 
 const DEFAULT_TIMEOUT_MS = 30_000;
@@ -15,7 +17,7 @@ const WARNING_AFTER_MS = 3000;
 const LISTED_GROUPS_MAX = 20;
 
 /**
- * Waits until a group has committed all records.
+ * Waits until a group has consumed all records.
  *
  * A test runner usually gives up before the default timeout and then discards the error. The diagnosis is therefore
  * also emitted as a process warning, which fails no test: after a few seconds, or when the broker closes during the
@@ -60,40 +62,69 @@ export async function untilConsumed(
 }
 
 /**
- * Describes what a consumer group has not consumed yet, or returns null if it has consumed everything.
+ * Describes what a group has not consumed yet, or returns null if it has consumed everything. A group that does not
+ * exist yet counts as a consumer group without offsets.
  *
- * @param topic Default: the topics that its members subscribe to or that it has committed offsets for.
+ * @param topic Default: the topics that its members subscribe to or that it has offsets for.
  */
 async function describeUnconsumed(nodes: LocalNodes, group: string, topic?: string): Promise<string | null> {
   const coordinator = await coordinatorOf(nodes, group);
-  const committed = await committedBy(nodes, group, coordinator);
-  const topics = topic === undefined ? await topicsOf(nodes, group, coordinator, [...committed.keys()]) : [topic];
-  const missing: string[] = [];
-  for (const each of topics) {
-    for (const part of await readableParts(nodes, await partitionsOf(nodes, each))) {
-      const { partition, start, end } = part;
-      const offset = committed.get(each)?.get(partition);
-      if (!(await hasUnreadRecords(nodes, part, Math.max(offset ?? 0, start)))) continue;
-      const name = `${each}-${partition}`;
-      if (offset === undefined) missing.push(`nothing of ${name}, which has ${end - start} records`);
-      else missing.push(`${name} up to offset ${offset} of ${end}`);
+  const view = await viewOf(nodes, group, coordinator);
+  const partsOf = async (withOffsets: readonly string[]) => {
+    const parts: ReadablePart[][] = [];
+    for (const each of topic === undefined ? await topicsOf(nodes, view, withOffsets) : [topic]) {
+      parts.push(await readableParts(nodes, await partitionsOf(nodes, each)));
     }
+    return parts.flat();
+  };
+  if (view.type === "share") {
+    const offsets = await shareOffsetsOf(nodes, group, coordinator);
+    return describeUnacknowledged(nodes, await partsOf(offsets.map((each) => each.topic)), offsets);
+  }
+  const committed = await committedBy(nodes, group, coordinator);
+  const missing: string[] = [];
+  for (const part of await partsOf([...committed.keys()])) {
+    const { partition, start, end } = part;
+    const offset = committed.get(part.topic)?.get(partition);
+    if (!(await hasUnreadRecords(nodes, part, Math.max(offset ?? 0, start)))) continue;
+    const name = `${part.topic}-${partition}`;
+    if (offset === undefined) missing.push(`nothing of ${name}, which has ${end - start} records`);
+    else missing.push(`${name} up to offset ${offset} of ${end}`);
   }
   return missing.length === 0 ? null : `it has committed ${missing.join(", ")}`;
 }
 
+/** Describes the records that a share group has neither accepted nor archived, or returns null if there are none. */
+async function describeUnacknowledged(
+  nodes: LocalNodes,
+  parts: readonly ReadablePart[],
+  offsets: readonly GroupOffset[],
+): Promise<string | null> {
+  const byPartition = new Map(offsets.map((each) => [keyOf(each), each]));
+  const missing: string[] = [];
+  for (const part of parts) {
+    const { offset = null, lag } = byPartition.get(keyOf(part)) ?? {};
+    const from = Math.max(offset ?? 0, part.start);
+    // The stored start offset may trail records that are done, but the lag excludes them.
+    if (lag === 0 || !(await hasUnreadRecords(nodes, part, from))) continue;
+    const name = `${part.topic}-${part.partition}`;
+    const records = counted(Math.min(part.end - from, lag ?? Number.POSITIVE_INFINITY), "record");
+    if (offset === null) missing.push(`has not fetched from ${name}, which has ${records}`);
+    else missing.push(`has not finished ${records} of ${name}, from offset ${from}`);
+  }
+  return missing.length === 0 ? null : `it ${missing.join(", and ")}`;
+}
+
 /**
- * Returns the existing topics that the group subscribes to or has committed offsets for.
+ * Returns the existing topics that the group subscribes to or has offsets for.
  *
  * @throws ControlError NOT_NOW if there are none.
  */
 async function topicsOf(
   nodes: LocalNodes,
-  group: string,
-  coordinator: number,
+  { state, members }: GroupView,
   committed: readonly string[],
 ): Promise<readonly string[]> {
-  const { state, members } = await viewOf(nodes, group, coordinator);
   const named = new Set([...members.flatMap(({ topics }) => topics), ...committed]);
   const { topics } = await nodes.askAny(metadata, { topics: null });
   const existing = topics.flatMap(({ name }) => (name !== null && named.has(name) ? [name] : []));

@@ -1,5 +1,11 @@
-import { type GroupView, readGroupView } from "@chronik/client";
-import { findCoordinator, listGroups, offsetFetch, type ResponseOf } from "@chronik/kafka-protocol";
+import {
+  type GroupCoordinatorLink,
+  type GroupOffset,
+  type GroupView,
+  readGroupView,
+  readShareOffsets,
+} from "@chronik/client";
+import { errorCodes, findCoordinator, listGroups, offsetFetch, type ResponseOf } from "@chronik/kafka-protocol";
 import type { LocalNodes } from "./local-nodes.ts";
 import { expectNoError } from "./retry.ts";
 
@@ -23,13 +29,18 @@ export async function listLocalGroups(nodes: LocalNodes): Promise<LocalGroup[]> 
 }
 
 export function viewOf(nodes: LocalNodes, group: string, coordinator: number): Promise<GroupView> {
-  return readGroupView(
-    {
-      request: (api, body, version) => nodes.ask(coordinator, api, body, version),
-      check: (_api, result) => expectNoError(`cannot describe group ${group}`, result),
-    },
-    group,
-  );
+  return readGroupView(linkTo(nodes, group, coordinator), group);
+}
+
+export function shareOffsetsOf(nodes: LocalNodes, group: string, coordinator: number): Promise<GroupOffset[]> {
+  return readShareOffsets(linkTo(nodes, group, coordinator), group);
+}
+
+function linkTo(nodes: LocalNodes, group: string, coordinator: number): GroupCoordinatorLink {
+  return {
+    request: (api, body, version) => nodes.ask(coordinator, api, body, version),
+    check: (_api, result) => expectNoError(`cannot describe group ${group}`, result),
+  };
 }
 
 /** Resolves when all changes to groups so far are stored and visible in responses. */
@@ -37,7 +48,9 @@ export async function untilGroupsSettled(nodes: LocalNodes): Promise<void> {
   for (const nodeId of nodes.responsive) {
     // A loading node lists no groups. Do not wait for it: loading may depend on a node that the test has stopped.
     const { groups } = await nodes.ask(nodeId, listGroups, {});
-    for (const { groupId } of groups) await committedBy(nodes, groupId, nodeId);
+    for (const { groupId, groupType } of groups) {
+      await (groupType === "share" ? viewOf : committedBy)(nodes, groupId, nodeId);
+    }
   }
 }
 
@@ -53,7 +66,7 @@ export async function coordinatorOf(nodes: LocalNodes, group: string): Promise<n
   return found.nodeId;
 }
 
-/** Returns the committed offsets by topic and partition. */
+/** Returns the committed offsets by topic and partition. A share group has none. */
 export async function committedBy(
   nodes: LocalNodes,
   groupId: string,
@@ -62,6 +75,7 @@ export async function committedBy(
   const body = { groups: [{ groupId, topics: null }], requireStable: true };
   const response = await nodes.ask(coordinator, offsetFetch, body, OFFSET_FETCH_VERSION);
   const found = response.groups[0]!;
+  if (found.errorCode === errorCodes.GROUP_ID_NOT_FOUND) return new Map();
   expectNoError(`cannot fetch the offsets of group ${groupId}`, found);
   return new Map(
     found.topics.map(({ name, partitions }) => [

@@ -3,6 +3,7 @@ import { formatAddress } from "@chronik/common";
 import type { AnyApi, RequestInputOf, ResponseOf } from "@chronik/kafka-protocol";
 import type { Broker } from "../../node/broker.ts";
 import type { NodeRegistry } from "../../schema-registry/node-registry.ts";
+import { untilAllKnow } from "../until-replicated.ts";
 import { ControlError } from "./control-error.ts";
 import { ControlledBroker } from "./controlled-broker.ts";
 import { Gate } from "./gate.ts";
@@ -65,6 +66,11 @@ export class LocalNodes {
   get addresses(): string[] {
     const nodes = [...this.#running].sort(([one], [other]) => one - other);
     return nodes.flatMap(([, { broker }]) => broker.endpoints.slice(0, 1).map(formatAddress));
+  }
+
+  /** Resolves when every responsive node has applied the metadata that any of them has now. */
+  untilMetadataApplied(): Promise<void> {
+    return untilAllKnow(this.responsive.map((nodeId) => this.#require(nodeId).broker));
   }
 
   /** Tells where to find a node's schema registry. */

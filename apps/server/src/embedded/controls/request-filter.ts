@@ -8,6 +8,8 @@ export interface FilteredRequest {
   readonly clientId: string | null;
   readonly body: unknown;
   readonly topicName: TopicName;
+  /** The topics that the request reads without listing them. */
+  readonly sessionTopicIds: readonly string[];
 }
 
 /** Resolves a topic id to its name. */
@@ -16,7 +18,8 @@ export type TopicName = (topicId: string) => string | undefined;
 /** Returns whether a request matches the filter. */
 export function matchesFilter({ topic, clientId }: RequestFilter, request: FilteredRequest): boolean {
   if (clientId !== undefined && request.clientId !== clientId) return false;
-  return topic === undefined || mentionsTopic(request.body, topic, request.topicName);
+  if (topic === undefined || request.sessionTopicIds.some((id) => request.topicName(id) === topic)) return true;
+  return mentionsTopic(request.body, topic, request.topicName);
 }
 
 function mentionsTopic(part: unknown, topic: string, topicName: TopicName): boolean {

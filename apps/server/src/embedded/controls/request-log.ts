@@ -16,8 +16,8 @@ export class RequestLog {
   #bytes = 0;
 
   /** Call before the request is handled. */
-  add(nodeId: number, request: InterceptedRequest): Entry {
-    const entry = new Entry(nodeId, request);
+  add(nodeId: number, request: InterceptedRequest, sessionTopicIds: readonly string[]): Entry {
+    const entry = new Entry(nodeId, request, sessionTopicIds);
     this.#entries.push(entry);
     this.#bytes += entry.sizeBytes;
     if (this.#entries.length > REQUESTS_MAX || this.#bytes > BYTES_MAX) this.#shorten();
@@ -47,15 +47,21 @@ export class Entry implements ReceivedRequest {
   error: string | null = null;
   readonly #definition: AnyApi;
   readonly #topicName: TopicName;
+  readonly #sessionTopicIds: readonly string[];
   readonly #bytes: Uint8Array;
 
-  constructor(nodeId: number, { api, context, topicName, body }: InterceptedRequest) {
+  constructor(
+    nodeId: number,
+    { api, context, topicName, body }: InterceptedRequest,
+    sessionTopicIds: readonly string[],
+  ) {
     this.api = api.name;
     this.version = context.apiVersion;
     this.clientId = context.clientId;
     this.nodeId = nodeId;
     this.#definition = api;
     this.#topicName = topicName;
+    this.#sessionTopicIds = sessionTopicIds;
     this.#bytes = api.request.encode(body as object, this.version);
   }
 
@@ -70,6 +76,11 @@ export class Entry implements ReceivedRequest {
   fits(filter: RequestFilter): boolean {
     // Decode only if the filter needs the body.
     const body = filter.topic === undefined ? {} : this.body;
-    return matchesFilter(filter, { clientId: this.clientId, body, topicName: this.#topicName });
+    return matchesFilter(filter, {
+      clientId: this.clientId,
+      body,
+      topicName: this.#topicName,
+      sessionTopicIds: this.#sessionTopicIds,
+    });
   }
 }

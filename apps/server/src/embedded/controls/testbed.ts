@@ -10,6 +10,7 @@ import { LocalNodes } from "./local-nodes.ts";
 import { IN_PROCESS_HOST } from "./local-request.ts";
 import { nameOfError } from "./named.ts";
 import { RequestLog } from "./request-log.ts";
+import { ShareSessionTopics } from "./share-session-topics.ts";
 import { SkippedTime } from "./skipped-time.ts";
 
 /** The state shared by the nodes under test control. Their brokers come from `nodes.createBroker`. */
@@ -20,6 +21,7 @@ export class Testbed {
   readonly faults = new Faults();
   readonly log = new RequestLog();
   readonly nodes: LocalNodes;
+  readonly #shareSessions = new ShareSessionTopics();
   readonly #closed = new AbortController();
 
   /** @param time Default: real time with nothing skipped. */
@@ -54,12 +56,13 @@ export class Testbed {
   #interceptOf(nodeId: number): InterceptRequest {
     return (request) => {
       if (request.context.clientHost === IN_PROCESS_HOST) return request.handle(request.respond);
-      const entry = this.log.add(nodeId, request);
+      const sessionTopicIds = this.#shareSessions.track(nodeId, request);
+      const entry = this.log.add(nodeId, request, sessionTopicIds);
       const respond = (response: unknown) => {
         if (response !== null) entry.error = nameOfError(errorIn(request.api, response));
         request.respond(response);
       };
-      const effect = this.faults.take(request);
+      const effect = this.faults.take(request, sessionTopicIds);
       if (effect !== undefined) effect(request, respond);
       else if (!awaitsCoordinator(request, respond, { nodes: this.nodes, signal: this.#closed.signal }))
         request.handle(respond);

@@ -73,6 +73,12 @@ export function controlFunctions(testbed: Testbed, nodeId: number): ReadonlyMap<
     ["emptyTopic", validated({ topic: text }, (each) => kafka.emptyTopic(each.topic))],
     ["compactTopic", validated({ topic: text }, (each) => kafka.compactTopic(each.topic))],
     [
+      "configureGroup",
+      validated({ group: text, configs: z.record(text, config) }, (each) =>
+        kafka.configureGroup(each.group, each.configs),
+      ),
+    ],
+    [
       "failNext",
       validated({ api: text, error: z.union([text, number]), ...which }, ({ api, error, ...rest }) =>
         kafka.failNext(api, error, rest as never),
