@@ -294,6 +294,7 @@ export interface GroupList {
  */
 export interface GroupDetails {
   readonly groupId: string;
+  /** `classic`, `consumer` or `share`. */
   readonly type: string;
   readonly state: string;
   readonly coordinator: number;
@@ -305,19 +306,39 @@ export interface GroupDetails {
     readonly memberId: string;
     readonly clientId: string;
     readonly host: string;
-    /** `classic` or `consumer`. Differs from the group's type while an application migrates. */
+    /** `classic`, `consumer` or `share`. Differs from the group's type while an application migrates. */
     readonly protocol: string;
     readonly assignment: readonly { readonly topic: string; readonly partitions: readonly number[] }[];
   }[];
   readonly offsets: readonly {
     readonly topic: string;
     readonly partition: number;
-    /** Null if the group has not committed an offset, in which case all records count as lag. */
+    /**
+     * The committed offset, or the start offset of a share group. If it is null, all records count as the lag of a
+     * consumer group, and the lag of a share group is unknown.
+     */
     readonly committed: string | null;
     readonly end: string | null;
     readonly lag: string | null;
-    /** The member that the partition is assigned to. */
+    /** The member that the partition is assigned to. Null in a share group, whose members share partitions. */
     readonly memberId: string | null;
+  }[];
+}
+
+/** `GET /api/groups/<id>/deliveries`: what a share group's partition leaders have counted since they took over. */
+export interface GroupDeliveries {
+  /** Null if the group has none, or if the viewer may not read the group's configuration. */
+  readonly deadLetterTopic: string | null;
+  /** The nodes that did not respond, and whose partitions are therefore missing. */
+  readonly missingNodes: readonly number[];
+  /** Omits the partitions that the group has not used recently. */
+  readonly partitions: readonly {
+    readonly topic: string;
+    readonly partition: number;
+    /** Number of records that members have acquired and not yet acknowledged. */
+    readonly inFlight: number;
+    readonly redelivered: number;
+    readonly deadLettered: number;
   }[];
 }
 

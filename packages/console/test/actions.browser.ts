@@ -187,7 +187,7 @@ test("deletes a group", async () => {
   const dialog = await open(page, "Delete");
   await inspect(page, "delete-group");
   await complete(dialog, `Deleted group ${group}.`);
-  await heading(page, "Consumer groups").waitFor();
+  await heading(page, "Groups").waitFor();
   expect((await findGroup(root, group)).exists).toBe(false);
 });
 

@@ -16,7 +16,7 @@ export interface ConsoleNodeOptions {
   readonly logger: Logger;
   readonly progress: Pick<StartupProgress, "isReady" | "description">;
   /** Return the current instance, or undefined before it has started. */
-  readonly broker: () => Pick<Broker, "credentialVersion" | "fullNodes" | "hasHostAcls"> | undefined;
+  readonly broker: () => Pick<Broker, "credentialVersion" | "fullNodes" | "hasHostAcls" | "metrics"> | undefined;
   readonly listeners: () =>
     | (Pick<ClientListeners, "ports" | "certificateOf"> & Partial<Pick<ClientListeners, "gates">>)
     | undefined;
@@ -53,6 +53,12 @@ export function createConsoleNode(options: ConsoleNodeOptions): ConsoleNode {
     listeners: config.clientListeners,
     raftSecurity: config.raftSecurity,
     readRegistry: config.schemaRegistry === null ? null : readRegistry,
+    readDeliveryCounts: (groupId) =>
+      new Promise((resolve) => {
+        const metrics = broker()?.metrics;
+        if (metrics === undefined) resolve({ partitions: [], missingNodes: [config.nodeId] });
+        else metrics.requestDeliveryCounts(groupId, resolve);
+      }),
     version() {
       version ??= readVersion();
       return version;

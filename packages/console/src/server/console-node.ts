@@ -3,7 +3,7 @@ import type { Logger } from "@chronik/broker";
 import type { Address } from "@chronik/common";
 import type { ListenerSecurity } from "@chronik/security";
 import type { SignIn } from "../api.ts";
-import type { NodeFacts, ReadRegistry } from "./thread/messages.ts";
+import type { NodeFacts, ReadDeliveryCounts, ReadRegistry } from "./thread/messages.ts";
 
 /** What the console needs from the node that serves it. */
 export interface ConsoleNode {
@@ -25,6 +25,7 @@ export interface ConsoleNode {
   readonly raftSecurity: ListenerSecurity;
   /** Null if the node does not run the schema registry. */
   readonly readRegistry: ReadRegistry | null;
+  readonly readDeliveryCounts: ReadDeliveryCounts;
   version(): string;
   /** Returns why the node serves no clients now, or null if it does. */
   notReadyReason(): string | null;

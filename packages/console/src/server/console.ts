@@ -69,7 +69,8 @@ export class Console {
     this.#node = node;
     this.#listenerChoice = listenerChoice;
     this.#trustedCas = new TrustedCas([...ownSecurity, node.raftSecurity]);
-    this.#thread = new ConsoleThread({ logger: node.logger, readRegistry: node.readRegistry, ...(start && { start }) });
+    const { logger, readRegistry, readDeliveryCounts } = node;
+    this.#thread = new ConsoleThread({ logger, readRegistry, readDeliveryCounts, ...(start && { start }) });
     this.#cookie = new SessionCookie(node, node.isEncrypted);
     const sessionRoutes = new SessionRoutes({
       node,

@@ -99,6 +99,7 @@ export const KINDS = {
   schemaLog: 12,
   shareState: 13,
   deadLetters: 14,
+  deliveryCounts: 15,
 } as const;
 
 /** Prefixes the body with its kind, one of {@link KINDS}. */

@@ -9,6 +9,11 @@ import type { BrokerStats } from "../broker-stats.ts";
 import { volumeOf } from "../disk-space-warning.ts";
 import { ClusterTally } from "./cluster-tally.ts";
 import { controllerMetrics } from "./controller-metrics.ts";
+import {
+  type GroupDeliveryCounts,
+  handleDeliveryCountsRequest,
+  requestDeliveryCounts,
+} from "./delivery-count-requests.ts";
 import { type GroupSource, groupMetrics } from "./group-metrics.ts";
 import { handleHighWatermarksRequest, type LogOffsets } from "./high-watermark-requests.ts";
 import { raftMetrics } from "./raft-metrics.ts";
@@ -94,9 +99,19 @@ export class NodeMetrics implements MetricSource {
     else requestTraffic(this.#options.options.nodeId, others, done);
   }
 
+  /** Collects a share group's delivery counts from all nodes. Does not call `done` if the node stops first. */
+  requestDeliveryCounts(groupId: string, done: (counts: GroupDeliveryCounts) => void): void {
+    const self = this.#options.options.nodeId;
+    const others = this.#otherNodes();
+    if (others === null) done({ partitions: [], missingNodes: [self] });
+    else requestDeliveryCounts(groupId, { self, view: this.#options.opened()!.shareGroups.delivery, others }, done);
+  }
+
   /** Handles a monitoring request from another node. Returns false for other kinds. */
   asked(request: Uint8Array, respond: (bytes: Uint8Array) => void): boolean {
     if (handleTrafficRequest(request, respond, this.#options.stats)) return true;
+    const view = this.#options.opened()?.shareGroups.delivery;
+    if (view !== undefined && handleDeliveryCountsRequest(request, respond, view)) return true;
     return handleHighWatermarksRequest(request, respond, (topicId, partition) => {
       const replica = this.#options.opened()?.replicas.partition(topicId, partition);
       return replica?.leadingEpoch === undefined ? undefined : this.#offsets(topicId, partition);

@@ -16,10 +16,21 @@ const POSITIONS = [
   ["offset", "An offset"],
 ] as const;
 const PREVIEW_ROWS_MAX = 500;
+const CONSUMER_TERMS = { offsets: "committed offsets", head: "Committed", reset: "auto.offset.reset" };
+const SHARE_TERMS = {
+  offsets: "start offsets, acknowledgements and delivery counts",
+  head: "Start",
+  reset: "share.auto.offset.reset",
+};
+
+function termsOf({ type }: GroupDetails): typeof CONSUMER_TERMS {
+  return type === "share" ? SHARE_TERMS : CONSUMER_TERMS;
+}
 
 export function GroupActions({ group }: { group: GroupDetails }) {
   const { groupId, members } = group;
   const path = `groups/${encodeURIComponent(groupId)}`;
+  const terms = termsOf(group);
   const remove = async () => {
     await ask(path, { method: "DELETE" });
     return { message: `Deleted group ${groupId}.`, path: ["groups"] };
@@ -38,8 +49,8 @@ export function GroupActions({ group }: { group: GroupDetails }) {
           consequence={
             members.length > 0
               ? `The group has ${counted(members.length, "active member")}. Stop its consumers before you delete it.`
-              : "This permanently deletes the group's committed offsets. A consumer that joins it later starts " +
-                "according to auto.offset.reset, so it may skip records or read them again."
+              : `This permanently deletes the group's ${terms.offsets}. A consumer that joins it later starts ` +
+                `according to ${terms.reset}, so it may skip records or read them again.`
           }
           confirmLabel="Delete group"
           isDestructive
@@ -51,7 +62,9 @@ export function GroupActions({ group }: { group: GroupDetails }) {
   );
 }
 
-function ResetDialog({ group: { groupId, offsets, members }, path }: { group: GroupDetails; path: string }) {
+function ResetDialog({ group, path }: { group: GroupDetails; path: string }) {
+  const { groupId, offsets, members } = group;
+  const terms = termsOf(group);
   const [topic, setTopic] = useState("");
   const [position, setPosition] = useState("start");
   const [given, setGiven] = useState("");
@@ -71,7 +84,7 @@ function ResetDialog({ group: { groupId, offsets, members }, path }: { group: Gr
     <ActionDialog
       title="Reset offsets of group"
       subject={groupId}
-      consequence={`This replaces the committed offsets. ${preview.offsets ? effectOf(preview.offsets) : ""}`}
+      consequence={`This replaces the ${terms.offsets}. ${preview.offsets ? effectOf(preview.offsets) : ""}`}
       confirmLabel="Reset offsets"
       isDestructive
       isReady={preview.offsets !== undefined}
@@ -103,7 +116,7 @@ function ResetDialog({ group: { groupId, offsets, members }, path }: { group: Gr
           {visible(preview.failure)}
         </p>
       )}
-      {preview.offsets !== undefined && <PreviewTable offsets={preview.offsets} />}
+      {preview.offsets !== undefined && <PreviewTable offsets={preview.offsets} head={terms.head} />}
     </ActionDialog>
   );
 }
@@ -151,7 +164,7 @@ function effectOf(offsets: Offsets): string {
   return effects.length === 0 ? "No existing offset moves." : `Consumers will ${effects.join(" and ")}.`;
 }
 
-function PreviewTable({ offsets }: { offsets: Offsets }) {
+function PreviewTable({ offsets, head }: { offsets: Offsets; head: string }) {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll it
     <section class="preview" aria-label="Preview" tabIndex={0}>
@@ -160,7 +173,7 @@ function PreviewTable({ offsets }: { offsets: Offsets }) {
           <tr>
             <th scope="col">Partition</th>
             <th scope="col" class="number">
-              Committed
+              {head}
             </th>
             <th scope="col" class="number">
               New offset

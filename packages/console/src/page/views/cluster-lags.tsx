@@ -14,7 +14,7 @@ export function GroupLags() {
   const lags = useLags(groups.data?.groups.map((group) => group.groupId) ?? []);
   return (
     <section aria-labelledby="lags">
-      <h2 id="lags">Consumer groups</h2>
+      <h2 id="lags">Groups</h2>
       <Loaded of={groups}>
         {({ total, groups: some }) => (
           <>

@@ -19,6 +19,7 @@ export function GroupTable({ groups, lags }: { groups: readonly Group[]; lags: L
         </a>
       ),
     },
+    { head: "Type", cell: ({ type }) => type, isExtra: true, class: "w-state" },
     { head: "State", cell: ({ state }) => formatState(state), class: "w-state" },
     {
       head: "Lag",
@@ -27,7 +28,7 @@ export function GroupTable({ groups, lags }: { groups: readonly Group[]; lags: L
       class: "w-bar",
     },
   ];
-  return <Table caption="Consumer groups" columns={columns} rows={groups} rowKey={(group) => group.groupId} />;
+  return <Table caption="Groups" columns={columns} rows={groups} rowKey={(group) => group.groupId} />;
 }
 
 /** `lag` is undefined while it is loading. */

@@ -1,16 +1,15 @@
 import type { GroupDetails } from "../../api.ts";
 import { GroupActions } from "../actions/group-actions.tsx";
-import { linkTo, type Query } from "../address.ts";
-import { count, counted, sum } from "../format.ts";
+import type { Query } from "../address.ts";
+import { count, sum } from "../format.ts";
 import { readGroup } from "../group-reader.ts";
 import { useLive } from "../live.ts";
 import { Empty, Loaded } from "../parts/notice.tsx";
-import { type Column, Table } from "../parts/table.tsx";
+import type { Column } from "../parts/table.tsx";
 import { Untrusted } from "../parts/text.tsx";
+import { type Member, MemberTable, type Offset, OffsetTable } from "./group-parts.tsx";
 import { formatState, LagBar } from "./group-table.tsx";
-
-type Member = GroupDetails["members"][number];
-type Offset = GroupDetails["offsets"][number];
+import { ShareGroup } from "./share-group.tsx";
 
 export function GroupView({ groupId, query }: { groupId: string; query: Query }) {
   const group = useLive<GroupDetails>(`groups/${encodeURIComponent(groupId)}`, 3000, readGroup);
@@ -24,75 +23,45 @@ export function GroupView({ groupId, query }: { groupId: string; query: Query })
         {group.data !== undefined && <GroupActions group={group.data} />}
       </div>
       <Loaded of={group}>
-        {(data) => (
-          <>
-            <section aria-labelledby="members">
-              <h2 id="members">Members</h2>
-              <Members group={data} chosen={query.member} />
-            </section>
-            <section aria-labelledby="offsets">
-              <h2 id="offsets">Partitions</h2>
-              <Offsets group={data} member={query.member} />
-            </section>
-          </>
-        )}
+        {(data) =>
+          data.type === "share" ? (
+            <ShareGroup key={data.groupId} group={data} chosen={query.member} />
+          ) : (
+            <>
+              <section aria-labelledby="members">
+                <h2 id="members">Members</h2>
+                <ConsumerMembers group={data} chosen={query.member} />
+              </section>
+              <section aria-labelledby="offsets">
+                <h2 id="offsets">Partitions</h2>
+                <Offsets group={data} member={query.member} />
+              </section>
+            </>
+          )
+        }
       </Loaded>
     </>
   );
 }
 
-function factsOf({ state, totalLag, coordinator }: GroupDetails): string {
+function factsOf({ type, state, totalLag, coordinator }: GroupDetails): string {
   const lag = totalLag === null ? "" : `, total lag ${count(totalLag)}`;
-  return `${formatState(state)}${lag}, coordinated by node ${coordinator}`;
+  return `${type === "share" ? "share group, " : ""}${formatState(state)}${lag}, coordinated by node ${coordinator}`;
 }
 
-function Members({ group, chosen }: { group: GroupDetails; chosen: string | undefined }) {
+function ConsumerMembers({ group, chosen }: { group: GroupDetails; chosen: string | undefined }) {
   if (group.members.length === 0) {
     return <Empty title="No active members">The group resumes from its committed offsets when a member joins.</Empty>;
   }
   const lags = new Map(group.members.map((member) => [member.memberId, lagOf(group, member)]));
   const most = Math.max(1, ...[...lags.values()].map(Number));
-  const columns: readonly Column<Member>[] = [
-    {
-      head: "Member",
-      cell: (member) => (
-        <a
-          href={linkTo(["groups", group.groupId], member.memberId === chosen ? {} : { member: member.memberId })}
-          aria-current={member.memberId === chosen ? "true" : undefined}
-          title={member.memberId}
-        >
-          <Untrusted text={member.clientId || member.memberId} />
-        </a>
-      ),
-    },
-    { head: "Host", cell: ({ host }) => <Untrusted text={host.replace(/^\//, "")} />, isExtra: true },
-    { head: "Protocol", cell: ({ protocol }) => protocol, isExtra: true },
-    { head: "Partitions", cell: (member) => count(partitionsOf(member)), isNumber: true, class: "w-number" },
-    {
-      head: "Lag",
-      cell: ({ memberId }) => <LagBar lag={lags.get(memberId)} most={most} />,
-      isNumber: true,
-      class: "w-bar",
-    },
-  ];
-  return (
-    <Table
-      caption="Members"
-      columns={columns}
-      // The coordinator returns members in no particular order.
-      rows={group.members.toSorted((one, other) => nameOf(one).localeCompare(nameOf(other)))}
-      rowKey={(member) => member.memberId}
-      rowClass={(member) => (member.memberId === chosen ? "chosen" : undefined)}
-    />
-  );
-}
-
-function nameOf({ clientId, memberId }: Member): string {
-  return `${clientId || memberId} ${memberId}`;
-}
-
-function partitionsOf({ assignment }: Member): number {
-  return assignment.reduce((total, { partitions }) => total + partitions.length, 0);
+  const lag: Column<Member> = {
+    head: "Lag",
+    cell: ({ memberId }) => <LagBar lag={lags.get(memberId)} most={most} />,
+    isNumber: true,
+    class: "w-bar",
+  };
+  return <MemberTable group={group} chosen={chosen} more={[lag]} />;
 }
 
 /** Returns null if none of its partitions has a known end offset. */
@@ -109,68 +78,15 @@ function Offsets({ group, member }: { group: GroupDetails; member: string | unde
       <Empty title="No committed offsets">Until the group commits, members start according to auto.offset.reset.</Empty>
     );
   }
-  const most = Math.max(1, ...rows.map(({ lag }) => Number(lag)));
-  const columns: readonly Column<Offset>[] = [
-    {
-      head: "Topic",
-      cell: ({ topic }) => (
-        <a href={linkTo(["topics", topic])}>
-          <Untrusted text={topic} />
-        </a>
+  const consumer: Column<Offset> = {
+    head: "Consumer",
+    cell: ({ memberId }) =>
+      memberId === null ? (
+        <span class="muted">unassigned</span>
+      ) : (
+        <Untrusted text={clients.get(memberId) ?? memberId} />
       ),
-    },
-    {
-      head: "Partition",
-      cell: ({ topic, partition, committed }) => (
-        <a
-          href={linkTo(["topics", topic], { partition: String(partition), from: "offset", offset: committed ?? "0" })}
-          title={committed === null ? "Browse from the start" : "Browse from the committed offset"}
-        >
-          {partition}
-        </a>
-      ),
-      isNumber: true,
-      class: "w-number",
-    },
-    {
-      head: "Committed",
-      cell: ({ committed }) => (committed === null ? "none" : count(committed)),
-      isNumber: true,
-      isExtra: true,
-      class: "w-offset",
-    },
-    {
-      head: "End",
-      cell: ({ end }) => (end === null ? "unknown" : count(end)),
-      isNumber: true,
-      isExtra: true,
-      class: "w-offset",
-    },
-    { head: "Lag", cell: ({ lag }) => <LagBar lag={lag} most={most} />, isNumber: true, class: "w-bar" },
-    {
-      head: "Consumer",
-      cell: ({ memberId }) =>
-        memberId === null ? (
-          <span class="muted">unassigned</span>
-        ) : (
-          <Untrusted text={clients.get(memberId) ?? memberId} />
-        ),
-      isExtra: true,
-    },
-  ];
-  return (
-    <>
-      {group.offsets.length < group.offsetCount && (
-        <p class="muted">
-          Showing the first {counted(group.offsets.length, "partition")} of {count(group.offsetCount)}.
-        </p>
-      )}
-      <Table
-        caption="Partitions"
-        columns={columns}
-        rows={rows}
-        rowKey={({ topic, partition }) => `${topic}/${partition}`}
-      />
-    </>
-  );
+    isExtra: true,
+  };
+  return <OffsetTable group={group} rows={rows} more={[consumer]} />;
 }

@@ -19,7 +19,7 @@ export function GroupsView({ query }: { query: Query }) {
   return (
     <>
       <div class="title">
-        <h1>Consumer groups</h1>
+        <h1>Groups</h1>
         <Search
           label="Search groups"
           value={search}

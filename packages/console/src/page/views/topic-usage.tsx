@@ -28,7 +28,7 @@ export function usageColumns({ data, error }: Live<TopicUsage>): Column<{ readon
       class: "w-count",
     },
     ...(data?.sizesDenied ? [] : [{ head: "Size", cell: size, isNumber: true, isExtra: true, class: "w-id" }]),
-    { head: "Consumer groups", cell: cellOf(groupsOf), isExtra: true, class: "w-groups" },
+    { head: "Groups", cell: cellOf(groupsOf), isExtra: true, class: "w-groups" },
   ];
 }
 

@@ -1,6 +1,6 @@
 import type { Cluster } from "@chronik/client";
 import type { Transport } from "@chronik/schema-registry/serde";
-import type { NodeFacts } from "../thread/messages.ts";
+import type { NodeFacts, ReadDeliveryCounts } from "../thread/messages.ts";
 import type { MinIsr } from "./min-isr.ts";
 import type { Semaphore } from "./semaphore.ts";
 
@@ -17,6 +17,7 @@ export interface ApiRequest {
   readonly ownCluster: () => Cluster;
   /** Reads the schema registry with the viewer's identity. Null if the node does not run the registry. */
   readonly registry: Transport | null;
+  readonly readDeliveryCounts: ReadDeliveryCounts;
   /** The viewer's Kafka user, or null for an anonymous viewer. */
   readonly username: string | null;
   readonly query: URLSearchParams;

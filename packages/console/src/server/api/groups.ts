@@ -1,22 +1,28 @@
 import {
+  ClientError,
   type Cluster,
   consumedTopics,
   findGroup,
   findGroups,
   type GroupMemberView,
   type GroupPositions,
+  type GroupState,
   keyOf,
+  ownersOf,
   type PartitionLag,
+  readConfigs,
   readLags,
 } from "@chronik/client";
 import { groupBy } from "@chronik/common";
 import { errorCodes } from "@chronik/kafka-protocol";
-import type { GroupDetails, GroupList } from "../../api.ts";
+import type { GroupDeliveries, GroupDetails, GroupList } from "../../api.ts";
 import { type ApiRequest, pageIn, paginate, RequestError } from "./api-request.ts";
+import { isDenial } from "./failure.ts";
 import { lookUpOffsets } from "./offsets.ts";
 
 const GROUPS_MAX = 100;
 const OFFSETS_MAX = 1000;
+const DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
 const OFFSETS_TOPIC = "__consumer_offsets";
 
 /** `GET groups` */
@@ -33,13 +39,11 @@ export async function listAllGroups({ cluster, query }: ApiRequest): Promise<Gro
 /** `GET groups/<id>` */
 export async function readGroup({ cluster, query }: ApiRequest, [groupId]: readonly string[]): Promise<GroupDetails> {
   const page = pageIn(query, OFFSETS_MAX);
-  const unknown = new RequestError(404, `there is no group ${groupId!.slice(0, 200)}`);
-  if (await hasNoOffsetsTopic(cluster)) throw unknown;
-  const { exists, coordinator, type, state, members, committed } = await findGroup(cluster, groupId!);
-  if (!exists) throw unknown;
+  const group = await findExistingGroup(cluster, groupId!);
+  const { coordinator, type, state, members } = group;
   const hidden = await findHiddenTopics(cluster, members);
-  const owners = ownersOf(members);
-  const offsets = (await lagsOf(cluster, { members, committed })).map((each) => {
+  const owners = ownersOf(group);
+  const offsets = (await lagsOf(cluster, group)).map((each) => {
     return { ...each, memberId: owners.get(keyOf(each)) ?? null };
   });
   const lags = offsets.flatMap(({ lag }) => lag ?? []);
@@ -72,6 +76,35 @@ export async function readGroup({ cluster, query }: ApiRequest, [groupId]: reado
   };
 }
 
+/** `GET groups/<id>/deliveries` */
+export async function readDeliveries(request: ApiRequest, [groupId]: readonly string[]): Promise<GroupDeliveries> {
+  // The counts bypass ACLs, so they are limited to the partitions whose offsets the coordinator shows to this viewer.
+  const { type, committed } = await findExistingGroup(request.cluster, groupId!);
+  if (type !== "share") throw new RequestError(404, `group ${groupId!.slice(0, 200)} is not a share group`);
+  const visible = new Set(committed.map(keyOf));
+  const [{ partitions, missingNodes }, deadLetterTopic] = await Promise.all([
+    request.readDeliveryCounts(groupId!),
+    readDeadLetterTopic(request.cluster, groupId!),
+  ]);
+  return { deadLetterTopic, missingNodes, partitions: partitions.filter((each) => visible.has(keyOf(each))) };
+}
+
+async function readDeadLetterTopic(cluster: Cluster, name: string): Promise<string | null> {
+  try {
+    const configs = await readConfigs(cluster, { type: "group", name });
+    return configs.find((each) => each.name === DEAD_LETTER_TOPIC)?.value || null;
+  } catch (error) {
+    if (error instanceof ClientError && isDenial(error)) return null;
+    throw error;
+  }
+}
+
+async function findExistingGroup(cluster: Cluster, groupId: string): Promise<GroupState> {
+  const group = (await hasNoOffsetsTopic(cluster)) ? null : await findGroup(cluster, groupId);
+  if (group?.exists) return group;
+  throw new RequestError(404, `there is no group ${groupId.slice(0, 200)}`);
+}
+
 /** Looking up a coordinator creates the offsets topic, and viewing a page must not have that side effect. */
 async function hasNoOffsetsTopic(cluster: Cluster): Promise<boolean> {
   const { topics } = await cluster.describe([OFFSETS_TOPIC]);
@@ -86,10 +119,6 @@ async function findHiddenTopics(cluster: Cluster, members: readonly GroupMemberV
     if (errorCode !== errorCodes.TOPIC_AUTHORIZATION_FAILED) hidden.delete(name!);
   }
   return hidden;
-}
-
-function ownersOf(members: readonly GroupMemberView[]): ReadonlyMap<string, string> {
-  return new Map(members.flatMap(({ member, partitions }) => partitions.map((each) => [keyOf(each), member] as const)));
 }
 
 async function lagsOf(cluster: Cluster, group: GroupPositions): Promise<PartitionLag[]> {

@@ -2,7 +2,7 @@ import type { Job } from "../thread/messages.ts";
 import { ACTION_ROUTES } from "./actions/routes.ts";
 import { type ApiRequest, type Handler, RequestError } from "./api-request.ts";
 import { readBrokerConfigs } from "./configs.ts";
-import { listAllGroups, readGroup } from "./groups.ts";
+import { listAllGroups, readDeliveries, readGroup } from "./groups.ts";
 import { readOverview } from "./overview.ts";
 import { produceRecord } from "./produce.ts";
 import { downloadContent, downloadDecoded } from "./records/download.ts";
@@ -35,6 +35,7 @@ const ROUTES: readonly Route[] = [
   route("GET configs/broker/*", readBrokerConfigs),
   route("GET groups", listAllGroups),
   route("GET groups/*", readGroup),
+  route("GET groups/*/deliveries", readDeliveries),
   route("GET subjects", listSubjects),
   route("GET subjects/*", readSubject),
   ...Object.entries(ACTION_ROUTES).map(([definition, handler]) => route(definition, handler)),

@@ -8,6 +8,7 @@ import {
   LATEST,
   type ReplicaSizes,
   readReplicaSizes,
+  shareOffsetsOn,
 } from "@chronik/client";
 import { errorCodes, offsetFetch } from "@chronik/kafka-protocol";
 import type { TopicUsage } from "../../api.ts";
@@ -69,11 +70,18 @@ async function readSizesUnlessDenied(cluster: Cluster): Promise<{ sizes: Replica
   }
 }
 
-/** Returns the groups that have committed offsets, by topic. Returns null if a coordinator is unavailable. */
+/** Returns the groups that have offsets, by topic. Returns null if a coordinator is unavailable. */
 async function findConsumers(cluster: Cluster): Promise<ReadonlyMap<string, ReadonlySet<string>> | null> {
   const consumers = new Map<string, Set<string>>();
+  const add = (topic: string, group: string) => consumers.set(topic, (consumers.get(topic) ?? new Set()).add(group));
   const readCoordinator = async (broker: number) => {
-    const all = (await groupsOn(cluster, broker)).map(({ groupId }) => ({ groupId, topics: null }));
+    const listed = await groupsOn(cluster, broker);
+    for (const [group, offsets] of await shareOffsetsOn(cluster, broker, listed)) {
+      for (const { topic } of offsets) add(topic, group);
+    }
+    const all = listed
+      .filter(({ groupType }) => groupType !== "share")
+      .map(({ groupId }) => ({ groupId, topics: null }));
     for (let at = 0; at < all.length; at += GROUPS_PER_REQUEST) {
       const body = { groups: all.slice(at, at + GROUPS_PER_REQUEST) };
       // Version 10 and later identify topics by id.
@@ -81,7 +89,7 @@ async function findConsumers(cluster: Cluster): Promise<ReadonlyMap<string, Read
         // A viewer who may describe the cluster can list groups without being allowed to describe them.
         if (group.errorCode === errorCodes.GROUP_AUTHORIZATION_FAILED) continue;
         cluster.checkResponse(offsetFetch, `group ${group.groupId}`, group);
-        for (const { name } of group.topics) consumers.set(name, (consumers.get(name) ?? new Set()).add(group.groupId));
+        for (const { name } of group.topics) add(name, group.groupId);
       }
     }
   };

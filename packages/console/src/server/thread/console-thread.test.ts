@@ -8,6 +8,7 @@ const JOB = { method: "GET", url: "/overview" } as Omit<Job, "id">;
 const warn = vi.fn();
 const logger = { debug: warn, info: warn, warn, error: warn };
 
+const readDeliveryCounts = () => expect.unreachable();
 let thread: ConsoleThread | undefined;
 afterEach(() => thread?.close());
 
@@ -20,7 +21,7 @@ it("reports a thread failure and starts a new thread for the next job", async ()
     const code = `require("node:worker_threads").parentPort.on("message", () => { throw new Error("no memory") })`;
     return new Worker(code, { eval: true });
   });
-  thread = new ConsoleThread({ logger, start });
+  thread = new ConsoleThread({ logger, readDeliveryCounts, start });
   for (let count = 1; count <= 2; count++) {
     const job = sink();
     thread.run(JOB, job);
@@ -36,7 +37,7 @@ it("ignores messages for a canceled job", async () => {
       if (kind === "job" && job.id === 2) parentPort.postMessage({ kind: "end", id: 2, isComplete: true });
       if (kind === "cancel") parentPort.postMessage({ kind: "end", id, isComplete: true });
     });`;
-  thread = new ConsoleThread({ logger, start: () => new Worker(code, { eval: true }) });
+  thread = new ConsoleThread({ logger, readDeliveryCounts, start: () => new Worker(code, { eval: true }) });
   const [left, other] = [sink(), sink()];
   const cancel = thread.run(JOB, left);
   cancel();

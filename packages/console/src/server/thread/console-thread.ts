@@ -1,6 +1,6 @@
 import { Worker } from "node:worker_threads";
 import type { Logger } from "@chronik/broker";
-import type { FromThread, Job, ReadRegistry, ToThread } from "./messages.ts";
+import type { FromThread, Job, ReadDeliveryCounts, ReadRegistry, ToThread } from "./messages.ts";
 
 /** Receives the response to one job. */
 export interface ResponseSink {
@@ -17,11 +17,13 @@ export type ThreadPort = Pick<Worker, "postMessage" | "on" | "terminate" | "unre
 export interface ConsoleThreadOptions {
   readonly logger: Logger;
   readonly readRegistry?: ReadRegistry | null;
+  readonly readDeliveryCounts: ReadDeliveryCounts;
   /** Default: the built worker next to this file. */
   readonly start?: () => ThreadPort;
 }
 
 type RegistryMessage = Extract<FromThread, { kind: "registry" }>;
+type DeliveryCountsMessage = Extract<FromThread, { kind: "deliveryCounts" }>;
 
 /** The thread is terminated after this idle time to free its memory. */
 const IDLE_MS = 10 * 60_000;
@@ -33,15 +35,17 @@ const IDLE_MS = 10 * 60_000;
 export class ConsoleThread {
   readonly #logger: Logger;
   readonly #readRegistry: ReadRegistry | null;
+  readonly #readDeliveryCounts: ReadDeliveryCounts;
   readonly #start: () => ThreadPort;
   readonly #sinks = new Map<number, ResponseSink>();
   #thread: ThreadPort | null = null;
   #lastId = 0;
   #idle: NodeJS.Timeout | undefined;
 
-  constructor({ logger, readRegistry = null, start }: ConsoleThreadOptions) {
+  constructor({ logger, readRegistry = null, readDeliveryCounts, start }: ConsoleThreadOptions) {
     this.#logger = logger;
     this.#readRegistry = readRegistry;
+    this.#readDeliveryCounts = readDeliveryCounts;
     this.#start = start ?? (() => new Worker(new URL("./console-worker.js", import.meta.url)));
   }
 
@@ -76,6 +80,7 @@ export class ConsoleThread {
     thread.unref();
     thread.on("message", (message: FromThread) => {
       if (message.kind === "registry") void this.#relayToRegistry(thread, message);
+      else if (message.kind === "deliveryCounts") void this.#relayDeliveryCounts(thread, message);
       else this.#onMessage(message);
     });
     thread.on("error", (error) => this.#onThreadError(thread, error));
@@ -94,7 +99,11 @@ export class ConsoleThread {
     thread.postMessage({ kind: "registry", call, response } satisfies ToThread);
   }
 
-  #onMessage(message: Exclude<FromThread, RegistryMessage>): void {
+  async #relayDeliveryCounts(thread: ThreadPort, { kind, call, groupId }: DeliveryCountsMessage): Promise<void> {
+    thread.postMessage({ kind, call, response: await this.#readDeliveryCounts(groupId) } satisfies ToThread);
+  }
+
+  #onMessage(message: Exclude<FromThread, RegistryMessage | DeliveryCountsMessage>): void {
     if (message.kind === "fault") {
       const { request, error } = message;
       return this.#logger.error("a request to the console failed", { request, error });

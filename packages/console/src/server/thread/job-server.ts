@@ -1,6 +1,6 @@
 import type { MessagePort } from "node:worker_threads";
 import { Cluster } from "@chronik/client";
-import type { RegistryResponse, Transport } from "@chronik/schema-registry/serde";
+import type { Transport } from "@chronik/schema-registry/serde";
 import { type ApiRequest, StreamedResponse } from "../api/api-request.ts";
 import { failureOf } from "../api/failure.ts";
 import { MinIsr } from "../api/min-isr.ts";
@@ -38,8 +38,9 @@ class JobServer {
   readonly #clusters = new ViewerClusters();
   readonly #minIsr = new MinIsr();
   readonly #limits = { lists: new Semaphore(4), downloads: new Semaphore(4) };
-  readonly #registryCalls = new Map<number, (response: RegistryResponse) => void>();
-  #lastRegistryCall = 0;
+  /** The calls to the node that await a response. */
+  readonly #calls = new Map<number, (response: never) => void>();
+  #lastCall = 0;
 
   constructor(post: Post) {
     this.#post = post;
@@ -49,7 +50,7 @@ class JobServer {
     if (message.kind === "job") void this.#run(message.job);
     else if (message.kind === "next") this.#running.get(message.id)?.next();
     else if (message.kind === "cancel") this.#running.get(message.id)?.gone.abort();
-    else if (message.kind === "registry") this.#registryCalls.get(message.call)?.(message.response);
+    else if ("call" in message) this.#calls.get(message.call)?.(message.response as never);
     else {
       for (const { viewer, gone } of this.#running.values()) if (viewer === message.viewer) gone.abort();
       this.#clusters.forget(message.viewer);
@@ -89,6 +90,7 @@ class JobServer {
         return new RequestScopedCluster(made, settings, { ...limits, timeoutMs: Number.POSITIVE_INFINITY });
       },
       registry: job.registryCaller === undefined ? null : this.#registryTransport(job.registryCaller, signal),
+      readDeliveryCounts: (groupId) => this.#callNode(signal, (call) => ({ kind: "deliveryCounts", call, groupId })),
       username: job.viewer.signIn?.username ?? null,
       query: new URLSearchParams(job.url.split("?")[1]),
       body: job.body,
@@ -100,13 +102,15 @@ class JobServer {
   }
 
   #registryTransport(caller: RegistryCaller, signal: AbortSignal): Transport {
-    return ({ path }) => {
-      signal.throwIfAborted();
-      const call = ++this.#lastRegistryCall;
-      const response = new Promise<RegistryResponse>((resolve) => this.#registryCalls.set(call, resolve));
-      this.#post({ kind: "registry", call, path, caller });
-      return abortable(signal, response).finally(() => this.#registryCalls.delete(call));
-    };
+    return ({ path }) => this.#callNode(signal, (call) => ({ kind: "registry", call, path, caller }));
+  }
+
+  #callNode<Response>(signal: AbortSignal, messageOf: (call: number) => FromThread): Promise<Response> {
+    signal.throwIfAborted();
+    const call = ++this.#lastCall;
+    const response = new Promise<Response>((resolve) => this.#calls.set(call, resolve));
+    this.#post(messageOf(call));
+    return abortable(signal, response).finally(() => this.#calls.delete(call));
   }
 
   #fail(job: Job, error: unknown): void {

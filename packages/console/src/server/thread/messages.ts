@@ -1,6 +1,6 @@
 /** The messages between the node and the console's thread. Plain data only. */
 import type { RegistryResponse } from "@chronik/schema-registry/serde";
-import type { Overview, SignIn } from "../../api.ts";
+import type { GroupDeliveries, Overview, SignIn } from "../../api.ts";
 
 /** The identity behind a request. */
 export interface Viewer {
@@ -41,6 +41,11 @@ export type RegistryCaller = { readonly host: string } | { readonly host: string
 /** Sends a `GET` request to the node's schema registry. Rejects if the registry is not running. */
 export type ReadRegistry = (path: string, caller: RegistryCaller) => Promise<RegistryResponse>;
 
+export type DeliveryCounts = Pick<GroupDeliveries, "missingNodes" | "partitions">;
+
+/** Collects a share group's counts from all nodes, regardless of ACLs. */
+export type ReadDeliveryCounts = (groupId: string) => Promise<DeliveryCounts>;
+
 /** One request of a browser. */
 export interface Job {
   readonly id: number;
@@ -63,6 +68,8 @@ export type ToThread =
   | { readonly kind: "cancel"; readonly id: number }
   /** The response to the `registry` message with the same `call`. */
   | { readonly kind: "registry"; readonly call: number; readonly response: RegistryResponse }
+  /** The response to the `deliveryCounts` message with the same `call`. */
+  | { readonly kind: "deliveryCounts"; readonly call: number; readonly response: DeliveryCounts }
   /** The session is over. */
   | { readonly kind: "forget"; readonly viewer: string };
 
@@ -78,5 +85,6 @@ export type FromThread =
   | { readonly kind: "end"; readonly id: number; readonly isComplete: boolean }
   /** A `GET` request to the schema registry. */
   | { readonly kind: "registry"; readonly call: number; readonly path: string; readonly caller: RegistryCaller }
+  | { readonly kind: "deliveryCounts"; readonly call: number; readonly groupId: string }
   /** An internal error, for the node's log. */
   | { readonly kind: "fault"; readonly request: string; readonly error: Error };
