@@ -88,7 +88,7 @@ export const SHARE_CONFIGS = lenient({
   "share.coordinator.state.topic.segment.bytes": intConfig({
     default: 104_857_600,
     min: 1,
-    doc: "The segment.bytes value of __share_group_state. Applies when the topic is created.",
+    doc: "The segment size of __share_group_state in bytes. Pruning frees disk space in whole segments.",
   }),
   "share.coordinator.snapshot.update.records.per.snapshot": intConfig({
     default: 500,

@@ -46,7 +46,7 @@ interface Planned {
  * The share partitions of one `__share_group_state` partition, for one leader epoch.
  *
  * The updates of a share partition have the same key, so the log cannot be compacted. The shard prunes it instead: it
- * notes the log end offset, appends a snapshot of every share partition, and then deletes the records before the offset.
+ * notes the log end offset, appends a snapshot of every share partition, and deletes the records before that offset.
  *
  * Invariants:
  * - A share partition has at most one record that is in flight or in doubt, so each task is planned against the state

@@ -39,6 +39,11 @@ export const GROUP_CASES: readonly Case[] = [
       response: { coordinators: [{ key: "t", errorCode: NO_TRANSACTION }] },
     },
     {
+      denied: ["clusterAction cluster"],
+      request: { keyType: 2, coordinatorKeys: ["g:id:0"] },
+      response: { coordinators: [{ key: "g:id:0", errorCode: kafka.errorCodes.CLUSTER_AUTHORIZATION_FAILED }] },
+    },
+    {
       version: 3,
       denied: ["describe group hidden"],
       request: { key: "hidden" },
