@@ -88,5 +88,6 @@ const UNKNOWN = { startOffset: -1, leaderEpoch: 0, lag: -1 };
 function position(summary: Summary, endOffset: number | undefined) {
   if (summary === null) return UNKNOWN;
   if (typeof summary === "number") return { ...UNKNOWN, ...outcomeOf(summary) };
-  return { startOffset: summary.startOffset, leaderEpoch: summary.leaderEpoch, lag: shareLag(summary, endOffset) };
+  const leaderEpoch = Math.max(0, summary.leaderEpoch);
+  return { startOffset: summary.startOffset, leaderEpoch, lag: shareLag(summary, endOffset) };
 }

@@ -1,5 +1,5 @@
 import { shareAcknowledge, shareSessionEpochs } from "@chronik/kafka-protocol";
-import type { ShareError } from "../share/delivery/acknowledgements.ts";
+import type { ShareError } from "../share/delivery/errors.ts";
 import { type Handler, handler } from "./handler.ts";
 import { acknowledgeAll, memberOf, type ShareNode } from "./share-delivery/share-request.ts";
 import { ShareResponse } from "./share-delivery/share-response.ts";

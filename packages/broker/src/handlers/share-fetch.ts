@@ -6,7 +6,7 @@ import {
   shareSessionEpochs,
 } from "@chronik/kafka-protocol";
 import type { MetadataImage } from "../metadata/image.ts";
-import { invalidRequest, type ShareError } from "../share/delivery/acknowledgements.ts";
+import { invalidRequest, type ShareError } from "../share/delivery/errors.ts";
 import type { ShareSession } from "../share/delivery/share-session.ts";
 import type { DiskFetches } from "./disk-fetches.ts";
 import { type Handler, handler } from "./handler.ts";

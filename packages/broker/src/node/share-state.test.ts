@@ -70,8 +70,9 @@ test("fences earlier leader epochs and other state epochs", () => {
   expect([initialize(2), initialize(1)]).toEqual([NONE, FENCED_STATE_EPOCH]);
   expect(write({ leaderEpoch: 3 })).toBe(FENCED_STATE_EPOCH);
   expect(write({ leaderEpoch: 3, stateEpoch: 3 })).toBe(FENCED_STATE_EPOCH);
-  expect(read(2)).toBe(FENCED_LEADER_EPOCH);
+  expect(run((store, done) => store.summarize(key, done))).toMatchObject({ leaderEpoch: -1 });
   expect(read(3)).toMatchObject({ stateEpoch: 2, batches: [] });
+  expect(read(2)).toBe(FENCED_LEADER_EPOCH);
   expect(run((store, done) => store.delete(key, done, 1))).toBe(FENCED_STATE_EPOCH);
   expect(run((store, done) => store.delete(key, done, 2))).toBe(NONE);
   restart();

@@ -70,6 +70,7 @@ export const KNOWN_MARKS: readonly string[] = [
   "a share coordinator does not respond",
   "a share coordinator prunes its log",
   "a share group member's session expires",
+  "a share partition is rewound after an unclean election",
   "a silent node is fenced",
   "a static member is replaced",
   "a static member of the consumer protocol comes back",

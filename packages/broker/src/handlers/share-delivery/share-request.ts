@@ -3,12 +3,8 @@ import { mapConcurrently } from "../../coordinator/runtime/map-concurrently.ts";
 import { LEVELS } from "../../metadata/feature-level.ts";
 import type { Partition } from "../../partition/partition.ts";
 import type { RequestContext } from "../../ports.ts";
-import {
-  type AcknowledgementBatch,
-  invalidRequest,
-  parseAcknowledgements,
-  type ShareError,
-} from "../../share/delivery/acknowledgements.ts";
+import { type AcknowledgementBatch, parseAcknowledgements } from "../../share/delivery/acknowledgements.ts";
+import { invalidRequest, type ShareError } from "../../share/delivery/errors.ts";
 import type { ShareDelivery, ShareMember } from "../../share/delivery/share-delivery.ts";
 import { partitionId } from "../../share/delivery/share-partitions.ts";
 import type { ShareSession } from "../../share/delivery/share-session.ts";

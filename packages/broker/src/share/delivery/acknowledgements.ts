@@ -1,4 +1,5 @@
-import { acknowledgeTypes, errorCodes } from "@chronik/kafka-protocol";
+import { acknowledgeTypes } from "@chronik/kafka-protocol";
+import { invalidRecordState, invalidRequest, type ShareError } from "./errors.ts";
 
 /** A range of a request, with one type for all its offsets or one type per offset. */
 export interface AcknowledgementBatch {
@@ -12,19 +13,6 @@ export interface Acknowledgement {
   readonly firstOffset: number;
   lastOffset: number;
   readonly type: number;
-}
-
-export interface ShareError {
-  readonly errorCode: number;
-  readonly errorMessage: string | null;
-}
-
-export function invalidRequest(errorMessage: string): ShareError {
-  return { errorCode: errorCodes.INVALID_REQUEST, errorMessage };
-}
-
-export function invalidRecordState(errorMessage: string): ShareError {
-  return { errorCode: errorCodes.INVALID_RECORD_STATE, errorMessage };
 }
 
 /**

@@ -1,8 +1,9 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import { DELIVERY_STATES, type DeadLetters } from "../ports.ts";
-import { type PartitionContext, retryLater } from "./context.ts";
+import type { PartitionContext } from "./context.ts";
 import type { InFlightRecords } from "./in-flight-records.ts";
 import { sizeOf } from "./record-ranges.ts";
+import { RetryPause } from "./retry.ts";
 import type { DeliveryCounters } from "./view.ts";
 
 /** Maximum number of concurrent dead-letter writes per share partition. */
@@ -16,13 +17,14 @@ export class Archiver {
   readonly #context: PartitionContext;
   readonly #records: InFlightRecords;
   readonly #counters: DeliveryCounters;
+  readonly #pause: RetryPause;
   #writeCount = 0;
-  #isBackingOff = false;
 
   constructor(context: PartitionContext, records: InFlightRecords, counters: DeliveryCounters) {
     this.#context = context;
     this.#records = records;
     this.#counters = counters;
+    this.#pause = new RetryPause(context);
   }
 
   get isWriting(): boolean {
@@ -30,7 +32,7 @@ export class Archiver {
   }
 
   resume(): void {
-    if (this.isWriting || this.#isBackingOff) return;
+    if (this.isWriting || this.#pause.isActive) return;
     const { ports, key } = this.#context;
     const { deadLetters, deliveryCountLimit } = ports.settings(key.groupId);
     const due = this.#records.ranges.all
@@ -48,7 +50,8 @@ export class Archiver {
     this.#writeCount++;
     this.#context.ports.deadLetters.write(letters, (error) => {
       this.#writeCount--;
-      if (error !== errorCodes.NONE) return this.#backOff();
+      this.#context.changed();
+      if (error !== errorCodes.NONE) return this.#pause.start();
       this.#counters.deadLettered += sizeOf(letters);
       this.#archive(letters);
     });
@@ -57,15 +60,5 @@ export class Archiver {
   #archive({ firstOffset, lastOffset }: DeadLetters): void {
     this.#records.archive(firstOffset, lastOffset);
     this.#context.changed();
-  }
-
-  #backOff(): void {
-    this.#context.changed();
-    if (this.#isBackingOff) return;
-    this.#isBackingOff = true;
-    retryLater(this.#context, () => {
-      this.#isBackingOff = false;
-      this.#context.changed();
-    });
   }
 }

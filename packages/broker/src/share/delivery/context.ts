@@ -29,12 +29,3 @@ export interface PartitionContext {
   /** Schedules the work that follows a change: storing it, waking fetches and setting the expiry timer. */
   changed(): void;
 }
-
-const RETRY_MS = 500;
-
-/** Calls back after a pause, unless the share partition has been closed. */
-export function retryLater(context: PartitionContext, retry: () => void): void {
-  context.ports.timers.set(RETRY_MS, () => {
-    if (!context.isClosed) retry();
-  });
-}

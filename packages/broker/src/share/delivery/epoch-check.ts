@@ -1,5 +1,6 @@
 import { errorCodes } from "@chronik/kafka-protocol";
-import { type PartitionContext, retryLater } from "./context.ts";
+import type { PartitionContext } from "./context.ts";
+import { retryLater } from "./retry.ts";
 
 /**
  * Verifies that the state in memory is still current when another session starts to use it. The group's offsets may

@@ -1,7 +1,8 @@
 import { acknowledgeTypes } from "@chronik/kafka-protocol";
 import type { ShareGroupSettings } from "../../config/share-group-settings.ts";
 import { DELIVERY_STATES, type DeadLetters, type DeliveryState, type StateBatch } from "../ports.ts";
-import { type Acknowledgement, invalidRecordState, invalidRequest, type ShareError } from "./acknowledgements.ts";
+import type { Acknowledgement } from "./acknowledgements.ts";
+import { invalidRecordState, invalidRequest, type ShareError } from "./errors.ts";
 import { type RecordRange, RecordRanges, sizeOf } from "./record-ranges.ts";
 import type { DeliveryCounters } from "./view.ts";
 

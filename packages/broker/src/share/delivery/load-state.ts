@@ -2,8 +2,9 @@ import { errorCodes, ProtocolError } from "@chronik/kafka-protocol";
 import type { Portions } from "../../partition/latest-batch.ts";
 import { TimestampLookup } from "../../partition/timestamp-lookup.ts";
 import type { ShareState } from "../ports.ts";
-import { type PartitionContext, retryLater } from "./context.ts";
-import { isFenced } from "./store-errors.ts";
+import type { PartitionContext } from "./context.ts";
+import { isFenced, retryLater } from "./retry.ts";
+import { rewindLostRecords } from "./rewind.ts";
 
 /** Interval at which a new leader checks whether it knows the high watermark. */
 const HIGH_WATERMARK_POLL_MS = 20;
@@ -26,15 +27,17 @@ export function loadState(context: PartitionContext, done: (state: ShareState) =
       if (error === errorCodes.NONE) done(state);
       else fail(error);
     });
-  ports.store.read(key, leaderEpoch, (stored) => {
-    if (context.isClosed) return;
-    if (typeof stored === "number") return fail(stored);
-    if (stored.startOffset >= 0) return done(stored);
-    const { stateEpoch } = stored;
-    findStartOffset(context, fail, (startOffset) =>
-      store({ stateEpoch, leaderEpoch, startOffset, deliveryCompleteCount: 0, batches: [] }),
-    );
-  });
+  const read = (): void =>
+    ports.store.read(key, leaderEpoch, (stored) => {
+      if (context.isClosed) return;
+      if (typeof stored === "number") return fail(stored);
+      if (stored.startOffset >= 0) return done(stored);
+      const { stateEpoch } = stored;
+      findStartOffset(context, fail, (startOffset) =>
+        store({ stateEpoch, leaderEpoch, startOffset, deliveryCompleteCount: 0, batches: [] }),
+      );
+    });
+  rewindLostRecords(context, fail, read);
 }
 
 function findStartOffset(context: PartitionContext, fail: (error: number) => void, done: (offset: number) => void) {

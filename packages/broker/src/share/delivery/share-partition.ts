@@ -3,16 +3,16 @@ import type { TimerHandle } from "@chronik/wal";
 import type { ShareGroupSettings } from "../../config/share-group-settings.ts";
 import type { Partition } from "../../partition/partition.ts";
 import type { SharePartitionKey, ShareState } from "../ports.ts";
-import { type Acknowledgement, invalidRecordState, type ShareError } from "./acknowledgements.ts";
+import type { Acknowledgement } from "./acknowledgements.ts";
 import { Archiver } from "./archiver.ts";
 import type { DeliveryPorts, PartitionContext } from "./context.ts";
 import { EpochCheck } from "./epoch-check.ts";
+import { clientError, invalidRecordState, type ShareError } from "./errors.ts";
 import { InFlightRecords } from "./in-flight-records.ts";
 import { loadState } from "./load-state.ts";
 import { ReadSize } from "./read-size.ts";
 import { isSuspect, type ReadBatches, type Selection, type SelectionLimits, selectRecords } from "./select-records.ts";
 import { StateWriter } from "./state-writer.ts";
-import { clientError } from "./store-errors.ts";
 import type { DeliveryCounters, SharePartitionView } from "./view.ts";
 
 /** The next records that a fetch can acquire. */
@@ -45,8 +45,8 @@ interface Loaded {
  * One partition as consumed by one share group, on the partition's leader. It connects the record state to the log, the
  * share coordinator, timers and waiting fetches.
  *
- * It closes when the leader epoch ends, when the share coordinator fences it, or when it has no sessions, locks or
- * writes in flight. A closed instance is never used again.
+ * It closes when the leader epoch ends, when the share coordinator fences it, or when it has no sessions, locks,
+ * backoffs or writes in flight. A closed instance is never used again.
  */
 export class SharePartition implements PartitionContext, SharePartitionView {
   readonly ports: DeliveryPorts;
@@ -235,8 +235,13 @@ export class SharePartition implements PartitionContext, SharePartitionView {
         waiter.wake();
       }
     }
-    const isBusy = loaded?.writer.isWriting || loaded?.archiver.isWriting;
-    if (this.#sessionCount === 0 && !isBusy && this.inFlightCount === 0) this.close(errorCodes.NOT_LEADER_OR_FOLLOWER);
+    if (this.#sessionCount === 0 && !this.#isBusy) this.close(errorCodes.NOT_LEADER_OR_FOLLOWER);
+  }
+
+  get #isBusy(): boolean {
+    if (this.#loaded === null) return false;
+    const { records, writer, archiver } = this.#loaded;
+    return writer.isWriting || archiver.isWriting || records.nextDeadlineMs < Infinity;
   }
 
   /** A timer that is too early is left running, so acknowledgements do not cancel and set timers. */

@@ -1,9 +1,9 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { Partition } from "../../partition/partition.ts";
 import type { SharePartitionKey } from "../ports.ts";
+import { clientError } from "./errors.ts";
 import type { SharePartition } from "./share-partition.ts";
 import { partitionId, type SharePartitions } from "./share-partitions.ts";
-import { clientError } from "./store-errors.ts";
 
 const EPOCH_MAX = 2 ** 31 - 1;
 

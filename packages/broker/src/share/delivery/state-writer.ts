@@ -1,9 +1,9 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import { DELIVERY_STATES, type ShareState, type StateBatch } from "../ports.ts";
-import { type PartitionContext, retryLater } from "./context.ts";
+import type { PartitionContext } from "./context.ts";
 import type { InFlightRecords } from "./in-flight-records.ts";
 import { isComplete, type RecordRange, sizeOf } from "./record-ranges.ts";
-import { isFenced } from "./store-errors.ts";
+import { isFenced, RetryPause } from "./retry.ts";
 
 type Done = (error: number) => void;
 
@@ -18,16 +18,17 @@ export class StateWriter {
   readonly #context: PartitionContext;
   readonly #records: InFlightRecords;
   readonly #stateEpoch: number;
+  readonly #pause: RetryPause;
   /** The waiters of the write in flight; null if there is none. */
   #writing: Done[] | null = null;
   /** The waiters of the next write. */
   #waiting: Done[] = [];
-  #isBackingOff = false;
 
   constructor(context: PartitionContext, records: InFlightRecords, stateEpoch: number) {
     this.#context = context;
     this.#records = records;
     this.#stateEpoch = stateEpoch;
+    this.#pause = new RetryPause(context);
   }
 
   get isWriting(): boolean {
@@ -44,7 +45,7 @@ export class StateWriter {
   /** Starts a write if there are changes. */
   flush(): void {
     if (this.#writing !== null || !this.#records.isDirty) return;
-    if (this.#isBackingOff && this.#waiting.length === 0) return;
+    if (this.#pause.isActive && this.#waiting.length === 0) return;
     this.#writing = this.#waiting;
     this.#waiting = [];
     const { ports, key } = this.#context;
@@ -91,13 +92,8 @@ export class StateWriter {
 
   #onFailed(error: number): void {
     this.#records.isDirty = true;
-    if (isFenced(error)) return this.#context.close(error);
-    if (this.#isBackingOff) return;
-    this.#isBackingOff = true;
-    retryLater(this.#context, () => {
-      this.#isBackingOff = false;
-      this.#context.changed();
-    });
+    if (isFenced(error)) this.#context.close(error);
+    else this.#pause.start();
   }
 }
 

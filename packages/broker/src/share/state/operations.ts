@@ -61,12 +61,13 @@ export function planOperation(
     return isNewer ? errorCodes.FENCED_STATE_EPOCH : { kind: "tombstone", key };
   }
   if (kind === "initialize") {
-    const { stateEpoch, leaderEpoch } = stored?.state ?? { stateEpoch: -1, leaderEpoch: 0 };
+    const stateEpoch = stored?.state.stateEpoch ?? -1;
     if (stored !== undefined && stateEpoch >= given.stateEpoch) {
       return stateEpoch === given.stateEpoch ? errorCodes.NONE : errorCodes.FENCED_STATE_EPOCH;
     }
     const deliveryCompleteCount = given.startOffset === -1 ? -1 : 0;
-    return snapshotRecord(key, { ...given, leaderEpoch, deliveryCompleteCount }, stored, policy);
+    // The new start offset does not come from the log of any leader epoch; see `share/delivery/rewind.ts`.
+    return snapshotRecord(key, { ...given, leaderEpoch: -1, deliveryCompleteCount }, stored, policy);
   }
   if (stored === undefined) return errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
   if (kind === "summarize") return errorCodes.NONE;

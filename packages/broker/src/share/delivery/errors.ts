@@ -1,12 +1,16 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 
-/** Whether an error of the share coordinator means that the state in memory is obsolete. Other errors are retried. */
-export function isFenced(error: number): boolean {
-  return (
-    error === errorCodes.FENCED_LEADER_EPOCH ||
-    error === errorCodes.FENCED_STATE_EPOCH ||
-    error === errorCodes.UNKNOWN_TOPIC_OR_PARTITION
-  );
+export interface ShareError {
+  readonly errorCode: number;
+  readonly errorMessage: string | null;
+}
+
+export function invalidRequest(errorMessage: string): ShareError {
+  return { errorCode: errorCodes.INVALID_REQUEST, errorMessage };
+}
+
+export function invalidRecordState(errorMessage: string): ShareError {
+  return { errorCode: errorCodes.INVALID_RECORD_STATE, errorMessage };
 }
 
 /** Returns the error for clients, which do not expect the share coordinator's fencing errors. */
