@@ -32,6 +32,7 @@ const brokerLayers = [
   "schema-log",
   "session",
   "handlers",
+  "share/delivery",
   "share/state",
   "coordinator/groups",
   "coordinator/transactions",

@@ -77,6 +77,18 @@ describe("delivery", () => {
     expect(a.take({ maxBytes: 1 })).toEqual(["21-21#1"]);
   });
 
+  it("with read_committed, waits for a transaction's end and skips it if it was aborted", { tags: "long" }, () => {
+    const { rig, a } = setUp([]);
+    rig.configure({ "share.isolation.level": "read_committed" });
+    const abort = rig.produceInTransaction();
+    rig.produce([1]);
+    const waiting = a.startFetch(LONG);
+    rig.sim.advance(500);
+    expect(waiting.response).toBeUndefined();
+    abort();
+    expect(acquiredIn(a.await(waiting))).toEqual(["1-1#1"]);
+  });
+
   it("follows the log start offset, and still takes acknowledgements of deleted records", () => {
     const { rig, a } = setUp([2, 4]);
     a.take({ maxRecords: 1 });
@@ -86,7 +98,7 @@ describe("delivery", () => {
     expect(a.take()).toEqual(["4-5#1"]);
   });
 
-  it("does not carry state over to a re-created topic", () => {
+  it("does not carry state over to a re-created topic", { tags: "long" }, () => {
     const { rig, a } = setUp([2]);
     a.take();
     const waiting = a.startFetch(LONG, [[0, 1, accept]]);
@@ -111,6 +123,14 @@ describe("delivery", () => {
     const { rig } = setUp([1]);
     const response = rig.member("a", { groupId: "other" }).fetch(LONG);
     expect(errorsIn(response)).toEqual([errorCodes.UNKNOWN_TOPIC_OR_PARTITION]);
+  });
+
+  it("delivers each record once while response memory is short", { tags: "long" }, () => {
+    const { a, b } = setUp([400, 400, 400], { options: { queuedResponseBytesMax: 1 } });
+    const limits = { ...LONG, maxRecords: 1 };
+    const pending = [a.startFetch(limits), b.startFetch(limits), a.startFetch(limits)];
+    const taken = pending.flatMap((fetch) => acquiredIn(a.await(fetch)));
+    expect([...taken, ...b.take()].sort()).toEqual(["0-399#1", "400-799#1", "800-1199#1"]);
   });
 
   it("acquires nothing for a response that the quota withholds", () => {

@@ -55,6 +55,24 @@ export class ShareRig {
     }
   }
 
+  /** Appends one record to partition 0, and returns a function that aborts its transaction. */
+  produceInTransaction(): () => void {
+    const transactionalId = "producer";
+    let producer = { producerId: -1, producerEpoch: -1 };
+    this.sim.eventually(() => {
+      this.client.ask(kafka.findCoordinator, { keyType: 1, coordinatorKeys: [transactionalId] });
+      const body = { transactionalId, transactionTimeoutMs: 60_000 };
+      const { errorCode, producerId, producerEpoch } = this.client.ask(kafka.initProducerId, body)!;
+      producer = { producerId, producerEpoch };
+      return errorCode === 0;
+    });
+    const batch = { ...producer, baseSequence: 0, transactional: true };
+    const body = { ...produceBody("jobs", ["job"], { producer: batch }), transactionalId };
+    const response = this.client.ask(kafka.produce, body, { version: 12 })!;
+    expect(response.responses[0]!.partitionResponses[0]!.errorCode).toBe(0);
+    return () => this.client.ask(kafka.endTxn, { transactionalId, ...producer, committed: false });
+  }
+
   member(memberId: string, options: Partial<ShareMemberOptions> = {}): ShareMember {
     return new ShareMember(this.sim, { groupId: "workers", memberId, topicId: this.topicId, ...options });
   }
