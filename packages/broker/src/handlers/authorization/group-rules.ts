@@ -91,6 +91,14 @@ function coordinatorError(rights: Rights, { keyType }: RequestOf<typeof findCoor
 function heartbeatError(rights: Rights, request: RequestOf<typeof consumerGroupHeartbeat>): number {
   const { context } = rights;
   context.maySee = (topic) => rights.may("describe", "topic", topic);
+  return subscriptionError(rights, request);
+}
+
+/** A member needs to read its group and to describe the topics that it names. */
+export function subscriptionError(
+  rights: Rights,
+  request: { readonly groupId: string; readonly subscribedTopicNames: readonly string[] | null },
+): number {
   const ofGroup = readGroup(rights, request);
   if (ofGroup !== errorCodes.NONE) return ofGroup;
   const errors = request.subscribedTopicNames?.map((name) => rights.error("describe", "topic", name)) ?? [];

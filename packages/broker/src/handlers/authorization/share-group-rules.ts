@@ -3,12 +3,12 @@ import {
   deleteShareGroupOffsets,
   describeShareGroupOffsets,
   errorCodes,
-  type RequestOf,
   type ResponseInputOf,
   shareGroupDescribe,
   shareGroupHeartbeat,
 } from "@chronik/kafka-protocol";
 import type { ElementOf } from "../handler.ts";
+import { subscriptionError } from "./group-rules.ts";
 import type { Rights } from "./rights.ts";
 import { both, failure, perItem, type Rule, split, whole } from "./rule.ts";
 
@@ -17,7 +17,7 @@ type OffsetsResponse = ResponseInputOf<typeof describeShareGroupOffsets>;
 
 /** Rules for the share group requests that the group coordinator handles. */
 export const SHARE_GROUP_RULES = [
-  whole(shareGroupHeartbeat, heartbeatError),
+  whole(shareGroupHeartbeat, subscriptionError),
   perItem(shareGroupDescribe, "groupIds", "groups", {
     item: (rights, groupId) => rights.error("describe", "group", groupId),
     denied: (groupId, errorCode) => ({ groupId, ...failure(errorCode) }),
@@ -42,13 +42,6 @@ export const SHARE_GROUP_RULES = [
     }),
   ),
 ] as const;
-
-function heartbeatError(rights: Rights, request: RequestOf<typeof shareGroupHeartbeat>): number {
-  const ofGroup = rights.error("read", "group", request.groupId);
-  if (ofGroup !== errorCodes.NONE) return ofGroup;
-  const errors = request.subscribedTopicNames?.map((name) => rights.error("describe", "topic", name)) ?? [];
-  return errors.find((error) => error !== errorCodes.NONE) ?? errorCodes.NONE;
-}
 
 /** The whole group is hidden if its description names a topic that the client may not describe. */
 function shownGroup(group: DescribedGroup, rights: Rights): DescribedGroup {

@@ -143,7 +143,7 @@ export class PartitionStates implements StatePartitions {
     });
   }
 
-  /** The stored epochs are read before the intent is committed, so a deposed coordinator cannot outbid its successor. */
+  /** Reads the stored epochs before it commits the intent, so a deposed coordinator cannot fence its successor. */
   #change<Key extends SharePartitionKey>(keys: readonly Key[], change: Change<Key>): void {
     type Found = { readonly key: Key; readonly summary: ShareStateSummary | null | number };
     const find = (key: Key, found: (result: Found) => void) =>
