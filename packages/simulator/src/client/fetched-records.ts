@@ -59,9 +59,11 @@ export class FetchedRecords {
           this.#report("corrupt-batch", describeBatch(response, { end, header, fromOffset }));
         }
         if (!aborted.hides(header, bytes!, position)) {
-          for (const { offset, key, value, timestamp } of decodeRecords(bytes!, position)) {
+          for (const { offset, key, value, timestamp, headers } of decodeRecords(bytes!, position)) {
             if (offset < fromOffset) continue;
-            records.push({ offset, key: recordText(key), value: recordText(value) ?? "", timestamp });
+            const record = { offset, key: recordText(key), value: recordText(value) ?? "", timestamp };
+            const texts = headers.map((each) => [each.key, recordText(each.value) ?? ""]);
+            records.push(texts.length === 0 ? record : { ...record, headers: Object.fromEntries(texts) });
           }
         }
         nextOffset = Math.max(nextOffset, end);

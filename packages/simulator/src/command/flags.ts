@@ -30,6 +30,8 @@ export interface SeedWork {
   readonly untilViolation: boolean;
   /** Restricts faults to these kinds. */
   readonly onlyFaults?: readonly FaultKind[];
+  /** Skips the seeds that have no share group. They do not count towards `seeds`. */
+  readonly onlyShare?: true;
 }
 
 export type PlanSource =
@@ -48,6 +50,7 @@ export const HELP = `Run simulated clusters with injected faults.
       --twice                            Run each seed twice to check determinism
       --until-violation                  Stop at the first violation
       --only-faults <kind,kind>          Inject only these kinds of fault, in every run
+      --only-share                       Count and run only the seeds that have a share group
   npm run sim -- --seed 17               Replay one seed (repeat any --only-faults of the original run)
   npm run sim -- --plan plan.json        Run a saved plan
       --trace                            Print a timeline of each node's last events
@@ -68,6 +71,7 @@ const OPTIONS = {
   twice: { type: "boolean" },
   "until-violation": { type: "boolean" },
   "only-faults": { type: "string" },
+  "only-share": { type: "boolean" },
   seed: { type: "string" },
   plan: { type: "string" },
   trace: { type: "boolean" },
@@ -80,7 +84,7 @@ const OPTIONS = {
 type Name = keyof typeof OPTIONS;
 
 /** The flags that each mode allows. */
-const SEEDS_FLAGS: readonly Name[] = ["seeds", "from", "jobs", "minutes", "twice", "until-violation", "only-faults"];
+const SEEDS_FLAGS: readonly Name[] = ["seeds", "from", "jobs", "minutes", "twice", "until-violation", "only-faults", "only-share"];
 const SINGLE_RUN_FLAGS: readonly Name[] = ["seed", "plan", "trace", "report", "shrink", "only-faults"];
 const BUGS_FLAGS: readonly Name[] = ["bugs", "only", "seeds", "jobs"];
 
@@ -128,6 +132,7 @@ export function parseFlags(args: readonly string[]): Command {
       twice: values.twice ?? false,
       untilViolation: values["until-violation"] ?? false,
       ...faults,
+      ...(values["only-share"] && { onlyShare: true }),
     },
   };
 }

@@ -12,8 +12,8 @@ import { shrink } from "../scenario/shrink.ts";
 import { UNREACHED_MARKS } from "../scenario/unreached-marks.ts";
 import { KNOWN_MARKS } from "../world/known-marks.ts";
 import { type Command, FlagError, HELP, type PlanSource, parseFlags, type SeedWork } from "./flags.ts";
-import { SEED_MS_MAX, type SeedResult, type SeedTask, WORKER } from "./seeds.ts";
-import { Summary } from "./summary.ts";
+import { SEED_MS_MAX, type SeedResult, type SeedTask, seedsFrom, WORKER } from "./seeds.ts";
+import { describeShareStats, Summary } from "./summary.ts";
 
 /** Interval between progress lines if stderr is not a terminal. */
 const PROGRESS_MS = 60_000;
@@ -81,8 +81,9 @@ async function runSeeds(work: SeedWork): Promise<number> {
   return summary.ok ? 0 : 1;
 }
 
-function* seedTasks({ from, seeds, twice, onlyFaults }: SeedWork, endMs: number): Generator<SeedTask, undefined> {
-  for (let seed = from; seed < from + seeds && performance.now() < endMs; seed++) {
+function* seedTasks({ from, seeds, twice, onlyFaults, onlyShare }: SeedWork, endMs: number): Generator<SeedTask, undefined> {
+  for (const seed of seedsFrom(from, seeds, onlyShare)) {
+    if (performance.now() >= endMs) return;
     yield { seed, times: twice ? 2 : 1, onlyFaults };
   }
 }
@@ -132,6 +133,7 @@ function printOutcome({ seed, violation, timeline, stats, simulatedMs, traceHash
       `${traceHash}), ${faultsBegun} faults (${faultsSkipped} skipped), ${recordsAcked} records acknowledged, ` +
       `${recordsConsumed} consumed`,
   );
+  if (stats.share !== undefined) console.log(`share group: ${describeShareStats(stats.share)}`);
   if (violation === undefined) console.log("every invariant held");
   else console.log(`violated at ${violation.atMs.toFixed(1)} ms: ${violation.name}\n  ${violation.detail}`);
 }

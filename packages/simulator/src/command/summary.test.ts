@@ -28,6 +28,17 @@ describe("Summary", () => {
     expect(summary.ok).toBe(false);
   });
 
+  test("totals the seeds that have a share group", () => {
+    const summary = new Summary({ knownMarks: [], jobs: 1 });
+    const share = { deliveries: 5, acknowledged: 4, deadLetters: 1 };
+    for (const each of [{ ...stats, share }, stats, { ...stats, share }]) {
+      summary.add({ outcome: outcome(1, { stats: each }), hashes: ["a"], cpuMs: 200 });
+    }
+    expect(summary.lines(1000)).toContain(
+      "2 seeds with a share group: 10 deliveries, 8 records accepted or rejected, 2 dead letters",
+    );
+  });
+
   test("treats differing runs of one seed as a violation", () => {
     const summary = new Summary({ knownMarks: [], jobs: 1 });
     expect(summary.add({ outcome: outcome(1), hashes: ["a", "b"], cpuMs: 200 })?.name).toBe(

@@ -1,4 +1,4 @@
-import type { ViolationReport } from "../scenario/outcome.ts";
+import type { ShareStats, ViolationReport } from "../scenario/outcome.ts";
 import type { SeedResult } from "./seeds.ts";
 
 /** With at least this many seeds, an unreached coverage mark indicates a gap in the plan generator. */
@@ -9,11 +9,16 @@ export interface SummaryOptions {
   readonly jobs: number;
 }
 
+export function describeShareStats({ deliveries, acknowledged, deadLetters }: ShareStats): string {
+  return `${deliveries} deliveries, ${acknowledged} records accepted or rejected, ${deadLetters} dead letters`;
+}
+
 /** Aggregates the results of many seeds. */
 export class Summary {
   readonly #options: SummaryOptions;
   readonly #marks = new Map<string, number>();
   readonly #violations: { readonly seed: number; readonly violation: ViolationReport }[] = [];
+  readonly #share = { seeds: 0, deliveries: 0, acknowledged: 0, deadLetters: 0 };
   #seeds = 0;
   #simulatedMs = 0;
   #cpuMs = 0;
@@ -41,6 +46,11 @@ export class Summary {
     this.#recordsAcked += outcome.stats.recordsAcked;
     this.#recordsConsumed += outcome.stats.recordsConsumed;
     this.#faultsBegun += outcome.stats.faultsBegun;
+    const { share } = outcome.stats;
+    if (share !== undefined) {
+      this.#share.seeds++;
+      for (const name of ["deliveries", "acknowledged", "deadLetters"] as const) this.#share[name] += share[name];
+    }
     for (const [mark, count] of outcome.marks) this.#marks.set(mark, (this.#marks.get(mark) ?? 0) + count);
     const differs = hashes.find((hash) => hash !== hashes[0]);
     if (outcome.violation !== undefined) return this.#violated(outcome.seed, outcome.violation);
@@ -82,6 +92,7 @@ export class Summary {
       "",
       `${this.#seeds} seeds, ${this.violations} violations; ${this.#faultsBegun} faults, ` +
         `${this.#recordsAcked} records acknowledged, ${this.#recordsConsumed} consumed`,
+      `${this.#share.seeds} seeds with a share group: ${describeShareStats(this.#share)}`,
       `${simulatedS.toFixed(0)} simulated seconds in ${wallS.toFixed(1)} s: ${rate.toFixed(0)} per second ` +
         `(${(rate / jobs).toFixed(0)} for each of ${jobs} processes), ` +
         `${(this.#simulatedMs / this.#cpuMs).toFixed(0)} per CPU second`,

@@ -2,6 +2,7 @@ import type { Anomaly, Evidence } from "./evidence.ts";
 import { committedOffsets, fencedCommits, twoOwners, unseenRecords } from "./group-checks.ts";
 import { partitionFacts } from "./partition-facts.ts";
 import { divergedReplicas, inconsistentOffsets, pollOrder, unsentReads, vanishedReads } from "./read-checks.ts";
+import { shareGroup } from "./share-checks.ts";
 import { topicConfigs, topics } from "./topic-checks.ts";
 import { transactionOffsets, transactions, zombieWrites } from "./transaction-checks.ts";
 import { duplicates, lostWrites, nonmonotonicSends } from "./write-checks.ts";
@@ -27,6 +28,7 @@ const RUN_CHECKS = [
   zombieWrites,
   topics,
   topicConfigs,
+  shareGroup,
 ] as const;
 
 /** Checks the clients' history against the final state and returns all anomalies. Has no side effects. */

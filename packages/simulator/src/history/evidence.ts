@@ -1,5 +1,6 @@
 import type { History } from "./history.ts";
 import type { Operation, PolledRecord } from "./operation.ts";
+import type { ShareEvidence } from "./share-facts.ts";
 
 /** A partition at the end of a run, after the cluster has healed. */
 export interface FinalLog {
@@ -43,6 +44,8 @@ export interface Evidence {
   readonly compacted?: boolean;
   /** The configuration overrides of each topic at the end. Default: not checked. */
   readonly configsAtEnd?: ReadonlyMap<string, ReadonlyMap<string, string>>;
+  /** Default: the run has no share group. */
+  readonly share?: ShareEvidence | undefined;
 }
 
 /** The names follow Jepsen's Kafka workload if it has an equivalent. */
@@ -72,7 +75,7 @@ export type AnomalyName =
   | "undeleted-topic"
   | "lost-partitions"
   | "lost-config"
-  /** Detected by a client; see `ReportValue`. */
+  /** Found by a share check, or detected by a client; see `ReportValue`. */
   | (string & {});
 
 /** A violated guarantee. */

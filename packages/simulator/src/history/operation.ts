@@ -1,4 +1,5 @@
 /** Client operations, using the terms of Jepsen's Kafka workload where they exist. */
+import { describeShare, type ShareValue } from "./share-operation.ts";
 
 /** As in the Produce protocol: −1 is all. */
 export type Acks = 0 | 1 | -1;
@@ -55,6 +56,8 @@ export interface PolledRecord {
   readonly value: string;
   /** Default −1, for none. */
   readonly timestamp?: number;
+  /** Default: none. */
+  readonly headers?: Readonly<Record<string, string>>;
 }
 
 /** Records of one partition that a consumer received. Empty polls are not recorded. */
@@ -185,6 +188,7 @@ export type OperationValue =
   | GrowTopicValue
   | AlterTopicValue
   | DeleteRecordsValue
+  | ShareValue
   | ReportValue;
 
 /**
@@ -263,6 +267,10 @@ function what(operation: Operation): string {
       return `committed of ${operation.group} ${operation.topic}-${operation.partition}: ${operation.offset ?? "?"}`;
     case "delete-records":
       return `delete records of ${operation.topic}-${operation.partition} before ${operation.offset}`;
+    case "share-fetch":
+    case "share-acknowledge":
+    case "share-reset":
+      return describeShare(operation);
     case "report":
       return `${operation.name}: ${operation.detail}`;
     default:

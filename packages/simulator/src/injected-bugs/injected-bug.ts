@@ -5,6 +5,8 @@ import type { FaultKind } from "../scenario/fault-plan.ts";
 export interface InjectedBug extends SourceBug {
   /** The only fault kind that exposes the bug. The seeds then use only this kind. */
   readonly fault?: FaultKind;
+  /** Whether only the seeds with a share group are tried. Default false. */
+  readonly needsShareGroup?: boolean;
   /**
    * Number of seeds to try for a bug that needs several rare events, unless the command line overrides it. Default:
    * `SEEDS_MAX`.

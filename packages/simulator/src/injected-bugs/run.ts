@@ -1,5 +1,5 @@
 import { type BugCheckOptions, checkBugs, detectBug, type Outcome } from "@chronik/testkit/verification";
-import { SEED_MS_MAX, type SeedResult, type SeedTask, WORKER } from "../command/seeds.ts";
+import { SEED_MS_MAX, type SeedResult, type SeedTask, seedsFrom, WORKER } from "../command/seeds.ts";
 import type { InjectedBug } from "./injected-bug.ts";
 import { INJECTED_BUGS } from "./injected-bugs.ts";
 import { failureOf } from "./named-test.ts";
@@ -30,7 +30,7 @@ async function tryBug(bug: InjectedBug, seeds: number, jobs: number): Promise<Ou
   return detectBug<SeedTask, SeedResult>(bug, {
     worker: WORKER,
     openFields: true,
-    tasks: Array.from({ length: seeds }, (_, at) => ({ seed: at + 1, times: 1, onlyFaults })),
+    tasks: Array.from(seedsFrom(1, seeds, bug.needsShareGroup), (seed) => ({ seed, times: 1, onlyFaults })),
     jobs,
     taskMsMax: SEED_MS_MAX,
     failureOf: ({ outcome: { seed, violation } }) => violation && `seed ${seed}: ${violation.name}`,

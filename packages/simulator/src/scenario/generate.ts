@@ -4,6 +4,7 @@ import type { FaultKind, FaultPlan } from "./fault-plan.ts";
 import { DAY_MS, generateFaults } from "./generate-faults.ts";
 import { withinGuarantees } from "./guarantees.ts";
 import { type AdminPlan, type ClientPlan, type Knobs, mayLoseRecords, type Plan } from "./plan.ts";
+import { withShareGroup } from "./share-plan.ts";
 
 const KIB = 1024;
 const MIB = 1024 * KIB;
@@ -40,7 +41,7 @@ export function generate(seed: number, only?: readonly FaultKind[]): Plan {
   const hasWrongClock = faults.some(({ kind }) => kind === "wrongClock") && !mayLoseRecords(knobs);
   const dated = hasWrongClock ? { ...knobs, compacted: false, retention: keepDays(random, knobs.retention) } : knobs;
   const plan = withBalancing({ seed, knobs: dated, clients, faults, safetyMs, healMs: HEAL_MS });
-  return withinGuarantees(withScrubber(plan, only));
+  return withinGuarantees(withShareGroup(withScrubber(plan, only)));
 }
 
 /** A quarter of all clusters throttle replication, and half of those that a node joins rebalance automatically. */

@@ -17,6 +17,16 @@ export interface RunStats {
   readonly faultsSkipped: number;
   readonly recordsAcked: number;
   readonly recordsConsumed: number;
+  /** Set only if the run has a share group. */
+  readonly share?: ShareStats;
+}
+
+/** Counts of records. */
+export interface ShareStats {
+  readonly deliveries: number;
+  /** Confirmed accepts and rejects. */
+  readonly acknowledged: number;
+  readonly deadLetters: number;
 }
 
 export interface Outcome {

@@ -1,4 +1,5 @@
 import type { FaultPlan } from "./fault-plan.ts";
+import type { SharePlan } from "./share-plan.ts";
 
 /**
  * The complete description of a run, as plain data. Everything else is derived from `seed`. A plan can be saved,
@@ -115,7 +116,7 @@ export interface DiskKnobs {
 }
 
 /** The behavior of one client process. */
-export type ClientPlan = ProducerPlan | ConsumerPlan | GroupPlan | AdminPlan | MoverPlan | TransactionsPlan;
+export type ClientPlan = ProducerPlan | ConsumerPlan | GroupPlan | AdminPlan | MoverPlan | TransactionsPlan | SharePlan;
 
 export interface ProducerPlan {
   readonly kind: "producer";

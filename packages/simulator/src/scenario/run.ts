@@ -1,4 +1,4 @@
-import { Admin, LogReader, OffsetsReader, TimeReader } from "../client/index.ts";
+import { Admin, LogReader, OffsetsReader, TimeReader, type TopicSpec } from "../client/index.ts";
 import { checkHistory, type FinalLog, timeQueries, whyTimeIsWrong } from "../history/index.ts";
 import { demand, Violation } from "../invariants/index.ts";
 import { THROTTLED_TOPIC_CONFIGS, throttleUntil } from "./balancing.ts";
@@ -9,6 +9,8 @@ import { recoverFrom } from "./operator.ts";
 import type { RunStats } from "./outcome.ts";
 import { movesPartitions, type Plan } from "./plan.ts";
 import { rollBack } from "./rollback.ts";
+import { ShareGroup } from "./share-group.ts";
+import { sharePlanOf } from "./share-plan.ts";
 import { SimWorld } from "./sim-world.ts";
 import { WatchedHistory } from "./watched-history.ts";
 import { groupName, TOPIC, Workload } from "./workload.ts";
@@ -40,6 +42,7 @@ export class Run {
   readonly #view: ClusterView;
   readonly #workload: Workload;
   readonly #injector: FaultInjector;
+  readonly #shareGroup: ShareGroup | undefined;
   /** Id of the clients' topic; null until it exists. */
   #topicId: string | null = null;
   #checkedAtMs = -1;
@@ -51,7 +54,8 @@ export class Run {
     const { queue } = this.world;
     const { deletions } = this.world.invariants;
     this.history = new WatchedHistory(queue, {
-      committedEndOffset: (partition) => this.#everCommittedEndOffset(partition),
+      committedEndOffset: (partition, topicId) => this.#everCommittedEndOffset(partition, topicId),
+      deletedOffset: (key) => deletions.startOffset(key),
       deletionRequested: (partition, offset) => deletions.asked({ topicId: this.#topicId!, partition }, offset),
       deletionPromised: (partition, offset) => deletions.promised({ topicId: this.#topicId!, partition }, offset),
     });
@@ -61,12 +65,18 @@ export class Run {
     this.#workload = new Workload({ world: this.world, history: this.history, knobs, clients, clocksMayBeWrong });
     const { world } = this;
     this.#injector = new FaultInjector({ world, view: this.#view, workload: this.#workload, knobs });
+    const share = sharePlanOf(plan);
+    const clientOptions = (id: string) => this.#workload.clientOptions(id);
+    this.#shareGroup = share && new ShareGroup({ plan, share, topic: TOPIC, world, view: this.#view, history: this.history, clientOptions });
   }
 
   get stats(): RunStats {
     const { recordsAcked, recordsConsumed } = this.history;
     const { begun: faultsBegun, skipped: faultsSkipped } = this.#injector;
-    return { events: this.world.queue.executed, faultsBegun, faultsSkipped, recordsAcked, recordsConsumed };
+    const stats = { events: this.world.queue.executed, faultsBegun, faultsSkipped, recordsAcked, recordsConsumed };
+    if (this.#shareGroup === undefined) return stats;
+    const { shareDeliveries: deliveries, shareAcknowledged: acknowledged } = this.history;
+    return { ...stats, share: { deliveries, acknowledged, deadLetters: this.#shareGroup.deadLetterCount } };
   }
 
   /** @throws {Violation} */
@@ -95,13 +105,20 @@ export class Run {
     }
     cluster.startAll();
     this.#untilStarted("the cluster does not start", () => (this.#view.allServing ? null : this.#view.whyUnhealthy()));
-    this.#createTopic();
+    this.#createTopic(this.#clientsTopic(), "setup");
+    if (this.#shareGroup !== undefined) this.#setUp(this.#shareGroup);
     this.#untilStarted("the cluster does not start", () => this.#view.whyUnhealthy());
     // Cache the id, because no node may be up later when a client receives a response.
     this.#topicId = this.#view.image!.topicIdByName.get(TOPIC)!;
   }
 
-  #createTopic(): void {
+  #setUp(group: ShareGroup): void {
+    for (const topic of group.topics) this.#createTopic(topic, `setup of ${topic.name}`);
+    group.configure();
+    this.#untilStarted("a group cannot be configured", () => (group.isConfigured ? null : "the share group"));
+  }
+
+  #clientsTopic(): TopicSpec {
     const { partitionCount: partitions, replicationFactor, ...knobs } = this.#plan.knobs;
     const configs = {
       "cleanup.policy": knobs.compacted ? "compact" : "delete",
@@ -109,11 +126,15 @@ export class Run {
       ...(knobs.flushMessages > 1 && { "flush.messages": `${knobs.flushMessages}` }),
       ...(knobs.throttle && THROTTLED_TOPIC_CONFIGS),
     };
-    const admin = new Admin({ ...this.#workload.clientOptions("setup"), timeoutMs: this.#plan.healMs });
+    return { name: TOPIC, partitions, replicationFactor, configs };
+  }
+
+  #createTopic(topic: TopicSpec, clientId: string): void {
+    const admin = new Admin({ ...this.#workload.clientOptions(clientId), timeoutMs: this.#plan.healMs });
     let created = false;
     admin.start();
     const create = () =>
-      admin.createTopic({ name: TOPIC, partitions, replicationFactor, configs }, (is) => {
+      admin.createTopic(topic, (is) => {
         created = is;
         // Creation fails while the metadata log has no leader.
         if (is) admin.stop();
@@ -139,6 +160,7 @@ export class Run {
     const { throttle } = this.#plan.knobs;
     if (throttle !== undefined) throttleUntil(this.world, throttle, startMs + this.#plan.safetyMs);
     this.#workload.start();
+    this.#shareGroup?.start();
     queue.runUntil(() => this.#checkProgress(), this.#plan.safetyMs);
     this.#until("an accident does not end", () => (this.#injector.accidents.isInProgress ? "nodes are down" : null));
   }
@@ -166,6 +188,7 @@ export class Run {
   #heal(): void {
     this.#until("the cluster does not become healthy again", () => this.#view.whyUnhealthy());
     this.#workload.calm();
+    this.#shareGroup?.calm();
     const { producers, admins, movers, groups, consumers } = this.#workload;
     this.#until("a client never receives a response", () => {
       const waiting = [...producers, ...admins, ...movers].find((client) => !client.idle);
@@ -195,7 +218,14 @@ export class Run {
       }
       return null;
     });
+    if (this.#shareGroup !== undefined) this.#drain(this.#shareGroup);
     this.#until("replicas do not converge", () => this.#whyReplicasDiffer());
+  }
+
+  #drain(group: ShareGroup): void {
+    group.watchProgress();
+    this.#until("a share group does not drain", () => group.whyNotDrained());
+    group.stop();
   }
 
   /** Disables retention, so that the remaining records can be compared. */
@@ -225,7 +255,9 @@ export class Run {
     const mayForgetProducers =
       this.world.cluster.machines.some(({ incarnationCount }) => incarnationCount > 1) || movesPartitions(this.#plan);
     const configsAtEnd = new Map(topics.map(({ name, configs }) => [name, configs]));
-    const atEnd = { logs, committedLogs, topicsAtEnd, configsAtEnd };
+    const read = (topic: string) => this.#read(`reader of ${topic}`, { topic, partitions: 1 })[0]!;
+    const share = this.#shareGroup?.evidence({ logs, committedLogs }, read);
+    const atEnd = { logs, committedLogs, topicsAtEnd, configsAtEnd, share };
     const anomalies = checkHistory({ history: this.history, ...atEnd, isDiscarded, compacted, mayForgetProducers });
     const [first] = anomalies;
     if (first === undefined) return this.#lookUpTimes(logs);
@@ -250,19 +282,22 @@ export class Run {
   }
 
   #readLogs(name: string, readCommitted = false): readonly FinalLog[] {
+    const logs = this.#read(name, { topic: TOPIC, partitions: this.#plan.knobs.partitionCount, readCommitted });
+    return logs.map((log) => this.#withoutDeleted(log));
+  }
+
+  #read(name: string, what: { topic: string; partitions: number; readCommitted?: boolean }): readonly FinalLog[] {
     let logs: readonly FinalLog[] | null = null;
     const reader = new LogReader({
       ...this.#workload.clientOptions(name),
-      readCommitted,
-      topic: TOPIC,
-      partitions: this.#plan.knobs.partitionCount,
+      ...what,
       onDone: (done) => {
         logs = done;
       },
     });
     reader.start();
     this.#until("the logs cannot be read to their ends", () => (logs === null ? "the reader is not done" : null));
-    return logs!.map((log) => this.#withoutDeleted(log));
+    return logs!;
   }
 
   /**
@@ -311,10 +346,10 @@ export class Run {
     return null;
   }
 
-  #everCommittedEndOffset(partition: number): number {
+  #everCommittedEndOffset(partition: number, otherTopicId?: string): number {
     const { replicas } = this.world.invariants;
     // A fault's own producer may get a response while the cluster is still starting.
-    const topicId = this.#topicId ?? this.#view.image?.topicIdByName.get(TOPIC);
+    const topicId = otherTopicId ?? this.#topicId ?? this.#view.image?.topicIdByName.get(TOPIC);
     return topicId === undefined ? 0 : replicas.everCommittedEndOffset({ topicId, partition });
   }
 

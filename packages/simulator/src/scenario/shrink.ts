@@ -184,6 +184,18 @@ function simplerClient(client: ClientPlan): Partial<ClientPlan>[] {
           { staticMembers: false },
           ...(client.protocol === undefined ? [] : [{ protocol: "classic" as const }]),
         ];
+      case "share":
+        return [
+          { workers: 1 },
+          { churnMs: 0 },
+          { operator: "none" },
+          { backoff: "off" },
+          { deadLetters: "off" },
+          { releasePercent: 0 },
+          { rejectPercent: 0 },
+          { slowPercent: 0 },
+          { poisonOffset: null },
+        ];
       case "admin":
         return [{ deletesRecords: false }];
       case "transactions":

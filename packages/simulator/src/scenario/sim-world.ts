@@ -11,13 +11,14 @@ import { EventQueue, RandomStreams, Trace } from "../world/index.ts";
 import { autoRebalanceConfigs } from "./balancing.ts";
 import type { Knobs, Plan } from "./plan.ts";
 import { RunRecorder } from "./run-recorder.ts";
+import { type SharePlan, shareNodeOptions, sharePlanOf } from "./share-plan.ts";
 
 const TRACE_LINES_PER_NODE_MAX = 400;
 /** Events that occur for every callback and every fragment. */
 const TRACE_NOISE: ReadonlySet<string> = new Set(["run", "data"]);
 const MIB = 1024 * 1024;
 /** The coordinators' topics. */
-const INTERNAL_TOPICS: readonly string[] = ["__consumer_offsets", "__transaction_state"];
+const INTERNAL_TOPICS: readonly string[] = ["__consumer_offsets", "__transaction_state", "__share_group_state"];
 /** Short enough that the transactions of dead producers are aborted within a run. */
 const ABORT_INTERVAL_MS = 300;
 /** Aggressive settings, so that compaction and tombstone removal happen within a run. */
@@ -65,7 +66,7 @@ export class SimWorld {
   readonly #images = new Map<number, MetadataImage>();
   #observesNodes = true;
 
-  constructor({ seed, knobs }: Plan, options: { trace: boolean; report?: boolean }) {
+  constructor({ seed, knobs, clients }: Plan, options: { trace: boolean; report?: boolean }) {
     const { queue } = this;
     const recorder = options.report ? new RunRecorder(queue) : null;
     this.recorder = recorder;
@@ -86,7 +87,7 @@ export class SimWorld {
       queue,
       trace: this.trace,
       network: this.network,
-      knobs: clusterKnobs(knobs),
+      knobs: clusterKnobs(knobs, sharePlanOf({ clients })),
       hooks: {
         ...recorder?.hooks,
         onStep: (node) => this.#observe(node),
@@ -157,7 +158,7 @@ function nodeOf(host: string): number {
   return host.startsWith("node") ? Number(host.slice(4)) : 0;
 }
 
-function clusterKnobs(knobs: Knobs) {
+function clusterKnobs(knobs: Knobs, share: SharePlan | undefined) {
   const { nodeCount, replicationFactor, minInsyncReplicas, segmentBytes, journalFileBytes, raftJournalFileBytes } =
     knobs;
   const { scrubStepBytes: stepBytes } = knobs;
@@ -197,6 +198,7 @@ function clusterKnobs(knobs: Knobs) {
         topicMinInsyncReplicas: minInsyncReplicas,
         topicSegmentBytes: segmentBytes,
       },
+      ...(share !== undefined && { shareGroups: shareNodeOptions(knobs, share) }),
       retentionCheckIntervalMs: knobs.retention.checkIntervalMs,
       requestBytesMax: knobs.requestBytesMax,
       replicaLagTimeMsMax: knobs.replicaLagTimeMsMax,

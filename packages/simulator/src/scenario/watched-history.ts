@@ -3,12 +3,14 @@ import { demand } from "../invariants/index.ts";
 
 /** The actual state of the cluster, by partition of the clients' topic. */
 export interface Watched {
-  /** Returns the highest offset that was ever committed. */
-  committedEndOffset(partition: number): number;
+  /** Returns the highest offset that was ever committed, in the clients' topic unless `topicId` names another. */
+  committedEndOffset(partition: number, topicId?: string): number;
   /** Called when a client requests the deletion of records before an offset. */
   deletionRequested(partition: number, offset: number): void;
   /** Called when that deletion is acknowledged. */
   deletionPromised(partition: number, offset: number): void;
+  /** Returns the offset below which records of any topic may have been deleted. */
+  deletedOffset(key: { readonly topicId: string; readonly partition: number }): number;
 }
 
 /**
@@ -18,6 +20,8 @@ export interface Watched {
 export class WatchedHistory extends History {
   recordsAcked = 0;
   recordsConsumed = 0;
+  shareDeliveries = 0;
+  shareAcknowledged = 0;
   readonly #watched: Watched;
 
   constructor(time: { readonly nowMs: number }, watched: Watched) {
@@ -49,6 +53,20 @@ export class WatchedHistory extends History {
       );
     } else if (operation.f === "delete-records") {
       this.#watched.deletionPromised(operation.partition, operation.offset);
+    } else if (operation.f === "share-fetch") {
+      for (const acquisition of operation.acquired ?? []) {
+        this.shareDeliveries += acquisition.records.length;
+        const offset = acquisition.ranges.at(-1)!.lastOffset;
+        const endOffset = this.#watched.committedEndOffset(acquisition.partition, acquisition.topicId);
+        demand(
+          offset < endOffset,
+          "an uncommitted record is acquired",
+          () => `offset ${offset} of ${acquisition.topic}-${acquisition.partition}, of which ${endOffset} are committed`,
+        );
+      }
+    } else if (operation.f === "share-acknowledge") {
+      this.shareAcknowledged += operation.acknowledgements.filter(({ type }) => type === "accept" || type === "reject").length;
+      operation.deletedOffset = this.#watched.deletedOffset(operation);
     } else if (operation.f === "poll") {
       this.recordsConsumed += operation.records.length;
       const { partition, records } = operation;

@@ -162,6 +162,9 @@ export class Workload {
         this.#transactions.push(new TransactionSlot(`x${index}`, own));
         return;
       }
+      case "share":
+        // The run manages it, because it has its own setup and final phase.
+        return;
       case "mover": {
         const { nodeCount, replicationFactor: replicaCountMin, offsetsTopicPartitionCount } = this.#knobs;
         const topics = [

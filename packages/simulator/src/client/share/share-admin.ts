@@ -1,0 +1,104 @@
+import {
+  type AnyApi,
+  alterShareGroupOffsets,
+  deleteGroups,
+  deleteShareGroupOffsets,
+  describeShareGroupOffsets,
+  errorCodes,
+  incrementalAlterConfigs,
+  type RequestInputOf,
+  type ResponseOf,
+} from "@chronik/kafka-protocol";
+import type { RequestOutcome } from "../broker-connection.ts";
+import { ClusterClient } from "../cluster-client.ts";
+import { CoordinatorLink } from "../coordinator-link.ts";
+import type { ClientOptions } from "../ports.ts";
+import { type Steps, step } from "../steps.ts";
+
+export interface PartitionProgress {
+  readonly topicId: string;
+  readonly partition: number;
+  readonly startOffset: number;
+  readonly lag: number;
+}
+
+/** An error code, `unsent`, or `lost` if the request got no response and may still take effect. */
+export type AdminResult = number | "unsent" | "lost";
+
+const RESOURCE_GROUP = 32;
+const OPERATION_SET = 0;
+
+/** Simulated admin client for one share group. Each method makes one attempt. */
+export class ShareAdmin {
+  readonly #cluster: ClusterClient;
+  readonly #coordinator: CoordinatorLink;
+  readonly #groupId: string;
+
+  constructor(options: ClientOptions & { readonly group: string }) {
+    this.#cluster = new ClusterClient(options);
+    this.#coordinator = new CoordinatorLink(this.#cluster, options.group);
+    this.#groupId = options.group;
+  }
+
+  *configure(values: Readonly<Record<string, string>>): Steps<AdminResult> {
+    const configs = Object.entries(values).map(([name, value]) => ({ name, configOperation: OPERATION_SET, value }));
+    const resources = [{ resourceType: RESOURCE_GROUP, resourceName: this.#groupId, configs }];
+    const outcome = yield* step<RequestOutcome<typeof incrementalAlterConfigs>>((done) =>
+      this.#cluster.sendAny({ api: incrementalAlterConfigs, body: () => ({ resources, validateOnly: false }), done }),
+    );
+    return outcome.kind === "responded" ? outcome.body.responses[0]!.errorCode : failureOf(outcome);
+  }
+
+  /** Returns the partitions whose progress the group coordinator reports. */
+  *progress(): Steps<PartitionProgress[]> {
+    const progress: PartitionProgress[] = [];
+    yield* this.#call(describeShareGroupOffsets, { groups: [{ groupId: this.#groupId, topics: null }] }, ({ groups }) => {
+      for (const { topicId, partitions } of groups[0]!.topics) {
+        for (const { partitionIndex: partition, startOffset, lag, errorCode } of partitions) {
+          if (errorCode === errorCodes.NONE) progress.push({ topicId, partition, startOffset, lag });
+        }
+      }
+      return groups;
+    });
+    return progress;
+  }
+
+  alterOffsets(topicName: string, startOffsets: readonly number[]): Steps<AdminResult> {
+    const partitions = startOffsets.map((startOffset, partitionIndex) => ({ partitionIndex, startOffset }));
+    const request = { groupId: this.#groupId, topics: [{ topicName, partitions }] };
+    return this.#call(alterShareGroupOffsets, request, (body) => [
+      body,
+      ...body.responses.flatMap((topic) => topic.partitions),
+    ]);
+  }
+
+  deleteOffsets(topicName: string): Steps<AdminResult> {
+    const request = { groupId: this.#groupId, topics: [{ topicName }] };
+    return this.#call(deleteShareGroupOffsets, request, (body) => [body, ...body.responses]);
+  }
+
+  deleteGroup(): Steps<AdminResult> {
+    return this.#call(deleteGroups, { groupsNames: [this.#groupId] }, ({ results }) => results);
+  }
+
+  sleep(delayMs: number): Steps {
+    return step<void>((done) => this.#cluster.lifecycle.after(delayMs, done));
+  }
+
+  /** Sends a request to the group coordinator, and returns the first error among the parts of the response. */
+  *#call<Api extends AnyApi>(
+    api: Api,
+    request: RequestInputOf<Api>,
+    partsOf: (response: ResponseOf<Api>) => readonly { readonly errorCode: number }[],
+  ): Steps<AdminResult> {
+    const outcome = yield* step<RequestOutcome<Api>>((done) => this.#coordinator.send({ api, body: () => request, done }));
+    if (outcome.kind !== "responded") return failureOf(outcome);
+    const error = partsOf(outcome.body).find(({ errorCode }) => errorCode !== errorCodes.NONE)?.errorCode;
+    if (error !== undefined) this.#coordinator.noteError(error);
+    return error ?? errorCodes.NONE;
+  }
+}
+
+function failureOf(outcome: Exclude<RequestOutcome<AnyApi>, { kind: "responded" }>): AdminResult {
+  return outcome.kind === "failed" && !outcome.sent ? "unsent" : "lost";
+}

@@ -1,0 +1,212 @@
+/*
+ * The guarantees of share groups. A broker acts at an unknown time between a request and its response, so a check
+ * reports an anomaly only if no such times can explain what the workers saw.
+ */
+import type { Anomaly, Evidence } from "./evidence.ts";
+import type { PolledRecord } from "./operation.ts";
+import { isDiscarded } from "./partition-facts.ts";
+import {
+  type DeadLetter,
+  type Delivery,
+  type OffsetFacts,
+  offsetKey,
+  type ShareFacts,
+  shareFacts,
+  untouched,
+} from "./share-facts.ts";
+import type { AcknowledgeType } from "./share-operation.ts";
+
+const DELIVERY_CHECKS = [doubleLock, deliveryAfterAcknowledgement, excessDelivery] as const;
+
+/** Checks the share group of a run, if it has one. */
+export function shareGroup(evidence: Evidence): Anomaly[] {
+  if (evidence.share === undefined) return [];
+  const share = shareFacts(evidence.share, evidence);
+  const offsets = share.rounds.flatMap((round) => [...round.offsets.values()]);
+  return [
+    ...offsets.flatMap((facts) => DELIVERY_CHECKS.flatMap((check) => check(facts, share))),
+    ...wrongDeliveries(offsets, share, evidence),
+    ...deliveriesBeforeReset(share),
+    ...unfinishedRecords(share, evidence),
+    ...lostRejections(share),
+  ];
+}
+
+function anomaly(name: string, facts: OffsetFacts, detail: string): Anomaly[] {
+  const operations = [
+    ...facts.deliveries.map(({ fetch }) => fetch),
+    ...facts.acknowledgements.map(({ operation }) => operation),
+  ].sort((one, other) => one.invoked - other.invoked);
+  return [{ name, detail: `${facts.name} ${detail}`, operations }];
+}
+
+function inSameEpoch(one: Delivery, other: Delivery): boolean {
+  return one.acquisition.leaderEpoch !== null && one.acquisition.leaderEpoch === other.acquisition.leaderEpoch;
+}
+
+function hasAcknowledgement({ acknowledgements }: OffsetFacts, ...types: AcknowledgeType[]): boolean {
+  return acknowledgements.some(({ type }) => types.includes(type));
+}
+
+/** double-lock: one leader delivered a record twice, and neither lock can have ended before the other one began. */
+function doubleLock(facts: OffsetFacts, share: ShareFacts): Anomaly[] {
+  const mayPrecede = (first: Delivery, second: Delivery) => {
+    const { session, invoked, invokedAtMs } = first.fetch;
+    let lockedAtMs = invokedAtMs;
+    let endMs = share.openUntilMs.get(session)!;
+    for (const { operation, type } of facts.acknowledgements) {
+      if (operation.session !== session || operation.invoked < invoked) continue;
+      if (type !== "renew") endMs = Math.min(endMs, operation.invokedAtMs);
+      else if (operation.completed < second.fetch.invoked) lockedAtMs = operation.invokedAtMs;
+    }
+    return invoked < second.fetch.completed && Math.min(endMs, lockedAtMs + share.lockMsMin) <= second.fetch.completedAtMs;
+  };
+  for (const [index, one] of facts.deliveries.entries()) {
+    const other = facts.deliveries
+      .slice(index + 1)
+      .find((each) => inSameEpoch(one, each) && !mayPrecede(one, each) && !mayPrecede(each, one));
+    if (other === undefined) continue;
+    return anomaly("double-lock", facts, `was locked by ${one.fetch.process} and ${other.fetch.process} at once`);
+  }
+  return [];
+}
+
+/** delivery-after-acknowledgement: a fetch that began after a confirmed accept or reject acquired the record. */
+function deliveryAfterAcknowledgement(facts: OffsetFacts): Anomaly[] {
+  for (const { operation, type } of facts.acknowledgements) {
+    if (type !== "accept" && type !== "reject") continue;
+    const late = facts.deliveries.find(({ fetch }) => fetch.invoked > operation.completed);
+    if (late === undefined) continue;
+    const detail = `was delivered to ${late.fetch.process} after the ${type} of ${operation.process} was confirmed`;
+    return anomaly("delivery-after-acknowledgement", facts, detail);
+  }
+  return [];
+}
+
+/**
+ * excess-delivery: a delivery count is outside the limit, or one leader used it twice. A new leader may repeat a count,
+ * because locks are not stored.
+ */
+function excessDelivery(facts: OffsetFacts, { deliveryLimit }: ShareFacts): Anomaly[] {
+  for (const delivery of facts.deliveries) {
+    const { deliveryCount } = delivery;
+    if (deliveryCount < 1 || deliveryCount > deliveryLimit) {
+      return anomaly("excess-delivery", facts, `had the delivery count ${deliveryCount} of ${deliveryLimit}`);
+    }
+    const same = facts.deliveries.filter((each) => inSameEpoch(delivery, each) && each.deliveryCount === deliveryCount);
+    if (same.length > 1) {
+      return anomaly("excess-delivery", facts, `had the delivery count ${deliveryCount} twice in one leader epoch`);
+    }
+  }
+  return [];
+}
+
+/**
+ * - wrong-delivery: an acquired offset came with another record than the log has, or with none.
+ * - aborted-delivery: a read_committed group received a record of a transaction that did not commit.
+ */
+function wrongDeliveries(offsets: readonly OffsetFacts[], share: ShareFacts, evidence: Evidence): Anomaly[] {
+  const values = new Map(
+    share.logs.flatMap((log) => log.records.map(({ offset, value }) => [offsetKey(log, offset), value] as const)),
+  );
+  const aborted = share.readCommitted ? abortedValues(evidence) : new Set<string>();
+  return offsets.flatMap((facts) => {
+    const expected = values.get(offsetKey(facts, facts.offset));
+    for (const { record } of facts.deliveries) {
+      if (record !== undefined && aborted.has(record.value)) {
+        return anomaly("aborted-delivery", facts, `was delivered, and the transaction of ${record.value} is aborted`);
+      }
+      if (expected !== undefined && record?.value !== expected) {
+        return anomaly("wrong-delivery", facts, `is ${expected}, and was delivered as ${record?.value ?? "a gap"}`);
+      }
+    }
+    return [];
+  });
+}
+
+function abortedValues({ history, logs, committedLogs, compacted }: Evidence): Set<string> {
+  // Compaction may remove a committed record between the two final reads.
+  const isComparable = committedLogs !== undefined && compacted !== true;
+  const aborted = new Set(isComparable ? logs.flatMap(({ records }) => records.map(({ value }) => value)) : []);
+  for (const { records } of committedLogs ?? []) for (const { value } of records) aborted.delete(value);
+  const failed = new Set(history.of("transaction").flatMap(({ type, name }) => (type === "fail" ? [name] : [])));
+  for (const { transaction, value } of history.of("send")) if (failed.has(transaction ?? "")) aborted.add(value);
+  return aborted;
+}
+
+/** delivery-before-reset: after a reset, a record before the new start offset was delivered. */
+function deliveriesBeforeReset({ rounds }: ShareFacts): Anomaly[] {
+  return rounds.flatMap(({ startOffsets, offsets }) =>
+    [...offsets.values()].flatMap((facts) => {
+      const startOffset = startOffsets?.[facts.partition] ?? 0;
+      if (facts.offset >= startOffset) return [];
+      return anomaly("delivery-before-reset", facts, `was delivered after a reset to ${startOffset}`);
+    }),
+  );
+}
+
+/** Checks how the group finished each record of the final logs, from its start offset on. */
+function unfinishedRecords(share: ShareFacts, evidence: Evidence): Anomaly[] {
+  const { startOffsets, offsets } = share.rounds.at(-1)!;
+  return share.logs.flatMap((log) => {
+    const isOfLog = ({ topicId, partition }: { topicId: string; partition: number }) =>
+      topicId === log.topicId && partition === log.partition;
+    // With `latest`, only the first delivery shows where the group began.
+    const seen = share.offsetReset === "latest" ? [...offsets.values()].filter(isOfLog) : [{ offset: 0 }];
+    const startOffset = startOffsets?.[log.partition] ?? Math.min(...seen.map(({ offset }) => offset));
+    const lostCount = share.lostFetches.filter(({ partitions }) => partitions.some(isOfLog)).length;
+    return log.records.flatMap((record) => {
+      const { offset } = record;
+      if (offset < startOffset || isDiscarded(log, offset, evidence)) return [];
+      return whyUnfinished(offsets.get(offsetKey(log, offset)) ?? untouched(log, offset), { record, lostCount }, share);
+    });
+  });
+}
+
+/**
+ * - lost-record: the group passed a record that no worker accepted or rejected, and that cannot have reached the
+ *   delivery limit, even if every lost fetch acquired it.
+ * - lost-dead-letter: no worker accepted the record, and it has no dead letter, or none with the requested copy.
+ */
+function whyUnfinished(
+  facts: OffsetFacts,
+  { record, lostCount }: { readonly record: PolledRecord; readonly lostCount: number },
+  share: ShareFacts,
+): Anomaly[] {
+  const { deliveryLimit, deadLetters } = share;
+  if (hasAcknowledgement(facts, "accept")) return [];
+  const letters = lettersOf(facts, share);
+  const seenCount = Math.max(0, ...facts.deliveries.map(({ deliveryCount }) => deliveryCount));
+  const reportedCount = Math.max(...letters.map(({ deliveryCount }) => deliveryCount));
+  const countMax = Math.min(seenCount + lostCount, letters.length > 0 ? reportedCount : deliveryLimit);
+  if (!hasAcknowledgement(facts, "reject") && countMax < deliveryLimit) {
+    const detail = `was passed without an acknowledgement after at most ${countMax} of ${deliveryLimit} deliveries`;
+    return anomaly("lost-record", facts, detail);
+  }
+  if (deadLetters === null) return [];
+  const value = deadLetters.copiesRecords ? record.value : "";
+  if (letters.some((letter) => letter.value === value)) return [];
+  return anomaly("lost-dead-letter", facts, `failed, and has no dead letter with the value "${value}"`);
+}
+
+/**
+ * lost-dead-letter: a confirmed rejection has no dead letter, even if the record was deleted or compacted afterwards.
+ * As in Kafka, an acknowledgement of a record that is already accepted or deleted may succeed without an effect.
+ */
+function lostRejections(share: ShareFacts): Anomaly[] {
+  if (share.deadLetters === null) return [];
+  return [...share.rounds.at(-1)!.offsets.values()].flatMap((facts) => {
+    const isRejected = facts.acknowledgements.some(
+      ({ operation, type }) =>
+        type === "reject" && operation.type === "ok" && facts.offset >= (operation.deletedOffset ?? 0),
+    );
+    const topicExists = share.logs.some(({ topicId }) => topicId === facts.topicId);
+    if (!isRejected || !topicExists || hasAcknowledgement(facts, "accept", "gap")) return [];
+    return lettersOf(facts, share).length > 0 ? [] : anomaly("lost-dead-letter", facts, "was rejected");
+  });
+}
+
+function lettersOf({ topic, partition, offset }: OffsetFacts, { deadLetters }: ShareFacts): DeadLetter[] {
+  const letters = deadLetters?.letters ?? [];
+  return letters.filter((each) => each.offset === offset && each.partition === partition && each.topic === topic);
+}

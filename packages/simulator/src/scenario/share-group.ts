@@ -1,0 +1,253 @@
+import { errorCodes } from "@chronik/kafka-protocol";
+import { type ClientOptions, ShareAdmin, ShareWorker, type TopicSpec, TopicRecreator } from "../client/index.ts";
+import type { PartitionProgress } from "../client/share/share-admin.ts";
+import { runSteps, type Steps } from "../client/steps.ts";
+import type { FinalLog, History, PolledRecord } from "../history/index.ts";
+import type { DeadLetter, ShareEvidence } from "../history/share-facts.ts";
+import type { SharePartition } from "../history/share-operation.ts";
+import { demand } from "../invariants/index.ts";
+import type { ClusterView } from "./cluster-view.ts";
+import type { Plan } from "./plan.ts";
+import type { SharePlan } from "./share-plan.ts";
+import type { SimWorld } from "./sim-world.ts";
+
+export interface ShareGroupOptions {
+  readonly plan: Plan;
+  readonly share: SharePlan;
+  /** The clients' topic. */
+  readonly topic: string;
+  readonly world: SimWorld;
+  readonly view: ClusterView;
+  readonly history: History;
+  readonly clientOptions: (id: string) => ClientOptions;
+}
+
+const GROUP = "workers";
+const RECREATED_TOPIC = "jobs";
+const DEAD_LETTER_TOPIC = "dlq.workers";
+const KEEP_ALL = { "retention.ms": "-1", "retention.bytes": "-1" };
+const RESTART_MS = 50;
+const POLL_INTERVAL_MS = 100;
+/** TCP may still retransmit the bytes of an abandoned request for this long. */
+const LATE_BYTES_MS = 3000;
+/** Allows for the fastest clock of any plan, and for timers that count whole milliseconds. */
+const LOCK_FRACTION_MIN = 0.94;
+/** A deletion fails with these if there is no state, for example because an earlier attempt has deleted it. */
+const NO_STATE: ReadonlySet<unknown> = new Set([errorCodes.GROUP_ID_NOT_FOUND, errorCodes.UNKNOWN_TOPIC_OR_PARTITION]);
+
+/** The share group of a run: its workers, which randomly leave, die and stall, and its operator. */
+export class ShareGroup {
+  isConfigured = false;
+  /** Number of dead letters at the end. */
+  deadLetterCount = 0;
+  readonly #options: ShareGroupOptions;
+  readonly #admin: ShareAdmin;
+  readonly #recreator: TopicRecreator | null = null;
+  readonly #workers: ShareWorker[] = [];
+  #startCount = 0;
+  #isCalm = false;
+  /** Whether a worker that exits is replaced. */
+  #isRunning = false;
+  #isResetPending = false;
+  #progress: readonly PartitionProgress[] = [];
+
+  constructor(options: ShareGroupOptions) {
+    const { plan, share, clientOptions } = options;
+    this.#options = options;
+    this.#admin = new ShareAdmin({ ...clientOptions("share admin"), group: GROUP });
+    if (share.operator !== "recreateTopic") return;
+    const topic = { topic: RECREATED_TOPIC, replicationFactor: plan.knobs.replicationFactor, configs: KEEP_ALL };
+    this.#recreator = new TopicRecreator({ ...clientOptions("r0"), ...topic });
+  }
+
+  /** The topics that must exist before {@link configure}. */
+  get topics(): TopicSpec[] {
+    if (this.#options.share.deadLetters === "off") return [];
+    // A batch must fit in a journal file, so long ranges of copies have to be split.
+    const sizes = { "segment.bytes": "1048576", "max.message.bytes": "8192" };
+    const configs = { ...KEEP_ALL, ...sizes, "errors.deadletterqueue.group.enable": "true" };
+    const { replicationFactor } = this.#options.plan.knobs;
+    return [{ name: DEAD_LETTER_TOPIC, partitions: 1, replicationFactor, configs }];
+  }
+
+  /** Sets the group's configurations, retrying until {@link isConfigured}. */
+  configure(): void {
+    runSteps(this.#configure());
+  }
+
+  start(): void {
+    const { plan, share, world } = this.#options;
+    this.#recreator?.start();
+    this.#startWorkers();
+    if (share.churnMs > 0) this.#churnLater();
+    if (share.operator === "none" || share.operator === "recreateTopic") return;
+    this.#isResetPending = true;
+    world.queue.after(plan.safetyMs / 2, () => runSteps(this.#reset()));
+  }
+
+  /** Ends the churn and the slow handlers. */
+  calm(): void {
+    this.#isCalm = true;
+    this.#recreator?.stop();
+  }
+
+  /** Polls the group's offsets for {@link whyNotDrained}, until {@link stop}. */
+  watchProgress(): void {
+    runSteps(this.#watchProgress());
+  }
+
+  /** Describes why the group has not finished all committed records, or returns null. */
+  whyNotDrained(): string | null {
+    if (this.#isResetPending) return "the group cannot be reset";
+    if (this.#recreator?.idle === false) return `${RECREATED_TOPIC} cannot be written`;
+    for (const where of this.#partitions()) {
+      const { topic, topicId, partition } = where;
+      const endOffset = this.#options.world.invariants.replicas.committedEndOffset(where);
+      const known = this.#progress.find((each) => each.topicId === topicId && each.partition === partition);
+      if (known === undefined) return `${topic}-${partition} has no start offset`;
+      const { startOffset, lag } = known;
+      if (startOffset < endOffset || lag !== 0) return `${topic}-${partition} is at ${startOffset} of ${endOffset}, lag ${lag}`;
+    }
+    return null;
+  }
+
+  stop(): void {
+    this.#isRunning = false;
+    for (const worker of this.#workers) worker.kill();
+  }
+
+  /**
+   * @param final The clients' topic at the end, in both isolation levels.
+   * @param read Reads another topic, which has one partition.
+   */
+  evidence(
+    final: { readonly logs: readonly FinalLog[]; readonly committedLogs: readonly FinalLog[] },
+    read: (topic: string) => FinalLog,
+  ): ShareEvidence {
+    const { topic, share } = this.#options;
+    const { deliveryLimit, readCommitted, offsetReset } = share;
+    const own = readCommitted ? final.committedLogs : final.logs;
+    const logs = this.#partitions().map((where) => {
+      const log = where.topic === topic ? own[where.partition]! : read(where.topic);
+      // A delayed write may have been appended after the group had drained.
+      const { startOffset } = this.#progress.find((at) => at.topicId === where.topicId && at.partition === where.partition)!;
+      return { ...log, ...where, records: log.records.filter(({ offset }) => offset < startOffset) };
+    });
+    const letters = share.deadLetters === "off" ? null : read(DEAD_LETTER_TOPIC).records.map(deadLetterOf);
+    this.deadLetterCount = letters?.length ?? 0;
+    const deadLetters = letters && { copiesRecords: share.deadLetters === "copies", letters };
+    const lockMsMin = share.lockMs * LOCK_FRACTION_MIN;
+    return { group: GROUP, lockMsMin, deliveryLimit, readCommitted, offsetReset, logs, deadLetters };
+  }
+
+  get #subscription(): string[] {
+    return [this.#options.topic, ...(this.#recreator === null ? [] : [RECREATED_TOPIC])];
+  }
+
+  /** Returns the current partitions of the subscribed topics. */
+  #partitions(): SharePartition[] {
+    const topics = [...(this.#options.view.image?.topics.values() ?? [])];
+    return topics
+      .filter(({ name }) => this.#subscription.includes(name))
+      .flatMap(({ name: topic, topicId, partitions }) => partitions.map(({ partition }) => ({ topic, topicId, partition })));
+  }
+
+  *#configure(): Steps {
+    const { offsetReset, readCommitted, backoff, deadLetters } = this.#options.share;
+    const configs = {
+      "share.auto.offset.reset": offsetReset,
+      "share.isolation.level": readCommitted ? "read_committed" : "read_uncommitted",
+      "share.release.backoff.mode": backoff,
+      "share.release.backoff.ms": "20",
+      "share.release.backoff.max.ms": "60",
+      ...(deadLetters !== "off" && {
+        "errors.deadletterqueue.topic.name": DEAD_LETTER_TOPIC,
+        "errors.deadletterqueue.copy.record.enable": `${deadLetters === "copies"}`,
+      }),
+    };
+    while ((yield* this.#admin.configure(configs)) !== errorCodes.NONE) yield* this.#admin.sleep(POLL_INTERVAL_MS);
+    this.isConfigured = true;
+  }
+
+  *#watchProgress(): Steps {
+    for (;;) {
+      const progress = yield* this.#admin.progress();
+      if (!this.#isRunning && !this.#isResetPending) return;
+      this.#progress = this.#isResetPending ? [] : progress;
+      yield* this.#admin.sleep(POLL_INTERVAL_MS);
+    }
+  }
+
+  *#reset(): Steps {
+    const { share, topic, world, history } = this.#options;
+    const random = world.streams.stream("share operator");
+    this.#isRunning = false;
+    for (const worker of this.#workers) worker.stop();
+    while (!this.#workers.every(({ idle }) => idle)) yield* this.#admin.sleep(POLL_INTERVAL_MS);
+    const endOffsets = this.#partitions().map((where) => world.invariants.replicas.committedEndOffset(where));
+    const startOffsets = share.operator === "alterOffsets" ? endOffsets.map((end) => random.below(end + 1)) : null;
+    const attempt = () => {
+      if (startOffsets !== null) return this.#admin.alterOffsets(topic, startOffsets);
+      return share.operator === "deleteOffsets" ? this.#admin.deleteOffsets(topic) : this.#admin.deleteGroup();
+    };
+    for (;;) {
+      const result = yield* attempt();
+      if (result === errorCodes.NONE || (startOffsets === null && NO_STATE.has(result))) break;
+      // A lost attempt must not reset the group a second time after the workers have started again.
+      while (result === "lost" && !this.#isCalm) yield* this.#admin.sleep(POLL_INTERVAL_MS);
+      yield* this.#admin.sleep(result === "lost" ? LATE_BYTES_MS : POLL_INTERVAL_MS);
+    }
+    history.done("share admin", { f: "share-reset", group: GROUP, startOffsets });
+    this.#isResetPending = false;
+    this.#startWorkers();
+  }
+
+  #startWorkers(): void {
+    this.#isRunning = true;
+    for (let slot = 0; slot < this.#options.share.workers; slot++) this.#startWorker(slot);
+  }
+
+  #startWorker(slot: number): void {
+    const { share, world, clientOptions } = this.#options;
+    const worker = new ShareWorker({
+      ...share,
+      ...clientOptions(`w${slot}-${this.#startCount++}`),
+      group: GROUP,
+      topics: this.#subscription,
+      isCalm: () => this.#isCalm,
+      leaderEpochOf: (node, { topicId, partition }) =>
+        world.cluster.inspect(node)?.replicas.partition(topicId, partition)?.leadingEpoch ?? null,
+    });
+    this.#workers[slot] = worker;
+    worker.onIdle = () => {
+      world.queue.after(RESTART_MS, () => {
+        if (this.#isRunning && this.#workers[slot] === worker) this.#startWorker(slot);
+      });
+    };
+    worker.start();
+  }
+
+  #churnLater(): void {
+    const { queue, streams } = this.#options.world;
+    const random = streams.stream(`churn ${GROUP}`);
+    queue.after(this.#options.share.churnMs * (0.5 + random.below(1000) / 1000), () => {
+      if (this.#isCalm) return;
+      const worker = random.pick(this.#workers);
+      const action = random.pick(["stop", "kill", "pause"] as const);
+      worker[action]();
+      if (action === "kill") worker.onIdle();
+      if (action === "pause") queue.after(random.pick([100, 500, 2000]), () => worker.resume());
+      this.#churnLater();
+    });
+  }
+}
+
+function deadLetterOf({ offset: at, value, headers }: PolledRecord): DeadLetter {
+  const header = (name: string) => {
+    const text = headers?.[`__dlq.errors.${name}`];
+    demand(text !== undefined, "a dead letter lacks a header", () => `${name} at offset ${at}`);
+    return text!;
+  };
+  const [partition, offset, deliveryCount] = ["partition", "offset", "delivery.count"].map((name) => Number(header(name)));
+  return { topic: header("topic"), partition: partition!, offset: offset!, deliveryCount: deliveryCount!, value };
+}

@@ -1,0 +1,89 @@
+import type { BrokerOptions } from "@chronik/broker";
+import { SeededRandom } from "@chronik/wal/testing";
+import type { HandlerOptions, ShareFetchOptions } from "../client/index.ts";
+import type { Knobs, Plan } from "./plan.ts";
+
+/** A share group (KIP-932) on the clients' topic. A plan has at most one. */
+export interface SharePlan extends ShareFetchOptions, HandlerOptions {
+  readonly kind: "share";
+  readonly workers: number;
+  /** Interval at which a worker leaves, dies or stalls; 0 for never. */
+  readonly churnMs: number;
+  readonly lockMs: number;
+  /** Maximum number of in-flight records per partition. */
+  readonly locksMax: number;
+  readonly deliveryLimit: number;
+  readonly updatesPerSnapshot: number;
+  readonly backoff: "off" | "fixed" | "exponential";
+  readonly deadLetters: "off" | "headers" | "copies";
+  readonly readCommitted: boolean;
+  readonly offsetReset: "earliest" | "latest";
+  /**
+   * With `recreateTopic`, the group also consumes a topic that is deleted and created again. With the other values
+   * except `none`, the workers stop halfway through the faults, an operator resets the group, and they start again.
+   */
+  readonly operator: "none" | "recreateTopic" | "alterOffsets" | "deleteOffsets" | "deleteGroup";
+}
+
+const KIB = 1024;
+const SESSION_TIMEOUT_MS = 1000;
+const HEARTBEAT_INTERVAL_MS = 400;
+/** A batch that exceeds the segment size is rejected. A snapshot of the largest window fits in this size. */
+const STATE_SEGMENT_BYTES_MIN = 4 * KIB;
+
+export function sharePlanOf({ clients }: Pick<Plan, "clients">): SharePlan | undefined {
+  return clients.find((client) => client.kind === "share");
+}
+
+/** A third of all generated plans have a share group. */
+export function hasShareGroup(seed: number): boolean {
+  return new SeededRandom(Math.imul(seed, 0x6c8e9cf5)).chance(1 / 3);
+}
+
+export function withShareGroup(plan: Plan): Plan {
+  if (!hasShareGroup(plan.seed)) return plan;
+  const random = new SeededRandom(Math.imul(plan.seed, 0x4cf5ad43));
+  const share: SharePlan = {
+    kind: "share",
+    workers: random.pick([1, 2, 2, 3]),
+    churnMs: random.pick([0, 0, 500, 1500]),
+    lockMs: random.pick([150, 400, 2000]),
+    locksMax: random.pick([4, 12, 40, 100]),
+    deliveryLimit: random.pick([2, 3, 5]),
+    updatesPerSnapshot: random.pick([0, 3, 20, 500]),
+    backoff: random.pick(["off", "off", "fixed", "exponential"] as const),
+    deadLetters: random.pick(["off", "headers", "copies"] as const),
+    readCommitted: random.chance(0.6),
+    offsetReset: random.chance(0.85) ? "earliest" : "latest",
+    operator: random.chance(0.6)
+      ? "none"
+      : random.pick(["recreateTopic", "alterOffsets", "alterOffsets", "deleteOffsets", "deleteGroup"] as const),
+    acquireMode: random.pick(["batchOptimized", "recordLimit"] as const),
+    maxRecords: random.pick([3, 10, 50, 500]),
+    maxBytes: random.pick([1, 4 * KIB, 1024 * KIB, 1024 * KIB]),
+    maxWaitMs: random.pick([300, 1000]),
+    separatePercent: random.pick([0, 0, 30, 100]),
+    handleMs: random.pick([0, 10, 40]),
+    releasePercent: random.pick([0, 5, 30]),
+    rejectPercent: random.pick([0, 3, 15]),
+    slowPercent: random.pick([0, 2, 10]),
+    poisonOffset: random.chance(0.25) ? random.below(20) : null,
+  };
+  return { ...plan, clients: [...plan.clients, share] };
+}
+
+/** The limits are node settings, because a group's own configurations cannot be this small. */
+export function shareNodeOptions(knobs: Knobs, share: SharePlan): NonNullable<BrokerOptions["shareGroups"]> {
+  return {
+    sessionTimeoutMs: SESSION_TIMEOUT_MS,
+    heartbeatIntervalMs: HEARTBEAT_INTERVAL_MS,
+    recordLockDurationMs: share.lockMs,
+    deliveryCountLimit: share.deliveryLimit,
+    recordLocksMax: share.locksMax,
+    updatesPerSnapshot: share.updatesPerSnapshot,
+    topicPartitionCount: Math.min(2, knobs.offsetsTopicPartitionCount),
+    topicReplicationFactor: knobs.replicationFactor,
+    topicMinInsyncReplicas: knobs.minInsyncReplicas,
+    topicSegmentBytes: Math.max(STATE_SEGMENT_BYTES_MIN, knobs.segmentBytes),
+  };
+}
