@@ -84,7 +84,16 @@ const OPTIONS = {
 type Name = keyof typeof OPTIONS;
 
 /** The flags that each mode allows. */
-const SEEDS_FLAGS: readonly Name[] = ["seeds", "from", "jobs", "minutes", "twice", "until-violation", "only-faults", "only-share"];
+const SEEDS_FLAGS: readonly Name[] = [
+  "seeds",
+  "from",
+  "jobs",
+  "minutes",
+  "twice",
+  "until-violation",
+  "only-faults",
+  "only-share",
+];
 const SINGLE_RUN_FLAGS: readonly Name[] = ["seed", "plan", "trace", "report", "shrink", "only-faults"];
 const BUGS_FLAGS: readonly Name[] = ["bugs", "only", "seeds", "jobs"];
 

@@ -81,7 +81,10 @@ async function runSeeds(work: SeedWork): Promise<number> {
   return summary.ok ? 0 : 1;
 }
 
-function* seedTasks({ from, seeds, twice, onlyFaults, onlyShare }: SeedWork, endMs: number): Generator<SeedTask, undefined> {
+function* seedTasks(
+  { from, seeds, twice, onlyFaults, onlyShare }: SeedWork,
+  endMs: number,
+): Generator<SeedTask, undefined> {
   for (const seed of seedsFrom(from, seeds, onlyShare)) {
     if (performance.now() >= endMs) return;
     yield { seed, times: twice ? 2 : 1, onlyFaults };

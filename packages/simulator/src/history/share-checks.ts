@@ -59,7 +59,9 @@ function doubleLock(facts: OffsetFacts, share: ShareFacts): Anomaly[] {
       if (type !== "renew") endMs = Math.min(endMs, operation.invokedAtMs);
       else if (operation.completed < second.fetch.invoked) lockedAtMs = operation.invokedAtMs;
     }
-    return invoked < second.fetch.completed && Math.min(endMs, lockedAtMs + share.lockMsMin) <= second.fetch.completedAtMs;
+    return (
+      invoked < second.fetch.completed && Math.min(endMs, lockedAtMs + share.lockMsMin) <= second.fetch.completedAtMs
+    );
   };
   for (const [index, one] of facts.deliveries.entries()) {
     const other = facts.deliveries

@@ -94,7 +94,12 @@ export function shareFacts(share: ShareEvidence, evidence: Evidence): ShareFacts
     const records = new Map(acquisition.records.map((record) => [record.offset, record]));
     for (const { firstOffset, lastOffset, deliveryCount } of acquisition.ranges) {
       for (let offset = firstOffset; offset <= lastOffset; offset++) {
-        factsOf(acquisition, offset)?.deliveries.push({ fetch, acquisition, deliveryCount, record: records.get(offset) });
+        factsOf(acquisition, offset)?.deliveries.push({
+          fetch,
+          acquisition,
+          deliveryCount,
+          record: records.get(offset),
+        });
       }
     }
   };

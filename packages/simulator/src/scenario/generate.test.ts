@@ -3,6 +3,7 @@ import { durationOf, type FaultPlan } from "./fault-plan.ts";
 import { generate } from "./generate.ts";
 import { GUARANTEE_LIMITS, mayBegin, mayWaitForOperator, withinGuarantees } from "./guarantees.ts";
 import { planFromJson } from "./plan-json.ts";
+import { sharePlanOf } from "./share-plan.ts";
 
 const plans = Array.from({ length: 2000 }, (_, index) => generate(index + 1));
 const kindsOf = (faults: readonly FaultPlan[]) => new Set(faults.map(({ kind }) => kind));
@@ -99,6 +100,15 @@ describe("generated plans", () => {
       if (plan.knobs.replicationFactor > 1) continue;
       for (const kind of ["wipe", "rot", "segmentRot"] as const) expect(kindsOf(plan.faults)).not.toContain(kind);
     }
+  });
+});
+
+describe("share groups", () => {
+  test("are in about a third of the plans, with every kind of operator", () => {
+    const groups = Array.from({ length: 600 }, (_, seed) => sharePlanOf(generate(seed)) ?? []).flat();
+    expect(groups.length).toBeGreaterThan(160);
+    expect(groups.length).toBeLessThan(240);
+    expect(new Set(groups.map(({ operator }) => operator)).size).toBe(5);
   });
 });
 

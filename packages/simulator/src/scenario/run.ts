@@ -67,7 +67,9 @@ export class Run {
     this.#injector = new FaultInjector({ world, view: this.#view, workload: this.#workload, knobs });
     const share = sharePlanOf(plan);
     const clientOptions = (id: string) => this.#workload.clientOptions(id);
-    this.#shareGroup = share && new ShareGroup({ plan, share, topic: TOPIC, world, view: this.#view, history: this.history, clientOptions });
+    this.#shareGroup =
+      share &&
+      new ShareGroup({ plan, share, topic: TOPIC, world, view: this.#view, history: this.history, clientOptions });
   }
 
   get stats(): RunStats {

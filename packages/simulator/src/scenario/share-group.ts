@@ -1,5 +1,5 @@
 import { errorCodes } from "@chronik/kafka-protocol";
-import { type ClientOptions, ShareAdmin, ShareWorker, type TopicSpec, TopicRecreator } from "../client/index.ts";
+import { type ClientOptions, ShareAdmin, ShareWorker, TopicRecreator, type TopicSpec } from "../client/index.ts";
 import type { PartitionProgress } from "../client/share/share-admin.ts";
 import { runSteps, type Steps } from "../client/steps.ts";
 import type { FinalLog, History, PolledRecord } from "../history/index.ts";
@@ -106,7 +106,8 @@ export class ShareGroup {
       const known = this.#progress.find((each) => each.topicId === topicId && each.partition === partition);
       if (known === undefined) return `${topic}-${partition} has no start offset`;
       const { startOffset, lag } = known;
-      if (startOffset < endOffset || lag !== 0) return `${topic}-${partition} is at ${startOffset} of ${endOffset}, lag ${lag}`;
+      if (startOffset < endOffset || lag !== 0)
+        return `${topic}-${partition} is at ${startOffset} of ${endOffset}, lag ${lag}`;
     }
     return null;
   }
@@ -130,7 +131,9 @@ export class ShareGroup {
     const logs = this.#partitions().map((where) => {
       const log = where.topic === topic ? own[where.partition]! : read(where.topic);
       // A delayed write may have been appended after the group had drained.
-      const { startOffset } = this.#progress.find((at) => at.topicId === where.topicId && at.partition === where.partition)!;
+      const { startOffset } = this.#progress.find(
+        (at) => at.topicId === where.topicId && at.partition === where.partition,
+      )!;
       return { ...log, ...where, records: log.records.filter(({ offset }) => offset < startOffset) };
     });
     const letters = share.deadLetters === "off" ? null : read(DEAD_LETTER_TOPIC).records.map(deadLetterOf);
@@ -149,7 +152,9 @@ export class ShareGroup {
     const topics = [...(this.#options.view.image?.topics.values() ?? [])];
     return topics
       .filter(({ name }) => this.#subscription.includes(name))
-      .flatMap(({ name: topic, topicId, partitions }) => partitions.map(({ partition }) => ({ topic, topicId, partition })));
+      .flatMap(({ name: topic, topicId, partitions }) =>
+        partitions.map(({ partition }) => ({ topic, topicId, partition })),
+      );
   }
 
   *#configure(): Steps {
@@ -248,6 +253,8 @@ function deadLetterOf({ offset: at, value, headers }: PolledRecord): DeadLetter 
     demand(text !== undefined, "a dead letter lacks a header", () => `${name} at offset ${at}`);
     return text!;
   };
-  const [partition, offset, deliveryCount] = ["partition", "offset", "delivery.count"].map((name) => Number(header(name)));
+  const [partition, offset, deliveryCount] = ["partition", "offset", "delivery.count"].map((name) =>
+    Number(header(name)),
+  );
   return { topic: header("topic"), partition: partition!, offset: offset!, deliveryCount: deliveryCount!, value };
 }

@@ -12,7 +12,9 @@ export function timelineOf(trace: Trace, history: History): string[] {
     return { timeMs, text: `${who} ${kind.padEnd(8)} ${text}` };
   });
   const operations = history.operations
-    .filter((operation) => operation.f !== "poll" && (operation.f !== "share-fetch" || operation.acquired?.length !== 0))
+    .filter(
+      (operation) => operation.f !== "poll" && (operation.f !== "share-fetch" || operation.acquired?.length !== 0),
+    )
     .map((operation) => ({ timeMs: operation.invokedAtMs, text: `     client   ${describe(operation)}` }));
   const shown = [...events.slice(-EVENTS_MAX), ...operations.slice(-OPERATIONS_MAX)];
   return shown

@@ -61,11 +61,14 @@ export class WatchedHistory extends History {
         demand(
           offset < endOffset,
           "an uncommitted record is acquired",
-          () => `offset ${offset} of ${acquisition.topic}-${acquisition.partition}, of which ${endOffset} are committed`,
+          () =>
+            `offset ${offset} of ${acquisition.topic}-${acquisition.partition}, of which ${endOffset} are committed`,
         );
       }
     } else if (operation.f === "share-acknowledge") {
-      this.shareAcknowledged += operation.acknowledgements.filter(({ type }) => type === "accept" || type === "reject").length;
+      this.shareAcknowledged += operation.acknowledgements.filter(
+        ({ type }) => type === "accept" || type === "reject",
+      ).length;
       operation.deletedOffset = this.#watched.deletedOffset(operation);
     } else if (operation.f === "poll") {
       this.recordsConsumed += operation.records.length;

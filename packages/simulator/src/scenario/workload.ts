@@ -12,10 +12,11 @@ import {
 } from "../client/index.ts";
 import type { History } from "../history/index.ts";
 import { UNGUARDED } from "../network/index.ts";
-import { OFFSETS_TOPIC } from "./cluster-view.ts";
+import { OFFSETS_TOPIC, SHARE_STATE_TOPIC } from "./cluster-view.ts";
 import type { ClientPlan, GroupPlan, Knobs } from "./plan.ts";
 import { ProducerSlot } from "./producer-slot.ts";
 import { RecordClock } from "./record-clock.ts";
+import { sharePlanOf } from "./share-plan.ts";
 import type { SimWorld } from "./sim-world.ts";
 import { TransactionSlot } from "./transaction-slot.ts";
 
@@ -44,6 +45,7 @@ export class Workload {
   readonly #hosts: string[] = [];
 
   readonly #clocksMayBeWrong: boolean;
+  readonly #hasShareGroup: boolean;
 
   constructor(options: {
     world: SimWorld;
@@ -54,6 +56,7 @@ export class Workload {
     clocksMayBeWrong?: boolean;
   }) {
     this.#clocksMayBeWrong = options.clocksMayBeWrong ?? false;
+    this.#hasShareGroup = sharePlanOf(options) !== undefined;
     this.#world = options.world;
     this.#history = options.history;
     this.#knobs = options.knobs;
@@ -170,6 +173,7 @@ export class Workload {
         const topics = [
           { name: TOPIC, partitions },
           { name: OFFSETS_TOPIC, partitions: offsetsTopicPartitionCount },
+          ...(this.#hasShareGroup ? [{ name: SHARE_STATE_TOPIC, partitions: 1 }] : []),
         ];
         const own = { intervalMs: plan.intervalMs, topics, nodeCount, replicaCountMin };
         this.movers.push(new Mover({ ...this.clientOptions(`m${index}`), ...own }));

@@ -19,5 +19,7 @@ export function acquiredRecords(
   // The response has neither a high watermark nor aborted transactions: the broker applies the isolation level.
   const unbounded = { highWatermark: Number.POSITIVE_INFINITY, lastStableOffset: -1, abortedTransactions: null };
   const { records } = new FetchedRecords(false, report).decode({ partitionIndex, records: bytes, ...unbounded }, 0);
-  return records.filter(({ offset }) => ranges.some((range) => offset >= range.firstOffset && offset <= range.lastOffset));
+  return records.filter(({ offset }) =>
+    ranges.some((range) => offset >= range.firstOffset && offset <= range.lastOffset),
+  );
 }

@@ -52,14 +52,18 @@ export class ShareAdmin {
   /** Returns the partitions whose progress the group coordinator reports. */
   *progress(): Steps<PartitionProgress[]> {
     const progress: PartitionProgress[] = [];
-    yield* this.#call(describeShareGroupOffsets, { groups: [{ groupId: this.#groupId, topics: null }] }, ({ groups }) => {
-      for (const { topicId, partitions } of groups[0]!.topics) {
-        for (const { partitionIndex: partition, startOffset, lag, errorCode } of partitions) {
-          if (errorCode === errorCodes.NONE) progress.push({ topicId, partition, startOffset, lag });
+    yield* this.#call(
+      describeShareGroupOffsets,
+      { groups: [{ groupId: this.#groupId, topics: null }] },
+      ({ groups }) => {
+        for (const { topicId, partitions } of groups[0]!.topics) {
+          for (const { partitionIndex: partition, startOffset, lag, errorCode } of partitions) {
+            if (errorCode === errorCodes.NONE) progress.push({ topicId, partition, startOffset, lag });
+          }
         }
-      }
-      return groups;
-    });
+        return groups;
+      },
+    );
     return progress;
   }
 
@@ -91,7 +95,9 @@ export class ShareAdmin {
     request: RequestInputOf<Api>,
     partsOf: (response: ResponseOf<Api>) => readonly { readonly errorCode: number }[],
   ): Steps<AdminResult> {
-    const outcome = yield* step<RequestOutcome<Api>>((done) => this.#coordinator.send({ api, body: () => request, done }));
+    const outcome = yield* step<RequestOutcome<Api>>((done) =>
+      this.#coordinator.send({ api, body: () => request, done }),
+    );
     if (outcome.kind !== "responded") return failureOf(outcome);
     const error = partsOf(outcome.body).find(({ errorCode }) => errorCode !== errorCodes.NONE)?.errorCode;
     if (error !== undefined) this.#coordinator.noteError(error);

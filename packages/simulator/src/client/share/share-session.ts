@@ -90,7 +90,8 @@ export class ShareSession {
       }
       const isFull = this.#held.count >= maxRecords;
       const waitMs = Math.min(maxWaitMs, Math.ceil(this.#held.nextDueMs - lifecycle.nowMs));
-      if (due.length > 0 && (isFull || random.chance(separatePercent / 100))) yield* this.#acknowledge(due, this.#epoch);
+      if (due.length > 0 && (isFull || random.chance(separatePercent / 100)))
+        yield* this.#acknowledge(due, this.#epoch);
       else if (isFull) yield* this.#sleep(waitMs);
       else yield* this.#fetch(wanted, due, waitMs);
     }
@@ -141,7 +142,9 @@ export class ShareSession {
     const { cluster, group: groupId, acquireMode, maxBytes } = this.#options;
     const before = this.#partitions;
     this.#partitions = new Map(wanted.map((where) => [partitionKey(where), where]));
-    const added = [...this.#partitions].flatMap(([key, where]) => (before.has(key) ? [] : [{ where, acknowledgements: [] }]));
+    const added = [...this.#partitions].flatMap(([key, where]) =>
+      before.has(key) ? [] : [{ where, acknowledgements: [] }],
+    );
     const forgotten = [...before].flatMap(([key, where]) => (this.#partitions.has(key) ? [] : [{ where }]));
     const maxRecords = this.#options.maxRecords - this.#held.count;
     const isRenewAck = renews(due);
