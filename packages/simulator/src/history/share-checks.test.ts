@@ -103,6 +103,13 @@ describe("deliveries", () => {
     expect(delivered().deliver("b", 2).deliver("c", 2, 1).anomalies()).toEqual([]);
   });
 
+  test("contain only one record on the last attempt", () => {
+    const last = (...records: (typeof RECORD)[]) =>
+      new Story().deliver("a", 3, 0, records).anomalies({ deliveryLimit: 3 });
+    expect(last(RECORD, { ...RECORD, offset: 1 })).toEqual(["crowded-last-delivery"]);
+    expect(last(RECORD)).toEqual([]);
+  });
+
   test("contain the log's record", () => {
     expect(new Story().deliver("a", 2, 0, []).anomalies()).toEqual(["wrong-delivery"]);
   });

@@ -16,7 +16,7 @@ import {
 } from "./share-facts.ts";
 import type { AcknowledgeType } from "./share-operation.ts";
 
-const DELIVERY_CHECKS = [doubleLock, deliveryAfterAcknowledgement, excessDelivery] as const;
+const DELIVERY_CHECKS = [doubleLock, deliveryAfterAcknowledgement, excessDelivery, crowdedLastDelivery] as const;
 
 /** Checks the share group of a run, if it has one. */
 export function shareGroup(evidence: Evidence): Anomaly[] {
@@ -101,6 +101,17 @@ function excessDelivery(facts: OffsetFacts, { deliveryLimit }: ShareFacts): Anom
     }
   }
   return [];
+}
+
+/**
+ * crowded-last-delivery: the last attempt came with other records, so a poison record could have used it up. With a
+ * limit of 2, records are not isolated, as in Kafka.
+ */
+function crowdedLastDelivery(facts: OffsetFacts, { deliveryLimit }: ShareFacts): Anomaly[] {
+  const isCrowded = ({ fetch, deliveryCount }: Delivery) =>
+    deliveryCount === deliveryLimit && fetch.acquired!.flatMap(({ records }) => records).length > 1;
+  if (deliveryLimit <= 2 || !facts.deliveries.some(isCrowded)) return [];
+  return anomaly("crowded-last-delivery", facts, "had its last delivery together with other records");
 }
 
 /**

@@ -15,6 +15,8 @@ interface Deletions {
   leaderEpoch: number;
 }
 
+export const SHARE_STATE_TOPIC = "__share_group_state";
+
 /** Tolerance for small clock adjustments, which can happen at any time. */
 const CLOCK_STEP_MS = 100;
 
@@ -23,7 +25,7 @@ const CLOCK_STEP_MS = 100;
  *
  * - Only records below the replica's high watermark are deleted.
  * - Only the leader initiates a deletion, and only on a client's request or because of retention. Internal topics are
- *   never deleted from.
+ *   never deleted from, except that the share coordinator prunes its own. The share checks show if that loses state.
  * - A clock jump, or a clock that disagrees with the other nodes, does not expire records.
  * - An acknowledged deletion is permanent: every later leader has applied it too.
  */
@@ -107,7 +109,7 @@ export class DeletionInvariants {
     const wrong =
       deletedOffset > keptFrom ? this.#keptBatch(replica, { from: keptFrom, to: deletedOffset, wallMs }) : null;
     demand(
-      wrong === null && !topic.startsWith("__"),
+      topic === SHARE_STATE_TOPIC || (wrong === null && !topic.startsWith("__")),
       "retained records are deleted",
       () => `${at(node, replica)} starts at ${deletedOffset}; ${wrong ?? "internal topics must be retained"}`,
     );

@@ -3,7 +3,6 @@ import type { Target } from "./fault-plan.ts";
 import type { SimWorld } from "./sim-world.ts";
 
 export const OFFSETS_TOPIC = "__consumer_offsets";
-export const SHARE_STATE_TOPIC = "__share_group_state";
 
 /** Queries the state of the whole cluster by inspecting its nodes. */
 export class ClusterView {

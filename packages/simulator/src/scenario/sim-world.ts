@@ -3,7 +3,7 @@ import type { MetadataImage } from "@chronik/broker/testing";
 import { membersOf } from "@chronik/raft-core";
 import { defaultOptions } from "../cluster/knobs.ts";
 import { SimCluster } from "../cluster/sim-cluster.ts";
-import { Invariants, Violation } from "../invariants/index.ts";
+import { Invariants, SHARE_STATE_TOPIC, Violation } from "../invariants/index.ts";
 import { retentionTimeMax } from "../machine/retention-time-max.ts";
 import type { Death } from "../machine/sim-process.ts";
 import { SimNetwork } from "../network/index.ts";
@@ -18,7 +18,7 @@ const TRACE_LINES_PER_NODE_MAX = 400;
 const TRACE_NOISE: ReadonlySet<string> = new Set(["run", "data"]);
 const MIB = 1024 * 1024;
 /** The coordinators' topics. */
-const INTERNAL_TOPICS: readonly string[] = ["__consumer_offsets", "__transaction_state", "__share_group_state"];
+const INTERNAL_TOPICS: readonly string[] = ["__consumer_offsets", "__transaction_state", SHARE_STATE_TOPIC];
 /** Short enough that the transactions of dead producers are aborted within a run. */
 const ABORT_INTERVAL_MS = 300;
 /** Aggressive settings, so that compaction and tombstone removal happen within a run. */
@@ -73,7 +73,8 @@ export class SimWorld {
     this.streams = new RandomStreams(seed);
     const lines = { linesPerNodeMax: TRACE_LINES_PER_NODE_MAX, noise: TRACE_NOISE };
     this.trace = new Trace({ clock: queue, keep: options.trace, ...lines });
-    const isCompacted = (topic: string) => knobs.compacted || INTERNAL_TOPICS.includes(topic);
+    const isCompacted = (topic: string) =>
+      topic !== SHARE_STATE_TOPIC && (knobs.compacted || INTERNAL_TOPICS.includes(topic));
     const isRelaxed = (topic: string) => knobs.flushMessages > 1 && !INTERNAL_TOPICS.includes(topic);
     this.invariants = new Invariants(knobs, (node) => this.cluster.machine(node).disk, isCompacted, isRelaxed);
     this.network = new SimNetwork({

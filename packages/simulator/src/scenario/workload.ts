@@ -11,8 +11,9 @@ import {
   type TransactionalProducer,
 } from "../client/index.ts";
 import type { History } from "../history/index.ts";
+import { SHARE_STATE_TOPIC } from "../invariants/index.ts";
 import { UNGUARDED } from "../network/index.ts";
-import { OFFSETS_TOPIC, SHARE_STATE_TOPIC } from "./cluster-view.ts";
+import { OFFSETS_TOPIC } from "./cluster-view.ts";
 import type { ClientPlan, GroupPlan, Knobs } from "./plan.ts";
 import { ProducerSlot } from "./producer-slot.ts";
 import { RecordClock } from "./record-clock.ts";
