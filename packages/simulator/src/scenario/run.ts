@@ -1,5 +1,5 @@
-import { Admin, LogReader, OffsetsReader, TimeReader, type TopicSpec } from "../client/index.ts";
-import { checkHistory, type FinalLog, timeQueries, whyTimeIsWrong } from "../history/index.ts";
+import { Admin, LogReader, type LogReaderOptions, OffsetsReader, TimeReader, type TopicSpec } from "../client/index.ts";
+import { checkHistory, type FinalLog, History, timeQueries, whyTimeIsWrong } from "../history/index.ts";
 import { demand, Violation } from "../invariants/index.ts";
 import { THROTTLED_TOPIC_CONFIGS, throttleUntil } from "./balancing.ts";
 import { ClusterView } from "./cluster-view.ts";
@@ -257,8 +257,7 @@ export class Run {
     const mayForgetProducers =
       this.world.cluster.machines.some(({ incarnationCount }) => incarnationCount > 1) || movesPartitions(this.#plan);
     const configsAtEnd = new Map(topics.map(({ name, configs }) => [name, configs]));
-    const read = (topic: string) => this.#read(`reader of ${topic}`, { topic, partitions: 1 })[0]!;
-    const share = this.#shareGroup?.evidence({ logs, committedLogs }, read);
+    const share = this.#shareGroup?.evidence({ logs, committedLogs }, (topic) => this.#readUnrecorded(topic));
     const atEnd = { logs, committedLogs, topicsAtEnd, configsAtEnd, share };
     const anomalies = checkHistory({ history: this.history, ...atEnd, isDiscarded, compacted, mayForgetProducers });
     const [first] = anomalies;
@@ -288,7 +287,18 @@ export class Run {
     return logs.map((log) => this.#withoutDeleted(log));
   }
 
-  #read(name: string, what: { topic: string; partitions: number; readCommitted?: boolean }): readonly FinalLog[] {
+  /** Reads a topic whose writes are not in the history. Its reads must not be either, or they would be anomalies. */
+  #readUnrecorded(topic: string): FinalLog {
+    const history = new History(this.world.queue);
+    const [log] = this.#read(`reader of ${topic}`, { topic, partitions: 1, history });
+    for (const { process, name, detail } of history.of("report")) this.history.report(process, name, detail);
+    return log!;
+  }
+
+  #read(
+    name: string,
+    what: Pick<LogReaderOptions, "topic" | "partitions" | "readCommitted"> & { history?: History },
+  ): readonly FinalLog[] {
     let logs: readonly FinalLog[] | null = null;
     const reader = new LogReader({
       ...this.#workload.clientOptions(name),
