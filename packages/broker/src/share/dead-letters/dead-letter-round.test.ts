@@ -62,7 +62,7 @@ function write({ log, ranges, copies = true, logStartOffset = 0, bytesMax = 1_00
     },
   }));
   new DeadLetterRound(pending, {
-    source: new SourceRecords({ timers, decompression: gzip }, partition as unknown as Partition, copies),
+    source: copies ? new SourceRecords({ timers, decompression: gzip }, partition as unknown as Partition) : null,
     sourceTopic: "jobs",
     bytesMax,
     nowMs: () => 7,
@@ -97,25 +97,20 @@ it("writes the key, the value and Kafka's headers", () => {
   ]);
 });
 
-it.each([true, false])("skips deleted and compacted offsets and markers (copies: %s)", (copies) => {
+it.each([true, false])("writes letters for records that were deleted or compacted (copies: %s)", (copies) => {
   const compression = { codec: "gzip", with: gzip } as const;
-  const log = [
-    batchOf([0, 1, 2]),
-    batchOf([3], { control: true }),
-    batchOf([10, 12, 14, 1e9], { compression }),
-    batchOf([2e9]),
-  ];
+  const log = [batchOf([0, 1, 2]), batchOf([4, 6, 8], { compression }), batchOf([20])];
   const { offsets, keys, outcomes } = write({
     log,
     logStartOffset: 2,
     copies,
     ranges: [
-      [13, 2e9],
-      [0, 11],
+      [7, 9],
+      [1, 5],
     ],
   });
-  expect(offsets).toEqual([2, 10, 14, 1e9, 2e9]);
-  expect(keys).toEqual(offsets.map((offset) => (copies ? `k${offset}` : null)));
+  expect(offsets).toEqual([1, 2, 3, 4, 5, 7, 8, 9]);
+  expect(keys.filter((key) => key !== null)).toEqual(copies ? ["k2", "k4", "k8"] : []);
   expect(outcomes).toEqual([NONE, NONE]);
 });
 

@@ -1,7 +1,7 @@
 import { encodeBatch, errorCodes, type RecordHeader, type RecordInput } from "@chronik/kafka-protocol";
 import type { DeadLetters } from "../ports.ts";
 import type { AppendResult } from "./dead-letter-appender.ts";
-import type { SourceRecord, SourceRecords } from "./source-records.ts";
+import type { SourcePage, SourceRecord, SourceRecords } from "./source-records.ts";
 
 /** Kafka's texts. */
 const MESSAGES = {
@@ -25,7 +25,8 @@ export interface PendingLetters {
 }
 
 export interface RoundOptions {
-  readonly source: Pick<SourceRecords, "read">;
+  /** Null if records are not copied. */
+  readonly source: Pick<SourceRecords, "read"> | null;
   readonly sourceTopic: string;
   /** The dead-letter topic's limit on the size of a batch, as far as this node knows it. */
   readonly bytesMax: number;
@@ -74,12 +75,25 @@ export class DeadLetterRound {
   }
 
   #read({ lastOffset }: DeadLetters): void {
-    this.#options.source.read(this.#nextOffset, lastOffset, (page) => {
+    const { source } = this.#options;
+    if (source === null) return this.#take({ records: [], nextOffset: lastOffset + 1 }, lastOffset);
+    source.read(this.#nextOffset, lastOffset, (page) => {
       if (typeof page === "number") return this.#fail({ error: page, message: "the records cannot be read" });
-      this.#unbatched = page.records.toReversed();
-      this.#nextOffset = page.nextOffset;
-      this.run();
+      this.#take(page, lastOffset);
     });
+  }
+
+  /**
+   * Every offset gets a dead letter, because retention or compaction may have removed its record after it failed. Only
+   * offsets that were delivered can fail, so the in-flight limit bounds their number.
+   */
+  #take({ records, nextOffset }: SourcePage, lastOffset: number): void {
+    const found = new Map(records.map((record) => [record.offset, record]));
+    for (let offset = Math.min(nextOffset - 1, lastOffset); offset >= this.#nextOffset; offset--) {
+      this.#unbatched.push(found.get(offset) ?? { offset, key: null, value: null });
+    }
+    this.#nextOffset = nextOffset;
+    this.run();
   }
 
   /** Returns false if the batch is full. */

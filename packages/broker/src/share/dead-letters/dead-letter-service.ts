@@ -106,7 +106,7 @@ export class DeadLetterService implements DeadLetterWriter {
       const { maxMessageBytes, segmentBytes } = partitionConfig(config, topic);
       const target = { topicId: topic.topicId, partition: partition % topic.partitions.length };
       new DeadLetterRound(ranges, {
-        source: new SourceRecords(ports, source, deadLetters.copiesRecord),
+        source: deadLetters.copiesRecord ? new SourceRecords(ports, source) : null,
         sourceTopic: source.topic,
         bytesMax: Math.min(maxMessageBytes, segmentBytes),
         nowMs: () => ports.clock.nowMs(),

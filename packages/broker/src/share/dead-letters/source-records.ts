@@ -32,7 +32,7 @@ const SKIPPED_RECORDS_MAX = 50_000;
 
 interface OpenBatch {
   readonly header: BatchHeader;
-  /** At the first unread record. Null if only the offsets are needed, or if the records cannot be decoded. */
+  /** At the first unread record. Null if the records cannot be decoded. */
   reader: Reader | null;
   /** No unread record has a lower offset. */
   nextOffset: number;
@@ -48,14 +48,12 @@ export class SourceRecords {
   readonly #ports: SourcePorts;
   readonly #partition: Partition;
   readonly #leaderEpoch: number | undefined;
-  readonly #copies: boolean;
   #batch: OpenBatch | null = null;
 
-  constructor(ports: SourcePorts, partition: Partition, copies: boolean) {
+  constructor(ports: SourcePorts, partition: Partition) {
     this.#ports = ports;
     this.#partition = partition;
     this.#leaderEpoch = partition.leadingEpoch;
-    this.#copies = copies;
   }
 
   /** Calls `done` in a later turn with the first records of the range, possibly none, or with an error code. */
@@ -101,10 +99,8 @@ export class SourceRecords {
       this.#batch = { header, reader, nextOffset: header.baseOffset };
       done({ records: [], nextOffset: Math.max(offset, header.baseOffset) });
     };
-    const hasGaps = header.recordsCount <= header.lastOffsetDelta;
     // The log may reuse the memory of a read.
-    if (this.#copies || hasGaps) this.#decompress(new Uint8Array(bytes.subarray(0, header.sizeBytes)), header, opened);
-    else opened(null);
+    this.#decompress(new Uint8Array(bytes.subarray(0, header.sizeBytes)), header, opened);
   }
 
   /** Passes the encoded records, or null if they cannot be decompressed. */
@@ -127,11 +123,7 @@ export class SourceRecords {
         batch.reader = null;
       }
     }
-    batch.nextOffset = Math.min(lastOffset + 1, endOf(batch.header), firstOffset + PAGE_RECORDS_MAX);
-    const records = Array.from({ length: batch.nextOffset - firstOffset }, (_, index) => {
-      return { offset: firstOffset + index, key: null, value: null };
-    });
-    return { records, nextOffset: batch.nextOffset };
+    return { records: [], nextOffset: endOf(batch.header) };
   }
 
   #decodePage(batch: OpenBatch, reader: Reader, firstOffset: number, lastOffset: number): SourcePage {
@@ -154,7 +146,7 @@ export class SourceRecords {
   }
 
   #field(record: Reader): Uint8Array | null {
-    const length = this.#copies ? record.varint() : -1;
+    const length = record.varint();
     return length === -1 ? null : record.view(length);
   }
 }
