@@ -68,8 +68,7 @@ export class Run {
     const share = sharePlanOf(plan);
     const clientOptions = (id: string) => this.#workload.clientOptions(id);
     this.#shareGroup =
-      share &&
-      new ShareGroup({ plan, share, topic: TOPIC, world, view: this.#view, history: this.history, clientOptions });
+      share && new ShareGroup({ plan, share, topic: TOPIC, world, history: this.history, clientOptions });
   }
 
   get stats(): RunStats {

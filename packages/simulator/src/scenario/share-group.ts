@@ -6,7 +6,6 @@ import type { FinalLog, History, PolledRecord } from "../history/index.ts";
 import type { DeadLetter, ShareEvidence } from "../history/share-facts.ts";
 import type { SharePartition } from "../history/share-operation.ts";
 import { demand } from "../invariants/index.ts";
-import type { ClusterView } from "./cluster-view.ts";
 import type { Plan } from "./plan.ts";
 import type { SharePlan } from "./share-plan.ts";
 import type { SimWorld } from "./sim-world.ts";
@@ -17,7 +16,6 @@ export interface ShareGroupOptions {
   /** The clients' topic. */
   readonly topic: string;
   readonly world: SimWorld;
-  readonly view: ClusterView;
   readonly history: History;
   readonly clientOptions: (id: string) => ClientOptions;
 }
@@ -149,7 +147,7 @@ export class ShareGroup {
 
   /** Returns the current partitions of the subscribed topics. */
   #partitions(): SharePartition[] {
-    const topics = [...(this.#options.view.image?.topics.values() ?? [])];
+    const topics = [...this.#options.world.invariants.newestImage!.topics.values()];
     return topics
       .filter(({ name }) => this.#subscription.includes(name))
       .flatMap(({ name: topic, topicId, partitions }) =>
