@@ -1,6 +1,7 @@
 import * as kafka from "@chronik/kafka-protocol";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import type { Authorizer } from "../ports.ts";
+import { inspectNode } from "../testing/index.ts";
 import { type Ack, acquiredIn } from "./testing/share-member.ts";
 import { ShareRig } from "./testing/share-rig.ts";
 
@@ -123,6 +124,19 @@ describe("delivery", () => {
     const { rig } = setUp([1]);
     const response = rig.member("a", { groupId: "other" }).fetch(LONG);
     expect(errorsIn(response)).toEqual([errorCodes.UNKNOWN_TOPIC_OR_PARTITION]);
+  });
+
+  it("reads old records from the disk, once for each member", { tags: "long" }, () => {
+    const { rig } = setUp([2, 2, 2]);
+    rig.restart();
+    const { log } = inspectNode(rig.sim.node)!.replicas.partition(rig.topicId, 0)!.replica;
+    vi.spyOn(log, "isRecent").mockReturnValue(false);
+    const readAhead = vi.spyOn(log, "readAhead");
+    const members = ["a", "b", "c"].map((id) => rig.member(id));
+    const pending = members.map((member) => member.startFetch({ ...LONG, maxRecords: 1 }));
+    const taken = pending.flatMap((fetch) => acquiredIn(members[0]!.await(fetch)));
+    expect(taken.sort()).toEqual(["0-1#1", "2-3#1", "4-5#1"]);
+    expect(readAhead).toHaveBeenCalledTimes(3);
   });
 
   it("delivers each record once while response memory is short", { tags: "long" }, () => {

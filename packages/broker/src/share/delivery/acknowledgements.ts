@@ -1,6 +1,9 @@
 import { acknowledgeTypes } from "@chronik/kafka-protocol";
 import { invalidRecordState, invalidRequest, type ShareError } from "./errors.ts";
 
+/** Maximum number of ranges per partition in one request. No member can hold locks on as many records. */
+const RANGES_MAX = 100_000;
+
 /** A range of a request, with one type for all its offsets or one type per offset. */
 export interface AcknowledgementBatch {
   readonly firstOffset: number;
@@ -47,6 +50,7 @@ export function parseAcknowledgements(
       const previous = parsed.at(-1);
       if (previous?.type === type && previous.lastOffset === offset - 1) previous.lastOffset = last;
       else parsed.push({ firstOffset: offset, lastOffset: last, type });
+      if (parsed.length > RANGES_MAX) return invalidRequest(`There are more than ${RANGES_MAX} offset ranges.`);
     }
   }
   return parsed;
