@@ -108,7 +108,7 @@ describe("what Kafka's Java library writes", () => {
     for (const { json, bytes } of byMessage.get(message)!) {
       const key = Uint8Array.of(0, kind, ...bytes);
       const { topicId } = json as { topicId?: string };
-      const fields = { ...json, ...(topicId !== undefined && { topicId: uuidFromBase64(topicId) }) };
+      const fields = { ...(json as object), ...(topicId !== undefined && { topicId: uuidFromBase64(topicId) }) };
       expect(codec.decode(key)).toEqual(fields);
       if (message !== "LegacyOffsetCommitKey") expect(codec.encode(fields as never)).toEqual(key);
     }
