@@ -35,7 +35,6 @@ const brokerLayers = [
   "handlers",
   "share/delivery",
   "share/state",
-  "share/lag",
   "coordinator/groups",
   "coordinator/transactions",
   "coordinator/delivery",
@@ -98,7 +97,7 @@ export const layerRules = [
   ...layered("broker", "packages/broker/src", {
     entries: ["index", "internal", "deprecated"],
     layers: brokerLayers,
-    base: ["ports", "share/ports", "monitoring-ports", "errors", "deprecated-options"],
+    base: ["ports", "share/ports", "share/lag", "monitoring-ports", "errors", "deprecated-options"],
   }),
   ...layered("server", "apps/server/src", {
     entries: ["index", "chronik"],
