@@ -1,0 +1,65 @@
+/** @module-tag long */
+import { startCluster } from "@chronik/server";
+import { expect, it, onTestFinished } from "vitest";
+import { FAST, manualHandler, numberedJobs, openNode, openQueue, openWorker, until } from "./fixture.ts";
+
+it("completes every job, and none twice, while each node of a cluster restarts", async () => {
+  const cluster = await startCluster({ nodes: 3, configs: FAST });
+  onTestFinished(() => cluster.close());
+  const { brokers } = cluster;
+  const queue = openQueue<number>("jobs", { brokers });
+  await queue.setup({ partitions: 6, replicationFactor: 3, attempts: 10 });
+  const handled = new Set<string>();
+  const confirmed = new Set<string>();
+  const repeated: string[] = [];
+  for (const concurrency of [1, 8]) {
+    const handler = async ({ id }: { id: string }) => {
+      if (confirmed.has(id)) repeated.push(id);
+      await new Promise((resolve) => setTimeout(resolve, 5));
+      handled.add(id);
+    };
+    openWorker("jobs", handler, { brokers, concurrency }).worker.on("completed", ({ id }) => confirmed.add(id));
+  }
+  const added: { id: string }[] = [];
+  for (const node of cluster.nodes) {
+    added.push(...(await queue.addBulk(numberedJobs(200))));
+    await until(() => handled.size > added.length - 180);
+    await node.stop();
+    added.push(...(await queue.addBulk(numberedJobs(60))));
+    await until(() => handled.size === added.length);
+    await node.start();
+  }
+  expect([...handled].sort()).toEqual(added.map(({ id }) => id).sort());
+  expect(repeated).toEqual([]);
+});
+
+it("aborts a job when its node stops, and resumes when the node is back", async () => {
+  const kafka = await openNode();
+  await openQueue("jobs", { brokers: kafka.brokers }).add(1);
+  const { handler, calls } = manualHandler();
+  const { completed, errors } = openWorker("jobs", handler, { brokers: kafka.brokers });
+  await until(() => calls.length === 1);
+  await kafka.stop();
+  await until(() => calls[0]!.job.signal.aborted && errors.length > 0);
+  expect(errors[0]).toMatchObject({ name: "QueueError", retriable: true });
+  calls[0]!.finish();
+  await kafka.start();
+  await until(() => calls.length === 2);
+  calls[1]!.finish();
+  await until(() => completed.length === 1);
+});
+
+it("aborts a job whose lock cannot be renewed, and closes by force while the node does not respond", async () => {
+  const kafka = await openNode();
+  const queue = openQueue("jobs", { brokers: kafka.brokers });
+  await queue.setup({ lockDuration: 1000 });
+  await queue.add(1);
+  const { handler, calls } = manualHandler();
+  const { worker, lost } = openWorker("jobs", handler, { brokers: kafka.brokers });
+  await until(() => calls.length === 1);
+  kafka.pause();
+  await until(() => lost.length === 1);
+  const adding = expect(queue.add(2)).rejects.toThrow("the client is closed");
+  await Promise.all([worker.close(true), queue.close(true), adding]);
+  kafka.resume();
+});

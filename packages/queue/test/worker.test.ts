@@ -1,0 +1,200 @@
+import { once } from "node:events";
+import { UnrecoverableError, Worker } from "@chronik/queue";
+import { type RunningNode, startNode } from "@chronik/server";
+import { afterAll, afterEach, beforeAll, expect, it, vi } from "vitest";
+import { FAST, manualHandler, numberedJobs, openQueue, openWorker, until } from "./fixture.ts";
+
+let kafka: RunningNode;
+let brokers: string[];
+beforeAll(async () => {
+  kafka = await startNode({ configs: FAST });
+  brokers = kafka.brokers;
+});
+afterEach(() => kafka.resetFaults());
+afterAll(() => kafka.close());
+
+const LONG = { tags: "long" };
+
+it("runs a job that was added before the first worker started", async () => {
+  const added = await openQueue("first", { brokers }).add({ to: "ada" }, { key: "k", headers: { trace: "é" } });
+  const { worker } = openWorker("first", () => "sent", { brokers });
+  const [job, result] = await once(worker, "completed");
+  expect(job).toMatchObject({ ...added, data: { to: "ada" }, key: "k", headers: { trace: "é" }, deliveryCount: 1 });
+  expect(result).toBe("sent");
+});
+
+it("retries a failed job, and dead-letters unrecoverable, unparsable and exhausted ones", async () => {
+  const queue = openQueue("failing", { brokers });
+  await queue.setup({ attempts: 2 });
+  await queue.addBulk([{ data: "flaky" }, { data: "broken" }, { data: "invalid" }]);
+  await kafka.produce("failing", ["{", { value: null }]);
+  const handler = ({ data, deliveryCount }: { data: unknown; deliveryCount: number }) => {
+    if (data === "invalid") throw new UnrecoverableError("invalid");
+    if (data === "broken" || deliveryCount === 1) throw "try again";
+  };
+  const { completed, failed } = openWorker("failing", handler, { brokers, concurrency: 5 });
+  const deadLetters = await kafka.untilRecords("dlq.failing", 4);
+  await until(() => completed.length === 1 && failed.length === 6);
+  expect(completed).toMatchObject([{ data: "flaky", deliveryCount: 2 }]);
+  expect(failed.filter(([, error]) => error.message.startsWith("cannot parse the job"))).toHaveLength(2);
+  const counts = deadLetters.map(({ value, headers }) => `${value} ${headers["__dlq.errors.delivery.count"]}`);
+  expect(counts.sort()).toEqual(['"broken" 2', '"invalid" 1', "null 1", "{ 1"]);
+});
+
+it("acquires only as many jobs as it has free slots", async () => {
+  await openQueue("slots", { brokers }).addBulk(numberedJobs(10));
+  const { handler, calls } = manualHandler();
+  const { worker } = openWorker("slots", handler, { brokers, concurrency: 2 });
+  await until(() => calls.length === 2);
+  calls[1]!.finish();
+  await until(() => calls.length === 3);
+  worker.concurrency = 3;
+  await until(() => calls.length === 4);
+  const other = openWorker("slots", () => {}, { brokers, concurrency: 10 });
+  await until(() => other.completed.length === 6);
+  expect(other.completed.every(({ deliveryCount }) => deliveryCount === 1)).toBe(true);
+  expect(calls).toHaveLength(4);
+});
+
+it("finishes the jobs in progress when its signal is aborted, and acquires no more", async () => {
+  await openQueue("graceful", { brokers }).addBulk(numberedJobs(2));
+  const { handler, calls } = manualHandler();
+  const stop = new AbortController();
+  const { worker, completed, errors } = openWorker("graceful", handler, { brokers, signal: stop.signal });
+  await until(() => calls.length === 1);
+  stop.abort();
+  calls[0]!.finish();
+  await once(worker, "closed");
+  expect([completed.length, calls.length, errors]).toEqual([1, 1, []]);
+});
+
+it("aborts the jobs in progress when it is closed by force, so that another worker gets them", async () => {
+  await openQueue("forced", { brokers }).add(1);
+  const { handler, calls } = manualHandler();
+  const { worker } = openWorker("forced", handler, { brokers });
+  await until(() => calls.length === 1);
+  await Promise.all([worker.close(), worker.close(true)]);
+  expect(calls[0]!.job.signal.aborted).toBe(true);
+  const other = openWorker("forced", () => {}, { brokers });
+  await until(() => other.completed.length === 1);
+});
+
+it("does not report a job as completed if the confirmation is lost", async () => {
+  await openQueue("unconfirmed", { brokers }).add(1);
+  kafka.dropNextResponse("ShareAcknowledge");
+  const { completed, lost } = openWorker("unconfirmed", () => {}, { brokers });
+  await until(() => lost.length === 1);
+  expect(completed).toEqual([]);
+});
+
+it("never applies the outcome of an expired delivery to a later one", LONG, async () => {
+  await openQueue("expired", { brokers }).add(1);
+  const { handler, calls } = manualHandler();
+  const { completed, lost } = openWorker("expired", handler, { brokers, concurrency: 2 });
+  await until(() => calls.length === 1);
+  await kafka.advanceTime(31_000);
+  await until(() => calls.length === 2);
+  expect(calls.map(({ job }) => job.signal.aborted)).toEqual([true, false]);
+  for (const { finish } of calls) finish();
+  await until(() => completed.length === 1);
+  expect([lost[0]!.deliveryCount, completed[0]!.deliveryCount]).toEqual([1, 2]);
+});
+
+it("completes a job that is acknowledged together with an expired one", LONG, async () => {
+  const queue = openQueue("mixed", { brokers });
+  await queue.setup({ lockDuration: 60_000 });
+  await queue.add("old");
+  const { handler, calls } = manualHandler();
+  const { completed, lost } = openWorker("mixed", handler, { brokers, concurrency: 2 });
+  await until(() => calls.length === 1);
+  await kafka.advanceTime(31_000);
+  await queue.add("new");
+  await until(() => calls.length === 2);
+  await kafka.advanceTime(31_000);
+  for (const { finish } of calls) finish();
+  await until(() => completed.length === 1 && lost.length === 1);
+  expect([lost[0]!.data, completed[0]!.data, completed[0]!.deliveryCount]).toEqual(["old", "new", 1]);
+});
+
+it("renews a lock while it waits for more jobs", LONG, async () => {
+  const queue = openQueue("slow", { brokers });
+  await queue.setup({ lockDuration: 4000 });
+  await queue.add(1);
+  const { handler, calls } = manualHandler();
+  const { completed } = openWorker("slow", handler, { brokers, concurrency: 2, clientId: "slow" });
+  await until(() => kafka.requests({ api: "ShareAcknowledge", clientId: "slow" }).length >= 4);
+  calls[0]!.finish();
+  await until(() => completed.length === 1);
+  expect(calls).toHaveLength(1);
+});
+
+it.for([
+  ["ShareFetch", "SHARE_SESSION_NOT_FOUND"],
+  ["ShareFetch", "INVALID_SHARE_SESSION_EPOCH"],
+  ["ShareFetch", "NOT_LEADER_OR_FOLLOWER"],
+  ["ShareAcknowledge", "NOT_LEADER_OR_FOLLOWER"],
+  ["ShareGroupHeartbeat", "UNKNOWN_MEMBER_ID"],
+  ["ShareGroupHeartbeat", "NOT_COORDINATOR"],
+] as const)("continues after %s fails with %s", LONG, async ([api, error]) => {
+  const topic = `${api}-${error}`;
+  const queue = openQueue(topic, { brokers });
+  await queue.setup({ lockDuration: 2000 });
+  const { worker, completed } = openWorker(topic, () => {}, { brokers, clientId: topic });
+  await worker.waitUntilReady();
+  kafka.failNext(api, error, { clientId: topic });
+  await queue.add(1);
+  await until(() => {
+    const requests = kafka.requests({ api, clientId: topic });
+    return requests.some((request) => request.error === error) && requests.at(-1)!.error === null;
+  });
+  await until(() => completed.length === 1);
+});
+
+it("follows a topic that is deleted and created again", LONG, async () => {
+  const queue = openQueue("again", { brokers });
+  await queue.add("before");
+  const { completed } = openWorker("again", () => {}, { brokers });
+  await until(() => completed.length === 1);
+  await kafka.deleteTopic("again");
+  await kafka.createTopic("again");
+  await queue.add("after");
+  await until(() => completed.length === 2);
+  expect(completed[1]).toMatchObject({ data: "after", offset: 0 });
+});
+
+it("acquires nothing while it is paused", LONG, async () => {
+  const queue = openQueue("paused", { brokers });
+  await queue.setup();
+  const { worker, completed } = openWorker("paused", () => {}, { brokers });
+  await worker.waitUntilReady();
+  await worker.pause();
+  await queue.addBulk(numberedJobs(3));
+  const other = openWorker("paused", () => {}, { brokers });
+  await until(() => other.completed.length === 3);
+  await other.worker.close();
+  worker.resume();
+  await queue.add(3);
+  await until(() => completed.length === 1);
+});
+
+it("reports a listener's exception, and warns of a failure that has no listener", LONG, async () => {
+  const warning = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
+  await openQueue("noisy", { brokers }).add(1);
+  const handler = ({ deliveryCount }: { deliveryCount: number }) => expect(deliveryCount).toBe(2);
+  const { worker, errors } = openWorker("noisy", handler, { brokers });
+  worker.removeAllListeners("failed").on("completed", () => {
+    throw new Error("from a listener");
+  });
+  await until(() => errors.length === 1);
+  expect(errors[0]!.message).toBe("from a listener");
+  expect(warning).toHaveBeenCalledWith("job 0:0 of noisy failed", expect.anything());
+});
+
+it("rejects invalid options", () => {
+  const start = (options: object) => () => new Worker("topic", () => {}, { brokers, ...options });
+  expect(start({ concurrency: 0 })).toThrow("concurrency must be a positive integer, but is 0");
+  expect(start({ brokers: [] })).toThrow("brokers must be a list");
+  expect(start({ brokers: "localhost" })).toThrow('"localhost" is not host:port');
+  expect(start({ brokers: "user:secret@localhost:1" })).toThrow(/^brokers cannot contain credentials/);
+  expect(start({ sasl: { mechanism: "gssapi" } })).toThrow("sasl.mechanism must be");
+});
