@@ -50,7 +50,7 @@ export class LeaderTracker {
         await pause(REFRESH_MS, this.#stale.signal);
       } catch (error) {
         if (signal.aborted) return;
-        this.#source = "any";
+        this.#nextSource();
         await pause(failures.fail(error), signal);
       }
     }
@@ -64,8 +64,12 @@ export class LeaderTracker {
   /** Refreshes it from another broker, because one that is cut off from the controller keeps reporting old leaders. */
   distrust(): void {
     if (this.#stale.signal.aborted) return;
-    this.#source = this.#brokers[this.#brokers.indexOf(this.#source as number) + 1] ?? "any";
+    this.#nextSource();
     this.refresh();
+  }
+
+  #nextSource(): void {
+    this.#source = this.#brokers[this.#brokers.indexOf(this.#source as number) + 1] ?? "any";
   }
 
   async #load(): Promise<void> {

@@ -28,6 +28,8 @@ export interface ShareConsumerOptions {
 const IDLE_WAIT_MS = 500;
 /** A waiting fetch delays its session's renewals and acknowledgements, and holds capacity that other leaders need. */
 const BUSY_WAIT_MS = 100;
+/** For heartbeats and metadata. Short, because another node can usually take over from one that does not respond. */
+const CONTROL_TIMEOUT_MS = 5000;
 const LEAVE_TIMEOUT_MS = 2000;
 
 /**
@@ -55,7 +57,7 @@ export class ShareConsumer {
     const { signal } = this.#closed;
     // Every connection listens to the signal.
     setMaxListeners(0, signal);
-    const cluster = base.clone({ signal });
+    const cluster = base.clone({ signal, requestTimeoutMs: CONTROL_TIMEOUT_MS });
     const onError = (error: Error) => {
       if (!signal.aborted) options.onError(error);
     };

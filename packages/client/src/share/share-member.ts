@@ -15,8 +15,6 @@ export interface ShareMemberOptions {
 
 const JOIN_EPOCH = 0;
 const LEAVE_EPOCH = -1;
-/** Well below the session timeout, so that there is time to find a new coordinator. */
-const HEARTBEAT_TIMEOUT_MS = 10_000;
 const NOT_A_MEMBER: ReadonlySet<number> = new Set([
   errorCodes.UNKNOWN_MEMBER_ID,
   errorCodes.FENCED_MEMBER_EPOCH,
@@ -102,7 +100,7 @@ export class ShareMember {
     const { group, topics } = this.#options;
     const body = { groupId: group, memberId: this.id, memberEpoch, subscribedTopicNames: topics };
     try {
-      return await this.#cluster.request(coordinator, shareGroupHeartbeat, body, { timeoutMs: HEARTBEAT_TIMEOUT_MS });
+      return await this.#cluster.request(coordinator, shareGroupHeartbeat, body);
     } catch (error) {
       if (!(error instanceof ClientError) || error.kafkaCode !== errorCodes.UNSUPPORTED_VERSION) throw error;
       const message = `the cluster does not support share groups: ${error.message}`;

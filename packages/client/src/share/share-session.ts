@@ -38,6 +38,8 @@ type FetchedPartition = ShareFetchResponse["responses"][number]["partitions"][nu
 const RESPONSE_BYTES_MAX = 16 * 1024 * 1024;
 /** Minimum interval between fetches from a node that has no records. */
 const IDLE_FETCH_INTERVAL_MS = 100;
+/** Long, because a timeout costs all of the session's locks. */
+const REQUEST_TIMEOUT_MS = 30_000;
 const EPOCH_MAX = 2 ** 31 - 1;
 /** Errors after which the node has none of the partition's locks. */
 const PARTITION_LOST: ReadonlySet<number | null> = new Set([
@@ -204,7 +206,7 @@ export class ShareSession {
     await connection.reauthenticateIfDue();
     const request = { ...body, groupId, memberId, shareSessionEpoch: this.#epoch } as RequestInputOf<Api>;
     // Version 2 added lock renewal and the record limit.
-    const response = await connection.request<Api>(api, request, { versionMin: 2 });
+    const response = await connection.request<Api>(api, request, { versionMin: 2, timeoutMs: REQUEST_TIMEOUT_MS });
     if (this.#isClosed) throw new ClientError("REFUSED", "the session is closed");
     cluster.checkResponse(api, `group ${groupId}`, response as ShareFetchResponse);
     this.#epoch = (this.#epoch % EPOCH_MAX) + 1;
