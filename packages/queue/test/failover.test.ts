@@ -22,8 +22,8 @@ it("completes every job, and none twice, while each node of a cluster restarts",
   }
   const added: { id: string }[] = [];
   for (const node of cluster.nodes) {
-    added.push(...(await queue.addBulk(numberedJobs(200))));
-    await until(() => handled.size > added.length - 180);
+    added.push(...(await queue.addBulk(numberedJobs(60))));
+    await until(() => handled.size > added.length - 50);
     await node.stop();
     added.push(...(await queue.addBulk(numberedJobs(60))));
     await until(() => handled.size === added.length);

@@ -50,26 +50,18 @@ export class LeaderTracker {
         await pause(REFRESH_MS, this.#stale.signal);
       } catch (error) {
         if (signal.aborted) return;
-        this.#nextSource();
+        this.refresh();
         await pause(failures.fail(error), signal);
       }
+      // Once per attempt, so that no broker is skipped.
+      if (this.#stale.signal.aborted)
+        this.#source = this.#brokers[this.#brokers.indexOf(this.#source as number) + 1] ?? "any";
     }
   }
 
-  /** Refreshes the metadata soon. */
+  /** Refreshes the metadata soon, and from another broker, because one may be down or report outdated leaders. */
   refresh(): void {
     this.#stale.abort();
-  }
-
-  /** Refreshes it from another broker, because one that is cut off from the controller keeps reporting old leaders. */
-  distrust(): void {
-    if (this.#stale.signal.aborted) return;
-    this.#nextSource();
-    this.refresh();
-  }
-
-  #nextSource(): void {
-    this.#source = this.#brokers[this.#brokers.indexOf(this.#source as number) + 1] ?? "any";
   }
 
   async #load(): Promise<void> {

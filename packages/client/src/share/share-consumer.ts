@@ -71,7 +71,7 @@ export class ShareConsumer {
       memberId: this.#member.id,
       onRecord: (lock, record, deliveryCount) => this.#deliver(lock, record, deliveryCount),
       onChange: () => this.#scheduleStep(),
-      onStaleLeader: () => this.#leaders.distrust(),
+      onStaleLeader: () => this.#leaders.refresh(),
       onError,
     };
     void this.#leaders.run();
@@ -137,7 +137,7 @@ export class ShareConsumer {
   #distribute(): void {
     if (this.#closed.signal.aborted) return;
     const { partitions } = this.#leaders;
-    if ([...this.#assigned].some((id) => !partitions.has(id))) this.#leaders.distrust();
+    if ([...this.#assigned].some((id) => !partitions.has(id))) this.#leaders.refresh();
     const wanted = [...partitions].filter(([id, { leaderId }]) => leaderId >= 0 && this.#assigned.has(id));
     const byLeader = groupBy(wanted, ([, { leaderId }]) => leaderId);
     for (const nodeId of byLeader.keys()) {
