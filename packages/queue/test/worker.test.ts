@@ -144,8 +144,8 @@ it.for([
   kafka.failNext(api, error, { clientId: topic });
   await queue.add(1);
   await until(() => {
-    const requests = kafka.requests({ api, clientId: topic });
-    return requests.some((request) => request.error === error) && requests.at(-1)!.error === null;
+    const errors = kafka.requests({ api, clientId: topic }).map((request) => request.error);
+    return errors.includes(error) && errors.includes("NONE", errors.indexOf(error));
   });
   await until(() => completed.length === 1);
 });
