@@ -331,7 +331,7 @@ export interface GroupDeliveries {
   readonly deadLetterTopic: string | null;
   /** The nodes that did not respond, and whose partitions are therefore missing. */
   readonly missingNodes: readonly number[];
-  /** Omits the partitions that the group has not used recently. */
+  /** Sorted by topic and partition. Omits the partitions that the group has not used recently. */
   readonly partitions: readonly {
     readonly topic: string;
     readonly partition: number;

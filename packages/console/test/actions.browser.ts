@@ -6,6 +6,7 @@ import {
   addTopics,
   type Cluster,
   commitOffsets,
+  type Delivery,
   EARLIEST,
   findGroup,
   findOffsets,
@@ -18,6 +19,8 @@ import {
   MoveThrottle,
   readCommitted,
   readConfigs,
+  resetOffsets,
+  ShareConsumer,
   startReassignments,
   upsertUser,
 } from "@chronik/client";
@@ -189,6 +192,32 @@ test("deletes a group", async () => {
   await complete(dialog, `Deleted group ${group}.`);
   await heading(page, "Groups").waitFor();
   expect((await findGroup(root, group)).exists).toBe(false);
+});
+
+test("shows the deliveries of a share group, and resets it", async () => {
+  await fill("jobs");
+  const offsets = (await findPartitions(root, "jobs")).map((each) => ({ ...each, offset: 4 }));
+  await resetOffsets(root, "workers", offsets, "share");
+  const held: Delivery[] = [];
+  const errors: Error[] = [];
+  const consumer = new ShareConsumer(root, {
+    group: "workers",
+    topics: ["jobs"],
+    capacity: 12,
+    onDelivery: (delivery) => held.push(delivery),
+    onError: (error) => errors.push(error),
+  });
+  onTestFinished(() => consumer.destroy());
+  const page = await visit("ada", "#/groups/workers");
+  await page.getByText("12 in flight, 0 redelivered, 0 dead-lettered").waitFor();
+  await inspect(page, "share-group");
+  await Promise.all([...held.map((delivery) => delivery.acknowledge("accept")), consumer.close()]);
+  expect(errors).toEqual([]);
+
+  const dialog = await open(page, "Reset offsets");
+  await dialog.getByText("acknowledgements and delivery counts. Consumers will read up to 20 records again").waitFor();
+  await complete(dialog, "Reset 2 offsets of group workers.");
+  await page.getByText("share group, empty, total lag 20").waitFor();
 });
 
 test("lists, creates and deletes users", async () => {

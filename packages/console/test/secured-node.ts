@@ -59,6 +59,7 @@ export class SecuredNode {
       `chronik.admin.port=${this.#ports.admin}`,
       "group.initial.rebalance.delay.ms=0",
       "offsets.topic.num.partitions=1",
+      "share.coordinator.state.topic.num.partitions=1",
     ].flatMap((setting) => ["--override", setting]);
     const args = ["start", "--data", this.#directory, "--cluster-id", "test", "--print", "json", ...settings, ...flags];
     const child = spawn(process.execPath, [CHRONIK, ...args], { stdio: ["ignore", "pipe", "pipe"] });

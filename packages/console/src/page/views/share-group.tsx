@@ -3,15 +3,25 @@ import { linkTo } from "../address.ts";
 import { count, counted } from "../format.ts";
 import { useLive } from "../live.ts";
 import { Empty, Loaded } from "../parts/notice.tsx";
-import type { Column } from "../parts/table.tsx";
+import { type Column, Table } from "../parts/table.tsx";
 import { Untrusted } from "../parts/text.tsx";
-import { MemberTable, type Offset, OffsetTable } from "./group-parts.tsx";
+import { MemberTable, OffsetTable } from "./group-parts.tsx";
+
+type Counts = GroupDeliveries["partitions"][number];
 
 const COUNTS = [
   ["In flight", "inFlight"],
   ["Redelivered", "redelivered"],
   ["Dead-lettered", "deadLettered"],
 ] as const;
+
+const COLUMNS: readonly Column<Counts>[] = [
+  { head: "Topic", cell: ({ topic }) => <Untrusted text={topic} /> },
+  { head: "Partition", cell: ({ partition }) => partition, isNumber: true, class: "w-number" },
+  ...COUNTS.map(([head, name]): Column<Counts> => {
+    return { head, cell: (row) => count(row[name]), isNumber: true, isExtra: name !== "inFlight", class: "w-offset" };
+  }),
+];
 
 interface Props {
   readonly group: GroupDetails;
@@ -25,7 +35,7 @@ export function ShareGroup({ group, chosen }: Props) {
     <>
       <section aria-labelledby="deliveries">
         <h2 id="deliveries">Deliveries</h2>
-        <Loaded of={deliveries}>{(data) => <Totals deliveries={data} />}</Loaded>
+        <Loaded of={deliveries}>{(data) => <Deliveries deliveries={data} />}</Loaded>
       </section>
       <section aria-labelledby="members">
         <h2 id="members">Members</h2>
@@ -37,13 +47,13 @@ export function ShareGroup({ group, chosen }: Props) {
       </section>
       <section aria-labelledby="offsets">
         <h2 id="offsets">Partitions</h2>
-        <Partitions group={group} chosen={chosen} deliveries={deliveries.data} />
+        <Partitions group={group} chosen={chosen} />
       </section>
     </>
   );
 }
 
-function Totals({ deliveries: { partitions, missingNodes, deadLetterTopic } }: { deliveries: GroupDeliveries }) {
+function Deliveries({ deliveries: { partitions, missingNodes, deadLetterTopic } }: { deliveries: GroupDeliveries }) {
   const totals = COUNTS.map(([head, name]) => {
     return `${count(partitions.reduce((total, each) => total + each[name], 0))} ${head.toLowerCase()}`;
   });
@@ -65,11 +75,19 @@ function Totals({ deliveries: { partitions, missingNodes, deadLetterTopic } }: {
         {missingNodes.length > 0 &&
           ` They are incomplete: ${counted(missingNodes.length, "node")} did not respond (${missingNodes.join(", ")}).`}
       </p>
+      {partitions.length > 0 && (
+        <Table
+          caption="Deliveries"
+          columns={COLUMNS}
+          rows={partitions}
+          rowKey={({ topic, partition }) => `${topic}/${partition}`}
+        />
+      )}
     </>
   );
 }
 
-function Partitions({ group, chosen, deliveries }: Props & { readonly deliveries: GroupDeliveries | undefined }) {
+function Partitions({ group, chosen }: Props) {
   const assignment = group.members.find(({ memberId }) => memberId === chosen)?.assignment;
   const rows = group.offsets.filter(
     ({ topic, partition }) =>
@@ -78,13 +96,5 @@ function Partitions({ group, chosen, deliveries }: Props & { readonly deliveries
   if (rows.length === 0) {
     return <Empty title="No start offsets">Members start according to the group's share.auto.offset.reset.</Empty>;
   }
-  const counts = new Map(deliveries?.partitions.map((each) => [`${each.topic}/${each.partition}`, each]));
-  const columns = COUNTS.map(([head, name]): Column<Offset> => {
-    const cell = ({ topic, partition }: Offset) => {
-      const found = counts.get(`${topic}/${partition}`);
-      return found === undefined ? <span class="muted">–</span> : count(found[name]);
-    };
-    return { head, cell, isNumber: true, isExtra: true, class: "w-offset" };
-  });
-  return <OffsetTable group={group} rows={rows} more={columns} />;
+  return <OffsetTable group={group} rows={rows} more={[]} />;
 }

@@ -1,6 +1,7 @@
 import {
   ClientError,
   type Cluster,
+  comparePartitions,
   consumedTopics,
   findGroup,
   findGroups,
@@ -86,7 +87,11 @@ export async function readDeliveries(request: ApiRequest, [groupId]: readonly st
     request.readDeliveryCounts(groupId!),
     readDeadLetterTopic(request.cluster, groupId!),
   ]);
-  return { deadLetterTopic, missingNodes, partitions: partitions.filter((each) => visible.has(keyOf(each))) };
+  return {
+    deadLetterTopic,
+    missingNodes,
+    partitions: partitions.filter((each) => visible.has(keyOf(each))).sort(comparePartitions),
+  };
 }
 
 async function readDeadLetterTopic(cluster: Cluster, name: string): Promise<string | null> {
