@@ -467,8 +467,8 @@ export interface KafkaControls {
    * are ignored. Records of open transactions count, so the call waits for them.
    *
    * For a share group, it resolves when every record from the group's start offset on was accepted, was rejected or has
-   * reached the delivery limit, and the dead letters are written. By default, a share group starts at the end of the log:
-   * set `share.auto.offset.reset` with `configureGroup` if the test produces records first.
+   * reached the delivery limit, and the dead letters are written. By default, a share group starts at the end of the
+   * log: set `share.auto.offset.reset` with `configureGroup` if the test produces records first.
    *
    * @param group The id of a consumer group or share group. It does not have to exist yet.
    * @param options `topic` restricts the check to one topic. By default it covers every topic that the group subscribes

@@ -1,5 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Member } from "./member.ts";
+import type { Broker } from "../node/broker.ts";
+
+type Member = Pick<Broker, "status">;
 
 const POLL_MS = 5;
 /** By then, the other nodes have continued without an unresponsive one. */
@@ -17,7 +19,7 @@ export async function untilReplicated(members: readonly Member[]): Promise<void>
 }
 
 /** Resolves when every node has applied the metadata that any of them has now, including all registrations. */
-export async function untilAllKnow(members: readonly Pick<Member, "status">[]): Promise<void> {
+export async function untilAllKnow(members: readonly Member[]): Promise<void> {
   const applied = () => members.flatMap((member) => member.status()?.raft.appliedIndex ?? []);
   const wanted = Math.max(...applied());
   await until(() => applied().every((index) => index >= wanted));

@@ -19,8 +19,8 @@ export interface PartitionLag extends TopicPartition {
   /** Null if the partition was deleted or is offline. */
   readonly end: number | null;
   /**
-   * Without a committed offset, all records of the partition count. Null if the log's offsets are unknown, or if a share
-   * group has no start offset: by default, it will skip the existing records.
+   * Without a committed offset, all records of the partition count. Null if the log's offsets are unknown, or if a
+   * share group has no start offset: by default, it will skip the existing records.
    */
   readonly lag: number | null;
 }
