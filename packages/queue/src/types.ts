@@ -48,7 +48,7 @@ export interface SetupOptions {
     | undefined;
   /** Milliseconds after which the job of an unresponsive worker is delivered again. */
   readonly lockDuration?: number | undefined;
-  /** The topic that receives a copy of each job that failed for good, or false to set up none. Default `dlq.<topic>`. */
+  /** The topic for copies of jobs that failed permanently, or false for none. Default `dlq.<topic>`. */
   readonly deadLetterTopic?: string | false | undefined;
 }
 

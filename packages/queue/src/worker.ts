@@ -31,7 +31,7 @@ type Outcome<Result> =
   | { readonly type: "accept"; readonly result: Result }
   | { readonly type: Exclude<Acknowledgement, "accept">; readonly error: Error };
 
-/** Runs a handler for the jobs of a topic. It starts when it is constructed, and keeps the process alive until closed. */
+/** Runs a handler for the jobs of a topic. It starts at once, and keeps the process alive until closed. */
 export class Worker<Data = unknown, Result = unknown> extends EventEmitter<WorkerEvents<Data, Result>> {
   readonly topic: string;
   readonly group: string;

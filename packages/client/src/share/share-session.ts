@@ -51,8 +51,8 @@ const PARTITION_LOST: ReadonlySet<number | null> = new Set([
 ]);
 
 /**
- * The share session with one leader, and the locks acquired through it. The broker ends a session and releases its locks
- * when the connection closes, so a session has its own connection. Session epochs allow one request at a time.
+ * The share session with one leader, and the locks acquired through it. The broker ends a session and releases its
+ * locks when the connection closes, so a session has its own connection. Session epochs allow one request at a time.
  */
 export class ShareSession {
   /** The partitions to fetch, by id. */
@@ -269,7 +269,8 @@ export class ShareSession {
       } else {
         // Another member may be able to read it. Otherwise it reaches the delivery limit.
         lock.acknowledgement = "release";
-        const message = `cannot read offsets ${firstOffset} to ${lastOffset} of ${keyOf(partition)}: ${part.error.message}`;
+        const offsets = `offsets ${firstOffset} to ${lastOffset} of ${keyOf(partition)}`;
+        const message = `cannot read ${offsets}: ${part.error.message}`;
         this.#host.onError(new ClientError("REFUSED", message, { cause: part.error }));
       }
     }
