@@ -151,7 +151,7 @@ export default {
       "raft-core",
       "kafka-protocol",
     ]),
-    boundary("packages/chaos-cli", ["testkit", "console", "kafka-protocol"]),
+    boundary("packages/chaos-cli", ["testkit", "console", "kafka-protocol", "queue"]),
     boundary("packages/common", ["broker", "wal", "kafka-protocol"]),
     boundary("packages/security", ["common", "broker", "transport-tcp"]),
     boundary("packages/client", ["common", "security", "broker", "kafka-protocol"]),

@@ -289,6 +289,9 @@ importers:
       '@chronik/kafka-protocol':
         specifier: workspace:^
         version: link:../kafka-protocol
+      '@chronik/queue':
+        specifier: workspace:^
+        version: link:../queue
       '@peculiar/x509':
         specifier: 3.1.0
         version: 3.1.0(@peculiar/asn1-schema@3.1.1(asn1js@4.1.0))(asn1js@4.1.0)

@@ -10,6 +10,7 @@ import { cold } from "./scenario/cold.ts";
 import { crowd } from "./scenario/crowd.ts";
 import { elections } from "./scenario/elections.ts";
 import { failover } from "./scenario/failover.ts";
+import { queue } from "./scenario/queue.ts";
 import { type RollingOptions, rolling } from "./scenario/rolling.ts";
 import { scale } from "./scenario/scale.ts";
 import type { Scenario } from "./scenario/scenario.ts";
@@ -33,6 +34,7 @@ interface Flags {
 const DOWN_SECONDS = 30;
 const ELECTION_RUNS = 20;
 const KILLS_BY_DEFAULT = 10;
+const QUEUE_KILLS = 100;
 const SCALE_NODES = 5;
 const SCALE_PARTITIONS = 1000;
 /** Three ports for each of at most nine nodes. */
@@ -97,6 +99,10 @@ function createProgram(): Command {
   verb(program, "schemas", "Kill the leader of _schemas during concurrent registrations, then verify all ids")
     .option("--kills <count>", "Kill the leader this many times", parseCount, KILLS_BY_DEFAULT)
     .action((flags: Flags & { kills: number }) => main(schemas(flags.kills), flags));
+  verb(program, "queue", "Kill nodes and workers of a job queue, then verify all jobs and dead letters")
+    .option("--kills <count>", "Kill this many nodes and workers with SIGKILL", parseCount, QUEUE_KILLS)
+    .option(...SEED)
+    .action((flags: Flags & ChosenFaults) => main(queue(chooseFaults(flags)), flags));
   verb(program, "rolling", "Restart the nodes one at a time under load, as in an upgrade")
     .option("--rounds <count>", "Restart each node this many times", parseCount, 1)
     .option(...SECURE)

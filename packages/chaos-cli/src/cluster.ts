@@ -95,6 +95,11 @@ export class Cluster {
     return this.#security?.client;
   }
 
+  /** The directory of the nodes' data and logs. */
+  get directory(): string {
+    return this.#options.directory;
+  }
+
   get nodeIds(): number[] {
     return [...this.#ports.keys()];
   }

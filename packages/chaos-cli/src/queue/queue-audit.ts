@@ -1,0 +1,122 @@
+import { mustBeDeadLettered } from "./jobs.ts";
+import type { JournalEntry } from "./journal.ts";
+
+const EXAMPLES_MAX = 5;
+
+/** What is known at the end of a run. */
+export interface QueueHistory {
+  /** Jobs are numbered from 0 to below this count. */
+  readonly sentCount: number;
+  /** The id of each acknowledged job. */
+  readonly acked: ReadonlyMap<number, string>;
+  /** The entries of all workers, in any order. */
+  readonly journal: readonly JournalEntry[];
+  /** The values in the dead-letter topic. */
+  readonly deadLetters: readonly string[];
+  /** The group's final lag, or undefined if it was unavailable. */
+  readonly lag: number | undefined;
+  readonly unexpectedExits: readonly string[];
+}
+
+export interface QueueVerdict {
+  readonly passed: boolean;
+  /** One description for each guarantee that was violated. */
+  readonly violations: readonly string[];
+  /** Acknowledged jobs. */
+  readonly jobs: number;
+  readonly unacknowledged: number;
+  /** Jobs whose handler succeeded at least once. */
+  readonly completed: number;
+  /** Starts of a job after its first. */
+  readonly redeliveries: number;
+  /** Successes of a job after its first, which at-least-once delivery allows. */
+  readonly duplicates: number;
+  /** Jobs in the dead-letter topic. */
+  readonly deadLetters: number;
+  /** Those of them that could succeed, but used up their attempts in faults. */
+  readonly exhausted: number;
+  /** Dead letters of a job after its first, which a failover can cause. */
+  readonly duplicateDeadLetters: number;
+}
+
+/** Checks the guarantees of a queue. A missing `confirmed` entry never causes a violation. */
+export function auditQueue(history: QueueHistory): QueueVerdict {
+  const { sentCount, acked, journal, deadLetters, lag, unexpectedExits } = history;
+  const starts = journal.filter(({ event }) => event === "started");
+  const successes = journal.filter(({ event }) => event === "succeeded");
+  const started = new Set(starts.map(({ job }) => job));
+  const completed = new Set(successes.map(({ job }) => job));
+  const isJob = (value: string) => /^\d+$/.test(value) && Number(value) < sentCount;
+  const letters = deadLetters.filter(isJob).map(Number);
+  const dead = new Set(letters);
+  // A job that a worker has received is in the topic, even if the sender got no acknowledgment.
+  const stored = [...new Set([...acked.keys(), ...started])];
+  const violations = [
+    ...describe(
+      "lost jobs",
+      stored.filter((job) => !completed.has(job) && !dead.has(job)),
+    ),
+    ...describe("jobs started after their completion was confirmed", findRestarted(journal)),
+    ...describe(
+      "failing jobs without a dead letter",
+      stored.filter((job) => mustBeDeadLettered(job) && !dead.has(job)),
+    ),
+    ...describe("jobs stored at more than one offset", findMoved(acked, starts)),
+    ...describe(
+      "corrupt dead letters",
+      deadLetters.filter((value) => !isJob(value)).map((value) => JSON.stringify(value)),
+    ),
+    ...describe("workers that exited on their own", unexpectedExits),
+    ...(lag === 0 ? [] : [`the group did not drain: its lag is ${lag ?? "unknown"}`]),
+    ...(completed.size > 0 ? [] : ["no job was completed"]),
+  ];
+  return {
+    passed: violations.length === 0,
+    violations,
+    jobs: acked.size,
+    unacknowledged: sentCount - acked.size,
+    completed: completed.size,
+    redeliveries: starts.length - started.size,
+    duplicates: successes.length - completed.size,
+    deadLetters: dead.size,
+    exhausted: [...dead].filter((job) => !mustBeDeadLettered(job)).length,
+    duplicateDeadLetters: letters.length - dead.size,
+  };
+}
+
+/** Returns the jobs that reached a worker after their first confirmation. */
+function findRestarted(journal: readonly JournalEntry[]): number[] {
+  const confirmedMs = new Map<number, number>();
+  for (const { event, job, atMs } of journal) {
+    if (event === "confirmed") confirmedMs.set(job, Math.min(atMs, confirmedMs.get(job) ?? atMs));
+  }
+  const late = journal.filter(({ event, job, atMs }) => event === "started" && atMs > (confirmedMs.get(job) ?? atMs));
+  return [...new Set(late.map(({ job }) => job))];
+}
+
+/** Returns the jobs that were seen with different ids. */
+function findMoved(acked: ReadonlyMap<number, string>, starts: readonly JournalEntry[]): number[] {
+  const ids = new Map(acked);
+  const moved = new Set<number>();
+  for (const { job, id } of starts) {
+    if ((ids.get(job) ?? id) !== id) moved.add(job);
+    ids.set(job, id);
+  }
+  return [...moved];
+}
+
+function describe(what: string, cases: readonly (number | string)[]): string[] {
+  if (cases.length === 0) return [];
+  const more = cases.length > EXAMPLES_MAX ? ` and ${cases.length - EXAMPLES_MAX} more` : "";
+  return [`${what}: ${cases.slice(0, EXAMPLES_MAX).join(", ")}${more}`];
+}
+
+export function formatQueueVerdict(verdict: QueueVerdict): string {
+  const { jobs, unacknowledged, completed, redeliveries, duplicates } = verdict;
+  const { deadLetters, exhausted, duplicateDeadLetters, violations } = verdict;
+  const counts =
+    `${jobs} jobs acknowledged, ${unacknowledged} unacknowledged, ${completed} completed, ` +
+    `${deadLetters} dead letters (${exhausted} caused by faults), ${redeliveries} redeliveries, ` +
+    `${duplicates} duplicate completions, ${duplicateDeadLetters} duplicate dead letters`;
+  return [...violations, counts].join("; ");
+}
