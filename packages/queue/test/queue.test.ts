@@ -37,6 +37,6 @@ it("spreads jobs over the partitions, and sends them before it closes", async ()
 });
 
 it("has a README that starts with the example", () => {
-  const example = readmeExample(import.meta.url, "first-job.ts");
+  const example = readmeExample(import.meta.url, "../test/first-job.ts");
   expect(example.inReadme[0]).toBe(example.code);
 });
