@@ -96,6 +96,11 @@ const benchmarks = {
     package: "@chronik/server",
     file: "tools/bench/cluster/scrubber.ts",
   },
+  shares: {
+    what: "Compare the throughput of share groups with Apache Kafka",
+    package: "@chronik/server",
+    file: "tools/bench/cluster/shares.ts",
+  },
   tls: {
     what: "Compare the throughput cost of TLS with Apache Kafka",
     package: "@chronik/server",

@@ -6,6 +6,14 @@ export function cpuMsOf(pids: readonly (number | undefined)[]): number {
   return sumOf(pids, (pid) => usageOf(pid)?.cpuMs);
 }
 
+/** Returns the total CPU time of this process's children that have exited, or NaN if unavailable. */
+export function exitedChildrenCpuMs(): number {
+  if (!existsSync("/proc/self/stat")) return Number.NaN;
+  // cutime and cstime, in ticks of 10 ms; see proc(5).
+  const ticks = readFileSync("/proc/self/stat", "utf8").split(") ").at(-1)!.split(" ").slice(13, 15);
+  return 10 * sumOf(ticks, Number);
+}
+
 /** Returns the sum of the processes' peak memory, or NaN if unavailable. */
 export function memoryBytesOf(pids: readonly (number | undefined)[]): number {
   return sumOf(pids, (pid) => usageOf(pid)?.residentBytesPeak);

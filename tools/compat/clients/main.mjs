@@ -13,9 +13,16 @@ import { checkKafkaTools } from "./kafka-tools.mjs";
 import { checkKafkaJs } from "./kafkajs.mjs";
 import { checkKcat } from "./kcat.mjs";
 import { checkProtocolMigration } from "./protocol-migration.mjs";
-import { checkConfluentKafka, checkKafkaPython } from "./python.mjs";
+import { checkConfluentKafka, checkKafkaPython, checkPythonShareConsumer } from "./python.mjs";
+import { checkJavaShareConsumer, checkShareTools } from "./share-groups.mjs";
 import { checkStreams } from "./streams.mjs";
 
+/** These need only an address, so they also run against Apache Kafka. */
+const SHARE_CLIENTS = {
+  "python-share": checkPythonShareConsumer,
+  "java-share": checkJavaShareConsumer,
+  "share-tools": checkShareTools,
+};
 /** Tested in this order. */
 const CLIENTS = {
   kafkajs: checkKafkaJs,
@@ -24,18 +31,24 @@ const CLIENTS = {
   "kafka-python": checkKafkaPython,
   "franz-go": checkFranzGo,
   java: checkKafkaTools,
+  ...SHARE_CLIENTS,
   "protocol-migration": checkProtocolMigration,
   streams: checkStreams,
   connect: checkConnect,
 };
 
-const HELP = `npm run verify clients -- [--only <client>] [--kafka-libs <dir>] [--python <program>] [--keep]
+const HELP = `npm run verify clients -- [options]
 
   --only <client>        Test only this client, which must be installed (repeatable). One of
-                         ${Object.keys(CLIENTS).join(", ")}
+                         ${Object.keys(CLIENTS)
+                           .join(", ")
+                           .replace(/(.{60,}?,) /g, `$1\n${" ".repeat(25)}`)}
   --kafka-libs <dir>     Jars of Apache Kafka's tools (see docs/reference/clients.md)
   --python <program>     A Python that can import confluent_kafka or kafka (default: python3)
   --keep                 Keep data and logs (always kept after a failure)
+  --bootstrap-server <host:port>
+                         Run the share group checks against this cluster, such as Apache Kafka. It needs
+                         group.share.min.record.lock.duration.ms=1000. Topics and groups are left behind
 
 Related checks, each with its own --help:
   npm run verify clients -- security    TLS and authentication
@@ -43,36 +56,42 @@ Related checks, each with its own --help:
   npm run verify clients -- import      Migration from Apache Kafka`;
 
 const flags = parseFlags();
-ensureInstalled();
-run("turbo", [
-  "run",
-  "build",
-  "--filter=@chronik/server",
-  "--filter=@chronik/chaos-cli",
-  "--output-logs=errors-only",
-  "--log-order=grouped",
-]);
-const { Cluster, findChronik } = await import("../../../packages/chaos-cli/dist/index.js");
-
 const abort = new AbortController();
 for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) {
   process.on(signal, () => abort.abort(new Error(`interrupted by ${signal}`)));
 }
-const directory = mkdtempSync(join(tmpdir(), "chronik-clients-"));
-process.exitCode = (await main()) ? 0 : 1;
+const { signal } = abort;
+const { python, "kafka-libs": libs, "bootstrap-server": existing } = flags;
+const checks = new Checks({ signal, print: (line) => console.log(line), allNeeded: flags.only !== undefined });
+process.exitCode = (await (existing === undefined ? checkNewCluster() : checkExistingCluster())) ? 0 : 1;
 
 /** Returns whether all checks passed. */
-async function main() {
+async function checkExistingCluster() {
+  const target = { bootstrap: existing, python, libs };
+  for (const client of flags.only ?? Object.keys(SHARE_CLIENTS)) await SHARE_CLIENTS[client](checks, target);
+  console.log(checks.summary());
+  return checks.failed === 0;
+}
+
+/** Returns whether all checks passed. */
+async function checkNewCluster() {
+  ensureInstalled();
+  run("turbo", [
+    "run",
+    "build",
+    "--filter=@chronik/server",
+    "--filter=@chronik/chaos-cli",
+    "--output-logs=errors-only",
+    "--log-order=grouped",
+  ]);
+  const { Cluster, findChronik } = await import("../../../packages/chaos-cli/dist/index.js");
+  const directory = mkdtempSync(join(tmpdir(), "chronik-clients-"));
   const chronik = findChronik(join(root, "apps/server/dist/chronik.js"));
-  const { signal } = abort;
   const cluster = await Cluster.prepare({ chronik, directory, basePort: undefined, overrides, signal });
-  const allNeeded = flags.only !== undefined;
-  const checks = new Checks({ signal, print: (line) => console.log(line), allNeeded });
   let passed = false;
   try {
     await cluster.start();
     const { bootstrapServers: brokers } = cluster;
-    const { python, "kafka-libs": libs } = flags;
     const target = { brokers, bootstrap: brokers.join(","), directory, cluster, python, libs, signal };
     console.log(`three nodes: ${target.bootstrap}`);
     for (const client of flags.only ?? Object.keys(CLIENTS)) await CLIENTS[client](checks, target);
@@ -91,14 +110,17 @@ async function main() {
 }
 
 /**
- * Each node has its own rack, for follower fetching. The short heartbeat speeds up rebalances with the consumer
- * protocol.
+ * Each node has its own rack, for follower fetching. Short heartbeats speed up rebalances, and short locks speed up
+ * redelivery in share groups.
  */
 function overrides(nodeId) {
   return [
     `broker.rack=rack-${nodeId}`,
     "replica.selector.class=RackAwareReplicaSelector",
     "group.consumer.heartbeat.interval.ms=1000",
+    "group.share.heartbeat.interval.ms=1000",
+    "group.share.min.heartbeat.interval.ms=1000",
+    "group.share.min.record.lock.duration.ms=1000",
   ];
 }
 
@@ -107,13 +129,15 @@ function parseFlags() {
     only: { type: "string", multiple: true },
     "kafka-libs": { type: "string" },
     python: { type: "string", default: "python3" },
+    "bootstrap-server": { type: "string" },
     keep: { type: "boolean", default: false },
     help: { type: "boolean", short: "h", default: false },
   };
   try {
     const { values } = parseArgs({ options });
-    const unknown = values.only?.find((client) => !Object.hasOwn(CLIENTS, client));
-    if (unknown !== undefined) throw new Error(`unknown client ${unknown}`);
+    const known = Object.keys(values["bootstrap-server"] === undefined ? CLIENTS : SHARE_CLIENTS);
+    const unknown = values.only?.find((client) => !known.includes(client));
+    if (unknown !== undefined) throw new Error(`unknown client ${unknown}; use one of ${known.join(", ")}`);
     if (!values.help) return values;
     console.log(HELP);
     process.exit(0);

@@ -19,6 +19,13 @@ const CONFLUENT_KAFKA = {
     "transactions",
   ],
 };
+const SHARE_CONSUMER = {
+  name: "confluent-kafka's ShareConsumer",
+  install: "pip install 'confluent-kafka>=2.16'",
+  probe: "from confluent_kafka import ShareConsumer",
+  script: "with_share_consumer.py",
+  checks: ["implicit-acknowledgement", "explicit-acknowledgement", "lock-expiry", "close"],
+};
 const KAFKA_PYTHON = {
   name: "kafka-python",
   install: "pip install kafka-python-ng",
@@ -29,6 +36,7 @@ const KAFKA_PYTHON = {
 
 /** confluent-kafka 2 (librdkafka). */
 export const checkConfluentKafka = (checks, target) => checkPythonClient(checks, target, CONFLUENT_KAFKA);
+export const checkPythonShareConsumer = (checks, target) => checkPythonClient(checks, target, SHARE_CONSUMER);
 /** Pure Python. */
 export const checkKafkaPython = (checks, target) => checkPythonClient(checks, target, KAFKA_PYTHON);
 

@@ -19,6 +19,10 @@ export interface PerfToolResult {
 
 /** The tenth column: throughput while fetching, excluding the time to join the group. */
 const FETCHED = /^(?:[^,]+, ){8}([\d.]+), /;
+/** The fifth column of the share consumer's tool: records per second. */
+const SHARED = /^(?:[^,]+, ){4}([\d.]+), (\d+), \d+$/;
+/** The share consumer's tool applies its timeout to the whole run. */
+const SHARE_RUN_MS_MAX = 600_000;
 const BYTES_PER_MB = 1024 * 1024;
 const SUMMARY = /steady state records sent, ([\d.]+) records\/sec .* ([\d.]+) ms 99th/;
 
@@ -54,6 +58,40 @@ export async function runConsumerTool(
   const load = ["--topic", topic, "--num-records", records];
   const found = await runTool(libs, "ConsumerPerformance", { bootstrapServers, load, summary: FETCHED, signal });
   return Number(found[1]) * BYTES_PER_MB;
+}
+
+export interface ShareToolLoad extends Pick<PerfToolLoad, "topic" | "records"> {
+  readonly group: string;
+  readonly consumers: number;
+}
+
+/** Makes a share group start at the beginning of its topics, which only a group configuration can do. */
+export async function startGroupAtEarliest(
+  libs: string,
+  bootstrapServers: readonly string[],
+  group: string,
+  signal: AbortSignal,
+): Promise<void> {
+  const load = ["--alter", "--group", group, "--add-config", "share.auto.offset.reset=earliest"];
+  await runTool(libs, "ConfigCommand", { bootstrapServers, load, summary: /^Completed/, signal });
+}
+
+/**
+ * Runs `kafka-share-consumer-perf-test` and returns records per second, including the time to join the group.
+ *
+ * @throws Error if it prints no summary or consumes too few records.
+ */
+export async function runShareConsumerTool(
+  libs: string,
+  bootstrapServers: readonly string[],
+  { topic, records, group, consumers }: ShareToolLoad,
+  signal: AbortSignal,
+): Promise<number> {
+  const limits = ["--num-records", records, "--timeout", SHARE_RUN_MS_MAX];
+  const load = ["--topic", topic, "--group", group, "--threads", consumers, ...limits];
+  const found = await runTool(libs, "ShareConsumerPerformance", { bootstrapServers, load, summary: SHARED, signal });
+  if (Number(found[2]) < records) throw new Error(`group ${group} consumed ${found[2]} of ${records} records`);
+  return Number(found[1]);
 }
 
 interface ToolRun {
