@@ -97,6 +97,11 @@ describe("deliveries", () => {
     expect(again("info")).toEqual([]);
   });
 
+  test("by a deposed leader after an acknowledgement are reported as such", () => {
+    const story = new Story().deliver("a", 1, 1).acknowledge("a", "accept").deliver("b", 1, 0);
+    expect(story.anomalies()).toEqual(["delivery-by-deposed-leader"]);
+  });
+
   test("stay within the limit, and one leader uses each count once", () => {
     expect(delivered().deliver("b", 2).deliver("c", 3).anomalies()).toEqual(["excess-delivery"]);
     expect(delivered().deliver("b", 2).deliver("c", 2).anomalies()).toEqual(["excess-delivery"]);

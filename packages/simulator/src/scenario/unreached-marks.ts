@@ -6,4 +6,8 @@ export const UNREACHED_MARKS: ReadonlyMap<string, string> = new Map([
   ],
   ["a node restores a snapshot of the metadata log", "only written plans set `raftSnapshotEntries`"],
   ["a transaction ends whose topic is deleted", "admins delete only topics that have no producers"],
+  [
+    "the deletion of a share group's state is resumed",
+    "few plans delete a share group's state, and a coordinator must fail within the milliseconds that this takes",
+  ],
 ]);

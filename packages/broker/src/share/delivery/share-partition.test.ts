@@ -128,6 +128,18 @@ describe("a share partition", () => {
     expect([results, isWoken, writes]).toEqual([[[NONE], [NOT_LEADER_OR_FOLLOWER]], true, []]);
   });
 
+  it("wakes a waiting fetch as soon as a lock expires", () => {
+    const { open, run } = setUp({ recordLockDurationMs: 1000 });
+    const { share, take } = open();
+    take(10);
+    let isWoken = false;
+    share.waiters.add({ wake: () => (isWoken = true) });
+    run(990);
+    expect(isWoken).toBe(false);
+    run(20);
+    expect(isWoken).toBe(true);
+  });
+
   it("closes when a write is fenced", () => {
     const { open, finish } = setUp();
     const { share, take, acknowledge } = open();

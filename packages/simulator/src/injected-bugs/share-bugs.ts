@@ -1,0 +1,99 @@
+import type { InjectedBug } from "./injected-bug.ts";
+
+const BUGS: readonly Omit<InjectedBug, "package">[] = [
+  {
+    name: "delivery resumes at the beginning of the batch that contains the start offset (apache/kafka#21051)",
+    find: "const firstDeliveriesEnd =",
+    replace:
+      "if (offset === records.ranges.startOffset && offset < batchEnd) offset = header.baseOffset;\n" +
+      "const firstDeliveriesEnd =",
+  },
+  {
+    name: "a gap in the stored state is taken for finished records (apache/kafka#18696)",
+    file: "share/delivery/record-ranges.ts",
+    find: "deliveryCount } of batches) {",
+    replace:
+      "deliveryCount } of batches) {\n" +
+      "this.update(this.endOffset, firstOffset - 1, (gap) => { gap.deliveryState = DELIVERY_STATES.archived; });",
+  },
+  {
+    name: "with a full window, a redelivery covers the rest of its batch (apache/kafka#20738)",
+    find: "let end = Math.min(batchEnd, next.lastOffset + 1);",
+    replace:
+      "let end = records.ranges.endOffset >= windowEndOffset ? batchEnd : Math.min(batchEnd, next.lastOffset + 1);",
+  },
+  {
+    name: "offsets that compaction has removed stay available (apache/kafka#19010)",
+    find: "records.skip(offset, skipEnd - 1);",
+    replace: "records.skip(Math.max(offset, header.baseOffset), skipEnd - 1);",
+  },
+  {
+    name: "an expired lock does not wake waiting fetches (apache/kafka#16969)",
+    find: "this.#loaded!.records.expire(); this.changed();",
+    replace: "this.#loaded!.records.expire();",
+    test: {
+      file: "packages/broker/src/share/delivery/share-partition.test.ts",
+      name: "wakes a waiting fetch as soon as a lock expires",
+    },
+  },
+  {
+    name: "a poison record uses up the deliveries of its neighbors",
+    find: "return deliveryCount >= suspectCount(deliveryCountLimit);",
+    replace: "return false;",
+  },
+  {
+    name: "a transaction marker holds back the start offset",
+    find: "records.skip(offset, skipEnd - 1);",
+    replace: "records.skip(offset, (isControlBatch(header.attributes) ? header.baseOffset : skipEnd) - 1);",
+  },
+  {
+    name: "aborted batches are delivered under read_committed",
+    find: "&& !isAborted(header);",
+    replace: ";",
+  },
+  {
+    name: "the start offset stays behind when retention passes it",
+    find: "records.skip(0, this.partition.replica.logStartOffset - 1);",
+    replace: ";",
+  },
+  {
+    name: "a topic that was created again counts as initialized",
+    file: "coordinator/groups/share/partition-states.ts",
+    find: "const topicId = topics.idOf(topic);",
+    replace: "const topicId = [...this.names].find(([, name]) => name === topic)?.[0] ?? topics.idOf(topic);",
+    also: [{ find: "for (const topicId of deleted) this.#forget(topicId);", replace: "" }],
+  },
+  {
+    name: "the end of a session releases the locks of all members",
+    find: "if (range.owner !== owner) return;",
+    replace: "if (range.owner === null) return;",
+  },
+  {
+    name: "a record fails one delivery before the limit",
+    find: "if (range.deliveryCount >= this.#context.settings().deliveryCountLimit)",
+    replace: "if (range.deliveryCount + 1 >= this.#context.settings().deliveryCountLimit)",
+  },
+  {
+    name: "an acknowledgement is confirmed before it is committed",
+    find: "if (this.#records.isDirty) this.#waiting.push(done);",
+    replace: "if (this.#records.isDirty) done(errorCodes.NONE);",
+    test: {
+      file: "packages/broker/src/share/delivery/share-partition.test.ts",
+      name: "confirms acknowledgements when they are committed, and combines those that arrive during a write",
+    },
+  },
+  {
+    name: "a record is archived although its dead letter was not written",
+    file: "share/delivery/archiver.ts",
+    find: "if (error !== errorCodes.NONE) return",
+    replace: "if (error === Infinity) return",
+  },
+];
+
+/** Injected bugs in share groups. Most are mistakes that Kafka has made or guards against. */
+export const SHARE_BUGS: readonly InjectedBug[] = BUGS.map((bug) => ({
+  ...bug,
+  name: `share groups: ${bug.name}`,
+  package: "broker",
+  needsShareGroup: true,
+}));
