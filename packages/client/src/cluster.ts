@@ -1,4 +1,4 @@
-import { type Address, escapeLine, nodeClock } from "@chronik/common";
+import { type Address, escapeLine, formatAddress, nodeClock } from "@chronik/common";
 import {
   type AnyApi,
   errorCodes,
@@ -146,7 +146,9 @@ export class Cluster {
 
   async #connectToAny(): Promise<Connection> {
     const failures: string[] = [];
-    for (const address of [...this.#servers, ...this.#brokers.values()]) {
+    // A bootstrap server is usually also a known broker.
+    const addresses = new Map([...this.#servers, ...this.#brokers.values()].map((each) => [formatAddress(each), each]));
+    for (const address of addresses.values()) {
       try {
         return await Connection.open(address, this.#settings);
       } catch (error) {
