@@ -1,6 +1,6 @@
 import type { History } from "./history.ts";
 import type { Operation, PolledRecord } from "./operation.ts";
-import type { ShareEvidence } from "./share-facts.ts";
+import type { SharePartition } from "./share-operation.ts";
 
 /** A partition at the end of a run, after the cluster has healed. */
 export interface FinalLog {
@@ -14,6 +14,30 @@ export interface FinalLog {
   readonly records: readonly PolledRecord[];
   /** Each replica's records below the high watermark, if they were inspected. */
   readonly replicas?: readonly { readonly node: number; readonly records: readonly PolledRecord[] }[];
+}
+
+/** A record of a dead-letter topic. */
+export interface DeadLetter {
+  readonly topic: string;
+  readonly partition: number;
+  readonly offset: number;
+  readonly deliveryCount: number;
+  /** Empty unless the record was copied. */
+  readonly value: string;
+}
+
+/** A share group's settings, and its state after it has drained. */
+export interface ShareEvidence {
+  readonly group: string;
+  /** The shortest time that a lock can last, on the fastest clock. */
+  readonly lockMsMin: number;
+  readonly deliveryLimit: number;
+  readonly readCommitted: boolean;
+  readonly offsetReset: "earliest" | "latest";
+  /** The partitions that exist at the end, as the group's isolation level shows them. */
+  readonly logs: readonly (FinalLog & SharePartition)[];
+  /** Null if the group has no dead-letter topic. */
+  readonly deadLetters: { readonly copiesRecords: boolean; readonly letters: readonly DeadLetter[] } | null;
 }
 
 /** Everything that is known about a run. */

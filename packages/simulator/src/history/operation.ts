@@ -1,5 +1,8 @@
 /** Client operations, using the terms of Jepsen's Kafka workload where they exist. */
+import type { PolledRecord } from "./polled-record.ts";
 import { describeShare, type ShareValue } from "./share-operation.ts";
+
+export type { PolledRecord };
 
 /** As in the Produce protocol: −1 is all. */
 export type Acks = 0 | 1 | -1;
@@ -48,16 +51,6 @@ export interface InitProducerValue {
   /** Set on success. */
   producerId?: number;
   producerEpoch?: number;
-}
-
-export interface PolledRecord {
-  readonly offset: number;
-  readonly key: string | null;
-  readonly value: string;
-  /** Default −1, for none. */
-  readonly timestamp?: number;
-  /** Default: none. */
-  readonly headers?: Readonly<Record<string, string>>;
 }
 
 /** Records of one partition that a consumer received. Empty polls are not recorded. */

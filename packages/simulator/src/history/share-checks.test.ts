@@ -1,9 +1,8 @@
 import { describe, expect, test } from "vitest";
-import type { Evidence } from "./evidence.ts";
+import type { Evidence, ShareEvidence } from "./evidence.ts";
 import { History } from "./history.ts";
 import type { OutcomeType } from "./operation.ts";
 import { shareGroup } from "./share-checks.ts";
-import type { ShareEvidence } from "./share-facts.ts";
 import type { AcknowledgeType, ShareAcknowledgeValue, ShareFetchValue } from "./share-operation.ts";
 
 const WHERE = { topic: "t", topicId: "id", partition: 0 };

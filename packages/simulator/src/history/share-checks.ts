@@ -2,18 +2,10 @@
  * The guarantees of share groups. A broker acts at an unknown time between a request and its response, so a check
  * reports an anomaly only if no such times can explain what the workers saw.
  */
-import type { Anomaly, Evidence } from "./evidence.ts";
+import type { Anomaly, DeadLetter, Evidence } from "./evidence.ts";
 import type { PolledRecord } from "./operation.ts";
 import { isDiscarded } from "./partition-facts.ts";
-import {
-  type DeadLetter,
-  type Delivery,
-  type OffsetFacts,
-  offsetKey,
-  type ShareFacts,
-  shareFacts,
-  untouched,
-} from "./share-facts.ts";
+import { type Delivery, type OffsetFacts, offsetKey, type ShareFacts, shareFacts, untouched } from "./share-facts.ts";
 import type { AcknowledgeType } from "./share-operation.ts";
 
 const DELIVERY_CHECKS = [doubleLock, deliveryAfterAcknowledgement, excessDelivery, crowdedLastDelivery] as const;

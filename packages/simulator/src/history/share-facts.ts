@@ -1,5 +1,5 @@
 /* Indexes the history of a share group by record, for the share checks. */
-import type { Evidence, FinalLog } from "./evidence.ts";
+import type { Evidence, ShareEvidence } from "./evidence.ts";
 import type { OperationOf, PolledRecord } from "./operation.ts";
 import { isDiscarded } from "./partition-facts.ts";
 import type {
@@ -9,30 +9,6 @@ import type {
   ShareFetchValue,
   SharePartition,
 } from "./share-operation.ts";
-
-/** A record of a dead-letter topic. */
-export interface DeadLetter {
-  readonly topic: string;
-  readonly partition: number;
-  readonly offset: number;
-  readonly deliveryCount: number;
-  /** Empty unless the record was copied. */
-  readonly value: string;
-}
-
-/** A share group's settings, and its state after it has drained. */
-export interface ShareEvidence {
-  readonly group: string;
-  /** The shortest time that a lock can last, on the fastest clock. */
-  readonly lockMsMin: number;
-  readonly deliveryLimit: number;
-  readonly readCommitted: boolean;
-  readonly offsetReset: "earliest" | "latest";
-  /** The partitions that exist at the end, as the group's isolation level shows them. */
-  readonly logs: readonly (FinalLog & SharePartition)[];
-  /** Null if the group has no dead-letter topic. */
-  readonly deadLetters: { readonly copiesRecords: boolean; readonly letters: readonly DeadLetter[] } | null;
-}
 
 export interface Delivery {
   readonly fetch: OperationOf<ShareFetchValue>;

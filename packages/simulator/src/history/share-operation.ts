@@ -1,5 +1,5 @@
 /** The operations of share groups (KIP-932). */
-import type { PolledRecord } from "./operation.ts";
+import type { PolledRecord } from "./polled-record.ts";
 
 /** A re-created topic has the same name and a new id. */
 export interface SharePartition {

@@ -1,5 +1,5 @@
+import type { HandlerOptions, ShareFetchOptions } from "../client/index.ts";
 import type { FaultPlan } from "./fault-plan.ts";
-import type { SharePlan } from "./share-plan.ts";
 
 /**
  * The complete description of a run, as plain data. Everything else is derived from `seed`. A plan can be saved,
@@ -160,6 +160,28 @@ export interface GroupPlan {
   readonly staticMembers: boolean;
   /** Whether members use read_committed. Default false. */
   readonly readCommitted?: boolean;
+}
+
+/** A share group (KIP-932) on the clients' topic. A plan has at most one. */
+export interface SharePlan extends ShareFetchOptions, HandlerOptions {
+  readonly kind: "share";
+  readonly workers: number;
+  /** Interval at which a worker leaves, dies or stalls; 0 for never. */
+  readonly churnMs: number;
+  readonly lockMs: number;
+  /** Maximum number of in-flight records per partition. */
+  readonly locksMax: number;
+  readonly deliveryLimit: number;
+  readonly updatesPerSnapshot: number;
+  readonly backoff: "off" | "fixed" | "exponential";
+  readonly deadLetters: "off" | "headers" | "copies";
+  readonly readCommitted: boolean;
+  readonly offsetReset: "earliest" | "latest";
+  /**
+   * With `recreateTopic`, the group also consumes a topic that is deleted and created again. With the other values
+   * except `none`, the workers stop halfway through the faults, an operator resets the group, and they start again.
+   */
+  readonly operator: "none" | "recreateTopic" | "alterOffsets" | "deleteOffsets" | "deleteGroup";
 }
 
 export interface AdminPlan {

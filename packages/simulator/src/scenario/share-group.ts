@@ -2,12 +2,11 @@ import { errorCodes } from "@chronik/kafka-protocol";
 import { type ClientOptions, ShareAdmin, ShareWorker, TopicRecreator, type TopicSpec } from "../client/index.ts";
 import type { PartitionProgress } from "../client/share/share-admin.ts";
 import { runSteps, type Steps } from "../client/steps.ts";
+import type { DeadLetter, ShareEvidence } from "../history/evidence.ts";
 import type { FinalLog, History, PolledRecord } from "../history/index.ts";
-import type { DeadLetter, ShareEvidence } from "../history/share-facts.ts";
 import type { SharePartition } from "../history/share-operation.ts";
 import { demand } from "../invariants/index.ts";
-import type { Plan } from "./plan.ts";
-import type { SharePlan } from "./share-plan.ts";
+import type { Plan, SharePlan } from "./plan.ts";
 import type { SimWorld } from "./sim-world.ts";
 
 export interface ShareGroupOptions {

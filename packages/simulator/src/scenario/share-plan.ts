@@ -1,29 +1,6 @@
 import type { BrokerOptions } from "@chronik/broker";
 import { SeededRandom } from "@chronik/wal/testing";
-import type { HandlerOptions, ShareFetchOptions } from "../client/index.ts";
-import type { Knobs, Plan } from "./plan.ts";
-
-/** A share group (KIP-932) on the clients' topic. A plan has at most one. */
-export interface SharePlan extends ShareFetchOptions, HandlerOptions {
-  readonly kind: "share";
-  readonly workers: number;
-  /** Interval at which a worker leaves, dies or stalls; 0 for never. */
-  readonly churnMs: number;
-  readonly lockMs: number;
-  /** Maximum number of in-flight records per partition. */
-  readonly locksMax: number;
-  readonly deliveryLimit: number;
-  readonly updatesPerSnapshot: number;
-  readonly backoff: "off" | "fixed" | "exponential";
-  readonly deadLetters: "off" | "headers" | "copies";
-  readonly readCommitted: boolean;
-  readonly offsetReset: "earliest" | "latest";
-  /**
-   * With `recreateTopic`, the group also consumes a topic that is deleted and created again. With the other values
-   * except `none`, the workers stop halfway through the faults, an operator resets the group, and they start again.
-   */
-  readonly operator: "none" | "recreateTopic" | "alterOffsets" | "deleteOffsets" | "deleteGroup";
-}
+import type { Knobs, Plan, SharePlan } from "./plan.ts";
 
 const KIB = 1024;
 const SESSION_TIMEOUT_MS = 1000;

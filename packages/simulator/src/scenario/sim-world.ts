@@ -9,9 +9,9 @@ import type { Death } from "../machine/sim-process.ts";
 import { SimNetwork } from "../network/index.ts";
 import { EventQueue, RandomStreams, Trace } from "../world/index.ts";
 import { autoRebalanceConfigs } from "./balancing.ts";
-import type { Knobs, Plan } from "./plan.ts";
+import type { Knobs, Plan, SharePlan } from "./plan.ts";
 import { RunRecorder } from "./run-recorder.ts";
-import { type SharePlan, shareNodeOptions, sharePlanOf } from "./share-plan.ts";
+import { shareNodeOptions, sharePlanOf } from "./share-plan.ts";
 
 const TRACE_LINES_PER_NODE_MAX = 400;
 /** Events that occur for every callback and every fragment. */
