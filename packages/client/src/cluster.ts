@@ -172,7 +172,7 @@ export class Cluster {
       return await Connection.open(address, this.#settings);
     } catch (error) {
       if (!(error instanceof ClientError) || error.code === "REFUSED") throw error;
-      const hint = "check its advertised.listeners";
+      const hint = "if it is running, check its advertised.listeners";
       throw new ClientError("UNREACHABLE", `cannot connect to node ${nodeId} at ${error.message}; ${hint}`);
     }
   }
