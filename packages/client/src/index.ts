@@ -71,6 +71,7 @@ export { readShareOffsets, shareOffsetsOn } from "./share/admin-offsets.ts";
 export { Backoff, pause } from "./share/backoff.ts";
 export type { Acknowledgement, Delivery } from "./share/record-lock.ts";
 export { ShareConsumer, type ShareConsumerOptions } from "./share/share-consumer.ts";
+export { checkShareSupport } from "./share/share-request.ts";
 // Offsets.
 export { ISOLATION, type IsolationLevel } from "./topics/isolation.ts";
 // Topics and partitions.

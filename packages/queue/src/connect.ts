@@ -16,6 +16,7 @@ import {
 import { type Address, parseServer } from "@chronik/common";
 import { errorInfo } from "@chronik/kafka-protocol";
 import { QueueError } from "./errors.ts";
+import { CLIENT_OPTIONS, checkOptionNames } from "./option-names.ts";
 import type { ConnectionOptions, SaslOptions } from "./types.ts";
 
 const REQUEST_TIMEOUT_MS = 30_000;
@@ -41,6 +42,7 @@ const ADVICE: Advice = {
  */
 export function connect(options: ConnectionOptions, signal: AbortSignal): Cluster {
   const servers = parseBrokers(options?.brokers);
+  checkOptionNames("the constructor", options, CLIENT_OPTIONS);
   const { clientId = "chronik-queue", ssl, sasl } = options;
   // Every connection listens to the signal.
   setMaxListeners(0, signal);

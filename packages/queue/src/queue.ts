@@ -2,10 +2,12 @@ import { type Cluster, RecordSender, withRetries } from "@chronik/client";
 import { checkName, connect, publicError } from "./connect.ts";
 import { QueueError } from "./errors.ts";
 import { toAddedJob, toRecord } from "./job.ts";
+import { checkOptionNames, JOB_OPTIONS } from "./option-names.ts";
 import { setUp } from "./setup.ts";
 import type { AddedJob, Compression, JobOptions, QueueOptions, SetupOptions } from "./types.ts";
 
 const COMPRESSIONS: readonly Compression[] = ["none", "gzip", "snappy", "lz4", "zstd"];
+const BULK_OPTIONS = ["data", ...JOB_OPTIONS];
 
 /** Adds jobs to a topic. It connects on first use, and keeps the process alive until it is closed. */
 export class Queue<Data = unknown> {
@@ -42,12 +44,14 @@ export class Queue<Data = unknown> {
    * @throws QueueError. If it is `retriable`, the job may have been added.
    */
   async add(data: Data, options: JobOptions = {}): Promise<AddedJob> {
+    checkOptionNames("add(data, options)", options, JOB_OPTIONS);
     return (await this.addBulk([{ ...options, data }]))[0]!;
   }
 
   /** Adds several jobs. This is not atomic: if it fails, some of them may have been added. */
   addBulk(jobs: readonly ({ readonly data: Data } & JobOptions)[]): Promise<AddedJob[]> {
     return this.#track(async () => {
+      for (const job of jobs) checkOptionNames("addBulk(jobs)", job, BULK_OPTIONS);
       const records = jobs.map((job) => toRecord(this.#serialize(job.data), job));
       const results = await Promise.allSettled(records.map((record) => this.#sender.send(record)));
       return results.map((result) => {

@@ -42,13 +42,18 @@ export interface SetupOptions {
   readonly replicationFactor?: number | undefined;
   /** Maximum number of deliveries of a job. Brokers allow 2 to 10 by default. */
   readonly attempts?: number | undefined;
-  /** Delay in milliseconds before a failed job is delivered again. Apache Kafka 4.4 does not support it. */
+  /**
+   * Delay in milliseconds before a failed job is delivered again, or false to remove it. A number is a fixed delay.
+   * Apache Kafka 4.4 does not support it.
+   */
   readonly backoff?:
+    | number
+    | false
     | { readonly type: "fixed" | "exponential"; readonly delay: number; readonly maxDelay?: number | undefined }
     | undefined;
   /** Milliseconds after which the job of an unresponsive worker is delivered again. */
   readonly lockDuration?: number | undefined;
-  /** The topic for copies of jobs that failed permanently, or false for none. Default `dlq.<topic>`. */
+  /** The topic for copies of jobs that failed permanently, or false for none. `dlq.<topic>` if the group has none. */
   readonly deadLetterTopic?: string | false | undefined;
 }
 

@@ -1,4 +1,5 @@
 import { EventEmitter } from "node:events";
+import { inspect } from "node:util";
 import {
   type Acknowledgement,
   Backoff,
@@ -77,7 +78,7 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
 
   set concurrency(concurrency: number) {
     if (!Number.isInteger(concurrency) || concurrency < 1 || concurrency >= 2 ** 31) {
-      throw new TypeError(`concurrency must be a positive integer, but is ${concurrency}`);
+      throw new TypeError(`concurrency must be a positive integer, but is ${inspect(concurrency)}`);
     }
     this.#concurrency = concurrency;
     this.#updateCapacity();
@@ -152,7 +153,8 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
     const backoff = new Backoff((error) => this.#onError(error));
     while (!signal.aborted) {
       try {
-        return await startFromBeginning(cluster, this.group);
+        await startFromBeginning(cluster, this.group);
+        return;
       } catch (error) {
         if (signal.aborted) return;
         if (error instanceof ClientError && CANNOT_CONFIGURE.has(error.kafkaCode)) {

@@ -1,7 +1,8 @@
 import { once } from "node:events";
+import { Cluster, resetOffsets } from "@chronik/client";
 import { UnrecoverableError, Worker } from "@chronik/queue";
 import { type RunningNode, startNode } from "@chronik/server";
-import { afterAll, afterEach, beforeAll, expect, it, vi } from "vitest";
+import { afterAll, afterEach, beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import { FAST, manualHandler, numberedJobs, openQueue, openWorker, until } from "./fixture.ts";
 
 let kafka: RunningNode;
@@ -193,8 +194,22 @@ it("reports a listener's exception, and warns of a failure that has no listener"
 it("rejects invalid options", () => {
   const start = (options: object) => () => new Worker("topic", () => {}, { brokers, ...options });
   expect(start({ concurrency: 0 })).toThrow("concurrency must be a positive integer, but is 0");
+  expect(start({ concurrency: "3" })).toThrow("but is '3'");
+  expect(start({ concurency: 3 })).toThrow('the constructor has no option "concurency"');
   expect(start({ brokers: [] })).toThrow("brokers must be a list");
   expect(start({ brokers: "localhost" })).toThrow('"localhost" is not host:port');
   expect(start({ brokers: "user:secret@localhost:1" })).toThrow(/^brokers cannot contain credentials/);
   expect(start({ sasl: { mechanism: "gssapi" } })).toThrow("sasl.mechanism must be");
+});
+
+it("reports a missing topic, and a group id that a consumer group has", LONG, async () => {
+  const { errors } = openWorker("misspelled", () => {}, { brokers });
+  await openQueue("taken", { brokers }).add(1);
+  const cluster = new Cluster([{ host: "127.0.0.1", port: kafka.port }]);
+  onTestFinished(() => cluster.close());
+  await resetOffsets(cluster, "taken", [{ topic: "taken", partition: 0, offset: 0 }], "consumer");
+  const { worker } = openWorker("taken", () => {}, { brokers });
+  await expect(worker.waitUntilReady()).rejects.toThrow("group taken exists, but is not a share group; use another");
+  await until(() => errors.length > 0);
+  expect(errors[0]).toMatchObject({ message: "topic misspelled does not exist", retriable: true });
 });

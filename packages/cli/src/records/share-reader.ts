@@ -5,6 +5,7 @@ import {
   type Delivery,
   findGroup,
   findOffsets,
+  type GroupState,
   isRetriableError,
   keyOf,
   LATEST,
@@ -38,6 +39,8 @@ const RECORDS_MAX = 500;
 const CHECK_MS = 200;
 /** A partition without a start offset counts as finished after this time without records. */
 const IDLE_MS = 2000;
+/** Time without records after which the reader reports what it is waiting for. */
+const NOTICE_MS = 3000;
 
 /** Prints records as a member of a share group. Accepts those that were printed, and releases the others. */
 export class ShareReader {
@@ -99,10 +102,16 @@ export class ShareReader {
   async #read(consumer: ShareConsumer, ends: ReadonlyMap<string, number>): Promise<void> {
     const { follows, printer, interruption } = this.#options;
     let checkedAtMs = Number.NEGATIVE_INFINITY;
+    let noticeAtMs = nodeClock.monotonicMs() + NOTICE_MS;
     while (!printer.isFull && interruption.signal === null) {
       if (this.#failure !== null) throw this.#failure;
-      if (this.#pending.length > 0) await this.#printPending(consumer);
-      else await this.#untilDelivery();
+      if (this.#pending.length > 0) {
+        await this.#printPending(consumer);
+        noticeAtMs = Math.max(noticeAtMs, nodeClock.monotonicMs() + NOTICE_MS);
+      } else if (nodeClock.monotonicMs() >= noticeAtMs) {
+        noticeAtMs = Number.POSITIVE_INFINITY;
+        await interruption.race(this.#explainWait(ends));
+      } else await this.#untilDelivery();
       if (follows || this.#pending.length > 0 || nodeClock.monotonicMs() - checkedAtMs < CHECK_MS) continue;
       if (await interruption.race(this.#hasReached(ends))) return;
       checkedAtMs = nodeClock.monotonicMs();
@@ -134,13 +143,31 @@ export class ShareReader {
 
   /** Whether the group, with all its members, has finished the records before these offsets. */
   async #hasReached(ends: ReadonlyMap<string, number>): Promise<boolean> {
-    const { committed } = await findGroup(this.#options.cluster, this.#options.group);
+    return this.#unfinished(await findGroup(this.#options.cluster, this.#options.group), ends).length === 0;
+  }
+
+  async #explainWait(ends: ReadonlyMap<string, number>): Promise<void> {
+    const { cluster, group } = this.#options;
+    // The notice must not end a reader that is waiting for the cluster to return.
+    const found = await findGroup(cluster, group).catch((error: Error) => note(error.message));
+    if (!found) return;
+    const { length } = this.#unfinished(found, ends);
+    if (length === 0) return;
+    const reason =
+      found.members.length > 1
+        ? "the group has other members, and one that was killed keeps its partitions until its session times out"
+        : "they may be waiting for a retry or for the dead-letter topic";
+    note(`waiting for records of group ${group} in ${length} of ${ends.size} partitions; ${reason}`);
+  }
+
+  /** Returns the keys of the partitions that have unfinished records before these offsets. */
+  #unfinished({ committed }: GroupState, ends: ReadonlyMap<string, number>): string[] {
     const offsets = new Map(committed.map((each) => [keyOf(each), each]));
     const isIdle = this.#activeAtMs !== null && nodeClock.monotonicMs() - this.#activeAtMs >= IDLE_MS;
-    return [...ends].every(([key, end]) => {
+    return [...ends.keys()].filter((key) => {
       const { offset = null, lag } = offsets.get(key) ?? {};
       // Kafka stores a start offset only with the first acknowledgement.
-      return offset === null ? isIdle : lag === 0 || offset >= end;
+      return offset === null ? !isIdle : lag !== 0 && offset < ends.get(key)!;
     });
   }
 }

@@ -94,7 +94,9 @@ export async function deleteOffsets(cluster: Cluster, group: string, topics: rea
 async function findInactiveGroup(cluster: Cluster, group: string): Promise<GroupState> {
   const found = await findGroup(cluster, group);
   if (found.members.length === 0) return found;
-  const message = `group ${group} has active members (${found.members.length}); stop them before resetting its offsets`;
+  const message =
+    `group ${group} has active members (${found.members.length}); stop them before resetting its offsets` +
+    (found.type === "share" ? " (a member that was killed remains until its session times out)" : "");
   throw new ClientError("REFUSED", message, { kafkaCode: errorCodes.NON_EMPTY_GROUP });
 }
 

@@ -11,6 +11,7 @@ import type { Cluster } from "../cluster.ts";
 import type { CommittedOffset, GroupOffset } from "../groups/group-offsets.ts";
 import type { GroupCoordinatorLink } from "../groups/group-view.ts";
 import type { ListedGroup } from "../groups/groups.ts";
+import { shareRequest } from "./share-request.ts";
 
 /** The coordinator could not get the end offset from the partition's leader. The other partitions are unaffected. */
 const LEADER_ERRORS: ReadonlySet<number> = new Set([
@@ -90,7 +91,7 @@ export async function alterShareOffsets(
     topicName,
     partitions: own.map(({ partition, offset }) => ({ partitionIndex: partition, startOffset: offset })),
   }));
-  const response = await cluster.request(await cluster.coordinatorOf(group), api, { groupId: group, topics });
+  const response = await shareRequest(cluster, await cluster.coordinatorOf(group), api, { groupId: group, topics });
   cluster.checkResponse(api, `group ${group}`, response);
   for (const { topicName: topic, partitions } of response.responses) {
     for (const each of partitions) cluster.checkResponse(api, { topic, partition: each.partitionIndex }, each);

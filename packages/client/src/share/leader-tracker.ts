@@ -79,6 +79,9 @@ export class LeaderTracker {
     this.partitions = partitions;
     this.#options.onUpdate();
     for (const { name, errorCode } of topics) {
+      if (errorCode === errorCodes.UNKNOWN_TOPIC_OR_PARTITION) {
+        throw new ClientError("NOT_NOW", `topic ${name} does not exist`, { kafkaCode: errorCode });
+      }
       if (errorCode !== errorCodes.NONE) throw this.#cluster.responseError(metadata, `topic ${name}`, errorCode);
     }
     const offline = [...partitions.values()].find(({ leaderId }) => leaderId < 0);

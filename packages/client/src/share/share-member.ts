@@ -4,6 +4,7 @@ import { ClientError } from "../client-error.ts";
 import type { Cluster } from "../cluster.ts";
 import { Backoff, pause } from "./backoff.ts";
 import { idOf } from "./record-lock.ts";
+import { shareRequest } from "./share-request.ts";
 
 export interface ShareMemberOptions {
   readonly group: string;
@@ -80,6 +81,11 @@ export class ShareMember {
       this.#epoch = JOIN_EPOCH;
       return 0;
     }
+    if (response.errorCode === errorCodes.GROUP_ID_NOT_FOUND) {
+      // Joining creates a missing group, so the id belongs to a group of another type.
+      const message = `group ${this.#options.group} exists, but is not a share group; use another group, or delete it`;
+      throw new ClientError("REFUSED", message, { kafkaCode: response.errorCode });
+    }
     this.#check(response);
     const { memberEpoch, assignment, heartbeatIntervalMs } = response;
     this.#epoch = memberEpoch;
@@ -96,16 +102,10 @@ export class ShareMember {
   }
 
   /** Always sends the subscription, so that the response repeats an assignment whose first response was lost. */
-  async #send(coordinator: number, memberEpoch: number): Promise<ShareGroupHeartbeatResponse> {
+  #send(coordinator: number, memberEpoch: number): Promise<ShareGroupHeartbeatResponse> {
     const { group, topics } = this.#options;
     const body = { groupId: group, memberId: this.id, memberEpoch, subscribedTopicNames: topics };
-    try {
-      return await this.#cluster.request(coordinator, shareGroupHeartbeat, body);
-    } catch (error) {
-      if (!(error instanceof ClientError) || error.kafkaCode !== errorCodes.UNSUPPORTED_VERSION) throw error;
-      const message = `the cluster does not support share groups: ${error.message}`;
-      throw new ClientError("REFUSED", message, { kafkaCode: error.kafkaCode, cause: error });
-    }
+    return shareRequest(this.#cluster, coordinator, shareGroupHeartbeat, body);
   }
 
   #check(response: ShareGroupHeartbeatResponse): void {
