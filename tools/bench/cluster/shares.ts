@@ -27,10 +27,10 @@ Records and share group state have three replicas.
   --against <chronik.js> Also measure another build of Chronik
   --consumers <n,...>    Members of the group (default 1,8)
   --partitions <n>       Partitions of the topic (default 6)
-  --records <n>          Records per turn; the tool's time includes about 1 s for joining (default 5000000)
+  --records <n>          Records per turn; the tool's time includes about 1 s for joining (default 2000000)
   --record-bytes <n>     Size of a record (default 100)
-  --rounds <n>           Measured turns per cluster (default 5)
-  --warm-up <n>          Turns per cluster before those (default 1)
+  --rounds <n>           Measured turns per cluster (default 3)
+  --warm-up <n>          Turns per cluster before those, while the JVM compiles (default 3)
   --keep                 Keep data and logs (always kept after an error)
   --json                 Print one JSON document instead of the table`;
 
@@ -40,10 +40,10 @@ const { values } = parseArgs({
     against: { type: "string" },
     consumers: { type: "string", default: "1,8" },
     partitions: { type: "string", default: "6" },
-    records: { type: "string", default: "5000000" },
+    records: { type: "string", default: "2000000" },
     "record-bytes": { type: "string", default: "100" },
-    rounds: { type: "string", default: "5" },
-    "warm-up": { type: "string", default: "1" },
+    rounds: { type: "string", default: "3" },
+    "warm-up": { type: "string", default: "3" },
     keep: { type: "boolean", default: false },
     ...OUTPUT_FLAGS,
   },
