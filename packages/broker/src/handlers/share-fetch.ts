@@ -26,6 +26,7 @@ const UNKNOWN_PARTITIONS_MAX = 1000;
  * - Epoch 0 opens a share session, and -1 closes it and releases the member's records, as does the end of its
  *   connection. Other requests add partitions to the session or forget them.
  * - Acknowledgements are applied first, and the fetch begins once they are committed.
+ * - Records are delivered only after this node has confirmed with the metadata quorum that it still leads them.
  * - Waits up to `maxWaitMs` for `minBytes`, but not beyond the session's next request.
  * - `maxRecords` applies to the whole response. The partition that returned records least recently goes first, and
  *   waiting members are served in order of arrival.
@@ -68,6 +69,7 @@ export function shareFetchHandler(node: ShareNode, disk: DiskFetches): Handler<t
     const fetch = wantsRecords
       ? new PendingShareFetch(node, disk, { request, context, session, response, send })
       : null;
+    if (topics.length > 0) fetch?.enterBarrier();
     acknowledgeAll(node, { session, context }, { topics, isRenewAck }, (results) => {
       for (const { key, errorCode, errorMessage } of results) {
         response.set(key, { acknowledgeErrorCode: errorCode, acknowledgeErrorMessage: errorMessage });

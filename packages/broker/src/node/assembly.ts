@@ -195,7 +195,15 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
     transactions: directoryOf(TRANSACTIONS_TOPIC),
     shareState: directoryOf(SHARE_STATE_TOPIC),
   };
-  const shareGroups = makeShareGroups(services, { directory: directories.shareState, addressOf });
+  const syncMetadata = (done: (isCurrent: boolean) => void): void =>
+    loop.readIndex(({ ok }) =>
+      ports.timers.defer(() => {
+        // The entries up to the read index have been applied, but may not have been published yet.
+        metadata.flush();
+        done(ok);
+      }),
+    );
+  const shareGroups = makeShareGroups(services, { directory: directories.shareState, addressOf, syncMetadata });
   const links = linkTransactions(services, addressOf, () => ({ groups, transactions }));
   const groups = makeGroups(services, directories.groups, retentionTime, shareGroups.store, links.coordinators);
   const transactions = makeTransactions(services, { directories, retentionTime, delivery: links.markers });
@@ -271,18 +279,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
     transactions,
     transactionAnswers: links.peerHandler,
     shareGroups,
-    schemaLog: new SchemaLogService({
-      ...services,
-      addressOf,
-      syncMetadata: (done) =>
-        loop.readIndex(({ ok }) =>
-          ports.timers.defer(() => {
-            // The entries up to the read index have been applied, but may not have been published yet.
-            metadata.flush();
-            done(ok);
-          }),
-        ),
-    }),
+    schemaLog: new SchemaLogService({ ...services, addressOf, syncMetadata }),
     cleaner: makeCleaner(services, { retentionTime, wal }),
     scrubber,
     diskSpaceWarning: new DiskSpaceWarning(ports, options.dataFolder, options.diskFreeWarningPercent ?? 0),

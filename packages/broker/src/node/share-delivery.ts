@@ -8,7 +8,7 @@ import { ShareDelivery } from "../share/delivery/share-delivery.ts";
 /** Creates the part of share groups that delivers the records of the partitions that this node leads. */
 export function makeShareDelivery(
   { options, ports, image }: Pick<Services, "options" | "ports" | "image">,
-  parts: Pick<DeliveryPorts, "store" | "deadLetters">,
+  parts: Pick<DeliveryPorts, "store" | "deadLetters" | "syncMetadata">,
 ): ShareDelivery {
   const { clock, timers, clientTime, decompression, logger } = ports;
   const deliveryPorts: DeliveryPorts = {

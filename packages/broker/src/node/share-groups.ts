@@ -10,6 +10,7 @@ import { topicNamed } from "../metadata/image.ts";
 import { SHARE_STATE_TOPIC } from "../metadata/internal-topics.ts";
 import type { Address } from "../ports.ts";
 import { DeadLetterService } from "../share/dead-letters/dead-letter-service.ts";
+import type { SyncMetadata } from "../share/delivery/metadata-barrier.ts";
 import type { ShareDelivery } from "../share/delivery/share-delivery.ts";
 import type { ShareStateStore } from "../share/ports.ts";
 import { PeerStateHandler } from "../share/state/peer-state-requests.ts";
@@ -34,6 +35,7 @@ export interface ShareGroupsParts {
   /** Locates the leaders of `__share_group_state`. */
   readonly directory: CoordinatorDirectory;
   readonly addressOf: (node: NodeId) => Address | undefined;
+  readonly syncMetadata: SyncMetadata;
 }
 
 /** Dead letters have no transactional id, so the produce handler never calls this. */
@@ -43,7 +45,8 @@ const NO_TRANSACTIONS: AddPartitions = {
   },
 };
 
-export function makeShareGroups(services: Services, { directory, addressOf }: ShareGroupsParts): ShareGroups {
+export function makeShareGroups(services: Services, parts: ShareGroupsParts): ShareGroups {
+  const { directory, addressOf, syncMetadata } = parts;
   const { options, ports, image } = services;
   const { clock, timers, logger, network } = ports;
   const coordinator = makeCoordinator(services, directory);
@@ -64,7 +67,7 @@ export function makeShareGroups(services: Services, { directory, addressOf }: Sh
     store,
     endOffsets: endOffsetsReader(services, addressOf),
     deadLetters,
-    delivery: makeShareDelivery(services, { store, deadLetters }),
+    delivery: makeShareDelivery(services, { store, deadLetters, syncMetadata }),
     asked: (request, respond) => stateHandler.asked(request, respond) || deadLetters.asked(request, respond),
     close: () => {
       deadLetters.stop();

@@ -96,9 +96,9 @@ describe("deliveries", () => {
     expect(again("info")).toEqual([]);
   });
 
-  test("by a deposed leader after an acknowledgement are reported as such", () => {
+  test("by a deposed leader after an acknowledgement are reported too", () => {
     const story = new Story().deliver("a", 1, 1).acknowledge("a", "accept").deliver("b", 1, 0);
-    expect(story.anomalies()).toEqual(["delivery-by-deposed-leader"]);
+    expect(story.anomalies()).toEqual(["delivery-after-acknowledgement"]);
   });
 
   test("stay within the limit, and one leader uses each count once", () => {

@@ -65,19 +65,14 @@ function doubleLock(facts: OffsetFacts, share: ShareFacts): Anomaly[] {
   return [];
 }
 
-/**
- * - delivery-after-acknowledgement: a fetch that began after a confirmed accept or reject acquired the record.
- * - delivery-by-deposed-leader: the same, from an earlier leader that had not learned of its successor (ADR 49).
- */
+/** delivery-after-acknowledgement: a fetch that began after a confirmed accept or reject acquired the record. */
 function deliveryAfterAcknowledgement(facts: OffsetFacts): Anomaly[] {
   for (const { operation, type } of facts.acknowledgements) {
     if (type !== "accept" && type !== "reject") continue;
     const late = facts.deliveries.find(({ fetch }) => fetch.invoked > operation.completed);
     if (late === undefined) continue;
     const detail = `was delivered to ${late.fetch.process} after the ${type} of ${operation.process} was confirmed`;
-    const own = facts.deliveries.findLast(({ fetch }) => fetch.session === operation.session);
-    const isDeposed = (late.acquisition.leaderEpoch ?? Number.POSITIVE_INFINITY) < (own?.acquisition.leaderEpoch ?? 0);
-    return anomaly(isDeposed ? "delivery-by-deposed-leader" : "delivery-after-acknowledgement", facts, detail);
+    return anomaly("delivery-after-acknowledgement", facts, detail);
   }
   return [];
 }

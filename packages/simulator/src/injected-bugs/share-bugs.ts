@@ -83,6 +83,16 @@ const BUGS: readonly Omit<InjectedBug, "package">[] = [
     },
   },
   {
+    name: "a deposed leader delivers records",
+    file: "handlers/share-delivery/pending-share-fetch.ts",
+    find: "if (!this.#hasPassedBarrier) return",
+    replace: "if (this.#deadlineMs < 0) return",
+    test: {
+      file: "packages/simulator/src/cluster/share-groups.sim.test.ts",
+      name: "a deposed leader does not deliver a record whose acknowledgement its successor has confirmed",
+    },
+  },
+  {
     name: "a record is archived although its dead letter was not written",
     file: "share/delivery/archiver.ts",
     find: "if (error !== errorCodes.NONE) return",

@@ -19,6 +19,8 @@ import type { ShareResponse } from "./share-response.ts";
 
 /** How long a share partition is left alone after a read that made no progress. */
 const STALLED_READ_MS = 100;
+/** How long a fetch that has records waits for the metadata barrier. It then responds without them. */
+const BARRIER_TIMEOUT_MS = 1000;
 
 export type FetchedFields = ElementOf<ElementOf<ShareFetchResponseInput["responses"]>["partitions"]>;
 
@@ -33,8 +35,8 @@ export interface ReceivedShareFetch {
 
 /**
  * A ShareFetch that has not responded yet. It collects offers from its session's partitions, waits if there are too
- * few, and reads them. Records are acquired last, in the same step that sends the response, so a fetch that is stopped
- * by a quota, by memory or by a closed connection has acquired nothing.
+ * few, passes the metadata barrier, and reads them. Records are acquired last, in the same step that sends the
+ * response, so a fetch that is stopped by a quota, by memory or by a closed connection has acquired nothing.
  */
 export class PendingShareFetch {
   readonly #node: ShareNode;
@@ -46,8 +48,15 @@ export class PendingShareFetch {
   readonly #watched = new Set<SharePartition>();
   readonly #failed = new Set<SessionPartition>();
   #timer: TimerHandle | null = null;
+  #barrierTimer: TimerHandle | null = null;
+  #hasPassedBarrier = false;
   #isWaiting = false;
   #mayWait: boolean;
+  readonly #onBarrierPassed = (): void => {
+    this.#hasPassedBarrier = true;
+    this.#barrierTimer?.cancel();
+    this.wake();
+  };
 
   constructor(node: ShareNode, disk: DiskFetches, received: ReceivedShareFetch) {
     const { request, context, session } = received;
@@ -60,6 +69,11 @@ export class PendingShareFetch {
     session.pendingFetch = this;
   }
 
+  /** Enters the metadata barrier before there are records to deliver, so that it overlaps with other work. */
+  enterBarrier(): void {
+    this.#node.delivery.barrier.wait(this.#onBarrierPassed);
+  }
+
   /** Responds, or waits for records. */
   attempt(): void {
     const { request } = this.#received;
@@ -70,6 +84,7 @@ export class PendingShareFetch {
     if (!suffices && this.#mayWait && this.#watched.size > 0) return this.#wait();
     this.#endWait();
     if (parts.length === 0) return this.#send();
+    if (!this.#hasPassedBarrier) return this.#awaitBarrier();
     const { bytesMax } = this.#budget;
     if (bytesMax === 0) return this.#budget.awaitMemory(() => this.attempt());
     if (parts.some(({ isRecent }) => !isRecent)) return this.#readFromDisk(parts, bytesMax);
@@ -140,6 +155,12 @@ export class PendingShareFetch {
       this.#mayWait = false;
       this.wake();
     });
+  }
+
+  #awaitBarrier(): void {
+    this.#isWaiting = true;
+    this.enterBarrier();
+    this.#barrierTimer ??= this.#node.services.ports.timers.set(BARRIER_TIMEOUT_MS, () => this.#send());
   }
 
   #endWait(): void {
@@ -216,6 +237,8 @@ export class PendingShareFetch {
     const { session, send } = this.#received;
     this.#endWait();
     this.#timer?.cancel();
+    this.#barrierTimer?.cancel();
+    this.#node.delivery.barrier.cancel(this.#onBarrierPassed);
     if (session.pendingFetch === this) session.pendingFetch = null;
     send();
   }

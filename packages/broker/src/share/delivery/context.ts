@@ -3,11 +3,13 @@ import type { ShareGroupSettings } from "../../config/share-group-settings.ts";
 import type { Partition } from "../../partition/partition.ts";
 import type { Clock, Logger, Timers } from "../../ports.ts";
 import type { DeadLetterWriter, SharePartitionKey, ShareStateStore } from "../ports.ts";
+import type { SyncMetadata } from "./metadata-barrier.ts";
 
 /** The dependencies of record delivery on one node. */
 export interface DeliveryPorts {
   readonly store: ShareStateStore;
   readonly deadLetters: DeadLetterWriter;
+  readonly syncMetadata: SyncMetadata;
   readonly timers: Timers;
   /** The time that locks, backoff and `by_duration` follow, which tests can advance. */
   readonly clientClock: Clock;

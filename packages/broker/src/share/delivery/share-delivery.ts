@@ -3,6 +3,7 @@ import type { ShareGroupSettings } from "../../config/share-group-settings.ts";
 import type { ConnectionLifetime } from "../../ports.ts";
 import type { SharePartitionKey } from "../ports.ts";
 import type { DeliveryPorts } from "./context.ts";
+import { MetadataBarrier } from "./metadata-barrier.ts";
 import type { SharePartition } from "./share-partition.ts";
 import { SharePartitions } from "./share-partitions.ts";
 import { ShareSession } from "./share-session.ts";
@@ -17,6 +18,7 @@ export interface ShareMember {
 
 /** The share sessions and share partitions of one node. */
 export class ShareDelivery implements ShareDeliveryView {
+  readonly barrier: MetadataBarrier;
   readonly #ports: DeliveryPorts;
   readonly #sessionsMax: number;
   readonly #partitions: SharePartitions;
@@ -24,6 +26,7 @@ export class ShareDelivery implements ShareDeliveryView {
   readonly #sessions = new Map<string, { readonly session: ShareSession; unbind(): void }>();
 
   constructor(ports: DeliveryPorts, { sessionsMax }: { readonly sessionsMax: number }) {
+    this.barrier = new MetadataBarrier(ports.syncMetadata, ports.timers);
     this.#ports = ports;
     this.#sessionsMax = sessionsMax;
     this.#partitions = new SharePartitions(ports);

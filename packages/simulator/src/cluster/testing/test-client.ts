@@ -24,6 +24,12 @@ export interface PendingResponse<Api extends AnyApi> {
   response?: ResponseOf<Api>;
 }
 
+interface RequestOptions {
+  readonly version?: number;
+  /** Leaves the connection open after the response, because a share session ends with it. */
+  readonly keepsConnection?: boolean;
+}
+
 interface ProducerIdentity {
   readonly producerId: number;
   readonly producerEpoch: number;
@@ -46,7 +52,7 @@ export class TestClient {
     node: number,
     api: Api,
     body: RequestInputOf<Api>,
-    options: { version?: number; withinMs?: number } = {},
+    options: RequestOptions & { withinMs?: number } = {},
   ): ResponseOf<Api> | undefined {
     const pending = this.send(node, api, body, options);
     this.#world.queue.runUntil(() => pending.settled, options.withinMs ?? 60_000);
@@ -58,7 +64,7 @@ export class TestClient {
     node: number,
     api: Api,
     body: RequestInputOf<Api>,
-    options: { version?: number } = {},
+    options: RequestOptions = {},
   ): PendingResponse<Api> {
     const version = options.version ?? api.versionMax;
     const pending: PendingResponse<Api> = { settled: false };
@@ -72,7 +78,7 @@ export class TestClient {
         if (frame === null) return;
         pending.response = decodeResponse({ api, version, frame }).body as ResponseOf<Api>;
         pending.settled = true;
-        stream.destroy();
+        if (!options.keepsConnection) stream.destroy();
       },
       ended: () => stream.destroy(),
       failed: () => {},

@@ -1,0 +1,58 @@
+import {
+  acknowledgeTypes,
+  alterShareGroupOffsets,
+  errorCodes,
+  findCoordinator,
+  shareAcknowledge,
+  shareAcquireModes,
+  shareFetch,
+} from "@chronik/kafka-protocol";
+import { expect, it } from "vitest";
+import { split } from "../network/partitions.ts";
+import { hostOf } from "./addresses.ts";
+import { TestClient } from "./testing/test-client.ts";
+import { TestCluster } from "./testing/test-cluster.ts";
+
+it("a deposed leader does not deliver a record whose acknowledgement its successor has confirmed", () => {
+  const world = new TestCluster({ seed: 1 });
+  world.startAll();
+  const client = new TestClient(world);
+  client.createTopic("jobs");
+  client.produceAcked("jobs", ["a", "b"]);
+  const groupId = "workers";
+  world.eventually(() => {
+    const found = client.ask(1, findCoordinator, { coordinatorKeys: [groupId] })!.coordinators[0]!;
+    if (found.errorCode !== 0) return false;
+    const topics = [{ topicName: "jobs", partitions: [{ partitionIndex: 0, startOffset: 0 }] }];
+    const response = client.ask(found.nodeId, alterShareGroupOffsets, { groupId, topics })!;
+    return response.errorCode === 0 && response.responses[0]!.partitions[0]!.errorCode === 0;
+  });
+  const { topicId } = [...world.cluster.inspect(1)!.metadata.image.topics.values()].find((t) => t.name === "jobs")!;
+  const fetch = (node: number, memberId: string, shareSessionEpoch: number, maxRecords: number) => {
+    const topics = [{ topicId, partitions: [{ partitionIndex: 0 }] }];
+    const limits = { maxWaitMs: 5000, maxRecords, shareAcquireMode: shareAcquireModes.recordLimit };
+    const request = { groupId, memberId, shareSessionEpoch, topics, ...limits };
+    const response = client.ask(node, shareFetch, request, { keepsConnection: true })!;
+    expect(response.errorCode).toBe(0);
+    return response.responses[0]?.partitions[0];
+  };
+  const old = client.leader("jobs", 0)!;
+  expect(fetch(old, "a", 0, 1)?.acquiredRecords).toMatchObject([{ firstOffset: 0, lastOffset: 0 }]);
+
+  // Clients can still reach the old leader.
+  const others = world.cluster.ids.filter((id) => id !== old);
+  world.network.block(split([hostOf(old)], others.map(hostOf)));
+  world.eventually(() => others.includes(client.leader("jobs", 0, others[0])!));
+  world.queue.runFor(1000);
+  const successor = client.leader("jobs", 0, others[0])!;
+  expect(fetch(successor, "b", 0, 2)?.acquiredRecords).toMatchObject([{ firstOffset: 0, lastOffset: 1 }]);
+  const acknowledgementBatches = [{ firstOffset: 0, lastOffset: 1, acknowledgeTypes: [acknowledgeTypes.accept] }];
+  const topics = [{ topicId, partitions: [{ partitionIndex: 0, acknowledgementBatches }] }];
+  const accepted = client.ask(successor, shareAcknowledge, { groupId, memberId: "b", shareSessionEpoch: 1, topics });
+  expect(accepted?.responses[0]?.partitions[0]?.errorCode).toBe(0);
+
+  expect(fetch(old, "a", 1, 2)?.acquiredRecords).toBeUndefined();
+  world.network.heal();
+  expect(fetch(old, "a", 2, 2)).toMatchObject({ errorCode: errorCodes.NOT_LEADER_OR_FOLLOWER, acquiredRecords: [] });
+  expect(world.fatal).toEqual([]);
+});
