@@ -15,6 +15,9 @@ import {
 } from "../src/index.ts";
 import { fixed } from "./serve.ts";
 
+/** Maximum delay with which a failed call takes effect. */
+const LATE_MS_MAX = 100;
+
 const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
 class FaultyLog implements SchemaLog {
@@ -58,7 +61,7 @@ class FaultyLog implements SchemaLog {
   async #call<T>(action: () => T): Promise<T> {
     await sleep(this.#random.below(10));
     if (this.#random.chance(this.failureRate)) {
-      this.#random.pick([action, () => setTimeout(action, this.#random.below(100)), () => {}])();
+      this.#random.pick([action, () => setTimeout(action, this.#random.below(LATE_MS_MAX)), () => {}])();
       throw new Error("connection lost");
     }
     const result = action();
@@ -88,16 +91,20 @@ function send<T>(registry: SchemaRegistry, line: string, body = {}): Promise<T |
   });
 }
 
-/** Advances the simulated time until the work is done and no timer is left. */
+/**
+ * Advances the simulated time until the work is done and all failed calls have taken effect. It cannot wait until no
+ * timer is left, because a periodic timer of an earlier test file in this process would be faked too.
+ */
 async function run<T>(work: Promise<T>): Promise<T> {
   let isSettled = false;
   void Promise.allSettled([work]).then(() => {
     isSettled = true;
   });
-  while (!isSettled || vi.getTimerCount() > 0) {
+  while (!isSettled) {
     await setImmediate();
     vi.advanceTimersToNextTimer();
   }
+  await vi.advanceTimersByTimeAsync(2 * LATE_MS_MAX);
   return work;
 }
 
