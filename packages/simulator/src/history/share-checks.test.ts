@@ -167,6 +167,17 @@ describe("a record", () => {
     expect(story.anomalies(copied(""))).toEqual(["lost-dead-letter"]);
   });
 
+  test("may be skipped if compaction can have removed it from the leader", () => {
+    const keyed = { ...RECORD, key: "k" };
+    const share = { logs: [{ ...LOG, records: [keyed] }], deadLetters: letters() };
+    const final = (key: string) => ({ logs: [{ ...LOG, records: [keyed, { ...keyed, key, offset: 1 }] }] });
+    const rejected = new Story().deliver("a", 1, 0, [keyed]).acknowledge("a", "reject");
+    expect(new Story().anomalies(share, { ...final("k"), compacted: true })).toEqual([]);
+    expect(rejected.anomalies(share, { ...final("k"), compacted: true })).toEqual([]);
+    expect(new Story().anomalies(share, final("k"))).toEqual(["lost-record"]);
+    expect(new Story().anomalies(share, { ...final("other"), compacted: true })).toEqual(["lost-record"]);
+  });
+
   test("that was rejected before it was deleted has a dead letter", () => {
     const deleted = { logs: [{ ...LOG, records: [] }], deadLetters: letters() };
     expect(delivered().acknowledge("a", "reject").anomalies(deleted)).toEqual(["lost-dead-letter"]);

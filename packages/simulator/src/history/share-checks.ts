@@ -20,7 +20,7 @@ export function shareGroup(evidence: Evidence): Anomaly[] {
     ...wrongDeliveries(offsets, share, evidence),
     ...deliveriesBeforeReset(share),
     ...unfinishedRecords(share, evidence),
-    ...lostRejections(share),
+    ...lostRejections(share, evidence),
   ];
 }
 
@@ -150,6 +150,17 @@ function deliveriesBeforeReset({ rounds }: ShareFacts): Anomaly[] {
   );
 }
 
+/** Replicas compact independently, so the leader may have lacked a record that the final log still has. */
+function isSuperseded(
+  { partition }: { readonly partition: number },
+  record: PolledRecord,
+  evidence: Evidence,
+): boolean {
+  if (!evidence.compacted || record.key === null) return false;
+  const records = evidence.logs[partition]?.records ?? [];
+  return records.some(({ key, offset }) => key === record.key && offset > record.offset);
+}
+
 /** Checks how the group finished each record of the final logs, from its start offset on. */
 function unfinishedRecords(share: ShareFacts, evidence: Evidence): Anomaly[] {
   const { startOffsets, offsets } = share.rounds.at(-1)!;
@@ -163,6 +174,7 @@ function unfinishedRecords(share: ShareFacts, evidence: Evidence): Anomaly[] {
     return log.records.flatMap((record) => {
       const { offset } = record;
       if (offset < startOffset || isDiscarded(log, offset, evidence)) return [];
+      if (isSuperseded(log, record, evidence)) return [];
       return whyUnfinished(offsets.get(offsetKey(log, offset)) ?? untouched(log, offset), { record, lostCount }, share);
     });
   });
@@ -195,10 +207,10 @@ function whyUnfinished(
 }
 
 /**
- * lost-dead-letter: a confirmed rejection has no dead letter, even if the record was deleted or compacted afterwards.
- * As in Kafka, an acknowledgement of a record that is already accepted or deleted may succeed without an effect.
+ * lost-dead-letter: a confirmed rejection has no dead letter, even if the record was deleted afterwards. As in Kafka, a
+ * late acknowledgement of a record that is already accepted, deleted or compacted may succeed without an effect.
  */
-function lostRejections(share: ShareFacts): Anomaly[] {
+function lostRejections(share: ShareFacts, evidence: Evidence): Anomaly[] {
   if (share.deadLetters === null) return [];
   return [...share.rounds.at(-1)!.offsets.values()].flatMap((facts) => {
     const isRejected = facts.acknowledgements.some(
@@ -207,6 +219,7 @@ function lostRejections(share: ShareFacts): Anomaly[] {
     );
     const topicExists = share.logs.some(({ topicId }) => topicId === facts.topicId);
     if (!isRejected || !topicExists || hasAcknowledgement(facts, "accept", "gap")) return [];
+    if (facts.deliveries.some(({ record }) => record && isSuperseded(facts, record, evidence))) return [];
     return lettersOf(facts, share).length > 0 ? [] : anomaly("lost-dead-letter", facts, "was rejected");
   });
 }

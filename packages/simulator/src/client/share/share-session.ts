@@ -108,7 +108,7 @@ export class ShareSession {
     );
     if (!this.#continues(outcome, pending)) return;
     const results = resultsByPartition(outcome.body.responses);
-    for (const operation of pending) this.#complete(operation, results.get(partitionKey(operation))?.errorCode);
+    for (const operation of pending) this.#acknowledged(operation, results.get(partitionKey(operation))?.errorCode);
   }
 
   *#fetch(wanted: readonly SharePartition[], due: readonly DueAcknowledgements[], maxWaitMs: number): Steps {
@@ -124,7 +124,7 @@ export class ShareSession {
     );
     if (!this.#continues(outcome, [...pending, fetch])) return;
     const results = resultsByPartition(outcome.body.responses);
-    for (const each of pending) this.#complete(each, results.get(partitionKey(each))?.acknowledgeErrorCode);
+    for (const each of pending) this.#acknowledged(each, results.get(partitionKey(each))?.acknowledgeErrorCode);
     const acquired = partitions.flatMap((where, at) => {
       const result = results.get(partitionKey(where));
       if (result === undefined || result.acquiredRecords.length === 0) return [];
@@ -207,9 +207,15 @@ export class ShareSession {
     return false;
   }
 
-  #complete(operation: Operation, error: number | undefined): void {
+  /** As in Kafka, INVALID_REQUEST can mean that a new leader epoch has not yet delivered the acknowledged offsets. */
+  #acknowledged(operation: PendingAcknowledgement, error: number | undefined): void {
+    if (error === undefined) this.#report("incomplete-response", "acknowledgements have no result");
+    else if (error === errorCodes.INVALID_REQUEST) this.#options.history.fail(operation, errorName(error));
+    else this.#complete(operation, error);
+  }
+
+  #complete(operation: Operation, error: number): void {
     const { history } = this.#options;
-    if (error === undefined) return this.#report("incomplete-response", "acknowledgements have no result");
     if (error === errorCodes.NONE) return history.ok(operation);
     if (REJECTIONS.has(error)) return history.fail(operation, errorName(error));
     history.info(operation, errorName(error));
