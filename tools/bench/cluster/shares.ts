@@ -181,7 +181,8 @@ function formatTable(rows: readonly Row[]): string {
     const range = `${ratio.min.toFixed(2)}–${ratio.max.toFixed(2)}`;
     return `${formatRow(cells, 24, 13)}  Chronik does × ${ratio.median.toFixed(2)} (${range})`;
   });
-  const heading = `${formatInteger(records)} records of ${recordBytes} B in ${partitions} partitions; ${ENVIRONMENT_TEXT}`;
+  const load = `${formatInteger(records)} records of ${recordBytes} B in ${partitions} partitions`;
+  const heading = `${load}; ${ENVIRONMENT_TEXT}`;
   return [heading, formatRow(["", "consumers", "records/s", "client CPU", "broker CPU"], 24, 13), ...lines].join("\n");
 }
 

@@ -97,7 +97,7 @@ export const GROUP_CONFIGS = {
   "share.release.backoff.ms": intConfig({
     default: 2000,
     min: 0,
-    doc: "The delay of a released record in the fixed mode, and its first delay in the exponential mode, in milliseconds.",
+    doc: "The delay of a released record in fixed mode, and its first delay in exponential mode, in milliseconds.",
   }),
   "share.renew.acknowledge.enable": booleanConfig({
     default: true,

@@ -67,7 +67,7 @@ export const SHARE_CONFIGS = lenient({
   "share.coordinator.state.topic.num.partitions": intConfig({
     default: 50,
     min: 1,
-    doc: "The number of partitions of __share_group_state. Applies when the topic is created, for the first share group.",
+    doc: "The number of partitions of __share_group_state. Applies when the first share group creates the topic.",
   }),
   "share.coordinator.state.topic.replication.factor": intConfig({
     default: 3,

@@ -6,7 +6,7 @@ import { decodeResponse, encodeRequest, sendRequest } from "../wire.ts";
 const DESCRIBE_OFFSETS = { api: describeShareGroupOffsets, version: 1 };
 const REQUEST_MS_MAX = 15_000;
 
-/** Returns the total lag of the share group that is named after the topic, or undefined if no node reports all of it. */
+/** Returns the total lag of the share group named after the topic, or undefined if no node reports all of it. */
 export async function fetchShareLag(
   cluster: Cluster,
   topic: string,

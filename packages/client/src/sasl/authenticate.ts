@@ -57,7 +57,8 @@ function handshakeError(
   { errorCode: kafkaCode, mechanisms }: ResponseOf<typeof saslHandshake>,
 ): ClientError {
   if (kafkaCode === errorCodes.UNSUPPORTED_SASL_MECHANISM) {
-    const message = `${where} does not support ${mechanism}: set ${advice.mechanism} to one of ${mechanisms.join(", ")}`;
+    const supported = mechanisms.join(", ");
+    const message = `${where} does not support ${mechanism}: set ${advice.mechanism} to one of ${supported}`;
     return new ClientError("REFUSED", message, { kafkaCode });
   }
   return new ClientError("REFUSED", `${where} does not use SASL: ${advice.disableSasl(isEncrypted)}`, { kafkaCode });
