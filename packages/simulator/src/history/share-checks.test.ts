@@ -1,12 +1,12 @@
 import { describe, expect, test } from "vitest";
 import type { Evidence, ShareEvidence } from "./evidence.ts";
 import { History } from "./history.ts";
-import type { OutcomeType } from "./operation.ts";
+import type { OutcomeType, PolledRecord } from "./operation.ts";
 import { shareGroup } from "./share-checks.ts";
 import type { AcknowledgeType, ShareAcknowledgeValue, ShareFetchValue } from "./share-operation.ts";
 
 const WHERE = { topic: "t", topicId: "id", partition: 0 };
-const RECORD = { offset: 0, key: null, value: "job" };
+const RECORD: PolledRecord = { offset: 0, key: null, value: "job" };
 const LOG = { ...WHERE, startOffset: 0, endOffset: 1, records: [RECORD] };
 const LOCK_MS = 100;
 
@@ -174,6 +174,8 @@ describe("a record", () => {
     const rejected = new Story().deliver("a", 1, 0, [keyed]).acknowledge("a", "reject");
     expect(new Story().anomalies(share, { ...final("k"), compacted: true })).toEqual([]);
     expect(rejected.anomalies(share, { ...final("k"), compacted: true })).toEqual([]);
+    const gap = new Story().deliver("a", 1, 0, []);
+    expect(gap.anomalies(share, { ...final("k"), compacted: true })).toEqual([]);
     expect(new Story().anomalies(share, final("k"))).toEqual(["lost-record"]);
     expect(new Story().anomalies(share, { ...final("other"), compacted: true })).toEqual(["lost-record"]);
   });

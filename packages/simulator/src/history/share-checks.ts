@@ -111,16 +111,18 @@ function crowdedLastDelivery(facts: OffsetFacts, { deliveryLimit }: ShareFacts):
  * - aborted-delivery: a read_committed group received a record of a transaction that did not commit.
  */
 function wrongDeliveries(offsets: readonly OffsetFacts[], share: ShareFacts, evidence: Evidence): Anomaly[] {
-  const values = new Map(
-    share.logs.flatMap((log) => log.records.map(({ offset, value }) => [offsetKey(log, offset), value] as const)),
+  const records = new Map(
+    share.logs.flatMap((log) => log.records.map((record) => [offsetKey(log, record.offset), record] as const)),
   );
   const aborted = share.readCommitted ? abortedValues(evidence) : new Set<string>();
   return offsets.flatMap((facts) => {
-    const expected = values.get(offsetKey(facts, facts.offset));
+    const final = records.get(offsetKey(facts, facts.offset));
+    const expected = final?.value;
     for (const { record } of facts.deliveries) {
       if (record !== undefined && aborted.has(record.value)) {
         return anomaly("aborted-delivery", facts, `was delivered, and the transaction of ${record.value} is aborted`);
       }
+      if (record === undefined && final !== undefined && isSuperseded(facts, final, evidence)) continue;
       if (expected !== undefined && record?.value !== expected) {
         return anomaly("wrong-delivery", facts, `is ${expected}, and was delivered as ${record?.value ?? "a gap"}`);
       }
