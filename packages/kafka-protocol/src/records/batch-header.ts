@@ -180,7 +180,7 @@ export function stampCrc(bytes: Uint8Array, position: number, sizeBytes: number)
   setInt32At(bytes, position + OFFSET_CRC, computeCrc(bytes, position, sizeBytes));
 }
 
-/** Sets the timestamp of a batch with one record, to a value that a number cannot hold, and updates the CRC. */
+/** Sets the timestamp of a batch whose timestamp deltas are all 0, without rounding it, and updates the CRC. */
 export function stampExactTimestamp(batch: Uint8Array, timestamp: bigint): void {
   const view = new DataView(batch.buffer, batch.byteOffset);
   view.setBigInt64(OFFSET_BASE_TIMESTAMP, timestamp);

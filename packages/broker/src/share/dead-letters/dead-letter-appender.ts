@@ -1,5 +1,6 @@
 /** Appends batches to a dead-letter topic on whichever node leads the partition, like a producer with acks=all. */
 import {
+  BATCH_HEADER_BYTES,
   bytes,
   Codec,
   errorCodes,
@@ -10,6 +11,7 @@ import {
   string,
   uuid,
 } from "@chronik/kafka-protocol";
+import { stampExactTimestamp } from "@chronik/kafka-protocol/internal";
 import type { NodeId } from "@chronik/raft-core";
 import { decoded } from "../../cluster/quorum/decoded.ts";
 import { KINDS } from "../../cluster/quorum/peer-requests.ts";
@@ -83,6 +85,9 @@ export class DeadLetterAppender {
   }
 
   #produce({ topicId, partition, batch }: AppendRequest, done: (result: AppendResult) => void): void {
+    // The topic checks timestamps against this node's clock, which the sender's may be far from.
+    const nowMs = this.#options.ports.clock.nowMs();
+    if (batch.length >= BATCH_HEADER_BYTES) stampExactTimestamp(batch, BigInt(Math.round(nowMs)));
     const topicData = [{ name: "", topicId, partitionData: [{ index: partition, records: batch }] }];
     const request = { transactionalId: null, acks: -1, timeoutMs: COMMIT_TIMEOUT_MS, topicData };
     this.#options.produce.handle(request, PRODUCE_CONTEXT, (response) => {

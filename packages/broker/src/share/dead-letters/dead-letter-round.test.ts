@@ -65,7 +65,6 @@ function write({ log, ranges, copies = true, logStartOffset = 0, bytesMax = 1_00
     source: copies ? new SourceRecords({ timers, decompression: gzip }, partition as unknown as Partition) : null,
     sourceTopic: "jobs",
     bytesMax,
-    nowMs: () => 7,
     append: (batch, done) => {
       const error = leaderError?.(batch, result.letters.length) ?? NONE;
       if (error === NONE) result.letters.push(...decodeRecords(batch));
@@ -86,7 +85,7 @@ function write({ log, ranges, copies = true, logStartOffset = 0, bytesMax = 1_00
 
 it("writes the key, the value and Kafka's headers", () => {
   const [letter] = write({ log: [batchOf([4, 5])], ranges: [[5, 5]] }).letters;
-  expect([letter!.timestamp, text(letter!.key), text(letter!.value)]).toEqual([7, "k5", "v5"]);
+  expect([text(letter!.key), text(letter!.value)]).toEqual(["k5", "v5"]);
   expect(letter!.headers.map(({ key, value }) => `${key}=${text(value)}`)).toEqual([
     "__dlq.errors.topic=jobs",
     "__dlq.errors.partition=3",

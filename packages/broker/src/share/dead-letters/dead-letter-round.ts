@@ -30,7 +30,7 @@ export interface RoundOptions {
   readonly sourceTopic: string;
   /** The dead-letter topic's limit on the size of a batch, as far as this node knows it. */
   readonly bytesMax: number;
-  readonly nowMs: () => number;
+  /** Also sets the timestamp of the batch. */
   readonly append: (batch: Uint8Array, done: (result: AppendResult) => void) => void;
   /** Called for a record that is too large for the dead-letter topic. */
   readonly onCopyOmitted: () => void;
@@ -130,8 +130,7 @@ export class DeadLetterRound {
   /** Only the leader knows the exact size limit, so a batch that it finds too large is split or loses its copy. */
   #send(batch: readonly Letter[], next: () => void): void {
     if (batch.length === 0) return next();
-    const timestamp = this.#options.nowMs();
-    this.#options.append(encodeBatch({ records: batch.map((letter) => ({ ...letter, timestamp })) }), (result) => {
+    this.#options.append(encodeBatch({ records: batch.map((letter) => ({ ...letter, timestamp: 0 })) }), (result) => {
       if (result.error === errorCodes.NONE) return next();
       if (!TOO_LARGE.includes(result.error)) return this.#fail(result);
       const half = batch.length >> 1;

@@ -109,7 +109,6 @@ export class DeadLetterService implements DeadLetterWriter {
         source: deadLetters.copiesRecord ? new SourceRecords(ports, source) : null,
         sourceTopic: source.topic,
         bytesMax: Math.min(maxMessageBytes, segmentBytes),
-        nowMs: () => ports.clock.nowMs(),
         append: (batch, appended) => {
           if (!this.#isStopped) this.#appender.append({ ...target, batch }, appended);
         },
