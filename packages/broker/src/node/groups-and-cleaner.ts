@@ -11,14 +11,13 @@ import type { ConsumerGroupOptions } from "../coordinator/groups/consumer/consum
 import { GroupCoordinator } from "../coordinator/groups/group-coordinator.ts";
 import { ImageTopicNames } from "../coordinator/groups/topic-names.ts";
 import type { ImageCoordinatorDirectory } from "../coordinator/runtime/coordinator-directory.ts";
-import { PartitionCoordinatorLog } from "../coordinator/runtime/coordinator-log.ts";
 import { hasAuthorizer } from "../handlers/authorization/authorized.ts";
 import type { Services } from "../handlers/services.ts";
 import { LEVELS } from "../metadata/feature-level.ts";
-import { topicNamed } from "../metadata/image.ts";
 import { OFFSETS_TOPIC } from "../metadata/internal-topics.ts";
 import type { ClientTime, Timers } from "../ports.ts";
 import type { ShareStateStore } from "../share/ports.ts";
+import { internalTopicLog } from "./internal-topic-log.ts";
 
 const MS_PER_MINUTE = 60_000;
 /** Kafka's default of `offsets.retention.check.interval.ms`. */
@@ -32,18 +31,10 @@ export function makeGroups(
   states: ShareStateStore,
   transactions: AddPartitions = noCoordinators(services.ports.timers),
 ): GroupCoordinator {
-  const { options, ports, replicas, image } = services;
+  const { options, ports, image } = services;
   const { clock, timers, random, logger, clientTime } = ports;
-  const log = new PartitionCoordinatorLog({
-    partition: (index) => {
-      const topic = topicNamed(image(), OFFSETS_TOPIC);
-      return topic === undefined ? undefined : replicas.partition(topic.topicId, index);
-    },
-    nowMs: () => clock.nowMs(),
-    timers,
-    onDiskWait: () => {
-      SIMULATION: globalThis.chronikSometimes?.("groups that are loaded wait for the disk");
-    },
+  const log = internalTopicLog(services, OFFSETS_TOPIC, () => {
+    SIMULATION: globalThis.chronikSometimes?.("groups that are loaded wait for the disk");
   });
   /** Skipped time ages members and offsets, but does not affect the node's own timeouts. */
   const skipping = (time: ClientTime) => ({

@@ -1,12 +1,10 @@
 import type { NodeId } from "@chronik/raft-core";
 import { shareGroupOptions } from "../config/share-group-options.ts";
 import type { AddPartitions } from "../coordinator/delivery/ports.ts";
-import { PartitionCoordinatorLog } from "../coordinator/runtime/coordinator-log.ts";
 import type { CoordinatorDirectory } from "../coordinator/runtime/ports.ts";
 import type { ShareOffsetSources } from "../handlers/describe-share-group-offsets.ts";
 import { produceHandler } from "../handlers/produce.ts";
 import type { Services } from "../handlers/services.ts";
-import { topicNamed } from "../metadata/image.ts";
 import { SHARE_STATE_TOPIC } from "../metadata/internal-topics.ts";
 import type { Address } from "../ports.ts";
 import { DeadLetterService } from "../share/dead-letters/dead-letter-service.ts";
@@ -17,6 +15,7 @@ import { PeerStateHandler } from "../share/state/peer-state-requests.ts";
 import { RoutedStateStore } from "../share/state/routed-state-store.ts";
 import { ShareCoordinator } from "../share/state/share-coordinator.ts";
 import { endOffsetsReader } from "./end-offsets.ts";
+import { internalTopicLog } from "./internal-topic-log.ts";
 import { makeShareDelivery } from "./share-delivery.ts";
 
 /** The parts of share groups on one node; see `share/ports.ts`. */
@@ -77,19 +76,10 @@ export function makeShareGroups(services: Services, parts: ShareGroupsParts): Sh
   };
 }
 
-function makeCoordinator(
-  { options, ports, replicas, image }: Services,
-  directory: CoordinatorDirectory,
-): ShareCoordinator {
+function makeCoordinator(services: Services, directory: CoordinatorDirectory): ShareCoordinator {
+  const { options, ports, image } = services;
   const { clock, timers, logger } = ports;
-  const log = new PartitionCoordinatorLog({
-    partition: (index) => {
-      const topic = topicNamed(image(), SHARE_STATE_TOPIC);
-      return topic === undefined ? undefined : replicas.partition(topic.topicId, index);
-    },
-    nowMs: () => clock.nowMs(),
-    timers,
-  });
+  const log = internalTopicLog(services, SHARE_STATE_TOPIC);
   return new ShareCoordinator({
     ports: { clock, timers, logger, log, hasTopic: (topicId) => image().topics.has(topicId) },
     directory,

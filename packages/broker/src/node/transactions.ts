@@ -1,6 +1,5 @@
 import { skippingClock } from "../cluster/time/client-time.ts";
 import type { RetentionTime } from "../cluster/time/retention-time.ts";
-import { PartitionCoordinatorLog } from "../coordinator/runtime/coordinator-log.ts";
 import type { CoordinatorDirectory } from "../coordinator/runtime/ports.ts";
 import type { MarkerDelivery } from "../coordinator/transactions/ports.ts";
 import { TransactionCoordinator } from "../coordinator/transactions/transaction-coordinator.ts";
@@ -9,6 +8,7 @@ import { topicNamed } from "../metadata/image.ts";
 import { TRANSACTIONS_TOPIC } from "../metadata/internal-topics.ts";
 import { TRANSACTION_VERSION } from "../metadata/kafka-features.ts";
 import type { ClientTime } from "../ports.ts";
+import { internalTopicLog } from "./internal-topic-log.ts";
 
 /** Creates the transaction coordinator, which stores its state in the local partitions of `__transaction_state`. */
 export function makeTransactions(
@@ -19,17 +19,10 @@ export function makeTransactions(
     readonly delivery: MarkerDelivery;
   },
 ): TransactionCoordinator {
-  const { options, ports, replicas, image, producerIds } = services;
+  const { options, ports, image, producerIds } = services;
   const { directories, retentionTime, delivery } = parts;
   const { clock, timers, random, logger, clientTime } = ports;
-  const log = new PartitionCoordinatorLog({
-    partition: (index) => {
-      const topic = topicNamed(image(), TRANSACTIONS_TOPIC);
-      return topic === undefined ? undefined : replicas.partition(topic.topicId, index);
-    },
-    nowMs: () => clock.nowMs(),
-    timers,
-  });
+  const log = internalTopicLog(services, TRANSACTIONS_TOPIC);
   /** Skipped time ages transactions and ids, but does not affect the node's own timeouts. */
   const skipping = (time: ClientTime) => ({
     clock: skippingClock(clock, time),
