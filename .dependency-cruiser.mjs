@@ -144,6 +144,8 @@ export default {
     boundary("packages/broker", ["kafka-protocol", "raft-core", "wal"]),
     boundary("packages/simulator", [
       "testkit",
+      "client",
+      "common",
       "console",
       "broker",
       "transport-tcp",

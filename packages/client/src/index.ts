@@ -24,6 +24,7 @@ export { type RegistrySettings, registrySettings } from "./command-config/regist
 export * from "./configs/configs.ts";
 export type { Advice } from "./connection/advice.ts";
 export type { RequestOptions } from "./connection/connection.ts";
+export { FrameReader } from "./connection/frame-reader.ts";
 // Consumer groups and share groups.
 export { deleteOffsets, offsetsToDelete, planOffsetReset, removeGroup, resetOffsets } from "./groups/group-changes.ts";
 export {

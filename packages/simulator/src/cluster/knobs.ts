@@ -1,4 +1,4 @@
-import { type BrokerOptions, STANDARD_TOPIC_CONFIG } from "@chronik/broker";
+import { type BrokerOptions, type BrokerPorts, STANDARD_TOPIC_CONFIG } from "@chronik/broker";
 import type { StorageTuning } from "@chronik/broker/testing";
 import type { PeerNetworkLimits } from "@chronik/transport-tcp";
 import type { DiskLatency } from "../machine/latency-device.ts";
@@ -19,6 +19,8 @@ export interface ClusterKnobs {
   readonly broker?: Partial<BrokerOptions>;
   /** Default {@link SMALL_STORAGE}. */
   readonly storage?: StorageTuning;
+  /** Default: a compressed batch fails the run. */
+  readonly codecs?: Pick<BrokerPorts, "decompression" | "gzip">;
   readonly peerLimits?: Partial<PeerNetworkLimits>;
   /** Default: 0.5 to 1.5 ms. */
   readonly diskLatency?: DiskLatency;

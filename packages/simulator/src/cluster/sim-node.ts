@@ -106,8 +106,7 @@ export class SimNode implements Program {
         logger,
         ...(onEvent !== undefined && { onEvent }),
         network: this.network,
-        decompression: NO_DECOMPRESSION,
-        gzip: noGzip,
+        ...(knobs.codecs ?? { decompression: NO_DECOMPRESSION, gzip: noGzip }),
       },
       options: {
         ...options,

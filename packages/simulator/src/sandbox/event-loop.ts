@@ -1,0 +1,101 @@
+/**
+ * The event loop of a simulation that contains user code.
+ *
+ * Brokers and the network are synchronous, but user code continues in microtasks. Each of its callbacks therefore runs
+ * in a real immediate of its own, after which Node.js drains the microtask and `nextTick` queues in a fixed order. The
+ * immediates are scheduled in batches: nothing else runs within a batch, and the test runner gets its turn between two.
+ *
+ * Invariant: simulated time advances only when no callback and no microtask is pending.
+ */
+import timers from "node:timers";
+import { EventQueue } from "../world/event-queue.ts";
+import { shared } from "./context.ts";
+import type { VirtualProcess } from "./virtual-process.ts";
+
+/** Saved before a test runner's fake timers can replace it. */
+const { setImmediate } = timers;
+const BATCH_SIZE = 128;
+
+interface Task {
+  readonly process: VirtualProcess;
+  readonly callback: () => void;
+}
+
+export class EventLoop {
+  readonly queue = new EventQueue();
+  readonly #ready: Task[] = [];
+  readonly #onStep: (process: VirtualProcess) => void;
+  /** Set while the loop is running. */
+  #waiter: { resolve(): void; reject(error: unknown): void } | null = null;
+  #isStopping = false;
+  #failure: { readonly error: unknown } | null = null;
+
+  /** @param onStep Called before each callback of a process. */
+  constructor(onStep: (process: VirtualProcess) => void) {
+    this.#onStep = onStep;
+  }
+
+  /** Runs a callback in a process at the current simulated time, after the callbacks that are already pending. */
+  post(process: VirtualProcess, callback: () => void): void {
+    this.#ready.push({ process, callback });
+  }
+
+  /** Runs the simulation until {@link stop} is called. Rejects after {@link abort}, or if an event throws. */
+  run(): Promise<void> {
+    this.#isStopping = false;
+    return new Promise((resolve, reject) => {
+      this.#waiter = { resolve, reject };
+      this.#scheduleBatch();
+    });
+  }
+
+  stop(): void {
+    this.#isStopping = true;
+  }
+
+  /** Ends the simulation for good. The first error wins. */
+  abort(error: unknown): void {
+    this.#failure ??= { error };
+  }
+
+  #scheduleBatch(): void {
+    for (let count = 0; count < BATCH_SIZE; count++) setImmediate(this.#step);
+    setImmediate(this.#endBatch);
+  }
+
+  get #isOver(): boolean {
+    return this.#isStopping || this.#failure !== null;
+  }
+
+  readonly #step = (): void => {
+    try {
+      this.#endStep();
+      while (!this.#isOver) {
+        const task = this.#ready.shift();
+        if (task === undefined) {
+          if (!this.queue.step()) throw new Error("the simulation has no more events");
+        } else if (task.process.admit(task.callback)) {
+          this.#onStep(task.process);
+          shared.running = task.process;
+          task.process.execute(task.callback);
+          return;
+        }
+      }
+    } catch (error) {
+      this.abort(error);
+    }
+  };
+
+  #endStep(): void {
+    const process = shared.running;
+    shared.running = undefined;
+    process?.exitIfIdle();
+  }
+
+  readonly #endBatch = (): void => {
+    this.#endStep();
+    if (this.#failure !== null) this.#waiter?.reject(this.#failure.error);
+    else if (this.#isStopping) this.#waiter?.resolve();
+    else this.#scheduleBatch();
+  };
+}

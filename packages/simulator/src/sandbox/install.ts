@@ -1,0 +1,22 @@
+import { installClocks } from "./clocks.ts";
+import { mainGlobal } from "./context.ts";
+import { installOutput } from "./output.ts";
+import { installProcessObject } from "./process-object.ts";
+import { installRandomness } from "./randomness.ts";
+import { installSockets } from "./sockets.ts";
+import { installTimers } from "./timers.ts";
+
+/**
+ * Replaces the built-in functions that simulated processes must not reach. The replacements are never removed: they
+ * are transparent to all other code, and modules may have saved references to them.
+ */
+export function installSandbox(): void {
+  installTimers();
+  installClocks();
+  installRandomness();
+  installSockets();
+  installProcessObject();
+  installOutput();
+  // Jest's own `node:module` has a function of this name that does nothing.
+  mainGlobal.process.getBuiltinModule("node:module").syncBuiltinESMExports();
+}

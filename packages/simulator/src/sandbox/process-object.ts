@@ -1,0 +1,19 @@
+/** Makes the `process` object act on the simulated process that calls it. */
+import { mainGlobal, replace, shared } from "./context.ts";
+
+const ERROR_EVENTS: ReadonlySet<unknown> = new Set(["uncaughtException", "unhandledRejection"]);
+const RELATED_EVENTS: ReadonlySet<unknown> = new Set(["uncaughtExceptionMonitor", "rejectionHandled"]);
+
+export function installProcessObject(): void {
+  // Test runners listen for these events and would fail the test, so the events must not reach any listener.
+  replace(mainGlobal.process, "emit", {
+    apply(target, self, args) {
+      const process = shared.running && (shared.storage.getStore() ?? shared.running);
+      if (process === undefined || !(ERROR_EVENTS.has(args[0]) || RELATED_EVENTS.has(args[0]))) {
+        return Reflect.apply(target, self, args);
+      }
+      if (ERROR_EVENTS.has(args[0])) process.exit({ kind: "threw", error: args[1] });
+      return true;
+    },
+  });
+}

@@ -1,0 +1,180 @@
+/**
+ * One incarnation of a user's process.
+ *
+ * Invariants:
+ * - Its code runs only through the event loop, and only while it is neither paused nor dead.
+ * - JavaScript cannot be interrupted, so a process that dies in a callback finishes that callback and its microtasks.
+ *   They have no effect: sockets, timers and the store ignore a dead process.
+ */
+import type { ByteStream, PeerAddress } from "@chronik/transport-tcp";
+import type { SeededRandom } from "@chronik/wal/testing";
+import type { EventHandle } from "../world/event-queue.ts";
+import { outside, shared } from "./context.ts";
+import type { EventLoop } from "./event-loop.ts";
+
+/** Why a process ended. */
+export type Exit =
+  /** A fault, or the end of the run. */
+  | { readonly kind: "killed" }
+  /** It had nothing left to do, or called `process.exit`. */
+  | { readonly kind: "exited"; readonly code: number }
+  /** An uncaught exception or an unhandled rejection. */
+  | { readonly kind: "threw"; readonly error: unknown };
+
+/** What a process needs from the simulation. */
+export interface ProcessEnvironment {
+  readonly name: string;
+  readonly loop: EventLoop;
+  readonly random: SeededRandom;
+  /** Returns null if the address is not part of the simulation. */
+  connect(address: PeerAddress): ByteStream | null;
+  /** Receives console output. */
+  onOutput(text: string): void;
+  /** Called when the process has tried to leave the simulation. The run must fail. */
+  onEscape(error: EscapeError): void;
+  onExit(exit: Exit): void;
+}
+
+/** A timer, socket or pending operation. */
+export interface Handle {
+  /** Whether it keeps the process alive. */
+  readonly isActive: boolean;
+  /** Frees real resources when the process dies. */
+  release?(): void;
+}
+
+/** Thrown by a call that would reach outside the simulation. Catching it does not save the run. */
+export class EscapeError extends Error {
+  override readonly name = "EscapeError";
+}
+
+export class VirtualProcess {
+  readonly environment: ProcessEnvironment;
+  readonly handles = new Set<Handle>();
+  readonly #startedAtMs: number;
+  readonly #parked: (() => void)[] = [];
+  #state: "running" | "paused" | "dead" = "running";
+  #hasReturned = false;
+
+  constructor(environment: ProcessEnvironment) {
+    this.environment = environment;
+    this.#startedAtMs = this.nowMs;
+  }
+
+  get isDead(): boolean {
+    return this.#state === "dead";
+  }
+
+  get isPaused(): boolean {
+    return this.#state === "paused";
+  }
+
+  /** Simulated milliseconds since the start of the run. */
+  get nowMs(): number {
+    return this.environment.loop.queue.nowMs;
+  }
+
+  get uptimeMs(): number {
+    return this.nowMs - this.#startedAtMs;
+  }
+
+  /** Calls the main function. As in Node.js, the process then lives for as long as it has active handles. */
+  start(main: () => unknown): void {
+    this.post(async () => {
+      try {
+        await main();
+        this.#hasReturned = true;
+      } catch (error) {
+        this.exit({ kind: "threw", error });
+      }
+    });
+  }
+
+  /** Runs a callback in the process, as an event of its own. */
+  post(callback: () => void): void {
+    this.environment.loop.post(this, callback);
+  }
+
+  /** Runs a callback in the process after a simulated delay. */
+  after(delayMs: number, callback: () => void): EventHandle {
+    return this.environment.loop.queue.after(delayMs, () => this.post(callback));
+  }
+
+  /** Like {@link after}, for the completion of an operation, which keeps the process alive until then. */
+  complete(delayMs: number, callback: () => void): void {
+    const handle: Handle = { isActive: true };
+    this.handles.add(handle);
+    this.after(delayMs, () => {
+      this.handles.delete(handle);
+      callback();
+    });
+  }
+
+  /** SIGSTOP. Takes effect after the current callback. */
+  pause(): void {
+    if (this.#state === "running") this.#state = "paused";
+  }
+
+  /** SIGCONT. The callbacks that became due run in their original order. */
+  resume(): void {
+    if (this.#state !== "paused") return;
+    this.#state = "running";
+    for (const callback of this.#parked.splice(0)) this.post(callback);
+  }
+
+  /** Ends the process. No-op if it is dead. */
+  exit(exit: Exit): void {
+    if (this.isDead) return;
+    this.#state = "dead";
+    this.#parked.length = 0;
+    outside(() => {
+      for (const handle of this.handles) handle.release?.();
+      this.handles.clear();
+      this.environment.onExit(exit);
+    });
+  }
+
+  /**
+   * Fails the run, and returns an error for the caller to throw.
+   *
+   * @param what Completes "process billing-1 …", such as "called fs.readFile()".
+   * @param alternative What to do instead, as a sentence.
+   */
+  escape(what: string, alternative: string): EscapeError {
+    const error = new EscapeError(`process ${this.environment.name} ${what}. ${alternative}`);
+    if (!this.isDead) this.environment.onEscape(error);
+    this.exit({ kind: "killed" });
+    return error;
+  }
+
+  /** Called when its code runs although the event loop did not call it. */
+  resumedOutside(): void {
+    if (this.isDead) return;
+    this.escape(
+      "awaited an operation that is not simulated, such as import() or a promise from outside the process",
+      "Import modules at the top of the file, and finish other real work before calling simulate().",
+    );
+  }
+
+  /** @internal Returns whether the callback may run now. A paused process keeps it for later. */
+  admit(callback: () => void): boolean {
+    if (this.#state === "paused") this.#parked.push(callback);
+    return this.#state === "running";
+  }
+
+  /** @internal */
+  execute(callback: () => void): void {
+    try {
+      shared.storage.run(this, callback);
+    } catch (error) {
+      this.exit({ kind: "threw", error });
+    }
+  }
+
+  /** @internal Called after each callback and its microtasks. */
+  exitIfIdle(): void {
+    if (!this.#hasReturned || this.#state !== "running") return;
+    for (const handle of this.handles) if (handle.isActive) return;
+    this.exit({ kind: "exited", code: 0 });
+  }
+}

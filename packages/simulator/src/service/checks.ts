@@ -1,0 +1,201 @@
+/** Ready-made checks. Each compares input records with their results: records of another topic, or store entries. */
+import { inspect } from "node:util";
+import { counted } from "@chronik/common";
+import type { GroupResult, StoreEntry, TopicRecord } from "./types.ts";
+
+/** The result of processing an input. */
+export type Output = TopicRecord | StoreEntry;
+
+/** How to find the input that an output belongs to. Ids are compared as strings. */
+export interface Matching<Result extends Output> {
+  /** Returns the id of an input, which must be unique. Default: its key. */
+  readonly id?: (input: TopicRecord) => string | number | null;
+  /** Returns the id of the input that an output belongs to. Default: the same function as `id`. */
+  readonly outputId?: (output: Result) => string | number | null;
+}
+
+/** What a failed check is about. The report follows these records through the run. */
+export interface Evidence {
+  readonly problem: "lost" | "duplicated" | "unexpected" | "reordered" | "lagging";
+  /** The first input that was lost or duplicated, or the two that were swapped. */
+  readonly inputs: readonly TopicRecord[];
+  /** The outputs of those inputs. */
+  readonly outputs: readonly Output[];
+  /** The group that is lagging. */
+  readonly group?: GroupResult;
+}
+
+/** Thrown by the ready-made checks. */
+export class CheckError extends Error {
+  override readonly name = "CheckError";
+  readonly #evidence: Evidence;
+
+  constructor(message: string, evidence: Evidence) {
+    super(message);
+    this.#evidence = evidence;
+  }
+
+  get evidence(): Evidence {
+    return this.#evidence;
+  }
+}
+
+/** Throws unless every input has at least one output. */
+export function atLeastOnce<Result extends Output>(
+  inputs: readonly TopicRecord[],
+  outputs: readonly Result[],
+  matching: Matching<Result> = {},
+): void {
+  requireOutputs(match(inputs, outputs, matching));
+}
+
+/** Throws unless every input has exactly one output, and every output has an input. */
+export function exactlyOnce<Result extends Output>(
+  inputs: readonly TopicRecord[],
+  outputs: readonly Result[],
+  matching: Matching<Result> = {},
+): void {
+  const matches = match(inputs, outputs, matching);
+  requireOutputs(matches);
+  const duplicated = matches.pairs.filter((pair) => pair.outputs.length > 1);
+  if (duplicated[0] !== undefined) {
+    const { input, outputs: own } = duplicated[0];
+    const message =
+      `${share(duplicated, inputs)} processed more than once. ${nameOf(duplicated[0])} has ${own.length} outputs: ` +
+      own.slice(0, 3).map(locationOf).join(", ");
+    throw new CheckError(message, { problem: "duplicated", inputs: [input], outputs: own });
+  }
+  const [unexpected] = matches.unmatched;
+  if (unexpected !== undefined) {
+    const message = `no input has the id ${unexpected.id} of the output ${locationOf(unexpected.output)}`;
+    throw new CheckError(message, { problem: "unexpected", inputs: [], outputs: [unexpected.output] });
+  }
+}
+
+/**
+ * Throws unless the inputs with the same key were processed in their order. Only the first output of each input counts,
+ * because redelivery repeats inputs, and missing outputs are ignored. Outputs in different partitions have no order, so
+ * those of one key must share a partition.
+ */
+export function inOrderPerKey<Result extends Output>(
+  inputs: readonly TopicRecord[],
+  outputs: readonly Result[],
+  matching: Matching<Result> = {},
+): void {
+  const matches = match(inputs, outputs, matching);
+  const processed = matches.pairs.filter((pair) => pair.outputs.length > 0);
+  if (processed.length === 0) requireOutputs(matches);
+  const positions = new Map<Output, number>(outputs.map((output, index) => [output, index]));
+  const latest = new Map<string, Pair>();
+  for (const pair of processed) {
+    const { key } = pair.input;
+    if (key === null) continue;
+    const earlier = latest.get(key);
+    latest.set(key, pair);
+    if (earlier === undefined) continue;
+    const [first, second] = [earlier.outputs[0]!, pair.outputs[0]!];
+    const isSplit = "partition" in first && "partition" in second && first.partition !== second.partition;
+    if (!isSplit && positions.get(first)! < positions.get(second)!) continue;
+    const message = isSplit
+      ? `the outputs for key ${key} have no order, because they are in different partitions: ` +
+        `${locationOf(first)} and ${locationOf(second)}`
+      : `the inputs with key ${key} were processed out of order. ${nameOf(pair)} overtook ${nameOf(earlier)}`;
+    const evidence = { inputs: [earlier.input, pair.input], outputs: [first, second] };
+    throw new CheckError(message, { problem: "reordered", ...evidence });
+  }
+}
+
+/** Throws unless the group has consumed and committed every record of its topics. */
+export function caughtUp(group: GroupResult): void {
+  if (!Array.isArray(group?.partitions)) {
+    throw new TypeError(`expected a group, as in caughtUp(group("billing")), but got ${inspect(group)}`);
+  }
+  const evidence: Evidence = { problem: "lagging", inputs: [], outputs: [], group };
+  if (group.partitions.length === 0) {
+    throw new CheckError(`group ${group.id} has no subscription and no committed offsets`, evidence);
+  }
+  const lagging = group.partitions.filter(({ lag }) => lag > 0);
+  if (lagging.length === 0) return;
+  const lags = lagging.map(({ topic, partition, lag }) => `${counted(lag, "record")} in ${topic}-${partition}`);
+  throw new CheckError(`group ${group.id} did not catch up. Its lag is ${lags.join(", ")}`, evidence);
+}
+
+/** Returns where a record or an entry is stored, such as `orders-1@17`. */
+export function locationOf(item: Output): string {
+  return "offset" in item ? `${item.topic}-${item.partition}@${item.offset}` : `store key ${item.key}`;
+}
+
+interface Pair {
+  readonly id: string;
+  readonly input: TopicRecord;
+  readonly outputs: Output[];
+}
+
+interface Matches {
+  /** In the order of the inputs. */
+  readonly pairs: readonly Pair[];
+  readonly unmatched: readonly { readonly id: string; readonly output: Output }[];
+}
+
+function match<Result extends Output>(
+  inputs: readonly TopicRecord[],
+  outputs: readonly Result[],
+  matching: Matching<Result>,
+): Matches {
+  if (!Array.isArray(inputs) || !Array.isArray(outputs)) {
+    throw new TypeError('the inputs and outputs must be arrays, such as records("orders") or store.entries("orders/")');
+  }
+  if (typeof matching !== "object" || Object.keys(matching).some((name) => name !== "id" && name !== "outputId")) {
+    throw new TypeError(`the third argument must be { id, outputId }, but is ${inspect(matching)}`);
+  }
+  if (inputs.length === 0) throw new Error("there are no inputs to check; give the topic an input or a producer");
+  const { id: inputId = ({ key }) => key } = matching;
+  const { outputId = inputId as (output: Output) => string | number | null } = matching;
+  const pairs = new Map<string, Pair>();
+  for (const input of inputs) {
+    const id = idOf(input, inputId);
+    const twin = pairs.get(id)?.input;
+    if (twin !== undefined) {
+      throw new Error(
+        `the inputs ${locationOf(twin)} and ${locationOf(input)} have the same id ${id}; pass an id function that ` +
+          "tells them apart",
+      );
+    }
+    pairs.set(id, { id, input, outputs: [] });
+  }
+  const unmatched: { id: string; output: Output }[] = [];
+  for (const output of outputs) {
+    const id = idOf(output, outputId);
+    const pair = pairs.get(id);
+    if (pair === undefined) unmatched.push({ id, output });
+    else pair.outputs.push(output);
+  }
+  return { pairs: [...pairs.values()], unmatched };
+}
+
+function idOf<Item extends Output>(item: Item, read: (item: Item) => unknown): string {
+  const id = read(item);
+  if (typeof id === "string" || typeof id === "number") return String(id);
+  throw new TypeError(
+    `the id of ${locationOf(item)} is ${inspect(id)}; id and outputId must return a string or number`,
+  );
+}
+
+function requireOutputs({ pairs, unmatched: [unmatched] }: Matches): void {
+  const lost = pairs.filter(({ outputs }) => outputs.length === 0);
+  if (lost[0] === undefined) return;
+  const hint =
+    unmatched !== undefined && lost.length === pairs.length
+      ? `. The outputs have other ids, such as ${unmatched.id}; check outputId`
+      : "";
+  const message = `${share(lost, pairs)} never processed. ${nameOf(lost[0])} has no output${hint}`;
+  throw new CheckError(message, { problem: "lost", inputs: [lost[0].input], outputs: [] });
+}
+
+function share(some: readonly unknown[], all: readonly unknown[]): string {
+  return `${some.length} of ${counted(all.length, "input")} ${some.length === 1 ? "was" : "were"}`;
+}
+
+function nameOf({ id, input }: Pair): string {
+  return `Input ${id} (${locationOf(input)})`;
+}

@@ -1,0 +1,95 @@
+/** Draws the faults of a seed. Only integer arithmetic is used, so a plan is the same on every JavaScript engine. */
+import type { SeededRandom } from "@chronik/wal/testing";
+import type { FaultOptions } from "./types.ts";
+
+export type FaultKind = keyof FaultOptions;
+
+export const FAULT_KINDS: readonly FaultKind[] = [
+  "brokerCrashes",
+  "networkPartitions",
+  "lostResponses",
+  "processCrashes",
+  "processPauses",
+];
+
+export type Fault = {
+  /** Its position in the plan, from 1. Replay commands select faults by it. */
+  readonly id: number;
+  /** Milliseconds after the processes start. */
+  readonly atMs: number;
+  /** How long the target is down, paused or cut off. */
+  readonly durationMs: number;
+} & (
+  | { readonly kind: "brokerCrashes"; readonly node: number; readonly losesPower: boolean }
+  /** Cuts a broker off from all other brokers and all processes. */
+  | { readonly kind: "networkPartitions"; readonly node: number }
+  /** Cuts a process off from these brokers. */
+  | { readonly kind: "networkPartitions"; readonly process: string; readonly nodes: readonly number[] }
+  /**
+   * Strikes at the n-th side effect of the process after `atMs`, or immediately if `effects` is 0. Bugs lie in the few
+   * milliseconds between two side effects, which a fault at a random time would rarely hit.
+   */
+  | {
+      readonly kind: "lostResponses" | "processCrashes" | "processPauses";
+      readonly process: string;
+      readonly effects: number;
+    }
+);
+
+export interface PlanOptions {
+  readonly kinds: readonly FaultKind[];
+  readonly nodes: readonly number[];
+  /** The processes that faults may hit. */
+  readonly processes: readonly string[];
+  readonly durationMs: number;
+}
+
+/** Small enough for the shrinker to try every subset. */
+const FAULTS_MAX = 5;
+/** Bugs in services most often need a crash or a lost response. */
+const WEIGHTS: Readonly<Record<FaultKind, number>> = {
+  brokerCrashes: 2,
+  networkPartitions: 2,
+  lostResponses: 3,
+  processCrashes: 3,
+  processPauses: 2,
+};
+
+export function planFaults(random: SeededRandom, options: PlanOptions): Fault[] {
+  const possible = options.kinds.filter(
+    (kind) => options.processes.length > 0 || kind === "brokerCrashes" || kind === "networkPartitions",
+  );
+  const weighted = possible.flatMap((kind) => Array<FaultKind>(WEIGHTS[kind]).fill(kind));
+  if (weighted.length === 0) return [];
+  return Array.from({ length: 1 + random.below(FAULTS_MAX) }, () => random.below(options.durationMs))
+    .sort((one, other) => one - other)
+    .map((atMs, index) => drawFault(random, random.pick(weighted), { id: index + 1, atMs }, options));
+}
+
+function drawFault(
+  random: SeededRandom,
+  kind: FaultKind,
+  position: { readonly id: number; readonly atMs: number },
+  { nodes, processes }: PlanOptions,
+): Fault {
+  const brief = { ...position, durationMs: 200 + random.below(3000) };
+  // One in four outlasts a short session timeout, and some of those outlast the clients' defaults of 30 to 45 s.
+  const lasting = random.chance(0.25)
+    ? { ...position, durationMs: 3000 + random.below(random.pick([12_000, 12_000, 57_000])) }
+    : brief;
+  switch (kind) {
+    case "brokerCrashes":
+      return { ...brief, kind, node: random.pick(nodes), losesPower: random.chance(0.3) };
+    case "networkPartitions": {
+      const node = random.pick(nodes);
+      if (processes.length === 0 || random.chance(0.4)) return { ...brief, kind, node };
+      return { ...lasting, kind, process: random.pick(processes), nodes: random.chance(0.5) ? nodes : [node] };
+    }
+    case "lostResponses":
+      return { ...position, durationMs: 0, kind, process: random.pick(processes), effects: 1 + random.below(4) };
+    case "processCrashes":
+      return { ...brief, kind, process: random.pick(processes), effects: random.below(9) };
+    case "processPauses":
+      return { ...lasting, kind, process: random.pick(processes), effects: random.below(9) };
+  }
+}

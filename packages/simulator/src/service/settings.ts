@@ -1,0 +1,134 @@
+/** Validates the options of `simulate` and applies their defaults. */
+import { inspect } from "node:util";
+import { nearestName } from "@chronik/broker/internal";
+import { FAULT_KINDS, type FaultKind } from "./fault-plan.ts";
+import type { InputRecord, ProcessFunction, SimulationOptions, TopicOptions } from "./types.ts";
+
+export interface Settings extends Required<Pick<SimulationOptions, "check" | "store" | Limit>> {
+  readonly topics: readonly ({ readonly name: string } & Required<TopicOptions>)[];
+  readonly instances: readonly Instance[];
+  readonly seeds: readonly number[];
+  readonly faultKinds: readonly FaultKind[];
+  readonly timeline: string | undefined;
+  readonly signal: AbortSignal | undefined;
+}
+
+/** One copy of a process. */
+export interface Instance {
+  readonly name: string;
+  readonly run: ProcessFunction;
+  readonly hasFaults: boolean;
+}
+
+const LIMITS = { durationMs: 5000, settleMs: 120_000, stableMs: 3000, maxEvents: 1_000_000 };
+type Limit = keyof typeof LIMITS;
+
+const OPTIONS = ["topics", "processes", "check", "store", "seeds", "faults", "timeline", "signal"];
+
+/** @throws TypeError */
+export function settingsOf(options: SimulationOptions): Settings {
+  checkNames("the options", options, [...OPTIONS, ...Object.keys(LIMITS)]);
+  const { topics = {}, processes, check, store = {}, seeds = 100, faults = {}, timeline, signal } = options;
+  expect(typeof check === "function", "check", "a function that throws if the result is wrong", check);
+  expect(isObject(store), "store", "an object of keys and values", store);
+  expect(timeline === undefined || typeof timeline === "string", "timeline", "the path of an HTML file", timeline);
+  expect(signal === undefined || typeof signal?.aborted === "boolean", "signal", "an AbortSignal", signal);
+  const limit = (name: Limit) => positive(name, options[name] ?? LIMITS[name]);
+  return {
+    topics: topicsOf(topics),
+    instances: instancesOf(processes),
+    check,
+    store,
+    seeds: seedsOf(seeds),
+    faultKinds: faultKindsOf(faults),
+    durationMs: limit("durationMs"),
+    settleMs: limit("settleMs"),
+    stableMs: limit("stableMs"),
+    maxEvents: limit("maxEvents"),
+    timeline,
+    signal,
+  };
+}
+
+function topicsOf(topics: NonNullable<SimulationOptions["topics"]>): Settings["topics"] {
+  expect(isObject(topics), "topics", "an object such as { orders: { partitions: 3 } }", topics);
+  return Object.entries(topics).map(([name, topic]) => {
+    const path = `topics.${name}`;
+    checkNames(path, topic, ["partitions", "configs", "input"]);
+    const { partitions = 3, configs = {}, input = [] } = topic;
+    expect(isObject(configs), `${path}.configs`, "an object of names and values", configs);
+    if (typeof input !== "function") checkInput(name, input);
+    return { name, partitions: positive(`${path}.partitions`, partitions), configs, input };
+  });
+}
+
+/** @throws TypeError */
+export function checkInput(topic: string, input: readonly InputRecord[]): void {
+  expect(Array.isArray(input), `topics.${topic}.input`, "an array of records, or a function that returns one", input);
+  const isData = (data: unknown) => data === null || typeof data === "string" || ArrayBuffer.isView(data);
+  for (const [index, record] of input.entries()) {
+    const path = `topics.${topic}.input[${index}]`;
+    checkNames(path, record, ["key", "value", "headers"]);
+    const { key = null, value, headers = {} } = record;
+    expect(isData(key), `${path}.key`, "a string, bytes or null", key);
+    expect(isData(value), `${path}.value`, "a string, bytes or null (use JSON.stringify for objects)", value);
+    const hasHeaders = isObject(headers) && Object.values(headers).every(isData);
+    expect(hasHeaders, `${path}.headers`, "an object of strings or bytes", headers);
+  }
+}
+
+function instancesOf(processes: SimulationOptions["processes"]): Instance[] {
+  const isValid = isObject(processes) && Object.keys(processes).length > 0;
+  expect(isValid, "processes", "an object with at least one process, such as { billing: startBilling }", processes);
+  return Object.entries(processes).flatMap(([name, process]) => {
+    const path = `processes.${name}`;
+    const isGiven = typeof process === "function" || (isObject(process) && !("then" in process));
+    expect(isGiven, path, "a function that starts the process; do not call it yourself", process);
+    const options = typeof process === "function" ? { run: process } : process;
+    checkNames(path, options, ["run", "instances", "faults"]);
+    const { run, instances = 1, faults = true } = options;
+    expect(typeof run === "function", `${path}.run`, "a function that starts the process", run);
+    expect(typeof faults === "boolean", `${path}.faults`, "true or false", faults);
+    const length = positive(`${path}.instances`, instances);
+    return Array.from({ length }, (_, index) => ({ name: `${name}-${index + 1}`, run, hasFaults: faults }));
+  });
+}
+
+function seedsOf(seeds: number | readonly number[]): readonly number[] {
+  if (!Array.isArray(seeds)) return Array.from({ length: positive("seeds", seeds) }, (_, index) => index + 1);
+  expect(seeds.length > 0, "seeds", "a number or a list with at least one seed", seeds);
+  return seeds.map((seed, index) => positive(`seeds[${index}]`, seed));
+}
+
+function faultKindsOf(faults: NonNullable<SimulationOptions["faults"]>): readonly FaultKind[] {
+  if (faults === false) return [];
+  expect(isObject(faults), "faults", "false, or an object such as { processPauses: false }", faults);
+  checkNames("faults", faults, FAULT_KINDS);
+  return FAULT_KINDS.filter((kind) => {
+    const isEnabled = faults[kind] ?? true;
+    expect(typeof isEnabled === "boolean", `faults.${kind}`, "true or false", isEnabled);
+    return isEnabled;
+  });
+}
+
+function checkNames(path: string, options: object, known: readonly string[]): void {
+  expect(isObject(options), path, `an object with ${known.join(", ")}`, options);
+  const unknown = Object.keys(options).find((name) => !known.includes(name));
+  if (unknown === undefined) return;
+  const meant = nearestName(unknown, known);
+  const advice = meant === undefined ? `expected ${known.join(", ")}` : `did you mean ${meant}?`;
+  throw new TypeError(`unknown option ${unknown} in ${path}; ${advice}`);
+}
+
+function positive(path: string, value: unknown): number {
+  expect(Number.isSafeInteger(value) && (value as number) > 0, path, "a positive integer", value);
+  return value as number;
+}
+
+function isObject(value: unknown): boolean {
+  return typeof value === "object" && value !== null && !Array.isArray(value);
+}
+
+function expect(isValid: boolean, path: string, expected: string, value: unknown): void {
+  if (!isValid) throw new TypeError(`${path} must be ${expected}, but is ${inspect(value, { depth: 0 })}`);
+}

@@ -1,0 +1,109 @@
+import type { ByteStream, PeerAddress, Sockets } from "@chronik/transport-tcp";
+import { hostOf, KAFKA_PORT } from "../cluster/addresses.ts";
+import { type Exit, VirtualProcess } from "../sandbox/virtual-process.ts";
+import { errorText, RunFailure } from "./failure.ts";
+import type { ProcessEvent } from "./journal.ts";
+import { KafkaStream } from "./kafka-stream.ts";
+import type { Instance } from "./settings.ts";
+import { storeClient } from "./store.ts";
+import { NODES, nodeAt, type World } from "./world.ts";
+
+/** The points at which faults act on a process. */
+export interface FaultPoints {
+  /** Called before a request to the store, or a write request to a broker. */
+  onEffect(supervisor: Supervisor): void;
+  /** Returns whether to drop the response to a write request. */
+  losesResponse(supervisor: Supervisor): boolean;
+}
+
+const RESTART_MS = 1000;
+/** Errors that a restart cannot fix. Jest's assertion errors are recognized by their `matcherResult`. */
+const FATAL_ERRORS: ReadonlySet<unknown> = new Set(["AssertionError", "ReferenceError"]);
+
+/** Runs one instance of a process, and restarts it unless it exits with code 0. */
+export class Supervisor {
+  readonly name: string;
+  readonly #instance: Instance;
+  readonly #world: World;
+  readonly #faults: FaultPoints;
+  #process: VirtualProcess | null = null;
+
+  constructor(instance: Instance, world: World, faults: FaultPoints) {
+    this.name = instance.name;
+    this.#instance = instance;
+    this.#world = world;
+    this.#faults = faults;
+  }
+
+  /** Null while the process is down. */
+  get process(): VirtualProcess | null {
+    return this.#process;
+  }
+
+  start(): void {
+    const { name } = this;
+    const { loop, streams, store: data } = this.#world;
+    const sockets = this.#world.sockets(name);
+    const process: VirtualProcess = new VirtualProcess({
+      name,
+      loop,
+      random: streams.stream(`process ${name}`),
+      connect: (address) => this.#connect(process, sockets, address),
+      onOutput: (text) => this.#record({ kind: "output", text }),
+      onEscape: (error) => loop.abort(new RunFailure("escape", error.message, error)),
+      onExit: (exit) => this.#onExit(exit),
+    });
+    const latency = streams.stream(`store ${name}`);
+    const store = storeClient({
+      data,
+      process,
+      latencyMs: () => 1 + latency.below(4000) / 1000,
+      onEffect: () => this.#faults.onEffect(this),
+      onWrite: (writes) => this.#record({ kind: "store", writes }),
+    });
+    this.#process = process;
+    this.#record({ kind: "start" });
+    const brokers = NODES.map((node) => `${hostOf(node)}:${KAFKA_PORT}`);
+    process.start(() => this.#instance.run({ brokers, store, name }));
+  }
+
+  /** SIGKILL. The caller decides whether and when the process restarts. */
+  kill(): void {
+    this.#process?.exit({ kind: "killed" });
+  }
+
+  #connect(process: VirtualProcess, sockets: Sockets, address: PeerAddress): ByteStream | null {
+    const node = nodeAt(address);
+    if (node === undefined) return null;
+    return new KafkaStream({
+      stream: sockets.connect(address),
+      node,
+      process,
+      onEffect: () => this.#faults.onEffect(this),
+      losesResponse: () => this.#faults.losesResponse(this),
+      record: (event) => this.#record(event),
+    });
+  }
+
+  #onExit(exit: Exit): void {
+    const { loop, network } = this.#world;
+    this.#process = null;
+    network.processEnded(this.name, "killed");
+    this.#record({ kind: "exit", exit });
+    if (exit.kind === "killed" || (exit.kind === "exited" && exit.code === 0)) return;
+    if (exit.kind === "threw" && isFatal(exit.error)) {
+      loop.abort(new RunFailure("process", `process ${this.name} threw ${errorText(exit.error)}`, exit.error));
+    } else {
+      loop.queue.after(RESTART_MS, () => this.start());
+    }
+  }
+
+  #record(event: ProcessEvent): void {
+    this.#world.journal.add({ ...event, process: this.name });
+  }
+}
+
+function isFatal(error: unknown): boolean {
+  const thrown = Object(error) as Partial<Error>;
+  return FATAL_ERRORS.has(thrown.name) || "matcherResult" in thrown;
+}

@@ -1,0 +1,180 @@
+/** The public types of `@chronik/simulator`. This file imports nothing, so its declarations stand alone. */
+
+export interface SimulationOptions {
+  /** The topics that exist when the processes start, by name. */
+  readonly topics?: Readonly<Record<string, TopicOptions>>;
+  /** The processes of the service, by name. */
+  readonly processes: Readonly<Record<string, ProcessFunction | ProcessOptions>>;
+  /**
+   * Throws if the result is wrong. Called several times after the faults have ended: a run passes once the check has
+   * held for `stableMs`, and fails if it still throws after `settleMs`. It runs outside the simulation.
+   */
+  readonly check: (result: RunResult) => unknown;
+  /** The initial contents of the store. */
+  readonly store?: Readonly<Record<string, unknown>>;
+  /** Number of seeds, starting at 1, or a list of seeds. Default: 100. */
+  readonly seeds?: number | readonly number[];
+  /** All kinds of fault are enabled by default. `false` disables all of them. */
+  readonly faults?: false | FaultOptions;
+  /** Simulated time during which the input is written and the faults begin. Default: 5,000. */
+  readonly durationMs?: number;
+  /** Simulated time that the service may take to recover after the last fault or input. Default: 120,000. */
+  readonly settleMs?: number;
+  /** Simulated time for which the check must hold. Default: 3,000. */
+  readonly stableMs?: number;
+  /** Maximum number of timer and I/O callbacks in one run. Default: 1,000,000. */
+  readonly maxEvents?: number;
+  /** Path of the HTML timeline that is written for a failure or a replay. */
+  readonly timeline?: string;
+  /** Stops the simulation, for example when the test times out. */
+  readonly signal?: AbortSignal;
+}
+
+export interface TopicOptions {
+  /** Default: 3. */
+  readonly partitions?: number;
+  /** Topic configurations, such as `{ "cleanup.policy": "compact" }`. */
+  readonly configs?: Readonly<Record<string, string>>;
+  /**
+   * Records that the simulator writes during the run, each exactly once, and in order within a partition. A function
+   * is called for each run, with seeded `Math.random()`.
+   */
+  readonly input?: readonly InputRecord[] | (() => readonly InputRecord[]);
+}
+
+export interface InputRecord {
+  readonly key?: string | Uint8Array | null;
+  readonly value: string | Uint8Array | null;
+  readonly headers?: Readonly<Record<string, string | Uint8Array>>;
+}
+
+/**
+ * The main function of a process. It is called again after each crash, so it must create all of its clients and state.
+ * As in Node.js, the process keeps running after the function returns if it has open sockets or timers.
+ */
+export type ProcessFunction = (context: ProcessContext) => unknown;
+
+export interface ProcessOptions {
+  readonly run: ProcessFunction;
+  /** Number of copies that run at the same time. Default: 1. */
+  readonly instances?: number;
+  /** `false` exempts the process from crashes, pauses, partitions and lost responses. Default: `true`. */
+  readonly faults?: boolean;
+}
+
+export interface ProcessContext {
+  /** The bootstrap servers, as `host:port`. */
+  readonly brokers: string[];
+  readonly store: Store;
+  /** The name of the instance, such as `billing-2`. It stays the same after a restart. */
+  readonly name: string;
+}
+
+export interface FaultOptions {
+  /** A broker is killed or loses power, and restarts. */
+  readonly brokerCrashes?: boolean;
+  /** A broker or a process is cut off from the network for a while. */
+  readonly networkPartitions?: boolean;
+  /** A broker executes a write or a commit, but the connection breaks before the response arrives. */
+  readonly lostResponses?: boolean;
+  /** A process is killed, and restarts. */
+  readonly processCrashes?: boolean;
+  /** A process is suspended, at times for longer than its session timeout. */
+  readonly processPauses?: boolean;
+}
+
+/** Values are stored as JSON. */
+export interface StoreOperations {
+  /** Resolves with undefined if the key does not exist. */
+  get<Value = unknown>(key: string): Promise<Value | undefined>;
+  set(key: string, value: unknown): Promise<void>;
+  delete(key: string): Promise<void>;
+  /** Resolves with the entries whose keys start with the prefix, in the order in which they were last written. */
+  entries<Value = unknown>(prefix?: string): Promise<StoreEntry<Value>[]>;
+}
+
+/** A key-value store that stands in for the service's database. All processes share it, and it survives crashes. */
+export interface Store extends StoreOperations {
+  /**
+   * Runs a serializable transaction: all of its writes take effect, or none. If another process changes what it has
+   * read, `body` is called again.
+   */
+  transaction<Result>(body: (transaction: StoreOperations) => Result | Promise<Result>): Promise<Result>;
+}
+
+export interface StoreEntry<Value = unknown> {
+  readonly key: string;
+  readonly value: Value;
+}
+
+/** The state of the topics, the groups and the store, as the check sees it. */
+export interface RunResult {
+  readonly seed: number;
+  /** Returns a topic's committed records, by partition and offset. Throws if the topic does not exist. */
+  records(topic: string): TopicRecord[];
+  /** Returns a consumer group or share group. Throws if it does not exist. */
+  group(id: string): GroupResult;
+  readonly store: {
+    get<Value = unknown>(key: string): Value | undefined;
+    /** See {@link StoreOperations.entries}. */
+    entries<Value = unknown>(prefix?: string): StoreEntry<Value>[];
+  };
+}
+
+export interface TopicRecord {
+  readonly topic: string;
+  readonly partition: number;
+  readonly offset: number;
+  readonly timestamp: number;
+  /** The key, the value and the headers are decoded as UTF-8. */
+  readonly key: string | null;
+  readonly value: string | null;
+  readonly headers: Readonly<Record<string, string | null>>;
+  readonly keyBytes: Uint8Array | null;
+  readonly valueBytes: Uint8Array | null;
+}
+
+export interface GroupResult {
+  readonly id: string;
+  /** The partitions of the topics that the group subscribes to or has committed offsets for. */
+  readonly partitions: readonly GroupPartition[];
+}
+
+export interface GroupPartition {
+  readonly topic: string;
+  readonly partition: number;
+  /** Null if the group has not committed an offset. */
+  readonly committed: number | null;
+  /** Number of records that the group has yet to consume. Transaction markers and aborted records do not count. */
+  readonly lag: number;
+}
+
+/** The result of a simulation in which every seed passed. */
+export interface SimulationSummary {
+  readonly runs: readonly RunSummary[];
+}
+
+export interface RunSummary {
+  readonly seed: number;
+  /** A hash of everything that happened. Two runs with the same hash were identical. */
+  readonly trace: string;
+  readonly simulatedMs: number;
+  /** Number of faults that occurred. */
+  readonly faults: number;
+  /** The uncaught errors after which processes were restarted. */
+  readonly errors: readonly string[];
+}
+
+export type FailureKind =
+  /** The check threw. */
+  | "check"
+  /** A process failed an assertion, or keeps failing. */
+  | "process"
+  /** A process tried to use the real network, files, child processes, threads or native code. */
+  | "escape"
+  /** The run did not end. */
+  | "limit"
+  /** Two runs of one seed differed. */
+  | "nondeterminism"
+  /** A bug in Chronik. */
+  | "internal";

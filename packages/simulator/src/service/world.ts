@@ -1,0 +1,107 @@
+import { gzipSync } from "node:zlib";
+import { nodeDecompression } from "@chronik/common/compression";
+import type { PeerAddress, Sockets } from "@chronik/transport-tcp";
+import { hostOf, KAFKA_PORT } from "../cluster/addresses.ts";
+import { type ClusterKnobs, defaultOptions, SMALL_STORAGE } from "../cluster/knobs.ts";
+import { SimCluster } from "../cluster/sim-cluster.ts";
+import { UNGUARDED } from "../network/process-guard.ts";
+import { SimNetwork } from "../network/sim-network.ts";
+import { EventLoop } from "../sandbox/event-loop.ts";
+import type { VirtualProcess } from "../sandbox/virtual-process.ts";
+import { RandomStreams } from "../world/random-streams.ts";
+import { Trace } from "../world/trace.ts";
+import { errorText, RunFailure } from "./failure.ts";
+import { Journal } from "./journal.ts";
+import type { Settings } from "./settings.ts";
+import { StoreData } from "./store.ts";
+
+export const NODES: readonly number[] = [1, 2, 3];
+
+const { shareGroups, transactions } = defaultOptions(NODES.length);
+
+/** What clients can observe is as in Kafka. The internal topics are small, because every partition costs CPU time. */
+const KNOBS: ClusterKnobs = {
+  broker: {
+    offsetsTopicPartitionCount: 2,
+    groupSessionTimeoutMsMin: 6000,
+    consumerGroups: { sessionTimeoutMs: 45_000, heartbeatIntervalMs: 5000, sizeMax: 1000 },
+    shareGroups: { ...shareGroups, updatesPerSnapshot: 500 },
+    transactions: { ...transactions, topicPartitionCount: 2 },
+    queuedRequestBytesMax: 100 * 1024 * 1024,
+    queuedResponseBytesMax: 100 * 1024 * 1024,
+  },
+  storage: { ...SMALL_STORAGE, wal: {} },
+  codecs: { decompression: nodeDecompression, gzip: (bytes) => gzipSync(bytes) },
+};
+
+/** Everything that exists in one run, apart from the processes. */
+export class World {
+  readonly loop = new EventLoop((process) => this.#onStep(process));
+  readonly trace = new Trace({ clock: this.loop.queue });
+  readonly journal = new Journal(this.loop.queue, this.trace);
+  readonly streams: RandomStreams;
+  readonly network: SimNetwork;
+  readonly cluster: SimCluster;
+  readonly store: StoreData;
+  readonly #settings: Settings;
+  /** Number of callbacks by process name. */
+  readonly #steps = new Map<string, number>();
+  #stepCount = 0;
+
+  constructor(seed: number, settings: Settings) {
+    const { queue } = this.loop;
+    this.#settings = settings;
+    this.store = StoreData.from(settings.store);
+    this.streams = new RandomStreams(seed);
+    this.network = new SimNetwork({ queue, streams: this.streams, fragmentBytesMax: 0 });
+    const onBug = (node: number, error: unknown) =>
+      this.loop.abort(new RunFailure("internal", `broker ${node} failed with ${errorText(error)}`, error));
+    this.cluster = new SimCluster({
+      queue,
+      streams: this.streams,
+      network: this.network,
+      trace: this.trace,
+      knobs: KNOBS,
+      hooks: {
+        onEvent: (node, event) => this.journal.add({ kind: "cluster", node, event }),
+        onFatal: onBug,
+        onThrow: onBug,
+      },
+    });
+  }
+
+  get nowMs(): number {
+    return this.loop.queue.nowMs;
+  }
+
+  /** Starts the brokers, and advances time until all of them serve clients. */
+  startCluster(): void {
+    this.cluster.startAll();
+    if (!this.loop.queue.runUntil(() => this.cluster.readyNodes.length === NODES.length, 60_000)) {
+      throw new RunFailure("internal", "the cluster did not start");
+    }
+  }
+
+  /** Returns the sockets of a new process on a host. The host's kernel accepts data even if the process is paused. */
+  sockets(host: string): Sockets {
+    return this.network.sockets(host, UNGUARDED);
+  }
+
+  #onStep({ environment: { name } }: VirtualProcess): void {
+    const { maxEvents, signal } = this.#settings;
+    signal?.throwIfAborted();
+    this.#steps.set(name, (this.#steps.get(name) ?? 0) + 1);
+    if (++this.#stepCount <= maxEvents) return;
+    const [busiest, count] = [...this.#steps].reduce((most, each) => (each[1] > most[1] ? each : most));
+    throw new RunFailure(
+      "limit",
+      `the run exceeded ${maxEvents} events, ${count} of them in process ${busiest}. Look for a loop that polls or ` +
+        "retries without a delay, or increase maxEvents.",
+    );
+  }
+}
+
+/** Returns the broker that listens at an address, if any. */
+export function nodeAt({ host, port }: PeerAddress): number | undefined {
+  return NODES.find((node) => hostOf(node) === host && port === KAFKA_PORT);
+}
