@@ -3,8 +3,8 @@
  * in real time, so it fails the run. This catches what no replaced function does, such as native addons.
  */
 import { AsyncResource, createHook } from "node:async_hooks";
-import { currentProcess } from "./context.ts";
 import { adoptImmediate, adoptTimeout } from "./timers.ts";
+import { currentProcess } from "./virtual-process.ts";
 
 const hook = createHook({
   init(_id, type, _triggerId, resource) {

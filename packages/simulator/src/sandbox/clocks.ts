@@ -1,8 +1,9 @@
 /** Gives simulated processes the simulated time. */
 import { performance } from "node:perf_hooks";
 import { WALL_START_MS } from "../machine/sim-clock.ts";
-import { currentProcess, GLOBALS, intercept, replace } from "./context.ts";
-import type { VirtualProcess } from "./virtual-process.ts";
+import { intercept, replace } from "./intercept.ts";
+import { GLOBALS } from "./realms.ts";
+import { currentProcess, type VirtualProcess } from "./virtual-process.ts";
 
 export function installClocks(): void {
   for (const global of GLOBALS) {

@@ -9,8 +9,7 @@
  */
 import timers from "node:timers";
 import { EventQueue } from "../world/event-queue.ts";
-import { shared } from "./context.ts";
-import type { VirtualProcess } from "./virtual-process.ts";
+import { execution, type VirtualProcess } from "./virtual-process.ts";
 
 /** Saved before a test runner's fake timers can replace it. */
 const { setImmediate } = timers;
@@ -76,7 +75,7 @@ export class EventLoop {
           if (!this.queue.step()) throw new Error("the simulation has no more events");
         } else if (task.process.admit(task.callback)) {
           this.#onStep(task.process);
-          shared.running = task.process;
+          execution.running = task.process;
           task.process.execute(task.callback);
           return;
         }
@@ -87,8 +86,8 @@ export class EventLoop {
   };
 
   #endStep(): void {
-    const process = shared.running;
-    shared.running = undefined;
+    const process = execution.running;
+    execution.running = undefined;
     process?.exitIfIdle();
   }
 

@@ -1,8 +1,8 @@
 import { installClocks } from "./clocks.ts";
-import { mainGlobal } from "./context.ts";
 import { installOutput } from "./output.ts";
 import { installProcessObject } from "./process-object.ts";
 import { installRandomness } from "./randomness.ts";
+import { mainGlobal } from "./realms.ts";
 import { installSockets } from "./sockets.ts";
 import { installTimers } from "./timers.ts";
 

@@ -1,6 +1,7 @@
 /** Captures the console output of simulated processes, because hundreds of runs would flood the test's output. */
 import { format } from "node:util";
-import { GLOBALS, intercept } from "./context.ts";
+import { intercept } from "./intercept.ts";
+import { GLOBALS } from "./realms.ts";
 
 export function installOutput(): void {
   for (const { console } of GLOBALS) {

@@ -1,5 +1,8 @@
 /** Makes the `process` object act on the simulated process that calls it. */
-import { mainGlobal, replace, shared } from "./context.ts";
+
+import { replace } from "./intercept.ts";
+import { mainGlobal } from "./realms.ts";
+import { execution } from "./virtual-process.ts";
 
 const ERROR_EVENTS: ReadonlySet<unknown> = new Set(["uncaughtException", "unhandledRejection"]);
 const RELATED_EVENTS: ReadonlySet<unknown> = new Set(["uncaughtExceptionMonitor", "rejectionHandled"]);
@@ -8,7 +11,7 @@ export function installProcessObject(): void {
   // Test runners listen for these events and would fail the test, so the events must not reach any listener.
   replace(mainGlobal.process, "emit", {
     apply(target, self, args) {
-      const process = shared.running && (shared.storage.getStore() ?? shared.running);
+      const process = execution.running && (execution.storage.getStore() ?? execution.running);
       if (process === undefined || !(ERROR_EVENTS.has(args[0]) || RELATED_EVENTS.has(args[0]))) {
         return Reflect.apply(target, self, args);
       }

@@ -1,6 +1,7 @@
 /** Derives the random numbers of simulated processes from the seed. */
 import crypto from "node:crypto";
-import { GLOBALS, intercept } from "./context.ts";
+import { intercept } from "./intercept.ts";
+import { GLOBALS } from "./realms.ts";
 import type { VirtualProcess } from "./virtual-process.ts";
 
 export function installRandomness(): void {

@@ -5,7 +5,7 @@
 import { AsyncResource } from "node:async_hooks";
 import net from "node:net";
 import type { ByteStream, PeerAddress } from "@chronik/transport-tcp";
-import { intercept } from "./context.ts";
+import { intercept } from "./intercept.ts";
 import type { Handle, VirtualProcess } from "./virtual-process.ts";
 
 type Done = (error?: Error | null) => void;

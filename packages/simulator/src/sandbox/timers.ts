@@ -3,23 +3,23 @@
  *
  * Replacing `setTimeout` would miss `timers/promises`, `AbortSignal.timeout`, socket timeouts and every reference that
  * a module has saved. All of these create a `Timeout` or an `Immediate`, so the simulator adopts that object while
- * Node.js constructs it, and disarms the real timer. This relies on fields that are private but have not changed since
- * Node.js 12.
+ * Node.js constructs it, and disarms the real timer. This relies on private fields of both classes.
  */
 import { AsyncResource } from "node:async_hooks";
 import timers from "node:timers";
 import type { EventHandle } from "../world/event-queue.ts";
-import { GLOBALS, intercept } from "./context.ts";
+import { intercept } from "./intercept.ts";
+import { GLOBALS } from "./realms.ts";
 import type { Handle, VirtualProcess } from "./virtual-process.ts";
 
 type Callback = (...args: unknown[]) => void;
 
 interface RealTimeout extends NodeJS.Timeout {
-  /** Null once the timer is cleared. */
+  /** Unset once the timer is cleared. */
   _onTimeout: Callback;
   _idleTimeout: number;
   _repeat: number | null;
-  _timerArgs?: unknown[];
+  _timerArgs: unknown[] | undefined;
 }
 
 interface RealImmediate extends NodeJS.Immediate {
@@ -98,7 +98,7 @@ class VirtualTimeout implements Handle {
   }
 
   get isActive(): boolean {
-    return this.#real._onTimeout !== null && this.#real.hasRef();
+    return Boolean(this.#real._onTimeout) && this.#real.hasRef();
   }
 
   arm(): void {
@@ -114,15 +114,15 @@ class VirtualTimeout implements Handle {
 
   /** Removes the real timer, but keeps the callback, because `refresh` can re-arm a timer that has fired. */
   release(): void {
-    const { _onTimeout } = this.#real;
+    const { _onTimeout, _timerArgs } = this.#real;
     clearTimeout(this.#real);
-    this.#real._onTimeout = _onTimeout;
+    Object.assign(this.#real, { _onTimeout, _timerArgs });
   }
 
   #fire(): void {
     const real = this.#real;
     this.#process.handles.delete(this);
-    if (real._onTimeout === null) return;
+    if (!real._onTimeout) return;
     if (real._repeat === null) this.release();
     else this.arm();
     firing = real;

@@ -6,11 +6,30 @@
  * - JavaScript cannot be interrupted, so a process that dies in a callback finishes that callback and its microtasks.
  *   They have no effect: sockets, timers and the store ignore a dead process.
  */
+import { AsyncLocalStorage } from "node:async_hooks";
 import type { ByteStream, PeerAddress } from "@chronik/transport-tcp";
 import type { SeededRandom } from "@chronik/wal/testing";
-import type { EventHandle } from "../world/event-queue.ts";
-import { outside, shared } from "./context.ts";
-import type { EventLoop } from "./event-loop.ts";
+import type { EventHandle, EventQueue } from "../world/event-queue.ts";
+import { sharedState } from "./realms.ts";
+
+export const execution = sharedState("execution", () => ({
+  /** The process to which the calling code belongs. */
+  storage: new AsyncLocalStorage<VirtualProcess | undefined>(),
+  /** The process whose callback, or the microtasks that follow it, the event loop is running. */
+  running: undefined as VirtualProcess | undefined,
+}));
+
+/** Returns the simulated process that is calling, if any. It may be dead. */
+export function currentProcess(): VirtualProcess | undefined {
+  const process = execution.storage.getStore();
+  if (process !== undefined && execution.running === undefined) process.resumedOutside();
+  return process;
+}
+
+/** Runs a function with the real timers, clocks and I/O. */
+export function outside<Result>(body: () => Result): Result {
+  return execution.storage.run(undefined, body);
+}
 
 /** Why a process ended. */
 export type Exit =
@@ -24,7 +43,7 @@ export type Exit =
 /** What a process needs from the simulation. */
 export interface ProcessEnvironment {
   readonly name: string;
-  readonly loop: EventLoop;
+  readonly loop: { readonly queue: EventQueue; post(process: VirtualProcess, callback: () => void): void };
   readonly random: SeededRandom;
   /** Returns null if the address is not part of the simulation. */
   connect(address: PeerAddress): ByteStream | null;
@@ -141,8 +160,9 @@ export class VirtualProcess {
    * @param alternative What to do instead, as a sentence.
    */
   escape(what: string, alternative: string): EscapeError {
-    const error = new EscapeError(`process ${this.environment.name} ${what}. ${alternative}`);
-    if (!this.isDead) this.environment.onEscape(error);
+    // Outside, because formatting a stack trace may read source maps.
+    const error = outside(() => new EscapeError(`process ${this.environment.name} ${what}. ${alternative}`));
+    if (!this.isDead) outside(() => this.environment.onEscape(error));
     this.exit({ kind: "killed" });
     return error;
   }
@@ -165,7 +185,7 @@ export class VirtualProcess {
   /** @internal */
   execute(callback: () => void): void {
     try {
-      shared.storage.run(this, callback);
+      execution.storage.run(this, callback);
     } catch (error) {
       this.exit({ kind: "threw", error });
     }

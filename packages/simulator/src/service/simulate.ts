@@ -1,6 +1,6 @@
 import { watchingResources } from "../sandbox/async-resources.ts";
-import { currentProcess } from "../sandbox/context.ts";
 import { installSandbox } from "../sandbox/install.ts";
+import { currentProcess } from "../sandbox/virtual-process.ts";
 import { errorText, RunFailure } from "./failure.ts";
 import { planOf, type Run, runSeed } from "./run.ts";
 import { type Settings, settingsOf } from "./settings.ts";

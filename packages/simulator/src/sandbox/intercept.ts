@@ -1,0 +1,49 @@
+/**
+ * Redirects the calls that simulated processes make to built-in functions. All other code reaches the original
+ * functions, so the test runner is unaffected.
+ */
+import { sharedState } from "./realms.ts";
+import { currentProcess, type VirtualProcess } from "./virtual-process.ts";
+
+/** The original of each replacement, so that replacements never stack. */
+const originals = sharedState("originals", () => new WeakMap<object, object>());
+
+/** An intercepted call. */
+export interface Call {
+  readonly process: VirtualProcess;
+  // biome-ignore lint/suspicious/noExplicitAny: the receiver and arguments of arbitrary built-in functions
+  readonly self: any;
+  // biome-ignore lint/suspicious/noExplicitAny: see above
+  readonly args: any[];
+  /** Calls the original function, by default with the same arguments. */
+  original(...args: unknown[]): unknown;
+}
+
+// biome-ignore lint/complexity/noBannedTypes: any function or constructor
+type Callable = Function;
+
+/**
+ * Replaces a function with a proxy, which keeps its name and properties. Does nothing if this version of Node.js lacks
+ * the function.
+ */
+export function replace(owner: object, key: string, traps: ProxyHandler<Callable>): void {
+  const present: unknown = Reflect.get(owner, key);
+  if (typeof present !== "function") return;
+  const original = (originals.get(present) ?? present) as Callable;
+  const value = new Proxy(original, traps);
+  originals.set(value, original);
+  const { enumerable = false } = Object.getOwnPropertyDescriptor(owner, key) ?? {};
+  Object.defineProperty(owner, key, { value, enumerable, writable: true, configurable: true });
+}
+
+/** Passes the calls that simulated processes make to `owner[key]` to a handler. */
+export function intercept(owner: object, key: string, handler: (call: Call) => unknown): void {
+  replace(owner, key, {
+    apply(target, self, args) {
+      const process = currentProcess();
+      if (process === undefined) return Reflect.apply(target, self, args);
+      const original = (...others: unknown[]) => Reflect.apply(target, self, others.length > 0 ? others : args);
+      return handler({ process, self, args, original });
+    },
+  });
+}
