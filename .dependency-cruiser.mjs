@@ -23,6 +23,8 @@ const core = "^packages/(kafka-protocol|raft-core|wal|broker)/src/";
 const nodeAdapters = "^packages/[^/]+/src/nodejs/";
 
 const consoleServer = "^packages/console/src/server/";
+/** The files that `@chronik/simulator` may bundle. Its build checks the same list. */
+const publishedSimulator = "packages/simulator/src/(index\\.ts$|(cluster|machine|network|sandbox|service|world)/)";
 
 /** The broker's directories from top to bottom. */
 const brokerLayers = [
@@ -153,6 +155,13 @@ export default {
       "raft-core",
       "kafka-protocol",
     ]),
+    {
+      name: "simulator-publishes-no-test-code",
+      comment: "the published part of the simulator imports none of Chronik's own scenarios, models or test code",
+      severity: "error",
+      from: { path: `^${publishedSimulator}`, pathNot: nonProduction },
+      to: { path: "^packages/(simulator|testkit)/|/@?vitest/", pathNot: `^(?!.*/testing/)${publishedSimulator}` },
+    },
     boundary("packages/chaos-cli", ["testkit", "console", "kafka-protocol", "queue"]),
     boundary("packages/common", ["broker", "wal", "kafka-protocol"]),
     boundary("packages/security", ["common", "broker", "transport-tcp"]),

@@ -527,6 +527,16 @@ importers:
 
   packages/simulator:
     dependencies:
+      '@hpcc-js/wasm-zstd':
+        specifier: 1.12.5
+        version: 1.12.5
+      fzstd:
+        specifier: 0.1.1
+        version: 0.1.1
+      snappyjs:
+        specifier: 0.7.0
+        version: 0.7.0
+    devDependencies:
       '@chronik/broker':
         specifier: workspace:^
         version: link:../broker
@@ -542,6 +552,9 @@ importers:
       '@chronik/kafka-protocol':
         specifier: workspace:^
         version: link:../kafka-protocol
+      '@chronik/queue':
+        specifier: workspace:^
+        version: link:../queue
       '@chronik/raft-core':
         specifier: workspace:^
         version: link:../raft-core
@@ -554,10 +567,6 @@ importers:
       '@chronik/wal':
         specifier: workspace:^
         version: link:../wal
-    devDependencies:
-      '@chronik/queue':
-        specifier: workspace:^
-        version: link:../queue
       '@platformatic/kafka':
         specifier: 1.35.0
         version: 1.35.0

@@ -1,5 +1,5 @@
 import { build, type Plugin } from "esbuild";
-import { licenses } from "./licenses.ts";
+import { licenses } from "../../tsup.licenses.ts";
 
 const FILE = "schema-serde.cjs";
 const NAMESPACE = "lazy-serde";

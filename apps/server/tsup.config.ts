@@ -3,9 +3,9 @@ import { join } from "node:path";
 import { build } from "esbuild";
 import { defineConfig } from "tsup";
 import { baseOptions, tsc } from "../../tsup.base.ts";
+import { licenses } from "../../tsup.licenses.ts";
 import { buildConsolePage } from "./console-page.ts";
 import { lazySerde, writeSerde } from "./lazy-serde.ts";
-import { licenses } from "./licenses.ts";
 import { requiredBuiltins } from "./required-builtins.ts";
 
 /** The public type declarations. They import nothing else. */

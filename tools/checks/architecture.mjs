@@ -25,6 +25,7 @@ for (const rule of [
   "console-page-stands-alone",
   "console-server-without-page",
   "console-server-only-in-server",
+  "simulator-publishes-no-test-code",
   "core-without-node",
   "boundary-raft-core",
   "transport-imports-types-only",
