@@ -48,7 +48,10 @@ export interface StoreClientInit {
   readonly process: VirtualProcess;
   /** Draws the time that a request or a response takes. */
   readonly latencyMs: () => number;
-  /** Called before each request. The process may be killed here. */
+  /**
+   * Called before each request that changes the store. The process may be killed here. Reads do not count: a crash
+   * before a read leaves the same state as a crash before the next write.
+   */
   readonly onEffect: () => void;
   readonly onWrite: (writes: readonly Write[]) => void;
 }
@@ -59,9 +62,9 @@ export function storeClient({ data, process, latencyMs, onEffect, onWrite }: Sto
   let arrivalMs = 0;
 
   /** @param execute Runs in the store. It must not throw. */
-  function request<Result>(execute: () => Result): Promise<Result> {
+  function request<Result>(execute: () => Result, isWrite = false): Promise<Result> {
     return new Promise((resolve) => {
-      if (!process.isDead) onEffect();
+      if (isWrite && !process.isDead) onEffect();
       if (process.isDead) return;
       let result: Result;
       arrivalMs = Math.max(arrivalMs, process.nowMs + latencyMs());
@@ -108,14 +111,14 @@ export function storeClient({ data, process, latencyMs, onEffect, onWrite }: Sto
         const isCurrent = queries.every((query) => JSON.stringify(query(data)) === JSON.stringify(query(snapshot)));
         if (isCurrent) commit(writes);
         return isCurrent;
-      });
+      }, writes.length > 0);
       if (isCommitted) return result;
     }
   }
 
   const direct = operationsOf(
     (query) => request(() => query(data)),
-    (write) => request(() => commit([write])),
+    (write) => request(() => commit([write]), true),
   );
   return { ...direct, transaction };
 }

@@ -10,7 +10,7 @@ import { NODES, nodeAt, type World } from "./world.ts";
 
 /** The points at which faults act on a process. */
 export interface FaultPoints {
-  /** Called before a request to the store, or a write request to a broker. */
+  /** Called before a write request to the store or to a broker. */
   onEffect(supervisor: Supervisor): void;
   /** Returns whether to drop the response to a write request. */
   losesResponse(supervisor: Supervisor): boolean;
