@@ -64,7 +64,7 @@ export class Details {
 function titleOf(events: readonly TimelineEvent[], clock: Clock): string {
   const [first] = events;
   const { name } = KIND_STYLES[first!.kind];
-  const where = nameOfLane(first!.node);
+  const where = nameOfLane(first!.node, first!.process);
   if (events.length === 1) return `${clock.date(first!.atMs)} ${where}: ${name}`.trim();
   const took = formatDuration(events.at(-1)!.atMs - first!.atMs);
   return `${where}: ${name}, ${events.length} events in ${took}`;

@@ -55,14 +55,14 @@ export class EventList {
   }
 
   #item(event: TimelineEvent): HTMLLIElement {
-    const { atMs, endMs, kind, node, text } = event;
+    const { atMs, endMs, kind, node, process, text } = event;
     const lasted = endMs !== undefined && endMs > atMs ? ` (lasted ${formatDuration(endMs - atMs)})` : "";
     const button = html(
       "button",
       { type: "button" },
       html("span", { class: "chronik-timeline-quiet" }, this.#clock!.exact(atMs)),
       symbolOf(kind),
-      html("span", {}, `${nameOfLane(node)} · ${KIND_STYLES[kind].name}`),
+      html("span", {}, `${nameOfLane(node, process)} · ${KIND_STYLES[kind].name}`),
       html("span", {}, `${text}${lasted}`),
     );
     button.addEventListener("click", () => this.#onChoose(event));
@@ -71,7 +71,9 @@ export class EventList {
 }
 
 function isSame(one: TimelineEvent, other: TimelineEvent | undefined): boolean {
-  return one.atMs === other?.atMs && one.text === other.text && one.node === other.node;
+  return (
+    one.atMs === other?.atMs && one.text === other.text && one.node === other.node && one.process === other.process
+  );
 }
 
 /** Returns the icon of an event kind. */

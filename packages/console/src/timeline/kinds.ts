@@ -23,6 +23,8 @@ export const KIND_STYLES: Readonly<Record<TimelineKind, KindStyle>> = {
   fencing: { name: "fencing", path: "M0-6.8 6.8 0 0 6.8-6.8 0Z" },
   stall: { name: "stall", path: "M-5.5-6H5.5L1.3 0 5.5 6H-5.5L-1.3 0Z" },
   disk: { name: "disk", path: "M-6-3.5C-6-6.5 6-6.5 6-3.5V3.5C6 6.5-6 6.5-6 3.5Z" },
+  rebalance: { name: "rebalance", path: "M-7 0-2-5V-1.5H2V-5L7 0 2 5V1.5H-2V5Z" },
+  record: { name: "record", path: "M0 6 6.2-5H-6.2Z" },
 };
 
 export const KINDS = Object.keys(KIND_STYLES) as readonly TimelineKind[];

@@ -63,8 +63,10 @@ export function layOut(of: { lanes: readonly Lane[]; charts: readonly Chart[]; w
 }
 
 function laneBox({ name, rows }: Lane, y: number): LaneBox {
-  const middles = rows.map((row, index) => ({ row, y: y + 2 + (index + 0.5) * ROW_PX }));
-  return { name, y, heightPx: Math.max(1, rows.length) * ROW_PX + 4, rows: middles };
+  // A name that is wider than the gutter gets a row of its own.
+  const nameRows = name.length * LETTER_PX > GUTTER_PX - 8 ? 1 : 0;
+  const middles = rows.map((row, index) => ({ row, y: y + 2 + (nameRows + index + 0.5) * ROW_PX }));
+  return { name, y, heightPx: Math.max(1, nameRows + rows.length) * ROW_PX + 4, rows: middles };
 }
 
 function chartBox(chart: Chart, top: number, widthPx: number): ChartBox {

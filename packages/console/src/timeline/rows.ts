@@ -1,7 +1,7 @@
 import { KINDS } from "./kinds.ts";
 import type { Timeline, TimelineEvent, TimelineKind } from "./timeline.ts";
 
-/** The events of one node, or of the cluster if `node` is null. */
+/** The events of one node. If `node` is null, those of the cluster or of a client process. */
 export interface Lane {
   readonly node: number | null;
   readonly name: string;
@@ -26,25 +26,29 @@ export interface EventFilter {
 
 export function matches(event: TimelineEvent, { hidden, search }: EventFilter): boolean {
   if (hidden.has(event.kind)) return false;
-  return search === "" || `${nameOfLane(event.node)} ${event.text}`.toLowerCase().includes(search);
+  return search === "" || `${nameOfLane(event.node, event.process)} ${event.text}`.toLowerCase().includes(search);
 }
 
-/** Returns one lane per node, preceded by the cluster's lane if it has events. */
+/** Returns the cluster's lane if it has events, then one lane per node, then one per client process. */
 export function lanesOf(timeline: Pick<Timeline, "nodes">, events: readonly TimelineEvent[]): Lane[] {
   const nodes: (number | null)[] = [...timeline.nodes];
   for (const { node } of events) if (node !== null && !nodes.includes(node)) nodes.push(node);
   nodes.sort((a, b) => a! - b!);
-  const byLane = new Map<number | null, Map<TimelineKind, TimelineEvent[]>>();
+  const byLane = new Map<string | number | null, Map<TimelineKind, TimelineEvent[]>>();
   for (const event of events) {
-    const byKind = entry(byLane, event.node, () => new Map<TimelineKind, TimelineEvent[]>());
+    const byKind = entry(byLane, event.process ?? event.node, () => new Map<TimelineKind, TimelineEvent[]>());
     entry(byKind, event.kind, () => []).push(event);
   }
   if (byLane.has(null)) nodes.unshift(null);
-  return nodes.map((node) => ({ node, name: nameOfLane(node), rows: rowsOf(byLane.get(node)) }));
+  const processes = [...byLane.keys()].filter((key) => typeof key === "string").sort();
+  return [
+    ...nodes.map((node) => ({ node, name: nameOfLane(node), rows: rowsOf(byLane.get(node)) })),
+    ...processes.map((name) => ({ node: null, name, rows: rowsOf(byLane.get(name)) })),
+  ];
 }
 
-export function nameOfLane(node: number | null): string {
-  return node === null ? "cluster" : `node ${node}`;
+export function nameOfLane(node: number | null, process?: string): string {
+  return process ?? (node === null ? "cluster" : `node ${node}`);
 }
 
 function rowsOf(byKind: ReadonlyMap<TimelineKind, TimelineEvent[]> | undefined): Row[] {

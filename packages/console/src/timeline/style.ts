@@ -1,6 +1,6 @@
 const COLORS = [
   ...["text", "quiet", "background", "lane", "line", "focus"],
-  ...["violation", "fault", "process", "election", "leader", "isr", "fencing", "stall", "disk"],
+  ...["violation", "fault", "process", "election", "leader", "isr", "fencing", "stall", "disk", "rebalance", "record"],
   ...[1, 2, 3, 4, 5, 6].map((number) => `series-${number}`),
 ];
 
@@ -25,6 +25,8 @@ const STYLE = `
   --fencing: var(--timeline-fencing, light-dark(#4d7c0f, #a9d65a));
   --stall: var(--timeline-stall, light-dark(#be185d, #ff8fc4));
   --disk: var(--timeline-disk, light-dark(#7a5523, #d9b27c));
+  --rebalance: var(--timeline-rebalance, light-dark(#a21caf, #f0abfc));
+  --record: var(--timeline-record, light-dark(#047857, #6ee7b7));
   --series-1: var(--timeline-series-1, light-dark(#1d5fd6, #7eb1ff));
   --series-2: var(--timeline-series-2, light-dark(#c2410c, #ff9d5c));
   --series-3: var(--timeline-series-3, light-dark(#0b7a83, #4ecfd8));

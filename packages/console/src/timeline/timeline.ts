@@ -30,6 +30,10 @@ export type TimelineKind =
   /** The event loop or a disk stalled. */
   | "stall"
   | "disk"
+  /** A client's group membership or assignment changes. */
+  | "rebalance"
+  /** A client fetches, writes or commits a record that a failed simulation is about. */
+  | "record"
   /** A fault injected by a chaos run or the simulator. */
   | "fault"
   /** An invariant was violated. */
@@ -41,6 +45,8 @@ export interface TimelineEvent {
   readonly endMs?: number;
   /** Null for events of the cluster or its clients. */
   readonly node: number | null;
+  /** The name of a client process, which gets a lane of its own. `node` is then null. */
+  readonly process?: string;
   readonly kind: TimelineKind;
   /** One line, worded like the node's log. */
   readonly text: string;
