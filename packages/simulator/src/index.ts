@@ -2,6 +2,7 @@
 import { installSandbox } from "./sandbox/install.ts";
 
 export { atLeastOnce, caughtUp, exactlyOnce, inOrderPerKey, type Matching, type Output } from "./service/checks.ts";
+export { SimulationError } from "./service/report/simulation-error.ts";
 export { simulate } from "./service/simulate.ts";
 export type * from "./service/types.ts";
 

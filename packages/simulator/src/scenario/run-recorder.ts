@@ -8,6 +8,7 @@ import {
   type ReportedEvent,
   withEnds,
 } from "@chronik/console/timeline/reported-events";
+import { reportedEvent } from "../cluster/reported-event.ts";
 import type { ClusterHooks } from "../cluster/sim-cluster.ts";
 import type { History } from "../history/index.ts";
 import type { Death } from "../machine/sim-process.ts";
@@ -72,14 +73,14 @@ export class RunRecorder {
     return { title, fromMs: 0, toMs, isWallClock: false, nodes, events: events.sort(byTime), series };
   }
 
-  #onEvent(reporter: number, { kind, node, phase, message, fields }: ClusterEvent): void {
+  #onEvent(reporter: number, event: ClusterEvent): void {
     let events = this.#newest.get(reporter);
     if (events === undefined) {
       events = [];
       this.#newest.set(reporter, events);
       this.#eventLists.push(events);
     }
-    events.push({ atMs: this.#time.nowMs, node, kind, phase, text: eventText(message, fields()) });
+    events.push(reportedEvent(this.#time.nowMs, event));
   }
 
   #record(node: number, kind: "process" | "fault", text: string, phase?: ReportedEvent["phase"]): void {

@@ -19,6 +19,8 @@ export interface Evidence {
   readonly problem: "lost" | "duplicated" | "unexpected" | "reordered" | "lagging";
   /** The first input that was lost or duplicated, or the two that were swapped. */
   readonly inputs: readonly TopicRecord[];
+  /** The id of the input that was lost or duplicated. */
+  readonly id?: string;
   /** The outputs of those inputs. */
   readonly outputs: readonly Output[];
   /** The group that is lagging. */
@@ -59,11 +61,11 @@ export function exactlyOnce<Result extends Output>(
   requireOutputs(matches);
   const duplicated = matches.pairs.filter((pair) => pair.outputs.length > 1);
   if (duplicated[0] !== undefined) {
-    const { input, outputs: own } = duplicated[0];
+    const { id, input, outputs: own } = duplicated[0];
     const message =
       `${share(duplicated, inputs)} processed more than once. ${nameOf(duplicated[0])} has ${own.length} outputs: ` +
       own.slice(0, 3).map(locationOf).join(", ");
-    throw new CheckError(message, { problem: "duplicated", inputs: [input], outputs: own });
+    throw new CheckError(message, { problem: "duplicated", inputs: [input], id, outputs: own });
   }
   const [unexpected] = matches.unmatched;
   if (unexpected !== undefined) {
@@ -189,7 +191,7 @@ function requireOutputs({ pairs, unmatched: [unmatched] }: Matches): void {
       ? `. The outputs have other ids, such as ${unmatched.id}; check outputId`
       : "";
   const message = `${share(lost, pairs)} never processed. ${nameOf(lost[0])} has no output${hint}`;
-  throw new CheckError(message, { problem: "lost", inputs: [lost[0].input], outputs: [] });
+  throw new CheckError(message, { problem: "lost", inputs: [lost[0].input], id: lost[0].id, outputs: [] });
 }
 
 function share(some: readonly unknown[], all: readonly unknown[]): string {

@@ -1,5 +1,5 @@
 /** The record of a run from the service's point of view. Failure reports and the comparison of two runs read it. */
-import type { ClusterEvent } from "@chronik/broker";
+import type { ReportedEvent } from "@chronik/console/timeline/reported-events";
 import type { Exit } from "../sandbox/virtual-process.ts";
 import type { Trace } from "../world/trace.ts";
 import type { Fault } from "./fault-plan.ts";
@@ -25,13 +25,15 @@ export type ProcessEvent =
 export type ClusterEntry =
   | { readonly kind: "fault"; readonly fault: Fault; readonly phase: "begins" | "ends" }
   /** What a node reports. Every node reports the changes to the cluster's metadata. */
-  | { readonly kind: "cluster"; readonly node: number; readonly event: ClusterEvent };
+  | { readonly kind: "cluster"; readonly node: number; readonly event: ReportedEvent };
 
 export type JournalEntry = { readonly atMs: number } & ((ProcessEvent & { readonly process: string }) | ClusterEntry);
 
 export class Journal {
   /** In time order. */
   readonly entries: JournalEntry[] = [];
+  /** Called with each new entry. */
+  onEntry: ((entry: JournalEntry) => void) | undefined;
   readonly #clock: { readonly nowMs: number };
   readonly #trace: Trace;
 
@@ -43,6 +45,7 @@ export class Journal {
   add(event: (ProcessEvent & { readonly process: string }) | ClusterEntry): void {
     const entry = { atMs: this.#clock.nowMs, ...event };
     this.entries.push(entry);
+    this.onEntry?.(entry);
     if (isCompared(entry)) this.#trace.event(0, entry.kind, digestOf(entry));
   }
 }

@@ -34,8 +34,14 @@ export function planOf(seed: number, { faultKinds: kinds, instances, durationMs 
 }
 
 /** Rejects only if the options are invalid or the simulation is aborted. */
-export async function runSeed(seed: number, plan: readonly Fault[], settings: Settings): Promise<Run> {
+export async function runSeed(
+  seed: number,
+  plan: readonly Fault[],
+  settings: Settings,
+  onEntry?: (entry: JournalEntry) => void,
+): Promise<Run> {
   const world = new World(seed, settings);
+  world.journal.onEntry = onEntry;
   const operator = new Operator(world);
   const injector = new FaultInjector(world);
   const supervisors = settings.instances.map((instance) => new Supervisor(instance, world, injector));

@@ -1,7 +1,10 @@
 import { watchingResources } from "../sandbox/async-resources.ts";
 import { installSandbox } from "../sandbox/install.ts";
 import { currentProcess } from "../sandbox/virtual-process.ts";
-import { errorText, RunFailure } from "./failure.ts";
+import { errorText } from "./failure.ts";
+import { type Replay, replayOf, selectFaults } from "./report/replay.ts";
+import { Reporter } from "./report/reporter.ts";
+import type { SimulationError } from "./report/simulation-error.ts";
 import { planOf, type Run, runSeed } from "./run.ts";
 import { type Settings, settingsOf } from "./settings.ts";
 import { shrink } from "./shrink.ts";
@@ -13,36 +16,70 @@ const REPEAT_EVERY = 25;
 /**
  * Runs a service against a simulated cluster, once per seed, each time with different faults and timing.
  *
+ * If the environment variable `SIMULATION_SEED` is set, only that seed runs, with the faults in `SIMULATION_FAULTS`.
+ *
  * @throws SimulationError for the first seed that fails.
- * @throws TypeError if the options are invalid.
+ * @throws TypeError if the options or the environment variables are invalid.
  */
 export async function simulate(options: SimulationOptions): Promise<SimulationSummary> {
   if (currentProcess() !== undefined) throw new Error("simulate() cannot be called from a simulated process");
   const settings = settingsOf(options);
+  const replay = replayOf(process.env);
+  const reporter = new Reporter(process.env.SIMULATION_TIMELINE || settings.timeline);
   // Test runners may have replaced or restored functions since the import.
   installSandbox();
-  return watchingResources(async () => {
-    const runs: RunSummary[] = [];
-    for (const [index, seed] of settings.seeds.entries()) {
-      const run = await runSeed(seed, planOf(seed, settings), settings);
-      if (run.failure !== null) throw (await explain(run, settings)).failure;
-      if (index % REPEAT_EVERY === 0) await repeat(run, settings);
-      runs.push(summaryOf(run));
-    }
-    return { runs };
-  });
+  return watchingResources(async () => ({
+    runs: replay === undefined ? await search(settings, reporter) : [await runReplay(replay, settings, reporter)],
+  }));
 }
 
-async function explain(failed: Run, settings: Settings): Promise<Run> {
+async function search(settings: Settings, reporter: Reporter): Promise<RunSummary[]> {
+  const runs: RunSummary[] = [];
+  let first: Run | undefined;
+  for (const [index, seed] of settings.seeds.entries()) {
+    const run = await runSeed(seed, planOf(seed, settings), settings);
+    first ??= run;
+    if (run.failure !== null) throw await explain(run, first, settings, reporter);
+    if (index % REPEAT_EVERY === 0) await repeat(run, settings, reporter);
+    runs.push(summaryOf(run));
+  }
+  return runs;
+}
+
+/** Runs the seed exactly once, so that a breakpoint is hit only in the run that fails. */
+async function runReplay(replay: Replay, settings: Settings, reporter: Reporter): Promise<RunSummary> {
+  const plan = selectFaults(planOf(replay.seed, settings), replay);
+  const run = await runSeed(replay.seed, plan, settings, reporter.live);
+  if (run.failure !== null) throw reporter.failure(run, replay.faultIds);
+  reporter.replayPassed(run, replay, settings.seeds.length);
+  return summaryOf(run);
+}
+
+/**
+ * Shrinks a failure and confirms that it repeats.
+ *
+ * @param first The only run that no earlier run can have influenced.
+ */
+async function explain(failed: Run, first: Run, settings: Settings, reporter: Reporter): Promise<SimulationError> {
   const { kind } = failed.failure!;
-  if (kind === "escape" || kind === "limit") return failed;
-  await repeat(failed, settings);
-  return shrink(failed, (plan) => runSeed(failed.seed, plan, settings));
+  // An escape names its cause and may happen only once, as a lazy import does. A limit takes long to reach.
+  if (kind === "escape" || kind === "limit") return reporter.failure(failed, undefined);
+  try {
+    const shrunk = await shrink(failed, (plan) => runSeed(failed.seed, plan, settings));
+    // State that earlier runs have left behind can make a seed fail every time here, but never in a replay.
+    for (const run of new Set([first, shrunk])) await repeat(run, settings, reporter);
+    const faultIds = shrunk.plan.map(({ id }) => id);
+    return reporter.failure(shrunk, faultIds, failed);
+  } catch (error) {
+    if (!settings.signal?.aborted) throw error;
+    return reporter.failure(failed, undefined);
+  }
 }
 
-async function repeat(run: Run, settings: Settings): Promise<void> {
+/** @throws SimulationError if the run does not repeat. */
+async function repeat(run: Run, settings: Settings, reporter: Reporter): Promise<void> {
   const again = await runSeed(run.seed, run.plan, settings);
-  if (again.trace !== run.trace) throw new RunFailure("nondeterminism", `seed ${run.seed} did not repeat`);
+  if (again.trace !== run.trace || again.failure?.kind !== run.failure?.kind) throw reporter.nondeterminism(run, again);
 }
 
 function summaryOf({ seed, trace, simulatedMs, faults, journal }: Run): RunSummary {

@@ -3,6 +3,7 @@ import { nodeDecompression } from "@chronik/common/compression";
 import type { PeerAddress, Sockets } from "@chronik/transport-tcp";
 import { hostOf, KAFKA_PORT } from "../cluster/addresses.ts";
 import { type ClusterKnobs, defaultOptions, SMALL_STORAGE } from "../cluster/knobs.ts";
+import { reportedEvent } from "../cluster/reported-event.ts";
 import { SimCluster } from "../cluster/sim-cluster.ts";
 import { UNGUARDED } from "../network/process-guard.ts";
 import { SimNetwork } from "../network/sim-network.ts";
@@ -63,7 +64,7 @@ export class World {
       trace: this.trace,
       knobs: KNOBS,
       hooks: {
-        onEvent: (node, event) => this.journal.add({ kind: "cluster", node, event }),
+        onEvent: (node, event) => this.journal.add({ kind: "cluster", node, event: reportedEvent(this.nowMs, event) }),
         onFatal: onBug,
         onThrow: onBug,
       },

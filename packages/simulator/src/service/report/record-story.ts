@@ -1,0 +1,160 @@
+/** Follows the records that a failed check is about through a run. */
+import { counted } from "@chronik/common";
+import { type Evidence, locationOf } from "../checks.ts";
+import type { Run } from "../run.ts";
+import type { TopicRecord } from "../types.ts";
+import type { Activity, SentRecord } from "./activity.ts";
+
+type Produce = Extract<Activity, { kind: "produce" }>;
+
+/** What happened to one input. */
+interface Trail {
+  readonly input: TopicRecord;
+  readonly fetches: Activity[];
+  /** After each fetch, the commits or acknowledgments that cover the input, up to the first that takes effect. */
+  readonly commits: Activity[];
+  /** The first time that a process starts reading after the input. */
+  skip?: Activity;
+}
+
+export interface RecordStory {
+  /** Such as `orders-1@17`. */
+  readonly subject: string;
+  readonly partitions: readonly string[];
+  readonly activities: ReadonlySet<Activity>;
+  /** What the activities show, in one sentence. */
+  readonly conclusion: string | undefined;
+}
+
+/** Returns undefined if the evidence names no record. */
+export function recordStory(run: Run, all: readonly Activity[], evidence: Evidence): RecordStory | undefined {
+  const inputs = evidence.problem === "lagging" ? firstUncommitted(run, evidence) : evidence.inputs;
+  const subjects = inputs.length > 0 ? inputs : evidence.outputs;
+  if (subjects.length === 0) return undefined;
+  const trails = inputs.map((input) => trailOf(input, all, evidence.group?.id));
+  const sources = all.filter((each) => each.kind === "produce" && inputs.some((input) => writes(each, input)));
+  const results = all.filter((each) => !sources.includes(each) && isResult(each, evidence));
+  const steps = [...sources, ...results, ...trails.flatMap(({ fetches, commits }) => [...fetches, ...commits])];
+  const skips = evidence.problem === "lost" ? trails.flatMap(({ skip }) => skip ?? []) : [];
+  return {
+    subject: subjects.map(locationOf).join(" and "),
+    partitions: inputs.map(partitionOf),
+    activities: new Set([...steps, ...skips, ...steps.flatMap((step) => transactionEnd(step, all) ?? [])]),
+    conclusion: trails.length === 1 ? conclusionOf(evidence, trails[0]!, results, run) : undefined,
+  };
+}
+
+/** Whether the broker acknowledged a send whose records the check did not find at their offsets. */
+export function isMissingFromLog(activity: Activity, { contents, simulatedMs }: Run): boolean {
+  if (activity.kind !== "produce" || activity.offset === null || activity.isTransactional) return false;
+  // The topics were read shortly before the end.
+  if (contents === null || activity.atMs > simulatedMs - 1000) return false;
+  const log = contents.topics.get(activity.partition.replace(/-\d+$/, "")) ?? [];
+  return !log.some((record) => writes(activity, record));
+}
+
+function firstUncommitted({ contents }: Run, { group }: Evidence): TopicRecord[] {
+  const lagging = group?.partitions.find(({ lag }) => lag > 0);
+  if (lagging === undefined) return [];
+  const isAhead = ({ partition, offset }: TopicRecord) =>
+    partition === lagging.partition && offset >= (lagging.committed ?? 0);
+  return contents?.topics.get(lagging.topic)?.filter(isAhead).slice(0, 1) ?? [];
+}
+
+/** @param group If given, the processes that use only other groups are ignored. */
+function trailOf(input: TopicRecord, all: readonly Activity[], group: string | undefined): Trail {
+  const trail: Trail = { input, fetches: [], commits: [] };
+  const members = new Set(all.flatMap((each) => ("group" in each && each.group === group ? [each.process] : [])));
+  /** The processes that have fetched the input, and have not committed it since. */
+  const holders = new Set<string>();
+  for (const each of all) {
+    if (each.kind === "exit") holders.delete(each.process);
+    if (!("partition" in each) || each.partition !== partitionOf(input)) continue;
+    if (members.size > 0 && !members.has(each.process)) continue;
+    const covers = "first" in each && each.first <= input.offset && input.offset <= each.last;
+    if (each.kind === "fetch" && covers) {
+      trail.fetches.push(each);
+      holders.add(each.process);
+    } else if ((each.kind === "acknowledge" && covers) || (each.kind === "commit" && each.offset > input.offset)) {
+      if (!holders.has(each.process)) continue;
+      trail.commits.push(each);
+      if (each.error === null && each.response !== "none") holders.delete(each.process);
+    } else if (each.kind === "position" && each.offset > input.offset) {
+      trail.skip ??= each;
+    }
+  }
+  return trail;
+}
+
+/** Whether an activity wrote one of the outputs, or anything else that mentions the id of an input. */
+function isResult(activity: Activity, { outputs, id }: Evidence): boolean {
+  const mentions = ({ key, value }: SentRecord) =>
+    // In a value, a bare number is more likely an amount than an id.
+    id !== undefined && (hasWord(key, id) || (Number.isNaN(Number(id)) && hasWord(value, id)));
+  if (activity.kind === "store") {
+    const isOutput = (key: string) => outputs.some((output) => !("offset" in output) && output.key === key);
+    return activity.writes.some(([key]) => isOutput(key) || mentions({ key, value: null }));
+  }
+  if (activity.kind !== "produce") return false;
+  return outputs.some((output) => "offset" in output && writes(activity, output)) || activity.records.some(mentions);
+}
+
+function hasWord(text: string | null, word: string): boolean {
+  const parts = text === null || word === "" ? [] : text.split(word);
+  return parts.some((after, index) => index > 0 && !/[a-z\d]$/i.test(parts[index - 1]!) && !/^[a-z\d]/i.test(after));
+}
+
+/** Whether a send wrote the record. Without an offset in the response, the contents decide. */
+function writes({ partition, offset, records }: Produce, record: TopicRecord): boolean {
+  if (partition !== partitionOf(record)) return false;
+  const candidates = offset === null ? records : [records[record.offset - offset]];
+  return candidates.some((sent) => sent?.key === record.key && sent.value === record.value);
+}
+
+function transactionEnd(step: Activity, all: readonly Activity[]): Activity | undefined {
+  if (!("isTransactional" in step && step.isTransactional)) return undefined;
+  const end = all
+    .slice(all.indexOf(step))
+    .find((each) => (each.kind === "endTransaction" || each.kind === "exit") && each.process === step.process);
+  return end?.kind === "endTransaction" ? end : undefined;
+}
+
+function conclusionOf({ problem }: Evidence, trail: Trail, results: readonly Activity[], run: Run): string | undefined {
+  const { input, fetches, commits, skip } = trail;
+  const name = locationOf(input);
+  const sends = results.filter((each) => each.kind === "produce");
+  if (fetches.length === 0) {
+    if (skip === undefined) return `No process ever fetched ${name}.`;
+    return (
+      `No process ever fetched ${name}. A group without a committed offset starts at the end of the log, unless the ` +
+      "consumer asks for the earliest offset."
+    );
+  }
+  const deliveries = `${name} was delivered ${fetches.length === 1 ? "once" : counted(fetches.length, "time")}`;
+  if (problem === "lagging") {
+    return `${deliveries}, and ${commits.length === 0 ? "no process tried to commit it" : "no commit took effect"}.`;
+  }
+  if (problem === "duplicated") {
+    const firstWrite = results[0]?.atMs ?? 0;
+    const isRedelivered = fetches.length > 1 && fetches.at(-1)!.atMs > firstWrite;
+    if (isRedelivered) return `${deliveries}, because its offset was not committed in time, and was processed again.`;
+    if (sends.length < 2 || (sends[0]!.error === null && sends[0]!.response === "received")) return undefined;
+    return sends[0]!.sequence === null
+      ? "The first send reached the log, and so did its retry, because the producer is not idempotent."
+      : "The first send reached the log, and so did its retry, which had a new producer id or sequence number.";
+  }
+  if (sends.some((send) => isMissingFromLog(send, run))) {
+    const { acks } = sends[0]!;
+    return `The output was acknowledged with acks=${acks}, but is not in the log.${acks === 1 ? " Use acks=all." : ""}`;
+  }
+  const stored = results.find(({ kind }) => kind === "store");
+  if (stored !== undefined && fetches.at(-1)!.atMs > stored.atMs) {
+    return `The write to the store took effect without the output. ${deliveries}, but the output was never made up for.`;
+  }
+  if (commits.length === 0) return `${deliveries}, and was neither processed nor committed.`;
+  return `${name} was committed although its output had not been written, so it was not delivered again.`;
+}
+
+function partitionOf({ topic, partition }: TopicRecord): string {
+  return `${topic}-${partition}`;
+}

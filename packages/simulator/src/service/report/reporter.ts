@@ -1,0 +1,144 @@
+/** Turns runs into what the user sees: errors, the live output of a replay, and the timeline. */
+import { counted, escapeLine } from "@chronik/common";
+import { ReportFile } from "@chronik/console/timeline/report-file";
+import { outside } from "../../sandbox/virtual-process.ts";
+import { errorText } from "../failure.ts";
+import type { JournalEntry } from "../journal.ts";
+import type { Run } from "../run.ts";
+import { type Activity, activitiesOf } from "./activity.ts";
+import { activityText, actorOf } from "./activity-text.ts";
+import { differenceLines } from "./difference.ts";
+import { type Replay, variablesOf } from "./replay.ts";
+import { commandOf, currentInvocation } from "./replay-command.ts";
+import { SimulationError } from "./simulation-error.ts";
+import { type Story, storyLines, storyOf } from "./story.ts";
+import { clipped, faultText, linesOf, sourceOf, targetOf, timeText } from "./text.ts";
+import { timelineOf } from "./timeline.ts";
+
+const MESSAGE_LINES_MAX = 6;
+
+const NONDETERMINISM_CAUSES = [
+  "Likely causes:",
+  "  - State in a module variable or a closure outlives a run. Create all state inside the process function.",
+  "  - A module saved a real random, clock or timer function. Import @chronik/simulator before all other modules.",
+  "  - The input differs between runs. Generate it in a function, in which Math.random() is seeded.",
+];
+
+export class Reporter {
+  readonly #invocation = currentInvocation();
+  readonly #file: ReportFile | undefined;
+
+  /** @throws Error if the timeline's path is not writable. */
+  constructor(timeline: string | undefined) {
+    this.#file = timeline === undefined ? undefined : new ReportFile(timeline);
+  }
+
+  /**
+   * @param faultIds The faults that a replay must select. Undefined for all faults of the seed.
+   * @param original The run from which `run` was shrunk, if shrinking was tried.
+   */
+  failure(run: Run, faultIds: Replay["faultIds"], original?: Run): SimulationError {
+    const { seed } = run;
+    const { kind, cause } = run.failure!;
+    const replay = commandOf(this.#invocation, variablesOf({ seed, faultIds }));
+    const activities = activitiesOf(run.journal);
+    const story = storyOf(run, activities);
+    const table = storyLines(story, run);
+    const message = paragraphs(
+      headline(run),
+      faultLines(run, original),
+      table.length === 0 ? [] : [`${story.title}:`, ...table],
+      story.remarks,
+      [
+        "Replay this run, with the console output of its processes:",
+        `  ${replay}`,
+        this.#timeline(run, activities, story),
+      ],
+    );
+    return new SimulationError(message, { kind, seed, replay, cause });
+  }
+
+  /** A replay would run the seed only once, so the command repeats the whole simulation. */
+  nondeterminism(first: Run, second: Run): SimulationError {
+    const { seed } = first;
+    const replay = commandOf(this.#invocation, {});
+    const message = paragraphs(
+      [`Seed ${seed} ran differently the second time, so its failures could not be replayed.`],
+      differenceLines(first, second),
+      NONDETERMINISM_CAUSES,
+      ["Run the simulation again:", `  ${replay}`],
+    );
+    const cause = (first.failure ?? second.failure)?.cause;
+    return new SimulationError(message, { kind: "nondeterminism", seed, replay, cause });
+  }
+
+  /** Prints console output, faults, starts and exits as they happen. */
+  readonly live = (entry: JournalEntry): void => {
+    if (entry.kind !== "output" && entry.kind !== "fault" && entry.kind !== "start" && entry.kind !== "exit") return;
+    // The fault or the end of the run explains a kill, and a lost response has no end.
+    if (entry.kind === "exit" && entry.exit.kind === "killed") return;
+    if (entry.kind === "fault" && entry.phase === "ends" && entry.fault.durationMs === 0) return;
+    outside(() => {
+      const prefix = `${timeText(entry.atMs).padStart(9)}  ${actorOf(entry)}`;
+      if (entry.kind !== "output") print(`${prefix} ${activityText(entry)}`);
+      else for (const line of linesOf(entry.text)) print(`${prefix} | ${line}`);
+    });
+  };
+
+  /** Prints a notice, so that a forgotten variable does not go unnoticed. */
+  replayPassed(run: Run, replay: Replay, seedCount: number): void {
+    const variables = Object.entries(variablesOf(replay)).map((entry) => entry.join("="));
+    print(
+      `The replay of ${variables.join(" ")} passed. Only this seed ran; ` +
+        `unset SIMULATION_SEED to run ${counted(seedCount, "seed")}.`,
+    );
+    if (this.#file !== undefined) print(this.#timeline(run, activitiesOf(run.journal)));
+  }
+
+  /** Writes the timeline if one was requested, and returns a line about it. */
+  #timeline(run: Run, activities: readonly Activity[], story?: Story): string {
+    if (this.#file === undefined) return "For an HTML timeline, also set SIMULATION_TIMELINE=timeline.html.";
+    try {
+      this.#file.write(timelineOf(run, activities, story));
+      return `Timeline: ${this.#file.path}`;
+    } catch (error) {
+      // The failure of the run matters more.
+      return `The timeline was not written: ${errorText(error)}`;
+    }
+  }
+}
+
+function headline({ seed, failure }: Run): string[] {
+  const { kind, message, cause } = failure!;
+  const [first = "", ...rest] = linesOf(message).map((line) => clipped(line, 500));
+  const source = kind === "internal" ? undefined : sourceOf(cause);
+  return [
+    `Seed ${seed} failed${kind === "check" ? " the check" : ""}: ${first}`,
+    ...rest.slice(0, MESSAGE_LINES_MAX).map((line) => `  ${line}`),
+    ...(rest.length > MESSAGE_LINES_MAX ? ["  ..."] : []),
+    ...(source === undefined ? [] : [`Source: ${source}`]),
+    ...(kind === "internal"
+      ? ["This is a bug in Chronik, not in your service. Please report it with this message and your test."]
+      : []),
+  ];
+}
+
+function faultLines({ faults }: Run, original: Run | undefined): string[] {
+  if (faults.length === 0) return ["It fails without any fault."];
+  const total = original?.faults.length ?? faults.length;
+  let title = `It had ${counted(total, "fault")}:`;
+  if (faults.length < total)
+    title = `${faults.length} of ${total} faults ${faults.length === 1 ? "is" : "are"} enough:`;
+  else if (original !== undefined) title = total === 1 ? "It takes 1 fault:" : `It takes all ${total} faults:`;
+  return [title, ...faults.map((fault) => `  fault ${fault.id}: ${targetOf(fault)} ${faultText(fault)}`)];
+}
+
+function paragraphs(...all: (readonly string[])[]): string {
+  const texts = all.filter((lines) => lines.length > 0).map((lines) => lines.map(escapeLine).join("\n"));
+  return `${texts.join("\n\n")}\n`;
+}
+
+/** Bypasses the console, which test runners buffer until the test ends, and thus hide at a breakpoint. */
+function print(line: string): void {
+  process.stderr.write(`${escapeLine(line)}\n`);
+}
