@@ -3,6 +3,7 @@
  * in real time, so it fails the run. This catches what no replaced function does, such as native addons.
  */
 import { AsyncResource, createHook } from "node:async_hooks";
+import { adoptComputation } from "./thread-pool.ts";
 import { adoptImmediate, adoptTimeout } from "./timers.ts";
 import { currentProcess } from "./virtual-process.ts";
 
@@ -13,7 +14,8 @@ const hook = createHook({
     if (process === undefined) return;
     if (type === "Timeout") adoptTimeout(process, resource);
     else if (type === "Immediate") adoptImmediate(process, resource);
-    else process.escape(`started an operation that is not simulated (${type})`, "Replace it with a function.");
+    else if (!adoptComputation(process, type, resource))
+      process.escape(`started an operation that is not simulated (${type})`, "Replace it with a function.");
   },
 });
 

@@ -1,21 +1,31 @@
 /** Gives simulated processes the simulated time. */
 import { performance } from "node:perf_hooks";
 import { WALL_START_MS } from "../machine/sim-clock.ts";
-import { intercept, replace } from "./intercept.ts";
-import { GLOBALS } from "./realms.ts";
+import { hasFakeDate } from "./fake-timers.ts";
+import { type Call, intercept, replace } from "./intercept.ts";
+import { GLOBALS, sharedState } from "./realms.ts";
 import { currentProcess, type VirtualProcess } from "./virtual-process.ts";
+
+type Global = typeof globalThis;
+
+/** The methods of `Temporal.Now`, each with the method that derives its result from a `ZonedDateTime`. */
+const TEMPORAL_NOW = {
+  instant: "toInstant",
+  plainDateISO: "toPlainDate",
+  plainDateTimeISO: "toPlainDateTime",
+  plainTimeISO: "toPlainTime",
+  zonedDateTimeISO: null,
+};
+
+const replacedDates = sharedState("dates", () => new WeakSet<object>());
 
 export function installClocks(): void {
   for (const global of GLOBALS) {
-    intercept(global.Date, "now", ({ process }) => wallMs(process));
-    replace(global, "Date", {
-      construct(target, args, newTarget) {
-        const process = args.length === 0 ? currentProcess() : undefined;
-        return Reflect.construct(target, process === undefined ? args : [wallMs(process)], newTarget);
-      },
-      apply: () => new global.Date().toString(),
-    });
-    global.Date.prototype.constructor = global.Date;
+    // A fake may share its prototype with the real class. `simulate()` installs again once the fake is gone.
+    if (hasFakeDate(global)) continue;
+    installDate(global);
+    installIntl(global);
+    installTemporal(global);
     intercept(global.process.hrtime, "bigint", ({ process }) => nanoseconds(process));
     intercept(global.process, "hrtime", ({ process, args: [[seconds, rest] = [0, 0]] }) => {
       const elapsed = nanoseconds(process) - BigInt(seconds) * 1_000_000_000n - BigInt(rest);
@@ -23,10 +33,56 @@ export function installClocks(): void {
     });
     intercept(global.process, "uptime", ({ process }) => process.uptimeMs / 1000);
   }
-  intercept(performance, "now", ({ process }) => process.uptimeMs);
+  const prototype = Object.getPrototypeOf(performance);
+  intercept(prototype, "now", ({ process }) => process.uptimeMs);
+  interceptGetter(prototype, "timeOrigin", ({ process }) => WALL_START_MS + process.nowMs - process.uptimeMs);
 }
 
-function wallMs({ nowMs }: VirtualProcess): number {
+function installDate(global: Global): void {
+  intercept(global.Date, "now", ({ process }) => wallMs(process));
+  // Only once, because libraries compare constructors with the `Date` that they saw when they were loaded.
+  if (replacedDates.has(global.Date)) return;
+  replace(global, "Date", {
+    construct: (target, args, newTarget) => Reflect.construct(target, args.length > 0 ? args : nowArgs(), newTarget),
+    apply: (target) => String(Reflect.construct(target, nowArgs())),
+  });
+  global.Date.prototype.constructor = global.Date;
+  replacedDates.add(global.Date);
+}
+
+function installIntl(global: Global): void {
+  const { prototype } = global.Intl.DateTimeFormat;
+  intercept(prototype, "formatToParts", ({ process, args: [date = wallMs(process)], original }) => original(date));
+  interceptGetter(prototype, "format", ({ original }) => {
+    const format = original() as (date: unknown) => string;
+    return (date: unknown = nowArgs()[0]) => format(date);
+  });
+}
+
+function installTemporal(global: Global): void {
+  const { Now, Instant } = Reflect.get(global, "Temporal") ?? {};
+  if (Now === undefined) return;
+  for (const [name, convert] of Object.entries(TEMPORAL_NOW)) {
+    intercept(Now, name, ({ process, args: [timeZone = Now.timeZoneId()] }) => {
+      const now = Instant.fromEpochMilliseconds(wallMs(process)).toZonedDateTimeISO(timeZone);
+      return convert === null ? now : now[convert]();
+    });
+  }
+}
+
+function interceptGetter(owner: object, key: string, handler: (call: Call) => unknown): void {
+  const descriptor = Object.getOwnPropertyDescriptor(owner, key)!;
+  intercept(descriptor, "get", handler);
+  Object.defineProperty(owner, key, descriptor);
+}
+
+/** Returns the arguments for which a function that defaults to the real time uses the caller's time. */
+function nowArgs(): number[] {
+  const process = currentProcess();
+  return process === undefined ? [] : [wallMs(process)];
+}
+
+export function wallMs({ nowMs }: VirtualProcess): number {
   return Math.floor(WALL_START_MS + nowMs);
 }
 

@@ -9,10 +9,9 @@
  */
 import timers from "node:timers";
 import { EventQueue } from "../world/event-queue.ts";
+import { emptyPools } from "./random-pools.ts";
 import { execution, type VirtualProcess } from "./virtual-process.ts";
 
-/** Saved before a test runner's fake timers can replace it. */
-const { setImmediate } = timers;
 const BATCH_SIZE = 128;
 
 interface Task {
@@ -23,6 +22,10 @@ interface Task {
 export class EventLoop {
   readonly queue = new EventQueue();
   readonly #ready: Task[] = [];
+  /** Real computations that must end before the next callback. */
+  readonly #computations: Promise<unknown>[] = [];
+  /** Saved in case a check installs fake timers. */
+  readonly #setImmediate = timers.setImmediate;
   readonly #onStep: (process: VirtualProcess) => void;
   /** Set while the loop is running. */
   #waiter: { resolve(): void; reject(error: unknown): void } | null = null;
@@ -39,13 +42,19 @@ export class EventLoop {
     this.#ready.push({ process, callback });
   }
 
+  /** Suspends the simulation after the current callback until a promise is fulfilled. */
+  waitFor(computation: Promise<unknown>): void {
+    this.#computations.push(computation);
+  }
+
   /** Runs the simulation until {@link stop} is called. Rejects after {@link abort}, or if an event throws. */
   run(): Promise<void> {
     this.#isStopping = false;
-    return new Promise((resolve, reject) => {
+    emptyPools();
+    return new Promise<void>((resolve, reject) => {
       this.#waiter = { resolve, reject };
       this.#scheduleBatch();
-    });
+    }).finally(emptyPools);
   }
 
   stop(): void {
@@ -58,18 +67,18 @@ export class EventLoop {
   }
 
   #scheduleBatch(): void {
-    for (let count = 0; count < BATCH_SIZE; count++) setImmediate(this.#step);
-    setImmediate(this.#endBatch);
+    for (let count = 0; count < BATCH_SIZE; count++) this.#setImmediate(this.#step);
+    this.#setImmediate(this.#endBatch);
   }
 
-  get #isOver(): boolean {
-    return this.#isStopping || this.#failure !== null;
+  get #canStep(): boolean {
+    return !this.#isStopping && this.#failure === null && this.#computations.length === 0;
   }
 
   readonly #step = (): void => {
     try {
       this.#endStep();
-      while (!this.#isOver) {
+      while (this.#canStep) {
         const task = this.#ready.shift();
         if (task === undefined) {
           if (!this.queue.step()) throw new Error("the simulation has no more events");
@@ -94,7 +103,9 @@ export class EventLoop {
   readonly #endBatch = (): void => {
     this.#endStep();
     if (this.#failure !== null) this.#waiter?.reject(this.#failure.error);
-    else if (this.#isStopping) this.#waiter?.resolve();
+    else if (this.#computations.length > 0) {
+      void Promise.all(this.#computations.splice(0)).then(() => this.#scheduleBatch());
+    } else if (this.#isStopping) this.#waiter?.resolve();
     else this.#scheduleBatch();
   };
 }

@@ -4,6 +4,7 @@ import { installProcessObject } from "./process-object.ts";
 import { installRandomness } from "./randomness.ts";
 import { mainGlobal } from "./realms.ts";
 import { installSockets } from "./sockets.ts";
+import { installThreadPool } from "./thread-pool.ts";
 import { installTimers } from "./timers.ts";
 
 /**
@@ -14,6 +15,7 @@ export function installSandbox(): void {
   installTimers();
   installClocks();
   installRandomness();
+  installThreadPool();
   installSockets();
   installProcessObject();
   installOutput();

@@ -43,7 +43,11 @@ export type Exit =
 /** What a process needs from the simulation. */
 export interface ProcessEnvironment {
   readonly name: string;
-  readonly loop: { readonly queue: EventQueue; post(process: VirtualProcess, callback: () => void): void };
+  readonly loop: {
+    readonly queue: EventQueue;
+    post(process: VirtualProcess, callback: () => void): void;
+    waitFor(computation: Promise<unknown>): void;
+  };
   readonly random: SeededRandom;
   /** Returns null if the address is not part of the simulation. */
   connect(address: PeerAddress): ByteStream | null;
