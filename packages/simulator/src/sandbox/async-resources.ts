@@ -1,23 +1,69 @@
 /**
- * Watches the asynchronous resources that simulated processes create. Timers are adopted. Anything else would complete
- * in real time, so it fails the run. This catches what no replaced function does, such as native addons.
+ * Watches the asynchronous resources that simulated processes create. Timers and computations are adopted. Anything else
+ * that would complete in real time fails the run. This catches what no replaced function does, such as native addons,
+ * but cannot prevent the operation: an exception in an async hook would end the real process.
  */
 import { AsyncResource, createHook } from "node:async_hooks";
+import { USE_PROCESSES } from "./escapes.ts";
+import { USE_NO_FILES } from "./escapes-files.ts";
 import { adoptComputation } from "./thread-pool.ts";
 import { adoptImmediate, adoptTimeout } from "./timers.ts";
-import { currentProcess } from "./virtual-process.ts";
+import { currentProcess, type VirtualProcess } from "./virtual-process.ts";
+
+const HARMLESS: ReadonlySet<string> = new Set([
+  // These call back synchronously.
+  "BLOBREADER",
+  "HTTPCLIENTREQUEST",
+  "HTTPINCOMINGMESSAGE",
+  // This never calls back. Its numbers describe the real event loop.
+  "ELDHISTOGRAM",
+  // These are idle until a call that is rejected with a better message.
+  "DNSCHANNEL",
+  "FSEVENTWRAP",
+  "FSREQCALLBACK",
+  "MESSAGEPORT",
+  "PROCESSWRAP",
+  "STATWATCHER",
+  "UDPWRAP",
+]);
+
+/** The types of resource, what the process did to create one, and what to do instead. The first match applies. */
+const REJECTED: readonly (readonly [types: RegExp, what: string, alternative: string])[] = [
+  [/^(FSREQ|FILEHANDLE|DIRHANDLE)/, "accessed a file", USE_NO_FILES],
+  [/^WORKER$/, "started a worker thread", USE_PROCESSES],
+  [/^SIGNALWRAP$/, "listened for a real signal", "Call process.on() in the process, without a saved reference."],
+  [
+    /^(TCP|TLS|PIPE|TTY|JSSTREAM|HTTP2|QUIC|WRITEWRAP|SHUTDOWNWRAP)/,
+    "used a real socket or stream",
+    "Create clients in the process.",
+  ],
+  [/^[A-Z0-9]+REQUEST$/, "started a cryptographic operation that is not simulated", "Do it before calling simulate()."],
+  [/^[A-Z0-9_]+$/, "started an operation that is not simulated", "Do it before calling simulate()."],
+  [
+    /^/,
+    "called an asynchronous function of a native addon",
+    "Use its synchronous variant, such as compressSync() in place of compress(), or a library written in JavaScript.",
+  ],
+];
 
 const hook = createHook({
   init(_id, type, _triggerId, resource) {
+    // Microtasks are instances of `AsyncResource`, which only carries a context.
     if (type === "PROMISE" || type === "TickObject" || resource instanceof AsyncResource) return;
     const process = currentProcess();
-    if (process === undefined) return;
+    if (process === undefined || HARMLESS.has(type)) return;
     if (type === "Timeout") adoptTimeout(process, resource);
     else if (type === "Immediate") adoptImmediate(process, resource);
-    else if (!adoptComputation(process, type, resource))
-      process.escape(`started an operation that is not simulated (${type})`, "Replace it with a function.");
+    else if (!adoptComputation(process, type, resource)) reject(process, type, resource);
   },
 });
+
+function reject(process: VirtualProcess, type: string, resource: object): void {
+  // A saved reference to the `Worker` class calls this method next.
+  if (type === "WORKER") Object.assign(resource, { startThread() {} });
+  const [, what, alternative] = REJECTED.find(([types]) => types.test(type))!;
+  process.escape(`${what} (${type})`, alternative);
+}
 
 let watchers = 0;
 

@@ -97,7 +97,7 @@ export class EventLoop {
   #endStep(): void {
     const process = execution.running;
     execution.running = undefined;
-    process?.exitIfIdle();
+    process?.afterCallback();
   }
 
   readonly #endBatch = (): void => {

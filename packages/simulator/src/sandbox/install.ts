@@ -1,4 +1,8 @@
 import { installClocks } from "./clocks.ts";
+import { installEscapes } from "./escapes.ts";
+import { installFileEscapes } from "./escapes-files.ts";
+import { installNativeEscapes } from "./escapes-native.ts";
+import { installModuleLoading } from "./module-loading.ts";
 import { installOutput } from "./output.ts";
 import { installProcessObject } from "./process-object.ts";
 import { installRandomness } from "./randomness.ts";
@@ -19,6 +23,10 @@ export function installSandbox(): void {
   installSockets();
   installProcessObject();
   installOutput();
+  installModuleLoading();
+  installEscapes();
+  installFileEscapes();
+  installNativeEscapes();
   // Jest's own `node:module` has a function of this name that does nothing.
   mainGlobal.process.getBuiltinModule("node:module").syncBuiltinESMExports();
 }

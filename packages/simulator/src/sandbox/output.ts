@@ -1,14 +1,51 @@
-/** Captures the console output of simulated processes, because hundreds of runs would flood the test's output. */
-import { format } from "node:util";
+/** Captures the output of simulated processes, because hundreds of runs would flood the test's output. */
+import { Console } from "node:console";
 import { intercept } from "./intercept.ts";
 import { GLOBALS } from "./realms.ts";
+import { outside, type VirtualProcess } from "./virtual-process.ts";
+
+const METHODS = Object.keys(Console.prototype) as (keyof Console)[];
+
+/** Each process has its own counters, timers and group indentation. */
+const consoles = new WeakMap<VirtualProcess, Console>();
 
 export function installOutput(): void {
-  for (const { console } of GLOBALS) {
-    for (const method of ["log", "info", "warn", "error", "debug"]) {
-      intercept(console, method, ({ process, args }) => {
-        if (!process.isDead) process.environment.onOutput(format(...args));
-      });
+  for (const { console, process } of GLOBALS) {
+    for (const method of METHODS) {
+      intercept(console, method, (call) => Reflect.apply(consoleOf(call.process)[method], undefined, call.args));
     }
+    // A test runner's console has streams of its own, to which winston and saved console methods write.
+    const { _stdout, _stderr } = console as { _stdout?: object; _stderr?: object };
+    for (const stream of [process.stdout, process.stderr, _stdout ?? {}, _stderr ?? {}]) captureWrites(stream);
+    // The methods of Jest's consoles end in these two.
+    for (const key of ["_log", "_logError"]) intercept(console, key, (call) => writeOutput(call.process, call.args[1]));
+    intercept(process, "emitWarning", ({ process: caller, args: [warning, type] }) => {
+      const name = typeof type === "string" ? type : (type?.type ?? "Warning");
+      writeOutput(caller, typeof warning === "string" ? `${name}: ${warning}` : String(warning));
+    });
   }
+}
+
+/** Reports one write, without its final line break. */
+export function writeOutput(process: VirtualProcess, text: string): void {
+  if (!process.isDead && text !== "") outside(() => process.environment.onOutput(text.replace(/\r?\n$/, "")));
+}
+
+function captureWrites(stream: object): void {
+  intercept(stream, "write", ({ process: caller, args: [chunk, ...rest] }) => {
+    writeOutput(caller, typeof chunk === "string" ? chunk : Buffer.from(chunk).toString());
+    const callback = rest.at(-1);
+    if (typeof callback === "function") process.nextTick(callback);
+    return true;
+  });
+}
+
+function consoleOf(process: VirtualProcess): Console {
+  let console = consoles.get(process);
+  if (console === undefined) {
+    const stdout = { write: (text: string) => writeOutput(process, text) } as unknown as NodeJS.WritableStream;
+    console = new Console({ stdout, ignoreErrors: false, colorMode: false });
+    consoles.set(process, console);
+  }
+  return console;
 }

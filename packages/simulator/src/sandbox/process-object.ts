@@ -1,22 +1,120 @@
 /** Makes the `process` object act on the simulated process that calls it. */
+import os from "node:os";
+import { USE_PROCESSES } from "./escapes.ts";
+import { USE_NO_FILES } from "./escapes-files.ts";
+import { forbidAll } from "./forbid.ts";
+import { type Call, intercept, replace } from "./intercept.ts";
+import { GLOBALS, mainGlobal, sharedState } from "./realms.ts";
+import { currentProcess, execution, ownerOfContext, type VirtualProcess } from "./virtual-process.ts";
 
-import { replace } from "./intercept.ts";
-import { mainGlobal } from "./realms.ts";
-import { execution } from "./virtual-process.ts";
+const REAL_PID = sharedState("pid", () => mainGlobal.process.pid);
 
 const ERROR_EVENTS: ReadonlySet<unknown> = new Set(["uncaughtException", "unhandledRejection"]);
 const RELATED_EVENTS: ReadonlySet<unknown> = new Set(["uncaughtExceptionMonitor", "rejectionHandled"]);
+const EMITTER_METHODS = [
+  "on",
+  "once",
+  "off",
+  "addListener",
+  "prependListener",
+  "prependOnceListener",
+  "removeListener",
+  "removeAllListeners",
+  "listeners",
+  "rawListeners",
+  "listenerCount",
+  "eventNames",
+  "setMaxListeners",
+] as const;
 
 export function installProcessObject(): void {
-  // Test runners listen for these events and would fail the test, so the events must not reach any listener.
-  replace(mainGlobal.process, "emit", {
-    apply(target, self, args) {
-      const process = execution.running && (execution.storage.getStore() ?? execution.running);
-      if (process === undefined || !(ERROR_EVENTS.has(args[0]) || RELATED_EVENTS.has(args[0]))) {
-        return Reflect.apply(target, self, args);
-      }
-      if (ERROR_EVENTS.has(args[0])) process.exit({ kind: "threw", error: args[1] });
-      return true;
+  intercept(os, "hostname", ({ process }) => process.environment.name);
+  for (const { process: object } of GLOBALS) {
+    installEvents(object);
+    installExits(object);
+    Object.defineProperty(object, "pid", {
+      get() {
+        const process = currentProcess();
+        return process === undefined ? REAL_PID : pidOf(process);
+      },
+      configurable: true,
+    });
+    // The IPC channel belongs to the test runner.
+    intercept(object, "send", () => true);
+    forbidAll(object, "process", USE_NO_FILES, ["chdir", "loadEnvFile"]);
+    forbidAll(object, "process", USE_PROCESSES, ["execve", "disconnect"]);
+  }
+}
+
+function installEvents(object: NodeJS.Process): void {
+  for (const method of EMITTER_METHODS) {
+    intercept(object, method, ({ process: { events }, args }) => {
+      const result = Reflect.apply(events[method], events, args);
+      return result === events ? object : result;
+    });
+  }
+  // Test runners listen for the error events and would fail the test, so these must not reach any real listener.
+  replace(object, "emit", {
+    apply(target, self, [event, ...args]) {
+      const isError = ERROR_EVENTS.has(event);
+      const isRelated = RELATED_EVENTS.has(event);
+      // Node.js reports some errors, such as those of microtasks, after it has left their context.
+      const process = ownerOfContext() ?? (isError || isRelated ? execution.running : undefined);
+      if (process === undefined) return Reflect.apply(target, self, [event, ...args]);
+      if (event === "unhandledRejection") process.rejected(args[0], args[1]);
+      else if (isError) process.threw(args[0]);
+      return isError || isRelated || process.events.emit(event, ...args);
     },
   });
+  // If a tick throws, Node.js postpones the remaining ticks until after the next callback of the event loop.
+  replace(object, "nextTick", {
+    apply(target, self, args) {
+      const process = ownerOfContext();
+      if (process === undefined || typeof args[0] !== "function") return Reflect.apply(target, self, args);
+      return target(runTick, process, args);
+    },
+  });
+}
+
+function runTick(process: VirtualProcess, [callback, ...args]: Call["args"]): void {
+  try {
+    callback(...args);
+  } catch (error) {
+    process.threw(error);
+  }
+}
+
+function installExits(object: NodeJS.Process): void {
+  intercept(object, "exit", ({ process, args: [code] }) => {
+    process.end(code);
+    throw new ProcessEnded();
+  });
+  intercept(object, "reallyExit", ({ process, args: [code] }) => terminate(process, Number(code ?? 0)));
+  intercept(object, "abort", ({ process }) => terminate(process, 128 + os.constants.signals.SIGABRT));
+  intercept(object, "kill", ({ process, args: [pid, signal = "SIGTERM"] }) => {
+    // A module may have read the real id when it was loaded.
+    if (pid !== pidOf(process) && pid !== REAL_PID) throw process.escape(`called process.kill(${pid})`, USE_PROCESSES);
+    if (signal === 0) return true;
+    const [name, number] = Object.entries(os.constants.signals).find((each) => each.includes(signal)) ?? [];
+    if (name === undefined || number === undefined) throw new TypeError(`Unknown signal: ${signal}`);
+    if (name === "SIGKILL" || process.events.listenerCount(name) === 0) terminate(process, 128 + number);
+    process.complete(0, () => process.events.emit(name, name, number));
+    return true;
+  });
+}
+
+/** Ends a process without calling its `exit` listeners. */
+function terminate(process: VirtualProcess, code: number): never {
+  process.exit({ kind: "exited", code });
+  throw new ProcessEnded();
+}
+
+/** Thrown by the functions that must not return. */
+class ProcessEnded extends Error {
+  override readonly message = "the simulated process has ended";
+}
+
+/** Derives an id from the name of the instance. As in a container, a restart does not change it. */
+function pidOf({ environment: { name } }: VirtualProcess): number {
+  return 1000 + [...name].reduce((hash, character) => (hash * 31 + character.charCodeAt(0)) % 30_011, 0);
 }

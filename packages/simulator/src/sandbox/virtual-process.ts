@@ -7,23 +7,42 @@
  *   They have no effect: sockets, timers and the store ignore a dead process.
  */
 import { AsyncLocalStorage } from "node:async_hooks";
+import { EventEmitter } from "node:events";
 import type { ByteStream, PeerAddress } from "@chronik/transport-tcp";
 import type { SeededRandom } from "@chronik/wal/testing";
 import type { EventHandle, EventQueue } from "../world/event-queue.ts";
+import { errorAtCaller } from "./call-stack.ts";
 import { sharedState } from "./realms.ts";
+
+/** The context of the top-level code of a module that a process loads. That code is not simulated. */
+interface ModuleLoad {
+  readonly loadedBy: VirtualProcess;
+}
 
 export const execution = sharedState("execution", () => ({
   /** The process to which the calling code belongs. */
-  storage: new AsyncLocalStorage<VirtualProcess | undefined>(),
+  storage: new AsyncLocalStorage<VirtualProcess | ModuleLoad | undefined>(),
   /** The process whose callback, or the microtasks that follow it, the event loop is running. */
   running: undefined as VirtualProcess | undefined,
 }));
 
 /** Returns the simulated process that is calling, if any. It may be dead. */
 export function currentProcess(): VirtualProcess | undefined {
-  const process = execution.storage.getStore();
+  const process = ownerOfContext();
   if (process !== undefined && execution.running === undefined) process.resumedOutside();
   return process;
+}
+
+/** Like {@link currentProcess}, for calls that Node.js may make on behalf of a process at any time. */
+export function ownerOfContext(): VirtualProcess | undefined {
+  const context = execution.storage.getStore();
+  return context === undefined || "loadedBy" in context ? undefined : context;
+}
+
+/** Returns the process that loaded the module whose top-level code is calling, if any. */
+export function loadingProcess(): VirtualProcess | undefined {
+  const context = execution.storage.getStore();
+  return context !== undefined && "loadedBy" in context ? context.loadedBy : undefined;
 }
 
 /** Runs a function with the real timers, clocks and I/O. */
@@ -74,10 +93,15 @@ export class EscapeError extends Error {
 export class VirtualProcess {
   readonly environment: ProcessEnvironment;
   readonly handles = new Set<Handle>();
+  /** Holds the listeners that it adds to the `process` object. */
+  readonly events = new EventEmitter().setMaxListeners(0);
   readonly #startedAtMs: number;
   readonly #parked: (() => void)[] = [];
   #state: "running" | "paused" | "dead" = "running";
   #hasReturned = false;
+  #isEnding = false;
+  /** Its own `process.exitCode` between callbacks, and the real one during a callback. */
+  #otherExitCode: typeof process.exitCode;
 
   constructor(environment: ProcessEnvironment) {
     this.environment = environment;
@@ -106,10 +130,11 @@ export class VirtualProcess {
     this.post(async () => {
       try {
         await main();
-        this.#hasReturned = true;
       } catch (error) {
-        this.exit({ kind: "threw", error });
+        if (execution.running !== undefined) this.rejected(error);
       }
+      if (execution.running === undefined) this.resumedOutside();
+      this.#hasReturned = true;
     });
   }
 
@@ -145,6 +170,40 @@ export class VirtualProcess {
     for (const callback of this.#parked.splice(0)) this.post(callback);
   }
 
+  /** Handles an uncaught exception as Node.js does: the process survives if it listens for the event. */
+  threw(error: unknown, origin = "uncaughtException"): void {
+    try {
+      this.#emit("uncaughtExceptionMonitor", error, origin);
+      if (!this.#emit("uncaughtException", error, origin)) this.exit({ kind: "threw", error });
+    } catch (thrown) {
+      this.exit({ kind: "threw", error: thrown });
+    }
+  }
+
+  /** Handles an unhandled rejection as Node.js does. */
+  rejected(reason: unknown, promise?: unknown): void {
+    try {
+      if (!this.#emit("unhandledRejection", reason, promise)) this.threw(reason, "unhandledRejection");
+    } catch (error) {
+      this.threw(error);
+    }
+  }
+
+  /** `process.exit()`: calls the `exit` listeners, which may change the exit code, and ends the process. */
+  end(code?: typeof process.exitCode): void {
+    if (this.isDead) return;
+    if (code !== undefined && code !== null) process.exitCode = code;
+    if (!this.#isEnding) {
+      this.#isEnding = true;
+      this.#emit("exit", Number(process.exitCode ?? 0));
+    }
+    this.exit({ kind: "exited", code: Number(process.exitCode ?? 0) });
+  }
+
+  #emit(event: string, ...args: unknown[]): boolean {
+    return !this.isDead && execution.storage.run(this, () => this.events.emit(event, ...args));
+  }
+
   /** Ends the process. No-op if it is dead. */
   exit(exit: Exit): void {
     if (this.isDead) return;
@@ -164,8 +223,9 @@ export class VirtualProcess {
    * @param alternative What to do instead, as a sentence.
    */
   escape(what: string, alternative: string): EscapeError {
+    const message = `process ${this.environment.name} ${what}. ${alternative}`;
     // Outside, because formatting a stack trace may read source maps.
-    const error = outside(() => new EscapeError(`process ${this.environment.name} ${what}. ${alternative}`));
+    const error = outside(() => errorAtCaller(() => new EscapeError(message)));
     if (!this.isDead) outside(() => this.environment.onEscape(error));
     this.exit({ kind: "killed" });
     return error;
@@ -188,17 +248,28 @@ export class VirtualProcess {
 
   /** @internal */
   execute(callback: () => void): void {
+    this.#swapExitCode();
     try {
       execution.storage.run(this, callback);
     } catch (error) {
-      this.exit({ kind: "threw", error });
+      this.threw(error);
     }
   }
 
   /** @internal Called after each callback and its microtasks. */
-  exitIfIdle(): void {
+  afterCallback(): void {
+    this.#swapExitCode();
     if (!this.#hasReturned || this.#state !== "running") return;
     for (const handle of this.handles) if (handle.isActive) return;
-    this.exit({ kind: "exited", code: 0 });
+    if (this.events.listenerCount("exit") > 0) this.post(() => this.end());
+    else this.exit({ kind: "exited", code: Number(this.#otherExitCode ?? 0) });
+  }
+
+  /** `process.exitCode` is not configurable, so it cannot be intercepted. */
+  #swapExitCode(): void {
+    const { exitCode } = process;
+    if (exitCode === this.#otherExitCode) return;
+    process.exitCode = this.#otherExitCode;
+    this.#otherExitCode = exitCode;
   }
 }

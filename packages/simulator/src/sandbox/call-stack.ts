@@ -1,0 +1,43 @@
+/** Inspects the call stack, to find out who made an intercepted call. */
+
+/** The frame through which a process entered the sandbox: a proxy trap or the async hook. */
+const ENTRY_FRAME = /^\s+at (\w+\.)?(apply|construct|init) /;
+const NODE_FRAME = /^\s+at (.* \(|async )?(node:|<anonymous>)/;
+const FRAME = /^\s+at /;
+const DEPTH = 50;
+
+/**
+ * Returns one line for each frame, with its function and its file, without consulting source maps. Returns null while
+ * another stack trace is being formatted, because V8 does not call `prepareStackTrace` recursively.
+ */
+export function callers(): string | null {
+  const { prepareStackTrace } = Error;
+  Error.prepareStackTrace = (_, sites) => sites.map((site) => `${site.getFunctionName()} ${site.getFileName()}`);
+  try {
+    const frames: unknown = withDeepStack(() => new Error()).stack;
+    return Array.isArray(frames) ? frames.join("\n") : null;
+  } finally {
+    Error.prepareStackTrace = prepareStackTrace;
+  }
+}
+
+/** Creates an error whose stack trace starts at the caller of the intercepted function. */
+export function errorAtCaller<Failure extends Error>(create: () => Failure): Failure {
+  const error = withDeepStack(create);
+  const lines = String(error.stack).split("\n");
+  const entry = lines.findIndex((line) => ENTRY_FRAME.test(line));
+  const caller = lines.findIndex((line, index) => index > entry && !NODE_FRAME.test(line));
+  if (entry === -1 || caller === -1) return error;
+  error.stack = lines.filter((line, index) => index >= caller || !FRAME.test(line)).join("\n");
+  return error;
+}
+
+function withDeepStack<Result>(create: () => Result): Result {
+  const { stackTraceLimit } = Error;
+  Error.stackTraceLimit = DEPTH;
+  try {
+    return create();
+  } finally {
+    Error.stackTraceLimit = stackTraceLimit;
+  }
+}
