@@ -558,6 +558,9 @@ importers:
       '@chronik/raft-core':
         specifier: workspace:^
         version: link:../raft-core
+      '@chronik/schema-registry':
+        specifier: workspace:^
+        version: link:../schema-registry
       '@chronik/testkit':
         specifier: workspace:^
         version: link:../testkit

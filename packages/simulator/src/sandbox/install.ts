@@ -2,6 +2,7 @@ import { installClocks } from "./clocks.ts";
 import { installEscapes } from "./escapes.ts";
 import { installFileEscapes } from "./escapes-files.ts";
 import { installNativeEscapes } from "./escapes-native.ts";
+import { installHttp } from "./http.ts";
 import { installModuleLoading } from "./module-loading.ts";
 import { installOutput } from "./output.ts";
 import { installProcessObject } from "./process-object.ts";
@@ -21,6 +22,7 @@ export function installSandbox(): void {
   installRandomness();
   installThreadPool();
   installSockets();
+  installHttp();
   installProcessObject();
   installOutput();
   installModuleLoading();

@@ -4,9 +4,12 @@
  */
 import { AsyncResource } from "node:async_hooks";
 import net from "node:net";
-import type { ByteStream, PeerAddress } from "@chronik/transport-tcp";
+import tls from "node:tls";
+import type { ByteStream, PeerAddress, StreamHandlers } from "@chronik/transport-tcp";
 import { intercept } from "./intercept.ts";
-import type { Handle, VirtualProcess } from "./virtual-process.ts";
+import { sharedState } from "./realms.ts";
+import { ADVICE, adviceFor } from "./socket-advice.ts";
+import { execution, type Handle, type VirtualProcess } from "./virtual-process.ts";
 
 type Done = (error?: Error | null) => void;
 
@@ -15,98 +18,201 @@ type Socket = net.Socket & {
   connecting: boolean;
   /** Restarts the idle timeout. */
   _unrefTimer(): void;
+  _undestroy(): void;
 };
 
-const USE_BROKERS =
-  "Only the simulated cluster is reachable. Pass the process's `brokers` to the Kafka client, use `store` in place " +
-  "of a database, and replace other services with functions.";
+const CLOSED_EARLY = "Socket closed before the connection was established";
+
+const owners = sharedState("socket owners", () => new WeakMap<net.Socket, VirtualProcess>());
 
 export function installSockets(): void {
   intercept(net.Socket.prototype, "connect", ({ process, self, args }) => {
     // `net.connect` passes its normalized arguments as one array.
     const list: unknown[] = Array.isArray(args[0]) ? args[0] : args;
     const address = addressOf(list);
-    if (typeof address === "string") throw process.escape(`connected to the socket ${address}`, USE_BROKERS);
-    if (self.encrypted) {
-      throw process.escape(
-        `opened a TLS connection to ${address.host}:${address.port}`,
-        "The simulated cluster has no TLS or SASL. Leave them out of the client's options in the simulation.",
-      );
-    }
     const onConnect = list.at(-1);
     if (typeof onConnect === "function") self.once("connect", onConnect);
-    const stream = process.isDead ? null : process.environment.connect(address);
-    if (stream === null) throw process.escape(`connected to ${address.host}:${address.port}`, USE_BROKERS);
-    attachSocket(process, self, stream, address);
-    return self;
+    if (self.encrypted) return rejectTls(process, address);
+    return connectSocket(process, self, address, `connected to ${textOf(address)}`);
   });
+  intercept(tls, "connect", ({ process, args }) => rejectTls(process, addressOf(args)));
+  intercept(net.Socket.prototype, "write", ({ process, self, original }) => {
+    const owner = owners.get(self);
+    // The standard streams are sockets without a peer address.
+    if (owner === process || self.remoteAddress === undefined) return original();
+    const opener = owner === undefined ? "outside the simulation" : "by another process or before a restart";
+    const peer = textOf({ host: self.remoteAddress, port: self.remotePort });
+    process.escape(`wrote to a connection to ${peer} that was opened ${opener}`, ADVICE.sharedClient);
+    return false;
+  });
+}
+
+/**
+ * Connects a socket, or fails the run if the address is not simulated. The socket of a dead process never connects: an
+ * error would let a retry loop spin.
+ *
+ * @param what Describes the call, as for {@link VirtualProcess.escape}.
+ */
+export function connectSocket(
+  process: VirtualProcess,
+  socket: net.Socket,
+  address: PeerAddress | string,
+  what: string,
+): net.Socket {
+  if (process.isDead) return Object.assign(socket, { connecting: true });
+  const stream = typeof address === "string" ? null : process.environment.connect(address);
+  if (stream === null || typeof address === "string") throw process.escape(what, adviceFor(address));
+  stream.attach(bindSocket(process, socket as Socket, stream, address));
+  return socket;
+}
+
+/** Passes a stream that a listener has accepted to a process, as a socket. */
+export function acceptSocket(process: VirtualProcess, stream: ByteStream, accept: (socket: net.Socket) => void): void {
+  const socket = new net.Socket({ allowHalfOpen: true }) as Socket;
+  const handlers = bindSocket(process, socket, stream, { host: stream.remoteHost, port: stream.remotePort });
+  socket.connecting = false;
+  stream.attach(handlers);
+  process.post(() => accept(socket));
+}
+
+function rejectTls(process: VirtualProcess, address: PeerAddress | string): net.Socket {
+  if (process.isDead) return Object.assign(new net.Socket(), { connecting: true });
+  throw process.escape(`opened a TLS connection to ${textOf(address)}`, adviceFor(address, { isTls: true }));
 }
 
 /** Returns a path for an IPC connection. */
 function addressOf([first, second]: readonly unknown[]): PeerAddress | string {
   if (typeof first === "object" && first !== null) {
-    const { path, host, port } = first as { path?: string | null; host?: string; port?: number | string };
-    return path || { host: host || "localhost", port: Number(port) };
+    const { path, host, port, socket } = first as net.TcpNetConnectOpts & { path?: string; socket?: net.Socket };
+    return path || { host: host || socket?.remoteAddress || "localhost", port: Number(port ?? socket?.remotePort) };
   }
   if (Number.isNaN(Number(first))) return String(first);
+  if (typeof second === "object") return addressOf([{ ...second, port: first }]);
   return { host: typeof second === "string" ? second : "localhost", port: Number(first) };
 }
 
-/** Makes a socket read from and write to a simulated stream that is still connecting. */
-export function attachSocket(process: VirtualProcess, socket: Socket, stream: ByteStream, remote: PeerAddress): void {
-  const scope = new AsyncResource("SimulatedSocket");
-  const handle: { isActive: boolean } & Handle = { isActive: true };
-  const setActive = (isActive: boolean) => {
-    handle.isActive = isActive;
+function textOf(address: PeerAddress | string): string {
+  return typeof address === "string" ? `the socket ${address}` : `${address.host}:${address.port}`;
+}
+
+/** Makes a socket read from and write to a stream that is still connecting. Returns the handlers for the stream. */
+function bindSocket(process: VirtualProcess, socket: Socket, stream: ByteStream, remote: PeerAddress): StreamHandlers {
+  // Preserves the caller's own `AsyncLocalStorage` contexts.
+  const scope = execution.storage.run(process, () => new AsyncResource("SimulatedSocket"));
+  let hasRef = true;
+  // Writes that the network has yet to take. Node.js has reported them as written, so a close must not drop them.
+  let unsent = 0;
+  let isConnectionOver = false;
+  const handle: Handle = {
+    get isActive() {
+      return hasRef || unsent > 0;
+    },
+  };
+  const counters = { bytesRead: 0, bytesWritten: 0 };
+  // Not `socket.destroyed`, which is reset if the socket connects again.
+  let isClosed = false;
+  const setRef = (value: boolean) => {
+    hasRef = value;
     return socket;
+  };
+  const closeIfSent = () => {
+    if (!isClosed || unsent > 0 || process.isDead) return;
+    stream.destroy();
+    process.handles.delete(handle);
+  };
+  const onSent = (count: number) => {
+    unsent -= count;
+    closeIfSent();
+    // Lets an idle process exit.
+    if (unsent === 0 && (isClosed || !hasRef)) process.post(() => {});
   };
   const post = (callback: () => void) =>
     process.post(() => {
-      if (socket.destroyed) return;
+      if (isClosed) return;
       socket._unrefTimer();
       scope.runInAsyncScope(callback);
     });
-  const destroy = socket._destroy;
+  const whenConnected = (done: Done, send: () => void) => {
+    if (socket.connecting) {
+      const fail = () => done(Object.assign(new Error(CLOSED_EARLY), { code: "ERR_SOCKET_CLOSED_BEFORE_CONNECTION" }));
+      socket.once("close", fail).once("connect", () => {
+        socket.off("close", fail);
+        whenConnected(done, send);
+      });
+    } else if (!process.isDead) {
+      send();
+      done();
+    }
+  };
 
+  if (socket.destroyed) socket._undestroy();
+  // Node.js replaces this method after the peer's FIN.
+  Reflect.deleteProperty(socket, "write");
+  owners.set(socket, process);
   process.handles.add(handle);
+  Object.defineProperties(socket, {
+    pending: { configurable: true, get: () => socket.connecting || isClosed },
+    bytesRead: { configurable: true, get: () => counters.bytesRead },
+    bytesWritten: { configurable: true, get: () => counters.bytesWritten },
+  });
   Object.assign(socket, {
     connecting: true,
-    ref: () => setActive(true),
-    unref: () => setActive(false),
+    ref: () => setRef(true),
+    unref: () => setRef(false),
+    resetAndDestroy: () => socket.destroy(),
     _getpeername: () => ({ address: remote.host, port: remote.port, family: "IPv4" }),
     _read: () => {},
     _writev: null,
     _write(chunk: string | Uint8Array, encoding: BufferEncoding, done: Done) {
-      socket._unrefTimer();
-      // The network keeps the bytes, and the caller may reuse its buffer.
-      const bytes = typeof chunk === "string" ? Buffer.from(chunk, encoding) : Buffer.from(chunk);
-      if (!process.isDead && bytes.length > 0) stream.write([bytes], () => {});
-      done();
+      whenConnected(done, () => {
+        socket._unrefTimer();
+        // The network keeps the bytes, and the caller may reuse its buffer.
+        const bytes = typeof chunk === "string" ? Buffer.from(chunk, encoding) : Buffer.from(chunk);
+        counters.bytesWritten += bytes.length;
+        if (bytes.length === 0 || isConnectionOver) return;
+        unsent++;
+        stream.write([bytes], () => onSent(1));
+      });
     },
-    _final(done: Done) {
-      if (!process.isDead) stream.end();
-      done();
-    },
+    _final: (done: Done) => whenConnected(done, () => stream.end()),
     _destroy(error: Error | null, done: Done) {
-      if (!process.isDead) stream.destroy();
-      process.handles.delete(handle);
-      destroy.call(socket, error, done);
+      isClosed = true;
+      socket.connecting = false;
+      clearIdleTimeout(socket);
+      closeIfSent();
+      done(error);
+      // As in Node.js, in a later event than `error`.
+      process.complete(0, () => scope.runInAsyncScope(() => socket.emit("close", Boolean(error))));
     },
   });
-  stream.attach({
+  socket._unrefTimer();
+  return {
     connected: () =>
       post(() => {
         socket.connecting = false;
         socket.emit("connect");
         socket.emit("ready");
       }),
-    data: (bytes) => post(() => socket.push(Buffer.from(bytes))),
+    data: (bytes) =>
+      post(() => {
+        counters.bytesRead += bytes.length;
+        socket.push(Buffer.from(bytes));
+      }),
     ended: () =>
       post(() => {
         socket.push(null);
         socket.read(0);
       }),
     failed: (error) => post(() => socket.destroy(error)),
-    closed: () => {},
-  });
+    closed() {
+      isConnectionOver = true;
+      onSent(unsent);
+    },
+  };
+}
+
+/** `setTimeout(0)` does nothing once a socket is destroyed. */
+function clearIdleTimeout(socket: net.Socket): void {
+  const key = Object.getOwnPropertySymbols(socket).find(({ description }) => description === "timeout");
+  if (key !== undefined) clearTimeout(Reflect.get(socket, key));
 }

@@ -11,6 +11,7 @@ import {
 } from "@chronik/kafka-protocol";
 import type { ByteStream, StreamHandlers } from "@chronik/transport-tcp";
 import { systemError } from "../network/environment.ts";
+import { ADVICE } from "../sandbox/socket-advice.ts";
 import type { VirtualProcess } from "../sandbox/virtual-process.ts";
 import type { ProcessEvent } from "./journal.ts";
 
@@ -20,6 +21,9 @@ const WRITES: ReadonlySet<number> = new Set(
     ({ key }) => key,
   ),
 );
+
+/** The API key, the version and the correlation id. */
+const HEADER_BYTES_MIN = 8;
 
 export interface KafkaStreamInit {
   readonly stream: ByteStream;
@@ -37,8 +41,9 @@ export class KafkaStream implements ByteStream {
   readonly #init: KafkaStreamInit;
   readonly #requests = new FrameReader();
   readonly #responses = new FrameReader();
-  /** Request frames by correlation id. */
-  readonly #inFlight = new Map<number, Uint8Array>();
+  /** Request frames in the order of their responses. */
+  readonly #inFlight: Uint8Array[] = [];
+  #hasWritten = false;
 
   constructor(init: KafkaStreamInit) {
     this.#init = init;
@@ -57,8 +62,9 @@ export class KafkaStream implements ByteStream {
     const data = (bytes: Uint8Array) => {
       for (const frame of this.#responses.push(bytes)) {
         const correlationId = viewOf(frame).getInt32(0);
-        const request = this.#inFlight.get(correlationId)!;
-        this.#inFlight.delete(correlationId);
+        // Any requests before it had acks=0, and get no response.
+        const index = this.#inFlight.findIndex((each) => viewOf(each).getInt32(4) === correlationId);
+        const request = this.#inFlight.splice(0, index + 1).at(-1)!;
         const isLost = WRITES.has(apiKeyOf(request)) && losesResponse();
         record({ kind: "response", node, frame, request, isLost });
         if (isLost) {
@@ -72,22 +78,20 @@ export class KafkaStream implements ByteStream {
     stream.attach({ ...handlers, data });
   }
 
-  write(buffers: readonly Uint8Array[]): void {
+  write(buffers: readonly Uint8Array[], written: () => void): void {
     const { stream, node, process, onEffect, record } = this.#init;
-    for (const frame of buffers.flatMap((bytes) => this.#requests.push(bytes))) {
+    const frames = this.#framesOf(buffers);
+    if (frames === null) process.escape(`sent data that is not a Kafka request to broker ${node}`, ADVICE.onlyKafka);
+    for (const frame of frames ?? []) {
       const apiKey = apiKeyOf(frame);
-      if (apiKey === saslHandshake.key) {
-        process.escape(
-          "tried to authenticate with SASL",
-          "The simulated cluster has no TLS or SASL. Leave them out of the client's options in the simulation.",
-        );
-      }
+      if (apiKey === saslHandshake.key) process.escape("tried to authenticate with SASL", ADVICE.noSecurity);
       if (WRITES.has(apiKey)) onEffect();
       if (process.isDead) return;
-      this.#inFlight.set(viewOf(frame).getInt32(4), frame);
+      this.#inFlight.push(frame);
       record({ kind: "request", node, frame });
       stream.write([withLength(frame)], () => {});
     }
+    stream.write([], written);
   }
 
   end(): void {
@@ -104,6 +108,20 @@ export class KafkaStream implements ByteStream {
 
   resume(): void {
     this.#init.stream.resume();
+  }
+
+  /** Returns the requests that these bytes complete, or null if the bytes belong to another protocol. */
+  #framesOf(buffers: readonly Uint8Array[]): Uint8Array[] | null {
+    // A client's first request is small. Text or a TLS record would read as the length of a huge one.
+    if (!this.#hasWritten && buffers[0]?.[0] !== 0) return null;
+    this.#hasWritten = true;
+    try {
+      const frames = buffers.flatMap((bytes) => this.#requests.push(bytes));
+      return frames.every(({ length }) => length >= HEADER_BYTES_MIN) ? frames : null;
+    } catch (error) {
+      if (error instanceof RangeError) return null;
+      throw error;
+    }
   }
 }
 

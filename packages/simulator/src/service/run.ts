@@ -94,6 +94,7 @@ export async function runSeed(
   } finally {
     for (const supervisor of supervisors) supervisor.kill();
     operator.close();
+    world.schemaRegistry.close();
   }
 }
 

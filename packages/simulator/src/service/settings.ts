@@ -25,6 +25,8 @@ type Limit = keyof typeof LIMITS;
 
 const OPTIONS = ["topics", "processes", "check", "store", "seeds", "faults", "timeline", "signal"];
 
+const SCHEMA_VALIDATION = ["confluent.key.schema.validation", "confluent.value.schema.validation"];
+
 /** @throws TypeError */
 export function settingsOf(options: SimulationOptions): Settings {
   checkNames("the options", options, [...OPTIONS, ...Object.keys(LIMITS)]);
@@ -57,6 +59,10 @@ function topicsOf(topics: NonNullable<SimulationOptions["topics"]>): Settings["t
     checkNames(path, topic, ["partitions", "configs", "input"]);
     const { partitions = 3, configs = {}, input = [] } = topic;
     expect(isObject(configs), `${path}.configs`, "an object of names and values", configs);
+    for (const config of SCHEMA_VALIDATION) {
+      const expected = "false, because the simulated brokers do not validate schema ids";
+      expect(!/^\s*true\s*$/i.test(`${configs[config]}`), `${path}.configs["${config}"]`, expected, configs[config]);
+    }
     if (typeof input !== "function") checkInput(name, input);
     return { name, partitions: positive(`${path}.partitions`, partitions), configs, input };
   });

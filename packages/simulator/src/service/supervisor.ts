@@ -4,6 +4,7 @@ import { type Exit, VirtualProcess } from "../sandbox/virtual-process.ts";
 import { errorText, RunFailure } from "./failure.ts";
 import type { ProcessEvent } from "./journal.ts";
 import { KafkaStream } from "./kafka-stream.ts";
+import { REGISTRY_URL } from "./schema-registry.ts";
 import type { Instance } from "./settings.ts";
 import { storeClient } from "./store.ts";
 import { NODES, nodeAt, type World } from "./world.ts";
@@ -44,14 +45,23 @@ export class Supervisor {
     const { name } = this;
     const { loop, streams, store: data } = this.#world;
     const sockets = this.#world.sockets(name);
+    const connections: ByteStream[] = [];
     const process: VirtualProcess = new VirtualProcess({
       name,
       loop,
       random: streams.stream(`process ${name}`),
-      connect: (address) => this.#connect(process, sockets, address),
+      connect: (address) => {
+        const stream = this.#connect(process, sockets, address);
+        if (stream !== null) connections.push(stream);
+        return stream;
+      },
       onOutput: (text) => this.#record({ kind: "output", text }),
       onEscape: (error) => loop.abort(new RunFailure("escape", error.message, error)),
-      onExit: (exit) => this.#onExit(exit),
+      onExit: (exit) => {
+        // Only a crash may lose bytes that are in flight.
+        if (exit.kind === "exited") for (const stream of connections) stream.destroy();
+        this.#onExit(exit);
+      },
     });
     const latency = streams.stream(`store ${name}`);
     const store = storeClient({
@@ -64,7 +74,7 @@ export class Supervisor {
     this.#process = process;
     this.#record({ kind: "start" });
     const brokers = NODES.map((node) => `${hostOf(node)}:${KAFKA_PORT}`);
-    process.start(() => this.#instance.run({ brokers, store, name }));
+    process.start(() => this.#instance.run({ brokers, schemaRegistry: REGISTRY_URL, store, name }));
   }
 
   /** SIGKILL. The caller decides whether and when the process restarts. */
@@ -74,7 +84,7 @@ export class Supervisor {
 
   #connect(process: VirtualProcess, sockets: Sockets, address: PeerAddress): ByteStream | null {
     const node = nodeAt(address);
-    if (node === undefined) return null;
+    if (node === undefined) return this.#world.schemaRegistry.connect(sockets, address);
     return new KafkaStream({
       stream: sockets.connect(address),
       node,

@@ -65,6 +65,8 @@ export interface ProcessOptions {
 export interface ProcessContext {
   /** The bootstrap servers, as `host:port`. */
   readonly brokers: string[];
+  /** The URL of a schema registry with Confluent's REST API. It is empty at the start of a run, and never fails. */
+  readonly schemaRegistry: string;
   readonly store: Store;
   /** The name of the instance, such as `billing-2`. It stays the same after a restart. */
   readonly name: string;

@@ -13,6 +13,7 @@ import { RandomStreams } from "../world/random-streams.ts";
 import { Trace } from "../world/trace.ts";
 import { errorText, RunFailure } from "./failure.ts";
 import { Journal } from "./journal.ts";
+import { SimulatedRegistry } from "./schema-registry.ts";
 import type { Settings } from "./settings.ts";
 import { StoreData } from "./store.ts";
 
@@ -44,6 +45,7 @@ export class World {
   readonly network: SimNetwork;
   readonly cluster: SimCluster;
   readonly store: StoreData;
+  readonly schemaRegistry: SimulatedRegistry;
   readonly #settings: Settings;
   /** Number of callbacks by process name. */
   readonly #steps = new Map<string, number>();
@@ -55,6 +57,7 @@ export class World {
     this.store = StoreData.from(settings.store);
     this.streams = new RandomStreams(seed);
     this.network = new SimNetwork({ queue, streams: this.streams, fragmentBytesMax: 0 });
+    this.schemaRegistry = new SimulatedRegistry(this.loop, this.network, this.streams);
     const onBug = (node: number, error: unknown) =>
       this.loop.abort(new RunFailure("internal", `broker ${node} failed with ${errorText(error)}`, error));
     this.cluster = new SimCluster({
