@@ -80,6 +80,11 @@ const benchmarks = {
     // Run from source, so that edits take effect without a build.
     source: true,
   },
+  simulation: {
+    what: "Measure seeds per CPU second, for the order service in examples/simulation",
+    package: "@chronik/simulator",
+    file: "tools/bench/simulation.ts",
+  },
   "sim-large": {
     what: "Simulate 50 nodes and 20,000 partitions: failovers, metadata, CPU time and memory",
     file: "tools/bench/sim-large.ts",

@@ -24,6 +24,8 @@ export async function runService({ brokers, database }: Dependencies, handleOrde
   // KafkaJS has other retry defaults if NODE_ENV is "test". Setting all of them makes the tests match production.
   const retry = { retries: 5, initialRetryTime: 300, maxRetryTime: 30_000, multiplier: 2, factor: 0.2 };
   const kafka = new Kafka({ clientId: "billing", brokers, retry, logLevel: logLevel.ERROR });
+  // Not `idempotent`: KafkaJS reuses the sequence numbers of a failed send, so a broker that did append it would drop
+  // the next invoice as a duplicate. Repeated invoices are harmless here.
   const producer = kafka.producer({ createPartitioner: Partitioners.DefaultPartitioner });
   const consumer = kafka.consumer({ groupId: "billing", sessionTimeout: 10_000, maxWaitTimeInMs: 1000 });
 

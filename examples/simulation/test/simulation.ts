@@ -6,7 +6,6 @@ import {
   inOrderPerKey,
   type RunResult,
   type SimulationOptions,
-  type StoreEntry,
   type TopicRecord,
 } from "@chronik/simulator";
 import type { Order } from "../src/billing.ts";
@@ -41,7 +40,7 @@ function check({ records, store, group }: RunResult): void {
   const id = (record: TopicRecord): string => JSON.parse(String(record.value)).id;
 
   caughtUp(group("billing"));
-  exactlyOnce(orders, store.entries<Order>("charges/"), { id, outputId: ({ value }: StoreEntry<Order>) => value.id });
+  exactlyOnce(orders, store.entries<Order>("charges/"), { id, outputId: ({ value }) => value.id });
   atLeastOnce(orders, invoices, { id });
   inOrderPerKey(orders, invoices, { id });
 

@@ -16,13 +16,14 @@ import { pack } from "./pack.mjs";
 import { exampleSteps } from "./projects.mjs";
 import { runQueueExample } from "./queue.mjs";
 import { followSecurity } from "./security.mjs";
+import { runSimulationExample } from "./simulation.mjs";
 import { Steps } from "./steps.mjs";
 import { followTutorial } from "./tutorial.mjs";
 
 const HELP = `npm run verify examples -- [--only <name>] [--confluent] [--keep]
 
-  --only <name>  Run one of vitest, jest, node-test, queue, git, tutorial, first-cluster, operations, security,
-                 grow-and-shrink, image, deploy
+  --only <name>  Run one of vitest, jest, node-test, queue, simulation, git, tutorial, first-cluster, operations,
+                 security, grow-and-shrink, image, deploy
   --confluent    Also test @confluentinc/kafka-javascript. npm downloads its native addon from GitHub, or compiles
                  it in a few minutes with npm_config_build_from_source=true and CKJS_LINKING=dynamic
   --keep         Keep the working directories`;
@@ -34,6 +35,7 @@ run("turbo", [
   "build",
   "--filter=@chronik/server",
   "--filter=@chronik/queue",
+  "--filter=@chronik/simulator",
   "--output-logs=errors-only",
   "--log-order=grouped",
 ]);
@@ -45,6 +47,7 @@ try {
   const chosen = {
     ...exampleSteps({ directory, tarball, confluent: flags.confluent }),
     queue: runQueueExample,
+    simulation: runSimulationExample,
     git: installFromGit,
     tutorial: followTutorial,
     "first-cluster": followFirstCluster,
