@@ -18,6 +18,7 @@ const checks = {
   "wal:disk": "Test kill -9, full disks and failing syncs on a real disk",
   fuzz: "Send a node unusual and malformed requests for every API version",
   clients: "Test third-party Kafka clients and tools against a cluster",
+  simulation: "Test the packed simulator under vitest, Jest and node:test, and check that its seeds repeat",
   avro: "Compare Avro compatibility verdicts with Apache Avro's on generated schemas (needs Java and Maven)",
   windows: "Run the server on Node.js for Windows, under Wine (needs Wine)",
   console: "Test the console in Chromium, including keyboard use and small screens",
@@ -187,6 +188,10 @@ const commands = {
     if (!Object.hasOwn(programs, rest[0] ?? "")) return foreground(join(root, "tools/compat/clients/main.mjs"), rest);
     turbo("build", "--filter=@chronik/server");
     runSource(programs[rest[0]], rest.slice(1));
+  },
+  simulation() {
+    turbo("build", "--filter=@chronik/simulator");
+    foreground(join(root, "tools/compat/simulation/main.mjs"), rest);
   },
   avro() {
     runSource("tools/compat/avro/main.ts", rest);

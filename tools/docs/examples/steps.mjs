@@ -27,8 +27,8 @@ export class Steps {
     console.log(`not tried  ${name}: ${reason}`);
   }
 
-  summary() {
-    return `examples: ${this.#passed} passed, ${this.failed} failed, ${this.#untried} not tried`;
+  summary(name = "examples") {
+    return `${name}: ${this.#passed} passed, ${this.failed} failed, ${this.#untried} not tried`;
   }
 }
 

@@ -1,0 +1,55 @@
+// Tests the packed @chronik/simulator as its users run it: under three test runners, with two Kafka clients.
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { parseArgs } from "node:util";
+import { Steps } from "../../docs/examples/steps.mjs";
+import { installProject } from "./project.mjs";
+import { checkRepeatability } from "./repeatability.mjs";
+import { checkRunners } from "./runners.mjs";
+
+const USAGE = `Usage: npm run verify simulation -- [options]
+
+  --only <part>  Run one part:
+                   runners        vitest, Jest and node:test, each with KafkaJS and @platformatic/kafka
+                   repeatability  every seed in two fresh processes, on Node.js 20 and on Node.js 24
+  --seeds <n>    Number of seeds for repeatability (default: 10)
+  --keep         Keep the temporary project`;
+const PARTS = { runners: checkRunners, repeatability: checkRepeatability };
+
+const { only, seeds, keep } = parseFlags();
+const project = mkdtempSync(join(tmpdir(), "chronik-simulation-"));
+const steps = new Steps();
+try {
+  if (await steps.try("npm install", () => installProject(project))) {
+    for (const part of only === undefined ? Object.keys(PARTS) : [only]) await PARTS[part](steps, project, seeds);
+  }
+} finally {
+  if (keep) console.log(`the project is in ${project}`);
+  else rmSync(project, { recursive: true, force: true });
+}
+console.log(steps.summary("simulation"));
+if (steps.failed > 0) process.exitCode = 1;
+
+function parseFlags() {
+  try {
+    const { values } = parseArgs({
+      options: {
+        only: { type: "string" },
+        seeds: { type: "string", default: "10" },
+        keep: { type: "boolean" },
+        help: { type: "boolean" },
+      },
+    });
+    if (values.help) {
+      console.log(USAGE);
+      process.exit(0);
+    }
+    if (values.only !== undefined && !Object.hasOwn(PARTS, values.only)) throw new Error(`unknown part ${values.only}`);
+    if (!/^[1-9]\d*$/.test(values.seeds)) throw new Error(`--seeds must be a positive integer, not ${values.seeds}`);
+    return { ...values, seeds: Number(values.seeds) };
+  } catch (error) {
+    console.error(`${error.message}\n\n${USAGE}`);
+    process.exit(1);
+  }
+}

@@ -1,0 +1,27 @@
+// The temporary project in which the checks run.
+import { cpSync } from "node:fs";
+import { availableParallelism } from "node:os";
+import { join } from "node:path";
+import { pack } from "../../docs/examples/pack.mjs";
+import { runCommand } from "../../docs/examples/steps.mjs";
+
+export const CLIENTS = ["kafkajs", "@platformatic/kafka"];
+
+/** Installs the packed simulator, the clients and the test runners. */
+export async function installProject(project) {
+  cpSync(join(import.meta.dirname, "project"), project, { recursive: true });
+  pack("packages/simulator", join(project, "chronik-simulator.tgz"));
+  await runCommand("npm install --prefer-offline --no-audit --no-fund", project);
+}
+
+/** Runs one job per CPU core at a time. */
+export async function inParallel(jobs) {
+  const pending = [...jobs];
+  const work = async () => {
+    while (pending.length > 0) await pending.shift()();
+  };
+  await Promise.all(Array.from({ length: availableParallelism() }, work));
+}
+
+/** Joins words into a file name. */
+export const fileName = (...words) => words.join("-").replace(/\W+/g, "-");
