@@ -3,6 +3,7 @@
 /** The frame through which a process entered the sandbox: a proxy trap or the async hook. */
 const ENTRY_FRAME = /^\s+at (\w+\.)?(apply|construct|init) /;
 const NODE_FRAME = /^\s+at (.* \(|async )?(node:|<anonymous>)/;
+const LOADER_FRAME = /node_modules[\\/](vite|vite-node|vitest|jest-runtime|tsx)[\\/]/;
 const FRAME = /^\s+at /;
 const DEPTH = 50;
 
@@ -26,7 +27,7 @@ export function errorAtCaller<Failure extends Error>(create: () => Failure): Fai
   const error = withDeepStack(create);
   const lines = String(error.stack).split("\n");
   const entry = lines.findIndex((line) => ENTRY_FRAME.test(line));
-  const caller = lines.findIndex((line, index) => index > entry && !NODE_FRAME.test(line));
+  const caller = lines.findIndex((line, index) => index > entry && !NODE_FRAME.test(line) && !LOADER_FRAME.test(line));
   if (entry === -1 || caller === -1) return error;
   error.stack = lines.filter((line, index) => index >= caller || !FRAME.test(line)).join("\n");
   return error;

@@ -1,10 +1,10 @@
 /** Rejects file I/O, except for standard output and the files that Node.js and test runners read for themselves. */
-import fs from "node:fs";
 import { callers } from "./call-stack.ts";
 import { bindingOf, describeCall, forbid, functionsOf } from "./forbid.ts";
 import { type Call, intercept } from "./intercept.ts";
 import { isImporting, rejectImport } from "./module-loading.ts";
 import { writeOutput } from "./output.ts";
+import { mainGlobal } from "./realms.ts";
 import { outside } from "./virtual-process.ts";
 
 export const USE_NO_FILES =
@@ -12,6 +12,8 @@ export const USE_NO_FILES =
 
 /** `assert(value)` quotes its source code in the message, and Jest resolves modules in JavaScript. */
 const TOOL_FRAME = /^(getErrMessage|getErrorSource\w*) node:|[\\/]jest-(resolve|message-util)[\\/]/m;
+
+const CAPTURED = Symbol.for("@chronik/simulator/captured");
 
 /** The functions of the binding that write to a file descriptor, and how to get the data from their arguments. */
 const WRITES: Readonly<Record<string, (args: Call["args"]) => Buffer>> = {
@@ -22,6 +24,8 @@ const WRITES: Readonly<Record<string, (args: Call["args"]) => Buffer>> = {
 };
 
 export function installFileEscapes(): void {
+  // Not imported, because Jest would substitute the test's mock of the module.
+  const fs = mainGlobal.process.getBuiltinModule("node:fs");
   for (const [name, api] of Object.entries({ fs, "fs.promises": fs.promises })) {
     for (const key of functionsOf(api)) {
       intercept(api, key, (call) => (isOutput(call) ? call.original() : reject(`${name}.${key}`, call)));
@@ -36,6 +40,15 @@ export function installFileEscapes(): void {
   for (const watcher of [bindingOf("fs_event_wrap").FSEvent!, binding.StatWatcher!]) {
     forbid(watcher.prototype, "start", (args) => describeCall("fs.watch", args), USE_NO_FILES);
   }
+  // Newer versions of Node.js transfer whole files in one job.
+  for (const [job, name] of Object.entries({ ReadFileJob: "readFile", WriteFileJob: "writeFile", CpDirJob: "cp" })) {
+    forbid(binding[job]?.prototype ?? {}, "run", () => `called fs.${name}()`, USE_NO_FILES);
+  }
+}
+
+/** Whether an asynchronous request wrote to standard output or standard error. */
+export function isCapturedWrite(request: object): boolean {
+  return CAPTURED in request;
 }
 
 function isOutput({ args: [descriptor] }: Call): boolean {
@@ -56,7 +69,8 @@ function completeOutput(key: string, call: Call): unknown {
   if (key === "fstat") return request === undefined ? call.original() : reject("fs.fstat", call);
   const data = WRITES[key]?.(call.args);
   if (data !== undefined) writeOutput(call.process, data.toString());
+  if (request === undefined) return data?.length;
+  request[CAPTURED] = true;
   // In the same step, even if the process dies: a logger at the top level of a module would otherwise wait forever.
-  if (request !== undefined) process.nextTick(() => request.oncomplete(null, data?.length));
-  return data?.length;
+  return process.nextTick(() => request.oncomplete(null, data?.length));
 }

@@ -10,7 +10,7 @@ import { join } from "node:path";
 import { monitorEventLoopDelay } from "node:perf_hooks";
 import { promisify } from "node:util";
 import workerThreads from "node:worker_threads";
-import { afterAll, afterEach, describe, expect, onTestFinished, test } from "vitest";
+import { afterAll, afterEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { Module } from "./module-loading.ts";
 import { runProcess } from "./testing/run-process.ts";
 
@@ -44,6 +44,7 @@ describe("a call that leads outside fails the run before it takes effect", () =>
     ['called fs.watch("FILE")', () => fs.watch(file)],
     ['called fs.writeFile("FILE")', () => saved(fs, "writeFileSync")(file, "")],
     ['called fs.watch("FILE")', () => saved(fs, "watch")(file)],
+    ["called fs.", () => saved(fs, "writeFile")(file, "", () => {})],
     ['called fs.mkdir("FILE")', () => saved(fs, "mkdir")(file, () => {})],
     ['called fs.open("FILE")', () => saved(fs.promises, "open")(file, "w")],
     ['called child_process.spawn("NODE"). Call the code directly', () => childProcess.spawn(node, ["-e", script])],
@@ -53,6 +54,7 @@ describe("a call that leads outside fails the run before it takes effect", () =>
     ["called cluster.fork(). Set `instances`", () => cluster.fork()],
     ['called new Worker("FILE")', () => new workerThreads.Worker(file)],
     ["called MessagePort.postMessage()", () => new MessageChannel().port1.postMessage(1)],
+    ["called Atomics.notify()", () => Atomics.notify(new Int32Array(new SharedArrayBuffer(4)), 0)],
     ["called server.listen(0). A simulated process cannot", () => http.createServer().listen(0, "127.0.0.1")],
     ['called dgram.createSocket("udp4")', () => dgram.createSocket("udp4")],
     ['called dns.lookup("127.0.0.1")', () => dns.lookup("127.0.0.1", () => {})],
@@ -116,6 +118,11 @@ describe("the async hook", () => {
     expect(error.stack?.split("\n")[1]).toContain("escapes.test.ts");
   });
 
+  test("rejects a file request that bypasses the replaced functions", async () => {
+    const error = await escapeOf(() => saved(fs, "opendir")(file, () => {}));
+    expect(error.message).toContain("accessed a file (FSREQCALLBACK). Files are not simulated");
+  });
+
   test("allows resources that do not complete in real time", async () => {
     const { result } = await runProcess(async () => {
       monitorEventLoopDelay();
@@ -125,6 +132,19 @@ describe("the async hook", () => {
     });
     expect(result).toEqual(["ab"]);
   });
+});
+
+test("a process may call a mock of a rejected function", async () => {
+  await runProcess(() => {});
+  const mock = vi.spyOn(fs, "readFileSync").mockReturnValue("text");
+  const { result } = await runProcess(() => fs.readFileSync(file));
+  mock.mockRestore();
+  expect(result).toBe("text");
+});
+
+test("a message port of a process that has ended does not keep the real process alive", async () => {
+  const { result } = await runProcess(() => new workerThreads.MessageChannel().port1.on("message", () => {}));
+  expect(result).toSatisfy((port: { hasRef(): boolean }) => !port.hasRef());
 });
 
 test("other code reaches the real functions while a process runs", async () => {

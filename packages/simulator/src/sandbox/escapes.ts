@@ -13,10 +13,11 @@ import workerThreads from "node:worker_threads";
 import { bindingOf, describeCall, forbid, forbidAll, functionsOf } from "./forbid.ts";
 import { intercept, replace } from "./intercept.ts";
 import { isImporting, rejectImport } from "./module-loading.ts";
-import { mainGlobal } from "./realms.ts";
+import { GLOBALS, mainGlobal } from "./realms.ts";
 import { currentProcess, loadingProcess } from "./virtual-process.ts";
 
 export const USE_PROCESSES = "Call the code directly, or declare it as another entry in `processes`.";
+export const USE_NO_THREADS = `${USE_PROCESSES} Configure a logger without a transport.`;
 const USE_NO_DNS = "Pass the process's `brokers` to the Kafka client as they are: they need no lookup.";
 const USE_NO_UDP = "Replace the client, such as a metrics or log exporter, with a function.";
 export const USE_STORE = "Use the process's `store` in place of a database.";
@@ -42,12 +43,12 @@ function forbidProcesses(): void {
 
 function forbidThreads(): void {
   const { Worker, MessagePort, BroadcastChannel } = workerThreads;
-  const alternative = `${USE_PROCESSES} For a logger, use no transport.`;
-  forbid(workerThreads, "Worker", (args) => describeCall("new Worker", args), alternative);
+  forbid(workerThreads, "Worker", (args) => describeCall("new Worker", args), USE_NO_THREADS);
   intercept(Worker.prototype, "postMessage", ({ process }) => {
     // Module customization hooks, such as those of tsx, run in a worker.
-    throw isImporting() ? rejectImport(process) : process.escape("posted a message to a worker thread", alternative);
+    throw isImporting() ? rejectImport(process) : process.escape("posted a message to a worker thread", USE_NO_THREADS);
   });
+  for (const global of GLOBALS) forbidAll(global.Atomics, "Atomics", USE_NO_THREADS, ["notify", "waitAsync"]);
   // Even within one thread, messages are delivered by the real event loop.
   for (const { name, prototype } of [MessagePort, BroadcastChannel]) {
     forbid(prototype, "postMessage", () => `called ${name}.postMessage()`, "Use an EventEmitter or setImmediate().");
@@ -71,7 +72,7 @@ function forbidNetwork(): void {
   forbid(cares, "getnameinfo", ([, address]) => describeCall("dns.lookupService", [address]), USE_NO_DNS);
 }
 
-/** A module's top-level code runs outside the simulation, so a service that started there would use the real network. */
+/** A module's top-level code runs outside the simulation, so a service started there would use the real network. */
 function forbidNetworkWhileLoading(): void {
   const { prototype } = bindingOf("tcp_wrap").TCP!;
   for (const [owner, key] of [

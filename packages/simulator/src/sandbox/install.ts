@@ -12,6 +12,8 @@ import { installSockets } from "./sockets.ts";
 import { installThreadPool } from "./thread-pool.ts";
 import { installTimers } from "./timers.ts";
 
+let isInstalled = false;
+
 /**
  * Replaces the built-in functions that simulated processes must not reach. The replacements are never removed: they
  * are transparent to all other code, and modules may have saved references to them.
@@ -26,9 +28,13 @@ export function installSandbox(): void {
   installProcessObject();
   installOutput();
   installModuleLoading();
-  installEscapes();
-  installFileEscapes();
   installNativeEscapes();
+  // Only once, so that a test can replace one of these functions with a mock, which processes may then call.
+  if (!isInstalled) {
+    installEscapes();
+    installFileEscapes();
+  }
+  isInstalled = true;
   // Jest's own `node:module` has a function of this name that does nothing.
   mainGlobal.process.getBuiltinModule("node:module").syncBuiltinESMExports();
 }

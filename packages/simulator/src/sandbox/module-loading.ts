@@ -4,8 +4,8 @@
  * `require()` runs outside the process, together with the module's top-level code. That code runs only once, so it must
  * not use the process's timers or random numbers: the first run of a seed would differ from the second.
  *
- * `import()` works only if it needs nothing but microtasks, as for a module that Node.js has already imported. Otherwise
- * it is rejected before the loader caches anything, so that it fails in every run.
+ * `import()` works only if it needs nothing but microtasks, as for a module that Node.js has already imported.
+ * Otherwise it is rejected before the loader caches anything, so that it fails in every run.
  */
 import { callers } from "./call-stack.ts";
 import { intercept } from "./intercept.ts";
@@ -32,9 +32,10 @@ export function installModuleLoading(): void {
     for (const key of Object.getOwnPropertyNames(prototype))
       if (JEST_LOADER_METHOD.test(key)) loadOutside(prototype, key);
   }
-  // Vitest asks its main process for every import, even of a module that is loaded.
-  const runner = Reflect.get(globalThis, "__vitest_mocker__")?.moduleRunner ?? {};
-  intercept(runner, "cachedModule", ({ process, args: [specifier] }) => {
+  // Vitest asks its main process for every import, even of a module that is loaded. Version 4 has a new runner.
+  const mocker = Reflect.get(globalThis, "__vitest_mocker__");
+  const [runner, key] = mocker?.executor ? [mocker.executor, "resolveUrl"] : [mocker?.moduleRunner, "cachedModule"];
+  intercept(runner ?? {}, key, ({ process, args: [specifier] }) => {
     throw rejectImport(process, specifier);
   });
   // Source map libraries read files and sort with `Math.random()`, but only for the first stack trace of a file.
