@@ -21,6 +21,13 @@ test("creates a lane per node, including unlisted ones, and a cluster lane if it
   expect(lanesOf({ nodes: [1] }, []).map(({ name }) => name)).toEqual(["node 1"]);
 });
 
+test("gives each client process a lane after those of the nodes", () => {
+  const joins: TimelineEvent = { atMs: 5, node: null, process: "billing-2", kind: "rebalance", text: "joins" };
+  const lanes = lanesOf({ nodes: [1] }, [joins, { ...joins, process: "billing-1" }]);
+  expect(lanes.map(({ name }) => name)).toEqual(["node 1", "billing-1", "billing-2"]);
+  expect(matches(joins, { hidden: new Set(), search: "billing-2" })).toBe(true);
+});
+
 test("search matches event text and node names", () => {
   const found = (search: string) => events.filter((event) => matches(event, { hidden: new Set(), search }));
   expect(found("orders-1")).toEqual([events[0]]);

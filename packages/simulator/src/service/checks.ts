@@ -21,6 +21,8 @@ export interface Evidence {
   readonly inputs: readonly TopicRecord[];
   /** The id of the input that was lost or duplicated. */
   readonly id?: string;
+  /** Where the outputs of the other inputs are: the name of a topic, or `the store`. */
+  readonly destination?: string | undefined;
   /** The outputs of those inputs. */
   readonly outputs: readonly Output[];
   /** The group that is lagging. */
@@ -190,8 +192,10 @@ function requireOutputs({ pairs, unmatched: [unmatched] }: Matches): void {
     unmatched !== undefined && lost.length === pairs.length
       ? `. The outputs have other ids, such as ${unmatched.id}; check outputId`
       : "";
+  const sample = pairs.flatMap(({ outputs }) => outputs)[0];
+  const destination = sample && ("topic" in sample ? sample.topic : "the store");
   const message = `${share(lost, pairs)} never processed. ${nameOf(lost[0])} has no output${hint}`;
-  throw new CheckError(message, { problem: "lost", inputs: [lost[0].input], id: lost[0].id, outputs: [] });
+  throw new CheckError(message, { problem: "lost", inputs: [lost[0].input], id: lost[0].id, destination, outputs: [] });
 }
 
 function share(some: readonly unknown[], all: readonly unknown[]): string {

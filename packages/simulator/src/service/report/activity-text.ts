@@ -29,16 +29,16 @@ export function activityText(activity: Activity): string {
     case "acknowledge":
       return `${activity.type} ${offsetsText(activity)}${outcomeText(activity)}`;
     case "commit": {
-      const { offset, partition, isTransactional } = activity;
-      return `commits offset ${offset} of ${partition}${isTransactional ? " in a transaction" : ""}${outcomeText(activity)}`;
+      const { offset, partition } = activity;
+      return `commits offset ${offset} of ${partition}${outcomeText(activity)}`;
     }
     case "produce": {
-      const { partition, offset, records, isTransactional } = activity;
-      const keys = records.flatMap(({ key }) => (key === null ? [] : [clipped(key, 40)]));
-      const what = keys.length === records.length ? listText(keys, 2) : counted(records.length, "record");
+      const { partition, offset, records } = activity;
+      const key = records.length === 1 ? records[0]!.key : null;
+      const what = key === null ? counted(records.length, "record") : `a record with key ${clipped(key, 40)}`;
       const where =
         offset === null ? partition : offsetsText({ partition, first: offset, last: offset + records.length - 1 });
-      return `sends ${what} to ${where}${isTransactional ? " in a transaction" : ""}${outcomeText(activity)}`;
+      return `sends ${what} to ${where}${outcomeText(activity)}`;
     }
     case "endTransaction":
       return `${activity.commits ? "commits" : "aborts"} its transaction${outcomeText(activity)}`;
@@ -48,7 +48,7 @@ export function activityText(activity: Activity): string {
       const { group, silence } = activity;
       if (silence === null) return `has been removed from group ${group}`;
       const [duration, timeout] = [silence.durationMs, silence.sessionTimeoutMs].map(durationText);
-      return `has been removed from group ${group}: no heartbeat for ${duration}, and its session timeout is ${timeout}`;
+      return `has been removed from group ${group}: no heartbeat for ${duration} (session timeout: ${timeout})`;
     }
     case "groupError":
       return `gets ${activity.error} for its ${activity.api} in group ${activity.group}`;
@@ -61,8 +61,9 @@ function offsetsText({ partition, first, last }: Offsets): string {
   return `${partition}@${first}${last > first ? `..${last}` : ""}`;
 }
 
-function outcomeText({ error, response }: Outcome): string {
-  if (error !== null) return `, which fails with ${error}`;
-  if (response === "lost") return ", which succeeds, but the response is lost";
-  return response === "none" ? ", and gets no response" : "";
+function outcomeText({ error, response, isTransactional }: Outcome & { readonly isTransactional?: boolean }): string {
+  const scope = isTransactional ? " in a transaction" : "";
+  if (error !== null) return `${scope}, which fails with ${error}`;
+  if (response === "lost") return `${scope}, which succeeds, but the response is lost`;
+  return response === "none" ? `${scope}, and gets no response` : scope;
 }

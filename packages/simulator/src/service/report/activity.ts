@@ -67,8 +67,6 @@ export type Activity =
 
 const ACKNOWLEDGE_TYPES = [undefined, "accepts", "releases", "rejects"] as const;
 const EXPELLED: ReadonlySet<unknown> = new Set(["UNKNOWN_MEMBER_ID", "FENCED_MEMBER_EPOCH"]);
-/** Part of every first join. */
-const ROUTINE: ReadonlySet<unknown> = new Set(["MEMBER_ID_REQUIRED"]);
 
 /** Returns the activities in time order. A frame that cannot be decoded becomes an activity too. */
 export function activitiesOf(journal: readonly JournalEntry[]): Activity[] {
@@ -126,9 +124,10 @@ class Exchange {
 }
 
 interface Membership {
-  sessionTimeoutMs: number;
-  /** When the coordinator last accepted a heartbeat or responded to a join. */
-  aliveAtMs: number | null;
+  readonly sessionTimeoutMs: number;
+  /** When the coordinator last accepted a request of the member. */
+  aliveAtMs: number;
+  isExpelled?: boolean;
 }
 
 /** Decodes the traffic of one incarnation of a process. */
@@ -196,9 +195,9 @@ class ProcessDecoder {
         return;
       case kafka.joinGroup: {
         const { groupId, sessionTimeoutMs } = exchange.request(kafka.joinGroup);
-        yield* this.#groupResponse(groupId, "JoinGroup", exchange.response(kafka.joinGroup)!.errorCode, atMs);
-        this.#memberships.set(groupId, { sessionTimeoutMs, aliveAtMs: null });
-        return;
+        const { errorCode } = exchange.response(kafka.joinGroup)!;
+        if (errorCode === 0) this.#memberships.set(groupId, { sessionTimeoutMs, aliveAtMs: atMs });
+        return yield* this.#groupResponse(groupId, "JoinGroup", errorCode, atMs);
       }
       case kafka.syncGroup: {
         const { groupId } = exchange.request(kafka.syncGroup);
@@ -317,6 +316,8 @@ class ProcessDecoder {
     const error = errorName(errorCode);
     const membership = this.#memberships.get(group);
     if (EXPELLED.has(error)) {
+      if (membership?.isExpelled) return;
+      if (membership !== undefined) membership.isExpelled = true;
       const durationMs = atMs - (membership?.aliveAtMs ?? atMs);
       const { sessionTimeoutMs = Number.POSITIVE_INFINITY } = membership ?? {};
       yield {
@@ -327,7 +328,8 @@ class ProcessDecoder {
       return;
     }
     if (membership !== undefined && (error === null || error === "REBALANCE_IN_PROGRESS")) membership.aliveAtMs = atMs;
-    if (error !== null && !ROUTINE.has(error)) yield { kind: "groupError", group, api, error };
+    // Every first join gets MEMBER_ID_REQUIRED.
+    if (error !== null && error !== "MEMBER_ID_REQUIRED") yield { kind: "groupError", group, api, error };
   }
 
   #assignment(group: string, topics: readonly (Topic & { readonly partitions: readonly number[] })[]): KafkaEvent {

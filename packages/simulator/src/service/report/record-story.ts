@@ -1,9 +1,9 @@
 /** Follows the records that a failed check is about through a run. */
-import { counted } from "@chronik/common";
 import { type Evidence, locationOf } from "../checks.ts";
 import type { Run } from "../run.ts";
 import type { TopicRecord } from "../types.ts";
 import type { Activity, SentRecord } from "./activity.ts";
+import { actorOf } from "./activity-text.ts";
 
 type Produce = Extract<Activity, { kind: "produce" }>;
 
@@ -28,14 +28,17 @@ export interface RecordStory {
 
 /** Returns undefined if the evidence names no record. */
 export function recordStory(run: Run, all: readonly Activity[], evidence: Evidence): RecordStory | undefined {
-  const inputs = evidence.problem === "lagging" ? firstUncommitted(run, evidence) : evidence.inputs;
+  const sources = all.filter((each) => each.kind === "produce" && evidence.inputs.some((input) => writes(each, input)));
+  const results = all.filter((each) => !sources.includes(each) && isResult(each, evidence));
+  const trails =
+    evidence.problem === "lagging"
+      ? stuckTrail(run, all, evidence)
+      : evidence.inputs.map((input) => withoutIdleFetches(trailOf(input, all), results));
+  const inputs = trails.map(({ input }) => input);
   const subjects = inputs.length > 0 ? inputs : evidence.outputs;
   if (subjects.length === 0) return undefined;
-  const trails = inputs.map((input) => trailOf(input, all, evidence.group?.id));
-  const sources = all.filter((each) => each.kind === "produce" && inputs.some((input) => writes(each, input)));
-  const results = all.filter((each) => !sources.includes(each) && isResult(each, evidence));
   const steps = [...sources, ...results, ...trails.flatMap(({ fetches, commits }) => [...fetches, ...commits])];
-  const skips = evidence.problem === "lost" ? trails.flatMap(({ skip }) => skip ?? []) : [];
+  const skips = evidence.problem === "duplicated" ? [] : trails.flatMap(({ skip }) => skip ?? []);
   return {
     subject: subjects.map(locationOf).join(" and "),
     partitions: inputs.map(partitionOf),
@@ -53,16 +56,26 @@ export function isMissingFromLog(activity: Activity, { contents, simulatedMs }: 
   return !log.some((record) => writes(activity, record));
 }
 
-function firstUncommitted({ contents }: Run, { group }: Evidence): TopicRecord[] {
-  const lagging = group?.partitions.find(({ lag }) => lag > 0);
-  if (lagging === undefined) return [];
-  const isAhead = ({ partition, offset }: TopicRecord) =>
-    partition === lagging.partition && offset >= (lagging.committed ?? 0);
-  return contents?.topics.get(lagging.topic)?.filter(isAhead).slice(0, 1) ?? [];
+/** Of the first uncommitted records of the partitions, follows the one that was fetched most often. */
+function stuckTrail({ contents }: Run, all: readonly Activity[], { group }: Evidence): Trail[] {
+  const trails = (group?.partitions ?? []).flatMap(({ topic, partition, committed, lag }) => {
+    const records = lag > 0 ? contents?.topics.get(topic) : [];
+    const input = records?.find((record) => record.partition === partition && record.offset >= (committed ?? 0));
+    return input === undefined ? [] : [trailOf(input, all, group?.id)];
+  });
+  return trails.sort((one, other) => other.fetches.length - one.fetches.length).slice(0, 1);
+}
+
+/** Drops the first fetches if nothing came of them, as when a rebalance moved the partition before it was processed. */
+function withoutIdleFetches(trail: Trail, results: readonly Activity[]): Trail {
+  const [first] = [...results, ...trail.commits].sort((one, other) => one.atMs - other.atMs);
+  if (first === undefined) return trail;
+  const start = trail.fetches.findLastIndex((fetch) => fetch.atMs <= first.atMs && actorOf(fetch) === actorOf(first));
+  return { ...trail, fetches: trail.fetches.slice(Math.max(0, start)) };
 }
 
 /** @param group If given, the processes that use only other groups are ignored. */
-function trailOf(input: TopicRecord, all: readonly Activity[], group: string | undefined): Trail {
+function trailOf(input: TopicRecord, all: readonly Activity[], group?: string): Trail {
   const trail: Trail = { input, fetches: [], commits: [] };
   const members = new Set(all.flatMap((each) => ("group" in each && each.group === group ? [each.process] : [])));
   /** The processes that have fetched the input, and have not committed it since. */
@@ -119,9 +132,15 @@ function transactionEnd(step: Activity, all: readonly Activity[]): Activity | un
   return end?.kind === "endTransaction" ? end : undefined;
 }
 
-function conclusionOf({ problem }: Evidence, trail: Trail, results: readonly Activity[], run: Run): string | undefined {
+function conclusionOf(
+  { problem, destination }: Evidence,
+  trail: Trail,
+  results: readonly Activity[],
+  run: Run,
+): string | undefined {
   const { input, fetches, commits, skip } = trail;
   const name = locationOf(input);
+  const output = destination === undefined ? "its output" : `its output in ${destination}`;
   const sends = results.filter((each) => each.kind === "produce");
   if (fetches.length === 0) {
     if (skip === undefined) return `No process ever fetched ${name}.`;
@@ -130,7 +149,7 @@ function conclusionOf({ problem }: Evidence, trail: Trail, results: readonly Act
       "consumer asks for the earliest offset."
     );
   }
-  const deliveries = `${name} was delivered ${fetches.length === 1 ? "once" : counted(fetches.length, "time")}`;
+  const deliveries = `${name} was delivered ${["once", "twice"][fetches.length - 1] ?? `${fetches.length} times`}`;
   if (problem === "lagging") {
     return `${deliveries}, and ${commits.length === 0 ? "no process tried to commit it" : "no commit took effect"}.`;
   }
@@ -147,12 +166,13 @@ function conclusionOf({ problem }: Evidence, trail: Trail, results: readonly Act
     const { acks } = sends[0]!;
     return `The output was acknowledged with acks=${acks}, but is not in the log.${acks === 1 ? " Use acks=all." : ""}`;
   }
+  if (results.some((each) => each.kind === "produce" && each.isTransactional)) return undefined;
   const stored = results.find(({ kind }) => kind === "store");
   if (stored !== undefined && fetches.at(-1)!.atMs > stored.atMs) {
-    return `The write to the store took effect without the output. ${deliveries}, but the output was never made up for.`;
+    return `The store was updated, but ${output} was not written, not even when ${name} was delivered again.`;
   }
-  if (commits.length === 0) return `${deliveries}, and was neither processed nor committed.`;
-  return `${name} was committed although its output had not been written, so it was not delivered again.`;
+  if (commits.length === 0) return `${deliveries}, but ${output} was never written, and it was not committed.`;
+  return `${name} was committed although ${output} had not been written, so it was not delivered again.`;
 }
 
 function partitionOf({ topic, partition }: TopicRecord): string {

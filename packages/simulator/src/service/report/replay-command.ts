@@ -28,7 +28,7 @@ interface NodeTest {
 
 /** The options of Node.js that affect how modules load. The test runner adds many others to its child processes. */
 const LOADER_OPTION =
-  /^(-r|-C|--(require|import|conditions|env-file|(experimental-)?loader|experimental-(\w+-types|[\w-]*module[\w-]*)))(=|$)/;
+  /^(-r|-C|--(require|import|conditions|env-file|(experimental-)?loader|experimental-\w+-(types|module-mocks)))(=|$)/;
 
 /** Must be called before the first `await`, while the runner's current test is the caller. */
 export function currentInvocation(): Invocation {
@@ -74,7 +74,7 @@ function vitestInvocation(): Invocation | undefined {
   if (current?.type === "test" && !current.concurrent) {
     for (let task: VitestTask | undefined = current; task !== undefined; task = task.suite) names.unshift(task.name);
   }
-  return { words: ["npx", "vitest", "run", pathOf(filepath), ...nameFilter("-t", names)] };
+  return { words: ["npx", "vitest", "run", ...configOption(), pathOf(filepath), ...nameFilter("-t", names)] };
 }
 
 function jestInvocation(): Invocation | undefined {
@@ -84,9 +84,23 @@ function jestInvocation(): Invocation | undefined {
   const name = state.currentConcurrentTestName?.() ?? state.currentTestName;
   const esm = "--experimental-vm-modules";
   return {
-    words: ["npx", "jest", "--runTestsByPath", pathOf(state.testPath), ...nameFilter("-t", name ? [name] : [])],
+    words: [
+      "npx",
+      "jest",
+      ...configOption(),
+      "--runTestsByPath",
+      pathOf(state.testPath),
+      ...nameFilter("-t", name ? [name] : []),
+    ],
     variables: `${process.execArgv} ${process.env.NODE_OPTIONS}`.includes(esm) ? { NODE_OPTIONS: esm } : {},
   };
+}
+
+/** A runner's worker does not know the configuration file, unless a package script or its own arguments name it. */
+function configOption(): string[] {
+  const commands = `${process.env.npm_lifecycle_script} ${process.argv.join(" ")}`;
+  const file = /\b(?:vitest|jest)\b[^&|;]* (?:--config[= ]|-c )([\w./-]+)/.exec(commands)?.[1];
+  return file === undefined ? [] : ["--config", file];
 }
 
 /** Omits `--test`, so that a test file runs in the process that a debugger attaches to. */

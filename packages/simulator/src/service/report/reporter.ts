@@ -3,6 +3,7 @@ import { counted, escapeLine } from "@chronik/common";
 import { ReportFile } from "@chronik/console/timeline/report-file";
 import { outside } from "../../sandbox/virtual-process.ts";
 import { errorText } from "../failure.ts";
+import type { FaultKind } from "../fault-plan.ts";
 import type { JournalEntry } from "../journal.ts";
 import type { Run } from "../run.ts";
 import { type Activity, activitiesOf } from "./activity.ts";
@@ -16,6 +17,7 @@ import { clipped, faultText, linesOf, sourceOf, targetOf, timeText } from "./tex
 import { timelineOf } from "./timeline.ts";
 
 const MESSAGE_LINES_MAX = 6;
+const SILENT_ENDS: readonly FaultKind[] = ["processCrashes", "lostResponses"];
 
 const NONDETERMINISM_CAUSES = [
   "Likely causes:",
@@ -75,9 +77,9 @@ export class Reporter {
   /** Prints console output, faults, starts and exits as they happen. */
   readonly live = (entry: JournalEntry): void => {
     if (entry.kind !== "output" && entry.kind !== "fault" && entry.kind !== "start" && entry.kind !== "exit") return;
-    // The fault or the end of the run explains a kill, and a lost response has no end.
+    // A kill follows a fault or the end of the run, a crash ends with a start, and a lost response has no end.
     if (entry.kind === "exit" && entry.exit.kind === "killed") return;
-    if (entry.kind === "fault" && entry.phase === "ends" && entry.fault.durationMs === 0) return;
+    if (entry.kind === "fault" && entry.phase === "ends" && SILENT_ENDS.includes(entry.fault.kind)) return;
     outside(() => {
       const prefix = `${timeText(entry.atMs).padStart(9)}  ${actorOf(entry)}`;
       if (entry.kind !== "output") print(`${prefix} ${activityText(entry)}`);
@@ -126,10 +128,11 @@ function headline({ seed, failure }: Run): string[] {
 function faultLines({ faults }: Run, original: Run | undefined): string[] {
   if (faults.length === 0) return ["It fails without any fault."];
   const total = original?.faults.length ?? faults.length;
-  let title = `It had ${counted(total, "fault")}:`;
+  let title = `The run had ${counted(total, "fault")}:`;
   if (faults.length < total)
     title = `${faults.length} of ${total} faults ${faults.length === 1 ? "is" : "are"} enough:`;
-  else if (original !== undefined) title = total === 1 ? "It takes 1 fault:" : `It takes all ${total} faults:`;
+  else if (original !== undefined)
+    title = `It takes ${["1 fault", "both faults"][total - 1] ?? `all ${total} faults`}:`;
   return [title, ...faults.map((fault) => `  fault ${fault.id}: ${targetOf(fault)} ${faultText(fault)}`)];
 }
 

@@ -1,5 +1,5 @@
 /** Selects the few activities that explain a failure. */
-import { counted, groupBy } from "@chronik/common";
+import { groupBy } from "@chronik/common";
 import { CheckError } from "../checks.ts";
 import type { Run } from "../run.ts";
 import type { Activity } from "./activity.ts";
@@ -17,7 +17,7 @@ export interface Story {
 
 const LINES_MAX = 14;
 /** Number of activities that are shown on each side of a fault, if there is no record to follow. */
-const CONTEXT = 2;
+const CONTEXT = 3;
 const OUTPUT_LINES = 3;
 const WORK: ReadonlySet<Activity["kind"]> = new Set([
   "fetch",
@@ -34,11 +34,18 @@ export function storyOf(run: Run, all: readonly Activity[]): Story {
   const faults = all.filter((each) => each.kind === "fault" && each.phase === "begins");
   const details = record === undefined ? aroundFaults(run, all, faults) : aroundRecord(record, all);
   const chosen = new Set([...faults, ...details, all.find(({ kind }) => kind === "undecodable")]);
-  const conclusion = record?.conclusion === undefined ? [] : [record.conclusion];
+  const activities = all.filter((each) => chosen.has(each));
+  const stopped = stoppedProcesses(all, activities);
+  const witness = run.failure?.kind === "process" ? culpritOf(run, all) : [...stopped.keys()][0];
   return {
     title: record === undefined ? "What happened" : `What happened to ${record.subject}`,
-    activities: all.filter((each) => chosen.has(each)),
-    remarks: [...conclusion, ...processRemarks(run, all)],
+    activities,
+    remarks: [
+      ...(record?.conclusion === undefined ? [] : [record.conclusion]),
+      ...slowHandler(run, activities),
+      ...[...stopped.values()].slice(0, 3),
+      ...lastOutput(all, witness ?? stalledProcess(run, all, activities)),
+    ],
   };
 }
 
@@ -61,11 +68,12 @@ export function storyLines({ activities }: Story, run: Run): string[] {
   return [...lines.slice(0, LINES_MAX - 5), omitted, ...lines.slice(-4)];
 }
 
-/** Activities have the same key if they differ only in numbers, such as the end of a fetch. Faults never repeat. */
+/** Ignores what varies between the rounds of a loop: the end of a fetch, output offsets, and numbers in errors. */
 function repeatKeyOf(activity: Activity): string {
   const text = activityText(activity);
-  const isExact = activity.kind === "fault" || activity.kind === "store";
-  return `${actorOf(activity)} ${isExact ? text : text.replace(/\d+(\.+\d+)?/g, "")}`;
+  if (activity.kind === "fetch") return `${activity.process} ${text.replace(/\.\.\d+$/, "")}`;
+  if (activity.kind === "produce") return `${activity.process} ${text.replace(/@[\d.]+/, "")}`;
+  return `${actorOf(activity)} ${isSetback(activity) ? text.replace(/[\d.]+/g, "") : text}`;
 }
 
 /** Adds what interrupted the processes that handled the record, and the changes of its partition's owner. */
@@ -94,10 +102,17 @@ function aroundFaults(run: Run, all: readonly Activity[], faults: readonly Activ
   const context = faults.flatMap((fault) => {
     const actor = fault.kind === "fault" && "process" in fault.fault ? fault.fault.process : undefined;
     const at = all.indexOf(fault);
-    return [...workOf(all.slice(0, at), actor).slice(-CONTEXT), ...workOf(all.slice(at), actor).slice(0, CONTEXT)];
+    const after = workOf(all.slice(at), actor);
+    const fetches = after.filter(({ kind }) => kind === "fetch");
+    const writes = after.filter(({ kind }) => kind !== "fetch");
+    return [
+      ...workOf(all.slice(0, at), actor).slice(-CONTEXT),
+      ...fetches.slice(0, 1),
+      ...writes.slice(0, CONTEXT - 1),
+    ];
   });
   const culprit = culpritOf(run, all);
-  const ending = culprit !== undefined || faults.length === 0 ? workOf(all, culprit).slice(-2 * CONTEXT) : [];
+  const ending = culprit !== undefined || faults.length === 0 ? workOf(all, culprit).slice(-CONTEXT) : [];
   const missing = all.find((each) => isMissingFromLog(each, run));
   return [...context, ...ending, ...(missing === undefined ? [] : [missing]), ...all.filter(isSetback)];
 }
@@ -113,32 +128,51 @@ function culpritOf({ failure }: Run, all: readonly Activity[]): string | undefin
   return exit && actorOf(exit);
 }
 
-/** Describes the processes that have stopped working, with the last output of the first of them. */
-function processRemarks(run: Run, all: readonly Activity[]): string[] {
+/** Explains an expired session, unless a fault can have held up the heartbeats. */
+function slowHandler({ faults }: Run, story: readonly Activity[]): string[] {
+  const expelled = story.find((each) => each.kind === "expelled" && each.silence !== null);
+  if (expelled === undefined || faults.some(({ kind }) => kind !== "processCrashes")) return [];
+  return ["No fault held up the heartbeats. Look for a handler that takes longer than the session timeout."];
+}
+
+/** Returns a sentence about each process that has stopped working, by name. */
+function stoppedProcesses(all: readonly Activity[], story: readonly Activity[]): Map<string, string> {
   const remarks = new Map<string, string>();
   for (const [name, own] of groupBy(all, actorOf)) {
-    const exits = own.flatMap((each) => (each.kind === "exit" && each.exit.kind !== "killed" ? [each] : []));
+    const exits = own.filter((each) => each.kind === "exit").filter(isSetback);
     const last = exits.at(-1);
     if (last?.exit.kind === "exited" && last.exit.code === 0) {
       // A producer that has sent its records is expected to exit.
       if (own.some(({ kind }) => kind === "produce") && !own.some(({ kind }) => kind === "position")) continue;
       remarks.set(name, `${name} exited with code 0 at ${timeText(last.atMs)}, so it was not restarted.`);
     } else if (last !== undefined && exits.length > 2) {
-      remarks.set(name, `${name} failed ${counted(exits.length, "time")}. The last time, it ${exitText(last.exit)}.`);
+      const reason = story.includes(last) ? "" : `: it ${exitText(last.exit)}`;
+      remarks.set(name, `${name} keeps failing (${exits.length} times)${reason}.`);
     }
   }
-  const name = culpritOf(run, all) ?? [...remarks.keys()][0] ?? stalledProcess(run, all);
-  const output = all.flatMap((each) => (each.kind === "output" && each.process === name ? [each] : []));
-  const lines = output.slice(-OUTPUT_LINES).flatMap(({ atMs, text }) =>
-    linesOf(text)
-      .slice(0, 1)
-      .map((line) => `  ${timeText(atMs).padStart(9)}  ${clipped(line, 200)}`),
-  );
-  return [...[...remarks.values()].slice(0, 3), ...(lines.length > 0 ? [`Last output of ${name}:`, ...lines] : [])];
+  return remarks;
 }
 
-/** If a group is lagging, the last message of a client that has given up usually gives the reason. */
-function stalledProcess({ failure, contents }: Run, all: readonly Activity[]): string | undefined {
+function lastOutput(all: readonly Activity[], name: string | undefined): string[] {
+  const output = all.filter((each) => each.kind === "output").filter(({ process }) => process === name);
+  const lines = output.slice(-OUTPUT_LINES).map(({ atMs, text }) => `${timeText(atMs).padStart(9)}  ${logText(text)}`);
+  return lines.length === 0 ? [] : [`Last output of ${name}:`, ...lines];
+}
+
+/** Returns the first line. Of a JSON log entry, such as those of KafkaJS and pino, it returns the message and error. */
+function logText(text: string): string {
+  const line = linesOf(text)[0] ?? "";
+  const fields = [...line.matchAll(/[{,]"(?:message|msg|error)":"((?:[^"\\]|\\.)*)"/g)].map(([, value]) => value);
+  return clipped(fields.join(": ") || line, 200);
+}
+
+/** If a group is lagging for no visible reason, the last messages of a client that has given up usually explain it. */
+function stalledProcess(
+  { failure, contents }: Run,
+  all: readonly Activity[],
+  story: readonly Activity[],
+): string | undefined {
+  if (story.some(({ kind }) => kind === "expelled" || kind === "position")) return undefined;
   const isLagging = contents?.groups.some(({ partitions }) => partitions.some(({ lag }) => lag > 0));
   const last = all.findLast(({ kind }) => kind === "output");
   return last && (isLagging || failure?.kind === "limit") ? actorOf(last) : undefined;

@@ -48,9 +48,11 @@ export function faultText(fault: Fault): string {
   switch (fault.kind) {
     case "brokerCrashes":
       return `${fault.losesPower ? "loses power" : "crashes"} and is down for ${duration}`;
-    case "networkPartitions":
+    case "networkPartitions": {
       if (!("process" in fault)) return `is cut off from the network for ${duration}`;
-      return `is cut off from ${fault.nodes.length === NODES.length ? "all brokers" : `broker ${fault.nodes}`} for ${duration}`;
+      const brokers = fault.nodes.length === NODES.length ? "all brokers" : `broker ${fault.nodes}`;
+      return `is cut off from ${brokers} for ${duration}`;
+    }
     case "lostResponses":
       return "loses its connection before a response arrives";
     case "processCrashes":

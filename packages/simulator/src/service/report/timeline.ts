@@ -17,7 +17,7 @@ const KINDS: Readonly<Partial<Record<Activity["kind"], TimelineKind>>> = {
   groupError: "rebalance",
 };
 
-/** A failed run waits long for a recovery. The timeline ends this long after the last event, to keep the rest legible. */
+/** The timeline ends this long after the last event, because a failed run then idles for minutes. */
 const MARGIN_MS = 2000;
 
 export function timelineOf(run: Run, activities: readonly Activity[], story: Story | undefined): Timeline {

@@ -1,0 +1,136 @@
+import { expect, test } from "vitest";
+import { atLeastOnce, caughtUp, exactlyOnce } from "../checks.ts";
+import { RunFailure } from "../failure.ts";
+import type { Run } from "../run.ts";
+import type { GroupResult, TopicRecord } from "../types.ts";
+import { type Activity, activitiesOf } from "./activity.ts";
+import { Reporter } from "./reporter.ts";
+import { storyLines, storyOf } from "./story.ts";
+import { runOf } from "./testing/runs.ts";
+
+const recordOf = (topic: string, offset: number, key = "order-1") =>
+  ({ topic, partition: 0, offset, key, value: "v" }) as TopicRecord;
+const INPUT = recordOf("in", 5);
+const OK = { error: null, response: "received", isTransactional: false };
+const FETCH = { kind: "fetch", partition: "in-0", first: 4, last: 6 };
+const COMMIT = { kind: "commit", group: "g", partition: "in-0", offset: 6, ...OK };
+const SEND = { kind: "produce", partition: "out-0", records: [INPUT], offset: 0, acks: -1, sequence: null, ...OK };
+const STORE = { kind: "store", writes: [["paid/order-1", "true"]] };
+const CRASH = {
+  kind: "fault",
+  phase: "begins",
+  fault: { id: 2, kind: "processCrashes", process: "w-1", durationMs: 1500 },
+};
+
+/** Tells the story of a check that fails after activities of w-1, which are one second apart. */
+function told(check: () => void, events: readonly object[], fields: Partial<Run> = {}): string[] {
+  const all = events.map((event, index) => ({ atMs: 1000 * (index + 1), process: "w-1", ...event }) as Activity);
+  let failure: RunFailure | null = null;
+  try {
+    check();
+  } catch (error) {
+    failure = new RunFailure("check", "", error);
+  }
+  const run = runOf({ failure, ...fields });
+  const story = storyOf(run, all);
+  return [...storyLines(story, run), ...story.remarks].map((line) => line.trim());
+}
+
+const lost = () => atLeastOnce([INPUT, recordOf("in", 6, "order-10")], [recordOf("out", 9, "order-10")]);
+
+test("follows a record that was committed before the work, and omits other records", () => {
+  const other = { kind: "store", writes: [["paid/order-10", "true"]] };
+  const skip = { kind: "position", partition: "in-0", offset: 6 };
+  expect(told(lost, [FETCH, { ...COMMIT, offset: 5 }, other, COMMIT, CRASH, { kind: "start" }, skip])).toEqual([
+    "1.000 s  w-1  fetches in-0@4..6",
+    "4.000 s  w-1  commits offset 6 of in-0",
+    "5.000 s  w-1  crashes and is down for 1.5 s [fault 2]",
+    "6.000 s  w-1  starts",
+    "7.000 s  w-1  starts reading in-0 at offset 6",
+    "in-0@5 was committed although its output in out had not been written, so it was not delivered again.",
+  ]);
+});
+
+test("explains a write to the store without its record", () => {
+  expect(told(lost, [FETCH, STORE, CRASH, FETCH, COMMIT]).at(-1)).toBe(
+    "The store was updated, but its output in out was not written, not even when in-0@5 was delivered again.",
+  );
+});
+
+test("explains a record that was never delivered", () => {
+  expect(told(lost, [{ kind: "position", partition: "in-0", offset: 7 }]).at(-1)).toMatch(
+    /^No process ever fetched in-0@5\. A group without a committed offset starts at the end/,
+  );
+});
+
+test("reports an acknowledged send that is not in the log", () => {
+  const contents = { topics: new Map([["out", [recordOf("out", 0, "order-2")]]]), groups: [] };
+  expect(told(lost, [FETCH, { ...SEND, acks: 1 }, COMMIT], { contents }).at(-1)).toBe(
+    "The output was acknowledged with acks=1, but is not in the log. Use acks=all.",
+  );
+});
+
+test("tells a retry from a redelivery", () => {
+  const duplicated = () => exactlyOnce([INPUT], [recordOf("out", 0), recordOf("out", 1)]);
+  const again = { ...SEND, offset: 1 };
+  expect(told(duplicated, [FETCH, { ...SEND, response: "lost" }, again]).slice(1)).toEqual([
+    "2.000 s  w-1  sends a record with key order-1 to out-0@0, which succeeds, but the response is lost",
+    "3.000 s  w-1  sends a record with key order-1 to out-0@1",
+    "The first send reached the log, and so did its retry, because the producer is not idempotent.",
+  ]);
+  const lines = told(duplicated, [FETCH, SEND, { ...COMMIT, error: "ILLEGAL_GENERATION" }, FETCH, again]);
+  expect(lines[2]).toBe("3.000 s  w-1  commits offset 6 of in-0, which fails with ILLEGAL_GENERATION");
+  expect(lines.at(-1)).toMatch(/^in-0@5 was delivered twice, because its offset was not committed/);
+});
+
+test("collapses the rounds of a handler that outlasts its session", () => {
+  const group: GroupResult = { id: "g", partitions: [{ topic: "in", partition: 0, committed: 5, lag: 1 }] };
+  const expelled = { kind: "expelled", group: "g", silence: { durationMs: 8000, sessionTimeoutMs: 6000 } };
+  const contents = { topics: new Map([["in", [INPUT]]]), groups: [group] };
+  expect(told(() => caughtUp(group), Array(15).fill([FETCH, expelled]).flat(), { contents })).toEqual([
+    "1.000 s  w-1  fetches in-0@4..6 (15 times until 29.000 s)",
+    "2.000 s  w-1  has been removed from group g: no heartbeat for 8 s (session timeout: 6 s) (15 times until 30.000 s)",
+    "in-0@5 was delivered 15 times, and no process tried to commit it.",
+    "No fault held up the heartbeats. Look for a handler that takes longer than the session timeout.",
+  ]);
+});
+
+test("shows the work around a fault for a custom check", () => {
+  const stores = Array.from({ length: 20 }, (_, index) => ({ kind: "store", writes: [["n", `${index}`]] }));
+  const lines = told(() => expect.fail(), [...stores.slice(0, 10), CRASH, ...stores.slice(10)]);
+  expect(lines.map((line) => line.split("  ").at(-1))).toEqual([
+    ...["stores n = 7", "stores n = 8", "stores n = 9"],
+    "crashes and is down for 1.5 s [fault 2]",
+    ...["stores n = 10", "stores n = 11"],
+  ]);
+});
+
+test("names the root cause and the last output of a process that keeps failing or has exited", () => {
+  const error = new AggregateError([new Error("retry", { cause: new TypeError("root") })], "gave up");
+  const output = { kind: "output", text: '{"level":"ERROR","message":"Crash","error":"no leader"}' };
+  expect(told(lost, [...Array(3).fill({ kind: "exit", exit: { kind: "threw", error } }), output]).slice(1)).toEqual([
+    expect.stringMatching(
+      /^w-1 keeps failing \(3 times\): it throws AggregateError: gave up, caused by TypeError: root \(.*story.test.ts:\d+\)/,
+    ),
+    "Last output of w-1:",
+    "4.000 s  Crash: no leader",
+  ]);
+  expect(told(lost, [{ kind: "exit", exit: { kind: "exited", code: 0 } }])).toContain(
+    "w-1 exited with code 0 at 1.000 s, so it was not restarted.",
+  );
+});
+
+test("reports a failure despite a malformed frame, and escapes control characters", () => {
+  const journal: Run["journal"] = [
+    { atMs: 1, process: "w-1", kind: "request", node: 1, frame: new Uint8Array(3) },
+    { atMs: 2, process: "w-1", kind: "store", writes: [["a\x1b[2J\nb", "1"]] },
+  ];
+  expect(activitiesOf(journal)[0]).toMatchObject({ kind: "undecodable" });
+  const { message } = new Reporter(undefined).failure(
+    runOf({ failure: new RunFailure("internal", "oops"), journal }),
+    [],
+  );
+  expect(message).toMatch(/^Seed 7 failed: oops\nThis is a bug in Chronik/);
+  expect(message).toContain("cannot decode");
+  expect(message).toContain("stores a\\u001b[2J\\nb = 1");
+});
