@@ -29,7 +29,8 @@ module.exports = function defineTests({ test, tracesFile, first, ...modules }) {
   // The slowest test, so only one of the two test files has it.
   if (first === "library") {
     test("a buggy service is caught", async () => {
-      const options = { ...billing(modules, { isBuggy: true }), seeds: 20, settleMs: 30_000 };
+      const faults = { brokerCrashes: false, networkPartitions: false, lostResponses: false, processPauses: false };
+      const options = { ...billing(modules, { isBuggy: true }), faults, seeds: 20, settleMs: 30_000 };
       await assert.rejects(simulate(options), { kind: "check", message: /processed more than once/ });
     });
   }
