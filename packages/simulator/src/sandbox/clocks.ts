@@ -1,7 +1,7 @@
 /** Gives simulated processes the simulated time. */
 import { performance } from "node:perf_hooks";
 import { WALL_START_MS } from "../machine/sim-clock.ts";
-import { hasFakeDate } from "./fake-timers.ts";
+import { hasFakeClocks } from "./fake-timers.ts";
 import { type Call, intercept, replace } from "./intercept.ts";
 import { GLOBALS, sharedState } from "./realms.ts";
 import { currentProcess, type VirtualProcess } from "./virtual-process.ts";
@@ -22,7 +22,7 @@ const replacedDates = sharedState("dates", () => new WeakSet<object>());
 export function installClocks(): void {
   for (const global of GLOBALS) {
     // A fake may share its prototype with the real class. `simulate()` installs again once the fake is gone.
-    if (hasFakeDate(global)) continue;
+    if (hasFakeClocks(global)) continue;
     installDate(global);
     installIntl(global);
     installTemporal(global);

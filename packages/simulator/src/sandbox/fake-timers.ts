@@ -4,13 +4,14 @@ import { GLOBALS } from "./realms.ts";
 
 type Global = typeof globalThis;
 
-export function hasFakeDate({ Date: date }: Global): boolean {
-  return !Function.prototype.toString.call(date).includes("[native code]");
+export function hasFakeClocks(global: Global): boolean {
+  const clocks = [global.Date, global.Intl, global.performance, global.process.hrtime];
+  return clocks.some(isMarked) || !Function.prototype.toString.call(global.Date).includes("[native code]");
 }
 
 /** Throws if fake timers are installed. */
 export function assertRealTimers(): void {
-  if (!GLOBALS.some((global) => hasFakeDate(global) || hasFakeTimers(global))) return;
+  if (!GLOBALS.some((global) => hasFakeClocks(global) || hasFakeTimers(global))) return;
   throw new Error(
     "simulate() cannot run while fake timers or a fake Date are installed, because it simulates time itself. Call " +
       "vi.useRealTimers(), jest.useRealTimers() or mock.timers.reset() first.",
@@ -18,9 +19,7 @@ export function assertRealTimers(): void {
 }
 
 function hasFakeTimers(global: Global): boolean {
-  // @sinonjs/fake-timers, which Vitest and Jest use, marks what it replaces.
-  const others = [global.performance, global.process.hrtime, global.process.nextTick, global.queueMicrotask];
-  if (others.some((each) => "clock" in Object(each))) return true;
+  if ([global.process.nextTick, global.queueMicrotask].some(isMarked)) return true;
   // Other fakes have no mark, but only a real timer is an asynchronous resource.
   let realCount = 0;
   const hook = createHook({ init: () => realCount++ }).enable();
@@ -32,4 +31,9 @@ function hasFakeTimers(global: Global): boolean {
     hook.disable();
   }
   return realCount < 3;
+}
+
+/** `@sinonjs/fake-timers`, which Vitest and Jest use, marks what it replaces. */
+function isMarked(builtin: unknown): boolean {
+  return "clock" in Object(builtin);
 }

@@ -1,4 +1,5 @@
 import { watchingResources } from "../sandbox/async-resources.ts";
+import { assertRealTimers } from "../sandbox/fake-timers.ts";
 import { installSandbox } from "../sandbox/install.ts";
 import { currentProcess } from "../sandbox/virtual-process.ts";
 import { errorText } from "./failure.ts";
@@ -26,6 +27,7 @@ export async function simulate(options: SimulationOptions): Promise<SimulationSu
   const settings = settingsOf(options);
   const replay = replayOf(process.env);
   const reporter = new Reporter(process.env.SIMULATION_TIMELINE || settings.timeline);
+  assertRealTimers();
   // Test runners may have replaced or restored functions since the import.
   installSandbox();
   return watchingResources(async () => ({
