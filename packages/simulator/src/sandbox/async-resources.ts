@@ -11,6 +11,7 @@ import { isCapturedWrite, USE_NO_FILES } from "./escapes-files.ts";
 import { adoptComputation } from "./thread-pool.ts";
 import { adoptImmediate, adoptTimeout } from "./timers.ts";
 import { currentProcess, type VirtualProcess } from "./virtual-process.ts";
+import { countOperation } from "./watchdog.ts";
 
 const HARMLESS: ReadonlySet<string> = new Set([
   // These call back synchronously.
@@ -43,6 +44,7 @@ const REJECTED: readonly (readonly [types: RegExp, what: string, alternative: st
 
 const hook = createHook({
   init(_id, type, _triggerId, resource) {
+    if (type !== "TickObject") countOperation();
     // Microtasks are instances of `AsyncResource`, which only carries a context.
     if (type === "PROMISE" || type === "TickObject" || resource instanceof AsyncResource) return;
     const process = currentProcess();

@@ -33,7 +33,7 @@ export function errorAtCaller<Failure extends Error>(create: () => Failure): Fai
   return error;
 }
 
-function withDeepStack<Result>(create: () => Result): Result {
+export function withDeepStack<Result>(create: () => Result): Result {
   const { stackTraceLimit } = Error;
   Error.stackTraceLimit = DEPTH;
   try {

@@ -8,6 +8,8 @@ import { runProcess } from "./testing/run-process.ts";
 
 const NOW_MS = WALL_START_MS + 1500;
 
+const dateMs = (date = new Date()) => date.getTime();
+
 async function readLater<Result>(read: () => Result): Promise<Result | undefined> {
   return (await runProcess(() => sleep(1500).then(read))).result;
 }
@@ -16,7 +18,7 @@ describe("clocks in a simulated process", () => {
   it("include Date and its subclasses", async () => {
     installSandbox();
     class Timestamp extends Date {}
-    const result = await readLater(() => [Date.now(), new Date().valueOf(), +new Timestamp(), Date(), +new Date(7)]);
+    const result = await readLater(() => [Date.now(), dateMs(), +new Timestamp(), Date(), +new Date(7)]);
     expect(result).toEqual([NOW_MS, NOW_MS, NOW_MS, String(new Date(NOW_MS)), 7]);
     expect(await readLater(() => new Timestamp())).toBeInstanceOf(Timestamp);
   });
@@ -50,7 +52,7 @@ describe("clocks in a simulated process", () => {
     installSandbox();
     expect(Date).toBe(saved);
     expect(new Date().constructor).toBe(Date);
-    expect(Math.abs(new Date().valueOf() - performance.timeOrigin - performance.now())).toBeLessThan(60_000);
+    expect(Math.abs(dateMs() - performance.timeOrigin - performance.now())).toBeLessThan(60_000);
     expect(Math.abs(Date.parse(Date()) - Date.now())).toBeLessThan(60_000);
   });
 });
@@ -69,7 +71,7 @@ describe("fake timers", () => {
     await expect(simulate(options)).rejects.toThrow("simulate() cannot run while fake timers");
     vi.useRealTimers();
     assertRealTimers();
-    expect(await readLater(() => [new Date().valueOf(), performance.now()])).toEqual([NOW_MS, 1500]);
+    expect(await readLater(() => [dateMs(), performance.now()])).toEqual([NOW_MS, 1500]);
   });
 
   it("work if the sandbox is installed while they are active", async () => {
@@ -80,7 +82,7 @@ describe("fake timers", () => {
     vi.advanceTimersByTime(10);
     expect([Date.now(), callback.mock.calls.length]).toEqual([10, 1]);
     vi.useRealTimers();
-    expect(await readLater(() => new Date().valueOf())).toBe(NOW_MS);
+    expect(await readLater(() => dateMs())).toBe(NOW_MS);
     expect(new Date().constructor).toBe(Date);
   });
 });

@@ -5,6 +5,7 @@ import { hasFakeClocks } from "./fake-timers.ts";
 import { type Call, intercept, replace } from "./intercept.ts";
 import { GLOBALS, sharedState } from "./realms.ts";
 import { currentProcess, type VirtualProcess } from "./virtual-process.ts";
+import { countOperation } from "./watchdog.ts";
 
 type Global = typeof globalThis;
 
@@ -31,10 +32,10 @@ export function installClocks(): void {
       const elapsed = nanoseconds(process) - BigInt(seconds) * 1_000_000_000n - BigInt(rest);
       return [Number(elapsed / 1_000_000_000n), Number(elapsed % 1_000_000_000n)];
     });
-    intercept(global.process, "uptime", ({ process }) => process.uptimeMs / 1000);
+    intercept(global.process, "uptime", ({ process }) => read(process).uptimeMs / 1000);
   }
   const prototype = Object.getPrototypeOf(performance);
-  intercept(prototype, "now", ({ process }) => process.uptimeMs);
+  intercept(prototype, "now", ({ process }) => read(process).uptimeMs);
   interceptGetter(prototype, "timeOrigin", ({ process }) => WALL_START_MS + process.nowMs - process.uptimeMs);
 }
 
@@ -82,10 +83,17 @@ function nowArgs(): number[] {
   return process === undefined ? [] : [wallMs(process)];
 }
 
-export function wallMs({ nowMs }: VirtualProcess): number {
-  return Math.floor(WALL_START_MS + nowMs);
+export function wallMs(process: VirtualProcess): number {
+  return Math.floor(WALL_START_MS + read(process).nowMs);
 }
 
-function nanoseconds({ nowMs }: VirtualProcess): bigint {
-  return BigInt(Math.floor(nowMs * 1e6));
+function nanoseconds(process: VirtualProcess): bigint {
+  return BigInt(Math.floor(read(process).nowMs * 1e6));
+}
+
+/** Counts a clock read, and throws to end a busy wait, during which the clock would never advance. */
+function read(process: VirtualProcess): VirtualProcess {
+  const error = countOperation();
+  if (error !== undefined) throw error;
+  return process;
 }

@@ -11,6 +11,7 @@ import timers from "node:timers";
 import { EventQueue } from "../world/event-queue.ts";
 import { emptyPools } from "./random-pools.ts";
 import { execution, type VirtualProcess } from "./virtual-process.ts";
+import { Watchdog, type WatchdogOptions } from "./watchdog.ts";
 
 const BATCH_SIZE = 128;
 
@@ -27,14 +28,16 @@ export class EventLoop {
   /** Saved in case a check installs fake timers. */
   readonly #setImmediate = timers.setImmediate;
   readonly #onStep: (process: VirtualProcess) => void;
+  readonly #watchdog: Watchdog;
   /** Set while the loop is running. */
   #waiter: { resolve(): void; reject(error: unknown): void } | null = null;
   #isStopping = false;
   #failure: { readonly error: unknown } | null = null;
 
   /** @param onStep Called before each callback of a process. */
-  constructor(onStep: (process: VirtualProcess) => void) {
+  constructor(onStep: (process: VirtualProcess) => void, watchdog: WatchdogOptions) {
     this.#onStep = onStep;
+    this.#watchdog = new Watchdog(watchdog);
   }
 
   /** Runs a callback in a process at the current simulated time, after the callbacks that are already pending. */
@@ -77,7 +80,8 @@ export class EventLoop {
 
   readonly #step = (): void => {
     try {
-      this.#endStep();
+      // After a failure, the watchdog must still watch the ticks that a terminated callback has left.
+      if (this.#failure === null) this.#endStep();
       while (this.#canStep) {
         const task = this.#ready.shift();
         if (task === undefined) {
@@ -85,7 +89,9 @@ export class EventLoop {
         } else if (task.process.admit(task.callback)) {
           this.#onStep(task.process);
           execution.running = task.process;
-          task.process.execute(task.callback);
+          this.#watchdog.begin(task.process);
+          // Node.js recovers from the termination of a tick, but not from that of an immediate.
+          process.nextTick(execute, task);
           return;
         }
       }
@@ -97,6 +103,7 @@ export class EventLoop {
   #endStep(): void {
     const process = execution.running;
     execution.running = undefined;
+    this.#watchdog.end();
     process?.afterCallback();
   }
 
@@ -108,4 +115,8 @@ export class EventLoop {
     } else if (this.#isStopping) this.#waiter?.resolve();
     else this.#scheduleBatch();
   };
+}
+
+function execute({ process, callback }: Task): void {
+  process.execute(callback);
 }

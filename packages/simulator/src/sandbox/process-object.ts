@@ -6,6 +6,7 @@ import { forbidAll } from "./forbid.ts";
 import { type Call, intercept, replace } from "./intercept.ts";
 import { GLOBALS, mainGlobal, sharedState } from "./realms.ts";
 import { currentProcess, execution, ownerOfContext, type VirtualProcess } from "./virtual-process.ts";
+import { countOperation } from "./watchdog.ts";
 
 const REAL_PID = sharedState("pid", () => mainGlobal.process.pid);
 
@@ -71,7 +72,7 @@ function installEvents(object: NodeJS.Process): void {
     apply(target, self, args) {
       const process = ownerOfContext();
       if (process === undefined || typeof args[0] !== "function") return Reflect.apply(target, self, args);
-      return target(runTick, process, args);
+      return countOperation() === undefined ? target(runTick, process, args) : undefined;
     },
   });
 }

@@ -174,8 +174,8 @@ class VirtualTimeout implements Handle {
       this.#scope.runInAsyncScope(this.#callback!, real, ...this.#args);
     } finally {
       firing = null;
+      if (real._repeat !== null) this.arm();
+      else if (this.#event === null) this.release();
     }
-    if (real._repeat !== null) this.arm();
-    else if (this.#event === null) this.release();
   }
 }

@@ -38,9 +38,9 @@ const KNOBS: ClusterKnobs = {
 
 /** Everything that exists in one run, apart from the processes. */
 export class World {
-  readonly loop = new EventLoop((process) => this.#onStep(process));
-  readonly trace = new Trace({ clock: this.loop.queue });
-  readonly journal = new Journal(this.loop.queue, this.trace);
+  readonly loop: EventLoop;
+  readonly trace: Trace;
+  readonly journal: Journal;
   readonly streams: RandomStreams;
   readonly network: SimNetwork;
   readonly cluster: SimCluster;
@@ -52,7 +52,11 @@ export class World {
   #stepCount = 0;
 
   constructor(seed: number, settings: Settings) {
+    const onLimit = (error: Error) => this.loop.abort(new RunFailure("limit", error.message, error));
+    this.loop = new EventLoop((process) => this.#onStep(process), { seed, onLimit });
     const { queue } = this.loop;
+    this.trace = new Trace({ clock: queue });
+    this.journal = new Journal(queue, this.trace);
     this.#settings = settings;
     this.store = StoreData.from(settings.store);
     this.streams = new RandomStreams(seed);

@@ -16,9 +16,10 @@ export interface ProcessOutcome<Result> {
 export async function runProcess<Result>(
   main: (process: VirtualProcess) => Result | Promise<Result>,
   seed = 1,
+  cpuMsMax?: number,
 ): Promise<ProcessOutcome<Result>> {
   installSandbox();
-  const loop = new EventLoop(() => {});
+  const loop: EventLoop = new EventLoop(() => {}, { seed, cpuMsMax, onLimit: (error) => loop.abort(error) });
   const output: string[] = [];
   let result: Result | undefined;
   let exit!: Exit;
