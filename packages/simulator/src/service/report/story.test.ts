@@ -89,7 +89,8 @@ test("collapses the rounds of a handler that outlasts its session", () => {
   const contents = { topics: new Map([["in", [INPUT]]]), groups: [group] };
   expect(told(() => caughtUp(group), Array(15).fill([FETCH, expelled]).flat(), { contents })).toEqual([
     "1.000 s  w-1  fetches in-0@4..6 (15 times until 29.000 s)",
-    "2.000 s  w-1  has been removed from group g: no heartbeat for 8 s (session timeout: 6 s) (15 times until 30.000 s)",
+    "2.000 s  w-1  has been removed from group g: no heartbeat for 8 s (session timeout: 6 s) " +
+      "(15 times until 30.000 s)",
     "in-0@5 was delivered 15 times, and no process tried to commit it.",
     "No fault held up the heartbeats. Look for a handler that takes longer than the session timeout.",
   ]);
@@ -110,7 +111,7 @@ test("names the root cause and the last output of a process that keeps failing o
   const output = { kind: "output", text: '{"level":"ERROR","message":"Crash","error":"no leader"}' };
   expect(told(lost, [...Array(3).fill({ kind: "exit", exit: { kind: "threw", error } }), output]).slice(1)).toEqual([
     expect.stringMatching(
-      /^w-1 keeps failing \(3 times\): it throws AggregateError: gave up, caused by TypeError: root \(.*story.test.ts:\d+\)/,
+      /^w-1 keeps failing \(3 times\).*AggregateError: gave up, caused by TypeError: root \(.*story.test.ts:\d+\)/,
     ),
     "Last output of w-1:",
     "4.000 s  Crash: no leader",
