@@ -38,6 +38,11 @@ const REJECTED: readonly (readonly [types: RegExp, what: string, alternative: st
     "used a real socket or stream",
     "Create clients in the process.",
   ],
+  [
+    /^RANDOMBYTESREQUEST$/,
+    "drew random bytes through a function that was saved before the simulator was loaded",
+    "Import @chronik/simulator before all other modules.",
+  ],
   [/^[A-Z0-9]+REQUEST$/, "started a cryptographic operation that is not simulated", "Do it before calling simulate()."],
   [/^[A-Z0-9_]+$/, "started an operation that is not simulated", "Do it before calling simulate()."],
 ];

@@ -5,7 +5,7 @@
  * in a real immediate of its own, after which Node.js drains the microtask and `nextTick` queues in a fixed order. The
  * immediates are scheduled in batches: nothing else runs within a batch, and the test runner gets its turn between two.
  *
- * Invariant: simulated time advances only when no callback and no microtask is pending.
+ * Invariant: simulated time advances only when no callback, microtask or real computation is pending.
  */
 import timers from "node:timers";
 import { EventQueue } from "../world/event-queue.ts";

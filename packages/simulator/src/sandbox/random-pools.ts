@@ -3,7 +3,8 @@
  * the bytes that other code left over, and would not repeat.
  *
  * The read position in a pool is out of reach, but both packages refill a pool when the position exceeds its `length`.
- * An emptied pool therefore reports a length of 0 until it is filled again.
+ * An emptied pool therefore reports a length of 0 until it is filled again. The pool of `nanoid` 6 is a string, which
+ * cannot be emptied.
  */
 import { callers } from "./call-stack.ts";
 import { sharedState } from "./realms.ts";

@@ -60,8 +60,7 @@ export function installThreadPool(): void {
 
 /** Takes over an asynchronous resource that only computes. Returns false for any other resource. */
 export function adoptComputation(process: VirtualProcess, type: string, resource: object): boolean {
-  // A blob in memory is read synchronously.
-  if (!CRYPTO_JOB.test(type)) return type === "ZLIB" || type === "BLOBREADER";
+  if (!CRYPTO_JOB.test(type)) return type === "ZLIB";
   const job = resource as CryptoJob;
   const { run } = job;
   // A job cannot be made synchronous, so it does run in the thread pool, and simulated time waits for it.
