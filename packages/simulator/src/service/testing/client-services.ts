@@ -11,7 +11,7 @@ const KEYS = Array.from({ length: 24 }, (_, index) => `order-${index}`);
 const INPUT = KEYS.map((key) => ({ key, value: `the value of ${key} `.repeat(10) }));
 const SESSION = { sessionTimeout: 6000, heartbeatInterval: 1000, rebalanceTimeout: 10_000 };
 
-export const ORDER_SCHEMA = JSON.stringify({ type: "record", name: "Order", fields: [{ name: "id", type: "string" }] });
+const ORDER_SCHEMA = JSON.stringify({ type: "record", name: "Order", fields: [{ name: "id", type: "string" }] });
 
 function kafkaOf({ brokers }: ProcessContext): kafkajs.Kafka {
   return new kafkajs.Kafka({ brokers, logLevel: kafkajs.logLevel.NOTHING });
@@ -128,7 +128,8 @@ export function platformaticService(compression: Compression): SimulationOptions
       async shop(context) {
         const serializers = platformatic.stringSerializers;
         const producer = new platformatic.Producer({ ...optionsOf(context), serializers, compression });
-        await sendInput(context, (record) => producer.send({ messages: [{ topic: "orders", ...record }] }));
+        // The default is acks=1, even if the constructor gets another value.
+        await sendInput(context, (record) => producer.send({ acks: -1, messages: [{ topic: "orders", ...record }] }));
         await producer.close();
       },
       worker: {
