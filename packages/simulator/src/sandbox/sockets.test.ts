@@ -145,9 +145,9 @@ describe("an address outside the simulation", () => {
     ["called http2.connect() for http://ADDRESS.", (port) => http2.connect(`http://${HOST}:${port}`)],
   ];
   // Since Node.js 22.
-  const WebSocket = Reflect.get(globalThis, "WebSocket");
-  if (WebSocket !== undefined) {
-    calls.push(["called new WebSocket() for ws://ADDRESS.", (port) => new WebSocket(`ws://${HOST}:${port}`)]);
+  if ("WebSocket" in globalThis) {
+    const open = (port: number) => Reflect.construct(Reflect.get(globalThis, "WebSocket"), [`ws://${HOST}:${port}`]);
+    calls.push(["called new WebSocket() for ws://ADDRESS.", open]);
   }
 
   it.each(calls)("fails the run: %s", async (message, call) => {
