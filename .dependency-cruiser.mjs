@@ -149,6 +149,7 @@ export default {
       "client",
       "common",
       "console",
+      "schema-registry",
       "broker",
       "transport-tcp",
       "wal",
