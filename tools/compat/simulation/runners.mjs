@@ -13,8 +13,9 @@ const RUNNERS = {
   // Both test files run in Jest's main process, each in its own realm.
   jest: {
     from: "@jest/globals",
-    command: `npx jest --runInBand --testTimeout=${TIMEOUT_MS}`,
-    esmEnvironment: { NODE_OPTIONS: "--experimental-vm-modules" },
+    command: `npx jest --runInBand --testSequencer=./sequencer.cjs --testTimeout=${TIMEOUT_MS}`,
+    // On Node.js 24, a client that this mode loads before the simulator keeps the real `crypto.randomUUID`.
+    esm: { flags: ["--setupFiles=@chronik/simulator"], environment: { NODE_OPTIONS: "--experimental-vm-modules" } },
   },
   "node:test": { from: "node:test", command: "node --test --test-concurrency=1" },
 };
@@ -27,14 +28,15 @@ const TYPESCRIPT_SETTINGS = [
 
 export async function checkRunners(steps, project) {
   const traceFiles = new Map(CLIENTS.map((client) => [client, []]));
-  const jobs = Object.entries(RUNNERS).flatMap(([runner, { command, esmEnvironment }]) =>
+  const jobs = Object.entries(RUNNERS).flatMap(([runner, { command, esm }]) =>
     CLIENTS.map((client) => () => {
       // Jest loads CommonJS by default, but @platformatic/kafka is an ES module only.
       const isEsm = runner !== "jest" || client !== "kafkajs";
       const files = ["simulator", "library"].map((first) => writeTestFile(project, { runner, client, first, isEsm }));
       traceFiles.get(client).push(...files.map(tracesOf));
+      const { flags = [], environment = {} } = (isEsm && esm) || {};
       return steps.try(`${runner} with ${client}`, () =>
-        runCommand(`${command} ${files.join(" ")}`, project, { ...ENVIRONMENT, ...(isEsm && esmEnvironment) }),
+        runCommand([command, ...files, ...flags].join(" "), project, { ...ENVIRONMENT, ...environment }),
       );
     }),
   );
