@@ -6,8 +6,8 @@ import { type Fault, planFaults } from "./fault-plan.ts";
 import type { JournalEntry } from "./journal.ts";
 import { type ClusterContents, Operator } from "./operator.ts";
 import type { Settings } from "./settings.ts";
+import { settle } from "./settle.ts";
 import { Supervisor } from "./supervisor.ts";
-import type { RunResult } from "./types.ts";
 import { NODES, World } from "./world.ts";
 
 export interface Run {
@@ -23,9 +23,6 @@ export interface Run {
   readonly trace: string;
   readonly simulatedMs: number;
 }
-
-const POLL_MS_MIN = 500;
-const POLL_MS_MAX = 10_000;
 
 /** Returns all faults of a seed. */
 export function planOf(seed: number, { faultKinds: kinds, instances, durationMs }: Settings): Fault[] {
@@ -47,34 +44,10 @@ export async function runSeed(
   const supervisors = settings.instances.map((instance) => new Supervisor(instance, world, injector));
   let contents: ClusterContents | null = null;
 
-  /**
-   * Waits until the groups have caught up and the check has held for `stableMs` without a fault in between. A check
-   * that fails too early proves nothing, because the service may still be recovering.
-   */
-  async function settle(): Promise<void> {
-    const inputEndMs = world.nowMs;
-    const sinceFaultsMs = () => world.nowMs - Math.max(inputEndMs, injector.endMs);
-    let heldAtMs = Number.NEGATIVE_INFINITY;
-    for (;;) {
-      while (sinceFaultsMs() < 0) await operator.wait(Math.ceil(-sinceFaultsMs()));
-      contents = await operator.read();
-      const isLate = sinceFaultsMs() >= settings.settleMs;
-      const hasCaughtUp = contents.groups.every(({ partitions }) => partitions.every(({ lag }) => lag === 0));
-      if (isLate || hasCaughtUp) {
-        const failure = await check(resultOf(seed, contents, world), settings);
-        if (failure !== null && isLate) throw failure;
-        if (failure === null) {
-          if (isLate || heldAtMs >= injector.endMs) return;
-          heldAtMs = world.nowMs;
-          await operator.wait(settings.stableMs);
-          continue;
-        }
-      }
-      heldAtMs = Number.NEGATIVE_INFINITY;
-      await operator.wait(Math.ceil(Math.min(POLL_MS_MAX, Math.max(POLL_MS_MIN, sinceFaultsMs() / 4))));
-    }
-  }
-
+  const read = async () => {
+    contents = await operator.read();
+    return contents;
+  };
   const runOf = (failure: RunFailure | null): Run => {
     const journal = [...world.journal.entries];
     const { nowMs: simulatedMs } = world;
@@ -86,7 +59,7 @@ export async function runSeed(
     for (const supervisor of supervisors) supervisor.start();
     injector.start(plan, supervisors);
     await operator.writeInput(settings.topics, settings.durationMs);
-    await settle();
+    await settle({ seed, settings, world, operator, injector, supervisors, read });
     return runOf(null);
   } catch (error) {
     if (!(error instanceof RunFailure)) throw error;
@@ -96,37 +69,4 @@ export async function runSeed(
     operator.close();
     world.schemaRegistry.close();
   }
-}
-
-async function check(result: RunResult, settings: Settings): Promise<RunFailure | null> {
-  try {
-    if ((await settings.check(result)) !== false) return null;
-    return new RunFailure("check", "the check returned false");
-  } catch (error) {
-    return new RunFailure("check", (error as Error | undefined)?.message ?? String(error), error);
-  }
-}
-
-function resultOf(seed: number, { topics, groups }: ClusterContents, { store }: World): RunResult {
-  const missing = (kind: string, name: string, names: readonly string[]) =>
-    new Error(`${kind} ${name} does not exist; the ${kind}s are: ${names.join(", ") || "none"}`);
-  return {
-    seed,
-    records(topic) {
-      const records = topics.get(topic);
-      if (records === undefined) throw missing("topic", topic, [...topics.keys()]);
-      return [...records];
-    },
-    group(id) {
-      const group = groups.find((each) => each.id === id);
-      if (group === undefined)
-        throw missing(
-          "group",
-          id,
-          groups.map((each) => each.id),
-        );
-      return group;
-    },
-    store: { get: (key) => store.get(key), entries: (prefix) => store.entries(prefix) },
-  };
 }

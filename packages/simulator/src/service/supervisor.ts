@@ -24,6 +24,8 @@ const FATAL_ERRORS: ReadonlySet<unknown> = new Set(["AssertionError", "Reference
 /** Runs one instance of a process, and restarts it unless it exits with code 0. */
 export class Supervisor {
   readonly name: string;
+  /** The uncaught errors and non-zero exit codes so far. */
+  readonly failures: { readonly atMs: number; readonly failure: RunFailure }[] = [];
   readonly #instance: Instance;
   readonly #world: World;
   readonly #faults: FaultPoints;
@@ -103,9 +105,12 @@ export class Supervisor {
     if (exit.kind === "killed" || (exit.kind === "exited" && exit.code === 0)) return;
     if (exit.kind === "threw" && isFatal(exit.error)) {
       loop.abort(new RunFailure("process", `process ${this.name} threw ${errorText(exit.error)}`, exit.error));
-    } else {
-      loop.queue.after(RESTART_MS, () => this.start());
+      return;
     }
+    const [reason, cause] = exit.kind === "threw" ? [errorText(exit.error), exit.error] : [`exit code ${exit.code}`];
+    const failure = new RunFailure("process", `process ${this.name} keeps failing with ${reason}`, cause);
+    this.failures.push({ atMs: loop.queue.nowMs, failure });
+    loop.queue.after(RESTART_MS, () => this.start());
   }
 
   #record(event: ProcessEvent): void {

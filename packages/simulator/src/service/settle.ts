@@ -1,0 +1,100 @@
+/** The last phase of a run, which decides whether it passes. */
+import { RunFailure } from "./failure.ts";
+import type { FaultInjector } from "./fault-injector.ts";
+import type { ClusterContents, Operator } from "./operator.ts";
+import type { Settings } from "./settings.ts";
+import type { Supervisor } from "./supervisor.ts";
+import type { RunResult } from "./types.ts";
+import type { World } from "./world.ts";
+
+export interface SettleInit {
+  readonly seed: number;
+  readonly settings: Settings;
+  readonly world: World;
+  readonly operator: Operator;
+  readonly injector: FaultInjector;
+  readonly supervisors: readonly Supervisor[];
+  readonly read: () => Promise<ClusterContents>;
+}
+
+const POLL_MS_MIN = 500;
+const POLL_MS_MAX = 10_000;
+/** A process is in a crash loop if it fails this often in the second half of `settleMs`. */
+const CRASH_LOOP_FAILURES = 2;
+
+/**
+ * Resolves once the groups have caught up and the check has held for `stableMs`, without a fault or a failing process
+ * in between. A check that fails early proves nothing, because the service may still be recovering, so only its result
+ * after `settleMs` counts.
+ *
+ * @throws RunFailure
+ */
+export async function settle({
+  seed,
+  settings,
+  world,
+  operator,
+  injector,
+  supervisors,
+  read,
+}: SettleInit): Promise<void> {
+  const { settleMs, stableMs } = settings;
+  const inputEndMs = world.nowMs;
+  const sinceFaultsMs = () => world.nowMs - Math.max(inputEndMs, injector.endMs);
+  const lastFailureMs = () => Math.max(...supervisors.map(({ failures }) => failures.at(-1)?.atMs ?? 0));
+  let heldAtMs: number | null = null;
+  for (;;) {
+    while (sinceFaultsMs() < 0) await operator.wait(Math.ceil(-sinceFaultsMs()));
+    const contents = await read();
+    const runCheck = () => check(resultOf(seed, contents, world), settings);
+    if (sinceFaultsMs() >= settleMs) {
+      const failure = crashLoop(supervisors, world.nowMs - settleMs / 2) ?? (await runCheck());
+      if (failure !== null) throw failure;
+      return;
+    }
+    const hasCaughtUp = contents.groups.every(({ partitions }) => partitions.every(({ lag }) => lag === 0));
+    const holds = hasCaughtUp && (await runCheck()) === null;
+    if (holds && heldAtMs !== null && heldAtMs >= Math.max(injector.endMs, lastFailureMs())) return;
+    heldAtMs = holds ? world.nowMs : null;
+    const pollMs = Math.ceil(Math.min(POLL_MS_MAX, Math.max(POLL_MS_MIN, sinceFaultsMs() / 4)));
+    await operator.wait(holds ? stableMs : pollMs);
+  }
+}
+
+function crashLoop(supervisors: readonly Supervisor[], sinceMs: number): RunFailure | undefined {
+  const looping = supervisors.find(({ failures }) => (failures.at(-CRASH_LOOP_FAILURES)?.atMs ?? -1) >= sinceMs);
+  return looping?.failures.at(-1)?.failure;
+}
+
+async function check(result: RunResult, settings: Settings): Promise<RunFailure | null> {
+  try {
+    if ((await settings.check(result)) !== false) return null;
+    return new RunFailure("check", "the check returned false");
+  } catch (error) {
+    return new RunFailure("check", (error as Error | undefined)?.message ?? String(error), error);
+  }
+}
+
+function resultOf(seed: number, { topics, groups }: ClusterContents, { store }: World): RunResult {
+  const missing = (kind: string, name: string, names: readonly string[]) =>
+    new Error(`${kind} ${name} does not exist; the ${kind}s are: ${names.join(", ") || "none"}`);
+  return {
+    seed,
+    records(topic) {
+      const records = topics.get(topic);
+      if (records === undefined) throw missing("topic", topic, [...topics.keys()]);
+      return [...records];
+    },
+    group(id) {
+      const group = groups.find((each) => each.id === id);
+      if (group === undefined)
+        throw missing(
+          "group",
+          id,
+          groups.map((each) => each.id),
+        );
+      return group;
+    },
+    store: { get: (key) => store.get(key), entries: (prefix) => store.entries(prefix) },
+  };
+}
