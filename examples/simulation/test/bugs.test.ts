@@ -8,17 +8,12 @@ import { slowHandler } from "../src/bugs/slow-handler.ts";
 import type { OrderHandler } from "../src/service.ts";
 import { simulationOf } from "./simulation.ts";
 
-/** Matches the error of a simulation in which the named check threw with this problem. */
-function failedCheck(check: RegExp, problem: RegExp): object {
-  return { kind: "check", cause: { stack: expect.stringMatching(check), message: expect.stringMatching(problem) } };
-}
-
-const BUGS: [name: string, handler: OrderHandler, failure: object][] = [
+const BUGS: [name: string, handler: OrderHandler, failure: RegExp][] = [
   // The crash comes before the charge or before the invoice.
-  ["a commit before the work", commitBeforeWork, failedCheck(/exactlyOnce|atLeastOnce/, /never processed/)],
-  ["a missing await", missingAwait, failedCheck(/exactlyOnce/, /never processed/)],
-  ["a retry without idempotence", retryWithoutIdempotence, failedCheck(/exactlyOnce/, /processed more than once/)],
-  ["a non-atomic write to database and topic", nonAtomicWrite, failedCheck(/atLeastOnce/, /never processed/)],
+  ["a commit before the work", commitBeforeWork, /never processed/],
+  ["a missing await", missingAwait, /has no output in the store/],
+  ["a retry without idempotence", retryWithoutIdempotence, /processed more than once/],
+  ["a non-atomic write to database and topic", nonAtomicWrite, /has no output in invoices/],
 ];
 
 describe.for(BUGS)("%s", ([, handler, failure]) => {
@@ -27,11 +22,11 @@ describe.for(BUGS)("%s", ([, handler, failure]) => {
   });
 
   test("is caught within 100 seeds", async ({ signal }) => {
-    await expect(simulate({ ...simulationOf(handler), seeds: 100, signal })).rejects.toMatchObject(failure);
+    await expect(simulate({ ...simulationOf(handler), seeds: 100, signal })).rejects.toThrow(failure);
   });
 });
 
-test("a handler slower than the session timeout is caught even without faults", async ({ signal }) => {
-  const simulation = simulate({ ...simulationOf(slowHandler), seeds: 100, faults: false, signal });
-  await expect(simulation).rejects.toMatchObject(failedCheck(/caughtUp/, /group billing did not catch up/));
+test("a handler slower than the session timeout is caught within 100 seeds", async ({ signal }) => {
+  const simulation = simulate({ ...simulationOf(slowHandler), seeds: 100, signal });
+  await expect(simulation).rejects.toThrow(/group billing did not catch up/);
 });

@@ -19,7 +19,7 @@ describe("atLeastOnce", () => {
 
   it("names the first lost input", () => {
     expect(() => atLeastOnce(inputs, out("a:1"), byValue)).toThrow(
-      "2 of 3 inputs were never processed. Input 2 (in-0@1) has no output",
+      "2 of 3 inputs were never processed. Input 2 (in-0@1) has no output in out",
     );
   });
 

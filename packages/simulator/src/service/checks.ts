@@ -39,8 +39,9 @@ export class CheckError extends Error {
     this.#evidence = evidence;
   }
 
-  get evidence(): Evidence {
-    return this.#evidence;
+  /** Not a property, which test runners would print below the report. */
+  static evidenceOf(error: unknown): Evidence | undefined {
+    return error instanceof CheckError ? error.#evidence : undefined;
   }
 }
 
@@ -194,7 +195,8 @@ function requireOutputs({ pairs, unmatched: [unmatched] }: Matches): void {
       : "";
   const sample = pairs.flatMap(({ outputs }) => outputs)[0];
   const destination = sample && ("topic" in sample ? sample.topic : "the store");
-  const message = `${share(lost, pairs)} never processed. ${nameOf(lost[0])} has no output${hint}`;
+  const where = destination === undefined ? "" : ` in ${destination}`;
+  const message = `${share(lost, pairs)} never processed. ${nameOf(lost[0])} has no output${where}${hint}`;
   throw new CheckError(message, { problem: "lost", inputs: [lost[0].input], id: lost[0].id, destination, outputs: [] });
 }
 

@@ -35,13 +35,16 @@ export interface ClusterContents {
 const NAME = "simulator";
 /** Input arrives in bursts of up to this many records, so that consumers receive batches as well as single records. */
 const BURST_MAX = 8;
+const STALL_MS = 600_000;
 
 export class Operator {
   readonly #world: World;
   readonly #process: VirtualProcess;
   readonly #client: Cluster;
+  readonly #taskMsMax: number;
 
-  constructor(world: World) {
+  constructor(world: World, { durationMs, stableMs }: Settings) {
+    this.#taskMsMax = durationMs + stableMs + STALL_MS;
     const { loop, streams, cluster } = world;
     const sockets = world.sockets(NAME);
     this.#world = world;
@@ -166,6 +169,10 @@ export class Operator {
    */
   async #run<Result>(task: () => Promise<Result>, isOwn = true): Promise<Result> {
     const { loop } = this.#world;
+    // The brokers' timers never end, so a stalled task would otherwise run forever.
+    const deadline = loop.queue.after(this.#taskMsMax, () =>
+      loop.abort(new RunFailure("internal", "the simulator's own client is stalled")),
+    );
     let result!: Result;
     this.#process.post(async () => {
       try {
@@ -177,6 +184,7 @@ export class Operator {
       }
     });
     await loop.run();
+    deadline.cancel();
     return result;
   }
 }

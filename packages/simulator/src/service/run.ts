@@ -39,7 +39,7 @@ export async function runSeed(
 ): Promise<Run> {
   const world = new World(seed, settings);
   world.journal.onEntry = onEntry;
-  const operator = new Operator(world);
+  const operator = new Operator(world, settings);
   const injector = new FaultInjector(world);
   const supervisors = settings.instances.map((instance) => new Supervisor(instance, world, injector));
   let contents: ClusterContents | null = null;

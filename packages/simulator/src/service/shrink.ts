@@ -30,5 +30,5 @@ export async function shrink(failed: Run, runWith: (plan: readonly Fault[]) => P
 }
 
 function categoryOf({ kind, cause }: RunFailure): string {
-  return cause instanceof CheckError ? cause.evidence.problem : `${kind} ${Object(cause).name}`;
+  return CheckError.evidenceOf(cause)?.problem ?? `${kind} ${Object(cause).name}`;
 }

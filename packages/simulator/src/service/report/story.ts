@@ -30,7 +30,8 @@ const WORK: ReadonlySet<Activity["kind"]> = new Set([
 
 export function storyOf(run: Run, all: readonly Activity[]): Story {
   const cause = run.failure?.cause;
-  const record = cause instanceof CheckError ? recordStory(run, all, cause.evidence) : undefined;
+  const evidence = CheckError.evidenceOf(cause);
+  const record = evidence && recordStory(run, all, evidence);
   const faults = all.filter((each) => each.kind === "fault" && each.phase === "begins");
   const details = record === undefined ? aroundFaults(run, all, faults) : aroundRecord(record, all);
   const chosen = new Set([...faults, ...details, all.find(({ kind }) => kind === "undecodable")]);
