@@ -279,8 +279,8 @@ export class RawNode {
   /** Returns the current status, including the progress of every peer. */
   status(): Status {
     const core = this.#core;
-    return {
-      ...this.basicStatus(),
+    // Not a spread, after which Node.js 20 adds each further property on a slow path. Callers poll this on every tick.
+    return Object.assign({}, this.basicStatus(), {
       id: core.id,
       vote: core.vote,
       firstIndex: core.log.firstIndex,
@@ -292,7 +292,7 @@ export class RawNode {
       uncommittedBytes: core.leading?.uncommittedBytes ?? 0,
       peers: peersOf(core),
       refused: { ...core.refused },
-    };
+    });
   }
 
   #enter(): RaftCore {
