@@ -26,7 +26,7 @@ const producerOf = async (context: ProcessContext) => {
   return producer;
 };
 
-it("kills a process before the chosen side effect and restarts it with the same store", async () => {
+it("kills a process before the chosen write, not counting reads, and restarts it with the same store", async () => {
   const writes: string[][] = [];
   const main: ProcessFunction = async ({ store }) => {
     await sleep(10);
@@ -34,7 +34,7 @@ it("kills a process before the chosen side effect and restarts it with the same 
     for (const step of ["a", "b", "c"]) await store.set(`${start}${step}`, true);
   };
   const check: SimulationOptions["check"] = ({ store }) => void writes.push(store.entries().map(({ key }) => key));
-  const { failure } = await run(main, { check }, [{ kind: "processCrashes", process: "app-1", effects: 3 }]);
+  const { failure } = await run(main, { check }, [{ kind: "processCrashes", process: "app-1", effects: 2 }]);
   expect(failure).toBeNull();
   expect(writes.at(-1)).toEqual(["0a", "1a", "1b", "1c"]);
 });

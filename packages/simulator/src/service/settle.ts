@@ -17,8 +17,9 @@ export interface SettleInit {
   readonly read: () => Promise<ClusterContents>;
 }
 
-const POLL_MS_MIN = 500;
-const POLL_MS_MAX = 10_000;
+const POLL_MS = 500;
+/** Reading the cluster is expensive, and its contents rarely change unless a process writes. */
+const IDLE_POLL_MS = 10_000;
 /** A process is in a crash loop if it fails this often in the second half of `settleMs`. */
 const CRASH_LOOP_FAILURES = 2;
 
@@ -56,8 +57,18 @@ export async function settle({
     const holds = hasCaughtUp && (await runCheck()) === null;
     if (holds && heldAtMs !== null && heldAtMs >= Math.max(injector.endMs, lastFailureMs())) return;
     heldAtMs = holds ? world.nowMs : null;
-    const pollMs = Math.ceil(Math.min(POLL_MS_MAX, Math.max(POLL_MS_MIN, sinceFaultsMs() / 4)));
-    await operator.wait(holds ? stableMs : pollMs);
+    await (holds ? operator.wait(stableMs) : waitForChange());
+  }
+
+  /** Waits until the processes have written something and then been quiet for a moment. */
+  async function waitForChange(): Promise<void> {
+    const startMs = world.nowMs;
+    const endMs = startMs + Math.min(IDLE_POLL_MS, settleMs - sinceFaultsMs());
+    for (;;) {
+      await operator.wait(POLL_MS);
+      const writeMs = Math.max(...supervisors.map(({ lastWriteMs }) => lastWriteMs));
+      if (world.nowMs >= endMs || (writeMs > startMs - POLL_MS && writeMs < world.nowMs - POLL_MS)) return;
+    }
   }
 }
 

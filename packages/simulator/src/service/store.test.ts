@@ -4,15 +4,15 @@ import type { VirtualProcess } from "../sandbox/virtual-process.ts";
 import { StoreData, storeClient } from "./store.ts";
 import type { Store } from "./types.ts";
 
-async function withStore<Result>(main: (connect: () => Store) => Promise<Result>, killAtRequest = 0) {
+async function withStore<Result>(main: (connect: () => Store) => Promise<Result>, killAtWrite = 0) {
   const data = StoreData.from({ count: 0 });
-  let requests = 0;
+  let writes = 0;
   const connect = (process: VirtualProcess) =>
     storeClient({
       data,
       process,
       latencyMs: () => 1 + process.environment.random.below(5),
-      onEffect: () => ++requests === killAtRequest && process.exit({ kind: "killed" }),
+      onEffect: () => ++writes === killAtWrite && process.exit({ kind: "killed" }),
       onWrite: () => {},
     });
   const { result, exit } = await runProcess((process) => main(() => connect(process)));
@@ -61,17 +61,17 @@ it("retries a transaction if a key appears in a range that it has read", async (
 
 it("applies all writes of a transaction or none, wherever the process dies", async () => {
   const counts: number[] = [];
-  for (let request = 1; request <= 5; request++) {
+  for (let write = 1; write <= 2; write++) {
     const { data } = await withStore(async (connect) => {
       await connect().transaction(async (transaction) => {
         await transaction.set("t/1", 1);
         await transaction.set("t/2", 2);
       });
-      await connect().get("count");
-    }, request);
+      await connect().set("count", 1);
+    }, write);
     counts.push(data.entries("t/").length);
   }
-  expect(counts).toEqual([0, 0, 0, 0, 2]);
+  expect(counts).toEqual([0, 2]);
 });
 
 it("rolls back a transaction that throws, and rejects its later operations", async () => {

@@ -26,6 +26,8 @@ export class Supervisor {
   readonly name: string;
   /** The uncaught errors and non-zero exit codes so far. */
   readonly failures: { readonly atMs: number; readonly failure: RunFailure }[] = [];
+  /** When the process last sent a write request to the store or to a broker. */
+  lastWriteMs = 0;
   readonly #instance: Instance;
   readonly #world: World;
   readonly #faults: FaultPoints;
@@ -70,7 +72,7 @@ export class Supervisor {
       data,
       process,
       latencyMs: () => 1 + latency.below(4000) / 1000,
-      onEffect: () => this.#faults.onEffect(this),
+      onEffect: () => this.#onEffect(),
       onWrite: (writes) => this.#record({ kind: "store", writes }),
     });
     this.#process = process;
@@ -91,10 +93,15 @@ export class Supervisor {
       stream: sockets.connect(address),
       node,
       process,
-      onEffect: () => this.#faults.onEffect(this),
+      onEffect: () => this.#onEffect(),
       losesResponse: () => this.#faults.losesResponse(this),
       record: (event) => this.#record(event),
     });
+  }
+
+  #onEffect(): void {
+    this.lastWriteMs = this.#world.nowMs;
+    this.#faults.onEffect(this);
   }
 
   #onExit(exit: Exit): void {
