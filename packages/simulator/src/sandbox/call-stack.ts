@@ -6,6 +6,11 @@ const NODE_FRAME = /^\s+at (.* \(|async )?(node:|<anonymous>)/;
 const LOADER_FRAME = /node_modules[\\/](vite|vite-node|vitest|jest-runtime|tsx)[\\/]/;
 const FRAME = /^\s+at /;
 const DEPTH = 50;
+/** Enough to get past the sandbox's own frames. */
+const CALLER_DEPTH = 10;
+/** Node.js, and the sources of this directory. */
+const NOT_A_CALLER = /^node:|[\\/]sandbox[\\/][\w-]+\.ts$/;
+const PACKAGE_NAME = /^.*\/node_modules\/((@[^/]+\/)?[^/]+)/;
 
 /**
  * Returns one line for each frame, with its function and its file, without consulting source maps. Returns null while
@@ -20,6 +25,18 @@ export function callers(): string | null {
   } finally {
     Error.prepareStackTrace = prepareStackTrace;
   }
+}
+
+/** Returns the name of the installed package that made an intercepted call, or "" for the user's own code. */
+export function callingPackage(): string {
+  const { prepareStackTrace, stackTraceLimit } = Error;
+  Error.prepareStackTrace = (_, sites) => sites.map((site) => site.getFileName() ?? "node:");
+  Error.stackTraceLimit = CALLER_DEPTH;
+  const files: unknown = new Error().stack;
+  Object.assign(Error, { prepareStackTrace, stackTraceLimit });
+  if (!Array.isArray(files)) return "";
+  const caller: string | undefined = files.find((file) => file !== files[0] && !NOT_A_CALLER.test(file));
+  return PACKAGE_NAME.exec(caller?.replaceAll("\\", "/") ?? "")?.[1] ?? "";
 }
 
 /** Creates an error whose stack trace starts at the caller of the intercepted function. */

@@ -24,13 +24,13 @@ export function installSandbox(): void {
   installRandomness();
   installThreadPool();
   installSockets();
-  installHttp();
   installProcessObject();
   installOutput();
   installModuleLoading();
   installNativeEscapes();
-  // Only once, so that a test can replace one of these functions with a mock, which processes may then call.
+  // Only once, so that a test can replace one of these functions with its own, which processes may then call.
   if (!isInstalled) {
+    installHttp();
     installEscapes();
     installFileEscapes();
   }

@@ -24,11 +24,11 @@ type Callable = Function;
 
 /**
  * Replaces a function with a proxy, which keeps its name and properties. Does nothing if this version of Node.js lacks
- * the function.
+ * the function, or if a test has mocked it: processes then call the mock.
  */
 export function replace(owner: object, key: string, traps: ProxyHandler<Callable>): void {
   const present: unknown = Reflect.get(owner, key);
-  if (typeof present !== "function") return;
+  if (typeof present !== "function" || "_isMockFunction" in present) return;
   const original = (originals.get(present) ?? present) as Callable;
   const value = new Proxy(original, traps);
   originals.set(value, original);

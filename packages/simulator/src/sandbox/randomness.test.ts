@@ -4,7 +4,7 @@ import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { describe, expect, it, onTestFinished } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { installSandbox } from "./install.ts";
 import { runProcess } from "./testing/run-process.ts";
 
@@ -36,6 +36,14 @@ const POOLING_MODULE = `
     }
     return pool.slice(position, (position += 16));
   };`;
+
+function installPackage(name: string, source: string): () => unknown {
+  const root = mkdtempSync(join(tmpdir(), "chronik-package-"));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  mkdirSync(join(root, "node_modules", name), { recursive: true });
+  writeFileSync(join(root, "node_modules", name, "index.js"), source);
+  return createRequire(join(root, "index.js"))(name);
+}
 
 describe("randomness in a simulated process", () => {
   it.each(Object.entries(SOURCES))("derives %s from the seed", async (_name, draw) => {
@@ -73,11 +81,7 @@ describe("randomness in a simulated process", () => {
   });
 
   it("does not share a package's pool of random bytes with earlier runs or other code", async () => {
-    const root = mkdtempSync(join(tmpdir(), "chronik-pool-"));
-    onTestFinished(() => rmSync(root, { recursive: true }));
-    mkdirSync(join(root, "node_modules/uuid"), { recursive: true });
-    writeFileSync(join(root, "node_modules/uuid/index.js"), POOLING_MODULE);
-    const draw: () => Uint8Array = createRequire(join(root, "index.js"))("uuid");
+    const draw = installPackage("uuid", POOLING_MODULE);
     installSandbox();
     draw();
     const first = await resultOf(draw);
@@ -85,6 +89,19 @@ describe("randomness in a simulated process", () => {
     const outside = draw();
     expect(await resultOf(draw)).toEqual(first);
     expect(draw()).not.toEqual(outside);
+  });
+
+  it("is unaffected by a package that draws numbers only in some runs", async () => {
+    const draw = installPackage("@ids/cached", "let id; module.exports = () => (id ??= Math.random());");
+    const main = () => [draw(), Math.random(), crypto.randomUUID()];
+    expect(await resultOf(main)).toEqual(await resultOf(main));
+  });
+
+  it("calls a test's mock", async () => {
+    installSandbox();
+    vi.spyOn(Math, "random").mockReturnValue(0.25);
+    vi.stubGlobal("fetch", async () => "stubbed");
+    expect(await resultOf(async () => [Math.random(), await fetch("http://127.0.0.1:1")])).toEqual([0.25, "stubbed"]);
   });
 
   it("leaves other buffers alone", async () => {

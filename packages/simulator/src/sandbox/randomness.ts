@@ -3,6 +3,8 @@
  * so that invalid arguments throw the usual errors, and then overwrite its result.
  */
 import crypto from "node:crypto";
+import type { SeededRandom } from "@chronik/wal/testing";
+import { callingPackage } from "./call-stack.ts";
 import { wallMs } from "./clocks.ts";
 import { type Call, intercept, replace } from "./intercept.ts";
 import { notePool } from "./random-pools.ts";
@@ -84,7 +86,16 @@ function interceptWithCallback(key: string, handler: (call: Call) => unknown): v
   });
 }
 
-function fill({ environment: { random } }: VirtualProcess, target: Bytes, offset = 0, count?: number): Bytes {
+/**
+ * Each package has its own stream. Some, such as the `uid` of NestJS, buffer random numbers in a module variable, so how
+ * many they draw depends on earlier runs. That must not shift the numbers that the Kafka client gets.
+ */
+function streamOf(process: VirtualProcess): SeededRandom {
+  return process.randomStreams.stream(callingPackage());
+}
+
+function fill(process: VirtualProcess, target: Bytes, offset = 0, count?: number): Bytes {
+  const random = streamOf(process);
   const view = ArrayBuffer.isView(target) ? target : new Uint8Array(target);
   const size = view.BYTES_PER_ELEMENT ?? 1;
   const bytes = new Uint8Array(view.buffer, view.byteOffset, view.byteLength);
@@ -93,11 +104,13 @@ function fill({ environment: { random } }: VirtualProcess, target: Bytes, offset
   return target;
 }
 
-function fraction({ environment: { random } }: VirtualProcess): number {
+function fraction(process: VirtualProcess): number {
+  const random = streamOf(process);
   return (random.below(2 ** 26) * 2 ** 27 + random.below(2 ** 27)) / 2 ** 53;
 }
 
-function uuid({ environment: { random } }: VirtualProcess, version: number): string {
+function uuid(process: VirtualProcess, version: number): string {
+  const random = streamOf(process);
   const digit = (kind: string) => (kind === "x" ? random.below(16) : 8 + random.below(4)).toString(16);
   return `xxxxxxxx-xxxx-${version}xxx-yxxx-xxxxxxxxxxxx`.replace(/[xy]/g, digit);
 }

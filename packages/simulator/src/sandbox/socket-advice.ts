@@ -6,8 +6,8 @@ export const ADVICE = {
   schemaRegistry: "Pass the `schemaRegistry` URL that the process function receives to the registry client.",
   store: "Databases are not simulated. Use the `store` that the process function receives.",
   other:
-    "Only `brokers` and `schemaRegistry` are reachable. Use `store` in place of a database, and replace other " +
-    "services with functions.",
+    "Only the `brokers` and the `schemaRegistry` that the process function receives are reachable. Pass them to your " +
+    "clients, use `store` in place of a database, and replace other services with functions or mocks.",
   noSecurity: "The simulation has no TLS or SASL. Leave them out of the client's options in the simulation.",
   onlyKafka: "Use `brokers` only with a Kafka client, and `schemaRegistry` for the schema registry.",
   sharedClient: "Create every client inside the process function, so that each start has its own connections.",

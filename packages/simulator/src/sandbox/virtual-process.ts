@@ -11,6 +11,7 @@ import { EventEmitter } from "node:events";
 import type { ByteStream, PeerAddress } from "@chronik/transport-tcp";
 import type { SeededRandom } from "@chronik/wal/testing";
 import type { EventHandle, EventQueue } from "../world/event-queue.ts";
+import { RandomStreams } from "../world/random-streams.ts";
 import { errorAtCaller } from "./call-stack.ts";
 import { sharedState } from "./realms.ts";
 
@@ -93,6 +94,7 @@ export class EscapeError extends Error {
 export class VirtualProcess {
   readonly environment: ProcessEnvironment;
   readonly handles = new Set<Handle>();
+  readonly randomStreams: RandomStreams;
   /** Holds the listeners that it adds to the `process` object. */
   readonly events = new EventEmitter().setMaxListeners(0);
   readonly #startedAtMs: number;
@@ -106,6 +108,7 @@ export class VirtualProcess {
   constructor(environment: ProcessEnvironment) {
     this.environment = environment;
     this.#startedAtMs = this.nowMs;
+    this.randomStreams = new RandomStreams(environment.random.seed());
   }
 
   get isDead(): boolean {
