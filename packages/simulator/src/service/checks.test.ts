@@ -74,6 +74,7 @@ it.each([
   [() => exactlyOnce([], []), "there are no inputs to check"],
   [() => exactlyOnce(inputs, inputs), "in-0@0 and in-0@2 have the same id a"],
   [() => exactlyOnce(inputs, inputs, { id: () => undefined as never }), "the id of in-0@0 is undefined"],
+  [() => atLeastOnce([{ key: "a", value: 1 }] as never, inputs), "the inputs come first"],
   [() => exactlyOnce("in" as never, inputs), "must be arrays"],
   [() => exactlyOnce(inputs, inputs, byValue.id as never), "must be { id, outputId }"],
   [() => caughtUp("billing" as never), 'as in caughtUp(group("billing"))'],

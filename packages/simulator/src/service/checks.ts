@@ -79,7 +79,7 @@ export function exactlyOnce<Result extends Output>(
 
 /**
  * Throws unless the inputs with the same key were processed in their order. Only the first output of each input counts,
- * because redelivery repeats inputs, and missing outputs are ignored. Outputs in different partitions have no order, so
+ * because redelivery repeats inputs, and missing outputs are ignored unless all are. Outputs in different partitions have no order, so
  * those of one key must share a partition.
  */
 export function inOrderPerKey<Result extends Output>(
@@ -152,6 +152,9 @@ function match<Result extends Output>(
   }
   if (typeof matching !== "object" || Object.keys(matching).some((name) => name !== "id" && name !== "outputId")) {
     throw new TypeError(`the third argument must be { id, outputId }, but is ${inspect(matching)}`);
+  }
+  if (!inputs.every((input) => "offset" in Object(input))) {
+    throw new TypeError('the inputs come first and must be records, such as records("orders")');
   }
   if (inputs.length === 0) throw new Error("there are no inputs to check; give the topic an input or a producer");
   const { id: inputId = ({ key }) => key } = matching;

@@ -24,6 +24,7 @@ it.each([
   [{ topics: { a: { input: ["x"] } } }, "topics.a.input[0] must be an object with key, value, headers"],
   [{ topics: { a: { input: [{ value: { id: 1 } }] } } }, "use JSON.stringify"],
   [{ faults: { processCrash: false } }, "did you mean processCrashes?"],
+  [{ faults: ["processCrash"] }, "did you mean processCrashes?"],
   [{ faults: { processCrashes: "no" } }, "faults.processCrashes must be true or false"],
 ])("rejects %j", (options, message) => {
   expect(() => settingsOf({ ...valid, ...options } as never)).toThrow(message);
@@ -32,6 +33,10 @@ it.each([
 it.each(FAULT_KINDS)("plans every other kind of fault if %s is switched off", (kind) => {
   const kinds = new Set(plans({ faults: { [kind]: false } }).map((fault) => fault.kind));
   expect(kinds).toEqual(new Set(FAULT_KINDS.filter((other) => other !== kind)));
+});
+
+it("plans only the kinds in a list", () => {
+  expect(new Set(plans({ faults: ["processCrashes"] }).map(({ kind }) => kind))).toEqual(new Set(["processCrashes"]));
 });
 
 it("plans no faults if all are switched off", () => {

@@ -108,7 +108,11 @@ function seedsOf(seeds: number | readonly number[]): readonly number[] {
 
 function faultKindsOf(faults: NonNullable<SimulationOptions["faults"]>): readonly FaultKind[] {
   if (faults === false) return [];
-  expect(isObject(faults), "faults", "false, or an object such as { processPauses: false }", faults);
+  if (isList(faults)) {
+    checkNames("faults", Object.fromEntries(faults.map((kind) => [kind, true])), FAULT_KINDS);
+    return FAULT_KINDS.filter((kind) => faults.includes(kind));
+  }
+  expect(isObject(faults), "faults", "false, a list of kinds, or an object such as { processPauses: false }", faults);
   checkNames("faults", faults, FAULT_KINDS);
   return FAULT_KINDS.filter((kind) => {
     const isEnabled = faults[kind] ?? true;
@@ -129,6 +133,10 @@ function checkNames(path: string, options: object, known: readonly string[]): vo
 function positive(path: string, value: unknown): number {
   expect(Number.isSafeInteger(value) && (value as number) > 0, path, "a positive integer", value);
   return value as number;
+}
+
+function isList(value: unknown): value is readonly unknown[] {
+  return Array.isArray(value);
 }
 
 function isObject(value: unknown): boolean {

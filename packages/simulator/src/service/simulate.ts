@@ -10,6 +10,7 @@ import { planOf, type Run, runSeed } from "./run.ts";
 import { type Settings, settingsOf } from "./settings.ts";
 import { shrink } from "./shrink.ts";
 import type { RunSummary, SimulationOptions, SimulationSummary } from "./types.ts";
+import { requireAwait } from "./unawaited.ts";
 
 /** The first seed and every n-th one after it run twice, to detect nondeterminism. */
 const REPEAT_EVERY = 25;
@@ -28,11 +29,12 @@ export async function simulate(options: SimulationOptions): Promise<SimulationSu
   const replay = replayOf(process.env);
   const reporter = new Reporter(process.env.SIMULATION_TIMELINE || settings.timeline);
   assertRealTimers();
-  // Test runners may have replaced or restored functions since the import.
+  // Test runners may have replaced objects, such as the console, since the import.
   installSandbox();
-  return watchingResources(async () => ({
+  const simulation = watchingResources(async () => ({
     runs: replay === undefined ? await search(settings, reporter) : [await runReplay(replay, settings, reporter)],
   }));
+  return requireAwait(simulation);
 }
 
 async function search(settings: Settings, reporter: Reporter): Promise<RunSummary[]> {

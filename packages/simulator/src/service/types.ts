@@ -14,8 +14,8 @@ export interface SimulationOptions {
   readonly store?: Readonly<Record<string, unknown>>;
   /** Number of seeds, starting at 1, or a list of seeds. Default: 100. */
   readonly seeds?: number | readonly number[];
-  /** All kinds of fault are enabled by default. `false` disables all of them. */
-  readonly faults?: false | FaultOptions;
+  /** Default: all kinds. An object switches some off, a list keeps only those, and `false` disables all of them. */
+  readonly faults?: false | FaultOptions | readonly (keyof FaultOptions)[];
   /** Simulated time during which the input is written and the faults begin. Default: 5,000. */
   readonly durationMs?: number;
   /** Simulated time that the service may take to recover after the last fault or input. Default: 120,000. */

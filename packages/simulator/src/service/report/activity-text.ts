@@ -19,8 +19,14 @@ export function activityText(activity: Activity): string {
     case "fault":
       return `${activity.phase === "begins" ? faultText(activity.fault) : "recovers"} [fault ${activity.fault.id}]`;
     case "store": {
-      const writes = activity.writes.map(([key, json]) => `${clipped(key, 60)} = ${clipped(json ?? "(deleted)", 40)}`);
-      return `stores ${listText(writes, 2)}`;
+      const stored = activity.writes.flatMap(([key, json]) =>
+        json ? `${clipped(key, 60)} = ${clipped(json, 40)}` : [],
+      );
+      const deleted = activity.writes.flatMap(([key, json]) => (json ? [] : clipped(key, 60)));
+      return [
+        ...(stored.length > 0 ? [`stores ${listText(stored, 2)}`] : []),
+        ...(deleted.length > 0 ? [`deletes ${listText(deleted, 2)}`] : []),
+      ].join(" and ");
     }
     case "position":
       return `starts reading ${activity.partition} at offset ${activity.offset}`;

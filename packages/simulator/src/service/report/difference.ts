@@ -47,8 +47,7 @@ function entryText(entry: JournalEntry, { journal }: Run): string {
     const header = decodeRequest(entry.kind === "request" ? entry.frame : entry.request);
     const { api, clientId } = header;
     if (entry.kind === "response") {
-      const hint = api?.name.endsWith("Fetch") ? " (is the input the same in every run?)" : "";
-      return `receives a ${api?.name} response of ${entry.frame.length} bytes from broker ${entry.node}${hint}`;
+      return `receives a ${api?.name} response of ${entry.frame.length} bytes from broker ${entry.node}`;
     }
     // Metadata responses give the names of topic ids.
     const before = journal.filter((each) => each.kind === "response" && each.atMs < entry.atMs);

@@ -143,7 +143,7 @@ function conclusionOf(
   const output = destination === undefined ? "its output" : `its output in ${destination}`;
   const sends = results.filter((each) => each.kind === "produce");
   if (fetches.length === 0) {
-    if (skip === undefined) return `No process ever fetched ${name}.`;
+    if (skip === undefined) return `No process ever fetched ${name}.${subscriptions(run, input)}`;
     return (
       `No process ever fetched ${name}. A group without a committed offset starts at the end of the log, unless the ` +
       "consumer asks for the earliest offset."
@@ -167,12 +167,25 @@ function conclusionOf(
     return `The output was acknowledged with acks=${acks}, but is not in the log.${acks === 1 ? " Use acks=all." : ""}`;
   }
   if (results.some((each) => each.kind === "produce" && each.isTransactional)) return undefined;
+  if (destination === undefined && results.length > 0) {
+    return "The check found no output for any input, although the service wrote results. Review the check's arguments.";
+  }
+  const consumers = new Set(fetches.map(actorOf));
+  const relay = results.find((each) => each.atMs > fetches[0]!.atMs && !consumers.has(actorOf(each)));
+  if (relay !== undefined) return `${actorOf(relay)} took over the result of ${name}, but ${output} was never written.`;
   const stored = results.find(({ kind }) => kind === "store");
   if (stored !== undefined && fetches.at(-1)!.atMs > stored.atMs) {
-    return `The store was updated, but ${output} was not written, not even when ${name} was delivered again.`;
+    return `${name} updated the store and was delivered again, but ${output} was never written.`;
   }
   if (commits.length === 0) return `${deliveries}, but ${output} was never written, and it was not committed.`;
   return `${name} was committed although ${output} had not been written, so it was not delivered again.`;
+}
+
+/** Returns a sentence if the groups subscribe only to other topics, as after a typo. */
+function subscriptions({ contents }: Run, input: TopicRecord): string {
+  const topics = new Set(contents?.groups.flatMap(({ partitions }) => partitions.map(({ topic }) => topic)));
+  if (topics.size === 0 || topics.has(input.topic)) return "";
+  return ` No group subscribes to ${input.topic}, only to ${[...topics].join(", ")}.`;
 }
 
 function partitionOf({ topic, partition }: TopicRecord): string {

@@ -21,7 +21,8 @@ const SILENT_ENDS: readonly FaultKind[] = ["processCrashes", "lostResponses"];
 
 const NONDETERMINISM_CAUSES = [
   "Likely causes:",
-  "  - State in a module variable or a closure outlives a run. Create all state inside the process function.",
+  "  - State in a module variable or a closure outlives a run. Create it inside the process function.",
+  "  - A library keeps a global registry or cache. Set it up once outside the process, or give each process its own.",
   "  - A module saved a real random, clock or timer function. Import @chronik/simulator before all other modules.",
   "  - The input differs between runs. Generate it in a function, in which Math.random() is seeded.",
 ];

@@ -53,8 +53,27 @@ test("follows a record that was committed before the work, and omits other recor
 
 test("explains a write to the store without its record", () => {
   expect(told(lost, [FETCH, STORE, CRASH, FETCH, COMMIT]).at(-1)).toBe(
-    "The store was updated, but its output in out was not written, not even when in-0@5 was delivered again.",
+    "in-0@5 updated the store and was delivered again, but its output in out was never written.",
   );
+});
+
+test("does not blame the consumer if a relay loses the result", () => {
+  const deletion = { kind: "store", process: "relay-1", writes: [["paid/order-1", undefined]] };
+  expect(told(lost, [FETCH, STORE, COMMIT, deletion]).slice(-2)).toEqual([
+    "4.000 s  relay-1  deletes paid/order-1",
+    "relay-1 took over the result of in-0@5, but its output in out was never written.",
+  ]);
+});
+
+test("points to the check if it finds none of the results", () => {
+  expect(told(() => atLeastOnce([INPUT], []), [FETCH, STORE, COMMIT]).at(-1)).toMatch(/Review the check's arguments/);
+});
+
+test("names the subscriptions if none matches the input's topic", () => {
+  const groups = [{ id: "g", partitions: [{ topic: "inn", partition: 0, committed: null, lag: 0 }] }];
+  expect(told(lost, [], { contents: { topics: new Map(), groups } })).toEqual([
+    "No process ever fetched in-0@5. No group subscribes to in, only to inn.",
+  ]);
 });
 
 test("explains a record that was never delivered", () => {
