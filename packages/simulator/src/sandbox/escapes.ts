@@ -87,6 +87,8 @@ function forbidNetworkWhileLoading(): void {
         if (caller !== undefined) throw caller.escape(describeCall("dns.lookup", [args[1]]), USE_NO_DNS);
         const loader = loadingProcess();
         if (loader === undefined) return Reflect.apply(target, self, args);
+        // The real handle already exists, and nothing else would close it.
+        if (key !== "getaddrinfo") self.close();
         throw loader.escape(
           `loaded a module whose top-level code ${key === "listen" ? "starts a server" : `connects to ${args[1]}`}`,
           "Export a function that starts the service, and call it from the process.",

@@ -33,9 +33,12 @@ test("a module whose top-level code connects fails the run before it connects", 
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
   onTestFinished(() => void server.close());
   write("main.cjs", `require("node:net").connect(${(server.address() as AddressInfo).port}, "127.0.0.1")`);
+  const sockets = () => process.getActiveResourcesInfo().filter((name) => name === "TCPSocketWrap").length;
+  const before = sockets();
   await expect(runProcess(() => load("./main.cjs"))).rejects.toThrow(
     "loaded a module whose top-level code connects to 127.0.0.1. Export a function that starts the service",
   );
+  await expect.poll(sockets, { timeout: 60_000 }).toBeLessThanOrEqual(before);
   expect(connections).toBe(0);
 });
 
