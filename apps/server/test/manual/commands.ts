@@ -20,6 +20,7 @@ const SOURCES: Readonly<Record<string, string>> = {
   "raft:tla": "tools/fuzz/tla/main.ts",
   sim: "packages/simulator/src/command/flags.ts",
   "sim:bugs": "packages/simulator/src/command/flags.ts",
+  simulation: "tools/compat/simulation/main.mjs",
   surface: "tools/release/surface.mjs",
   "wal:bitflip": "packages/simulator/src/verification/flags.ts",
   "wal:crash": "packages/simulator/src/verification/flags.ts",
