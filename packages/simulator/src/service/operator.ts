@@ -24,7 +24,7 @@ import { VirtualProcess } from "../sandbox/virtual-process.ts";
 import { errorText, RunFailure } from "./failure.ts";
 import { checkInput, type Settings } from "./settings.ts";
 import type { GroupResult, InputRecord, TopicRecord } from "./types.ts";
-import { nodeAt, type World } from "./world.ts";
+import { nodeAt, OPERATOR, type World } from "./world.ts";
 
 /** The committed records by topic, and all groups. */
 export interface ClusterContents {
@@ -32,7 +32,6 @@ export interface ClusterContents {
   readonly groups: readonly GroupResult[];
 }
 
-const NAME = "simulator";
 /** Input arrives in bursts of up to this many records, so that consumers receive batches as well as single records. */
 const BURST_MAX = 8;
 const STALL_MS = 600_000;
@@ -46,15 +45,15 @@ export class Operator {
   constructor(world: World, { durationMs, stableMs }: Settings) {
     this.#taskMsMax = durationMs + stableMs + STALL_MS;
     const { loop, streams, cluster } = world;
-    const sockets = world.sockets(NAME);
+    const sockets = world.sockets(OPERATOR);
     this.#world = world;
-    this.#client = new Cluster(cluster.bootstrap, { ...PLAINTEXT, clientId: NAME });
+    this.#client = new Cluster(cluster.bootstrap, { ...PLAINTEXT, clientId: OPERATOR });
     this.#process = new VirtualProcess({
-      name: NAME,
+      name: OPERATOR,
       loop,
-      random: streams.stream(NAME),
+      random: streams.stream(OPERATOR),
       connect: (address) => (nodeAt(address) === undefined ? null : sockets.connect(address)),
-      onOutput: (text) => world.journal.add({ kind: "output", text, process: NAME }),
+      onOutput: (text) => world.journal.add({ kind: "output", text, process: OPERATOR }),
       onEscape: (error) => loop.abort(new RunFailure("escape", error.message, error)),
       onExit: (exit) => {
         if (exit.kind === "threw") loop.abort(new RunFailure("internal", errorText(exit.error), exit.error));

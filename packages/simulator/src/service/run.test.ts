@@ -48,6 +48,18 @@ describe("a run", { tags: "long" }, () => {
     expect(contents!.topics.get("in")).toMatchObject(input);
   });
 
+  it("does not wait for a timeout if a broker loses power during a write of the input", async () => {
+    // With so much input, a write is nearly always in flight.
+    const topics = { in: { input: Array.from({ length: 2000 }, () => ({ value: "x" })) } };
+    for (const atMs of [100, 101, 102, 103]) {
+      const crashes = [1, 2, 3].map((node) => ({ kind: "brokerCrashes", node, atMs, losesPower: true }));
+      const { failure, contents, simulatedMs } = await run(() => {}, { topics }, crashes);
+      expect(failure).toBeNull();
+      expect(contents!.topics.get("in")).toHaveLength(2000);
+      expect(simulatedMs).toBeLessThan(20_000);
+    }
+  });
+
   it("executes a request whose response is lost", async () => {
     const main: ProcessFunction = async (context) => {
       const producer = await producerOf(context);

@@ -18,6 +18,8 @@ import type { Settings } from "./settings.ts";
 import { StoreData } from "./store.ts";
 
 export const NODES: readonly number[] = [1, 2, 3];
+/** The host and process name of the simulator's own client. */
+export const OPERATOR = "simulator";
 
 const { shareGroups, transactions } = defaultOptions(NODES.length);
 
@@ -72,6 +74,8 @@ export class World {
       knobs: KNOBS,
       hooks: {
         onEvent: (node, event) => this.journal.add({ kind: "cluster", node, event: reportedEvent(this.nowMs, event) }),
+        // After a power loss, its requests would otherwise hang until they time out, which stalls the input.
+        onDeath: (node) => this.network.reset(OPERATOR, hostOf(node), { sides: "dialler" }),
         onFatal: onBug,
         onThrow: onBug,
       },
