@@ -27,7 +27,7 @@ const SERVICES = {
     const position = { mode: "committed", fallbackMode: "earliest", autocommit: false };
     for await (const message of await consumer.consume({ topics: ["orders"], ...position })) {
       await save(message.key);
-      await producer.send({ messages: [{ topic: "invoices", key: message.key, value: message.value }] });
+      await producer.send({ acks: -1, messages: [{ topic: "invoices", key: message.key, value: message.value }] });
       await message.commit();
     }
   },
