@@ -2,7 +2,7 @@
 import { performance } from "node:perf_hooks";
 import { WALL_START_MS } from "../machine/sim-clock.ts";
 import { hasFakeClocks } from "./fake-timers.ts";
-import { type Call, intercept, replace } from "./intercept.ts";
+import { type Call, intercept, ownersOf, replace } from "./intercept.ts";
 import { GLOBALS, sharedState } from "./realms.ts";
 import { currentProcess, type VirtualProcess } from "./virtual-process.ts";
 import { countOperation } from "./watchdog.ts";
@@ -35,7 +35,7 @@ export function installClocks(): void {
     intercept(global.process, "uptime", ({ process }) => read(process).uptimeMs / 1000);
   }
   const prototype = Object.getPrototypeOf(performance);
-  intercept(prototype, "now", ({ process }) => read(process).uptimeMs);
+  for (const owner of ownersOf(performance, "now")) intercept(owner, "now", ({ process }) => read(process).uptimeMs);
   interceptGetter(prototype, "timeOrigin", ({ process }) => WALL_START_MS + process.nowMs - process.uptimeMs);
 }
 

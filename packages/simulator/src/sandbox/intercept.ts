@@ -36,6 +36,14 @@ export function replace(owner: object, key: string, traps: ProxyHandler<Callable
   Object.defineProperty(owner, key, { value, enumerable, writable: true, configurable: true });
 }
 
+/**
+ * Returns the objects that define a method of an instance: its prototype, and the instance if it has a copy, as it does
+ * after code has patched the method and assigned the original back.
+ */
+export function ownersOf(instance: object, key: string): object[] {
+  return [Object.getPrototypeOf(instance), ...(Object.hasOwn(instance, key) ? [instance] : [])];
+}
+
 /** Passes the calls that simulated processes make to `owner[key]` to a handler. */
 export function intercept(owner: object, key: string, handler: (call: Call) => unknown): void {
   replace(owner, key, {

@@ -6,15 +6,13 @@ import crypto from "node:crypto";
 import type { SeededRandom } from "@chronik/wal/testing";
 import { callingPackage } from "./call-stack.ts";
 import { wallMs } from "./clocks.ts";
-import { type Call, intercept, replace } from "./intercept.ts";
+import { type Call, intercept, ownersOf, replace } from "./intercept.ts";
 import { notePool } from "./random-pools.ts";
 import { GLOBALS } from "./realms.ts";
 import { deliver } from "./thread-pool.ts";
 import { currentProcess, outside, type VirtualProcess } from "./virtual-process.ts";
 
 type Bytes = ArrayBufferLike | (ArrayBufferView & { readonly BYTES_PER_ELEMENT?: number });
-
-const webCrypto: object = Object.getPrototypeOf(crypto.webcrypto);
 
 /** These draw from OpenSSL's generator, which cannot be seeded. */
 const KEY_GENERATORS: readonly (readonly [prefix: string, owner: object, names: readonly string[]])[] = [
@@ -27,14 +25,15 @@ const KEY_GENERATORS: readonly (readonly [prefix: string, owner: object, names: 
 
 export function installRandomness(): void {
   for (const global of GLOBALS) intercept(global.Math, "random", ({ process }) => fraction(process));
-  for (const owner of [crypto, webCrypto]) intercept(owner, "randomUUID", ({ process }) => uuid(process, 4));
+  for (const owner of [crypto, ...ownersOf(crypto.webcrypto, "randomUUID")])
+    intercept(owner, "randomUUID", ({ process }) => uuid(process, 4));
   intercept(crypto, "randomUUIDv7", ({ process }) => {
     const time = wallMs(process).toString(16).padStart(12, "0");
     return `${time.slice(0, 8)}-${time.slice(8)}${uuid(process, 7).slice(13)}`;
   });
   interceptFill(crypto, "randomFillSync");
   // `crypto.getRandomValues` calls this one.
-  interceptFill(webCrypto, "getRandomValues");
+  for (const owner of ownersOf(crypto.webcrypto, "getRandomValues")) interceptFill(owner, "getRandomValues");
   interceptWithCallback("randomBytes", ({ process, args: [size], original }) =>
     fill(process, outside(() => original(size)) as Buffer),
   );
