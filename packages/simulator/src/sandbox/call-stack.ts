@@ -7,35 +7,36 @@ const LOADER_FRAME = /node_modules[\\/](vite|vite-node|vitest|jest-runtime|tsx)[
 const FRAME = /^\s+at /;
 const DEPTH = 50;
 /** Enough to get past the sandbox's own frames. */
-const CALLER_DEPTH = 10;
+const CALLER_DEPTH = 11;
 /** Node.js, and the sources of this directory. */
 const NOT_A_CALLER = /^node:|[\\/]sandbox[\\/][\w-]+\.ts$/;
 const PACKAGE_NAME = /^.*\/node_modules\/((@[^/]+\/)?[^/]+)/;
 
 /**
- * Returns one line for each frame, with its function and its file, without consulting source maps. Returns null while
- * another stack trace is being formatted, because V8 does not call `prepareStackTrace` recursively.
+ * Describes the innermost frames without consulting source maps. Returns null while another stack trace is being
+ * formatted, because V8 does not call `prepareStackTrace` recursively.
  */
-export function callers(): string | null {
-  const { prepareStackTrace } = Error;
-  Error.prepareStackTrace = (_, sites) => sites.map((site) => `${site.getFunctionName()} ${site.getFileName()}`);
+function describeFrames(depth: number, describe: (site: NodeJS.CallSite) => string): string[] | null {
+  const { prepareStackTrace, stackTraceLimit } = Error;
+  Error.prepareStackTrace = (_, sites) => sites.map(describe);
+  Error.stackTraceLimit = depth;
   try {
-    const frames: unknown = withDeepStack(() => new Error()).stack;
-    return Array.isArray(frames) ? frames.join("\n") : null;
+    const frames: unknown = new Error().stack;
+    return Array.isArray(frames) ? frames : null;
   } finally {
-    Error.prepareStackTrace = prepareStackTrace;
+    Object.assign(Error, { prepareStackTrace, stackTraceLimit });
   }
+}
+
+/** Returns one line for each frame, with its function and its file, or null as {@link describeFrames} does. */
+export function callers(): string | null {
+  return describeFrames(DEPTH, (site) => `${site.getFunctionName()} ${site.getFileName()}`)?.join("\n") ?? null;
 }
 
 /** Returns the name of the installed package that made an intercepted call, or "" for the user's own code. */
 export function callingPackage(): string {
-  const { prepareStackTrace, stackTraceLimit } = Error;
-  Error.prepareStackTrace = (_, sites) => sites.map((site) => site.getFileName() ?? "node:");
-  Error.stackTraceLimit = CALLER_DEPTH;
-  const files: unknown = new Error().stack;
-  Object.assign(Error, { prepareStackTrace, stackTraceLimit });
-  if (!Array.isArray(files)) return "";
-  const caller: string | undefined = files.find((file) => file !== files[0] && !NOT_A_CALLER.test(file));
+  const files = describeFrames(CALLER_DEPTH, (site) => site.getFileName() ?? "node:") ?? [];
+  const caller = files.find((file) => file !== files[0] && !NOT_A_CALLER.test(file));
   return PACKAGE_NAME.exec(caller?.replaceAll("\\", "/") ?? "")?.[1] ?? "";
 }
 

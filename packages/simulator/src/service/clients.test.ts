@@ -68,7 +68,7 @@ describe("a connection to a broker", { tags: "long" }, () => {
     const service = async (context: ProcessContext) => {
       const producer = kafkajsProducer(context);
       await producer.connect();
-      await producer.send({ topic: "audit", acks: 0, messages: [{ value: "last words" }] });
+      await producer.send({ topic: "audit", acks: 0, messages: [{ value: "sent before exit" }] });
       await producer.disconnect();
     };
     await runOnce(service, {

@@ -3,14 +3,15 @@ import type { ReportedEvent } from "@chronik/console/timeline/reported-events";
 import type { Exit } from "../sandbox/virtual-process.ts";
 import type { Trace } from "../world/trace.ts";
 import type { Fault } from "./fault-plan.ts";
+import type { Write } from "./store.ts";
 
 /** Frames have no length prefix. */
 export type ProcessEvent =
   | { readonly kind: "start" }
   | { readonly kind: "exit"; readonly exit: Exit }
   | { readonly kind: "output"; readonly text: string }
-  /** One atomic write to the store. The values are JSON text, and undefined for a deletion. */
-  | { readonly kind: "store"; readonly writes: readonly (readonly [key: string, json: string | undefined])[] }
+  /** One atomic write to the store. */
+  | { readonly kind: "store"; readonly writes: readonly Write[] }
   | { readonly kind: "request"; readonly node: number; readonly frame: Uint8Array }
   | {
       readonly kind: "response";

@@ -81,7 +81,10 @@ export class Operator {
       async () => topics.map(({ input }) => (typeof input === "function" ? input() : input)),
       false,
     );
-    for (const [index, { name }] of topics.entries()) checkInput(name, inputs[index]!);
+    // An array was already validated with the options.
+    for (const [index, { name, input }] of topics.entries()) {
+      if (typeof input === "function") checkInput(name, inputs[index]!);
+    }
     await this.#run(() =>
       Promise.all([
         sleep(durationMs),
@@ -192,11 +195,12 @@ function bytesOf(data: string | Uint8Array | null): Uint8Array | null {
   return typeof data === "string" ? Buffer.from(data) : data;
 }
 
-function textOf(bytes: Uint8Array | null): string | null {
+/** Decodes a key or a value. Reports match sent records with the topics' records by this text. */
+export function textOf(bytes: Uint8Array | null): string | null {
   return bytes && Buffer.from(bytes).toString();
 }
 
-export function topicRecord({ topic, partition, offset, timestamp, key, value, headers }: ConsumedRecord): TopicRecord {
+function topicRecord({ topic, partition, offset, timestamp, key, value, headers }: ConsumedRecord): TopicRecord {
   const record = {
     topic,
     partition,

@@ -49,7 +49,7 @@ describe("a run", { tags: "long" }, () => {
   });
 
   it("does not wait for a timeout if a broker loses power during a write of the input", async () => {
-    // With so much input, a write is nearly always in flight.
+    // The input is large enough to keep a write in flight most of the time.
     const topics = { in: { input: Array.from({ length: 2000 }, () => ({ value: "x" })) } };
     for (const atMs of [100, 101, 102, 103]) {
       const crashes = [1, 2, 3].map((node) => ({ kind: "brokerCrashes", node, atMs, losesPower: true }));

@@ -4,7 +4,7 @@ import type { VirtualProcess } from "../sandbox/virtual-process.ts";
 import type { Store, StoreEntry, StoreOperations } from "./types.ts";
 
 /** A key and its JSON text, or undefined for a deletion. */
-type Write = readonly [key: string, json: string | undefined];
+export type Write = readonly [key: string, json: string | undefined];
 
 /** JSON text by key, in the order of the last writes. */
 export class StoreData {

@@ -1,5 +1,5 @@
+import { formatAddress } from "@chronik/common";
 import type { ByteStream, PeerAddress, Sockets } from "@chronik/transport-tcp";
-import { hostOf, KAFKA_PORT } from "../cluster/addresses.ts";
 import { type Exit, VirtualProcess } from "../sandbox/virtual-process.ts";
 import { errorText, RunFailure } from "./failure.ts";
 import type { ProcessEvent } from "./journal.ts";
@@ -7,7 +7,7 @@ import { KafkaStream } from "./kafka-stream.ts";
 import { REGISTRY_URL } from "./schema-registry.ts";
 import type { Instance } from "./settings.ts";
 import { storeClient } from "./store.ts";
-import { NODES, nodeAt, type World } from "./world.ts";
+import { nodeAt, type World } from "./world.ts";
 
 /** The points at which faults act on a process. */
 export interface FaultPoints {
@@ -77,7 +77,7 @@ export class Supervisor {
     });
     this.#process = process;
     this.#record({ kind: "start" });
-    const brokers = NODES.map((node) => `${hostOf(node)}:${KAFKA_PORT}`);
+    const brokers = this.#world.cluster.bootstrap.map(formatAddress);
     process.start(() => this.#instance.run({ brokers, schemaRegistry: REGISTRY_URL, store, name }));
   }
 

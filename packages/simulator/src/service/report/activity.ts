@@ -2,6 +2,7 @@
 import { nodeDecompression } from "@chronik/common/compression";
 import * as kafka from "@chronik/kafka-protocol";
 import type { JournalEntry } from "../journal.ts";
+import { textOf } from "../operator.ts";
 
 /** The result of a write request. */
 export interface Outcome {
@@ -250,7 +251,6 @@ class ProcessDecoder {
   *#produce(exchange: Exchange): Generator<KafkaEvent> {
     const { acks, transactionalId, topicData } = exchange.request(kafka.produce);
     const responses = exchange.response(kafka.produce)?.responses;
-    const textOf = (bytes: Uint8Array | null) => bytes && Buffer.from(bytes).toString();
     for (const topic of topicData) {
       const results = responses?.find((each) => isSameTopic(each, topic))?.partitionResponses;
       for (const { index, records: bytes } of topic.partitionData) {
