@@ -37,10 +37,12 @@ export const LEVELS = {
   schemaRegistry: 16,
   /** Share groups (KIP-932): their records, their state topic and its peer requests. */
   shareGroups: 17,
+  /** Deletion protection, the record of lost offsets, and the peer requests that repair a batch and report health. */
+  safeOperations: 18,
 } as const;
 
 /** The highest feature level that this version supports. Sent in every peer connection handshake. */
-export const FEATURE_LEVEL: number = LEVELS.shareGroups;
+export const FEATURE_LEVEL: number = LEVELS.safeOperations;
 
 /** Assumed for clusters that have never set a level and for nodes that send none. */
 export const IMPLICIT_LEVEL: number = LEVELS.failedReplicas;

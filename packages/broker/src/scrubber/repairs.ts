@@ -9,6 +9,7 @@ import type { Metadata } from "../metadata/ports.ts";
 import { isUnproven } from "../partition/isr-membership.ts";
 import type { Partition } from "../partition/partition.ts";
 import type { Address, Logger, PeerNetwork, Timers } from "../ports.ts";
+import type { CorruptReplica } from "./findings.ts";
 import { decodeVerifyResponse, encodeVerifyRequest } from "./verify-request.ts";
 
 /** Interval between requests to a replica that is verifying its log. */
@@ -57,6 +58,13 @@ export class Repairs {
   /** The corrupt logs that are still in service. */
   get pending(): readonly Readonly<Pick<Repair, "partition" | "corruption">>[] {
     return [...this.#repairs.values()];
+  }
+
+  get findings(): readonly CorruptReplica[] {
+    return [...this.#repairs.values()].map(({ partition, corruption: { offset, file }, obstacle }) => {
+      const isOnlyCopy = partition.image.replicas.length === 1;
+      return { kind: "replica", ...fieldsOf(partition), offset, file, obstacle, isOnlyCopy };
+    });
   }
 
   has(partition: Partition): boolean {

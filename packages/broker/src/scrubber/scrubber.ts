@@ -8,6 +8,7 @@ import type { Metadata } from "../metadata/ports.ts";
 import type { Partition } from "../partition/partition.ts";
 import type { ReplicaManager } from "../partition/replica-manager.ts";
 import type { Address, BrokerPorts, LogFields } from "../ports.ts";
+import type { CorruptJournal, StorageFinding } from "./findings.ts";
 import { readPositions, type ScrubPosition, writePositions } from "./position-file.ts";
 import { fieldsOf, Repairs } from "./repairs.ts";
 import { ScanRunner } from "./scan-runner.ts";
@@ -64,7 +65,7 @@ export class Scrubber {
   #suspects: ScrubPosition[] = [];
   #savedMs = 0;
   #cannotSave = false;
-  #corruptJournals = 0;
+  #corruptJournals: readonly CorruptJournal[] = [];
 
   constructor(init: ScrubberInit) {
     this.#init = init;
@@ -89,9 +90,13 @@ export class Scrubber {
     });
   }
 
-  /** Number of logs and journals that are known to be corrupt and are still in use. */
+  /** The logs and journals that are known to be corrupt and are still in use. */
+  get findings(): readonly StorageFinding[] {
+    return [...this.#repairs.findings, ...this.#corruptJournals];
+  }
+
   get unrepaired(): number {
-    return this.#repairs.pending.length + this.#corruptJournals;
+    return this.findings.length;
   }
 
   /** Call it once the replicas are open. */
@@ -224,7 +229,10 @@ export class Scrubber {
     if (metadataLog !== null) this.#report("the metadata log", { ...metadataLog, advice });
     const journal = yield* wal.scrubJournal(this.#stepBytes);
     if (journal !== null) this.#report("the journal", { ...journal, advice });
-    this.#corruptJournals = Number(metadataLog !== null) + Number(journal !== null);
+    this.#corruptJournals = [
+      ...(metadataLog === null ? [] : [{ kind: "metadataLog", file: metadataLog.file } as const]),
+      ...(journal === null ? [] : [{ kind: "journal", file: journal.file } as const]),
+    ];
     const checkpoint = yield* wal.scrubCheckpoint(this.#stepBytes);
     if (checkpoint === null) return;
     this.#report("the checkpoint", { ...checkpoint });
