@@ -8,8 +8,10 @@ import type { StatePartitions } from "./stored-share-group.ts";
 
 /** A partition whose state is to be initialized. */
 export interface InitialState extends SharePartitionKey {
-  /** Null keeps existing state, and otherwise leaves the start offset to `share.auto.offset.reset`. */
-  readonly startOffset: number | null;
+  /** -1 leaves the choice to `share.auto.offset.reset`. */
+  readonly startOffset: number;
+  /** Whether existing state is kept instead of being reset. Default false. */
+  readonly keepsState?: boolean;
 }
 
 /** The steps of a change to the state of some partitions. */
@@ -35,6 +37,8 @@ const STATE_EPOCH_RANGE = 2 ** 30;
  *   that may exist, and completes an interrupted deletion.
  * - A state epoch is at least the offset at which its intent was written. It therefore does not repeat when the group
  *   is re-created, and it fences the delayed calls of earlier coordinators.
+ * - `share.auto.offset.reset` applies only to the partitions that a topic had when the group first used it. Exactly
+ *   these are ever `initializing`, so any coordinator can tell them from later ones, which start at offset 0.
  */
 export class PartitionStates implements StatePartitions {
   readonly names: Map<TopicId, string>;
@@ -78,17 +82,30 @@ export class PartitionStates implements StatePartitions {
 
   /** Returns the partitions of the topics that are not initialized. */
   missing(topicNames: Iterable<string>): InitialState[] {
+    const deleted = new Set(this.#deletedTopics().values());
+    const isAdded = ({ topicId, partition }: SharePartitionKey): boolean =>
+      this.names.has(topicId)
+        ? !this.deleting.has(topicId) && !hasPartition(this.initializing, topicId, partition)
+        : deleted.has(this.#ports.topics.nameOf(topicId)!);
     return [...topicNames]
       .flatMap((topic) => (this.isIncomplete(topic) ? this.#keysOf(this.#ports.topics.idOf(topic)!) : []))
       .filter(({ topicId, partition }) => !hasPartition(this.initialized, topicId, partition))
-      .map((key) => ({ ...key, startOffset: null }));
+      .map((key) => ({ ...key, startOffset: isAdded(key) ? 0 : -1, keepsState: true }));
   }
 
-  /** Forgets deleted topics, whose state the share coordinator removes. Returns true if there were any. */
-  forgetDeletedTopics(): boolean {
-    const deleted = [...this.names.keys()].filter((topicId) => this.#ports.topics.nameOf(topicId) === undefined);
-    for (const topicId of deleted) this.#forget(topicId);
-    return deleted.length > 0;
+  /**
+   * Forgets deleted topics, whose state the share coordinator removes. Keeps the names that are still subscribed, so
+   * that a topic that is created again starts at offset 0. Returns true if anything changed.
+   */
+  forgetDeletedTopics(subscribed: ReadonlySet<string>): boolean {
+    let isChanged = false;
+    for (const [topicId, name] of this.#deletedTopics()) {
+      const keepsName = subscribed.has(name) && !this.deleting.has(topicId);
+      isChanged ||= !keepsName || this.initializing.has(topicId) || this.initialized.has(topicId);
+      this.#forget(topicId);
+      if (keepsName) this.names.set(topicId, name);
+    }
+    return isChanged;
   }
 
   /** Calls `done` with one error code per partition, in order. */
@@ -99,14 +116,10 @@ export class PartitionStates implements StatePartitions {
       const error = deletions.find((one) => one !== errorCodes.NONE);
       if (error !== undefined) return done(wanted.map(() => error));
       this.#change(wanted, {
-        begin: () => {
-          for (const key of wanted) {
-            if (!hasPartition(this.initialized, key.topicId, key.partition)) this.#add(this.initializing, key);
-          }
-        },
+        begin: () => this.#addTopics(new Set(wanted.map(({ topicId }) => topicId))),
         apply: (key, { stateEpoch, exists }, applied) => {
-          if (exists && key.startOffset === null) applied(errorCodes.NONE);
-          else this.#ports.states.initialize(key, { stateEpoch, startOffset: key.startOffset ?? -1 }, applied);
+          if (exists && key.keepsState) applied(errorCodes.NONE);
+          else this.#ports.states.initialize(key, { stateEpoch, startOffset: key.startOffset }, applied);
         },
         end: (errors) => {
           for (const key of wanted.filter((_, i) => errors[i] === errorCodes.NONE)) {
@@ -164,6 +177,23 @@ export class PartitionStates implements StatePartitions {
         });
       });
     });
+  }
+
+  /** Records the topics that the group uses for the first time. One that replaces a deleted topic continues it. */
+  #addTopics(topicIds: Iterable<TopicId>): void {
+    const predecessors = new Map([...this.#deletedTopics()].map(([topicId, name]) => [name, topicId]));
+    for (const topicId of topicIds) {
+      const name = this.#ports.topics.nameOf(topicId);
+      if (name === undefined || this.names.has(topicId)) continue;
+      this.names.set(topicId, name);
+      const predecessor = predecessors.get(name);
+      if (predecessor !== undefined) this.#forget(predecessor);
+      else for (const key of this.#keysOf(topicId)) this.#add(this.initializing, key);
+    }
+  }
+
+  #deletedTopics(): Map<TopicId, string> {
+    return new Map([...this.names].filter(([topicId]) => this.#ports.topics.nameOf(topicId) === undefined));
   }
 
   #add(to: Map<TopicId, Set<number>>, { topicId, partition }: SharePartitionKey): void {

@@ -239,3 +239,70 @@ describe("state", () => {
     expect(first()!.stateEpoch).toBeGreaterThan(stateEpoch);
   });
 });
+
+describe("start offsets", () => {
+  const POLICY = [-1, -1, -1, -1];
+  const startOffsets = ({ states }: ReturnType<typeof setUp>, topicId: string) =>
+    [...states.stored]
+      .filter(([id]) => id.includes(topicId))
+      .sort(([one], [other]) => one.localeCompare(other))
+      .map(([, { startOffset }]) => startOffset);
+
+  test.each(["running", "empty"])("a partition that is added while the group is %s starts at 0", (state) => {
+    const rig = setUp();
+    rig.settle("a");
+    if (state === "empty") rig.send("a", -1);
+    rig.bench.topicPartitionCount = 5;
+    rig.failOver();
+    rig.settle("b");
+    expect(startOffsets(rig, rig.topicId)).toEqual([...POLICY, 0]);
+  });
+
+  test("a new coordinator tells added partitions from original ones, if neither could be initialized", () => {
+    const rig = setUp();
+    rig.states.fails = ({ partition }) => partition === 3 || partition === 4;
+    rig.settle("a");
+    rig.bench.topicPartitionCount = 6;
+    rig.turns.advance(500);
+    expect(rig.settle("a")).toEqual([[0, 1, 2, 5]]);
+    rig.states.fails = () => false;
+    rig.failOver();
+    expect(startOffsets(rig, rig.topicId)).toEqual([...POLICY, 0, 0]);
+  });
+
+  test("a reset of one partition leaves the topic's other partitions to the reset policy", () => {
+    const rig = setUp();
+    rig.alter(7);
+    rig.bench.topicPartitionCount = 5;
+    rig.failOver();
+    rig.settle("a");
+    expect(startOffsets(rig, rig.topicId)).toEqual([7, -1, -1, -1, 0]);
+  });
+
+  test("the reset policy applies again after the offsets are deleted", () => {
+    const rig = setUp();
+    rig.alter(7);
+    rig.bench.topicPartitionCount = 5;
+    rig.administer((respond) => rig.group().deleteOffsets([rig.topicId], respond));
+    rig.settle("a");
+    expect(startOffsets(rig, rig.topicId)).toEqual([...POLICY, -1]);
+  });
+
+  test.each([
+    ["subscribed", [0, 0, 0, 0]],
+    ["not subscribed", POLICY],
+  ])("a topic that is deleted while it is %s, and created again, starts at %j", (state, expected) => {
+    const rig = setUp();
+    rig.settle("a");
+    if (state !== "subscribed") rig.send("a", -1);
+    rig.bench.topicIds.delete("orders");
+    rig.at().topicsDeleted(new Set(["orders"]));
+    rig.turns.endTurn();
+    rig.failOver();
+    const topicId = "2".repeat(32);
+    rig.bench.topicIds.set("orders", topicId);
+    rig.delayed(() => rig.beat("b"));
+    rig.failOver();
+    expect(startOffsets(rig, topicId)).toEqual(expected);
+  });
+});

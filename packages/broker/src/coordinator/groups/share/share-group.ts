@@ -139,7 +139,7 @@ export class ShareGroup {
     this.#enqueue((finish) => {
       this.#isMaintenanceQueued = false;
       if (this.#closedError !== errorCodes.NONE) return finish();
-      if (this.#states.forgetDeletedTopics()) this.#records.touch("sharePartitions");
+      if (this.#states.forgetDeletedTopics(this.#members.topicNames)) this.#records.touch("sharePartitions");
       if (this.#states.deleting.size > 0) {
         SIMULATION: globalThis.chronikSometimes?.("the deletion of a share group's state is resumed");
       }

@@ -52,8 +52,11 @@ export function encodeShareRecord(record: ShareGroupRecord): CoordinatorRecord {
 function encodePartitions({ names, initializing, initialized, deleting }: StatePartitions): Uint8Array {
   const named = (partitions: Partitions) =>
     topicPartitionsOf(partitions).map((topic) => ({ ...topic, topicName: names.get(topic.topicId)! }));
+  const withoutPartitions = [...names]
+    .filter(([topicId]) => ![initializing, initialized, deleting].some((topics) => topics.has(topicId)))
+    .map(([topicId, topicName]) => ({ topicId, topicName, partitions: [] }));
   const fields = {
-    initializingTopics: named(initializing),
+    initializingTopics: [...named(initializing), ...withoutPartitions],
     initializedTopics: named(initialized),
     deletingTopics: [...deleting].map((topicId) => ({ topicId, topicName: names.get(topicId)! })),
   };
@@ -91,7 +94,7 @@ function decodePartitions(bytes: Uint8Array): StatePartitions {
   const topics = [...value.initializingTopics, ...value.initializedTopics, ...value.deletingTopics];
   return {
     names: new Map(topics.map(({ topicId, topicName }) => [topicId, topicName])),
-    initializing: partitionsOf(value.initializingTopics),
+    initializing: partitionsOf(value.initializingTopics.filter(({ partitions }) => partitions.length > 0)),
     initialized: partitionsOf(value.initializedTopics),
     deleting: new Set(value.deletingTopics.map(({ topicId }) => topicId)),
   };

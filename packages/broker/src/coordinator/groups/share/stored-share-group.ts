@@ -17,8 +17,9 @@ export interface ShareAssignment {
 
 /** The partitions for which a group has, or may have, state in `__share_group_state`. */
 export interface StatePartitions {
-  /** The name of each topic below. */
+  /** The name of each topic that the group uses. A topic that is being replaced has no partitions below. */
   readonly names: ReadonlyMap<TopicId, string>;
+  /** The partitions that a topic had when the group first used it, until they are initialized. */
   readonly initializing: Partitions;
   /** Only these partitions are assigned. */
   readonly initialized: Partitions;

@@ -34,6 +34,8 @@ export class CoordinatorBench {
   readonly nodes: readonly GroupCoordinator[];
   /** Ids by name; change it to delete or create topics. */
   readonly topicIds = new Map([["orders", "0".repeat(31).concat("1")]]);
+  /** Number of partitions of each of those topics. */
+  topicPartitionCount = 4;
   readonly partitionCount: number;
   /** Partitions of `__consumer_offsets`; 0 while the topic does not exist. */
   existingPartitionCount: number;
@@ -61,7 +63,7 @@ export class CoordinatorBench {
   get topics(): TopicNames {
     const { topicIds } = this;
     return {
-      partitionCount: (topic) => (this.topicIds.has(topic) ? 4 : undefined),
+      partitionCount: (topic) => (this.topicIds.has(topic) ? this.topicPartitionCount : undefined),
       idOf: (topic) => this.topicIds.get(topic),
       nameOf: (topicId) => [...this.topicIds].find(([, id]) => id === topicId)?.[0],
       all: () => this.topicIds,
