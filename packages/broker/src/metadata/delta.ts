@@ -69,6 +69,12 @@ export function mayHideRemoval(before: PartitionImage, after: PartitionImage): b
   return after.leaderEpoch !== before.leaderEpoch || after.leader === NO_LEADER;
 }
 
+/** Returns whether one node is known to have led the partition in every epoch from one image to the other. */
+export function hasSameLeadership(before: PartitionImage, after: PartitionImage): boolean {
+  if (after.leader !== before.leader) return false;
+  return (after.leaderSinceEpoch ?? after.leaderEpoch) <= before.leaderEpoch + 1;
+}
+
 function changedPartitions(earlier: TopicImage, later: TopicImage): PartitionChange[] {
   const changes: PartitionChange[] = [];
   for (const [index, after] of later.partitions.entries()) {

@@ -139,6 +139,11 @@ export interface PartitionImage {
   readonly leader: NodeId;
   /** Incremented on every leader change, including to no leader and to the same node. */
   readonly leaderEpoch: number;
+  /**
+   * The first epoch of the leader's uninterrupted leadership. Absent unless the epoch has been bumped under this leader
+   * since feature level `safeOperations`.
+   */
+  readonly leaderSinceEpoch?: number;
   /** Incremented on every change to the partition; the version for compare-and-set (KIP-497). */
   readonly partitionEpoch: number;
   /**

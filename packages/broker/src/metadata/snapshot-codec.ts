@@ -185,12 +185,13 @@ function readConfigs(
 
 function writePartition(partition: PartitionImage): WirePartition {
   const { awaitsDirectoryId, failed = [], elr = [], unclean, reassignment } = partition;
-  const { unproven = [], replicasWanted } = partition;
+  const { unproven = [], replicasWanted, leaderSinceEpoch } = partition;
   return {
     replicas: partition.replicas.map(writeNodeId),
     isr: partition.isr.map(writeNodeId),
     leader: partition.leader === NO_LEADER ? 0 : writeNodeId(partition.leader),
     leaderEpoch: uint32(partition.leaderEpoch, "leader epoch"),
+    ...(leaderSinceEpoch === undefined ? {} : { leaderSinceEpoch: uint32(leaderSinceEpoch, "leader epoch") }),
     partitionEpoch: uint32(partition.partitionEpoch, "partition epoch"),
     ...(awaitsDirectoryId === undefined ? {} : { awaitsDirectoryId }),
     failed: failed.map(writeNodeId),
@@ -213,6 +214,7 @@ function readPartition(message: WirePartition, partition: number): PartitionImag
     isr: message.isr.map(readNodeId),
     leader: message.leader ? readNodeId(message.leader) : NO_LEADER,
     leaderEpoch: message.leaderEpoch ?? 0,
+    ...(typeof message.leaderSinceEpoch === "number" ? { leaderSinceEpoch: message.leaderSinceEpoch } : {}),
     partitionEpoch: message.partitionEpoch ?? 0,
     ...(message.awaitsDirectoryId ? { awaitsDirectoryId: message.awaitsDirectoryId } : {}),
     ...(message.failed?.length ? { failed: message.failed.map(readNodeId) } : {}),

@@ -3,6 +3,7 @@ import type { NodeId } from "@chronik/raft-core";
 import { type PartitionKey, WalError } from "@chronik/wal";
 import type { DeprecatedFailOptions } from "../deprecated-options.ts";
 import { neededInSync } from "../metadata/apply/eligible-replicas.ts";
+import { hasSameLeadership } from "../metadata/delta.ts";
 import { NO_LEADER, type PartitionImage } from "../metadata/image.ts";
 import { TopicTraffic } from "../metrics/topic-traffic.ts";
 import { type AppendWait, AppendWaiters } from "./append-waiters.ts";
@@ -66,6 +67,7 @@ export class Partition {
   readonly #membership: IsrMembership;
   #image: PartitionImage;
   #leadership: Leadership | null = null;
+  #leadingSinceEpoch: number | undefined;
   #highWatermark: number;
   #fault: Error | null = null;
 
@@ -125,6 +127,14 @@ export class Partition {
     return this.#leadership?.epoch;
   }
 
+  /**
+   * The epoch in which this node began to lead; undefined if it does not lead. Unlike {@link leadingEpoch}, it stays the
+   * same when the epoch is bumped under this leader, so no other node has led and no record was truncated since.
+   */
+  get leadingSinceEpoch(): number | undefined {
+    return this.#leadingSinceEpoch;
+  }
+
   /** The log's failure, or null. The end offset of a failed log is meaningless. */
   get fault(): Error | null {
     return this.#fault;
@@ -177,6 +187,7 @@ export class Partition {
     const before = this.#image;
     this.#image = image;
     const leads = image.leader === this.#host.self && this.#fault === null;
+    if (!leads || !hasSameLeadership(before, image)) this.#leadingSinceEpoch = undefined;
     if (this.#leadership !== null && (!leads || image.leaderEpoch !== this.#leadership.epoch)) this.#resign();
     if (leads && this.#leadership === null) this.#lead();
     else if (this.#leadership !== null && image.partitionEpoch > before.partitionEpoch) {
@@ -367,6 +378,7 @@ export class Partition {
     const led = this.#leadership !== null;
     this.#fault = error;
     this.#leadership = null;
+    this.#leadingSinceEpoch = undefined;
     this.#failWaiters(errorCodes.KAFKA_STORAGE_ERROR);
     const { key, topic, replica } = this;
     const reported = options.reported ?? options.told ?? false;
@@ -376,6 +388,7 @@ export class Partition {
   /** Called when the topic is deleted or the node stops. */
   close(): void {
     this.#leadership = null;
+    this.#leadingSinceEpoch = undefined;
     this.#failWaiters(errorCodes.NOT_LEADER_OR_FOLLOWER);
   }
 
@@ -435,6 +448,7 @@ export class Partition {
     this.#raiseHighWatermark(this.replica.logStartOffset);
     this.#inDoubt.reset();
     const { self } = this.#host;
+    this.#leadingSinceEpoch ??= this.#image.leaderEpoch;
     this.#leadership = {
       epoch: this.#image.leaderEpoch,
       startOffset: this.replica.logEndOffset,

@@ -13,6 +13,7 @@
  * - A replica with a failed log is treated as fenced for that partition.
  */
 import type { NodeId } from "@chronik/raft-core";
+import { LEVELS } from "../feature-level.ts";
 import { type MetadataImage, NO_LEADER, type PartitionImage, type TopicId, type TopicImage } from "../image.ts";
 import { electionContext } from "./election-configs.ts";
 import { type ElectionContext, eligibleAfter } from "./eligible-replicas.ts";
@@ -95,12 +96,15 @@ function updateCleanly(before: PartitionImage, update: PartitionUpdate, context:
   const stillAwaits = leader === NO_LEADER ? awaitsDirectoryId : undefined;
   const suspects = unprovenNodes.filter((nodeId) => nodeId !== leader);
   const replicasWanted = update.replicasWanted ?? before.replicasWanted;
+  const sinceEpoch = newEpoch && context.featureLevel >= LEVELS.safeOperations ? before.leaderEpoch : undefined;
+  const leaderSinceEpoch = keepsLeader ? (before.leaderSinceEpoch ?? sinceEpoch) : undefined;
   const after: PartitionImage = {
     partition: before.partition,
     replicas,
     isr,
     leader,
     leaderEpoch: before.leaderEpoch + (newEpoch ? 1 : 0),
+    ...(leaderSinceEpoch === undefined ? {} : { leaderSinceEpoch }),
     partitionEpoch: before.partitionEpoch + 1,
     ...(stillAwaits === undefined ? {} : { awaitsDirectoryId: stillAwaits }),
     ...(failed.length === 0 ? {} : { failed }),

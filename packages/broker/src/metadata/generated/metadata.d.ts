@@ -3249,6 +3249,9 @@ export namespace chronik {
                 /** Partition replicasWanted. */
                 replicasWanted: number;
 
+                /** Partition leaderSinceEpoch. */
+                leaderSinceEpoch?: (number|null);
+
                 /**
                  * Encodes the specified Partition message. Does not implicitly {@link chronik.metadata.v1.Partition.verify|verify} messages.
                  * @param message Partition message or plain object to encode
@@ -3311,6 +3314,9 @@ export namespace chronik {
 
                     /** Partition replicasWanted */
                     replicasWanted?: (number|null);
+
+                    /** Partition leaderSinceEpoch */
+                    leaderSinceEpoch?: (number|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];

@@ -5045,12 +5045,19 @@ export const chronik = $root.chronik = (() => {
                 Partition.prototype.uncleanElection = null;
                 Partition.prototype.unproven = $util.emptyArray;
                 Partition.prototype.replicasWanted = 0;
+                Partition.prototype.leaderSinceEpoch = null;
 
                 let $oneOfFields;
 
                 // Virtual OneOf for proto3 optional field
                 $Object.defineProperty(Partition.prototype, "_awaitsDirectoryId", {
                     get: $util.oneOfGetter($oneOfFields = ["awaitsDirectoryId"]),
+                    set: $util.oneOfSetter($oneOfFields)
+                });
+
+                // Virtual OneOf for proto3 optional field
+                $Object.defineProperty(Partition.prototype, "_leaderSinceEpoch", {
+                    get: $util.oneOfGetter($oneOfFields = ["leaderSinceEpoch"]),
                     set: $util.oneOfSetter($oneOfFields)
                 });
 
@@ -5087,6 +5094,8 @@ export const chronik = $root.chronik = (() => {
                         writer.uint32(98).uint32s(message.unproven);
                     if (message.replicasWanted != null && $Object.hasOwnProperty.call(message, "replicasWanted") && message.replicasWanted !== 0)
                         writer.uint32(112).uint32(message.replicasWanted);
+                    if (message.leaderSinceEpoch != null && $Object.hasOwnProperty.call(message, "leaderSinceEpoch"))
+                        writer.uint32(120).uint32(message.leaderSinceEpoch);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -5265,6 +5274,13 @@ export const chronik = $root.chronik = (() => {
                                     message.replicasWanted = value;
                                 else
                                     delete message.replicasWanted;
+                                continue;
+                            }
+                        case 15: {
+                                if (wireType !== 0)
+                                    break;
+                                message.leaderSinceEpoch = reader.uint32();
+                                message._leaderSinceEpoch = "leaderSinceEpoch";
                                 continue;
                             }
                         }

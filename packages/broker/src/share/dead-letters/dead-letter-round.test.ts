@@ -45,7 +45,7 @@ function write({ log, ranges, copies = true, logStartOffset = 0, bytesMax = 1_00
   const timers = { defer: (work: () => void) => void turns.push(work) } as Timers;
   const read = ({ offset }: { offset: number }) =>
     log.find((batch) => [...readBatches(batch)].some(({ header: h }) => offset <= h.baseOffset + h.lastOffsetDelta));
-  const partition = { leadingEpoch: 1, replica: { logStartOffset, isRecent: () => true, read } };
+  const partition = { leadingSinceEpoch: 1, replica: { logStartOffset, isRecent: () => true, read } };
   const result = { letters: [] as DecodedRecord[], outcomes: [] as number[], omittedCount: 0 };
   const pending = ranges.map(([firstOffset, lastOffset], index) => ({
     letters: {

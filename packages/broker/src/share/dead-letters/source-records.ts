@@ -47,13 +47,13 @@ type SourcePorts = Pick<BrokerPorts, "timers" | "decompression" | "recompressor"
 export class SourceRecords {
   readonly #ports: SourcePorts;
   readonly #partition: Partition;
-  readonly #leaderEpoch: number | undefined;
+  readonly #leadingSinceEpoch: number | undefined;
   #batch: OpenBatch | null = null;
 
   constructor(ports: SourcePorts, partition: Partition) {
     this.#ports = ports;
     this.#partition = partition;
-    this.#leaderEpoch = partition.leadingEpoch;
+    this.#leadingSinceEpoch = partition.leadingSinceEpoch;
   }
 
   /** Calls `done` in a later turn with the first records of the range, possibly none, or with an error code. */
@@ -73,7 +73,7 @@ export class SourceRecords {
   }
 
   #isLeader(): boolean {
-    return this.#leaderEpoch !== undefined && this.#partition.leadingEpoch === this.#leaderEpoch;
+    return this.#leadingSinceEpoch !== undefined && this.#partition.leadingSinceEpoch === this.#leadingSinceEpoch;
   }
 
   /** Loads the first batch that ends after the offset, and returns an empty page. */

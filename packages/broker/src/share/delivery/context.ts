@@ -19,11 +19,12 @@ export interface DeliveryPorts {
   settings(groupId: string): ShareGroupSettings;
 }
 
-/** What the parts of one share partition have in common. It is valid for one leader epoch. */
+/** What the parts of one share partition have in common. It is valid while this node leads the partition. */
 export interface PartitionContext {
   readonly ports: DeliveryPorts;
   readonly key: SharePartitionKey;
   readonly partition: Partition;
+  /** Increases if the epoch is bumped under the same leader. */
   readonly leaderEpoch: number;
   readonly isClosed: boolean;
   /** Discards the share partition. The next fetch loads it again. */

@@ -128,6 +128,30 @@ describe("a share partition", () => {
     expect([results, isWoken, writes]).toEqual([[[NONE], [NOT_LEADER_OR_FOLLOWER]], true, []]);
   });
 
+  it.each([
+    ["the next epoch", { leaderEpoch: 6 }],
+    ["an image that skips epochs", { leaderEpoch: 8, leaderSinceEpoch: 5 }],
+  ])("keeps locks and pending acknowledgements under the same leader in %s", (_, epochs) => {
+    const { open, finish, partition } = setUp();
+    const { share, take, acknowledge } = open();
+    take(10);
+    const results = [acknowledge(0, 0, accept), acknowledge(1, 1, accept)];
+    partition.update(image({ ...ALONE, ...epochs, partitionEpoch: 3 }));
+    results.push(acknowledge(2, 2, accept));
+    expect([finish().leaderEpoch, finish().leaderEpoch]).toEqual([5, epochs.leaderEpoch]);
+    expect([results, share.inFlightCount, share.offer()]).toEqual([[[NONE], [NONE], [NONE]], 7, null]);
+  });
+
+  it.each([{ leaderEpoch: 7 }, { leaderEpoch: 9, leaderSinceEpoch: 7 }])(
+    "closes if another node may have led in the epochs before %j",
+    (epochs) => {
+      const { open, partition } = setUp();
+      const { share } = open();
+      partition.update(image({ ...ALONE, ...epochs, partitionEpoch: 4 }));
+      expect([share.closeError, share.leaderEpoch]).toEqual([NOT_LEADER_OR_FOLLOWER, 5]);
+    },
+  );
+
   it("wakes a waiting fetch as soon as a lock expires", () => {
     const { open, run } = setUp({ recordLockDurationMs: 1000 });
     const { share, take } = open();

@@ -45,14 +45,18 @@ interface Loaded {
  * One partition as consumed by one share group, on the partition's leader. It connects the record state to the log, the
  * share coordinator, timers and waiting fetches.
  *
- * It closes when the leader epoch ends, when the share coordinator fences it, or when it has no sessions, locks,
- * backoffs or writes in flight. A closed instance is never used again.
+ * It closes when this node's leadership ends, when the share coordinator fences it, or when it has no sessions, locks,
+ * backoffs or writes in flight. A closed instance is never used again. If the leader epoch is bumped under the same
+ * leader, no other node can have used the state, so it continues in the new epoch.
  */
 export class SharePartition implements PartitionContext, SharePartitionView {
   readonly ports: DeliveryPorts;
   readonly key: SharePartitionKey;
   readonly partition: Partition;
-  readonly leaderEpoch: number;
+  /** The latest epoch of the leadership in which it was opened. */
+  leaderEpoch: number;
+  /** Identifies that leadership. */
+  readonly leadingSinceEpoch: number;
   readonly counters: DeliveryCounters;
   readonly readSize = new ReadSize();
   /** The fetches that wait for records, oldest first. */
@@ -71,6 +75,7 @@ export class SharePartition implements PartitionContext, SharePartitionView {
     this.key = key;
     this.partition = partition;
     this.leaderEpoch = partition.leadingEpoch!;
+    this.leadingSinceEpoch = partition.leadingSinceEpoch!;
     this.counters = counters;
     this.#onClosed = onClosed;
     partition.addFetchWaiter(this);
@@ -105,8 +110,13 @@ export class SharePartition implements PartitionContext, SharePartitionView {
 
   /** Called when the partition's high watermark, log start offset or leadership changes. */
   wake(): void {
-    if (this.partition.leadingEpoch !== this.leaderEpoch) this.close(errorCodes.NOT_LEADER_OR_FOLLOWER);
-    else if (this.waiters.size > 0 || this.#isBehindLogStart) this.changed();
+    const { leadingSinceEpoch, image } = this.partition;
+    if (leadingSinceEpoch !== this.leadingSinceEpoch) return this.close(errorCodes.NOT_LEADER_OR_FOLLOWER);
+    if (image.leaderEpoch !== this.leaderEpoch && this.inFlightCount > 0) {
+      SIMULATION: globalThis.chronikSometimes?.("acquisition locks outlast a leader epoch");
+    }
+    this.leaderEpoch = image.leaderEpoch;
+    if (this.waiters.size > 0 || this.#isBehindLogStart) this.changed();
   }
 
   /** Registers a session, and returns its ticket for {@link admits}. */

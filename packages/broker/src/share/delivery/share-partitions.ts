@@ -8,7 +8,7 @@ import { DeliveryCounters, type SharePartitionView } from "./view.ts";
 const RETIRED_MAX = 1000;
 const RETIRED_MS = 3_600_000;
 
-/** A closed share partition. Its counters continue if a consumer returns within the same leader epoch. */
+/** A closed share partition. Its counters continue if a consumer returns under the same leader. */
 interface Retired extends SharePartitionView {
   readonly counters: DeliveryCounters;
   isCurrent(): boolean;
@@ -60,13 +60,13 @@ export class SharePartitions {
     }
   }
 
-  #remove({ key, topic, counters, partition, leaderEpoch, isLoaded }: SharePartition): void {
+  #remove({ key, topic, counters, partition, leadingSinceEpoch, isLoaded }: SharePartition): void {
     const group = this.#groups.get(key.groupId)!;
     group.delete(partitionId(key.topicId, key.partition));
     if (group.size === 0) this.#groups.delete(key.groupId);
     const clock = this.#ports.clientClock;
     const untilMs = clock.monotonicMs() + RETIRED_MS;
-    const isCurrent = () => partition.leadingEpoch === leaderEpoch && clock.monotonicMs() < untilMs;
+    const isCurrent = () => partition.leadingSinceEpoch === leadingSinceEpoch && clock.monotonicMs() < untilMs;
     if (!isLoaded || !isCurrent()) return;
     this.#retired.set(retiredId(key), { key, topic, counters, inFlightCount: 0, isCurrent });
     if (this.#retired.size > RETIRED_MAX) this.#retired.delete(this.#retired.keys().next().value!);
