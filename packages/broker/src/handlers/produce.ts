@@ -17,6 +17,7 @@ import {
   frameProducedBatch,
   type IntakeReport,
   type RejectedBatch,
+  type SizeLimitsOf,
 } from "../partition/produced-batch.ts";
 import { TurnQueue } from "../partition/turn-queue.ts";
 import type { Verification } from "../partition/verifications.ts";
@@ -150,7 +151,8 @@ class ProduceRequest {
   }
 
   #frame(write: Write, partition: Partition, isIntact?: boolean): void {
-    const { maxMessageBytes: bytesMax, segmentBytes: segmentBytesMax, logAppendTime } = partition.config;
+    const { maxMessageBytes: bytesMax, segmentBytes: segmentBytesMax } = this.#job.intake.limitsOf(partition);
+    const { logAppendTime } = partition.config;
     const zstd = this.#job.context.apiVersion >= ZSTD_VERSION;
     const framed = frameProducedBatch(write.records, { bytesMax, segmentBytesMax, zstd, logAppendTime, isIntact });
     if (framed.kind === "refused") this.#reject(write, framed);
@@ -274,9 +276,15 @@ class ProduceRequest {
  * Version notes: as in Kafka, v0 to v2 are advertised but rejected, because librdkafka disables compression without
  * them (KAFKA-18659). zstd needs v7. From v10 on NOT_LEADER_OR_FOLLOWER names the new leader (KIP-951). From v12 on the
  * leader adds partitions to the transaction for the client. v13 uses topic ids.
+ *
+ * @param limitsOf Default: the topic's own limits.
  */
-export function produceHandler(services: Services, coordinators: AddPartitions): Handler<typeof produce> {
-  const intake = new BatchIntake(services.ports);
+export function produceHandler(
+  services: Services,
+  coordinators: AddPartitions,
+  limitsOf?: SizeLimitsOf,
+): Handler<typeof produce> {
+  const intake = new BatchIntake(services.ports, limitsOf);
   const turns = new TurnQueue(services.ports.timers, BYTES_PER_TURN);
   const transactions = new ProducedTransactions(services, coordinators);
   const tracer = services.ports.produceTracer;

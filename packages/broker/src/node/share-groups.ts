@@ -7,6 +7,7 @@ import { produceHandler } from "../handlers/produce.ts";
 import type { Services } from "../handlers/services.ts";
 import { SHARE_STATE_TOPIC } from "../metadata/internal-topics.ts";
 import type { Address } from "../ports.ts";
+import { deadLetterSizeLimits } from "../share/dead-letters/dead-letter-appender.ts";
 import { DeadLetterService } from "../share/dead-letters/dead-letter-service.ts";
 import type { SyncMetadata } from "../share/delivery/metadata-barrier.ts";
 import type { ShareDelivery } from "../share/delivery/share-delivery.ts";
@@ -59,7 +60,7 @@ export function makeShareGroups(services: Services, parts: ShareGroupsParts): Sh
     local: coordinator,
     ensureTopic: () => directory.ensureInternalTopic(),
   });
-  const produce = produceHandler(services, NO_TRANSACTIONS);
+  const produce = produceHandler(services, NO_TRANSACTIONS, deadLetterSizeLimits);
   const deadLetters = new DeadLetterService({ ...services, addressOf, produce });
   return {
     coordinator,

@@ -10,7 +10,7 @@ import { RecordsCheck } from "@chronik/kafka-protocol/internal";
 import type { BrokerPorts } from "../ports.ts";
 import { OrderedWork } from "./ordered-work.ts";
 import type { Partition } from "./partition.ts";
-import type { FramedBatch, IntakeReport } from "./produced-batch.ts";
+import { type FramedBatch, type IntakeReport, type SizeLimitsOf, topicSizeLimits } from "./produced-batch.ts";
 import { Recompression } from "./recompression.ts";
 import { SchemaValidation } from "./schema-validation.ts";
 
@@ -43,6 +43,7 @@ type IntakePorts = Pick<BrokerPorts, "decompression" | "recordsReader" | "timers
 export class BatchIntake {
   /** Recompresses batches first if their topic requires another codec. */
   readonly recompression: Recompression;
+  readonly limitsOf: SizeLimitsOf;
   readonly #ports: IntakePorts;
   readonly #schemas: SchemaValidation;
   /** Large batches whose checksum is being verified, and the batches queued after them. */
@@ -56,15 +57,19 @@ export class BatchIntake {
   #recordsRead = 0;
   #planned = false;
 
-  constructor(ports: IntakePorts & Pick<BrokerPorts, "recompressor" | "clock" | "subjects">) {
+  constructor(
+    ports: IntakePorts & Pick<BrokerPorts, "recompressor" | "clock" | "subjects">,
+    limitsOf: SizeLimitsOf = topicSizeLimits,
+  ) {
+    this.limitsOf = limitsOf;
     this.#ports = ports;
     this.#schemas = new SchemaValidation(ports);
-    this.recompression = new Recompression(ports);
+    this.recompression = new Recompression(ports, limitsOf);
   }
 
   /** Whether the records must go through {@link verify}, because they are large or follow a large batch. */
   awaitsVerification(partition: Partition, records: Uint8Array | null): boolean {
-    return isLarge(partition, records?.byteLength ?? 0) || this.#verifying.isBusy(partition);
+    return this.#isLarge(partition, records?.byteLength ?? 0) || this.#verifying.isBusy(partition);
   }
 
   /** Verifies the checksum of a large batch incrementally. Calls `done` once, with undefined if it was not verified. */
@@ -74,7 +79,7 @@ export class BatchIntake {
         done(isIntact);
         next();
       };
-      if (records === null || !isLarge(partition, records.byteLength)) return end();
+      if (records === null || !this.#isLarge(partition, records.byteLength)) return end();
       SIMULATION: globalThis.chronikSometimes?.("a large batch is produced over several turns");
       partition.replica.log.ahead!.verify(records, end);
     });
@@ -82,7 +87,7 @@ export class BatchIntake {
 
   /** Validates a batch and calls `done` once, synchronously if there is nothing to wait for. */
   read(partition: Partition, batch: FramedBatch, rules: RecordRules, done: (report: IntakeReport) => void): void {
-    const isToBePrepared = isLarge(partition, batch.bytes.byteLength);
+    const isToBePrepared = this.#isLarge(partition, batch.bytes.byteLength);
     if (!isToBePrepared && !this.#preparing.isBusy(partition)) return this.#read(partition, batch, rules, done);
     this.#preparing.add(partition, (next) =>
       this.#read(partition, batch, rules, (report) => {
@@ -136,6 +141,12 @@ export class BatchIntake {
     return !report.ok && report.kind === "tooLarge" ? null : report;
   }
 
+  /** Whether the batch is large enough to be verified and written incrementally. */
+  #isLarge(partition: Partition, sizeBytes: number): boolean {
+    const { ahead } = partition.replica.log;
+    return ahead?.pays(sizeBytes) === true && sizeBytes <= this.limitsOf(partition).maxMessageBytes;
+  }
+
   #hasTimeFor({ recordsCount }: BatchHeader): boolean {
     const fits = this.#recordsRead + recordsCount <= RECORDS_PER_TURN;
     if (fits) this.#recordsRead += recordsCount;
@@ -170,9 +181,4 @@ export class BatchIntake {
     }
     if (waiting.length === 0) this.#waiting.delete(partition);
   }
-}
-
-/** Whether the batch is large enough to be verified and written incrementally. */
-function isLarge({ config, replica }: Partition, sizeBytes: number): boolean {
-  return replica.log.ahead?.pays(sizeBytes) === true && sizeBytes <= config.maxMessageBytes;
 }

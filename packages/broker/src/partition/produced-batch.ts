@@ -17,6 +17,7 @@ import {
   stampTimestamps,
   verifyBatchCrc,
 } from "@chronik/kafka-protocol";
+import type { PartitionConfig } from "./partition-host.ts";
 import type { AppendOrigin, LeaderBatch } from "./replica-state.ts";
 
 export type CheckedBatch =
@@ -40,6 +41,13 @@ export interface RejectedBatch {
 
 /** The result of validating the records of a batch, including their schema ids. */
 export type IntakeReport = RecordsReport | (RejectedBatch & { readonly ok: false });
+
+/** Returns the size limits for the batches that are produced to a partition. */
+export type SizeLimitsOf = (partition: {
+  readonly config: PartitionConfig;
+}) => Pick<PartitionConfig, "maxMessageBytes" | "segmentBytes">;
+
+export const topicSizeLimits: SizeLimitsOf = ({ config }) => config;
 
 export interface BatchRules {
   /** `max.message.bytes`. */

@@ -2,7 +2,13 @@ import { type BatchHeader, batchCompression } from "@chronik/kafka-protocol";
 import type { StoredCompression } from "../config/topic-configs.ts";
 import type { BrokerPorts, CompressionTarget } from "../ports.ts";
 import type { Partition } from "./partition.ts";
-import { type FramedBatch, frameProducedBatch, type RejectedBatch } from "./produced-batch.ts";
+import {
+  type FramedBatch,
+  frameProducedBatch,
+  type RejectedBatch,
+  type SizeLimitsOf,
+  topicSizeLimits,
+} from "./produced-batch.ts";
 
 /** A batch whose callback runs after those of earlier batches. */
 interface Waiting {
@@ -18,10 +24,12 @@ interface Waiting {
  */
 export class Recompression {
   readonly #ports: Pick<BrokerPorts, "recompressor">;
+  readonly #limitsOf: SizeLimitsOf;
   /** Has entries only for partitions with a compression in progress. */
   readonly #waiting = new Map<Partition, Waiting[]>();
 
-  constructor(ports: Pick<BrokerPorts, "recompressor">) {
+  constructor(ports: Pick<BrokerPorts, "recompressor">, limitsOf: SizeLimitsOf = topicSizeLimits) {
+    this.#limitsOf = limitsOf;
     this.#ports = ports;
   }
 
@@ -40,9 +48,15 @@ export class Recompression {
     waiting.push(entry);
     if (target === null) return;
     this.#ports.recompressor!.recompress(batch.bytes, target, (bytes) => {
-      entry.batch = bytes === null ? batch : reframe(partition, bytes);
+      entry.batch = bytes === null ? batch : this.#reframe(partition, bytes);
       this.#drain(partition, waiting);
     });
+  }
+
+  #reframe(partition: Partition, bytes: Uint8Array): FramedBatch | RejectedBatch {
+    const { maxMessageBytes: bytesMax, segmentBytes: segmentBytesMax } = this.#limitsOf(partition);
+    const { logAppendTime } = partition.config;
+    return frameProducedBatch(bytes, { bytesMax, segmentBytesMax, zstd: true, logAppendTime });
   }
 
   #drain(partition: Partition, waiting: Waiting[]): void {
@@ -60,9 +74,4 @@ function targetOf(compression: StoredCompression | undefined, header: BatchHeade
   const codec = compression.type === "uncompressed" ? "none" : compression.type;
   if (batchCompression(header.attributes) === codec) return null;
   return { codec, level: codec === "gzip" ? compression.gzipLevel : compression.zstdLevel };
-}
-
-function reframe({ config }: Partition, bytes: Uint8Array): FramedBatch | RejectedBatch {
-  const { maxMessageBytes: bytesMax, segmentBytes: segmentBytesMax, logAppendTime } = config;
-  return frameProducedBatch(bytes, { bytesMax, segmentBytesMax, zstd: true, logAppendTime });
 }

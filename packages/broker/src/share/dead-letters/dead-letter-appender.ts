@@ -19,6 +19,7 @@ import { sendTransfer, TransferReceiver } from "../../cluster/quorum/peer-transf
 import type { Handler } from "../../handlers/handler.ts";
 import type { Services } from "../../handlers/services.ts";
 import { NO_LEADER } from "../../metadata/image.ts";
+import type { SizeLimitsOf } from "../../partition/produced-batch.ts";
 import type { Address, RequestContext } from "../../ports.ts";
 
 const VERSION = 0;
@@ -34,6 +35,18 @@ export type AppendResult = Infer<typeof responseFields>;
 /** Shorter than the timeout of a peer request. */
 const COMMIT_TIMEOUT_MS = 3000;
 
+/** The largest dead letter. It equals the default limit of a Produce request, plus 1 MiB for the headers. */
+const LETTER_BYTES_MAX = 101 * 1024 * 1024;
+
+/**
+ * The topic's own limits do not apply to dead letters: its source topic has accepted the record, and the headers or
+ * another compression level can make the copy larger than the original.
+ */
+export const deadLetterSizeLimits: SizeLimitsOf = () => ({
+  maxMessageBytes: LETTER_BYTES_MAX,
+  segmentBytes: LETTER_BYTES_MAX,
+});
+
 /** Version 13 names topics by id. */
 const PRODUCE_CONTEXT: RequestContext = {
   apiVersion: 13,
@@ -46,7 +59,7 @@ const PRODUCE_CONTEXT: RequestContext = {
 
 export interface DeadLetterAppenderOptions extends Pick<Services, "options" | "ports" | "image"> {
   readonly addressOf: (node: NodeId) => Address | undefined;
-  /** The handler of Produce requests, without authorization. */
+  /** The handler of Produce requests, without authorization and with {@link deadLetterSizeLimits}. */
   readonly produce: Handler<typeof produce>;
 }
 
@@ -65,6 +78,8 @@ export class DeadLetterAppender {
   /** Calls `done` once, possibly synchronously. After an error, the batch may or may not have been appended. */
   append(request: AppendRequest, done: (result: AppendResult) => void): void {
     const { options, ports, image, addressOf } = this.#options;
+    // The leader would drop a transfer of this size instead of responding.
+    if (request.batch.length > LETTER_BYTES_MAX) return done({ error: errorCodes.MESSAGE_TOO_LARGE, message: null });
     const leader = image().topics.get(request.topicId)?.partitions[request.partition]?.leader ?? NO_LEADER;
     if (leader === options.nodeId) return this.#produce(request, done);
     const address = leader === NO_LEADER ? undefined : addressOf(leader);

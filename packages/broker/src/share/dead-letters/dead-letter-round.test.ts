@@ -7,10 +7,11 @@ import {
   encodeBatch,
   errorCodes,
   readBatches,
+  recompressBatch,
 } from "@chronik/kafka-protocol";
 import { expect, it } from "vitest";
 import type { Partition } from "../../partition/partition.ts";
-import type { Timers } from "../../ports.ts";
+import type { BatchRecompressor, Timers } from "../../ports.ts";
 import { DeadLetterRound } from "./dead-letter-round.ts";
 import { SourceRecords } from "./source-records.ts";
 
@@ -37,16 +38,33 @@ interface Case {
   readonly copies?: boolean;
   readonly logStartOffset?: number;
   readonly bytesMax?: number;
+  readonly unreadableOffset?: number;
   readonly leaderError?: (batch: Uint8Array, appendedCount: number) => number;
 }
 
-function write({ log, ranges, copies = true, logStartOffset = 0, bytesMax = 1_000_000, leaderError }: Case) {
+function write({
+  log,
+  ranges,
+  copies = true,
+  logStartOffset = 0,
+  bytesMax = 1_000_000,
+  leaderError,
+  unreadableOffset,
+}: Case) {
   const turns: (() => void)[] = [];
   const timers = { defer: (work: () => void) => void turns.push(work) } as Timers;
-  const read = ({ offset }: { offset: number }) =>
-    log.find((batch) => [...readBatches(batch)].some(({ header: h }) => offset <= h.baseOffset + h.lastOffsetDelta));
-  const partition = { leadingSinceEpoch: 1, replica: { logStartOffset, isRecent: () => true, read } };
-  const result = { letters: [] as DecodedRecord[], outcomes: [] as number[], omittedCount: 0 };
+  const read = ({ offset }: { offset: number }) => {
+    if (offset === unreadableOffset) throw new Error("the batch is corrupt");
+    return log.find((one) => [...readBatches(one)].some(({ header: h }) => offset <= h.baseOffset + h.lastOffsetDelta));
+  };
+  const partition = { leadingSinceEpoch: 1, fail: () => {}, replica: { logStartOffset, isRecent: () => true, read } };
+  const recompressor: BatchRecompressor = {
+    recompress: (batch, { codec }, done) => {
+      const { header } = [...readBatches(batch)][0]!;
+      timers.defer(() => done(recompressBatch(batch, header, { codec, compression: gzip })));
+    },
+  };
+  const result = { letters: [] as DecodedRecord[], sizes: [] as number[], outcomes: [] as number[], omittedCount: 0 };
   const pending = ranges.map(([firstOffset, lastOffset], index) => ({
     letters: {
       groupId: "g",
@@ -65,9 +83,11 @@ function write({ log, ranges, copies = true, logStartOffset = 0, bytesMax = 1_00
     source: copies ? new SourceRecords({ timers, decompression: gzip }, partition as unknown as Partition) : null,
     sourceTopic: "jobs",
     bytesMax,
+    recompressor,
     append: (batch, done) => {
       const error = leaderError?.(batch, result.letters.length) ?? NONE;
-      if (error === NONE) result.letters.push(...decodeRecords(batch));
+      if (error === NONE) result.letters.push(...decodeRecords(batch, 0, { compression: gzip }));
+      result.sizes.push(batch.length);
       timers.defer(() => done({ error, message: null }));
     },
     onCopyOmitted: () => result.omittedCount++,
@@ -121,7 +141,26 @@ it("writes a long range in several batches", () => {
   );
 });
 
-it.each([1000, 1_000_000])("omits the copy of a record that is too large (local limit: %d)", (bytesMax) => {
+it("compresses a record that fitted its topic only when compressed", () => {
+  const log = [batchOf([0, 1], { compression: { codec: "gzip", with: gzip } }, 100_000)];
+  const { letters, sizes } = write({ log, ranges: [[0, 1]], bytesMax: 1000 });
+  expect(letters.map(({ value }) => text(value))).toEqual(["v0", "v1"].map((value) => value.padEnd(100_000)));
+  expect(Math.max(...sizes)).toBeLessThan(1000);
+});
+
+it("exceeds the topic's limit only with a single record", () => {
+  const log = [batchOf([0, 1, 2], {}, 230), batchOf([3], {}, 2000), batchOf([4])];
+  const { keys, sizes } = write({ log, ranges: [[0, 4]], bytesMax: 1000 });
+  expect(keys).toEqual(["k0", "k1", "k2", "k3", "k4"]);
+  expect(sizes.filter((size) => size > 1000)).toEqual([expect.closeTo(2250, -2)]);
+});
+
+it("writes no letter for a record that cannot be read", () => {
+  const { offsets, outcomes } = write({ log: [batchOf([0]), batchOf([1])], ranges: [[0, 1]], unreadableOffset: 1 });
+  expect([offsets, outcomes]).toEqual([[], [errorCodes.KAFKA_STORAGE_ERROR]]);
+});
+
+it.each([1000, 1_000_000])("omits the copy of a record that the leader cannot store (local limit: %d)", (bytesMax) => {
   const log = [batchOf([0]), batchOf([1], {}, 2000), batchOf([2])];
   const leaderError = ({ length }: Uint8Array) => (length > 1000 ? MESSAGE_TOO_LARGE : NONE);
   const result = write({ log, ranges: [[0, 2]], bytesMax, leaderError });

@@ -1,4 +1,12 @@
-import { encodeBatch, errorCodes, type RecordHeader, type RecordInput } from "@chronik/kafka-protocol";
+import {
+  BATCH_HEADER_BYTES,
+  type CompressionCodec,
+  encodeBatch,
+  errorCodes,
+  type RecordHeader,
+  type RecordInput,
+} from "@chronik/kafka-protocol";
+import type { BatchRecompressor } from "../../ports.ts";
 import type { DeadLetters } from "../ports.ts";
 import type { AppendResult } from "./dead-letter-appender.ts";
 import type { SourcePage, SourceRecord, SourceRecords } from "./source-records.ts";
@@ -15,6 +23,10 @@ const BATCH_BYTES = 512 * 1024;
 const RECORD_OVERHEAD_BYTES = 32;
 const HEADER_OVERHEAD_BYTES = 6;
 
+/** Kafka's default levels. The other codecs have none. */
+const GZIP_LEVEL = -1;
+const ZSTD_LEVEL = 3;
+
 const TOO_LARGE: readonly number[] = [errorCodes.MESSAGE_TOO_LARGE, errorCodes.RECORD_LIST_TOO_LARGE];
 
 const encoder = new TextEncoder();
@@ -28,11 +40,13 @@ export interface RoundOptions {
   /** Null if records are not copied. */
   readonly source: Pick<SourceRecords, "read"> | null;
   readonly sourceTopic: string;
-  /** The dead-letter topic's limit on the size of a batch, as far as this node knows it. */
+  /** The dead-letter topic's limit on the size of a batch. Only a batch with a single record exceeds it. */
   readonly bytesMax: number;
+  /** Without it, dead letters are never compressed. */
+  readonly recompressor: BatchRecompressor | undefined;
   /** Also sets the timestamp of the batch. */
   readonly append: (batch: Uint8Array, done: (result: AppendResult) => void) => void;
-  /** Called for a record that is too large for the dead-letter topic. */
+  /** Called for a record that is too large for the dead-letter topic's leader. */
   readonly onCopyOmitted: () => void;
   /** Called with the ranges whose dead letters have all been committed. */
   readonly onWritten: (ranges: readonly PendingLetters[]) => void;
@@ -40,7 +54,7 @@ export interface RoundOptions {
   readonly onEnd: (failure: AppendResult | null, unwritten: readonly PendingLetters[]) => void;
 }
 
-type Letter = Omit<RecordInput, "timestamp">;
+type Letter = Omit<RecordInput, "timestamp"> & { readonly codec: CompressionCodec };
 
 /** Writes the dead letters of several ranges of one share partition in offset order, one batch at a time. */
 export class DeadLetterRound {
@@ -53,7 +67,7 @@ export class DeadLetterRound {
   #nextOffset: number;
   #unbatched: SourceRecord[] = [];
   #batch: Letter[] = [];
-  #batchBytes = 0;
+  #batchBytes = BATCH_HEADER_BYTES;
 
   constructor(ranges: readonly PendingLetters[], options: RoundOptions) {
     this.#options = options;
@@ -90,27 +104,25 @@ export class DeadLetterRound {
   #take({ records, nextOffset }: SourcePage, lastOffset: number): void {
     const found = new Map(records.map((record) => [record.offset, record]));
     for (let offset = Math.min(nextOffset - 1, lastOffset); offset >= this.#nextOffset; offset--) {
-      this.#unbatched.push(found.get(offset) ?? { offset, key: null, value: null });
+      this.#unbatched.push(found.get(offset) ?? { offset, key: null, value: null, codec: "none" });
     }
     this.#nextOffset = nextOffset;
     this.run();
   }
 
   /** Returns false if the batch is full. */
-  #add({ offset, key, value }: SourceRecord, letters: DeadLetters): boolean {
-    const { bytesMax, sourceTopic, onCopyOmitted } = this.#options;
+  #add({ offset, key, value, codec }: SourceRecord, letters: DeadLetters): boolean {
+    const { bytesMax, sourceTopic } = this.#options;
     const headers = headersOf(sourceTopic, offset, letters);
     const copiedBytes = (key?.length ?? 0) + (value?.length ?? 0);
-    const fits = copiedBytes <= bytesMax;
     const bytes = headers.reduce(
       (sum, header) => sum + header.key.length + header.value!.length + HEADER_OVERHEAD_BYTES,
-      RECORD_OVERHEAD_BYTES + (fits ? copiedBytes : 0),
+      RECORD_OVERHEAD_BYTES + copiedBytes,
     );
     if (this.#batch.length > 0 && this.#batchBytes + bytes > Math.min(bytesMax, BATCH_BYTES)) return false;
-    if (!fits) onCopyOmitted();
-    // A view would keep the whole source batch in memory.
-    const copy = (field: Uint8Array | null) => (fits && field !== null ? new Uint8Array(field) : null);
-    this.#batch.push({ key: copy(key), value: copy(value), headers });
+    // A view would keep the whole source batch in memory. A large record is sent alone, so it is not worth copying.
+    const copy = (field: Uint8Array | null) => (field !== null && bytes < BATCH_BYTES ? new Uint8Array(field) : field);
+    this.#batch.push({ key: copy(key), value: copy(value), headers, codec });
     this.#batchBytes += bytes;
     return true;
   }
@@ -118,7 +130,7 @@ export class DeadLetterRound {
   #flush(next: () => void): void {
     const batch = this.#batch;
     this.#batch = [];
-    this.#batchBytes = 0;
+    this.#batchBytes = BATCH_HEADER_BYTES;
     this.#send(batch, () => {
       const written = this.#ranges.slice(this.#writtenCount, this.#readCount);
       this.#writtenCount = this.#readCount;
@@ -127,10 +139,10 @@ export class DeadLetterRound {
     });
   }
 
-  /** Only the leader knows the exact size limit, so a batch that it finds too large is split or loses its copy. */
+  /** A batch that the leader cannot store is split or loses its copy. */
   #send(batch: readonly Letter[], next: () => void): void {
     if (batch.length === 0) return next();
-    this.#options.append(encodeBatch({ records: batch.map((letter) => ({ ...letter, timestamp: 0 })) }), (result) => {
+    this.#append(batch, (result) => {
       if (result.error === errorCodes.NONE) return next();
       if (!TOO_LARGE.includes(result.error)) return this.#fail(result);
       const half = batch.length >> 1;
@@ -140,6 +152,18 @@ export class DeadLetterRound {
       this.#options.onCopyOmitted();
       this.#send([{ ...letter, key: null, value: null }], next);
     });
+  }
+
+  /** Compresses a record that exceeds the topic's limit as it was in its source topic. */
+  #append(batch: readonly Letter[], done: (result: AppendResult) => void): void {
+    const { bytesMax, recompressor, append } = this.#options;
+    const plain = encodeBatch({ records: batch.map((letter) => ({ ...letter, timestamp: 0 })) });
+    const { codec } = batch[0]!;
+    if (plain.length <= bytesMax) return append(plain, done);
+    SIMULATION: globalThis.chronikSometimes?.("a dead letter is larger than its topic's limit");
+    if (codec === "none" || recompressor === undefined) return append(plain, done);
+    const level = codec === "gzip" ? GZIP_LEVEL : ZSTD_LEVEL;
+    recompressor.recompress(plain, { codec, level }, (compressed) => append(compressed ?? plain, done));
   }
 
   #fail(failure: AppendResult): void {

@@ -18,7 +18,7 @@ const REJECT = 3;
 const ENABLE = "errors.deadletterqueue.group.enable";
 
 /** Starts a node on which a member has rejected two of three records, and still holds the third. */
-function afterRejection(deadLetterTopic: string, shareGroups: Partial<ShareGroupOptions> = {}) {
+function afterRejection(deadLetterTopic: string, shareGroups: Partial<ShareGroupOptions> = {}, first = "a") {
   const sim = new SimNode({ seed: 1, options: { shareGroups: { topicPartitionCount: 1, ...shareGroups } } });
   sim.start();
   const client = new SimClient(sim);
@@ -27,7 +27,7 @@ function afterRejection(deadLetterTopic: string, shareGroups: Partial<ShareGroup
     expect(client.ask(incrementalAlterConfigs, { resources, validateOnly: false })!.responses[0]!.errorCode).toBe(0);
   };
   client.createTopic("jobs");
-  client.produceAcked("jobs", ["a", "b", "c"]);
+  client.produceAcked("jobs", [first, "b", "c"]);
   set(GROUP, "g", "share.auto.offset.reset", "earliest");
   set(GROUP, "g", "errors.deadletterqueue.copy.record.enable", "true");
   set(GROUP, "g", "errors.deadletterqueue.topic.name", deadLetterTopic);
@@ -66,6 +66,16 @@ it("keeps rejected records until the dead-letter topic exists and is enabled", (
   expect(metric("acknowledged_records_total", '{group="g",topic="jobs",type="reject"}')).toBe(2);
   const warnings = sim.logger.lines.filter(({ message }) => message.startsWith("cannot write dead letters"));
   expect(warnings).toMatchObject([{ fields: { group: "g", reason: expect.stringContaining("create the topic") } }]);
+});
+
+it("copies a record that exceeds the limits of the dead-letter topic", () => {
+  const large = "a".repeat(5000);
+  const { sim, client, set, metric } = afterRejection("dlq.jobs", {}, large);
+  client.createTopic("dlq.jobs");
+  set(TOPIC, "dlq.jobs", "max.message.bytes", "1000");
+  set(TOPIC, "dlq.jobs", ENABLE, "true");
+  sim.eventually(() => metric("lag") === 1);
+  expect(client.consume("dlq.jobs")).toEqual([large, "b"]);
 });
 
 it("creates the topic if the node allows that, but only with the prefix", () => {

@@ -109,12 +109,13 @@ export class DeadLetterService implements DeadLetterWriter {
         source: deadLetters.copiesRecord ? new SourceRecords(ports, source) : null,
         sourceTopic: source.topic,
         bytesMax: Math.min(maxMessageBytes, segmentBytes),
+        recompressor: ports.recompressor,
         append: (batch, appended) => {
           if (!this.#isStopped) this.#appender.append({ ...target, batch }, appended);
         },
         onCopyOmitted: () => {
           this.omittedCopyCount++;
-          const reason = "the record is too large; raise max.message.bytes of the dead-letter topic";
+          const reason = "the dead-letter topic's leader cannot store a record of this size";
           this.#warn("a dead letter is written without its key and value", fields, reason);
         },
         onWritten: (written) => this.#complete(written, errorCodes.NONE),

@@ -2,6 +2,7 @@ import {
   BATCH_HEADER_BYTES,
   type BatchHeader,
   batchCompression,
+  type CompressionCodec,
   errorCodes,
   isControlBatch,
   ProtocolError,
@@ -18,6 +19,8 @@ export interface SourceRecord {
   readonly offset: number;
   readonly key: Uint8Array | null;
   readonly value: Uint8Array | null;
+  /** The codec of its batch. */
+  readonly codec: CompressionCodec;
 }
 
 export interface SourcePage {
@@ -128,6 +131,7 @@ export class SourceRecords {
 
   #decodePage(batch: OpenBatch, reader: Reader, firstOffset: number, lastOffset: number): SourcePage {
     const records: SourceRecord[] = [];
+    const codec = batchCompression(batch.header.attributes) ?? "none";
     for (let count = 0; count < SKIPPED_RECORDS_MAX && records.length < PAGE_RECORDS_MAX; count++) {
       if (reader.remaining === 0) return { records, nextOffset: endOf(batch.header) };
       const start = reader.position;
@@ -140,7 +144,7 @@ export class SourceRecords {
         return { records, nextOffset: lastOffset + 1 };
       }
       batch.nextOffset = offset + 1;
-      if (offset >= firstOffset) records.push({ offset, key: this.#field(record), value: this.#field(record) });
+      if (offset >= firstOffset) records.push({ offset, key: this.#field(record), value: this.#field(record), codec });
     }
     return { records, nextOffset: Math.max(firstOffset, batch.nextOffset) };
   }
