@@ -214,6 +214,9 @@ export class PendingShareFetch {
       if (part.errorCode === errorCodes.KAFKA_STORAGE_ERROR) {
         share.partition.traffic.fetchFailures++;
         this.#fail(source, part.errorCode);
+        // The records stay available. Until they can be read, they must not keep other partitions from being served.
+        this.#received.session.moveToEnd(source);
+        this.#node.services.ports.timers.set(STALLED_READ_MS, share.reserve());
       }
       if (bytes.length === 0 || recordsMax <= 0 || share.isClosed || !source.isAdmitted) continue;
       const read = { offset: part.wanted.fetchOffset, bytes, aborted: part.abortedTransactions ?? [] };
