@@ -79,15 +79,17 @@ export function decodeRequest(frame: Uint8Array): RequestHeader {
  * Decodes the request body that follows a header from {@link decodeRequest}. Like Kafka, it ignores trailing bytes:
  * librdkafka 2.16 sends three with Metadata v13.
  *
- * @throws ProtocolError if the body is malformed or the version is unsupported.
+ * @param elementsMax Maximum total number of array elements. Default: 5,000,000.
+ * @throws ProtocolError if the body is malformed or too large, or the version is unsupported.
  */
 export function decodeRequestBody<Request extends Fields>(
   // biome-ignore lint/suspicious/noExplicitAny: the response plays no part in a request.
   api: ApiDefinition<Request, any>,
   frame: Uint8Array,
   header: RequestHeader,
+  elementsMax?: number,
 ): Infer<Request> {
-  return api.request.decodeLeading(frame, header.apiVersion, header.bodyOffset);
+  return api.request.decodeLeading(frame, header.apiVersion, header.bodyOffset, elementsMax);
 }
 
 /**

@@ -7,6 +7,7 @@ import {
   offsetFetch,
   offsetForLeaderEpoch,
   type RequestOf,
+  shareGroupDescribe,
   writeTxnMarkers,
 } from "@chronik/kafka-protocol";
 import type { Timers } from "../ports.ts";
@@ -42,6 +43,7 @@ export const SPLITTABLE_LISTS: ReadonlyMap<AnyApi, SplittableList> = new Map<Any
     { request: ["transactionalIds"], response: ["transactionStates"], perTurn: 1000, keyOf: itself },
   ],
   [offsetFetch, { request: ["groups"], response: ["groups"], perTurn: 200, keyOf: everythingOf }],
+  [shareGroupDescribe, { request: ["groupIds"], response: ["groups"], perTurn: 1000, keyOf: itself }],
   [describeShareGroupOffsets, { request: ["groups"], response: ["groups"], perTurn: 100, keyOf: everythingOf }],
   [offsetForLeaderEpoch, { request: ["topics", "partitions"], response: ["topics", "partitions"], perTurn: 1000 }],
   [

@@ -11,13 +11,11 @@ import type { ShareSession } from "../share/delivery/share-session.ts";
 import type { DiskFetches } from "./disk-fetches.ts";
 import { type Handler, handler } from "./handler.ts";
 import { type FetchedFields, PendingShareFetch } from "./share-delivery/pending-share-fetch.ts";
-import { acknowledgeAll, memberOf, type ShareNode } from "./share-delivery/share-request.ts";
+import { acknowledgeAll, memberOf, type ShareNode, UNKNOWN_PARTITIONS_MAX } from "./share-delivery/share-request.ts";
 import { ShareResponse } from "./share-delivery/share-response.ts";
 
 /** Maximum delay of SHARE_SESSION_LIMIT_REACHED, which keeps clients from retrying in a loop. */
 const LIMIT_DELAY_MS_MAX = 1000;
-/** Maximum number of a session's partitions that are not in this node's metadata. It bounds the session's size. */
-const UNKNOWN_PARTITIONS_MAX = 1000;
 
 /**
  * ShareFetch (key 78).
@@ -105,17 +103,17 @@ function validate(request: ShareFetchRequest, hasAcknowledgements: boolean): Sha
 /** Returns false if the session has too many unknown partitions. */
 function updatePartitions(session: ShareSession, request: ShareFetchRequest, image: MetadataImage): boolean {
   const isUnknown = (topicId: string, partition: number) => !image.topics.get(topicId)?.partitions[partition];
-  let unknownCount = 0;
+  let addsUnknown = false;
   for (const { topicId, partitions } of request.topics) {
     for (const { partitionIndex } of partitions) {
-      if (isUnknown(topicId, partitionIndex) && ++unknownCount > UNKNOWN_PARTITIONS_MAX) return false;
+      addsUnknown ||= isUnknown(topicId, partitionIndex);
       session.add(topicId, partitionIndex);
     }
   }
   for (const { topicId, partitions } of request.forgottenTopicsData) {
     for (const partition of partitions) session.forget(topicId, partition);
   }
-  if (unknownCount === 0) return true;
+  if (!addsUnknown) return true;
   const unknown = [...session.partitions()].filter(({ key }) => isUnknown(key.topicId, key.partition));
   return unknown.length <= UNKNOWN_PARTITIONS_MAX;
 }

@@ -19,7 +19,7 @@ export function shareGroupDescribeHandler(
   return handler(shareGroupDescribe, ({ groupIds, includeAuthorizedOperations }, _context, respond) => {
     const authorizedOperations = includeAuthorizedOperations ? GROUP_OPERATIONS : OPERATIONS_NOT_ASKED;
     respond({
-      groups: [...new Set(groupIds)].map((groupId) => ({ groupId, ...described(groupId, authorizedOperations) })),
+      groups: groupIds.map((groupId) => ({ groupId, ...described(groupId, authorizedOperations) })),
     });
   });
 

@@ -5,6 +5,9 @@ import { TOPIC_NAMES_LENGTH_MAX, toResponse } from "./consumer-group-heartbeat.t
 import { type Handler, handler } from "./handler.ts";
 import type { FindShareGroup } from "./share-group-lookup.ts";
 
+/** Every change to a group looks up the topics of all its members. */
+const TOPICS_MAX = 10_000;
+
 /**
  * ShareGroupHeartbeat (key 76, KIP-932).
  *
@@ -31,6 +34,7 @@ function problemOf(request: RequestOf<typeof shareGroupHeartbeat>): string | nul
   if (rackId?.trim() === "") return "the rack id must be null or non-empty";
   if (memberEpoch < LEAVE_GROUP_EPOCH) return `invalid member epoch ${memberEpoch}`;
   if (memberEpoch === 0 && names.length === 0) return "a joining member must subscribe to at least one topic";
+  if (names.length > TOPICS_MAX) return `the subscription has more than ${TOPICS_MAX} topics`;
   const length = names.reduce((sum, name) => sum + name.length, 0);
   return length > TOPIC_NAMES_LENGTH_MAX ? "the subscription has too many topics" : null;
 }

@@ -13,6 +13,7 @@ import type { RequestMeter } from "../metrics/request-meter.ts";
 import type { ClientConnection, ClientSession, ConnectionLifetime, Logger, RequestContext, Timers } from "../ports.ts";
 import { type AuthenticationServices, authenticatorFor, type SaslAuthenticator } from "./authentication.ts";
 import { ClientReader } from "./client-reader.ts";
+import { ELEMENT_LIMITS } from "./element-limits.ts";
 import { encodeBoundedResponse } from "./encode-response.ts";
 import { foreignRequest } from "./foreign-protocol.ts";
 import { FrameError, FrameReader, LENGTH_BYTES } from "./frame-reader.ts";
@@ -208,7 +209,7 @@ export class Session implements ClientSession {
       };
     }
     const usage = this.#throttle?.begin(handler.api, context, frame.byteLength) ?? null;
-    const request = decodeRequestBody(handler.api, frame, header);
+    const request = decodeRequestBody(handler.api, frame, header, ELEMENT_LIMITS.get(header.apiKey));
     const beganMs = requests?.nowMs() ?? 0;
     let hasResponded = false;
     handler.handle(request, usage?.context ?? context, (response) => {

@@ -41,16 +41,17 @@ export class Codec<F extends Fields> {
    * @throws ProtocolError if the input is not exactly one message of this version.
    */
   decode(bytes: Uint8Array, version: number, offset = 0): Infer<F> {
-    return this.#decode(bytes, version, offset, (reader) => reader.close());
+    return this.#decode(new Reader(bytes, offset), version, (reader) => reader.close());
   }
 
   /**
    * Like {@link decode}, but ignores trailing bytes.
    *
+   * @param elementsMax Maximum total number of array elements. Default: 5,000,000.
    * @throws ProtocolError if no message of this version starts at `offset`.
    */
-  decodeLeading(bytes: Uint8Array, version: number, offset = 0): Infer<F> {
-    return this.#decode(bytes, version, offset, () => {});
+  decodeLeading(bytes: Uint8Array, version: number, offset = 0, elementsMax?: number): Infer<F> {
+    return this.#decode(new Reader(bytes, offset, elementsMax), version, () => {});
   }
 
   /**
@@ -83,9 +84,8 @@ export class Codec<F extends Fields> {
     }
   }
 
-  #decode(bytes: Uint8Array, version: number, offset: number, end: (reader: Reader) => void): Infer<F> {
+  #decode(reader: Reader, version: number, end: (reader: Reader) => void): Infer<F> {
     try {
-      const reader = new Reader(bytes, offset);
       const value = this.read(reader, version);
       end(reader);
       return value;

@@ -29,9 +29,12 @@ export class Reader {
   /** Where the message ends, exclusive. */
   readonly end: number;
   readonly #view: DataView;
-  #elementsLeft = ELEMENTS_MAX;
+  readonly #elementsMax: number;
+  #elementCount = 0;
 
-  constructor(source: Uint8Array, position = 0) {
+  /** @param elementsMax Maximum total number of array elements. Default: {@link ELEMENTS_MAX}. */
+  constructor(source: Uint8Array, position = 0, elementsMax: number = ELEMENTS_MAX) {
+    this.#elementsMax = elementsMax;
     // Use a plain Uint8Array: a Buffer's `subarray` returns Buffers, whose `slice` unexpectedly does not copy.
     this.source =
       source.constructor === Uint8Array ? source : new Uint8Array(source.buffer, source.byteOffset, source.length);
@@ -238,9 +241,9 @@ export class Reader {
   #count(count: number, elementBytesMin: number): number {
     if (count < -1) throw invalidLength("array", count, this.position);
     if (count * elementBytesMin > this.remaining) this.#require(count * elementBytesMin);
-    this.#elementsLeft -= count;
-    if (this.#elementsLeft < 0) {
-      throw new ProtocolError("LIMIT_EXCEEDED", `more than ${ELEMENTS_MAX} array elements`);
+    this.#elementCount += count;
+    if (this.#elementCount > this.#elementsMax) {
+      throw new ProtocolError("LIMIT_EXCEEDED", `more than ${this.#elementsMax} array elements`);
     }
     return count;
   }

@@ -1,6 +1,7 @@
 import { errorCodes, type ShareAcknowledgeRequest } from "@chronik/kafka-protocol";
 import { mapConcurrently } from "../../coordinator/runtime/map-concurrently.ts";
 import { LEVELS } from "../../metadata/feature-level.ts";
+import type { MetadataImage } from "../../metadata/image.ts";
 import type { Partition } from "../../partition/partition.ts";
 import type { RequestContext } from "../../ports.ts";
 import { type AcknowledgementBatch, parseAcknowledgements } from "../../share/delivery/acknowledgements.ts";
@@ -14,6 +15,8 @@ import type { Services } from "../services.ts";
 
 /** Kafka's limit, which is the length of a UUID. */
 const MEMBER_ID_LENGTH_MAX = 36;
+/** Maximum number of partitions in a request, and in a session, that are not in this node's metadata. */
+export const UNKNOWN_PARTITIONS_MAX = 1000;
 
 /** What ShareFetch and ShareAcknowledge requests have in common. */
 type ShareRequest = Pick<ShareAcknowledgeRequest, "groupId" | "memberId" | "isRenewAck" | "topics">;
@@ -41,7 +44,22 @@ export function memberOf(services: Services, request: ShareRequest, context: Req
   if (!memberId || memberId.length > MEMBER_ID_LENGTH_MAX) {
     return invalidRequest(`The member id must have 1 to ${MEMBER_ID_LENGTH_MAX} characters.`);
   }
+  if (hasTooManyUnknown(services.image(), request)) {
+    return invalidRequest(`The request has more than ${UNKNOWN_PARTITIONS_MAX} unknown partitions.`);
+  }
   return { principal: context.principal, groupId, memberId };
+}
+
+/** Each distinct partition gets a result, so this bounds the response by the size of the cluster. */
+function hasTooManyUnknown(image: MetadataImage, { topics }: ShareRequest): boolean {
+  let count = 0;
+  for (const { topicId, partitions } of topics) {
+    const known = image.topics.get(topicId)?.partitions;
+    for (const { partitionIndex } of partitions) {
+      if (known?.[partitionIndex] === undefined && ++count > UNKNOWN_PARTITIONS_MAX) return true;
+    }
+  }
+  return false;
 }
 
 /** Returns the partition if this node leads it and the client may read it, otherwise an error. */

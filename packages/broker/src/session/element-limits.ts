@@ -1,0 +1,24 @@
+import {
+  alterShareGroupOffsets,
+  deleteShareGroupOffsets,
+  describeShareGroupOffsets,
+  shareAcknowledge,
+  shareFetch,
+  shareGroupDescribe,
+  shareGroupHeartbeat,
+} from "@chronik/kafka-protocol";
+
+/**
+ * Maximum total number of array elements by API key, for requests whose items cannot all be handled over several event
+ * loop turns. The decoder enforces it before it allocates an array, so it also bounds memory and authorization.
+ */
+export const ELEMENT_LIMITS: ReadonlyMap<number, number> = new Map([
+  // Most elements are acknowledgement types, of which there can be one per locked record.
+  [shareFetch.key, 250_000],
+  [shareAcknowledge.key, 250_000],
+  [shareGroupHeartbeat.key, 100_000],
+  [shareGroupDescribe.key, 100_000],
+  [describeShareGroupOffsets.key, 100_000],
+  [alterShareGroupOffsets.key, 100_000],
+  [deleteShareGroupOffsets.key, 100_000],
+]);
