@@ -6,6 +6,7 @@ export { isLogFileName, segmentFileName } from "./log/kafka-files.ts";
 export type { SegmentState } from "./log/segment-state.ts";
 export * from "./replication/divergence.ts";
 export { PartitionMap } from "./replication/partition-map.ts";
+export { scanKnownFile } from "./scrub/known-file-scan.ts";
 export type { LogCorruption, LogVerdict } from "./scrub/log-scan.ts";
-export type { Scan, ScanStep } from "./scrub/scan.ts";
+export type { Corruption, Scan, ScanStep } from "./scrub/scan.ts";
 export type { ScanPosition } from "./scrub/segment-scan.ts";

@@ -381,8 +381,16 @@ export class Wal {
   }
 
   /** Verifies the part of the journal that the next startup reads. For the scrubber; not a stable API. */
-  scrubJournal(stepBytes: number): Scan<Corruption | null> {
-    return this.#journal.scrub(stepBytes);
+  scrubJournal(stepBytes: number, part: "all" | "lastFile" = "all"): Scan<Corruption | null> {
+    return this.#journal.scrub(stepBytes, part);
+  }
+
+  /**
+   * Writes a checkpoint past a corrupt journal file and removes the file. It remains if a log that is offline or waits
+   * for disk space still needs it. For the scrubber; not a stable API.
+   */
+  discardJournalFile(file: string, done: Done): void {
+    this.#journal.discard({ file }, (next) => this.checkpoint(next), done);
   }
 
   /** Verifies the checkpoint file, which the next {@link checkpoint} replaces. For the scrubber; not a stable API. */

@@ -59,6 +59,7 @@ import type { BrokerPorts } from "../ports.ts";
 import { SchemaLogService } from "../schema-log/schema-log-service.ts";
 import { Scrubber } from "../scrubber/scrubber.ts";
 import type { BrokerStats } from "./broker-stats.ts";
+import type { DirectoryFormat } from "./directory-format.ts";
 import { DiskSpaceWarning } from "./disk-space-warning.ts";
 import { makeCleaner, makeGroups } from "./groups-and-cleaner.ts";
 import { makeServices } from "./services.ts";
@@ -96,6 +97,7 @@ export interface NodeAssembly {
   readonly memory: NodeMemory;
   readonly wal: Wal;
   readonly raftLog: DurableRaftLog;
+  readonly format: DirectoryFormat;
   readonly loop: RaftGroup;
   readonly ticker: RaftTicker;
   readonly leaderWatch: LeaderWatch;
@@ -138,7 +140,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
   /** For expiration. */
   const retentionTime = new RetentionTime(clock);
   const storage = openStorage({ ...init, ports: { ...ports, clock } });
-  const { memory, raftLog, wal } = storage;
+  const { memory, raftLog, wal, format } = storage;
   const proposals = new ProposalGatherer(ports.timers);
   const metadata = new MetadataLog({
     nodeId: options.nodeId,
@@ -212,7 +214,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
     options.scrubber === undefined
       ? null
       : new Scrubber({
-          ...{ ports, wal, raftLog, metadata, replicas, addressOf },
+          ...{ ports, wal, raftLog, format, metadata, replicas, addressOf },
           self: options.nodeId,
           incarnation: options.incarnation,
           dataDir: options.dataFolder,
@@ -256,6 +258,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
     memory,
     wal,
     raftLog,
+    format,
     loop,
     metadata,
     changeLog,

@@ -19,7 +19,6 @@ import { Session } from "../session/session.ts";
 import { SessionMemory } from "../session/session-memory.ts";
 import { assembleNode, type NodeAssembly } from "./assembly.ts";
 import { BrokerStats } from "./broker-stats.ts";
-import { DirectoryFormat } from "./directory-format.ts";
 import { type NodeStanding, nodeStanding } from "./standing.ts";
 import { type NodeStatus, nodeStatus } from "./status.ts";
 import type { StorageTuning } from "./storage.ts";
@@ -406,7 +405,7 @@ export class BrokerNode {
   #stop(opened: NodeAssembly, done: (error: Error | null) => void): void {
     const { registration, controller, leaderBalance, replicaGrowth, featureUpgrade, quorum } = opened;
     const { ticker, leaderWatch, groups, transactions, retention, producerExpiration, replicas } = opened;
-    const { metadata, loop, wal, raftLog, memory } = opened;
+    const { metadata, loop, wal } = opened;
     const { nodeId, incarnation } = this.#options;
     // A process that never registered changed nothing, so the previous clean-shutdown marker still applies.
     const isRegistered = metadata.image.nodes.get(nodeId)?.incarnation === incarnation;
@@ -437,6 +436,16 @@ export class BrokerNode {
     metadata.stop();
     opened.changeLog.stop();
     loop.stop();
+    const close = () => this.#closeStorage(opened, shutdownMarker, done);
+    if (opened.scrubber === null) close();
+    else opened.scrubber.startupFiles.beforeShutdown(close);
+  }
+
+  #closeStorage(
+    { wal, raftLog, memory }: NodeAssembly,
+    shutdownMarker: string,
+    done: (error: Error | null) => void,
+  ): void {
     wal.close((walError) => {
       const closeRaftLog = () =>
         raftLog.close((raftError) => {
@@ -449,8 +458,8 @@ export class BrokerNode {
   }
 
   #allowDowngrade(next: () => void): void {
-    const { disk, logger } = this.#ports;
-    new DirectoryFormat(disk, this.#options.dataFolder).lower((error) => {
+    const { logger } = this.#ports;
+    this.#open().format.lower((error) => {
       if (error !== null) {
         const { message } = error;
         logger.warn("cannot write meta.properties: start and stop this version again before you downgrade", {

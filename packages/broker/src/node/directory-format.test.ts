@@ -52,3 +52,12 @@ test("a disk error is reported and leaves the file unchanged", () => {
   }
   expect(errors).toEqual(Array.from({ length: 5 }, () => expect.objectContaining({ code: "ENOSPC" })));
 });
+
+test("a change of the version does not copy corrupt bytes", () => {
+  const { scheduler, disk, read, format } = machine(TEXT);
+  disk.rot(PATH, TEXT.indexOf("node.id"));
+  format.raise(() => {});
+  format.rewrite(() => {});
+  scheduler.drain();
+  expect(read()).toBe(TEXT.replace("format.version=1", "format.version=2"));
+});

@@ -1,5 +1,5 @@
 import type { Disk, Done } from "@chronik/wal";
-import { replaceFile } from "@chronik/wal/internal";
+import { type Corruption, replaceFile, type Scan, scanKnownFile } from "@chronik/wal/internal";
 
 const FILE = "meta.properties";
 const LINE = /^chronik\.format\.version=\d+[^\S\n]*$/m;
@@ -20,46 +20,84 @@ export const FORMAT_VERSIONS: readonly string[] = [COMMON, IN_PLACE];
 export class DirectoryFormat {
   readonly #disk: Disk;
   readonly #directory: string;
+  readonly #path: string;
+  /** The contents that the file should have, or null if there is none. It has no checksum, so it is read only once. */
+  #text: string | null;
+  /** The write in flight, and those that wait for it. */
+  readonly #writes: (() => void)[] = [];
+  #writesEnded = 0;
 
+  /** Reads the file, which the node's owner has just validated. */
   constructor(disk: Disk, directory: string) {
     this.#disk = disk;
     this.#directory = directory;
+    this.#path = `${directory}/${FILE}`;
+    this.#text = disk.exists(this.#path) ? this.#read() : null;
   }
 
   /** Locks earlier releases out. Calls `done` once that is durable. */
   raise(done: Done): void {
-    this.#write(IN_PLACE, done);
+    this.#inTurn((next) => this.#setVersion(IN_PLACE, next), done);
   }
 
   /** Lets earlier releases open the directory again. */
   lower(done: Done): void {
-    this.#write(COMMON, done);
+    this.#inTurn((next) => this.#setVersion(COMMON, next), done);
   }
 
-  #write(version: string, done: Done): void {
-    const to = `${this.#directory}/${FILE}`;
-    try {
-      const text = this.#disk.exists(to) ? this.#read(to) : "";
-      const changed = text.replace(LINE, `chronik.format.version=${version}`);
-      if (changed === text) return done(null);
-      const bytes = new TextEncoder().encode(changed);
-      replaceFile(this.#disk, { through: `${to}.tmp`, to, ready: false }, bytes, (error) => {
-        if (error === null) this.#disk.syncFolder(this.#directory, done);
-        else done(error);
+  /** Verifies that the file still has the contents that this node read or wrote. */
+  *scrub(stepBytes: number): Scan<Corruption | null> {
+    if (this.#text === null) return null;
+    const ended = this.#writesEnded;
+    const isCurrent = () => this.#writes.length === 0 && this.#writesEnded === ended;
+    return yield* scanKnownFile({ disk: this.#disk, path: this.#path, stepBytes, isCurrent }, bytesOf(this.#text));
+  }
+
+  /** Writes the file again from memory. */
+  rewrite(done: Done): void {
+    this.#inTurn((next) => (this.#text === null ? next(null) : this.#write(this.#text, next)), done);
+  }
+
+  /** Runs one write at a time, because all use the same temporary file. */
+  #inTurn(write: (done: Done) => void, done: Done): void {
+    const run = () =>
+      write((error) => {
+        this.#writes.shift();
+        this.#writesEnded++;
+        this.#writes[0]?.();
+        done(error);
       });
-    } catch (error) {
-      done(error as Error);
-    }
+    if (this.#writes.push(run) === 1) run();
   }
 
-  #read(path: string): string {
-    const file = this.#disk.open(path, "read");
+  #setVersion(version: string, done: Done): void {
+    const changed = this.#text?.replace(LINE, `chronik.format.version=${version}`);
+    if (changed === undefined || changed === this.#text) done(null);
+    else this.#write(changed, done);
+  }
+
+  #write(text: string, done: Done): void {
+    const to = this.#path;
+    replaceFile(this.#disk, { through: `${to}.tmp`, to, ready: false }, bytesOf(text), (error) => {
+      if (error !== null) return done(error);
+      this.#text = text;
+      this.#disk.syncFolder(this.#directory, done);
+    });
+  }
+
+  #read(): string {
+    const file = this.#disk.open(this.#path, "read");
     try {
       const bytes = new Uint8Array(file.size());
       file.read(bytes, 0);
-      return new TextDecoder().decode(bytes);
+      return Array.from(bytes, (byte) => String.fromCharCode(byte)).join("");
     } finally {
       file.close();
     }
   }
+}
+
+/** One character per byte, which preserves comments in any encoding. */
+function bytesOf(text: string): Uint8Array {
+  return Uint8Array.from(text, (character) => character.charCodeAt(0));
 }

@@ -51,6 +51,7 @@ export interface Storage {
   readonly memory: NodeMemory;
   readonly raftLog: DurableRaftLog;
   readonly wal: Wal;
+  readonly format: DirectoryFormat;
   /** Must be called in the event loop turn in which the storage is opened, before any event can fire. */
   readonly listen: (listeners: StorageListeners) => void;
 }
@@ -70,13 +71,14 @@ export function openStorage(init: StorageInit): Storage {
     registered = listeners;
   };
   try {
+    const format = new DirectoryFormat(disk, options.dataFolder);
     const raftLog = openMetadataLog(init, memory);
     const wal = openWal(init, {
-      ...{ memory, raftLog },
+      ...{ memory, raftLog, format },
       onPartitionFault: (log, error) => registered!.onPartitionFault(log, error),
       onDiskFull: (diskFull) => registered!.onDiskFull(diskFull),
     });
-    return { memory, raftLog, wal, listen };
+    return { memory, raftLog, wal, format, listen };
   } catch (error) {
     memory.close();
     throw error;
@@ -175,7 +177,7 @@ function hasOthers({ nodeId, peering }: BrokerOptions): boolean {
 
 function openWal(
   { ports, options, storage, onFailure }: StorageInit,
-  { memory, raftLog, ...listeners }: Pick<Storage, "memory" | "raftLog"> & StorageListeners,
+  { memory, raftLog, format, ...listeners }: Pick<Storage, "memory" | "raftLog" | "format"> & StorageListeners,
 ): Wal {
   const { disk, timers, clock, logger, allocate } = ports;
   try {
@@ -202,7 +204,7 @@ function openWal(
       },
       onFailure: (error) => onFailure("storageFailed", error),
       ...listeners,
-      beforeInPlace: (done) => new DirectoryFormat(disk, options.dataFolder).raise(done),
+      beforeInPlace: (done) => format.raise(done),
       log: (level, message, fields) => logger[level](message, fields),
     });
   } catch (error) {

@@ -8,11 +8,12 @@ import type { Metadata } from "../metadata/ports.ts";
 import type { Partition } from "../partition/partition.ts";
 import type { ReplicaManager } from "../partition/replica-manager.ts";
 import type { Address, BrokerPorts, LogFields } from "../ports.ts";
-import type { CorruptJournal, StorageFinding } from "./findings.ts";
+import type { StorageFinding } from "./findings.ts";
 import { readPositions, type ScrubPosition, writePositions } from "./position-file.ts";
 import { fieldsOf, Repairs } from "./repairs.ts";
 import { ScanRunner } from "./scan-runner.ts";
 import { SourceVerifier } from "./source-verifier.ts";
+import { type RewritableFile, StartupFiles } from "./startup-files.ts";
 import { decodeVerifyRequest, encodeVerifyResponse } from "./verify-request.ts";
 
 /** A read of this size takes about a millisecond. */
@@ -37,6 +38,8 @@ export interface ScrubberInit {
   readonly ports: Pick<BrokerPorts, "clock" | "timers" | "random" | "disk" | "network" | "logger">;
   readonly wal: Wal;
   readonly raftLog: DurableRaftLog;
+  /** `meta.properties`. */
+  readonly format: RewritableFile;
   readonly metadata: Metadata;
   readonly replicas: Pick<ReplicaManager, "all" | "partition">;
   readonly addressOf: (node: NodeId) => Address | undefined;
@@ -51,6 +54,7 @@ export interface ScrubberInit {
 export class Scrubber {
   /** Counted since the process started. */
   readonly totals = { readBytes: 0, passes: 0, corruptions: 0, repairs: 0 };
+  readonly startupFiles: StartupFiles;
   readonly #init: ScrubberInit;
   readonly #stepBytes: number;
   readonly #runner: ScanRunner;
@@ -65,7 +69,6 @@ export class Scrubber {
   #suspects: ScrubPosition[] = [];
   #savedMs = 0;
   #cannotSave = false;
-  #corruptJournals: readonly CorruptJournal[] = [];
 
   constructor(init: ScrubberInit) {
     this.#init = init;
@@ -82,6 +85,11 @@ export class Scrubber {
       bytesPerSecond: () => Math.max(bytesPerSecond(), REPAIR_STEPS_PER_SECOND * stepBytes),
     });
     this.#repairs = new Repairs({ ...init, ...ports, onRepair: () => this.totals.repairs++ });
+    this.startupFiles = new StartupFiles({
+      ...{ ...init, ...shared },
+      report: (what, fields) => this.#report(what, fields),
+      onRepair: () => this.totals.repairs++,
+    });
     this.#verifier = new SourceVerifier({
       clock: ports.clock,
       runner: this.#repairRunner,
@@ -92,7 +100,7 @@ export class Scrubber {
 
   /** The logs and journals that are known to be corrupt and are still in use. */
   get findings(): readonly StorageFinding[] {
-    return [...this.#repairs.findings, ...this.#corruptJournals];
+    return [...this.#repairs.findings, ...this.startupFiles.findings];
   }
 
   get unrepaired(): number {
@@ -170,7 +178,7 @@ export class Scrubber {
       if (log === NODE_FILES) {
         // These files have no position of their own. If the node stops now, it continues after them.
         this.#moveTo({ log: visits[at + 1]?.log ?? log, offset: 0, position: 0 });
-        yield* this.#scanNodeFiles();
+        yield* this.startupFiles.scan();
         continue;
       }
       const partition = servedPartition(log);
@@ -218,29 +226,6 @@ export class Scrubber {
       this.#repairs.remove(partition);
     }
     return verdict;
-  }
-
-  *#scanNodeFiles(): Scan<void> {
-    const { wal, raftLog, ports } = this.#init;
-    const advice =
-      "at its next start, a node of a cluster replicates this data again, but a single node fails: copy its topics " +
-      "to another cluster before you stop it";
-    const metadataLog = yield* raftLog.scrub(this.#stepBytes);
-    if (metadataLog !== null) this.#report("the metadata log", { ...metadataLog, advice });
-    const journal = yield* wal.scrubJournal(this.#stepBytes);
-    if (journal !== null) this.#report("the journal", { ...journal, advice });
-    this.#corruptJournals = [
-      ...(metadataLog === null ? [] : [{ kind: "metadataLog", file: metadataLog.file } as const]),
-      ...(journal === null ? [] : [{ kind: "journal", file: journal.file } as const]),
-    ];
-    const checkpoint = yield* wal.scrubCheckpoint(this.#stepBytes);
-    if (checkpoint === null) return;
-    this.#report("the checkpoint", { ...checkpoint });
-    wal.checkpoint((error) => {
-      if (error !== null) return ports.logger.error("cannot rewrite the corrupt checkpoint", { reason: error.message });
-      this.totals.repairs++;
-      ports.logger.info("rewrote the corrupt checkpoint");
-    });
   }
 
   #report(what: string, fields: LogFields): void {

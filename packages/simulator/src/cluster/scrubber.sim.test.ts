@@ -148,14 +148,6 @@ describe("the scrubber", () => {
     untilRepaired();
   });
 
-  it("reports a corrupt metadata log and rewrites a corrupt checkpoint", () => {
-    const { world, machine, scrubberOf } = setup([1]);
-    machine(1).rot(`/data/raft/${machine(1).disk.list("/data/raft")[0]}`, 50);
-    machine(1).rot("/data/checkpoint", 20);
-    world.until(() => scrubberOf(1).totals.repairs === 1);
-    expect(scrubberOf(1).unrepaired).toBe(1);
-  });
-
   it("pauses between passes, and follows changes of its rate", () => {
     const { world, scrubberOf, setRate } = setup([1], { scrubber: { ...PAUSED.scrubber, intervalMs: 3_600_000 } });
     const { totals } = scrubberOf(1);

@@ -63,6 +63,8 @@ export class JournalFiles {
   #released: IdleFile[] = [];
   /** Space that the pending group needs in the next file. */
   #spaceNeeded = 0;
+  /** Files up to this number may lie on bad sectors, so they are reused only if the disk is almost full. */
+  #suspectUpTo = 0;
   #creating = false;
   #fill: ZeroFill | null = null;
   #full = false;
@@ -167,6 +169,38 @@ export class JournalFiles {
     this.#position = 0;
     this.prepare();
     return true;
+  }
+
+  /** Whether {@link roll} has a file to switch to. */
+  get hasReadyFile(): boolean {
+    return this.#ready.length > 0;
+  }
+
+  /** Whether a file that is still in use ends with this frame, so that the next frame starts another. */
+  endsFile(sequence: number): boolean {
+    return this.#filled.some((file) => file.lastSequence === sequence);
+  }
+
+  /** Records that one of the files in use is corrupt. Returns whether it is the active one. */
+  suspect(path: string): boolean {
+    const isActive = path === this.#path(journalFileName(this.#active.number));
+    const file = isActive
+      ? this.#active
+      : this.#filled.find(({ number }) => path === this.#path(journalFileName(number)));
+    this.#suspectUpTo = Math.max(this.#suspectUpTo, file?.number ?? 0);
+    return isActive;
+  }
+
+  /** Removes the released files, and calls `done` once no crash can bring back any file that was released. */
+  purge(done: (error: Error | null) => void): void {
+    try {
+      for (; this.#released.length > 0; this.#released.shift()) {
+        this.#disk.remove(this.#path(journalFileName(this.#released[0]!.number)));
+      }
+    } catch (error) {
+      return done(error as Error);
+    }
+    syncDirectory(this.#init, this.#directory, done);
   }
 
   /** Synchronous {@link roll} for startup. Creates a file if none is ready. */
@@ -308,7 +342,8 @@ export class JournalFiles {
       const old = this.#released[0]!;
       const isWanted = this.#ready.length + recycled.length < readyFilesMax;
       const number = this.#active.number + this.#ready.length + recycled.length + 1;
-      if (isWanted && old.sizeBytes >= sizeBytesMin && old.sizeBytes <= fileBytes) {
+      const isTrusted = old.number > this.#suspectUpTo || this.#diskSpace === "little";
+      if (isWanted && isTrusted && old.sizeBytes >= sizeBytesMin && old.sizeBytes <= fileBytes) {
         try {
           recycled.push(this.#openAs(number, old.number));
         } catch (error) {

@@ -58,6 +58,8 @@ export class Journal {
   #waiters: { readonly sequence: number; readonly done: (error: Error | null) => void }[] = [];
   #flushScheduled = false;
   #stalled = false;
+  /** The frame that should start a new file, or 0. */
+  #fileStart = 0;
   #lastSequence: number;
   #durableSequence: number;
   #pendingBytes = 0;
@@ -202,12 +204,42 @@ export class Journal {
     }
   }
 
-  /** Verifies what the next startup reads. For the scrubber; not a stable API. */
-  scrub(stepBytes: number): Scan<Corruption | null> {
-    return scanJournalFiles(
-      { disk: this.#init.disk, files: this.#files.durableFiles(this.#durableSequence) },
-      stepBytes,
-    );
+  /** Verifies what the next startup reads, or only its last file. For the scrubber; not a stable API. */
+  scrub(stepBytes: number, part: "all" | "lastFile" = "all"): Scan<Corruption | null> {
+    const files = this.#files.durableFiles(this.#durableSequence);
+    return scanJournalFiles({ disk: this.#init.disk, files: part === "all" ? files : files.slice(-1) }, stepBytes);
+  }
+
+  /**
+   * Gets rid of a corrupt file without reading it. For the scrubber; not a stable API.
+   *
+   * @param supersede Makes the effects of all frames so far durable elsewhere, and releases them. If the corrupt file is
+   * the active one, or with `startsFile`, its first frame starts a new file, unless the journal has just used up its
+   * spare files.
+   * @param done Called once the released files are durably gone. The corrupt file remains if it was not released.
+   */
+  discard(
+    { file, startsFile = false }: { readonly file: string; readonly startsFile?: boolean },
+    supersede: (done: (error: Error | null) => void) => void,
+    done: (error: Error | null) => void,
+  ): void {
+    const unusable = () => (this.#state === "open" ? null : new WalError("closed", "the journal is closed"));
+    if (unusable() !== null) return done(unusable());
+    if (this.#files.suspect(file) || startsFile) {
+      // Waiting for a file would stall all appends for as long as the disk is full.
+      if (!this.#files.hasReadyFile) return done(new WalError("diskFull", "the journal has no spare file yet"));
+      this.#fileStart = this.#lastSequence + 1;
+    }
+    supersede((error) => {
+      const obstacle = error ?? unusable();
+      if (obstacle === null) this.#files.purge(done);
+      else done(obstacle);
+    });
+  }
+
+  /** Whether a durable frame is the first of its file, and an older file is still in use. Not a stable API. */
+  startsFile(sequence: number): boolean {
+    return this.#files.endsFile(sequence - 1);
   }
 
   /** Calls `done` once all earlier appends are durable and their callbacks have run. */
@@ -327,15 +359,18 @@ export class Journal {
     this.#flushScheduled = false;
     if (this.#failure || this.#group.length > 0 || this.#queue.length === 0 || !this.#shouldFlush) return;
     const bytesMax = this.#options.groupBytesMax;
+    const { sequence, payloadBytes } = this.#queue[0]!;
+    const groupBytes = FRAME_HEADER_BYTES + payloadBytes + GROUP_OVERHEAD_BYTES;
+    if (sequence === this.#fileStart && this.#files.position > 0) this.#files.roll(sequence - 1, groupBytes);
+    if (this.#failure) return;
     let count = this.#encoder.choose(this.#queue, { bytesMax, spaceBytes: this.#files.spaceBytes });
     if (count === 0) {
-      const { sequence, payloadBytes } = this.#queue[0]!;
-      const groupBytes = FRAME_HEADER_BYTES + payloadBytes + GROUP_OVERHEAD_BYTES;
       this.#stalled = !this.#files.roll(sequence - 1, groupBytes);
       if (this.#stalled || this.#failure) return;
       count = this.#encoder.choose(this.#queue, { bytesMax, spaceBytes: this.#files.spaceBytes });
       assert(count > 0, "a frame that was accepted fits an empty journal file");
     }
+    if (sequence < this.#fileStart) count = Math.min(count, this.#fileStart - sequence);
     this.#group = count === this.#queue.length ? this.#queue : this.#queue.splice(0, count);
     if (this.#group === this.#queue) this.#queue = [];
     this.#queuedBytes -= sizeOf(this.#group);

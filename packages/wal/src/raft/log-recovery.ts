@@ -31,11 +31,17 @@ export class LogRecovery {
     }
     const bytes = stream === 0 ? payload : concatenate(this.#pieces);
     this.#pieces = [];
-    if (kind === FRAME.write) this.#writes.push(decodeWrite(bytes));
+    if (kind === FRAME.write) this.#add(decodeWrite(bytes));
     else if (kind === FRAME.checkpoint) {
       this.#checkpoint = decodeCheckpoint(bytes);
       this.#writes = [];
     } else throw new RaftLogError(`frame ${sequence} of the Raft log is of unknown kind ${kind}`);
+  }
+
+  #add(write: Write): void {
+    // Such a write replaces all earlier ones, some of which may be gone (`DurableRaftLog.rewrite`).
+    if (write.hardState !== undefined && write.entries[0]?.index === 1) this.#writes = [];
+    this.#writes.push(write);
   }
 
   finish(): LogMirror {

@@ -99,6 +99,54 @@ describe("DurableRaftLog", () => {
     scheduler.drain();
   });
 
+  describe.each([
+    ["without a snapshot", false],
+    ["with a snapshot", true],
+  ])("a rewrite %s", (_, hasSnapshot) => {
+    /** A log in several files, with a write in flight before and after the start of its rewrite. */
+    function rewriting(isCorrupt: boolean) {
+      const rig = setup();
+      const log = rig.open();
+      for (let index = 1; index <= 12; index++) {
+        rig.append(log, { hardState: hardState(1, index - 1), entries: entries(index, index, 1, 300) });
+        if (hasSnapshot && index === 4)
+          rig.append(log, { compaction: { snapshot: snapshot(3), keepFrom: 2 }, entries: [] });
+      }
+      rig.scheduler.drain();
+      const used = rig.disk.list(DIRECTORY).map((name) => `${DIRECTORY}/${name}`);
+      const file = used.findLast((path) => rig.disk.contents(path).includes(12))!;
+      if (isCorrupt) rig.disk.rot(file, 50);
+      const outcomes: (Error | null)[] = [];
+      log.append({ entries: entries(13, 13) }, () => {});
+      log.rewrite(file, (error) => outcomes.push(error));
+      log.append({ entries: entries(14, 14) }, () => {});
+      return { ...rig, log, file, outcomes };
+    }
+
+    it("removes the corrupt file durably, and keeps the contents", () => {
+      const { scheduler, disk, open, log, file, outcomes } = rewriting(true);
+      scheduler.until(() => outcomes.length > 0);
+      scheduler.clear();
+      disk.restart(1, "nothing");
+      expect([outcomes, disk.exists(file), contents(open())]).toEqual([[null], false, contents(log)]);
+    });
+
+    it("loses nothing if the power fails at any step", () => {
+      for (let steps = 0, isOver = false; !isOver; steps++) {
+        for (let seed = 1; seed <= 8; seed++) {
+          const { scheduler, disk, open, log, outcomes } = rewriting(false);
+          for (let step = 0; step < steps; step++) scheduler.step();
+          isOver = outcomes.length > 0;
+          scheduler.clear();
+          disk.restart(seed);
+          const [recovered, whole] = [contents(open()), contents(log)];
+          expect(recovered).toEqual({ ...whole, entries: whole.entries.slice(0, recovered.entries.length) });
+          expect(recovered.entries.at(-1)!.index).toBeGreaterThanOrEqual(12);
+        }
+      }
+    });
+  });
+
   it("drops the first frames of a write whose last one was lost", () => {
     const { open, append, reopen, options, scheduler } = setup();
     const log = open();

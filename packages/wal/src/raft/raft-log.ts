@@ -127,6 +127,26 @@ export class DurableRaftLog implements RaftLog {
     return this.#journal.scrub(stepBytes);
   }
 
+  /**
+   * Writes the whole log again from memory and removes the files before it, including the corrupt `file`. For the
+   * scrubber; not a stable API.
+   */
+  rewrite(file: string, done: (error: Error | null) => void): void {
+    const mirror = this.#mirror;
+    // A checkpoint needs a snapshot. An ordinary write of everything replaces it, but earlier versions can read that
+    // only if no remains of older writes precede it.
+    const startsFile = mirror.snapshot() === undefined;
+    const supersede = (next: (error: Error | null) => void): void => {
+      const buffers = startsFile ? encodeWrite(mirror.toWrite()) : encodeCheckpoint(checkpointOf(mirror));
+      const first = this.#write(startsFile ? FRAME.write : FRAME.checkpoint, buffers, (error) => {
+        if (error !== null || first === undefined || this.#closing) return next(error);
+        if (startsFile && !this.#journal.startsFile(first)) return next(null);
+        this.#journal.release(first, next);
+      });
+    };
+    this.#journal.discard({ file, startsFile }, supersede, done);
+  }
+
   /** Makes all appends durable, then closes the files. */
   close(done: (error: Error | null) => void): void {
     this.#closing = true;

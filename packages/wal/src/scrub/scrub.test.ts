@@ -123,6 +123,22 @@ describe("a scan of the node's files", () => {
     expect(run(fixture.wal.scrubJournal(STEP_BYTES))).toMatchObject({ file, position: 0 });
   });
 
+  test("discards a corrupt journal file durably, while appends continue", () => {
+    const { fixture, log, run } = setup();
+    fixture.append(log, {});
+    fixture.settle();
+    const file = `${WAL_DIRECTORY}/journal/${fixture.disk.list(`${WAL_DIRECTORY}/journal`).at(-2)}`;
+    fixture.disk.rot(file, 50);
+    expect(run(fixture.wal.scrubJournal(STEP_BYTES, "lastFile"))).toMatchObject({ file });
+    fixture.append(log, {});
+    fixture.wal.discardJournalFile(file, fixture.outcomes.done("discard"));
+    fixture.append(log, {});
+    fixture.settle();
+    expect([fixture.outcomes.errorOf("discard"), run(fixture.wal.scrubJournal(STEP_BYTES))]).toEqual([null, null]);
+    fixture.cutPower(1);
+    expect([fixture.disk.exists(file), fixture.offsets(fixture.log())]).toEqual([false, [...Array(13).keys()]]);
+  });
+
   test("finds corruption in the checkpoint, unless it is being replaced", () => {
     const { fixture, run } = setup();
     const file = `${WAL_DIRECTORY}/checkpoint`;
