@@ -4,6 +4,7 @@ import { build } from "esbuild";
 import { defineConfig } from "tsup";
 import { baseOptions, tsc } from "../../tsup.base.ts";
 import { licenses } from "../../tsup.licenses.ts";
+import { withAsciiComments } from "./ascii-comments.ts";
 import { buildConsolePage } from "./console-page.ts";
 import { lazySerde, writeSerde } from "./lazy-serde.ts";
 import { requiredBuiltins } from "./required-builtins.ts";
@@ -42,19 +43,11 @@ export default defineConfig({
     options.banner = { js: "#!/usr/bin/env node" };
   },
   esbuildPlugins: [lazySerde, licenses, requiredBuiltins],
-  plugins: [{ name: "ascii", renderChunk: (code) => ({ code: asAscii(code) }) }],
+  plugins: [{ name: "ascii-comments", renderChunk: async (code) => ({ code: await withAsciiComments(code) }) }],
   onSuccess: async () => {
     await Promise.all([writeCommonJs(), writeTelemetrySdk(), writeSerde(), writeDeclarations(), buildConsolePage()]);
   },
 });
-
-/**
- * A single non-ASCII character, even in a comment, makes V8 store the whole file with two bytes per character.
- * Replacing one for one keeps the source map valid.
- */
-function asAscii(code: string): string {
-  return code.replace(/\P{ASCII}/gu, "?");
-}
 
 /** Builds the library for `require`. It must be next to the workers, which it loads by relative path. */
 async function writeCommonJs(): Promise<void> {
@@ -65,7 +58,8 @@ async function writeCommonJs(): Promise<void> {
     platform: "node",
     target: "node20",
     define: { "import.meta.url": "importMetaUrl" },
-    banner: { js: 'const importMetaUrl = require("node:url").pathToFileURL(__filename).href;' },
+    // The banner precedes esbuild's own directive, which then has no effect.
+    banner: { js: '"use strict";\nconst importMetaUrl = require("node:url").pathToFileURL(__filename).href;' },
   });
 }
 

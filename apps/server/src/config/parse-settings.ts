@@ -113,7 +113,8 @@ export class SettingsParser {
  */
 function strayText(text: string): { readonly message: string; readonly rest: string } | undefined {
   const value = text.trim();
-  const quoted = /^(["'`“”„‘’«])(.*)["'`“”‘’»]$/s.exec(value);
+  // Straight quotes, curly quotes and guillemets.
+  const quoted = /^(["'`\u201c\u201d\u201e\u2018\u2019\u00ab])(.*)["'`\u201c\u201d\u2018\u2019\u00bb]$/s.exec(value);
   if (quoted !== null) return { message: "the quotes are part of the value; remove them", rest: quoted[2]! };
   const commented = /^(.*?)\s+#.*$/s.exec(value);
   if (commented !== null) {
