@@ -30,7 +30,10 @@ export async function startAdmin(lifetime: Lifetime, options: AdminOptions): Pro
   );
   const security = access.adminSecurity;
   const tls = await lifetime.start(
-    () => (security === null ? undefined : ListenerTls.open({ listener: ADMIN_LISTENER, security, logger })),
+    () =>
+      security === null
+        ? undefined
+        : ListenerTls.open({ listener: ADMIN_LISTENER, security, logger, ignoresClientAuth: true }),
     (opened) => opened?.close(),
   );
   const routes = adminRoutes({ ...options, console: handlers });

@@ -94,3 +94,20 @@ it("names the missing or invalid setting", async () => {
   await open({ "ssl.cipher.suites": "TLS_AES_128_GCM_SHA256,TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256" });
   expect(lines.join()).toMatch(/^listener SSL: ssl.keystore.location=.*: its certificate expired on /);
 });
+
+it.each(["required", "requested"])("warns of ssl.client.auth=%s without a truststore", async (clientAuth) => {
+  write("keystore.pem", first);
+  await open({ "ssl.client.auth": clientAuth });
+  expect(lines).toEqual([expect.stringMatching(/^listener SSL: .* any public CA .* set ssl.truststore.location/)]);
+});
+
+it("does not let a running listener that verifies clients lose its truststore", async () => {
+  write("keystore.pem", first);
+  const truststore = "ssl.truststore.certificates";
+  const { tls, settings } = await open({ "ssl.client.auth": "required", [truststore]: authority.certificate });
+  expect(lines).toEqual([]);
+  const changed = new Map([...settings, [truststore, ""]]);
+  expect(await tls.check(changed)).toContain("the truststore cannot be removed");
+  await tls.reload(changed);
+  expect(tls.rules.context.ca).toHaveLength(1);
+});

@@ -13,6 +13,8 @@ export interface ListenerTlsOptions {
   readonly listener: string;
   readonly security: ListenerSecurity;
   readonly logger: Logger;
+  /** True if the caller does not apply `ssl.client.auth`, as on the admin and controller listeners. Default: false. */
+  readonly ignoresClientAuth?: boolean;
   readonly tools?: StoreTools;
   /** Default: {@link POLL_INTERVAL_MS}. */
   readonly pollIntervalMs?: number;
@@ -20,6 +22,10 @@ export interface ListenerTlsOptions {
 
 /** Interval between checks for changed store files. */
 const POLL_INTERVAL_MS = 10_000;
+
+const PUBLIC_CAS =
+  "a client certificate from any public CA is accepted, whatever name it carries: set ssl.truststore.location to " +
+  "the CA of your clients";
 
 interface Loaded {
   readonly rules: HandshakeRules;
@@ -57,6 +63,10 @@ export class ListenerTls {
       const loaded = await load(options, options.security.settings);
       const tls = new ListenerTls(options, loaded);
       for (const warning of loaded.keyStore.warnings) options.logger.warn(`listener ${options.listener}: ${warning}`);
+      if (tls.#trustsPublicCas(loaded)) {
+        const cause = `ssl.client.auth=${loaded.rules.clientAuth} without a truststore`;
+        options.logger.warn(`listener ${options.listener}: ${cause} means that ${PUBLIC_CAS}`);
+      }
       return tls;
     } catch (error) {
       throw invalidSetting(`listener ${options.listener}`, (error as Error).message, error);
@@ -98,6 +108,11 @@ export class ListenerTls {
     this.handshakes.close();
   }
 
+  /** Without a truststore, Node.js verifies client certificates against its own CAs, as Kafka does with Java's. */
+  #trustsPublicCas({ rules }: Loaded): boolean {
+    return !this.#options.ignoresClientAuth && rules.clientAuth !== "none" && rules.context.ca === undefined;
+  }
+
   async #reloadChanged(): Promise<void> {
     // On a slow disk, the previous check may still be running.
     if (this.#isPolling) return;
@@ -120,6 +135,9 @@ export class ListenerTls {
     const fault =
       loaded.keyStore.warnings[0] ?? replacementProblem(before, after, settings) ?? this.#validate?.(loaded.rules);
     if (fault !== undefined) throw new Error(fault);
+    if (this.#trustsPublicCas(loaded) && !this.#trustsPublicCas(this.#loaded)) {
+      throw new Error(`the truststore cannot be removed, because then ${PUBLIC_CAS}`);
+    }
     // Let OpenSSL report any remaining problem.
     createSecureContext(loaded.rules.context);
     return loaded;

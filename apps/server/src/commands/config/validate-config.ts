@@ -86,7 +86,7 @@ async function validateSecurity(config: NodeConfig): Promise<Findings> {
   }
   const { adminSecurity: security } = config.access;
   if (config.adminListener !== null && security !== null) {
-    await attempt(() => ListenerTls.open({ listener: ADMIN_LISTENER, security, logger }));
+    await attempt(() => ListenerTls.open({ listener: ADMIN_LISTENER, security, logger, ignoresClientAuth: true }));
   }
   const registry = config.schemaRegistry?.security;
   if (registry) await attempt(() => ListenerTls.open({ listener: REGISTRY_LISTENER, security: registry, logger }));
