@@ -47,13 +47,15 @@ export class HttpAuthenticator {
    * @throws Error if the credentials cannot be checked now.
    */
   async authenticate(client: {
+    /** The client's IP address. */
+    readonly host: string;
     readonly authorization?: string | undefined;
     readonly certificate?: Uint8Array | undefined;
   }): Promise<HttpAuthentication> {
     const { sasl, allowsAnonymous } = this.#options;
-    const { authorization, certificate } = client;
+    const { host, authorization, certificate } = client;
     let outcome: HttpAuthentication;
-    if (authorization && sasl !== undefined) outcome = await this.#checkHeader(authorization);
+    if (authorization && sasl !== undefined) outcome = await this.#checkHeader(authorization, host);
     else if (certificate !== undefined) outcome = this.#checkCertificate(certificate);
     else return allowsAnonymous ? { principal: "User:ANONYMOUS" } : { failure: null };
     if ("failure" in outcome)
@@ -68,26 +70,26 @@ export class HttpAuthenticator {
     return { failure: `no rule of ssl.principal.mapping.rules matches ${quoted(name)}` };
   }
 
-  async #checkHeader(authorization: string): Promise<HttpAuthentication> {
+  async #checkHeader(authorization: string, host: string): Promise<HttpAuthentication> {
     const [, scheme = "", value = ""] = /^(basic|bearer) +([\w.~+/-]+=*) *$/i.exec(authorization) ?? [];
     if (scheme.toLowerCase() === "bearer") return this.#exchange("OAUTHBEARER", `n,,\x01auth=Bearer ${value}\x01\x01`);
     const [, user, password] = /^([^:\0]+):([^\0]+)$/.exec(textOf(Buffer.from(value, "base64")) ?? "") ?? [];
     if (user === undefined || password === undefined) return { failure: "malformed Authorization header" };
     const plain = await this.#exchange("PLAIN", `\0${user}\0${password}`);
     if ("principal" in plain) return plain;
-    if (await this.#isScramPassword(user, password)) return { principal: `User:${user}` };
+    if (await this.#isScramPassword(user, password, host)) return { principal: `User:${user}` };
     return { failure: `unknown user ${quoted(user)}, or wrong password` };
   }
 
   /** An unknown user costs the same derivation as a wrong password, so that the timing reveals no user names. */
-  async #isScramPassword(user: string, password: string): Promise<boolean> {
+  async #isScramPassword(user: string, password: string, host: string): Promise<boolean> {
     const credentials = this.#options.credentials();
     const checks = this.#mechanisms.filter(isScram).map((mechanism) => {
       const credential = credentials.scram(mechanism, user) ?? this.#unknownUsers[mechanism].ofUnknownUser(user);
       return { mechanism, credential, password };
     });
     if (checks.some((check) => this.#passwords.isVerified(check))) return true;
-    for (const check of checks) if (await this.#passwords.verify(check)) return true;
+    for (const check of checks) if (await this.#passwords.verify(check, host)) return true;
     return false;
   }
 
