@@ -79,3 +79,14 @@ it("warns about a stored setting that has no effect, and still checks and applie
   expect(warnings).toMatchObject([{ name }]);
   expect(await signIn("bob", "builder")).toBe("signedIn");
 });
+
+it("rejects a placeholder in a secret, and disables a user who was stored with one", async () => {
+  const { gates, use, check, signIn, errors } = await listener();
+  const users = jaas(["bob", "{{ bob }}"], ["carol", "x$y{z}"]);
+  expect(await check(users)).toMatch(`${USERS}: the option user_bob has an unresolved placeholder`);
+  const keystore = new Map([["listener.name.clients.ssl.keystore.password", "$STORE_PASSWORD"]]);
+  expect(await new Promise((done) => gates.check(keystore, done))).toMatch("keystore.password: has an unresolved");
+  use(users);
+  expect(errors).toEqual([expect.stringContaining('PLAIN user "bob" is disabled')]);
+  expect([await signIn("bob", "{{ bob }}"), await signIn("carol", "x$y{z}")]).toEqual(["refused", "signedIn"]);
+});

@@ -1,6 +1,8 @@
 import type { ListenerSettings, Logger } from "@chronik/broker";
+import { prefixedConfig } from "@chronik/broker/internal";
 import type { ListenerGuard } from "./listener-guard.ts";
 import { ownPrefix, ownSettings } from "./listener-security.ts";
+import { placeholderProblem } from "./placeholders.ts";
 import { misplacementOf } from "./prefixed-settings.ts";
 
 /** Applies dynamic changes to the certificates and PLAIN users of client listeners. */
@@ -10,6 +12,10 @@ export function dynamicListenerSettings(guards: readonly ListenerGuard[], logger
   return {
     whyIneffective: (name) => whyIneffective(name, guards),
     check(settings, done) {
+      for (const [name, value] of settings) {
+        const problem = prefixedConfig(name)?.type === "password" ? placeholderProblem(name, value) : undefined;
+        if (problem !== undefined) return done(`${name}: ${problem}`);
+      }
       const problems = guards.map(
         (guard) => checkUsers(guard, changed(guard, settings)) ?? guard.tls?.check(changed(guard, settings)) ?? null,
       );

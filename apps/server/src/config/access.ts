@@ -3,7 +3,7 @@ import { resolve } from "node:path";
 import type { NodeConfigName, NodeConfigValues } from "@chronik/broker/internal";
 import type { Setting } from "@chronik/common";
 import { systemErrorCode } from "@chronik/common";
-import { type ListenerSecurity, listenerSecurity } from "@chronik/security";
+import { type ListenerSecurity, listenerSecurity, placeholderProblem } from "@chronik/security";
 import type { ListenerAddresses } from "./listener-addresses.ts";
 import type { SettingsParser } from "./parse-settings.ts";
 
@@ -73,6 +73,12 @@ function secretsOf(name: SecretName, values: NodeConfigValues, { parser, working
   }
   const text = given ?? (file === null ? null : readSecret(fileName, resolve(workingDir, file), parser));
   if (text === null) return [];
+  const placeholder = placeholderProblem(name, text);
+  if (placeholder !== undefined) {
+    // The parser has already reported a placeholder in the setting itself.
+    if (given === null) parser.problem(fileName, `the file ${placeholder}`);
+    return [];
+  }
   const secrets = text.split(/\s+/).filter((part) => part !== "");
   if (secrets.length > 0 && secrets.every(({ length }) => length >= LENGTH_MIN)) return secrets;
   const each = secrets.length > 1 ? " in each part between spaces" : "";

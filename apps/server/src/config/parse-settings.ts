@@ -8,6 +8,7 @@ import {
 } from "@chronik/broker/internal";
 import type { Setting } from "@chronik/common";
 import { visible } from "@chronik/common";
+import { placeholderProblem } from "@chronik/security";
 
 /** Parses setting values and collects problems and warnings. */
 export class SettingsParser {
@@ -86,6 +87,7 @@ export class SettingsParser {
   #parse(name: string, definition: ConfigDefinition<unknown>, setting: Setting): ParsedConfig<unknown> {
     const parsed = definition.parse(setting.value.trim());
     if (!parsed.ok) this.#reject(name, definition, setting, parsed.problem);
+    else if (definition.type === "password") this.#checkSecret(name, setting);
     else if (definition.type === "string" || name === "log.dirs") this.#warnOfStrayText(name, setting);
     return parsed;
   }
@@ -98,6 +100,15 @@ export class SettingsParser {
     const line = `${origin}: ${written}${isCause ? `: ${stray.message}` : ` ${problem}`}`;
     if (isShared || definition.lenient) this.warnings.push(`${line}; it has no effect`);
     else this.problems.push(line);
+  }
+
+  #checkSecret(name: string, { value, origin, isShared }: Setting): void {
+    // Its own parser checks each password in it.
+    if (name === "chronik.bootstrap.users") return;
+    const problem = placeholderProblem(name, value);
+    if (problem === undefined) return;
+    if (isShared) this.warnings.push(`${origin}: ${name} has an unresolved placeholder; it has no effect`);
+    else this.problems.push(`${origin}: ${name}: ${problem}`);
   }
 
   /** Like Java, Chronik keeps the stray text as part of the value. */

@@ -1,6 +1,7 @@
 import { pbkdf2Sync, randomBytes } from "node:crypto";
 import type { BootstrapUser } from "@chronik/broker";
 import type { ParsedConfig } from "@chronik/broker/internal";
+import { hasPlaceholder, UNRESOLVED_PLACEHOLDER } from "../placeholders.ts";
 import { isScram, SCRAM_HASHES, SCRAM_ITERATIONS_MIN, type ScramMechanism } from "./scram-crypto.ts";
 
 const ITERATIONS = { min: SCRAM_ITERATIONS_MIN, max: 16_384 } as const;
@@ -31,6 +32,7 @@ export function parseBootstrapUsers(text: string): ParsedConfig<readonly Bootstr
 /** Returns the user, or an error message. */
 function parseUser(text: string): BootstrapUser | string {
   const [, mechanism = "", list] = /^([\w-]+)=\[(.*)\]$/s.exec(text) ?? [];
+  if (list === undefined && hasPlaceholder(text)) return UNRESOLVED_PLACEHOLDER;
   if (list === undefined) return "must be SCRAM-SHA-256=[name=…,password=…]";
   if (!isScram(mechanism)) return `the mechanism must be ${Object.keys(SCRAM_HASHES).join(" or ")}`;
   const parts = partsOf(list);
@@ -69,6 +71,7 @@ function saltedPassword(
   const salt = given === undefined ? randomBytes(SALT_BYTES) : fromBase64(given);
   if (salt === undefined) return "the salt must be base64";
   const password = parts.get("password");
+  if (password && hasPlaceholder(password)) return `the password ${UNRESOLVED_PLACEHOLDER}`;
   if (password) return { salt, saltedPassword: pbkdf2Sync(password, salt, iterations, hash.bytes, hash.name) };
   const salted = parts.get("saltedpassword");
   if (!salted) return "has no password";

@@ -1,6 +1,8 @@
 import type { SaslProvider } from "@chronik/broker";
-import type { AuthenticatorTools, Mechanism } from "./mechanism.ts";
+import { hasPlaceholder, UNRESOLVED_PLACEHOLDER } from "../placeholders.ts";
+import { type AuthenticatorTools, type Mechanism, quoted } from "./mechanism.ts";
 import { oauthBearer } from "./oauth-bearer.ts";
+import { PasswordVersions } from "./password-versions.ts";
 import { plain } from "./plain.ts";
 import { plainUsers } from "./plain-users.ts";
 import { SaslSettings } from "./sasl-settings.ts";
@@ -20,6 +22,11 @@ export interface DynamicAuthenticator extends SaslProvider {
   check(settings: ReadonlyMap<string, string>): void;
   /** Applies new settings to future authentications. If they are invalid, logs an error and keeps the current users. */
   change(settings: ReadonlyMap<string, string>): void;
+  /**
+   * Returns a number that changes when a PLAIN user gets another password or is removed, even if the change is then
+   * undone. Undefined if there is no such user.
+   */
+  plainVersion(user: string): number | undefined;
 }
 
 const PLAIN = "PLAIN";
@@ -52,10 +59,12 @@ export function createAuthenticator(
       return [name, { begin: MECHANISMS[name]!(own, tools), sessionMsMax }];
     }),
   );
-  let plainNames = new Set(mechanisms.has(PLAIN) ? plainUsers(new SaslSettings(settings, PLAIN)).keys() : []);
+  const versions = new PasswordVersions();
+  if (mechanisms.has(PLAIN)) versions.update(plainUsers(new SaslSettings(settings, PLAIN)));
   return {
     mechanisms: names,
-    isUserRemoved: (mechanism, user) => mechanism === PLAIN && !plainNames.has(user),
+    isUserRemoved: (mechanism, user) => mechanism === PLAIN && versions.of(user) === undefined,
+    plainVersion: (user) => versions.of(user),
     begin: (mechanism, credentials) => mechanisms.get(mechanism)!.begin(credentials),
     requestBytesMax: all.number("sasl.server.max.receive.size", 512 * 1024),
     failureDelayMs: all.number("connection.failed.authentication.delay.ms", 100),
@@ -67,14 +76,27 @@ export function createAuthenticator(
       const before = mechanisms.get(PLAIN);
       if (before === undefined) return;
       try {
-        const users = plainUsers(new SaslSettings(changed, PLAIN));
+        const users = withoutPlaceholders(plainUsers(new SaslSettings(changed, PLAIN)), tools);
         mechanisms.set(PLAIN, { ...before, begin: plain(users) });
-        plainNames = new Set(users.keys());
+        versions.update(users);
       } catch (error) {
         tools.logger.error(`keeping the current PLAIN users: ${(error as Error).message}`);
       }
     },
   };
+}
+
+/** An earlier version may have stored such a password. The other users of the setting keep their access. */
+function withoutPlaceholders(
+  users: ReadonlyMap<string, string>,
+  { logger }: AuthenticatorTools,
+): ReadonlyMap<string, string> {
+  const usable = new Map<string, string>();
+  for (const [user, password] of users) {
+    if (!hasPlaceholder(password)) usable.set(user, password);
+    else logger.error(`PLAIN user ${quoted(user)} is disabled: its dynamic password ${UNRESOLVED_PLACEHOLDER}`);
+  }
+  return usable;
 }
 
 function tokenCheck(settings: SaslSettings, tools: AuthenticatorTools): CheckToken {
