@@ -128,6 +128,10 @@ export class Assembly {
     return this.#registry;
   }
 
+  get listenerGuards(): ClientListeners["gates"] {
+    return this.#listeners?.gates ?? [];
+  }
+
   ports({ listeners, raftPort }: Opened): NodePorts {
     return {
       bootstrapServers: listeners.endpoints.map(formatAddress).join(","),

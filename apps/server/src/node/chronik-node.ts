@@ -1,3 +1,4 @@
+import type { ListenerGuard } from "@chronik/security";
 import type { NodeRegistry } from "../schema-registry/node-registry.ts";
 import type { NodeTelemetry } from "../telemetry/node-telemetry.ts";
 import { Assembly, type ChronikNodeOptions } from "./assembly.ts";
@@ -27,6 +28,11 @@ export class ChronikNode {
   /** Undefined if the schema registry is off or the node has not started. */
   get schemaRegistry(): NodeRegistry | undefined {
     return this.#assembly.schemaRegistry;
+  }
+
+  /** The TLS and SASL state of the client listeners. Empty before the node has started. */
+  get listenerGuards(): readonly ListenerGuard[] {
+    return this.#assembly.listenerGuards;
   }
 
   /**

@@ -16,7 +16,9 @@ export interface ConsoleNodeOptions {
   readonly logger: Logger;
   readonly progress: Pick<StartupProgress, "isReady" | "description">;
   /** Return the current instance, or undefined before it has started. */
-  readonly broker: () => Pick<Broker, "credentialVersion" | "fullNodes" | "hasHostAcls" | "metrics"> | undefined;
+  readonly broker: () =>
+    | Pick<Broker, "credentials" | "credentialVersion" | "fullNodes" | "hasHostAcls" | "metrics">
+    | undefined;
   readonly listeners: () =>
     | (Pick<ClientListeners, "ports" | "certificateOf"> & Partial<Pick<ClientListeners, "gates">>)
     | undefined;
@@ -68,11 +70,12 @@ export function createConsoleNode(options: ConsoleNodeOptions): ConsoleNode {
       port: listeners()?.ports.get(name) ?? bind.port,
       certificate: listeners()?.certificateOf(name) ?? null,
     }),
-    watchUser({ name }, { mechanism, username }) {
-      const currentVersion = () => broker()?.credentialVersion?.(mechanism, username);
-      const firstVersion = currentVersion();
+    watchCredential({ name }, { mechanism, username }) {
       const gate = listeners()?.gates?.find(({ listener }) => listener.name === name);
-      return () => currentVersion() !== firstVersion || gate?.signIn?.isUserRemoved?.(mechanism, username) === true;
+      const currentVersion = () =>
+        mechanism === "PLAIN" ? gate?.signIn?.plainVersion(username) : scramVersion(broker(), mechanism, username);
+      const firstVersion = currentVersion();
+      return () => firstVersion === undefined || currentVersion() !== firstVersion;
     },
     hasHostAcls: (principal) => broker()?.hasHostAcls?.(principal) ?? true,
     facts: () => ({
@@ -82,4 +85,15 @@ export function createConsoleNode(options: ConsoleNodeOptions): ConsoleNode {
       minInsyncReplicas: config.broker.topicDefaults?.minInsyncReplicas ?? 1,
     }),
   };
+}
+
+/** Returns a value that changes when the credential is replaced or deleted. Undefined if it does not exist. */
+function scramVersion(
+  broker: ReturnType<ConsoleNodeOptions["broker"]>,
+  mechanism: string,
+  user: string,
+): string | undefined {
+  const deletions = broker?.credentialVersion?.(mechanism, user);
+  const credential = deletions === undefined ? undefined : broker?.credentials?.().scram(mechanism, user);
+  return credential && `${deletions} ${Buffer.from(credential.storedKey).toString("base64")}`;
 }

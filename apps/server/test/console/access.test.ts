@@ -4,7 +4,7 @@ import { request } from "node:http";
 import { type AddressInfo, createServer } from "node:net";
 import { type Cluster, commitOffsets, plain, scram } from "@chronik/client";
 import { nodeClock } from "@chronik/common";
-import { EventMemory, REQUESTS_MAX, SESSIONS_MAX } from "@chronik/console/server/testing";
+import { EventMemory, REQUESTS_MAX } from "@chronik/console/server/testing";
 import type { Timeline } from "@chronik/console/timeline";
 import {
   alterUserScramCredentials,
@@ -249,23 +249,6 @@ test("incomplete token requests do not keep viewers out", async () => {
   await Promise.all(stalled.map((each) => once(each, "continue")));
   expect((await running.browser().send("POST", "/api/token", { token: TOKEN })).status).toBe(200);
   for (const each of stalled) each.destroy();
-});
-
-test("limits the number of sessions and explains the rejection", async () => {
-  const running = await start({ configs: SECURE });
-  const enter = async () => {
-    const browser = running.browser();
-    await browser.open();
-    return { browser, response: await browser.send("POST", "/api/session", ADMIN) };
-  };
-  const first = await enter();
-  for (let count = 1; count < SESSIONS_MAX; count++) expect((await enter()).response.status).toBe(200);
-  expect((await enter()).response).toEqual({
-    status: 503,
-    body: { error: expect.stringContaining("Sign out in one of them") },
-  });
-  await first.browser.send("DELETE", "/api/session");
-  expect((await enter()).response.status).toBe(200);
 });
 
 test("connects to the node's bind address, regardless of its advertised address", async () => {

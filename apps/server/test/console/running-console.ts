@@ -68,6 +68,7 @@ export class TestConsole {
       config,
       ports: ports.listeners,
       broker: () => broker,
+      gates: node.listenerGuards,
       registry: () => registry,
       certificate,
       timeline,

@@ -1,6 +1,7 @@
 import { pathToFileURL } from "node:url";
 import { Console } from "@chronik/console/server";
 import { type ConsoleOptions, NO_RATES, threadHere } from "@chronik/console/server/testing";
+import type { ListenerGuard } from "@chronik/security";
 import { AdminServer } from "../../src/admin/admin-server.ts";
 import { testRoutes } from "../../src/admin/testing/test-routes.ts";
 import { loadConfig } from "../../src/config/load.ts";
@@ -13,6 +14,7 @@ export interface ServedConsoleOptions {
   /** By listener. */
   readonly ports: Readonly<Record<string, number>>;
   readonly broker: ConsoleNodeOptions["broker"];
+  readonly gates?: readonly ListenerGuard[];
   readonly registry?: ConsoleNodeOptions["registry"] | undefined;
   /** The certificate of the client listeners, if they use TLS. */
   readonly certificate?: string | undefined;
@@ -32,7 +34,15 @@ const NO_TIMELINE: ConsoleOptions["timeline"] = {
 
 /** Serves the console API on its own admin port, without the page. Jobs run on this thread instead of a worker. */
 export async function serveConsole(options: ServedConsoleOptions): Promise<ServedConsole> {
-  const { config, ports, broker, registry = () => undefined, certificate, timeline = NO_TIMELINE } = options;
+  const {
+    config,
+    ports,
+    broker,
+    gates = [],
+    registry = () => undefined,
+    certificate,
+    timeline = NO_TIMELINE,
+  } = options;
   const progress = { isReady: true, description: "ready" };
   const node = createConsoleNode({
     config,
@@ -42,7 +52,7 @@ export async function serveConsole(options: ServedConsoleOptions): Promise<Serve
     broker,
     registry,
     throughput: { rates: NO_RATES, clusterThroughput: { rates: NO_RATES, missingNodes: [] } },
-    listeners: () => ({ ports: new Map(Object.entries(ports)), certificateOf: () => certificate ?? null }),
+    listeners: () => ({ ports: new Map(Object.entries(ports)), certificateOf: () => certificate ?? null, gates }),
   });
   const served = new Console({ node, files: pathToFileURL("/no-page/"), startThread: threadHere, timeline });
   const routes = testRoutes({ console: served.handlers });

@@ -31,8 +31,11 @@ export interface ConsoleNode {
   notReadyReason(): string | null;
   /** Returns the port that the listener is bound to and, if it uses TLS, its current certificate as PEM. */
   bindingOf(listener: Listener): { readonly port: number; readonly certificate: string | null };
-  /** Returns a function that reports whether the user has been deleted since this call, even if created again. */
-  watchUser(listener: Listener, signIn: SignIn): () => boolean;
+  /**
+   * Returns a function that reports whether the user's credential has been changed or deleted since this call, even if
+   * the user was created again.
+   */
+  watchCredential(listener: Listener, signIn: SignIn): () => boolean;
   /** Returns whether an ACL that applies to the principal names a host. */
   hasHostAcls(principal: string): boolean;
   facts(): NodeFacts;

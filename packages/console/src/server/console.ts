@@ -3,7 +3,8 @@ import type { Socket } from "node:net";
 import { readBody } from "@chronik/common";
 import type { SignIn } from "../api.ts";
 import { SessionCookie } from "./access/cookie.ts";
-import { Sessions } from "./access/sessions.ts";
+import { slotToReclaim } from "./access/fair-share.ts";
+import { ownerOf, Sessions } from "./access/sessions.ts";
 import type { Visit } from "./access/visit.ts";
 import { permits, writeLimitOf } from "./access/write-policy.ts";
 import type { ConsoleNode, Denial } from "./console-node.ts";
@@ -61,7 +62,8 @@ export class Console {
   readonly #sessions = new Sessions({ onEnd: (id) => this.#thread.forget(id) });
   readonly #cookie: SessionCookie;
   readonly #sockets = new Set<Socket>();
-  #requestsInFlight = 0;
+  /** Oldest first. */
+  readonly #requestsInFlight = new Set<{ readonly owner: string; readonly response: ServerResponse }>();
 
   constructor({ node, files, timeline, startThread: start }: ConsoleOptions) {
     const listenerChoice = chooseListener(node.listeners);
@@ -79,13 +81,13 @@ export class Console {
       cookie: this.#cookie,
       verifyCredentials: (signIn, choice) => this.#verifyCredentials(signIn, choice),
     });
-    const cluster = this.#authorized((visit) => this.#forward(visit));
+    const cluster = this.#authorized(this.#limited((visit) => this.#forward(visit)));
     this.handlers = {
       page: this.#handler((request, response) => serveFile(request, response, files)),
-      // Exempt from the request limit, which unauthenticated clients could otherwise exhaust with slow request bodies.
+      // These two are exempt from the request limit, which unauthenticated clients could exhaust with slow requests.
       token: node.access.requiresToken ? this.#sameSite((visit) => sessionRoutes.takeToken(visit)) : cluster,
       session: this.#authorized((visit) => sessionRoutes.handle(visit)),
-      timeline: this.#authorized((visit) => this.#serveTimeline(visit, timeline)),
+      timeline: this.#authorized(this.#limited((visit) => this.#serveTimeline(visit, timeline))),
       cluster,
     };
   }
@@ -123,32 +125,46 @@ export class Console {
       const problem = this.#node.access.crossSiteProblemOf(request.headers);
       if (problem !== null) return sendError(response, 403, { error: `${problem}.` });
       const id = this.#cookie.read(request.headers.cookie);
-      return handle({ request, response, url: request.url!.slice(API.length), id, session: this.#sessions.find(id) });
+      const address = (request.socket.remoteAddress ?? "").replace(/^::ffff:(?=\d+\.)/, "");
+      const url = request.url!.slice(API.length);
+      return handle({ request, response, url, address, id, session: this.#sessions.find(id) });
     });
   }
 
-  /** Also requires access to the console, a free request slot and, unless the request only reads, the CSRF token. */
+  /** Also requires access to the console and, unless the request only reads, the CSRF token. */
   #authorized(handle: VisitHandler): RequestListener {
     const { access } = this.#node;
     return this.#sameSite(async (visit) => {
       const { request, response, id, session } = visit;
       const denial = access.requiresToken && session.hasToken ? null : access.denialOf(request);
       if (denial !== null) return deny(visit, denial);
-      if (this.#requestsInFlight >= REQUESTS_MAX) {
-        return sendError(response, 503, { error: "This node is handling too many console requests. Try again." });
-      }
-      this.#requestsInFlight++;
-      const release = this.#sessions.hold(id);
-      response.once("close", () => {
-        this.#requestsInFlight--;
-        release();
-      });
+      response.once("close", this.#sessions.hold(id));
       if (!isReading(request) && !this.#sessions.isCsrfToken(request.headers[CSRF_HEADER], id)) {
         const error = `The ${CSRF_HEADER} header must contain the session's csrfToken. Reload the page.`;
         return sendError(response, 403, { error });
       }
       return handle(visit);
     });
+  }
+
+  /** Requires a request slot. If none is free, it aborts the oldest request of a viewer who has more than a fair share. */
+  #limited(handle: VisitHandler): VisitHandler {
+    const inFlight = this.#requestsInFlight;
+    return async (visit) => {
+      const { response, session, address } = visit;
+      const slot = { owner: ownerOf(session, address), response };
+      if (inFlight.size >= REQUESTS_MAX) {
+        const reclaimed = slotToReclaim([...inFlight], slot.owner);
+        if (reclaimed === undefined) {
+          return sendError(response, 503, { error: "This node is handling too many console requests. Try again." });
+        }
+        inFlight.delete(reclaimed);
+        reclaimed.response.destroy();
+      }
+      inFlight.add(slot);
+      response.once("close", () => inFlight.delete(slot));
+      return handle(visit);
+    };
   }
 
   /**
@@ -170,6 +186,7 @@ export class Console {
     const apiRequest = { method: "GET", url: "/topic-names", body: new Uint8Array(0) };
     const { status, body } = await ask(this.#thread, await this.#jobOf(apiRequest, viewerOf(visit), listenerChoice));
     if (status === 401) return sendJson(response, status, body);
+    if (this.#hasEnded(visit)) return sendError(response, 401, SIGN_IN_FIRST);
     send(new Set(status === 200 ? (body as string[]) : []));
   }
 
@@ -192,7 +209,12 @@ export class Console {
     const job = await this.#jobOf({ method: request.method!, url, body }, viewerOf(visit), listenerChoice);
     const registry = this.#node.readRegistry === null ? {} : { registryCaller: registryCallerOf(visit) };
     // The browser may have disconnected while the body was being read.
-    if (!response.destroyed) forward(this.#thread, { ...job, ...registry }, response);
+    if (!response.destroyed) forward(this.#thread, { ...job, ...registry }, response, () => this.#hasEnded(visit));
+  }
+
+  /** Whether the user's session has ended since the request arrived. */
+  #hasEnded({ id, session }: Visit): boolean {
+    return session.signIn !== null && this.#sessions.find(id) !== session;
   }
 
   async #verifyCredentials(signIn: SignIn, listenerChoice: ListenerChoice): Promise<JobResult | null> {
@@ -224,8 +246,7 @@ function viewerOf({ id, session: { signIn } }: Visit): Viewer {
   return signIn === null ? { id: "", signIn: null } : { id: id!, signIn };
 }
 
-function registryCallerOf({ request, session: { signIn } }: Visit): RegistryCaller {
-  const host = (request.socket.remoteAddress ?? "").replace(/^::ffff:(?=\d+\.)/, "");
+function registryCallerOf({ address: host, session: { signIn } }: Visit): RegistryCaller {
   return signIn === null ? { host } : { host, principal: `User:${signIn.username}` };
 }
 

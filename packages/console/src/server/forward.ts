@@ -9,13 +9,29 @@ export interface JobResult {
 }
 
 const FAILED = "The console's worker thread failed. Try again.";
+const SESSION_ENDED = { error: "Your session has ended. Sign in again.", signIn: true };
 
-/** Streams the thread's response to the browser, and cancels the job if the browser disconnects. */
-export function forward(thread: ConsoleThread, job: Omit<Job, "id">, response: ServerResponse): void {
+/**
+ * Streams the thread's response to the browser, and cancels the job if the browser disconnects.
+ *
+ * @param hasSessionEnded Called before each part of the response, none of which is sent once it returns true.
+ */
+export function forward(
+  thread: ConsoleThread,
+  job: Omit<Job, "id">,
+  response: ServerResponse,
+  hasSessionEnded: () => boolean,
+): void {
+  if (hasSessionEnded()) return sendError(response, 401, SESSION_ENDED);
   const cancel = thread.run(job, {
-    head: (status, headers) => beginResponse(response, status, headers).flushHeaders(),
+    head(status, headers) {
+      if (!hasSessionEnded()) return beginResponse(response, status, headers).flushHeaders();
+      cancel();
+      sendError(response, 401, SESSION_ENDED);
+    },
     chunk(bytes, next) {
-      if (response.write(bytes)) next();
+      if (hasSessionEnded()) response.destroy();
+      else if (response.write(bytes)) next();
       else response.once("drain", next);
     },
     end(isComplete) {

@@ -3,9 +3,10 @@ import { readBody } from "@chronik/common";
 import { z } from "zod";
 import type { Session as SessionResponse, SignIn } from "../api.ts";
 import type { SessionCookie } from "./access/cookie.ts";
-import { SESSIONS_MAX, Sessions } from "./access/sessions.ts";
+import { Sessions } from "./access/sessions.ts";
 import type { Visit } from "./access/visit.ts";
 import { writeLimitOf } from "./access/write-policy.ts";
+import { Semaphore } from "./api/semaphore.ts";
 import type { ConsoleNode } from "./console-node.ts";
 import type { JobResult } from "./forward.ts";
 import { availableListener, type ListenerChoice } from "./listener-choice.ts";
@@ -22,6 +23,11 @@ export interface SessionRoutesParts {
 }
 
 const BODY_BYTES_MAX = 16 * 1024;
+/**
+ * Maximum number of passwords that are verified at a time. Further attempts wait instead of failing, so that a stream of
+ * wrong passwords cannot keep others out. The port's connection limit bounds their number.
+ */
+const VERIFICATIONS_MAX = 8;
 
 const SIGN_IN = z.strictObject({
   mechanism: z.enum(["PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"]),
@@ -33,6 +39,7 @@ const TOKEN = z.strictObject({ token: z.string().min(1) });
 /** Authenticates viewers: `/api/session` and `/api/token`. */
 export class SessionRoutes {
   readonly #parts: SessionRoutesParts;
+  readonly #verifications = new Semaphore(VERIFICATIONS_MAX);
 
   constructor(parts: SessionRoutesParts) {
     this.#parts = parts;
@@ -53,13 +60,14 @@ export class SessionRoutes {
 
   /** `POST /api/token` */
   async takeToken(visit: Visit): Promise<void> {
-    const { request, response, session } = visit;
+    const { request, response, id } = visit;
     const given = TOKEN.safeParse(await jsonOf(request));
     if (!given.success) return sendError(response, 400, { error: 'The body must be JSON: {"token": "…"}.' });
     if (!this.#parts.node.access.acceptsToken(given.data.token)) {
       return sendError(response, 401, { error: "This is not a valid access token for this node.", needsToken: true });
     }
-    this.#begin({ ...visit, session: { ...session, hasToken: true } });
+    // The session may have ended while the body was being read.
+    this.#begin({ ...visit, session: { ...this.#parts.sessions.find(id), hasToken: true } });
   }
 
   async #signIn(visit: Visit): Promise<void> {
@@ -79,17 +87,23 @@ export class SessionRoutes {
         error: `This node supports only ${listenerChoice.mechanisms.join(" and ")}.`,
       });
     }
-    const isUserDeleted = node.watchUser(listenerChoice.listener, given.data);
-    const rejection = await verifyCredentials(given.data, listenerChoice);
-    if (rejection !== null) return sendJson(response, rejection.status, rejection.body);
-    this.#begin({ ...visit, session: { ...session, signIn: given.data, isUserDeleted } });
+    if (response.destroyed) return;
+    const disconnected = new AbortController();
+    response.once("close", () => disconnected.abort());
+    await this.#verifications.during(async () => {
+      // Watch first, so that a change during the verification ends the session too.
+      const isRevoked = node.watchCredential(listenerChoice.listener, given.data);
+      const rejection = await verifyCredentials(given.data, listenerChoice);
+      if (rejection !== null) return sendJson(response, rejection.status, rejection.body);
+      this.#begin({ ...visit, session: { ...session, signIn: given.data, isRevoked } });
+    }, disconnected.signal);
   }
 
   /** Stores the session under a new id. */
   #begin(visit: Visit): void {
-    const id = this.#parts.sessions.begin(visit.session, visit.id);
+    const id = this.#parts.sessions.begin(visit.session, visit.id, visit.address);
     if (id !== null) return this.#sendSession(visit, id);
-    const error = `This node is at its limit of ${SESSIONS_MAX} sessions. Sign out in one of them, or try again later.`;
+    const error = "This node is at its limit of sessions. Use the console of another node, or try again later.";
     sendError(visit.response, 503, { error });
   }
 

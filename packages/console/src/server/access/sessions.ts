@@ -1,17 +1,21 @@
 import { createHmac, randomBytes, timingSafeEqual } from "node:crypto";
 import { nodeClock } from "@chronik/common";
 import type { SignIn } from "../../api.ts";
+import { slotToReclaim } from "./fair-share.ts";
 
 /** The credentials that a browser has presented. */
 export interface Session {
   /** Whether it presented the admin or console token. */
   readonly hasToken: boolean;
   readonly signIn: SignIn | null;
-  /** Whether the user of `signIn` has been deleted, which ends the session. */
-  readonly isUserDeleted?: () => boolean;
+  /** Whether the credential of `signIn` has been changed or deleted, which ends the session. */
+  readonly isRevoked?: () => boolean;
 }
 
 interface StoredSession extends Session {
+  readonly id: string;
+  /** See {@link ownerOf}. */
+  readonly owner: string;
   readonly beganMs: number;
   usedMs: number;
   /** Requests in flight. A session that follows a topic is not idle. */
@@ -25,18 +29,22 @@ export interface SessionsOptions {
   readonly nowMs?: () => number;
 }
 
+/** Maximum number of sessions with a user. Each holds a password and connections to the cluster. */
 export const SESSIONS_MAX = 32;
+/** Maximum number of sessions that have only presented a token. They do not count toward {@link SESSIONS_MAX}. */
+export const TOKEN_SESSIONS_MAX = 1024;
 const IDLE_MS_MAX = 30 * 60_000;
 /** An absolute limit is needed because an open page polls and never becomes idle. */
 const AGE_MS_MAX = 12 * 3_600_000;
-const EXPIRY_INTERVAL_MS = 60_000;
+const EXPIRY_INTERVAL_MS = 1000;
 const ID_BYTES = 24;
 const ID = /^[\w-]{32}$/;
 const ANONYMOUS: Session = { hasToken: false, signIn: null };
 
 /**
  * Browser sessions. Only sessions with credentials are stored. Anonymous ones are just an id in a cookie, so anonymous
- * visitors cannot exhaust the limit.
+ * visitors cannot exhaust the limit. At the limit, a new session replaces the least recently used one of the owner who
+ * has the most.
  */
 export class Sessions {
   readonly #options: SessionsOptions;
@@ -44,13 +52,12 @@ export class Sessions {
   readonly #stored = new Map<string, StoredSession>();
   /** Signs CSRF tokens, which therefore become invalid when the node restarts. */
   readonly #key = randomBytes(32);
-  readonly #expiryTimer: NodeJS.Timeout;
+  /** Runs while there are sessions, so that streams end and passwords leave memory even if no request arrives. */
+  #expiryTimer: NodeJS.Timeout | undefined;
 
   constructor(options: SessionsOptions) {
     this.#options = options;
     this.#nowMs = options.nowMs ?? nodeClock.monotonicMs;
-    // Expire on a timer too, so that passwords leave memory even if no more requests arrive.
-    this.#expiryTimer = setInterval(() => this.#expire(), EXPIRY_INTERVAL_MS).unref();
   }
 
   close(): void {
@@ -60,9 +67,8 @@ export class Sessions {
 
   /** @param id The untrusted id from the cookie. */
   find(id: string | null): Session {
-    this.#expire();
     const stored = id === null ? undefined : this.#stored.get(id);
-    if (stored === undefined) return ANONYMOUS;
+    if (stored === undefined || this.#endIfExpired(stored)) return ANONYMOUS;
     stored.usedMs = this.#nowMs();
     return stored;
   }
@@ -91,15 +97,29 @@ export class Sessions {
    * Stores a session under a fresh id, which prevents session fixation.
    *
    * @param before The previous id, which is invalidated.
-   * @returns The new id, or null if the session limit is reached.
+   * @param address The client's address.
+   * @returns The new id, or null if every session at the limit is the only one of another owner.
    */
-  begin(session: Session, before: string | null): string | null {
+  begin(session: Session, before: string | null, address: string): string | null {
     this.#expire();
-    if (before !== null) this.end(before);
-    if (this.#stored.size >= SESSIONS_MAX) return null;
+    const previous = before === null ? undefined : this.#stored.get(before);
+    const owner = ownerOf(session, address);
+    const peers = [...this.#stored.values()].filter(
+      (other) => other !== previous && (other.signIn === null) === (session.signIn === null),
+    );
+    if (peers.length >= (session.signIn === null ? TOKEN_SESSIONS_MAX : SESSIONS_MAX)) {
+      peers.sort((a, b) => Math.sign(a.openCount) - Math.sign(b.openCount) || a.usedMs - b.usedMs);
+      const replaced = slotToReclaim(peers, owner) ?? peers.find((other) => other.owner === owner);
+      if (replaced === undefined) return null;
+      this.end(replaced.id);
+    }
+    if (previous !== undefined) this.end(previous.id);
     const id = newId();
     const nowMs = this.#nowMs();
-    this.#stored.set(id, { ...session, beganMs: nowMs, usedMs: nowMs, openCount: 0 });
+    // Presenting the token again does not extend the time for which a password is kept.
+    const beganMs = session.signIn !== null && session.signIn === previous?.signIn ? previous.beganMs : nowMs;
+    this.#stored.set(id, { ...session, id, owner, beganMs, usedMs: nowMs, openCount: 0 });
+    this.#expiryTimer ??= setInterval(() => this.#expire(), EXPIRY_INTERVAL_MS).unref();
     return id;
   }
 
@@ -119,13 +139,24 @@ export class Sessions {
   }
 
   #expire(): void {
-    const nowMs = this.#nowMs();
-    for (const [id, { beganMs, usedMs, openCount, signIn, isUserDeleted }] of this.#stored) {
-      const isIdle = openCount === 0 && nowMs - usedMs > IDLE_MS_MAX;
-      const isRevoked = signIn !== null && isUserDeleted?.() === true;
-      if (isIdle || isRevoked || nowMs - beganMs > AGE_MS_MAX) this.end(id);
-    }
+    for (const stored of this.#stored.values()) this.#endIfExpired(stored);
+    if (this.#stored.size > 0) return;
+    clearInterval(this.#expiryTimer);
+    this.#expiryTimer = undefined;
   }
+
+  #endIfExpired({ id, beganMs, usedMs, openCount, signIn, isRevoked }: StoredSession): boolean {
+    const nowMs = this.#nowMs();
+    const isIdle = openCount === 0 && nowMs - usedMs > IDLE_MS_MAX;
+    const isExpired = isIdle || nowMs - beganMs > AGE_MS_MAX || (signIn !== null && isRevoked?.() === true);
+    if (isExpired) this.end(id);
+    return isExpired;
+  }
+}
+
+/** Returns whose share of a limit a client uses: that of its user or, without one, that of its address. */
+export function ownerOf({ signIn }: Session, address: string): string {
+  return signIn === null ? address : `User:${signIn.username}`;
 }
 
 function newId(): string {

@@ -7,6 +7,8 @@ export interface Visit {
   readonly response: ServerResponse;
   /** The path after `/api`, including the query. */
   readonly url: string;
+  /** The browser's IP address. */
+  readonly address: string;
   /** The session id, or null if the browser sent none. */
   readonly id: string | null;
   readonly session: Session;

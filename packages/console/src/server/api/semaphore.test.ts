@@ -27,3 +27,21 @@ it("runs up to the limit concurrently, and queues the rest", async () => {
   await all;
   expect([semaphore.enter(), semaphore.enter(), semaphore.enter()]).toEqual([true, true, false]);
 });
+
+it("gives one user at most half of the permits", () => {
+  const semaphore = new Semaphore(4);
+  expect(["bob", "bob", "bob", "ada"].map((user) => semaphore.enter(user))).toEqual([true, true, false, true]);
+  semaphore.leave("bob");
+  expect(semaphore.enter("bob")).toBe(true);
+});
+
+it("forgets a waiter that has been aborted", async () => {
+  const semaphore = new Semaphore(1);
+  const controller = new AbortController();
+  semaphore.enter();
+  const waiting = semaphore.during(async () => "done", controller.signal);
+  controller.abort(new Error("disconnected"));
+  await expect(waiting).rejects.toThrow("disconnected");
+  semaphore.leave();
+  expect(semaphore.enter()).toBe(true);
+});

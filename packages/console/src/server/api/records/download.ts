@@ -31,12 +31,14 @@ async function download(
     throw new RequestError(400, "partition and offset must be non-negative integers");
   }
   const { downloads } = request.limits;
-  if (!downloads.enter()) throw new RequestError(503, "too many downloads are in progress on this node; try again");
+  const { username } = request;
+  if (!downloads.enter(username))
+    throw new RequestError(503, "too many downloads are in progress on this node; try again");
   try {
     const location = { topic, partition: Number(partition), offset: Number(offset), part } as const;
-    return responseOf(await read(request, location), location, () => downloads.leave());
+    return responseOf(await read(request, location), location, () => downloads.leave(username));
   } catch (error) {
-    downloads.leave();
+    downloads.leave(username);
     throw error;
   }
 }
