@@ -114,7 +114,10 @@ function addListener(context: ImageContext, listener: DeclaredListener, file: Ja
     const matching = modules.filter((module) => module.className === className);
     // As in Kafka, the first module that has an option determines its value.
     const options = new Map(matching.toReversed().flatMap((module) => [...module.options]));
+    const problemCount = context.problems.length;
     for (const [name, value] of options) options.set(name, expand(value, file, report));
+    // The same reference would be reported again, as a placeholder in the setting.
+    if (context.problems.length > problemCount) continue;
     if (matching.length > 0) {
       context.set(prefixed(listener, jaasSetting(mechanism)), formatJaas({ className, options }), file.origin);
     } else if (mechanism === "PLAIN" && !context.has("KAFKA_CLIENT_PASSWORDS") && listener !== context.controller) {
