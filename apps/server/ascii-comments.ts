@@ -4,7 +4,8 @@ const NON_ASCII = /\P{ASCII}/gu;
 
 /**
  * Replaces the non-ASCII characters in the comments of a bundle. A single one can make V8 store the whole file with two
- * bytes per character. esbuild has already escaped those in strings, but not in regular expressions or tagged templates.
+ * bytes per character. esbuild has already escaped those in strings, but not in regular expressions or tagged
+ * templates.
  *
  * The code is returned unchanged if the replacement would alter anything but comments.
  */

@@ -147,7 +147,7 @@ export class Console {
     });
   }
 
-  /** Requires a request slot. If none is free, it aborts the oldest request of a viewer who has more than a fair share. */
+  /** Requires a request slot. If none is free, aborts the oldest request of the viewer who has the most. */
   #limited(handle: VisitHandler): VisitHandler {
     const inFlight = this.#requestsInFlight;
     return async (visit) => {

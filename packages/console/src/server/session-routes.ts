@@ -24,8 +24,8 @@ export interface SessionRoutesParts {
 
 const BODY_BYTES_MAX = 16 * 1024;
 /**
- * Maximum number of passwords that are verified at a time. Further attempts wait instead of failing, so that a stream of
- * wrong passwords cannot keep others out. The port's connection limit bounds their number.
+ * Maximum number of passwords that are verified at a time. Further attempts wait instead of failing, so that a stream
+ * of wrong passwords cannot keep others out. The port's connection limit bounds their number.
  */
 const VERIFICATIONS_MAX = 8;
 
