@@ -18,6 +18,8 @@ export type WalErrorCode =
   | "partitionOffline"
   /** A partition's checkpointed data is corrupt. Nothing was truncated. */
   | "partitionQuarantined"
+  /** A read has met a corrupt batch. The log stays in service, and the read succeeds once the batch is repaired. */
+  | "corruptBatch"
   /** The offset is outside the log. */
   | "offsetOutOfRange"
   /** The batches are malformed, not contiguous with the log, or from an older leader epoch. Nothing was appended. */
@@ -41,7 +43,7 @@ export class WalError extends Error {
   constructor(code: WalErrorCode, message: string, cause?: unknown) {
     super(message, cause === undefined ? undefined : { cause });
     this.code = code;
-    this.retriable = code === "diskFull" || code === "overloaded";
+    this.retriable = code === "diskFull" || code === "overloaded" || code === "corruptBatch";
   }
 }
 
@@ -52,7 +54,7 @@ export interface CorruptionLocation {
   readonly position: number;
 }
 
-/** Corruption and its location. The code is `journalDamaged`, `checkpointDamaged` or `partitionQuarantined`. */
+/** Corruption and its location. */
 export class CorruptionError extends WalError {
   override readonly name: string = "DamageError";
   readonly file: string;
@@ -61,7 +63,7 @@ export class CorruptionError extends WalError {
   readonly reason: string;
 
   constructor(
-    code: "journalDamaged" | "checkpointDamaged" | "partitionQuarantined",
+    code: "journalDamaged" | "checkpointDamaged" | "partitionQuarantined" | "corruptBatch",
     location: CorruptionLocation,
     reason: string,
     cause?: unknown,
@@ -128,6 +130,14 @@ export function startFailure(directory: string, error: unknown): unknown {
     `cannot recover ${directory} because ${shortage}: free some resources and restart (no acknowledged data is lost)`,
     error,
   );
+}
+
+/** File systems with checksums report corruption with the last two. */
+const DATA_LOSS = new Set<unknown>(["ENOENT", "EIO", "EBADMSG", "EUCLEAN"]);
+
+/** Whether the error of a read means that stored data is lost. */
+export function isDataLoss(error: unknown): boolean {
+  return DATA_LOSS.has((error as { code?: unknown } | null)?.code);
 }
 
 const NO_SPACE = new Set<unknown>(["ENOSPC", "EDQUOT"]);

@@ -8,5 +8,5 @@ export * from "./replication/divergence.ts";
 export { PartitionMap } from "./replication/partition-map.ts";
 export { scanKnownFile } from "./scrub/known-file-scan.ts";
 export type { LogCorruption, LogVerdict } from "./scrub/log-scan.ts";
+export type { ScanPosition } from "./scrub/next-batch.ts";
 export type { Corruption, Scan, ScanStep } from "./scrub/scan.ts";
-export type { ScanPosition } from "./scrub/segment-scan.ts";

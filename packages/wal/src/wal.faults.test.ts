@@ -45,12 +45,10 @@ describe("rot", () => {
     expect(fixture.offsets(other)).toEqual([0]);
   });
 
-  test("in data that this process wrote to the active segment is not checked", () => {
+  test("in data that this process wrote to the active segment is detected too", () => {
     const fixture = tenBatches();
     fixture.disk.rot(fixture.file(segmentFile(7)), 290);
-    expect(fixture.log().read({ offset: 9, bytesMax: 100 }).length).toBe(100);
-    fixture.disk.rot(fixture.file(segmentFile(0)), 90);
-    expect(() => fixture.log().read({ offset: 0, bytesMax: 100 })).toThrow(rejection("partitionQuarantined"));
+    expect(() => fixture.log().read({ offset: 9, bytesMax: 100 })).toThrow(rejection("partitionQuarantined"));
   });
 
   test("quarantine survives restarts, including an immediate kill", () => {

@@ -27,7 +27,8 @@ import { recover } from "./recovery/recover.ts";
 import type { PartitionKey } from "./replication/message.ts";
 import { RetainedLogs } from "./retained/retained-logs.ts";
 import { scanCheckpoint } from "./scrub/checkpoint-scan.ts";
-import { type LogScanOptions, type LogVerdict, scanLog } from "./scrub/log-scan.ts";
+import { type LogScanOptions, type LogVerdict, scanLog, scanSuspect } from "./scrub/log-scan.ts";
+import type { ScanPosition } from "./scrub/next-batch.ts";
 import type { Corruption, Scan } from "./scrub/scan.ts";
 import { syncDirectory } from "./sync-directory.ts";
 import { asciiBytes, asciiText } from "./text.ts";
@@ -55,6 +56,11 @@ export interface OpenWalOptions extends DirectoryOption {
    * close, faults are only logged.
    */
   readonly onPartitionFault?: (log: PartitionLog, error: WalError) => void;
+  /**
+   * If given, a read that meets a corrupt batch throws `corruptBatch` and calls this, and the log stays in service.
+   * Otherwise the log is quarantined. `place` has the offset that was read and a byte position in its segment.
+   */
+  readonly onCorruptRead?: (log: PartitionLog, place: { readonly offset: number; readonly position: number }) => void;
   /** Called asynchronously when {@link Wal.diskFull} changes. */
   readonly onDiskFull?: (diskFull: boolean) => void;
   /**
@@ -380,6 +386,12 @@ export class Wal {
     return record === undefined ? "changed" : yield* scanLog(record.log, options);
   }
 
+  /** Like {@link scrubLog}, for the batches around one place. */
+  *scrubSuspect(key: PartitionKey, suspect: ScanPosition, options: LogScanOptions): Scan<LogVerdict> {
+    const record = this.#records.get(keyOf(key));
+    return record === undefined ? "changed" : yield* scanSuspect(record.log, suspect, options);
+  }
+
   /** Verifies the part of the journal that the next startup reads. For the scrubber; not a stable API. */
   scrubJournal(stepBytes: number, part: "all" | "lastFile" = "all"): Scan<Corruption | null> {
     return this.#journal.scrub(stepBytes, part);
@@ -456,6 +468,7 @@ export class Wal {
       journal,
       retained: this.#retained,
       syncDirectory: (directory, done) => syncDirectory(this.#init, directory, done),
+      corruptRead: this.#init.onCorruptRead,
       faulted: (log, error) => this.#onFault(log, error),
       blocked: (log) => (log.awaitsFile ? this.#awaitingFiles : this.#blocked).add(log),
       admitBlocked: (log, sizeBytes) => this.#awaitingFiles.admit(log, sizeBytes),

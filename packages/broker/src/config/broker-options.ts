@@ -62,7 +62,7 @@ export interface LogCleanerOptions {
 
 /** Background verification of the stored data. */
 export interface ScrubberOptions {
-  /** Maximum read rate. With 0, the node only verifies logs from which other nodes want to repair theirs. */
+  /** Maximum read rate. With 0, the node only repairs the corruption that reads find, and helps others to repair theirs. */
   readonly bytesPerSecond: number;
   /** Pause between two passes over all data. */
   readonly intervalMs: number;
@@ -189,7 +189,7 @@ export interface BrokerOptions {
 
   /** Null if log compaction is disabled. */
   readonly logCleaner: LogCleanerOptions | null;
-  /** Default: the node has no scrubber. */
+  /** Default: a rate of 0. */
   readonly scrubber?: ScrubberOptions;
   /** Free disk space, in percent, below which the node warns. Default: 0, which disables the warning. */
   readonly diskFreeWarningPercent?: number;

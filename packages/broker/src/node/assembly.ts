@@ -57,10 +57,10 @@ import { ReplicaManager } from "../partition/replica-manager.ts";
 import { RetentionSchedule } from "../partition/retention-schedule.ts";
 import type { BrokerPorts } from "../ports.ts";
 import { SchemaLogService } from "../schema-log/schema-log-service.ts";
-import { Scrubber } from "../scrubber/scrubber.ts";
+import { SCRUB_INTERVAL_MS, Scrubber } from "../scrubber/scrubber.ts";
 import type { BrokerStats } from "./broker-stats.ts";
 import type { DirectoryFormat } from "./directory-format.ts";
-import { DiskSpaceWarning } from "./disk-space-warning.ts";
+import { DiskSpaceWarning, volumeOf } from "./disk-space-warning.ts";
 import { makeCleaner, makeGroups } from "./groups-and-cleaner.ts";
 import { makeServices } from "./services.ts";
 import { makeShareGroups, type ShareGroups } from "./share-groups.ts";
@@ -126,7 +126,7 @@ export interface NodeAssembly {
   /** Null if log compaction is disabled. */
   readonly cleaner: LogCleaner | null;
   /** Null if the options have none. */
-  readonly scrubber: Scrubber | null;
+  readonly scrubber: Scrubber;
   readonly diskSpaceWarning: DiskSpaceWarning;
   readonly handlers: ReadonlyMap<number, Handler>;
 }
@@ -187,6 +187,10 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
   });
   storage.listen({
     onPartitionFault: (log, error) => replicas.partition(log.topicId, log.partition)?.fail(error),
+    onCorruptRead: (log, place) => {
+      const partition = replicas.partition(log.topicId, log.partition);
+      if (partition !== undefined) scrubber.readFailed(partition, place);
+    },
     onDiskFull: (diskFull) => diskReport.changed(diskFull),
   });
   const directoryOf = (topic: string) => {
@@ -210,20 +214,17 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
   const groups = makeGroups(services, directories.groups, retentionTime, shareGroups.store, links.coordinators);
   const transactions = makeTransactions(services, { directories, retentionTime, delivery: links.markers });
   const changeLog = new ChangeLog({ ...options, ...ports, isController: () => loop.basicStatus().role === "leader" });
-  const scrubber =
-    options.scrubber === undefined
-      ? null
-      : new Scrubber({
-          ...{ ports, wal, raftLog, format, metadata, replicas, addressOf },
-          self: options.nodeId,
-          incarnation: options.incarnation,
-          dataDir: options.dataFolder,
-          options: options.scrubber,
-          bytesPerSecond: () => config.scrubberBytesPerSecond,
-        });
+  const scrubber = new Scrubber({
+    ...{ ports, wal, raftLog, format, metadata, replicas, addressOf },
+    self: options.nodeId,
+    incarnation: options.incarnation,
+    dataDir: options.dataFolder,
+    options: options.scrubber ?? { bytesPerSecond: 0, intervalMs: SCRUB_INTERVAL_MS },
+    bytesPerSecond: () => config.scrubberBytesPerSecond,
+  });
   metadata.onChange((before, after) => {
     config.imageChanged(after);
-    scrubber?.reconfigured();
+    scrubber.reconfigured();
     const delta = imageDelta(before, after);
     replicas.imageChanged(after, delta);
     if (delta.nodeConfigsChanged.includes(options.nodeId)) {
@@ -387,6 +388,7 @@ function makeReplicas(
     formerProducers,
     sourceLimits: { highWatermarkDelayMs: HIGH_WATERMARK_DELAY_MS, ...storage.replication },
     rebalanceBytesPerS: () => config.autoRebalance.bytesPerS,
+    volume: () => volumeOf(ports, options.dataFolder),
     partitionConfig: (topic) => partitionConfig(config, topic),
     proposeIsr: (change, done) => isrProposals.propose(change, done),
     proposeFailed: ({ nodeEpoch, failed }, done) =>

@@ -136,7 +136,7 @@ export class BrokerNode {
       shareGroups.asked(request, respond) ||
       this.metrics.asked(request, respond) ||
       schemaLog.asked(request, respond) ||
-      scrubber?.asked(request, respond);
+      scrubber.asked(request, respond);
     if (!isHandled) quorum.asked(request, respond);
   }
 
@@ -186,7 +186,7 @@ export class BrokerNode {
           retention.start();
           producerExpiration.start();
           cleaner?.start();
-          scrubber?.start();
+          scrubber.start();
           diskSpaceWarning.start();
           if (this.#options.peering.autoJoin) quorum.autoJoin.start();
           quorum.whenAddressesConfirmed(() => foundingUsers.whenCreated(done));
@@ -428,7 +428,7 @@ export class BrokerNode {
     opened.shareGroups.close();
     opened.schemaLog.stop();
     opened.cleaner?.stop();
-    opened.scrubber?.stop();
+    opened.scrubber.stop();
     opened.diskSpaceWarning.stop();
     retention.stop();
     producerExpiration.stop();

@@ -60,7 +60,6 @@ export class FailedReplicas {
   /** Number of rebuilds per partition since its replica was last in the ISR. */
   readonly #drops = new Map<string, number>();
   readonly #timers = new Map<Partition, TimerHandle>();
-  readonly #corruptSources = new WeakSet<Partition>();
   #reporting = false;
   #retryTimer: TimerHandle | null = null;
   #stopped = false;
@@ -84,14 +83,6 @@ export class FailedReplicas {
     });
     if (reported) this.imageChanged(partition);
     else this.#report();
-  }
-
-  /** Called when the last in-sync log cannot be copied to a follower because it is corrupt. Logs that once. */
-  sourceIsCorrupt(partition: Partition, { file, position, reason }: CorruptionError): void {
-    if (this.#corruptSources.has(partition)) return;
-    this.#corruptSources.add(partition);
-    const message = "the only in-sync log is corrupt: it stays in service, but followers cannot copy the corrupt batch";
-    this.#init.logger.error(message, { ...fieldsOf(partition), file, position, reason });
   }
 
   /** Called for every replica, failed or not, whose metadata may have changed. */

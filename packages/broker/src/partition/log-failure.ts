@@ -1,8 +1,13 @@
 import { WalError } from "@chronik/wal";
 
-/** Whether a log error affects only this call: a temporary lack of space, or an offset out of range. */
+/** Whether a log error affects only this call: a lack of space, a corrupt batch, or an offset out of range. */
 export function isTransient(error: Error): boolean {
   return error instanceof WalError && (error.retriable || error.code === "offsetOutOfRange");
+}
+
+/** Whether a read has met a corrupt batch. The log is in service, and its repair has been started. */
+export function isCorruptBatch(error: unknown): boolean {
+  return error instanceof WalError && error.code === "corruptBatch";
 }
 
 /**

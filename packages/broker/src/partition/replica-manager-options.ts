@@ -1,5 +1,5 @@
 import type { NodeId } from "@chronik/raft-core";
-import type { SourceLimits, Wal } from "@chronik/wal";
+import type { DiskVolume, SourceLimits, Wal } from "@chronik/wal";
 import type { CommandResult, OfferedReplica, TopicPartitions } from "../metadata/command.ts";
 import type { TopicImage } from "../metadata/image.ts";
 import type { TopicTraffics } from "../metrics/topic-traffic.ts";
@@ -31,6 +31,8 @@ export interface ReplicaManagerOptions {
   readonly sourceLimits?: Partial<SourceLimits>;
   /** Returns the current rate limit of an automatic rebalance. Default: no limit. */
   readonly rebalanceBytesPerS?: () => number;
+  /** Returns the size of the disk. Default: unknown. */
+  readonly volume?: () => DiskVolume | undefined;
   /** Returns a topic's effective configuration. */
   readonly partitionConfig: (topic: TopicImage) => PartitionConfig;
   readonly proposeIsr: (change: IsrChange, done: (result: CommandResult) => void) => void;

@@ -1,6 +1,5 @@
 import type { NodeId } from "@chronik/raft-core";
 import {
-  CorruptionError,
   type PartitionKey,
   type PartitionLog,
   type ReplicationMessage,
@@ -20,11 +19,12 @@ import { type ImageDelta, imageDelta, mayHideRemoval } from "../metadata/delta.t
 import { ALL_NODES, type MetadataImage, NO_LEADER, type PartitionImage, type TopicImage } from "../metadata/image.ts";
 import type { PeerConnectionEvent } from "../ports.ts";
 import { kafkaBatchFraming } from "./batch-framing.ts";
+import { CatchUpSpace } from "./catch-up-space.ts";
 import { FailedReplicas } from "./failed-replicas.ts";
 import { FormerProducers } from "./former-producers.ts";
 import { countIsrChange } from "./isr-counts.ts";
 import { LargeArrivals } from "./large-arrivals.ts";
-import { endsWithNode } from "./log-failure.ts";
+import { endsWithNode, isCorruptBatch } from "./log-failure.ts";
 import { Partition } from "./partition.ts";
 import type { PartitionHost, ReplicaFailure } from "./partition-host.ts";
 import type { LeadershipListener, ReplicaManagerOptions } from "./replica-manager-options.ts";
@@ -68,6 +68,7 @@ export class ReplicaManager {
   /** Null until {@link start}, because its session numbers derive from the node epoch. */
   #sink: ReplicationSink | null = null;
   readonly #failed: FailedReplicas;
+  readonly #space: CatchUpSpace;
   readonly #offers: ReplicaOffers;
   readonly #work: SlicedWork;
   readonly #arrivals = new LargeArrivals(
@@ -85,6 +86,7 @@ export class ReplicaManager {
     const { timers, network, logger } = options.ports;
     this.#work = new SlicedWork(timers, REPLICAS_PER_TURN);
     this.#host = this.#partitionHost();
+    this.#space = new CatchUpSpace({ self: options.self, logger, volume: options.volume ?? (() => undefined) });
     this.#failed = new FailedReplicas({
       self: options.self,
       timers,
@@ -217,6 +219,11 @@ export class ReplicaManager {
     return this.#partitions.list();
   }
 
+  /** Whether the disk has the space to refill the replica's log. */
+  fitsRefill(partition: Partition): boolean {
+    return this.#space.fitsRefill(partition, this.all());
+  }
+
   onMessage(node: NodeId, message: ReplicationMessage): void {
     switch (message.kind) {
       case "subscribe":
@@ -312,13 +319,13 @@ export class ReplicaManager {
     const { wal, ports } = this.#options;
     try {
       const log = wal.partition(key) ?? wal.createPartition({ ...key, topic: topic.name });
-      const replica = new ReplicaState(log);
+      const replica = new ReplicaState(log, (sizeBytes) => this.#space.admit(partition, sizeBytes));
       const config = this.#options.partitionConfig(topic);
       // The partition has no leader until the caller applies the image.
       const idle = { ...image, leader: NO_LEADER };
       const traffic = this.#options.stats.topics?.of(topic.topicId, topic.name);
       const known = { key, topic: topic.name, ...(traffic && { traffic }) };
-      const partition = new Partition({ ...known, replica, config, image: idle, host: this.#host });
+      const partition: Partition = new Partition({ ...known, replica, config, image: idle, host: this.#host });
       this.#partitions.set(key, partition);
       this.#load(partition, log);
       if (this.#starting) this.#offers.reportMissedLoss(partition, image);
@@ -487,9 +494,9 @@ export class ReplicaManager {
         if (partition === undefined) return "unknown";
         const leaderEpoch = partition.leadingEpoch;
         if (leaderEpoch === undefined) return this.#isUnfitLeader(partition) ? "logError" : "notLeader";
-        const { replica: log, highWatermark, isr: inSync, image } = partition;
-        // The refill of a failed replica must not take the last copy offline over records that no client has asked for.
-        const staysOnline = inSync.length === 1 && image.failed !== undefined;
+        const { replica: log, highWatermark, isr: inSync } = partition;
+        // Catch-up must not take the last copy offline over an unreadable sector that no client has asked for.
+        const staysOnline = inSync.length === 1;
         return { log, leaderEpoch, highWatermark, inSync, staysOnline };
       },
       followerDurable: (node, key, durableEndOffset) =>
@@ -498,9 +505,8 @@ export class ReplicaManager {
         this.#partitions.get(key)?.logStart.followerStart(node, logStartOffset),
       readFailed: (key, error) => {
         const partition = this.#partitions.get(key);
-        if (error instanceof CorruptionError && partition?.replica.log.state === "online") {
-          return this.#failed.sourceIsCorrupt(partition, error);
-        }
+        // The repair reports it.
+        if (isCorruptBatch(error)) return;
         partition?.fail(error);
         if (partition?.fault !== null) return;
         const fields = { topic: partition.topic, partition: key.partition, reason: error.message };

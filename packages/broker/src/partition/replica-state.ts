@@ -61,6 +61,7 @@ const SCAN_BYTES = 1024 * 1024;
 export class ReplicaState implements ReplicaLog, DerivedState {
   readonly log: PartitionLog;
   readonly compacted = new CompactedPart();
+  readonly #admit: (sizeBytes: number) => void;
   readonly #producers = new ProducerStates();
   readonly #verifications = new Verifications();
   #producersStale = true;
@@ -69,8 +70,10 @@ export class ReplicaState implements ReplicaLog, DerivedState {
   /** Whether some records came from another leader, or from the disk, which may be an old copy. */
   #hasEarlierRecords = false;
 
-  constructor(log: PartitionLog) {
+  /** @param admit Called with the size of replicated batches before they are appended. Throws to reject them. */
+  constructor(log: PartitionLog, admit: (sizeBytes: number) => void = () => {}) {
     this.log = log;
+    this.#admit = admit;
     log.keepState(this);
   }
 
@@ -259,6 +262,7 @@ export class ReplicaState implements ReplicaLog, DerivedState {
 
   /** Appends replicated batches. Throws if the log is too old to continue with them and must be rebuilt. */
   appendAsFollower(payload: Uint8Array, done: (error: Error | null) => void): void {
+    this.#admit(payload.length);
     if (this.#hasEarlierRecords) requireAllTombstones(payload);
     const { logEndOffset } = this.log;
     this.log.appendAsFollower(payload, done);
@@ -329,7 +333,8 @@ export class ReplicaState implements ReplicaLog, DerivedState {
       SIMULATION: globalThis.chronikSometimes?.("a replica's producers come from a snapshot");
     }
     while (offset < this.log.logEndOffset) {
-      const next = this.#noteProducers(this.log.read({ offset, bytesMax: SCAN_BYTES }));
+      // A replica cannot be in service without its producer state.
+      const next = this.#noteProducers(this.log.read({ offset, bytesMax: SCAN_BYTES, staysOnline: false }));
       if (next <= offset) throw new Error(`the log ends at offset ${offset}, before its end ${this.log.logEndOffset}`);
       offset = next;
     }

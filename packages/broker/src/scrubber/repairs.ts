@@ -7,15 +7,21 @@ import { LEVELS } from "../metadata/feature-level.ts";
 import { NO_LEADER, type PartitionImage } from "../metadata/image.ts";
 import type { Metadata } from "../metadata/ports.ts";
 import { isUnproven } from "../partition/isr-membership.ts";
+import { OrderedWork } from "../partition/ordered-work.ts";
 import type { Partition } from "../partition/partition.ts";
+import type { ReplicaManager } from "../partition/replica-manager.ts";
 import type { Address, Logger, PeerNetwork, Timers } from "../ports.ts";
+import type { BatchCopies } from "./batch-copies.ts";
 import type { CorruptReplica } from "./findings.ts";
 import { decodeVerifyResponse, encodeVerifyRequest } from "./verify-request.ts";
 
 /** Interval between requests to a replica that is verifying its log. */
 const POLL_MS = 250;
-/** Delay before a repair that is not safe is considered again. */
-const RETRY_MS = 5000;
+/** Delay before a repair that has not succeeded is attempted again. It doubles each time. */
+const RETRY_MS_MIN = 250;
+const RETRY_MS_MAX = 5000;
+/** A range that is still corrupt after this many writes is on a part of the disk that does not keep them. */
+const OVERWRITES_MAX = 2;
 
 export interface RepairsOptions {
   readonly self: NodeId;
@@ -25,147 +31,290 @@ export interface RepairsOptions {
   readonly timers: Timers;
   readonly logger: Logger;
   readonly addressOf: (node: NodeId) => Address | undefined;
+  readonly copies: Pick<BatchCopies, "fetch">;
+  readonly replicas: Pick<ReplicaManager, "partition">;
+  /** Whether the disk has the space that a refill of the log needs. */
+  readonly fitsRefill: (partition: Partition) => boolean;
+  /** Scans a range that was overwritten. If it is intact, the corruption stops being current. */
+  readonly verify: (partition: Partition, corruption: LogCorruption) => void;
   readonly onRepair: () => void;
 }
 
 interface Repair {
-  readonly partition: Partition;
-  corruption: LogCorruption;
-  /** The replicas that have turned out to be corrupt or unreachable in this attempt. */
-  readonly unusable: Set<NodeId>;
-  /** The last logged reason for postponing the repair. */
+  partition: Partition;
+  readonly corruption: LogCorruption;
+  /** Whether a read has failed in the range since the last handover. */
+  blocksReads: boolean;
+  /** Whether no other replica has the records. */
+  isLost: boolean;
+  overwrites: number;
+  /** The reason why the repair was last postponed. */
   obstacle: string | null;
+  retryMs: number;
   timer: TimerHandle | null;
 }
 
 /**
- * Repairs the logs in which the scrubber has found corruption, by quarantining them so that they are refilled
- * (`partition/failed-replicas.ts`). Until that is safe, a corrupt log stays in service (ADR 47).
+ * The only place that decides what happens to a log with corrupt batches, whether a client, a follower, compaction or
+ * the scrubber has found them (ADR 47). The log stays in service, and the first of these steps that is possible is taken:
  *
- * Invariants: a log is quarantined only after
- * - another in-sync replica has just verified its whole log, and
- * - the metadata has made that replica the leader and removed this one from an ISR that stays at or above
- *   `min.insync.replicas`.
+ * 1. Overwrite the batches with copies from other replicas. This needs no disk space and does not change the ISR.
+ * 2. If this replica leads and reads fail, hand the leadership to a replica that can serve them.
+ * 3. Quarantine the log, so that it is refilled (`partition/failed-replicas.ts`).
+ *
+ * Invariants:
+ * - A repair never waits for a reassignment, for catch-up or for compaction. They may wait for a repair.
+ * - The last in-sync replica is never taken out of service.
+ * - A log is quarantined only after another in-sync replica has just verified its whole log, and the metadata has made
+ *   that replica the leader and removed this one from an ISR that stays at or above `min.insync.replicas`.
  */
 export class Repairs {
   readonly #options: RepairsOptions;
-  readonly #repairs = new Map<Partition, Repair>();
+  readonly #repairs = new Set<Repair>();
+  /** Copies are fetched for one range at a time, which bounds their memory. */
+  readonly #fetches = new OrderedWork<null>();
 
   constructor(options: RepairsOptions) {
     this.#options = options;
   }
 
-  /** The corrupt logs that are still in service. */
-  get pending(): readonly Readonly<Pick<Repair, "partition" | "corruption">>[] {
-    return [...this.#repairs.values()];
+  /** The corrupt ranges of logs that are still in service. */
+  get pending(): readonly Readonly<Repair>[] {
+    return [...this.#repairs].filter((repair) => this.#isCurrent(repair));
   }
 
+  /** One finding per replica: its first range that is lost, or else its first range. */
   get findings(): readonly CorruptReplica[] {
-    return [...this.#repairs.values()].map(({ partition, corruption: { offset, file }, obstacle }) => {
-      const isOnlyCopy = partition.image.replicas.length === 1;
-      return { kind: "replica", ...fieldsOf(partition), offset, file, obstacle, isOnlyCopy };
+    const first = new Map<Partition, Readonly<Repair>>();
+    const order = (left: Repair, right: Repair) =>
+      Number(right.isLost) - Number(left.isLost) || left.corruption.offset - right.corruption.offset;
+    for (const repair of this.pending.toSorted(order))
+      if (!first.has(repair.partition)) first.set(repair.partition, repair);
+    return Array.from(first.values(), ({ partition, corruption: { offset, file }, obstacle, isLost }) => {
+      return { kind: "replica", ...fieldsOf(partition), offset, file, obstacle, isOnlyCopy: isLost };
     });
   }
 
   has(partition: Partition): boolean {
-    return this.#repairs.get(partition)?.corruption.isCurrent() === true;
+    return this.pending.some((repair) => repair.partition === partition);
   }
 
-  add(partition: Partition, corruption: LogCorruption): void {
-    const known = this.#repairs.get(partition);
+  /** Records a failed read. Returns false unless the offset is known to be corrupt. */
+  readFailed(partition: Partition, offset: number): boolean {
+    const repair = this.#containing(partition, offset);
+    if (repair !== undefined) repair.blocksReads = true;
+    return repair !== undefined;
+  }
+
+  /** Returns false if the corruption is already known. */
+  add(partition: Partition, corruption: LogCorruption, { isRead }: { readonly isRead: boolean }): boolean {
+    const known = this.#containing(partition, corruption.offset);
     if (known !== undefined) {
-      known.corruption = corruption;
-      known.obstacle = null;
-      return;
+      known.blocksReads ||= isRead;
+      return false;
     }
-    const repair: Repair = { partition, corruption, unusable: new Set(), obstacle: null, timer: null };
-    this.#repairs.set(partition, repair);
-    this.#retry(repair, 0);
-  }
-
-  remove(partition: Partition): void {
-    this.#repairs.get(partition)?.timer?.cancel();
-    this.#repairs.delete(partition);
+    const isLost = partition.image.replicas.length === 1;
+    const progress = { overwrites: 0, obstacle: null, retryMs: RETRY_MS_MIN, timer: null };
+    const repair: Repair = { partition, corruption, blocksReads: isRead, isLost, ...progress };
+    this.#repairs.add(repair);
+    this.#after(repair, 0, (image) => this.#attempt(repair, image));
+    return true;
   }
 
   stop(): void {
-    for (const partition of [...this.#repairs.keys()]) this.remove(partition);
+    for (const repair of this.#repairs) repair.timer?.cancel();
+    this.#repairs.clear();
+    this.#fetches.clear();
   }
 
-  #attempt(repair: Repair): void {
-    const { self, network, addressOf } = this.#options;
-    const { partition, unusable } = repair;
-    const image = this.#imageOf(partition);
-    if (image === undefined || !repair.corruption.isCurrent()) return this.remove(partition);
-    const obstacle = this.#obstacle(partition, image);
-    if (obstacle !== null) return this.#postpone(repair, obstacle);
-    const source = [image.leader, ...image.isr].find(
-      (node) => node !== self && !unusable.has(node) && !isUnproven(image, node) && addressOf(node) !== undefined,
-    );
-    if (source === undefined) return this.#postpone(repair, "no other in-sync replica has confirmed an intact log");
-    network.ask(addressOf(source)!, encodeVerifyRequest({ ...partition.key, source }), (bytes) => {
-      if (!this.#isActive(repair)) return;
-      const response = bytes instanceof Error ? "unusable" : decodeVerifyResponse(bytes);
-      if (response === "intact") return this.#leave(repair, { source, partitionEpoch: image.partitionEpoch });
-      if (response === "unusable") unusable.add(source);
-      this.#retry(repair, POLL_MS);
+  #attempt(repair: Repair, image: PartitionImage): void {
+    const { self, metadata, copies } = this.#options;
+    const others = [...new Set([...image.isr, ...image.replicas])].filter((node) => node !== self);
+    if (metadata.image.featureLevel < LEVELS.safeOperations) {
+      repair.isLost = others.length === 0;
+      return this.#handOverOrRefill(repair, image, others);
+    }
+    const live = others.filter((node) => metadata.image.nodes.get(node)?.fenced === false);
+    this.#fetches.add(null, (next) => {
+      copies.fetch(repair.partition.key, repair.corruption, live, ({ batches, holders, isLost }) => {
+        repair.isLost = isLost && live.length === others.length;
+        this.#continue(repair, (image) => {
+          if (batches === null || !this.#overwrite(repair, batches)) this.#handOverOrRefill(repair, image, holders);
+        });
+        next();
+      });
     });
   }
 
-  /** Returns why this replica must stay in service, whatever the other logs hold. */
-  #obstacle(partition: Partition, image: PartitionImage): string | null {
-    const { self, metadata } = this.#options;
-    if (image.replicas.length === 1) return "the partition has no other replica";
-    if (metadata.image.featureLevel < LEVELS.balancing) return "not all nodes have been upgraded";
-    if (image.leader === NO_LEADER) return "the partition has no leader";
-    if (image.reassignment !== undefined) return "the partition is being reassigned";
-    if (metadata.image.nodes.get(self)?.diskFull) return "the disk is full";
-    const others = image.isr.filter((node) => node !== self);
-    if (others.length >= neededInSync(image, partition.config.minInsyncReplicas)) return null;
-    return "the ISR would be smaller than min.insync.replicas without this replica";
+  /** Returns false if the range cannot be repaired in this way. */
+  #overwrite(repair: Repair, batches: Uint8Array): boolean {
+    const { logger, verify, onRepair } = this.#options;
+    const { partition, corruption } = repair;
+    if (repair.overwrites === OVERWRITES_MAX) return false;
+    const fields = { ...fieldsOf(partition), offset: corruption.offset, lastOffset: corruption.endOffset - 1 };
+    const onSynced = (error: Error | null): void => {
+      if (!this.#repairs.has(repair)) return;
+      this.#retry(repair);
+      // The log has reported the error.
+      if (error !== null) return;
+      SIMULATION: globalThis.chronikSometimes?.("corrupt batches are overwritten with copies");
+      logger.warn("replaced corrupt batches with copies from another replica", fields);
+      repair.obstacle = null;
+      if (repair.overwrites++ === 0) onRepair();
+      verify(partition, corruption);
+    };
+    try {
+      return corruption.overwrite(batches, onSynced);
+    } catch (error) {
+      repair.overwrites++;
+      this.#postpone(repair, `the segment cannot be written: ${(error as Error).message}`);
+      return true;
+    }
   }
 
-  /** @param checked The partition epoch in which there was no obstacle, and the replica that was verified in it. */
-  #leave(repair: Repair, checked: { readonly source: NodeId; readonly partitionEpoch: number }): void {
-    const { self: nodeId, incarnation, metadata, logger, onRepair } = this.#options;
-    const { partition } = repair;
-    const node = metadata.image.nodes.get(nodeId);
-    if (node?.incarnation !== incarnation || !repair.corruption.isCurrent()) return this.#retry(repair, RETRY_MS);
-    const command = { kind: "repairReplica", nodeId, nodeEpoch: node.nodeEpoch, ...partition.key, ...checked } as const;
-    metadata.propose(command, { timeoutMs: Number.POSITIVE_INFINITY }, ({ error }) => {
-      if (!this.#isActive(repair)) return;
-      // If the source has already lost the leadership, this replica catches up with its old log and tries again.
-      const image = this.#imageOf(partition);
-      const isSafe = error === errorCodes.NONE && image?.leader === checked.source && !image.isr.includes(nodeId);
-      if (!isSafe || !repair.corruption.isCurrent()) return this.#retry(repair, POLL_MS);
-      SIMULATION: globalThis.chronikSometimes?.("the scrubber repairs a log");
-      logger.warn("repairing a corrupt log from a verified replica", {
-        ...fieldsOf(partition),
-        source: checked.source,
+  /** @param holders Other replicas that can probably read the corrupt offset. */
+  #handOverOrRefill(repair: Repair, image: PartitionImage, holders: readonly NodeId[]): void {
+    const { self, metadata } = this.#options;
+    const { partition, corruption } = repair;
+    const inSync = [...new Set([image.leader, ...image.isr])].filter(
+      (node) => node !== self && metadata.image.nodes.get(node)?.fenced === false && !isUnproven(image, node),
+    );
+    // No follower can fetch past uncommitted corrupt batches, and the next leader does without them.
+    const isCommitted = corruption.endOffset <= partition.highWatermark;
+    const successor = inSync.find((node) => holders.includes(node)) ?? (isCommitted ? undefined : inSync[0]);
+    if (repair.blocksReads && image.leader === self && successor !== undefined) {
+      SIMULATION: globalThis.chronikSometimes?.("a leader with corrupt batches hands its partition over");
+      repair.blocksReads = false;
+      // Older nodes have no command for a handover.
+      if (metadata.image.featureLevel < LEVELS.balancing) corruption.quarantine();
+      // The replica keeps its log, so it rejoins the ISR at once.
+      return this.#leaveIsr(repair, image, successor, () => this.#retry(repair));
+    }
+    const obstacle = this.#obstacle(repair, image);
+    if (obstacle !== null) return this.#postpone(repair, obstacle);
+    this.#refillFrom(repair, image, inSync);
+  }
+
+  /** Returns why this replica must stay in service, whatever the other logs hold. */
+  #obstacle({ partition, isLost }: Repair, image: PartitionImage): string | null {
+    const { self, metadata, fitsRefill } = this.#options;
+    if (isLost) return "no other replica has these records";
+    if (metadata.image.featureLevel < LEVELS.balancing) return "not all nodes have been upgraded";
+    if (image.leader === NO_LEADER) return "the partition has no leader";
+    const others = image.isr.filter((node) => node !== self);
+    if (others.length < neededInSync(image, partition.config.minInsyncReplicas)) {
+      return "the ISR would be smaller than min.insync.replicas without this replica";
+    }
+    if (metadata.image.nodes.get(self)?.diskFull || !fitsRefill(partition)) {
+      return "the disk has no space for a second copy of the log's largest segment";
+    }
+    return null;
+  }
+
+  /** Asks the first of the sources to verify its log, and quarantines this one if that is intact. */
+  #refillFrom(repair: Repair, checked: PartitionImage, sources: readonly NodeId[]): void {
+    const { network, addressOf } = this.#options;
+    const [source, ...others] = sources;
+    if (source === undefined) return this.#postpone(repair, "no other in-sync replica has confirmed an intact log");
+    const address = addressOf(source);
+    if (address === undefined) return this.#refillFrom(repair, checked, others);
+    network.ask(address, encodeVerifyRequest({ ...repair.partition.key, source }), (bytes) => {
+      const response = bytes instanceof Error ? "unusable" : decodeVerifyResponse(bytes);
+      this.#after(repair, response === "pending" ? POLL_MS : 0, (image) => {
+        const mustHandOver = repair.blocksReads && image.leader === this.#options.self;
+        if (image.partitionEpoch !== checked.partitionEpoch || mustHandOver) this.#retry(repair);
+        else if (response === "intact") this.#refill(repair, image, source);
+        else this.#refillFrom(repair, checked, response === "pending" ? sources : others);
       });
-      this.remove(partition);
+    });
+  }
+
+  #refill(repair: Repair, checked: PartitionImage, source: NodeId): void {
+    const { self, logger, fitsRefill, onRepair } = this.#options;
+    const { partition, corruption } = repair;
+    this.#leaveIsr(repair, checked, source, (isApplied, image) => {
+      // Otherwise this replica catches up with its old log and tries again.
+      const isSafe = isApplied && image.leader === source && !image.isr.includes(self) && fitsRefill(partition);
+      if (!isSafe) return this.#retry(repair);
+      SIMULATION: globalThis.chronikSometimes?.("the scrubber repairs a log");
+      logger.warn("repairing a corrupt log from a verified replica", { ...fieldsOf(partition), source });
+      this.#repairs.delete(repair);
       onRepair();
-      repair.corruption.quarantine();
+      corruption.quarantine();
+    });
+  }
+
+  /** Makes `source` the leader and removes this replica from the ISR, unless the partition has changed since `checked`. */
+  #leaveIsr(
+    repair: Repair,
+    { partitionEpoch }: PartitionImage,
+    source: NodeId,
+    done: (isApplied: boolean, image: PartitionImage) => void,
+  ): void {
+    const { self: nodeId, incarnation, metadata } = this.#options;
+    const node = metadata.image.nodes.get(nodeId);
+    if (node?.incarnation !== incarnation || !this.#isCurrent(repair)) return this.#retry(repair);
+    const { nodeEpoch } = node;
+    const command = {
+      kind: "repairReplica",
+      nodeId,
+      nodeEpoch,
+      ...repair.partition.key,
+      source,
+      partitionEpoch,
+    } as const;
+    metadata.propose(command, { timeoutMs: Number.POSITIVE_INFINITY }, ({ error }) => {
+      this.#continue(repair, (image) => done(error === errorCodes.NONE, image));
     });
   }
 
   #postpone(repair: Repair, reason: string): void {
     SIMULATION: globalThis.chronikSometimes?.("the scrubber postpones a repair");
     if (repair.obstacle !== reason) {
-      const message = "a corrupt log cannot be repaired safely now; it stays in service, and the repair is retried";
-      this.#options.logger.error(message, { ...fieldsOf(repair.partition), reason });
+      const { partition, corruption, isLost } = repair;
+      const message = isLost
+        ? "corrupt records cannot be repaired; the rest of the log stays in service. To drop them, stop the node and " +
+          "run chronik log repair with --drop-corrupt"
+        : "a corrupt log cannot be repaired safely now; it stays in service, and the repair is retried";
+      const offsets = { offset: corruption.offset, lastOffset: corruption.endOffset - 1 };
+      this.#options.logger.error(message, { ...fieldsOf(partition), ...offsets, reason });
     }
     repair.obstacle = reason;
-    repair.unusable.clear();
-    this.#retry(repair, RETRY_MS);
+    this.#retry(repair);
   }
 
-  #retry(repair: Repair, delayMs: number): void {
-    repair.timer = this.#options.timers.set(delayMs, () => this.#attempt(repair));
+  #retry(repair: Repair): void {
+    this.#after(repair, repair.retryMs, (image) => this.#attempt(repair, image));
+    repair.retryMs = Math.min(RETRY_MS_MAX, 2 * repair.retryMs);
   }
 
-  #isActive(repair: Repair): boolean {
-    return this.#repairs.get(repair.partition) === repair;
+  #after(repair: Repair, delayMs: number, step: (image: PartitionImage) => void): void {
+    if (!this.#repairs.has(repair)) return;
+    repair.timer = this.#options.timers.set(delayMs, () => this.#continue(repair, step));
+  }
+
+  /** Takes the next step with the current image, or ends the repair if it is no longer needed. */
+  #continue(repair: Repair, step: (image: PartitionImage) => void): void {
+    if (this.#repairs.has(repair) && this.#isCurrent(repair)) step(this.#imageOf(repair.partition)!);
+    else this.#repairs.delete(repair);
+  }
+
+  #isCurrent(repair: Repair): boolean {
+    const { key } = repair.partition;
+    // An unclean election recreates a replica with the same log.
+    const partition = this.#options.replicas.partition(key.topicId, key.partition);
+    if (partition === undefined || this.#imageOf(partition) === undefined) return false;
+    repair.partition = partition;
+    return repair.corruption.isCurrent();
+  }
+
+  #containing(partition: Partition, offset: number): Repair | undefined {
+    for (const repair of this.#repairs) {
+      const { corruption } = repair;
+      const contains = corruption.offset <= offset && offset < corruption.endOffset;
+      if (contains && this.#isCurrent(repair) && repair.partition === partition) return repair;
+    }
+    return undefined;
   }
 
   /** The partition's own image can lag behind the metadata. */

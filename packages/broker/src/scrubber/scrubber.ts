@@ -1,6 +1,6 @@
 import type { NodeId } from "@chronik/raft-core";
 import type { Wal } from "@chronik/wal";
-import type { LogVerdict, Scan, ScanPosition, ScanStep } from "@chronik/wal/internal";
+import type { LogCorruption, LogVerdict, Scan, ScanPosition, ScanStep } from "@chronik/wal/internal";
 import type { DurableRaftLog } from "@chronik/wal/raft";
 import type { ScrubberOptions } from "../config/broker-options.ts";
 import { partitionId } from "../metadata/partition-id.ts";
@@ -8,14 +8,18 @@ import type { Metadata } from "../metadata/ports.ts";
 import type { Partition } from "../partition/partition.ts";
 import type { ReplicaManager } from "../partition/replica-manager.ts";
 import type { Address, BrokerPorts, LogFields } from "../ports.ts";
+import { BatchCopies } from "./batch-copies.ts";
 import type { StorageFinding } from "./findings.ts";
 import { readPositions, type ScrubPosition, writePositions } from "./position-file.ts";
 import { fieldsOf, Repairs } from "./repairs.ts";
 import { ScanRunner } from "./scan-runner.ts";
 import { SourceVerifier } from "./source-verifier.ts";
 import { type RewritableFile, StartupFiles } from "./startup-files.ts";
+import { Suspects } from "./suspects.ts";
 import { decodeVerifyRequest, encodeVerifyResponse } from "./verify-request.ts";
 
+/** The default pause between two passes. */
+export const SCRUB_INTERVAL_MS = 3_600_000;
 /** A read of this size takes about a millisecond. */
 const STEP_BYTES = 128 * 1024;
 /** Minimum rate, in steps per second, at which a log is verified for a repair: 32 MiB/s with the default step. */
@@ -41,7 +45,7 @@ export interface ScrubberInit {
   /** `meta.properties`. */
   readonly format: RewritableFile;
   readonly metadata: Metadata;
-  readonly replicas: Pick<ReplicaManager, "all" | "partition">;
+  readonly replicas: Pick<ReplicaManager, "all" | "partition" | "fitsRefill">;
   readonly addressOf: (node: NodeId) => Address | undefined;
 }
 
@@ -61,12 +65,12 @@ export class Scrubber {
   readonly #repairRunner: ScanRunner;
   readonly #repairs: Repairs;
   readonly #verifier: SourceVerifier;
+  readonly #copies: BatchCopies;
+  readonly #suspects: Suspects;
   #isStarted = false;
   /** The rate at which the current pass was started. */
   #bytesPerSecond = 0;
   #position: ScrubPosition | null = null;
-  /** Corruption that the previous process left unrepaired, until it has been checked again. */
-  #suspects: ScrubPosition[] = [];
   #savedMs = 0;
   #cannotSave = false;
 
@@ -80,11 +84,26 @@ export class Scrubber {
     };
     const shared = { ...ports, wal, stepBytes, onRead };
     this.#runner = new ScanRunner({ ...shared, bytesPerSecond });
-    this.#repairRunner = new ScanRunner({
-      ...shared,
-      bytesPerSecond: () => Math.max(bytesPerSecond(), REPAIR_STEPS_PER_SECOND * stepBytes),
+    const urgent = { ...shared, bytesPerSecond: () => Math.max(bytesPerSecond(), REPAIR_STEPS_PER_SECOND * stepBytes) };
+    this.#repairRunner = new ScanRunner(urgent);
+    this.#copies = new BatchCopies(init);
+    this.#suspects = new Suspects({
+      ...{ wal, stepBytes },
+      runner: new ScanRunner(urgent),
+      onOutcome: ({ partition, isRead }, outcome) => {
+        if (outcome instanceof Error) this.#skipped(outcome, fieldsOf(partition));
+        else if (this.#repairs.add(partition, outcome, { isRead })) this.#reportLog(partition, outcome);
+      },
     });
-    this.#repairs = new Repairs({ ...init, ...ports, onRepair: () => this.totals.repairs++ });
+    this.#repairs = new Repairs({
+      ...{ ...init, ...ports },
+      copies: this.#copies,
+      fitsRefill: (partition) => init.replicas.fitsRefill(partition),
+      verify: (partition, { endOffset, position }) => {
+        this.#suspects.add({ partition, offset: endOffset - 1, position, isRead: false });
+      },
+      onRepair: () => this.totals.repairs++,
+    });
     this.startupFiles = new StartupFiles({
       ...{ ...init, ...shared },
       report: (what, fields) => this.#report(what, fields),
@@ -109,7 +128,15 @@ export class Scrubber {
 
   /** Call it once the replicas are open. */
   start(): void {
+    const { ports, dataDir, replicas } = this.#init;
     this.#isStarted = true;
+    const [position = null, ...unrepaired] = readPositions(ports.disk, dataDir);
+    this.#position = position;
+    const partitions = new Map(replicas.all().map((partition) => [partitionId(partition.key), partition]));
+    for (const { log, ...place } of unrepaired) {
+      const partition = partitions.get(log);
+      if (partition !== undefined) this.#suspects.add({ ...place, partition, isRead: false });
+    }
     this.#restart(Math.min(this.#init.options.intervalMs, START_DELAY_MS_MAX));
   }
 
@@ -123,13 +150,21 @@ export class Scrubber {
     this.#runner.stop();
     this.#repairRunner.stop();
     this.#save();
+    this.#suspects.stop();
     this.#repairs.stop();
+    this.#copies.stop();
   }
 
-  /** Handles another node's request to verify a log, even while the rate is 0. Returns false for other requests. */
+  /** Called when a read has met a corrupt batch. See `OpenWalOptions.onCorruptRead`. */
+  readFailed(partition: Partition, place: ScanPosition): void {
+    if (!this.#isStarted || this.#repairs.readFailed(partition, place.offset)) return;
+    this.#suspects.add({ ...place, partition, isRead: true });
+  }
+
+  /** Handles the requests of another node's repairs, even while the rate is 0. Returns false for other requests. */
   asked(bytes: Uint8Array, respond: (bytes: Uint8Array) => void): boolean {
     const request = decodeVerifyRequest(bytes);
-    if (request === undefined) return false;
+    if (request === undefined) return this.#copies.asked(bytes, respond);
     const { self, replicas } = this.#init;
     const isServed = this.#isStarted && request.source === self;
     const partition = isServed ? replicas.partition(request.topicId, request.partition) : undefined;
@@ -149,24 +184,15 @@ export class Scrubber {
   }
 
   *#pass(): Scan<void> {
-    const { replicas, ports, dataDir } = this.#init;
+    const { replicas } = this.#init;
     const keys = new Map(replicas.all().map(({ key }) => [partitionId(key), key]));
-    if (this.#position === null) {
-      const [position = this.#randomPosition(), ...suspects] = readPositions(ports.disk, dataDir);
-      this.#position = position;
-      this.#suspects = suspects;
-    }
+    this.#position ??= this.#randomPosition();
     const origin = this.#position;
     const servedPartition = (log: string) => {
       const key = keys.get(log);
       const partition = key && replicas.partition(key.topicId, key.partition);
       return partition?.fault === null ? partition : undefined;
     };
-    for (const from of [...this.#suspects]) {
-      const partition = servedPartition(from.log);
-      if (partition !== undefined) yield* this.#scanLog(partition, { from, toOffset: from.offset });
-      this.#suspects.shift();
-    }
     const logs = [...keys.keys(), NODE_FILES].sort();
     const visits: { log: string; from?: ScanPosition; toOffset?: number }[] = [
       ...logs.filter((log) => log >= origin.log).map((log) => (log === origin.log ? { log, from: origin } : { log })),
@@ -204,28 +230,33 @@ export class Scrubber {
     part: { from?: ScanPosition; toOffset?: number; onProgress?: (offset: number, position: number) => void },
   ): Scan<LogVerdict | Error> {
     const { wal, ports } = this.#init;
-    let verdict: LogVerdict;
+    let first: LogCorruption | undefined;
     try {
-      verdict = yield* wal.scrubLog(partition.key, {
-        ...part,
-        stepBytes: this.#stepBytes,
-        onIndexRebuilt: (mismatch) => {
-          ports.logger.warn("the scrubber rebuilt an incorrect index", { ...fieldsOf(partition), ...mismatch });
-        },
-      });
+      for (let { from } = part; ; ) {
+        const verdict = yield* wal.scrubLog(partition.key, {
+          ...part,
+          ...(from && { from }),
+          stepBytes: this.#stepBytes,
+          onIndexRebuilt: (mismatch) => {
+            ports.logger.warn("the scrubber rebuilt an incorrect index", { ...fieldsOf(partition), ...mismatch });
+          },
+        });
+        if (typeof verdict === "string") return first ?? verdict;
+        first ??= verdict;
+        this.#repairs.add(partition, verdict, { isRead: false });
+        this.#reportLog(partition, verdict);
+        from = { offset: verdict.endOffset, position: verdict.endPosition };
+      }
     } catch (error) {
       this.#skipped(error as Error, fieldsOf(partition));
       return error as Error;
     }
-    if (typeof verdict !== "string") {
-      const { file, position, offset, reason } = verdict;
-      this.#report("a partition log", { ...fieldsOf(partition), offset, file, position, reason });
-      this.#repairs.add(partition, verdict);
-      this.#save();
-    } else if (verdict === "intact" && part.toOffset === undefined && !part.from?.offset) {
-      this.#repairs.remove(partition);
-    }
-    return verdict;
+  }
+
+  #reportLog(partition: Partition, { file, position, offset, endOffset, reason }: LogCorruption): void {
+    const place = { offset, lastOffset: endOffset - 1, file, position };
+    this.#report("a partition log", { ...fieldsOf(partition), ...place, reason });
+    this.#save();
   }
 
   #report(what: string, fields: LogFields): void {
@@ -245,13 +276,15 @@ export class Scrubber {
 
   #save(): void {
     const { ports, dataDir } = this.#init;
-    if (this.#position === null) return;
+    const unrepaired = [
+      ...this.#repairs.pending.map(({ partition, corruption }) => ({ ...corruption, partition })),
+      ...this.#suspects.pending,
+    ].map(({ partition, offset, position }) => ({ log: partitionId(partition.key), offset, position }));
+    if (this.#position === null && unrepaired.length === 0) return;
+    this.#position ??= this.#randomPosition();
     this.#savedMs = ports.clock.monotonicMs();
-    const unrepaired = this.#repairs.pending
-      .map(({ partition, corruption }) => ({ log: partitionId(partition.key), offset: corruption.offset, position: 0 }))
-      .filter(({ log }) => this.#suspects.every((suspect) => suspect.log !== log));
     try {
-      writePositions(ports.disk, dataDir, [this.#position, ...unrepaired, ...this.#suspects]);
+      writePositions(ports.disk, dataDir, [this.#position, ...unrepaired]);
       this.#cannotSave = false;
     } catch (error) {
       const { message: reason } = error as Error;

@@ -750,11 +750,11 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
   {
     name: "the scrubber discards a copy although no other replica is intact",
     package: "broker",
-    find: 'if (response === "intact") return this.#leave(',
-    replace: 'if (response !== "pending") return this.#leave(',
+    find: 'else if (response === "intact") this.#refill(',
+    replace: 'else if (response !== "pending") this.#refill(',
     test: {
       file: "packages/simulator/src/cluster/scrubber.sim.test.ts",
-      name: "discards nothing if all replicas are corrupt in different places",
+      name: "discards nothing if all replicas need a refill",
     },
   },
   {
@@ -764,17 +764,17 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
     replace: "if (partition.partitionEpoch < partitionEpoch) {",
     test: {
       file: "packages/simulator/src/cluster/scrubber.sim.test.ts",
-      name: "repairs two corrupt replicas one after the other",
+      name: "refills two corrupt replicas one after the other",
     },
   },
   {
-    name: "a refill takes the last copy offline",
+    name: "a repair ignores the retained copies of other replicas",
     package: "broker",
-    find: "const staysOnline = inSync.length === 1 &&",
-    replace: "const staysOnline = inSync.length === 0 &&",
+    find: "if (batches.length > 0) return batches;",
+    replace: "if (batches.length < 0) return batches;",
     test: {
       file: "packages/simulator/src/cluster/scrubber.sim.test.ts",
-      name: "keeps the last log in service if the source dies during the refill",
+      name: "repairs the last log from a retained copy if the source dies during a refill",
     },
   },
   {

@@ -128,4 +128,7 @@ export const KNOWN_MARKS: readonly string[] = [
   "the scrubber postpones a repair",
   "the scrubber rebuilds an index",
   "the scrubber repairs a log",
+  "corrupt batches are overwritten with copies",
+  "a leader with corrupt batches hands its partition over",
+  "a new replica waits for disk space",
 ];

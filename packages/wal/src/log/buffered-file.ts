@@ -39,6 +39,16 @@ export class BufferedFile implements DiskFile, FlushTarget {
     return this.#flushEnd !== null;
   }
 
+  /** The file itself, for writes below the buffered bytes. */
+  get file(): DiskFile {
+    return this.#file;
+  }
+
+  /** Whether bytes below `end` are buffered. */
+  holds(end: number): boolean {
+    return !this.#isEmpty && this.#start < end;
+  }
+
   /** Like {@link write}, but buffers the bytes if they follow the buffered ones and the budget allows it. */
   append(buffers: readonly Uint8Array[], position: number): void {
     let end = position;

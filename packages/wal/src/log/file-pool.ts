@@ -224,6 +224,21 @@ export class PooledFile {
   }
 
   /**
+   * Synchronously replaces bytes that were appended earlier.
+   *
+   * @throws FileBusyError or TooManyFilesError if the caller must try again later.
+   */
+  overwrite(bytes: Uint8Array, position: number): void {
+    this.#pool.admit(this);
+    if (this.#buffered?.holds(position + bytes.length)) {
+      this.requireNoFlush();
+      this.flushNow();
+    }
+    (this.#buffered?.file ?? this.handle).write([bytes], position);
+    this.#wrote([bytes]);
+  }
+
+  /**
    * Paces a background writer. Returns true if it must wait: `done` is then called, possibly synchronously, once its
    * writes so far are synced.
    */

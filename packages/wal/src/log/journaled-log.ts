@@ -103,6 +103,7 @@ export class JournaledLog implements OwnedLog {
     this.#reader = new LogReader(this, {
       files: this.#files,
       epochAt: (offset) => this.#epochs.at(offset),
+      corruptRead: owner.corruptRead,
       catchUp: () => {
         this.#catchUp();
         this.#condition.requireOnline();

@@ -44,6 +44,8 @@ export interface LogOwner {
   syncDirectory(directory: string, done: Done): void;
   /** Reports that the log went offline or was quarantined. */
   faulted(log: OwnedLog, error: WalError): void;
+  /** See `OpenWalOptions.onCorruptRead`. */
+  readonly corruptRead?: ((log: OwnedLog, place: { offset: number; position: number }) => void) | undefined;
   /** Reports that a corrupt state snapshot was removed. */
   snapshotRejected(log: OwnedLog, path: string): void;
   /** Reports that the log waits for disk space or a descriptor. The owner must call {@link OwnedLog.retry} later. */

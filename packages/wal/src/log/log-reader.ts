@@ -1,7 +1,8 @@
-import { CorruptionError, OffsetOutOfRangeError } from "../errors.ts";
+import { CorruptionError, isDataLoss, OffsetOutOfRangeError } from "../errors.ts";
+import { faultOf } from "./fault.ts";
 import type { LogFiles } from "./log-files.ts";
-import type { OwnedLog } from "./log-owner.ts";
-import type { StoreRange } from "./segment-store.ts";
+import type { LogOwner, OwnedLog } from "./log-owner.ts";
+import type { SegmentStore, StoreRange } from "./segment-store.ts";
 import type { BatchInfo, LoadedPart, ReadRange } from "./types.ts";
 
 const NOTHING = new Uint8Array(0);
@@ -9,6 +10,7 @@ const NOTHING = new Uint8Array(0);
 interface Access {
   readonly files: LogFiles;
   readonly epochAt: (offset: number) => number;
+  readonly corruptRead: LogOwner["corruptRead"];
   /** Brings the files up to date. Throws if the log is not online. */
   catchUp(): void;
   /** Runs `work` on the files. An error takes the log out of service, unless it is a lack of space or descriptors. */
@@ -28,21 +30,12 @@ export class LogReader {
   read(range: ReadRange): Uint8Array {
     const whole = this.#readable(range);
     if (whole === null) return this.#access.files.waiting?.read(range) ?? NOTHING;
-    const read = this.#access.onFiles((files) => {
-      try {
-        return files.segments.read(whole);
-      } catch (error) {
-        if (range.staysOnline === true && error instanceof CorruptionError) return error;
-        throw error;
-      }
-    });
-    if (read instanceof CorruptionError) throw read;
-    return read;
+    return this.#onSegments(range, (segments) => segments.read(whole));
   }
 
   readInto(range: ReadRange, target: Uint8Array): number {
     const whole = this.#readable(range);
-    if (whole !== null) return this.#access.onFiles((files) => files.segments.readInto(whole, target));
+    if (whole !== null) return this.#onSegments(range, (segments) => segments.readInto(whole, target));
     const bytesMax = Math.min(range.bytesMax, target.length);
     const waiting = this.#access.files.waiting?.read({ ...range, bytesMax }) ?? NOTHING;
     if (waiting.length > target.length) return -waiting.length;
@@ -63,7 +56,7 @@ export class LogReader {
   sizeBetween(offset: number, endOffset: number): number {
     const whole = this.#readable({ offset, endOffset, bytesMax: 0 });
     if (whole === null) return this.#access.files.waiting === null ? 0 : Number.POSITIVE_INFINITY;
-    return this.#access.onFiles((files) => files.segments.sizeBetween(offset, whole.endOffset));
+    return this.#onSegments({ offset }, (segments) => segments.sizeBetween(offset, whole.endOffset));
   }
 
   offsetForTimestamp(
@@ -75,9 +68,44 @@ export class LogReader {
     this.#access.catchUp();
     if (log.readableEndOffset <= log.logStartOffset) return undefined;
     const from = Math.max(fromOffset, log.logStartOffset);
-    const place = this.#access.onFiles((files) => files.segments.firstBatchAt(timestampMs, from, walkBytesMax));
+    const place = this.#onSegments({ offset: from }, (segments) =>
+      segments.firstBatchAt(timestampMs, from, walkBytesMax),
+    );
     if (place === undefined) return this.#access.files.waiting?.firstBatchAt(timestampMs, from);
     return place.lastOffset < log.readableEndOffset ? place : undefined;
+  }
+
+  /** Runs a read. See `ReadRange.staysOnline` for what corruption does to the log. */
+  #onSegments<Result>(
+    { offset, staysOnline }: Pick<ReadRange, "offset" | "staysOnline">,
+    read: (segments: SegmentStore) => Result,
+  ): Result {
+    const { onFiles, corruptRead } = this.#access;
+    const result = onFiles(({ segments }) => {
+      try {
+        return read(segments);
+      } catch (cause) {
+        if (!(staysOnline ?? corruptRead !== undefined)) throw cause;
+        const fault = faultOf(cause, this.#log);
+        const isCorrupt = fault instanceof CorruptionError;
+        const segment = isCorrupt ? segments.segmentIn(fault.file) : segments.segmentOf(offset);
+        if (segment === undefined || !(isCorrupt || (staysOnline === true && isDataLoss(cause)))) throw cause;
+        const location = {
+          file: segment.file.path,
+          position: isCorrupt ? fault.position : segment.positionBefore(offset),
+        };
+        const error = new CorruptionError(
+          "corruptBatch",
+          location,
+          isCorrupt ? fault.reason : (cause as Error).message,
+        );
+        const isInside = offset >= segment.baseOffset && offset < segment.endOffset;
+        corruptRead?.(this.#log, { offset: isInside ? offset : segment.baseOffset, position: location.position });
+        return error;
+      }
+    });
+    if (result instanceof CorruptionError) throw result;
+    return result;
   }
 
   /** Applies defaults to the range. Returns null if the segments have nothing to read in it. */

@@ -95,11 +95,11 @@ export interface PartitionLog extends ReplicaLog {
 
   /**
    * See {@link ReplicaLog.read}. To avoid blocking the event loop, a read stops at the end of a segment or after 4 MiB,
-   * so it may return less than is available.
+   * so it may return less than is available. It verifies every batch, and stops before a corrupt one.
    *
    * @throws OffsetOutOfRangeError outside `[logStartOffset, logEndOffset]`.
-   * @throws WalError `partitionOffline`, `partitionQuarantined` or `closed`, or `diskFull` if no file descriptor is
-   * available.
+   * @throws WalError `partitionOffline`, `partitionQuarantined`, `corruptBatch` or `closed`, or `diskFull` if no file
+   * descriptor is available.
    */
   read(range: ReadRange): Uint8Array;
 

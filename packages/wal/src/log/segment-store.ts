@@ -2,6 +2,7 @@ import { assert, isShortage } from "../errors.ts";
 import type { Replacement } from "../frames.ts";
 import type { BatchFrame } from "../ports.ts";
 import { isLargeBatch } from "./append-ahead.ts";
+import type { CorruptRange } from "./corrupt-ranges.ts";
 import type { WrittenRun } from "./effects.ts";
 import type { PooledFile } from "./file-pool.ts";
 import { finishReplacement } from "./finish-replacement.ts";
@@ -221,33 +222,44 @@ export class SegmentStore {
     return bytes.subarray(0, this.#wholeBatches(range, location, bytes, wanted));
   }
 
-  /** Validates the bytes read at `location` and returns the length of the whole batches below the end of the range. */
+  /**
+   * Verifies the bytes read at `location`, which start with a whole batch. Returns the length of the whole batches
+   * below the end of the range and before any corruption. Throws if the first batch is corrupt.
+   */
   #wholeBatches(range: StoreRange, location: BatchLocation, target: Uint8Array, wanted: number): number {
     const { framing } = this.#home.context;
     const { segment, position } = location;
     let end = 0;
     let { offset } = location;
-    while (end + framing.headerBytes <= wanted) {
+    let problem: string | null = null;
+    while (problem === null && end + framing.headerBytes <= wanted) {
       const frame = framing.frame(target, end);
-      if (frame?.baseOffset !== offset) throw segment.damage(position + end, `offset ${offset} should start here`);
-      if (frame.lastOffset >= range.endOffset || end + frame.sizeBytes > wanted) break;
-      if (segment.isCold(position + end)) {
-        if (!framing.verify(target.subarray(end, end + frame.sizeBytes))) {
-          throw segment.damage(position + end, `the checksum of the batch with offset ${offset} does not match`);
-        }
+      if (frame?.baseOffset !== offset) problem = `offset ${offset} should start here`;
+      else if (frame.lastOffset >= range.endOffset || end + frame.sizeBytes > wanted) break;
+      else if (!framing.verify(target.subarray(end, end + frame.sizeBytes))) {
+        problem = `the checksum of the batch with offset ${offset} does not match`;
+      } else if (frame.leaderEpoch !== range.epochAt(frame.lastOffset)) {
         // Kafka's checksum excludes the epoch, because leaders stamp it.
-        if (frame.leaderEpoch !== range.epochAt(frame.lastOffset)) {
-          throw segment.damage(
-            position + end,
-            `the batch with offset ${offset} has unexpected leader epoch ${frame.leaderEpoch}`,
-          );
-        }
+        problem = `the batch with offset ${offset} has unexpected leader epoch ${frame.leaderEpoch}`;
+      } else {
+        end += frame.sizeBytes;
+        offset = frame.lastOffset + 1;
       }
-      end += frame.sizeBytes;
-      offset = frame.lastOffset + 1;
     }
+    if (problem !== null && end === 0) throw segment.damage(position, problem);
     this.#hint({ offset, segment, position: position + end });
     return end;
+  }
+
+  /** See `LogCorruption.overwrite`. */
+  overwrite(segment: Segment, range: CorruptRange, batches: Uint8Array): void {
+    this.#forgetHints();
+    segment.overwrite(range, batches);
+  }
+
+  /** Returns the segment that is stored in this file, if any. */
+  segmentIn(path: string): Segment | undefined {
+    return this.#segments.find(({ file }) => file.path === path);
   }
 
   /** See `PartitionLog.sizeBetween`. */

@@ -1,6 +1,7 @@
-import { CorruptionError } from "../errors.ts";
+import { CorruptionError, isDataLoss } from "../errors.ts";
 import type { BatchFrame } from "../ports.ts";
 import type { BatchWalk } from "./batch-walk.ts";
+import { type CorruptRange, CorruptRanges } from "./corrupt-ranges.ts";
 import type { PooledFile } from "./file-pool.ts";
 import { SEGMENT_FILE_KINDS, type SegmentFileKind } from "./kafka-files.ts";
 import { SegmentAge } from "./segment-age.ts";
@@ -18,8 +19,9 @@ interface LocatedBatch {
 
 /** Relative offsets and positions are signed 32-bit integers in Kafka's files. */
 const INT32_MAX = 2 ** 31 - 1;
+/** Maximum number of index entries that are checked to find an intact header before corruption. */
+const ENTRIES_TRIED_MAX = 64;
 const NO_TIME: TimeEntry = { timestamp: -1, lastOffset: -1 };
-const UNVERIFIED = Number.POSITIVE_INFINITY;
 
 /**
  * One segment of a log: the `.log` file and its two indexes.
@@ -34,6 +36,7 @@ const UNVERIFIED = Number.POSITIVE_INFINITY;
 export class Segment {
   readonly baseOffset: number;
   readonly file: PooledFile;
+  readonly corrupt = new CorruptRanges();
   readonly #context: SegmentContext;
   readonly #home: SegmentHome;
   readonly #settings: LogSettings;
@@ -48,8 +51,8 @@ export class Segment {
   truncations = 0;
   /** The batch being written ahead, and how much of it is already on disk. */
   #ahead: { readonly batch: WeakRef<Uint8Array>; readonly endBytes: number } | null = null;
-  /** Bytes from this position on were written by this process. Earlier ones are verified when read. */
-  #writtenFrom: number;
+  /** Whether the indexes were rebuilt without a corrupt range, whose timestamps they then lack. */
+  #hasUnindexedRange = false;
 
   constructor(home: SegmentHome, state: SegmentState, file?: PooledFile) {
     const { context } = home;
@@ -62,7 +65,6 @@ export class Segment {
     this.#sizeBytes = state.sizeBytes;
     this.#max = latestOf(state);
     this.#writtenMs = writtenMs(state) ?? context.wallClock.nowMs();
-    this.#writtenFrom = state.sizeBytes;
     this.#indexes = new SegmentIndexes(home, state.baseOffset);
     this.#age = new SegmentAge(context.wallClock, () => {
       this.#start();
@@ -100,14 +102,11 @@ export class Segment {
     };
   }
 
-  /** Whether the bytes at `position` may have been corrupted on disk since they were last verified. */
-  isCold(position: number): boolean {
-    return position < this.#writtenFrom;
-  }
-
-  /** Verifies a cold batch before its header is trusted. Throws a `CorruptionError` on a mismatch. */
-  requireIntact(position: number, frame: BatchFrame): void {
-    if (this.isCold(position)) this.#verify(position, frame);
+  /** Verifies a batch before its header is trusted. Throws a `CorruptionError` on a mismatch. */
+  requireIntact(position: number, { sizeBytes }: BatchFrame): void {
+    const batch = this.#context.allocate(sizeBytes).subarray(0, sizeBytes);
+    this.file.handle.read(batch, position);
+    if (!this.#context.framing.verify(batch)) throw this.damage(position, "the checksum of the batch does not match");
   }
 
   /** Whether the offset fits an index entry. */
@@ -170,6 +169,11 @@ export class Segment {
   locate(offset: number, intactEndOffset = this.#endOffset): LocatedBatch {
     this.#start();
     const entry = this.#indexes.offsets.lookup(offset);
+    const corrupt = this.corrupt.before(offset);
+    if (corrupt !== undefined && corrupt.endPosition > (entry?.position ?? 0)) {
+      const { endPosition: from, endOffset } = corrupt;
+      return this.#seek(offset, from, this.#frameAt(from, endOffset));
+    }
     const indexed = entry && this.#walk.frameAt(entry.position);
     if (entry && indexed?.lastOffset !== entry.lastOffset) {
       this.#rebuildIndexes(intactEndOffset);
@@ -186,6 +190,39 @@ export class Segment {
   /** Returns a position from which to scan for `offset`, based on an unverified index entry. */
   positionBefore(offset: number): number {
     return offset === this.baseOffset ? 0 : (this.#indexes.offsets.lookup(offset)?.position ?? 0);
+  }
+
+  /** Returns the start of a batch at or before both the offset and the position, although the file may be corrupt. */
+  batchBefore(offset: number, position: number): { offset: number; position: number } {
+    const corrupt = this.corrupt.before(offset);
+    const isPassed = corrupt !== undefined && corrupt.endPosition <= position;
+    const first = {
+      offset: isPassed ? corrupt.endOffset : this.baseOffset,
+      position: isPassed ? corrupt.endPosition : 0,
+    };
+    try {
+      const { offsets } = this.#indexes;
+      this.#start();
+      let entry = offsets.before(Math.min(position, this.positionBefore(offset)));
+      for (let tries = 0; entry !== null && entry.position > first.position && tries < ENTRIES_TRIED_MAX; tries++) {
+        const frame = this.#walk.frameAt(entry.position);
+        if (frame?.lastOffset === entry.lastOffset) return { offset: frame.baseOffset, position: entry.position };
+        entry = offsets.before(entry.position - 1);
+      }
+    } catch (error) {
+      // The scan that follows reports it.
+      if (!isDataLoss(error)) throw error;
+    }
+    return first;
+  }
+
+  /** Replaces corrupt bytes with intact batches of the same size. The file is then dirty. */
+  overwrite(range: CorruptRange, batches: Uint8Array): void {
+    this.file.overwrite(batches, range.position);
+    if (!this.#hasUnindexedRange) return;
+    // The next lookup finds that entries are missing, and adds them.
+    this.#indexes.truncate(range.position, range.offset);
+    this.#indexes.store();
   }
 
   /**
@@ -227,7 +264,7 @@ export class Segment {
     this.truncations++;
     this.#sizeBytes = position;
     this.#endOffset = offset;
-    this.#writtenFrom = Math.min(this.#writtenFrom, position);
+    this.corrupt.remove(position, Number.POSITIVE_INFINITY);
     if (this.file.handle.size() > position) this.file.truncate(position);
     if (this.#max.lastOffset >= offset) this.#indexFrom(offset);
   }
@@ -249,7 +286,7 @@ export class Segment {
     let offset: number | undefined;
     while (position < this.#sizeBytes) {
       const frame = this.#frameAt(position, offset);
-      this.#verify(position, frame);
+      this.requireIntact(position, frame);
       position += frame.sizeBytes;
       offset = frame.lastOffset + 1;
     }
@@ -293,6 +330,16 @@ export class Segment {
     this.#start();
     try {
       while (next < endOffset) {
+        const corrupt = this.corrupt.startingAt(position);
+        if (corrupt !== undefined) {
+          this.#hasUnindexedRange = true;
+          if (max.timestamp > this.#max.timestamp && max.lastOffset >= next && max.lastOffset < corrupt.endOffset) {
+            this.#max = max;
+          }
+          position = corrupt.endPosition;
+          next = corrupt.endOffset;
+          continue;
+        }
         const frame = this.#frameAt(position, next);
         this.requireIntact(position, frame);
         this.#index(frame, position);
@@ -324,7 +371,6 @@ export class Segment {
   seal(): void {
     this.#dropAhead();
     if (this.#max.timestamp >= 0) this.#indexes.times.appendLarger(this.#max);
-    this.#writtenFrom = UNVERIFIED;
     this.#closeIndexes();
   }
 
@@ -395,12 +441,6 @@ export class Segment {
     return frame;
   }
 
-  #verify(position: number, { sizeBytes }: BatchFrame): void {
-    const batch = this.#context.allocate(sizeBytes).subarray(0, sizeBytes);
-    this.file.handle.read(batch, position);
-    if (!this.#context.framing.verify(batch)) throw this.damage(position, "the checksum of the batch does not match");
-  }
-
   /** Scans forward to the batch that contains `offset`. `passed` is the position of the preceding batch. */
   #seek(offset: number, position: number, frame: BatchFrame): LocatedBatch & { readonly passed: number } {
     let passed = position;
@@ -428,7 +468,7 @@ export class Segment {
   /** Returns the last time index entry below `timestamp`, verified against its batch. */
   #timeBefore(timestamp: number): TimeEntry | null {
     const entry = this.#indexes.times.before(timestamp);
-    if (entry === null || this.#batchOf(entry)) return entry;
+    if (entry === null || this.corrupt.containing(entry.lastOffset) || this.#batchOf(entry)) return entry;
     this.#rebuildIndexes();
     return this.#indexes.times.before(timestamp);
   }
@@ -436,6 +476,7 @@ export class Segment {
   /** Returns the batch that a time index entry refers to, or null if they do not match. */
   #batchOf(entry: TimeEntry, endOffset = this.#endOffset): LocatedBatch | null {
     if (entry.lastOffset < this.baseOffset || entry.lastOffset >= endOffset) return null;
+    if (this.corrupt.containing(entry.lastOffset) !== undefined) return null;
     const located = this.locate(entry.lastOffset, endOffset);
     const { position, frame } = located;
     if (frame.lastOffset === entry.lastOffset && frame.maxTimestamp === entry.timestamp) return located;

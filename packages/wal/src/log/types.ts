@@ -22,7 +22,10 @@ export interface ReadRange {
   readonly endOffset?: number;
   /** The result of `PartitionLog.readAhead` for this offset. Ignored if stale. */
   readonly loaded?: LoadedPart;
-  /** If true, `read` throws on corruption without quarantining the log. Default: false. */
+  /**
+   * If true, corruption and read errors leave the log in service, and the read throws `corruptBatch`. If false,
+   * corruption quarantines it. By default, the log survives corruption only with `OpenWalOptions.onCorruptRead`.
+   */
   readonly staysOnline?: boolean;
 }
 

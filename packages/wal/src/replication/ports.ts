@@ -74,7 +74,7 @@ export interface Leading {
   readonly highWatermark: number;
   /** The nodes whose acknowledgements producers wait for. They are served before followers that are catching up. */
   readonly inSync: readonly number[];
-  /** Whether the log must stay in service even if a read for a follower finds corruption. Default: false. */
+  /** Whether the log must stay in service even if a read for a follower fails. See `ReadRange.staysOnline`. */
   readonly staysOnline?: boolean;
 }
 

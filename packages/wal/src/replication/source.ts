@@ -1,3 +1,4 @@
+import { WalError } from "../errors.ts";
 import type { BatchFraming, TimerHandle, Timers } from "../ports.ts";
 import { BatchReader, type BatchRun } from "./batch-reader.ts";
 import { CatchUpPace } from "./catch-up-pace.ts";
@@ -69,7 +70,10 @@ export class ReplicationSource {
         stillLeading: (subscription) => this.#stillLeading(subscription),
         unreadable: (subscription) => this.#readLater(subscription),
         fellBehind: (subscription) => this.#end(subscription, "sessionEnded"),
-        readFailed: (subscription, error) => this.#readFailed(subscription, error),
+        readFailed: (subscription, error) => {
+          this.#end(subscription, "logError");
+          this.#readFailed(subscription, error);
+        },
         loaded: (stream) => this.#wake(stream),
         exhausted: (stream) => this.#pace.exhausted(stream),
         yielded: (stream) => this.#resumeNextTurn(stream),
@@ -352,7 +356,9 @@ export class ReplicationSource {
 
   #readFailed(key: PartitionKey, error: Error): void {
     const { topicId, partition } = key;
-    for (const subscription of this.#followersOf(key)) this.#end(subscription, "logError");
+    // A corrupt batch stops only the followers that need it.
+    const isLocal = error instanceof WalError && error.code === "corruptBatch";
+    for (const subscription of isLocal ? [] : this.#followersOf(key)) this.#end(subscription, "logError");
     this.#host.readFailed({ topicId, partition }, error);
   }
 

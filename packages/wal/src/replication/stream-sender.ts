@@ -190,14 +190,18 @@ export class StreamSender {
   #read(
     stream: FollowerStream,
     subscription: Subscription,
-    { leading: { log, staysOnline = false }, bytesMax }: { readonly leading: Leading; readonly bytesMax: number },
+    { leading: { log, staysOnline }, bytesMax }: { readonly leading: Leading; readonly bytesMax: number },
   ): BatchRun | null {
     const offset = subscription.nextOffset;
     if (offset >= log.logEndOffset) {
       stream.rest(subscription);
       return null;
     }
-    const range = { offset, bytesMax: Math.min(this.#limits.messageBytesMax, bytesMax), staysOnline };
+    const range: { offset: number; bytesMax: number; staysOnline?: true } = {
+      offset,
+      bytesMax: Math.min(this.#limits.messageBytesMax, bytesMax),
+    };
+    if (staysOnline === true) range.staysOnline = true;
     const loaded = subscription.loaded?.part;
     subscription.loaded = null;
     try {

@@ -1,15 +1,27 @@
 import { CorruptionError } from "../errors.ts";
+import { splitBatches } from "../log/batches.ts";
+import type { CorruptRange } from "../log/corrupt-ranges.ts";
 import type { JournaledLog } from "../log/journaled-log.ts";
-import type { Corruption, Scan } from "./scan.ts";
-import { type ScanPosition, SegmentScan, type SegmentScanOptions } from "./segment-scan.ts";
+import type { Segment } from "../log/segment.ts";
+import type { Done } from "../log/types.ts";
+import type { ScanPosition } from "./next-batch.ts";
+import type { Corruption, FileVerdict, Scan } from "./scan.ts";
+import { SegmentScan, type SegmentScanOptions } from "./segment-scan.ts";
 
-/** Corruption in a log that is still in service. */
-export interface LogCorruption extends Corruption {
-  /** The first offset that is affected. */
-  readonly offset: number;
-  /** False once the corrupt records are deleted, or the log is out of service. */
+/** Consecutive corrupt batches in a log that is still in service. If the file is unreadable, the rest of it. */
+export interface LogCorruption extends Corruption, CorruptRange {
+  /** False once the batches are repaired or deleted, or the log is out of service. */
   isCurrent(): boolean;
-  /** Takes the log out of service, as a read of the corrupt batch would. */
+  /**
+   * Overwrites the corrupt bytes with another replica's copy of the batches, and syncs them. A crash can leave the
+   * range corrupt, but changes nothing else. Scan the range afterwards: the disk may not have kept the bytes.
+   *
+   * @returns False, without calling `done`, unless the batches are intact and have exactly the offsets, the leader
+   * epochs and the size of the range. Replicas differ in size if they were compacted differently.
+   * @throws The disk's error. The log stays in service.
+   */
+  overwrite(batches: Uint8Array, done: Done): boolean;
+  /** Takes the log out of service. */
   quarantine(): void;
 }
 
@@ -23,7 +35,7 @@ export interface LogScanOptions extends SegmentScanOptions {
   readonly toOffset?: number;
 }
 
-/** Verifies a log up to its first corruption. Unlike a read, it never takes the log out of service. */
+/** Verifies a log up to its first corruption. It never takes the log out of service. */
 export function* scanLog(log: JournaledLog, options: LogScanOptions): Scan<LogVerdict> {
   const endOffset = Math.min(log.readableEndOffset, (options.toOffset ?? Number.POSITIVE_INFINITY) + 1);
   let verdict: LogVerdict = "intact";
@@ -36,8 +48,15 @@ export function* scanLog(log: JournaledLog, options: LogScanOptions): Scan<LogVe
     if (segment.endOffset <= offset) return verdict;
     const segmentEndOffset = segment.endOffset;
     const scan = new SegmentScan(log, segment, options);
-    const found = yield* scan.run(from?.offset === offset && from.position > 0 ? from : undefined);
-    if (typeof found !== "string") return logCorruption(log, scan, found);
+    const isResumed = from !== undefined && from.offset > segment.baseOffset && from.position > 0;
+    const found = yield* measured(log, scan, yield* scan.run(isResumed ? from : undefined));
+    if (typeof found !== "string") {
+      if (found.isCurrent()) return found;
+      // Deleted records are never read again.
+      from = { offset: found.endOffset, position: found.endPosition };
+      offset = Math.max(found.endOffset, log.logStartOffset);
+      continue;
+    }
     if (found === "changed" && log.logStartOffset < segmentEndOffset) verdict = "changed";
     from = undefined;
     offset = Math.max(segmentEndOffset, log.logStartOffset);
@@ -45,13 +64,71 @@ export function* scanLog(log: JournaledLog, options: LogScanOptions): Scan<LogVe
   return log.state === "online" ? verdict : "changed";
 }
 
-function logCorruption(log: JournaledLog, scan: SegmentScan, corruption: Corruption): LogCorruption {
-  const { offset } = scan;
-  const startOffsetMax = Math.max(offset, log.logStartOffset);
+/**
+ * Verifies only the batches around a place in a segment.
+ *
+ * @param suspect The offset that could not be read, and the byte position at which the problem was noticed.
+ */
+export function* scanSuspect(log: JournaledLog, suspect: ScanPosition, options: SegmentScanOptions): Scan<LogVerdict> {
+  const segment = log.state === "online" ? log.store?.segmentOf(suspect.offset) : undefined;
+  if (segment === undefined || suspect.offset < segment.baseOffset || suspect.offset >= segment.endOffset) {
+    return "changed";
+  }
+  const scan = new SegmentScan(log, segment, options);
+  return yield* measured(log, scan, yield* scan.runAround(suspect));
+}
+
+function* measured(log: JournaledLog, scan: SegmentScan, found: FileVerdict): Scan<LogVerdict> {
+  if (typeof found === "string") return found;
+  const range = yield* scan.corruptRange();
+  if (range === null) return "changed";
+  const { segment } = scan;
+  const isCurrent = (): boolean =>
+    log.state === "online" &&
+    log.store?.segmentOf(range.offset) === segment &&
+    segment.corrupt.has(range) &&
+    range.endOffset > log.logStartOffset;
   return {
-    ...corruption,
-    offset,
-    isCurrent: () => scan.isCurrent && log.logStartOffset <= startOffsetMax,
-    quarantine: () => void log.fail(new CorruptionError("partitionQuarantined", corruption, corruption.reason)),
+    ...found,
+    ...range,
+    isCurrent,
+    overwrite: (batches, done) => {
+      if (!isCurrent() || !fits(log, range, batches)) return false;
+      overwrite(log, { segment, range, batches }, done);
+      return true;
+    },
+    quarantine: () => void log.fail(new CorruptionError("partitionQuarantined", found, found.reason)),
   };
+}
+
+/** Two batches with the same offsets and leader epoch have the same records, except for compaction (KIP-101). */
+function fits(log: JournaledLog, range: CorruptRange, batches: Uint8Array): boolean {
+  const { framing } = log.home.context;
+  if (batches.length !== range.endPosition - range.position || range.endOffset > log.readableEndOffset) return false;
+  let { offset } = range;
+  let position = 0;
+  for (const { baseOffset, lastOffset, leaderEpoch, sizeBytes } of splitBatches(framing, batches) ?? []) {
+    if (baseOffset !== offset || leaderEpoch !== log.epochAt(lastOffset)) return false;
+    if (!framing.verify(batches.subarray(position, position + sizeBytes))) return false;
+    offset = lastOffset + 1;
+    position += sizeBytes;
+  }
+  return offset === range.endOffset;
+}
+
+function overwrite(
+  log: JournaledLog,
+  {
+    segment,
+    range,
+    batches,
+  }: { readonly segment: Segment; readonly range: CorruptRange; readonly batches: Uint8Array },
+  done: Done,
+): void {
+  log.store!.overwrite(segment, range, batches);
+  segment.file.datasync((error) => {
+    // As for an append, the kernel may have discarded other unsynced bytes of the file.
+    if (error !== null) log.fail(error);
+    log.home.context.defer(() => done(error));
+  });
 }

@@ -3,7 +3,7 @@
  * happens (ADR 47). The node keeps running in between, so every read checks that its file is still the one that the
  * scan started with.
  */
-import type { CorruptionLocation } from "../errors.ts";
+import { type CorruptionLocation, isDataLoss } from "../errors.ts";
 import type { Disk, DiskFile } from "../ports.ts";
 
 /** One read of a scan. */
@@ -43,9 +43,6 @@ class VerdictError extends Error {
     this.verdict = verdict;
   }
 }
-
-/** Errors that mean that stored data is lost. File systems with checksums report corruption with the last two. */
-const DATA_LOSS_CODES: ReadonlySet<unknown> = new Set(["ENOENT", "EIO", "EBADMSG", "EUCLEAN"]);
 
 /** Runs a scan that uses {@link ScanReader}s. Rethrows errors that are no sign of corruption, such as `EMFILE`. */
 export function* verdictOf(scan: Scan<void>): Scan<FileVerdict> {
@@ -141,7 +138,7 @@ export class ScanReader {
   }
 
   #failed(position: number, error: Error): never {
-    if (!DATA_LOSS_CODES.has((error as { code?: unknown }).code)) throw error;
+    if (!isDataLoss(error)) throw error;
     return this.corrupt(position, `the file cannot be read: ${error.message}`);
   }
 }

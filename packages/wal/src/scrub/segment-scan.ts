@@ -1,4 +1,5 @@
 import { IndexCheck, type IndexMismatch } from "../inspect/index-check.ts";
+import type { CorruptRange } from "../log/corrupt-ranges.ts";
 import type { JournaledLog } from "../log/journaled-log.ts";
 import { OFFSET_ENTRY_BYTES } from "../log/offset-index.ts";
 import type { Segment } from "../log/segment.ts";
@@ -6,17 +7,11 @@ import type { IndexedBatch } from "../log/segment-indexes.ts";
 import { segmentPath } from "../log/segment-state.ts";
 import { TIME_ENTRY_BYTES, type TimeEntry } from "../log/time-index.ts";
 import type { BatchFrame } from "../ports.ts";
-import { type FileVerdict, type Scan, type ScannedFile, ScanReader, verdictOf } from "./scan.ts";
+import { nextIntactBatch, type ScanPosition } from "./next-batch.ts";
+import { confirmedVerdictOf, type FileVerdict, type Scan, type ScannedFile, ScanReader, verdictOf } from "./scan.ts";
 
 /** A batch length of more than this many steps is checked against the next header before memory is allocated. */
 const TRUSTED_STEPS_MAX = 16;
-
-/** The start of a batch in its segment. */
-export interface ScanPosition {
-  readonly offset: number;
-  /** Bytes from the start of the segment file. */
-  readonly position: number;
-}
 
 export interface SegmentScanOptions {
   /** Maximum size of one read. */
@@ -24,7 +19,9 @@ export interface SegmentScanOptions {
   /** Called before each batch is verified. */
   readonly onProgress?: (offset: number, position: number) => void;
   /** Called after a segment's indexes were rebuilt because of this entry. */
-  readonly onIndexRebuilt: (mismatch: IndexMismatch) => void;
+  readonly onIndexRebuilt?: (mismatch: IndexMismatch) => void;
+  /** Whether to read through the page cache, as a fetch does. The cache and the disk can differ. Default: false. */
+  readonly isCached?: boolean;
 }
 
 /**
@@ -33,26 +30,26 @@ export interface SegmentScanOptions {
  * and the leader epoch are compared with what the log knows.
  */
 export class SegmentScan {
-  /** The offset of the batch that is being verified, or that is corrupt. */
-  offset: number;
+  readonly segment: Segment;
+  /** The batch that is being verified, or that is corrupt. */
+  #at: ScanPosition;
   readonly #log: JournaledLog;
-  readonly #segment: Segment;
   readonly #truncations: number;
   readonly #options: SegmentScanOptions;
   #mismatch: IndexMismatch | undefined;
 
   constructor(log: JournaledLog, segment: Segment, options: SegmentScanOptions) {
     this.#log = log;
-    this.#segment = segment;
+    this.segment = segment;
     this.#truncations = segment.truncations;
     this.#options = options;
-    this.offset = segment.baseOffset;
+    this.#at = { offset: segment.baseOffset, position: 0 };
   }
 
   /** Whether the log still has this segment, and has not truncated it. */
   get isCurrent(): boolean {
     const log = this.#log;
-    const segment = this.#segment;
+    const segment = this.segment;
     if (log.state !== "online" || segment.truncations !== this.#truncations) return false;
     return log.store?.segmentOf(segment.baseOffset) === segment;
   }
@@ -62,20 +59,54 @@ export class SegmentScan {
     const first = yield* verdictOf(from === undefined ? this.#whole(null) : this.#batches(from, () => {}));
     if (first === "changed" || (first === "intact" && this.#mismatch === undefined)) return first;
     // Only a second scan from the start is conclusive: a read can go wrong once, and a reader may have rebuilt an index.
+    const known = from === undefined ? undefined : this.segment.corrupt.before(this.#at.offset);
+    if (known !== undefined) return yield* verdictOf(this.#batches(endOf(known), () => {}));
     const entries: IndexedBatch[] = [];
     const second = yield* verdictOf(this.#whole(entries));
     if (second === "intact" && this.#mismatch !== undefined) {
       SIMULATION: globalThis.chronikSometimes?.("the scrubber rebuilds an index");
-      this.#segment.replaceIndexes(entries);
-      this.#options.onIndexRebuilt(this.#mismatch);
+      this.segment.replaceIndexes(entries);
+      this.#options.onIndexRebuilt?.(this.#mismatch);
     }
     return second;
+  }
+
+  /** Verifies the batches from an indexed one before the place up to the place. */
+  *runAround({ offset, position }: ScanPosition): Scan<FileVerdict> {
+    const from = this.segment.batchBefore(offset, position);
+    return yield* confirmedVerdictOf(() => this.#batches(from, () => {}, { offset, position }));
+  }
+
+  /** Determines how far the corruption extends that the scan has found. Returns null if the segment has changed. */
+  *corruptRange(): Scan<CorruptRange | null> {
+    const { segment } = this;
+    const start = this.#at;
+    const known = segment.corrupt.startingAt(start.position);
+    if (known !== undefined) return known;
+    const { sizeBytes, endOffset } = segment;
+    const searched = {
+      reader: this.#reader(sizeBytes),
+      framing: this.#log.home.context.framing,
+      endOffset,
+      isIntact: (batch: Uint8Array, frame: BatchFrame) => this.#problemOf(batch, frame) === null,
+    };
+    // The rest of an unreadable file counts as corrupt.
+    let end: ScanPosition = { offset: endOffset, position: sizeBytes };
+    yield* verdictOf(
+      (function* () {
+        end = yield* nextIntactBatch(searched, start);
+      })(),
+    );
+    if (!this.isCurrent) return null;
+    const range = { ...start, endOffset: end.offset, endPosition: end.position };
+    segment.corrupt.add(range);
+    return range;
   }
 
   /** @param entries If given, receives the entries that the indexes should have. */
   *#whole(entries: IndexedBatch[] | null): Scan<void> {
     const { home } = this.#log;
-    const { baseOffset } = this.#segment;
+    const { baseOffset } = this.segment;
     this.#mismatch = undefined;
     // The indexes are read first, so that they refer only to batches that the scan will see.
     const files = new Map<string, Uint8Array>();
@@ -107,50 +138,64 @@ export class SegmentScan {
     if (typeof verdict !== "string") this.#mismatch ??= verdict;
   }
 
-  *#batches(from: ScanPosition, onBatch: (position: number, frame: BatchFrame) => void): Scan<void> {
-    const log = this.#log;
-    const { framing } = log.home.context;
-    const { file: pooled, sizeBytes, endOffset } = this.#segment;
-    const file = { ...this.#file(pooled.path), unsynced: () => (pooled.dirty ? pooled.handle : null) };
-    const reader: ScanReader = new ScanReader(file, sizeBytes);
-    let { position } = from;
-    this.offset = from.offset;
+  /** @param last The scan ends once it has passed both this offset and this position. Default: the segment's end. */
+  *#batches(
+    from: ScanPosition,
+    onBatch: (position: number, frame: BatchFrame) => void,
+    last?: ScanPosition,
+  ): Scan<void> {
+    const { framing } = this.#log.home.context;
+    const { sizeBytes, endOffset, corrupt } = this.segment;
+    const reader: ScanReader = this.#reader(sizeBytes);
+    let { offset, position } = from;
+    this.#at = from;
     while (position < sizeBytes) {
-      const { offset } = this;
+      if (last !== undefined && offset > last.offset && position > last.position) return;
       this.#options.onProgress?.(offset, position);
       const frame = framing.frame(yield* reader.read(position, framing.headerBytes), 0);
       if (frame === null) reader.corrupt(position, "no batch starts here");
       if (frame.baseOffset !== offset) reader.corrupt(position, `found offset ${frame.baseOffset}, expected ${offset}`);
       const end = position + frame.sizeBytes;
-      if (frame.sizeBytes > TRUSTED_STEPS_MAX * file.stepBytes && end + framing.headerBytes <= sizeBytes) {
-        const next = framing.frame(yield* new ScanReader(file, sizeBytes).read(end, framing.headerBytes), 0);
+      if (frame.sizeBytes > TRUSTED_STEPS_MAX * this.#options.stepBytes && end + framing.headerBytes <= sizeBytes) {
+        const next = framing.frame(yield* this.#reader(sizeBytes).read(end, framing.headerBytes), 0);
         if (next?.baseOffset !== frame.lastOffset + 1) reader.corrupt(position, `no batch follows offset ${offset}`);
       }
       const problem = this.#problemOf(yield* reader.read(position, frame.sizeBytes), frame);
       if (problem !== null) reader.corrupt(position, problem);
       onBatch(position, frame);
+      if (corrupt.startingAt(position) !== undefined) corrupt.remove(position, end);
       position = end;
-      this.offset = frame.lastOffset + 1;
+      offset = frame.lastOffset + 1;
+      this.#at = { offset, position };
     }
-    if (this.offset !== endOffset) reader.corrupt(position, `found offset ${this.offset}, expected ${endOffset}`);
+    if (offset !== endOffset) reader.corrupt(position, `found offset ${offset}, expected ${endOffset}`);
     // A scan that resumes at the end reads nothing, so no read has noticed a change.
     if (!this.isCurrent) reader.corrupt(position, "the segment has changed");
   }
 
   #problemOf(batch: Uint8Array, { baseOffset, lastOffset, leaderEpoch }: BatchFrame): string | null {
     const log = this.#log;
-    // Deleted records are never read again.
-    if (lastOffset < log.logStartOffset) return null;
     if (!log.home.context.framing.verify(batch)) {
       return `the checksum of the batch with offset ${baseOffset} does not match`;
     }
-    // A truncation changes the epochs before it reaches the file.
-    if (lastOffset >= log.readableEndOffset || leaderEpoch === log.epochAt(lastOffset)) return null;
+    // The epochs of deleted records are unknown, and a truncation changes the epochs before it reaches the file.
+    const isEpochKnown = lastOffset >= log.logStartOffset && lastOffset < log.readableEndOffset;
+    if (!isEpochKnown || leaderEpoch === log.epochAt(lastOffset)) return null;
     return `the batch with offset ${baseOffset} has unexpected leader epoch ${leaderEpoch}`;
+  }
+
+  #reader(sizeBytes: number): ScanReader {
+    const { file } = this.segment;
+    const unsynced = () => (file.dirty || this.#options.isCached === true ? file.handle : null);
+    return new ScanReader({ ...this.#file(file.path), unsynced }, sizeBytes);
   }
 
   #file(path: string): ScannedFile {
     const { stepBytes } = this.#options;
     return { disk: this.#log.home.context.disk, path, stepBytes, isCurrent: () => this.isCurrent };
   }
+}
+
+function endOf({ endOffset, endPosition }: CorruptRange): ScanPosition {
+  return { offset: endOffset, position: endPosition };
 }

@@ -9,8 +9,8 @@
  * - `producer`: a producer's last sequence in a deleted topic whose name was reused. Former replicas know it.
  *
  * `markers` and `partitions` serve transactions (see `coordinator/delivery/`), `highWatermarks` and `traffic` serve
- * monitoring (see `node/telemetry/`), `verifyLog` serves repairs (see `scrubber/`), `schemaLog` serves the schema
- * registry (see `schema-log/`), and `shareState` and `deadLetters` serve share groups (see `share/`).
+ * monitoring (see `node/telemetry/`), `batchCopies` and `verifyLog` serve repairs (see `scrubber/`), `schemaLog` serves
+ * the schema registry (see `schema-log/`), and `shareState` and `deadLetters` serve share groups (see `share/`).
  *
  * A node does not respond to a kind that it does not know.
  */
@@ -100,6 +100,7 @@ export const KINDS = {
   shareState: 13,
   deadLetters: 14,
   deliveryCounts: 15,
+  batchCopies: 20,
 } as const;
 
 /** Prefixes the body with its kind, one of {@link KINDS}. */

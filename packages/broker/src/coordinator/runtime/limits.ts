@@ -9,3 +9,6 @@ export const APPEND_TIMEOUT_MS = 5000;
 
 /** Delay before a loader retries records that are not readable yet. */
 export const LOAD_RETRY_MS = 20;
+
+/** Delay before a loader retries a corrupt batch, which the node repairs meanwhile. */
+export const REPAIR_WAIT_MS = 250;

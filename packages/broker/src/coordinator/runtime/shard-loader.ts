@@ -1,7 +1,8 @@
 import { errorCodes } from "@chronik/kafka-protocol";
+import { isCorruptBatch } from "../../partition/log-failure.ts";
 import type { Logger, Timers } from "../../ports.ts";
 import type { CoordinatorKind, CoordinatorShard } from "./coordinator-kind.ts";
-import { LOAD_RETRY_MS } from "./limits.ts";
+import { LOAD_RETRY_MS, REPAIR_WAIT_MS } from "./limits.ts";
 import type { CoordinatorLog, LedPartition, LoggedBatch } from "./ports.ts";
 import type { ShardState } from "./shard-state.ts";
 
@@ -72,6 +73,7 @@ export class ShardLoader<Stored, State extends ShardState<Stored>> {
       progressed = this.#readChunk();
       atEnd = this.#offset >= this.#log.logEndOffset(this.#at.partition);
     } catch (error) {
+      if (isCorruptBatch(error)) return void this.#timers.set(REPAIR_WAIT_MS, () => this.#step());
       const failure = error instanceof Error ? error : new Error(String(error));
       return this.#finish({ kind: "failed", error: failure });
     }

@@ -1,0 +1,70 @@
+import type { BatchFrame, BatchFraming } from "../ports.ts";
+import type { Scan, ScanReader } from "./scan.ts";
+
+/** Number of positions that are tried for one read. */
+const SEARCH_BYTES = 64 * 1024;
+
+/** The start of a batch in its segment. */
+export interface ScanPosition {
+  readonly offset: number;
+  /** Bytes from the start of the segment file. */
+  readonly position: number;
+}
+
+/** A segment file that may be corrupt. */
+export interface SearchedSegment {
+  /** Its size is that of the part that holds batches. */
+  readonly reader: ScanReader;
+  readonly framing: BatchFraming;
+  /** Exclusive. */
+  readonly endOffset: number;
+  /** Whether the checksum and the leader epoch of a batch are correct. */
+  isIntact(batch: Uint8Array, frame: BatchFrame): boolean;
+}
+
+/** Returns the start of the first intact batch after a corrupt one, or the end of the segment. */
+export function* nextIntactBatch(segment: SearchedSegment, corrupt: ScanPosition): Scan<ScanPosition> {
+  const { reader, framing, endOffset } = segment;
+  let from = corrupt;
+  // A header that agrees with the next one is intact, whatever has happened to the records.
+  for (;;) {
+    const frame = yield* frameAt(segment, from.position);
+    if (frame?.baseOffset !== from.offset || !(yield* isContinued(segment, from.position, frame))) break;
+    if (from !== corrupt && segment.isIntact(yield* reader.read(from.position, frame.sizeBytes), frame)) return from;
+    from = { offset: frame.lastOffset + 1, position: from.position + frame.sizeBytes };
+    if (from.position === reader.sizeBytes) return from;
+  }
+  const offsetMin = from === corrupt ? from.offset + 1 : from.offset;
+  for (let start = from.position; start + framing.headerBytes <= reader.sizeBytes; start += SEARCH_BYTES) {
+    const bytes = yield* reader.read(start, Math.min(SEARCH_BYTES + framing.headerBytes, reader.sizeBytes - start));
+    for (let at = 0; at < SEARCH_BYTES && at + framing.headerBytes <= bytes.length; at++) {
+      const frame = framing.frame(bytes, at);
+      if (frame === null || frame.baseOffset < offsetMin || frame.lastOffset >= endOffset) continue;
+      const position = start + at;
+      // A record's value may be a batch itself. The next header exposes that, and a wrong base offset.
+      if (position === corrupt.position || !(yield* isContinued(segment, position, frame))) continue;
+      if (segment.isIntact(yield* reader.read(position, frame.sizeBytes), frame)) {
+        return { offset: frame.baseOffset, position };
+      }
+    }
+  }
+  return { offset: endOffset, position: reader.sizeBytes };
+}
+
+/** Returns null unless a header is at the position and its batch fits the segment. */
+export function* frameAt({ reader, framing }: SearchedSegment, position: number): Scan<BatchFrame | null> {
+  if (position + framing.headerBytes > reader.sizeBytes) return null;
+  const frame = framing.frame(yield* reader.read(position, framing.headerBytes), 0);
+  return frame !== null && position + frame.sizeBytes <= reader.sizeBytes ? frame : null;
+}
+
+/** Whether the batch is followed by the header of its successor, or ends the segment. */
+function* isContinued(segment: SearchedSegment, position: number, frame: BatchFrame): Scan<boolean> {
+  const end = position + frame.sizeBytes;
+  if (end >= segment.reader.sizeBytes) {
+    return end === segment.reader.sizeBytes && frame.lastOffset + 1 === segment.endOffset;
+  }
+  const { reader, framing } = segment;
+  if (end + framing.headerBytes > reader.sizeBytes) return false;
+  return framing.frame(yield* reader.read(end, framing.headerBytes), 0)?.baseOffset === frame.lastOffset + 1;
+}

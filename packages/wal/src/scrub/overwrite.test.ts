@@ -1,0 +1,116 @@
+import { describe, expect, test } from "vitest";
+import { emptyBatch } from "../../test/kafka-batch.ts";
+import { segmentFile, WalFixture } from "../../test/wal-fixture.ts";
+import type { LogCorruption, LogVerdict } from "./log-scan.ts";
+import type { ScanPosition } from "./next-batch.ts";
+
+const BATCH_BYTES = 81;
+const OFFSETS = Array.from({ length: 12 }, (_, offset) => offset);
+
+/** Twelve batches in the active segment, with an index entry for every other one. */
+function setup() {
+  const suspects: ScanPosition[] = [];
+  const fixture = new WalFixture({
+    options: { log: { segmentBytesMax: 10_000, indexIntervalBytes: 100 } },
+    onCorruptRead: (_, place) => suspects.push(place),
+  });
+  const log = fixture.create();
+  for (const at of OFFSETS) fixture.append(log, { leaderEpoch: at < 5 ? 1 : 2, maxTimestamp: 10 * at });
+  fixture.settle();
+  fixture.checkpoint();
+  const file = fixture.file(segmentFile(0));
+  const intact = fixture.disk.contents(file).slice();
+  const scan = (suspect: ScanPosition): LogVerdict => {
+    const steps = fixture.wal.scrubSuspect(log, suspect, { stepBytes: 100 });
+    for (let next = steps.next(); ; next = steps.next()) {
+      if (next.done) return next.value;
+      next.value.run(() => {});
+      fixture.settle();
+    }
+  };
+  const isReadable = (offset: number): boolean => {
+    try {
+      const bytes = log.read({ offset, bytesMax: 1 });
+      expect(bytes).toEqual(intact.subarray(offset * BATCH_BYTES, (offset + 1) * BATCH_BYTES));
+      return true;
+    } catch (error) {
+      expect(error).toMatchObject({ code: "corruptBatch", retriable: true, file });
+      return false;
+    }
+  };
+  /** Reads the offset, and measures what the read has met. */
+  const find = (offset: number): LogCorruption => {
+    expect(isReadable(offset)).toBe(false);
+    return scan(suspects.at(-1)!) as LogCorruption;
+  };
+  const copyOf = ({ position, endPosition }: LogCorruption) => intact.slice(position, endPosition);
+  return { fixture, log, file, intact, scan, isReadable, find, copyOf };
+}
+
+describe("a corrupt batch", () => {
+  test.each([0, 4, 5, 11])(
+    "at offset %i affects no other batch and is repaired, whichever byte is corrupt",
+    (offset) => {
+      const { fixture, log, file, intact, scan, isReadable, find, copyOf } = setup();
+      for (let at = 0; at < BATCH_BYTES; at++) {
+        fixture.disk.rot(file, offset * BATCH_BYTES + at, at % 2 === 0 ? 0x01 : 0x80);
+        const found = find(offset);
+        expect(found, `byte ${at}`).toMatchObject({ offset, endOffset: offset + 1, position: offset * BATCH_BYTES });
+        expect(OFFSETS.toReversed().filter((each) => !isReadable(each))).toEqual([offset]);
+        expect(found.overwrite(copyOf(found), (error) => expect(error).toBeNull())).toBe(true);
+        fixture.settle();
+        expect([scan(found), found.isCurrent(), log.state]).toEqual(["intact", false, "online"]);
+        expect(log.offsetForTimestamp(10 * offset)?.baseOffset).toBe(offset);
+      }
+      fixture.cutPower(1);
+      expect(fixture.disk.contents(file)).toEqual(intact);
+    },
+  );
+
+  test("ends a read that starts before it, and does not stop appends", () => {
+    const { fixture, log, file, isReadable } = setup();
+    fixture.disk.rot(file, 3 * BATCH_BYTES + 70);
+    expect(log.read({ offset: 0, bytesMax: 10_000 })).toHaveLength(3 * BATCH_BYTES);
+    expect(isReadable(3)).toBe(false);
+    fixture.append(log, { leaderEpoch: 2 });
+    fixture.settle();
+    expect(log.read({ offset: 12, bytesMax: 1 })).toHaveLength(BATCH_BYTES);
+  });
+
+  test("extends over a zeroed block", () => {
+    const { fixture, file, intact, isReadable, find } = setup();
+    for (let at = 3 * BATCH_BYTES + 40; at < 6 * BATCH_BYTES + 30; at++) {
+      if (intact[at] !== 0) fixture.disk.rot(file, at, intact[at]);
+    }
+    expect(find(5)).toMatchObject({ offset: 3, endOffset: 7 });
+    expect(OFFSETS.filter((offset) => !isReadable(offset))).toEqual([3, 4, 5, 6]);
+  });
+
+  test("is not overwritten with anything but an intact copy", () => {
+    const { fixture, file, intact, find, copyOf } = setup();
+    fixture.disk.rot(file, 5 * BATCH_BYTES + 70);
+    const found = find(5);
+    const changed = (at: number) => copyOf(found).map((byte, index) => (index === at ? byte ^ 1 : byte));
+    const compacted = emptyBatch({ baseOffset: 5, lastOffset: 5, leaderEpoch: 2 });
+    const [otherEpoch, corrupt, next] = [changed(15), changed(75), intact.slice(6 * BATCH_BYTES, 7 * BATCH_BYTES)];
+    for (const batches of [compacted, otherEpoch, corrupt, next])
+      expect(found.overwrite(batches, () => {})).toBe(false);
+  });
+
+  test("is not overwritten after its offsets were truncated", () => {
+    const { fixture, log, file, find, copyOf } = setup();
+    fixture.disk.rot(file, 5 * BATCH_BYTES + 70);
+    const found = find(5);
+    log.truncateTo(3, () => {});
+    expect(found.overwrite(copyOf(found), () => {})).toBe(false);
+    fixture.settle();
+    expect(found.isCurrent()).toBe(false);
+  });
+
+  test("quarantines the log if the reader asks for that", () => {
+    const { fixture, log, file } = setup();
+    fixture.disk.rot(file, 70);
+    expect(() => log.read({ offset: 0, bytesMax: 1, staysOnline: false })).toThrow(/checksum/);
+    expect(log.state).toBe("quarantined");
+  });
+});
