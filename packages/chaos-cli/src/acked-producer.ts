@@ -1,6 +1,13 @@
-import type { Producer } from "kafkajs";
+import type { Producer, RecordMetadata } from "kafkajs";
 import { makeRecord } from "./record.ts";
 import type { AckedRecord } from "./verdict.ts";
+
+/** Returns the records of one acknowledged batch, in which the ids have consecutive offsets. */
+export function ackedRecords(ids: readonly number[], result: RecordMetadata): AckedRecord[] {
+  const { topicName: topic, partition } = result;
+  const base = Number(result.baseOffset ?? -1);
+  return ids.map((id, index) => ({ id, topic, partition, offset: base < 0 ? undefined : base + index }));
+}
 
 /** Sends numbered records sequentially and remembers which were acknowledged. */
 export class AckedProducer {
@@ -28,6 +35,7 @@ export class AckedProducer {
     const [result] = await this.#producer.send({ topic: this.#topic, acks: -1, messages });
     if (result === undefined || result.errorCode !== 0)
       throw new Error(`error ${result?.errorCode} for a produce request`);
-    for (let id = first; id < first + count; id++) this.#acked.push({ id, partition: result.partition });
+    const ids = messages.map((_, index) => first + index);
+    for (const record of ackedRecords(ids, result)) this.#acked.push(record);
   }
 }

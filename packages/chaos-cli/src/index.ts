@@ -1,6 +1,7 @@
 export { type Command, findChronik } from "./chronik-command.ts";
 export { Cluster, type ClusterOptions } from "./cluster.ts";
 export { /** @deprecated Not part of the public API. */ findFreePorts } from "./free-ports.ts";
+export type { ProblemLocation } from "./locations.ts";
 export {
   type ClusterMetadata,
   fetchClusterMetadata,

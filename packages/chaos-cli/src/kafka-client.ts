@@ -168,7 +168,7 @@ export class KafkaClient {
           if (offset < next.get(partition)!) continue;
           next.set(partition, offset + 1);
           const record = readRecord(message, run);
-          onRecord({ id: record?.id ?? -1, partition, offset, intact: record?.intact ?? false });
+          onRecord({ id: record?.id ?? -1, topic, partition, offset, intact: record?.intact ?? false });
         }
       },
     });

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Producer } from "kafkajs";
+import { ackedRecords } from "./acked-producer.ts";
 import { makeRecord } from "./record.ts";
 import type { Acks } from "./verdict.ts";
 
@@ -69,7 +70,7 @@ export class PartitionProducer {
       const messages = ids.map((id) => makeRecord(id, run, partition));
       const [result] = await this.#producer.send({ topic, acks: -1, messages });
       if (result?.errorCode !== 0) throw new Error(`error ${result?.errorCode} for a produce request`);
-      for (const id of ids) acks.add({ id, partition: result.partition });
+      for (const record of ackedRecords(ids, result)) acks.add(record);
       this.#noteAck();
       await sleep(PAUSE_MS);
     }

@@ -12,6 +12,7 @@ import { KafkaClient } from "./kafka-client.ts";
 import { formatReport, makeReport, type Report, type RunResult, Steps } from "./report.ts";
 import type { Scenario } from "./scenario/scenario.ts";
 import { RunRecorder } from "./timeline/run-recorder.ts";
+import { VerdictError } from "./verdict.ts";
 
 /** Default time limit of one run. */
 const MINUTES_MAX = 5;
@@ -108,7 +109,12 @@ async function runToEnd(scenario: Scenario, options: OneRun): Promise<RunResult>
     return unclean.length === 0 ? result : { ...result, passed: false, summary: notStopped(result, unclean) };
   } catch (error) {
     const summary = error instanceof Error ? error.message : String(error);
-    return { passed: false, summary, tookMs: null, details: {} };
+    return {
+      passed: false,
+      summary,
+      tookMs: null,
+      details: error instanceof VerdictError ? { verdict: error.verdict } : {},
+    };
   } finally {
     await cluster.killAll();
   }

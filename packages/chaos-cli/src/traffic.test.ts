@@ -15,12 +15,13 @@ class FakeTopic {
   readonly #produce = async ({ messages, topic }: ProducerRecord) => {
     const partition = messages[0]!.partition!;
     const log = this.log[partition]!;
+    const baseOffset = String(log.length);
     for (const message of messages) {
       const { id, intact } = readRecord(message as never, "run")!;
       const copies = this.lose.has(id) ? 0 : this.double.has(id) ? 2 : 1;
       for (let copy = 0; copy < copies; copy++) log.push({ id, partition, offset: log.length, intact });
     }
-    return [{ topicName: topic, partition, errorCode: this.errorCode }];
+    return [{ topicName: topic, partition, baseOffset, errorCode: this.errorCode }];
   };
 
   client(): KafkaClient {
@@ -61,7 +62,11 @@ describe("Traffic", () => {
     topic.lose.add(3);
     topic.double.add(4);
     const running = await start(topic);
-    const findings = { passed: false, missing: [3], duplicated: [4], outOfOrder: [] };
+    const locations = [
+      { problem: "missing", topic: "topic", partition: 1, offsets: [[1, 1]] },
+      { problem: "duplicated", partition: 0, offsets: [[3, 3]] },
+    ];
+    const findings = { passed: false, missing: [3], duplicated: [4], outOfOrder: [], locations };
     expect(await running.audit()).toMatchObject(findings);
     expect(await running.close()).toMatchObject(findings);
   });

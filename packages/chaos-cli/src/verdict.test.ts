@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { type AckedRecord, type ConsumedRecord, formatIds, formatVerdict, judge } from "./verdict.ts";
+import { formatIds } from "./locations.ts";
+import { type AckedRecord, type ConsumedRecord, formatVerdict, judge } from "./verdict.ts";
 
 const acked = (...ids: number[]): AckedRecord[] => ids.map((id) => ({ id, partition: 0 }));
 const read = (...ids: number[]): ConsumedRecord[] =>
@@ -19,7 +20,7 @@ describe("judge", () => {
   it("detects missing records", () => {
     const verdict = judge(acked(0, 1, 2, 3), read(0, 3));
     expect(verdict).toMatchObject({ passed: false, distinct: 2, missing: [1, 2] });
-    expect(formatVerdict(verdict)).toBe("2 distinct of 4; missing: 1-2");
+    expect(formatVerdict(verdict)).toBe("2 distinct of 4; missing: 1-2 at partition 0 (2 without a known offset)");
   });
 
   it("detects duplicates, acknowledged or not, without also reporting them as out of order", () => {
@@ -51,7 +52,29 @@ describe("judge", () => {
       { id: 1, partition: 1, offset: 0, intact: true },
     ]);
     expect(verdict).toMatchObject({ passed: false, damaged: [0], misplaced: [1] });
-    expect(formatVerdict(verdict)).toBe("2 distinct of 2; corrupt: 0; in the wrong partition: 1");
+    expect(formatVerdict(verdict)).toBe(
+      "2 distinct of 2; corrupt: 0 at partition 0 offset 0; in the wrong partition: 1 at partition 1 offset 0",
+    );
+  });
+
+  it("names the topic, partitions and offsets of each problem", () => {
+    const sent = [0, 1, 2, 3, 4, 5, 6].map((id) => ({ id, topic: "t", partition: id % 2, offset: 100 + (id >> 1) }));
+    const consumed = [5, 3, 5, -1].map((id, offset) => ({ id, topic: "t", partition: 1, offset, intact: id >= 0 }));
+    expect(formatVerdict(judge(sent, consumed)).split("; ").slice(1)).toEqual([
+      "missing: 0-2, 4, 6 at t partition 0 offsets 100-103 and t partition 1 offset 100",
+      "duplicated: 5 at t partition 1 offset 2",
+      "out of order: 3 at t partition 1 offset 1",
+      "corrupt: -1 at t partition 1 offset 3",
+    ]);
+  });
+
+  it("limits the ranges of offsets, and still counts all", () => {
+    const verdict = judge(
+      Array.from({ length: 1500 }, (_, id) => ({ id, partition: 0, offset: 2 * id })),
+      [],
+    );
+    expect(formatVerdict(verdict)).toMatch(/offsets 0, 2, 4, 6, 8, 10, 12, 14, 16, 18, … \(1500 in all\)$/);
+    expect(verdict.locations).toMatchObject([{ problem: "missing", count: 1500, offsets: { length: 1000 } }]);
   });
 
   it("accepts an empty topic only if nothing was acknowledged", () => {

@@ -1,10 +1,14 @@
 import { IdSet } from "./id-set.ts";
+import { formatIds, formatLocations, Locations, locationsMember, type ProblemLocation } from "./locations.ts";
 
 /** A record that the cluster acknowledged. */
 export interface AckedRecord {
   /** Position of the record in send order, from 0. It is encoded in the value. */
   readonly id: number;
+  readonly topic?: string | undefined;
   readonly partition: number;
+  /** The offset that the acknowledgment named. Without it, a verdict can name only the partition of a missing record. */
+  readonly offset?: number | undefined;
 }
 
 /** A record as a consumer received it. */
@@ -30,14 +34,60 @@ export interface Verdict {
   readonly damaged: readonly number[];
   /** Read from a different partition than the acknowledgment named. */
   readonly misplaced: readonly number[];
+  /**
+   * Where the records of the lists above were read, or if they are missing, where they were acknowledged. Each
+   * `problem` is the name of a list. Absent if the verdict passed.
+   */
+  readonly locations?: readonly ProblemLocation[];
 }
 
-/** The ids of acknowledged records, by partition. */
+/** Ends a run early. The runner adds the verdict to the details of the result. */
+export class VerdictError extends Error {
+  readonly verdict: object;
+
+  constructor(message: string, verdict: object) {
+    super(message);
+    this.verdict = verdict;
+  }
+}
+
+/** The offset of each id. A typed array, because runs track millions of records. */
+class OffsetsById {
+  #offsets = new Float64Array(0);
+
+  get(id: number): number {
+    return this.#offsets[id] ?? -1;
+  }
+
+  set(id: number, offset: number): void {
+    if (id >= this.#offsets.length) {
+      const grown = new Float64Array(2 * (id + 1)).fill(-1);
+      grown.set(this.#offsets);
+      this.#offsets = grown;
+    }
+    this.#offsets[id] = offset;
+  }
+}
+
+/** The acknowledged records of one topic. */
 export class Acks {
   readonly #partitions = new Map<number, IdSet>();
+  #offsets = new OffsetsById();
+  #topic: string | undefined;
 
-  add({ id, partition }: AckedRecord): void {
+  add({ id, topic, partition, offset = -1 }: AckedRecord): void {
     setOf(this.#partitions, partition).add(id);
+    this.#offsets.set(id, offset);
+    this.#topic = topic;
+  }
+
+  get topic(): string | undefined {
+    return this.#topic;
+  }
+
+  /** Returns −1 if the acknowledgment named no offset. */
+  offsetOf(id: number): number {
+    return this.#offsets.get(id);
   }
 
   get count(): number {
@@ -52,9 +102,14 @@ export class Acks {
   copy(): Acks {
     const copy = new Acks();
     for (const [partition, ids] of this.#partitions) copy.#partitions.set(partition, ids.copy());
+    // An id is acknowledged only once, so its offset never changes.
+    copy.#offsets = this.#offsets;
+    copy.#topic = this.#topic;
     return copy;
   }
 }
+
+type ReadProblem = "duplicated" | "outOfOrder" | "damaged";
 
 /**
  * Checks that each acknowledged record is read exactly once, in send order within its partition. An unacknowledged
@@ -64,19 +119,22 @@ export class Audit {
   readonly #seen = new IdSet();
   readonly #partitions = new Map<number, IdSet>();
   readonly #largest = new Map<number, number>();
-  readonly #duplicated: number[] = [];
-  readonly #outOfOrder: number[] = [];
-  readonly #damaged: number[] = [];
+  readonly #ids: Record<ReadProblem, number[]> = { duplicated: [], outOfOrder: [], damaged: [] };
+  readonly #locations = new Locations();
+  /** Where each id was first read. */
+  readonly #offsets = new OffsetsById();
 
   /** Call once per offset, in order within each partition. A record that no producer sent has the id −1. */
-  read({ id, partition, intact }: ConsumedRecord): void {
-    if (!intact) this.#damaged.push(id);
+  read(record: ConsumedRecord): void {
+    const { id, partition, offset, intact } = record;
+    if (!intact) this.#note("damaged", record);
     if (id < 0) return;
     const largest = this.#largest.get(partition) ?? -1;
     // Count a repeated record only as a duplicate, not also as out of order.
-    if (this.#seen.has(id)) this.#duplicated.push(id);
-    else if (id < largest) this.#outOfOrder.push(id);
+    if (this.#seen.has(id)) this.#note("duplicated", record);
+    else if (id < largest) this.#note("outOfOrder", record);
     this.#largest.set(partition, Math.max(largest, id));
+    if (!this.#seen.has(id)) this.#offsets.set(id, offset);
     this.#seen.add(id);
     setOf(this.#partitions, partition).add(id);
   }
@@ -84,19 +142,33 @@ export class Audit {
   verdict(acks: Acks): Verdict {
     const missing: number[] = [];
     const misplaced: number[] = [];
+    const { topic } = acks;
+    const absent = new Locations();
     for (const [partition, ids] of acks.partitions()) {
       const here = setOf(this.#partitions, partition);
-      for (const id of ids) if (!here.has(id)) (this.#seen.has(id) ? misplaced : missing).push(id);
+      for (const id of ids) {
+        if (here.has(id)) continue;
+        const [other] = [...this.#partitions].find(([, read]) => read.has(id)) ?? [];
+        (other === undefined ? missing : misplaced).push(id);
+        if (other === undefined) absent.add("missing", { topic, partition, offset: acks.offsetOf(id) });
+        else absent.add("misplaced", { topic, partition: other, offset: this.#offsets.get(id) });
+      }
     }
     const findings = {
       missing: ascending(missing),
-      duplicated: ascending(this.#duplicated),
-      outOfOrder: ascending(this.#outOfOrder),
-      damaged: ascending(this.#damaged),
+      duplicated: ascending(this.#ids.duplicated),
+      outOfOrder: ascending(this.#ids.outOfOrder),
+      damaged: ascending(this.#ids.damaged),
       misplaced: ascending(misplaced),
     };
     const passed = Object.values(findings).every((ids) => ids.length === 0);
-    return { passed, acked: acks.count, distinct: acks.count - missing.length, ...findings };
+    const counts = { acked: acks.count, distinct: acks.count - missing.length };
+    return { passed, ...counts, ...findings, ...locationsMember(absent, this.#locations) };
+  }
+
+  #note(problem: ReadProblem, record: ConsumedRecord): void {
+    this.#ids[problem].push(record.id);
+    this.#locations.add(problem, record);
   }
 }
 
@@ -109,11 +181,14 @@ export function judge(acked: readonly AckedRecord[], consumed: readonly Consumed
   return audit.verdict(acks);
 }
 
-/** Formats a verdict as `100 distinct of 100`, followed by the ids of any problem records. */
+/** Formats a verdict as `100 distinct of 100`, followed by the ids, partitions and offsets of any problem records. */
 export function formatVerdict(verdict: Verdict): string {
   const categories = (["missing", "duplicated", "outOfOrder", "damaged", "misplaced"] as const)
     .filter((category) => verdict[category].length > 0)
-    .map((category) => `; ${WORDS[category]}: ${formatIds(verdict[category])}`);
+    .map((category) => {
+      const where = formatLocations(verdict.locations ?? [], category);
+      return `; ${WORDS[category]}: ${formatIds(verdict[category])}${where === "" ? "" : ` at ${where}`}`;
+    });
   return `${verdict.distinct} distinct of ${verdict.acked}${categories.join("")}`;
 }
 
@@ -124,19 +199,6 @@ const WORDS = {
   damaged: "corrupt",
   misplaced: "in the wrong partition",
 } as const;
-const RANGES_MAX = 10;
-
-/** Formats ids as ranges, such as `3, 7-9`. */
-export function formatIds(ids: readonly number[]): string {
-  const ranges: [number, number][] = [];
-  for (const id of ascending(ids)) {
-    const last = ranges.at(-1);
-    if (last !== undefined && id <= last[1] + 1) last[1] = id;
-    else ranges.push([id, id]);
-  }
-  const words = ranges.slice(0, RANGES_MAX).map(([from, to]) => (from === to ? `${from}` : `${from}-${to}`));
-  return ranges.length > RANGES_MAX ? `${words.join(", ")}, … (${ids.length} in all)` : words.join(", ");
-}
 
 function setOf(partitions: Map<number, IdSet>, partition: number): IdSet {
   const known = partitions.get(partition);

@@ -52,6 +52,26 @@ describe("auditQueue", () => {
     expect(verdict).toMatchObject({ passed: true, deadLetters: 3, exhausted: 1 });
   });
 
+  it("names the partitions and offsets of the affected jobs and dead letters", () => {
+    const verdict = auditQueue({
+      ...HEALTHY,
+      ...plus(entry("started", SLOW, 10, "2:9"), entry("succeeded", PLAIN, 40)),
+      topic: "jobs",
+      acked: new Map([...HEALTHY.acked, [4, "1:17"]]),
+      deadLetters: ["2", "3", "3", "x"],
+      deadLetterPositions: [0, 1, 2, 3].map((offset) => ({ topic: "dlq", partition: 0, offset })),
+    });
+    expect(formatQueueVerdict(verdict).split("; ")).toEqual(
+      expect.arrayContaining([
+        "lost jobs at jobs partition 1 offset 17",
+        "jobs stored at more than one offset at jobs partition 0 offset 1 and jobs partition 2 offset 9",
+        "duplicate completions at jobs partition 0 offset 0",
+        "duplicate dead letters at dlq partition 0 offset 2",
+        "corrupt dead letters at dlq partition 0 offset 3",
+      ]),
+    );
+  });
+
   it.each<[string, Partial<QueueHistory>]>([
     ["lost jobs: 1", unfinished],
     ["lost jobs: 4", { acked: new Map([...HEALTHY.acked, [4, "0:4"]]) }],

@@ -1,3 +1,10 @@
+import {
+  describeLocations,
+  Locations,
+  locationsMember,
+  type ProblemLocation,
+  type RecordPosition,
+} from "../locations.ts";
 import { mustBeDeadLettered } from "./jobs.ts";
 import type { JournalEntry } from "./journal.ts";
 
@@ -5,6 +12,7 @@ const EXAMPLES_MAX = 5;
 
 /** What is known at the end of a run. */
 export interface QueueHistory {
+  readonly topic?: string;
   /** Jobs are numbered from 0 to below this count. */
   readonly sentCount: number;
   /** The id of each acknowledged job. */
@@ -13,6 +21,8 @@ export interface QueueHistory {
   readonly journal: readonly JournalEntry[];
   /** The values in the dead-letter topic. */
   readonly deadLetters: readonly string[];
+  /** Where each of `deadLetters` was read. */
+  readonly deadLetterPositions?: readonly RecordPosition[];
   /** The group's final lag, or undefined if it was unavailable. */
   readonly lag: number | undefined;
   readonly unexpectedExits: readonly string[];
@@ -22,6 +32,8 @@ export interface QueueVerdict {
   readonly passed: boolean;
   /** One description for each guarantee that was violated. */
   readonly violations: readonly string[];
+  /** Where the affected jobs and dead letters are stored. Includes the duplicates that do not fail the run. */
+  readonly locations?: readonly ProblemLocation[];
   /** Acknowledged jobs. */
   readonly jobs: number;
   readonly unacknowledged: number;
@@ -51,17 +63,22 @@ export function auditQueue(history: QueueHistory): QueueVerdict {
   const dead = new Set(letters);
   // A job that a worker has received is in the topic, even if the sender got no acknowledgment.
   const stored = [...new Set([...acked.keys(), ...started])];
+  const findings = Object.entries({
+    "lost jobs": stored.filter((job) => !completed.has(job) && !dead.has(job)),
+    "jobs started after their completion was confirmed": findRestarted(journal),
+    "failing jobs without a dead letter": stored.filter((job) => mustBeDeadLettered(job) && !dead.has(job)),
+    "jobs stored at more than one offset": findMoved(acked, starts),
+  });
+  const locations = locateJobs(history, [...findings, ["duplicate completions", findRepeated(successes)]]);
+  const seen = new Set<string>();
+  for (const [index, position] of (history.deadLetterPositions ?? []).entries()) {
+    const value = deadLetters[index]!;
+    if (!isJob(value)) locations.add("corrupt dead letters", position);
+    else if (seen.has(value)) locations.add("duplicate dead letters", position);
+    seen.add(value);
+  }
   const violations = [
-    ...describe(
-      "lost jobs",
-      stored.filter((job) => !completed.has(job) && !dead.has(job)),
-    ),
-    ...describe("jobs started after their completion was confirmed", findRestarted(journal)),
-    ...describe(
-      "failing jobs without a dead letter",
-      stored.filter((job) => mustBeDeadLettered(job) && !dead.has(job)),
-    ),
-    ...describe("jobs stored at more than one offset", findMoved(acked, starts)),
+    ...findings.flatMap(([what, jobs]) => describe(what, jobs)),
     ...describe(
       "corrupt dead letters",
       deadLetters.filter((value) => !isJob(value)).map((value) => JSON.stringify(value)),
@@ -73,6 +90,7 @@ export function auditQueue(history: QueueHistory): QueueVerdict {
   return {
     passed: violations.length === 0,
     violations,
+    ...locationsMember(locations),
     jobs: acked.size,
     unacknowledged: sentCount - acked.size,
     completed: completed.size,
@@ -82,6 +100,29 @@ export function auditQueue(history: QueueHistory): QueueVerdict {
     exhausted: [...dead].filter((job) => !mustBeDeadLettered(job)).length,
     duplicateDeadLetters: letters.length - dead.size,
   };
+}
+
+/** Returns every position at which the jobs of each problem were acknowledged or delivered. */
+function locateJobs(
+  { topic, acked, journal }: QueueHistory,
+  findings: readonly (readonly [problem: string, jobs: readonly number[]])[],
+): Locations {
+  const locations = new Locations();
+  const sightings = [...acked, ...journal.map(({ job, id }) => [job, id] as const)];
+  for (const [problem, jobs] of findings) {
+    const affected = new Set(jobs);
+    for (const [, id] of sightings.filter(([job]) => affected.has(job))) {
+      const [partition, offset] = id.split(":").map(Number);
+      locations.add(problem, { topic, partition: partition!, offset });
+    }
+  }
+  return locations;
+}
+
+/** Returns the jobs that have more than one entry. */
+function findRepeated(entries: readonly JournalEntry[]): number[] {
+  const lastIndex = new Map(entries.map(({ job }, index) => [job, index]));
+  return entries.filter(({ job }, index) => lastIndex.get(job) !== index).map(({ job }) => job);
 }
 
 /** Returns the jobs that reached a worker after their first confirmation. */
@@ -118,5 +159,5 @@ export function formatQueueVerdict(verdict: QueueVerdict): string {
     `${jobs} jobs acknowledged, ${unacknowledged} unacknowledged, ${completed} completed, ` +
     `${deadLetters} dead letters (${exhausted} caused by faults), ${redeliveries} redeliveries, ` +
     `${duplicates} duplicate completions, ${duplicateDeadLetters} duplicate dead letters`;
-  return [...violations, counts].join("; ");
+  return [...violations, ...(verdict.passed ? [] : describeLocations(verdict.locations)), counts].join("; ");
 }

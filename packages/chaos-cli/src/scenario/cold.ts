@@ -57,7 +57,7 @@ async function run({ cluster, client, steps, run: name, signal }: RunContext): P
   const after = await cluster.waitForPartition(topic, leads(topic));
   const problems = [
     ...(committed < acknowledged || committed > attempted
-      ? [`the group's offset is ${committed}, but ${acknowledged} was committed`]
+      ? [`the group's offset for ${topic} partition 0 is ${committed}, but ${acknowledged} was committed`]
       : []),
     ...(termAfter < termBefore ? [`the term went back from ${termBefore} to ${termAfter}`] : []),
     ...(after.leaderEpoch <= before.leaderEpoch

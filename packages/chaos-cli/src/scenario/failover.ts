@@ -49,9 +49,10 @@ async function run({ cluster, client, steps, run: name }: RunContext): Promise<R
   steps.step(`produced ${RECORDS_AFTER} more, consumed all: ${formatVerdict(late)}`);
 
   const complete = late.acked === RECORDS_BEFORE + RECORDS_AFTER;
+  const earlier = early.passed ? "" : `; before the kill: ${formatVerdict(early)}`;
   return {
     passed: early.passed && late.passed && complete,
-    summary: `${formatVerdict(late)}, first new ack ${ms(tookMs)} after the kill`,
+    summary: `${formatVerdict(late)}, first new ack ${ms(tookMs)} after the kill${earlier}`,
     tookMs,
     details: { electedMs, before, after, early, late },
   };

@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { Queue } from "@chronik/queue";
 import { SeededRandom } from "@chronik/testkit";
+import type { RecordPosition } from "../locations.ts";
 import { JobSender } from "../queue/job-sender.ts";
 import { LOCK_MS } from "../queue/jobs.ts";
 import { Progress } from "../queue/progress.ts";
@@ -96,11 +97,24 @@ async function runUnderLoad(context: RunContext, load: Load, options: QueueOptio
   const lag = await drain(context, topic);
   const journal = await workers.close();
   const deadLetters: string[] = [];
-  const reader = new CommittedReader({ cluster, topic: `dlq.${topic}`, signal });
-  await reader.readOn((_partition, { value }) => deadLetters.push(value));
+  const deadLetterPositions: RecordPosition[] = [];
+  const deadLetterTopic = `dlq.${topic}`;
+  await new CommittedReader({ cluster, topic: deadLetterTopic, signal }).readOn((partition, { value, offset }) => {
+    deadLetters.push(value);
+    deadLetterPositions.push({ topic: deadLetterTopic, partition, offset });
+  });
   const { sentCount, acked } = sender;
   const { unexpectedExits, lostLocks, errors } = workers;
-  const verdict = auditQueue({ sentCount, acked, journal, deadLetters, lag, unexpectedExits });
+  const verdict = auditQueue({
+    topic,
+    sentCount,
+    acked,
+    journal,
+    deadLetters,
+    deadLetterPositions,
+    lag,
+    unexpectedExits,
+  });
   steps.step(`read the journals of the workers and the dead-letter topic; workers reported ${lostLocks} lost locks`);
   return {
     passed: verdict.passed,

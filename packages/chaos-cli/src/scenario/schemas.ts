@@ -1,6 +1,9 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { findFreePorts } from "../free-ports.ts";
+import { formatLocations, Locations, locationsMember, type ProblemLocation } from "../locations.ts";
 import { ms, type RunResult } from "../report.ts";
+import type { CommittedRecord } from "../transactions/committed-fetch.ts";
+import { CommittedReader } from "../transactions/committed-reader.ts";
 import { waitFor } from "../wait-for.ts";
 import { awaitSuccessor } from "./failover.ts";
 import type { RunContext, Scenario } from "./scenario.ts";
@@ -11,6 +14,7 @@ const WRITERS_PER_NODE = 2;
 const ACKS_PER_PHASE = 20;
 const PAUSE_MS = 50;
 const TIMEOUT_MS = 60_000;
+const SUBJECTS_SHOWN_MAX = 10;
 
 /** Registers schemas on all nodes while the leader of `_schemas` is killed repeatedly, then verifies every id. */
 export function schemas(kills: number): Scenario {
@@ -54,8 +58,18 @@ async function run(context: RunContext, kills: number): Promise<RunResult> {
     await load.stop();
   }
 
-  const { lost, sharedIds } = await audit(load, urls, signal);
-  const { acked, subjects, reads, staleReads, longestGapMs } = load;
+  const { lostSubjects, sharingSubjects, sharedIds } = await audit(load, urls, signal);
+  const { acked, subjects, reads, staleSubjects, longestGapMs } = load;
+  const [lost, staleReads] = [lostSubjects.length, staleSubjects.length];
+  const affected = { lost: lostSubjects, conflicting: sharingSubjects, stale: [...new Set(staleSubjects)] };
+  const log: CommittedRecord[] = [];
+  const unreadable: string[] = [];
+  if (lost + sharedIds + staleReads > 0) {
+    await new CommittedReader({ cluster, topic: TOPIC, signal })
+      .readOn((_partition, record) => log.push(record))
+      .catch((error: Error) => unreadable.push(`${TOPIC} could not be read: ${error.message}`));
+  }
+  const { phrases, ...found } = locateSubjects(affected, log);
   const unacknowledged = subjects.length - acked.size;
   const counts =
     `${acked.size} acknowledged, ${unacknowledged} unacknowledged, ${lost} lost, ${sharedIds} ids with two schemas, ` +
@@ -63,18 +77,41 @@ async function run(context: RunContext, kills: number): Promise<RunResult> {
   steps.step(`read every subject on every node: ${counts}`);
   return {
     passed: lost + sharedIds + staleReads === 0 && reads > 0,
-    summary: `${counts}; at most ${ms(longestGapMs)} without an acknowledgment`,
+    summary: [counts, ...phrases, ...unreadable, `at most ${ms(longestGapMs)} without an acknowledgment`].join("; "),
     tookMs: longestGapMs,
-    details: { kills, acked: acked.size, unacknowledged, lost, sharedIds, reads, staleReads },
+    details: { kills, acked: acked.size, unacknowledged, lost, sharedIds, reads, staleReads, affected, ...found },
   };
 }
 
-/** Counts the acknowledged schemas that some node lacks, and the ids that were seen with more than one schema. */
+/**
+ * Finds the records of subjects in the registry's log. The HTTP API does not return offsets, so that of a subject whose
+ * record is gone is unknown.
+ *
+ * @param affected The subjects that have each problem.
+ */
+export function locateSubjects(
+  affected: Readonly<Record<string, readonly string[]>>,
+  log: readonly CommittedRecord[],
+): { readonly phrases: string[]; readonly locations?: readonly ProblemLocation[] } {
+  const offsets = new Map(log.map(({ value, offset }) => [/"subject":"(\w+)"/.exec(value)?.[1], offset]));
+  const locations = new Locations();
+  const phrases: string[] = [];
+  for (const [problem, subjects] of Object.entries(affected).filter(([, { length }]) => length > 0)) {
+    for (const subject of subjects)
+      locations.add(problem, { topic: TOPIC, partition: 0, offset: offsets.get(subject) });
+    const more = subjects.length > SUBJECTS_SHOWN_MAX ? `, … (${subjects.length} in all)` : "";
+    const names = `${subjects.slice(0, SUBJECTS_SHOWN_MAX).join(", ")}${more}`;
+    phrases.push(`${problem}: ${names} at ${formatLocations(locations.list(), problem)}`);
+  }
+  return { phrases, ...locationsMember(locations) };
+}
+
+/** Finds the acknowledged schemas that some node lacks, and the ids that were seen with more than one schema. */
 async function audit({ subjects, acked }: Registrations, urls: readonly string[], signal: AbortSignal) {
   const schemasById = new Map<number, Set<string>>();
   const note = (id: number, schema: string) =>
     schemasById.set(id, (schemasById.get(id) ?? new Set<string>()).add(schema));
-  let lost = 0;
+  const lostSubjects: string[] = [];
   for (const subject of subjects) {
     const limits = { what: `subject ${subject} to be readable`, timeoutMs: TIMEOUT_MS, signal };
     const versions = await Promise.all(urls.map((url) => waitFor(limits, () => readVersion(url, subject))));
@@ -82,9 +119,12 @@ async function audit({ subjects, acked }: Registrations, urls: readonly string[]
     const id = acked.get(subject);
     if (id === undefined) continue;
     note(id, schemaOf(subject));
-    if (!versions.every((version) => matches(version, subject, id))) lost++;
+    if (!versions.every((version) => matches(version, subject, id))) lostSubjects.push(subject);
   }
-  return { lost, sharedIds: [...schemasById.values()].filter(({ size }) => size > 1).length };
+  const shared = [...schemasById.values()].filter(({ size }) => size > 1);
+  const sharedSchemas = new Set(shared.flatMap((each) => [...each]));
+  const sharingSubjects = subjects.filter((subject) => sharedSchemas.has(schemaOf(subject)));
+  return { lostSubjects, sharingSubjects, sharedIds: shared.length };
 }
 
 /** Writers on every node. Each registers new schemas under new subjects, and reads them back on the other nodes. */
@@ -94,7 +134,8 @@ class Registrations {
   /** The acknowledged id of each subject's schema. */
   readonly acked = new Map<string, number>();
   reads = 0;
-  staleReads = 0;
+  /** The subject of each read that did not return the acknowledged schema. */
+  readonly staleSubjects: string[] = [];
   longestGapMs = 0;
   #lastAckMs: number | undefined;
   #isStopped = false;
@@ -131,7 +172,7 @@ class Registrations {
     for (const read of await Promise.allSettled(others.map((url) => readVersion(url, subject)))) {
       if (read.status === "rejected") continue;
       this.reads++;
-      if (!matches(read.value, subject, id)) this.staleReads++;
+      if (!matches(read.value, subject, id)) this.staleSubjects.push(subject);
     }
   }
 }

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { SeededRandom } from "@chronik/testkit";
 import { median, ms, type RunResult } from "../report.ts";
 import { Traffic } from "../traffic.ts";
-import { formatVerdict } from "../verdict.ts";
+import { formatVerdict, VerdictError } from "../verdict.ts";
 import { chooseFault, FAULTS, type Fault } from "./faults.ts";
 import type { RunContext, Scenario } from "./scenario.ts";
 
@@ -84,7 +84,7 @@ async function injectFaults(
     const killed = countKilled(strikes);
     if (killed - audited >= KILLS_PER_AUDIT) {
       const verdict = await traffic.audit();
-      if (!verdict.passed) throw new Error(`${killed} killed; read back: ${formatVerdict(verdict)}`);
+      if (!verdict.passed) throw new VerdictError(`${killed} killed; read back: ${formatVerdict(verdict)}`, verdict);
       audited = killed;
     }
     if (performance.now() - printedMs < PROGRESS_MS) continue;

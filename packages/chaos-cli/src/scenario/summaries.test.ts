@@ -3,6 +3,7 @@ import { requireFiles } from "../crowd/remote-crowd.ts";
 import { judge } from "./crowd.ts";
 import { formatErrors } from "./rolling.ts";
 import { formatIdle } from "./scale.ts";
+import { locateSubjects } from "./schemas.ts";
 import { formatFaultResults } from "./soak.ts";
 import { formatTransactionFaultResults } from "./transactions.ts";
 
@@ -51,4 +52,11 @@ describe("scenario summaries", () => {
     expect(() => requireFiles(5600, 1024)).toThrow("ulimit -n 5900");
     expect(() => requireFiles(5600, 20_000)).not.toThrow();
   });
+});
+
+it("names the affected subjects and their offsets in the registry's log", () => {
+  const log = [{ offset: 7, value: JSON.stringify({ subject: "s1", version: 1, id: 2 }) }];
+  expect(locateSubjects({ lost: ["s1", "s2"], stale: [] }, log).phrases).toEqual([
+    "lost: s1, s2 at _schemas partition 0 offset 7 (1 without a known offset)",
+  ]);
 });

@@ -4,6 +4,7 @@ import { median, ms, type RunResult } from "../report.ts";
 import { PARTITION_COUNT } from "../transactions/copied-part.ts";
 import { formatTransactionVerdict } from "../transactions/transaction-audit.ts";
 import { TransactionalLoad } from "../transactions/transactional-load.ts";
+import { VerdictError } from "../verdict.ts";
 import type { RunContext, Scenario } from "./scenario.ts";
 import { TRANSACTION_FAULTS } from "./transaction-faults.ts";
 
@@ -93,7 +94,9 @@ async function injectFaults(context: RunContext, options: Workload & { kills: nu
     const killed = countKilled(strikes);
     if (killed - audited >= KILLS_PER_AUDIT) {
       const verdict = await load.audit();
-      if (!verdict.passed) throw new Error(`${killed} killed; read back: ${formatTransactionVerdict(verdict)}`);
+      if (!verdict.passed) {
+        throw new VerdictError(`${killed} killed; read back: ${formatTransactionVerdict(verdict)}`, verdict);
+      }
       audited = killed;
     }
     if (performance.now() - printedMs < PROGRESS_MS) continue;

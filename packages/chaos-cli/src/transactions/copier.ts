@@ -24,7 +24,12 @@ export interface CopierOptions extends TransactionalClientOptions {
 
 /** An event that a copier reports. */
 export type CopierEvent =
-  | { readonly kind: "committed"; readonly input: number; readonly attempt: number }
+  | {
+      readonly kind: "committed";
+      readonly input: number;
+      readonly attempt: number;
+      readonly offsets: readonly number[];
+    }
   | { readonly kind: "failed"; readonly error: string }
   | { readonly kind: "stopped"; readonly offset: number };
 
@@ -89,13 +94,14 @@ export class Copier {
     const { producer } = this.#options;
     const attempt = this.#attempt++;
     const doomed = attempt % ABORT_EVERY === ABORT_EVERY - 1;
+    const offsets: number[] = [];
     for (let part = 0; part < PART_COUNT; part++) {
       const copied: CopiedPart = { producer, input, attempt, part, doomed };
-      await client.send(partitionOf(copied), formatPart(copied));
+      offsets.push(await client.send(partitionOf(copied), formatPart(copied)));
     }
     await client.commitOffset(input + 1);
     await client.end(doomed ? "abort" : "commit");
-    if (!doomed) this.#report({ kind: "committed", input, attempt });
+    if (!doomed) this.#report({ kind: "committed", input, attempt, offsets });
     return !doomed;
   }
 

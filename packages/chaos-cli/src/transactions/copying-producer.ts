@@ -10,6 +10,7 @@ const PROGRAM = fileURLToPath(new URL("./copier-process.js", import.meta.url));
 export class CopyingProducer {
   readonly #options: Omit<CopierOptions, "processCount">;
   readonly #committed = new Map<number, number>();
+  readonly #partOffsets = new Map<number, readonly number[]>();
   readonly #errors = new Map<string, number>();
   #processCount = 0;
   #current: Process | undefined;
@@ -29,6 +30,11 @@ export class CopyingProducer {
   /** The attempt whose commit was acknowledged, by input. */
   get committed(): ReadonlyMap<number, number> {
     return this.#committed;
+  }
+
+  /** The offsets of the parts of each acknowledged commit, by input. */
+  get partOffsets(): ReadonlyMap<number, readonly number[]> {
+    return this.#partOffsets;
   }
 
   /** Error counts by message. */
@@ -57,7 +63,7 @@ export class CopyingProducer {
   /** Resolves when the last transaction has completed. @throws Error if the process exits abnormally. */
   async stop(): Promise<ProducerRecord> {
     await this.#current?.stop();
-    return { committed: this.#committed, offset: this.#offset };
+    return { committed: this.#committed, partOffsets: this.#partOffsets, offset: this.#offset };
   }
 
   #onEvent(event: CopierEvent): void {
@@ -65,6 +71,7 @@ export class CopyingProducer {
     else if (event.kind === "stopped") this.#offset = event.offset;
     else {
       this.#committed.set(event.input, event.attempt);
+      this.#partOffsets.set(event.input, event.offsets);
       const nowMs = performance.now();
       this.#longestGapMs = Math.max(this.#longestGapMs, nowMs - this.#committedMs);
       this.#committedMs = nowMs;

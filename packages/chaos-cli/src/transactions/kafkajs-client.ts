@@ -28,9 +28,11 @@ export class KafkaJsClient implements TransactionalClient {
   }
 
   /** Sends to one partition at a time, because KafkaJS may skip a partition if another one changes its leader. */
-  async send(partition: number, value: string): Promise<void> {
+  async send(partition: number, value: string): Promise<number> {
     this.#transaction ??= await this.#producer.transaction();
-    await this.#transaction.send({ topic: this.#options.topic, acks: -1, messages: [{ partition, value }] });
+    const { topic } = this.#options;
+    const [result] = await this.#transaction.send({ topic, acks: -1, messages: [{ partition, value }] });
+    return Number(result?.baseOffset ?? -1);
   }
 
   async commitOffset(offset: number): Promise<void> {

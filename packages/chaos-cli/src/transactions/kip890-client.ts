@@ -52,18 +52,19 @@ export class Kip890Client implements TransactionalClient {
     return client;
   }
 
-  async send(partition: number, value: string): Promise<void> {
+  async send(partition: number, value: string): Promise<number> {
     const { id, topic } = this.#options;
     const baseSequence = this.#sequences.get(partition) ?? 0;
     const record = { timestamp: Date.now(), key: null, value: Buffer.from(value) };
     const records = encodeBatch({ ...this.#identity, baseSequence, transactional: true, records: [record] });
     const topicData = [{ name: topic, partitionData: [{ index: partition, records }] }];
     const body = { transactionalId: id, acks: -1, timeoutMs: REQUEST_MS_MAX, topicData };
-    await this.#retry("Produce", async () => {
+    const { baseOffset } = await this.#retry("Produce", async () => {
       const response = await this.#request(produce, PRODUCE_VERSION, await this.#leader(partition), body);
       return response.responses[0]!.partitionResponses[0]!;
     });
     this.#sequences.set(partition, baseSequence + 1);
+    return baseOffset;
   }
 
   async commitOffset(offset: number): Promise<void> {

@@ -51,6 +51,28 @@ describe("the transaction audit", () => {
     const verdict = world.judge(new Map(committed), offset);
     expect(verdict.passed).toBe(false);
     expect(formatTransactionVerdict(verdict)).toContain(words);
+    expect(verdict.locations?.length).toBeGreaterThan(0);
+  });
+
+  it("names the offsets of missing, duplicated and unexpected parts", () => {
+    const audit = new TransactionAudit("t");
+    const read = (input: number, part: number, offset: number) => {
+      const copied = { producer: 0, input, attempt: 0, part, doomed: false };
+      audit.read(partitionOf(copied), copied, offset);
+    };
+    read(0, 1, 20);
+    read(0, 1, 21);
+    read(4, 0, 50);
+    const producer = { committed: new Map([[0, 0]]), partOffsets: new Map([[0, [10, 20, 30, 11]]]), offset: 1 };
+    expect(
+      formatTransactionVerdict(audit.verdict([producer], { isOver: true }))
+        .split("; ")
+        .slice(-3),
+    ).toEqual([
+      "missing at t partition 0 offsets 10-11 and t partition 2 offset 30",
+      "unexpected at t partition 4 offset 50",
+      "duplicated at t partition 1 offset 21",
+    ]);
   });
 
   it("checks only acknowledged commits while transactions are still running", () => {

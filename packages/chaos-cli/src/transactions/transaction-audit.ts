@@ -1,9 +1,12 @@
+import { describeLocations, Locations, locationsMember, type ProblemLocation } from "../locations.ts";
 import { type CopiedPart, PART_COUNT, partitionOf } from "./copied-part.ts";
 
 /** A producer's acknowledged commits and its group's offset. */
 export interface ProducerRecord {
   /** The attempt whose commit was acknowledged, by input. */
   readonly committed: ReadonlyMap<number, number>;
+  /** The offsets of the parts of each acknowledged commit, by input. */
+  readonly partOffsets?: ReadonlyMap<number, readonly number[]>;
   /** The group's committed offset, which is the number of copied inputs. */
   readonly offset: number;
 }
@@ -19,6 +22,8 @@ export interface TransactionVerdict {
   readonly copied: number;
   /** One sentence per problem. */
   readonly problems: readonly string[];
+  /** Where the affected records were read, or if they are missing, where they were acknowledged. */
+  readonly locations?: readonly ProblemLocation[];
 }
 
 const ALL_PARTS = (1 << PART_COUNT) - 1;
@@ -27,6 +32,8 @@ interface Copy {
   readonly attempt: number;
   /** A bit for each part that was read. */
   parts: number;
+  /** Where each part was read. */
+  readonly offsets: (number | undefined)[];
 }
 
 /**
@@ -40,24 +47,38 @@ export class TransactionAudit {
   /** The last input, by producer and partition. */
   readonly #last = new Map<string, number>();
   readonly #problems: string[] = [];
+  readonly #locations = new Locations();
+  readonly #topic: string | undefined;
+
+  constructor(topic?: string) {
+    this.#topic = topic;
+  }
 
   /** Call once per record, in order within each partition. `part` is undefined for a value that no producer writes. */
-  read(partition: number, part: CopiedPart | undefined): void {
-    if (part === undefined) return this.#note(`partition ${partition} contains a record that no producer sent`);
+  read(partition: number, part: CopiedPart | undefined, offset?: number): void {
+    const note = (problem: string, sentence: string) => {
+      this.#problems.push(sentence);
+      this.#locations.add(problem, { topic: this.#topic, partition, offset });
+    };
+    if (part === undefined) return note("unexpected", `partition ${partition} contains a record that no producer sent`);
     const { producer, input, attempt } = part;
     const subject = `${nameOf(part)} (part ${part.part}, attempt ${attempt})`;
-    if (part.doomed) this.#note(`${subject} is visible but was aborted`);
-    if (partition !== partitionOf(part)) this.#note(`${subject} is in partition ${partition}`);
+    if (part.doomed) note("aborted", `${subject} is visible but was aborted`);
+    if (partition !== partitionOf(part)) note("misplaced", `${subject} is in partition ${partition}`);
     const key = `${producer} ${partition}`;
-    if (input < (this.#last.get(key) ?? 0)) this.#note(`${subject} is out of order`);
+    if (input < (this.#last.get(key) ?? 0)) note("reordered", `${subject} is out of order`);
     this.#last.set(key, input);
     const copies = this.#copiesOf(producer);
-    const copy = copies.get(input);
+    const copy = copies.get(input) ?? { attempt, parts: 0, offsets: [] };
+    copies.set(input, copy);
     const bit = 1 << part.part;
-    if (copy === undefined) copies.set(input, { attempt, parts: bit });
-    else if (copy.attempt !== attempt) this.#note(`${subject} is duplicated, also from attempt ${copy.attempt}`);
-    else if ((copy.parts & bit) !== 0) this.#note(`${subject} is duplicated`);
-    else copy.parts |= bit;
+    if (copy.attempt !== attempt) note("duplicated", `${subject} is duplicated, also from attempt ${copy.attempt}`);
+    else if ((copy.parts & bit) !== 0) note("duplicated", `${subject} is duplicated`);
+    else {
+      copy.parts |= bit;
+      // A misplaced part is already reported, and its offset belongs to another partition.
+      if (partition === partitionOf(part)) copy.offsets[part.part] = offset;
+    }
   }
 
   /**
@@ -66,8 +87,11 @@ export class TransactionAudit {
    */
   verdict(producers: readonly ProducerRecord[], { isOver }: { isOver: boolean }): TransactionVerdict {
     const problems = [...this.#problems];
+    const locations = new Locations();
     let copied = 0;
-    for (const [producer, { committed, offset }] of producers.entries()) {
+    for (const [producer, record] of producers.entries()) {
+      const { committed, offset } = record;
+      this.#locate(locations, producer, record, isOver);
       const copies = this.#copiesOf(producer);
       for (let input = 0; input < offset; input++) {
         const copy = copies.get(input);
@@ -88,7 +112,35 @@ export class TransactionAudit {
           problems.push(`${nameOf({ producer, input })} is present, but the group's offset is ${offset}`);
     }
     const acknowledged = producers.reduce((sum, { committed }) => sum + committed.size, 0);
-    return { passed: problems.length === 0, acknowledged, answered: acknowledged, copied, problems };
+    return {
+      passed: problems.length === 0,
+      acknowledged,
+      answered: acknowledged,
+      copied,
+      problems,
+      ...locationsMember(locations, this.#locations),
+    };
+  }
+
+  /** Adds the parts that must be present but are not, and those that are present but must not be. */
+  #locate(locations: Locations, producer: number, record: ProducerRecord, isOver: boolean): void {
+    const { committed, partOffsets, offset: groupOffset } = record;
+    const copies = this.#copiesOf(producer);
+    const below = Array.from({ length: groupOffset }, (_, input) => input);
+    for (const input of new Set([...below, ...committed.keys(), ...copies.keys()])) {
+      const copy = copies.get(input);
+      const isReplaced = copy !== undefined && copy.attempt !== (committed.get(input) ?? copy.attempt);
+      // While transactions run, the reader may have seen only some parts of one.
+      const isRequired = input < groupOffset || (committed.has(input) && (copy === undefined || isReplaced));
+      const isUnexpected = isReplaced || (isOver && input >= groupOffset);
+      for (let part = 0; part < PART_COUNT; part++) {
+        const add = (problem: string, offset: number | undefined) =>
+          locations.add(problem, { topic: this.#topic, partition: partitionOf({ producer, input, part }), offset });
+        const isRead = copy !== undefined && (copy.parts & (1 << part)) !== 0;
+        if (isRequired && (!isRead || isReplaced)) add("missing", partOffsets?.get(input)?.[part]);
+        if (isUnexpected && isRead) add("unexpected", copy.offsets[part]);
+      }
+    }
   }
 
   #copiesOf(producer: number): Map<number, Copy> {
@@ -98,10 +150,6 @@ export class TransactionAudit {
     this.#copies.set(producer, copies);
     return copies;
   }
-
-  #note(problem: string): void {
-    this.#problems.push(problem);
-  }
 }
 
 function nameOf({ producer, input }: Pick<CopiedPart, "producer" | "input">): string {
@@ -110,9 +158,11 @@ function nameOf({ producer, input }: Pick<CopiedPart, "producer" | "input">): st
 
 const PROBLEMS_SHOWN = 5;
 
-/** Formats the counts and the first few problems. */
-export function formatTransactionVerdict({ acknowledged, copied, problems }: TransactionVerdict): string {
+/** Formats the counts, the first few problems, and the locations of all. */
+export function formatTransactionVerdict(verdict: TransactionVerdict): string {
+  const { acknowledged, copied, problems, locations } = verdict;
   const shown = problems.slice(0, PROBLEMS_SHOWN).map((problem) => `; ${problem}`);
   const more = problems.length > PROBLEMS_SHOWN ? `; … (${problems.length} problems in all)` : "";
-  return `${acknowledged} commits acknowledged, ${copied} transactions complete and unique${shown.join("")}${more}`;
+  const counts = `${acknowledged} commits acknowledged, ${copied} transactions complete and unique`;
+  return [`${counts}${shown.join("")}${more}`, ...describeLocations(locations)].join("; ");
 }

@@ -3,8 +3,8 @@
  * outcome of a pending commit is unknown until a successor has initialized the same id.
  */
 export interface TransactionalClient {
-  /** Sends one record and resolves when it is acknowledged. The first record begins a transaction. */
-  send(partition: number, value: string): Promise<void>;
+  /** Sends one record and resolves to its offset when it is acknowledged. The first record begins a transaction. */
+  send(partition: number, value: string): Promise<number>;
   /** Adds the number of copied inputs to the transaction as the group's offset. */
   commitOffset(offset: number): Promise<void>;
   /** Resolves when the outcome is guaranteed. */

@@ -21,13 +21,14 @@ export interface TransactionalLoadOptions {
 export class TransactionalLoad {
   readonly #options: TransactionalLoadOptions;
   readonly producers: readonly CopyingProducer[];
-  readonly #audit = new TransactionAudit();
+  readonly #audit: TransactionAudit;
   readonly #reader: CommittedReader;
 
   constructor(options: TransactionalLoadOptions) {
     this.#options = options;
     const { cluster, topic, inputTopic, run } = options;
     const { bootstrapServers } = cluster;
+    this.#audit = new TransactionAudit(topic);
     this.#reader = new CommittedReader(options);
     this.producers = Array.from({ length: PRODUCER_COUNT }, (_, producer) => {
       return new CopyingProducer({ bootstrapServers, topic, inputTopic, producer, id: `copier-${run}-${producer}` });
@@ -68,7 +69,9 @@ export class TransactionalLoad {
 
   /** Verifies the transactions committed since the last audit, while production continues. */
   async audit(): Promise<TransactionVerdict> {
-    const producers = this.producers.map(({ committed }) => ({ committed: new Map(committed), offset: 0 }));
+    const producers = this.producers.map(({ committed, partOffsets }) => {
+      return { committed: new Map(committed), partOffsets, offset: 0 };
+    });
     await this.#readOn();
     return this.#audit.verdict(producers, { isOver: false });
   }
@@ -88,6 +91,6 @@ export class TransactionalLoad {
   }
 
   #readOn(): Promise<void> {
-    return this.#reader.readOn((partition, { value }) => this.#audit.read(partition, parsePart(value)));
+    return this.#reader.readOn((partition, { value, offset }) => this.#audit.read(partition, parsePart(value), offset));
   }
 }
