@@ -5,6 +5,7 @@
 import { parseDuration } from "@chronik/client";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { addSecurityOptions } from "./connection-options.ts";
+import { checkRepeatedOptions } from "./repeated-options.ts";
 import { withUsageExit } from "./run-command.ts";
 
 const VERB_ALIASES: ReadonlyMap<string, readonly string[]> = new Map([
@@ -28,10 +29,11 @@ const SHORT_FLAGS: ReadonlyMap<string | undefined, string> = new Map([
 export function applyConventions(command: Command): Command {
   withUsageExit(command);
   addAliases(command);
-  acceptArgumentsAsOptions(command);
+  const argumentOptions = acceptArgumentsAsOptions(command);
   for (const option of command.options) acceptDuration(option);
   addShortFlags(command);
   if (hasFlag(command, "--bootstrap-server")) addSecurityOptions(command);
+  checkRepeatedOptions(command, argumentOptions);
   for (const child of command.commands) applyConventions(child);
   return command;
 }
@@ -57,12 +59,15 @@ export function findCommand(parent: Command, word: string): Command | undefined 
   return parent.commands.find((each) => each.name() === word || each.aliases().includes(word));
 }
 
-/** Accepts `--topic`, `--partition` and `--group` in place of the arguments with those names, as Kafka's tools do. */
-function acceptArgumentsAsOptions(command: Command): void {
+/**
+ * Accepts `--topic`, `--partition` and `--group` in place of the arguments with those names, as Kafka's tools do.
+ * Returns the options that it adds, which check their own number of values.
+ */
+function acceptArgumentsAsOptions(command: Command): Option[] {
   const all = command.registeredArguments;
   const isReplaceable = (name: string) =>
     ["topic", "partition", "group"].includes(name) && !hasFlag(command, `--${name}`);
-  if (all.length === 0 || !all.every((argument) => isReplaceable(argument.name()))) return;
+  if (all.length === 0 || !all.every((argument) => isReplaceable(argument.name()))) return [];
   // The usage line continues to show which arguments are required.
   command.usage(command.usage());
   for (const [index, argument] of all.entries()) {
@@ -84,6 +89,7 @@ function acceptArgumentsAsOptions(command: Command): void {
       command.setOptionValue(name, undefined);
     });
   }
+  return command.options.slice(-all.length);
 }
 
 /** Accepts a duration such as `5m` for an option that takes `<seconds>`. */

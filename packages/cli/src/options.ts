@@ -1,6 +1,6 @@
 /** Options that several commands share. */
 
-import { OFFSET_SPECS, type OffsetSpec, parseOffsetSpec } from "@chronik/client";
+import { type OffsetSpec, offsetSpecProblem, parseOffsetSpec } from "@chronik/client";
 import { type Command, InvalidArgumentError } from "commander";
 import { addClientOptions } from "./connection-options.ts";
 
@@ -43,8 +43,8 @@ export function parsePair(text: string): { readonly name: string; readonly value
 /** Parses an offset specification for commander. */
 export function toOffsetSpec(text: string): OffsetSpec {
   const spec = parseOffsetSpec(text);
-  if (spec === null) throw new InvalidArgumentError(`It must be ${OFFSET_SPECS}.`);
-  return spec;
+  if (spec !== null) return spec;
+  throw new InvalidArgumentError(`${offsetSpecProblem(text).replace(/^./, (first) => first.toUpperCase())}.`);
 }
 
 /** Rejects an empty name, as from an unset shell variable. */

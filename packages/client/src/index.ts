@@ -26,7 +26,14 @@ export type { Advice } from "./connection/advice.ts";
 export type { RequestOptions } from "./connection/connection.ts";
 export { FrameReader } from "./connection/frame-reader.ts";
 // Consumer groups and share groups.
-export { deleteOffsets, offsetsToDelete, planOffsetReset, removeGroup, resetOffsets } from "./groups/group-changes.ts";
+export {
+  checkOffsets,
+  deleteOffsets,
+  offsetsToDelete,
+  planOffsetReset,
+  removeGroup,
+  resetOffsets,
+} from "./groups/group-changes.ts";
 export {
   describeGroup,
   findGroup,
@@ -77,7 +84,14 @@ export { checkShareSupport } from "./share/share-request.ts";
 export { ISOLATION, type IsolationLevel } from "./topics/isolation.ts";
 // Topics and partitions.
 export { readMinInSync } from "./topics/min-in-sync.ts";
-export { OFFSET_SPECS, type OffsetSpec, parseDuration, parseOffsetSpec } from "./topics/offset-spec.ts";
+export {
+  OFFSET_SPECS,
+  type OffsetSpec,
+  offsetSpecProblem,
+  parseDuration,
+  parseOffsetSpec,
+} from "./topics/offset-spec.ts";
+export { describeClamps, describeTime, findTargets, offsetsOf, rejectPastEnd } from "./topics/offset-targets.ts";
 export {
   EARLIEST,
   findOffsets,
@@ -86,7 +100,6 @@ export {
   type OffsetResult,
   offsetsOnLeader,
   requestOffsets,
-  resolveOffsets,
 } from "./topics/offsets.ts";
 export {
   comparePartitions,
@@ -94,6 +107,7 @@ export {
   findPartitions,
   keyOf,
   lookUpPartitions,
+  selectPartitions,
   type TopicPartition,
   topicExists,
   unknownTopic,

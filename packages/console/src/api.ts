@@ -375,6 +375,8 @@ export interface PartitionId {
 
 /** `GET /api/groups/<id>/reset-preview?to=&topic=`: the offsets that a reset would commit. */
 export interface ResetPreview {
+  /** Sentences to show with the offsets: how the position was understood, and where it was clamped. */
+  readonly notes: readonly string[];
   readonly offsets: readonly (PartitionId & { readonly committed: string | null; readonly offset: string })[];
 }
 

@@ -151,8 +151,12 @@ test("previews a reset, and commits the offsets of the preview", async () => {
   expect(await submitOf(dialog).isDisabled()).toBe(true);
   await dialog.getByRole("textbox", { name: "Offset" }).fill("5");
   await dialog.getByText("Consumers will skip up to 2 records.").waitFor();
+  await dialog.getByRole("textbox", { name: "Offset" }).fill("5000");
+  await dialog.getByText("offset 5000 is past the end of invoices-0").waitFor();
+  expect(await submitOf(dialog).isDisabled()).toBe(true);
   await dialog.getByLabel("Reset to").selectOption("A time");
   await dialog.getByLabel("Local time").fill("2001-02-03T04:05:06");
+  await dialog.getByText("the position is the first record at or after 2001-02-0").waitFor();
   await dialog.getByText("Consumers will read up to 8 records again.").waitFor();
   await dialog.getByLabel("Reset to").selectOption("Latest");
   await dialog.getByRole("row", { name: "invoices-1 4 10" }).waitFor();

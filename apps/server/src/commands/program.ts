@@ -1,4 +1,4 @@
-import { addClientCommands, applyConventions, collecting, usageOutput } from "@chronik/cli";
+import { addClientCommands, applyConventions, collecting, note, usageOutput } from "@chronik/cli";
 import { Command } from "commander";
 import { cluster } from "./cluster.ts";
 import { addConfigCommands } from "./config/commands.ts";
@@ -65,7 +65,11 @@ export function createProgram(version: string): Command {
     )
     .addOption(program.createOption("--supervised", "Stop when the parent process exits").hideHelp())
     .addOption(program.createOption("--machine <id>", "Id of the first of several nodes on this host").hideHelp())
-    .action((file: string | undefined, flags) => start({ ...flags, config: flags.config ?? file }));
+    .action((file: string | undefined, flags) => {
+      const config = flags.config ?? file;
+      if (file !== undefined && file !== config) note(`two configuration files are given; using ${config}`);
+      return start({ ...flags, config });
+    });
   addCommonFlags(program.command("cluster"), "Store the data of all three nodes in this directory (default: .chronik)")
     .description("Run a three-node cluster on 127.0.0.1 in the foreground, one process per node")
     .option(

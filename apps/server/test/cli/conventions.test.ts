@@ -64,6 +64,12 @@ describe("every command", () => {
     }
   });
 
+  it("collects the values of exactly the options that its help calls repeatable", () => {
+    for (const { flags, description, defaultValue } of commands.flatMap(({ options }) => options)) {
+      expect(Array.isArray(defaultValue), flags).toBe(description.includes("repeatable"));
+    }
+  });
+
   it("that connects to a cluster accepts credentials and TLS options", () => {
     for (const command of commands) {
       const flags = command.options.map(({ long }) => long);
@@ -90,10 +96,27 @@ it.each([
   ["topics describe", { code: 2, printed: expect.stringContaining("missing required argument 'topic'") }],
   ["topics alter a --topic b", { code: 2 }],
   ["groups reset g --to end --dry-run --yes", { code: 2 }],
+  ["groups reset g --to end -p 0 --partition 1", { flags: { partition: [0, 1] } }],
+  ["groups reset g --to start --to end", { code: 2, printed: expect.stringContaining("--to is given more than once") }],
+  ["groups reset g --to 1h --to=1h -y --yes", { code: null, command: "groups reset" }],
+  ["groups reset -g a -g b --to end", { code: 2 }],
+  ["groups reset g --to 2026-01-31T12:00:00", { code: 2, printed: expect.stringContaining("append Z") }],
+  ["topics trim a --before 2026-02-30", { code: 2, printed: expect.stringContaining("does not exist") }],
+  ["topics trim a --before 7d --before end", { code: 2 }],
+  ["topics delete a -b a:1 --bootstrap-server b:1", { code: 2 }],
+  ["consume a -p 0 -p 1", { code: 2 }],
+  ["consume a --decode --no-decode", { code: 2, printed: expect.stringContaining("contradicts --decode") }],
+  ["consume a --from-beginning", { code: null }],
+  ["consume a --from-beginning --from 5", { code: 2 }],
+  ["start --port 1 --port 2", { flags: { port: "2" }, printed: expect.stringContaining("using the last one") }],
   ["status -b INTERNAL://a:1", { code: 2 }],
 ])("parses %s", async (text, expected) => expect(await line(text)).toMatchObject(expected));
 
-it.each(["status --pasword=s3cret", "status -b SASL_SSL://al:s3cret@a:1", "status -b al:s3@cret@a:1"])(
-  "rejects %s without printing the password",
-  async (text) => expect(await line(text)).toMatchObject({ code: 2, printed: expect.not.stringMatching(/s3|cret/) }),
+it.each([
+  "status --pasword=s3cret",
+  "status --password s3 --password cret",
+  "status -b SASL_SSL://al:s3cret@a:1",
+  "status -b al:s3@cret@a:1",
+])("rejects %s without printing the password", async (text) =>
+  expect(await line(text)).toMatchObject({ code: 2, printed: expect.not.stringMatching(/s3|cret/) }),
 );

@@ -112,6 +112,15 @@ test("explains invalid, repeated and outdated actions", async () => {
   const reset = () => browser.send("PATCH", "/api/groups/billing/offsets", { offsets });
   expect(await reset()).toMatchObject(failure(409, "does not exist"));
   expect(await browser.get("/api/groups/billing/reset-preview?to=soon")).toMatchObject(failure(400, "an offset"));
+  const preview = (query: string) => browser.get(`/api/groups/billing/reset-preview?topic=orders&${query}`);
+  expect(await preview("to=start")).toMatchObject(failure(409, "group billing does not exist"));
+  expect(await preview("to=start&to=end")).toMatchObject(failure(400, "more than once"));
+  expect(await preview("to=2026-01-31T12:00")).toMatchObject(failure(400, "no zone"));
+  expect(await preview("to=1")).toMatchObject(failure(409, "past the end of orders-0"));
+  const commit = (...offsets: object[]) => browser.send("PATCH", "/api/groups/billing/offsets", { offsets });
+  expect(await commit({ ...offsets[0], offset: "1" })).toMatchObject(failure(409, "outside orders-0"));
+  expect(await commit({ ...offsets[0], partition: 7 })).toMatchObject(failure(409, "no partition 7"));
+  expect(await commit(...offsets, ...offsets)).toMatchObject(failure(409, "more than once"));
   expect((await browser.get("/api/acls")).body.acls).toBeNull();
 });
 

@@ -1,6 +1,7 @@
 import { GROUP_CONFIGS, NODE_CONFIGS, TOPIC_CONFIGS } from "@chronik/broker/internal";
 import { escapeLine } from "@chronik/common";
 import { type Argument, type Command, Option } from "commander";
+import { isRepeatable } from "../repeated-options.ts";
 import { readTyped, type Typed } from "./typed-words.ts";
 
 /** One possible completion. */
@@ -53,10 +54,6 @@ function namesIn({ command, current, options }: Typed): readonly Suggestion[] {
 function namesInPlaceOfFile({ command, current }: Typed): readonly Suggestion[] {
   const last = command.registeredArguments.at(-1);
   return current === "" || last === undefined ? [] : (configsFor(last.name(), last.name(), command) ?? []);
-}
-
-function isRepeatable({ defaultValue }: Option): boolean {
-  return Array.isArray(defaultValue);
 }
 
 async function valuesOf(

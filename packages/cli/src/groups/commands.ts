@@ -1,7 +1,7 @@
 import { OFFSET_SPECS } from "@chronik/client";
 import { type Command, Option } from "commander";
 import { lazyAction } from "../load-client-commands.ts";
-import { addConfirmOptions, clientCommand, collecting, toOffsetSpec } from "../options.ts";
+import { addConfirmOptions, clientCommand, collecting, parseName, toOffsetSpec } from "../options.ts";
 import { parseNumber } from "../run-command.ts";
 
 /** `chronik groups …`. */
@@ -20,7 +20,7 @@ export function addGroupCommands(program: Command): void {
     .option("--json", "Print one JSON object per line")
     .action(lazyAction("describeGroupsCommand"));
   clientCommand(groups, "reset")
-    .argument("<group>", "A group without active members")
+    .argument("<group>", "A group without active members", parseName)
     .description("Reset a group's offsets (dry run unless --yes is given)")
     .addOption(new Option("--to <position>", `Reset to ${OFFSET_SPECS}`).argParser(toOffsetSpec).makeOptionMandatory())
     .option(
@@ -29,7 +29,7 @@ export function addGroupCommands(program: Command): void {
       collecting(String),
       [],
     )
-    .option("--partition <number>", "Reset only this partition of each topic", parseNumber)
+    .option("--partition <number>", "Reset only this partition of each topic (repeatable)", collecting(parseNumber), [])
     .option("--share", "If the group does not exist, create a share group instead of a consumer group")
     .addOption(new Option("--dry-run", "Show the new offsets without applying them (the default)").conflicts("yes"))
     .option("--yes", "Apply the reset")

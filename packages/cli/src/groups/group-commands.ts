@@ -19,6 +19,7 @@ import { groupBy } from "@chronik/common";
 import { type ConfirmFlags, confirm } from "../confirm.ts";
 import { previewAndApply } from "../destructive-change.ts";
 import { Failures } from "../failures.ts";
+import { note } from "../note.ts";
 import { type Output, printOutcome } from "../output.ts";
 import { type Columns, printTable, table } from "../table.ts";
 import { type CommandFlags, withCluster } from "../with-cluster.ts";
@@ -31,7 +32,7 @@ export interface DescribeFlags extends CommandFlags {
 export interface ResetFlags extends CommandFlags {
   readonly to: OffsetSpec;
   readonly topic: readonly string[];
-  readonly partition?: number;
+  readonly partition?: readonly number[];
   readonly share?: true;
   readonly yes?: true;
 }
@@ -163,10 +164,17 @@ export function deleteOffsetsCommand(
 export function resetGroup(group: string, flags: ResetFlags, output: Output): Promise<number> {
   return withCluster(flags, async (cluster) => {
     if (flags.share) await findShareGroup(cluster, group);
-    const offsets = await planOffsetReset(cluster, group, { ...flags, topics: flags.topic });
-    if (flags.yes) await resetOffsets(cluster, group, offsets, flags.share ? "share" : "consumer");
-    const changes = offsets.map(({ topic, partition, from, offset: to }) => {
-      return { group, topic, partition, from, to, isChanged: flags.yes === true };
+    const reset = { to: flags.to, topics: flags.topic, partitions: flags.partition };
+    const { exists, offsets, notes } = await planOffsetReset(cluster, group, reset);
+    const creates = exists ? undefined : flags.share ? "share" : "consumer";
+    if (creates !== undefined) {
+      const hint = flags.share ? "" : " (--share creates a share group)";
+      note(`group ${group} does not exist; the reset creates it as a ${creates} group${hint}`);
+    }
+    for (const sentence of notes) note(sentence);
+    if (flags.yes) await resetOffsets(cluster, group, offsets, creates);
+    const changes = offsets.map(({ topic, partition, from, offset: to, clamped }) => {
+      return { group, topic, partition, from, to, isChanged: flags.yes === true, creates, clamped };
     });
     printTable(output, flags, changes, {
       TOPIC: ({ topic }) => topic,

@@ -67,7 +67,7 @@ export function addRecordCommands(program: Command): void {
         .argParser(toOffsetSpec)
         .conflicts("follow"),
     )
-    .addOption(new Option("--from-beginning", "Same as --from start").hideHelp())
+    .addOption(new Option("--from-beginning", "Same as --from start").conflicts("from").hideHelp())
     .addOption(
       new Option("--last [count]", "Print only the last records")
         .argParser(parseCount)

@@ -2,20 +2,22 @@ import {
   ClientError,
   type Cluster,
   type ConsumedRecord,
+  describeClamps,
   EARLIEST,
   findGroup,
   findOffsets,
-  findPartitions,
+  findTargets,
   GroupMember,
   type IsolationLevel,
   keyOf,
   LATEST,
   type OffsetSpec,
+  offsetsOf,
   PartitionReader,
   type PartitionReaderOptions,
   type Position,
   readCommitted,
-  resolveOffsets,
+  selectPartitions,
   type TopicPartition,
 } from "@chronik/client";
 import { counted, nodeClock, nonBlocking, UsageError } from "@chronik/common";
@@ -134,7 +136,7 @@ class TopicConsumer {
     const partitions = await this.#partitions();
     const ends = await this.#ends(partitions);
     let starts: ReadonlyMap<string, number>;
-    if (flags.last === undefined) starts = await resolveOffsets(cluster, partitions, flags.from);
+    if (flags.last === undefined) starts = await this.#from(partitions);
     else {
       const all = await findOffsets(cluster, partitions, EARLIEST);
       const options = { ...this.#reading, count: flags.last, starts: all, ends };
@@ -261,20 +263,15 @@ class TopicConsumer {
     return (await Promise.all(this.#parts.topics.map((topic) => this.#partitionsOf(topic)))).flat();
   }
 
-  async #partitionsOf(topic: string): Promise<readonly TopicPartition[]> {
+  #partitionsOf(topic: string): Promise<readonly TopicPartition[]> {
     const { cluster, flags } = this.#parts;
-    const partitions = await findPartitions(cluster, topic);
-    if (flags.partition === undefined) return partitions;
-    const chosen = partitions.filter(({ partition }) => partition === flags.partition);
-    if (chosen.length > 0) return chosen;
-    const message = `topic ${topic} has no partition ${flags.partition}; its partitions are 0 to ${partitions.length - 1}`;
-    throw new ClientError("REFUSED", message);
+    return selectPartitions(cluster, topic, flags.partition === undefined ? [] : [flags.partition]);
   }
 
   /** Returns the offsets at which to stop. */
   async #ends(partitions: readonly TopicPartition[]): Promise<ReadonlyMap<string, number>> {
     const { cluster, flags } = this.#parts;
-    const ends = await resolveOffsets(cluster, partitions, flags.until ?? { kind: "end" });
+    const ends = offsetsOf(await findTargets(cluster, partitions, flags.until ?? { kind: "end" }));
     if (flags.isolationLevel === "read_uncommitted") return ends;
     // Fetch the last stable offsets second, so that records written in between do not look blocked.
     const committed = await findOffsets(cluster, partitions, LATEST, flags.isolationLevel);
@@ -291,7 +288,15 @@ class TopicConsumer {
     committed: ReadonlyMap<string, number>,
   ): Promise<ReadonlyMap<string, number>> {
     const others = partitions.filter((partition) => !committed.has(keyOf(partition)));
-    return new Map([...committed, ...(await resolveOffsets(this.#parts.cluster, others, this.#parts.flags.from))]);
+    return new Map([...committed, ...(await this.#from(others))]);
+  }
+
+  /** Resolves `--from`. A time is not reported as clamped, because it selects the same records either way. */
+  async #from(partitions: readonly TopicPartition[]): Promise<ReadonlyMap<string, number>> {
+    const { cluster, flags } = this.#parts;
+    const targets = await findTargets(cluster, partitions, flags.from);
+    if (flags.from.kind === "offset") for (const sentence of describeClamps(flags.from, targets)) note(sentence);
+    return offsetsOf(targets);
   }
 
   #positions(

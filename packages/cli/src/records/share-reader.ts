@@ -3,15 +3,16 @@ import {
   type Cluster,
   type ConsumedRecord,
   type Delivery,
+  describeClamps,
   findGroup,
   findOffsets,
+  findTargets,
   type GroupState,
   isRetriableError,
   keyOf,
   LATEST,
   type OffsetSpec,
   resetOffsets,
-  resolveOffsets,
   ShareConsumer,
   type TopicPartition,
 } from "@chronik/client";
@@ -84,8 +85,8 @@ export class ShareReader {
 
   async #createGroup(): Promise<void> {
     const { cluster, group, partitions, from } = this.#options;
-    const starts = await resolveOffsets(cluster, partitions, from);
-    const offsets = partitions.map((each) => ({ ...each, offset: starts.get(keyOf(each))! }));
+    const offsets = await findTargets(cluster, partitions, from);
+    for (const sentence of describeClamps(from, offsets)) note(sentence);
     await resetOffsets(cluster, group, offsets, "share").catch((error) => {
       // Another member that started at the same time has created the group.
       if (!(error instanceof ClientError) || error.kafkaCode !== errorCodes.NON_EMPTY_GROUP) throw error;

@@ -1,16 +1,19 @@
 import {
-  ClientError,
+  describeClamps,
+  describeTime,
   EARLIEST,
   findOffsets,
-  findPartitions,
+  findTargets,
   keyOf,
   type OffsetSpec,
-  resolveOffsets,
+  rejectPastEnd,
+  selectPartitions,
   trimPartitions,
 } from "@chronik/client";
 import { counted } from "@chronik/common";
 import type { ConfirmFlags } from "../confirm.ts";
 import { previewAndApply } from "../destructive-change.ts";
+import { note } from "../note.ts";
 import type { Output } from "../output.ts";
 import type { Columns } from "../table.ts";
 import { type CommandFlags, withCluster } from "../with-cluster.ts";
@@ -38,25 +41,15 @@ const COLUMNS: Columns<StartChange> = {
 export function trimTopic(topic: string, flags: TrimFlags, output: Output): Promise<number> {
   return withCluster(flags, async (cluster) => {
     const { before, partition: wanted } = flags;
-    const all = await findPartitions(cluster, topic);
-    const unknown = wanted.find((partition) => partition >= all.length);
-    if (unknown !== undefined) {
-      throw new ClientError("REFUSED", `topic ${topic} has no partition ${unknown}; the last is ${all.length - 1}`);
-    }
-    const partitions = all.filter(({ partition }) => wanted.length === 0 || wanted.includes(partition));
+    const partitions = await selectPartitions(cluster, topic, wanted);
     const starts = await findOffsets(cluster, partitions, EARLIEST);
-    const targets = await resolveOffsets(cluster, partitions, before);
-    const items = partitions.map((each): StartChange => {
-      const [from, to] = [starts.get(keyOf(each))!, targets.get(keyOf(each))!];
-      // Clamping the offset would turn a typo into the deletion of every record.
-      if (before.kind === "offset" && before.offset > to) {
-        const advice = "select partitions with --partition, or delete all records with --before end";
-        throw new ClientError(
-          "REFUSED",
-          `offset ${before.offset} is past the end of ${keyOf(each)} (${to}); ${advice}`,
-        );
-      }
-      return { ...each, from, to: Math.max(from, to) };
+    const targets = await findTargets(cluster, partitions, before);
+    rejectPastEnd(before, targets, "check the position and --partition, or delete all records with --before end");
+    const emptied = targets.filter((each) => each.clamped === "end" && each.offset > starts.get(keyOf(each))!);
+    for (const sentence of [...describeTime(before), ...describeClamps(before, emptied)]) note(sentence);
+    const items = targets.map(({ partition, offset }): StartChange => {
+      const from = starts.get(keyOf({ topic, partition }))!;
+      return { topic, partition, from, to: Math.max(from, offset) };
     });
     const trims = items.filter(({ from, to }) => to > from).map((each) => ({ ...each, offset: each.to }));
     // Offsets also count transaction markers and records that compaction has removed.

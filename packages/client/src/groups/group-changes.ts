@@ -1,10 +1,18 @@
+import { groupBy } from "@chronik/common";
 import { deleteGroups, errorCodes } from "@chronik/kafka-protocol";
 import { ClientError } from "../client-error.ts";
 import { type Cluster, withRetries } from "../cluster.ts";
 import { alterShareOffsets, deleteShareOffsets } from "../share/admin-offsets.ts";
 import type { OffsetSpec } from "../topics/offset-spec.ts";
-import { resolveOffsets } from "../topics/offsets.ts";
-import { findPartitions, keyOf } from "../topics/partitions.ts";
+import {
+  describeClamps,
+  describeTime,
+  findTargets,
+  type OffsetTarget,
+  rejectPastEnd,
+} from "../topics/offset-targets.ts";
+import { EARLIEST, findOffsets, LATEST } from "../topics/offsets.ts";
+import { keyOf, selectPartitions } from "../topics/partitions.ts";
 import { findGroup, type GroupState, unknownGroup } from "./group-description.ts";
 import { type CommittedOffset, commitOffsets, deleteCommitted, type GroupOffset } from "./group-offsets.ts";
 
@@ -12,33 +20,70 @@ export interface OffsetReset {
   readonly to: OffsetSpec;
   /** If empty, all topics for which the group has committed offsets. */
   readonly topics: readonly string[];
-  readonly partition?: number | undefined;
+  /** If empty or omitted, all partitions. Otherwise each topic must have all of them. */
+  readonly partitions?: readonly number[] | undefined;
 }
 
 /** The new offset of one partition. */
-export interface PlannedOffset extends CommittedOffset {
+export interface PlannedOffset extends OffsetTarget {
   /** The current offset, or null if there is none. */
   readonly from: number | null;
+}
+
+export interface ResetPlan {
+  /** If false, the reset creates the group. */
+  readonly exists: boolean;
+  readonly offsets: readonly PlannedOffset[];
+  /** Sentences to show before the reset: how the position was understood, and where it was clamped. */
+  readonly notes: readonly string[];
 }
 
 /**
  * Computes the offsets of a reset without changing anything. {@link resetOffsets} applies them.
  *
- * @throws ClientError if the group has members, or if it has no offsets and no topic is given.
+ * @throws ClientError if the group has members, if it has no offsets and no topic is given, if a topic or a partition
+ * does not exist, or if the position is past the end of a log.
  */
-export async function planOffsetReset(cluster: Cluster, group: string, reset: OffsetReset): Promise<PlannedOffset[]> {
+export async function planOffsetReset(cluster: Cluster, group: string, reset: OffsetReset): Promise<ResetPlan> {
   const { exists, committed } = await findInactiveGroup(cluster, group);
   if (reset.topics.length === 0 && committed.length === 0) {
     throw exists ? new ClientError("REFUSED", `group ${group} has no offsets; specify a topic`) : unknownGroup(group);
   }
-  const topics = reset.topics.length > 0 ? reset.topics : [...new Set(committed.map(({ topic }) => topic))];
-  const all = (await Promise.all(topics.map((topic) => findPartitions(cluster, topic)))).flat();
-  const partitions = all.filter(({ partition }) => reset.partition === undefined || partition === reset.partition);
-  const targets = await resolveOffsets(cluster, partitions, reset.to);
+  const topics = [...new Set(reset.topics.length > 0 ? reset.topics : committed.map(({ topic }) => topic))];
+  const partitions = await Promise.all(topics.map((topic) => selectPartitions(cluster, topic, reset.partitions ?? [])));
+  const targets = await findTargets(cluster, partitions.flat(), reset.to);
+  rejectPastEnd(reset.to, targets, "check the position and the partitions, or reset to the end to skip all records");
   const before = new Map(committed.map((each) => [keyOf(each), each.offset]));
-  return partitions.map((each) => {
-    return { ...each, from: before.get(keyOf(each)) ?? null, offset: targets.get(keyOf(each))! };
-  });
+  const offsets = targets.map((each) => ({ ...each, from: before.get(keyOf(each)) ?? null }));
+  return { exists, offsets, notes: [...describeTime(reset.to), ...describeClamps(reset.to, targets)] };
+}
+
+/**
+ * Checks offsets that do not come from a current plan. A coordinator accepts any offset, and a consumer replaces one
+ * outside the log according to `auto.offset.reset`, which by default skips all records.
+ *
+ * @throws ClientError if a partition is repeated or does not exist, or if an offset is outside its log.
+ */
+export async function checkOffsets(cluster: Cluster, offsets: readonly CommittedOffset[]): Promise<void> {
+  for (const [key, same] of groupBy(offsets, keyOf)) {
+    if (same.length > 1) throw new ClientError("REFUSED", `${key} is given more than once; remove all but one offset`);
+  }
+  for (const [topic, own] of groupBy(offsets, (each) => each.topic)) {
+    await selectPartitions(
+      cluster,
+      topic,
+      own.map(({ partition }) => partition),
+    );
+  }
+  const starts = await findOffsets(cluster, offsets, EARLIEST);
+  const ends = await findOffsets(cluster, offsets, LATEST);
+  for (const each of offsets) {
+    const key = keyOf(each);
+    const [start, end] = [starts.get(key)!, ends.get(key)!];
+    if (each.offset >= start && each.offset <= end) continue;
+    const message = `offset ${each.offset} is outside ${key} (${start} to ${end}); preview the reset again`;
+    throw new ClientError("REFUSED", message);
+  }
 }
 
 /**

@@ -22,9 +22,18 @@ it.each([
   expect(parseOffsetSpec(text, nowMs)).toEqual({ kind: "time", timestamp: nowMs - ms });
 });
 
-it.each(["yesterday", "constructor", "1h30", "1M", "h", "", "-1", "1.5", "2026-13-01", "99999999999999999999"])(
-  "rejects %j as an offset specification",
-  (text) => {
-    expect(parseOffsetSpec(text)).toBeNull();
-  },
-);
+it.each([
+  "yesterday",
+  "constructor",
+  "1h30",
+  "1M",
+  "h",
+  "",
+  "-1",
+  "1.5",
+  "2026-02-30",
+  "2026-01-31T12:00:00",
+  "99999999999999999999",
+])("rejects %j as an offset specification", (text) => {
+  expect(parseOffsetSpec(text)).toBeNull();
+});

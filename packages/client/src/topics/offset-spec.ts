@@ -1,4 +1,4 @@
-import { nodeClock } from "@chronik/common";
+import { nodeClock, parseTime } from "@chronik/common";
 
 /** A log position as given on the command line. */
 export type OffsetSpec =
@@ -39,11 +39,13 @@ export function parseOffsetSpec(text: string, nowMs: number = nodeClock.nowMs())
   if (word !== undefined) return word;
   if (/^\d+$/.test(text)) return Number.isSafeInteger(Number(text)) ? { kind: "offset", offset: Number(text) } : null;
   const ageMs = parseDuration(text.replace(/^-/, ""));
-  const timestamp = ageMs === null ? parseTime(text) : nowMs - ageMs;
+  const time = ageMs === null ? parseTime(text) : ({ ok: true, value: nowMs - ageMs } as const);
   // ListOffsets gives negative timestamps other meanings, such as the end of the log.
-  return Number.isNaN(timestamp) ? null : { kind: "time", timestamp: Math.max(0, timestamp) };
+  return time?.ok ? { kind: "time", timestamp: Math.max(0, time.value) } : null;
 }
 
-function parseTime(text: string): number {
-  return /^\d{4}-\d\d-\d\d/.test(text) ? Date.parse(text) : Number.NaN;
+/** Returns the reason why {@link parseOffsetSpec} rejects a text. */
+export function offsetSpecProblem(text: string): string {
+  const time = parseTime(text);
+  return time?.ok === false ? time.problem : `it must be ${OFFSET_SPECS}`;
 }

@@ -2,7 +2,6 @@ import { groupBy } from "@chronik/common";
 import { errorCodes, listOffsets } from "@chronik/kafka-protocol";
 import { type Cluster, withRetries } from "../cluster.ts";
 import { ISOLATION, type IsolationLevel } from "./isolation.ts";
-import type { OffsetSpec } from "./offset-spec.ts";
 import { findLeaders, keyOf, type TopicPartition } from "./partitions.ts";
 
 /** Special timestamps for {@link findOffsets}: the start and the end of the log. */
@@ -79,24 +78,5 @@ export async function requestOffsets(
     found.map(({ partitionIndex: partition, errorCode, offset, timestamp: time }) => {
       return { topic, partition, errorCode, offset, timestamp: time };
     }),
-  );
-}
-
-/** Resolves an offset specification for each partition, keyed by `keyOf` and clamped to the log's range. */
-export async function resolveOffsets(
-  cluster: Cluster,
-  partitions: readonly TopicPartition[],
-  spec: OffsetSpec,
-): Promise<Map<string, number>> {
-  if (spec.kind === "start") return findOffsets(cluster, partitions, EARLIEST);
-  const ends = await findOffsets(cluster, partitions, LATEST);
-  if (spec.kind === "end") return ends;
-  if (spec.kind === "time") {
-    const found = await findOffsets(cluster, partitions, spec.timestamp);
-    return new Map([...found].map(([key, offset]) => [key, offset < 0 ? ends.get(key)! : offset]));
-  }
-  const starts = await findOffsets(cluster, partitions, EARLIEST);
-  return new Map(
-    partitions.map(keyOf).map((key) => [key, Math.min(Math.max(spec.offset, starts.get(key)!), ends.get(key)!)]),
   );
 }

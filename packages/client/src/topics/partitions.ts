@@ -43,6 +43,26 @@ export async function findPartitions(cluster: Cluster, topic: string, creating =
   }
 }
 
+/**
+ * Returns the partitions of a topic that have these numbers, or all if there are no numbers.
+ *
+ * @throws ClientError if the topic or one of the partitions does not exist.
+ */
+export async function selectPartitions(
+  cluster: Cluster,
+  topic: string,
+  numbers: readonly number[],
+): Promise<TopicPartition[]> {
+  const all = await findPartitions(cluster, topic);
+  const unknown = numbers.find((partition) => partition >= all.length);
+  if (unknown !== undefined) {
+    const message = `topic ${topic} has no partition ${unknown}; its partitions are 0 to ${all.length - 1}`;
+    throw new ClientError("REFUSED", message);
+  }
+  const wanted = new Set(numbers);
+  return all.filter(({ partition }) => wanted.size === 0 || wanted.has(partition));
+}
+
 /** Returns whether a topic exists, without creating it. */
 export async function topicExists(cluster: Cluster, topic: string): Promise<boolean> {
   // Another broker may just have created the topic, in which case `findPartitions` waits for its metadata.

@@ -116,6 +116,11 @@ function ResetDialog({ group, path }: { group: GroupDetails; path: string }) {
           {visible(preview.failure)}
         </p>
       )}
+      {preview.notes?.map((sentence) => (
+        <p key={sentence} role="status">
+          Note: {visible(sentence)}.
+        </p>
+      ))}
       {preview.offsets !== undefined && <PreviewTable offsets={preview.offsets} head={terms.head} />}
     </ActionDialog>
   );
@@ -128,8 +133,7 @@ function specOf(position: string, given: string): string | null {
   return Number.isNaN(Date.parse(given)) ? null : new Date(given).toISOString();
 }
 
-interface Preview {
-  readonly offsets?: Offsets;
+interface Preview extends Partial<ResetPreview> {
   readonly failure?: string;
 }
 
@@ -145,7 +149,7 @@ function usePreview(path: string, topic: string, to: string | null, memberCount:
     if (to === null) return;
     const abort = new AbortController();
     ask<ResetPreview>(`${path}/reset-preview`, { query: { topic, to }, signal: abort.signal }).then(
-      ({ offsets }) => setKnown({ key, offsets }),
+      (preview) => setKnown({ key, ...preview }),
       (error) => abort.signal.aborted || setKnown({ key, failure: asRequestError(error).message }),
     );
     return () => abort.abort();

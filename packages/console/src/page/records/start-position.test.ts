@@ -22,6 +22,6 @@ test("ignores invalid values in the address", () => {
 
 test("the field uses local time and the address uses UTC", () => {
   expect(fromField(toField("2026-12-24T08:00:00Z"))).toBe("2026-12-24T08:00:00Z");
-  expect(toField("soon")).toBe("");
+  for (const time of ["soon", "2026-12-24T08:00:00", "2026-02-30T08:00:00Z"]) expect(toField(time)).toBe("");
   expect(fromField("")).toBe("");
 });

@@ -12,7 +12,7 @@ export function startPositionOf({ from, live }: Query): StartPosition {
 /** Builds the API query from the address. Invalid values are ignored. */
 export function recordQueryOf(query: Query): Readonly<Record<string, string | undefined>> {
   const position = startPositionOf(query);
-  const timestampMs = Date.parse(query.time ?? "");
+  const timestampMs = timeOfAddress(query.time);
   return {
     partition: integerOrUndefined(query.partition),
     ...filtersOf(query),
@@ -34,9 +34,15 @@ function integerOrUndefined(text: string | undefined): string | undefined {
   return /^\d{1,19}$/.test(text ?? "") ? text : undefined;
 }
 
+/** Returns NaN for an impossible date, and for a time without a zone, which would differ between viewers. */
+function timeOfAddress(text = ""): number {
+  const date = /^(\d{4}-\d\d-\d\d)(T.+(Z|[+-]\d\d:\d\d))?$/.exec(text)?.[1];
+  return date !== undefined && new Date(date).toJSON()?.startsWith(date) ? Date.parse(text) : Number.NaN;
+}
+
 /** Converts the address's UTC time, which is the same for all viewers, to local time for the input field. */
 export function toField(utc: string | undefined): string {
-  const ms = Date.parse(utc ?? "");
+  const ms = timeOfAddress(utc);
   if (Number.isNaN(ms)) return "";
   return new Date(ms - new Date(ms).getTimezoneOffset() * 60_000).toISOString().slice(0, 19);
 }

@@ -1,4 +1,5 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
+import { parseTime } from "@chronik/common";
 import type { Timeline } from "../../timeline/timeline.ts";
 import { sendJson } from "../responses.ts";
 
@@ -17,7 +18,7 @@ export function serveTimeline(
   const fromMs = timeOf(parameters.get("from"), (toMs ?? 0) - MINUTES_BY_DEFAULT * 60_000);
   if (fromMs === null || toMs === null) {
     const error =
-      "from and to must be milliseconds since the Unix epoch, or ISO 8601 times such as 2026-12-24T15:00:00Z";
+      "from and to must be milliseconds since the Unix epoch, or ISO 8601 times with a zone, such as 2026-12-24T15:00:00Z";
     return sendJson(response, 400, { error });
   }
   if (fromMs >= toMs) return sendJson(response, 400, { error: "from must be before to" });
@@ -34,6 +35,6 @@ function timeOf(text: string | null, byDefault: number): number | null {
   if (/^\d{1,15}(\.\d+)?$/.test(text)) return Math.floor(Number(text));
   // An unencoded plus sign in a URL is decoded as a space.
   const iso = text.replace(/(T.*) (?=\d\d:\d\d$)/, "$1+");
-  const ms = /^\d{4}-\d\d-\d\d/.test(iso) ? Date.parse(iso) : Number.NaN;
-  return Number.isNaN(ms) ? null : ms;
+  const time = parseTime(iso);
+  return time?.ok ? time.value : null;
 }

@@ -1,4 +1,12 @@
-import { OFFSET_SPECS, parseOffsetSpec, planOffsetReset, removeGroup, resetOffsets } from "@chronik/client";
+import {
+  checkOffsets,
+  offsetSpecProblem,
+  parseOffsetSpec,
+  planOffsetReset,
+  removeGroup,
+  resetOffsets,
+  unknownGroup,
+} from "@chronik/client";
 import * as z from "zod/mini";
 import type { NewOffsets, ResetPreview } from "../../../api.ts";
 import { type ApiRequest, RequestError } from "../api-request.ts";
@@ -13,11 +21,15 @@ const OFFSETS = z.strictObject({
 
 /** `GET groups/<id>/reset-preview` */
 export async function previewReset({ cluster, query }: ApiRequest, [group]: readonly string[]): Promise<ResetPreview> {
-  const to = parseOffsetSpec(query.get("to") ?? "");
-  if (to === null) throw new RequestError(400, `the new position must be ${OFFSET_SPECS}`);
-  const planned = await planOffsetReset(cluster, group!, { to, topics: query.getAll("topic") });
+  const [text = "", ...others] = new Set(query.getAll("to"));
+  if (others.length > 0) throw new RequestError(400, "to is given more than once, with different values");
+  const to = parseOffsetSpec(text);
+  if (to === null) throw new RequestError(400, `the new position is invalid: ${offsetSpecProblem(text)}`);
+  const { exists, offsets, notes } = await planOffsetReset(cluster, group!, { to, topics: query.getAll("topic") });
+  if (!exists) throw unknownGroup(group!);
   return {
-    offsets: planned.map(({ topic, partition, from, offset }) => {
+    notes,
+    offsets: offsets.map(({ topic, partition, from, offset }) => {
       return { topic, partition, committed: from === null ? null : String(from), offset: String(offset) };
     }),
   };
@@ -27,6 +39,7 @@ export async function previewReset({ cluster, query }: ApiRequest, [group]: read
 export async function applyReset({ cluster, body }: ApiRequest, [group]: readonly string[]): Promise<void> {
   const given = parseBody<NewOffsets>(body, OFFSETS, '{"offsets": [{"topic": "…", "partition": 0, "offset": "0"}]}');
   const offsets = given.offsets.map((each) => ({ ...each, offset: Number(each.offset) }));
+  await checkOffsets(cluster, offsets);
   await resetOffsets(cluster, group!, offsets);
 }
 
