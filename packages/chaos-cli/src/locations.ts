@@ -65,7 +65,7 @@ export function locationsMember(...sources: Locations[]): { readonly locations?:
   return locations.length === 0 ? {} : { locations };
 }
 
-/** Formats the locations of one problem, such as `orders partition 0 offsets 3, 7-9 and orders partition 1 offset 4`. */
+/** Formats the locations of one problem, such as `orders partition 0 offsets 3, 7-9`. */
 export function formatLocations(locations: readonly ProblemLocation[], problem: string): string {
   return locations
     .filter((each) => each.problem === problem)

@@ -7,7 +7,7 @@ export interface AckedRecord {
   readonly id: number;
   readonly topic?: string | undefined;
   readonly partition: number;
-  /** The offset that the acknowledgment named. Without it, a verdict can name only the partition of a missing record. */
+  /** The offset that the acknowledgment named. Without it, a missing record has only its partition. */
   readonly offset?: number | undefined;
 }
 

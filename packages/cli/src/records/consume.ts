@@ -291,7 +291,7 @@ class TopicConsumer {
     return new Map([...committed, ...(await this.#from(others))]);
   }
 
-  /** Resolves `--from`. A time is not reported as clamped, because it selects the same records either way. */
+  /** Resolves `--from`. A clamped time is not reported, because that is normal for an idle partition. */
   async #from(partitions: readonly TopicPartition[]): Promise<ReadonlyMap<string, number>> {
     const { cluster, flags } = this.#parts;
     const targets = await findTargets(cluster, partitions, flags.from);

@@ -18,7 +18,7 @@ export function serveTimeline(
   const fromMs = timeOf(parameters.get("from"), (toMs ?? 0) - MINUTES_BY_DEFAULT * 60_000);
   if (fromMs === null || toMs === null) {
     const error =
-      "from and to must be milliseconds since the Unix epoch, or ISO 8601 times with a zone, such as 2026-12-24T15:00:00Z";
+      "from and to must be milliseconds since the Unix epoch, or times with a zone such as 2026-12-24T15:00:00Z";
     return sendJson(response, 400, { error });
   }
   if (fromMs >= toMs) return sendJson(response, 400, { error: "from must be before to" });
