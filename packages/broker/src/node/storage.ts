@@ -111,6 +111,7 @@ function openMetadataLog({ ports, options, storage, onFailure }: StorageInit, me
   } catch (error) {
     const isCorrupt = error instanceof CorruptionError || error instanceof RaftLogError;
     if (!isCorrupt || !hasOthers(options)) throw error;
+    SIMULATION: globalThis.chronikSometimes?.("a corrupt metadata log is set aside");
     const aside = setAside(disk, {
       dataDir: options.dataFolder,
       names: ["raft"],

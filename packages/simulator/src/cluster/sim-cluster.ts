@@ -22,6 +22,8 @@ export interface ClusterHooks {
   onStart?(id: number): void;
   /** Called when a node has recovered its storage, before it contacts any peer. */
   onRecovered?(id: number): void;
+  /** Called when a node finds that it has lost data, before it restarts with a new directory id. */
+  onForgotten?(id: number): void;
   /** Called when a node starts serving clients. */
   onReady?(id: number): void;
   /** Called when a process has exited, for any reason. */
@@ -197,6 +199,7 @@ export class SimCluster {
         },
         onForgotten: (_, error) => {
           trace.event(id, "forgotten", 0, 0, () => error.message);
+          hooks.onForgotten?.(id);
           queue.after(RESTART_MS, () => this.machine(id).start());
         },
         onStopped: (_, error) => hooks.onStopped?.(id, error),

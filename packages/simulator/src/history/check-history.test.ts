@@ -30,10 +30,11 @@ describe("writes", () => {
   });
 
   it("on a compacted topic may be removed only if a later record has the same key", () => {
-    const compacted = { compacted: true };
+    const compacted = { compacted: true, compactedAtMs: () => 0 };
     const builder = new HistoryBuilder().send("p-0", 0).send("p-1", 1).seek("c", 0).poll("c", 0, "p-0@0").seek("d", 0);
     builder.poll("d", 0, "p-1@1").log("p-1@1");
     expect(builder.names(compacted)).toEqual([]);
+    expect(builder.names({ ...compacted, compactedAtMs: () => 1e6 })).toEqual(["poll-skip"]);
     expect(builder.names()).toEqual(expect.arrayContaining(["lost-write", "vanished-read", "poll-skip"]));
     expect(new HistoryBuilder().send("p-0", 0).send("p-1", 1).log("p-0@0").names(compacted)).toEqual(["lost-write"]);
   });
@@ -76,9 +77,10 @@ describe("writes", () => {
         .seek("c", 0)
         .poll("c", 0, "p-0@0")
         .log("p-0@3", { startOffset: 3 });
-    const mayForgetProducers = true;
-    expect(builder(2).names({ mayForgetProducers })).not.toContain("duplicate");
-    expect(builder(1).names({ mayForgetProducers })).toContain("duplicate");
+    const forgottenBelow = () => 1;
+    expect(builder(2).names({ forgottenBelow })).not.toContain("duplicate");
+    expect(builder(1).names({ forgottenBelow })).toContain("duplicate");
+    expect(builder(2).names({ forgottenBelow: (_, offset) => (offset > 3 ? 1 : 0) })).toContain("duplicate");
     expect(builder(2).names()).toContain("duplicate");
   });
 
@@ -101,10 +103,9 @@ describe("writes", () => {
   it("may seem reordered if a retry reaches a node that has forgotten the deleted first copy", () => {
     const builder = (attempts: number, log: string, startOffset: number) =>
       new HistoryBuilder().send("p-0", 2, { attempts }).send("p-1", 1).log(log, { startOffset });
-    const mayForgetProducers = true;
-    expect(builder(2, "p-0@2", 2).names({ mayForgetProducers })).toEqual([]);
-    expect(builder(1, "p-0@2", 2).names({ mayForgetProducers })).toEqual(["nonmonotonic-send"]);
-    expect(builder(2, "p-1@1 p-0@2", 1).names({ mayForgetProducers })).toEqual(["nonmonotonic-send"]);
+    expect(builder(2, "p-0@2", 2).names({ forgottenBelow: () => 2 })).toEqual([]);
+    expect(builder(1, "p-0@2", 2).names({ forgottenBelow: () => 2 })).toEqual(["nonmonotonic-send"]);
+    expect(builder(2, "p-0@2", 2).names({ forgottenBelow: () => 1 })).toEqual(["nonmonotonic-send"]);
     expect(builder(2, "p-0@2", 2).names()).toEqual(["nonmonotonic-send"]);
   });
 });
@@ -261,15 +262,15 @@ describe("groups", () => {
     expect(builder().poll("m2", 1, "p-1@1", "g").commit(1, 2).names()).toEqual([]);
   });
 
-  it("may miss a record that compaction can remove, even if a replica still has it", () => {
+  it("may miss a record that compaction has removed from a leader, even if a replica still has it", () => {
     const builder = new HistoryBuilder()
       .send("p-0", 0)
       .send("p-1", 1)
       .log("p-0@0 p-1@1")
       .seek("m1", 0)
       .poll("m1", 0, "p-1@1", "g");
-    expect(builder.commit(1, 2).names({ compacted: true })).toEqual([]);
-    expect(builder.names()).toContain("unseen");
+    expect(builder.commit(1, 2).names({ compacted: true, compactedAtMs: () => 0 })).toEqual([]);
+    expect(builder.names({ compacted: true })).toContain("unseen");
   });
 });
 

@@ -1,5 +1,5 @@
 import type { History } from "./history.ts";
-import type { Operation, PolledRecord } from "./operation.ts";
+import type { Operation, PolledRecord, SendOperation } from "./operation.ts";
 import type { SharePartition } from "./share-operation.ts";
 
 /** A partition at the end of a run, after the cluster has healed. */
@@ -40,6 +40,11 @@ export interface ShareEvidence {
   readonly deadLetters: { readonly copiesRecords: boolean; readonly letters: readonly DeadLetter[] } | null;
 }
 
+interface TopicPartition {
+  readonly topic: string;
+  readonly partition: number;
+}
+
 /** Everything that is known about a run. */
 export interface Evidence {
   readonly history: History;
@@ -51,15 +56,20 @@ export interface Evidence {
   /** The same partitions as a read_committed consumer sees them. If omitted, transactions are not checked. */
   readonly committedLogs?: readonly FinalLog[];
   /**
-   * Returns whether an event in the time range excuses the loss of unreplicated writes (acks 0 and 1): a leader change,
-   * a node crash or, for acks 0, a broken connection. Default: always true.
+   * Returns whether a later event excuses the loss of an unreplicated write (acks 0 and 1): a leader change or, for
+   * acks 0, a broken connection. Default: always true.
    */
-  readonly mayLoseUnreplicated?: (where: { topic: string; partition: number; fromMs: number; toMs: number }) => boolean;
+  readonly mayLoseUnreplicated?: (send: SendOperation) => boolean;
   /**
-   * Whether a leader may have rebuilt its producer state from the log alone, after a crash or a late copy of the log.
-   * Default false.
+   * Returns the offset at which the log started when the leader that wrote `offset` rebuilt its producer state. That
+   * leader cannot recognize a retry of an earlier batch. Default: 0.
    */
-  readonly mayForgetProducers?: boolean;
+  readonly forgottenBelow?: (where: TopicPartition, offset: number) => number;
+  /**
+   * Returns the first time at which a leader lacked a committed record because of compaction. Replicas compact
+   * independently, so the final log may still have it. Default: `Infinity`.
+   */
+  readonly compactedAtMs?: (where: TopicPartition, offset: number) => number;
   /** Returns whether an unclean election discarded the committed record at this offset. Default: always false. */
   readonly isDiscarded?: (where: { topic: string; partition: number; offset: number }) => boolean;
   /** The partition count of each topic that exists at the end. Default: not checked. */

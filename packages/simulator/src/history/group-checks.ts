@@ -1,6 +1,6 @@
 import type { Anomaly, Evidence } from "./evidence.ts";
 import type { AssignedOperation, CommitOperation, CommittedOperation } from "./operation.ts";
-import { isDiscarded, type PartitionFacts, partitionFacts } from "./partition-facts.ts";
+import { compactedAtMs, isDiscarded, type PartitionFacts, partitionFacts } from "./partition-facts.ts";
 
 /** two-owners: two members of a group have the same partition in one generation. */
 export function twoOwners({ history }: Evidence): Anomaly[] {
@@ -136,7 +136,7 @@ function unseenBy(group: string, facts: PartitionFacts, evidence: Evidence): Ano
     (record) =>
       record.offset < end &&
       !seen.has(record.offset) &&
-      !facts.mayBeCompacted(record) &&
+      !Number.isFinite(compactedAtMs(facts, record.offset, evidence)) &&
       !(readsCommitted && facts.isAborted(record.value)) &&
       !isDiscarded(facts, record.offset, evidence),
   );

@@ -105,12 +105,18 @@ export function isDiscarded(
 
 /** Returns whether the acknowledgment guarantees durability: the send was replicated, or no fault excuses its loss. */
 export function isBinding(send: SendOperation, evidence: Evidence): boolean {
-  const { mayLoseUnreplicated } = evidence;
   if (send.type !== "ok" || isDiscarded(send, send.offset, evidence)) return false;
   if (send.acks === -1) return true;
-  const { topic, partition, invokedAtMs: fromMs } = send;
-  const excused = mayLoseUnreplicated?.({ topic, partition, fromMs, toMs: Number.POSITIVE_INFINITY }) ?? true;
-  return !excused;
+  return evidence.mayLoseUnreplicated?.(send) === false;
+}
+
+/** See {@link Evidence.compactedAtMs}. */
+export function compactedAtMs(
+  where: { readonly topic: string; readonly partition: number },
+  offset: number,
+  evidence: Evidence,
+): number {
+  return evidence.compactedAtMs?.(where, offset) ?? Number.POSITIVE_INFINITY;
 }
 
 /** Returns every observed value with its offset, from polls, binding acknowledgments and the final log. */

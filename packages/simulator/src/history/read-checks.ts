@@ -1,6 +1,6 @@
 import type { Anomaly, Evidence } from "./evidence.ts";
 import type { Operation, PollOperation, SendOperation } from "./operation.ts";
-import { isDiscarded, type Observation, observations, type PartitionFacts } from "./partition-facts.ts";
+import { compactedAtMs, isDiscarded, type Observation, observations, type PartitionFacts } from "./partition-facts.ts";
 
 /** inconsistent-offsets: two different values were observed at the same offset. */
 export function inconsistentOffsets(facts: PartitionFacts, evidence: Evidence): Anomaly[] {
@@ -73,10 +73,10 @@ function whyUnsent({ key }: { key: string | null }, send: SendOperation | undefi
  *
  * - nonmonotonic-poll: an offset is not greater than the previous one.
  * - poll-skip: existing records were skipped. Offsets with no observed record do not count, nor do aborted records for
- *   a read_committed consumer.
+ *   a read_committed consumer, or records that compaction had removed from a leader by then.
  */
 export function pollOrder(facts: PartitionFacts, evidence: Evidence): Anomaly[] {
-  const there = observations(facts, evidence).filter((observation) => !facts.mayBeCompacted(observation));
+  const there = observations(facts, evidence);
   const known = offsetsOf(there);
   const committed = offsetsOf(there.filter(({ value }) => !facts.isAborted(value)));
   const anomalies: Anomaly[] = [];
@@ -88,10 +88,12 @@ export function pollOrder(facts: PartitionFacts, evidence: Evidence): Anomaly[] 
     }
     const before = positions.get(operation.process);
     let next = before?.next ?? operation.position;
+    const isCompacted = (offset: number) => compactedAtMs(facts, offset, evidence) <= operation.completedAtMs;
+    const expected = operation.readCommitted === true ? committed : known;
     operation.records.forEach(({ offset }, at) => {
       const within = at > 0;
       const operations = within || before === undefined ? [operation] : [before.operation, operation];
-      const found = orderProblem({ next, offset, known: operation.readCommitted === true ? committed : known });
+      const found = orderProblem({ next, offset, known: expected, isCompacted });
       if (found !== null) {
         const name = `${within ? "int-" : ""}${found.name}`;
         const detail = `${facts.name}: ${operation.process} got ${offset}, ${found.detail}`;
@@ -108,12 +110,19 @@ function offsetsOf(observations: readonly Observation[]): number[] {
   return [...new Set(observations.map(({ offset }) => offset))].sort((a, b) => a - b);
 }
 
-function orderProblem(read: { next: number; offset: number; known: readonly number[] }) {
-  const { next, offset, known } = read;
+function orderProblem(read: {
+  next: number;
+  offset: number;
+  known: readonly number[];
+  isCompacted: (offset: number) => boolean;
+}) {
+  const { next, offset, known, isCompacted } = read;
   if (offset < next) return { name: "nonmonotonic-poll", detail: `but its position was ${next}` };
   if (offset === next) return null;
-  const skipped = known[firstAtLeast(known, next)];
-  if (skipped === undefined || skipped >= offset) return null;
+  const skipped = known
+    .slice(firstAtLeast(known, next), firstAtLeast(known, offset))
+    .find((each) => !isCompacted(each));
+  if (skipped === undefined) return null;
   return { name: "poll-skip", detail: `but its position was ${next} and there is a record at ${skipped}` };
 }
 

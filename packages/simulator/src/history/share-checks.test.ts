@@ -20,8 +20,14 @@ class Story {
     return this;
   }
 
-  deliver(session: string, deliveryCount: number, leaderEpoch: number | null = 0, records = [RECORD]): this {
-    const ranges = [{ firstOffset: 0, lastOffset: 0, deliveryCount }];
+  deliver(
+    session: string,
+    deliveryCount: number,
+    leaderEpoch: number | null = 0,
+    records = [RECORD],
+    offset = 0,
+  ): this {
+    const ranges = [{ firstOffset: offset, lastOffset: offset, deliveryCount }];
     const fetch = this.#fetch(session);
     this.wait(1).history.ok(fetch, { acquired: [{ ...WHERE, ranges, records, leaderEpoch }] });
     return this;
@@ -167,17 +173,30 @@ describe("a record", () => {
     expect(story.anomalies(copied(""))).toEqual(["lost-dead-letter"]);
   });
 
-  test("may be skipped if compaction can have removed it from the leader", () => {
-    const keyed = { ...RECORD, key: "k" };
-    const share = { logs: [{ ...LOG, records: [keyed] }], deadLetters: letters() };
-    const final = (key: string) => ({ logs: [{ ...LOG, records: [keyed, { ...keyed, key, offset: 1 }] }] });
-    const rejected = new Story().deliver("a", 1, 0, [keyed]).acknowledge("a", "reject");
-    expect(new Story().anomalies(share, { ...final("k"), compacted: true })).toEqual([]);
-    expect(rejected.anomalies(share, { ...final("k"), compacted: true })).toEqual([]);
+  test("may be skipped only if compaction had removed it from a leader by then", () => {
+    const share = { deadLetters: letters() };
+    const removedAt = (atMs: number) => ({ compacted: true, compactedAtMs: () => atMs });
+    expect(new Story().anomalies(share, removedAt(100))).toEqual([]);
+    expect(new Story().anomalies(share, removedAt(Number.POSITIVE_INFINITY))).toEqual(["lost-record"]);
+    const rejected = delivered().acknowledge("a", "reject");
+    expect(rejected.anomalies(share, removedAt(3))).toEqual([]);
+    expect(rejected.anomalies(share, removedAt(100))).toEqual(["lost-dead-letter"]);
     const gap = new Story().deliver("a", 1, 0, []);
-    expect(gap.anomalies(share, { ...final("k"), compacted: true })).toEqual([]);
-    expect(new Story().anomalies(share, final("k"))).toEqual(["lost-record"]);
-    expect(new Story().anomalies(share, { ...final("other"), compacted: true })).toEqual(["lost-record"]);
+    expect(gap.anomalies(share, removedAt(0))).toEqual([]);
+    expect(gap.anomalies(share, removedAt(100))).toEqual(["wrong-delivery"]);
+  });
+
+  test("that is compacted away must have been delivered if a later one was delivered before that", () => {
+    const anomalies = (story: Story, atMs: number) => {
+      const send = { f: "send", ...WHERE, key: "k", value: "job", acks: -1, idempotent: true, inFlightMax: 1 } as const;
+      story.history.done("p", { ...send, offset: 0 });
+      story.deliver("a", 1, 0, [{ ...RECORD, offset: 1 }], 1);
+      return story.anomalies({ logs: [{ ...LOG, records: [] }] }, { compactedAtMs: () => atMs });
+    };
+    expect(anomalies(new Story(), 100)).toEqual(["lost-record"]);
+    expect(anomalies(new Story(), 0)).toEqual([]);
+    expect(anomalies(new Story().loseFetch(), 100)).toEqual([]);
+    expect(anomalies(delivered(), 100)).toEqual([]);
   });
 
   test("that was rejected before it was deleted has a dead letter", () => {

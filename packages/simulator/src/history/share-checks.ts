@@ -4,9 +4,9 @@
  */
 import type { Anomaly, DeadLetter, Evidence } from "./evidence.ts";
 import type { PolledRecord } from "./operation.ts";
-import { isDiscarded } from "./partition-facts.ts";
+import { compactedAtMs, isBinding, isDiscarded } from "./partition-facts.ts";
 import { type Delivery, type OffsetFacts, offsetKey, type ShareFacts, shareFacts, untouched } from "./share-facts.ts";
-import type { AcknowledgeType } from "./share-operation.ts";
+import type { AcknowledgeType, SharePartition } from "./share-operation.ts";
 
 const DELIVERY_CHECKS = [doubleLock, deliveryAfterAcknowledgement, excessDelivery, crowdedLastDelivery] as const;
 
@@ -116,13 +116,12 @@ function wrongDeliveries(offsets: readonly OffsetFacts[], share: ShareFacts, evi
   );
   const aborted = share.readCommitted ? abortedValues(evidence) : new Set<string>();
   return offsets.flatMap((facts) => {
-    const final = records.get(offsetKey(facts, facts.offset));
-    const expected = final?.value;
-    for (const { record } of facts.deliveries) {
+    const expected = records.get(offsetKey(facts, facts.offset))?.value;
+    for (const { record, fetch } of facts.deliveries) {
       if (record !== undefined && aborted.has(record.value)) {
         return anomaly("aborted-delivery", facts, `was delivered, and the transaction of ${record.value} is aborted`);
       }
-      if (record === undefined && final !== undefined && isSuperseded(facts, final, evidence)) continue;
+      if (record === undefined && compactedAtMs(facts, facts.offset, evidence) <= fetch.completedAtMs) continue;
       if (expected !== undefined && record?.value !== expected) {
         return anomaly("wrong-delivery", facts, `is ${expected}, and was delivered as ${record?.value ?? "a gap"}`);
       }
@@ -152,17 +151,6 @@ function deliveriesBeforeReset({ rounds }: ShareFacts): Anomaly[] {
   );
 }
 
-/** Replicas compact independently, so the leader may have lacked a record that the final log still has. */
-function isSuperseded(
-  { partition }: { readonly partition: number },
-  record: PolledRecord,
-  evidence: Evidence,
-): boolean {
-  if (!evidence.compacted || record.key === null) return false;
-  const records = evidence.logs[partition]?.records ?? [];
-  return records.some(({ key, offset }) => key === record.key && offset > record.offset);
-}
-
 /** Checks how the group finished each record of the final logs, from its start offset on. */
 function unfinishedRecords(share: ShareFacts, evidence: Evidence): Anomaly[] {
   const { startOffsets, offsets } = share.rounds.at(-1)!;
@@ -173,12 +161,41 @@ function unfinishedRecords(share: ShareFacts, evidence: Evidence): Anomaly[] {
     const seen = share.offsetReset === "latest" ? [...offsets.values()].filter(isOfLog) : [{ offset: 0 }];
     const startOffset = startOffsets?.[log.partition] ?? Math.min(...seen.map(({ offset }) => offset));
     const lostCount = share.lostFetches.filter(({ partitions }) => partitions.some(isOfLog)).length;
-    return log.records.flatMap((record) => {
+    const unfinished = log.records.flatMap((record) => {
       const { offset } = record;
       if (offset < startOffset || isDiscarded(log, offset, evidence)) return [];
-      if (isSuperseded(log, record, evidence)) return [];
+      if (Number.isFinite(compactedAtMs(log, offset, evidence))) return [];
       return whyUnfinished(offsets.get(offsetKey(log, offset)) ?? untouched(log, offset), { record, lostCount }, share);
     });
+    const fromOffset = Math.max(startOffset, log.startOffset);
+    return [...unfinished, ...skippedBeforeCompaction(log, { fromOffset, share }, evidence)];
+  });
+}
+
+/**
+ * lost-record: compaction removed a record that was never delivered, but only after the group had received a later one.
+ * A fetch whose response was lost by then may have acquired it.
+ */
+function skippedBeforeCompaction(
+  log: ShareFacts["logs"][number],
+  { fromOffset, share }: { readonly fromOffset: number; readonly share: ShareFacts },
+  evidence: Evidence,
+): Anomaly[] {
+  const { offsets } = share.rounds.at(-1)!;
+  const isOfLog = ({ topicId, partition }: SharePartition) => topicId === log.topicId && partition === log.partition;
+  const lostFetches = share.lostFetches.filter(({ partitions }) => partitions.some(isOfLog));
+  const seen = [...offsets.values()].filter(isOfLog);
+  return evidence.history.of("send").flatMap((send) => {
+    const { offset, topic, partition } = send;
+    if (topic !== log.topic || partition !== log.partition || !isBinding(send, evidence)) return [];
+    if (typeof offset !== "number" || offset < fromOffset || offsets.has(offsetKey(log, offset))) return [];
+    const removedAtMs = compactedAtMs(log, offset, evidence);
+    if (!Number.isFinite(removedAtMs) || (share.readCommitted && send.transaction !== undefined)) return [];
+    const later = seen.flatMap((facts) => (facts.offset > offset ? facts.deliveries : []));
+    const passedAtMs = later.reduce((first, { fetch }) => Math.min(first, fetch.completedAtMs), removedAtMs);
+    // A fetch may acquire long after its worker has given up, so only its start is known.
+    if (passedAtMs === removedAtMs || lostFetches.some(({ invokedAtMs }) => invokedAtMs <= passedAtMs)) return [];
+    return anomaly("lost-record", untouched(log, offset), "was passed without a delivery before it was compacted");
   });
 }
 
@@ -217,11 +234,13 @@ function lostRejections(share: ShareFacts, evidence: Evidence): Anomaly[] {
   return [...share.rounds.at(-1)!.offsets.values()].flatMap((facts) => {
     const isRejected = facts.acknowledgements.some(
       ({ operation, type }) =>
-        type === "reject" && operation.type === "ok" && facts.offset >= (operation.deletedOffset ?? 0),
+        type === "reject" &&
+        operation.type === "ok" &&
+        facts.offset >= (operation.deletedOffset ?? 0) &&
+        operation.completedAtMs < compactedAtMs(facts, facts.offset, evidence),
     );
     const topicExists = share.logs.some(({ topicId }) => topicId === facts.topicId);
     if (!isRejected || !topicExists || hasAcknowledgement(facts, "accept", "gap")) return [];
-    if (facts.deliveries.some(({ record }) => record && isSuperseded(facts, record, evidence))) return [];
     return lettersOf(facts, share).length > 0 ? [] : anomaly("lost-dead-letter", facts, "was rejected");
   });
 }

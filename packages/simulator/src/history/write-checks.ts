@@ -26,7 +26,7 @@ export function lostWrites(facts: PartitionFacts, evidence: Evidence): Anomaly[]
 
 /**
  * duplicate: a record is in the log twice. This is allowed if a non-idempotent producer retried it. It is also allowed
- * if the first copy was deleted before the retry reached a node that rebuilt its producer state from the log.
+ * if the leader that wrote the later copy had rebuilt its producer state from a log that started after the earlier one.
  */
 export function duplicates(facts: PartitionFacts, evidence: Evidence): Anomaly[] {
   const offsets = new Map<string, Set<number>>();
@@ -39,7 +39,7 @@ export function duplicates(facts: PartitionFacts, evidence: Evidence): Anomaly[]
     const found = offsets.get(send.value);
     if (found === undefined || found.size < 2) return [];
     const ascending = [...found].sort((a, b) => a - b);
-    const isForgotten = evidence.mayForgetProducers === true && ascending.at(-2)! < (facts.log?.startOffset ?? 0);
+    const isForgotten = ascending.slice(1).every((copy, at) => ascending[at]! < forgottenBelow(facts, copy, evidence));
     if ((send.attempts ?? 0) > 1 && (!send.idempotent || isForgotten)) return [];
     const where = ascending.join(" and ");
     return [{ name: "duplicate", detail: `${facts.name}: ${send.value} is at ${where}`, operations: [send] }];
@@ -48,7 +48,7 @@ export function duplicates(facts: PartitionFacts, evidence: Evidence): Anomaly[]
 
 /**
  * nonmonotonic-send: the log reorders two records of a producer that guarantees ordering. The exception is the second
- * copy that {@link duplicates} allows: its first copy preceded the later record, and both have been deleted.
+ * copy that {@link duplicates} allows: its first copy preceded the later record, and the leader had forgotten both.
  */
 export function nonmonotonicSends(facts: PartitionFacts, evidence: Evidence): Anomaly[] {
   const last = new Map<string, SendOperation>();
@@ -59,8 +59,7 @@ export function nonmonotonicSends(facts: PartitionFacts, evidence: Evidence): An
     // Without replication, the log may have been truncated and rewritten in between.
     if (send.acks !== -1 || isDiscarded(facts, send.offset, evidence)) continue;
     const before = last.get(send.process);
-    const isDeleted = send.offset < (facts.log?.startOffset ?? 0);
-    const mayFollowCopy = evidence.mayForgetProducers === true && isDeleted && (before?.attempts ?? 0) > 1;
+    const mayFollowCopy = (before?.attempts ?? 0) > 1 && send.offset < forgottenBelow(facts, before!.offset!, evidence);
     if (before !== undefined && before.offset! >= send.offset && !mayFollowCopy) {
       const detail =
         `${facts.name}: ${send.value} at ${send.offset} was sent after ` + `${before.value} at ${before.offset}`;
@@ -69,4 +68,8 @@ export function nonmonotonicSends(facts: PartitionFacts, evidence: Evidence): An
     last.set(send.process, send);
   }
   return anomalies;
+}
+
+function forgottenBelow(facts: PartitionFacts, offset: number, evidence: Evidence): number {
+  return evidence.forgottenBelow?.(facts, offset) ?? 0;
 }

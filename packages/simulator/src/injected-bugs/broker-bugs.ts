@@ -267,4 +267,46 @@ export const BROKER_BUGS: readonly InjectedBug[] = [
     find: "    const payload = this.#from(range.offset, read);",
     replace: "    const payload = range.offset < 0 ? this.#from(range.offset, read) : read;",
   },
+  {
+    name: "a transaction is stable before its marker is committed",
+    package: "broker",
+    find: "    if (offset >= this.#highWatermark) this.#awaitCommit(firstOffset, offset);",
+    replace: "",
+  },
+  {
+    name: "a fetch takes the high watermark for the last stable offset, and reports it as such",
+    package: "broker",
+    find: "this.lastStableOffset = Math.min(partition.lastStableOffset, highWatermark);",
+    replace: "this.lastStableOffset = highWatermark;",
+  },
+  {
+    name: "a write with acks=1 is acknowledged with the offset of the high watermark",
+    package: "broker",
+    find: "response.baseOffset = outcome.baseOffset;",
+    replace: "response.baseOffset = request.acks === 1 ? partition.highWatermark : outcome.baseOffset;",
+  },
+  {
+    name: "a consumer skips the first batch after a compacted range",
+    package: "broker",
+    find: "if (header.recordsCount > 0) return bytes.subarray(position);",
+    replace:
+      "const rest = bytes.subarray(position + header.sizeBytes);\n" +
+      "if (header.recordsCount > 0) return rest.length > 0 ? rest : bytes.subarray(position);",
+  },
+  {
+    name: "a metadata snapshot forgets the allocated producer ids",
+    package: "broker",
+    find: "nextProducerId: readInteger(message.nextProducerId),",
+    replace: "nextProducerId: 0,",
+  },
+  {
+    name: "a running leader forgets the producers of the batches that it deletes",
+    package: "broker",
+    find: "    this.log.deleteBefore(offset, done);",
+    replace: "    this.log.deleteBefore(offset, done);\n    if (offset === this.logEndOffset) this.#producers.clear();",
+    test: {
+      file: "packages/simulator/src/scenario/forgotten-producers.sim.test.ts",
+      name: "a leader that keeps running recognizes the retry of a batch that it has deleted",
+    },
+  },
 ];

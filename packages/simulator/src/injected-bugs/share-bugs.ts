@@ -98,6 +98,11 @@ const BUGS: readonly Omit<InjectedBug, "package">[] = [
     find: "if (error !== errorCodes.NONE) return",
     replace: "if (error === Infinity) return",
   },
+  {
+    name: "a batch from which compaction removed some records is skipped entirely",
+    find: "const isDeliverable = header.recordsCount > 0 &&",
+    replace: "const isDeliverable = header.recordsCount > header.lastOffsetDelta &&",
+  },
 ];
 
 /** Injected bugs in share groups. Most are mistakes that Kafka has made or guards against. */

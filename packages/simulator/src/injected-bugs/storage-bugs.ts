@@ -32,4 +32,11 @@ export const STORAGE_BUGS: readonly InjectedBug[] = [
     find: "    if (follower.leaderEpoch === leading.leaderEpoch) return leading;",
     replace: "    if (follower.leaderEpoch > 0) return leading;",
   },
+  {
+    name: "the frames of the metadata log are not verified at startup",
+    package: "wal",
+    find: "if (crc32c(group.subarray(at + FRAME_CHECKED_FROM, end), seed) !== frame.checksum) return false;",
+    replace: "void seed;",
+    fault: "raftRot",
+  },
 ];

@@ -15,6 +15,11 @@ export class CompactedLog {
   readonly #aborted = new Set<number>();
   #endOffset = 0;
 
+  /** The offsets of all records that were ever committed. */
+  get offsets(): Iterable<number> {
+    return this.#records.keys();
+  }
+
   /**
    * Records that a replica's high watermark has reached `endOffset`. Returns a description of any conflicting record,
    * or null.

@@ -29,8 +29,9 @@ export class Invariants {
     diskOf: (node: number) => ObservedDisk = () => UNSEEN_DISK,
     isCompacted: (topic: string) => boolean = () => false,
     isRelaxed: (topic: string) => boolean = () => false,
+    time?: { readonly nowMs: number },
   ) {
-    this.replicas = new ReplicaInvariants(isCompacted, isRelaxed);
+    this.replicas = new ReplicaInvariants(isCompacted, isRelaxed, time);
     this.#diskOf = diskOf;
     this.#bounds = new BoundInvariants(bounds);
   }
@@ -43,6 +44,11 @@ export class Invariants {
   /** Records that the node's data directory was modified externally, so data missing from it is no longer required. */
   directoryChanged(node: number): void {
     this.#changed.add(node);
+  }
+
+  /** Records that the node has set its corrupt metadata log aside. Its partition logs are still required. */
+  metadataLogLost(node: number): void {
+    this.#raft.emptied(node);
   }
 
   /** Describes committed data that none of these nodes has, or returns null if together they have all of it. */

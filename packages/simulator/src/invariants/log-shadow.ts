@@ -1,9 +1,11 @@
+import { crc32 } from "node:zlib";
 import {
   type BatchHeader,
   decodeEndTxnMarker,
   decodeRecords,
   isControlBatch,
   isTransactionalBatch,
+  ProtocolError,
   readBatches,
   readBatchHeader,
   type TransactionResult,
@@ -17,8 +19,8 @@ export interface ShadowBatch {
   readonly baseOffset: number;
   readonly lastOffset: number;
   readonly leaderEpoch: number;
-  /** Covers the records, but not the offset or epoch. */
-  readonly crc: number;
+  /** A hash of all bytes. It does not depend on the batch's own checksum, or on the code that verifies that. */
+  readonly digest: number;
   /** −1 if there is none. */
   readonly producerId: number;
   readonly producerEpoch: number;
@@ -26,6 +28,7 @@ export interface ShadowBatch {
   readonly maxTimestamp: number;
   readonly sizeBytes: number;
   readonly isTransactional: boolean;
+  readonly isControl: boolean;
   /** The transaction result if the batch is a marker; otherwise null. */
   readonly marker: TransactionResult | null;
   /** Filled only for logs that may be compacted. Markers have no records. */
@@ -52,15 +55,19 @@ export interface ShadowRecord {
 export class LogShadow {
   /** Number of times that segments were replaced by compacted ones. */
   replacements = 0;
+  /** Whether the log has had a transactional batch. */
+  hasTransactions = false;
+  /** The log start offset at the last start, truncation or reset, when the replica rebuilds its producer state. */
+  rebuiltFromOffset = 0;
   readonly #batches: ShadowBatch[] = [];
   readonly #compacted: boolean;
   #startOffset: number;
   #deletedOffset = 0;
   /**
-   * Describes a read that differed from what was appended. Reported after the step, because production code might catch
-   * an exception.
+   * Describes a read that differed from what was appended, or an append of altered bytes. Reported after the step,
+   * because production code might catch an exception.
    */
-  #problem: string | null = null;
+  #problem: ShadowProblem | null = null;
 
   private constructor(startOffset: number, compacted: boolean) {
     this.#startOffset = startOffset;
@@ -72,6 +79,7 @@ export class LogShadow {
     const firstOffset = log.state === "online" ? log.segments()[0]?.baseOffset : undefined;
     const shadow = new LogShadow(firstOffset ?? log.logStartOffset, compacted);
     if (log.state === "online") shadow.#peek(log, disk);
+    shadow.rebuiltFromOffset = log.logStartOffset;
     shadow.#watch(log);
     return shadow;
   }
@@ -95,7 +103,7 @@ export class LogShadow {
     return this.#batches;
   }
 
-  get problem(): string | null {
+  get problem(): ShadowProblem | null {
     return this.#problem;
   }
 
@@ -141,7 +149,7 @@ export class LogShadow {
 
   #watch(log: PartitionLog): void {
     if (this.#compacted) this.#watchReplacements(log);
-    const { appendAsLeader, appendAsFollower, truncateTo, resetTo, deleteBefore, read } = log;
+    const { appendAsLeader, appendAsFollower, truncateTo, resetTo, deleteBefore, read, readInto } = log;
     log.appendAsLeader = (batches, done) => {
       appendAsLeader.call(log, batches, done);
       for (const { bytes } of batches) this.#append(bytes);
@@ -149,9 +157,13 @@ export class LogShadow {
     log.appendAsFollower = (payload, done) => {
       const before = log.logEndOffset;
       appendAsFollower.call(log, payload, done);
-      if (log.logEndOffset > before) this.#append(payload);
+      if (log.logEndOffset === before) return;
+      const altered = [...readBatches(payload)].find(({ position }) => !verifyBatchCrc(payload, position));
+      if (altered === undefined) return this.#append(payload);
+      this.#problem ??= { rule: "a follower stores an altered batch", detail: `offset ${altered.header.baseOffset}` };
     };
     log.truncateTo = (offset, done) => {
+      if (offset < log.logEndOffset) this.rebuiltFromOffset = log.logStartOffset;
       truncateTo.call(log, offset, done);
       this.#truncateTo(log.logEndOffset);
     };
@@ -160,6 +172,7 @@ export class LogShadow {
       if (log.logStartOffset !== log.logEndOffset) return;
       this.#batches.length = 0;
       this.#startOffset = log.logStartOffset;
+      this.rebuiltFromOffset = log.logStartOffset;
     };
     log.deleteBefore = (offset, done) => {
       deleteBefore.call(log, offset, done);
@@ -169,6 +182,11 @@ export class LogShadow {
       const bytes = read.call(log, range);
       this.#wasRead(bytes);
       return bytes;
+    };
+    log.readInto = (range, target) => {
+      const sizeBytes = readInto.call(log, range, target);
+      if (sizeBytes > 0) this.#wasRead(target.subarray(0, sizeBytes));
+      return sizeBytes;
     };
   }
 
@@ -201,7 +219,13 @@ export class LogShadow {
   }
 
   #append(bytes: Uint8Array): void {
-    for (const batch of this.#batchesIn(bytes)) if (batch.baseOffset === this.endOffset) this.#batches.push(batch);
+    for (const batch of this.#batchesIn(bytes)) this.#extend(batch);
+  }
+
+  #extend(batch: ShadowBatch): void {
+    if (batch.baseOffset !== this.endOffset) return;
+    this.#batches.push(batch);
+    this.hasTransactions ||= batch.isTransactional;
   }
 
   #truncateTo(offset: number): void {
@@ -209,13 +233,25 @@ export class LogShadow {
   }
 
   #wasRead(bytes: Uint8Array): void {
-    for (const batch of this.#batchesIn(bytes)) {
-      if (batch.baseOffset === this.endOffset) this.#batches.push(batch);
-      const known = this.#batches[this.indexAt(batch.baseOffset)];
-      if (known === undefined || sameBatch(known, batch)) continue;
-      this.#problem ??= `read ${textOfBatch(batch)} where ${textOfBatch(known)} was appended`;
+    const rule = "a read returns what was not appended";
+    try {
+      for (const batch of this.#batchesIn(bytes)) {
+        this.#extend(batch);
+        const known = this.#batches[this.indexAt(batch.baseOffset)];
+        if (known === undefined || sameBatch(known, batch)) continue;
+        this.#problem ??= { rule, detail: `read ${textOfBatch(batch)} where ${textOfBatch(known)} was appended` };
+      }
+    } catch (error) {
+      if (!(error instanceof ProtocolError)) throw error;
+      this.#problem ??= { rule, detail: error.message };
     }
   }
+}
+
+/** A violated rule that the shadow has noticed within a step. */
+export interface ShadowProblem {
+  readonly rule: string;
+  readonly detail: string;
 }
 
 function epochAt(epochs: readonly EpochStart[], offset: number): number | undefined {
@@ -230,14 +266,16 @@ export interface ShadowOptions {
 
 function* batchesIn(bytes: Uint8Array, withRecords: boolean): Iterable<ShadowBatch> {
   for (const { header, position } of readBatches(bytes)) {
-    const { baseOffset, lastOffsetDelta, partitionLeaderEpoch: leaderEpoch, crc } = header;
+    const { baseOffset, lastOffsetDelta, partitionLeaderEpoch: leaderEpoch } = header;
     const { producerId, producerEpoch, baseSequence, maxTimestamp, sizeBytes } = header;
     const [lastOffset, lastSequence] = [baseOffset + lastOffsetDelta, baseSequence + lastOffsetDelta];
-    const records = withRecords && !isControlBatch(header.attributes) ? recordsAt(bytes, position) : NO_RECORDS;
+    const digest = crc32(bytes.subarray(position, position + sizeBytes));
+    const isControl = isControlBatch(header.attributes);
+    const records = withRecords && !isControl ? recordsAt(bytes, position) : NO_RECORDS;
     const isTransactional = isTransactionalBatch(header.attributes);
     const marker = isTransactional ? markerAt(bytes, position, header) : null;
-    const producer = { producerId, producerEpoch, lastSequence, isTransactional, marker };
-    yield { baseOffset, lastOffset, leaderEpoch, crc, ...producer, maxTimestamp, sizeBytes, records };
+    const producer = { producerId, producerEpoch, lastSequence, isTransactional, isControl, marker };
+    yield { baseOffset, lastOffset, leaderEpoch, digest, ...producer, maxTimestamp, sizeBytes, records };
   }
 }
 
@@ -269,10 +307,10 @@ export function sameBatch(one: ShadowBatch, other: ShadowBatch): boolean {
     one.baseOffset === other.baseOffset &&
     one.lastOffset === other.lastOffset &&
     one.leaderEpoch === other.leaderEpoch &&
-    one.crc === other.crc
+    one.digest === other.digest
   );
 }
 
-export function textOfBatch({ baseOffset, lastOffset, leaderEpoch, crc }: ShadowBatch): string {
-  return `offsets ${baseOffset} to ${lastOffset} of epoch ${leaderEpoch} (CRC ${(crc >>> 0).toString(16)})`;
+export function textOfBatch({ baseOffset, lastOffset, leaderEpoch, digest }: ShadowBatch): string {
+  return `offsets ${baseOffset} to ${lastOffset} of epoch ${leaderEpoch} (hash ${digest.toString(16)})`;
 }

@@ -92,6 +92,8 @@ export interface ObservedReplica {
   readonly key: { readonly topicId: string; readonly partition: number };
   readonly topic: string;
   readonly highWatermark: number;
+  /** Reading it loads the producer state, which is a side effect unless `capture` shows that it is loaded. */
+  readonly lastStableOffset: number;
   /** Undefined if the replica is not the leader. */
   readonly leadingEpoch: number | undefined;
   readonly isr: readonly number[];

@@ -29,7 +29,8 @@ class ReplicaState {
       replica.leadingEpoch === this.#leadingEpoch &&
       replica.isr === this.#isr &&
       shadow?.replacements === this.#replacements &&
-      shadow?.deletedOffset === this.#deletedOffset
+      shadow?.deletedOffset === this.#deletedOffset &&
+      shadow?.problem == null
     );
   }
 

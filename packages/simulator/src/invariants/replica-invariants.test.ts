@@ -401,7 +401,20 @@ describe("a violation is reported if", () => {
   test("a read returns what was not appended", () => {
     replica(2).fake.batches[1] = batchOf(1, "corruptByte");
     replica(2).replica.log.read({ offset: 0, bytesMax: 1e6 });
-    replica(2).highWatermark = 3;
     raises("a read returns what was not appended", 2);
+  });
+
+  test("a read returns an altered record with its original checksum", () => {
+    const batch = replica(2).fake.batches[1]!;
+    batch[batch.length - 2]! ^= 1;
+    replica(2).replica.log.read({ offset: 0, bytesMax: 1e6 });
+    raises("a read returns what was not appended", 2);
+  });
+
+  test("a follower stores an altered batch", () => {
+    const batch = batchOf(3, "d");
+    batch[batch.length - 2]! ^= 1;
+    replica(2).fake.appendAsFollower(batch, () => {});
+    raises("a follower stores an altered batch", 2);
   });
 });

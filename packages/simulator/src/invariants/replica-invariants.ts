@@ -3,6 +3,7 @@ import { CommittedLog } from "./committed-log.ts";
 import { EarlyAcks } from "./early-acks.ts";
 import { type CheckContext, demandEligible, demandJoined, demandRaised } from "./isr-rules.ts";
 import { producersIn, producersOf, wrongSnapshot } from "./known-producers.ts";
+import { LeaderHistory } from "./leader-history.ts";
 import { LogShadow } from "./log-shadow.ts";
 import { demandCopies, replicaCountOf } from "./moved-logs.ts";
 import {
@@ -13,6 +14,7 @@ import {
   type ObservedTopic,
   UNSEEN_DISK,
 } from "./observed.ts";
+import { demandStableOffset, stableOffsetOf } from "./stable-offset.ts";
 import { type Partition, unseenPartition, type Watched } from "./tracked-state.ts";
 import { demand } from "./violation.ts";
 
@@ -30,7 +32,8 @@ interface PartitionKey {
  * - A replica that joins the ISR, or is an eligible leader replica, has everything below the high watermark on disk.
  * - Records below any high watermark are identical on every replica whose high watermark covers them, forever.
  * - A leader epoch has one leader, and a new leader has all records that were ever committed.
- * - Durable records survive a restart, and a read returns what was appended.
+ * - Durable records survive a restart, a read returns exactly the appended bytes, and no follower stores altered ones.
+ * - The last stable offset is the one that the batches below the high watermark imply.
  * - A replica with a failed log does not lead, and the metadata marks unrecoverable logs as failed before the node
  *   leads anything.
  * - After a start, a truncation or an election, a replica's producer state matches its log exactly. So does every
@@ -63,6 +66,7 @@ export class ReplicaInvariants {
   #step = 0;
 
   readonly #earlyAcks: EarlyAcks;
+  readonly #time: { readonly nowMs: number };
 
   /**
    * @param isCompacted Whether the topic may be compacted.
@@ -71,7 +75,9 @@ export class ReplicaInvariants {
   constructor(
     isCompacted: (topic: string) => boolean = () => false,
     isRelaxed: (topic: string) => boolean = () => false,
+    time: { readonly nowMs: number } = { nowMs: 0 },
   ) {
+    this.#time = time;
     this.#isCompacted = isCompacted;
     this.#earlyAcks = new EarlyAcks(isRelaxed);
   }
@@ -151,6 +157,8 @@ export class ReplicaInvariants {
       count++;
       const { highWatermark, leadingEpoch } = replica;
       const { logEndOffset } = replica.replica;
+      const { problem } = watched.shadow;
+      if (problem !== null) demand(false, problem.rule, () => `${nameOf(node, replica)}: ${problem.detail}`);
       const durableEndOffset = this.#earlyAcks.acknowledged(replica, watched.durableEndOffset);
       if (durableEndOffset !== watched.durableEndOffset) {
         watched.durableEndOffset = durableEndOffset;
@@ -172,6 +180,8 @@ export class ReplicaInvariants {
       const partition = this.#partition(watched.key, replica.topic);
       const isPast = this.#noteUnclean(partition, replica);
       if (!isPast) this.#check(node, replica, { watched, nodes });
+      this.#checkStableOffset(node, replica, watched);
+      if (leadingEpoch !== undefined) this.#noteLeader(leadingEpoch, replica, watched);
       partition.discarded.committed(highWatermark, isPast);
       if (!isPast) partition.highWatermark = Math.max(partition.highWatermark, highWatermark);
       watched.highWatermark = highWatermark;
@@ -187,6 +197,15 @@ export class ReplicaInvariants {
   /** Returns the end offset of the partition's committed records. */
   committedEndOffset(key: PartitionKey): number {
     return this.#partitions.get(keyOf(key))?.highWatermark ?? 0;
+  }
+
+  /** Returns the offset below which no transaction is undecided, according to the batches of any replica. */
+  stableOffset(key: PartitionKey): number {
+    return this.#partitions.get(keyOf(key))?.stableOffset ?? 0;
+  }
+
+  leaderHistory(key: PartitionKey): LeaderHistory {
+    return this.#partitions.get(keyOf(key))?.leaderHistory ?? new LeaderHistory();
   }
 
   /** Returns the highest offset ever committed, including records discarded by unclean elections. */
@@ -234,14 +253,12 @@ export class ReplicaInvariants {
   ): void {
     const { highWatermark, leadingEpoch } = replica;
     const { logEndOffset } = replica.replica;
-    const at = () => `${replica.topic}-${replica.key.partition} on node ${node}`;
+    const at = () => nameOf(node, replica);
     demand(
       leadingEpoch === undefined || replica.replica.log.state === "online",
       "a replica with a failed log leads",
       () => `${at()}, epoch ${leadingEpoch}: ${replica.replica.log.fault?.message}`,
     );
-    const { problem } = watched.shadow;
-    demand(problem === null, "a read returns what was not appended", () => `${at()}: ${problem}`);
     demand(
       highWatermark >= watched.highWatermark,
       "the high watermark decreases",
@@ -264,6 +281,29 @@ export class ReplicaInvariants {
     demandEligible(replica, context);
     if (logEndOffset < watched.logEndOffset) this.#knowsProducers(node, replica, watched.shadow);
     if (watched.shadow.endOffset === logEndOffset) this.#compare(node, replica, watched);
+  }
+
+  #checkStableOffset(node: number, replica: ObservedReplica, { key, shadow }: Watched): void {
+    const { highWatermark, replica: state } = replica;
+    const { logStartOffset: startOffset } = state.log;
+    const derived = stableOffsetOf(shadow, startOffset, highWatermark);
+    const partition = this.#partition(key, replica.topic);
+    partition.stableOffset = Math.max(partition.stableOffset, derived);
+    const isKnown = state.log.state === "online" && shadow.endOffset === state.logEndOffset;
+    if (!shadow.hasTransactions || !isKnown || state.capture() === null) return;
+    demandStableOffset({ reported: replica.lastStableOffset, derived, startOffset }, () => nameOf(node, replica));
+  }
+
+  #noteLeader(epoch: number, { topic, replica: { logEndOffset } }: ObservedReplica, watched: Watched): void {
+    const { leaderHistory, committed } = this.#partition(watched.key, topic);
+    const { nowMs } = this.#time;
+    const isElected = epoch !== watched.leadingEpoch;
+    const hasAppended = logEndOffset > watched.logEndOffset && watched.logEndOffset >= 0;
+    if (isElected || hasAppended) leaderHistory.acted(epoch, nowMs);
+    if (hasAppended) leaderHistory.appended(watched.shadow, watched.logEndOffset, logEndOffset);
+    if (committed instanceof CommittedLog || (!isElected && watched.shadow.replacements === watched.replacements))
+      return;
+    leaderHistory.compacted(watched.shadow, committed.offsets, nowMs);
   }
 
   #becameLeader(node: number, replica: ObservedReplica, { key, shadow }: Watched): void {
@@ -400,4 +440,8 @@ export class ReplicaInvariants {
     }
     return partition;
   }
+}
+
+function nameOf(node: number, { topic, key }: ObservedReplica): string {
+  return `${topic}-${key.partition} on node ${node}`;
 }

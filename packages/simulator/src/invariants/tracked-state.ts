@@ -1,6 +1,7 @@
 import { CommittedLog } from "./committed-log.ts";
 import { CompactedLog } from "./compacted-log.ts";
 import { DiscardedOffsets } from "./discarded-offsets.ts";
+import { LeaderHistory } from "./leader-history.ts";
 import type { LogShadow } from "./log-shadow.ts";
 
 /** The observed state of a replica in one process incarnation. */
@@ -34,7 +35,10 @@ export interface Partition {
    * unreadable log hides their content.
    */
   highWatermark: number;
+  /** Highest last stable offset that the batches of any replica have implied. */
+  stableOffset: number;
   readonly discarded: DiscardedOffsets;
+  readonly leaderHistory: LeaderHistory;
   /** Highest partition epoch observed on any replica. */
   partitionEpoch: number;
   /** Nodes whose logs have failed, according to the metadata of that epoch. */
@@ -57,7 +61,9 @@ export function unseenPartition(isCompacted: boolean): Partition {
   return {
     committed: isCompacted ? new CompactedLog() : new CommittedLog(),
     highWatermark: 0,
+    stableOffset: 0,
     discarded: new DiscardedOffsets(),
+    leaderHistory: new LeaderHistory(),
     partitionEpoch: -1,
     failed: [],
     leaders: new Map(),

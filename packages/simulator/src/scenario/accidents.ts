@@ -1,4 +1,5 @@
 import type { DiskSnapshot, SimMachine } from "../machine/sim-machine.ts";
+import { BatchRot } from "./batch-rot.ts";
 import type { ClusterView } from "./cluster-view.ts";
 import { corruptDirectory } from "./directory-corruption.ts";
 import type { Accident, Outage, Target } from "./fault-plan.ts";
@@ -85,6 +86,9 @@ export class Accidents {
   #scriptOf(accident: Accident): Script | null {
     if (accident.kind === "movedWhilePaused") {
       return movedWhilePaused({ world: this.#world, view: this.#view, workload: this.#workload }, accident);
+    }
+    if (accident.kind === "batchRot") {
+      return new BatchRot({ world: this.#world, view: this.#view, workload: this.#workload }, accident).run();
     }
     if (accident.kind === "loseDisks") {
       const nodes = new Set(accident.targets.map((target) => this.#view.find(target)).filter((node) => node !== null));

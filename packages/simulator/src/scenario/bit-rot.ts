@@ -3,8 +3,11 @@ import type { SeededRandom, SimDisk } from "@chronik/wal/testing";
 
 /* Silent disk corruption (bit rot). Picks faults in journals and segments that a node must be able to detect. */
 
-const DATA_DIR = "/data";
+export const DATA_DIR = "/data";
 const JOURNAL_DIR = `${DATA_DIR}/journal`;
+const RAFT_DIR = `${DATA_DIR}/raft`;
+/** A snapshot is located by this many of its first bytes, which fit in one frame. */
+const SNAPSHOT_PREFIX_BYTES = 1024;
 /** Journal groups start at multiples of this size, with a magic number, a checksum and the file number. */
 const SECTOR_BYTES = 512;
 const FILE_NUMBER_AT = 8;
@@ -62,7 +65,7 @@ function logFiles(disk: SimDisk, suffix: string): string[] {
 }
 
 /** Stops at a large batch that is still being written, because its header is written last. */
-function completeBatches(bytes: Uint8Array): LocatedBatch[] {
+export function completeBatches(bytes: Uint8Array): LocatedBatch[] {
   const batches: LocatedBatch[] = [];
   try {
     for (const batch of readBatches(bytes)) batches.push(batch);
@@ -89,17 +92,47 @@ export function corruptSegment(disk: SimDisk, rot: SegmentCorruption, random: Se
 
 /** Picks a durable position in the middle of a node's journal. Returns null if there is none yet. */
 export function pickJournalCorruption(disk: SimDisk, random: SeededRandom): BitFlip | null {
-  const candidates = disk
-    .list(JOURNAL_DIR)
-    .filter((name) => /^\d+\.journal$/.test(name))
-    .flatMap((name) => {
-      const path = `${JOURNAL_DIR}/${name}`;
-      const groups = groupPositions(disk.contents(path), Number.parseInt(name, 10));
-      return groups.slice(0, -GROUPS_AFTER).map((position) => ({ path, position }));
-    });
+  const candidates = journalFiles(disk, JOURNAL_DIR).flatMap(({ path, groups }) =>
+    groups.slice(0, -GROUPS_AFTER).map((position) => ({ path, position })),
+  );
   if (candidates.length === 0) return null;
   const { path, position } = random.pick(candidates);
   return { path, position: position + random.below(SECTOR_BYTES), mask: 1 << random.below(8) };
+}
+
+/**
+ * Picks a bit in any group of the metadata log's journal, often a recent one. The last group is included, because a node
+ * records separately how far it has written. Returns null if there is no group yet.
+ */
+export function pickRaftCorruption(disk: SimDisk, random: SeededRandom): BitFlip | null {
+  const all = journalFiles(disk, RAFT_DIR).flatMap(({ path, groups }) =>
+    groups.map((position) => ({ path, position })),
+  );
+  if (all.length === 0) return null;
+  const { path, position } = random.pick(all.slice(-random.pick([2, 10, all.length])));
+  const sector = disk.contents(path).subarray(position, position + SECTOR_BYTES);
+  const writtenBytes = sector.findLastIndex((byte) => byte !== 0) + 1;
+  return { path, position: position + random.below(writtenBytes), mask: 1 << random.below(8) };
+}
+
+/** Picks a bit in the stored copy of a metadata snapshot. Returns null if it is empty or not stored yet. */
+export function pickSnapshotCorruption(disk: SimDisk, snapshot: Uint8Array, random: SeededRandom): BitFlip | null {
+  const prefix = snapshot.subarray(0, SNAPSHOT_PREFIX_BYTES);
+  if (prefix.length === 0) return null;
+  for (const { path } of journalFiles(disk, RAFT_DIR).toReversed()) {
+    const position = Buffer.from(disk.contents(path)).indexOf(prefix);
+    if (position >= 0) return { path, position: position + random.below(prefix.length), mask: 1 << random.below(8) };
+  }
+  return null;
+}
+
+/** Lists a journal's files, oldest first, with the positions of their groups. */
+function journalFiles(disk: SimDisk, directory: string): { path: string; groups: number[] }[] {
+  const names = disk.list(directory).filter((name) => /^\d+\.journal$/.test(name));
+  return names.sort().map((name) => {
+    const path = `${directory}/${name}`;
+    return { path, groups: groupPositions(disk.contents(path), Number.parseInt(name, 10)) };
+  });
 }
 
 /** Returns the positions of the groups that were written under the file's current number. */

@@ -1,4 +1,5 @@
 import type { MetadataImage, TopicImage } from "@chronik/broker/testing";
+import { stableOffsetOf } from "../invariants/stable-offset.ts";
 import type { Target } from "./fault-plan.ts";
 import type { SimWorld } from "./sim-world.ts";
 
@@ -74,12 +75,17 @@ export class ClusterView {
 
   /** Describes a partition with an open transaction or an uncommitted marker, or returns null. */
   openTransaction(): string | null {
-    const { cluster } = this.#world;
+    const { cluster, invariants } = this.#world;
     for (const id of cluster.liveNodes) {
-      for (const { topic, key, leadingEpoch, lastStableOffset, highWatermark } of cluster.inspect(id)?.replicas.all() ??
-        []) {
-        if (leadingEpoch === undefined || lastStableOffset === highWatermark) continue;
-        return `${topic}-${key.partition} on node ${id} is stable up to ${lastStableOffset} of ${highWatermark}`;
+      for (const partition of cluster.inspect(id)?.replicas.all() ?? []) {
+        const { topic, key, leadingEpoch, highWatermark, replica } = partition;
+        if (leadingEpoch === undefined) continue;
+        const shadow = invariants.replicas.shadowOf(replica.log);
+        const derived = shadow ? stableOffsetOf(shadow, replica.logStartOffset, highWatermark) : highWatermark;
+        // Only the replica knows about a transaction whose batches were all deleted.
+        const stableOffset = Math.min(derived, partition.lastStableOffset);
+        if (stableOffset === highWatermark) continue;
+        return `${topic}-${key.partition} on node ${id} is stable up to ${stableOffset} of ${highWatermark}`;
       }
     }
     return null;

@@ -8,8 +8,10 @@ import {
   corruptSegment,
   pickIndexCorruption,
   pickJournalCorruption,
+  pickRaftCorruption,
   pickSealedCorruption,
   pickSegmentCorruption,
+  pickSnapshotCorruption,
 } from "./bit-rot.ts";
 import type { ClusterView } from "./cluster-view.ts";
 import { type Accident, durationOf, type FaultPlan, isAccident, type Target } from "./fault-plan.ts";
@@ -43,6 +45,8 @@ export class FaultInjector {
   #replacing: number | null = null;
   /** Whether a corrupt segment is still in place. It is not replaced until a read detects it. */
   #isCorrupt = () => false;
+  /** The node whose metadata log is corrupt, until the cluster is healthy again. */
+  #corruptRaftLog: number | null = null;
   #healing = false;
   begun = 0;
   skipped = 0;
@@ -57,12 +61,18 @@ export class FaultInjector {
     this.#view = options.view;
     this.#workload = options.workload;
     this.#world.onDeath = (node) => this.#died(node);
+    this.#world.onForgotten = (node) => {
+      if (node === this.#corruptRaftLog) this.#world.invariants.metadataLogLost(node);
+    };
     this.accidents = new Accidents(options);
   }
 
   begin(fault: FaultPlan): void {
     if (this.#healing) return;
-    if (this.#isReplaced()) this.#replacing = null;
+    if (this.#isReplaced()) {
+      this.#replacing = null;
+      this.#corruptRaftLog = null;
+    }
     const allowed = mayBegin(fault, {
       isrComplete: this.#view.isStablyHealthy,
       faultsInProgress: this.#undo.size > 0,
@@ -108,7 +118,7 @@ export class FaultInjector {
    * replaced.
    */
   #isReplaced(): boolean {
-    const isThere = [...this.#undo.keys()].every(({ kind }) => kind !== "rot" && kind !== "wipe");
+    const isThere = [...this.#undo.keys()].every(({ kind }) => kind !== "rot" && kind !== "raftRot" && kind !== "wipe");
     return this.#replacing !== null && isThere && !this.#isCorrupt() && this.#view.whyUnhealthy() === null;
   }
 
@@ -182,6 +192,8 @@ export class FaultInjector {
         return this.#down(machine, fault.durationMs, () => machine.wipe());
       case "rot":
         return this.#rot(machine);
+      case "raftRot":
+        return this.#rotRaftLog(machine, fault.part);
       case "segmentRot":
         return this.#rotSegment(machine, fault.live === true);
       case "indexRot":
@@ -305,6 +317,26 @@ export class FaultInjector {
     };
   }
 
+  /** Flips a bit in the entries if the node has no snapshot. The corruption excuses no fatal error. */
+  #rotRaftLog(machine: SimMachine, part: "entries" | "snapshot"): (() => void) | null {
+    const { cluster, streams } = this.#world;
+    const random = streams.stream("raft rot");
+    const snapshot = part === "snapshot" ? cluster.inspect(machine.id)?.raftLog.snapshot()?.data : undefined;
+    const inSnapshot = snapshot ? pickSnapshotCorruption(machine.disk, snapshot, random) : null;
+    const rot = inSnapshot ?? pickRaftCorruption(machine.disk, random);
+    if (rot === null) return null;
+    if (inSnapshot !== null) {
+      SIMULATION: globalThis.chronikSometimes?.("a bit flips in a snapshot of the metadata log");
+    }
+    machine.disk.rot(rot.path, rot.position, rot.mask);
+    this.#replacing = machine.id;
+    this.#corruptRaftLog = machine.id;
+    return () => {
+      machine.kill();
+      machine.start();
+    };
+  }
+
   #rotSegment(machine: SimMachine, isLive: boolean): (() => void) | null {
     const random = this.#world.streams.stream("segment rot");
     const rot = (isLive ? pickSealedCorruption : pickSegmentCorruption)(machine.disk, random);
@@ -318,7 +350,8 @@ export class FaultInjector {
   #rotIndex(machine: SimMachine): (() => void) | null {
     const rot = pickIndexCorruption(machine.disk, this.#world.streams.stream("index rot"));
     if (rot === null) return null;
-    machine.rot(rot.path, rot.position, rot.mask);
+    // An index is only a hint, so its corruption excuses no fatal error.
+    machine.disk.rot(rot.path, rot.position, rot.mask);
     return () => {};
   }
 

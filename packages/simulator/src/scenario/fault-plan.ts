@@ -107,6 +107,16 @@ export type DiskFault =
    * sealed segment, where only a read or the scrubber finds it.
    */
   | { readonly kind: "segmentRot"; readonly target: Target; readonly live?: boolean }
+  /**
+   * A bit flips in the metadata log of a running node, which is killed and restarted when the fault ends. It must keep
+   * all durable entries, or detect the corruption and fetch the metadata again. It must keep its partition logs.
+   */
+  | {
+      readonly kind: "raftRot";
+      readonly target: Target;
+      readonly part: "entries" | "snapshot";
+      readonly durationMs: number;
+    }
   /** Flips a bit in an index of a running node. Readers and the scrubber rebuild the index. */
   | { readonly kind: "indexRot"; readonly target: Target };
 
@@ -198,6 +208,17 @@ export type Accident =
       /** Metadata entries written first. More than 256 fill Raft's in-flight window, so later ones are not queued. */
       readonly priorChanges: number;
     }
+  /** Bits flip in committed batches of running replicas, each in another batch (`batch-rot.ts`). */
+  | {
+      readonly kind: "batchRot";
+      readonly partition: number;
+      readonly replicas: "leader" | "follower" | "two" | "all";
+      readonly segment: "active" | "closed";
+      /** What else happens to the first corrupt replica. `moreReplicas` raises the replication factor. */
+      readonly during: "nothing" | "move" | "moreReplicas" | "lowSpace" | "crash";
+      /** Whether the scrubber, if there is one, gets time to find the corruption before the accident reads it. */
+      readonly waitsForScrubber: boolean;
+    }
   /**
    * The partition leader's disk is full for `fullMs` while the other replicas are healthy. The partition must remain
    * available.
@@ -210,6 +231,7 @@ const ACCIDENTS: readonly FaultKind[] = [
   "damageFolder",
   "movedWhilePaused",
   "fullLeader",
+  "batchRot",
 ];
 
 export function isAccident<Some extends Fault>(fault: Some): fault is Some & Accident {

@@ -26,6 +26,19 @@ export const ACCIDENT_GENERATORS: FaultGenerators<Accident["kind"]> = {
   }),
   movedWhilePaused: (random) => ({ kind: "movedWhilePaused", awayMs: between(random, 2000, 6000), priorChanges: 0 }),
   fullLeader: (_, picker) => ({ kind: "fullLeader", partition: picker.partition(), fullMs: FULL_MS }),
+  batchRot: (random, picker) => {
+    const during = random.pick(["nothing", "move", "move", "moreReplicas", "lowSpace", "crash"] as const);
+    return {
+      kind: "batchRot",
+      partition: picker.partition(),
+      replicas: random.pick(
+        during === "crash" ? ["leader", "follower"] : ["leader", "leader", "follower", "two", "all"],
+      ),
+      segment: random.pick(["active", "active", "closed"]),
+      during,
+      waitsForScrubber: random.chance(0.5),
+    };
+  },
 };
 
 /** Long enough to verify that the partition becomes and stays available. */

@@ -148,6 +148,12 @@ const GENERATORS: FaultGenerators<FaultKind> = {
   wipe: (random, picker) => ({ kind: "wipe", target: picker.one(), durationMs: duration(random) }),
   rot: (random, picker) => ({ kind: "rot", target: picker.one(), durationMs: duration(random) }),
   segmentRot: (_, picker) => ({ kind: "segmentRot", target: picker.one() }),
+  raftRot: (random, picker) => ({
+    kind: "raftRot",
+    target: picker.one(),
+    part: random.pick(["entries", "snapshot"]),
+    durationMs: duration(random),
+  }),
   indexRot: (_, picker) => ({ kind: "indexRot", target: picker.one() }),
   clockSkew: (random, picker) => ({
     kind: "clockSkew",
@@ -180,7 +186,7 @@ const GENERATORS: FaultGenerators<FaultKind> = {
 /** All fault kinds. */
 export const FAULT_KINDS = Object.keys(GENERATORS) as readonly FaultKind[];
 
-function makeFault(kind: FaultKind, random: SeededRandom, picker: TargetPicker): Fault {
+export function makeFault(kind: FaultKind, random: SeededRandom, picker: TargetPicker): Fault {
   return GENERATORS[kind](random, picker);
 }
 

@@ -54,6 +54,7 @@ describe("generated plans", () => {
         ],
         ...["join", "leave"],
         ...["loseDisks", "restoreFolder", "damageFolder", "fullLeader"],
+        ...["raftRot"],
         ...["oddTimestamps", "wrongClock"],
         ...[
           "kill",
@@ -85,6 +86,30 @@ describe("generated plans", () => {
     ] as const) {
       expect(targets.has(target)).toBe(true);
     }
+  });
+
+  test("flip bits in the only copy, in several replicas, during moves, and with and without the scrubber", () => {
+    const cases = plans
+      .map(({ seed }) => generate(seed, ["batchRot"]))
+      .flatMap(({ knobs, faults }) =>
+        faults.flatMap((fault) => {
+          if (fault.kind !== "batchRot") return [];
+          const replicas = knobs.replicationFactor === 1 ? "only" : fault.replicas;
+          return `${replicas} ${fault.during} ${fault.segment} ${knobs.scrubStepBytes === undefined ? "off" : "on"}`;
+        }),
+      );
+    const wanted = [
+      "only moreReplicas active",
+      "only nothing closed off",
+      "all move active",
+      "leader lowSpace active on",
+    ];
+    for (const start of wanted) expect(cases.filter((each) => each.startsWith(start))).not.toEqual([]);
+  });
+
+  test("take metadata snapshots in about a third of the runs", () => {
+    const share = plans.filter(({ knobs }) => knobs.raftSnapshotEntries !== undefined).length / plans.length;
+    expect(share).toBeCloseTo(1 / 3, 1);
   });
 
   test("have groups of both protocols", () => {

@@ -1,10 +1,11 @@
 import { SeededRandom } from "@chronik/wal/testing";
 import { between } from "./between.ts";
 import type { FaultKind, FaultPlan } from "./fault-plan.ts";
-import { DAY_MS, generateFaults } from "./generate-faults.ts";
+import { DAY_MS, generateFaults, makeFault } from "./generate-faults.ts";
 import { withinGuarantees } from "./guarantees.ts";
 import { type AdminPlan, type ClientPlan, type Knobs, mayLoseRecords, type Plan } from "./plan.ts";
 import { withShareGroup } from "./share-plan.ts";
+import { TargetPicker } from "./target-picker.ts";
 
 const KIB = 1024;
 const MIB = 1024 * KIB;
@@ -41,7 +42,48 @@ export function generate(seed: number, only?: readonly FaultKind[]): Plan {
   const hasWrongClock = faults.some(({ kind }) => kind === "wrongClock") && !mayLoseRecords(knobs);
   const dated = hasWrongClock ? { ...knobs, compacted: false, retention: keepDays(random, knobs.retention) } : knobs;
   const plan = withBalancing({ seed, knobs: dated, clients, faults, safetyMs, healMs: HEAL_MS });
-  return withinGuarantees(withShareGroup(withScrubber(plan, only)));
+  return withinGuarantees(withShareGroup(withBatchRot(withSnapshots(withScrubber(plan, only), only), only)));
+}
+
+/**
+ * A third of all clusters take metadata snapshots so often that new, lagging and restarted nodes need one. Half of those
+ * runs, and a few others, also flip bits in the metadata log, unless faults are restricted.
+ */
+function withSnapshots(plan: Plan, only?: readonly FaultKind[]): Plan {
+  const random = new SeededRandom(Math.imul(plan.seed, 0x68e31da5));
+  const takesSnapshots = random.chance(1 / 3) || only?.includes("raftRot") === true;
+  const knobs = { ...plan.knobs, ...(takesSnapshots && { raftSnapshotEntries: random.pick([3, 10, 20]) }) };
+  if (only !== undefined || !random.chance(takesSnapshots ? 0.4 : 0.05)) return { ...plan, knobs };
+  return withLateFaults({ ...plan, knobs }, "raftRot", random);
+}
+
+/**
+ * One run in eight flips bits in the batches of running replicas. These clusters often have fewer replicas, so that a
+ * partition has only one copy or can move to another node, and half of them have the scrubber.
+ */
+function withBatchRot(plan: Plan, only?: readonly FaultKind[]): Plan {
+  const random = new SeededRandom(Math.imul(plan.seed, 0x3c6ef373));
+  if (!(only?.includes("batchRot") ?? false) || mayLoseRecords(plan.knobs)) return plan;
+  const { autoRebalanceMovesMax: _, ...drawn } = plan.knobs;
+  const replicationFactor = Math.min(drawn.replicationFactor, random.pick([1, 2, 2, 3]));
+  const knobs = {
+    ...drawn,
+    replicationFactor,
+    minInsyncReplicas: Math.min(drawn.minInsyncReplicas, replicationFactor),
+    ...(random.chance(0.4) && { scrubStepBytes: 64 * KIB }),
+  };
+  const adjusted = { ...plan, knobs, clients: plan.clients.filter(({ kind }) => kind !== "mover") };
+  return only === undefined ? withLateFaults(adjusted, "batchRot", random) : adjusted;
+}
+
+/** Adds faults that start only in a healthy cluster and suspend all others, so that the others mostly precede them. */
+function withLateFaults(plan: Plan, kind: FaultKind, random: SeededRandom): Plan {
+  const picker = new TargetPicker(random, plan.knobs);
+  const added = Array.from({ length: 3 }, () => ({
+    atMs: between(random, plan.safetyMs >> 1, plan.safetyMs - 1),
+    ...makeFault(kind, random, picker),
+  }));
+  return { ...plan, faults: [...plan.faults, ...added].sort((one, other) => one.atMs - other.atMs) };
 }
 
 /** A quarter of all clusters throttle replication, and half of those that a node joins rebalance automatically. */

@@ -29,9 +29,10 @@ export interface GuaranteeLimit {
 const DIRECTORY_FAULTS: ReadonlySet<FaultKind> = new Set(["loseDisks", "restoreFolder", "damageFolder"]);
 const changesDirectory = ({ kind }: FaultPlan) => DIRECTORY_FAULTS.has(kind);
 
+const DISK_LOSSES: ReadonlySet<FaultKind> = new Set(["wipe", "rot", "raftRot", "segmentRot"]);
+
 /** Faults after which a node restarts with some or all of its data missing. */
-const losesDisk = (fault: FaultPlan) =>
-  fault.kind === "wipe" || fault.kind === "rot" || fault.kind === "segmentRot" || changesDirectory(fault);
+const losesDisk = (fault: FaultPlan) => DISK_LOSSES.has(fault.kind) || changesDirectory(fault);
 
 /** Nothing prevents a node from leaving before any topic exists. */
 const leavesEarly = ({ kind, atMs }: FaultPlan) => kind === "leave" && atMs < 0;
@@ -72,6 +73,24 @@ export const GUARANTEE_LIMITS: readonly GuaranteeLimit[] = [
       (knobs.replicationFactor > knobs.minInsyncReplicas && !movesPartitions({ knobs, clients })),
     allows: (fault, { isrComplete, faultsInProgress }) =>
       fault.kind !== "fullLeader" || (isrComplete && !faultsInProgress),
+  },
+  {
+    limit: "a corrupt batch is repaired only if another replica has it intact and is not reassigned away or lost",
+    reason: "no node knows that it holds the last intact copy of a batch before the corruption is found",
+    keeps: (fault, plan) => fault.kind !== "batchRot" || !(movesPartitions(plan) || mayLoseRecords(plan.knobs)),
+    allows: (fault, { isrComplete, faultsInProgress }) =>
+      fault.kind !== "batchRot" || (isrComplete && !faultsInProgress),
+  },
+  {
+    limit: "a compacted partition is repaired only if one replica is entirely intact",
+    reason: "replicas compact independently, so another replica may not have the same batch",
+    keeps: (fault, { knobs }) =>
+      fault.kind !== "batchRot" || !knobs.compacted || fault.replicas === "leader" || fault.replicas === "follower",
+  },
+  {
+    limit: "the only copy stays in service with a corrupt batch only while its node keeps running",
+    reason: "a start quarantines a log that it cannot recover, and `chronik log repair` must then drop the batch",
+    keeps: (fault, { knobs }) => fault.kind !== "batchRot" || fault.during !== "crash" || knobs.replicationFactor > 1,
   },
   {
     limit: "a cluster that has lost the disks of at least half of its voters may need an operator to recover",

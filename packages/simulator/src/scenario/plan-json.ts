@@ -31,6 +31,7 @@ export function planFromJson(text: string): Plan {
     throttle: _2,
     autoRebalanceMovesMax: _3,
     scrubStepBytes: _4,
+    raftSnapshotEntries: _5,
     ...required
   } = generate(1).knobs;
   requireKeys(plan.knobs, required, "knobs");

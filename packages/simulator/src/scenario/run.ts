@@ -1,5 +1,5 @@
 import { Admin, LogReader, type LogReaderOptions, OffsetsReader, TimeReader, type TopicSpec } from "../client/index.ts";
-import { checkHistory, type FinalLog, History, timeQueries, whyTimeIsWrong } from "../history/index.ts";
+import { checkHistory, type Evidence, type FinalLog, History, timeQueries, whyTimeIsWrong } from "../history/index.ts";
 import { demand, Violation } from "../invariants/index.ts";
 import { THROTTLED_TOPIC_CONFIGS, throttleUntil } from "./balancing.ts";
 import { ClusterView } from "./cluster-view.ts";
@@ -7,7 +7,7 @@ import { FaultInjector } from "./fault-injector.ts";
 import type { FaultKind } from "./fault-plan.ts";
 import { recoverFrom } from "./operator.ts";
 import type { RunStats } from "./outcome.ts";
-import { movesPartitions, type Plan } from "./plan.ts";
+import type { Plan } from "./plan.ts";
 import { rollBack } from "./rollback.ts";
 import { ShareGroup } from "./share-group.ts";
 import { sharePlanOf } from "./share-plan.ts";
@@ -52,9 +52,11 @@ export class Run {
     this.#plan = plan;
     this.world = new SimWorld(plan, options);
     const { queue } = this.world;
-    const { deletions } = this.world.invariants;
+    const { deletions, replicas } = this.world.invariants;
     this.history = new WatchedHistory(queue, {
       committedEndOffset: (partition, topicId) => this.#everCommittedEndOffset(partition, topicId),
+      stableOffset: (partition, topicId = this.#topicId!) => replicas.stableOffset({ topicId, partition }),
+      isShareGroupReadCommitted: sharePlanOf(plan)?.readCommitted ?? false,
       deletedOffset: (key) => deletions.startOffset(key),
       deletionRequested: (partition, offset) => deletions.asked({ topicId: this.#topicId!, partition }, offset),
       deletionPromised: (partition, offset) => deletions.promised({ topicId: this.#topicId!, partition }, offset),
@@ -253,17 +255,34 @@ export class Run {
     const isDiscarded = ({ topic, partition, offset }: { topic: string; partition: number; offset: number }) =>
       topic === TOPIC && this.world.invariants.replicas.isDiscarded({ topicId: this.#topicId!, partition }, offset);
     const { compacted } = this.#plan.knobs;
-    const mayForgetProducers =
-      this.world.cluster.machines.some(({ incarnationCount }) => incarnationCount > 1) || movesPartitions(this.#plan);
     const configsAtEnd = new Map(topics.map(({ name, configs }) => [name, configs]));
     const share = this.#shareGroup?.evidence({ logs, committedLogs }, (topic) => this.#readUnrecorded(topic));
     const atEnd = { logs, committedLogs, topicsAtEnd, configsAtEnd, share };
-    const anomalies = checkHistory({ history: this.history, ...atEnd, isDiscarded, compacted, mayForgetProducers });
+    const anomalies = checkHistory({
+      history: this.history,
+      ...atEnd,
+      isDiscarded,
+      compacted,
+      ...this.#leaderEvidence(),
+    });
     const [first] = anomalies;
     if (first === undefined) return this.#lookUpTimes(logs);
     const { operations } = first;
     const shown = operations.slice(0, 6).map((operation) => JSON.stringify(operation));
     throw new Violation(first.name, [first.detail, ...shown].join("\n    "));
+  }
+
+  /** What the leaders of the clients' topic had and knew. No other topic with a history is compacted or written twice. */
+  #leaderEvidence(): Pick<Evidence, "compactedAtMs" | "forgottenBelow" | "mayLoseUnreplicated"> {
+    const leadersOf = ({ topic, partition }: { topic: string; partition: number }) =>
+      topic === TOPIC ? this.world.invariants.replicas.leaderHistory({ topicId: this.#topicId!, partition }) : null;
+    return {
+      compactedAtMs: (where, offset) => leadersOf(where)?.compactedAtMs(offset) ?? Number.POSITIVE_INFINITY,
+      forgottenBelow: (where, offset) => leadersOf(where)?.forgottenBelow(offset) ?? 0,
+      // With acks=0, a broken connection loses records too.
+      mayLoseUnreplicated: (send) =>
+        send.acks === 0 || send.invokedAtMs <= (leadersOf(send)?.contestedAtMs ?? Number.POSITIVE_INFINITY),
+    };
   }
 
   /** Checks the time indexes, which have been through the same faults. */

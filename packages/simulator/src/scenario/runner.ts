@@ -14,7 +14,14 @@ export interface RunOptions {
 }
 
 /** The faults after which a file can be corrupt or unreadable. */
-const CORRUPTING: ReadonlySet<FaultKind> = new Set(["rot", "segmentRot", "diskError", "damageFolder"]);
+const CORRUPTING: ReadonlySet<FaultKind> = new Set([
+  "rot",
+  "raftRot",
+  "segmentRot",
+  "batchRot",
+  "diskError",
+  "damageFolder",
+]);
 
 /** The scrubber must not mistake retention, compaction, truncation or a crash for corruption. */
 function requireNoFalseAlarm({ faults }: Plan, { counts }: Marks): void {

@@ -60,6 +60,8 @@ export class SimWorld {
   onDeath: DeathListener = () => {};
   /** Called when a node exits with a fatal error that a storage fault excuses. */
   onGaveUp: (node: number) => void = () => {};
+  /** Called when a node finds that it has lost data. */
+  onForgotten: (node: number) => void = () => {};
   /** Nodes whose removal from the cluster has been observed on any node. */
   readonly #removed = new Set<number>();
   /** The last inspected image of each node. */
@@ -76,7 +78,7 @@ export class SimWorld {
     const isCompacted = (topic: string) =>
       topic !== SHARE_STATE_TOPIC && (knobs.compacted || INTERNAL_TOPICS.includes(topic));
     const isRelaxed = (topic: string) => knobs.flushMessages > 1 && !INTERNAL_TOPICS.includes(topic);
-    this.invariants = new Invariants(knobs, (node) => this.cluster.machine(node).disk, isCompacted, isRelaxed);
+    this.invariants = new Invariants(knobs, (node) => this.cluster.machine(node).disk, isCompacted, isRelaxed, queue);
     this.network = new SimNetwork({
       queue,
       streams: this.streams,
@@ -96,6 +98,7 @@ export class SimWorld {
           recorder?.died(node, death);
           this.onDeath(node, death);
         },
+        onForgotten: (node) => this.onForgotten(node),
         onFatal: (node, error) => this.#judgeFatal(node, error as BrokerError),
         onThrow: (node, error) => throwAsViolation(node, error),
       },
@@ -143,7 +146,9 @@ export class SimWorld {
       this.cluster.retire(node);
       return;
     }
-    const excused = machine.storageWasFaulty || machine.diskIsLimited || error.code === "replaced";
+    // A full disk may prevent a start, but a running node must survive it.
+    const lacksSpaceToStart = machine.diskIsLimited && this.cluster.inspect(node) === null;
+    const excused = machine.storageWasFaulty || lacksSpaceToStart || error.code === "replaced";
     if (excused) return this.onGaveUp(node);
     throw new Violation("a node exits with an unexpected fatal error", `node ${node}: ${error.stack ?? error.message}`);
   }

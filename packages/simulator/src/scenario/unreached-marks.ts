@@ -4,7 +4,6 @@ export const UNREACHED_MARKS: ReadonlyMap<string, string> = new Map([
     "a process is replaced by a later one of its node",
     "a machine runs one process at a time; two with the same id are an operator's mistake (docs/reference/limits.md)",
   ],
-  ["a node restores a snapshot of the metadata log", "only written plans set `raftSnapshotEntries`"],
   ["a transaction ends whose topic is deleted", "admins delete only topics that have no producers"],
   [
     "the deletion of a share group's state is resumed",

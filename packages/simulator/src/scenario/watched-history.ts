@@ -5,6 +5,9 @@ import { demand } from "../invariants/index.ts";
 export interface Watched {
   /** Returns the highest offset that was ever committed, in the clients' topic unless `topicId` names another. */
   committedEndOffset(partition: number, topicId?: string): number;
+  /** Like {@link committedEndOffset}, for the last stable offset that the logs' batches imply. */
+  stableOffset(partition: number, topicId?: string): number;
+  readonly isShareGroupReadCommitted: boolean;
   /** Called when a client requests the deletion of records before an offset. */
   deletionRequested(partition: number, offset: number): void;
   /** Called when that deletion is acknowledged. */
@@ -15,7 +18,8 @@ export interface Watched {
 
 /**
  * A history that checks results immediately instead of at the end of the run. A client must never be told that a record
- * is committed, or be given a record, unless a high watermark has covered it.
+ * is committed, or be given a record, unless a high watermark has covered it. With `read_committed`, its transaction
+ * must also be decided.
  */
 export class WatchedHistory extends History {
   recordsAcked = 0;
@@ -64,6 +68,7 @@ export class WatchedHistory extends History {
           () =>
             `offset ${offset} of ${acquisition.topic}-${acquisition.partition}, of which ${endOffset} are committed`,
         );
+        if (this.#watched.isShareGroupReadCommitted) this.#requireStable(offset, acquisition);
       }
     } else if (operation.f === "share-acknowledge") {
       this.shareAcknowledged += operation.acknowledgements.filter(
@@ -80,6 +85,16 @@ export class WatchedHistory extends History {
         "an uncommitted record is read",
         () => `offset ${offset} of partition ${partition}, of which ${endOffset} are committed`,
       );
+      if (operation.readCommitted === true) this.#requireStable(offset, operation);
     }
+  }
+
+  #requireStable(offset: number, where: { topic: string; partition: number; topicId?: string }): void {
+    const stableOffset = this.#watched.stableOffset(where.partition, where.topicId);
+    demand(
+      offset < stableOffset,
+      "a read_committed client passes an open transaction",
+      () => `offset ${offset} of ${where.topic}-${where.partition}, which is stable up to ${stableOffset}`,
+    );
   }
 }

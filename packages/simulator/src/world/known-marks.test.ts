@@ -6,17 +6,19 @@ import { KNOWN_MARKS } from "./known-marks.ts";
 const PACKAGES = join(import.meta.dirname, "../../..");
 const MARK = /^\s*SIMULATION: globalThis\.chronikSometimes\?\.\("([^"]+)"\);$/;
 
-/** Returns the coverage marks in the sources of all other packages, with file and line. */
+/** Returns the coverage marks in the sources of the scenarios and of all other packages, with file and line. */
 function marksInSource(): { mark: string | undefined; place: string }[] {
-  const directories = readdirSync(PACKAGES).filter((name) => name !== "simulator");
+  const directories = readdirSync(PACKAGES).map((name) =>
+    name === "simulator" ? `${name}/src/scenario` : `${name}/src`,
+  );
   return directories.flatMap((directory) => {
-    const source = join(PACKAGES, directory, "src");
+    const source = join(PACKAGES, directory);
     const files = readdirSync(source, { recursive: true, encoding: "utf8" }).filter((name) => name.endsWith(".ts"));
     return files.flatMap((file) => {
       const lines = readFileSync(join(source, file), "utf8").split("\n");
       return lines.flatMap((line, index) => {
         if (!line.includes("chronikSometimes")) return [];
-        return [{ mark: MARK.exec(line)?.[1], place: `${directory}/src/${file}:${index + 1}` }];
+        return [{ mark: MARK.exec(line)?.[1], place: `${directory}/${file}:${index + 1}` }];
       });
     });
   });

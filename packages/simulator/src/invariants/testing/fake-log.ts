@@ -9,7 +9,7 @@ export function batchOf(
   baseOffset: number,
   value: string,
   leaderEpoch = 1,
-  producer: { producerId?: number; producerEpoch?: number; baseSequence?: number } = {},
+  producer: { producerId?: number; producerEpoch?: number; baseSequence?: number; transactional?: boolean } = {},
 ): Uint8Array {
   const records = [{ timestamp: 0, key: null, value: Uint8Array.from(Buffer.from(value)) }];
   const bytes = encodeBatch({ records, ...producer });
@@ -86,6 +86,7 @@ export class FakeReplica implements ObservedReplica {
   readonly config = { minInsyncReplicas: 2, retention: null as { ageMs: number; sizeBytes: number } | null };
   readonly fake = new FakeLog();
   highWatermark = 0;
+  lastStableOffset = 0;
   leadingEpoch: number | undefined = undefined;
   isr: readonly number[] = [1, 2, 3];
   durableEndOffset = 0;

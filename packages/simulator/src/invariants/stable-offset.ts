@@ -1,0 +1,34 @@
+import type { LogShadow } from "./log-shadow.ts";
+import { demand } from "./violation.ts";
+
+/**
+ * Derives the last stable offset from a log's batches: the first offset of the oldest transaction that has no marker
+ * below the high watermark, or else the high watermark. Batches before `startOffset` are ignored.
+ */
+export function stableOffsetOf(shadow: LogShadow, startOffset: number, highWatermark: number): number {
+  if (!shadow.hasTransactions) return highWatermark;
+  const openSince = new Map<number, number>();
+  for (let index = shadow.indexAt(startOffset); index < shadow.batches.length; index++) {
+    const { baseOffset, lastOffset, producerId, isTransactional, isControl } = shadow.batches[index]!;
+    if (lastOffset >= highWatermark) break;
+    if (isControl) openSince.delete(producerId);
+    else if (isTransactional && !openSince.has(producerId))
+      openSince.set(producerId, Math.max(baseOffset, startOffset));
+  }
+  return Math.min(highWatermark, ...openSince.values());
+}
+
+/**
+ * Compares a replica's last stable offset with the derived one. After a deletion, it may also be the log start offset,
+ * because an open transaction may have begun in the deleted batches.
+ */
+export function demandStableOffset(
+  { reported, derived, startOffset }: { reported: number; derived: number; startOffset: number },
+  at: () => string,
+): void {
+  demand(
+    reported === derived || (startOffset > 0 && reported === Math.min(startOffset, derived)),
+    "the last stable offset does not match the log",
+    () => `${at()} reports ${reported}, but its batches are stable up to ${derived}`,
+  );
+}
