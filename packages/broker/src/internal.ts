@@ -12,6 +12,7 @@ export { runBatchJob } from "./compaction/batch-job.ts";
 export * from "./config/index.ts";
 export { SUBJECT_PREFIX } from "./handlers/authorization/acls.ts";
 export { LEADER_EPOCH_GAP } from "./inspect/advance-counters.ts";
+export { DroppedBatches, type RestoredMarker } from "./inspect/dropped-batches.ts";
 export { FEATURE_LEVEL } from "./metadata/feature-level.ts";
 export { LimitedLog } from "./metadata/limited-log.ts";
 export { type GivenTopicConfig, validateTopicConfigs } from "./metadata/validate-topic-configs.ts";

@@ -2,8 +2,11 @@
 export { type AdoptedLog, adoptedLogDirectory, adoptLogs, completeAdoptedLog } from "./adopt/adopt-logs.ts";
 export { SegmentSurvey } from "./adopt/segment-survey.ts";
 export { replaceFile } from "./checkpoint/replace-file.ts";
+export type { CorruptRange } from "./log/corrupt-ranges.ts";
 export { isLogFileName, segmentFileName } from "./log/kafka-files.ts";
 export type { SegmentState } from "./log/segment-state.ts";
+export { dropBatches } from "./repair/drop-batches.ts";
+export { type DropPlan, planDrop, storedSnapshots } from "./repair/plan-drop.ts";
 export * from "./replication/divergence.ts";
 export { PartitionMap } from "./replication/partition-map.ts";
 export { scanKnownFile } from "./scrub/known-file-scan.ts";

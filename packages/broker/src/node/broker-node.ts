@@ -437,8 +437,7 @@ export class BrokerNode {
     opened.changeLog.stop();
     loop.stop();
     const close = () => this.#closeStorage(opened, shutdownMarker, done);
-    if (opened.scrubber === null) close();
-    else opened.scrubber.startupFiles.beforeShutdown(close);
+    opened.scrubber.startupFiles.beforeShutdown(close);
   }
 
   #closeStorage(

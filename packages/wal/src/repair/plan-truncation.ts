@@ -77,7 +77,7 @@ export function planTruncation(
  * Whether the corruption that caused the quarantine is outside all segments. Compares file names, since the directory
  * may have moved.
  */
-function isEndLost({ fault, journaled, vouched }: StoredLog): boolean {
+export function isEndLost({ fault, journaled, vouched }: StoredLog): boolean {
   if (fault === null || journaled) return false;
   const { file, position } = fault.place;
   return !vouched.segments.some(
@@ -132,7 +132,7 @@ function lostParts(disk: Disk, log: StoredLog, place: TruncationPoint): LostPart
   return parts;
 }
 
-function sizeOf(disk: Disk, path: string): number {
+export function sizeOf(disk: Disk, path: string): number {
   const file = disk.open(path, "read");
   try {
     return file.size();

@@ -8,7 +8,7 @@ import {
 } from "../checkpoint/checkpoint.ts";
 import { type DirectoryOption, directoryOf } from "../directory-option.ts";
 import { WalError } from "../errors.ts";
-import { inspectWal } from "../inspect/wal-directory.ts";
+import { inspectWal, type StoredLog } from "../inspect/wal-directory.ts";
 import { LEADER_EPOCH_CHECKPOINT, leaderEpochCheckpoint, segmentFileName, snapshotOffset } from "../log/kafka-files.ts";
 import { LeaderEpochs } from "../log/leader-epochs.ts";
 import { copyFile } from "../move.ts";
@@ -35,19 +35,15 @@ export interface TruncationInit extends DirectoryOption {
  */
 export function backUpTruncatedData(init: Omit<TruncationInit, "framing">, { log, lost }: TruncationPlan): string[] {
   const { disk } = init;
-  const directory = directoryOf(init);
   if (lost.length === 0) return [];
-  const parent = `${directory}/${BACKUP_DIRECTORY}`;
-  const target = `${parent}${log.folder.slice(log.folder.lastIndexOf("/"))}`;
   const written: string[] = [];
-  disk.makeFolder(target);
   try {
     for (const { file, position } of lost) {
-      const path = unusedPath(disk, `${target}${file.slice(file.lastIndexOf("/"))}.${position}`);
+      const path = backupPath(init, log, { file, position });
       written.push(path);
       copyFile(disk, { from: file, position }, path);
     }
-    for (const each of [target, parent, directory]) disk.syncFolderNow(each);
+    syncBackups(init, log);
   } catch (error) {
     for (const path of written) disk.remove(path);
     throw error;
@@ -66,19 +62,9 @@ export function backUpTruncatedData(init: Omit<TruncationInit, "framing">, { log
  * @throws CorruptionError if the checkpoint or the journal is corrupt. Nothing is changed.
  */
 export function truncateLog(init: TruncationInit, plan: TruncationPlan): void {
-  const { disk, framing } = init;
-  const directory = directoryOf(init);
+  const { disk } = init;
   const { log, place, segments } = plan;
-  const stored = inspectWal(disk, directory, framing);
-  if (stored.damage) throw stored.damage;
-  const checkpoint = readCheckpoint(disk, directory);
-  const entry = checkpoint.entries.find(({ topicId, partition }) => {
-    return topicId === log.topicId && partition === log.partition;
-  });
-  const current = stored.logs.find(({ topicId, partition }) => topicId === log.topicId && partition === log.partition);
-  if (!entry || !current || current.journaled || entry.logEndOffset !== log.logEndOffset) {
-    throw new WalError("notAtRest", `the journal has changes to ${log.folder} that are not checkpointed`);
-  }
+  const { entry, replace } = checkpointAtRest(init, log);
   const epochs = new LeaderEpochs(entry.epochs);
   epochs.truncateEnd(place.offset);
   const truncated: CheckpointEntry = {
@@ -97,11 +83,54 @@ export function truncateLog(init: TruncationInit, plan: TruncationPlan): void {
   writeFile(disk, `${epochsFile}.tmp`, leaderEpochCheckpoint(truncated.epochs));
   disk.rename(`${epochsFile}.tmp`, epochsFile);
   disk.syncFolderNow(log.folder);
-  replaceCheckpoint(disk, directory, {
-    ...checkpoint,
-    entries: checkpoint.entries.map((other) => (other === entry ? truncated : other)),
-  });
+  replace(truncated);
   removeTruncatedData(disk, plan);
+}
+
+/** Returns the log's entry in the checkpoint, and a function that durably replaces it. Throws as {@link truncateLog}. */
+export function checkpointAtRest(
+  init: TruncationInit,
+  log: StoredLog,
+): { readonly entry: CheckpointEntry; readonly replace: (entry: CheckpointEntry) => void } {
+  const { disk, framing } = init;
+  const directory = directoryOf(init);
+  const stored = inspectWal(disk, directory, framing);
+  if (stored.damage) throw stored.damage;
+  const checkpoint = readCheckpoint(disk, directory);
+  const entry = checkpoint.entries.find(({ topicId, partition }) => {
+    return topicId === log.topicId && partition === log.partition;
+  });
+  const current = stored.logs.find(({ topicId, partition }) => topicId === log.topicId && partition === log.partition);
+  if (!entry || !current || current.journaled || entry.logEndOffset !== log.logEndOffset) {
+    throw new WalError("notAtRest", `the journal has changes to ${log.folder} that are not checkpointed`);
+  }
+  const replace = (changed: CheckpointEntry): void => {
+    const entries = checkpoint.entries.map((other) => (other === entry ? changed : other));
+    replaceCheckpoint(disk, directory, { ...checkpoint, entries });
+  };
+  return { entry, replace };
+}
+
+/** Returns an unused path for a backup of a file from a position on, and creates its directory. */
+export function backupPath(
+  init: Omit<TruncationInit, "framing">,
+  log: StoredLog,
+  { file, position }: { readonly file: string; readonly position: number },
+): string {
+  const target = backupDirectory(init, log);
+  init.disk.makeFolder(target);
+  return unusedPath(init.disk, `${target}${file.slice(file.lastIndexOf("/"))}.${position}`);
+}
+
+export function syncBackups(init: Omit<TruncationInit, "framing">, log: StoredLog): void {
+  const directory = directoryOf(init);
+  for (const each of [backupDirectory(init, log), `${directory}/${BACKUP_DIRECTORY}`, directory]) {
+    init.disk.syncFolderNow(each);
+  }
+}
+
+function backupDirectory(init: DirectoryOption, { folder }: StoredLog): string {
+  return `${directoryOf(init)}/${BACKUP_DIRECTORY}${folder.slice(folder.lastIndexOf("/"))}`;
 }
 
 function removeTruncatedData(disk: Disk, { log, lost, segments }: TruncationPlan): void {

@@ -59,12 +59,13 @@ function addLogCommands(program: Command): void {
     .action((directory: string, flags: LogVerifyFlags) => run((output) => verifyLogs(directory, flags, output)));
   log
     .command("repair")
-    .description("Truncate a stopped node's log at its first corruption (dry run unless --yes is given)")
+    .description("Truncate a stopped node's corrupt log, or drop its corrupt batches (dry run unless --yes is given)")
     .argument("<directory>", "The data directory")
     .requiredOption("--partition <topic-n>", "Partition to repair")
+    .option("--drop-corrupt", "Remove only the corrupt batches, and keep all records after them")
     .option("--to <offset>", "Truncate further, so that the log ends at or before this offset", parseNumber)
-    .option("--yes", "Perform the truncation")
-    .option("--accept-loss", "Truncate even if other replicas may lose the same records as a result")
+    .option("--yes", "Perform the repair")
+    .option("--accept-loss", "Proceed even if other replicas have the records, and may lose them as a result")
     .option("--json", "Print one JSON object")
     .action((directory: string, flags: LogRepairFlags) => run((output) => repairLog(directory, flags, output)));
 }

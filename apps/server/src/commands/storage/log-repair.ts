@@ -7,14 +7,15 @@
 import { kafkaBatchFraming } from "@chronik/broker";
 import { storedReplicas } from "@chronik/broker/recovery";
 import type { Output } from "@chronik/cli";
-import { existingDirectory, nodeClock } from "@chronik/common";
-import { Wal, type WalError } from "@chronik/wal";
-import { inspectWal, type StoredLog } from "@chronik/wal/inspect";
-import { nodeDisk, nodeTimers } from "@chronik/wal/node";
+import { existingDirectory, UsageError } from "@chronik/common";
+import type { Wal } from "@chronik/wal";
+import { inspectWal } from "@chronik/wal/inspect";
+import { nodeDisk } from "@chronik/wal/node";
 import { backUpTruncatedData, planTruncation, type TruncationPlan, truncateLog } from "@chronik/wal/repair";
 import { withDeprecatedFields } from "../../deprecated.ts";
-import { findLogs } from "./directories.ts";
+import { dropCorrupt } from "./log-drop.ts";
 import { listRetained, restoreLog } from "./log-restore.ts";
+import { findLog, openAndClose, RepairRejectedError } from "./repaired-log.ts";
 import { lockDirectory, requireMeta } from "./stopped-node.ts";
 
 export interface LogRepairFlags {
@@ -22,6 +23,8 @@ export interface LogRepairFlags {
   readonly partition: string;
   /** Upper bound for the log end offset after the repair. */
   readonly to?: number;
+  /** Remove only the corrupt batches, instead of truncating. */
+  readonly dropCorrupt?: true;
   readonly yes?: true;
   /** Truncate even if other replicas may lose the same records as a result. */
   readonly acceptLoss?: true;
@@ -33,12 +36,6 @@ type Result = "sound" | "wouldCut" | "cut" | "wouldQuarantine" | "quarantined" |
 
 const SILENT: Output = { line() {}, json() {} };
 
-/** The partition cannot be repaired. The message explains what to do instead. */
-export class RepairRejectedError extends Error {
-  override readonly name = "RepairRejectedError";
-  readonly code = "REPAIR_REFUSED";
-}
-
 /**
  * Truncates a stopped node's log at its first corruption, then extends it from any retained copies. Without `--yes`,
  * only prints the plan. Returns the exit code.
@@ -46,10 +43,18 @@ export class RepairRejectedError extends Error {
  * @throws UsageError, RepairRejectedError, or the file system's error.
  */
 export async function repairLog(argument: string, flags: LogRepairFlags, output: Output): Promise<number> {
+  if (flags.dropCorrupt && flags.to !== undefined) {
+    throw new UsageError("--to truncates the log and --drop-corrupt keeps its end; use only one of them");
+  }
   const directory = existingDirectory(argument);
   const meta = requireMeta(directory);
   const lock = await lockDirectory(directory, RepairRejectedError, "stop it before repairing a log");
   try {
+    if (flags.dropCorrupt) {
+      const report = await dropCorrupt({ directory, nodeId: meta.nodeId }, flags, flags.json ? SILENT : output);
+      if (flags.json) output.json(report);
+      return 0;
+    }
     const log = findLog(directory, flags.partition);
     const plan = planTruncation({ disk: nodeDisk, framing: kafkaBatchFraming }, log, flags.to);
     const result = await runRepair(directory, { nodeId: meta.nodeId, plan }, flags, flags.json ? SILENT : output);
@@ -107,20 +112,6 @@ async function runRepair(
   return "cut";
 }
 
-function findLog(directory: string, name: string): StoredLog {
-  const { logs, wal } = findLogs(directory, name);
-  if (wal?.damage) {
-    const { message } = wal.damage;
-    throw new RepairRejectedError(`${message}. The node cannot start, and its logs cannot be repaired`);
-  }
-  const stored = logs[0]?.stored;
-  if (!stored)
-    throw new RepairRejectedError(
-      `the directory of ${name} belongs to no partition of this node and is ignored at startup`,
-    );
-  return stored;
-}
-
 function isIntact({ log, lost, lostOffsets, findings }: TruncationPlan, { to }: LogRepairFlags): boolean {
   if (log.fault !== null || findings.some(({ severity }) => severity === "damage")) return false;
   // After a kill, the journal has records that the segments lack. Recovery writes them at the next start.
@@ -168,7 +159,7 @@ async function quarantineInstead(
     throw new RepairRejectedError(
       `according to this data directory, node ${nodeId} is the only member of the ISR of ${name} and will ` +
         "remain so: the other replicas may lack records, and would truncate their logs to match this one. To " +
-        "continue with the longest intact log, start this node as it is and run chronik partitions elect " +
+        "lose only the corrupt batches, add --drop-corrupt. To continue with the longest intact log, start this node as it is and run chronik partitions elect " +
         `${topic} ${partition} --unclean; to continue with what is left here, ` +
         "truncate with --yes --accept-loss",
     );
@@ -246,9 +237,12 @@ function printPlan(
     );
   }
   output.line(
-    "  A log cannot have gaps, so everything after the corruption is removed. The bytes are kept " +
-      'in the "damaged" directory.',
+    '  Everything from that offset on is removed, and new records reuse the offsets. The bytes are kept in the "damaged" ' +
+      "directory.",
   );
+  if (flags.to === undefined && !isEndLost && lostIntactBatches > 0) {
+    output.line("  To lose only the corrupt batches, add --drop-corrupt.");
+  }
 }
 
 /** Checkpoints the log, truncates it, and runs recovery again to make its files consistent. */
@@ -267,24 +261,4 @@ async function execute(directory: string, flags: LogRepairFlags, output: Output)
     );
   }
   output.line(`${flags.partition} now ends at offset ${plan.place.offset} and returns to service at the next start.`);
-}
-
-/** Runs recovery and a clean shutdown on the WAL, after which the checkpoint covers the whole journal. */
-function openAndClose(directory: string, whileOpen: (wal: Wal) => void | Promise<void> = () => {}): Promise<void> {
-  return new Promise((resolve, reject) => {
-    const wal = Wal.open({
-      disk: nodeDisk,
-      directory,
-      framing: kafkaBatchFraming,
-      timers: nodeTimers,
-      wallClock: nodeClock,
-      defer: (callback) => nodeTimers.defer(callback),
-      onFailure: (error: WalError) => reject(error),
-    });
-    const close = (settle: () => void) => wal.close((error) => (error ? reject(error) : settle()));
-    Promise.resolve(whileOpen(wal)).then(
-      () => close(resolve),
-      (error: unknown) => close(() => reject(error)),
-    );
-  });
 }

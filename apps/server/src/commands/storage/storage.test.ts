@@ -18,8 +18,9 @@ import { DirectoryLock } from "../../data-dir/directory-lock.ts";
 import { dumpJournals } from "./journal-dump.ts";
 import { verifyJournals } from "./journal-verify.ts";
 import { dumpLogs } from "./log-dump.ts";
-import { type LogRepairFlags, RepairRejectedError, repairLog } from "./log-repair.ts";
+import { type LogRepairFlags, repairLog } from "./log-repair.ts";
 import { verifyLogs } from "./log-verify.ts";
+import { RepairRejectedError } from "./repaired-log.ts";
 
 const AT_ONCE = () => Promise.resolve();
 

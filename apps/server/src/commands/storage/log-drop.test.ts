@@ -1,0 +1,179 @@
+import { copyFileSync, readdirSync, readFileSync, rmSync, statSync, truncateSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { AdoptedProducers } from "@chronik/broker/recovery";
+import { encodeBatch, encodeEndTxnMarker, isControlBatch, readBatches } from "@chronik/kafka-protocol";
+import type { PartitionLog } from "@chronik/wal";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { RecordedOutput, StorageDirectory } from "../../../test/storage-directory.ts";
+import { type LogRepairFlags, repairLog } from "./log-repair.ts";
+import { verifyLogs } from "./log-verify.ts";
+
+let data: StorageDirectory;
+let output: RecordedOutput;
+beforeEach(async () => {
+  data = await StorageDirectory.make();
+  output = new RecordedOutput();
+});
+afterEach(() => data.remove());
+
+const drop = (flags: Partial<LogRepairFlags> = {}) => {
+  return repairLog(data.path, { partition: "orders-0", dropCorrupt: true, ...flags }, output);
+};
+
+async function batches(): Promise<Uint8Array[]> {
+  const found: Uint8Array[] = [];
+  await data.withWal((wal) => {
+    const log = [...wal.partitions()][0]!;
+    for (let offset = log.logStartOffset; offset < log.logEndOffset; ) {
+      const bytes = log.read({ offset, bytesMax: 1 });
+      const { baseOffset, lastOffsetDelta } = headerOf(bytes);
+      found.push(bytes);
+      offset = baseOffset + lastOffsetDelta + 1;
+    }
+  });
+  expect(await verifyLogs(data.path, {}, new RecordedOutput(), () => Promise.resolve())).toBe(0);
+  return found;
+}
+
+const headerOf = (bytes: Uint8Array) => [...readBatches(bytes)][0]!.header;
+const served = async () =>
+  (await batches()).map(headerOf).flatMap(({ baseOffset, recordsCount }) => (recordsCount > 0 ? [baseOffset] : []));
+
+describe("log repair --drop-corrupt", () => {
+  it("names the lost offsets, and changes nothing without --yes", async () => {
+    data.rot(data.segment(0), 350);
+    const before = readFileSync(data.segment(0));
+    expect(await drop()).toBe(0);
+    expect(output.lines).toEqual([
+      "orders-0: offsets 0 to 9",
+      `  corrupt: ${data.segment(0)}, bytes 300 to 399`,
+      "  LOST: 1 offset (3). All other records keep their offsets.",
+      "Dry run: nothing was changed. Add --yes to drop the corrupt batches.",
+    ]);
+    expect(readFileSync(data.segment(0))).toEqual(before);
+  });
+
+  it.each([
+    ["base offset", 7],
+    ["length", 11],
+    ["leader epoch", 15],
+    ["magic byte", 16],
+    ["offset delta", 26],
+    ["records", 90],
+  ])("drops only the batches whose %s is corrupt, and keeps their bytes", async (_, at) => {
+    for (const position of [0, 300]) data.rot(data.segment(0), position + at);
+    data.rot(data.segment(7), 200 + at);
+    await data.withWal((wal) => expect(() => [...wal.partitions()][0]!.read({ offset: 0, bytesMax: 1 })).toThrow());
+    expect(await drop({ yes: true, json: true })).toBe(0);
+    const lost = [0, 3, 9].map((offset) => ({ firstOffset: offset, lastOffset: offset }));
+    expect(output.objects).toMatchObject([{ result: "dropped", lost, lostOffsets: 3, logEndOffset: 10 }]);
+    expect(await served()).toEqual([1, 2, 4, 5, 6, 7, 8]);
+    const kept = join(data.path, "damaged", "orders-0");
+    expect(readdirSync(kept).map((name) => statSync(join(kept, name)).size)).toEqual([100, 100, 100]);
+  });
+
+  it.each([
+    ["missing", (file: string) => rmSync(file), [7, 8, 9]],
+    ["short", (file: string) => truncateSync(file, 450), [0, 1, 2, 3, 7, 8, 9]],
+  ])("keeps the records after a %s segment", async (_, damage, offsets) => {
+    damage(data.segment(0));
+    await data.withWal(() => {});
+    expect(await drop({ yes: true })).toBe(0);
+    expect(await served()).toEqual(offsets);
+  });
+
+  it.each([0, 7])("completes after an interruption between segment %i and the checkpoint", async (base) => {
+    const checkpoint = join(data.path, "checkpoint");
+    data.rot(data.segment(base), 150);
+    copyFileSync(checkpoint, `${checkpoint}.old`);
+    await drop({ yes: true });
+    copyFileSync(`${checkpoint}.old`, checkpoint);
+    await data.withWal((wal) => expect([...wal.partitions()][0]!.state).toBe("quarantined"));
+    expect(await drop({ yes: true })).toBe(0);
+    expect(await served()).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8, 9].filter((offset) => offset !== base + 1));
+  });
+
+  it("requires --accept-loss if another replica may have the batches", async () => {
+    data.remove();
+    data = await StorageDirectory.make({ replicas: [1, 2, 3] });
+    data.rot(data.segment(0), 350);
+    await expect(drop({ yes: true })).rejects.toThrow(/nodes 2, 3 may have intact copies/);
+    expect(await drop({ yes: true, acceptLoss: true })).toBe(0);
+    expect(await served()).not.toContain(3);
+  });
+
+  it("does nothing for an intact log, and rejects --to", async () => {
+    expect([await drop({ yes: true }), output.text]).toEqual([0, expect.stringMatching(/nothing to repair/)]);
+    await expect(drop({ to: 3 })).rejects.toThrow(/only one of them/);
+  });
+});
+
+describe("log repair --drop-corrupt, with transactions", () => {
+  /** One producer's data batches, commits and aborts, from offset 10 on. */
+  const HISTORY = "dcdadcddad";
+
+  function appendHistory(log: PartitionLog): void {
+    log.configure({ segmentBytesMax: 10_000 });
+    for (const step of HISTORY) {
+      const baseOffset = log.logEndOffset;
+      const timestamp = 1_700_000_000_100;
+      const producer = { baseOffset, partitionLeaderEpoch: 0, producerId: 7, producerEpoch: 0 };
+      const records = [{ timestamp, key: null, value: new Uint8Array(30) }];
+      const bytes =
+        step === "d"
+          ? encodeBatch({ ...producer, baseSequence: baseOffset, transactional: true, records })
+          : encodeEndTxnMarker({
+              ...producer,
+              timestamp,
+              coordinatorEpoch: 0,
+              result: step === "c" ? "commit" : "abort",
+            });
+      log.appendAsLeader(
+        [{ bytes, baseOffset, lastOffset: baseOffset, leaderEpoch: 0, maxTimestamp: timestamp }],
+        () => {},
+      );
+    }
+  }
+
+  /** Corrupts these offsets. */
+  async function setup(offsets: number[], { hasSnapshot = true } = {}): Promise<void> {
+    await data.withWal((wal) => appendHistory([...wal.partitions()][0]!));
+    const producers = new AdoptedProducers();
+    for (const bytes of await batches()) producers.add(headerOf(bytes), bytes);
+    const { bytes } = producers.snapshot({ logStartOffset: 0, logEndOffset: 20 });
+    if (hasSnapshot) writeFileSync(data.segment(20).replace(/log$/, "snapshot"), bytes);
+    for (const { header, position } of [...readBatches(readFileSync(data.segment(7)))]) {
+      if (offsets.includes(header.baseOffset)) data.rot(data.segment(7), position + 70);
+    }
+  }
+
+  /** What a replica that replays the log concludes for each data batch: committed, aborted, open, or lost. */
+  async function outcomes(): Promise<string> {
+    let result = "";
+    for (const bytes of (await batches()).slice(10)) {
+      const { attributes, recordsCount } = headerOf(bytes);
+      if (isControlBatch(attributes)) result = result.replaceAll("o", bytes[69] === 1 ? "c" : "a");
+      else if (recordsCount > 0) result += "o";
+    }
+    return result;
+  }
+
+  it.each([
+    [[11], "cacaao"],
+    [[13], "cacaao"],
+    [[18], "cacaao"],
+    [[11, 13, 15], "cacaao"],
+    [[11, 12], "ccaao"],
+    [[11, 12, 13, 14], "caao"],
+    [[16], "cacao"],
+  ])("changes the result of no transaction if it drops %j", async (offsets, expected) => {
+    await setup(offsets);
+    expect(await drop({ yes: true })).toBe(0);
+    expect(await outcomes()).toBe(expected);
+  });
+
+  it("rejects a drop that may include a marker whose result is unknown", async () => {
+    await setup([13], { hasSnapshot: false });
+    await expect(drop({ yes: true })).rejects.toThrow(/marker of producer 7/);
+  });
+});

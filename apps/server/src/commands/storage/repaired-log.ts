@@ -1,0 +1,50 @@
+/** Access to the log that `chronik log repair` changes. */
+import { kafkaBatchFraming } from "@chronik/broker";
+import { nodeClock } from "@chronik/common";
+import { Wal, type WalError } from "@chronik/wal";
+import type { StoredLog } from "@chronik/wal/inspect";
+import { nodeDisk, nodeTimers } from "@chronik/wal/node";
+import { findLogs } from "./directories.ts";
+
+/** The partition cannot be repaired. The message explains what to do instead. */
+export class RepairRejectedError extends Error {
+  override readonly name = "RepairRejectedError";
+  readonly code = "REPAIR_REFUSED";
+}
+
+export function findLog(directory: string, name: string): StoredLog {
+  const { logs, wal } = findLogs(directory, name);
+  if (wal?.damage) {
+    const { message } = wal.damage;
+    throw new RepairRejectedError(`${message}. The node cannot start, and its logs cannot be repaired`);
+  }
+  const stored = logs[0]?.stored;
+  if (!stored)
+    throw new RepairRejectedError(
+      `the directory of ${name} belongs to no partition of this node and is ignored at startup`,
+    );
+  return stored;
+}
+
+/** Runs recovery and a clean shutdown on the WAL, after which the checkpoint covers the whole journal. */
+export function openAndClose(
+  directory: string,
+  whileOpen: (wal: Wal) => void | Promise<void> = () => {},
+): Promise<void> {
+  return new Promise((resolve, reject) => {
+    const wal = Wal.open({
+      disk: nodeDisk,
+      directory,
+      framing: kafkaBatchFraming,
+      timers: nodeTimers,
+      wallClock: nodeClock,
+      defer: (callback) => nodeTimers.defer(callback),
+      onFailure: (error: WalError) => reject(error),
+    });
+    const close = (settle: () => void) => wal.close((error) => (error ? reject(error) : settle()));
+    Promise.resolve(whileOpen(wal)).then(
+      () => close(resolve),
+      (error: unknown) => close(() => reject(error)),
+    );
+  });
+}

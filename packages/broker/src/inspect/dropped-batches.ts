@@ -1,0 +1,142 @@
+import {
+  type BatchHeader,
+  decodeEndTxnMarker,
+  decodeRecords,
+  encodeEndTxnMarker,
+  isControlBatch,
+  isTransactionalBatch,
+  readBatches,
+} from "@chronik/kafka-protocol";
+import type { EpochStart, StateSnapshot } from "@chronik/wal";
+import type { CorruptRange } from "@chronik/wal/internal";
+import { concat } from "../cluster/quorum/peer-transfers.ts";
+import { emptyBatch } from "../partition/batch-framing.ts";
+import { ProducerStates } from "../partition/producer-state.ts";
+
+/** Every transaction marker has this size. */
+const MARKER_BYTES = 78;
+
+/** The last intact batch of a transaction whose marker has not been seen yet. */
+interface Unended {
+  readonly header: BatchHeader;
+  /** How the transaction ended according to the snapshot: the offset of its abort marker, `commit`, or unknown. */
+  readonly end: number | "commit" | null;
+  /** The corrupt ranges since the batch that may hold a marker. */
+  readonly ranges: CorruptRange[];
+}
+
+/** A transaction marker that was among the corrupt batches, and is written again. */
+export interface RestoredMarker {
+  readonly offset: number;
+  readonly producerId: number;
+  readonly producerEpoch: number;
+  readonly timestamp: number;
+  readonly result: "commit" | "abort";
+}
+
+/**
+ * Builds the batches that take the place of corrupt ones. They are empty, except for transaction markers. Without its
+ * marker, a transaction would stay open forever or would end as the producer's next one does, which could make
+ * aborted records visible. The producer snapshot still knows how each transaction ended.
+ */
+export class DroppedBatches {
+  readonly #epochs: readonly EpochStart[];
+  readonly #snapshot = new ProducerStates();
+  #snapshotEndOffset = -1;
+  readonly #unended = new Map<number, Unended>();
+  /** Committed transactions that need a marker. Its offset is unknown, and any in their ranges will do. */
+  readonly #commits: Unended[] = [];
+  readonly #markers = new Map<number, RestoredMarker>();
+  readonly #undecided = new Set<number>();
+
+  /** @param snapshots The log's producer snapshots, newest first. */
+  constructor(epochs: readonly EpochStart[], snapshots: Iterable<StateSnapshot>) {
+    this.#epochs = epochs;
+    for (const snapshot of snapshots) {
+      if (!this.#snapshot.restore(snapshot)) continue;
+      this.#snapshotEndOffset = snapshot.endOffset;
+      break;
+    }
+  }
+
+  /** Must be called for every intact batch of the log, in order. */
+  batch(bytes: Uint8Array): void {
+    for (const { header } of readBatches(bytes)) {
+      if (!isTransactionalBatch(header.attributes) || header.recordsCount === 0) continue;
+      const previous = this.#unended.get(header.producerId);
+      const next = isControlBatch(header.attributes) ? null : { header, end: this.#endOf(header), ranges: [] };
+      const end = next === null ? decodeEndTxnMarker(decodeRecords(bytes)[0]!)?.result : next.end;
+      // Two committed transactions in a row can share the second marker.
+      if (previous?.end === "commit" && end !== "commit") this.#commits.push(previous);
+      if (next === null) this.#unended.delete(header.producerId);
+      else this.#unended.set(header.producerId, next);
+    }
+  }
+
+  /** Must be called for every corrupt range, in order with {@link batch}. */
+  corrupt(range: CorruptRange): void {
+    // One offset is one batch.
+    if (range.endOffset - range.offset === 1 && range.endPosition - range.position > MARKER_BYTES) return;
+    for (const [producerId, unended] of this.#unended) {
+      const { header, end } = unended;
+      if (end === "commit") unended.ranges.push(range);
+      else if (end === null && range.endOffset > this.#snapshotEndOffset) this.#undecided.add(producerId);
+      else if (end !== null && end < range.endOffset) {
+        this.#restore(header, end, "abort");
+        this.#unended.delete(producerId);
+      }
+    }
+  }
+
+  /**
+   * Call it once, after the last batch.
+   *
+   * @returns The markers to write, and the producers whose marker may be lost although its result is unknown.
+   */
+  finish(): { readonly markers: readonly RestoredMarker[]; readonly undecided: readonly number[] } {
+    for (const { header, end, ranges } of [...this.#commits, ...this.#unended.values()]) {
+      if (end !== "commit" || ranges.length === 0) continue;
+      const offset = ranges.map((range) => this.#unusedOffset(range)).find((unused) => unused !== undefined);
+      if (offset === undefined) this.#undecided.add(header.producerId);
+      else this.#restore(header, offset, "commit");
+    }
+    return { markers: [...this.#markers.values()], undecided: [...this.#undecided] };
+  }
+
+  /** Returns batches for exactly the offsets of the range, each in the leader epoch of its offsets. */
+  fill({ offset: firstOffset, endOffset }: CorruptRange): Uint8Array {
+    const boundaries = [
+      ...this.#epochs.map(({ startOffset }) => startOffset),
+      ...[...this.#markers.keys()].flatMap((offset) => [offset, offset + 1]),
+    ].filter((offset) => offset > firstOffset && offset < endOffset);
+    const starts = [firstOffset, ...new Set(boundaries)].sort((left, right) => left - right);
+    const batches = starts.map((baseOffset, at) => {
+      const lastOffset = (starts[at + 1] ?? endOffset) - 1;
+      // The epochs of deleted offsets are not known, and not checked.
+      const leaderEpoch = this.#epochs.findLast(({ startOffset }) => startOffset <= baseOffset)?.epoch ?? 0;
+      const marker = this.#markers.get(baseOffset);
+      if (marker === undefined) return emptyBatch({ baseOffset, lastOffset, leaderEpoch });
+      return encodeEndTxnMarker({ ...marker, coordinatorEpoch: 0, baseOffset, partitionLeaderEpoch: leaderEpoch });
+    });
+    return concat(batches);
+  }
+
+  #endOf({ producerId, baseOffset }: BatchHeader): Unended["end"] {
+    const { transactions } = this.#snapshot;
+    const openSince = transactions.openSince(producerId) ?? this.#snapshotEndOffset;
+    if (baseOffset >= openSince) return null;
+    const aborted = transactions.aborted(baseOffset, baseOffset + 1).find((one) => one.producerId === producerId);
+    return aborted?.lastOffset ?? "commit";
+  }
+
+  #restore(header: BatchHeader, offset: number, result: RestoredMarker["result"]): void {
+    const { producerId, producerEpoch, maxTimestamp: timestamp } = header;
+    this.#markers.set(offset, { offset, producerId, producerEpoch, timestamp, result });
+  }
+
+  #unusedOffset(range: CorruptRange): number | undefined {
+    let { offset } = range;
+    while (this.#markers.has(offset)) offset++;
+    return offset < range.endOffset ? offset : undefined;
+  }
+}

@@ -1,0 +1,99 @@
+import type { StoredLog } from "../inspect/wal-directory.ts";
+import type { CorruptRange } from "../log/corrupt-ranges.ts";
+import { segmentFileName } from "../log/kafka-files.ts";
+import { LeaderEpochs } from "../log/leader-epochs.ts";
+import type { SegmentState } from "../log/segment-state.ts";
+import { StateSnapshots } from "../log/state-snapshots.ts";
+import type { StateSnapshot } from "../log/types.ts";
+import type { BatchFrame, BatchFraming, Disk } from "../ports.ts";
+import { frameAt, nextIntactBatch, type ScanPosition, type SearchedSegment } from "../scrub/next-batch.ts";
+import { type Scan, ScanReader, verdictOf } from "../scrub/scan.ts";
+import { isEndLost, sizeOf } from "./plan-truncation.ts";
+
+const STEP_BYTES = 1024 * 1024;
+
+/** A plan for removing only the corrupt batches of a log. All other records keep their offsets. */
+export interface DropPlan {
+  readonly log: StoredLog;
+  /** The segments that must change, in log order. */
+  readonly segments: readonly CorruptSegment[];
+  /** See `TruncationPlan.isEndLost`. */
+  readonly isEndLost: boolean;
+}
+
+export interface CorruptSegment {
+  readonly file: string;
+  /** As the checkpoint describes it. */
+  readonly state: SegmentState;
+  /** Length of the part of the file that belongs to the segment. It is less than the state's if the file is short. */
+  readonly sizeBytes: number;
+  /** Empty if an interrupted repair has already rewritten the file. */
+  readonly ranges: readonly CorruptRange[];
+  /** The largest timestamp of the intact batches, and its offset. Both are −1 if there is none. */
+  readonly latest: Pick<SegmentState, "maxTimestamp" | "maxTimestampOffset">;
+}
+
+/** Receives the checkpointed part of the log, in order. */
+export interface DropVisitor {
+  /** The bytes are valid during the call only. */
+  batch(bytes: Uint8Array): void;
+  corrupt(range: CorruptRange): void;
+}
+
+/**
+ * Finds the corrupt batches in the checkpointed part of a log that is not open. Changes nothing.
+ *
+ * @throws Error if a file cannot be read.
+ */
+export function* planDrop(
+  { disk, framing }: { readonly disk: Disk; readonly framing: BatchFraming },
+  log: StoredLog,
+  visitor: DropVisitor,
+): Scan<DropPlan> {
+  const { vouched, logStartOffset } = log;
+  const epochs = new LeaderEpochs(vouched.epochs);
+  const isIntact = (batch: Uint8Array, { lastOffset, leaderEpoch }: BatchFrame): boolean =>
+    framing.verify(batch) && (lastOffset < logStartOffset || leaderEpoch === epochs.at(lastOffset));
+  const segments: CorruptSegment[] = [];
+  for (const state of vouched.segments) {
+    const file = `${log.folder}/${segmentFileName(state.baseOffset, "log")}`;
+    const sizeBytes = disk.exists(file) ? Math.min(sizeOf(disk, file), state.sizeBytes) : 0;
+    const reader = new ScanReader({ disk, path: file, stepBytes: STEP_BYTES, isCurrent: () => true }, sizeBytes);
+    const segment = { file, state, sizeBytes, ranges: [], latest: { maxTimestamp: -1, maxTimestampOffset: -1 } };
+    const verdict = yield* verdictOf(walk({ reader, framing, endOffset: state.endOffset, isIntact }, segment, visitor));
+    if (typeof verdict !== "string") throw new Error(`${file}, byte ${verdict.position}: ${verdict.reason}`);
+    if (segment.ranges.length > 0 || sizeBytes < state.sizeBytes) segments.push(segment);
+  }
+  return { log, segments, isEndLost: isEndLost(log) };
+}
+
+/** Yields the snapshots of a log that its checkpoint covers, newest first. They are not validated. */
+export function* storedSnapshots(disk: Disk, log: StoredLog): Generator<StateSnapshot> {
+  const snapshots = new StateSnapshots(disk, log.folder);
+  for (const offset of snapshots.offsets.toReversed())
+    if (offset <= log.vouched.endOffset) yield snapshots.read(offset);
+}
+
+function* walk(
+  searched: SearchedSegment,
+  found: { readonly state: SegmentState; readonly ranges: CorruptRange[]; latest: CorruptSegment["latest"] },
+  visitor: DropVisitor,
+): Scan<void> {
+  let at: ScanPosition = { offset: found.state.baseOffset, position: 0 };
+  while (at.offset < searched.endOffset) {
+    const frame = yield* frameAt(searched, at.position);
+    const bytes = frame?.baseOffset === at.offset ? yield* searched.reader.read(at.position, frame.sizeBytes) : null;
+    if (frame !== null && bytes !== null && searched.isIntact(bytes, frame)) {
+      const { maxTimestamp, lastOffset: maxTimestampOffset } = frame;
+      if (maxTimestamp > found.latest.maxTimestamp) found.latest = { maxTimestamp, maxTimestampOffset };
+      visitor.batch(bytes);
+      at = { offset: frame.lastOffset + 1, position: at.position + frame.sizeBytes };
+    } else {
+      const end = yield* nextIntactBatch(searched, at);
+      const range = { ...at, endOffset: end.offset, endPosition: end.position };
+      found.ranges.push(range);
+      visitor.corrupt(range);
+      at = end;
+    }
+  }
+}
