@@ -11,7 +11,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { loadavg } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { createTopics, encodeBatch, fetch, metadata, produce } from "@chronik/kafka-protocol";
+import { createTopics, encodeBatch, fetch, metadata, produce, verifyBatchCrc } from "@chronik/kafka-protocol";
 import { DIRECTORY_FLAGS, OUTPUT_FLAGS, positiveInteger } from "../shared/flags.ts";
 import { ENVIRONMENT } from "../shared/output.ts";
 import { type BenchClient, decoded, encoded } from "./bench-client.ts";
@@ -76,6 +76,10 @@ async function run(): Promise<void> {
       request([(index % 14) * 1000], { bytesMax: 2 ** 20 }),
     );
     await measure("1 MiB", large);
+    const batch = encodeBatch({ records: records() });
+    await measureEach("of which checksums", LARGE_FETCHES, async () => {
+      for (let bytes = 0; bytes < LARGE_FETCHES * 2 ** 20; bytes += batch.length) verify(batch);
+    });
     await createIdle(client, partitions);
     const idle = Array.from({ length: partitions }, () => 0);
     await measure(`${partitions} idle partitions`, Array(IDLE_FETCHES).fill(request(idle, { topic: IDLE_TOPIC })));
@@ -149,10 +153,17 @@ function send(client: BenchClient, bytes: Uint8Array): Promise<void> {
   return new Promise((resolve) => client.send(bytes, () => resolve()));
 }
 
-async function fill(client: BenchClient): Promise<void> {
+function records(): { timestamp: number; key: null; value: Uint8Array }[] {
   const value = new Uint8Array(1000).fill(7);
-  const records = Array.from({ length: RECORDS }, () => ({ timestamp: Date.now(), key: null, value }));
-  const partitionData = [{ index: 0, records: encodeBatch({ records }) }];
+  return Array.from({ length: RECORDS }, () => ({ timestamp: Date.now(), key: null, value }));
+}
+
+function verify(batch: Uint8Array): void {
+  if (!verifyBatchCrc(batch)) throw new Error("the checksum does not match");
+}
+
+async function fill(client: BenchClient): Promise<void> {
+  const partitionData = [{ index: 0, records: encodeBatch({ records: records() }) }];
   const topicData = [{ name: TOPIC, partitionData }];
   const bytes = encoded(produce, 9, { acks: 1, timeoutMs: 30_000, topicData });
   for (let count = 0; count < BATCHES; count++) await send(client, bytes);
