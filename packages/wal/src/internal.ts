@@ -7,6 +7,7 @@ export { isLogFileName, segmentFileName } from "./log/kafka-files.ts";
 export type { SegmentState } from "./log/segment-state.ts";
 export { dropBatches } from "./repair/drop-batches.ts";
 export { type DropPlan, planDrop, storedSnapshots } from "./repair/plan-drop.ts";
+export { truncatedLogs, unmarkTruncated } from "./repair/truncation-marks.ts";
 export * from "./replication/divergence.ts";
 export { PartitionMap } from "./replication/partition-map.ts";
 export { scanKnownFile } from "./scrub/known-file-scan.ts";

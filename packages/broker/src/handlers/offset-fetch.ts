@@ -1,6 +1,7 @@
 import { errorCodes, offsetFetch, type RequestOf, type ResponseInputOf, ZERO_UUID } from "@chronik/kafka-protocol";
 import type { GroupCoordinator } from "../coordinator/groups/group-coordinator.ts";
 import type { CommittedOffset } from "../coordinator/groups/group-metadata.ts";
+import { rewound } from "../coordinator/groups/lost-offsets.ts";
 import type { FetchedTopic } from "../coordinator/groups/offset-messages.ts";
 import { mapConcurrently } from "../coordinator/runtime/map-concurrently.ts";
 import { type ElementOf, type Handler, handler } from "./handler.ts";
@@ -31,14 +32,19 @@ interface WantedTopic {
  *
  * Behavior: returns a group's committed offsets, or -1 if there is none. Offsets of a deleted topic with the same name
  * are ignored. With `requireStable`, the response waits for in-flight commits, and a partition with an offset in an
- * open transaction gets UNSTABLE_OFFSET_COMMIT (KIP-447), which consumers retry.
+ * open transaction gets UNSTABLE_OFFSET_COMMIT (KIP-447), which consumers retry. An offset beyond the point at which
+ * its partition has since lost records is rewound to that point (ADR 52).
  *
  * Version notes: v2 adds null topics for all offsets, and a top-level error, which v1 repeats for each partition. v8
  * batches groups (KIP-709). v9 adds the member id and epoch of the consumer protocol (KIP-848). v10 adds topic ids and
  * UNKNOWN_TOPIC_ID, and omits deleted topics from a request for all offsets.
  */
 export function offsetFetchHandler(groups: GroupCoordinator): Handler<typeof offsetFetch> {
-  return handler(offsetFetch, (request, { apiVersion }, respond) => {
+  const fetch = (
+    request: Request,
+    apiVersion: number,
+    respond: (response: ResponseInputOf<typeof offsetFetch>) => void,
+  ) => {
     if (apiVersion >= 8) {
       return fetchAll(groups, wantedGroups(request, apiVersion), (responses) => respond({ groups: responses }));
     }
@@ -48,7 +54,11 @@ export function offsetFetchHandler(groups: GroupCoordinator): Handler<typeof off
       const failed = apiVersion < 2 && errorCode !== errorCodes.NONE;
       respond({ errorCode, topics: failed ? everyPartition(request, errorCode!) : fetched });
     });
-  });
+  };
+  // A coordinator whose metadata lags behind a loss would send the consumer past the new records.
+  return handler(offsetFetch, (request, { apiVersion }, respond) =>
+    groups.syncMetadata(() => fetch(request, apiVersion, respond)),
+  );
 }
 
 function wantedGroups({ groups, requireStable }: Request, apiVersion: number): Wanted[] {
@@ -88,10 +98,15 @@ function fetchOne(groups: GroupCoordinator, wanted: Wanted, done: (response: Gro
 function topicResponse(groups: GroupCoordinator, fetched: FetchedTopic, of: { byId: boolean; all: boolean }) {
   const topicId = groups.topics.idOf(fetched.topic);
   if (of.byId && topicId === undefined) return [];
-  const current = fetched.partitions.map((partition) => ({
-    ...partition,
-    committed: isOfTopic(partition.committed, topicId) ? partition.committed : undefined,
-  }));
+  const current = fetched.partitions.map(({ partition, committed, isUnstable }) => {
+    if (committed === undefined || !isOfTopic(committed, topicId))
+      return { partition, committed: undefined, isUnstable };
+    return {
+      partition,
+      committed: rewound(committed, groups.topics.lossesOf?.(fetched.topic, partition) ?? {}),
+      isUnstable,
+    };
+  });
   // A request for all offsets omits partitions that have none.
   const shown = of.all ? current.filter(({ committed, isUnstable }) => isUnstable || committed !== undefined) : current;
   if (of.all && shown.length === 0) return [];
@@ -104,8 +119,8 @@ function topicResponse(groups: GroupCoordinator, fetched: FetchedTopic, of: { by
 }
 
 /** If either id is unknown, the name decides. */
-function isOfTopic(committed: CommittedOffset | undefined, topicId: string | undefined): boolean {
-  if (committed === undefined || committed.topicId === ZERO_UUID || topicId === undefined) return true;
+function isOfTopic(committed: CommittedOffset, topicId: string | undefined): boolean {
+  if (committed.topicId === ZERO_UUID || topicId === undefined) return true;
   return committed.topicId === topicId;
 }
 

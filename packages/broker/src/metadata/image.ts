@@ -173,6 +173,11 @@ export interface PartitionImage {
   /** Unclean election state; absent if none is pending and none was ever held. */
   readonly unclean?: UncleanElections;
   /**
+   * Where the log has lost committed records, with increasing epochs and offsets. Absent if that has not happened since
+   * feature level `safeOperations`. See `log-losses.ts`.
+   */
+  readonly losses?: readonly LogLoss[];
+  /**
    * The replica count to grow to once there are enough nodes (`cluster/controller/replica-growth.ts`): the default at
    * creation, or the size of the last manual reassignment. Absent if neither happened since feature level `accidents`.
    */
@@ -200,6 +205,14 @@ export interface UncleanElections {
     /** The new leader's log end offset. Acknowledged records beyond it are lost. */
     readonly endOffset: number;
   } | null;
+}
+
+/** A point at which a log may have lost committed records. */
+export interface LogLoss {
+  /** The first epoch without the records. */
+  readonly leaderEpoch: number;
+  /** The first offset that may hold another record than before. */
+  readonly endOffset: number;
 }
 
 /** The end of a replica's log. */

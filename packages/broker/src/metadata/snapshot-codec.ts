@@ -5,6 +5,7 @@ import { IMPLICIT_LEVEL, LEVELS } from "./feature-level.ts";
 import type { chronik } from "./generated/metadata.js";
 import {
   type GroupConfigsImage,
+  type LogLoss,
   type MetadataImage,
   NO_LEADER,
   type NodeRegistration,
@@ -185,7 +186,7 @@ function readConfigs(
 
 function writePartition(partition: PartitionImage): WirePartition {
   const { awaitsDirectoryId, failed = [], elr = [], unclean, reassignment } = partition;
-  const { unproven = [], replicasWanted, leaderSinceEpoch } = partition;
+  const { unproven = [], replicasWanted, leaderSinceEpoch, losses = [] } = partition;
   return {
     replicas: partition.replicas.map(writeNodeId),
     isr: partition.isr.map(writeNodeId),
@@ -201,6 +202,10 @@ function writePartition(partition: PartitionImage): WirePartition {
     ...(unclean === undefined ? {} : { uncleanElection: writeUnclean(unclean) }),
     unproven: unproven.map(writeNodeId),
     ...(replicasWanted === undefined ? {} : { replicasWanted: uint32(replicasWanted, "replicas wanted") }),
+    losses: losses.map(({ leaderEpoch, endOffset }) => ({
+      leaderEpoch: uint32(leaderEpoch, "leader epoch"),
+      endOffset: uint64(endOffset, "end offset"),
+    })),
   };
 }
 
@@ -223,7 +228,12 @@ function readPartition(message: WirePartition, partition: number): PartitionImag
     ...(message.uncleanElection ? { unclean: readUnclean(message.uncleanElection) } : {}),
     ...(message.unproven?.length ? { unproven: message.unproven.map(readNodeId) } : {}),
     ...(message.replicasWanted ? { replicasWanted: message.replicasWanted } : {}),
+    ...(message.losses?.length ? { losses: message.losses.map(readLoss) } : {}),
   };
+}
+
+function readLoss({ leaderEpoch, endOffset }: chronik.metadata.v1.LogLoss.$Properties): LogLoss {
+  return { leaderEpoch: leaderEpoch ?? 0, endOffset: readInteger(endOffset) };
 }
 
 function writeUnclean({ requested, offers, last }: UncleanElections): chronik.metadata.v1.UncleanElection.$Properties {

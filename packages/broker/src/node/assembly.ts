@@ -55,6 +55,7 @@ import { ProducerExpiration } from "../partition/producer-expiration.ts";
 import { producerSearch } from "../partition/producer-search.ts";
 import { ReplicaManager } from "../partition/replica-manager.ts";
 import { RetentionSchedule } from "../partition/retention-schedule.ts";
+import { TruncatedReplicas } from "../partition/truncated-replicas.ts";
 import type { BrokerPorts } from "../ports.ts";
 import { SchemaLogService } from "../schema-log/schema-log-service.ts";
 import { SCRUB_INTERVAL_MS, Scrubber } from "../scrubber/scrubber.ts";
@@ -111,6 +112,7 @@ export interface NodeAssembly {
   readonly foundingUsers: BootstrapUsers;
   readonly expiredTokens: ExpiredTokens;
   readonly registration: Registration;
+  readonly truncated: TruncatedReplicas;
   readonly diskReport: DiskReport;
   readonly quorum: Quorum;
   readonly clocks: ClockExchange;
@@ -141,6 +143,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
   const retentionTime = new RetentionTime(clock);
   const storage = openStorage({ ...init, ports: { ...ports, clock } });
   const { memory, raftLog, wal, format } = storage;
+  const truncated = new TruncatedReplicas({ disk: ports.disk, dataDir: options.dataFolder, wal, logger: ports.logger });
   const proposals = new ProposalGatherer(ports.timers);
   const metadata = new MetadataLog({
     nodeId: options.nodeId,
@@ -211,7 +214,13 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
     );
   const shareGroups = makeShareGroups(services, { directory: directories.shareState, addressOf, syncMetadata });
   const links = linkTransactions(services, addressOf, () => ({ groups, transactions }));
-  const groups = makeGroups(services, directories.groups, retentionTime, shareGroups.store, links.coordinators);
+  const groups = makeGroups(
+    { ...services, syncMetadata },
+    directories.groups,
+    retentionTime,
+    shareGroups.store,
+    links.coordinators,
+  );
   const transactions = makeTransactions(services, { directories, retentionTime, delivery: links.markers });
   const changeLog = new ChangeLog({ ...options, ...ports, isController: () => loop.basicStatus().role === "leader" });
   const scrubber = new Scrubber({
@@ -329,7 +338,8 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
       ...{ ...ports, clock, metadata },
       intervalMs: options.delegationTokens?.checkIntervalMs,
     }),
-    registration: makeRegistration(init, { metadata, memory, wal, quorum, onRemoved }),
+    registration: makeRegistration(init, { metadata, memory, wal, truncated, quorum, onRemoved }),
+    truncated,
     diskReport,
     quorum,
     clocks,
@@ -434,9 +444,16 @@ function makeController(
 
 function makeRegistration(
   { ports, options, onFailure }: AssemblyInit,
-  parts: { metadata: MetadataLog; memory: NodeMemory; wal: Wal; quorum: Quorum; onRemoved: () => void },
+  parts: {
+    metadata: MetadataLog;
+    memory: NodeMemory;
+    wal: Wal;
+    truncated: TruncatedReplicas;
+    quorum: Quorum;
+    onRemoved: () => void;
+  },
 ): Registration {
-  const { metadata, memory, wal, quorum, onRemoved } = parts;
+  const { metadata, memory, wal, truncated, quorum, onRemoved } = parts;
   return new Registration({
     nodeId: options.nodeId,
     incarnation: options.incarnation,
@@ -449,6 +466,7 @@ function makeRegistration(
     directoryStarts: memory.starts,
     earlierDirectoryIds: options.earlierDirectoryIds ?? [],
     unsyncedReplicas: () => unsyncedReplicas(metadata.image, { self: options.nodeId, wal }),
+    truncatedReplicas: () => truncated.list(),
     failedReplicas: () => byTopic([...wal.partitions()].filter(({ state }) => state !== "online")),
     metadata,
     clock: ports.clock,

@@ -181,6 +181,7 @@ export class BrokerNode {
       const { nodeId, directoryId } = this.#options;
       const isNewDirectory = metadata.image.nodes.get(nodeId)?.directoryId !== directoryId;
       registration.register(endpoints, () => {
+        this.#open().truncated.registered();
         replicas.start(metadata.image, { isNewDirectory }, () => {
           logPossibleLoss(this.#ports.logger, metadata.image, this.#options.nodeId);
           retention.start();

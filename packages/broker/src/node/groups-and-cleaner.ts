@@ -16,6 +16,7 @@ import type { Services } from "../handlers/services.ts";
 import { LEVELS } from "../metadata/feature-level.ts";
 import { OFFSETS_TOPIC } from "../metadata/internal-topics.ts";
 import type { ClientTime, Timers } from "../ports.ts";
+import type { SyncMetadata } from "../share/delivery/metadata-barrier.ts";
 import type { ShareStateStore } from "../share/ports.ts";
 import { internalTopicLog } from "./internal-topic-log.ts";
 
@@ -25,7 +26,7 @@ const OFFSETS_RETENTION_CHECK_INTERVAL_MS = 600_000;
 
 /** Creates the group coordinator, which stores its state in the local partitions of `__consumer_offsets`. */
 export function makeGroups(
-  services: Services,
+  services: Services & { readonly syncMetadata?: SyncMetadata },
   directory: ImageCoordinatorDirectory,
   retentionTime: RetentionTime,
   states: ShareStateStore,
@@ -54,6 +55,7 @@ export function makeGroups(
       settingsOf: (groupId) => shareGroupSettings(image().groupConfigs.get(groupId)?.configs, options),
     },
     topics: new ImageTopicNames(image),
+    syncMetadata: services.syncMetadata,
     hasAuthorizer: hasAuthorizer(services),
     options: {
       initialRebalanceDelayMs: options.groupInitialRebalanceDelayMs,

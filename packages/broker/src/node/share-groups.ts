@@ -82,7 +82,14 @@ function makeCoordinator(services: Services, directory: CoordinatorDirectory): S
   const { clock, timers, logger } = ports;
   const log = internalTopicLog(services, SHARE_STATE_TOPIC);
   return new ShareCoordinator({
-    ports: { clock, timers, logger, log, hasTopic: (topicId) => image().topics.has(topicId) },
+    ports: {
+      clock,
+      timers,
+      logger,
+      log,
+      hasTopic: (topicId) => image().topics.has(topicId),
+      leaderEpochOf: ({ topicId, partition }) => image().topics.get(topicId)?.partitions[partition]?.leaderEpoch,
+    },
     directory,
     updatesPerSnapshot: shareGroupOptions(options).updatesPerSnapshot,
   });

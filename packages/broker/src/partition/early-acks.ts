@@ -34,17 +34,17 @@ export function logEarlyAcks(logger: Logger, topics: readonly Pick<TopicImage, "
   }
 }
 
-/** Logs each partition that this node leads as the last replica although it may have lost records in a crash. */
+/** Logs each partition that this node leads as the last replica although a crash or a repair may have cost records. */
 export function logPossibleLoss(
   logger: Logger,
   image: Pick<MetadataImage, "topics" | "featureLevel">,
   self: NodeId,
 ): void {
   for (const { name: topic, configs, partitions } of image.topics.values()) {
-    if (!hasAcknowledgedEarly(image, configs)) continue;
+    const cause = hasAcknowledgedEarly(image, configs) ? "a crash" : "a repair";
     for (const { partition, leader, leaderEpoch, unclean } of partitions) {
       if (leader !== self || unclean?.last?.leaderEpoch !== leaderEpoch) continue;
-      const message = "the last in-sync replica leads after a crash: acknowledged records may be lost";
+      const message = `the last in-sync replica leads after ${cause}: acknowledged records may be lost`;
       logger.error(message, { topic, partition, leaderEpoch, endOffset: unclean.last.endOffset });
     }
   }

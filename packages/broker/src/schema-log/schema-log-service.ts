@@ -73,7 +73,7 @@ export class SchemaLogService implements SchemaLog {
     this.#call<SchemaLogPage>(done, (topic, call) => {
       if (topic === undefined) return call.finish({ logId: NO_LOG, records: [], nextOffset: 0, endOffset: 0 });
       this.#send(topic, { offset, records: [] }, call, ({ records, nextOffset, endOffset }) => {
-        call.finish({ logId: topic.topicId, records, nextOffset, endOffset });
+        call.finish({ logId: logIdOf(topic), records, nextOffset, endOffset });
       });
     });
   }
@@ -88,8 +88,8 @@ export class SchemaLogService implements SchemaLog {
     /** The topic to which an earlier attempt may have written the records. */
     let sentTo: string | null = null;
     this.#call<boolean>(done, (topic, call) => {
-      const logId = topic?.topicId ?? NO_LOG;
-      if (sentTo !== null && sentTo !== logId) return call.finish(unknownOutcome("deleted"));
+      const logId = topic === undefined ? NO_LOG : logIdOf(topic);
+      if (sentTo !== null && sentTo !== logId) return call.finish(unknownOutcome("deleted or truncated"));
       // A reader that found no topic has seen all of an empty one.
       if (expected.logId === NO_LOG ? offset !== 0 : expected.logId !== logId) return call.finish(false);
       if (topic === undefined) return this.#createTopic(call);
@@ -204,6 +204,12 @@ export class SchemaLogService implements SchemaLog {
   }
 }
 
+/** Changes when the log loses records, so that readers rebuild their state even if the log has grown back. */
+function logIdOf({ topicId, partitions }: TopicImage): string {
+  const loss = partitions[0]!.unclean?.last;
+  return loss ? `${topicId}@${loss.leaderEpoch}` : topicId;
+}
+
 /** Returns whether a page that was read from `offset` starts with the records, or an error if that cannot be known. */
 function startsWith(page: LeaderResponse, offset: number, records: readonly SchemaRecord[]): boolean | SchemaLogError {
   const endOffset = offset + records.length;
@@ -224,7 +230,7 @@ function isEqual(a: Uint8Array | null, b: Uint8Array | null): boolean {
   return true;
 }
 
-function unknownOutcome(cause: "deleted" | "compacted"): SchemaLogError {
+function unknownOutcome(cause: "deleted or truncated" | "compacted"): SchemaLogError {
   return new SchemaLogError("unavailable", `the outcome of the append is unknown: topic ${SCHEMAS_TOPIC} was ${cause}`);
 }
 

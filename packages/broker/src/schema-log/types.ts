@@ -8,7 +8,7 @@ export interface SchemaRecord {
 
 /** Consecutive committed records. Offsets may have gaps. */
 export interface SchemaLogPage {
-  /** The topic id, or an empty string while the topic does not exist. */
+  /** Changes when the topic is recreated or loses records. An empty string while the topic does not exist. */
   readonly logId: string;
   readonly records: readonly (SchemaRecord & { readonly offset: number })[];
   /** The offset at which the next read continues. At most `endOffset`. */

@@ -32,7 +32,7 @@ export interface StateBatch {
 export interface ShareStateSummary {
   /** Increases whenever the state is initialized, so that a leader cannot overwrite a reset. */
   readonly stateEpoch: number;
-  /** The highest partition leader epoch that has read or written the state since it was initialized, or -1. */
+  /** The highest partition leader epoch in which the state was read, written or given a start offset, or -1. */
   readonly leaderEpoch: number;
   /** All earlier records are done. -1 until the partition's leader has applied `share.auto.offset.reset`. */
   readonly startOffset: number;

@@ -53,8 +53,12 @@ function takesOver({ member, partitions }: AssignedOperation, commit: CommitOper
  *
  * - lost-commit: the read returned an offset that another commit had replaced, or none although one was committed.
  * - phantom-commit: the offset was never committed, or its commit was definitely rejected.
+ *
+ * The offset of a lost record also stands for the higher commits, which are rewound. `scenario/lost-tail.ts` checks
+ * exactly when and how far.
  */
-export function committedOffsets({ history }: Evidence): Anomaly[] {
+export function committedOffsets(evidence: Evidence): Anomaly[] {
+  const { history } = evidence;
   const commits = new Map<string, CommitOperation[]>();
   for (const commit of history.of("commit")) {
     const name = nameOf(commit);
@@ -66,7 +70,9 @@ export function committedOffsets({ history }: Evidence): Anomaly[] {
     history.of("assigned").flatMap(({ group, protocol }) => (protocol ? [group] : [])),
   );
   return history.of("committed").flatMap((read) => {
-    const anomaly = checkRead(read, commits.get(nameOf(read)) ?? [], consumerProtocolGroups.has(read.group));
+    const usesConsumerProtocol = consumerProtocolGroups.has(read.group);
+    const mayBeRewound = isDiscarded(read, read.offset, evidence);
+    const anomaly = checkRead(read, commits.get(nameOf(read)) ?? [], { usesConsumerProtocol, mayBeRewound });
     return anomaly === null ? [] : [anomaly];
   });
 }
@@ -74,14 +80,14 @@ export function committedOffsets({ history }: Evidence): Anomaly[] {
 function checkRead(
   read: CommittedOperation,
   all: readonly CommitOperation[],
-  usesConsumerProtocol: boolean,
+  { usesConsumerProtocol, mayBeRewound }: { readonly usesConsumerProtocol: boolean; readonly mayBeRewound: boolean },
 ): Anomaly | null {
   // Transactional commits carry metadata and are checked by `transactionOffsets`.
   if (read.type !== "ok" || read.offset === undefined || (read.metadata ?? "") !== "") return null;
   const commits = all.filter(({ type, invoked }) => type !== "fail" && invoked < read.completed);
   const visible = commits.filter((commit) => mustBeSeen(commit, read));
   const what = `${nameOf(read)}: ${read.offset} was read`;
-  const candidates = commits.filter(({ offset }) => offset === read.offset);
+  const candidates = commits.filter(({ offset }) => offset === read.offset || (mayBeRewound && offset > read.offset!));
   if (read.offset >= 0 && candidates.length === 0) {
     return { name: "phantom-commit", detail: `${what}, which was never committed`, operations: [read] };
   }

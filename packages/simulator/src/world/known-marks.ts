@@ -76,6 +76,7 @@ export const KNOWN_MARKS: readonly string[] = [
   "a share coordinator prunes its log",
   "a share group member's session expires",
   "a share partition is rewound after an unclean election",
+  "a committed offset is rewound to where its log lost records",
   "a silent node is fenced",
   "a static member is replaced",
   "a static member of the consumer protocol comes back",

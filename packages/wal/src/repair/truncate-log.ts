@@ -15,6 +15,7 @@ import { copyFile } from "../move.ts";
 import type { BatchFraming, Disk } from "../ports.ts";
 import { writeFile } from "../write-file.ts";
 import type { TruncationPlan } from "./plan-truncation.ts";
+import { markTruncated } from "./truncation-marks.ts";
 
 /** Subdirectory of the WAL for backups of truncated data. A log's own directory may be removed at any startup. */
 export const BACKUP_DIRECTORY = "damaged";
@@ -56,6 +57,7 @@ export function backUpTruncatedData(init: Omit<TruncationInit, "framing">, { log
  *
  * The commit point is the rename of the checkpoint, which defines the log end. The files are truncated afterwards. A
  * crash therefore leaves the log either unchanged or truncated, and the next `Wal.open` sets aside any surplus data.
+ * If offsets are lost, the log is first marked as truncated (`truncation-marks.ts`).
  *
  * @throws WalError `notAtRest` if the journal has frames for the log after the checkpoint. Open and close the WAL
  * first.
@@ -75,6 +77,7 @@ export function truncateLog(init: TruncationInit, plan: TruncationPlan): void {
     segments,
     fault: null,
   };
+  if (plan.lostOffsets > 0 || plan.isEndLost) markTruncated(disk, directory, log);
   removeSnapshotsAfter(disk, log.folder, place.offset);
   // If the first segment is missing, create an empty one.
   const first = `${log.folder}/${segmentFileName(segments[0]!.baseOffset, "log")}`;
@@ -165,6 +168,8 @@ function removeSnapshotsAfter(disk: Disk, directory: string, offset: number): vo
 function replaceCheckpoint(disk: Disk, directory: string, checkpoint: Checkpoint): void {
   const next = `${directory}/${NEXT_CHECKPOINT_FILE}`;
   writeFile(disk, next, encodeCheckpoint(checkpoint));
+  // Otherwise a power loss could keep the rename alone, which would install the preallocated file of that name.
+  disk.syncFolderNow(directory);
   disk.rename(next, `${directory}/${CHECKPOINT_FILE}`);
   disk.syncFolderNow(directory);
 }

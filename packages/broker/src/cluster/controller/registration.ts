@@ -74,6 +74,8 @@ export interface RegistrationOptions {
   readonly earlierDirectoryIds: readonly string[];
   /** Replicas that may lack acknowledged records if an earlier incarnation crashed. */
   readonly unsyncedReplicas: () => readonly UnsyncedReplica[];
+  /** Replicas that a repair has truncated since the last registration. Default: none. */
+  readonly truncatedReplicas?: () => readonly UnsyncedReplica[];
   /** Replicas whose logs are currently unusable. */
   readonly failedReplicas: () => readonly TopicPartitions[];
   readonly metadata: Metadata;
@@ -252,9 +254,10 @@ export class Registration {
    * never registered proves nothing about it (KIP-966 compares broker epochs for the same reason).
    */
   #unsyncedSince(node: NodeRegistration | undefined): readonly UnsyncedReplica[] {
-    const { incarnation, stoppedIncarnation, unsyncedReplicas } = this.#options;
-    if (node === undefined || node.incarnation === incarnation || node.incarnation === stoppedIncarnation) return [];
-    return unsyncedReplicas();
+    const { incarnation, stoppedIncarnation, unsyncedReplicas, truncatedReplicas, metadata } = this.#options;
+    if (node === undefined || node.incarnation === incarnation) return [];
+    const truncated = metadata.image.featureLevel >= LEVELS.operations ? (truncatedReplicas?.() ?? []) : [];
+    return node.incarnation === stoppedIncarnation ? truncated : [...unsyncedReplicas(), ...truncated];
   }
 
   #attempt(command: MetadataCommand): void {

@@ -68,6 +68,8 @@ export class GroupCoordinator {
   /** The assignors that members of consumer protocol groups may request. */
   readonly assignors: readonly string[];
   readonly shareGroups: ShareGroupDirectory;
+  /** Calls back once {@link topics} has every committed change, or once it is clear that no quorum can confirm that. */
+  readonly syncMetadata: (done: () => void) => void;
   readonly #options: GroupOptions;
   readonly #timers: Timers;
   readonly #logger: Logger;
@@ -84,9 +86,12 @@ export class GroupCoordinator {
     shares: ShareGroupServices;
     /** False if every client may describe every topic. Default: true. */
     hasAuthorizer?: boolean;
+    /** Default: the topics are always current. */
+    syncMetadata?: GroupCoordinator["syncMetadata"] | undefined;
   }) {
     const { ports, directory, transactions, shares } = options;
     this.topics = options.topics;
+    this.syncMetadata = options.syncMetadata ?? ((done) => done());
     this.assignors = options.options.consumers.assignors ?? DEFAULT_ASSIGNORS;
     this.#options = options.options;
     this.#timers = ports.timers;

@@ -33,6 +33,8 @@ export interface CommittedOffset {
   readonly topicId: TopicId;
   /** -1 if the client did not send it. */
   readonly leaderEpoch: number;
+  /** The leader epoch of the partition's last loss of records before this commit; absent if there was none. */
+  readonly lossEpoch?: number;
   readonly metadata: string;
   /** Wall-clock time. */
   readonly commitTimestampMs: number;

@@ -66,9 +66,19 @@ export class GroupShard implements CoordinatorShard {
     const stamps = new StampClock(ports.clock, image.newestStampMs);
     const groups = new HostedGroups({ ports, options, image, writer, stamps, subscriptions });
     this.#groups = groups;
-    const shareGroups = new HostedShareGroups({ ...setup, topics: subscriptions.topics, others: groups });
+    const { topics } = subscriptions;
+    const shareGroups = new HostedShareGroups({ ...setup, topics, others: groups });
     this.shareGroups = shareGroups;
-    this.commits = new OffsetCommits({ at, log: ports.log, options, groups, shareGroups, stamps, transactions });
+    this.commits = new OffsetCommits({
+      at,
+      log: ports.log,
+      options,
+      groups,
+      shareGroups,
+      stamps,
+      transactions,
+      topics,
+    });
     this.#scheduleExpiry();
   }
 

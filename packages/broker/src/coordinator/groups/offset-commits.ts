@@ -1,5 +1,6 @@
 import { errorCodes, ZERO_UUID } from "@chronik/kafka-protocol";
 import { OFFSETS_TOPIC } from "../../metadata/internal-topics.ts";
+import { lastLossEpoch } from "../../metadata/log-losses.ts";
 import type { AddPartitions } from "../delivery/ports.ts";
 import type { CoordinatorLog, LedPartition, VerifiedProducer } from "../runtime/ports.ts";
 import { storingError } from "../runtime/shard-writer.ts";
@@ -11,6 +12,7 @@ import type { HostedGroups } from "./hosted-groups.ts";
 import type { CommitRequest, OffsetToCommit, TransactionalCommitRequest } from "./offset-messages.ts";
 import type { HostedShareGroups } from "./share/hosted-share-groups.ts";
 import type { StoredRecord } from "./stored-record.ts";
+import type { TopicNames } from "./topic-names.ts";
 
 type Respond = (errors: readonly number[]) => void;
 
@@ -37,6 +39,7 @@ export class OffsetCommits {
   readonly #shareGroups: Pick<HostedShareGroups, "has">;
   readonly #stamps: StampClock;
   readonly #transactions: AddPartitions;
+  readonly #topics: Pick<TopicNames, "lossesOf">;
 
   constructor(setup: {
     at: LedPartition;
@@ -46,6 +49,7 @@ export class OffsetCommits {
     shareGroups: Pick<HostedShareGroups, "has">;
     stamps: StampClock;
     transactions: AddPartitions;
+    topics: Pick<TopicNames, "lossesOf">;
   }) {
     this.#at = setup.at;
     this.#log = setup.log;
@@ -54,6 +58,7 @@ export class OffsetCommits {
     this.#shareGroups = setup.shareGroups;
     this.#stamps = setup.stamps;
     this.#transactions = setup.transactions;
+    this.#topics = setup.topics;
   }
 
   /** Responds with one error code per offset, in order. */
@@ -108,7 +113,10 @@ export class OffsetCommits {
     const stampMs = this.#stamps.stampMs();
     const records = offsets
       .filter((_, i) => errors[i] === errorCodes.NONE)
-      .map((offset) => offsetRecord(commit, offset, stampMs));
+      .map((offset) => {
+        const lossEpoch = lastLossEpoch(this.#topics.lossesOf?.(offset.topic, offset.partition) ?? {});
+        return offsetRecord(commit, offset, { stampMs, lossEpoch });
+      });
     if (records.length === 0) return respond(errors);
     const onWritten = (error: number) => {
       const tooLarge = error === errorCodes.MESSAGE_TOO_LARGE || error === errorCodes.RECORD_LIST_TOO_LARGE;
@@ -129,7 +137,11 @@ function missingGroupError(request: { readonly knowsGroupIdNotFound?: boolean })
   return request.knowsGroupIdNotFound ? errorCodes.GROUP_ID_NOT_FOUND : errorCodes.ILLEGAL_GENERATION;
 }
 
-function offsetRecord(commit: Commit, committed: OffsetToCommit, stampMs: number): StoredRecord {
+function offsetRecord(
+  commit: Commit,
+  committed: OffsetToCommit,
+  { stampMs, lossEpoch }: { readonly stampMs: number; readonly lossEpoch: number },
+): StoredRecord {
   const { topic, partition, offset, metadata } = committed;
   const expires = commit.retentionMs !== -1;
   const value: CommittedOffset = {
@@ -140,6 +152,7 @@ function offsetRecord(commit: Commit, committed: OffsetToCommit, stampMs: number
     // The record version with an expiry time has neither of these fields.
     topicId: expires ? ZERO_UUID : committed.topicId,
     leaderEpoch: expires ? -1 : committed.leaderEpoch,
+    ...(lossEpoch >= 0 && { lossEpoch }),
   };
   return { kind: "offset", groupId: commit.groupId, topic, partition, value };
 }

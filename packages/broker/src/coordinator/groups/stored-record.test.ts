@@ -40,6 +40,13 @@ describe("in Kafka's own format", () => {
     expect(decodeRecord(record)).toEqual({ ...offset, value });
   });
 
+  test.each([-1, 2])("an offset that follows a loss of records, with the expiry time %i", (expireTimestampMs) => {
+    const stored = { ...offset, value: { ...offset.value!, expireTimestampMs, lossEpoch: 0 } } as StoredRecord;
+    const record = encodeRecord(stored);
+    expect(decodeRecord(record)).toEqual(stored);
+    expect(offsetCommitValue.decode(record.value!)).toEqual(offsetCommitValue.decode(encodeRecord(offset).value!));
+  });
+
   test("an empty group", () => {
     const value = {
       generationId: 7,

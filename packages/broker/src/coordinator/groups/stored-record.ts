@@ -1,9 +1,12 @@
 import {
   groupMetadataKey,
   groupMetadataValue,
+  int32,
+  int64,
   offsetCommitKey,
   offsetCommitValue,
   ProtocolError,
+  VersionedCodec,
   ZERO_UUID,
 } from "@chronik/kafka-protocol";
 import { CoordinatorError } from "../runtime/coordinator-error.ts";
@@ -33,6 +36,19 @@ const GROUP_VALUE_VERSION = 3;
 const EXPIRING_OFFSET_VALUE_VERSION = 1;
 /** Includes the leader epoch (KIP-320) and the topic id. */
 const OFFSET_VALUE_VERSION = 4;
+
+/** Kafka's format with two more tagged fields, which other readers skip. The tags are far above Kafka's own. */
+const offsetValue = new VersionedCodec({
+  name: "OffsetCommitValue",
+  versions: "0-4",
+  flexible: "4+",
+  fields: {
+    ...offsetCommitValue.codec.fields,
+    lossEpoch: int32({ versions: "4+", tag: 10_000, default: -1 }),
+    // The version with an expiry time has no tagged fields.
+    taggedExpireTimestamp: int64({ versions: "4+", tag: 10_001, default: -1 }),
+  },
+});
 
 /** @throws ProtocolError if a string is too long for its field. */
 export function encodeRecord(record: StoredRecord): CoordinatorRecord {
@@ -126,17 +142,25 @@ function encodeOffset(committed: CommittedOffset): Uint8Array {
     expireTimestamp: committed.expireTimestampMs,
     topicId: committed.topicId,
   };
-  return offsetCommitValue.encode(fields, expires ? EXPIRING_OFFSET_VALUE_VERSION : OFFSET_VALUE_VERSION);
+  const { lossEpoch } = committed;
+  if (lossEpoch === undefined) {
+    return offsetValue.encode(fields, expires ? EXPIRING_OFFSET_VALUE_VERSION : OFFSET_VALUE_VERSION);
+  }
+  return offsetValue.encode(
+    { ...fields, lossEpoch, taggedExpireTimestamp: fields.expireTimestamp },
+    OFFSET_VALUE_VERSION,
+  );
 }
 
 function decodeOffset(bytes: Uint8Array): CommittedOffset {
-  const { value } = offsetCommitValue.decode(bytes);
+  const { value } = offsetValue.decode(bytes);
   return {
     offset: value.offset,
     topicId: value.topicId ?? ZERO_UUID,
     leaderEpoch: value.leaderEpoch,
     metadata: value.metadata,
     commitTimestampMs: value.commitTimestamp,
-    expireTimestampMs: value.expireTimestamp,
+    expireTimestampMs: value.lossEpoch < 0 ? value.expireTimestamp : value.taggedExpireTimestamp,
+    ...(value.lossEpoch >= 0 && { lossEpoch: value.lossEpoch }),
   };
 }

@@ -1,4 +1,4 @@
-import { type MetadataImage, type TopicId, topicNamed } from "../../metadata/image.ts";
+import { type MetadataImage, type PartitionImage, type TopicId, topicNamed } from "../../metadata/image.ts";
 
 /** The group coordinator's view of the topics in the metadata image. */
 export interface TopicNames {
@@ -7,6 +7,8 @@ export interface TopicNames {
   nameOf(topicId: TopicId): string | undefined;
   idOf(topic: string): TopicId | undefined;
   all(): Iterable<[name: string, topicId: TopicId]>;
+  /** Returns where a partition has lost committed records. Default: nowhere. */
+  lossesOf?(topic: string, partition: number): Pick<PartitionImage, "losses"> | undefined;
   /** Changes when topics are created or deleted. */
   readonly version: unknown;
 }
@@ -32,6 +34,10 @@ export class ImageTopicNames implements TopicNames {
 
   all(): Iterable<[name: string, topicId: TopicId]> {
     return this.#image().topicIdByName.entries();
+  }
+
+  lossesOf(topic: string, partition: number): Pick<PartitionImage, "losses"> | undefined {
+    return topicNamed(this.#image(), topic)?.partitions[partition];
   }
 
   get version(): unknown {

@@ -109,6 +109,7 @@ function updateCleanly(before: PartitionImage, update: PartitionUpdate, context:
     ...(stillAwaits === undefined ? {} : { awaitsDirectoryId: stillAwaits }),
     ...(failed.length === 0 ? {} : { failed }),
     ...(before.unclean === undefined ? {} : { unclean: before.unclean }),
+    ...(before.losses === undefined ? {} : { losses: before.losses }),
     ...(reassignment === undefined ? {} : { reassignment }),
     ...(suspects.length === 0 ? {} : { unproven: suspects }),
     ...(replicasWanted === undefined ? {} : { replicasWanted }),

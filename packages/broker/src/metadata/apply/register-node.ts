@@ -22,6 +22,7 @@ import { ledWithLoss, successors } from "./unsynced-replica.ts";
  *
  * Topics with `flush.messages` acknowledge before syncing, so after a crash their replicas also leave every ISR and
  * ELR. If no other replica is left, this one leads with what it has, which counts as an unclean election (ADR 19).
+ * The same applies to a log that a repair has truncated.
  */
 export function applyRegisterNode(image: MetadataImage, command: RegisterNode, entryIndex: number): Outcome {
   const invalid = validateCommand(command);
@@ -124,7 +125,7 @@ function afterRestart(
   if (isr.length > 0) return updatePartition(partition, { ...update, isr }, context);
   const awaitsDirectoryId = sameDirectory ? undefined : (partition.awaitsDirectoryId ?? before.directoryId);
   const alone = updatePartition(partition, { ...update, ...(awaitsDirectoryId && { awaitsDirectoryId }) }, context);
-  return endOffset === undefined ? alone : ledWithLoss(alone, { nodeId, endOffset });
+  return endOffset === undefined ? alone : ledWithLoss(alone, { nodeId, endOffset }, context);
 }
 
 function othersInSync({ isr }: PartitionImage, nodeId: NodeId): readonly NodeId[] {

@@ -13,6 +13,7 @@ import type { NodeId } from "@chronik/raft-core";
 import { ownTopicConfig } from "../../config/effective-topic-config.ts";
 import { LEVELS } from "../feature-level.ts";
 import { NO_LEADER, type PartitionImage, type ReplicaOffer, type TopicImage, type UncleanElections } from "../image.ts";
+import { withLoss } from "../log-losses.ts";
 import type { ElectionContext } from "./eligible-replicas.ts";
 import { awaitsComparison, electByComparison, further } from "./unproven-replicas.ts";
 
@@ -110,19 +111,19 @@ export function electUncleanly(
     return withElections(before, clean, isWanted ? { ...ended, offers: currentOffers } : ended);
   }
   SIMULATION: globalThis.chronikSometimes?.("a leader is elected that may lack what was acknowledged");
-  const { nodeId, endOffset } = electable.reduce(further);
+  const winner = electable.reduce(further);
+  const { nodeId } = winner;
   const { awaitsDirectoryId: _, elr: __, unproven: ___, failed: failedBefore = [], ...rest } = clean;
   const failed = failedBefore.filter((replica) => replica !== nodeId);
-  const leaderEpoch = before.leaderEpoch + 1;
-  return {
+  const led = {
     ...rest,
     ...(failed.length > 0 && { failed }),
     isr: [nodeId],
     leader: nodeId,
-    leaderEpoch,
+    leaderEpoch: before.leaderEpoch + 1,
     partitionEpoch: before.partitionEpoch + 1,
-    unclean: { ...NONE, last: { leaderEpoch, endOffset } },
   };
+  return withLoss(led, winner, context.featureLevel);
 }
 
 /** Sets {@link NO_COMPLETE_DIRECTORY} if the last ISR member has failed and is a candidate. */

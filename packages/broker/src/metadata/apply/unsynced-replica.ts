@@ -1,9 +1,10 @@
 /**
  * Handles replicas that may lack acknowledged records because their topic acknowledges before syncing
- * (`flush.messages`) and their node crashed (ADR 19).
+ * (`flush.messages`) and their node crashed (ADR 19), or because a repair truncated them (ADR 52).
  */
 import type { NodeId } from "@chronik/raft-core";
 import type { PartitionImage } from "../image.ts";
+import { withLoss } from "../log-losses.ts";
 import type { ElectionContext } from "./eligible-replicas.ts";
 
 /**
@@ -25,9 +26,9 @@ export function successors(
 export function ledWithLoss(
   partition: PartitionImage,
   { nodeId, endOffset }: { readonly nodeId: NodeId; readonly endOffset: number },
+  { featureLevel }: ElectionContext,
 ): PartitionImage {
-  const { leader, leaderEpoch } = partition;
-  if (leader !== nodeId) return partition;
+  if (partition.leader !== nodeId) return partition;
   SIMULATION: globalThis.chronikSometimes?.("the last replica leads after a crash, and may lack what it acknowledged");
-  return { ...partition, unclean: { requested: false, offers: [], last: { leaderEpoch, endOffset } } };
+  return withLoss(partition, { endOffset }, featureLevel);
 }

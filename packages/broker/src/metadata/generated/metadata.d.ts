@@ -3252,6 +3252,9 @@ export namespace chronik {
                 /** Partition leaderSinceEpoch. */
                 leaderSinceEpoch?: (number|null);
 
+                /** Partition losses. */
+                losses: chronik.metadata.v1.LogLoss.$Properties[];
+
                 /**
                  * Encodes the specified Partition message. Does not implicitly {@link chronik.metadata.v1.Partition.verify|verify} messages.
                  * @param message Partition message or plain object to encode
@@ -3318,12 +3321,78 @@ export namespace chronik {
                     /** Partition leaderSinceEpoch */
                     leaderSinceEpoch?: (number|null);
 
+                    /** Partition losses */
+                    losses?: (chronik.metadata.v1.LogLoss.$Properties[]|null);
+
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
                 }
 
                 /** Shape of a Partition. */
                 type $Shape = chronik.metadata.v1.Partition.$Properties;
+            }
+
+            /**
+             * Properties of a LogLoss.
+             * @deprecated Use chronik.metadata.v1.LogLoss.$Properties instead.
+             */
+            interface ILogLoss extends chronik.metadata.v1.LogLoss.$Properties {
+            }
+
+            /** Represents a LogLoss. */
+            class LogLoss {
+
+                /**
+                 * Constructs a new LogLoss.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: chronik.metadata.v1.LogLoss.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** LogLoss leaderEpoch. */
+                leaderEpoch: number;
+
+                /** LogLoss endOffset. */
+                endOffset: number;
+
+                /**
+                 * Encodes the specified LogLoss message. Does not implicitly {@link chronik.metadata.v1.LogLoss.verify|verify} messages.
+                 * @param message LogLoss message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: chronik.metadata.v1.LogLoss.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a LogLoss message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {chronik.metadata.v1.LogLoss & chronik.metadata.v1.LogLoss.$Shape} LogLoss
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): chronik.metadata.v1.LogLoss & chronik.metadata.v1.LogLoss.$Shape;
+            }
+
+            namespace LogLoss {
+
+                /** Properties of a LogLoss. */
+                interface $Properties {
+
+                    /** LogLoss leaderEpoch */
+                    leaderEpoch?: (number|null);
+
+                    /** LogLoss endOffset */
+                    endOffset?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a LogLoss. */
+                type $Shape = chronik.metadata.v1.LogLoss.$Properties;
             }
 
             /**

@@ -5026,6 +5026,7 @@ export const chronik = $root.chronik = (() => {
                     this.adding = [];
                     this.removing = [];
                     this.unproven = [];
+                    this.losses = [];
                     if (properties)
                         for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
                             if (properties[keys[i]] != null && keys[i] !== "__proto__")
@@ -5046,6 +5047,7 @@ export const chronik = $root.chronik = (() => {
                 Partition.prototype.unproven = $util.emptyArray;
                 Partition.prototype.replicasWanted = 0;
                 Partition.prototype.leaderSinceEpoch = null;
+                Partition.prototype.losses = $util.emptyArray;
 
                 let $oneOfFields;
 
@@ -5096,6 +5098,9 @@ export const chronik = $root.chronik = (() => {
                         writer.uint32(112).uint32(message.replicasWanted);
                     if (message.leaderSinceEpoch != null && $Object.hasOwnProperty.call(message, "leaderSinceEpoch"))
                         writer.uint32(120).uint32(message.leaderSinceEpoch);
+                    if (message.losses != null && message.losses.length)
+                        for (let i = 0; i < message.losses.length; ++i)
+                            $root.chronik.metadata.v1.LogLoss.encode(message.losses[i], writer.uint32(130).fork(), _depth + 1).ldelim();
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -5283,6 +5288,14 @@ export const chronik = $root.chronik = (() => {
                                 message._leaderSinceEpoch = "leaderSinceEpoch";
                                 continue;
                             }
+                        case 16: {
+                                if (wireType !== 2)
+                                    break;
+                                if (!(message.losses && message.losses.length))
+                                    message.losses = [];
+                                message.losses.push($root.chronik.metadata.v1.LogLoss.decode(reader, reader.size(), $undefined, _depth + 1));
+                                continue;
+                            }
                         }
                         reader.skipType(wireType, _depth, tag);
                         if (!reader.discardUnknown) {
@@ -5301,6 +5314,100 @@ export const chronik = $root.chronik = (() => {
                 };
 
                 return Partition;
+            })();
+
+            v1.LogLoss = (function() {
+
+                const LogLoss = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                LogLoss.prototype.leaderEpoch = 0;
+                LogLoss.prototype.endOffset = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                LogLoss.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.leaderEpoch != null && $Object.hasOwnProperty.call(message, "leaderEpoch") && message.leaderEpoch !== 0)
+                        writer.uint32(8).uint32(message.leaderEpoch);
+                    if (message.endOffset != null && $Object.hasOwnProperty.call(message, "endOffset") && (typeof message.endOffset === "object" ? message.endOffset.low || message.endOffset.high : message.endOffset !== 0))
+                        writer.uint32(16).uint64(message.endOffset);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                LogLoss.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.chronik.metadata.v1.LogLoss();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.uint32())
+                                    message.leaderEpoch = value;
+                                else
+                                    delete message.leaderEpoch;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.endOffset = value;
+                                else
+                                    delete message.endOffset;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return LogLoss;
             })();
 
             v1.UncleanElection = (function() {

@@ -1,6 +1,7 @@
 import { ZERO_UUID } from "@chronik/kafka-protocol";
 import type { GroupCoordinator } from "../../coordinator/groups/group-coordinator.ts";
 import type { CommittedOffset } from "../../coordinator/groups/group-metadata.ts";
+import { rewound } from "../../coordinator/groups/lost-offsets.ts";
 import { memberCountOf } from "../../coordinator/groups/shard-image.ts";
 import { type MetadataImage, type TopicImage, topicNamed } from "../../metadata/image.ts";
 import type { Metric, Sample } from "../../metrics/metric.ts";
@@ -93,9 +94,10 @@ function* positionsIn(
   // Other offsets belong to a deleted topic of the same name.
   const isCurrent = (commit: CommittedOffset) => commit.topicId === topicId || commit.topicId === ZERO_UUID;
   if (![...commits.values()].some(isCurrent)) return;
-  for (const { partition } of partitions) {
+  for (const image of partitions) {
+    const { partition } = image;
     const commit = commits.get(partition);
-    const committed = commit !== undefined && isCurrent(commit) ? commit.offset : undefined;
+    const committed = commit !== undefined && isCurrent(commit) ? rewound(commit, image).offset : undefined;
     const log = source.offsets(topicId, partition);
     const from = committed ?? log?.logStartOffset;
     const lag = log === undefined || from === undefined ? undefined : Math.max(0, log.highWatermark - from);

@@ -1,51 +1,62 @@
 import { errorCodes } from "@chronik/kafka-protocol";
+import { firstLostOffset } from "../../metadata/log-losses.ts";
 import { DELIVERY_STATES, type ShareState } from "../ports.ts";
 import type { PartitionContext } from "./context.ts";
 import { isComplete, sizeOf } from "./record-ranges.ts";
 
 /**
- * Erases the stored state of records that an unclean election has lost. New records reuse their offsets, and would
+ * Erases the stored state of records that the log has lost (ADR 52). New records reuse their offsets, and would
  * otherwise count as acknowledged.
  *
- * The state describes the log as the leader of its leader epoch had it, so it is valid up to where that epoch ends in
- * this log. It is read under that epoch, and one write then erases and raises the epoch, so a crash cannot separate the
- * two. `done` may be called synchronously.
+ * The state describes the log as the leader of its leader epoch had it. It is read under that epoch, and one write then
+ * erases and raises the epoch, so a crash cannot separate the two. A deposed leader can write until the epoch is
+ * raised, so the state is then checked once more. `done` may be called synchronously.
  */
 export function rewindLostRecords(context: PartitionContext, fail: (error: number) => void, done: () => void): void {
   const { ports, key, partition, leaderEpoch } = context;
-  const election = partition.image.unclean?.last;
-  if (!election) return done();
-  const rewind = (stored: ShareState | number): void => {
-    if (context.isClosed) return;
-    if (typeof stored === "number") return fail(stored);
-    const { replica } = partition;
-    // No leader has read the state since it was reset, so it is not known which log its start offset refers to.
-    const validEndOffset =
-      stored.leaderEpoch < 0
-        ? replica.logEndOffset
-        : (replica.endOffsetForEpoch(stored.leaderEpoch)?.endOffset ?? replica.logStartOffset);
-    const change = erasedFrom(stored, validEndOffset);
-    if (change === null) return done();
-    SIMULATION: globalThis.chronikSometimes?.("a share partition is rewound after an unclean election");
-    const fields = { groupId: key.groupId, topic: partition.topic, partition: key.partition, offset: validEndOffset };
-    ports.logger.warn("share partition rewound, because an unclean election truncated the log", fields);
-    ports.store.write(key, { ...change, leaderEpoch }, (error) => {
+  const loss = partition.image.unclean?.last;
+  if (!loss) return done();
+  const erase = (readEpoch: number, offset: number, next: () => void): void =>
+    ports.store.read(key, readEpoch, (stored) => {
       if (context.isClosed) return;
-      if (error === errorCodes.NONE) done();
-      else fail(error);
+      if (typeof stored === "number") return fail(stored);
+      const change = erasedFrom(stored, offset);
+      if (change === null) return next();
+      SIMULATION: globalThis.chronikSometimes?.("a share partition is rewound after an unclean election");
+      const fields = { groupId: key.groupId, topic: partition.topic, partition: key.partition, offset };
+      ports.logger.warn("share partition rewound, because the log has lost records", fields);
+      ports.store.write(key, { ...change, leaderEpoch }, (error) => {
+        if (context.isClosed) return;
+        if (error === errorCodes.NONE) next();
+        else fail(error);
+      });
     });
-  };
   ports.store.summarize(key, (summary) => {
     if (context.isClosed) return;
     if (typeof summary === "number") return fail(summary);
-    if (summary === null || summary.leaderEpoch >= election.leaderEpoch) return done();
-    ports.store.read(key, summary.leaderEpoch, rewind);
+    if (summary === null || summary.leaderEpoch >= loss.leaderEpoch) return done();
+    const offset = validEndOffset(context, summary.leaderEpoch);
+    erase(summary.leaderEpoch, offset, () => erase(leaderEpoch, offset, done));
   });
+}
+
+/** Returns the offset up to which this log has the same records as the leader of that epoch had. */
+function validEndOffset({ partition: { replica, image } }: PartitionContext, leaderEpoch: number): number {
+  // An earlier release stores no epoch with a reset, so it is not known which log the start offset refers to.
+  const epochEndOffset =
+    leaderEpoch < 0
+      ? replica.logEndOffset
+      : (replica.endOffsetForEpoch(leaderEpoch)?.endOffset ?? replica.logStartOffset);
+  // The log alone does not show the start of an epoch that this replica has missed.
+  return Math.min(epochEndOffset, firstLostOffset(image, leaderEpoch));
 }
 
 /** Returns the change that makes all offsets from `offset` on undelivered; null if they already are. */
 function erasedFrom(stored: ShareState, offset: number): ShareState | null {
-  const lastOffset = stored.batches.at(-1)?.lastOffset ?? stored.startOffset - 1;
+  const lastDelivered = stored.batches.findLast(
+    ({ deliveryState, deliveryCount }) => deliveryState !== DELIVERY_STATES.available || deliveryCount > 0,
+  );
+  const lastOffset = lastDelivered?.lastOffset ?? stored.startOffset - 1;
   if (lastOffset < offset) return null;
   const deliveryCompleteCount = stored.batches
     .filter((batch) => isComplete(batch) && batch.firstOffset < offset)

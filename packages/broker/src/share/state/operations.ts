@@ -66,8 +66,7 @@ export function planOperation(
       return stateEpoch === given.stateEpoch ? errorCodes.NONE : errorCodes.FENCED_STATE_EPOCH;
     }
     const deliveryCompleteCount = given.startOffset === -1 ? -1 : 0;
-    // The new start offset does not come from the log of any leader epoch; see `share/delivery/rewind.ts`.
-    return snapshotRecord(key, { ...given, leaderEpoch: -1, deliveryCompleteCount }, stored, policy);
+    return snapshotRecord(key, { ...given, deliveryCompleteCount }, stored, policy);
   }
   if (stored === undefined) return errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
   if (kind === "summarize") return errorCodes.NONE;

@@ -27,6 +27,8 @@ export interface ShareCoordinatorPorts extends RuntimePorts {
   };
   /** Whether the local metadata has the topic. */
   hasTopic(topicId: string): boolean;
+  /** Returns the partition's leader epoch in the local metadata. Default: unknown. */
+  leaderEpochOf?(key: SharePartitionKey): number | undefined;
 }
 
 /** One step for one share partition. */
@@ -94,7 +96,8 @@ export class ShareShard implements CoordinatorShard {
     const id = coordinatorKey(key);
     this.#enqueue(id, {
       key,
-      plan: (stored) => planOperation(attempt, stored, this.#policy),
+      plan: (stored) =>
+        planOperation(kind === "initialize" ? this.#withLeaderEpoch(attempt) : attempt, stored, this.#policy),
       done: (error) => {
         if (error !== errorCodes.NONE || (kind !== "read" && kind !== "summarize")) return done(error);
         const { state } = this.#states.byKey.get(id)!;
@@ -113,6 +116,13 @@ export class ShareShard implements CoordinatorShard {
   /** Queued tasks fail in the next turn. */
   close(): void {
     this.#isClosed = true;
+  }
+
+  /** Records which log a new start offset refers to, so that only later losses rewind it (`delivery/rewind.ts`). */
+  #withLeaderEpoch(attempt: Attempt): Attempt {
+    const { key, state } = attempt;
+    const leaderEpoch = state.startOffset > 0 ? (this.#ports.leaderEpochOf?.(key) ?? -1) : -1;
+    return { ...attempt, state: { ...state, leaderEpoch } };
   }
 
   /** Includes the share partitions whose first snapshot is in flight. */

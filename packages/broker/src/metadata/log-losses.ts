@@ -1,0 +1,50 @@
+/**
+ * The history of a partition's lost records (ADR 52). New records reuse the lost offsets, so a position in the log is
+ * meaningful only together with the leader epoch in which it was taken.
+ */
+import { LEVELS } from "./feature-level.ts";
+import type { LogLoss, PartitionImage, ReplicaOffer } from "./image.ts";
+
+type Losses = Pick<PartitionImage, "losses">;
+
+/** Maximum number of losses that are kept for a partition. */
+export const LOSSES_MAX = 100;
+
+/** Returns the first offset that was lost after the leader epoch, or `Infinity` if nothing was. */
+export function firstLostOffset({ losses }: Losses, leaderEpoch: number): number {
+  return losses?.find((loss) => loss.leaderEpoch > leaderEpoch)?.endOffset ?? Number.POSITIVE_INFINITY;
+}
+
+/** Returns the leader epoch that began with the last loss, or -1. */
+export function lastLossEpoch({ losses }: Losses): number {
+  return losses?.at(-1)?.leaderEpoch ?? -1;
+}
+
+/**
+ * Records that the partition's current leader epoch begins with a log that may lack committed records.
+ *
+ * @param log The leader's log. `lastEpoch` is needed only if the replica may have missed earlier losses.
+ */
+export function withLoss(
+  partition: PartitionImage,
+  log: Pick<ReplicaOffer, "endOffset"> & Partial<Pick<ReplicaOffer, "lastEpoch">>,
+  featureLevel: number,
+): PartitionImage {
+  const { leaderEpoch, losses = [] } = partition;
+  const { lastEpoch = -1 } = log;
+  const unclean = { requested: false, offers: [], last: { leaderEpoch, endOffset: log.endOffset } };
+  if (featureLevel < LEVELS.safeOperations) return { ...partition, unclean };
+  // A replica that missed a loss brings the lost records back, in place of those that were written since.
+  const endOffset = lastEpoch < 0 ? log.endOffset : Math.min(log.endOffset, firstLostOffset(partition, lastEpoch));
+  const earlier = losses.filter((loss) => loss.endOffset < endOffset);
+  return { ...partition, unclean, losses: bounded([...earlier, { leaderEpoch, endOffset }]) };
+}
+
+/** Merges the two closest losses. A position between them is then rewound a little too far, which skips nothing. */
+function bounded(losses: readonly LogLoss[]): readonly LogLoss[] {
+  if (losses.length <= LOSSES_MAX) return losses;
+  const gaps = losses.slice(1).map(({ endOffset }, index) => endOffset - losses[index]!.endOffset);
+  const at = gaps.indexOf(Math.min(...gaps));
+  const merged = { leaderEpoch: losses[at + 1]!.leaderEpoch, endOffset: losses[at]!.endOffset };
+  return [...losses.slice(0, at), merged, ...losses.slice(at + 2)];
+}

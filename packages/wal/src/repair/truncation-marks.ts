@@ -1,0 +1,32 @@
+/**
+ * Marks of offline truncations. A truncated log looks like any other, so a mark tells the next start that the log may
+ * lack acknowledged records. Each mark is an empty file in the WAL directory.
+ */
+import type { Disk } from "../ports.ts";
+import type { PartitionKey } from "../replication/message.ts";
+import { writeFile } from "../write-file.ts";
+
+const MARK = /^truncated\.([0-9a-f]{32})\.(\d+)$/;
+
+function pathOf(directory: string, { topicId, partition }: PartitionKey): string {
+  return `${directory}/truncated.${topicId}.${partition}`;
+}
+
+/** Durably marks a log as truncated. */
+export function markTruncated(disk: Disk, directory: string, log: PartitionKey): void {
+  writeFile(disk, pathOf(directory, log), new Uint8Array(0));
+  disk.syncFolderNow(directory);
+}
+
+/** Lists the marked logs. */
+export function truncatedLogs(disk: Disk, directory: string): PartitionKey[] {
+  return disk.list(directory).flatMap((name) => {
+    const [, topicId, partition] = MARK.exec(name) ?? [];
+    return topicId === undefined ? [] : [{ topicId, partition: Number(partition) }];
+  });
+}
+
+/** Removes a mark, which may reappear after a power loss. */
+export function unmarkTruncated(disk: Disk, directory: string, log: PartitionKey): void {
+  disk.remove(pathOf(directory, log));
+}
