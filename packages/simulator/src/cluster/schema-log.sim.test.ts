@@ -93,6 +93,23 @@ describe("the _schemas topic", () => {
     expect(log.texts(1)).toEqual(["b"]);
   });
 
+  it("is a different log after it may have lost records, even if it ends at the same offset", () => {
+    const { world, log, client } = setup({ nodeCount: 1 });
+    const configs = [
+      { name: "cleanup.policy", value: "compact" },
+      { name: "flush.messages", value: "1000" },
+    ];
+    const topics = [{ name: SCHEMAS, numPartitions: 1, replicationFactor: 1, configs }];
+    client.ask(1, createTopics, { topics, timeoutMs: 5000 });
+    expect(log.append(1, ["a"])).toBe(true);
+    const before = log.end(1);
+    world.cluster.machine(1).powerCut();
+    world.startAll();
+    if (log.end(1).offset === 0) log.append(1, ["b"]);
+    expect(log.end(1).offset).toBe(before.offset);
+    expect(log.append(1, ["stale"], before)).toBe(false);
+  });
+
   it("is read without markers and aborted records, and an append waits for an open transaction", () => {
     const { world, log, client } = withRecord({ nodeCount: 1 });
     const transactionalId = "mirror";

@@ -245,8 +245,8 @@ export const BROKER_BUGS: readonly InjectedBug[] = [
   {
     name: "a replica that acknowledged unsynced records stays in the ISR after a crash",
     package: "broker",
-    find: "    return unsyncedReplicas();",
-    replace: "    return unsyncedReplicas().slice(0, 0);",
+    find: "[...unsyncedReplicas(), ...truncated];",
+    replace: "truncated;",
     seedsMax: 10_000,
   },
   {

@@ -1,5 +1,7 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { TopicId } from "../../../metadata/image.ts";
+import { SHARE_STATE_TOPIC } from "../../../metadata/internal-topics.ts";
+import { lastLossEpoch } from "../../../metadata/log-losses.ts";
 import type { SharePartitionKey, ShareStateSummary } from "../../../share/ports.ts";
 import { mapConcurrently } from "../../runtime/map-concurrently.ts";
 import { hasPartition, type Partitions } from "../consumer/owned-partitions.ts";
@@ -45,6 +47,8 @@ export class PartitionStates implements StatePartitions {
   readonly initializing: Map<TopicId, Set<number>>;
   readonly initialized: Map<TopicId, Set<number>>;
   readonly deleting: Set<TopicId>;
+  /** The value of {@link #stateLosses} at the last complete {@link restore}. */
+  #restoredLosses = 0;
   readonly #groupId: string;
   readonly #ports: ShareGroupPorts;
   readonly #save: (done: (error: number) => void) => void;
@@ -132,6 +136,38 @@ export class PartitionStates implements StatePartitions {
         done,
       });
     });
+  }
+
+  /** Whether `__share_group_state` has lost records since the initialized partitions were last checked. */
+  get mayLackState(): boolean {
+    return this.#stateLosses() !== this.#restoredLosses;
+  }
+
+  /**
+   * Creates the state that a loss in `__share_group_state` has erased, without which a partition delivers nothing. It
+   * starts at offset 0, since it is not known which records were done.
+   */
+  restore(done: (errors: readonly number[]) => void): void {
+    if (!this.mayLackState) return done([]);
+    const losses = this.#stateLosses();
+    const keys = [...this.initialized.keys()]
+      .flatMap((topicId) => this.#keysOf(topicId))
+      .filter(({ topicId, partition }) => hasPartition(this.initialized, topicId, partition))
+      .map((key) => ({ ...key, startOffset: 0, keepsState: true }));
+    this.initialize(keys, (errors) => {
+      if (errors.every((error) => error === errorCodes.NONE)) this.#restoredLosses = losses;
+      done(errors);
+    });
+  }
+
+  /** Returns a number that grows with each loss in `__share_group_state`. */
+  #stateLosses(): number {
+    const { topics } = this.#ports;
+    let sum = 0;
+    for (let partition = (topics.partitionCount(SHARE_STATE_TOPIC) ?? 0) - 1; partition >= 0; partition--) {
+      sum += lastLossEpoch(topics.lossesOf?.(SHARE_STATE_TOPIC, partition) ?? {}) + 1;
+    }
+    return sum;
   }
 
   /** Deletes the state of whole topics. Calls `done` with one error code per topic, in order. */

@@ -270,6 +270,17 @@ describe("start offsets", () => {
     expect(startOffsets(rig, rig.topicId)).toEqual([...POLICY, 0, 0]);
   });
 
+  test("a partition whose state was lost with the end of __share_group_state starts at 0", () => {
+    const rig = setUp();
+    rig.alter(7);
+    rig.settle("a");
+    rig.states.stored.delete(`group ${rig.topicId} 1`);
+    rig.bench.topicIds.set("__share_group_state", "5".repeat(32));
+    rig.bench.losses.set("__share_group_state", [{ leaderEpoch: 2, endOffset: 3 }]);
+    rig.settle("a");
+    expect(startOffsets(rig, rig.topicId)).toEqual([7, 0, -1, -1]);
+  });
+
   test("a reset of one partition leaves the topic's other partitions to the reset policy", () => {
     const rig = setUp();
     rig.alter(7);

@@ -88,7 +88,7 @@ export class ShareGroup {
     const isIncomplete = member?.metadata.topicNames.some((topic) => this.#states.isIncomplete(topic)) ?? false;
     const heartbeatIntervalMs = member === undefined ? 0 : this.#intervalMs(member, isIncomplete);
     this.#store((error) => respond(error ? failedHeartbeat(error) : { ...result, heartbeatIntervalMs }));
-    if (isIncomplete && this.#retryTimer === null) this.maintain();
+    if ((isIncomplete || this.#states.mayLackState) && this.#retryTimer === null) this.maintain();
   }
 
   /** Sets the start offsets of partitions, and discards the state of their records. */
@@ -144,7 +144,7 @@ export class ShareGroup {
         SIMULATION: globalThis.chronikSometimes?.("the deletion of a share group's state is resumed");
       }
       this.#states.delete([...this.#states.deleting], (deletions) => {
-        this.#states.initialize(this.#states.missing(this.#members.topicNames), (initializations) => {
+        this.#createStates((initializations) => {
           const error = [...deletions, ...initializations].find((one) => one !== errorCodes.NONE);
           if (error === undefined) this.#initializingSinceMs = null;
           else if (this.#closedError === errorCodes.NONE) {
@@ -158,6 +158,14 @@ export class ShareGroup {
           this.#store(finish);
         });
       });
+    });
+  }
+
+  /** Creates the state that was lost, and that of new partitions. */
+  #createStates(done: (errors: readonly number[]) => void): void {
+    this.#states.restore((restored) => {
+      const missing = this.#states.missing(this.#members.topicNames);
+      this.#states.initialize(missing, (errors) => done([...restored, ...errors]));
     });
   }
 

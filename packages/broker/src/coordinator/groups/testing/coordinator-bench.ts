@@ -1,5 +1,6 @@
 import { errorCodes, ZERO_UUID } from "@chronik/kafka-protocol";
 import { RetentionTime } from "../../../cluster/time/retention-time.ts";
+import type { LogLoss } from "../../../metadata/image.ts";
 import type { TransactionEnd } from "../../../partition/transaction-end.ts";
 import type { Clock, Random } from "../../../ports.ts";
 import { RecordingLogger } from "../../../testing/recording-connection.ts";
@@ -36,6 +37,9 @@ export class CoordinatorBench {
   readonly topicIds = new Map([["orders", "0".repeat(31).concat("1")]]);
   /** Number of partitions of each of those topics. */
   topicPartitionCount = 4;
+  /** The losses of every partition of a topic. */
+  readonly losses = new Map<string, readonly LogLoss[]>();
+  syncMetadata = (done: () => void): void => done();
   readonly partitionCount: number;
   /** Partitions of `__consumer_offsets`; 0 while the topic does not exist. */
   existingPartitionCount: number;
@@ -67,6 +71,7 @@ export class CoordinatorBench {
       idOf: (topic) => this.topicIds.get(topic),
       nameOf: (topicId) => [...this.topicIds].find(([, id]) => id === topicId)?.[0],
       all: () => this.topicIds,
+      lossesOf: (topic) => ({ losses: this.losses.get(topic) ?? [] }),
       get version() {
         return [...topicIds.keys()].join();
       },
@@ -102,7 +107,8 @@ export class CoordinatorBench {
     const { clock, turns, logger, topics, transactions, shares } = this;
     const retentionTime = new RetentionTime({ ...clock, isTrusted: true });
     const ports = { clock, retentionTime, timers: turns, random, logger, log: this.log.seenBy(node) };
-    return new GroupCoordinator({ ports, directory, topics, options, transactions, shares });
+    const syncMetadata = (done: () => void) => this.syncMetadata(done);
+    return new GroupCoordinator({ ports, directory, topics, options, transactions, shares, syncMetadata });
   }
 }
 
