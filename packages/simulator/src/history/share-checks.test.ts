@@ -146,6 +146,12 @@ describe("deliveries", () => {
 });
 
 describe("a record", () => {
+  test("at a reused offset must be delivered, although its predecessor was accepted", () => {
+    const story = new Story().deliver("a", 1, 0, [{ ...RECORD, value: "lost" }]).acknowledge("a", "accept");
+    expect(story.anomalies({}, { isDiscarded: () => true })).toEqual(["skipped-after-loss"]);
+    expect(story.deliver("b", 1, 2).anomalies({}, { isDiscarded: () => true })).toEqual([]);
+  });
+
   test("is lost unless it is accepted, rejected or may have reached the limit", () => {
     expect(new Story().anomalies()).toEqual(["lost-record"]);
     expect(delivered().acknowledge("a", "release").anomalies()).toEqual(["lost-record"]);

@@ -5,6 +5,7 @@
 import type { Anomaly, DeadLetter, Evidence } from "./evidence.ts";
 import type { PolledRecord } from "./operation.ts";
 import { compactedAtMs, isBinding, isDiscarded } from "./partition-facts.ts";
+import { skippedAfterLoss } from "./reused-offsets.ts";
 import { type Delivery, type OffsetFacts, offsetKey, type ShareFacts, shareFacts, untouched } from "./share-facts.ts";
 import type { AcknowledgeType, SharePartition } from "./share-operation.ts";
 
@@ -20,6 +21,7 @@ export function shareGroup(evidence: Evidence): Anomaly[] {
     ...wrongDeliveries(offsets, share, evidence),
     ...deliveriesBeforeReset(share),
     ...unfinishedRecords(share, evidence),
+    ...skippedAfterLoss(share, evidence),
     ...lostRejections(share, evidence),
   ];
 }

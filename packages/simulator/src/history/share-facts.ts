@@ -54,7 +54,7 @@ export function offsetKey({ topicId, partition }: SharePartition, offset: number
   return `${topicId}-${partition}@${offset}`;
 }
 
-/** Offsets that an unclean election discarded are omitted, because they can stand for several records. */
+/** Omits the offsets that a loss has reused, which can stand for several records. See `reused-offsets.ts`. */
 export function shareFacts(share: ShareEvidence, evidence: Evidence): ShareFacts {
   const rounds: Round[] = [{ startOffsets: null, offsets: new Map() }];
   const lostFetches: OperationOf<ShareFetchValue>[] = [];

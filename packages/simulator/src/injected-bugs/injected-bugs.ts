@@ -1,5 +1,6 @@
 import { BROKER_BUGS } from "./broker-bugs.ts";
 import type { InjectedBug } from "./injected-bug.ts";
+import { LOST_RECORD_BUGS } from "./lost-record-bugs.ts";
 import { SHARE_BUGS } from "./share-bugs.ts";
 import { STORAGE_BUGS } from "./storage-bugs.ts";
 import { TESTED_BUGS } from "./tested-bugs.ts";
@@ -9,4 +10,10 @@ import { TESTED_BUGS } from "./tested-bugs.ts";
  * passing run says nothing about that safeguard. The bugs are text replacements in a copy of the source, so the
  * packages contain no switches for them.
  */
-export const INJECTED_BUGS: readonly InjectedBug[] = [...STORAGE_BUGS, ...BROKER_BUGS, ...SHARE_BUGS, ...TESTED_BUGS];
+export const INJECTED_BUGS: readonly InjectedBug[] = [
+  ...STORAGE_BUGS,
+  ...BROKER_BUGS,
+  ...SHARE_BUGS,
+  ...LOST_RECORD_BUGS,
+  ...TESTED_BUGS,
+];

@@ -5,6 +5,7 @@ import { corruptDirectory } from "./directory-corruption.ts";
 import type { Accident, Outage, Target } from "./fault-plan.ts";
 import { fullLeader } from "./full-leader.ts";
 import { mayWaitForOperator } from "./guarantees.ts";
+import { lostTail } from "./lost-tail.ts";
 import { movedWhilePaused } from "./moved-while-paused.ts";
 import type { Knobs } from "./plan.ts";
 import { play, type Script, until } from "./script.ts";
@@ -89,6 +90,9 @@ export class Accidents {
     }
     if (accident.kind === "batchRot") {
       return new BatchRot({ world: this.#world, view: this.#view, workload: this.#workload }, accident).run();
+    }
+    if (accident.kind === "lostTail") {
+      return lostTail({ world: this.#world, view: this.#view, workload: this.#workload, knobs: this.#knobs }, accident);
     }
     if (accident.kind === "loseDisks") {
       const nodes = new Set(accident.targets.map((target) => this.#view.find(target)).filter((node) => node !== null));

@@ -201,6 +201,8 @@ export type Accident =
       readonly part: DirectoryPart;
       readonly how: "missing" | "empty" | "half" | "old";
     } & Outage)
+  /** A topic with groups loses committed records, in offline repairs of its only replica or in unclean elections. */
+  | { readonly kind: "lostTail"; readonly how: "repair" | "election"; readonly times: number }
   /** A suspended follower's replica of a compacted topic is reassigned away, and back after `awayMs`. */
   | {
       readonly kind: "movedWhilePaused";
@@ -230,6 +232,7 @@ const ACCIDENTS: readonly FaultKind[] = [
   "restoreFolder",
   "damageFolder",
   "movedWhilePaused",
+  "lostTail",
   "fullLeader",
   "batchRot",
 ];

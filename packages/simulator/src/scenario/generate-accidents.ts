@@ -3,6 +3,7 @@ import { between } from "./between.ts";
 import { DIRECTORY_PARTS } from "./directory-corruption.ts";
 import type { FaultGenerators } from "./fault-generators.ts";
 import type { Accident, Outage } from "./fault-plan.ts";
+import { generateLostTail } from "./lost-tail-plan.ts";
 import type { TargetPicker } from "./target-picker.ts";
 
 /** Random generators for accidents. */
@@ -24,6 +25,7 @@ export const ACCIDENT_GENERATORS: FaultGenerators<Accident["kind"]> = {
     how: random.pick(["missing", "missing", "empty", "half", "old"]),
     ...outage(random, picker),
   }),
+  lostTail: generateLostTail,
   movedWhilePaused: (random) => ({ kind: "movedWhilePaused", awayMs: between(random, 2000, 6000), priorChanges: 0 }),
   fullLeader: (_, picker) => ({ kind: "fullLeader", partition: picker.partition(), fullMs: FULL_MS }),
   batchRot: (random, picker) => {

@@ -53,7 +53,7 @@ describe("generated plans", () => {
           "isolate",
         ],
         ...["join", "leave"],
-        ...["loseDisks", "restoreFolder", "damageFolder", "fullLeader"],
+        ...["loseDisks", "restoreFolder", "damageFolder", "fullLeader", "lostTail"],
         ...["raftRot"],
         ...["oddTimestamps", "wrongClock"],
         ...[

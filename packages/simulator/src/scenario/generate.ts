@@ -3,6 +3,7 @@ import { between } from "./between.ts";
 import type { FaultKind, FaultPlan } from "./fault-plan.ts";
 import { DAY_MS, generateFaults, makeFault } from "./generate-faults.ts";
 import { withinGuarantees } from "./guarantees.ts";
+import { withLostTail } from "./lost-tail-plan.ts";
 import { type AdminPlan, type ClientPlan, type Knobs, mayLoseRecords, type Plan } from "./plan.ts";
 import { withShareGroup } from "./share-plan.ts";
 import { TargetPicker } from "./target-picker.ts";
@@ -42,7 +43,8 @@ export function generate(seed: number, only?: readonly FaultKind[]): Plan {
   const hasWrongClock = faults.some(({ kind }) => kind === "wrongClock") && !mayLoseRecords(knobs);
   const dated = hasWrongClock ? { ...knobs, compacted: false, retention: keepDays(random, knobs.retention) } : knobs;
   const plan = withBalancing({ seed, knobs: dated, clients, faults, safetyMs, healMs: HEAL_MS });
-  return withinGuarantees(withShareGroup(withBatchRot(withSnapshots(withScrubber(plan, only), only), only)));
+  const faulty = withLostTail(withBatchRot(withSnapshots(withScrubber(plan, only), only), only), only);
+  return withinGuarantees(withShareGroup(faulty));
 }
 
 /**

@@ -1,4 +1,5 @@
 import type { FaultKind, FaultPlan } from "./fault-plan.ts";
+import { suitsLostTail } from "./lost-tail-plan.ts";
 import { mayLoseRecords, movesPartitions, type Plan } from "./plan.ts";
 
 /** The cluster's state when a fault is about to start. */
@@ -91,6 +92,11 @@ export const GUARANTEE_LIMITS: readonly GuaranteeLimit[] = [
     limit: "the only copy stays in service with a corrupt batch only while its node keeps running",
     reason: "a start quarantines a log that it cannot recover, and `chronik log repair` must then drop the batch",
     keeps: (fault, { knobs }) => fault.kind !== "batchRot" || fault.during !== "crash" || knobs.replicationFactor > 1,
+  },
+  {
+    limit: "a topic loses its tail only without compaction, reassignments and wrong clocks",
+    reason: "the check follows the records by offset on fixed nodes, and needs the committed offset to be retained",
+    keeps: (fault, plan) => fault.kind !== "lostTail" || suitsLostTail(plan),
   },
   {
     limit: "a cluster that has lost the disks of at least half of its voters may need an operator to recover",
