@@ -28,7 +28,8 @@ const BYTES_MAX = 1024 * 1024;
 const OLD_VERSIONS = { Produce: 7, Fetch: 11, OffsetCommit: 5, OffsetFetch: 4 };
 /** A share worker that accepts everything at once. */
 const WORKER = {
-  ...{ acquireMode: "recordLimit", maxRecords: 100, maxBytes: BYTES_MAX, maxWaitMs: 100, separatePercent: 0 },
+  acquireMode: "recordLimit",
+  ...{ maxRecords: 100, maxBytes: BYTES_MAX, maxWaitMs: 100, separatePercent: 0 },
   ...{ handleMs: 0, releasePercent: 0, rejectPercent: 0, slowPercent: 0, poisonOffset: null, lockMs: 0 },
   isCalm: () => true,
   leaderEpochOf: () => null,

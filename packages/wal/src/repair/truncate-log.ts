@@ -77,7 +77,7 @@ export function truncateLog(init: TruncationInit, plan: TruncationPlan): void {
     segments,
     fault: null,
   };
-  if (plan.lostOffsets > 0 || plan.isEndLost) markTruncated(disk, directory, log);
+  if (plan.lostOffsets > 0 || plan.isEndLost) markTruncated(disk, directoryOf(init), log);
   removeSnapshotsAfter(disk, log.folder, place.offset);
   // If the first segment is missing, create an empty one.
   const first = `${log.folder}/${segmentFileName(segments[0]!.baseOffset, "log")}`;
