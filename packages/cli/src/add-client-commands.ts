@@ -3,6 +3,7 @@ import { addAclCommands } from "./acls/commands.ts";
 import { addRebalanceCommand } from "./balance/commands.ts";
 import { addCompletionCommand } from "./completion/commands.ts";
 import { addConfigCommands } from "./configs/commands.ts";
+import { addFeatureCommands } from "./features/commands.ts";
 import { addGroupCommands } from "./groups/commands.ts";
 import { addMemberCommands } from "./members/commands.ts";
 import { addPartitionCommands } from "./partitions/commands.ts";
@@ -31,5 +32,6 @@ export function addClientCommands(program: Command): { readonly member: Command 
   addQuotaCommands(program);
   addStatusCommand(program);
   addRebalanceCommand(program);
+  addFeatureCommands(program);
   return { member: addMemberCommands(program) };
 }

@@ -7,6 +7,7 @@ export { cancelMoves, listMoves } from "./balance/moves-in-progress.ts";
 export { rebalance } from "./balance/rebalance.ts";
 export { readClusterNames } from "./completion/cluster-names.ts";
 export * from "./configs/config-commands.ts";
+export * from "./features/feature-commands.ts";
 export {
   deleteGroupsCommand,
   deleteOffsetsCommand,

@@ -112,6 +112,7 @@ export {
   topicExists,
   unknownTopic,
 } from "./topics/partitions.ts";
+export * from "./topics/protection.ts";
 export { type ReplicaSizes, readReplicaSizes } from "./topics/replica-sizes.ts";
 export { addTopics, removeTopics } from "./topics/topic-changes.ts";
 export { type Trim, trimPartitions } from "./topics/trim.ts";

@@ -5,7 +5,7 @@ import { isFormerTopicConfig } from "./kept-topic-configs.ts";
 import { prefixedConfig } from "./listener-configs.ts";
 import { isNodeConfigName, NODE_CONFIGS } from "./node-configs.ts";
 import { isSchemaValidationConfig } from "./schema-validation-configs.ts";
-import { NODE_SYNONYMS, TOPIC_CONFIGS, type TopicConfigName } from "./topic-configs.ts";
+import { DELETION_PROTECTION, NODE_SYNONYMS, TOPIC_CONFIGS, type TopicConfigName } from "./topic-configs.ts";
 
 /** One configuration as DescribeConfigs shows it (KIP-133, KIP-226, KIP-569). */
 export interface DescribedConfig {
@@ -79,7 +79,8 @@ export function describeTopicConfigs(
   nodeConfigs: NodeConfigMap,
   dynamic: DynamicConfigs = NOTHING_SET,
 ): DescribedConfig[] {
-  const isInKafka = (name: string) => !isFormerTopicConfig(name) && !isSchemaValidationConfig(name);
+  const isInKafka = (name: string) =>
+    !isFormerTopicConfig(name) && !isSchemaValidationConfig(name) && name !== DELETION_PROTECTION;
   const shown = Object.keys(TOPIC_CONFIGS).filter((name) => isInKafka(name) || overrides.has(name));
   return (shown as TopicConfigName[]).sort().map((name) => {
     const own = overrides.get(name);
@@ -91,6 +92,12 @@ export function describeTopicConfigs(
     const value = synonyms[0]?.value ?? nodeConfigs.get(synonym ?? "")?.value ?? TOPIC_CONFIGS[name].default;
     return { ...described(name, TOPIC_CONFIGS[name], { synonyms, readOnly: false }), value };
   });
+}
+
+/** Describes the protection that a topic has without an override. Tools do not copy defaults to other clusters. */
+export function describeDefaultProtection(): DescribedConfig {
+  const synonyms = [{ name: DELETION_PROTECTION, value: "true", source: CONFIG_SOURCE.default }];
+  return described(DELETION_PROTECTION, TOPIC_CONFIGS[DELETION_PROTECTION], { synonyms, readOnly: false });
 }
 
 /** Describes all configurations of a group, sorted by name. Their defaults are the node's `group.*` settings. */

@@ -16,6 +16,7 @@ import {
 } from "./config-definition.ts";
 import { CORDON_CONFIG, CORDONED_LOG_DIRS } from "./cordon-config.ts";
 import { foreignNodeConfig } from "./foreign-node-configs.ts";
+import { FEATURE_LEVEL_HOLD, HOLD_CONFIG } from "./hold-config.ts";
 import { isDynamicListenerConfig, prefixedConfig } from "./listener-configs.ts";
 import { isNodeConfigName, NODE_CONFIGS, type NodeConfigName } from "./node-configs.ts";
 import { THROTTLED_RATE_CONFIGS } from "./throttle-configs.ts";
@@ -40,7 +41,7 @@ const ACTED_ON: ReadonlySet<string> = new Set<NodeConfigName>([
 
 /** Configurations that take effect but cannot be set at startup. */
 const DYNAMIC_ONLY: ReadonlyMap<string, ConfigDefinition<unknown>> = new Map(
-  Object.entries({ ...THROTTLED_RATE_CONFIGS, [CORDONED_LOG_DIRS]: CORDON_CONFIG }),
+  Object.entries({ ...THROTTLED_RATE_CONFIGS, [CORDONED_LOG_DIRS]: CORDON_CONFIG, [FEATURE_LEVEL_HOLD]: HOLD_CONFIG }),
 );
 
 const TIERS = "Accepted for compatibility but has no effect: tiered storage is not supported.";

@@ -26,6 +26,9 @@ const gzipLevelConfig: ConfigDefinition<number, string> = {
   },
 };
 
+/** Described only where it applies, because tools would copy it to an Apache Kafka cluster, which rejects it. */
+export const DELETION_PROTECTION = "deletion.protection.enable";
+
 /** Topic configurations that take effect. */
 const IMPLEMENTED = {
   "errors.deadletterqueue.group.enable": booleanConfig({
@@ -55,6 +58,12 @@ const IMPLEMENTED = {
     doc:
       "The time in milliseconds that a compacted log retains a tombstone after removing the records that it " +
       "deletes. A consumer that reads from the beginning must reach the end within this time.",
+  }),
+  [DELETION_PROTECTION]: booleanConfig({
+    default: false,
+    doc:
+      "Whether requests are rejected that delete the topic or its records, add partitions, or shorten its retention. " +
+      "The default is true for internal topics and _schemas.",
   }),
   "flush.messages": limitConfig({
     min: 1,

@@ -2,10 +2,12 @@ import { errorCodes } from "@chronik/kafka-protocol";
 import { CORDONED_LOG_DIRS } from "../config/cordon-config.ts";
 import { dynamicNodeConfig, isUnknownConfig, SHOWN_NODE_CONFIGS } from "../config/dynamic-node-configs.ts";
 import { foreignNodeConfig } from "../config/foreign-node-configs.ts";
+import { FEATURE_LEVEL_HOLD } from "../config/hold-config.ts";
 import { isDynamicListenerConfig, LISTENER_PREFIX, listenerSettings } from "../config/listener-configs.ts";
 import { nearestName } from "../config/nearest-name.ts";
 import { isSecurityConfig, securityNearMiss } from "../config/security-names.ts";
 import type { AlterNodeConfigs, CommandResult } from "../metadata/command.ts";
+import { HOLD, isHeld } from "../metadata/feature-hold.ts";
 import { LEVELS } from "../metadata/feature-level.ts";
 import { ALL_NODES } from "../metadata/image.ts";
 import { dryRun } from "./dry-run.ts";
@@ -26,11 +28,14 @@ export function alterNode(
 ): void {
   const { nodeId: self } = services.options;
   if (resourceName !== "" && resourceName !== String(self)) return done(otherNode(self, resourceName));
+  // Dropping the hold would finalize an upgrade, so a replacement that omits it keeps it.
+  const keepsHold =
+    replace && resourceName === "" && isHeld(services.image()) && changes.every(({ name }) => name !== HOLD.name);
   const command: AlterNodeConfigs = {
     kind: "alterNodeConfigs",
     nodeId: resourceName === "" ? ALL_NODES : self,
     replace,
-    changes: changes.map(({ name, operation, value }) => {
+    changes: (keepsHold ? [...changes, HOLD] : changes).map(({ name, operation, value }) => {
       const { type, default: standard } = dynamicNodeConfig(name)?.definition ?? {};
       return { name, operation, value: value ?? "", ...(type === "list" && { listDefault: standard ?? "" }) };
     }),
@@ -107,6 +112,12 @@ function whyNameRejected({ ports }: Services, nodeId: number, name: string): Com
   const dynamic = dynamicNodeConfig(name);
   if (dynamic === undefined || (dynamic.isKept && isSecurityConfig(name))) return notDynamic(name);
   if (name === CORDONED_LOG_DIRS && nodeId === ALL_NODES) return ofOneNode(name);
+  if (name === FEATURE_LEVEL_HOLD && nodeId !== ALL_NODES) {
+    return {
+      error: errorCodes.INVALID_REQUEST,
+      message: `${name} cannot be set for one node; run chronik features hold`,
+    };
+  }
   if (isDynamicListenerConfig(name)) {
     if (nodeId === ALL_NODES) return ofOneNode(name);
     const reason = ports.listenerSettings?.whyIneffective?.(name) ?? null;

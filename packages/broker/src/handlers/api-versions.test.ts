@@ -37,8 +37,12 @@ describe("ApiVersions", () => {
     const before = call(handlerAt(LEVELS.transactions - 1), 4, SOFTWARE).response!;
     const after = call(handlerAt(LEVELS.transactions), 4, SOFTWARE).response!;
     const elr = { name: "eligible.leader.replicas.version", minVersionLevel: 1, maxVersionLevel: 1 };
-    expect(before.finalizedFeatures).toEqual([elr]);
+    const levelOf = ({ finalizedFeaturesEpoch: level }: typeof before) => {
+      return { name: "chronik.feature.level", minVersionLevel: level, maxVersionLevel: level };
+    };
+    expect(before.finalizedFeatures).toEqual([levelOf(before), elr]);
     expect(after.finalizedFeatures).toEqual([
+      levelOf(after),
       elr,
       { name: "transaction.version", minVersionLevel: 2, maxVersionLevel: 2 },
     ]);
@@ -49,7 +53,7 @@ describe("ApiVersions", () => {
 
   it("omits features with minimum version 0 for version 3 clients, which cannot parse them", () => {
     const response = call(handlerAt(LEVELS.transactions), 3, SOFTWARE).response!;
-    expect(response.supportedFeatures).toEqual([]);
+    expect(response.supportedFeatures).toMatchObject([{ name: "chronik.feature.level" }]);
     expect(response.finalizedFeatures.map(({ name }) => name)).toContain("transaction.version");
   });
 });

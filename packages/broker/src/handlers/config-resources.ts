@@ -1,6 +1,7 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import { namedTwice } from "../metadata/apply/named-twice.ts";
 import type { AlterTopicConfigs, CommandResult } from "../metadata/command.ts";
+import { checkRetention, inheritedRetention, isEnforcedByLog, isProtected } from "../metadata/deletion-protection.ts";
 import { topicNamed } from "../metadata/image.ts";
 import { alterGroup } from "./alter-group.ts";
 import { alterNode } from "./alter-node.ts";
@@ -72,15 +73,23 @@ function alterTopic(
   { validateOnly, propose }: { readonly validateOnly: boolean; readonly propose: ProposeInTime },
   done: (result: CommandResult) => void,
 ): void {
-  const topic = topicNamed(services.image(), resourceName);
+  const image = services.image();
+  const topic = topicNamed(image, resourceName);
   const unknown = { error: errorCodes.UNKNOWN_TOPIC_OR_PARTITION, message: `topic ${resourceName} does not exist` };
   if (topic === undefined) return done(unknown);
+  const inherited = inheritedRetention(services.config.topicDefaults);
   const command: AlterTopicConfigs = {
     kind: "alterTopicConfigs",
     topicId: topic.topicId,
     replace,
     changes: changes.map(({ name, operation, value }) => ({ name, operation, value: value ?? "" })),
+    ...(isEnforcedByLog(image) && { inherited }),
   };
+  if (!isEnforcedByLog(image) && isProtected(topic)) {
+    const { configs } = dryRun(services, command).image.topics.get(topic.topicId)!;
+    const denied = checkRetention(image, topic, configs, inherited);
+    if (denied !== null) return done(denied);
+  }
   if (validateOnly) return done(dryRun(services, command).result);
   // An unknown id means that the topic was deleted concurrently.
   propose(command, (result) => done(result.error === errorCodes.UNKNOWN_TOPIC_ID ? unknown : result));

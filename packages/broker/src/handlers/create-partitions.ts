@@ -1,5 +1,6 @@
 import { createPartitions, errorCodes, type RequestOf, type ResponseInputOf } from "@chronik/kafka-protocol";
 import { namedTwice } from "../metadata/apply/named-twice.ts";
+import { checkProtection, isEnforcedByLog } from "../metadata/deletion-protection.ts";
 import { topicNamed } from "../metadata/image.ts";
 import { isInternalTopic } from "../metadata/internal-topics.ts";
 import type { RequestContext } from "../ports.ts";
@@ -17,9 +18,9 @@ type TopicResponse = ElementOf<ResponseInputOf<typeof createPartitions>["results
  * CreatePartitions (key 37).
  *
  * Behavior: each topic is expanded by its own metadata log command, and the response is sent when this node has applied
- * them. `count` is the new total and can only grow. Duplicate topics are rejected, as are internal topics, whose
- * partition count determines the coordinators. `validateOnly` applies the command to the current image and discards the
- * result. Returns POLICY_VIOLATION if the topics would have more than 100,000 partitions in total.
+ * them. `count` is the new total and can only grow. Duplicate topics are rejected, as are protected topics.
+ * `validateOnly` applies the command to the current image and discards the result. Returns POLICY_VIOLATION if the
+ * topics would have more than 100,000 partitions in total.
  *
  * Version notes: v2 is flexible; v3 may return THROTTLING_QUOTA_EXCEEDED (KIP-599).
  */
@@ -53,9 +54,12 @@ function growOne(
   done: (errorCode: number, errorMessage: string | null) => void,
 ): void {
   if (options.twice) return done(errorCodes.INVALID_REQUEST, "the request names this topic more than once");
-  const topic = topicNamed(services.image(), name);
-  if (isInternalTopic(topic ?? { name })) return done(errorCodes.INVALID_REQUEST, `${name} is internal`);
+  const image = services.image();
+  const topic = topicNamed(image, name);
+  if (topic === undefined && isInternalTopic({ name })) return done(errorCodes.INVALID_REQUEST, `${name} is internal`);
   if (topic === undefined) return done(errorCodes.UNKNOWN_TOPIC_OR_PARTITION, `topic ${name} does not exist`);
+  const denied = isEnforcedByLog(image) ? null : checkProtection(image, topic, "grow");
+  if (denied !== null) return done(denied.error, denied.message);
   const command = services.topics.growth({
     topicId: topic.topicId,
     partitionCount: count,

@@ -1,4 +1,5 @@
 import { deleteRecords, errorCodes, type RequestOf, type ResponseInputOf } from "@chronik/kafka-protocol";
+import { isProtected } from "../metadata/deletion-protection.ts";
 import { LEVELS } from "../metadata/feature-level.ts";
 import { topicNamed } from "../metadata/image.ts";
 import { isInternalTopic } from "../metadata/internal-topics.ts";
@@ -21,7 +22,7 @@ const ALL_COMMITTED = -1;
  * Behavior: advances each partition's log start offset. Responds when the new offset is durable on all live replicas,
  * so that a leader change cannot bring the records back. After REQUEST_TIMED_OUT the records are still deleted. Returns
  * OFFSET_OUT_OF_RANGE above the high watermark, and POLICY_VIOLATION if `cleanup.policy` does not include `delete`.
- * Internal topics are rejected.
+ * A protected topic gets POLICY_VIOLATION too, or INVALID_TOPIC_EXCEPTION if it is internal.
  *
  * Version notes: v2 is flexible.
  */
@@ -51,11 +52,13 @@ function deleteBefore(
   const image = services.image();
   // Followers that run an older version would keep the records and could restore them.
   if (image.featureLevel < LEVELS.operations) return done(errorCodes.UNSUPPORTED_VERSION, -1);
-  if (isInternalTopic(topicNamed(image, name) ?? { name })) return done(errorCodes.INVALID_TOPIC_EXCEPTION, -1);
+  const topic = topicNamed(image, name) ?? { name, configs: new Map<string, string>() };
+  const isInternal = isInternalTopic(topic);
+  if (isInternal && isProtected(topic)) return done(errorCodes.INVALID_TOPIC_EXCEPTION, -1);
   const led = findLed(services, findTopic(image, { name }), { partition: partitionIndex });
   if ("error" in led) return done(led.error, -1);
   const { config, highWatermark, logStart } = led.partition;
-  if (config.retention === null) return done(errorCodes.POLICY_VIOLATION, -1);
+  if (isProtected(topic) || (config.retention === null && !isInternal)) return done(errorCodes.POLICY_VIOLATION, -1);
   if (offset < ALL_COMMITTED) return done(errorCodes.OFFSET_OUT_OF_RANGE, -1);
   logStart.deleteRecords({ offset: offset === ALL_COMMITTED ? highWatermark : offset, deadlineMs, done });
 }

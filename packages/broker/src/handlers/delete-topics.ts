@@ -1,7 +1,7 @@
 import { deleteTopics, errorCodes, type ResponseInputOf, ZERO_UUID } from "@chronik/kafka-protocol";
 import type { CommandResult } from "../metadata/command.ts";
+import { checkProtection, isEnforcedByLog } from "../metadata/deletion-protection.ts";
 import { topicNamed } from "../metadata/image.ts";
-import { isInternalTopic } from "../metadata/internal-topics.ts";
 import type { RequestContext } from "../ports.ts";
 import { type ElementOf, type Handler, handler } from "./handler.ts";
 import { mapThrottled, type ProposeInTime, proposerFor } from "./map-throttled.ts";
@@ -14,7 +14,7 @@ type TopicResponse = ElementOf<ResponseInputOf<typeof deleteTopics>["responses"]
  * DeleteTopics (key 20).
  *
  * Behavior: each topic is deleted by its own metadata log command, and the response is sent when this node has applied
- * them. Each node removes the logs when it applies the command. Internal topics cannot be deleted, and no topic can if
+ * them. Each node removes the logs when it applies the command. Protected topics cannot be deleted, and no topic can if
  * `delete.topic.enable` is false.
  *
  * Version notes: from v5 on it may return THROTTLING_QUOTA_EXCEEDED (KIP-599). From v6 on a topic is identified by
@@ -53,12 +53,11 @@ function deleteOne(
     return done({ ...wanted, errorCode });
   }
   const { name, topicId } = topic;
-  if (isInternalTopic(topic)) {
-    return done({ name, topicId, errorCode: errorCodes.INVALID_REQUEST, errorMessage: `${name} is internal` });
-  }
   const command = { kind: "deleteTopic", topicId } as const;
   const finish = (result: CommandResult) =>
     done({ name, topicId, errorCode: result.error, errorMessage: result.message });
+  const denied = isEnforcedByLog(image) ? null : checkProtection(image, topic, "delete");
+  if (denied !== null) return finish(denied);
   const exceeded = overMutationQuota(services, context, command, topic.partitions.length);
   if (exceeded !== null) finish(exceeded);
   else propose(command, finish);

@@ -2,6 +2,7 @@ import { describeConfigs, errorCodes, type RequestOf, type ResponseInputOf } fro
 import {
   type DescribedConfig,
   describeDefaultConfigs,
+  describeDefaultProtection,
   describeGroupConfigs,
   describeMachine,
   describeNodeConfigs,
@@ -9,9 +10,10 @@ import {
   describeTopicConfigs,
   type NodeConfigMap,
 } from "../config/describe-configs.ts";
+import { DELETION_PROTECTION } from "../config/topic-configs.ts";
 import type { CommandResult } from "../metadata/command.ts";
 import { topicNamed } from "../metadata/image.ts";
-import { shownTopicConfigs } from "../metadata/internal-topics.ts";
+import { isProtectedByDefault, shownTopicConfigs } from "../metadata/internal-topics.ts";
 import { otherNode } from "./alter-node.ts";
 import { CONFIG_RESOURCE, EMPTY_GROUP_ID } from "./config-resources.ts";
 import { type ElementOf, type Handler, handler } from "./handler.ts";
@@ -84,7 +86,11 @@ function lookUp(services: Services, resource: Resource): DescribedConfig[] | Com
     const image = services.image();
     const topic = topicNamed(image, resourceName);
     if (topic !== undefined) {
-      return describeTopicConfigs(shownTopicConfigs(topic, services.options), nodeConfigs, dynamic);
+      const configs = describeTopicConfigs(shownTopicConfigs(topic, services.options), nodeConfigs, dynamic);
+      if (isProtectedByDefault(topic) && !topic.configs.has(DELETION_PROTECTION)) {
+        configs.push(describeDefaultProtection());
+      }
+      return configs;
     }
     return { error: errorCodes.UNKNOWN_TOPIC_OR_PARTITION, message: `topic ${resourceName} does not exist` };
   }

@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import { call, versionsOf } from "../coordinator/testing/handler-call.ts";
 import { LEVELS } from "../metadata/feature-level.ts";
 import { EMPTY_IMAGE } from "../metadata/image.ts";
+import type { FinalizeServices } from "./finalize-upgrade.ts";
 import { updateFeaturesHandler } from "./update-features.ts";
 
 const UPGRADE = 1;
@@ -11,14 +12,19 @@ const NAME = "transaction.version";
 
 type Updates = NonNullable<RequestInputOf<typeof updateFeatures>["featureUpdates"]>;
 
+/** Only finalizing an upgrade needs the other services; `feature-hold.sim.test.ts` in the simulator covers it. */
+function handlerAt(featureLevel: number) {
+  return updateFeaturesHandler({ image: () => ({ ...EMPTY_IMAGE, featureLevel }) } as FinalizeServices);
+}
+
 function send(featureUpdates: Updates, { version = 2, featureLevel = LEVELS.transactions as number } = {}) {
-  const handler = updateFeaturesHandler({ image: () => ({ ...EMPTY_IMAGE, featureLevel }) });
+  const handler = handlerAt(featureLevel);
   return call(handler, version, { featureUpdates }).response!;
 }
 
 describe("UpdateFeatures", () => {
   it("accepts the current version as an upgrade or a downgrade", () => {
-    for (const version of versionsOf(updateFeaturesHandler({ image: () => EMPTY_IMAGE }))) {
+    for (const version of versionsOf(handlerAt(LEVELS.first))) {
       const response = send([{ feature: NAME, maxVersionLevel: 2 }], { version });
       const results = version < 2 ? [{ feature: NAME, errorCode: 0, errorMessage: null }] : [];
       expect(response).toMatchObject({ errorCode: 0, errorMessage: null, results });

@@ -1,7 +1,9 @@
 import { errorCodes, type RequestOf, updateFeatures } from "@chronik/kafka-protocol";
-import { KAFKA_FEATURES } from "../metadata/kafka-features.ts";
+import type { CommandResult } from "../metadata/command.ts";
+import { KAFKA_FEATURES, LEVEL_FEATURE } from "../metadata/kafka-features.ts";
+import type { FinalizeServices } from "./finalize-upgrade.ts";
+import { finalizeUpgrade } from "./finalize-upgrade.ts";
 import { type ElementOf, type Handler, handler } from "./handler.ts";
-import type { Services } from "./services.ts";
 
 type Update = ElementOf<RequestOf<typeof updateFeatures>["featureUpdates"]>;
 
@@ -13,25 +15,34 @@ const UNSAFE_DOWNGRADE = 3;
 /**
  * UpdateFeatures (key 57).
  *
- * Behavior: never changes anything. Nodes upgrade the cluster's features automatically once all of them support it, so
- * a request for the current versions succeeds, and any other gets INVALID_UPDATE_VERSION with the reason. As in Kafka,
- * one invalid update fails them all. `transaction.version` cannot be lowered: that would need a cluster-wide setting,
- * and older clients are served anyway.
+ * Behavior: an upgrade of `chronik.feature.level` finalizes an upgrade (`finalize-upgrade.ts`). The other features
+ * follow that level, so a request for their current versions succeeds, and any other gets INVALID_UPDATE_VERSION with
+ * the reason. As in Kafka, one invalid update fails them all. No feature can be lowered.
  *
  * Version notes: v0 has `allowDowngrade` instead of the upgrade type. Before v2 the response also lists each feature.
  */
-export function updateFeaturesHandler(services: Pick<Services, "image">): Handler<typeof updateFeatures> {
-  return handler(updateFeatures, ({ featureUpdates }, { apiVersion }, respond) => {
+export function updateFeaturesHandler(services: FinalizeServices): Handler<typeof updateFeatures> {
+  return handler(updateFeatures, ({ featureUpdates, timeoutMs, validateOnly }, { apiVersion }, respond) => {
     const { featureLevel } = services.image();
-    for (const update of featureUpdates) {
-      const upgradeType = apiVersion > 0 ? update.upgradeType : update.allowDowngrade ? SAFE_DOWNGRADE : UPGRADE;
-      const reason = whyNot({ ...update, upgradeType }, featureLevel);
+    const updates = featureUpdates.map((update) => {
+      return apiVersion > 0 ? update : { ...update, upgradeType: update.allowDowngrade ? SAFE_DOWNGRADE : UPGRADE };
+    });
+    const raise = updates.find(({ feature, upgradeType, maxVersionLevel }) => {
+      const isHigher = maxVersionLevel > featureLevel && maxVersionLevel <= LEVEL_FEATURE.maxVersion;
+      return feature === LEVEL_FEATURE.name && upgradeType === UPGRADE && isHigher;
+    });
+    for (const update of updates) {
+      const reason = whyNot(update, raise?.maxVersionLevel ?? featureLevel);
       if (reason === null) continue;
       const errorMessage = featureUpdates.length === 1 ? reason : `none of the features was changed: ${reason}`;
       return respond({ errorCode: errorCodes.INVALID_UPDATE_VERSION, errorMessage });
     }
-    const results = featureUpdates.map(({ feature }) => ({ feature, errorCode: errorCodes.NONE, errorMessage: null }));
-    respond({ errorCode: errorCodes.NONE, errorMessage: null, results: apiVersion < 2 ? results : [] });
+    const finish = ({ error: errorCode, message: errorMessage }: CommandResult) => {
+      const results = featureUpdates.map(({ feature }) => ({ feature, errorCode, errorMessage }));
+      respond({ errorCode, errorMessage, results: apiVersion < 2 && errorCode === errorCodes.NONE ? results : [] });
+    };
+    if (raise === undefined) finish({ error: errorCodes.NONE, message: null });
+    else finalizeUpgrade(services, { level: raise.maxVersionLevel, timeoutMs, validateOnly }, finish);
   });
 }
 
@@ -56,7 +67,7 @@ function whyNot({ feature: name, maxVersionLevel: wanted, upgradeType }: Update,
   if (wanted > present) {
     return upgradeType === UPGRADE
       ? `${name} is at ${present} and is upgraded to ${feature.maxVersion} automatically once every node ` +
-          "is up and runs this version"
+          "is up and runs this version, unless the feature level is held"
       : `${name} is at ${present}, so ${wanted} is not a downgrade`;
   }
   return `${name} stays at ${present}, on which the nodes have agreed; ${feature.whyItStays}`;

@@ -6,6 +6,7 @@
  * The log is replaced by a snapshot whose counters lie beyond anything the lost voters may have committed
  * (`advance-counters.ts`). A snapshot needs no new command, so this works at every feature level.
  */
+
 import {
   type Entry,
   encodeConfiguration,
@@ -23,6 +24,7 @@ import { configurationInNodeIds, inNodeIds } from "../cluster/raft/raft-group.ts
 import { openRaftLog } from "../cluster/raft/raft-log.ts";
 import { dataDirOf, type WithDataDir } from "../deprecated-options.ts";
 import type { SeatNode } from "../metadata/command.ts";
+import { isHeld, withPrecautionaryHold } from "../metadata/feature-hold.ts";
 import { LEVELS } from "../metadata/feature-level.ts";
 import type { MetadataImage } from "../metadata/image.ts";
 import { encodeProposal } from "../metadata/proposal-codec.ts";
@@ -47,6 +49,8 @@ export interface RecoveryPlan {
   /** The cluster instance id ({@link MetadataImage.birth}); null if there is none. */
   readonly birth: string | null;
   readonly topicCount: number;
+  /** The feature level, if it is held after the recovery. */
+  readonly heldLevel?: number;
   /** The other nodes that `chronik start --nodes` runs on this node's machine. */
   readonly sameMachine: readonly NodeId[];
   /**
@@ -80,7 +84,8 @@ export function planRecovery(
   const machineOf = (id: NodeId) => image.nodes.get(id)?.machine ?? id;
   const sameMachine = [...image.nodes.keys()].filter((id) => id !== nodeId && machineOf(id) === machineOf(nodeId));
   const partitions = partitionsOf(image, [nodeId, ...intactNodes]);
-  return { survivor, report: result.report, birth, topicCount: topics.size, sameMachine, ...partitions };
+  const held = isHeld(withPrecautionaryHold(image)) && { heldLevel: image.featureLevel };
+  return { survivor, report: result.report, birth, topicCount: topics.size, sameMachine, ...held, ...partitions };
 }
 
 /**
@@ -104,7 +109,7 @@ export function recoverQuorum(
   if (!result.ok) throw new Error(`cannot recover from this log: ${result.reason}`);
   const { report } = result;
   const { term } = report;
-  const advanced = advanceCounters(image, report.configurationIndex);
+  const advanced = withPrecautionaryHold(advanceCounters(image, report.configurationIndex));
   const index = advanced.appliedIndex;
   const others = { votersOutgoing: [], learners: [], learnersNext: [], witnesses: [], autoLeave: false };
   const configuration = encodeConfiguration({ voters: [raftIdOf(nodeId)], ...others });

@@ -199,7 +199,7 @@ const COMMANDS: { readonly [Kind in CommandKind]: CommandDefinition<Kind> } = {
     apply: applyOfferReplicas,
   },
   alterTopicConfigs: {
-    level: () => LEVELS.operations,
+    level: ({ inherited }) => (inherited === undefined ? LEVELS.operations : LEVELS.safeOperations),
     write: writeAlterTopicConfigs,
     read: readAlterTopicConfigs,
     apply: applyAlterTopicConfigs,

@@ -183,6 +183,8 @@ export interface AlterTopicConfigs {
   readonly replace: boolean;
   /** Applied in order. */
   readonly changes: readonly ConfigChange[];
+  /** The proposer's defaults of the retention settings, which deletion protection needs. Never empty. */
+  readonly inherited?: CreateTopic["configs"];
 }
 
 /** Indexed by Kafka's operation codes (KIP-339), which the log uses too. */

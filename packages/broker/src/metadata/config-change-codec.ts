@@ -16,15 +16,18 @@ export function writeAlterTopicConfigs(command: AlterTopicConfigs): chronik.meta
     topicId: writeTopicId(command.topicId),
     replace: command.replace,
     changes: command.changes.map(writeConfigChange),
+    inherited: [...(command.inherited ?? [])],
   };
 }
 
 export function readAlterTopicConfigs(message: chronik.metadata.v1.AlterTopicConfigs.$Properties): AlterTopicConfigs {
+  const inherited = (message.inherited ?? []).map(({ name, value }) => ({ name: name ?? "", value: value ?? "" }));
   return {
     kind: "alterTopicConfigs",
     topicId: readTopicId(message.topicId),
     replace: message.replace ?? false,
     changes: (message.changes ?? []).map(readConfigChange),
+    ...(inherited.length > 0 && { inherited }),
   };
 }
 

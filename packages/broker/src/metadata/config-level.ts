@@ -1,6 +1,6 @@
 import { isLargeLong, LONG_MAX, splitList } from "../config/config-definition.ts";
 import { isSchemaValidationConfig } from "../config/schema-validation-configs.ts";
-import { isTopicConfigName } from "../config/topic-configs.ts";
+import { DELETION_PROTECTION, isTopicConfigName } from "../config/topic-configs.ts";
 import { LEVELS } from "./feature-level.ts";
 
 /** The topic configurations allowed below feature level `operations`, with their only allowed value (null for any). */
@@ -50,6 +50,7 @@ export function levelOfConfigs(configs: Iterable<{ readonly name: string; readon
 }
 
 function levelOfConfig(name: string, value: string): number {
+  if (name === DELETION_PROTECTION) return LEVELS.safeOperations;
   if (isSchemaValidationConfig(name)) return LEVELS.schemaRegistry;
   if (isNewValue(name, value)) return LEVELS.kafkaConfigs;
   if (KNOWN_TO_ACCIDENTS.has(name)) return LEVELS.accidents;

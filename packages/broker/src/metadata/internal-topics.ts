@@ -13,6 +13,9 @@ export const TRANSACTIONS_TOPIC = "__transaction_state";
 /** The topic that holds the delivery state of share groups. */
 export const SHARE_STATE_TOPIC = "__share_group_state";
 
+/** The topic of the schema registry. Not internal: an external registry may own it, and clients may mirror it. */
+export const SCHEMAS_TOPIC = "_schemas";
+
 /** The feature level from which each internal topic can be created. */
 const CREATION_LEVELS: ReadonlyMap<string, number> = new Map([
   [OFFSETS_TOPIC, 0],
@@ -26,7 +29,7 @@ const SHARE_STATE_BATCH_BYTES = 1_048_588;
 type Topic = Pick<TopicImage, "name" | "internal">;
 
 /**
- * Whether a coordinator owns the topic. Clients may read it but not change or delete it. Excludes a topic named
+ * Whether a coordinator owns the topic. Clients may read it but not write to it. Excludes a topic named
  * {@link TRANSACTIONS_TOPIC} or {@link SHARE_STATE_TOPIC} that a client created before the name was reserved.
  */
 export function isInternalTopic({ name, internal }: Topic): boolean {
@@ -39,6 +42,18 @@ export function isInternalTopic({ name, internal }: Topic): boolean {
  */
 export function isCoordinatorTopic(name: string): boolean {
   return CREATION_LEVELS.has(name);
+}
+
+/** Whether the topic holds the state of a coordinator or of a schema registry. */
+export function isProtectedByDefault(topic: Topic): boolean {
+  return isInternalTopic(topic) || topic.name === SCHEMAS_TOPIC;
+}
+
+/** The retention settings that a topic has instead of the node's defaults. Empty for a user's topic. */
+export function builtInRetention(topic: Topic): ReadonlyMap<string, string> {
+  if (!isProtectedByDefault(topic)) return new Map();
+  const configs = new Map(Object.entries({ "retention.ms": "-1", "retention.bytes": "-1" }));
+  return isInternalTopic(topic) ? configs.set("cleanup.policy", isPrunedTopic(topic) ? "delete" : "compact") : configs;
 }
 
 /** Whether the feature level allows creating this internal topic. */
@@ -54,6 +69,7 @@ export function isPrunedTopic(topic: Topic): boolean {
 /** The defaults for a topic. Internal topics are compacted, unless their coordinator prunes them. */
 export function topicDefaults(topic: Topic, options: InternalTopicOptions): TopicConfig {
   const { topicDefaults: defaults } = options;
+  if (topic.name === SCHEMAS_TOPIC) return { ...defaults, retentionMs: -1, retentionBytes: -1 };
   if (!isInternalTopic(topic)) return defaults;
   if (isPrunedTopic(topic)) {
     return {
@@ -74,6 +90,7 @@ export function shownTopicConfigs(
   topic: Pick<TopicImage, "name" | "internal" | "configs">,
   options: SegmentOptions,
 ): ReadonlyMap<string, string> {
+  if (topic.name === SCHEMAS_TOPIC) return new Map([...builtInRetention(topic), ...topic.configs]);
   if (!isInternalTopic(topic)) return topic.configs;
   const own = {
     ...(isPrunedTopic(topic) ? { "cleanup.policy": "delete", "retention.ms": "-1" } : { "cleanup.policy": "compact" }),

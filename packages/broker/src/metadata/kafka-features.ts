@@ -1,4 +1,4 @@
-import { LEVELS } from "./feature-level.ts";
+import { FEATURE_LEVEL, IMPLICIT_LEVEL, LEVELS } from "./feature-level.ts";
 
 /**
  * A Kafka feature (KIP-584), as reported to clients and tools. Each is derived solely from the cluster's feature level
@@ -24,12 +24,22 @@ export const TRANSACTION_VERSION: KafkaFeature = {
   whyItStays: "clients that support only an older version are still served",
 };
 
+/** The feature level itself, in the role that `metadata.version` has in Kafka. */
+export const LEVEL_FEATURE: KafkaFeature = {
+  name: "chronik.feature.level",
+  minVersion: IMPLICIT_LEVEL,
+  maxVersion: FEATURE_LEVEL,
+  finalizedAt: (featureLevel) => featureLevel,
+  whyItStays: "the nodes may already have written data that older versions cannot read",
+};
+
 /**
  * The Kafka features that Chronik supports. Others are omitted because clients and tools would rely on them:
  * `metadata.version` and `kraft.version` describe Kafka's own records, and `streams.version` announces a protocol that
  * is not implemented.
  */
 export const KAFKA_FEATURES: readonly KafkaFeature[] = [
+  LEVEL_FEATURE,
   {
     name: "eligible.leader.replicas.version",
     minVersion: 0,

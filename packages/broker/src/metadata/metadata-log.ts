@@ -182,7 +182,7 @@ function checkFeatureLevel(command: MetadataCommand, { featureLevel }: MetadataI
   if (level <= featureLevel || command.kind === "setFeatureLevel") return null;
   const message =
     `this needs feature level ${level}, and the cluster is at ${featureLevel}: every node must be up ` +
-    "and run this version first";
+    "and run this version first, and the upgrade must be finalized";
   return { error: errorCodes.UNSUPPORTED_VERSION, message };
 }
 

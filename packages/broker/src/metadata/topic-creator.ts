@@ -5,6 +5,7 @@ import { shareGroupOptions } from "../config/share-group-options.ts";
 import { TOPIC_CONFIGS } from "../config/topic-configs.ts";
 import type { Random } from "../ports.ts";
 import type { CommandResult, CreateTopic, MetadataCommand } from "./command.ts";
+import { inheritedRetention, retentionToPin } from "./deletion-protection.ts";
 import { isCoordinatorTopic, OFFSETS_TOPIC, SHARE_STATE_TOPIC, TRANSACTIONS_TOPIC } from "./internal-topics.ts";
 
 export interface TopicRequest {
@@ -89,7 +90,7 @@ export class TopicCreator {
       // Clients cannot create a topic of this name.
       ...(this.#stateTopic(request.name) !== undefined && { internal: true }),
       assignments: request.assignments,
-      configs: this.#configs(request),
+      configs: [...this.#configs(request), ...this.#pinnedRetention(request)],
     };
   }
 
@@ -100,6 +101,11 @@ export class TopicCreator {
     if (!this.#defaults.uncleanElections || isCoordinatorTopic(name)) return configs;
     if (configs.some((config) => config.name === UNCLEAN_ELECTIONS)) return configs;
     return [...configs, { name: UNCLEAN_ELECTIONS, value: "true" }];
+  }
+
+  #pinnedRetention({ name, configs }: TopicRequest): TopicRequest["configs"] {
+    const topic = { name, configs: new Map(configs.map((config) => [config.name, config.value])) };
+    return retentionToPin(topic, inheritedRetention(this.#defaults.topicDefaults));
   }
 
   /** The command that adds partitions to a topic. */

@@ -80,7 +80,7 @@ describe("validateTopicConfigs", () => {
   it("validates like older versions at their feature levels", () => {
     expect(validateAt(2, ["retention.ms", " -1"], ["segment.bytes", "1048576"])).toBeNull();
     expect(validateAt(2, ["retention.ms", "1000"])).toBe(
-      "retention.ms=1000 is not supported before every node is up and runs this version",
+      "retention.ms=1000 is not supported before every node is up and runs this version, and the upgrade is finalized",
     );
     expect(validateAt(3, ["retention.ms", "1000"])).toBeNull();
     expect(validateAt(4, ["message.timestamp.after.max.ms", "1000"])).toMatch("not supported before every node");

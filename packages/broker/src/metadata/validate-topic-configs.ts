@@ -23,7 +23,8 @@ export function validateTopicConfigs(configs: readonly GivenTopicConfig[], featu
     const problem = problemOf(config);
     if (problem !== null) return problem;
     if (levelOfConfigs([config]) > featureLevel) {
-      return `${config.name}=${config.value} is not supported before every node is up and runs this version`;
+      const when = "before every node is up and runs this version, and the upgrade is finalized";
+      return `${config.name}=${config.value} is not supported ${when}`;
     }
   }
   return featureLevel < LEVELS.kafkaConfigs ? null : conflictIn(configs);

@@ -322,9 +322,10 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
     autoRebalance: new AutoRebalance({ ...ports, metadata, config: () => config.autoRebalance }),
     featureUpgrade: new FeatureUpgrade({
       nodeId: options.nodeId,
+      incarnation: options.incarnation,
       metadata,
-      members: () => membersOf(quorum.configuration),
-      levelOf: (nodeId) => init.connections.featureLevel(nodeId),
+      loop,
+      supportedLevels: () => quorum.supportedLevels(),
       timers: ports.timers,
       logger: ports.logger,
     }),

@@ -1,4 +1,7 @@
+import { errorCodes } from "@chronik/kafka-protocol";
 import type { LogCleaner } from "../compaction/log-cleaner.ts";
+import { isProtected } from "../metadata/deletion-protection.ts";
+import { topicNamed } from "../metadata/image.ts";
 import type { Partition } from "../partition/partition.ts";
 import { assemblyOf, type BrokerNode } from "./broker-node.ts";
 
@@ -8,8 +11,10 @@ type Done = (error: Error | null) => void;
 export class LocalReplica {
   readonly #partition: Partition;
   readonly #cleaner: LogCleaner | null;
+  readonly #isProtected: boolean;
 
-  constructor(partition: Partition, cleaner: LogCleaner | null) {
+  constructor(partition: Partition, cleaner: LogCleaner | null, isProtected: boolean) {
+    this.#isProtected = isProtected;
     this.#partition = partition;
     this.#cleaner = cleaner;
   }
@@ -48,8 +53,12 @@ export class LocalReplica {
     return this.#cleaner?.compactNow(partition, endOffset, done) ?? false;
   }
 
-  /** Deletes all committed records as DeleteRecords does, whatever the `cleanup.policy`. For the leader replica. */
+  /**
+   * Deletes all committed records as DeleteRecords does, whatever the `cleanup.policy`. For the leader replica. Fails
+   * with POLICY_VIOLATION if the topic is protected.
+   */
   deleteRecords(deadlineMs: number, done: (errorCode: number) => void): void {
+    if (this.#isProtected) return done(errorCodes.POLICY_VIOLATION);
     this.#partition.logStart.deleteRecords({ offset: this.#partition.highWatermark, deadlineMs, done });
   }
 }
@@ -59,5 +68,7 @@ export function localReplicas(node: BrokerNode, topic: string): LocalReplica[] {
   const assembly = assemblyOf(node);
   if (assembly === null) return [];
   const partitions = [...assembly.replicas.all()].filter((partition) => partition.topic === topic);
-  return partitions.map((partition) => new LocalReplica(partition, assembly.cleaner));
+  const image = topicNamed(assembly.metadata.image, topic);
+  const isGuarded = image !== undefined && isProtected(image);
+  return partitions.map((partition) => new LocalReplica(partition, assembly.cleaner, isGuarded));
 }

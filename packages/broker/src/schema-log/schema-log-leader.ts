@@ -11,12 +11,13 @@
  */
 import { encodeBatch, errorCodes, errorInfo, ProtocolError } from "@chronik/kafka-protocol";
 import type { LoadedPart } from "@chronik/wal";
+import { SCHEMAS_TOPIC } from "../metadata/internal-topics.ts";
 import type { Partition } from "../partition/partition.ts";
 import { checkProducedBatch } from "../partition/produced-batch.ts";
 import type { BrokerPorts } from "../ports.ts";
 import { type LeaderRequest, type LeaderResponse, STATUS, statusResponse } from "./messages.ts";
 import { PAGE_BYTES, readPage } from "./read-page.ts";
-import { checkCleanupPolicy, SCHEMAS_TOPIC } from "./schemas-topic.ts";
+import { checkCleanupPolicy } from "./schemas-topic.ts";
 
 /** How long a request waits for a commit. Shorter than the timeout of a peer request. */
 const COMMIT_TIMEOUT_MS = 3000;

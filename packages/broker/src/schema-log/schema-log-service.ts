@@ -14,10 +14,11 @@ import { sendTransfer, TransferReceiver } from "../cluster/quorum/peer-transfers
 import type { Services } from "../handlers/services.ts";
 import { LEVELS } from "../metadata/feature-level.ts";
 import { NO_LEADER, type TopicImage, topicNamed } from "../metadata/image.ts";
+import { SCHEMAS_TOPIC } from "../metadata/internal-topics.ts";
 import type { Address } from "../ports.ts";
 import { type LeaderRequest, type LeaderResponse, requestCodec, responseCodec, STATUS, VERSION } from "./messages.ts";
 import { SchemaLogLeader } from "./schema-log-leader.ts";
-import { checkPartitionCount, SCHEMAS_TOPIC, schemasTopicRequest } from "./schemas-topic.ts";
+import { checkPartitionCount, schemasTopicRequest } from "./schemas-topic.ts";
 import {
   type SchemaLog,
   SchemaLogError,

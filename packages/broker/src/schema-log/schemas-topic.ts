@@ -1,10 +1,9 @@
 /** The topic in which the schema registry stores its state. */
+import { DELETION_PROTECTION } from "../config/topic-configs.ts";
 import type { TopicImage } from "../metadata/image.ts";
+import { SCHEMAS_TOPIC } from "../metadata/internal-topics.ts";
 import type { TopicRequest } from "../metadata/topic-creator.ts";
 import type { PartitionConfig } from "../partition/partition-host.ts";
-
-/** Not an internal topic: an external registry may own it, and clients may mirror or delete it. */
-export const SCHEMAS_TOPIC = "_schemas";
 
 const MIB = 1024 * 1024;
 
@@ -37,6 +36,7 @@ export function checkPartitionCount({ partitions }: TopicImage): string | null {
   if (partitions.length === 1) return null;
   return (
     `topic ${SCHEMAS_TOPIC} has ${partitions.length} partitions, but the schema registry needs exactly one; ` +
+    `set ${DELETION_PROTECTION}=false on it, and then ` +
     "delete the topic if it holds no schemas, or else recreate it with one partition and copy its records back"
   );
 }

@@ -1,4 +1,14 @@
-import { addTopics, ClientError, type Cluster, findPartitions, RETRY_TIMEOUT_MS, removeTopics } from "@chronik/client";
+import {
+  addTopics,
+  awaitConfigs,
+  ClientError,
+  type Cluster,
+  DELETION_PROTECTION,
+  findPartitions,
+  RETRY_TIMEOUT_MS,
+  removeTopics,
+  requireUnprotected,
+} from "@chronik/client";
 import { counted, UsageError } from "@chronik/common";
 import { createPartitions, errorCodes, incrementalAlterConfigs } from "@chronik/kafka-protocol";
 import type { MoveFlags } from "../balance/execute.ts";
@@ -131,6 +141,7 @@ async function previewDeletion(
   for (const topic of names) {
     try {
       const { length: partitions } = await findPartitions(cluster, topic);
+      await requireUnprotected(cluster, topic);
       const text = `would delete topic ${topic} with ${counted(partitions, "partition")}`;
       printOutcome(output, flags, text, { topic, result: "wouldDelete", partitions });
     } catch (error) {
@@ -158,6 +169,10 @@ export async function alterTopic(name: string, flags: AlterFlags, output: Output
   if (!movesOnly && (flags.dryRun || flags.throttle !== undefined)) {
     throw new UsageError("--dry-run and --throttle require --replication-factor as the only change");
   }
+  const protection = configs.filter((each) => each.name === DELETION_PROTECTION);
+  if (protection.length > 0 && partitions !== undefined) {
+    throw new UsageError(`change ${DELETION_PROTECTION} and --partitions in separate commands`);
+  }
   return withCluster(flags, async (cluster) => {
     await findPartitions(cluster, name);
     // First, so that a declined confirmation changes nothing, and new partitions get the new factor.
@@ -167,6 +182,8 @@ export async function alterTopic(name: string, flags: AlterFlags, output: Output
       const resources = [{ resourceType: TOPIC, resourceName: name, configs }];
       const { responses } = await cluster.request("any", incrementalAlterConfigs, { resources, validateOnly: false });
       cluster.checkResponse(incrementalAlterConfigs, `topic ${name}`, responses[0]!);
+      // Partition leaders check the protection themselves before they delete records.
+      if (protection.length > 0) await awaitConfigs(cluster, { type: "topic", name }, protection);
       const names = configs.map((each) => each.name);
       const changed = { topic: name, result: "altered", configs: names };
       printOutcome(output, flags, `changed ${names.join(", ")} of topic ${name}`, changed);

@@ -7,6 +7,7 @@ import {
   keyOf,
   type OffsetSpec,
   rejectPastEnd,
+  requireUnprotected,
   selectPartitions,
   trimPartitions,
 } from "@chronik/client";
@@ -42,6 +43,7 @@ export function trimTopic(topic: string, flags: TrimFlags, output: Output): Prom
   return withCluster(flags, async (cluster) => {
     const { before, partition: wanted } = flags;
     const partitions = await selectPartitions(cluster, topic, wanted);
+    await requireUnprotected(cluster, topic);
     const starts = await findOffsets(cluster, partitions, EARLIEST);
     const targets = await findTargets(cluster, partitions, before);
     rejectPastEnd(before, targets, "check the position and --partition, or delete all records with --before end");

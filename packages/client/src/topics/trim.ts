@@ -2,6 +2,7 @@ import { groupBy } from "@chronik/common";
 import { deleteRecords, errorCodes } from "@chronik/kafka-protocol";
 import { type Cluster, withRetries } from "../cluster.ts";
 import { findLeaders, type TopicPartition } from "./partitions.ts";
+import { requireUnprotected } from "./protection.ts";
 
 export interface Trim extends TopicPartition {
   /** The first offset to keep, or `LATEST` to delete all records. */
@@ -33,6 +34,7 @@ async function trimOnLeader(cluster: Cluster, leader: number, trims: readonly Tr
   for (const { name: topic, partitions } of response.topics) {
     for (const { partitionIndex: partition, errorCode } of partitions) {
       const errorMessage = REASONS[errorCode] ?? null;
+      if (errorMessage !== null) await requireUnprotected(cluster, topic);
       cluster.checkResponse(deleteRecords, { topic, partition }, { errorCode, errorMessage });
     }
   }

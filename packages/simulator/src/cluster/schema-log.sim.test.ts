@@ -5,6 +5,7 @@ import {
   encodeBatch,
   endTxn,
   findCoordinator,
+  incrementalAlterConfigs,
   initProducerId,
   produce,
 } from "@chronik/kafka-protocol";
@@ -86,6 +87,8 @@ describe("the _schemas topic", () => {
   it("is a different log after it has been deleted", () => {
     const { log, client } = withRecord({ nodeCount: 1 });
     const before = log.end(1);
+    const configs = [{ name: "deletion.protection.enable", configOperation: 0, value: "false" }];
+    client.ask(1, incrementalAlterConfigs, { resources: [{ resourceType: 2, resourceName: SCHEMAS, configs }] });
     client.ask(1, deleteTopics, { topics: [{ name: SCHEMAS }], timeoutMs: 5000 });
     expect(log.append(1, ["stale"], before)).toBe(false);
     expect(log.append(1, ["b"])).toBe(true);

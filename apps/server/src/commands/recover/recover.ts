@@ -121,6 +121,9 @@ function printPlan(
     );
   }
   output.line("  LOST: committed metadata that did not reach this node, such as recently created topics.");
+  if (plan.heldLevel !== undefined) {
+    output.line(`  The feature level would be held at ${plan.heldLevel} until you run: chronik features finalize`);
+  }
   output.line(`  Partitions with all acknowledged records, according to this node's metadata: ${plan.complete.length}`);
   printPartitions(`Partitions that would be offline because ${here} may lack records`, plan.behind, output);
   printPartitions(`Partitions that would be offline because ${here} has no replica`, plan.elsewhere, output);

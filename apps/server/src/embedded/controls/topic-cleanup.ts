@@ -40,9 +40,15 @@ export async function emptyTopic({ nodes, signal }: Context, topic: string): Pro
         if (replica === undefined) done(errorCodes.NOT_LEADER_OR_FOLLOWER);
         else replica.deleteRecords(nodeClock.monotonicMs() + TIMEOUT_MS, done);
       });
-      expectNoError(`partition ${topic}-${partition} cannot be emptied`, { errorCode });
+      const errorMessage = errorCode === errorCodes.POLICY_VIOLATION ? whyProtected(topic) : null;
+      expectNoError(`partition ${topic}-${partition} cannot be emptied`, { errorCode, errorMessage });
     }
   });
+}
+
+function whyProtected(topic: string): string {
+  const command = `chronik topics alter ${topic} --config deletion.protection.enable=false`;
+  return `the topic is protected; to allow this, first run: ${command}`;
 }
 
 /** Compacts the replicas on all responsive nodes, so that the result survives a leader change. */

@@ -75,6 +75,15 @@ describe.each(["local", "remote"])("%s controls", (kind) => {
   });
 });
 
+test("a protected topic can be neither emptied nor deleted", async () => {
+  await cluster.createTopic({ name: "guarded", configs: { "deletion.protection.enable": "true" } });
+  await cluster.produce("guarded", [{ value: "kept" }]);
+  for (const control of ["emptyTopic", "deleteTopic"] as const) {
+    await expect(cluster[control]("guarded")).rejects.toThrow("--config deletion.protection.enable=false");
+  }
+  expect(await cluster.records("guarded")).toMatchObject([{ value: "kept" }]);
+});
+
 test("a connected worker gets the client settings, injects faults and reads the requests", async () => {
   const kafka = await connect(cluster.controlUrl!);
   expect(kafka.clientSettings).toEqual(cluster.clientSettings);

@@ -1,69 +1,104 @@
+import type { PeerStatus, ProposeResult, Status } from "@chronik/raft-core";
 import { describe, expect, it } from "vitest";
-import { FEATURE_LEVEL, IMPLICIT_LEVEL } from "../../metadata/feature-level.ts";
-import { EMPTY_IMAGE } from "../../metadata/image.ts";
+import type { MetadataCommand } from "../../metadata/command.ts";
+import { HOLD } from "../../metadata/feature-hold.ts";
+import { FEATURE_LEVEL, LEVELS } from "../../metadata/feature-level.ts";
+import { ALL_NODES, EMPTY_IMAGE } from "../../metadata/image.ts";
+import { decodeProposal } from "../../metadata/proposal-codec.ts";
+import { TestCluster } from "../../metadata/testing/cluster.ts";
 import { VirtualTime } from "../../metadata/testing/virtual-time.ts";
 import { FeatureUpgrade } from "./feature-upgrade.ts";
-import { FakeLogger, FakeMetadata } from "./testing/fake-metadata.ts";
+import { FakeLogger } from "./testing/fake-metadata.ts";
 
-/** A cluster at feature level 0, seen from node 1. */
-function setup(levels: Record<number, number>) {
-  const time = new VirtualTime();
-  const metadata = new FakeMetadata();
-  metadata.cluster.image = EMPTY_IMAGE;
-  metadata.cluster.register(1, 2);
-  const upgrade = new FeatureUpgrade({
-    nodeId: 1,
-    metadata,
-    members: () => [1, 2, 3],
-    levelOf: (nodeId) => levels[nodeId],
-    timers: time,
-    logger: new FakeLogger(),
-  });
-  return { time, metadata, upgrade, levels };
+const OLD = LEVELS.shareGroups;
+const RAISE = { kind: "setFeatureLevel", level: FEATURE_LEVEL };
+
+function hold(value = "true"): MetadataCommand {
+  return { kind: "alterNodeConfigs", nodeId: ALL_NODES, replace: false, changes: [{ ...HOLD, value }] };
 }
 
-const AGREEMENT = { kind: "setFeatureLevel", level: FEATURE_LEVEL };
+/** The leader of three upgraded nodes whose cluster is still at an older level. */
+function setup() {
+  const time = new VirtualTime();
+  const cluster = new TestCluster();
+  cluster.image = { ...EMPTY_IMAGE, featureLevel: OLD };
+  cluster.register(1, 2, 3);
+  const levels = new Map<number, number | null>([1, 2, 3].map((nodeId) => [nodeId, FEATURE_LEVEL]));
+  const peer = { recentActive: true };
+  const peers: Status["peers"] = new Map([[2, peer as PeerStatus]]);
+  /** The entries that are in the log but not applied. */
+  const appended: MetadataCommand[] = [];
+  const logger = new FakeLogger();
+  new FeatureUpgrade({
+    nodeId: 1,
+    incarnation: "1-first",
+    metadata: {
+      get image() {
+        return cluster.image;
+      },
+      flush: () => {},
+    },
+    loop: {
+      status: () => {
+        const applied = cluster.image.appliedIndex;
+        return { ready: true, applied, lastIndex: applied + appended.length, peers } as Status;
+      },
+      propose: ([entry]) => {
+        appended.push(decodeProposal(entry!).command);
+        return { ok: true } as ProposeResult;
+      },
+    },
+    supportedLevels: () => levels,
+    timers: time,
+    logger,
+  }).start();
+  const commit = () => {
+    for (const command of appended.splice(0)) cluster.do(command);
+  };
+  return { time, cluster, levels, peer, appended, commit, logger };
+}
 
 describe("FeatureUpgrade", () => {
-  it("raises the feature level once the last node supports it", () => {
-    const { time, metadata, upgrade, levels } = setup({ 2: FEATURE_LEVEL, 3: IMPLICIT_LEVEL });
-    upgrade.start();
+  it.each([OLD, null])("raises the level once, when the last node that supported %s is upgraded", (before) => {
+    const { time, cluster, levels, appended, commit, logger } = setup();
+    levels.set(3, before);
     time.advance(10_000);
-    expect(metadata.proposed).toEqual([]);
-    levels[3] = FEATURE_LEVEL;
-    time.advance(1000);
-    expect(metadata.proposed).toEqual([AGREEMENT]);
-    metadata.commit();
+    expect(appended).toEqual([]);
+    levels.set(3, FEATURE_LEVEL);
     time.advance(10_000);
-    expect(metadata.proposed).toEqual([]);
-    expect(metadata.image.featureLevel).toBe(FEATURE_LEVEL);
+    expect(appended).toEqual([RAISE]);
+    commit();
+    time.advance(10_000);
+    expect(appended).toEqual([]);
+    expect(cluster.image.featureLevel).toBe(FEATURE_LEVEL);
+    expect(logger.lines).toEqual([expect.stringContaining("feature level was raised")]);
   });
 
-  it.each([2, 3])("waits for node %i, registered or not, while it is offline", (offline) => {
-    const { time, metadata, upgrade, levels } = setup({ 2: FEATURE_LEVEL, 3: FEATURE_LEVEL });
-    delete levels[offline];
-    upgrade.start();
+  it.each(["true", "a value that an older release accepted"])(
+    "respects a hold of %s, even before it is applied",
+    (value) => {
+      const { time, appended, commit, logger } = setup();
+      appended.push(hold(value));
+      time.advance(10_000);
+      expect(appended).toEqual([hold(value)]);
+      commit();
+      time.advance(10_000);
+      expect(appended).toEqual([]);
+      expect(logger.lines).toEqual([expect.stringContaining("the feature level is held")]);
+    },
+  );
+
+  it("waits for a node that is connected but silent", () => {
+    const { time, peer, appended } = setup();
+    peer.recentActive = false;
     time.advance(10_000);
-    expect(metadata.proposed).toEqual([]);
+    expect(appended).toEqual([]);
   });
 
   it("leaves a new cluster to the first node that registers", () => {
-    const { time, metadata, upgrade } = setup({ 2: FEATURE_LEVEL, 3: FEATURE_LEVEL });
-    metadata.cluster.image = EMPTY_IMAGE;
-    upgrade.start();
+    const { time, cluster, appended } = setup();
+    cluster.image = EMPTY_IMAGE;
     time.advance(10_000);
-    expect(metadata.proposed).toEqual([]);
-  });
-
-  it("retries a rejected proposal until it is stopped", () => {
-    const { time, metadata, upgrade } = setup({ 2: FEATURE_LEVEL, 3: FEATURE_LEVEL });
-    upgrade.start();
-    metadata.reject(7);
-    time.advance(1000);
-    expect(metadata.proposed).toEqual([AGREEMENT]);
-    metadata.reject(7);
-    upgrade.stop();
-    time.advance(10_000);
-    expect(metadata.proposed).toEqual([]);
+    expect(appended).toEqual([]);
   });
 });

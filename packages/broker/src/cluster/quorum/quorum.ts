@@ -4,6 +4,7 @@
  *
  * Invariant: the configuration held here is the effective one, the last in the Raft log.
  */
+
 import {
   type Configuration,
   identityOf,
@@ -46,6 +47,7 @@ import type { FormerProducerLookup } from "./ports.ts";
 import { QuorumKeeper } from "./quorum-keeper.ts";
 import { type QuorumState, quorumStateOf } from "./quorum-state.ts";
 import { StaleStateCheck } from "./stale-state-check.ts";
+import { supportedLevels } from "./supported-levels.ts";
 
 export interface QuorumInit {
   readonly options: BrokerOptions;
@@ -173,6 +175,12 @@ export class Quorum {
   hasVote(): boolean {
     const { loop, options } = this.#init;
     return this.isVoter(options.nodeId) || !isCommitted(loop.status());
+  }
+
+  /** The highest feature level that each member and registered node supports; see {@link supportedLevels}. */
+  supportedLevels(): ReadonlyMap<NodeId, number | null> {
+    const { options, metadata, connections } = this.#init;
+    return supportedLevels(options, membersOf(this.#configuration), metadata.image, connections);
   }
 
   /** The controller address of a member, if known. */

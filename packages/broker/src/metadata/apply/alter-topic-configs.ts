@@ -1,6 +1,9 @@
 import { errorCodes } from "@chronik/kafka-protocol";
+import { ownTopicConfig } from "../../config/effective-topic-config.ts";
+import { DELETION_PROTECTION } from "../../config/topic-configs.ts";
 import { ACKNOWLEDGED_EARLY, keepFlushMessages, rememberEarlyAcks } from "../acknowledged-early.ts";
 import type { AlterTopicConfigs } from "../command.ts";
+import { checkRetention, isEnforcedByLog, retentionToPin } from "../deletion-protection.ts";
 import { LEVELS } from "../feature-level.ts";
 import type { MetadataImage } from "../image.ts";
 import { changeConfig, isSameConfigs } from "./change-config.ts";
@@ -18,14 +21,22 @@ export function applyAlterTopicConfigs(
   if (topic === undefined) return reject(image, errorCodes.UNKNOWN_TOPIC_ID, `no topic with id ${command.topicId}`);
   const configs = new Map(command.replace ? [] : topic.configs);
   configs.delete(ACKNOWLEDGED_EARLY);
+  // Omitting the protection from a replacement does not disable it.
+  if (ownTopicConfig(DELETION_PROTECTION, topic.configs) === true) {
+    configs.set(DELETION_PROTECTION, topic.configs.get(DELETION_PROTECTION)!);
+  }
   for (const change of command.changes) {
     const problem = changeConfig(configs, change, rules.topicConfigListDefault(change.name));
     if (problem !== null) return reject(image, errorCodes.INVALID_CONFIG, problem);
   }
   if (image.featureLevel < LEVELS.kafkaConfigs) keepFlushMessages(topic.configs, configs);
+  const { inherited = [] } = command;
+  for (const { name, value } of retentionToPin({ ...topic, configs }, inherited)) configs.set(name, value);
   const wanted = Array.from(configs, ([name, value]) => ({ name, value }));
   const invalid = rules.validateTopicConfigs(wanted, image.featureLevel);
   if (invalid !== null) return reject(image, errorCodes.INVALID_CONFIG, invalid);
+  const denied = isEnforcedByLog(image) ? checkRetention(image, topic, configs, inherited) : null;
+  if (denied !== null) return { image, result: denied };
   rememberEarlyAcks(image, configs, topic.configs);
   if (isSameConfigs(configs, topic.configs)) return accept(image);
   const topics = image.topics.with(topic.topicId, withConfigs(image, topic, configs));

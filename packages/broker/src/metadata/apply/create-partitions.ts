@@ -1,5 +1,6 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { CreatePartitions } from "../command.ts";
+import { checkProtection, isEnforcedByLog } from "../deletion-protection.ts";
 import type { MetadataImage, TopicImage } from "../image.ts";
 import { checkAssignments, newPartition, PARTITION_COUNT_MAX, type Placement, placeOnNodes } from "./assignments.ts";
 import { accept, type Outcome, reject } from "./outcome.ts";
@@ -11,6 +12,8 @@ import { targetReplicas } from "./reassignment.ts";
 export function applyCreatePartitions(image: MetadataImage, command: CreatePartitions): Outcome {
   const topic = image.topics.get(command.topicId);
   if (topic === undefined) return reject(image, errorCodes.UNKNOWN_TOPIC_ID, `no topic with id ${command.topicId}`);
+  const denied = isEnforcedByLog(image) ? checkProtection(image, topic, "grow") : null;
+  if (denied !== null) return { image, result: denied };
   const placement = placeReplicas(image, topic, command);
   if ("error" in placement) return reject(image, placement.error, placement.message);
   const first = topic.partitions.length;

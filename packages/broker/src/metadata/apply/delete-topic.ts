@@ -1,5 +1,6 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { DeleteTopic } from "../command.ts";
+import { checkProtection, isEnforcedByLog } from "../deletion-protection.ts";
 import type { MetadataImage } from "../image.ts";
 import { accept, type Outcome, reject } from "./outcome.ts";
 import { metricNameOf } from "./topic-name.ts";
@@ -9,6 +10,8 @@ export function applyDeleteTopic(image: MetadataImage, command: DeleteTopic): Ou
   if (topic === undefined) {
     return reject(image, errorCodes.UNKNOWN_TOPIC_ID, `no topic has the id ${command.topicId}`);
   }
+  const denied = isEnforcedByLog(image) ? checkProtection(image, topic, "delete") : null;
+  if (denied !== null) return { image, result: denied };
   return accept({
     ...image,
     topics: image.topics.without(topic.topicId),

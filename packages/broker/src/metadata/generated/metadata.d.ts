@@ -1814,6 +1814,9 @@ export namespace chronik {
                 /** AlterTopicConfigs changes. */
                 changes: chronik.metadata.v1.ConfigChange.$Properties[];
 
+                /** AlterTopicConfigs inherited. */
+                inherited: chronik.metadata.v1.Config.$Properties[];
+
                 /**
                  * Encodes the specified AlterTopicConfigs message. Does not implicitly {@link chronik.metadata.v1.AlterTopicConfigs.verify|verify} messages.
                  * @param message AlterTopicConfigs message or plain object to encode
@@ -1846,6 +1849,9 @@ export namespace chronik {
 
                     /** AlterTopicConfigs changes */
                     changes?: (chronik.metadata.v1.ConfigChange.$Properties[]|null);
+
+                    /** AlterTopicConfigs inherited */
+                    inherited?: (chronik.metadata.v1.Config.$Properties[]|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];

@@ -2790,6 +2790,7 @@ export const chronik = $root.chronik = (() => {
 
                 const AlterTopicConfigs = function (properties) {
                     this.changes = [];
+                    this.inherited = [];
                     if (properties)
                         for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
                             if (properties[keys[i]] != null && keys[i] !== "__proto__")
@@ -2799,6 +2800,7 @@ export const chronik = $root.chronik = (() => {
                 AlterTopicConfigs.prototype.topicId = $util.newBuffer([]);
                 AlterTopicConfigs.prototype.replace = false;
                 AlterTopicConfigs.prototype.changes = $util.emptyArray;
+                AlterTopicConfigs.prototype.inherited = $util.emptyArray;
 
                 AlterTopicConfigs.encode = function (message, writer, _depth) {
                     if (!writer)
@@ -2814,6 +2816,9 @@ export const chronik = $root.chronik = (() => {
                     if (message.changes != null && message.changes.length)
                         for (let i = 0; i < message.changes.length; ++i)
                             $root.chronik.metadata.v1.ConfigChange.encode(message.changes[i], writer.uint32(26).fork(), _depth + 1).ldelim();
+                    if (message.inherited != null && message.inherited.length)
+                        for (let i = 0; i < message.inherited.length; ++i)
+                            $root.chronik.metadata.v1.Config.encode(message.inherited[i], writer.uint32(34).fork(), _depth + 1).ldelim();
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -2871,6 +2876,14 @@ export const chronik = $root.chronik = (() => {
                                 if (!(message.changes && message.changes.length))
                                     message.changes = [];
                                 message.changes.push($root.chronik.metadata.v1.ConfigChange.decode(reader, reader.size(), $undefined, _depth + 1));
+                                continue;
+                            }
+                        case 4: {
+                                if (wireType !== 2)
+                                    break;
+                                if (!(message.inherited && message.inherited.length))
+                                    message.inherited = [];
+                                message.inherited.push($root.chronik.metadata.v1.Config.decode(reader, reader.size(), $undefined, _depth + 1));
                                 continue;
                             }
                         }

@@ -159,6 +159,13 @@ const commands: { readonly [Kind in CommandKind]: Variants<CommandOf<Kind>> } = 
       replace: fc.boolean(),
       changes: fc.array(fc.record({ name: text, operation: fc.constantFrom(...CONFIG_OPERATIONS), value: text })),
     }),
+    fc.record({
+      kind: fc.constant("alterTopicConfigs" as const),
+      topicId,
+      replace: fc.boolean(),
+      changes: fc.constant([]),
+      inherited: fc.array(fc.record({ name: text, value: text }), { minLength: 1 }),
+    }),
   ],
   alterNodeConfigs: [
     fc.record({

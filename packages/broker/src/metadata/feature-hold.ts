@@ -1,0 +1,29 @@
+/**
+ * The operator's hold on the feature level (ADR 27). It is a cluster-wide dynamic configuration, because older releases
+ * store one with an unknown name in their log and snapshots. It can therefore be set before an upgrade, and it survives
+ * a rollback.
+ *
+ * Those releases neither validate nor describe the value, so any value holds the level.
+ */
+import { FEATURE_LEVEL_HOLD } from "../config/hold-config.ts";
+import { withNodeConfigs } from "./apply/alter-node-configs.ts";
+import type { ConfigChange } from "./command.ts";
+import { FEATURE_LEVEL, LEVELS } from "./feature-level.ts";
+import { ALL_NODES, type MetadataImage } from "./image.ts";
+
+/** The change of the cluster-wide configuration that sets the hold. */
+export const HOLD: ConfigChange = { name: FEATURE_LEVEL_HOLD, operation: "set", value: "true" };
+
+export function isHeld({ nodeConfigs }: Pick<MetadataImage, "nodeConfigs">): boolean {
+  return nodeConfigs.get(ALL_NODES)?.has(FEATURE_LEVEL_HOLD) === true;
+}
+
+/**
+ * Holds the level of an image whose later history is lost, if this version could raise it. The lost entries may have
+ * set a hold, and raising the level cannot be undone.
+ */
+export function withPrecautionaryHold(image: MetadataImage): MetadataImage {
+  if (image.featureLevel < LEVELS.nodeConfigs || image.featureLevel >= FEATURE_LEVEL) return image;
+  const configs = new Map(image.nodeConfigs.get(ALL_NODES)).set(HOLD.name, HOLD.value);
+  return { ...image, nodeConfigs: withNodeConfigs(image, ALL_NODES, configs) };
+}

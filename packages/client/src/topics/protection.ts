@@ -1,0 +1,30 @@
+import { errorCodes } from "@chronik/kafka-protocol";
+import { ClientError } from "../client-error.ts";
+import type { Cluster } from "../cluster.ts";
+import { readConfigs } from "../configs/configs.ts";
+
+/** Chronik's topic setting that rejects deletion, truncation, new partitions and a shorter retention. */
+export const DELETION_PROTECTION = "deletion.protection.enable";
+
+/**
+ * Reports a topic's protection where the broker cannot: in a preview, and after DeleteRecords, whose response has no
+ * message. The broker enforces it, so a client that may not describe the configuration passes.
+ *
+ * @throws ClientError if the topic is protected.
+ */
+export async function requireUnprotected(cluster: Cluster, topic: string): Promise<void> {
+  const configs = await readConfigs(cluster, { type: "topic", name: topic }).catch((error: unknown) => {
+    if (error instanceof ClientError && error.kafkaCode === errorCodes.TOPIC_AUTHORIZATION_FAILED) return [];
+    throw error;
+  });
+  if (
+    configs
+      .find(({ name }) => name === DELETION_PROTECTION)
+      ?.value?.trim()
+      .toLowerCase() !== "true"
+  )
+    return;
+  const command = `chronik topics alter ${topic} --config ${DELETION_PROTECTION}=false`;
+  const message = `topic ${topic} is protected from deletion; to allow this, first run: ${command}`;
+  throw new ClientError("REFUSED", message, { kafkaCode: errorCodes.POLICY_VIOLATION });
+}
