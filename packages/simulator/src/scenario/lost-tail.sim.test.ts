@@ -6,7 +6,7 @@ import { hasShareGroup } from "./share-plan.ts";
 
 const SEED = Array.from({ length: 20 }, (_, index) => index + 1).find(hasShareGroup)!;
 
-test.each(["repair", "election"] as const)("groups resume at the first changed record after each %s", (how) => {
+function expectExactRewinds(how: "repair" | "election"): void {
   const drawn = generate(SEED, ["lostTail"]);
   const cluster = { nodeCount: 3, replicationFactor: 3, minInsyncReplicas: 2, clockSkewPpm: [0, 0, 0] };
   const plan: Plan = {
@@ -20,4 +20,12 @@ test.each(["repair", "election"] as const)("groups resume at the first changed r
   expect(violation).toBeUndefined();
   expect(marks.get("a committed offset is rewound to where its log lost records")).toBeGreaterThan(0);
   expect(marks.get("a share partition is rewound after an unclean election")).toBeGreaterThan(0);
+}
+
+test("groups resume at the first changed record after each repair", () => {
+  expectExactRewinds("repair");
+});
+
+test("groups resume at the first changed record after each unclean election", () => {
+  expectExactRewinds("election");
 });
