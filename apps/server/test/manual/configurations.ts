@@ -18,6 +18,7 @@ const OTHERS = new Set([
   "basic.auth.user.info",
   "bearer.auth.token",
   "bootstrap.servers",
+  "chronik.feature.level",
   "client.id",
   "client.rack",
   "connection_creation_rate",
