@@ -4,6 +4,8 @@ export type BrokerErrorCode =
   | "storageFailed"
   /** The metadata log cannot be applied, or Raft found its log inconsistent. */
   | "metadataFailed"
+  /** An assertion failed, which is a bug. */
+  | "invariantViolated"
   /** Another process has registered as this node. */
   | "replaced"
   /** The node was permanently removed from the cluster. */

@@ -492,6 +492,11 @@ export interface BrokerPorts {
    */
   readonly gzip: (bytes: Uint8Array) => Uint8Array;
   readonly logger: Logger;
+  /**
+   * Subscribes to failed assertions anywhere in the process, and returns a function that unsubscribes. Without it, a
+   * failed assertion is only thrown, and the owner must end the node when an exception is uncaught.
+   */
+  readonly onViolation?: (listener: (error: Error) => void) => () => void;
   /** Receives events for the whole cluster, including those that this node does not log. Default: none. */
   readonly onEvent?: ClusterEventListener;
   /** Default: SCRAM credentials and delegation tokens are unavailable. */

@@ -152,6 +152,7 @@ export class RaftCore {
   becomeLeader(): void {
     invariant(this.role === "candidate", "only a candidate is elected");
     invariant(!this.options.witness, "a witness does not lead");
+    invariant(this.vote === this.id, "a leader has voted for itself");
     this.#leave();
     this.role = "leader";
     this.leader = this.id;
@@ -172,6 +173,7 @@ export class RaftCore {
   commitTo(index: number): void {
     if (index <= this.commit) return;
     invariant(index <= this.log.lastIndex, "commit index is within the log");
+    invariant(this.role !== "leader" || this.log.term(index) === this.term, "a leader commits only in its own term");
     this.commit = index;
     if (this.leading !== undefined) traceState(this, "Commit");
   }
@@ -187,6 +189,10 @@ export class RaftCore {
   /** The only path by which entries enter the log. Truncates existing entries from the first new index. */
   appendEntries(entries: readonly Entry[]): void {
     invariant(entries[0]!.index > this.commit, "committed entries are never truncated");
+    const { index, term } = entries[0]!;
+    invariant(this.role !== "leader" || index > this.log.lastIndex, "a leader only appends");
+    invariant(term >= (this.log.term(index - 1) ?? 0), "terms in the log never decrease");
+    invariant(entries.at(-1)!.term <= this.term, "no entry is of a future term");
     if (entries[0]!.index <= this.log.lastIndex) this.outbox.retract(entries[0]!.index);
     this.log.append(entries);
     if (this.history.append(entries)) this.leading?.track(this.configuration, this.log.lastIndex + 1, this.options);
@@ -227,6 +233,11 @@ export class RaftCore {
 
   #sendAfter(seq: number, message: Message): void {
     invariant(message.to !== this.id, "a node never sends to itself");
+    const { durableSeq, durableIndex, hardStateSeq } = this.log.pipeline;
+    invariant(seq >= hardStateSeq, "a message waits until its term and vote are durable");
+    if (seq <= durableSeq && message.kind === "appendResponse" && message.accepted) {
+      invariant(message.matchIndex <= durableIndex, "only durable entries are acknowledged");
+    }
     traceMessage(this, "Send", message);
     if (seq <= this.log.pipeline.durableSeq) this.outbox.send(message);
     else this.outbox.withhold(seq, message);

@@ -272,6 +272,11 @@ export class MessageLoop {
 
   #apply({ restore, committed }: Ready): void {
     const stateMachine = this.#stateMachine;
+    if (this.#state === "running") {
+      const applied = restore?.index ?? this.#applied;
+      invariant(applied >= this.#applied, "a snapshot never takes the state machine back");
+      invariant(committed.length === 0 || committed[0]!.index === applied + 1, "entries are applied in log order");
+    }
     try {
       if (restore !== undefined && this.#state === "running") {
         if (stateMachine.restore === undefined) throw new Error("a snapshot arrived that cannot be restored");

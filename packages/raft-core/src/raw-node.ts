@@ -216,6 +216,7 @@ export class RawNode {
     const core = this.#enter();
     const before = core.log.pipeline.durableSeq;
     core.log.pipeline.durable(seq);
+    invariant(core.log.pipeline.durableIndex <= core.log.lastIndex, "durable index is within the log");
     if (seq > before) traceWrites(core, "Persisted", seq - before);
     core.outbox.durable(seq);
     countOwnVote(core);
@@ -321,6 +322,9 @@ export class RawNode {
   #takeWrite(ready: Mutable<Ready>): void {
     const { log, term, vote, commit } = this.#core;
     if (this.#mayWrite()) {
+      const stored = this.#written;
+      invariant(term >= stored.term && commit >= stored.commit, "the stored term and commit index never decrease");
+      invariant(term > stored.term || stored.vote === NO_NODE || vote === stored.vote, "a vote lasts for its term");
       const changed = this.#written.term !== term || this.#written.vote !== vote || this.#written.commit !== commit;
       if (changed) this.#written = { term, vote, commit };
       ready.write = log.take(changed ? this.#written : undefined);
@@ -345,6 +349,7 @@ export class RawNode {
     const range = { from: core.applying + 1, to: core.commit + 1, bytesMax: core.options.committedBytesMax };
     ready.committed = core.log.entries(range);
     core.applying += ready.committed.length;
+    invariant(core.applying <= core.commit, "only committed entries are applied");
   }
 
   #takeReads(ready: Mutable<Ready>): void {

@@ -114,9 +114,46 @@ export class FileBusyError extends Error {
   }
 }
 
-/** Throws if an internal invariant is violated, which indicates a bug and never bad input. Enabled in production. */
+/** A failed assertion: a bug, after which the state in memory cannot be trusted. Never a log's or a request's fault. */
+export class InvariantError extends Error {
+  override readonly name = "InvariantError";
+  readonly code = "INVARIANT_VIOLATED";
+
+  constructor(invariant: string, options?: ErrorOptions) {
+    super(`internal invariant violated: ${invariant} (this is a bug in Chronik; please report it)`, options);
+  }
+}
+
+const violationListeners = new Set<(error: InvariantError) => void>();
+
+/**
+ * Calls `listener` for every failed assertion in this thread, before the error is thrown, so that no `catch` block can
+ * hide it. Returns a function that unsubscribes.
+ */
+export function onViolation(listener: (error: InvariantError) => void): () => void {
+  violationListeners.add(listener);
+  return () => void violationListeners.delete(listener);
+}
+
+/**
+ * Stops the node if an invariant is violated. Enabled in production. No request, peer message or corrupt file may be
+ * able to make the condition false.
+ *
+ * @param invariant A literal, so that a passing assertion allocates nothing.
+ */
 export function assert(condition: boolean, invariant: string): asserts condition {
-  if (!condition) throw new Error(`@chronik/wal invariant broken: ${invariant}`);
+  if (!condition) violated(invariant);
+}
+
+function violated(invariant: string): never {
+  const error = new InvariantError(invariant);
+  for (const listener of [...violationListeners]) listener(error);
+  throw error;
+}
+
+/** Call it before converting a caught error to a fault or a response, which would pass a bug off as something else. */
+export function rethrowViolation(error: unknown): void {
+  if (error instanceof InvariantError) throw error;
 }
 
 /** Converts an out-of-space or out-of-descriptors error at startup into an actionable one. Returns others unchanged. */

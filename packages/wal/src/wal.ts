@@ -380,6 +380,12 @@ export class Wal {
     });
   }
 
+  /** Accepts and acknowledges nothing more, and writes no further checkpoint. After a bug; not a stable API. */
+  halt(cause: Error): void {
+    this.#checkpointer.abort();
+    this.#journal.halt(cause);
+  }
+
   /** Verifies a partition's log without taking it out of service. For the scrubber; not a stable API. */
   *scrubLog(key: PartitionKey, options: LogScanOptions): Scan<LogVerdict> {
     const record = this.#records.get(keyOf(key));

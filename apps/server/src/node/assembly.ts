@@ -5,6 +5,7 @@ import { nodeHashing } from "@chronik/broker/node";
 import { type Address, formatAddress } from "@chronik/common";
 import { nodeDecompression } from "@chronik/common/compression";
 import type { TcpPeerNetwork } from "@chronik/transport-tcp";
+import { onViolation } from "@chronik/wal/internal";
 import { nodeAllocate } from "@chronik/wal/node";
 import { openFilesLimit } from "../adapters/file-limit.ts";
 import { compactionThread, recompressionThread, recordsThreads } from "../adapters/threads/threads.ts";
@@ -223,7 +224,7 @@ export class Assembly {
     const disk = this.machine.diskOf(directory, this.#observers.onSynced);
     const settings = { listenerSettings: listeners.settings, subjects: this.#registry, ...this.#observers.ports };
     const broker = createBroker({
-      ports: { clock, timers, random, ...LIBRARIES, disk, ...threads, network, logger, ...settings },
+      ports: { clock, timers, random, ...LIBRARIES, disk, ...threads, network, logger, onViolation, ...settings },
       options: {
         ...config.broker,
         ...own,

@@ -26,6 +26,7 @@ import { decodeProposal, type Proposal, type RequestId } from "./proposal-codec.
 import { RequestWindow } from "./request-window.ts";
 import { decodeSnapshot, encodeSnapshot } from "./snapshot-codec.ts";
 import { SnapshotParts } from "./snapshot-parts.ts";
+import { assertSuccessor } from "./succession.ts";
 
 export interface MetadataLogOptions {
   readonly nodeId: NodeId;
@@ -100,6 +101,7 @@ export class MetadataLog implements StateMachine, Metadata {
     const verdict = this.#window.admit({ requestId, basisIndex }, entry.index);
     if (verdict === "fresh") {
       const { image, result } = applyCommand(this.#applied, command, entry.index, this.#rules);
+      assertSuccessor(this.#applied, image);
       this.#applied = image;
       this.#complete(requestId, result);
     } else {

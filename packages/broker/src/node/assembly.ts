@@ -2,8 +2,10 @@
  * The composition root of a node: opens the storage, creates every component, and connects metadata changes and
  * leadership changes to the components that react to them. `BrokerNode` starts and stops the components.
  */
+
 import { type Leadership, membersOf, type NodeId } from "@chronik/raft-core";
 import type { Wal } from "@chronik/wal";
+import { InvariantError } from "@chronik/wal/internal";
 import type { DurableRaftLog } from "@chronik/wal/raft";
 import { AutoRebalance } from "../cluster/controller/auto-rebalance.ts";
 import { BootstrapUsers } from "../cluster/controller/bootstrap-users.ts";
@@ -374,7 +376,12 @@ function makeLoop(
     network: ports.network.raft,
     stateMachine,
     onLeadership,
-    onFailure: (error) => onFailure("metadataFailed", error),
+    onFailure: (error) => {
+      // Raft depends on no other package, so it has assertions of its own.
+      const isViolation = error.code === "RAFT_INVARIANT_BROKEN" && error.cause === undefined;
+      if (isViolation) onFailure("invariantViolated", new InvariantError(error.message, { cause: error }));
+      else onFailure("metadataFailed", error);
+    },
   });
 }
 

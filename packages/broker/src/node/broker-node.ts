@@ -81,6 +81,9 @@ export class BrokerNode {
   #leadership: Leadership = { role: "follower", term: 0, leader: NO_NODE, ready: false };
   #abandonLeaving: (() => void) | null = null;
   #failed = false;
+  /** Whether the state in memory is no longer trusted, so that nothing derived from it may leave the node. */
+  #isHalted = false;
+  #unsubscribe: (() => void) | undefined;
   #isOutdated = false;
 
   constructor(init: BrokerNodeInit) {
@@ -109,6 +112,7 @@ export class BrokerNode {
       onFailure: (code, error) => this.#fail(code, error),
       onOutdated: () => this.#reportOutdated(),
     });
+    this.#unsubscribe = this.#ports.onViolation?.((error) => this.#fail("invariantViolated", error));
   }
 
   /** Second startup step: starts Raft. From now on the node accepts peer messages and ticks. */
@@ -128,8 +132,11 @@ export class BrokerNode {
   }
 
   /** Handles a peer request, possibly from a node that is not a member; see `PeerNetwork.ask`. */
-  onQuestion(request: Uint8Array, respond: (bytes: Uint8Array) => void): void {
+  onQuestion(request: Uint8Array, send: (bytes: Uint8Array) => void): void {
     if (this.#opened === null || !this.#opened.loop.running) return;
+    const respond = (bytes: Uint8Array) => {
+      if (!this.#isHalted) send(bytes);
+    };
     const { quorum, transactionAnswers, shareGroups, schemaLog, scrubber } = this.#opened;
     const isHandled =
       transactionAnswers.asked(request, respond) ||
@@ -141,7 +148,7 @@ export class BrokerNode {
   }
 
   onReplicationMessage(node: number, message: ReplicationMessage): void {
-    this.#opened?.replicas.onMessage(node, message);
+    if (!this.#isHalted) this.#opened?.replicas.onMessage(node, message);
   }
 
   onReplicationWritable(node: number): void {
@@ -225,6 +232,7 @@ export class BrokerNode {
       quotas: this.#quotas,
       signIn: authentication,
       requests: this.metrics.requests,
+      isHalted: () => this.#isHalted,
     };
     return new Session({ connection, handlers, requestBytesMax, timers, logger, allocate, ...shared });
   }
@@ -450,6 +458,7 @@ export class BrokerNode {
       const closeRaftLog = () =>
         raftLog.close((raftError) => {
           memory.close();
+          this.#unsubscribe?.();
           done(walError ?? raftError);
         });
       if (walError === null && !wal.namesPlaces) this.#allowDowngrade(closeRaftLog);
@@ -485,7 +494,17 @@ export class BrokerNode {
   #fail(code: BrokerErrorCode, error: Error): void {
     if (this.#failed) return;
     this.#failed = true;
+    this.#unsubscribe?.();
+    if (code === "invariantViolated" || code === "metadataFailed") this.#halt(error);
     this.#onFatal(new BrokerError(code, error.message, error));
+  }
+
+  /** Stops all writes and responses at once. An owner that embeds the node takes several turns to close it. */
+  #halt(error: Error): void {
+    this.#isHalted = true;
+    this.#opened?.wal.halt(error);
+    this.#opened?.raftLog.halt(error);
+    this.#opened?.loop.stop();
   }
 
   #open(): NodeAssembly {

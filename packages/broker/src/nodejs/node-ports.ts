@@ -1,5 +1,6 @@
 import { gunzipSync, gzipSync } from "node:zlib";
 import type { Decompression } from "@chronik/kafka-protocol";
+import { onViolation } from "@chronik/wal/internal";
 import { nodeAllocate, nodeClock, nodeDisk, nodeTimers } from "@chronik/wal/node";
 import type { BrokerPorts, Logger, PeerNetwork } from "../ports.ts";
 import { nodeHashing } from "./node-hashing.ts";
@@ -46,6 +47,7 @@ export function nodePorts(ports: Partial<BrokerPorts> = {}): BrokerPorts {
     gzip: gzipSync,
     hashing: nodeHashing,
     logger: stderrLogger,
+    onViolation,
     ...ports,
   };
 }

@@ -1,4 +1,5 @@
 import { errorCodes } from "@chronik/kafka-protocol";
+import { assert } from "@chronik/wal/internal";
 
 /** What an append waits for (`leader`: the local disk; `all`: the high watermark), and until when. */
 export interface AppendWait {
@@ -25,6 +26,13 @@ export interface AppendWaiter {
 export class AppendWaiters {
   #waiting: AppendWaiter[] = [];
 
+  readonly #safeEndOffset: () => number;
+
+  /** @param safeEndOffset Returns the offset below which records may be acknowledged, as a second opinion. */
+  constructor(safeEndOffset: () => number = () => Number.POSITIVE_INFINITY) {
+    this.#safeEndOffset = safeEndOffset;
+  }
+
   get count(): number {
     return this.#waiting.length;
   }
@@ -38,6 +46,10 @@ export class AppendWaiters {
     let count = 0;
     while (count < this.#waiting.length && this.#waiting[count]!.requiredOffset <= highWatermark) count++;
     if (count === 0) return;
+    const safeEndOffset = this.#safeEndOffset();
+    for (let at = 0; at < count; at++) {
+      assert(this.#waiting[at]!.requiredOffset <= safeEndOffset, "no record is acknowledged before it is durable");
+    }
     for (const waiter of this.#waiting.splice(0, count)) waiter.done(errorCodes.NONE);
   }
 
@@ -53,6 +65,7 @@ export class AppendWaiters {
 
   /** Fails all waiters, because this node no longer leads or its log has failed. */
   failAll(error: number): void {
+    assert(error !== errorCodes.NONE, "an uncommitted append ends with an error");
     const all = this.#waiting;
     this.#waiting = [];
     for (const waiter of all) waiter.done(error);

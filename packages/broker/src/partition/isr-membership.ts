@@ -1,6 +1,7 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
 import type { PartitionKey } from "@chronik/wal";
+import { assert } from "@chronik/wal/internal";
 import type { PartitionImage } from "../metadata/image.ts";
 import type { InSyncReplicas } from "./in-sync-replicas.ts";
 import type { LogStart } from "./log-start.ts";
@@ -88,6 +89,14 @@ export class IsrMembership {
   #propose(leadership: Leadership, isr: readonly NodeId[]): void {
     const partition = this.#partition;
     const { partitionEpoch } = partition.image;
+    assert(leadership.inSync.pending === null, "at most one ISR change is pending");
+    // The high watermark stays where it was if an accident, such as a restored backup, has shortened the log.
+    const committedOffset = Math.min(partition.highWatermark, partition.replica.logEndOffset);
+    for (const node of isr) {
+      const endOffset = leadership.inSync.endOffsetOf(node) ?? -1;
+      const isComplete = leadership.inSync.committed.includes(node) || endOffset >= committedOffset;
+      assert(isComplete, "a replica joins the ISR only with all committed records");
+    }
     leadership.inSync.propose(isr);
     const change = { key: partition.key, leaderEpoch: leadership.epoch, partitionEpoch, isr };
     this.#host.proposeIsr(change, (result) => {

@@ -1,6 +1,7 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
 import type { PartitionKey } from "@chronik/wal";
+import { assert } from "@chronik/wal/internal";
 import type { PartitionImage } from "../metadata/image.ts";
 import type { PartitionConfig, PartitionHost } from "./partition-host.ts";
 import type { ReplicaState } from "./replica-state.ts";
@@ -89,6 +90,7 @@ export class LogStart {
     const { key, replica, highWatermark } = this.#owner;
     const offset = Math.min(logStartOffset, highWatermark);
     if (offset <= replica.logStartOffset) return;
+    assert(offset <= this.#owner.highWatermark, "only committed records are deleted");
     SIMULATION: globalThis.chronikSometimes?.("records are deleted from the start of a log");
     replica.deleteBefore(offset, (error) => {
       if (error !== null) return this.#owner.fail(error);

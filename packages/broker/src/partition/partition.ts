@@ -1,6 +1,7 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
 import { type PartitionKey, WalError } from "@chronik/wal";
+import { assert, rethrowViolation } from "@chronik/wal/internal";
 import type { DeprecatedFailOptions } from "../deprecated-options.ts";
 import { neededInSync } from "../metadata/apply/eligible-replicas.ts";
 import { hasSameLeadership } from "../metadata/delta.ts";
@@ -58,9 +59,9 @@ export class Partition {
   readonly traffic: TopicTraffic;
   #config: PartitionConfig;
   readonly #host: PartitionHost;
-  readonly #appendWaiters = new AppendWaiters();
+  readonly #appendWaiters = new AppendWaiters(() => this.#highWatermark);
   /** Appends with acks=1, which wait for the local disk only. */
-  readonly #leaderWaiters = new AppendWaiters();
+  readonly #leaderWaiters = new AppendWaiters(() => this.replica.log.ackableEndOffset);
   readonly #fetchWaiters = new FetchWaiters<Partition>();
   readonly #unknownProducers: UnknownProducers;
   readonly #inDoubt = new InDoubtTransactions(this);
@@ -236,11 +237,14 @@ export class Partition {
     }
     const baseOffset = this.replica.logEndOffset;
     const endOffset = baseOffset + batch.recordCount;
+    assert(leadership.epoch === this.#image.leaderEpoch, "a leader appends only in its current epoch");
+    assert(baseOffset >= leadership.startOffset, "a leader's log never shrinks");
     try {
       this.replica.appendAsLeader(batch, leadership.epoch, (error) => this.#onDurable(error));
     } catch (error) {
       return this.#onAppendError(error);
     }
+    assert(this.replica.logEndOffset === endOffset, "a batch gets the offsets that its producer is told");
     this.#await(endOffset, wait, onCommitted);
     this.#host.appended(this.key, { baseOffset, endOffset, payload: batch.bytes });
     // Otherwise the durability callback does this.
@@ -374,6 +378,7 @@ export class Partition {
    * @param options `reported`: whether the metadata already records the failure. Default false.
    */
   fail(error: Error, options: { readonly reported?: boolean } & DeprecatedFailOptions = {}): void {
+    rethrowViolation(error);
     if (this.#fault !== null || isTransient(error)) return;
     const led = this.#leadership !== null;
     this.#fault = error;
@@ -491,6 +496,12 @@ export class Partition {
 
   #raiseHighWatermark(to: number): boolean {
     if (to <= this.#highWatermark) return false;
+    assert(this.#fault === null, "the high watermark of a failed log stays fixed");
+    assert(to <= this.replica.logEndOffset, "the high watermark is within the log");
+    if (this.#leadership !== null) {
+      assert(to <= this.replica.ackableEndOffset, "a leader commits only what is durable in its own log");
+      assert(!this.#underMinIsr(), "nothing is committed on fewer than min.insync.replicas replicas");
+    }
     this.#highWatermark = to;
     this.replica.committed(to);
     this.#fetchWaiters.wakeAll(this);

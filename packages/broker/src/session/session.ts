@@ -7,6 +7,7 @@ import {
   type RequestHeader,
   unsupportedApiVersions,
 } from "@chronik/kafka-protocol";
+import { rethrowViolation } from "@chronik/wal/internal";
 import type { Handler } from "../handlers/handler.ts";
 import { isFetchApi } from "../metrics/fetch-apis.ts";
 import type { RequestMeter } from "../metrics/request-meter.ts";
@@ -50,6 +51,8 @@ export interface SessionOptions {
   /** Shared by all sessions. Default: no quotas. */
   readonly quotas?: QuotaKeeper;
   readonly requests?: RequestMeter;
+  /** Whether the node has stopped because of a bug. The connection is then closed instead of responding. */
+  readonly isHalted?: () => boolean;
   /** Required if the connection uses SASL. */
   readonly signIn?: AuthenticationServices;
 }
@@ -183,6 +186,7 @@ export class Session implements ClientSession {
     try {
       work();
     } catch (error) {
+      rethrowViolation(error);
       if (!(error instanceof FrameError || error instanceof ProtocolError)) this.#logBug(error);
       this.#close((error as Error).message);
     }
@@ -323,6 +327,7 @@ export class Session implements ClientSession {
   #flush(): void {
     this.#flushScheduled = false;
     if (this.#closed) return;
+    if (this.#options.isHalted?.()) return this.#close("the node has stopped after a fatal error", true);
     const { requests } = this.#memory;
     const out: Uint8Array[] = [];
     let count = 0;

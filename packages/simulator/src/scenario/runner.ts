@@ -1,3 +1,4 @@
+import { onViolation } from "@chronik/wal/internal";
 import { Violation } from "../invariants/index.ts";
 import { deterministically, Marks } from "../world/index.ts";
 import type { FaultKind } from "./fault-plan.ts";
@@ -35,13 +36,21 @@ export function runPlan(plan: Plan, { trace = false, report = false }: RunOption
   const run = new Run(plan, { trace, report });
   const { queue } = run.world;
   let violation: Violation | null = null;
+  // A failed assertion is the cause of whatever follows it, and is not excused by a faulty disk.
+  let assertion = null as Violation | null;
+  const unsubscribe = onViolation(({ stack, message }) => {
+    assertion ??= new Violation("an assertion fails", stack ?? message);
+  });
   try {
     deterministically(() => marks.counting(() => run.execute()));
     requireNoFalseAlarm(plan, marks);
   } catch (error) {
     if (!(error instanceof Violation)) throw error;
     violation = error;
+  } finally {
+    unsubscribe();
   }
+  violation = assertion ?? violation;
   const violated = violation !== null && {
     violation: { name: violation.rule, detail: violation.detail, atMs: queue.nowMs },
   };

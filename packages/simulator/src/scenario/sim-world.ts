@@ -149,7 +149,7 @@ export class SimWorld {
     // A full disk may prevent a start, but a running node must survive it.
     const lacksSpaceToStart = machine.diskIsLimited && this.cluster.inspect(node) === null;
     const excused = machine.storageWasFaulty || lacksSpaceToStart || error.code === "replaced";
-    if (excused) return this.onGaveUp(node);
+    if (excused && error.code !== "invariantViolated") return this.onGaveUp(node);
     throw new Violation("a node exits with an unexpected fatal error", `node ${node}: ${error.stack ?? error.message}`);
   }
 }

@@ -1,4 +1,4 @@
-import { isShortage, type WalError } from "../errors.ts";
+import { assert, isShortage, type WalError } from "../errors.ts";
 import type { Journal } from "../journal/journal.ts";
 import type { JournaledLog } from "../log/journaled-log.ts";
 import {
@@ -267,12 +267,15 @@ export class Checkpointer {
     const { directory } = this.#init;
     if (this.#abandoned) return done(new Error("the checkpoint was stopped before all logs were synced"));
     const { entries } = noted;
+    const { durableSequence } = this.#init.journal;
     const covered: CheckpointEntry[] = [];
     const moved: [LogRecord, NotedEntry][] = [];
     let replayFrom = noted.uncovered;
     for (const record of new Set([...noted.records, ...this.#init.records()])) {
       const fresh = record.log.offline ? undefined : entries.get(record);
       const entry = fresh ?? record.entry;
+      assert((fresh?.sequence ?? 0) <= durableSequence + 1, "a checkpoint covers only durable frames");
+      assert((fresh?.sequence ?? record.neededFrom) >= record.neededFrom, "a log's checkpoint never goes back");
       if (fresh) moved.push([record, fresh]);
       if (entry) covered.push(entry);
       replayFrom = Math.min(replayFrom, fresh?.sequence ?? record.neededFrom);
@@ -287,6 +290,9 @@ export class Checkpointer {
         record.neededFrom = entry.sequence;
         record.changesCovered = entry.changes;
         record.log.replaceable.coverage.confirm();
+      }
+      for (const { neededFrom } of this.#init.records()) {
+        assert(neededFrom >= replayFrom, "the journal keeps the frames that a log still needs");
       }
       this.#init.journal.release(replayFrom, done);
     };

@@ -162,6 +162,7 @@ export class JournalFiles {
     this.#ready.shift();
     this.#spaceNeeded = 0;
     assert(next.number === this.#active.number + 1, "journal file numbers are contiguous");
+    assert(lastSequence >= (this.#filled.at(-1)?.lastSequence ?? 0), "journal files hold ascending frames");
     this.#active.file.close();
     const { number, sizeBytes } = this.#active;
     this.#filled.push({ number, sizeBytes, lastSequence });

@@ -293,6 +293,11 @@ export class Journal {
     this.#scheduleFlush();
   }
 
+  /** Fails the journal as a failed write does: nothing more becomes durable. Not a stable API. */
+  halt(cause: Error): void {
+    if (this.#state !== "closed") this.#fail(cause);
+  }
+
   /** Closes the files immediately without further writes, as if the process had been killed. For a failed startup. */
   abandon(): void {
     this.#state = "closed";
@@ -361,6 +366,7 @@ export class Journal {
     const bytesMax = this.#options.groupBytesMax;
     const { sequence, payloadBytes } = this.#queue[0]!;
     const groupBytes = FRAME_HEADER_BYTES + payloadBytes + GROUP_OVERHEAD_BYTES;
+    assert(sequence === this.#durableSequence + 1, "a group is written only after all earlier frames are durable");
     if (sequence === this.#fileStart && this.#files.position > 0) this.#files.roll(sequence - 1, groupBytes);
     if (this.#failure) return;
     let count = this.#encoder.choose(this.#queue, { bytesMax, spaceBytes: this.#files.spaceBytes });
@@ -443,9 +449,12 @@ export class Journal {
     if (isOutOfSpace(error)) return this.#postpone(position);
     if (error) return this.#fail(error);
     const group = this.#group;
+    assert(group[0]?.sequence === this.#durableSequence + 1, "frames become durable once, and in order");
     this.#group = [];
     this.#pendingBytes -= sizeOf(group);
     this.#durableSequence = group.at(-1)!.sequence;
+    const isIdle = this.#durableSequence === this.#lastSequence;
+    assert(isIdle === (this.#pendingBytes === 0), "bytes are pending exactly while a frame is not durable");
     // Start the next group first, so that the disk is busy while the callbacks run.
     this.#flush();
     for (const frame of group) frame.done(null);

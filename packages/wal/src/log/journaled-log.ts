@@ -1,4 +1,12 @@
-import { isOutOfDescriptors, isShortage, NotWrittenError, OffsetOutOfRangeError, WalError } from "../errors.ts";
+import {
+  assert,
+  isOutOfDescriptors,
+  isShortage,
+  NotWrittenError,
+  OffsetOutOfRangeError,
+  rethrowViolation,
+  WalError,
+} from "../errors.ts";
 import {
   createPayload,
   FRAME_APPEND,
@@ -254,6 +262,8 @@ export class JournaledLog implements OwnedLog {
       if (offset >= this.#logEndOffset) return this.#owner.journal.flushed(done);
       if (offset < this.#logStartOffset) throw new OffsetOutOfRangeError(offset, this);
       this.#catchUp();
+      // A failed write drops the queued batches, among which the offset may be.
+      this.#condition.requireOnline();
       const truncationOffset = this.replaceable.truncateAt(this.#onFiles((files) => files.batchStart(offset)));
       this.#logStartOffset = Math.min(this.#logStartOffset, truncationOffset);
       this.#epochs.truncateEnd(truncationOffset);
@@ -434,9 +444,13 @@ export class JournaledLog implements OwnedLog {
     if (this.#owner.journal.failure) throw this.#owner.journal.failure;
     this.#owner.journal.admit(sizeBytes);
     if (this.#files.blocked) this.#owner.admitBlocked(this, sizeBytes);
+    assert(frames[0]!.baseOffset === this.#logEndOffset, "an append starts at the log end offset");
     this.ahead.appended();
     for (const frame of frames) this.#epochs.assign(frame.leaderEpoch, frame.baseOffset);
-    this.#logEndOffset = frames[frames.length - 1]!.lastOffset + 1;
+    const last = frames[frames.length - 1]!;
+    assert(last.lastOffset >= this.#logEndOffset, "an append advances the log end offset");
+    assert(last.leaderEpoch === this.#epochs.last, "the last batch is of the log's latest leader epoch");
+    this.#logEndOffset = last.lastOffset + 1;
     const write = new WriteEffect(batches);
     const checksum = knownChecksum(this.home.context.framing, batches);
     this.#journal(FRAME_APPEND, buffers, { done, effect: null, write, checksum });
@@ -460,7 +474,8 @@ export class JournaledLog implements OwnedLog {
       // This may start a segment, which the next checkpoint must include.
       this.#changes++;
       return this.#files.writeAhead(batch, bytesMax);
-    } catch {
+    } catch (error) {
+      rethrowViolation(error);
       // The append will hit the same error and report it.
       return false;
     }
@@ -497,6 +512,7 @@ export class JournaledLog implements OwnedLog {
   #durable(error: Error | null): void {
     const flight = this.#inFlight.land();
     if (error === null) {
+      assert(flight.endOffset <= this.#logEndOffset, "the durable end offset is within the log");
       if (flight.effect !== null) this.#files.durable(flight.effect, () => this.#advance());
       if (flight.endOffset > this.#durableEndOffset) this.#durableEndOffset = flight.endOffset;
     }
@@ -537,6 +553,7 @@ export class JournaledLog implements OwnedLog {
     try {
       work();
     } catch (error) {
+      rethrowViolation(error);
       this.home.context.defer(() => done(error as Error));
     }
   }

@@ -215,6 +215,7 @@ export class LogFiles implements EffectExecutor {
 
   /** @internal */
   perform(effect: DestructiveEffect): void {
+    assert(effect.durable, "files are changed destructively only after the journal has the operation");
     if (effect.kind === "create") {
       this.#store = this.#owner.createStore(effect.offset);
     } else if (effect.kind === "delete") {

@@ -12,7 +12,7 @@
 
 import type { Entry, HardState, LogMirror, LogReader, LogWrite, RaftLog, Snapshot } from "@chronik/raft-core";
 import { type DirectoryOption, directoryOf } from "../directory-option.ts";
-import { WalError } from "../errors.ts";
+import { assert, WalError } from "../errors.ts";
 import { Journal } from "../journal/journal.ts";
 import type { JournalOptions } from "../journal/options.ts";
 import type { Defer, Disk, Timers } from "../ports.ts";
@@ -112,6 +112,10 @@ export class DurableRaftLog implements RaftLog {
   }
 
   append(write: LogWrite, done: (error: Error | null) => void): void {
+    const stored = this.#mirror.hardState();
+    const { term, vote } = write.hardState ?? stored;
+    assert(term >= stored.term, "the stored Raft term never decreases");
+    assert(term > stored.term || stored.vote === 0 || vote === stored.vote, "a stored vote lasts for its term");
     this.#mirror.write(write);
     const end = this.#end();
     const written = (error: Error | null) => {
@@ -151,6 +155,11 @@ export class DurableRaftLog implements RaftLog {
   close(done: (error: Error | null) => void): void {
     this.#closing = true;
     this.#journal.close(done);
+  }
+
+  /** Makes nothing more durable. After a bug; not a stable API. */
+  halt(cause: Error): void {
+    this.#journal.halt(cause);
   }
 
   /** Closes the files immediately. For a failed startup. */

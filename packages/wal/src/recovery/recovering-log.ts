@@ -1,4 +1,4 @@
-import { assert, CorruptionError, isOutOfSpace, isShortage, WalError } from "../errors.ts";
+import { CorruptionError, isOutOfSpace, isShortage, rethrowViolation, WalError } from "../errors.ts";
 import { FRAME_APPEND, FRAME_START, FRAME_STORED, FRAME_TRUNCATE, readOffsetPayload } from "../frames.ts";
 import type { JournalFrame } from "../journal/scan.ts";
 import { splitBatches } from "../log/batches.ts";
@@ -105,7 +105,7 @@ export class RecoveringLog {
       this.#finishRetaining();
       if (this.#adoption === null) this.#keepUnknown(startsOver);
       if (!startsOver) {
-        assert(this.plan.entry !== null, "a log is in the checkpoint or was created after it");
+        if (this.plan.entry === null) throw new Error("the log is neither in the checkpoint nor created after it");
         for (const replacement of this.plan.replacements) {
           SIMULATION: globalThis.chronikSometimes?.("recovery finishes a replacement of segments");
           finishReplacement(this.#home, replacement);
@@ -262,7 +262,8 @@ export class RecoveringLog {
   #shouldSkip(target: ReplayTarget, baseOffset: number): boolean {
     const endOffset = this.#deletedTo ?? target.endOffset;
     if (baseOffset === endOffset) return false;
-    assert(baseOffset > endOffset, "the journal continues at or after the end of the segments");
+    // Not an assertion: files that were restored from different points in time can cause this.
+    if (baseOffset < endOffset) throw new Error("the journal continues before the end of the segments");
     SIMULATION: globalThis.chronikSometimes?.("recovery skips appends that a truncation removes");
     this.#awaitsTruncation = true;
     return true;
@@ -351,6 +352,7 @@ export class RecoveringLog {
     try {
       work();
     } catch (error) {
+      rethrowViolation(error);
       if (isShortage(error)) throw error;
       this.#target?.store?.close();
       this.#target = null;

@@ -1,7 +1,8 @@
-import { WalError } from "../errors.ts";
+import { rethrowViolation, WalError } from "../errors.ts";
 
-/** Converts a value thrown by a log to an Error. */
+/** Converts a value thrown by a log to an Error. Rethrows a failed assertion. */
 export function asError(thrown: unknown): Error {
+  rethrowViolation(thrown);
   return thrown instanceof Error
     ? thrown
     : new WalError("partitionOffline", "the log threw a value that is not an Error", thrown);

@@ -161,6 +161,7 @@ export class ReplicationSink {
       return;
     }
     if (follow.phase === "subscribing") this.#accepted(follow);
+    assert(follow.phase === "streaming", "a follower appends only after its log has matched the leader's");
     follow.leaderHighWatermark = Math.max(follow.leaderHighWatermark, message.highWatermark);
     follow.leaderLogStartOffset = Math.max(follow.leaderLogStartOffset, message.logStartOffset);
     if (message.payload.byteLength === 0) follow.failures = 0;

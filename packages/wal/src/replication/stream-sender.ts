@@ -1,3 +1,4 @@
+import { assert } from "../errors.ts";
 import type { BatchReader, BatchRun } from "./batch-reader.ts";
 import type { FollowerStream } from "./follower-stream.ts";
 import type { SourceLimits } from "./limits.ts";
@@ -221,6 +222,7 @@ export class StreamSender {
   }
 
   #send(subscription: Subscription, leading: Leading, payload: Uint8Array): boolean {
+    assert(subscription.leaderEpoch === leading.leaderEpoch, "a follower is served only in the leader's epoch");
     const { topicId, partition } = subscription;
     const message: Batches = {
       kind: "batches",

@@ -17,7 +17,10 @@ export class CoordinatorError extends Error {
   }
 }
 
-/** Enabled in production: a coordinator with inconsistent state must stop assigning partitions. */
+/**
+ * Checks a classic group's membership. Unlike `assert`, it fails only the request or the load, not the node: groups are
+ * also built from stored records that another program may have written.
+ */
 export function invariant(condition: boolean, message: string): asserts condition {
   if (!condition) throw new CoordinatorError("INVARIANT_VIOLATED", message);
 }

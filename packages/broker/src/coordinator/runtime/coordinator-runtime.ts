@@ -1,4 +1,5 @@
 import { errorCodes } from "@chronik/kafka-protocol";
+import { assert, rethrowViolation } from "@chronik/wal/internal";
 import type { CoordinatorKind, CoordinatorShard } from "./coordinator-kind.ts";
 import { partitionOfKey } from "./partition-of-key.ts";
 import type { CoordinatorDirectory, LedPartition, RuntimePorts } from "./ports.ts";
@@ -90,6 +91,7 @@ export class CoordinatorRuntime<Stored, State extends ShardState<Stored>, Shard 
   #loaded(at: LedPartition, outcome: LoadOutcome<State>): void {
     if (outcome.kind === "lost") return this.resigned(at.partition);
     if (outcome.kind === "failed") return this.#failed(at, outcome.error);
+    assert(this.#slots.get(at.partition)?.at === at, "a shard becomes active only in the epoch that loaded it");
     const { state } = outcome;
     const { log, timers, clock } = { ...this.#ports, ...this.#ports.writing };
     const onLost = () => this.#lost(at);
@@ -98,6 +100,7 @@ export class CoordinatorRuntime<Stored, State extends ShardState<Stored>, Shard 
       const shard = this.#kind.makeShard({ at, state, writer, onLost });
       this.#slots.set(at.partition, { at, state: "active", shard, writer });
     } catch (error) {
+      rethrowViolation(error);
       this.#failed(at, error instanceof Error ? error : new Error(String(error)));
     }
   }

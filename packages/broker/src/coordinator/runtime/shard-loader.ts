@@ -1,4 +1,5 @@
 import { errorCodes } from "@chronik/kafka-protocol";
+import { rethrowViolation } from "@chronik/wal/internal";
 import { isCorruptBatch } from "../../partition/log-failure.ts";
 import type { Logger, Timers } from "../../ports.ts";
 import type { CoordinatorKind, CoordinatorShard } from "./coordinator-kind.ts";
@@ -74,6 +75,7 @@ export class ShardLoader<Stored, State extends ShardState<Stored>> {
       atEnd = this.#offset >= this.#log.logEndOffset(this.#at.partition);
     } catch (error) {
       if (isCorruptBatch(error)) return void this.#timers.set(REPAIR_WAIT_MS, () => this.#step());
+      rethrowViolation(error);
       const failure = error instanceof Error ? error : new Error(String(error));
       return this.#finish({ kind: "failed", error: failure });
     }

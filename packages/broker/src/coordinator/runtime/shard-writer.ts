@@ -1,5 +1,6 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { TimerHandle } from "@chronik/wal";
+import { assert } from "@chronik/wal/internal";
 import type { TransactionEnd } from "../../partition/transaction-end.ts";
 import type { Clock, Timers } from "../../ports.ts";
 import { APPEND_TIMEOUT_MS, APPENDS_IN_FLIGHT_MAX } from "./limits.ts";
@@ -16,6 +17,9 @@ type Done = (error: number) => void;
 
 /** Records or a transaction marker. */
 interface Entry<Stored> {
+  /** Position among this writer's appends. */
+  readonly sequence: number;
+  isApplied: boolean;
   readonly records: readonly Stored[];
   readonly producer: TransactionalProducer | null;
   readonly end: TransactionEnd | null;
@@ -55,6 +59,8 @@ export class ShardWriter<Stored> {
   #inDoubt: Entry<Stored>[] = [];
   #timeout: TimerHandle | null = null;
   #closed = false;
+  #lastSequence = 0;
+  #appliedSequence = 0;
 
   /** `onLost` is called at most once, if the log reports loss of leadership or a storage failure. */
   constructor(options: {
@@ -81,7 +87,7 @@ export class ShardWriter<Stored> {
    * encoded.
    */
   append(records: readonly Stored[], done: Done, producer?: VerifiedProducer): void {
-    const entry = { records, producer: producer ?? null, end: null };
+    const entry = { sequence: ++this.#lastSequence, isApplied: false, records, producer: producer ?? null, end: null };
     this.#append(entry, done, () => {
       const encoded = records.map(this.#encode);
       return (onResult) => this.#log.append(this.#at, encoded, onResult, producer);
@@ -90,7 +96,7 @@ export class ShardWriter<Stored> {
 
   /** Appends a transaction marker. `done` is as in {@link append}. */
   appendEnd(end: TransactionEnd, done: Done): void {
-    const entry = { records: [], producer: null, end };
+    const entry = { sequence: ++this.#lastSequence, isApplied: false, records: [], producer: null, end };
     this.#append(entry, done, () => (onResult) => this.#log.appendEnd(this.#at, end, onResult));
   }
 
@@ -199,7 +205,11 @@ export class ShardWriter<Stored> {
     for (const entry of this.#inDoubt.splice(0, count)) this.#apply(entry);
   }
 
-  #apply({ records, producer, end }: Entry<Stored>): void {
+  #apply(entry: Entry<Stored>): void {
+    const { sequence, records, producer, end } = entry;
+    assert(sequence > this.#appliedSequence, "coordinator records are applied once, in log order");
+    this.#appliedSequence = sequence;
+    entry.isApplied = true;
     if (end !== null) this.#state.applyEnd(end);
     for (const record of records) this.#state.apply(record, producer);
   }
@@ -207,7 +217,8 @@ export class ShardWriter<Stored> {
 
 /** Calls each callback at most once. A result that arrives after a timeout only affects the state. */
 function complete(append: Append<unknown>, errors: { done: number; settled: number }): void {
-  const { done, settled } = append;
+  const { done, settled, entry } = append;
+  assert(errors.done !== errorCodes.NONE || entry.isApplied, "a coordinator acknowledges only committed records");
   append.done = null;
   append.settled = [];
   done?.(errors.done);

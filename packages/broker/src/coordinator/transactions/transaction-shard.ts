@@ -20,6 +20,7 @@ import {
 import type { TransactionState } from "./transaction-state.ts";
 import {
   type AddRequest,
+  assertTransition,
   completed,
   type Decision,
   decideAdd,
@@ -226,6 +227,7 @@ export class TransactionShard implements CoordinatorShard {
 
   /** Calls `done` with the log's error code. */
   #write(id: string, value: TransactionMetadata | null, done: (error: number) => void): void {
+    assertTransition(this.#busy.get(id) ?? this.#state.transactions.get(id), value);
     this.#writer.append([{ transactionalId: id, value }], (error) => {
       if (this.#busy.get(id) === value) this.#busy.delete(id);
       if (error !== errorCodes.NONE) this.#failed.add(id);

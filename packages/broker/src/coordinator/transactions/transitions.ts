@@ -5,7 +5,9 @@
  * The protocol is Kafka's: KIP-98, fencing as in KIP-360, and from `transaction.version` 2 on KIP-890, which bumps the
  * epoch at the end of each transaction.
  */
+
 import { errorCodes } from "@chronik/kafka-protocol";
+import { assert } from "@chronik/wal/internal";
 import type { TopicPartition } from "../delivery/ports.ts";
 import {
   EPOCH_MAX,
@@ -213,6 +215,19 @@ export function decideFence(transactionVersion: number, situation: Situation): D
  */
 export function leadershipCheck<State extends TransactionMetadata | null>(current: State): State {
   return current && { ...current };
+}
+
+/** Asserts that a record may follow the last one of its id. Null is a tombstone. */
+export function assertTransition(from: TransactionMetadata | undefined, to: TransactionMetadata | null): void {
+  if (from === undefined) return;
+  assert(to !== null, "only expiration removes a transactional id");
+  // A new producer id starts at epoch 0, and after a metadata rollback it may equal the old one.
+  const isNewProducer = to.producerId !== from.producerId || to.producerEpoch === 0;
+  assert(isNewProducer || to.producerEpoch >= from.producerEpoch, "a producer epoch never decreases");
+  if (to.status === from.status) return;
+  assert(from.status !== "Ongoing" || isEnding(to), "an open transaction ends only with markers");
+  assert(from.status !== "PrepareCommit" || to.status === "CompleteCommit", "a decision to commit is final");
+  assert(from.status !== "PrepareAbort" || to.status === "CompleteAbort", "a decision to abort is final");
 }
 
 /** Returns the state that follows PrepareCommit or PrepareAbort once all markers are written. */
