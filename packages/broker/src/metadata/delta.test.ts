@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { imageDelta, mayHideRemoval } from "./delta.ts";
+import { hasSameLeadership, imageDelta, mayHideRemoval } from "./delta.ts";
 import { EMPTY_IMAGE } from "./image.ts";
 import { PersistentMap } from "./persistent-map.ts";
 import { createTopic, TestCluster, TOPIC_ID } from "./testing/cluster.ts";
@@ -94,5 +94,39 @@ describe("mayHideRemoval", () => {
 
   it("is false after any number of changes within a leader epoch", () => {
     expect(afterChanges((cluster) => [cluster.changeIsr(1, 2), cluster.changeIsr(1)])).toBe(false);
+  });
+});
+
+describe("hasSameLeadership", () => {
+  function afterChanges(featureLevel: number, change: (cluster: TestCluster) => void): boolean {
+    const cluster = new TestCluster().register(1, 2, 3).topicOn(1, 2, 3);
+    cluster.image = { ...cluster.image, featureLevel };
+    const before = cluster.partition();
+    change(cluster);
+    expect(cluster.partition().leader).toBe(before.leader);
+    expect(decodeSnapshot(encodeSnapshot(cluster.image)).topics.get(TOPIC_ID)).toEqual(cluster.topic());
+    return hasSameLeadership(before, cluster.partition());
+  }
+  const twoBumps = (cluster: TestCluster) => [cluster.fail(3), cluster.reassign(1, 2)];
+
+  it("is true after any number of epochs under one leader", () => {
+    expect(afterChanges(LEVELS.safeOperations, twoBumps)).toBe(true);
+  });
+
+  it("is false if another node has led in between", () => {
+    const leadAgain = (cluster: TestCluster) => {
+      cluster.fail(3);
+      cluster.fence(1);
+      cluster.unfence(1);
+      cluster.changeIsr(1, 2);
+      cluster.fence(2);
+      cluster.reassign(1, 2);
+    };
+    expect(afterChanges(LEVELS.safeOperations, leadAgain)).toBe(false);
+  });
+
+  it("is true only for consecutive epochs below the feature level", () => {
+    expect(afterChanges(LEVELS.shareGroups, (cluster) => cluster.fail(3))).toBe(true);
+    expect(afterChanges(LEVELS.shareGroups, twoBumps)).toBe(false);
   });
 });

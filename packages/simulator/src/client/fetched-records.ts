@@ -8,8 +8,11 @@ import {
   readBatches,
   verifyBatchCrc,
 } from "@chronik/kafka-protocol";
+import { RUN_LENGTH_CODEC } from "../cluster/run-length-codec.ts";
 import type { PolledRecord } from "../history/operation.ts";
 import { recordText } from "./record-text.ts";
+
+const DECODING = { compression: RUN_LENGTH_CODEC };
 
 /** One partition of a fetch response. */
 export interface FetchPartitionData {
@@ -59,7 +62,7 @@ export class FetchedRecords {
           this.#report("corrupt-batch", describeBatch(response, { end, header, fromOffset }));
         }
         if (!aborted.hides(header, bytes!, position)) {
-          for (const { offset, key, value, timestamp, headers } of decodeRecords(bytes!, position)) {
+          for (const { offset, key, value, timestamp, headers } of decodeRecords(bytes!, position, DECODING)) {
             if (offset < fromOffset) continue;
             const record = { offset, key: recordText(key), value: recordText(value) ?? "", timestamp };
             const texts = headers.map((each) => [each.key, recordText(each.value) ?? ""]);

@@ -10,7 +10,7 @@
  * - {@link GroupMember} (classic protocol) and {@link ConsumerGroupMember} (KIP-848) consume in a group. A member that
  *   restarts after `kill` or `stop` is a new object with a new `id`.
  * - {@link ShareWorker} consumes in a share group (KIP-932), which {@link ShareAdmin} configures and resets.
- *   {@link TopicRecreator} writes to a topic that it keeps deleting and creating again.
+ *   {@link JobProducer} writes to a topic that it keeps deleting and creating again.
  * - {@link Admin} manages topics, and {@link Mover} reassigns partitions.
  * - {@link LogReader}, {@link OffsetsReader} and {@link TimeReader} collect the final state for the checks at the end
  *   of a run.
@@ -27,10 +27,10 @@ export { OffsetsReader, type OffsetsReaderOptions } from "./offsets-reader.ts";
 export type { ClientOptions, ClientProcess, ClientTime, Dialer, Endpoint, VersionCaps } from "./ports.ts";
 export { Producer, type ProducerOptions } from "./producer.ts";
 export type { EpochBump } from "./producer-identity.ts";
+export { JobProducer } from "./share/job-producer.ts";
 export { ShareAdmin } from "./share/share-admin.ts";
 export type { ShareFetchOptions } from "./share/share-session.ts";
 export { type HandlerOptions, ShareWorker } from "./share/share-worker.ts";
-export { TopicRecreator } from "./share/topic-recreator.ts";
 export { TableWriter, type TableWriterOptions } from "./table-writer.ts";
 export { TimeReader } from "./time-reader.ts";
 export { TransactionalProducer, type TransactionalProducerOptions } from "./transactions/transactional-producer.ts";

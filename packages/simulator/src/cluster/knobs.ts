@@ -19,7 +19,7 @@ export interface ClusterKnobs {
   readonly broker?: Partial<BrokerOptions>;
   /** Default {@link SMALL_STORAGE}. */
   readonly storage?: StorageTuning;
-  /** Default: a compressed batch fails the run. */
+  /** Default: the codec in `run-length-codec.ts`. */
   readonly codecs?: Pick<BrokerPorts, "decompression" | "gzip">;
   readonly peerLimits?: Partial<PeerNetworkLimits>;
   /** Default: 0.5 to 1.5 ms. */

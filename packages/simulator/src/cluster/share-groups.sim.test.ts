@@ -1,5 +1,6 @@
 import {
   acknowledgeTypes,
+  alterPartitionReassignments,
   alterShareGroupOffsets,
   errorCodes,
   findCoordinator,
@@ -13,7 +14,8 @@ import { hostOf } from "./addresses.ts";
 import { TestClient } from "./testing/test-client.ts";
 import { TestCluster } from "./testing/test-cluster.ts";
 
-it("a deposed leader does not deliver a record whose acknowledgement its successor has confirmed", () => {
+/** Starts three nodes with two records in `jobs`, which the group `workers` reads from the start. */
+function setUp() {
   const world = new TestCluster({ seed: 1 });
   world.startAll();
   const client = new TestClient(world);
@@ -36,6 +38,51 @@ it("a deposed leader does not deliver a record whose acknowledgement its success
     expect(response.errorCode).toBe(0);
     return response.responses[0]?.partitions[0];
   };
+  return { world, client, groupId, topicId, fetch };
+}
+
+it("locks, sessions and pending acknowledgements outlast the removal of followers from all partitions", () => {
+  const { world, client, groupId, topicId, fetch } = setUp();
+  const leader = client.leader("jobs", 0)!;
+  expect(fetch(leader, "a", 0, 2)?.acquiredRecords).toMatchObject([{ firstOffset: 0, lastOffset: 1 }]);
+  const topicsOf = () => [...world.cluster.inspect(leader)!.metadata.image.topics.values()];
+  const before = topicsOf();
+  expect(before.map(({ name }) => name).sort()).toEqual(["__consumer_offsets", "__share_group_state", "jobs"]);
+  const removeFollowers = (keptCount: number) => {
+    const topics = before.map(({ name, partitions }) => ({
+      name,
+      partitions: partitions.map(({ partition: partitionIndex, leader: id, replicas }) => {
+        return { partitionIndex, replicas: [id, ...replicas.filter((other) => other !== id).slice(0, keptCount)] };
+      }),
+    }));
+    return client.send(leader, alterPartitionReassignments, { timeoutMs: 5000, topics });
+  };
+  const accept = (offset: number) => {
+    const acknowledgementBatches = [
+      { firstOffset: offset, lastOffset: offset, acknowledgeTypes: [acknowledgeTypes.accept] },
+    ];
+    const topics = [{ topicId, partitions: [{ partitionIndex: 0, acknowledgementBatches }] }];
+    const body = { groupId, memberId: "a", shareSessionEpoch: offset + 1, topics };
+    return client.ask(leader, shareAcknowledge, body)?.responses[0]?.partitions[0]?.errorCode;
+  };
+
+  const removal = removeFollowers(1);
+  expect(accept(0)).toBe(errorCodes.NONE);
+  world.until(() => removal.settled);
+  removeFollowers(0);
+  world.eventually(() =>
+    topicsOf().every(({ partitions }) => partitions.every(({ replicas }) => replicas.length === 1)),
+  );
+  expect(topicsOf().find(({ name }) => name === "jobs")!.partitions).toMatchObject([
+    { leader, leaderEpoch: 2, leaderSinceEpoch: 0 },
+  ]);
+  expect(fetch(leader, "b", 0, 2)?.acquiredRecords).toBeUndefined();
+  expect(accept(1)).toBe(errorCodes.NONE);
+  expect(world.fatal).toEqual([]);
+});
+
+it("a deposed leader does not deliver a record whose acknowledgement its successor has confirmed", () => {
+  const { world, client, groupId, topicId, fetch } = setUp();
   const old = client.leader("jobs", 0)!;
   expect(fetch(old, "a", 0, 1)?.acquiredRecords).toMatchObject([{ firstOffset: 0, lastOffset: 0 }]);
 

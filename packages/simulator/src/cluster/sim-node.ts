@@ -11,6 +11,7 @@ import { hostOf, KAFKA_PORT, LISTENER, peerAddressOf } from "./addresses.ts";
 import { ClientListener } from "./client-listener.ts";
 import { openDataDir, renewDirectoryId } from "./data-dir.ts";
 import { type ClusterKnobs, defaultOptions, SMALL_STORAGE } from "./knobs.ts";
+import { runLengthPorts } from "./run-length-codec.ts";
 
 /** As in the server: how long the broker may take to hand off its leaderships and to flush. */
 const SHUTDOWN_MS_MAX = 10_000;
@@ -106,7 +107,7 @@ export class SimNode implements Program {
         logger,
         ...(onEvent !== undefined && { onEvent }),
         network: this.network,
-        ...(knobs.codecs ?? { decompression: NO_DECOMPRESSION, gzip: noGzip }),
+        ...(knobs.codecs ?? runLengthPorts(timers)),
       },
       options: {
         ...options,
@@ -261,14 +262,3 @@ export class SimNode implements Program {
     });
   }
 }
-
-/** No simulated client compresses. */
-const noGzip = (): Uint8Array => {
-  throw new Error("no simulated client compresses");
-};
-
-const NO_DECOMPRESSION = {
-  decompress: (codec: string): Uint8Array => {
-    throw new Error(`no simulated client compresses with ${codec}`);
-  },
-};

@@ -26,6 +26,11 @@ export interface DeadLetter {
   readonly value: string;
 }
 
+export interface ShareLog extends FinalLog, SharePartition {
+  /** Whether the partition was added after the group had begun to consume its topic. Default false. */
+  readonly isAdded?: boolean;
+}
+
 /** A share group's settings, and its state after it has drained. */
 export interface ShareEvidence {
   readonly group: string;
@@ -35,7 +40,7 @@ export interface ShareEvidence {
   readonly readCommitted: boolean;
   readonly offsetReset: "earliest" | "latest";
   /** The partitions that exist at the end, as the group's isolation level shows them. */
-  readonly logs: readonly (FinalLog & SharePartition)[];
+  readonly logs: readonly ShareLog[];
   /** Null if the group has no dead-letter topic. */
   readonly deadLetters: { readonly copiesRecords: boolean; readonly letters: readonly DeadLetter[] } | null;
 }

@@ -211,3 +211,8 @@ describe("a record", () => {
     expect(delivered().acknowledge("a", "reject", "ok", 1).anomalies(deleted)).toEqual([]);
   });
 });
+
+test("`latest` excuses the records before the first delivery, except in an added partition", () => {
+  const skipped = (isAdded: boolean) => new Story().anomalies({ offsetReset: "latest", logs: [{ ...LOG, isAdded }] });
+  expect([skipped(false), skipped(true)]).toEqual([[], ["lost-record"]]);
+});

@@ -91,7 +91,7 @@ function excessDelivery(facts: OffsetFacts, { deliveryLimit }: ShareFacts): Anom
     }
     const same = facts.deliveries.filter((each) => inSameEpoch(delivery, each) && each.deliveryCount === deliveryCount);
     if (same.length > 1) {
-      return anomaly("excess-delivery", facts, `had the delivery count ${deliveryCount} twice in one leader epoch`);
+      return anomaly("excess-delivery", facts, `had the delivery count ${deliveryCount} twice under one leader`);
     }
   }
   return [];
@@ -159,8 +159,9 @@ function unfinishedRecords(share: ShareFacts, evidence: Evidence): Anomaly[] {
   return share.logs.flatMap((log) => {
     const isOfLog = ({ topicId, partition }: { topicId: string; partition: number }) =>
       topicId === log.topicId && partition === log.partition;
-    // With `latest`, only the first delivery shows where the group began.
-    const seen = share.offsetReset === "latest" ? [...offsets.values()].filter(isOfLog) : [{ offset: 0 }];
+    // With `latest`, only the first delivery shows where the group began. An added partition begins at 0.
+    const seen =
+      share.offsetReset === "latest" && !log.isAdded ? [...offsets.values()].filter(isOfLog) : [{ offset: 0 }];
     const startOffset = startOffsets?.[log.partition] ?? Math.min(...seen.map(({ offset }) => offset));
     const lostCount = share.lostFetches.filter(({ partitions }) => partitions.some(isOfLog)).length;
     const unfinished = log.records.flatMap((record) => {

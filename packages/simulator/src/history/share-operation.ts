@@ -20,7 +20,10 @@ export interface Acquisition extends SharePartition {
   readonly ranges: readonly AcquiredRange[];
   /** The records in the ranges. Markers and compacted offsets have none. */
   readonly records: readonly PolledRecord[];
-  /** The epoch in which the node led the partition throughout the request; null if its leadership changed. */
+  /**
+   * The first epoch of the leadership that lasted throughout the request; null if there was none. It stays the same when
+   * the epoch is bumped under the same leader.
+   */
   readonly leaderEpoch: number | null;
 }
 

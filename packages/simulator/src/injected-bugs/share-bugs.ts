@@ -61,7 +61,41 @@ const BUGS: readonly Omit<InjectedBug, "package">[] = [
     file: "coordinator/groups/share/partition-states.ts",
     find: "const topicId = topics.idOf(topic);",
     replace: "const topicId = [...this.names].find(([, name]) => name === topic)?.[0] ?? topics.idOf(topic);",
-    also: [{ find: "for (const topicId of deleted) this.#forget(topicId);", replace: "" }],
+    also: [
+      {
+        find: "for (const [topicId, name] of this.#deletedTopics()) {",
+        replace: "for (const [topicId, name] of new Map<TopicId, string>()) {",
+      },
+    ],
+  },
+  {
+    name: "an added partition starts where the reset policy says (KAFKA-20742)",
+    find: "startOffset: isAdded(key) ? 0 : -1",
+    replace: "startOffset: -1",
+  },
+  {
+    name: "an epoch bump under the same leader ends all locks",
+    find: "if (!leads || !hasSameLeadership(before, image))",
+    replace: "if (!leads || before.leaderEpoch !== image.leaderEpoch)",
+  },
+  {
+    name: "locks outlast an image that hides another leader",
+    find: "return (after.leaderSinceEpoch ?? after.leaderEpoch) <= before.leaderEpoch + 1;",
+    replace: "return true;",
+    test: {
+      file: "packages/broker/src/share/delivery/share-partition.test.ts",
+      name: "closes if another node may have led in skipped epochs",
+    },
+  },
+  {
+    name: "a dead letter must fit the size limit of its topic",
+    find: "produceHandler(services, NO_TRANSACTIONS, deadLetterSizeLimits)",
+    replace: "produceHandler(services, NO_TRANSACTIONS)",
+  },
+  {
+    name: "a dead letter of a compressed job is not compressed",
+    find: 'if (codec === "none" || recompressor === undefined)',
+    replace: "if (plain.length > 0 || recompressor === undefined)",
   },
   {
     name: "the end of a session releases the locks of all members",

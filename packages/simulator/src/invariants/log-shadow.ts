@@ -12,6 +12,7 @@ import {
   verifyBatchCrc,
 } from "@chronik/kafka-protocol";
 import type { EpochStart, PartitionLog, SegmentRange } from "@chronik/wal";
+import { RUN_LENGTH_CODEC } from "../cluster/run-length-codec.ts";
 import { directoryOf, type ObservedDisk, UNSEEN_DISK } from "./observed.ts";
 
 /** The fields that identify a batch. */
@@ -295,7 +296,7 @@ function textOfBytes(bytes: Uint8Array): string {
 const NO_RECORDS: readonly ShadowRecord[] = [];
 
 function recordsAt(bytes: Uint8Array, position: number): ShadowRecord[] {
-  return decodeRecords(bytes, position).map(({ offset, key, value }) => ({
+  return decodeRecords(bytes, position, { compression: RUN_LENGTH_CODEC }).map(({ offset, key, value }) => ({
     offset,
     key: key && textOfBytes(key),
     value: value && `${value.length}:${textOfBytes(value.subarray(0, VALUE_BYTES_SHOWN))}`,

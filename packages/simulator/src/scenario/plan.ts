@@ -178,10 +178,16 @@ export interface SharePlan extends ShareFetchOptions, HandlerOptions {
   readonly readCommitted: boolean;
   readonly offsetReset: "earliest" | "latest";
   /**
-   * With `recreateTopic`, the group also consumes a topic that is deleted and created again. With the other values
-   * except `none`, the workers stop halfway through the faults, an operator resets the group, and they start again.
+   * With `recreateTopic`, the group also consumes a topic that is deleted and created again, and with
+   * `addPartitions`, one that grows. With the other values except `none`, the workers stop halfway through the faults,
+   * an operator resets the group, and they start again.
    */
-  readonly operator: "none" | "recreateTopic" | "alterOffsets" | "deleteOffsets" | "deleteGroup";
+  readonly operator: "none" | "recreateTopic" | "addPartitions" | "alterOffsets" | "deleteOffsets" | "deleteGroup";
+  /**
+   * If set, the group also consumes jobs that barely fit their topic, and this is the dead-letter topic's size limit.
+   * Not for a group that is reset.
+   */
+  readonly deadLetterBytesMax?: number;
 }
 
 export interface AdminPlan {

@@ -256,7 +256,7 @@ export class Run {
       topic === TOPIC && this.world.invariants.replicas.isDiscarded({ topicId: this.#topicId!, partition }, offset);
     const { compacted } = this.#plan.knobs;
     const configsAtEnd = new Map(topics.map(({ name, configs }) => [name, configs]));
-    const share = this.#shareGroup?.evidence({ logs, committedLogs }, (topic) => this.#readUnrecorded(topic));
+    const share = this.#shareGroup?.evidence({ logs, committedLogs }, (...what) => this.#readUnrecorded(...what));
     const atEnd = { logs, committedLogs, topicsAtEnd, configsAtEnd, share };
     const anomalies = checkHistory({
       history: this.history,
@@ -306,11 +306,11 @@ export class Run {
   }
 
   /** Reads a topic whose writes are not in the history. Its reads must not be either, or they would be anomalies. */
-  #readUnrecorded(topic: string): FinalLog {
+  #readUnrecorded(topic: string, partitions: number): readonly FinalLog[] {
     const history = new History(this.world.queue);
-    const [log] = this.#read(`reader of ${topic}`, { topic, partitions: 1, history });
+    const logs = this.#read(`reader of ${topic}`, { topic, partitions, history });
     for (const { process, name, detail } of history.of("report")) this.history.report(process, name, detail);
-    return log!;
+    return logs;
   }
 
   #read(

@@ -1,5 +1,5 @@
 import { errorCodes } from "@chronik/kafka-protocol";
-import { type ClientOptions, ShareAdmin, ShareWorker, TopicRecreator, type TopicSpec } from "../client/index.ts";
+import { type ClientOptions, JobProducer, ShareAdmin, ShareWorker, type TopicSpec } from "../client/index.ts";
 import type { PartitionProgress } from "../client/share/share-admin.ts";
 import { runSteps, type Steps } from "../client/steps.ts";
 import type { DeadLetter, ShareEvidence } from "../history/evidence.ts";
@@ -7,6 +7,7 @@ import type { FinalLog, History, PolledRecord } from "../history/index.ts";
 import type { SharePartition } from "../history/share-operation.ts";
 import { demand } from "../invariants/index.ts";
 import type { Plan, SharePlan } from "./plan.ts";
+import { isReset } from "./share-plan.ts";
 import type { SimWorld } from "./sim-world.ts";
 
 export interface ShareGroupOptions {
@@ -20,9 +21,11 @@ export interface ShareGroupOptions {
 }
 
 const GROUP = "workers";
-const RECREATED_TOPIC = "jobs";
+const JOB_TOPIC = "jobs";
 const DEAD_LETTER_TOPIC = "dlq.workers";
 const KEEP_ALL = { "retention.ms": "-1", "retention.bytes": "-1" };
+/** The smallest that a topic can set. The plan's default may be too small for a batch. */
+const SEGMENT_BYTES = "1048576";
 const RESTART_MS = 50;
 const POLL_INTERVAL_MS = 100;
 /** TCP may still retransmit the bytes of an abandoned request for this long. */
@@ -39,8 +42,10 @@ export class ShareGroup {
   deadLetterCount = 0;
   readonly #options: ShareGroupOptions;
   readonly #admin: ShareAdmin;
-  readonly #recreator: TopicRecreator | null = null;
+  readonly #jobs: JobProducer | null = null;
   readonly #workers: ShareWorker[] = [];
+  /** By replica. One that has failed or restarted is a new object. */
+  readonly #ledEpochs = new WeakMap<object, { readonly first: number; readonly last: number }>();
   #startCount = 0;
   #isCalm = false;
   /** Whether a worker that exits is replaced. */
@@ -49,19 +54,27 @@ export class ShareGroup {
   #progress: readonly PartitionProgress[] = [];
 
   constructor(options: ShareGroupOptions) {
-    const { plan, share, clientOptions } = options;
+    const { plan, share, history, clientOptions } = options;
     this.#options = options;
     this.#admin = new ShareAdmin({ ...clientOptions("share admin"), group: GROUP });
-    if (share.operator !== "recreateTopic") return;
-    const topic = { topic: RECREATED_TOPIC, replicationFactor: plan.knobs.replicationFactor, configs: KEEP_ALL };
-    this.#recreator = new TopicRecreator({ ...clientOptions("r0"), ...topic });
+    const hasLargeJobs = share.deadLetterBytesMax !== undefined;
+    if (isReset(share) || (share.operator === "none" && !hasLargeJobs)) return;
+    // Once a worker has fetched from the topic, the group must receive all records of any later partition.
+    const mayAddPartition = (topicId: string) =>
+      share.operator === "addPartitions" &&
+      history.of("share-fetch").some(({ partitions }) => partitions.some((where) => where.topicId === topicId));
+    const behavior = { recreates: share.operator === "recreateTopic", mayAddPartition, hasLargeJobs };
+    const configs = { ...KEEP_ALL, "segment.bytes": SEGMENT_BYTES };
+    const topic = { topic: JOB_TOPIC, replicationFactor: plan.knobs.replicationFactor, configs };
+    this.#jobs = new JobProducer({ ...clientOptions("r0"), ...topic, ...behavior });
   }
 
   /** The topics that must exist before {@link configure}. */
   get topics(): TopicSpec[] {
-    if (this.#options.share.deadLetters === "off") return [];
+    const { deadLetters, deadLetterBytesMax = 8192 } = this.#options.share;
+    if (deadLetters === "off") return [];
     // A batch must fit in a journal file, so long ranges of copies have to be split.
-    const sizes = { "segment.bytes": "1048576", "max.message.bytes": "8192" };
+    const sizes = { "segment.bytes": SEGMENT_BYTES, "max.message.bytes": `${deadLetterBytesMax}` };
     const configs = { ...KEEP_ALL, ...sizes, "errors.deadletterqueue.group.enable": "true" };
     const { replicationFactor } = this.#options.plan.knobs;
     return [{ name: DEAD_LETTER_TOPIC, partitions: 1, replicationFactor, configs }];
@@ -74,10 +87,10 @@ export class ShareGroup {
 
   start(): void {
     const { plan, share, world } = this.#options;
-    this.#recreator?.start();
+    this.#jobs?.start();
     this.#startWorkers();
     if (share.churnMs > 0) this.#churnLater();
-    if (share.operator === "none" || share.operator === "recreateTopic") return;
+    if (!isReset(share)) return;
     this.#isResetPending = true;
     world.queue.after(plan.safetyMs / 2, () => runSteps(this.#reset()));
   }
@@ -85,7 +98,7 @@ export class ShareGroup {
   /** Ends the churn and the slow handlers. */
   calm(): void {
     this.#isCalm = true;
-    this.#recreator?.stop();
+    this.#jobs?.stop();
   }
 
   /** Polls the group's offsets for {@link whyNotDrained}, until {@link stop}. */
@@ -96,7 +109,7 @@ export class ShareGroup {
   /** Describes why the group has not finished all committed records, or returns null. */
   whyNotDrained(): string | null {
     if (this.#isResetPending) return "the group cannot be reset";
-    if (this.#recreator?.idle === false) return `${RECREATED_TOPIC} cannot be written`;
+    if (this.#jobs?.idle === false) return `${JOB_TOPIC} cannot be written`;
     for (const where of this.#partitions()) {
       const { topic, topicId, partition } = where;
       const endOffset = this.#options.world.invariants.replicas.committedEndOffset(where);
@@ -116,24 +129,27 @@ export class ShareGroup {
 
   /**
    * @param final The clients' topic at the end, in both isolation levels.
-   * @param read Reads another topic, which has one partition.
+   * @param read Reads all partitions of another topic.
    */
   evidence(
     final: { readonly logs: readonly FinalLog[]; readonly committedLogs: readonly FinalLog[] },
-    read: (topic: string) => FinalLog,
+    read: (topic: string, partitionCount: number) => readonly FinalLog[],
   ): ShareEvidence {
     const { topic, share } = this.#options;
     const { deliveryLimit, readCommitted, offsetReset } = share;
     const own = readCommitted ? final.committedLogs : final.logs;
-    const logs = this.#partitions().map((where) => {
-      const log = where.topic === topic ? own[where.partition]! : read(where.topic);
+    const partitions = this.#partitions();
+    const jobs = this.#jobs === null ? [] : read(JOB_TOPIC, partitions.length - own.length);
+    const logs = partitions.map((where) => {
+      const log = (where.topic === topic ? own : jobs)[where.partition]!;
+      const isAdded = where.topic === JOB_TOPIC && where.partition > 0;
       // A delayed write may have been appended after the group had drained.
       const { startOffset } = this.#progress.find(
         (at) => at.topicId === where.topicId && at.partition === where.partition,
       )!;
-      return { ...log, ...where, records: log.records.filter(({ offset }) => offset < startOffset) };
+      return { ...log, ...where, isAdded, records: log.records.filter(({ offset }) => offset < startOffset) };
     });
-    const letters = share.deadLetters === "off" ? null : read(DEAD_LETTER_TOPIC).records.map(deadLetterOf);
+    const letters = share.deadLetters === "off" ? null : read(DEAD_LETTER_TOPIC, 1)[0]!.records.map(deadLetterOf);
     this.deadLetterCount = letters?.length ?? 0;
     const deadLetters = letters && { copiesRecords: share.deadLetters === "copies", letters };
     const lockMsMin = share.lockMs * LOCK_FRACTION_MIN;
@@ -141,7 +157,7 @@ export class ShareGroup {
   }
 
   get #subscription(): string[] {
-    return [this.#options.topic, ...(this.#recreator === null ? [] : [RECREATED_TOPIC])];
+    return [this.#options.topic, ...(this.#jobs === null ? [] : [JOB_TOPIC])];
   }
 
   /** Returns the current partitions of the subscribed topics. */
@@ -217,8 +233,7 @@ export class ShareGroup {
       group: GROUP,
       topics: this.#subscription,
       isCalm: () => this.#isCalm,
-      leaderEpochOf: (node, { topicId, partition }) =>
-        world.cluster.inspect(node)?.replicas.partition(topicId, partition)?.leadingEpoch ?? null,
+      leaderEpochOf: (node, where) => this.#firstLeaderEpoch(node, where),
     });
     this.#workers[slot] = worker;
     worker.onIdle = () => {
@@ -227,6 +242,20 @@ export class ShareGroup {
       });
     };
     worker.start();
+  }
+
+  /**
+   * Returns the first of the consecutive epochs in which the node was seen to lead the partition, or null if it does not
+   * lead. No other node can have led in between, so its locks must still hold.
+   */
+  #firstLeaderEpoch(node: number, { topicId, partition }: SharePartition): number | null {
+    const replica = this.#options.world.cluster.inspect(node)?.replicas.partition(topicId, partition);
+    const last = replica?.leadingEpoch;
+    if (replica === undefined || last === undefined) return null;
+    const seen = this.#ledEpochs.get(replica);
+    const first = seen !== undefined && last <= seen.last + 1 ? seen.first : last;
+    this.#ledEpochs.set(replica, { first, last });
+    return first;
   }
 
   #churnLater(): void {

@@ -1,6 +1,7 @@
 import type { BrokerOptions } from "@chronik/broker";
 import { SeededRandom } from "@chronik/wal/testing";
-import type { Knobs, Plan, SharePlan } from "./plan.ts";
+import { JOB_BYTES_MAX } from "../client/share/job-producer.ts";
+import { type Knobs, mayLoseRecords, movesPartitions, type Plan, type SharePlan } from "./plan.ts";
 
 const KIB = 1024;
 const SESSION_TIMEOUT_MS = 1000;
@@ -46,7 +47,29 @@ export function withShareGroup(plan: Plan): Plan {
     slowPercent: random.pick([0, 2, 10]),
     poisonOffset: random.chance(0.25) ? random.below(20) : null,
   };
-  return { ...plan, clients: [...plan.clients, share] };
+  const varied = withLargeJobs(withAddedPartitions(share, random), random);
+  const { knobs } = plan;
+  const canRemoveFollowers = knobs.nodeCount > knobs.replicationFactor && !mayLoseRecords(knobs);
+  if (!canRemoveFollowers || !random.chance(0.6)) return { ...plan, clients: [...plan.clients, varied] };
+  // Many moves keep the leader and bump its epoch. Slow handlers make sure that they meet locks.
+  const movers = movesPartitions(plan) ? [] : [{ kind: "mover", intervalMs: 200 } as const];
+  return { ...plan, clients: [...plan.clients, ...movers, { ...varied, lockMs: 2000, slowPercent: 10 }] };
+}
+
+/** Whether an operator resets or deletes the group halfway through the faults. */
+export function isReset({ operator }: SharePlan): boolean {
+  return operator === "alterOffsets" || operator === "deleteOffsets" || operator === "deleteGroup";
+}
+
+/** Only `latest` could skip the first records of a partition. */
+function withAddedPartitions(share: SharePlan, random: SeededRandom): SharePlan {
+  if (share.operator !== "none" || !random.chance(0.3)) return share;
+  return { ...share, operator: "addPartitions", offsetReset: random.chance(0.7) ? "latest" : "earliest" };
+}
+
+function withLargeJobs(share: SharePlan, random: SeededRandom): SharePlan {
+  if (isReset(share) || share.deadLetters !== "copies" || !random.chance(0.8)) return share;
+  return { ...share, rejectPercent: 40, deadLetterBytesMax: random.pick([JOB_BYTES_MAX, JOB_BYTES_MAX / 2]) };
 }
 
 /** The limits are node settings, because a group's own configurations cannot be this small. */

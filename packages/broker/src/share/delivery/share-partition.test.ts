@@ -142,15 +142,14 @@ describe("a share partition", () => {
     expect([results, share.inFlightCount, share.offer()]).toEqual([[[NONE], [NONE], [NONE]], 7, null]);
   });
 
-  it.each([{ leaderEpoch: 7 }, { leaderEpoch: 9, leaderSinceEpoch: 7 }])(
-    "closes if another node may have led in the epochs before %j",
-    (epochs) => {
+  it("closes if another node may have led in skipped epochs", () => {
+    for (const epochs of [{ leaderEpoch: 7 }, { leaderEpoch: 9, leaderSinceEpoch: 7 }]) {
       const { open, partition } = setUp();
       const { share } = open();
       partition.update(image({ ...ALONE, ...epochs, partitionEpoch: 4 }));
       expect([share.closeError, share.leaderEpoch]).toEqual([NOT_LEADER_OR_FOLLOWER, 5]);
-    },
-  );
+    }
+  });
 
   it("wakes a waiting fetch as soon as a lock expires", () => {
     const { open, run } = setUp({ recordLockDurationMs: 1000 });

@@ -51,7 +51,7 @@ export interface ShareSessionOptions extends ShareFetchOptions {
   readonly assigned: () => readonly SharePartition[];
   readonly isStopping: () => boolean;
   readonly handle: (acquisition: Acquisition) => readonly HeldRecord[];
-  /** Returns the epoch in which the node really leads a partition, or null. Used only for the history. */
+  /** Returns the epoch since which the node really leads a partition, or null. Used only for the history. */
   readonly leaderEpochOf: (node: number, where: SharePartition) => number | null;
 }
 
