@@ -1,4 +1,5 @@
 import * as kafka from "@chronik/kafka-protocol";
+import { WalError } from "@chronik/wal";
 import { describe, expect, it, vi } from "vitest";
 import type { Authorizer } from "../ports.ts";
 import { inspectNode } from "../testing/index.ts";
@@ -137,6 +138,27 @@ describe("delivery", () => {
     const taken = pending.flatMap((fetch) => acquiredIn(members[0]!.await(fetch)));
     expect(taken.sort()).toEqual(["0-1#1", "2-3#1", "4-5#1"]);
     expect(readAhead).toHaveBeenCalledTimes(3);
+  });
+
+  it("keeps records that cannot be read, retries slowly, and serves the other partitions", () => {
+    const { rig } = setUp([2]);
+    rig.produce([2], 1);
+    const { log } = inspectNode(rig.sim.node)!.replicas.partition(rig.topicId, 0)!.replica;
+    const read = vi.spyOn(log, "read").mockImplementation(() => {
+      throw new WalError("corruptBatch", "the batch is corrupt");
+    });
+    const a = rig.member("a", { partitions: [0, 1] });
+    const responses = [1, 2, 3].map(() => {
+      rig.sim.advance(500);
+      return a.fetch({ maxRecords: 2 });
+    });
+    expect(responses.flatMap(errorsIn)).toContain(errorCodes.KAFKA_STORAGE_ERROR);
+    expect(responses.flatMap(acquiredIn)).toEqual(["1:0-1#1"]);
+    read.mockClear();
+    for (const endMs = rig.sim.scheduler.nowMs() + 1000; rig.sim.scheduler.nowMs() < endMs; ) a.fetch();
+    expect(read.mock.calls.length).toBeLessThanOrEqual(11);
+    read.mockRestore();
+    expect(a.take(LONG)).toEqual(["0-1#1"]);
   });
 
   it("delivers each record once while response memory is short", { tags: "long" }, () => {

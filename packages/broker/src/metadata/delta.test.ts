@@ -1,7 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { hasSameLeadership, imageDelta, mayHideRemoval } from "./delta.ts";
+import { LEVELS } from "./feature-level.ts";
 import { EMPTY_IMAGE } from "./image.ts";
 import { PersistentMap } from "./persistent-map.ts";
+import { decodeSnapshot, encodeSnapshot } from "./snapshot-codec.ts";
 import { createTopic, TestCluster, TOPIC_ID } from "./testing/cluster.ts";
 
 const NOTHING = {
@@ -104,7 +106,8 @@ describe("hasSameLeadership", () => {
     const before = cluster.partition();
     change(cluster);
     expect(cluster.partition().leader).toBe(before.leader);
-    expect(decodeSnapshot(encodeSnapshot(cluster.image)).topics.get(TOPIC_ID)).toEqual(cluster.topic());
+    const { image } = decodeSnapshot(encodeSnapshot({ image: cluster.image, appliedRequests: [] }));
+    expect(image.topics.get(TOPIC_ID)).toEqual(cluster.topic());
     return hasSameLeadership(before, cluster.partition());
   }
   const twoBumps = (cluster: TestCluster) => [cluster.fail(3), cluster.reassign(1, 2)];
