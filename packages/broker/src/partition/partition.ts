@@ -129,8 +129,8 @@ export class Partition {
   }
 
   /**
-   * The epoch in which this node began to lead; undefined if it does not lead. Unlike {@link leadingEpoch}, it stays the
-   * same when the epoch is bumped under this leader, so no other node has led and no record was truncated since.
+   * The epoch in which this node began to lead; undefined if it does not lead. Unlike {@link leadingEpoch}, it stays
+   * the same when the epoch is bumped under this leader. No other node has led since, and no record was truncated.
    */
   get leadingSinceEpoch(): number | undefined {
     return this.#leadingSinceEpoch;

@@ -21,8 +21,8 @@ export interface Acquisition extends SharePartition {
   /** The records in the ranges. Markers and compacted offsets have none. */
   readonly records: readonly PolledRecord[];
   /**
-   * The first epoch of the leadership that lasted throughout the request; null if there was none. It stays the same when
-   * the epoch is bumped under the same leader.
+   * The first epoch of the leadership that lasted throughout the request; null if there was none. It stays the same
+   * when the epoch is bumped under the same leader.
    */
   readonly leaderEpoch: number | null;
 }

@@ -245,8 +245,8 @@ export class ShareGroup {
   }
 
   /**
-   * Returns the first of the consecutive epochs in which the node was seen to lead the partition, or null if it does not
-   * lead. No other node can have led in between, so its locks must still hold.
+   * Returns the first of the consecutive epochs in which the node was seen to lead the partition, or null if it does
+   * not lead. No other node can have led in between, so its locks must still hold.
    */
   #firstLeaderEpoch(node: number, { topicId, partition }: SharePartition): number | null {
     const replica = this.#options.world.cluster.inspect(node)?.replicas.partition(topicId, partition);
