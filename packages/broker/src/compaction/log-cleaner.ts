@@ -1,5 +1,6 @@
 import type { Compression } from "@chronik/kafka-protocol";
 import type { TimerHandle } from "@chronik/wal";
+import { isCorruptBatch } from "../partition/log-failure.ts";
 import type { Partition } from "../partition/partition.ts";
 import type { BatchJobRunner, Clock, Logger, Random, Timers } from "../ports.ts";
 import { awaitsCheckpoint, type Dirtiness, dirtinessOf } from "./dirtiness.ts";
@@ -135,9 +136,11 @@ export class LogCleaner {
   }
 
   /** The log is unchanged. If it is unreadable, its partition has already been notified. */
-  #postpone(partition: Partition, { message: reason }: Error): void {
-    const fields = { topic: partition.topic, partition: partition.key.partition, reason };
+  #postpone(partition: Partition, error: Error): void {
+    const fields = { topic: partition.topic, partition: partition.key.partition, reason: error.message };
     this.#failed.add(partition);
+    // The repair reports it.
+    if (isCorruptBatch(error)) return;
     this.#init.logger.warn("log compaction failed and will be retried", fields);
   }
 

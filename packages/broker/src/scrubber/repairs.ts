@@ -176,23 +176,26 @@ export class Repairs {
   #handOverOrRefill(repair: Repair, image: PartitionImage, holders: readonly NodeId[]): void {
     const { self, metadata } = this.#options;
     const { partition, corruption } = repair;
-    const inSync = [...new Set([image.leader, ...image.isr])].filter(
-      (node) => node !== self && metadata.image.nodes.get(node)?.fenced === false && !isUnproven(image, node),
-    );
+    const inSync = this.#othersInSync(image);
     // No follower can fetch past uncommitted corrupt batches, and the next leader does without them.
     const isCommitted = corruption.endOffset <= partition.highWatermark;
     const successor = inSync.find((node) => holders.includes(node)) ?? (isCommitted ? undefined : inSync[0]);
-    if (repair.blocksReads && image.leader === self && successor !== undefined) {
-      SIMULATION: globalThis.chronikSometimes?.("a leader with corrupt batches hands its partition over");
-      repair.blocksReads = false;
-      // Older nodes have no command for a handover.
-      if (metadata.image.featureLevel < LEVELS.balancing) corruption.quarantine();
-      // The replica keeps its log, so it rejoins the ISR at once.
-      return this.#leaveIsr(repair, image, successor, () => this.#retry(repair));
+    if (!repair.blocksReads || image.leader !== self || successor === undefined) {
+      return this.#refillFrom(repair, image, inSync);
     }
-    const obstacle = this.#obstacle(repair, image);
-    if (obstacle !== null) return this.#postpone(repair, obstacle);
-    this.#refillFrom(repair, image, inSync);
+    SIMULATION: globalThis.chronikSometimes?.("a leader with corrupt batches hands its partition over");
+    repair.blocksReads = false;
+    // Older nodes have no command for a handover.
+    if (metadata.image.featureLevel < LEVELS.balancing) corruption.quarantine();
+    // The replica keeps its log, so it rejoins the ISR at once, and a preferred election can make it lead again.
+    this.#leaveIsr(repair, image, successor, (_, after) => this.#refillFrom(repair, after, inSync));
+  }
+
+  #othersInSync(image: PartitionImage): readonly NodeId[] {
+    const { self, metadata } = this.#options;
+    return image.isr.filter(
+      (node) => node !== self && metadata.image.nodes.get(node)?.fenced === false && !isUnproven(image, node),
+    );
   }
 
   /** Returns why this replica must stay in service, whatever the other logs hold. */
@@ -212,19 +215,19 @@ export class Repairs {
   }
 
   /** Asks the first of the sources to verify its log, and quarantines this one if that is intact. */
-  #refillFrom(repair: Repair, checked: PartitionImage, sources: readonly NodeId[]): void {
-    const { network, addressOf } = this.#options;
-    const [source, ...others] = sources;
+  #refillFrom(repair: Repair, image: PartitionImage, sources: readonly NodeId[]): void {
+    const { self, network, addressOf } = this.#options;
+    const obstacle = this.#obstacle(repair, image);
+    if (obstacle !== null) return this.#postpone(repair, obstacle);
+    const [source, ...others] = sources.filter((node) => addressOf(node) !== undefined);
     if (source === undefined) return this.#postpone(repair, "no other in-sync replica has confirmed an intact log");
-    const address = addressOf(source);
-    if (address === undefined) return this.#refillFrom(repair, checked, others);
-    network.ask(address, encodeVerifyRequest({ ...repair.partition.key, source }), (bytes) => {
+    network.ask(addressOf(source)!, encodeVerifyRequest({ ...repair.partition.key, source }), (bytes) => {
       const response = bytes instanceof Error ? "unusable" : decodeVerifyResponse(bytes);
-      this.#after(repair, response === "pending" ? POLL_MS : 0, (image) => {
-        const mustHandOver = repair.blocksReads && image.leader === this.#options.self;
-        if (image.partitionEpoch !== checked.partitionEpoch || mustHandOver) this.#retry(repair);
-        else if (response === "intact") this.#refill(repair, image, source);
-        else this.#refillFrom(repair, checked, response === "pending" ? sources : others);
+      this.#after(repair, response === "pending" ? POLL_MS : 0, (now) => {
+        if (response === "intact" && this.#obstacle(repair, now) === null) this.#refill(repair, now, source);
+        // The source continues its verification meanwhile.
+        else if (response === "pending" && repair.blocksReads && now.leader === self) this.#attempt(repair, now);
+        else this.#refillFrom(repair, now, response === "pending" ? [source, ...others] : others);
       });
     });
   }

@@ -750,8 +750,8 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
   {
     name: "the scrubber discards a copy although no other replica is intact",
     package: "broker",
-    find: 'else if (response === "intact") this.#refill(',
-    replace: 'else if (response !== "pending") this.#refill(',
+    find: 'if (response === "intact" && this.#obstacle(',
+    replace: 'if (response !== "pending" && this.#obstacle(',
     test: {
       file: "packages/simulator/src/cluster/scrubber.sim.test.ts",
       name: "discards nothing if all replicas need a refill",
