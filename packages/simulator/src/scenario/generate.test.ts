@@ -133,7 +133,7 @@ describe("share groups", () => {
     const groups = Array.from({ length: 600 }, (_, seed) => sharePlanOf(generate(seed)) ?? []).flat();
     expect(groups.length).toBeGreaterThan(160);
     expect(groups.length).toBeLessThan(240);
-    expect(new Set(groups.map(({ operator }) => operator)).size).toBe(5);
+    expect(new Set(groups.map(({ operator }) => operator)).size).toBe(6);
   });
 });
 
