@@ -42,6 +42,7 @@ const brokerLayers = [
   "coordinator/delivery",
   "coordinator/runtime",
   "compaction",
+  "health",
   "scrubber",
   "partition",
   "cluster/controller",

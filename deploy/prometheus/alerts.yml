@@ -72,6 +72,34 @@ groups:
           severity: critical
         annotations:
           summary: "Corrupt logs on {{ $labels.instance }} that could not be repaired: {{ $value }}"
+      - alert: ChronikJournalCorrupt
+        expr: chronik_health_problems{kind="corruptJournal"} > 0
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} has a corrupt journal and may not start again; run chronik status"
+      - alert: ChronikLacksRedundancy
+        expr: sum by (job, kind) (chronik_health_problems{kind=~"missingNodes|weakQuorum|missingReplicas"}) > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.job }} lacks redundancy ({{ $labels.kind }}); run chronik status"
+      - alert: ChronikMoveStalled
+        expr: sum by (job) (chronik_health_problems{kind="stalledMove"}) > 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Stalled moves in {{ $labels.job }}: {{ $value }}"
+      - alert: ChronikThrottleLeftOver
+        expr: sum by (job) (chronik_health_problems{kind="throttle"}) > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Topics of {{ $labels.job }} with a leftover replication throttle: {{ $value }}"
       - alert: ChronikNodeOut
         expr: sum by (job) (kafka_controller_kafkacontroller_fencedbrokercount) > 0
         for: 10m

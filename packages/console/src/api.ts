@@ -86,6 +86,20 @@ export interface Overview {
   };
 }
 
+/** `GET /api/health`: the findings of `chronik status`. It is a separate route because it queries every node. */
+export interface Health {
+  /** Null if no node reported it. */
+  readonly quorum: { readonly voters: readonly number[]; readonly toleratedFailures: number } | null;
+  /** Problems first. A node that could not be checked is a problem of kind `unknown`. */
+  readonly findings: readonly {
+    readonly kind: string;
+    readonly isProblem: boolean;
+    readonly message: string;
+    readonly advice: string;
+    readonly commands: readonly string[];
+  }[];
+}
+
 /**
  * `GET /api/topics?search=&internal=&offset=&limit=`: up to 100 topics, sorted by name. `internal=false` omits internal
  * topics.

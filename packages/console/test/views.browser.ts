@@ -9,6 +9,10 @@ test("shows the cluster's health first and keeps it up to date", async () => {
   await heading(page, "All partitions are in sync").waitFor();
   await page.getByRole("link", { name: "billing" }).waitFor();
   await page.getByText("1,260").waitFor();
+  const finding = { kind: "throttle", isProblem: true, message: MARKUP, advice: "", commands: ["chronik status"] };
+  mock.state.health = { ...mock.state.health, findings: [finding] };
+  await heading(page, "The cluster has 1 problem").waitFor();
+  await page.getByRole("region", { name: "Findings" }).getByText(MARKUP).waitFor();
   const { overview } = mock.state;
   mock.state.overview = { ...overview, partitions: { ...overview.partitions, offline: 2 } };
   await heading(page, "2 partitions are offline").waitFor();

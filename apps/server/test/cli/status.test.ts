@@ -1,5 +1,5 @@
 import { EventEmitter } from "node:events";
-import { showStatus } from "@chronik/cli/client-commands";
+import { cancelMoves, demoteMember, promoteMember, showStatus } from "@chronik/cli/client-commands";
 import type { ClusterStatus, NodeStatus } from "@chronik/cli/testing";
 import {
   type ClusterFlags,
@@ -14,7 +14,7 @@ import {
   statusLines,
   withCluster,
 } from "@chronik/cli/testing";
-import { ClientError, Cluster, commitOffsets } from "@chronik/client";
+import { ClientError, Cluster, commitOffsets, MoveThrottle } from "@chronik/client";
 import { errorCodes } from "@chronik/kafka-protocol";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { startCluster } from "../../src/embedded/start.ts";
@@ -53,6 +53,8 @@ describe("chronik status", () => {
       isWell: true,
       problems: [],
       metadataLeader: expect.any(Number),
+      quorum: { voters: [1, 2, 3], toleratedFailures: 1 },
+      findings: [],
       nodes: [1, 2, 3].map((nodeId) => ({ nodeId, state: "up", catchingUp: { partitions: 0, bytes: 0 } })),
       partitions: { offline: [], belowMinInSync: [], underReplicated: [] },
       groups: [{ group: "billing", lag: 3 }],
@@ -66,6 +68,8 @@ describe("chronik status", () => {
       "catching up",
       "disks",
       "groups",
+      "quorum",
+      "findings",
     ]);
     expect(output.text).toMatch(/^cluster: +healthy, .*\nnodes: +3 up, node \d is the metadata leader\n/);
   });
@@ -91,6 +95,7 @@ describe("chronik status", () => {
       healthy: false,
       isWell: false,
       problems: expect.arrayContaining(["node 3 is down", "1 partition below min.insync.replicas: strict-0"]),
+      quorum: { voters: [1, 2, 3], toleratedFailures: 0 },
       partitions: { offline: [], belowMinInSync: ["strict-0"] },
     });
     // Internal topics come last.
@@ -113,6 +118,32 @@ describe("chronik status", () => {
     expect(await status({ wait: 60 })).toMatchObject({ code: 0 });
   });
 
+  it("exits with 1 while the quorum has too few voters, until the suggested command is run", async () => {
+    vi.spyOn(process.stderr, "write").mockReturnValue(true);
+    await demoteMember(3, flags, new RecordedOutput());
+    const servers = cluster.nodes.map(({ port }) => `127.0.0.1:${port}`).join();
+    await expect.poll(status, { timeout: 30_000 }).toMatchObject({
+      code: 1,
+      quorum: { voters: [1, 2], toleratedFailures: 0 },
+      problems: ["the metadata quorum has 2 voters for 3 nodes, so one failure can stop the cluster"],
+      findings: [{ kind: "weakQuorum", commands: [`chronik member promote 3 -b '${servers}'`] }],
+    });
+    await promoteMember(3, { ...flags, timeout: 60 }, new RecordedOutput());
+    expect(await status({ wait: 60 })).toMatchObject({ code: 0 });
+  });
+
+  it("exits with 1 while a move has left a throttle behind, until the suggested command is run", async () => {
+    vi.spyOn(process.stderr, "write").mockReturnValue(true);
+    const move = { topic: "orders", partition: 0, from: [1, 2], to: [1, 3] };
+    await withCluster(flags, (client) => new MoveThrottle(client).apply([move], 1024));
+    await expect.poll(status, { timeout: 30_000 }).toMatchObject({
+      code: 1,
+      findings: [{ kind: "throttle", commands: [expect.stringMatching(/^chronik partitions cancel orders -b /)] }],
+    });
+    await cancelMoves("orders", [], flags, new RecordedOutput());
+    expect(await status({ wait: 60 })).toMatchObject({ code: 0, findings: [] });
+  });
+
   it("with --watch prints only changes to a pipe, until interrupted", async () => {
     const signals = new EventEmitter();
     const output = new RecordedOutput();
@@ -122,8 +153,8 @@ describe("chronik status", () => {
     const prints = async (text: string) => {
       while (!output.text.includes(text)) await new Promise((resolve) => setImmediate(resolve));
     };
-    await prints("groups:");
-    expect(output.lines).toHaveLength(6);
+    await prints("findings:");
+    expect(output.lines).toHaveLength(8);
     await cluster.nodes[2]!.stop();
     await prints("node 3 is down");
     await cluster.nodes[2]!.start();
@@ -152,7 +183,7 @@ describe("chronik status", () => {
     });
     await seen;
     signals.emit("SIGINT", "SIGINT");
-    while (output.lines.length < 7) await new Promise((resolve) => setImmediate(resolve));
+    while (output.lines.length < 9) await new Promise((resolve) => setImmediate(resolve));
     expect(output.lines.at(-1)).toBe("SIGINT");
     const [begin, end] = ["\u001b[?1049h\u001b[?25l", "\u001b[?25h\u001b[?1049l"];
     expect([shown.startsWith(begin), shown.endsWith(end), shown.includes("\u001b[2J")]).toEqual([true, true, false]);
@@ -173,7 +204,7 @@ describe("cluster problems", () => {
     catchingUp: { partitions: 0, bytes: 0 },
   };
   const partitions = { total: 9, offline: [], belowMinInSync: [], underReplicated: [] };
-  const baseline = { metadataLeader: 1, nodes: [node], partitions };
+  const baseline = { metadataLeader: 1, nodes: [node], partitions, quorum: null, findings: [] };
 
   it.each([
     [{ metadataLeader: null }, "the metadata quorum has no leader: is a majority of the voters up?"],
@@ -247,6 +278,8 @@ describe("cluster problems", () => {
       "node 2 with 4 partitions, about 3.0 GiB remaining",
       "none full; least free space on node 1: 93 GiB (10%)",
       "5, 4 with lag: g5 (5), g4 (4), g3 (3), …",
+      "unknown",
+      "none",
     ]);
     expect([0, 1023, 1024, 2 ** 60].map(formatBytes)).toEqual(["0 bytes", "1023 bytes", "1.0 KiB", "1024 PiB"]);
   });

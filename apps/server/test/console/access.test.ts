@@ -2,7 +2,7 @@ import { pbkdf2Sync } from "node:crypto";
 import { once } from "node:events";
 import { request } from "node:http";
 import { type AddressInfo, createServer } from "node:net";
-import { type Cluster, commitOffsets, plain, scram } from "@chronik/client";
+import { type Cluster, changeConfigs, commitOffsets, plain, scram } from "@chronik/client";
 import { nodeClock } from "@chronik/common";
 import { EventMemory, REQUESTS_MAX } from "@chronik/console/server/testing";
 import type { Timeline } from "@chronik/console/timeline";
@@ -208,11 +208,21 @@ test("a restricted user with the console token cannot read the name of a hidden 
     sizesDenied: expect.stringContaining("bob"),
     topics: [{ name: "open", sizeBytes: null, recordCount: "0", groupCount: 1, groups: ["billing"] }],
   });
+  expect((await browser.get("/api/health")).body.findings).toMatchObject([{ kind: "unknown", isProblem: true }]);
+  await changeConfigs(client, { type: "broker", id: 1 }, [{ name: "leader.replication.throttled.rate", value: "1" }]);
+  const throttled = [{ name: "leader.replication.throttled.replicas", value: "0:1" }];
+  await changeConfigs(client, { type: "topic", name: hidden }, throttled);
+  const onCluster = { ...acl, resourceType: 4, resourceName: "kafka-cluster", operation: 8, principal: "User:bob" };
+  await client.request("any", createAcls, { creations: [onCluster] });
+  const health = (await browser.get("/api/health")).body;
+  expect(health).toMatchObject({ quorum: { voters: [1] }, findings: [{ kind: "throttle", isProblem: true }] });
+  expect(JSON.stringify(health)).not.toContain(hidden);
   const bearer = { authorization: `Bearer ${consoleToken}` };
   for (const path of ["/metrics", "/status"]) expect((await browser.get(path, bearer)).status).toBe(401);
   expect((await running.browser().get("/api/timeline", bearer)).status).toBe(401);
 
   await browser.send("POST", "/api/session", ADMIN);
+  expect((await browser.get("/api/health")).body.findings[0].message).toContain(hidden);
   expect(textsOf(await browser.get("/api/timeline"))).toHaveLength(3);
   expect((await browser.get("/api/groups/open")).body.members).toMatchObject([{ assignment: [{ topic: hidden }] }]);
   expect(textsOf(await running.browser().get("/api/timeline", { authorization: `Bearer ${TOKEN}` }))).toHaveLength(3);

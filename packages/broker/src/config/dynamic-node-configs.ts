@@ -5,6 +5,7 @@
  */
 
 import { AGREED_CONFIGS } from "./agreed-configs.ts";
+import { EXPECTED_SIZE, EXPECTED_SIZE_CONFIG } from "./cluster-size-config.ts";
 import {
   booleanConfig,
   type ConfigDefinition,
@@ -41,7 +42,12 @@ const ACTED_ON: ReadonlySet<string> = new Set<NodeConfigName>([
 
 /** Configurations that take effect but cannot be set at startup. */
 const DYNAMIC_ONLY: ReadonlyMap<string, ConfigDefinition<unknown>> = new Map(
-  Object.entries({ ...THROTTLED_RATE_CONFIGS, [CORDONED_LOG_DIRS]: CORDON_CONFIG, [FEATURE_LEVEL_HOLD]: HOLD_CONFIG }),
+  Object.entries({
+    ...THROTTLED_RATE_CONFIGS,
+    [CORDONED_LOG_DIRS]: CORDON_CONFIG,
+    [FEATURE_LEVEL_HOLD]: HOLD_CONFIG,
+    [EXPECTED_SIZE]: EXPECTED_SIZE_CONFIG,
+  }),
 );
 
 const TIERS = "Accepted for compatibility but has no effect: tiered storage is not supported.";
@@ -125,6 +131,7 @@ export function dynamicNodeConfig(name: string): DynamicNodeConfig | undefined {
 export function isUnknownConfig(name: string): boolean {
   const isKnown =
     isNodeConfigName(name) ||
+    name === EXPECTED_SIZE ||
     prefixedConfig(name) !== undefined ||
     KEPT.has(name) ||
     AGREED_CONFIGS.some((one) => one === name);

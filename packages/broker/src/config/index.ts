@@ -1,3 +1,4 @@
+export { EXPECTED_SIZE } from "./cluster-size-config.ts";
 export type { ConfigDefinition, ConfigProblem, ConfigType, ConfigValue, ParsedConfig } from "./config-definition.ts";
 export { ConfigError } from "./config-error.ts";
 export {

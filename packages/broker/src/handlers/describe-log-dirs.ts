@@ -15,13 +15,19 @@ const VOLUME_VERSION = 4;
  * DescribeLogDirs (key 35).
  *
  * Behavior: returns this node's replicas and their sizes, all in the single data directory. Clients query each node
- * separately. Requested replicas that are not on this node are omitted. There are no future replicas.
+ * separately. Requested replicas that are not on this node are omitted. There are no future replicas. With
+ * `includeHealth`, a tagged field of Chronik's own, the response includes the node's health report.
  *
  * Version notes: v4 adds the total and usable size of the volume. v5 reports whether the node is cordoned.
  */
 export function describeLogDirsHandler(services: Services): Handler<typeof describeLogDirs> {
   return handler(describeLogDirs, (request, context, respond) => {
-    respond({ errorCode: errorCodes.NONE, results: [describeDirectory(services, request, context.apiVersion)] });
+    const results = [describeDirectory(services, request, context.apiVersion)];
+    respond({
+      errorCode: errorCodes.NONE,
+      results,
+      ...(request.includeHealth && { health: services.health.report() }),
+    });
   });
 }
 

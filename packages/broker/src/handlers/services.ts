@@ -1,6 +1,7 @@
 import type { NodeId } from "@chronik/raft-core";
 import type { Quorum } from "../cluster/quorum/quorum.ts";
 import type { BrokerOptions } from "../config/broker-options.ts";
+import type { NodeHealth } from "../health/node-health.ts";
 import type { MetadataRules } from "../metadata/apply/rules.ts";
 import type { CommandResult, MetadataCommand } from "../metadata/command.ts";
 import type { MetadataImage } from "../metadata/image.ts";
@@ -31,6 +32,7 @@ export interface Services {
   readonly replicas: ReplicaManager;
   readonly producerIds: ProducerIds;
   readonly quorum: Quorum;
+  readonly health: Pick<NodeHealth, "report">;
   readonly stats: RequestCounts;
   readonly topics: TopicCreator;
   /** The rules for applying commands, used to validate one without proposing it. */

@@ -39,6 +39,7 @@ import type { BrokerErrorCode } from "../errors.ts";
 import type { Handler } from "../handlers/handler.ts";
 import { handlerTable } from "../handlers/handler-table.ts";
 import { intercepted } from "../handlers/interception.ts";
+import { NodeHealth } from "../health/node-health.ts";
 import { ChangeLog } from "../metadata/change-log.ts";
 import { byTopic } from "../metadata/command.ts";
 import { imageDelta } from "../metadata/delta.ts";
@@ -131,6 +132,7 @@ export interface NodeAssembly {
   readonly cleaner: LogCleaner | null;
   /** Null if the options have none. */
   readonly scrubber: Scrubber;
+  readonly health: NodeHealth;
   readonly diskSpaceWarning: DiskSpaceWarning;
   readonly handlers: ReadonlyMap<number, Handler>;
 }
@@ -183,7 +185,19 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
   const clocks = new ClockExchange({ clock, others, addressOf, network, timers: ports.timers });
   formerProducers.connect(producerSearch({ self: options.nodeId, image: () => metadata.image, addressOf, network }));
   const replicas = makeReplicas(init, { config, wal, metadata, formerProducers });
-  const services = makeServices({ ...init, ports: { ...ports, clock } }, { config, metadata, loop, replicas, quorum });
+  const health: NodeHealth = new NodeHealth({
+    ...ports,
+    self: options.nodeId,
+    dataDir: options.dataFolder,
+    image: () => metadata.image,
+    partitions: () => replicas.all(),
+    voters: () => quorum.configuration.voters,
+    corruption: () => scrubber.findings,
+  });
+  const services = makeServices(
+    { ...init, ports: { ...ports, clock } },
+    { config, metadata, loop, replicas, quorum, health },
+  );
   const diskReport = new DiskReport({
     ...options,
     ...ports,
@@ -238,6 +252,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
     scrubber.reconfigured();
     const delta = imageDelta(before, after);
     replicas.imageChanged(after, delta);
+    health.imageChanged(delta);
     if (delta.nodeConfigsChanged.includes(options.nodeId)) {
       ports.listenerSettings?.use(listenerSettings(config.dynamic.node));
     }
@@ -297,6 +312,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
     schemaLog: new SchemaLogService({ ...services, addressOf, syncMetadata }),
     cleaner: makeCleaner(services, { retentionTime, wal }),
     scrubber,
+    health,
     diskSpaceWarning: new DiskSpaceWarning(ports, options.dataFolder, options.diskFreeWarningPercent ?? 0),
     ticker,
     leaderWatch: new LeaderWatch({

@@ -421,6 +421,7 @@ export class BrokerNode {
     const shutdownMarker = isRegistered ? incarnation : (wal.shutdownMarker ?? "");
     registration.stop();
     opened.diskReport.stop();
+    opened.health.stop();
     controller.stop();
     leaderBalance.stop();
     replicaGrowth.stop();

@@ -15,9 +15,16 @@ import type { ReplicaManager } from "../partition/replica-manager.ts";
 /** Creates the services that request handlers use. */
 export function makeServices(
   { ports, options, stats }: Pick<Services, "ports" | "options" | "stats"> & { ports: { clock: VerifiedClock } },
-  parts: { config: LiveConfig; metadata: MetadataLog; loop: RaftGroup; replicas: ReplicaManager; quorum: Quorum },
+  parts: {
+    config: LiveConfig;
+    metadata: MetadataLog;
+    loop: RaftGroup;
+    replicas: ReplicaManager;
+    quorum: Quorum;
+    health: Services["health"];
+  },
 ): Services {
-  const { config, metadata, loop, replicas, quorum } = parts;
+  const { config, metadata, loop, replicas, quorum, health } = parts;
   const propose: Services["propose"] = (command, limits, done) => metadata.propose(command, limits, done);
   return {
     options,
@@ -26,6 +33,7 @@ export function makeServices(
     replicas,
     stats,
     quorum,
+    health,
     metadataRules: METADATA_RULES,
     producerIds: new ProducerIds({ propose, image: () => metadata.image, clock: ports.clock, random: ports.random }),
     topics: new TopicCreator({

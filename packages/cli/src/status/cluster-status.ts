@@ -1,3 +1,4 @@
+import type { HealthFinding } from "@chronik/client";
 import type { Address } from "@chronik/common";
 import type { Member } from "../members/members.ts";
 
@@ -9,10 +10,20 @@ export interface ClusterStatus {
   readonly clusterId: string | null;
   /** The leader of the metadata quorum, or null if there is none or it is unknown. */
   readonly metadataLeader: number | null;
+  /** Null if the voters are unknown. */
+  readonly quorum: QuorumStatus | null;
+  /** Risks to the cluster and how to resolve them. The messages of those that are problems are also in `problems`. */
+  readonly findings: readonly HealthFinding[];
   readonly nodes: readonly NodeStatus[];
   readonly partitions: PartitionsStatus;
   /** Groups with committed offsets or subscriptions, or null if they could not be read. */
   readonly groups: readonly GroupLag[] | null;
+}
+
+export interface QuorumStatus {
+  readonly voters: readonly number[];
+  /** How many more voters can fail before the quorum loses its majority. */
+  readonly toleratedFailures: number;
 }
 
 export interface NodeStatus extends Pick<Member, "nodeId" | "role" | "behind"> {

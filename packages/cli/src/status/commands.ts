@@ -20,8 +20,8 @@ export function addStatusCommand(program: Command): void {
 }
 
 const HELP = `
-A cluster is healthy if every node is up and has free disk space, the metadata quorum has a leader, and every replica
-is in sync.
+A cluster is healthy if every node is up and has free disk space, the metadata quorum has a leader and enough voters,
+every replica is in sync, and no node reports corruption, a stalled move or a leftover throttle.
 
 Examples:
   chronik status --wait 5m && restart-the-next-node      Pace a rolling restart or upgrade

@@ -1,4 +1,4 @@
-import { ClientError, type Cluster, isRetriableError, keyOf, within } from "@chronik/client";
+import { ClientError, type Cluster, type HealthReport, isRetriableError, keyOf, within } from "@chronik/client";
 import { groupBy } from "@chronik/common";
 import { describeLogDirs, errorCodes, type ResponseOf } from "@chronik/kafka-protocol";
 import type { DiskStatus } from "./cluster-status.ts";
@@ -11,6 +11,10 @@ export interface LogDirs {
   readonly isCordoned: boolean;
   /** Replica sizes by partition name, for under-replicated partitions only. */
   readonly sizes: ReadonlyMap<string, number>;
+  /** Absent unless it was requested and the node supports it. */
+  readonly health?: HealthReport;
+  /** Whether the node reports an I/O error for a data directory. */
+  readonly hasFailed?: true;
 }
 
 /** How long a live node may take to respond. */
@@ -23,17 +27,25 @@ export async function readLogDirs(
   cluster: Cluster,
   nodeId: number,
   partitions: readonly ReplicatedPartition[],
+  { includeHealth = false }: { readonly includeHealth?: boolean } = {},
 ): Promise<LogDirs | null> {
   const asked = partitions.filter((each) => isUnderReplicated(each) && each.replicas.includes(nodeId));
   const topics = [...groupBy(asked, ({ topic }) => topic)].map(([topic, own]) => {
     return { topic, partitions: own.map(({ partition }) => partition) };
   });
   try {
-    const response = await within(TIMEOUT_MS, cluster.request(nodeId, describeLogDirs, { topics }));
+    const response = await within(TIMEOUT_MS, cluster.request(nodeId, describeLogDirs, { topics, includeHealth }));
     cluster.checkResponse(describeLogDirs, `node ${nodeId}`, response);
-    const { results } = response;
+    const { results, health } = response;
     const isCordoned = results.length > 0 && results.every((logDir) => logDir.isCordoned);
-    return { disk: diskOf(results), isCordoned, sizes: sizesOf(results) };
+    const hasFailed = results.some(({ errorCode }) => errorCode !== errorCodes.NONE);
+    return {
+      disk: diskOf(results),
+      isCordoned,
+      sizes: sizesOf(results),
+      ...(health && { health }),
+      ...(hasFailed && { hasFailed }),
+    };
   } catch (error) {
     if (isRetriableError(error)) return null;
     // During a rolling upgrade, some nodes run a version without DescribeLogDirs. They did respond to ApiVersions.

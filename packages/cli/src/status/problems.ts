@@ -4,10 +4,10 @@ import type { ClusterStatus, NodeStatus } from "./cluster-status.ts";
 /** Maximum number of partitions listed. */
 const NAMED_MAX = 5;
 
-type Observed = Pick<ClusterStatus, "metadataLeader" | "nodes" | "partitions">;
+type Observed = Pick<ClusterStatus, "metadataLeader" | "nodes" | "partitions" | "findings">;
 
 /** Returns every reason why a cluster is unhealthy, one sentence each. */
-export function problemsOf({ metadataLeader, nodes, partitions }: Observed): readonly string[] {
+export function problemsOf({ metadataLeader, nodes, partitions, findings }: Observed): readonly string[] {
   const { offline, belowMinInSync, underReplicated } = partitions;
   const withNames = (names: readonly string[], what: string) => {
     return names.length === 0 ? [] : [`${counted(names.length, "partition")} ${what}: ${named(names)}`];
@@ -18,6 +18,7 @@ export function problemsOf({ metadataLeader, nodes, partitions }: Observed): rea
     ...withNames(offline, "offline"),
     ...withNames(belowMinInSync, "below min.insync.replicas"),
     ...withNames(underReplicated, "under-replicated"),
+    ...findings.filter(({ isProblem }) => isProblem).map(({ message }) => message),
   ];
 }
 

@@ -2,6 +2,7 @@ import { type Cluster, isRetriableError, withRetries } from "@chronik/client";
 import { membersOf, readBrokers, readQuorum } from "../members/members.ts";
 import type { ClusterStatus, NodeStatus } from "./cluster-status.ts";
 import { markControllers } from "./controllers.ts";
+import { assessSafety } from "./findings.ts";
 import { readGroupLags } from "./group-lags.ts";
 import { catchingUp, type LogDirs, readLogDirs } from "./log-dirs.ts";
 import { markLowDisk } from "./low-disk.ts";
@@ -15,14 +16,15 @@ const LEADER_MS_MAX = 5000;
 /**
  * Reads the cluster's status.
  *
+ * @param connectionArgs Options to add to the suggested commands.
  * @throws ClientError if no node responds or the client is not authorized.
  */
-export function readStatus(cluster: Cluster): Promise<ClusterStatus> {
+export function readStatus(cluster: Cluster, connectionArgs: readonly string[] = []): Promise<ClusterStatus> {
   // The queried node may be shutting down, in which case another one is tried.
-  return withRetries(() => readOnce(cluster), { timeoutMs: ANOTHER_NODE_MS });
+  return withRetries(() => readOnce(cluster, connectionArgs), { timeoutMs: ANOTHER_NODE_MS });
 }
 
-async function readOnce(cluster: Cluster): Promise<ClusterStatus> {
+async function readOnce(cluster: Cluster, connectionArgs: readonly string[]): Promise<ClusterStatus> {
   const described = await cluster.describe(null);
   const brokers = await readBrokers(cluster);
   const all = partitionsOf(described);
@@ -32,15 +34,20 @@ async function readOnce(cluster: Cluster): Promise<ClusterStatus> {
   // connection, so it delays no other.
   const [quorum, ...responses] = await Promise.all([
     readQuorum(cluster, { timeoutMs: LEADER_MS_MAX }).catch(nullIfLeaderless),
-    ...up.map(async (id) => [id, await markLowDisk(cluster, id, await readLogDirs(cluster, id, all))] as const),
+    ...up.map(async (id) => {
+      const response = await readLogDirs(cluster, id, all, { includeHealth: true });
+      return [id, await markLowDisk(cluster, id, response)] as const;
+    }),
   ]);
   const logDirs: ReadonlyMap<number, LogDirs | null> = new Map(responses);
   const members = await markControllers(cluster, membersOf(quorum, brokers), quorum);
   const hasSilentNode = responses.some(([, response]) => response === null);
+  const nodes = members.map((member) => nodeStatus(member, all, logDirs));
   const status = {
     clusterId: described.clusterId,
     metadataLeader: quorum === null || quorum.leaderId < 0 ? null : quorum.leaderId,
-    nodes: members.map((member) => nodeStatus(member, all, logDirs)),
+    ...assessSafety(nodes, logDirs, connectionArgs),
+    nodes,
     partitions,
     groups: hasSilentNode ? null : await readGroupLags(cluster, up, all),
   };
@@ -69,7 +76,15 @@ function nodeStatus(
 /** Returns the status of a cluster in which no node responds. */
 export function unreachable(error: Error): ClusterStatus {
   const partitions = { total: 0, offline: [], belowMinInSync: [], underReplicated: [] };
-  const nothing = { clusterId: null, metadataLeader: null, nodes: [], partitions, groups: null };
+  const nothing = {
+    clusterId: null,
+    metadataLeader: null,
+    quorum: null,
+    findings: [],
+    nodes: [],
+    partitions,
+    groups: null,
+  };
   return { healthy: false, problems: [error.message], ...nothing };
 }
 

@@ -8,7 +8,17 @@ function diskLine(fullNodeId: number, isLow = false) {
     return { nodeId, role: "voter", state: "up", disk, catchingUp: { partitions: 0, bytes: 0 } };
   });
   const partitions = { total: 0, offline: [], belowMinInSync: [], underReplicated: [] };
-  const status = { healthy: false, problems: [], clusterId: "c", metadataLeader: 1, nodes, partitions, groups: [] };
+  const status = {
+    quorum: null,
+    findings: [],
+    healthy: false,
+    problems: [],
+    clusterId: "c",
+    metadataLeader: 1,
+    nodes,
+    partitions,
+    groups: [],
+  };
   return statusLines(status as unknown as ClusterStatus).find(({ title }) => title === "disks")!;
 }
 

@@ -1,5 +1,5 @@
 import { counted } from "@chronik/common";
-import type { ClusterStatus, GroupLag, NodeStatus, PartitionsStatus } from "./cluster-status.ts";
+import type { ClusterStatus, GroupLag, NodeStatus, PartitionsStatus, QuorumStatus } from "./cluster-status.ts";
 import { named } from "./problems.ts";
 
 /** One line of the human-readable output of `chronik status`. */
@@ -8,6 +8,8 @@ export interface StatusLine {
   readonly text: string;
   /** The text without volatile figures. `--watch` in a pipe prints the line when this changes. */
   readonly changeKey: string;
+  /** Further lines, printed below the text. */
+  readonly details?: readonly string[];
 }
 
 const GROUPS_MAX = 3;
@@ -27,11 +29,13 @@ export function statusLines(status: ClusterStatus): readonly StatusLine[] {
     line("catching up", catchingUpText(nodes)),
     { ...line("disks", disksText(nodes)), changeKey: diskStates.join() },
     { ...line("groups", groupsText(status.groups)), changeKey: "" },
+    line("quorum", quorumText(status.quorum)),
+    findingsLine(status),
   ];
 }
 
-export function formatLine({ title, text }: StatusLine): string {
-  return `${`${title}:`.padEnd(TITLE_WIDTH)}${text}`;
+export function formatLine({ title, text, details = [] }: StatusLine): string[] {
+  return [`${`${title}:`.padEnd(TITLE_WIDTH)}${text}`, ...details];
 }
 
 function line(title: string, text: string): StatusLine {
@@ -49,6 +53,30 @@ function nodesText({ nodes, metadataLeader }: ClusterStatus): string {
   });
   const leader = metadataLeader === null ? "NO metadata leader" : `node ${metadataLeader} is the metadata leader`;
   return [`${up === nodes.length ? "" : `${up} of `}${nodes.length} up`, ...others, leader].join(", ");
+}
+
+function quorumText(quorum: QuorumStatus | null): string {
+  if (quorum === null) return "unknown";
+  const { voters, toleratedFailures: count } = quorum;
+  const tolerance = count === 0 ? "no failure" : counted(count, "failure");
+  return `${voters.length === 1 ? "voter" : "voters"} ${voters.join(", ")}; tolerates ${tolerance}`;
+}
+
+function findingsLine({ findings, nodes }: ClusterStatus): StatusLine {
+  const problems = findings.filter(({ isProblem }) => isProblem).length;
+  const notes = findings.length - problems;
+  const counts = [
+    ...(problems > 0 ? [counted(problems, "problem")] : []),
+    ...(notes > 0 ? [counted(notes, "note")] : []),
+  ];
+  const absent = nodes.filter(({ state }) => state !== "up").map(({ nodeId }) => nodeId);
+  const text = `${counts.join(", ") || "none"}${absent.length > 0 ? `; no report from node ${absent.join(", ")}` : ""}`;
+  const details = findings.flatMap(({ isProblem, message, advice, commands }) => [
+    `  ${isProblem ? "PROBLEM" : "note"}: ${message}`,
+    `    ${advice}${commands.length > 0 ? ":" : ""}`,
+    ...commands.map((command) => `      ${command}`),
+  ]);
+  return { title: "findings", text, details, changeKey: [text, ...details].join("\n") };
 }
 
 function partitionsText({ total, offline, belowMinInSync, underReplicated }: PartitionsStatus): string {

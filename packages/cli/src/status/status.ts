@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Cluster, isRetriableError } from "@chronik/client";
-import { nodeClock } from "@chronik/common";
+import { formatAddress, nodeClock } from "@chronik/common";
 import { withIsWell } from "../deprecated.ts";
 import { note, printsJson } from "../note.ts";
 import { type Output, printOutcome } from "../output.ts";
@@ -17,6 +17,8 @@ export interface StatusFlags extends CommandFlags {
   readonly watch?: true;
 }
 
+type ReadStatus = () => Promise<ClusterStatus>;
+
 const WAIT_POLL_MS = 500;
 
 /**
@@ -26,28 +28,37 @@ const WAIT_POLL_MS = 500;
  */
 export async function showStatus(flags: StatusFlags, output: Output, watcher?: Watcher): Promise<ExitStatus> {
   const { cluster } = await readConnection(flags);
+  const read = () => readStatus(cluster, connectionArgs(flags));
   try {
-    if (flags.watch) return await watch(() => readOrUnreachable(cluster), flags, output, watcher);
-    const status = flags.wait === undefined ? await readNow(cluster) : await untilHealthy(cluster, flags.wait);
-    printOutcome(output, flags, statusLines(status).map(formatLine), withIsWell(status));
+    if (flags.watch) return await watch(() => readOrUnreachable(read), flags, output, watcher);
+    const status = flags.wait === undefined ? await readNow(cluster, read) : await untilHealthy(read, flags.wait);
+    printOutcome(output, flags, statusLines(status).flatMap(formatLine), withIsWell(status));
     return status.healthy ? 0 : 1;
   } finally {
     cluster.close();
   }
 }
 
-async function readNow(cluster: Cluster): Promise<ClusterStatus> {
+/** Repeats the options that select the cluster, so that a suggested command does not reach another one. */
+function connectionArgs({ bootstrapServer, commandConfig }: StatusFlags): string[] {
+  return [
+    ...(bootstrapServer ? ["-b", bootstrapServer.map(formatAddress).join()] : []),
+    ...(commandConfig ? ["--command-config", commandConfig] : []),
+  ];
+}
+
+async function readNow(cluster: Cluster, read: ReadStatus): Promise<ClusterStatus> {
   // Fail immediately if no broker is reachable.
   await cluster.describe([]);
-  return readStatus(cluster);
+  return read();
 }
 
 /** Returns the first healthy status, or the last one at the deadline. Prints the first problem whenever it changes. */
-async function untilHealthy(cluster: Cluster, seconds: number): Promise<ClusterStatus> {
+async function untilHealthy(read: ReadStatus, seconds: number): Promise<ClusterStatus> {
   const deadlineMs = nodeClock.monotonicMs() + seconds * 1000;
   let printed = "";
   for (;;) {
-    const status = await readOrUnreachable(cluster);
+    const status = await readOrUnreachable(read);
     const leftMs = deadlineMs - nodeClock.monotonicMs();
     if (status.healthy || leftMs <= 0) return status;
     const [problem = ""] = status.problems;
@@ -58,9 +69,9 @@ async function untilHealthy(cluster: Cluster, seconds: number): Promise<ClusterS
 }
 
 /** Reports an unreachable cluster as a status. Non-retriable errors, such as a wrong password, are thrown. */
-async function readOrUnreachable(cluster: Cluster): Promise<ClusterStatus> {
+async function readOrUnreachable(read: ReadStatus): Promise<ClusterStatus> {
   try {
-    return await readStatus(cluster);
+    return await read();
   } catch (error) {
     if (!isRetriableError(error)) throw error;
     return unreachable(error as Error);

@@ -62,7 +62,7 @@ export async function watch(
 }
 
 function formatted(status: ClusterStatus): string[] {
-  return statusLines(status).map(formatLine);
+  return statusLines(status).flatMap(formatLine);
 }
 
 /** Prints each changed line with a timestamp. */
@@ -79,7 +79,7 @@ class ChangePrinter {
   print(status: ClusterStatus): void {
     const changed = statusLines(status).filter(({ title, changeKey }) => this.#changeKeys.get(title) !== changeKey);
     for (const { title, changeKey } of changed) this.#changeKeys.set(title, changeKey);
-    if (!this.#json) for (const line of changed) this.#output.line(`${timeNow()} ${formatLine(line)}`);
+    if (!this.#json) for (const line of changed.flatMap(formatLine)) this.#output.line(`${timeNow()} ${line}`);
     else if (changed.length > 0) this.#output.json(withIsWell({ time: timeNow(), ...status }));
   }
 }

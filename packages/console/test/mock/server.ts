@@ -4,7 +4,7 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { AddressInfo } from "node:net";
 import { json } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
-import type { ConfigEntry, Overview, ProduceRecord, RecordView, Session } from "../../src/api.ts";
+import type { ConfigEntry, Health, Overview, ProduceRecord, RecordView, Session } from "../../src/api.ts";
 import { GROUPS, OVERVIEW, SESSION, TIMELINE } from "./cluster.ts";
 import { listRecords } from "./records.ts";
 import { detailsOf, HUGE_BYTES, TOPICS, text, usageOf } from "./topics.ts";
@@ -24,6 +24,7 @@ export const PASSWORD = "tide";
 export interface MockState {
   session: Session;
   overview: Overview;
+  health: Health;
   needsToken: boolean;
   /** Makes every API request fail. */
   isBroken: boolean;
@@ -39,6 +40,7 @@ export class MockServer {
   readonly state: MockState = {
     session: SESSION,
     overview: OVERVIEW,
+    health: { quorum: { voters: [1, 2, 3], toleratedFailures: 1 }, findings: [] },
     needsToken: false,
     isBroken: false,
     hasTopics: true,
@@ -110,6 +112,7 @@ export class MockServer {
     if (state.needsToken) return send(response, 401, { error: "The admin token is required.", needsToken: true });
     if (section === "session") return this.#session(request, response);
     if (section === "overview") return send(response, 200, state.overview);
+    if (section === "health") return send(response, 200, state.health);
     if (section === "timeline") return send(response, 200, TIMELINE);
     if (section === "topic-usage") return send(response, 200, usageOf(state.sizesDenied));
     if (section === "configs") return send(response, 200, SETTINGS);

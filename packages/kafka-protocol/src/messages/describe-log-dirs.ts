@@ -1,7 +1,13 @@
 import { defineApi, type RequestInputOf, type RequestOf, type ResponseInputOf, type ResponseOf } from "../api.ts";
-import { array, bool, int16, int32, int64, string } from "../schema/field.ts";
+import { array, bool, int16, int32, int64, string, struct } from "../schema/field.ts";
 
-/** Describes the size and lag of the replicas in a broker's log directories. */
+/** Far above the tags that Apache Kafka assigns. Brokers and clients ignore a tag that they do not know. */
+const CHRONIK_TAG = 10_000;
+
+/**
+ * Describes the size and lag of the replicas in a broker's log directories. `includeHealth` and `health` are Chronik's
+ * extension for `chronik status`.
+ */
 export const describeLogDirs = defineApi({
   key: 35,
   name: "DescribeLogDirs",
@@ -15,6 +21,7 @@ export const describeLogDirs = defineApi({
         partitions: array({ of: int32() }),
       },
     }),
+    includeHealth: bool({ versions: "2+", tag: CHRONIK_TAG, ignorable: true }),
   },
   response: {
     throttleTimeMs: int32(),
@@ -39,6 +46,29 @@ export const describeLogDirs = defineApi({
         totalBytes: int64({ versions: "4+", ignorable: true, default: -1 }),
         usableBytes: int64({ versions: "4+", ignorable: true, default: -1 }),
         isCordoned: bool({ versions: "5+", ignorable: true }),
+      },
+    }),
+    health: struct({
+      versions: "2+",
+      tag: CHRONIK_TAG,
+      ignorable: true,
+      nullable: true,
+      default: null,
+      of: {
+        metadataIndex: int64(),
+        voters: array({ of: int32() }),
+        toleratedFailures: int32(),
+        findings: array({
+          of: {
+            kind: string(),
+            isProblem: bool(),
+            isLocal: bool(),
+            topic: string({ nullable: true }),
+            message: string(),
+            advice: string(),
+            commands: array({ of: { args: array({ of: string() }) } }),
+          },
+        }),
       },
     }),
   },

@@ -174,3 +174,36 @@ describe("the next step", () => {
     expect(scene.next).toBe("");
   });
 });
+
+describe("with cluster.expected.size=3", () => {
+  const imported = (...learners: NodeId[]) => {
+    const scene = Object.assign(new Scene(1, ...learners), { voters: [1], learners });
+    for (const node of learners) scene.identities.set(node, `disk-${node}`);
+    expect(scene.next).toBe("");
+    const changes = [{ name: "cluster.expected.size", operation: "set" as const, value: "3" }];
+    scene.cluster.do({ kind: "alterNodeConfigs", nodeId: -1, replace: false, changes });
+    return scene;
+  };
+
+  it("waits for two learners that have caught up, because two voters fail more often than one", () => {
+    expect(imported(2).next).toBe("");
+    expect(Object.assign(imported(2, 3), { behind: [3] }).next).toBe("");
+  });
+
+  it("chooses learners until there are three voters", () => {
+    const scene = imported(2, 3, 4);
+    for (const nodeId of [2, 3]) {
+      expect(scene.next).toBe(`seat ${nodeId} voter disk-${nodeId}`);
+      scene.cluster.do({ kind: "seatNode", nodeId, directoryId: `disk-${nodeId}`, role: "voter" });
+      expect(scene.next).toBe(`addVoter ${nodeId}`);
+      scene.voters.push(scene.learners.shift()!);
+    }
+    expect(scene.next).toBe("");
+  });
+
+  it("does not undo a demotion", () => {
+    const scene = imported(2, 3);
+    scene.cluster.do({ kind: "seatNode", nodeId: 3, directoryId: "disk-3", role: "learner" });
+    expect(scene.next).toBe("");
+  });
+});

@@ -7,6 +7,7 @@
  * - The directory ids of the initial voters are recorded.
  * - A connected node that is not a member becomes a learner: it receives the log but does not vote.
  * - A learner whose desired role is voter is promoted once it has registered and caught up.
+ * - If `cluster.expected.size` is at least 3, learners without a desired role are chosen until there are three voters.
  * - A member that returns with another data directory has forgotten its votes. It is removed and re-added as a learner.
  *   For a voter, the desired role and new directory are recorded first, so that it is promoted again.
  * - A learner keeps its desired voter role across a directory change; after `chronik member recover`, all other nodes
@@ -18,6 +19,7 @@
  */
 import { identityOf, isVoter, type MemberChange, membersOf, type NodeId, type Status } from "@chronik/raft-core";
 import { isRemoved } from "../../metadata/apply/seat-node.ts";
+import { expectedSize, missingVoters, SAFE_VOTER_COUNT } from "../../metadata/cluster-size.ts";
 import type { SeatNode } from "../../metadata/command.ts";
 import type { DesiredRole, MetadataImage } from "../../metadata/image.ts";
 import { directoryOf } from "./directory-of.ts";
@@ -63,7 +65,30 @@ export function nextStep(view: QuorumView): QuorumStep | null {
     const what = `node ${node} becomes a learner`;
     return change({ kind: "addLearner", node, identity: directoryId }, what, "it requested to join");
   }
-  return null;
+  return stepToExpectedSize(view);
+}
+
+/** Skips nodes that have a desired role, so that an operator's demotion is final. */
+function stepToExpectedSize(view: QuorumView): QuorumStep | null {
+  const { image, raft } = view;
+  if (expectedSize(image) < SAFE_VOTER_COUNT) return null;
+  const votes = (node: NodeId) => isVoter(raft.configuration, node) || image.seats.get(node)?.role === "voter";
+  const voters = membersOf(raft.configuration)
+    .filter(votes)
+    .map((nodeId) => image.nodes.get(nodeId) ?? { nodeId });
+  const candidates = [...image.nodes.values()].filter(
+    ({ nodeId, directoryId }) => image.seats.get(nodeId)?.directoryId !== directoryId && isReady(view, nodeId),
+  );
+  const [nodeId] = missingVoters(voters, candidates);
+  if (nodeId === undefined) return null;
+  const command = {
+    kind: "seatNode",
+    nodeId,
+    directoryId: image.nodes.get(nodeId)!.directoryId,
+    role: "voter",
+  } as const;
+  const why = "cluster.expected.size requires three voters";
+  return { kind: "propose", command, what: `node ${nodeId} is chosen as a voter`, why };
 }
 
 /** Initial voters that registered with their current directory, and whose id the configuration still lacks. */

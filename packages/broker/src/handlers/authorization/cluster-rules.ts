@@ -18,6 +18,7 @@ import {
   listConfigResources,
   listPartitionReassignments,
   type RequestOf,
+  type ResponseInputOf,
   removeRaftVoter,
   saslAuthenticate,
   saslHandshake,
@@ -25,10 +26,11 @@ import {
   updateFeatures,
   writeTxnMarkers,
 } from "@chronik/kafka-protocol";
+import { withoutTopic } from "../../health/finding.ts";
 import type { ResourceOperation } from "../../ports.ts";
 import { OPERATIONS_NOT_ASKED } from "../authorized-operations.ts";
 import type { Rights } from "./rights.ts";
-import { failure, open, perItem, sinceVersion, whole } from "./rule.ts";
+import { both, failure, open, perItem, sinceVersion, whole } from "./rule.ts";
 
 const onCluster = (operation: ResourceOperation) => (rights: Rights) => rights.error(operation, "cluster");
 
@@ -63,7 +65,7 @@ export const CLUSTER_RULES = [
     })),
     whole(electLeaders, onCluster("alter"), electionsDenied),
   ),
-  whole(describeLogDirs, onCluster("describe")),
+  both(whole(describeLogDirs, onCluster("describe")), open(describeLogDirs, withoutHiddenTopics)),
   whole(alterReplicaLogDirs, onCluster("alter"), ({ dirs }, errorCode) => ({
     results: dirs.flatMap(({ topics }) =>
       topics.map(({ name, partitions }) => ({
@@ -104,6 +106,18 @@ export const CLUSTER_RULES = [
     }),
   }),
 ] as const;
+
+function withoutHiddenTopics(
+  response: ResponseInputOf<typeof describeLogDirs>,
+  rights: Rights,
+): ResponseInputOf<typeof describeLogDirs> {
+  const { health } = response;
+  if (!health?.findings) return response;
+  const findings = health.findings.map((finding) =>
+    !finding.topic || rights.may("describe", "topic", finding.topic) ? finding : withoutTopic(finding),
+  );
+  return { ...response, health: { ...health, findings } };
+}
 
 function electionsDenied({ topicPartitions }: RequestOf<typeof electLeaders>, errorCode: number) {
   return {

@@ -15,6 +15,7 @@ import {
   requestDeliveryCounts,
 } from "./delivery-count-requests.ts";
 import { type GroupSource, groupMetrics } from "./group-metrics.ts";
+import { HealthMetrics } from "./health-metrics.ts";
 import { handleHighWatermarksRequest, type LogOffsets } from "./high-watermark-requests.ts";
 import { raftMetrics } from "./raft-metrics.ts";
 import { type OtherNodes, RemotePartitions } from "./remote-partitions.ts";
@@ -43,6 +44,7 @@ export class NodeMetrics implements MetricSource {
   readonly #options: NodeMetricsOptions;
   readonly #remotePartitions = new RemotePartitions();
   readonly #shareDeliveries = new ShareDeliveryTally();
+  readonly #health = new HealthMetrics(() => this.#options.opened()?.health);
   #replicas: ReplicaTally | undefined;
   /** Null if another node is the controller. */
   #cluster: ClusterTally | null | undefined;
@@ -83,6 +85,7 @@ export class NodeMetrics implements MetricSource {
         isLow: () => opened()?.diskSpaceWarning.isLow,
       }),
       ...scrubberMetrics(() => opened()?.scrubber ?? undefined),
+      ...this.#health.metrics,
     ];
   }
 
@@ -125,7 +128,9 @@ export class NodeMetrics implements MetricSource {
     yield* replicas.read(opened.replicas.all());
     this.#replicas = replicas;
     yield* this.#shareDeliveries.read(opened.shareGroups.delivery.partitions());
-    if (opened.loop.basicStatus().role !== "leader") {
+    const isController = opened.loop.basicStatus().role === "leader";
+    yield* this.#health.read(opened.health, isController);
+    if (!isController) {
       this.#cluster = null;
       return;
     }

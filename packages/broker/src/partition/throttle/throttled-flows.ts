@@ -26,7 +26,7 @@ export interface Flow {
 }
 
 /** Returns the rates that are set, by side and node. */
-function configuredLimits({ nodes, nodeConfigs }: MetadataImage): Record<Side, Map<NodeId, Limit>> {
+export function configuredLimits({ nodes, nodeConfigs }: MetadataImage): Record<Side, Map<NodeId, Limit>> {
   const limitsOf = (side: Side) => {
     const name = `${side}.replication.throttled.rate` as const;
     const limits = new Map<NodeId, Limit>();

@@ -45,7 +45,7 @@ export function Failure({ error, retry }: { error: RequestError; retry?: () => v
 }
 
 /** An overlay, so that the layout does not shift when the node disconnects and reconnects. */
-function Stale({ error }: { error: RequestError }) {
+export function Stale({ error }: { error: RequestError }) {
   return (
     <p class="stale" role="status">
       {error.message} Showing the last known data.

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Overview } from "../../api.ts";
+import type { Health, Overview } from "../../api.ts";
 import { headlineOf } from "./cluster-headline.ts";
 
 const HEALTHY: Overview = {
@@ -21,6 +21,16 @@ const partitions = (changes: Partial<Overview["partitions"]>) => ({
   partitions: { ...HEALTHY.partitions, ...changes },
 });
 
+const health = (...findings: [kind: string, isProblem: boolean][]): Health => ({
+  quorum: null,
+  findings: findings.map(([kind, isProblem]) => ({ kind, isProblem, message: kind, advice: "", commands: [] })),
+});
+
+test("is green only if all nodes were checked and report no problem", () => {
+  const checks = [undefined, health(["unknown", true]), health(["corruptJournal", true]), health(["throttle", false])];
+  expect(checks.map((each) => headlineOf(HEALTHY, each).tone)).toEqual(["pending", "warn", "bad", "good"]);
+});
+
 test("shows the most severe condition", () => {
   const lacking = { underReplicated: 2, underMinIsr: 1 };
   const cases: [Overview, string, string][] = [
@@ -33,5 +43,5 @@ test("shows the most severe condition", () => {
     [partitions({ ...lacking, offline: 1 }), "bad", "1 partition is offline"],
     [{ ...partitions({ offline: 1 }), controller: null }, "bad", "The cluster has no controller"],
   ];
-  for (const [overview, tone, title] of cases) expect(headlineOf(overview)).toMatchObject({ tone, title });
+  for (const [overview, tone, title] of cases) expect(headlineOf(overview, health())).toMatchObject({ tone, title });
 });

@@ -1,15 +1,22 @@
-import type { Overview } from "../../api.ts";
+import type { Health, Overview } from "../../api.ts";
 import { counted } from "../format.ts";
 
 export interface Headline {
-  readonly tone: "good" | "warn" | "bad";
+  readonly tone: "pending" | "good" | "warn" | "bad";
   readonly title: string;
   /** The effect on clients. */
   readonly description: string;
 }
 
-/** Returns the most severe condition of the cluster, or that it is healthy. */
-export function headlineOf({ controller, nodes, partitions, topicCount }: Overview): Headline {
+/**
+ * Returns the most severe condition of the cluster, or that it is healthy.
+ *
+ * @param health Undefined until the nodes have been checked.
+ */
+export function headlineOf(
+  { controller, nodes, partitions, topicCount }: Overview,
+  health: Health | undefined,
+): Headline {
   const { offline, underMinIsr, underReplicated } = partitions;
   if (controller === null) {
     const description =
@@ -49,6 +56,11 @@ export function headlineOf({ controller, nodes, partitions, topicCount }: Overvi
       description: "The other nodes are serving clients.",
     };
   }
+  const problems = health?.findings.filter(({ isProblem }) => isProblem) ?? [];
+  if (problems.some(({ kind }) => kind !== "unknown")) {
+    const title = `The cluster has ${counted(problems.length, "problem")}`;
+    return { tone: "bad", title, description: "The findings below show how to resolve each." };
+  }
   if (underReplicated > 0) {
     const description = "All partitions can be read and written, but some have replicas that are out of sync.";
     return {
@@ -57,12 +69,22 @@ export function headlineOf({ controller, nodes, partitions, topicCount }: Overvi
       description,
     };
   }
+  if (health === undefined) return { tone: "pending", title: "Checking the nodes…", description: "" };
+  if (problems.length > 0) {
+    const description = "The visible partitions are in sync, but not all nodes could be checked.";
+    return { tone: "warn", title: "The cluster's health is unknown", description };
+  }
   if (topicCount === 0) return { tone: "good", title: "Ready for the first record", description: "" };
   return {
     tone: "good",
     title: "All partitions are in sync",
     description: "The cluster is healthy.",
   };
+}
+
+export function quorumText({ voters, toleratedFailures }: NonNullable<Health["quorum"]>): string {
+  const tolerance = toleratedFailures === 0 ? "no failure" : counted(toleratedFailures, "failure");
+  return `${nodesOf(voters)} ${voters.length === 1 ? "votes" : "vote"}; the quorum tolerates ${tolerance}.`;
 }
 
 export function nodesOf(ids: readonly number[]): string {

@@ -1,14 +1,15 @@
-import type { Overview } from "../../api.ts";
+import type { Health, Overview } from "../../api.ts";
 import type { Timeline } from "../../timeline/timeline.ts";
 import { linkTo } from "../address.ts";
 import { count, counted } from "../format.ts";
 import { useLive } from "../live.ts";
 import { Bar, State } from "../parts/bar.tsx";
-import { Empty, Loaded } from "../parts/notice.tsx";
+import { Empty, Loaded, Stale } from "../parts/notice.tsx";
 import { type Column, Table } from "../parts/table.tsx";
 import { Untrusted } from "../parts/text.tsx";
 import { LatestEvents } from "./cluster-events.tsx";
-import { headlineOf } from "./cluster-headline.ts";
+import { Findings } from "./cluster-findings.tsx";
+import { headlineOf, quorumText } from "./cluster-headline.ts";
 import { GroupLags } from "./cluster-lags.tsx";
 import { Throughput } from "./cluster-throughput.tsx";
 
@@ -26,12 +27,15 @@ const NODE_STATES = {
 /** The cluster at a glance. */
 export function ClusterView() {
   const overview = useLive<Overview>("overview", EVERY_MS);
+  const live = useLive<Health>("health", EVERY_MS);
+  const health = live.data ?? (live.error && failedCheck(live.error.message));
   const timeline = useLive<Timeline>("timeline", TIMELINE_EVERY_MS).data;
   return (
     <Loaded of={overview}>
       {(data) => (
         <div class="cluster">
-          <Headline overview={data} />
+          <Headline overview={data} health={health} />
+          <Findings findings={health?.findings ?? []} />
           <Throughput throughput={data.clusterThroughput} timeline={timeline} />
           {data.topicCount === data.internalTopicCount && (
             <Empty title="No topics yet" command="echo hello | chronik produce greetings">
@@ -54,14 +58,20 @@ export function ClusterView() {
             <GroupLags />
             {timeline !== undefined && <LatestEvents timeline={timeline} />}
           </div>
+          {live.data && live.error && !overview.error && <Stale error={live.error} />}
         </div>
       )}
     </Loaded>
   );
 }
 
-function Headline({ overview }: { overview: Overview }) {
-  const { tone, title, description } = headlineOf(overview);
+function failedCheck(message: string): Health {
+  const advice = "the check is repeated automatically";
+  return { quorum: null, findings: [{ kind: "unknown", isProblem: true, message, advice, commands: [] }] };
+}
+
+function Headline({ overview, health }: { overview: Overview; health: Health | undefined }) {
+  const { tone, title, description } = headlineOf(overview, health);
   return (
     <div class={`headline ${tone}`}>
       <h1>{title}</h1>
@@ -71,6 +81,7 @@ function Headline({ overview }: { overview: Overview }) {
           {counted(overview.nodes.length, "node")},{" "}
           {counted(overview.topicCount - overview.internalTopicCount, "topic")}
           {overview.controller === null ? "." : `, node ${overview.controller} is the controller.`}
+          {health?.quorum && ` ${quorumText(health.quorum)}`}
         </span>
       </p>
     </div>

@@ -1,0 +1,45 @@
+/** The kinds of findings. They are the values of a metric label and of a JSON field, so they must stay stable. */
+export const FINDING_KINDS = [
+  "corruptJournal",
+  "corruptReplica",
+  "failedReplica",
+  "missingNodes",
+  "weakQuorum",
+  "missingReplicas",
+  "outOfSync",
+  "stalledMove",
+  "throttle",
+] as const;
+
+export type FindingKind = (typeof FINDING_KINDS)[number];
+
+/** Something that an operator should know about the cluster, and how to resolve it. */
+export interface Finding {
+  readonly kind: FindingKind;
+  /** Whether it makes the cluster unhealthy. Otherwise it is a note. */
+  readonly isProblem: boolean;
+  /** Whether only the reporting node knows it. Other findings follow from the metadata, so all nodes report them. */
+  readonly isLocal: boolean;
+  /** The only topic that the other fields may name. Clients that may not describe it do not receive them. */
+  readonly topic: string | null;
+  readonly message: string;
+  readonly advice: string;
+  /** The `chronik` commands that resolve it, in order. */
+  readonly commands: readonly { readonly args: readonly string[] }[];
+}
+
+export function command(...args: readonly (string | number)[]): Finding["commands"][number] {
+  return { args: args.map(String) };
+}
+
+/** Creates a problem. By default it is cluster-wide, concerns no topic and has no command. */
+export function problem(kind: FindingKind, fields: Pick<Finding, "message" | "advice"> & Partial<Finding>): Finding {
+  return { kind, isProblem: true, isLocal: false, topic: null, commands: [], ...fields };
+}
+
+/** Replaces a finding about a topic that the client may not describe. The client still learns that it exists. */
+export function withoutTopic<Reported extends { readonly kind?: string | undefined }>(finding: Reported): Reported {
+  const message = `a topic that this user may not describe has a finding of kind ${finding.kind}`;
+  const advice = "repeat the check as a user with the Describe permission on all topics";
+  return { ...finding, topic: null, message, advice, commands: [] };
+}

@@ -1,0 +1,119 @@
+import type { NodeId } from "@chronik/raft-core";
+import type { TimerHandle } from "@chronik/wal";
+import { targetReplicas } from "../metadata/apply/reassignment.ts";
+import { type MetadataImage, NO_LEADER, type PartitionImage, type TopicImage } from "../metadata/image.ts";
+import { partitionId } from "../metadata/partition-id.ts";
+import type { Partition } from "../partition/partition.ts";
+import type { Clock, Timers } from "../ports.ts";
+import { type Finding, problem } from "./finding.ts";
+import { cancelCommand } from "./topic-rules.ts";
+
+const SAMPLE_INTERVAL_MS = 10_000;
+/** A replica that copies nothing for this long has stalled. */
+const STALL_MS = 60_000;
+
+type WatchedPartition = Pick<Partition, "key" | "topic" | "image" | "leadingEpoch" | "followerEndOffset">;
+
+export interface MoveWatchOptions {
+  readonly image: () => MetadataImage;
+  readonly partitions: () => readonly WatchedPartition[];
+  readonly clock: Pick<Clock, "monotonicMs">;
+  readonly timers: Pick<Timers, "set">;
+}
+
+interface Progress {
+  /** The highest so far, so that a replica that keeps starting over does not count as progressing. */
+  readonly endOffset: number;
+  readonly sinceMs: number;
+}
+
+/** Detects moves that copy nothing, for the partitions that this node leads. Its timer runs only during moves. */
+export class MoveWatch {
+  readonly #options: MoveWatchOptions;
+  #progress = new Map<string, Progress>();
+  #timer: TimerHandle | null = null;
+  #isStopped = false;
+
+  constructor(options: MoveWatchOptions) {
+    this.#options = options;
+  }
+
+  /** Called when the metadata has a new or changed move. */
+  wake(): void {
+    if (this.#timer !== null || this.#isStopped) return;
+    this.#timer = this.#options.timers.set(SAMPLE_INTERVAL_MS, () => {
+      this.#timer = null;
+      this.check();
+    });
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    this.#timer?.cancel();
+  }
+
+  /** Samples the progress, and returns the stalled moves that {@link checkMoves} does not explain. */
+  check(): Finding[] {
+    const image = this.#options.image();
+    const nowMs = this.#options.clock.monotonicMs();
+    const before = this.#progress;
+    this.#progress = new Map();
+    const findings: Finding[] = [];
+    for (const partition of this.#options.partitions()) {
+      if (partition.image.reassignment === undefined || partition.leadingEpoch === undefined) continue;
+      if (obstacleOf(image, partition.image) !== null) continue;
+      const stalled = awaitedReplicas(partition.image).filter((node) => {
+        const id = `${partitionId(partition.key)} ${node} ${image.nodes.get(node)?.nodeEpoch}`;
+        const endOffset = partition.followerEndOffset(node) ?? 0;
+        const known = before.get(id);
+        const progress = known !== undefined && endOffset <= known.endOffset ? known : { endOffset, sinceMs: nowMs };
+        this.#progress.set(id, progress);
+        return nowMs - progress.sinceMs >= STALL_MS;
+      });
+      if (stalled.length === 0) continue;
+      const reason = `node ${stalled[0]} has copied nothing for over ${STALL_MS / 1000} s`;
+      const remedy = `check the throttles, and the logs of nodes ${partition.image.leader} and ${stalled[0]}`;
+      findings.push({ ...stalledMove(partition.topic, partition.image, { reason, remedy }), isLocal: true });
+    }
+    if (this.#progress.size > 0) this.wake();
+    return findings;
+  }
+}
+
+/** Reports the moves of a topic that cannot complete for a reason that the metadata shows. */
+export function* checkMoves(image: MetadataImage, { name, partitions }: TopicImage): Iterable<Finding> {
+  for (const partition of partitions) {
+    const obstacle = partition.reassignment === undefined ? null : obstacleOf(image, partition);
+    if (obstacle !== null) yield stalledMove(name, partition, obstacle);
+  }
+}
+
+interface Obstacle {
+  readonly reason: string;
+  readonly remedy: string;
+}
+
+function obstacleOf({ nodes }: MetadataImage, partition: PartitionImage): Obstacle | null {
+  if (partition.leader === NO_LEADER) return { reason: "it has no leader", remedy: "bring an in-sync replica back" };
+  for (const node of awaitedReplicas(partition)) {
+    const { fenced = true, diskFull } = nodes.get(node) ?? {};
+    if (diskFull) return { reason: `the disk of node ${node} is full`, remedy: `free disk space on node ${node}` };
+    if (fenced) return { reason: `node ${node} is down`, remedy: `start node ${node}` };
+  }
+  return null;
+}
+
+function awaitedReplicas(partition: PartitionImage): NodeId[] {
+  return targetReplicas(partition).filter((node) => !partition.isr.includes(node));
+}
+
+function stalledMove(topic: string, image: PartitionImage, { reason, remedy }: Obstacle): Finding {
+  const { adding, removing } = image.reassignment!;
+  const cost = adding.length > removing.length ? ", which keeps the lower replication factor" : "";
+  return problem("stalledMove", {
+    topic,
+    message: `the move of ${topic}-${image.partition} is stalled: ${reason}`,
+    advice: `${remedy}, or cancel the move${cost}`,
+    commands: [cancelCommand(topic, image.partition)],
+  });
+}

@@ -1,0 +1,187 @@
+import { CorruptionError } from "@chronik/wal";
+import { describe, expect, it } from "vitest";
+import { ALL_NODES } from "../metadata/image.ts";
+import { createTopic, registerNode, TestCluster, TOPIC_ID } from "../metadata/testing/cluster.ts";
+import type { Partition } from "../partition/partition.ts";
+import type { StorageFinding } from "../scrubber/findings.ts";
+import { NodeHealth } from "./node-health.ts";
+
+/** The health of node 1. */
+class Scene {
+  readonly cluster = new TestCluster();
+  voters: number[];
+  corruption: StorageFinding[] = [];
+  fault: Error | null = null;
+  copiedOffset = 0;
+  nowMs = 0;
+  timers: (() => void)[] = [];
+  readonly health = new NodeHealth({
+    self: 1,
+    dataDir: "/data",
+    image: () => this.cluster.image,
+    partitions: () => (this.cluster.image.topics.has(TOPIC_ID) ? [this.#partition()] : []),
+    voters: () => this.voters,
+    corruption: () => this.corruption,
+    clock: { monotonicMs: () => this.nowMs },
+    timers: { set: (_delayMs, run) => ({ cancel() {}, id: this.timers.push(run) }) },
+  });
+
+  constructor(...nodes: number[]) {
+    this.cluster.register(...nodes);
+    this.voters = nodes;
+  }
+
+  /** The problems as `kind: command; command`. */
+  get problems(): string[] {
+    return this.health
+      .report()
+      .findings.filter(({ isProblem, kind }) => isProblem && kind !== "outOfSync")
+      .map(({ kind, commands }) => `${kind}: ${commands.map(({ args }) => args.join(" ")).join("; ")}`);
+  }
+
+  setDefault(name: string, value: string): void {
+    const changes = [{ name, operation: "set" as const, value }];
+    this.cluster.do({ kind: "alterNodeConfigs", nodeId: ALL_NODES, replace: false, changes });
+  }
+
+  advance(ms: number): void {
+    this.nowMs += ms;
+    for (const run of this.timers.splice(0)) run();
+  }
+
+  #partition(): Partition {
+    const key = { topicId: TOPIC_ID, partition: 0 };
+    const state = { image: this.cluster.partition(), fault: this.fault, followerEndOffset: () => this.copiedOffset };
+    return { key, topic: "orders", leadingEpoch: 0, ...state } as unknown as Partition;
+  }
+}
+
+describe("the quorum", () => {
+  it.each([
+    [[1], [1], []],
+    [[1, 2], [1], []],
+    [[1, 2, 3], [1], ["weakQuorum: member promote 2; member promote 3"]],
+    [[1, 2, 3, 4], [1, 3], ["weakQuorum: member promote 2"]],
+    [[1, 2, 3, 4], [1, 2, 3], []],
+  ])("of nodes %j with voters %j", (nodes, voters, problems) => {
+    expect(Object.assign(new Scene(...nodes), { voters }).problems).toEqual(problems);
+  });
+
+  it("needs one voter per machine, not per node", () => {
+    const scene = new Scene(1);
+    for (const node of [2, 3]) scene.cluster.do(registerNode(node, { machine: 1 }));
+    expect(scene.problems).toEqual([]);
+    scene.cluster.register(11, 21);
+    expect(scene.problems).toEqual(["weakQuorum: member promote 11; member promote 21"]);
+  });
+
+  it("tolerates fewer failures while a voter is down", () => {
+    const scene = new Scene(1, 2, 3, 4, 5);
+    expect(scene.health.toleratedFailures).toBe(2);
+    scene.cluster.fence(5);
+    expect(scene.health.toleratedFailures).toBe(1);
+  });
+});
+
+it("a growing cluster is unhealthy until it has its nodes and replicas", () => {
+  const scene = new Scene(1);
+  scene.cluster.do(createTopic({ replicationFactor: 2, replicationFactorMin: 1 }));
+  expect(scene.problems).toEqual([]);
+  scene.setDefault("cluster.expected.size", "2");
+  expect(scene.problems).toEqual(["missingNodes: configs set --cluster cluster.expected.size=1"]);
+  scene.cluster.register(2);
+  expect(scene.problems).toEqual(["missingReplicas: partitions moves"]);
+  scene.cluster.reassign(1, 2);
+  expect(scene.problems).toEqual(["missingReplicas: partitions moves"]);
+  scene.cluster.changeIsr(1, 2);
+  expect(scene.problems).toEqual([]);
+});
+
+describe("storage", () => {
+  const replica = { kind: "replica", topic: "orders", partition: 0, offset: 7, file: "f", obstacle: null } as const;
+  const DROP = "log repair /data --partition orders-0 --drop-corrupt";
+
+  it("suggests dropping batches only from the only copy", () => {
+    const scene = new Scene(1);
+    scene.corruption = [
+      { kind: "metadataLog", file: "f" },
+      { ...replica, isOnlyCopy: true },
+      { ...replica, isOnlyCopy: false },
+    ];
+    expect(scene.problems).toEqual(["corruptJournal: status --wait 2m", `corruptReplica: ${DROP}`, "corruptReplica: "]);
+  });
+
+  it.each([
+    [[1], true, DROP],
+    [[1], false, ""],
+    [[1, 2], true, ""],
+  ])("reports a failed replica of %j (corrupt: %s)", (replicas, isCorrupt, command) => {
+    const scene = new Scene(...replicas);
+    scene.cluster.topicOn(...replicas);
+    scene.fault = isCorrupt ? Object.create(CorruptionError.prototype) : new Error("EIO");
+    expect(scene.problems).toEqual([`failedReplica: ${command}`]);
+  });
+
+  it("is reported in bounded size", () => {
+    const scene = new Scene(1);
+    scene.corruption = Array.from({ length: 1000 }, (_, partition) => ({ ...replica, partition, isOnlyCopy: true }));
+    const { findings } = scene.health.report();
+    expect(findings).toHaveLength(11);
+    expect(findings.at(-1)).toMatchObject({ isProblem: true, message: "990 more of kind corruptReplica on node 1" });
+  });
+});
+
+describe("a move", () => {
+  const STALLED = ["stalledMove: partitions cancel orders 0"];
+  const moving = () => {
+    const scene = new Scene(1, 2, 3);
+    scene.cluster.topicOn(1, 2).reassign(1, 3);
+    expect(scene.problems).toEqual([]);
+    return scene;
+  };
+
+  it.each(["fence", "fill"] as const)("is stalled at once by an obstacle on its target (%s)", (obstruct) => {
+    const scene = moving();
+    scene.cluster[obstruct](3);
+    expect(scene.problems).toEqual(STALLED);
+  });
+
+  it("is not stalled while it copies slowly, but after a minute without new records", () => {
+    const scene = moving();
+    for (scene.copiedOffset = 1; scene.copiedOffset < 5; scene.copiedOffset++) scene.advance(50_000);
+    expect(scene.problems).toEqual([]);
+    // Starting over is not progress.
+    for (scene.copiedOffset of [0, 3]) scene.advance(30_000);
+    expect(scene.problems).toEqual(STALLED);
+    scene.cluster.changeIsr(1, 2, 3);
+    scene.advance(10_000);
+    expect([scene.problems, scene.timers]).toEqual([[], []]);
+  });
+});
+
+describe("a throttle", () => {
+  const LIST = "follower.replication.throttled.replicas";
+  const throttled = (value: string) => {
+    const scene = new Scene(1, 2, 3);
+    scene.cluster.do(createTopic({ assignments: [[1, 2]], configs: [{ name: LIST, value }] }));
+    expect(scene.problems).toEqual([]);
+    scene.setDefault("follower.replication.throttled.rate", "1000");
+    return scene;
+  };
+
+  it.each([
+    ["0:2,1000000000:2", ["throttle: partitions cancel orders"]],
+    ["0:2", [`throttle: configs delete --topic orders ${LIST}`]],
+    ["0:3", []],
+  ])("on %s without a move", (value, problems) => expect(throttled(value).problems).toEqual(problems));
+
+  it("is expected during a move", () => {
+    const scene = throttled("0:3");
+    scene.cluster.reassign(1, 3);
+    expect(scene.problems).toEqual([]);
+  });
+
+  it("on all replicas is a note", () => {
+    expect(throttled("*").health.report().findings).toMatchObject([{ kind: "throttle", isProblem: false }]);
+  });
+});

@@ -1,0 +1,113 @@
+/**
+ * Applies the health rules to what one node knows. `chronik status` and the console receive the result through
+ * DescribeLogDirs, and the metrics count it, so all three show the same.
+ */
+import type { NodeId } from "@chronik/raft-core";
+import type { ImageDelta } from "../metadata/delta.ts";
+import type { Partition } from "../partition/partition.ts";
+import type { StorageFinding } from "../scrubber/findings.ts";
+import { type Finding, problem } from "./finding.ts";
+import { checkMoves, MoveWatch, type MoveWatchOptions } from "./move-watch.ts";
+import { checkSize, checkVoters, toleratedFailures } from "./quorum-rules.ts";
+import { describeCorruption, describeFault, type LocalNode } from "./storage-rules.ts";
+import { topicRules } from "./topic-rules.ts";
+
+/** Bounds a report to about 100 KB. */
+const FINDINGS_PER_KIND_MAX = 10;
+/** Number of partitions checked between yields. */
+const PARTITIONS_PER_PIECE = 1024;
+
+export interface NodeHealthOptions extends LocalNode, MoveWatchOptions {
+  readonly partitions: () => readonly Partition[];
+  readonly voters: () => readonly NodeId[];
+  readonly corruption: () => readonly StorageFinding[];
+}
+
+export interface HealthReport {
+  /** The applied index of the metadata. Clients take cluster-wide findings from the most current report. */
+  readonly metadataIndex: number;
+  readonly voters: readonly NodeId[];
+  readonly toleratedFailures: number;
+  readonly findings: readonly Finding[];
+}
+
+export class NodeHealth {
+  readonly #options: NodeHealthOptions;
+  readonly #moves: MoveWatch;
+
+  constructor(options: NodeHealthOptions) {
+    this.#options = options;
+    this.#moves = new MoveWatch(options);
+  }
+
+  imageChanged({ partitionsChanged, topicsCreated, nodesChanged }: ImageDelta): void {
+    const isMoving = ({ reassignment }: Partition["image"]) => reassignment !== undefined;
+    // A node that returns can unblock a move without changing its partition.
+    const mayHaveMove =
+      partitionsChanged.some(({ after }) => isMoving(after)) ||
+      topicsCreated.some(({ partitions }) => partitions.some(isMoving)) ||
+      (nodesChanged.length > 0 && this.#options.partitions().some(({ image }) => isMoving(image)));
+    if (mayHaveMove) this.#moves.wake();
+  }
+
+  stop(): void {
+    this.#moves.stop();
+  }
+
+  get toleratedFailures(): number {
+    const { nodes } = this.#options.image();
+    return toleratedFailures(this.#options.voters(), (node) => nodes.get(node)?.fenced === false);
+  }
+
+  /** Yields all findings, and null periodically so that the caller can do other work. */
+  *findings(): Iterable<Finding | null> {
+    const options = this.#options;
+    const image = options.image();
+    for (const finding of options.corruption()) yield describeCorruption(finding, options);
+    for (const partition of options.partitions()) {
+      if (partition.fault !== null) yield describeFault(partition, partition.fault, options);
+    }
+    yield* this.#moves.check();
+    yield* checkSize(image);
+    const liveFirst = [...image.nodes.values()].sort((a, b) => Number(a.fenced) - Number(b.fenced));
+    yield* checkVoters(options.voters(), liveFirst);
+    const checkTopic = topicRules(image);
+    let checked = 0;
+    for (const topic of image.topics.values()) {
+      yield* checkTopic(topic);
+      yield* checkMoves(image, topic);
+      checked += topic.partitions.length;
+      if (checked < PARTITIONS_PER_PIECE) continue;
+      checked = 0;
+      yield null;
+    }
+  }
+
+  /** Returns the first findings of each kind, and a count of the others. */
+  report(): HealthReport {
+    const findings: Finding[] = [];
+    const groups = new Map<string, { readonly first: Finding; count: number }>();
+    for (const finding of this.findings()) {
+      if (finding === null) continue;
+      // Notes must not displace problems.
+      const key = `${finding.kind} ${finding.isProblem} ${finding.isLocal}`;
+      if (!groups.has(key)) groups.set(key, { first: finding, count: 0 });
+      if (++groups.get(key)!.count <= FINDINGS_PER_KIND_MAX) findings.push(finding);
+    }
+    for (const { first, count } of groups.values()) {
+      const { kind, isProblem, isLocal } = first;
+      // Clients count these themselves, and need the findings only to learn of topics that are hidden from them.
+      if (count <= FINDINGS_PER_KIND_MAX || kind === "outOfSync") continue;
+      const where = isLocal ? ` on node ${this.#options.self}` : "";
+      const message = `${count - FINDINGS_PER_KIND_MAX} more of kind ${kind}${where}`;
+      findings.push(problem(kind, { isProblem, isLocal, message, advice: "resolve those shown, and check again" }));
+    }
+    const { image, voters } = this.#options;
+    return {
+      metadataIndex: image().appliedIndex,
+      voters: voters(),
+      toleratedFailures: this.toleratedFailures,
+      findings,
+    };
+  }
+}

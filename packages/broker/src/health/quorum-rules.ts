@@ -1,0 +1,41 @@
+import type { NodeId } from "@chronik/raft-core";
+import { EXPECTED_SIZE } from "../config/cluster-size-config.ts";
+import { countMachines, type MachineNode } from "../metadata/apply/machines.ts";
+import { expectedSize, missingVoters, SAFE_VOTER_COUNT } from "../metadata/cluster-size.ts";
+import type { MetadataImage } from "../metadata/image.ts";
+import { command, type Finding, problem } from "./finding.ts";
+
+/** Returns how many more voters can fail before the quorum loses its majority. */
+export function toleratedFailures(voters: readonly NodeId[], isUp: (node: NodeId) => boolean): number {
+  return Math.max(0, voters.filter(isUp).length - (Math.floor(voters.length / 2) + 1));
+}
+
+/**
+ * Reports a quorum that one failure stops although the cluster has the machines for three voters. On one or two
+ * machines no quorum tolerates a failure, so there is nothing to fix.
+ */
+export function* checkVoters(voters: readonly NodeId[], nodes: readonly MachineNode[]): Iterable<Finding> {
+  const voting = voters.map((nodeId) => nodes.find((node) => node.nodeId === nodeId) ?? { nodeId });
+  const missing = missingVoters(voting, nodes);
+  if (missing.length === 0) return;
+  const count = voters.length === 1 ? "1 voter" : `${voters.length} voters`;
+  yield problem("weakQuorum", {
+    message: `the metadata quorum has ${count} for ${nodes.length} nodes, so one failure can stop the cluster`,
+    advice: `promote nodes until ${SAFE_VOTER_COUNT} machines have a voter`,
+    commands: missing.map((nodeId) => command("member", "promote", nodeId)),
+  });
+}
+
+/** Reports a cluster that is smaller than it is meant to be, as it is after an import. */
+export function* checkSize(image: MetadataImage): Iterable<Finding> {
+  const machines = countMachines(image.nodes.values());
+  const expected = expectedSize(image);
+  if (machines === 0 || machines >= expected) return;
+  yield problem("missingNodes", {
+    message: `the cluster runs on ${machines} of the ${expected} machines in ${EXPECTED_SIZE}, so it lacks redundancy`,
+    advice:
+      "start the other nodes with chronik start --node-id <id> --cluster-id <cluster id> --join <controller address>, " +
+      "or accept the smaller cluster with this command",
+    commands: [command("configs", "set", "--cluster", `${EXPECTED_SIZE}=${machines}`)],
+  });
+}

@@ -1,0 +1,72 @@
+/** The rules for what a node knows about its own disk. */
+import type { NodeId } from "@chronik/raft-core";
+import { CorruptionError } from "@chronik/wal";
+import type { Partition } from "../partition/partition.ts";
+import type { CorruptJournal, CorruptReplica, StorageFinding } from "../scrubber/findings.ts";
+import { command, type Finding, problem } from "./finding.ts";
+
+export interface LocalNode {
+  readonly self: NodeId;
+  readonly dataDir: string;
+}
+
+export function describeCorruption(finding: StorageFinding, node: LocalNode): Finding {
+  return finding.kind === "replica" ? describeReplica(finding, node) : describeJournal(finding, node);
+}
+
+function describeJournal({ file }: CorruptJournal, { self }: LocalNode): Finding {
+  return problem("corruptJournal", {
+    isLocal: true,
+    message: `a file that node ${self} needs for its next start is corrupt: ${file}`,
+    advice:
+      `keep node ${self} running until it has rewritten the file. If it logs "cannot rewrite", resolve the reason, ` +
+      "such as a full disk. It retries every minute; wait for that",
+    commands: [command("status", "--wait", "2m")],
+  });
+}
+
+function describeReplica(replica: CorruptReplica, node: LocalNode): Finding {
+  const { topic, partition, offset, obstacle, isOnlyCopy } = replica;
+  const name = `${topic}-${partition}`;
+  const message = `the replica of ${name} on node ${node.self} is corrupt at offset ${offset}`;
+  const automatic =
+    obstacle === null
+      ? "it is being repaired from another replica"
+      : `it is repaired automatically once this is resolved: ${obstacle}`;
+  const remedy = isOnlyCopy ? dropCorrupt(name, node) : { advice: automatic };
+  return problem("corruptReplica", { isLocal: true, topic, message, ...remedy });
+}
+
+/** Describes a replica that is out of service: quarantined because of corruption, or offline after an I/O error. */
+export function describeFault(
+  { topic, image }: Pick<Partition, "topic" | "image">,
+  fault: Error,
+  node: LocalNode,
+): Finding {
+  const { self, dataDir } = node;
+  const name = `${topic}-${image.partition}`;
+  const isCorrupt = fault instanceof CorruptionError;
+  const message = `the replica of ${name} on node ${self} ${isCorrupt ? "is quarantined" : "failed"}: ${fault.message}`;
+  const failed = (remedy: Pick<Finding, "advice"> & Partial<Finding>) =>
+    problem("failedReplica", { isLocal: true, topic, message, ...remedy });
+  if (image.isr.some((other) => other !== self)) {
+    return failed({
+      advice: "it is rebuilt automatically once another replica leads; if this persists, check the disk",
+    });
+  }
+  if (!isCorrupt) return failed({ advice: `repair the disk of node ${self}, and restart the node` });
+  if (image.replicas.length === 1) return failed(dropCorrupt(name, node));
+  return failed({
+    advice: `no other replica is in sync. Stop node ${self}, and run this on its host to see the options and their loss`,
+    commands: [command("log", "repair", dataDir, "--partition", name)],
+  });
+}
+
+function dropCorrupt(name: string, { self, dataDir }: LocalNode): Pick<Finding, "advice" | "commands"> {
+  return {
+    advice:
+      `no other replica has these records. Stop node ${self}, and run this on its host to see which offsets are ` +
+      "lost; repeat it with --yes to drop them",
+    commands: [command("log", "repair", dataDir, "--partition", name, "--drop-corrupt")],
+  };
+}

@@ -1,0 +1,63 @@
+import type { HealthReport } from "@chronik/client";
+import { expect, test } from "vitest";
+import type { NodeStatus } from "./cluster-status.ts";
+import { assessSafety } from "./findings.ts";
+import type { LogDirs } from "./log-dirs.ts";
+
+const OLDER: LogDirs = { disk: null, isCordoned: false, sizes: new Map() };
+
+function assess(voters: number[], ...responses: LogDirs[]) {
+  const nodes = [1, 2, 3].map((nodeId) => ({
+    nodeId,
+    state: "up",
+    role: voters.includes(nodeId) ? "voter" : "learner",
+  }));
+  return assessSafety(nodes as NodeStatus[], new Map(responses.map((each, at) => [at + 1, each])), ["-b", "a:1"]);
+}
+
+function reporting(metadataIndex: number, ...findings: Partial<HealthReport["findings"][number]>[]): LogDirs {
+  const defaults = {
+    kind: "throttle",
+    isProblem: true,
+    isLocal: false,
+    topic: null,
+    message: "",
+    advice: "",
+    commands: [],
+  };
+  const completed = findings.map((finding) => ({ ...defaults, ...finding }));
+  return { ...OLDER, health: { metadataIndex, voters: [1, 2, 3], toleratedFailures: 1, findings: completed } };
+}
+
+test("nodes that send no report are a note, so that a rolling upgrade can wait for a healthy cluster", () => {
+  expect(assess([1, 2, 3], reporting(1), OLDER, OLDER).findings).toMatchObject([
+    { isProblem: false, message: expect.stringMatching(/not checked on node 2, 3$/) },
+  ]);
+});
+
+test("a single voter is a problem even if no node sends a report", () => {
+  expect(assess([1], OLDER, OLDER, OLDER)).toMatchObject({
+    quorum: { voters: [1], toleratedFailures: 0 },
+    findings: [{ kind: "weakQuorum", isProblem: true }, { kind: "notChecked" }],
+  });
+});
+
+test("takes local findings from every node, and the others from the most current one", () => {
+  const stale = reporting(1, { message: "resolved" }, { message: "local", isLocal: true });
+  const hidden = { kind: "outOfSync", message: "hidden" };
+  const current = reporting(2, hidden, hidden, { kind: "outOfSync", topic: "visible", message: "visible" });
+  expect(assess([1, 2, 3], stale, current).findings.map(({ message }) => message)).toEqual(["local", "hidden"]);
+});
+
+test("quotes commands for a shell, and directs them to the same cluster", () => {
+  const commands = [{ args: ["log", "repair", "/my data;x"] }, { args: ["partitions", "cancel", "--", "-a"] }];
+  expect(assess([1, 2, 3], reporting(1, { commands })).findings[0]!.commands).toEqual([
+    "chronik log repair '/my data;x'",
+    "chronik partitions cancel -b a:1 -- -a",
+  ]);
+});
+
+test("a data directory that a node cannot read is a problem", () => {
+  const { findings } = assess([1, 2, 3], { ...reporting(1), hasFailed: true });
+  expect(findings).toMatchObject([{ kind: "failedDirectory", isProblem: true }]);
+});

@@ -1,0 +1,63 @@
+import { checkVoters, toleratedFailures } from "@chronik/broker/internal";
+import { findingsOf, formatFinding, type HealthFinding, newestReport } from "@chronik/client";
+import type { ClusterStatus, NodeStatus } from "./cluster-status.ts";
+import type { LogDirs } from "./log-dirs.ts";
+
+/**
+ * Combines the nodes' health reports. Apache Kafka and older Chronik nodes send none. That is only a note, because a
+ * rolling upgrade waits for a healthy cluster while they run.
+ *
+ * @param logDirs The responses of the live nodes; null for a node that did not respond.
+ */
+export function assessSafety(
+  nodes: readonly NodeStatus[],
+  logDirs: ReadonlyMap<number, LogDirs | null>,
+  connectionArgs: readonly string[],
+): Pick<ClusterStatus, "quorum" | "findings"> {
+  const reports = [...logDirs.values()].flatMap((response) => response?.health ?? []);
+  const described = nodes.filter(({ role }) => role === "leader" || role === "voter").map(({ nodeId }) => nodeId);
+  // Without a leader, DescribeQuorum lists no voters.
+  const voters = described.length > 0 ? described : (newestReport(reports)?.voters ?? []);
+  const isUp = (voter: number) => nodes.some(({ nodeId, state }) => nodeId === voter && state === "up");
+  const nodesThat = (test: (response: LogDirs) => boolean) =>
+    [...logDirs].filter(([, response]) => response !== null && test(response)).map(([nodeId]) => nodeId);
+  const unchecked = nodesThat(({ health }) => health === undefined);
+  return {
+    quorum: voters.length === 0 ? null : { voters, toleratedFailures: toleratedFailures(voters, isUp) },
+    findings: [
+      ...nodesThat(({ hasFailed }) => hasFailed === true).map(failedDirectory),
+      ...(reports.length > 0
+        ? findingsOf(reports, connectionArgs)
+        : checkUnreportedVoters(voters, nodes, connectionArgs)),
+      ...(unchecked.length > 0 ? [notChecked(unchecked)] : []),
+    ],
+  };
+}
+
+/** Assumes one node per machine, because the Kafka protocol does not tell. */
+function checkUnreportedVoters(
+  voters: readonly number[],
+  nodes: readonly NodeStatus[],
+  connectionArgs: readonly string[],
+): HealthFinding[] {
+  if (voters.length === 0) return [];
+  return [...checkVoters(voters, nodes)].map((finding) => {
+    const advice = `in Apache Kafka, add controllers; in Chronik, ${finding.advice}`;
+    return formatFinding({ ...finding, advice }, connectionArgs);
+  });
+}
+
+function failedDirectory(nodeId: number): HealthFinding {
+  const message = `node ${nodeId} cannot read a data directory`;
+  return { kind: "failedDirectory", isProblem: true, message, advice: "check its log and its disk", commands: [] };
+}
+
+function notChecked(nodes: readonly number[]): HealthFinding {
+  return {
+    kind: "notChecked",
+    isProblem: false,
+    message: `corruption, stalled moves and throttles were not checked on node ${nodes.join(", ")}`,
+    advice: "Apache Kafka and older versions of Chronik do not report them; see the logs of these nodes",
+    commands: [],
+  };
+}

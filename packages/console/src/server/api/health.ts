@@ -1,0 +1,54 @@
+import {
+  ClientError,
+  type Cluster,
+  findingsOf,
+  type HealthFinding,
+  type HealthReport,
+  newestReport,
+  within,
+} from "@chronik/client";
+import { describeLogDirs, errorCodes } from "@chronik/kafka-protocol";
+import type { Health } from "../../api.ts";
+import type { ApiRequest } from "./api-request.ts";
+
+/** How long a live node may take to respond. */
+const TIMEOUT_MS = 3000;
+
+/** `GET health` */
+export async function readHealth({ cluster }: ApiRequest): Promise<Health> {
+  const results = await Promise.all((await cluster.brokers()).map((nodeId) => readReport(cluster, nodeId)));
+  const reports = results.filter((result) => "findings" in result);
+  // A missing permission is the same on every node.
+  const failures = new Map(results.filter((result) => "message" in result).map((each) => [each.message, each]));
+  const newest = newestReport(reports);
+  return {
+    quorum: newest === undefined ? null : { voters: newest.voters, toleratedFailures: newest.toleratedFailures },
+    findings: [...findingsOf(reports), ...failures.values()].sort((a, b) => Number(b.isProblem) - Number(a.isProblem)),
+  };
+}
+
+/** Returns the node's report, or why there is none. */
+async function readReport(cluster: Cluster, nodeId: number): Promise<HealthReport | HealthFinding> {
+  const unknown = (message: string, advice: string) => ({
+    kind: "unknown",
+    isProblem: true,
+    message,
+    advice,
+    commands: [],
+  });
+  try {
+    const body = { topics: [], includeHealth: true };
+    const response = await within(TIMEOUT_MS, cluster.request(nodeId, describeLogDirs, body));
+    cluster.checkResponse(describeLogDirs, `node ${nodeId}`, response);
+    if (response.results.some(({ errorCode }) => errorCode !== errorCodes.NONE)) {
+      return unknown(`node ${nodeId} cannot read its data directory`, "check its log and its disk");
+    }
+    const older = unknown(`node ${nodeId} runs a version that does not report corruption`, "upgrade it");
+    return response.health ?? { ...older, kind: "notChecked", isProblem: false };
+  } catch (error) {
+    if (!(error instanceof ClientError)) throw error;
+    return error.kafkaCode === errorCodes.CLUSTER_AUTHORIZATION_FAILED
+      ? unknown("this user may not check the nodes", "sign in as a user with the Describe permission on the cluster")
+      : unknown(`node ${nodeId} could not be checked: ${error.message}`, "check that it is running and reachable");
+  }
+}
