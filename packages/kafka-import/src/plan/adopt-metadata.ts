@@ -12,6 +12,7 @@ import { OFFSETS_TOPIC, SHARE_STATE_TOPIC, TRANSACTIONS_TOPIC } from "../source/
 import { ALL_BROKERS, type KafkaMetadata } from "../source/kafka-metadata.ts";
 import type { KafkaSource, SourceTopic } from "../source/kafka-source.ts";
 import { listed } from "../text.ts";
+import { adoptSize, findMinIsr, MIN_ISR } from "./adopt-redundancy.ts";
 import { type ChosenConfigs, chooseTopicConfigs, type SuppliedConfigs } from "./topic-configs.ts";
 
 /** The result of converting a Kafka cluster's metadata. */
@@ -22,10 +23,11 @@ export interface AdoptedCluster {
   readonly differing: readonly string[];
   /** Notes on what is not imported. */
   readonly left: readonly string[];
-  /** By topic name, without the internal topics. */
+  /** By topic name. Internal topics appear only if they have a minimum ISR. */
   readonly topicConfigs: ReadonlyMap<string, ChosenConfigs>;
 }
 
+const NONE: ReadonlyMap<string, string> = new Map();
 const INTERNAL_TOPICS = [OFFSETS_TOPIC, TRANSACTIONS_TOPIC, SHARE_STATE_TOPIC];
 
 /**
@@ -43,10 +45,18 @@ export function adoptMetadata(source: KafkaSource, node: AdoptingNode, supplied:
     adoptAccess(source.metadata, metadata, notes);
     noteUnsupported(source.metadata, notes);
   }
-  // Internal topics get their configurations from their coordinators.
+  // Internal topics get their configurations from their coordinators, except for the minimum ISR.
   const names = source.topics.map(({ name }) => name).filter((name) => !INTERNAL_TOPICS.includes(name));
   const topicConfigs = new Map(names.map((name) => [name, chooseTopicConfigs(name, source.metadata, supplied)]));
+  for (const topic of source.topics) {
+    const minIsr = findMinIsr(topic, source, supplied);
+    const { configs = NONE, inherited = NONE, protective = NONE } = topicConfigs.get(topic.name) ?? {};
+    if (minIsr === undefined || minIsr.isImported || minIsr.value === "1" || configs.has(MIN_ISR)) continue;
+    const withMinIsr = (others: ReadonlyMap<string, string>) => new Map(others).set(MIN_ISR, minIsr.value);
+    topicConfigs.set(topic.name, { configs: withMinIsr(configs), inherited: withMinIsr(inherited), protective });
+  }
   adoptTopics(source.topics, { metadata, topicConfigs }, notes);
+  notes.differing.push(...adoptSize(source, metadata, supplied));
   const absent = [...supplied.described.keys()].filter(
     (name) => !topicConfigs.has(name) && !INTERNAL_TOPICS.includes(name),
   );
@@ -89,7 +99,6 @@ function adoptTopics(
     set.filter(({ topic, name }) => !lost.has(`${topic} ${name}`)),
     notes,
   );
-  noteReplicas(topics, set, notes);
 }
 
 /** Notes settings that have no effect or a different effect. */
@@ -107,22 +116,6 @@ function noteDifferences(set: readonly TopicSetting[], notes: Notes): void {
           "disk, and lost in a crash; remove the setting to lose none",
       );
     }
-  }
-}
-
-/** Notes the limits that apply until more nodes have joined. */
-function noteReplicas(topics: readonly SourceTopic[], set: readonly TopicSetting[], notes: Notes): void {
-  const replicated = topics.filter(({ replicationFactor }) => replicationFactor > 1);
-  if (replicated.length === 0) return;
-  notes.differing.push(
-    `${replicated.length} topics start with one replica and regain their replication factor ` +
-      "when enough nodes have joined",
-  );
-  const waiting = set.filter(({ name, value }) => name === "min.insync.replicas" && Number(value) > 1);
-  if (waiting.length > 0) {
-    notes.differing.push(
-      `min.insync.replicas (${topicsIn(waiting)}): writes with acks=all are rejected until enough nodes have joined`,
-    );
   }
 }
 

@@ -1,4 +1,4 @@
-/** The broker settings that decide when records are deleted. A Kafka data directory does not record the static ones. */
+/** The broker settings that decide how safe records are. A Kafka data directory does not record the static ones. */
 import { NODE_SYNONYMS, TOPIC_CONFIGS } from "@chronik/broker/internal";
 import { parseProperties, UsageError } from "@chronik/common";
 import { readTextFile } from "./text-file.ts";
@@ -44,7 +44,7 @@ export function readBrokerDefaults(path: string): ReadonlyMap<string, string> {
   // Kafka treats every negative retention time as unlimited.
   if (/^-\d+$/.test(values.get("log.retention.ms") ?? "")) values.set("log.retention.ms", "-1");
   return new Map(
-    CLEANUP_CONFIGS.map((name) => {
+    [...CLEANUP_CONFIGS, "min.insync.replicas" as const].map((name) => {
       const value = values.get(NODE_SYNONYMS[name]) ?? TOPIC_CONFIGS[name].default;
       const parsed = TOPIC_CONFIGS[name].parse(value);
       if (!parsed.ok) throw new UsageError(`${path}: ${NODE_SYNONYMS[name]}=${value} ${parsed.problem}`);

@@ -11,7 +11,7 @@ type RecordOf<Kind extends MetadataRecord["kind"]> = Extract<MetadataRecord, { r
 
 export type KafkaPartitionState = Pick<
   RecordOf<"partition">,
-  "replicas" | "isr" | "eligibleLeaderReplicas" | "lastKnownElr" | "leaderEpoch"
+  "replicas" | "removingReplicas" | "isr" | "eligibleLeaderReplicas" | "lastKnownElr" | "leaderEpoch"
 >;
 
 export interface KafkaTopic {
@@ -115,6 +115,7 @@ export class KafkaMetadata {
     if (partitions === undefined || before === undefined) return;
     partitions.set(change.partitionId, {
       replicas: change.replicas ?? before.replicas,
+      removingReplicas: change.removingReplicas ?? before.removingReplicas,
       isr: change.isr ?? before.isr,
       eligibleLeaderReplicas: change.eligibleLeaderReplicas ?? before.eligibleLeaderReplicas,
       lastKnownElr: change.lastKnownElr ?? before.lastKnownElr,

@@ -29,6 +29,8 @@ export interface KafkaSource {
   /** Null if the directories contain no KRaft metadata log. */
   readonly metadata: KafkaMetadata | null;
   readonly topics: readonly SourceTopic[];
+  /** The number of brokers that are known to have replicas or a data directory. */
+  readonly brokerCount: number;
   /** Replicas unknown to the cluster, because their topics were deleted or their partitions moved. */
   readonly strays: readonly string[];
 }
@@ -64,7 +66,12 @@ export function readKafkaSource(directories: readonly KafkaLogDir[], unwanted: r
   const byName = groupBy(replicas.filter(isOf), replicaName);
   const strays = new Set(replicas.filter((replica) => !isOf(replica)).map(replicaName));
   const topics = wanted.map((topic) => sourceTopic(topic, byName));
-  return { directories, clusterId: directories[0]!.clusterId, metadata, topics, strays: [...strays] };
+  const brokerCount = new Set([
+    // A dedicated controller has only a metadata log.
+    ...directories.filter((each) => each.replicas.length > 0 || each.metadataDir === null).map(({ nodeId }) => nodeId),
+    ...known.flatMap(({ partitions }) => [...partitions.values()].flatMap((state) => state.replicas)),
+  ]).size;
+  return { directories, clusterId: directories[0]!.clusterId, metadata, topics, brokerCount, strays: [...strays] };
 }
 
 /** Every broker has a copy of the metadata log. The most advanced copy contains all committed records. */
@@ -94,8 +101,13 @@ function sourceTopic(
       const leaderEpoch = Math.max(0, state?.leaderEpoch ?? 0, replica?.epochs.at(-1)?.epoch ?? 0);
       return { replica, mayLackRecords, leaderEpoch };
     }),
-    replicationFactor: Math.max(1, ...Array.from(partitions.values(), ({ replicas }) => replicas.length)),
+    replicationFactor: Math.max(1, ...Array.from(partitions.values(), targetReplicaCount)),
   };
+}
+
+/** During a reassignment, the replicas include both the old and the new ones. */
+function targetReplicaCount({ replicas, removingReplicas }: KafkaPartitionState): number {
+  return replicas.length - removingReplicas.length;
 }
 
 /**
@@ -110,14 +122,28 @@ function mayLack(found: readonly KafkaReplica[], state: KafkaPartitionState): bo
   return !complete.some((node) => owners.has(node)) && !replicas.every((node) => owners.has(node));
 }
 
-/** Derives topics from directory names if there is no metadata log. */
+/** Derives topics and their replicas from directory names if there is no metadata log. */
 function topicsOf(replicas: readonly KafkaReplica[]): KafkaTopic[] {
   return Array.from(
     groupBy(replicas, ({ topic }) => topic),
     ([name, own]) => {
       const topicId = own.find((replica) => replica.topicId !== null)?.topicId ?? randomBytes(16).toString("hex");
-      const state = { replicas: [], isr: [], eligibleLeaderReplicas: null, lastKnownElr: null, leaderEpoch: 0 };
-      return { name, topicId, partitions: new Map(own.map((replica) => [replica.partition, state])) };
+      const unknown = {
+        removingReplicas: [],
+        isr: [],
+        eligibleLeaderReplicas: null,
+        lastKnownElr: null,
+        leaderEpoch: 0,
+      };
+      const partitions = Array.from(
+        groupBy(own, ({ partition }) => partition),
+        ([number, copies]) => {
+          const current = copies.filter((copy) => (copy.topicId ?? topicId) === topicId);
+          const state = { ...unknown, replicas: [...new Set(current.map(({ owner }) => owner.nodeId))] };
+          return [number, state] as const;
+        },
+      );
+      return { name, topicId, partitions: new Map(partitions) };
     },
   );
 }

@@ -51,6 +51,7 @@ const partitionChange = codec("PartitionChangeRecord", {
   isr: changedIds(0),
   leader: int32({ default: -2, tag: 1 }),
   replicas: changedIds(2),
+  removingReplicas: changedIds(3),
   eligibleLeaderReplicas: changedIds(6),
   lastKnownElr: changedIds(7),
 });

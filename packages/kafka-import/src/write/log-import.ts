@@ -126,9 +126,11 @@ export class LogImport {
   }
 
   #take(header: BatchHeader, bytes: Uint8Array): void {
-    if (header.partitionLeaderEpoch < this.#lastEpoch) {
+    // Followers reject a batch without an epoch (-1), so the partition could never get another replica.
+    const epochMin = Math.max(0, this.#lastEpoch);
+    if (header.partitionLeaderEpoch < epochMin) {
       const stamped = bytes.slice();
-      stampPartitionLeaderEpoch(stamped, 0, this.#lastEpoch);
+      stampPartitionLeaderEpoch(stamped, 0, epochMin);
       this.#writer.put(stamped);
     } else {
       this.#writer.keep(bytes);
@@ -138,7 +140,8 @@ export class LogImport {
 
   /** Updates the epochs, the producer state and the end offset for a batch that was written. */
   #advance(header: BatchHeader, bytes: Uint8Array): void {
-    const { partitionLeaderEpoch: epoch, baseOffset, lastOffsetDelta } = header;
+    const { baseOffset, lastOffsetDelta } = header;
+    const epoch = Math.max(0, header.partitionLeaderEpoch);
     if (epoch > this.#lastEpoch) this.#epochs.push({ epoch, startOffset: baseOffset });
     this.#producers.add(header, bytes);
     this.#endOffset = baseOffset + lastOffsetDelta + 1;

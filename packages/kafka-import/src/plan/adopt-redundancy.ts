@@ -1,0 +1,70 @@
+/** Keeps what made the Kafka cluster survive a failure: its size, and the minimum ISR of its topics. */
+import { EXPECTED_SIZE, SAFE_VOTER_COUNT } from "@chronik/broker/internal";
+import type { AdoptedMetadata } from "@chronik/broker/recovery";
+import { counted } from "@chronik/common";
+import { SHARE_STATE_TOPIC, TRANSACTIONS_TOPIC } from "../source/coordinator-logs.ts";
+import { ALL_BROKERS } from "../source/kafka-metadata.ts";
+import type { KafkaSource, SourceTopic } from "../source/kafka-source.ts";
+import { listed } from "../text.ts";
+import type { SuppliedConfigs } from "./topic-configs.ts";
+
+export const MIN_ISR = "min.insync.replicas";
+/** Kafka's default of `transaction.state.log.min.isr` and `share.coordinator.state.topic.min.isr`. */
+const COORDINATOR_MIN_ISR = "2";
+
+/**
+ * Returns the `min.insync.replicas` that a topic had in Kafka, or undefined if it is unknown. `isImported` means that
+ * it is the cluster-wide dynamic default, which applies without a setting on the topic.
+ */
+export function findMinIsr(
+  { name }: Pick<SourceTopic, "name">,
+  { metadata }: Pick<KafkaSource, "metadata">,
+  supplied: SuppliedConfigs,
+): { readonly value: string; readonly isImported: boolean } | undefined {
+  const described = supplied.described.get(name);
+  const own = (metadata?.configsOf("topic", name) ?? described?.overrides)?.get(MIN_ISR);
+  if (own !== undefined) return { value: own, isImported: false };
+  const dynamic = metadata?.configsOf("broker", ALL_BROKERS).get(MIN_ISR);
+  if (dynamic !== undefined) return { value: dynamic, isImported: true };
+  // Kafka creates these topics with a setting of their own, which ZooKeeper keeps out of reach.
+  const isCoordinators = metadata === null && [TRANSACTIONS_TOPIC, SHARE_STATE_TOPIC].includes(name);
+  const value =
+    described?.inherited.get(MIN_ISR) ??
+    supplied.brokerDefaults.get(MIN_ISR) ??
+    (isCoordinators ? COORDINATOR_MIN_ISR : undefined);
+  return value === undefined ? undefined : { value, isImported: false };
+}
+
+/** Records how many nodes the cluster needs to be as safe as Kafka was. Returns notes for the operator. */
+export function adoptSize(source: KafkaSource, metadata: AdoptedMetadata, supplied: SuppliedConfigs): string[] {
+  const { topics, brokerCount } = source;
+  const notes: string[] = [];
+  if (source.metadata === null) {
+    notes.push(
+      `replication factors are the number of copies in the directories of ${counted(brokerCount, "broker")}; ` +
+        "if the cluster had more brokers, pass their directories too",
+    );
+  }
+  const size = topics.reduce(
+    (most, each) => Math.max(most, each.replicationFactor),
+    Math.min(brokerCount, SAFE_VOTER_COUNT),
+  );
+  if (size <= 1) return notes;
+  const rejection = metadata.setNodeConfig("all", EXPECTED_SIZE, String(size));
+  if (rejection !== null) throw new Error(`cannot set ${EXPECTED_SIZE}: ${rejection}`);
+  const voters = size >= SAFE_VOTER_COUNT ? " and the metadata quorum gets three voters" : "";
+  notes.push(
+    `the cluster starts with one node, one voter and one replica of each partition. Add ${counted(size - 1, "node")}: ` +
+      `topics then regain their replication factor${voters}. Until then, chronik status reports it as unhealthy`,
+    `${MIN_ISR} is capped at the number of replicas: until the nodes have joined, writes with acks=all are ` +
+      "acknowledged with one copy",
+  );
+  const unknown = topics.filter((each) => each.replicationFactor > 1 && !findMinIsr(each, source, supplied));
+  if (unknown.length > 0) {
+    notes.push(
+      `${MIN_ISR} is unknown for ${listed(unknown.map(({ name }) => name))}, so the nodes' default applies; import ` +
+        `with --topic-configs, or run chronik configs set --cluster ${MIN_ISR}=2 afterwards`,
+    );
+  }
+  return notes;
+}
