@@ -309,4 +309,23 @@ export const BROKER_BUGS: readonly InjectedBug[] = [
       name: "a leader that keeps running recognizes the retry of a batch that it has deleted",
     },
   },
+  {
+    name: "corruption: a repair waits for a move",
+    package: "broker",
+    find: "    const others = [...new Set([...image.isr, ...image.replicas])]",
+    replace:
+      "if (image.reassignment !== undefined) return this.#retry(repair);\n" +
+      "const others = [...new Set([...image.isr, ...image.replicas])]",
+    fault: "batchRot",
+  },
+  {
+    name: "corruption: every repair is a refill, whatever the free space",
+    package: "broker",
+    find: "if (batches === null || !this.#overwrite(repair, batches)) this.#handOverOrRefill(repair, image, holders);",
+    replace:
+      "if (batches !== null && image.isr.length > 1 && image.isr.length === image.replicas.length) {\n" +
+      "  repair.corruption.quarantine();\n" +
+      "} else this.#handOverOrRefill(repair, image, holders);",
+    fault: "batchRot",
+  },
 ];

@@ -39,4 +39,18 @@ export const STORAGE_BUGS: readonly InjectedBug[] = [
     replace: "void seed;",
     fault: "raftRot",
   },
+  {
+    name: "corruption: a read does not verify the checksum",
+    package: "wal",
+    find: "else if (!framing.verify(target.subarray(end, end + frame.sizeBytes))) {",
+    replace: "else if (end < 0) {",
+    fault: "batchRot",
+  },
+  {
+    name: "corruption: a read takes the only copy offline",
+    package: "wal",
+    find: "if (!(staysOnline ?? corruptRead !== undefined)) throw cause;",
+    replace: "if (staysOnline !== true) throw cause;",
+    fault: "batchRot",
+  },
 ];

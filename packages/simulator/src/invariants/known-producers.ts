@@ -26,6 +26,25 @@ export function producersOf(shadow: LogShadow, startOffset: number, endOffset = 
   return textOfAll([...producers.values()].flat(), startOffset);
 }
 
+/**
+ * Describes a batch from `fromOffset` on that repeats sequence numbers which the replica must remember, or returns null.
+ * Unlike a client, it also sees a first copy that was deleted before anyone read it.
+ */
+export function repeatedBatch(shadow: LogShadow, fromOffset: number): string | null {
+  const { batches, rebuiltFromOffset } = shadow;
+  const baseSequenceOf = ({ lastSequence, lastOffset, baseOffset }: ShadowBatch) =>
+    lastSequence - (lastOffset - baseOffset);
+  for (const batch of batches.slice(shadow.indexAt(fromOffset))) {
+    if (batch.producerId === NO_PRODUCER || baseSequenceOf(batch) < 0) continue;
+    const before = batches.findLast(
+      (other) => other.producerId === batch.producerId && other.baseOffset < batch.baseOffset && !other.isControl,
+    );
+    if (before?.producerEpoch !== batch.producerEpoch || before.lastOffset < rebuiltFromOffset) continue;
+    if (before.lastSequence >= baseSequenceOf(batch)) return `${textOf(batch)} follows ${textOf(before)}`;
+  }
+  return null;
+}
+
 /** Formats the producer state in a snapshot like {@link producersOf}. */
 export function producersIn(snapshot: Uint8Array, startOffset: number): string {
   // The transaction state follows the producers.

@@ -411,6 +411,19 @@ describe("a violation is reported if", () => {
     raises("a read returns what was not appended", 2);
   });
 
+  test("a leader appends a batch twice, although it has deleted the first copy", () => {
+    const { fake } = replica(1);
+    const append = () => {
+      const bytes = batchOf(fake.logEndOffset, "d", 1, { producerId: 7, producerEpoch: 0, baseSequence: 0 });
+      fake.appendAsLeader([{ bytes }], () => {});
+    };
+    append();
+    check(1);
+    fake.deleteBefore(4, () => {});
+    append();
+    raises("a leader appends a batch twice", 1);
+  });
+
   test("a follower stores an altered batch", () => {
     const batch = batchOf(3, "d");
     batch[batch.length - 2]! ^= 1;

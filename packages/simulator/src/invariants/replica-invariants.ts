@@ -2,7 +2,7 @@ import type { PartitionLog } from "@chronik/wal";
 import { CommittedLog } from "./committed-log.ts";
 import { EarlyAcks } from "./early-acks.ts";
 import { type CheckContext, demandEligible, demandJoined, demandRaised } from "./isr-rules.ts";
-import { producersIn, producersOf, wrongSnapshot } from "./known-producers.ts";
+import { producersIn, producersOf, repeatedBatch, wrongSnapshot } from "./known-producers.ts";
 import { LeaderHistory } from "./leader-history.ts";
 import { LogShadow } from "./log-shadow.ts";
 import { demandCopies, replicaCountOf } from "./moved-logs.ts";
@@ -38,6 +38,7 @@ interface PartitionKey {
  *   leads anything.
  * - After a start, a truncation or an election, a replica's producer state matches its log exactly. So does every
  *   producer snapshot that recovery may load.
+ * - A leader never appends a producer's batch twice, unless it rebuilt its state after the first copy was deleted.
  * - With early acknowledgments, these rules apply to acknowledged instead of durable records. A replica that lost some
  *   is neither in the ISR nor eligible when it returns, unless it is the last one.
  * - A reassigned replica's log is removed only once the required number of other replicas have all committed records.
@@ -300,7 +301,15 @@ export class ReplicaInvariants {
     const isElected = epoch !== watched.leadingEpoch;
     const hasAppended = logEndOffset > watched.logEndOffset && watched.logEndOffset >= 0;
     if (isElected || hasAppended) leaderHistory.acted(epoch, nowMs);
-    if (hasAppended) leaderHistory.appended(watched.shadow, watched.logEndOffset, logEndOffset);
+    if (hasAppended) {
+      leaderHistory.appended(watched.shadow, watched.logEndOffset, logEndOffset);
+      const repeated = repeatedBatch(watched.shadow, watched.logEndOffset);
+      demand(
+        repeated === null,
+        "a leader appends a batch twice",
+        () => `${topic} on node ${watched.node}: ${repeated}`,
+      );
+    }
     if (committed instanceof CommittedLog || (!isElected && watched.shadow.replacements === watched.replacements))
       return;
     leaderHistory.compacted(watched.shadow, committed.offsets, nowMs);

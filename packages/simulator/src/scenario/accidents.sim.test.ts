@@ -33,6 +33,7 @@ test.each<FaultPlan>([
   { atMs: 300, kind: "restoreFolder", copied: "stopped", ...outage },
   { atMs: 300, kind: "damageFolder", part: "index", how: "missing", ...outage },
   { atMs: 300, kind: "damageFolder", part: "meta", how: "empty", ...outage },
+  { atMs: 300, kind: "raftRot", target: "raftLeader", part: "snapshot", durationMs: 100 },
   { atMs: 300, kind: "oddTimestamps", timestamp: "seconds", durationMs: 1000 },
 ])("all acknowledged records survive $kind", (fault) => {
   const { violation, stats } = runPlan(planWith(fault));

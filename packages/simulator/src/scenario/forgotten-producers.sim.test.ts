@@ -16,10 +16,7 @@ test("a leader that keeps running recognizes the retry of a batch that it has de
     disk: { syncMs: 10, syncJitterMs: 1 },
   };
   const producer = { acks: -1, idempotent: true, batchRecords: 1, recordsPerS: 40, inFlightMax: 1 } as const;
-  const clients = [
-    { kind: "producer", ...producer, valueBytes: 0, lifeMs: 0 },
-    { kind: "consumer", maxWaitMs: 100, fetchBytesMax: 4096, from: null },
-  ] as const;
+  const clients = [{ kind: "producer", ...producer, valueBytes: 0, lifeMs: 0 }] as const;
   const faults: FaultPlan[] = [
     { atMs: 0, kind: "kill", target: "followerOf0", durationMs: 20 },
     ...Array.from({ length: 8 }, (_, index): FaultPlan => {

@@ -54,7 +54,7 @@ describe("generated plans", () => {
         ],
         ...["join", "leave"],
         ...["loseDisks", "restoreFolder", "damageFolder", "fullLeader", "lostTail"],
-        ...["raftRot"],
+        ...["batchRot", "raftRot"],
         ...["oddTimestamps", "wrongClock"],
         ...[
           "kill",
@@ -89,15 +89,13 @@ describe("generated plans", () => {
   });
 
   test("flip bits in the only copy, in several replicas, during moves, and with and without the scrubber", () => {
-    const cases = plans
-      .map(({ seed }) => generate(seed, ["batchRot"]))
-      .flatMap(({ knobs, faults }) =>
-        faults.flatMap((fault) => {
-          if (fault.kind !== "batchRot") return [];
-          const replicas = knobs.replicationFactor === 1 ? "only" : fault.replicas;
-          return `${replicas} ${fault.during} ${fault.segment} ${knobs.scrubStepBytes === undefined ? "off" : "on"}`;
-        }),
-      );
+    const cases = plans.flatMap(({ knobs, faults }) =>
+      faults.flatMap((fault) => {
+        if (fault.kind !== "batchRot") return [];
+        const replicas = knobs.replicationFactor === 1 ? "only" : fault.replicas;
+        return `${replicas} ${fault.during} ${fault.segment} ${knobs.scrubStepBytes === undefined ? "off" : "on"}`;
+      }),
+    );
     const wanted = [
       "only moreReplicas active",
       "only nothing closed off",

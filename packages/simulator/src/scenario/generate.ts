@@ -65,7 +65,7 @@ function withSnapshots(plan: Plan, only?: readonly FaultKind[]): Plan {
  */
 function withBatchRot(plan: Plan, only?: readonly FaultKind[]): Plan {
   const random = new SeededRandom(Math.imul(plan.seed, 0x3c6ef373));
-  if (!(only?.includes("batchRot") ?? false) || mayLoseRecords(plan.knobs)) return plan;
+  if (!(only?.includes("batchRot") ?? random.chance(1 / 8)) || mayLoseRecords(plan.knobs)) return plan;
   const { autoRebalanceMovesMax: _, ...drawn } = plan.knobs;
   const replicationFactor = Math.min(drawn.replicationFactor, random.pick([1, 2, 2, 3]));
   const knobs = {
