@@ -47,7 +47,7 @@ export const STORAGE_BUGS: readonly InjectedBug[] = [
     fault: "batchRot",
   },
   {
-    name: "corruption: a read takes the only copy offline",
+    name: "corruption: a read quarantines the whole log",
     package: "wal",
     find: "if (!(staysOnline ?? corruptRead !== undefined)) throw cause;",
     replace: "if (staysOnline !== true) throw cause;",

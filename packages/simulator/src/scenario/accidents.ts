@@ -89,7 +89,8 @@ export class Accidents {
       return movedWhilePaused({ world: this.#world, view: this.#view, workload: this.#workload }, accident);
     }
     if (accident.kind === "batchRot") {
-      return new BatchRot({ world: this.#world, view: this.#view, workload: this.#workload }, accident).run();
+      const context = { world: this.#world, view: this.#view, workload: this.#workload, knobs: this.#knobs };
+      return new BatchRot(context, accident).run();
     }
     if (accident.kind === "lostTail") {
       return lostTail({ world: this.#world, view: this.#view, workload: this.#workload, knobs: this.#knobs }, accident);

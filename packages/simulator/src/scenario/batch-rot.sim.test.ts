@@ -24,19 +24,22 @@ test.each<Rot & { replicationFactor: number; mark: string }>([
     during: "nothing",
     mark: "several replicas with different corrupt batches are repaired",
   },
-])("a partition with $replicationFactor replicas survives corruption of $replicas during $during", ({ replicationFactor, mark, ...rot }) => {
-  const drawn = generate(5, ["batchRot"]);
-  const { violation, marks } = runPlan({
-    ...drawn,
-    knobs: {
-      ...drawn.knobs,
-      ...{ nodeCount: 3, clockSkewPpm: [0, 0, 0], partitionCount: 1, replicationFactor, minInsyncReplicas: 1 },
-      ...{ compacted: false, segmentBytes: 1024 * 1024, scrubStepBytes: 64 * 1024 },
-    },
-    clients: [{ kind: "producer", ...PRODUCER, valueBytes: 1500, lifeMs: 0 }],
-    faults: [{ atMs: 1000, kind: "batchRot", partition: 0, segment: "active", waitsForScrubber: true, ...rot }],
-    safetyMs: 1500,
-  });
-  expect(violation).toBeUndefined();
-  expect([...marks.keys()]).toContain(mark);
-});
+])(
+  "a partition with $replicationFactor replicas survives corruption of $replicas during $during",
+  ({ replicationFactor, mark, ...rot }) => {
+    const drawn = generate(5, ["batchRot"]);
+    const { violation, marks } = runPlan({
+      ...drawn,
+      knobs: {
+        ...drawn.knobs,
+        ...{ nodeCount: 3, clockSkewPpm: [0, 0, 0], partitionCount: 1, replicationFactor, minInsyncReplicas: 1 },
+        ...{ compacted: false, segmentBytes: 1024 * 1024, scrubStepBytes: 64 * 1024 },
+      },
+      clients: [{ kind: "producer", ...PRODUCER, valueBytes: 1500, lifeMs: 0 }],
+      faults: [{ atMs: 1000, kind: "batchRot", partition: 0, segment: "active", waitsForScrubber: true, ...rot }],
+      safetyMs: 1500,
+    });
+    expect(violation).toBeUndefined();
+    expect([...marks.keys()]).toContain(mark);
+  },
+);

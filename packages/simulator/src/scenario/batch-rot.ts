@@ -8,6 +8,7 @@ import type { SimMachine } from "../machine/sim-machine.ts";
 import type { ClusterView } from "./cluster-view.ts";
 import { CorruptBatch, retainedSegmentSizes, type StoredBatch, storedBatches } from "./corrupt-batch.ts";
 import type { Accident } from "./fault-plan.ts";
+import type { Knobs } from "./plan.ts";
 import { type Script, until } from "./script.ts";
 import type { SimWorld } from "./sim-world.ts";
 import { TOPIC, type Workload } from "./workload.ts";
@@ -28,6 +29,7 @@ interface Context {
   readonly world: SimWorld;
   readonly view: ClusterView;
   readonly workload: Workload;
+  readonly knobs: Knobs;
 }
 
 /**
@@ -178,7 +180,8 @@ export class BatchRot {
     const batches = this.#committedBatches(corrupt.machine);
     const before = batches.findLast(({ lastOffset }) => lastOffset < corrupt.baseOffset);
     // If compaction empties that batch, a reader skips it and reaches the corrupt one.
-    if (before !== undefined && !this.#isCompacted) yield* this.#read(before.baseOffset, before.lastOffset + 1);
+    if (before !== undefined && !this.#context.knobs.compacted)
+      yield* this.#read(before.baseOffset, before.lastOffset + 1);
     yield* this.#read(
       corrupt.lastOffset + 1,
       this.#context.world.invariants.replicas.committedEndOffset(this.#partition),
@@ -188,13 +191,8 @@ export class BatchRot {
     SIMULATION: globalThis.chronikSometimes?.("the only copy stays in service with a corrupt batch");
   }
 
-  get #isCompacted(): boolean {
-    const topics = this.#context.world.invariants.newestImage!.topics;
-    return topics.get(this.#partition.topicId)!.configs.get("cleanup.policy") === "compact";
-  }
-
   *#checkRepair(isMoving: boolean): Script {
-    const { view, world } = this.#context;
+    const { view, world, knobs } = this.#context;
     if (isMoving) {
       const isMoved = () => this.#partition.reassignment === undefined;
       yield* this.#require(isMoved, "a move does not complete although every batch has an intact copy");
@@ -203,6 +201,8 @@ export class BatchRot {
     const offsets = this.#corrupt.flatMap(({ baseOffset, lastOffset }) => [baseOffset, lastOffset]);
     yield* this.#read(Math.min(...offsets), Math.max(...offsets) + 1);
     yield* this.#write();
+    // If compaction has left different bytes on the replicas, only a refill helps, which takes one out of the ISR.
+    if (knobs.compacted && this.#partition.replicas.length <= knobs.minInsyncReplicas) return;
     const isFound = ({ id }: SimMachine) =>
       world.cluster
         .inspect(id)
