@@ -189,7 +189,8 @@ export class Segment {
 
   /** Returns a position from which to scan for `offset`, based on an unverified index entry. */
   positionBefore(offset: number): number {
-    return offset === this.baseOffset ? 0 : (this.#indexes.offsets.lookup(offset)?.position ?? 0);
+    if (offset === this.baseOffset) return 0;
+    return Math.max(this.#indexes.offsets.lookup(offset)?.position ?? 0, this.corrupt.before(offset)?.endPosition ?? 0);
   }
 
   /** Returns the start of a batch at or before both the offset and the position, although the file may be corrupt. */

@@ -77,6 +77,18 @@ describe("a corrupt batch", () => {
     expect(log.read({ offset: 12, bytesMax: 1 })).toHaveLength(BATCH_BYTES);
   });
 
+  test("whose header claims the next offsets does not mislead a prefetch", () => {
+    const { fixture, log, file, find } = setup();
+    // The last byte of the offset delta.
+    fixture.disk.rot(file, 4 * BATCH_BYTES + 26, 0x10);
+    find(4);
+    const range = { offset: 5, bytesMax: 1 };
+    const sizes: number[] = [];
+    log.readAhead(range, (loaded) => sizes.push(log.read({ ...range, loaded: loaded! }).length));
+    fixture.settle();
+    expect(sizes).toEqual([BATCH_BYTES]);
+  });
+
   test("extends over a zeroed block", () => {
     const { fixture, file, intact, isReadable, find } = setup();
     for (let at = 3 * BATCH_BYTES + 40; at < 6 * BATCH_BYTES + 30; at++) {
