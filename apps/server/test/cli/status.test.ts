@@ -54,6 +54,7 @@ describe("chronik status", () => {
       problems: [],
       metadataLeader: expect.any(Number),
       quorum: { voters: [1, 2, 3], toleratedFailures: 1 },
+      features: { level: expect.any(Number), held: false },
       findings: [],
       nodes: [1, 2, 3].map((nodeId) => ({ nodeId, state: "up", catchingUp: { partitions: 0, bytes: 0 } })),
       partitions: { offline: [], belowMinInSync: [], underReplicated: [] },
@@ -68,6 +69,7 @@ describe("chronik status", () => {
       "catching up",
       "disks",
       "groups",
+      "features",
       "quorum",
       "findings",
     ]);
@@ -154,7 +156,7 @@ describe("chronik status", () => {
       while (!output.text.includes(text)) await new Promise((resolve) => setImmediate(resolve));
     };
     await prints("findings:");
-    expect(output.lines).toHaveLength(8);
+    expect(output.lines).toHaveLength(9);
     await cluster.nodes[2]!.stop();
     await prints("node 3 is down");
     await cluster.nodes[2]!.start();
@@ -204,7 +206,7 @@ describe("cluster problems", () => {
     catchingUp: { partitions: 0, bytes: 0 },
   };
   const partitions = { total: 9, offline: [], belowMinInSync: [], underReplicated: [] };
-  const baseline = { metadataLeader: 1, nodes: [node], partitions, quorum: null, findings: [] };
+  const baseline = { metadataLeader: 1, nodes: [node], partitions, quorum: null, findings: [], features: null };
 
   it.each([
     [{ metadataLeader: null }, "the metadata quorum has no leader: is a majority of the voters up?"],
@@ -278,6 +280,7 @@ describe("cluster problems", () => {
       "node 2 with 4 partitions, about 3.0 GiB remaining",
       "none full; least free space on node 1: 93 GiB (10%)",
       "5, 4 with lag: g5 (5), g4 (4), g3 (3), …",
+      "not reported",
       "unknown",
       "none",
     ]);

@@ -18,6 +18,14 @@ export interface ClusterStatus {
   readonly partitions: PartitionsStatus;
   /** Groups with committed offsets or subscriptions, or null if they could not be read. */
   readonly groups: readonly GroupLag[] | null;
+  /** Null if the server reports no feature level, or it could not be read. */
+  readonly features: FeaturesStatus | null;
+}
+
+export interface FeaturesStatus {
+  readonly level: number;
+  /** Null if the caller may not read the cluster's configuration. */
+  readonly held: boolean | null;
 }
 
 export interface QuorumStatus {

@@ -2,6 +2,7 @@ import { type Cluster, isRetriableError, withRetries } from "@chronik/client";
 import { membersOf, readBrokers, readQuorum } from "../members/members.ts";
 import type { ClusterStatus, NodeStatus } from "./cluster-status.ts";
 import { markControllers } from "./controllers.ts";
+import { readFeaturesStatus } from "./features.ts";
 import { assessSafety } from "./findings.ts";
 import { readGroupLags } from "./group-lags.ts";
 import { catchingUp, type LogDirs, readLogDirs } from "./log-dirs.ts";
@@ -30,6 +31,7 @@ async function readOnce(cluster: Cluster, connectionArgs: readonly string[]): Pr
   const all = partitionsOf(described);
   const up = brokers.filter(({ isFenced }) => !isFenced).map(({ brokerId }) => brokerId);
   const partitions = await classifyPartitions(cluster, all);
+  const features = await readFeaturesStatus(cluster);
   // Run concurrently, because each request may wait for an unresponsive node. The quorum request is the last on its
   // connection, so it delays no other.
   const [quorum, ...responses] = await Promise.all([
@@ -50,6 +52,7 @@ async function readOnce(cluster: Cluster, connectionArgs: readonly string[]): Pr
     nodes,
     partitions,
     groups: hasSilentNode ? null : await readGroupLags(cluster, up, all),
+    features,
   };
   const problems = problemsOf(status);
   const healthy = problems.length === 0;
@@ -84,6 +87,7 @@ export function unreachable(error: Error): ClusterStatus {
     nodes: [],
     partitions,
     groups: null,
+    features: null,
   };
   return { healthy: false, problems: [error.message], ...nothing };
 }

@@ -29,6 +29,7 @@ export function statusLines(status: ClusterStatus): readonly StatusLine[] {
     line("catching up", catchingUpText(nodes)),
     { ...line("disks", disksText(nodes)), changeKey: diskStates.join() },
     { ...line("groups", groupsText(status.groups)), changeKey: "" },
+    line("features", featuresText(status)),
     line("quorum", quorumText(status.quorum)),
     findingsLine(status),
   ];
@@ -53,6 +54,13 @@ function nodesText({ nodes, metadataLeader }: ClusterStatus): string {
   });
   const leader = metadataLeader === null ? "NO metadata leader" : `node ${metadataLeader} is the metadata leader`;
   return [`${up === nodes.length ? "" : `${up} of `}${nodes.length} up`, ...others, leader].join(", ");
+}
+
+function featuresText({ features }: ClusterStatus): string {
+  if (!features) return "not reported";
+  const { level, held } = features;
+  if (held === null) return `level ${level}`;
+  return `level ${level}, ${held ? "held until you run chronik features finalize" : "not held"}`;
 }
 
 function quorumText(quorum: QuorumStatus | null): string {
