@@ -159,9 +159,9 @@ async function quarantineInstead(
     throw new RepairRejectedError(
       `according to this data directory, node ${nodeId} is the only member of the ISR of ${name} and will ` +
         "remain so: the other replicas may lack records, and would truncate their logs to match this one. To " +
-        "lose only the corrupt batches, add --drop-corrupt. To continue with the longest intact log, start this node as it is and run chronik partitions elect " +
-        `${topic} ${partition} --unclean; to continue with what is left here, ` +
-        "truncate with --yes --accept-loss",
+        "lose only the corrupt batches, add --drop-corrupt. To continue with the longest intact log, start this " +
+        `node as it is and run chronik partitions elect ${topic} ${partition} --unclean; ` +
+        "to continue with what is left here, truncate with --yes --accept-loss",
     );
   }
   const advice = `start it while one of the nodes ${others} is running, which then becomes leader and refills this log`;
@@ -169,7 +169,8 @@ async function quarantineInstead(
     throw new RepairRejectedError(
       `according to this data directory, node ${nodeId} may be in the ISR of ${name} or in its ELR: if it ` +
         "became leader with a truncated log, the other replicas would truncate theirs and lose records. There is " +
-        `no need to truncate: ${advice}. If those nodes are permanently lost, truncate with --yes --accept-loss`,
+        `no need to truncate: ${advice}. If those nodes are permanently lost, truncate with --yes --accept-loss, ` +
+        `start this node, and run chronik partitions elect ${topic} ${partition} --unclean`,
     );
   }
   if (!flags.yes) {
