@@ -27,7 +27,7 @@ export function producersOf(shadow: LogShadow, startOffset: number, endOffset = 
 }
 
 /**
- * Describes a batch from `fromOffset` on that repeats sequence numbers which the replica must remember, or returns null.
+ * Describes a batch from `fromOffset` on that repeats sequences which the replica must remember, or returns null.
  * Unlike a client, it also sees a first copy that was deleted before anyone read it.
  */
 export function repeatedBatch(shadow: LogShadow, fromOffset: number): string | null {

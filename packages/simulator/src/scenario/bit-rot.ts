@@ -101,7 +101,7 @@ export function pickJournalCorruption(disk: SimDisk, random: SeededRandom): BitF
 }
 
 /**
- * Picks a bit in any group of the metadata log's journal, often a recent one. The last group is included, because a node
+ * Picks a bit in any group of the metadata log's journal, often a recent one. The last group counts, because a node
  * records separately how far it has written. Returns null if there is no group yet.
  */
 export function pickRaftCorruption(disk: SimDisk, random: SeededRandom): BitFlip | null {

@@ -48,7 +48,7 @@ export function generate(seed: number, only?: readonly FaultKind[]): Plan {
 }
 
 /**
- * A third of all clusters take metadata snapshots so often that new, lagging and restarted nodes need one. Half of those
+ * A third of all clusters take metadata snapshots so often that new, lagging and restarted nodes need one. Many such
  * runs, and a few others, also flip bits in the metadata log, unless faults are restricted.
  */
 function withSnapshots(plan: Plan, only?: readonly FaultKind[]): Plan {

@@ -272,7 +272,7 @@ export class Run {
     throw new Violation(first.name, [first.detail, ...shown].join("\n    "));
   }
 
-  /** What the leaders of the clients' topic had and knew. No other topic with a history is compacted or written twice. */
+  /** What the leaders of the clients' topic had and knew. No other topic in the history is compacted. */
   #leaderEvidence(): Pick<Evidence, "compactedAtMs" | "forgottenBelow" | "mayLoseUnreplicated"> {
     const leadersOf = ({ topic, partition }: { topic: string; partition: number }) =>
       topic === TOPIC ? this.world.invariants.replicas.leaderHistory({ topicId: this.#topicId!, partition }) : null;
