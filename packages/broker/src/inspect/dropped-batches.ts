@@ -43,6 +43,10 @@ export class DroppedBatches {
   readonly #epochs: readonly EpochStart[];
   readonly #snapshot = new ProducerStates();
   #snapshotEndOffset = -1;
+  /** By producer, according to the snapshot. */
+  readonly #producerEpochs: ReadonlyMap<number, number>;
+  /** The largest timestamp of the intact batches so far. */
+  #timestamp = -1;
   readonly #unended = new Map<number, Unended>();
   /** Committed transactions that need a marker. Its offset is unknown, and any in their ranges will do. */
   readonly #commits: Unended[] = [];
@@ -57,11 +61,13 @@ export class DroppedBatches {
       this.#snapshotEndOffset = snapshot.endOffset;
       break;
     }
+    this.#producerEpochs = new Map(this.#snapshot.active().map((each) => [each.producerId, each.producerEpoch]));
   }
 
   /** Must be called for every intact batch of the log, in order. */
   batch(bytes: Uint8Array): void {
     for (const { header } of readBatches(bytes)) {
+      this.#timestamp = Math.max(this.#timestamp, header.maxTimestamp);
       if (!isTransactionalBatch(header.attributes) || header.recordsCount === 0) continue;
       const previous = this.#unended.get(header.producerId);
       const next = isControlBatch(header.attributes) ? null : { header, end: this.#endOf(header), ranges: [] };
@@ -78,13 +84,20 @@ export class DroppedBatches {
     // One offset is one batch.
     if (range.endOffset - range.offset === 1 && range.endPosition - range.position > MARKER_BYTES) return;
     for (const [producerId, unended] of this.#unended) {
-      const { header, end } = unended;
+      const { end } = unended;
       if (end === "commit") unended.ranges.push(range);
       else if (end === null && range.endOffset > this.#snapshotEndOffset) this.#undecided.add(producerId);
-      else if (end !== null && end < range.endOffset) {
-        this.#restore(header, end, "abort");
-        this.#unended.delete(producerId);
-      }
+    }
+    // Also if no record of the transaction remains: fetches still list it, and a consumer then skips the producer's
+    // records until it reads an abort marker.
+    for (const { producerId, lastOffset } of this.#snapshot.transactions.aborted(range.offset, range.endOffset)) {
+      if (lastOffset >= range.endOffset) continue;
+      const unended = this.#unended.get(producerId);
+      if (unended?.end === "commit") this.#commits.push(unended);
+      this.#unended.delete(producerId);
+      const producerEpoch = this.#producerEpochs.get(producerId) ?? 0;
+      const header = unended?.header ?? { producerId, producerEpoch, maxTimestamp: this.#timestamp };
+      this.#restore(header, lastOffset, "abort");
     }
   }
 
@@ -129,7 +142,11 @@ export class DroppedBatches {
     return aborted?.lastOffset ?? "commit";
   }
 
-  #restore(header: BatchHeader, offset: number, result: RestoredMarker["result"]): void {
+  #restore(
+    header: Pick<BatchHeader, "producerId" | "producerEpoch" | "maxTimestamp">,
+    offset: number,
+    result: RestoredMarker["result"],
+  ): void {
     const { producerId, producerEpoch, maxTimestamp: timestamp } = header;
     this.#markers.set(offset, { offset, producerId, producerEpoch, timestamp, result });
   }

@@ -172,6 +172,18 @@ describe("log repair --drop-corrupt, with transactions", () => {
     expect(await outcomes()).toBe(expected);
   });
 
+  it.each([[[12, 13]], [[11, 12, 13]], [[12, 13, 14]]])(
+    "restores the abort marker of a transaction that is dropped entirely with %j",
+    async (offsets) => {
+      await setup(offsets);
+      expect(await drop({ yes: true, json: true })).toBe(0);
+      // The snapshot still lists the transaction, so a consumer skips the producer's records until that marker.
+      const restoredMarkers = expect.arrayContaining([{ offset: 13, producerId: 7, result: "abort" }]);
+      expect(output.objects).toMatchObject([{ restoredMarkers }]);
+      expect(await outcomes()).toBe(offsets.includes(14) ? "caao" : "ccaao");
+    },
+  );
+
   it("rejects a drop that may include a marker whose result is unknown", async () => {
     await setup([13], { hasSnapshot: false });
     await expect(drop({ yes: true })).rejects.toThrow(/marker of producer 7/);
