@@ -11,7 +11,7 @@ export interface CorruptRange {
 
 /**
  * The corruption that is known in one segment. A walk from batch to batch cannot pass a corrupt header, so it uses
- * these ranges to reach the batches after one. They never make a read fail: every read verifies what it returns.
+ * these ranges to reach the batches after one. A read in a range succeeds as soon as its batches are intact again.
  */
 export class CorruptRanges {
   /** In file order, and without overlaps. */

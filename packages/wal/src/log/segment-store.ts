@@ -167,6 +167,8 @@ export class SegmentStore {
   readAhead({ offset, bytesMax }: StoreRange, done: (part: SegmentPart | null) => void): void {
     const hint = this.#hintAt(offset);
     const segment = hint?.segment ?? this.segmentOf(offset);
+    // A prefetch would trust the length in the header.
+    if (segment.corrupt.containing(offset) !== undefined) return this.#home.context.defer(() => done(null));
     const position = hint?.position ?? segment.positionBefore(offset);
     loadPart(this.#home.context, segment, { offset, position, sizeBytes: Math.min(bytesMax, READ_BYTES_MAX) }, done);
   }
@@ -203,6 +205,7 @@ export class SegmentStore {
       segment.requireIntact(position, first);
       return 0;
     }
+    segment.requireLength(position, first.sizeBytes);
     if (first.sizeBytes > target.length) return -first.sizeBytes;
     const bytesMax = Math.max(Math.min(range.bytesMax, READ_BYTES_MAX), first.sizeBytes);
     const wanted = Math.min(bytesMax, target.length, segment.sizeBytes - position);

@@ -104,9 +104,18 @@ export class Segment {
 
   /** Verifies a batch before its header is trusted. Throws a `CorruptionError` on a mismatch. */
   requireIntact(position: number, { sizeBytes }: BatchFrame): void {
+    this.requireLength(position, sizeBytes);
     const batch = this.#context.allocate(sizeBytes).subarray(0, sizeBytes);
     this.file.handle.read(batch, position);
     if (!this.#context.framing.verify(batch)) throw this.damage(position, "the checksum of the batch does not match");
+  }
+
+  /** Throws if a batch is known to be shorter. Clients retry, and a wrong length can span the rest of the segment. */
+  requireLength(position: number, sizeBytes: number): void {
+    const range = this.corrupt.startingAt(position);
+    if (range !== undefined && position + sizeBytes > range.endPosition) {
+      throw this.damage(position, "the length of the batch is wrong");
+    }
   }
 
   /** Whether the offset fits an index entry. */

@@ -3,6 +3,7 @@ import type { Scan, ScanReader } from "./scan.ts";
 
 /** Number of positions that are tried for one read. */
 const SEARCH_BYTES = 64 * 1024;
+const UNCONFIRMED_BYTES_MAX = 2 * 1024 * 1024;
 
 /** The start of a batch in its segment. */
 export interface ScanPosition {
@@ -29,8 +30,12 @@ export function* nextIntactBatch(segment: SearchedSegment, corrupt: ScanPosition
   // A header that agrees with the next one is intact, whatever has happened to the records.
   for (;;) {
     const frame = yield* frameAt(segment, from.position);
-    if (frame?.baseOffset !== from.offset || !(yield* isContinued(segment, from.position, frame))) break;
-    if (from !== corrupt && segment.isIntact(yield* reader.read(from.position, frame.sizeBytes), frame)) return from;
+    if (frame?.baseOffset !== from.offset) break;
+    const isFollowed = yield* isContinued(segment, from.position, frame);
+    // The next header may be corrupt instead of this one. A length that nothing confirms is read only if it is small.
+    const isChecked = from !== corrupt && (isFollowed || frame.sizeBytes <= UNCONFIRMED_BYTES_MAX);
+    if (isChecked && segment.isIntact(yield* reader.read(from.position, frame.sizeBytes), frame)) return from;
+    if (!isFollowed) break;
     from = { offset: frame.lastOffset + 1, position: from.position + frame.sizeBytes };
     if (from.position === reader.sizeBytes) return from;
   }

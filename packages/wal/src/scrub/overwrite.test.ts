@@ -98,6 +98,25 @@ describe("a corrupt batch", () => {
     expect(OFFSETS.filter((offset) => !isReadable(offset))).toEqual([3, 4, 5, 6]);
   });
 
+  test("does not extend over an intact batch that a corrupt header follows", () => {
+    const { fixture, file, find } = setup();
+    fixture.disk.rot(file, 3 * BATCH_BYTES + 70);
+    fixture.disk.rot(file, 5 * BATCH_BYTES + 7);
+    expect(find(3)).toMatchObject({ offset: 3, endOffset: 4 });
+  });
+
+  test("with a wrong length is not read in that length again once it is known", () => {
+    const { fixture, log, file, find } = setup();
+    fixture.disk.rot(file, BATCH_BYTES + 10, 0x02);
+    find(1);
+    const range = { offset: 1, bytesMax: 1 };
+    const loaded: unknown[] = [];
+    log.readAhead(range, (part) => loaded.push(part));
+    fixture.settle();
+    expect(loaded).toEqual([null]);
+    expect(() => log.readInto(range, new Uint8Array(BATCH_BYTES))).toThrow(/length/);
+  });
+
   test("is not overwritten with anything but an intact copy", () => {
     const { fixture, file, intact, find, copyOf } = setup();
     fixture.disk.rot(file, 5 * BATCH_BYTES + 70);
