@@ -130,7 +130,6 @@ export interface NodeAssembly {
   readonly schemaLog: SchemaLogService;
   /** Null if log compaction is disabled. */
   readonly cleaner: LogCleaner | null;
-  /** Null if the options have none. */
   readonly scrubber: Scrubber;
   readonly health: NodeHealth;
   readonly diskSpaceWarning: DiskSpaceWarning;

@@ -48,6 +48,8 @@ interface Repair {
   /** Whether no other replica has the records. */
   isLost: boolean;
   overwrites: number;
+  /** Number of overwrites that could not be started. */
+  rejectedWrites: number;
   /** The reason why the repair was last postponed. */
   obstacle: string | null;
   retryMs: number;
@@ -67,6 +69,7 @@ interface Repair {
  * - The last in-sync replica is never taken out of service.
  * - A log is quarantined only after another in-sync replica has just verified its whole log, and the metadata has made
  *   that replica the leader and removed this one from an ISR that stays at or above `min.insync.replicas`.
+ *   Below feature level 15, which has no such command, a leader quarantines its log to hand the partition over.
  */
 export class Repairs {
   readonly #options: RepairsOptions;
@@ -114,7 +117,7 @@ export class Repairs {
       return false;
     }
     const isLost = partition.image.replicas.length === 1;
-    const progress = { overwrites: 0, obstacle: null, retryMs: RETRY_MS_MIN, timer: null };
+    const progress = { overwrites: 0, rejectedWrites: 0, obstacle: null, retryMs: RETRY_MS_MIN, timer: null };
     const repair: Repair = { partition, corruption, blocksReads: isRead, isLost, ...progress };
     this.#repairs.add(repair);
     this.#after(repair, 0, (image) => this.#attempt(repair, image));
@@ -166,7 +169,8 @@ export class Repairs {
     try {
       return corruption.overwrite(batches, onSynced);
     } catch (error) {
-      repair.overwrites++;
+      // The cause may be temporary and a refill impossible, so later attempts still try this first.
+      if (++repair.rejectedWrites > OVERWRITES_MAX) return false;
       this.#postpone(repair, `the segment cannot be written: ${(error as Error).message}`);
       return true;
     }

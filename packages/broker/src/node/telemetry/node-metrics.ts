@@ -84,7 +84,7 @@ export class NodeMetrics implements MetricSource {
         volume: () => volumeOf(ports, options.options.dataFolder),
         isLow: () => opened()?.diskSpaceWarning.isLow,
       }),
-      ...scrubberMetrics(() => opened()?.scrubber ?? undefined),
+      ...scrubberMetrics(() => opened()?.scrubber),
       ...this.#health.metrics,
     ];
   }
