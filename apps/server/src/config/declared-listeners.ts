@@ -17,7 +17,7 @@ export interface DeclaredListeners {
   readonly controller: DeclaredListener | undefined;
   readonly controllerName: string;
   readonly controllerProtocol: SecurityProtocol | undefined;
-  /** Whether any listener uses TLS, including the controller and admin listeners. */
+  /** Whether any listener uses TLS, including the controller, admin and schema registry listeners. */
   readonly usesTls: boolean;
   readonly usesSasl: boolean;
 }
@@ -43,12 +43,15 @@ export function declaredListeners(settings: readonly Setting[]): DeclaredListene
   const controller = all.find(({ name }) => name.toUpperCase() === controllerName.toUpperCase());
   const controllerProtocol = protocols.get(controllerName.toUpperCase());
   const used = [...all.map(({ protocol }) => protocol), controllerProtocol];
+  const httpUsesTls = ["chronik.admin.ssl", "chronik.schema.registry.ssl"].some(
+    (name) => valueFor(name)?.toLowerCase() === "true",
+  );
   return {
     clients: all.filter((listener) => listener !== controller),
     controller,
     controllerName,
     controllerProtocol,
-    usesTls: used.some((one) => one?.endsWith("SSL")) || valueFor("chronik.admin.ssl")?.toLowerCase() === "true",
+    usesTls: used.some((one) => one?.endsWith("SSL")) || httpUsesTls,
     usesSasl: used.some((one) => one?.startsWith("SASL_")),
   };
 }

@@ -53,6 +53,11 @@ it("only warns of a variable that belongs to a client in the same container", ()
   expect(warnings).toEqual([expect.stringContaining("has an unresolved placeholder; it has no effect")]);
 });
 
+it.each(["chronik.admin.ssl", "chronik.schema.registry.ssl"])("rejects that variable if %s uses it", (name) => {
+  const { problems } = read([`${name}=true`], { KAFKA_SSL_KEYSTORE_PASSWORD: PLACEHOLDER });
+  expect(problems).toContainEqual(expect.stringContaining("ssl.keystore.password: has an unresolved placeholder"));
+});
+
 it("accepts a secret that merely contains a dollar sign and braces", () => {
   const secret = "k$7{Qz}x$${p9w}}m{{2";
   expect(read([`chronik.cluster.secret=${secret}`]).config?.access.clusterSecrets).toEqual([secret]);
