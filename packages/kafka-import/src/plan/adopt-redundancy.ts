@@ -3,10 +3,9 @@ import { EXPECTED_SIZE, SAFE_VOTER_COUNT } from "@chronik/broker/internal";
 import type { AdoptedMetadata } from "@chronik/broker/recovery";
 import { counted } from "@chronik/common";
 import { SHARE_STATE_TOPIC, TRANSACTIONS_TOPIC } from "../source/coordinator-logs.ts";
-import { ALL_BROKERS } from "../source/kafka-metadata.ts";
 import type { KafkaSource, SourceTopic } from "../source/kafka-source.ts";
 import { listed } from "../text.ts";
-import type { SuppliedConfigs } from "./topic-configs.ts";
+import { dynamicDefault, type SuppliedConfigs } from "./topic-configs.ts";
 
 export const MIN_ISR = "min.insync.replicas";
 /** Kafka's default of `transaction.state.log.min.isr` and `share.coordinator.state.topic.min.isr`. */
@@ -24,13 +23,14 @@ export function findMinIsr(
   const described = supplied.described.get(name);
   const own = (metadata?.configsOf("topic", name) ?? described?.overrides)?.get(MIN_ISR);
   if (own !== undefined) return { value: own, isImported: false };
-  const dynamic = metadata?.configsOf("broker", ALL_BROKERS).get(MIN_ISR);
-  if (dynamic !== undefined) return { value: dynamic, isImported: true };
+  const dynamic = dynamicDefault(MIN_ISR, metadata);
+  if (dynamic?.value !== undefined) return { value: dynamic.value, isImported: true };
   // Kafka creates these topics with a setting of their own, which ZooKeeper keeps out of reach.
   const isCoordinators = metadata === null && [TRANSACTIONS_TOPIC, SHARE_STATE_TOPIC].includes(name);
   const value =
     described?.inherited.get(MIN_ISR) ??
-    supplied.brokerDefaults.get(MIN_ISR) ??
+    // A dynamic value on one broker has overridden the file.
+    (dynamic === null ? supplied.brokerDefaults.get(MIN_ISR) : undefined) ??
     (isCoordinators ? COORDINATOR_MIN_ISR : undefined);
   return value === undefined ? undefined : { value, isImported: false };
 }

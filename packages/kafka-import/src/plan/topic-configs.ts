@@ -63,8 +63,8 @@ export function chooseTopicConfigs(
 }
 
 /** Returns the default that was set while Kafka ran, or null. The value is undefined if it differs between brokers. */
-function dynamicDefault(
-  name: CleanupConfig,
+export function dynamicDefault(
+  name: CleanupConfig | "min.insync.replicas",
   metadata: KafkaMetadata | null,
 ): { readonly value: string | undefined; readonly isImported: boolean } | null {
   if (metadata === null) return null;
