@@ -37,6 +37,12 @@ export function findingsOf(reports: readonly HealthReport[], connectionArgs: rea
   return [...distinct.values()].sort((a, b) => Number(b.isProblem) - Number(a.isProblem));
 }
 
+/** Describes a node whose DescribeLogDirs response has an error for a directory. */
+export function failedDirectory(nodeId: number): HealthFinding {
+  const message = `node ${nodeId} cannot read a data directory`;
+  return { kind: "failedDirectory", isProblem: true, message, advice: "check its log and its disk", commands: [] };
+}
+
 export function formatFinding(
   {
     kind,

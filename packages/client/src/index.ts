@@ -54,7 +54,14 @@ export {
 } from "./groups/group-view.ts";
 export { findGroups, groupsOn, type ListedGroup } from "./groups/groups.ts";
 // Cluster health.
-export { findingsOf, formatFinding, type HealthFinding, type HealthReport, newestReport } from "./health.ts";
+export {
+  failedDirectory,
+  findingsOf,
+  formatFinding,
+  type HealthFinding,
+  type HealthReport,
+  newestReport,
+} from "./health.ts";
 // Reassignments and leader elections.
 export { type Election, electPartitionLeaders } from "./reassignments/elections.ts";
 export { addedReplicas, listReassignments, type Reassignment } from "./reassignments/list.ts";

@@ -1,5 +1,5 @@
 import { checkVoters, toleratedFailures } from "@chronik/broker/internal";
-import { findingsOf, formatFinding, type HealthFinding, newestReport } from "@chronik/client";
+import { failedDirectory, findingsOf, formatFinding, type HealthFinding, newestReport } from "@chronik/client";
 import type { ClusterStatus, NodeStatus } from "./cluster-status.ts";
 import type { LogDirs } from "./log-dirs.ts";
 
@@ -45,11 +45,6 @@ function checkUnreportedVoters(
     const advice = `in Apache Kafka, add controllers; in Chronik, ${finding.advice}`;
     return formatFinding({ ...finding, advice }, connectionArgs);
   });
-}
-
-function failedDirectory(nodeId: number): HealthFinding {
-  const message = `node ${nodeId} cannot read a data directory`;
-  return { kind: "failedDirectory", isProblem: true, message, advice: "check its log and its disk", commands: [] };
 }
 
 function notChecked(nodes: readonly number[]): HealthFinding {

@@ -1,6 +1,7 @@
 import {
   ClientError,
   type Cluster,
+  failedDirectory,
   findingsOf,
   type HealthFinding,
   type HealthReport,
@@ -16,7 +17,8 @@ const TIMEOUT_MS = 3000;
 
 /** `GET health` */
 export async function readHealth({ cluster }: ApiRequest): Promise<Health> {
-  const results = await Promise.all((await cluster.brokers()).map((nodeId) => readReport(cluster, nodeId)));
+  const nodes = await cluster.brokers();
+  const results = (await Promise.all(nodes.map((nodeId) => readReport(cluster, nodeId)))).flat();
   const reports = results.filter((result) => "findings" in result);
   // A missing permission is the same on every node.
   const failures = new Map(results.filter((result) => "message" in result).map((each) => [each.message, each]));
@@ -27,8 +29,8 @@ export async function readHealth({ cluster }: ApiRequest): Promise<Health> {
   };
 }
 
-/** Returns the node's report, or why there is none. */
-async function readReport(cluster: Cluster, nodeId: number): Promise<HealthReport | HealthFinding> {
+/** Returns the node's report or why there is none, and a finding if its data directory has failed. */
+async function readReport(cluster: Cluster, nodeId: number): Promise<(HealthReport | HealthFinding)[]> {
   const unknown = (message: string, advice: string) => ({
     kind: "unknown",
     isProblem: true,
@@ -40,15 +42,14 @@ async function readReport(cluster: Cluster, nodeId: number): Promise<HealthRepor
     const body = { topics: [], includeHealth: true };
     const response = await within(TIMEOUT_MS, cluster.request(nodeId, describeLogDirs, body));
     cluster.checkResponse(describeLogDirs, `node ${nodeId}`, response);
-    if (response.results.some(({ errorCode }) => errorCode !== errorCodes.NONE)) {
-      return unknown(`node ${nodeId} cannot read its data directory`, "check its log and its disk");
-    }
+    const hasFailed = response.results.some(({ errorCode }) => errorCode !== errorCodes.NONE);
     const older = unknown(`node ${nodeId} runs a version that does not report corruption`, "upgrade it");
-    return response.health ?? { ...older, kind: "notChecked", isProblem: false };
+    const report = response.health ?? { ...older, kind: "notChecked", isProblem: false };
+    return hasFailed ? [report, failedDirectory(nodeId)] : [report];
   } catch (error) {
     if (!(error instanceof ClientError)) throw error;
     return error.kafkaCode === errorCodes.CLUSTER_AUTHORIZATION_FAILED
-      ? unknown("this user may not check the nodes", "sign in as a user with the Describe permission on the cluster")
-      : unknown(`node ${nodeId} could not be checked: ${error.message}`, "check that it is running and reachable");
+      ? [unknown("this user may not check the nodes", "sign in as a user with the Describe permission on the cluster")]
+      : [unknown(`node ${nodeId} could not be checked: ${error.message}`, "check that it is running and reachable")];
   }
 }
