@@ -21,7 +21,6 @@ const OTHERS = new Set([
   "chronik.feature.level",
   "client.id",
   "client.rack",
-  "cluster.expected.size",
   "connection_creation_rate",
   "consumer_byte_rate",
   "controller_mutation_rate",

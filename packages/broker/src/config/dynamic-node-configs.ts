@@ -131,7 +131,6 @@ export function dynamicNodeConfig(name: string): DynamicNodeConfig | undefined {
 export function isUnknownConfig(name: string): boolean {
   const isKnown =
     isNodeConfigName(name) ||
-    name === EXPECTED_SIZE ||
     prefixedConfig(name) !== undefined ||
     KEPT.has(name) ||
     AGREED_CONFIGS.some((one) => one === name);

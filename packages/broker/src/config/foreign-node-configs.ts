@@ -30,6 +30,7 @@ const NAMES: ReadonlyMap<string, Classification> = new Map<string, Classificatio
   ["advertised.port", ["ignored", "use advertised.listeners instead"]],
   ["alter.config.policy.class.name", ["unsupported", NO_CLASSES]],
   ["client.quota.callback.class", ["unsupported", NO_CLASSES]],
+  ["cluster.expected.size", ["ignored", DYNAMIC_ONLY]],
   ["config.providers", ["unsupported", "values are used literally"]],
   ["cordoned.log.dirs", ["unsupported", DYNAMIC_ONLY]],
   ["create.topic.policy.class.name", ["unsupported", NO_CLASSES]],

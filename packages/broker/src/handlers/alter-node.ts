@@ -1,4 +1,5 @@
 import { errorCodes } from "@chronik/kafka-protocol";
+import { EXPECTED_SIZE } from "../config/cluster-size-config.ts";
 import { CORDONED_LOG_DIRS } from "../config/cordon-config.ts";
 import { dynamicNodeConfig, isUnknownConfig, SHOWN_NODE_CONFIGS } from "../config/dynamic-node-configs.ts";
 import { foreignNodeConfig } from "../config/foreign-node-configs.ts";
@@ -117,6 +118,9 @@ function whyNameRejected({ ports }: Services, nodeId: number, name: string): Com
       error: errorCodes.INVALID_REQUEST,
       message: `${name} cannot be set for one node; run chronik features hold`,
     };
+  }
+  if (name === EXPECTED_SIZE && nodeId !== ALL_NODES) {
+    return { error: errorCodes.INVALID_REQUEST, message: `${name} cannot be set for one node; set it for the cluster` };
   }
   if (isDynamicListenerConfig(name)) {
     if (nodeId === ALL_NODES) return ofOneNode(name);

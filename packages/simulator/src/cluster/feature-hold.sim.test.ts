@@ -166,6 +166,7 @@ describe("a held feature level", () => {
     expect(client.ask(1, alterConfigs, { resources, validateOnly: false })!.responses[0]!.errorCode).toBe(0);
     expect(configure(HOLD, "false").errorMessage).toContain("chronik features finalize");
     expect(configure(HOLD, "true", "1").errorMessage).toContain("cannot be set for one node");
+    expect(configure("cluster.expected.size", "3", "1").errorMessage).toContain("cannot be set for one node");
     expectLevel(OLD);
   });
 
