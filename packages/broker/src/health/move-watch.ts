@@ -4,6 +4,7 @@ import { targetReplicas } from "../metadata/apply/reassignment.ts";
 import { type MetadataImage, NO_LEADER, type PartitionImage, type TopicImage } from "../metadata/image.ts";
 import { partitionId } from "../metadata/partition-id.ts";
 import type { Partition } from "../partition/partition.ts";
+import { throttledFlows } from "../partition/throttle/throttled-flows.ts";
 import type { Clock, Timers } from "../ports.ts";
 import { type Finding, problem } from "./finding.ts";
 import { cancelCommand } from "./topic-rules.ts";
@@ -25,6 +26,14 @@ interface Progress {
   /** The highest so far, so that a replica that keeps starting over does not count as progressing. */
   readonly endOffset: number;
   readonly sinceMs: number;
+}
+
+/** A replica that a move waits for. */
+interface Copy {
+  readonly partition: WatchedPartition;
+  readonly node: NodeId;
+  /** Whether it has copied nothing for {@link STALL_MS}. */
+  readonly isIdle: boolean;
 }
 
 /** Detects moves that copy nothing, for the partitions that this node leads. Its timer runs only during moves. */
@@ -58,26 +67,39 @@ export class MoveWatch {
     const nowMs = this.#options.clock.monotonicMs();
     const before = this.#progress;
     this.#progress = new Map();
-    const findings: Finding[] = [];
+    const copies: Copy[] = [];
     for (const partition of this.#options.partitions()) {
       if (partition.image.reassignment === undefined || partition.leadingEpoch === undefined) continue;
       if (obstacleOf(image, partition.image) !== null) continue;
-      const stalled = awaitedReplicas(partition.image).filter((node) => {
+      for (const node of awaitedReplicas(partition.image)) {
         const id = `${partitionId(partition.key)} ${node} ${image.nodes.get(node)?.nodeEpoch}`;
         const endOffset = partition.followerEndOffset(node) ?? 0;
         const known = before.get(id);
         const progress = known !== undefined && endOffset <= known.endOffset ? known : { endOffset, sinceMs: nowMs };
         this.#progress.set(id, progress);
-        return nowMs - progress.sinceMs >= STALL_MS;
-      });
-      if (stalled.length === 0) continue;
-      const reason = `node ${stalled[0]} has copied nothing for over ${STALL_MS / 1000} s`;
-      const remedy = `check the throttles, and the logs of nodes ${partition.image.leader} and ${stalled[0]}`;
-      findings.push({ ...stalledMove(partition.topic, partition.image, { reason, remedy }), isLocal: true });
+        copies.push({ partition, node, isIdle: nowMs - progress.sinceMs >= STALL_MS });
+      }
     }
     if (this.#progress.size > 0) this.wake();
-    return findings;
+    const stalled = new Map(stalledCopies(image, copies).map(({ partition, node }) => [partition, node]));
+    return Array.from(stalled, ([partition, node]) => {
+      const reason = `node ${node} has copied nothing for over ${STALL_MS / 1000} s`;
+      const remedy = `check the throttles, and the logs of nodes ${partition.image.leader} and ${node}`;
+      return { ...stalledMove(partition.topic, partition.image, { reason, remedy }), isLocal: true };
+    });
   }
+}
+
+/** Copies that share a throttle take turns, so an idle one is not stalled while another one of them progresses. */
+function stalledCopies(image: MetadataImage, copies: readonly Copy[]): Copy[] {
+  const idle = copies.filter(({ isIdle }) => isIdle);
+  if (idle.length === 0) return [];
+  // The rate of an automatic rebalance does not affect which flows share a limit.
+  const flows = throttledFlows(image, () => 1) ?? [];
+  const limits = new Map(flows.map(({ key, follower, limits }) => [`${partitionId(key)} ${follower}`, limits]));
+  const limitsOf = ({ partition, node }: Copy) => limits.get(`${partitionId(partition.key)} ${node}`) ?? [];
+  const busy = new Set(copies.filter(({ isIdle }) => !isIdle).flatMap(limitsOf));
+  return idle.filter((copy) => !limitsOf(copy).some((limit) => busy.has(limit)));
 }
 
 /** Reports the moves of a topic that cannot complete for a reason that the metadata shows. */

@@ -1,6 +1,6 @@
 import { CorruptionError } from "@chronik/wal";
 import { describe, expect, it } from "vitest";
-import { ALL_NODES } from "../metadata/image.ts";
+import { ALL_NODES, type PartitionImage } from "../metadata/image.ts";
 import { createTopic, registerNode, TestCluster, TOPIC_ID } from "../metadata/testing/cluster.ts";
 import type { Partition } from "../partition/partition.ts";
 import type { StorageFinding } from "../scrubber/findings.ts";
@@ -12,6 +12,7 @@ class Scene {
   voters: number[];
   corruption: StorageFinding[] = [];
   fault: Error | null = null;
+  /** The progress of partition 0. The others copy nothing. */
   copiedOffset = 0;
   nowMs = 0;
   timers: (() => void)[] = [];
@@ -19,7 +20,7 @@ class Scene {
     self: 1,
     dataDir: "/data",
     image: () => this.cluster.image,
-    partitions: () => (this.cluster.image.topics.has(TOPIC_ID) ? [this.#partition()] : []),
+    partitions: () => this.cluster.image.topics.get(TOPIC_ID)?.partitions.map((each) => this.#partition(each)) ?? [],
     voters: () => this.voters,
     corruption: () => this.corruption,
     clock: { monotonicMs: () => this.nowMs },
@@ -49,9 +50,9 @@ class Scene {
     for (const run of this.timers.splice(0)) run();
   }
 
-  #partition(): Partition {
-    const key = { topicId: TOPIC_ID, partition: 0 };
-    const state = { image: this.cluster.partition(), fault: this.fault, followerEndOffset: () => this.copiedOffset };
+  #partition(image: PartitionImage): Partition {
+    const key = { topicId: TOPIC_ID, partition: image.partition };
+    const state = { image, fault: this.fault, followerEndOffset: () => (key.partition === 0 ? this.copiedOffset : 0) };
     return { key, topic: "orders", leadingEpoch: 0, ...state } as unknown as Partition;
   }
 }
@@ -73,6 +74,23 @@ describe("the quorum", () => {
     expect(scene.problems).toEqual([]);
     scene.cluster.register(11, 21);
     expect(scene.problems).toEqual(["weakQuorum: member promote 11; member promote 21"]);
+  });
+
+  it("suggests the first node of a machine, even if another one registered before it", () => {
+    const scene = new Scene(1);
+    scene.cluster.do(registerNode(12, { machine: 11 }));
+    scene.cluster.register(11, 21);
+    expect(scene.problems).toEqual(["weakQuorum: member promote 11; member promote 21"]);
+  });
+
+  it.each([
+    [[1, 2, 11, 21], ["weakQuorum: member demote 2"]],
+    [[1, 2, 3, 11, 21], ["weakQuorum: member demote 2; member demote 3"]],
+    [[1, 2, 11, 21, 31], []],
+  ])("must survive the machine that has several of the voters %j", (voters, problems) => {
+    const scene = Object.assign(new Scene(1, 11, 21, 31), { voters });
+    for (const node of [2, 3]) scene.cluster.do(registerNode(node, { machine: 1 }));
+    expect(scene.problems).toEqual(problems);
   });
 
   it("tolerates fewer failures while a voter is down", () => {
@@ -156,6 +174,33 @@ describe("a move", () => {
     scene.cluster.changeIsr(1, 2, 3);
     scene.advance(10_000);
     expect([scene.problems, scene.timers]).toEqual([[], []]);
+  });
+
+  it("is not stalled while it waits for its turn at a throttle that another move uses", () => {
+    const scene = new Scene(1, 2, 3);
+    const configs = [{ name: "follower.replication.throttled.replicas", value: "0:3,1:3" }];
+    scene.cluster.do(
+      createTopic({
+        assignments: [
+          [1, 2],
+          [1, 2],
+        ],
+        configs,
+      }),
+    );
+    scene.cluster.reassign(1, 3);
+    const topic = scene.cluster.image.topics.get(TOPIC_ID)!;
+    const partitions = [0, 1].map((partition) => ({ ...topic.partitions[0]!, partition }));
+    const { image } = scene.cluster;
+    scene.cluster.image = { ...image, topics: image.topics.with(TOPIC_ID, { ...topic, partitions }) };
+    expect(scene.problems).toEqual([]);
+    scene.copiedOffset++;
+    scene.advance(60_000);
+    expect(scene.problems).toEqual(["stalledMove: partitions cancel orders 1"]);
+    scene.setDefault("follower.replication.throttled.rate", "1000");
+    expect(scene.problems).toEqual([]);
+    scene.advance(60_000);
+    expect(scene.problems).toHaveLength(2);
   });
 });
 

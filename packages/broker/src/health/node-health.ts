@@ -69,7 +69,10 @@ export class NodeHealth {
     }
     yield* this.#moves.check();
     yield* checkSize(image);
-    const liveFirst = [...image.nodes.values()].sort((a, b) => Number(a.fenced) - Number(b.fenced));
+    // The first node of a machine has its lowest id, and is the one that should vote.
+    const liveFirst = [...image.nodes.values()].sort(
+      (a, b) => Number(a.fenced) - Number(b.fenced) || a.nodeId - b.nodeId,
+    );
     yield* checkVoters(options.voters(), liveFirst);
     const checkTopic = topicRules(image);
     let checked = 0;

@@ -1,6 +1,6 @@
 import type { NodeId } from "@chronik/raft-core";
 import { EXPECTED_SIZE } from "../config/cluster-size-config.ts";
-import { countMachines, type MachineNode } from "../metadata/apply/machines.ts";
+import { countMachines, type MachineNode, machineOf } from "../metadata/apply/machines.ts";
 import { expectedSize, missingVoters, SAFE_VOTER_COUNT } from "../metadata/cluster-size.ts";
 import type { MetadataImage } from "../metadata/image.ts";
 import { command, type Finding, problem } from "./finding.ts";
@@ -17,12 +17,27 @@ export function toleratedFailures(voters: readonly NodeId[], isUp: (node: NodeId
 export function* checkVoters(voters: readonly NodeId[], nodes: readonly MachineNode[]): Iterable<Finding> {
   const voting = voters.map((nodeId) => nodes.find((node) => node.nodeId === nodeId) ?? { nodeId });
   const missing = missingVoters(voting, nodes);
-  if (missing.length === 0) return;
+  if (missing.length === 0) return yield* checkVoterSpread(voting);
   const count = voters.length === 1 ? "1 voter" : `${voters.length} voters`;
   yield problem("weakQuorum", {
     message: `the metadata quorum has ${count} for ${nodes.length} nodes, so one failure can stop the cluster`,
     advice: `promote nodes until ${SAFE_VOTER_COUNT} machines have a voter`,
     commands: missing.map((nodeId) => command("member", "promote", nodeId)),
+  });
+}
+
+/** Reports a quorum that the failure of one machine stops because that machine has several of the voters. */
+function* checkVoterSpread(voters: readonly MachineNode[]): Iterable<Finding> {
+  if (countMachines(voters) < SAFE_VOTER_COUNT) return;
+  const onMachineOf = (voter: MachineNode) =>
+    voters.filter((other) => machineOf(other) === machineOf(voter)).map(({ nodeId }) => nodeId);
+  const crowded = voters.map(onMachineOf).find(({ length }) => 2 * length >= voters.length);
+  if (crowded === undefined) return;
+  const surplus = voters.filter((voter) => voter.nodeId !== Math.min(...onMachineOf(voter)));
+  yield problem("weakQuorum", {
+    message: `voters ${crowded.join(", ")} run on the same machine, so its failure can stop the cluster`,
+    advice: "keep one voter per machine",
+    commands: surplus.map(({ nodeId }) => command("member", "demote", nodeId)),
   });
 }
 

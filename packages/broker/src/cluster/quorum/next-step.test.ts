@@ -201,6 +201,13 @@ describe("with cluster.expected.size=3", () => {
     expect(scene.next).toBe("");
   });
 
+  it("chooses only the first node of a machine", () => {
+    const scene = Object.assign(imported(2, 3, 4), { behind: [3] });
+    const nodes = new Map(scene.cluster.image.nodes);
+    scene.cluster.image = { ...scene.cluster.image, nodes: nodes.set(4, { ...nodes.get(4)!, machine: 3 }) };
+    expect(scene.next).toBe("");
+  });
+
   it("does not undo a demotion", () => {
     const scene = imported(2, 3);
     scene.cluster.do({ kind: "seatNode", nodeId: 3, directoryId: "disk-3", role: "learner" });

@@ -18,6 +18,7 @@
  * Invariant: no step removes a voter unless the responsive voters form a majority of those that remain.
  */
 import { identityOf, isVoter, type MemberChange, membersOf, type NodeId, type Status } from "@chronik/raft-core";
+import { machineOf } from "../../metadata/apply/machines.ts";
 import { isRemoved } from "../../metadata/apply/seat-node.ts";
 import { expectedSize, missingVoters, SAFE_VOTER_COUNT } from "../../metadata/cluster-size.ts";
 import type { SeatNode } from "../../metadata/command.ts";
@@ -68,7 +69,10 @@ export function nextStep(view: QuorumView): QuorumStep | null {
   return stepToExpectedSize(view);
 }
 
-/** Skips nodes that have a desired role, so that an operator's demotion is final. */
+/**
+ * Skips nodes that have a desired role, so that an operator's demotion is final. Only the first node of a machine is
+ * chosen, because the others are dropped when the operator lowers `--nodes`.
+ */
 function stepToExpectedSize(view: QuorumView): QuorumStep | null {
   const { image, raft } = view;
   if (expectedSize(image) < SAFE_VOTER_COUNT) return null;
@@ -76,7 +80,8 @@ function stepToExpectedSize(view: QuorumView): QuorumStep | null {
   const voters = membersOf(raft.configuration)
     .filter(votes)
     .map((nodeId) => image.nodes.get(nodeId) ?? { nodeId });
-  const candidates = [...image.nodes.values()].filter(
+  const firstNodes = [...image.nodes.values()].filter((node) => machineOf(node) === node.nodeId);
+  const candidates = firstNodes.filter(
     ({ nodeId, directoryId }) => image.seats.get(nodeId)?.directoryId !== directoryId && isReady(view, nodeId),
   );
   const [nodeId] = missingVoters(voters, candidates);
