@@ -33,7 +33,7 @@ interface WantedTopic {
  * Behavior: returns a group's committed offsets, or -1 if there is none. Offsets of a deleted topic with the same name
  * are ignored. With `requireStable`, the response waits for in-flight commits, and a partition with an offset in an
  * open transaction gets UNSTABLE_OFFSET_COMMIT (KIP-447), which consumers retry. An offset beyond the point at which
- * its partition has since lost records is rewound to that point (ADR 52).
+ * its partition has since lost records is rewound to that point (ADR 51).
  *
  * Version notes: v2 adds null topics for all offsets, and a top-level error, which v1 repeats for each partition. v8
  * batches groups (KIP-709). v9 adds the member id and epoch of the consumer protocol (KIP-848). v10 adds topic ids and

@@ -1,5 +1,5 @@
 /**
- * The history of a partition's lost records (ADR 52). New records reuse the lost offsets, so a position in the log is
+ * The history of a partition's lost records (ADR 51). New records reuse the lost offsets, so a position in the log is
  * meaningful only together with the leader epoch in which it was taken.
  */
 import { LEVELS } from "./feature-level.ts";

@@ -1,6 +1,6 @@
 /**
  * Handles replicas that may lack acknowledged records because their topic acknowledges before syncing
- * (`flush.messages`) and their node crashed (ADR 19), or because a repair truncated them (ADR 52).
+ * (`flush.messages`) and their node crashed (ADR 19), or because a repair truncated them (ADR 51).
  */
 import type { NodeId } from "@chronik/raft-core";
 import type { PartitionImage } from "../image.ts";

@@ -5,7 +5,7 @@ import type { PartitionContext } from "./context.ts";
 import { isComplete, sizeOf } from "./record-ranges.ts";
 
 /**
- * Erases the stored state of records that the log has lost (ADR 52). New records reuse their offsets, and would
+ * Erases the stored state of records that the log has lost (ADR 51). New records reuse their offsets, and would
  * otherwise count as acknowledged.
  *
  * The state describes the log as the leader of its leader epoch had it. It is read under that epoch, and one write then
