@@ -107,7 +107,10 @@ export class RaftLogWorld implements CrashSubject {
     if (random.chance(0.2)) this.#term++;
     const first = this.#model.firstIndex();
     const last = this.#model.lastIndex();
-    const hardState = { term: this.#term, vote: random.below(4), commit: random.below(last + 1) };
+    const stored = this.#model.hardState();
+    const candidate = random.below(4);
+    const vote = stored.term === this.#term && stored.vote !== 0 ? stored.vote : candidate;
+    const hardState = { term: this.#term, vote, commit: random.below(last + 1) };
     const compaction = random.chance(0.15) ? this.#compaction() : undefined;
     if (compaction !== undefined) return { hardState, entries: [], compaction };
     // Entries in a snapshot are committed and never replaced.

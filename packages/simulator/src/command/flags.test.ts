@@ -53,7 +53,10 @@ describe("the command line", () => {
     [["--seed", "1", "--report", ""], "--report needs the name of a file, such as report.html."],
     [["--shrink"], "--shrink cannot be used with many seeds; it needs --seed or --plan."],
     [["--bugs", "--seed", "1"], "--seed cannot be used with --bugs."],
-    [["--only-faults", "fire"], '--only-faults has an unknown kind "fire"; the kinds are clockJump, clockSkew,'],
+    [
+      ["--only-faults", "fire"],
+      '--only-faults has an unknown kind "fire"; the kinds are batchRot, clockJump, clockSkew,',
+    ],
     [["--plan", "p", "--only-faults", "kill"], "--only-faults cannot be used with --plan."],
     [["17"], "--help lists the flags."],
   ])("is rejected with a one-sentence error: %j", (args, sentence) => {
