@@ -493,16 +493,17 @@ export class BrokerNode {
   }
 
   #fail(code: BrokerErrorCode, error: Error): void {
-    if (this.#failed) return;
+    const isFirst = !this.#failed;
     this.#failed = true;
-    this.#unsubscribe?.();
-    if (code === "invariantViolated" || code === "metadataFailed") this.#halt(error);
-    this.#onFatal(new BrokerError(code, error.message, error));
+    // Also while the node is stopping after another error.
+    if (!this.#isHalted && (code === "invariantViolated" || code === "metadataFailed")) this.#halt(error);
+    if (isFirst) this.#onFatal(new BrokerError(code, error.message, error));
   }
 
   /** Stops all writes and responses at once. An owner that embeds the node takes several turns to close it. */
   #halt(error: Error): void {
     this.#isHalted = true;
+    this.#unsubscribe?.();
     this.#opened?.wal.halt(error);
     this.#opened?.raftLog.halt(error);
     this.#opened?.loop.stop();
