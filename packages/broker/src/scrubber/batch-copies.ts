@@ -1,12 +1,13 @@
 /** The peer request with which a replica fetches intact copies of its corrupt batches. Any replica may respond. */
 import { Codec, int32, int64, uuid } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
-import { type PartitionKey, type PartitionLog, WalError } from "@chronik/wal";
-import type { LogCorruption } from "@chronik/wal/internal";
+import { OffsetOutOfRangeError, type PartitionKey, type PartitionLog, WalError } from "@chronik/wal";
+import { type LogCorruption, rethrowViolation } from "@chronik/wal/internal";
 import { decoded } from "../cluster/quorum/decoded.ts";
 import { KINDS } from "../cluster/quorum/peer-requests.ts";
 import { concat, sendTransfer, TransferReceiver } from "../cluster/quorum/peer-transfers.ts";
 import { kafkaBatchFraming } from "../partition/batch-framing.ts";
+import { isCorruptBatch } from "../partition/log-failure.ts";
 import type { Partition } from "../partition/partition.ts";
 import type { ReplicaManager } from "../partition/replica-manager.ts";
 import type { Address, BrokerPorts } from "../ports.ts";
@@ -110,7 +111,7 @@ export class BatchCopies {
     });
   }
 
-  /** Does not respond unless this node has opened its replica, so that the caller does not take the batches as lost. */
+  /** Does not respond if the replica cannot be read now, so that the caller does not take the batches as lost. */
   #serve(bytes: Uint8Array, respond: (bytes: Uint8Array) => void): void {
     const { self, replicas } = this.#init;
     const request = decoded(() => requestCodec.decode(bytes, VERSION));
@@ -121,20 +122,25 @@ export class BatchCopies {
     const offset = Math.max(request.offset, log.logStartOffset);
     const range = { offset, bytesMax: Math.min(request.bytesMax, READ_BYTES_MAX), staysOnline: true };
     log.readAhead(range, (loaded) => {
-      const batches = this.#read(partition, () => log.read(loaded === null ? range : { ...range, loaded }));
-      respond(batches.length > 0 ? batches : this.#read(partition, () => readRetained(log, request.offset)));
+      const own = this.#read(partition, () => log.read(loaded === null ? range : { ...range, loaded }));
+      const batches = own?.length ? own : this.#read(partition, () => readRetained(log, request.offset));
+      if (batches !== null && (own !== null || batches.length > 0)) respond(batches);
     });
   }
 
-  #read({ topic, key }: Partition, read: () => Uint8Array): Uint8Array {
+  /** Returns null if the read has failed although the batches may be intact. */
+  #read({ topic, key }: Partition, read: () => Uint8Array): Uint8Array | null {
     try {
       return read();
     } catch (error) {
-      // The log reports its own faults, and an offset that it lacks is an ordinary result.
-      if (error instanceof WalError) return NOTHING;
+      rethrowViolation(error);
+      if (error instanceof OffsetOutOfRangeError || isCorruptBatch(error)) return NOTHING;
       const fields = { topic, partition: key.partition, reason: (error as Error).message };
-      this.#init.ports.logger.warn("cannot read batches that another replica needs for a repair", fields);
-      return NOTHING;
+      // The log reports its own faults.
+      if (!(error instanceof WalError)) {
+        this.#init.ports.logger.warn("cannot read batches that another replica needs for a repair", fields);
+      }
+      return null;
     }
   }
 }

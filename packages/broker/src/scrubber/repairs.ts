@@ -36,7 +36,7 @@ export interface RepairsOptions {
   /** Whether the disk has the space that a refill of the log needs. */
   readonly fitsRefill: (partition: Partition) => boolean;
   /** Scans a range that was overwritten. If it is intact, the corruption stops being current. */
-  readonly verify: (partition: Partition, corruption: LogCorruption) => void;
+  readonly verify: (partition: Partition, corruption: LogCorruption, done: () => void) => void;
   readonly onRepair: () => void;
 }
 
@@ -157,14 +157,13 @@ export class Repairs {
     const fields = { ...fieldsOf(partition), offset: corruption.offset, lastOffset: corruption.endOffset - 1 };
     const onSynced = (error: Error | null): void => {
       if (!this.#repairs.has(repair)) return;
-      this.#retry(repair);
       // The log has reported the error.
-      if (error !== null) return;
+      if (error !== null) return this.#retry(repair);
       SIMULATION: globalThis.chronikSometimes?.("corrupt batches are overwritten with copies");
       logger.warn("replaced corrupt batches with copies from another replica", fields);
       repair.obstacle = null;
       if (repair.overwrites++ === 0) onRepair();
-      verify(partition, corruption);
+      verify(partition, corruption, () => this.#retry(repair));
     };
     try {
       return corruption.overwrite(batches, onSynced);

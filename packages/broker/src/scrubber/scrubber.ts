@@ -12,7 +12,7 @@ import { BatchCopies } from "./batch-copies.ts";
 import type { StorageFinding } from "./findings.ts";
 import { readPositions, type ScrubPosition, writePositions } from "./position-file.ts";
 import { fieldsOf, Repairs } from "./repairs.ts";
-import { ScanRunner } from "./scan-runner.ts";
+import { REPAIR_STEPS_PER_SECOND, ScanRunner } from "./scan-runner.ts";
 import { SourceVerifier } from "./source-verifier.ts";
 import { type RewritableFile, StartupFiles } from "./startup-files.ts";
 import { Suspects } from "./suspects.ts";
@@ -22,8 +22,6 @@ import { decodeVerifyRequest, encodeVerifyResponse } from "./verify-request.ts";
 export const SCRUB_INTERVAL_MS = 3_600_000;
 /** A read of this size takes about a millisecond. */
 const STEP_BYTES = 128 * 1024;
-/** Minimum rate, in steps per second, at which a log is verified for a repair: 32 MiB/s with the default step. */
-const REPAIR_STEPS_PER_SECOND = 256;
 /** Maximum delay of the first pass, which lets a restarted node catch up first. */
 const START_DELAY_MS_MAX = 10_000;
 const SAVE_INTERVAL_MS = 30_000;
@@ -99,8 +97,8 @@ export class Scrubber {
       ...{ ...init, ...ports },
       copies: this.#copies,
       fitsRefill: (partition) => init.replicas.fitsRefill(partition),
-      verify: (partition, { endOffset, position }) => {
-        this.#suspects.add({ partition, offset: endOffset - 1, position, isRead: false });
+      verify: (partition, { endOffset, position }, done) => {
+        this.#suspects.add({ partition, offset: endOffset - 1, position, isRead: false, done });
       },
       onRepair: () => this.totals.repairs++,
     });

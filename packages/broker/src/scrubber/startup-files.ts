@@ -3,10 +3,8 @@ import type { Corruption, Scan } from "@chronik/wal/internal";
 import type { DurableRaftLog } from "@chronik/wal/raft";
 import type { LogFields, Logger } from "../ports.ts";
 import type { CorruptJournal } from "./findings.ts";
-import { ScanRunner, type ScanRunnerOptions } from "./scan-runner.ts";
+import { REPAIR_STEPS_PER_SECOND, ScanRunner, type ScanRunnerOptions } from "./scan-runner.ts";
 
-/** Minimum rate, in steps per second, at which a rewritten file is verified: 32 MiB/s with the default step. */
-const REPAIR_STEPS_PER_SECOND = 256;
 /** The delay before a failed rewrite is repeated doubles between these limits. */
 const RETRY_MS_MIN = 1000;
 const RETRY_MS_MAX = 60_000;

@@ -8,6 +8,8 @@ export interface Suspect extends ScanPosition {
   readonly partition: Partition;
   /** Whether a read has failed there. Otherwise an earlier process or an earlier scan has found it. */
   readonly isRead: boolean;
+  /** Called after its own check. Without it, a check of the same place that is already queued is enough. */
+  readonly done?: () => void;
 }
 
 /** Verifies suspect places one at a time, and determines how far their corruption extends. */
@@ -39,7 +41,7 @@ export class Suspects {
   add(suspect: Suspect): void {
     const isQueued = ({ partition, position }: Suspect) =>
       partition === suspect.partition && position === suspect.position;
-    if (this.#queue.some(isQueued)) return;
+    if (suspect.done === undefined && this.#queue.some(isQueued)) return;
     if (this.#queue.push(suspect) === 1) this.#verifyFirst();
   }
 
@@ -56,6 +58,7 @@ export class Suspects {
       this.#queue.shift();
       this.#verifyFirst();
       if (typeof outcome !== "string") this.#onOutcome(suspect, outcome);
+      suspect.done?.();
     });
   }
 }

@@ -2,6 +2,7 @@ import { requireSuccession, splitBatches } from "../log/batches.ts";
 import type { CorruptRange } from "../log/corrupt-ranges.ts";
 import type { SegmentState } from "../log/segment-state.ts";
 import type { BatchFraming, Disk, DiskFile } from "../ports.ts";
+import { openSalvaging } from "./open-salvaging.ts";
 import type { CorruptSegment, DropPlan } from "./plan-drop.ts";
 import { backupPath, checkpointAtRest, syncBackups, type TruncationInit } from "./truncate-log.ts";
 
@@ -78,7 +79,7 @@ function copy(
   targetPosition: number,
 ): number {
   if (position === endPosition) return targetPosition;
-  const source = disk.open(file, "read");
+  const source = openSalvaging(disk, file);
   try {
     const chunk = new Uint8Array(Math.min(COPY_BYTES, endPosition - position));
     for (let at = position; at < endPosition; at += chunk.length) {

@@ -8,6 +8,7 @@ import type { StateSnapshot } from "../log/types.ts";
 import type { BatchFrame, BatchFraming, Disk } from "../ports.ts";
 import { frameAt, nextIntactBatch, type ScanPosition, type SearchedSegment } from "../scrub/next-batch.ts";
 import { type Scan, ScanReader, verdictOf } from "../scrub/scan.ts";
+import { openSalvaging } from "./open-salvaging.ts";
 import { isEndLost, sizeOf } from "./plan-truncation.ts";
 
 const STEP_BYTES = 1024 * 1024;
@@ -43,7 +44,7 @@ export interface DropVisitor {
 /**
  * Finds the corrupt batches in the checkpointed part of a log that is not open. Changes nothing.
  *
- * @throws Error if a file cannot be read.
+ * @throws Error if a file cannot be opened.
  */
 export function* planDrop(
   { disk, framing }: { readonly disk: Disk; readonly framing: BatchFraming },
@@ -54,11 +55,15 @@ export function* planDrop(
   const epochs = new LeaderEpochs(vouched.epochs);
   const isIntact = (batch: Uint8Array, { lastOffset, leaderEpoch }: BatchFrame): boolean =>
     framing.verify(batch) && (lastOffset < logStartOffset || leaderEpoch === epochs.at(lastOffset));
+  const salvaging = { open: (path: string) => openSalvaging(disk, path), exists: (path: string) => disk.exists(path) };
   const segments: CorruptSegment[] = [];
   for (const state of vouched.segments) {
     const file = `${log.folder}/${segmentFileName(state.baseOffset, "log")}`;
     const sizeBytes = disk.exists(file) ? Math.min(sizeOf(disk, file), state.sizeBytes) : 0;
-    const reader = new ScanReader({ disk, path: file, stepBytes: STEP_BYTES, isCurrent: () => true }, sizeBytes);
+    const reader = new ScanReader(
+      { disk: salvaging, path: file, stepBytes: STEP_BYTES, isCurrent: () => true },
+      sizeBytes,
+    );
     const segment = { file, state, sizeBytes, ranges: [], latest: { maxTimestamp: -1, maxTimestampOffset: -1 } };
     const verdict = yield* verdictOf(walk({ reader, framing, endOffset: state.endOffset, isIntact }, segment, visitor));
     if (typeof verdict !== "string") throw new Error(`${file}, byte ${verdict.position}: ${verdict.reason}`);

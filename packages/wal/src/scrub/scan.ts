@@ -24,7 +24,7 @@ export interface Corruption extends CorruptionLocation {
 export type FileVerdict = "intact" | "changed" | Corruption;
 
 export interface ScannedFile {
-  readonly disk: Disk;
+  readonly disk: Pick<Disk, "open" | "exists">;
   readonly path: string;
   /** Maximum size of one read. */
   readonly stepBytes: number;
