@@ -1,8 +1,10 @@
 /** Options that several commands share. */
 
 import { type OffsetSpec, offsetSpecProblem, parseOffsetSpec } from "@chronik/client";
+import { assumeUtc } from "@chronik/common";
 import { type Command, InvalidArgumentError } from "commander";
 import { addClientOptions } from "./connection-options.ts";
+import { note } from "./note.ts";
 
 /** Adds a subcommand that connects to a cluster. */
 export function clientCommand(parent: Command, name: string): Command {
@@ -45,6 +47,14 @@ export function toOffsetSpec(text: string): OffsetSpec {
   const spec = parseOffsetSpec(text);
   if (spec !== null) return spec;
   throw new InvalidArgumentError(`${offsetSpecProblem(text).replace(/^./, (first) => first.toUpperCase())}.`);
+}
+
+/** Like {@link toOffsetSpec}, for a command that only reads: a time without a zone is UTC. */
+export function toReadPosition(text: string): OffsetSpec {
+  const zoned = assumeUtc(text);
+  const spec = toOffsetSpec(zoned);
+  if (zoned !== text) note(`the time ${text} has no zone; using ${zoned} (UTC)`);
+  return spec;
 }
 
 /** Rejects an empty name, as from an unset shell variable. */

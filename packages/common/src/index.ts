@@ -21,7 +21,7 @@ export { existingDirectory } from "./existing-directory.ts";
 export { groupBy } from "./group-by.ts";
 export { LOG_LEVELS, type LogLevel, type LogSink } from "./log-sink.ts";
 export { nodeClock } from "./node-clock.ts";
-export { parseTime } from "./parse-time.ts";
+export { assumeUtc, parseTime } from "./parse-time.ts";
 export { decodeText } from "./properties/decode-text.ts";
 export { parseProperties } from "./properties/properties.ts";
 export { readPropertiesFile } from "./properties/properties-file.ts";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { parseTime } from "./parse-time.ts";
+import { assumeUtc, parseTime } from "./parse-time.ts";
 
 it.each([
   ["2026-01-31", Date.UTC(2026, 0, 31)],
@@ -30,3 +30,10 @@ it.each(["01/02/2026", "2026-1-2", "2026-01-31 junk", "2026-01-31 12:00 CST", "2
   "does not take %j for a time",
   (text) => expect(parseTime(text)).toBeNull(),
 );
+
+it("assumes UTC only for a time without a zone", () => {
+  expect(parseTime(assumeUtc("2026-01-31 12:00"))).toEqual({ ok: true, value: Date.UTC(2026, 0, 31, 12) });
+  for (const text of ["2026-01-31", "2026-01-31T12:00-05:00", "2026-01-31 12:00 UTC", "1h"]) {
+    expect(assumeUtc(text)).toBe(text);
+  }
+});

@@ -24,3 +24,9 @@ export function parseTime(text: string): ParsedTime | null {
   const aheadMs = (sign === "-" ? -1 : 1) * (Number(hours) * 60 + Number(minutes)) * 60_000;
   return { ok: true, value: Date.parse(utc) - aheadMs };
 }
+
+/** Appends `Z` to a time without a zone, and returns any other text unchanged. For callers that only read. */
+export function assumeUtc(text: string): string {
+  const [, , time, , , zone] = ISO_TIME.exec(text) ?? [];
+  return time !== undefined && zone === undefined ? `${text}Z` : text;
+}

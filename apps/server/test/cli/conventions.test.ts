@@ -104,17 +104,40 @@ it.each([
   ["topics trim a --before 2026-02-30", { code: 2, printed: expect.stringContaining("does not exist") }],
   ["topics trim a --before 7d --before end", { code: 2 }],
   ["topics delete a -b a:1 --bootstrap-server b:1", { code: 2 }],
-  ["consume a -p 0 -p 1", { code: 2 }],
-  ["consume a --decode --no-decode", { code: 2, printed: expect.stringContaining("contradicts --decode") }],
-  ["consume a --from-beginning", { code: null }],
-  ["consume a --from-beginning --from 5", { code: 2 }],
+  ["topics trim a --before 2026-01-31T12:00", { code: 2, printed: expect.stringContaining("append Z") }],
+  ["topics list -b a:1 -b b:1", { code: null, flags: { bootstrapServer: [{ host: "b" }] } }],
+  ["consume a -p 0 -p 1", { flags: { partition: 1 }, printed: expect.stringContaining("using the last one") }],
+  [
+    "consume a --from 2026-01-31T12:00 --until 2026-01-31T13:00",
+    {
+      flags: { from: { timestamp: Date.UTC(2026, 0, 31, 12) }, until: { timestamp: Date.UTC(2026, 0, 31, 13) } },
+      printed: expect.stringContaining("using 2026-01-31T12:00Z"),
+    },
+  ],
+  ["consume a --from 2026-02-30T12:00", { code: 2, printed: expect.stringContaining("does not exist") }],
+  ["consume a --decode --no-decode", { code: null, printed: expect.stringContaining("contradicts --decode") }],
+  ["consume a --from-beginning", { code: null, printed: "" }],
+  [
+    "consume a --from-beginning --from 5",
+    { flags: { from: { offset: 5 } }, printed: expect.stringContaining("using --from") },
+  ],
   ["start --port 1 --port 2", { flags: { port: "2" }, printed: expect.stringContaining("using the last one") }],
   ["status -b INTERNAL://a:1", { code: 2 }],
 ])("parses %s", async (text, expected) => expect(await line(text)).toMatchObject(expected));
 
 it.each([
+  "groups delete -b a:1 -b b:1",
+  "groups delete-offsets -b a:1 -b b:1",
+  "log repair --partition a-0 --partition a-1",
+  "schemas delete -b a:1 -b b:1",
+  "transactions abort -b a:1 -b b:1",
+])("rejects the repeated option in %s", async (text) =>
+  expect(await line(text)).toMatchObject({ code: 2, printed: expect.stringContaining("is given more than once") }),
+);
+
+it.each([
   "status --pasword=s3cret",
-  "status --password s3 --password cret",
+  "topics delete a --password s3 --password cret",
   "status -b SASL_SSL://al:s3cret@a:1",
   "status -b al:s3@cret@a:1",
 ])("rejects %s without printing the password", async (text) =>

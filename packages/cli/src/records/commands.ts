@@ -2,7 +2,16 @@ import { OFFSET_SPECS } from "@chronik/client";
 import { type Command, Option } from "commander";
 import { addRegistryOption } from "../connection-options.ts";
 import { lazyAction } from "../load-client-commands.ts";
-import { clientCommand, collecting, parseCount, parseName, parsePair, parseVersion, toOffsetSpec } from "../options.ts";
+import { note } from "../note.ts";
+import {
+  clientCommand,
+  collecting,
+  parseCount,
+  parseName,
+  parsePair,
+  parseVersion,
+  toReadPosition,
+} from "../options.ts";
 import { parseNumber } from "../run-command.ts";
 
 /** `chronik produce` and `chronik consume`. */
@@ -59,15 +68,19 @@ export function addRecordCommands(program: Command): void {
     .option("-f, --follow", "Keep waiting for new records")
     .addOption(
       new Option("-o, --from <position>", `Read from ${OFFSET_SPECS}`)
-        .argParser(toOffsetSpec)
+        .argParser(toReadPosition)
         .default({ kind: "start" }, "start"),
     )
     .addOption(
       new Option("--until <position>", "Stop before this offset or time, given as for --from")
-        .argParser(toOffsetSpec)
+        .argParser(toReadPosition)
         .conflicts("follow"),
     )
-    .addOption(new Option("--from-beginning", "Same as --from start").conflicts("from").hideHelp())
+    .addOption(new Option("--from-beginning", "Same as --from start").hideHelp())
+    .hook("preAction", (command) => {
+      const { fromBeginning, from } = command.opts();
+      if (fromBeginning && from.kind !== "start") note("--from-beginning contradicts --from; using --from");
+    })
     .addOption(
       new Option("--last [count]", "Print only the last records")
         .argParser(parseCount)

@@ -10,6 +10,11 @@ test("the address selects the start position", () => {
   });
 });
 
+test.each(["2026-12-24T00:00:00", "2026-12-24 00:00", "2026-12-24", "2026-12-24T01:00+01:00"])(
+  "takes %s for midnight UTC",
+  (time) => expect(recordQueryOf({ from: "time", time })).toEqual({ timestamp: String(Date.UTC(2026, 11, 24)) }),
+);
+
 test("following always starts at the newest record", () => {
   expect(startPositionOf({ from: "oldest", live: "1" })).toBe("newest");
 });
@@ -22,6 +27,6 @@ test("ignores invalid values in the address", () => {
 
 test("the field uses local time and the address uses UTC", () => {
   expect(fromField(toField("2026-12-24T08:00:00Z"))).toBe("2026-12-24T08:00:00Z");
-  for (const time of ["soon", "2026-12-24T08:00:00", "2026-02-30T08:00:00Z"]) expect(toField(time)).toBe("");
+  for (const time of ["soon", "2026-02-30T08:00:00", "2026-02-30T08:00:00Z"]) expect(toField(time)).toBe("");
   expect(fromField("")).toBe("");
 });

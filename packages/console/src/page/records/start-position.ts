@@ -34,10 +34,12 @@ function integerOrUndefined(text: string | undefined): string | undefined {
   return /^\d{1,19}$/.test(text ?? "") ? text : undefined;
 }
 
-/** Returns NaN for an impossible date, and for a time without a zone, which would differ between viewers. */
+/** Returns NaN for an impossible date. A time without a zone is UTC, so that it is the same for all viewers. */
 function timeOfAddress(text = ""): number {
-  const date = /^(\d{4}-\d\d-\d\d)(T.+(Z|[+-]\d\d:\d\d))?$/.exec(text)?.[1];
-  return date !== undefined && new Date(date).toJSON()?.startsWith(date) ? Date.parse(text) : Number.NaN;
+  const [, date, time = "00:00", zone = "Z"] =
+    /^(\d{4}-\d\d-\d\d)(?:[T ]([\d:.]+)(Z|[+-]\d\d:?\d\d)?)?$/.exec(text) ?? [];
+  const exists = date !== undefined && new Date(date).toJSON()?.startsWith(date);
+  return exists ? Date.parse(`${date}T${time}${zone}`) : Number.NaN;
 }
 
 /** Converts the address's UTC time, which is the same for all viewers, to local time for the input field. */

@@ -29,7 +29,14 @@ test("returns the last 15 minutes or the requested range", async () => {
   expect(await ask(iso)).toEqual([200, { fromMs: nowMs - 3_600_000, toMs: nowMs }]);
 });
 
-test.each(["?from=yesterday", "?to=at 3", "?from=-1", "?to=1e99"])(
+test("takes a time without a zone for UTC", async () => {
+  expect(await ask("?from=2026-12-24T14:00&to=2026-12-24T15:00:00")).toEqual([
+    200,
+    { fromMs: nowMs - 3_600_000, toMs: nowMs },
+  ]);
+});
+
+test.each(["?from=yesterday", "?from=2026-02-30T12:00", "?to=at 3", "?from=-1", "?to=1e99"])(
   "rejects %s and explains the time format",
   async (query) => {
     const [status, { error }] = await ask(query);

@@ -1,11 +1,11 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
-import { parseTime } from "@chronik/common";
+import { assumeUtc, parseTime } from "@chronik/common";
 import type { Timeline } from "../../timeline/timeline.ts";
 import { sendJson } from "../responses.ts";
 
 const MINUTES_BY_DEFAULT = 15;
 
-/** `GET /api/timeline?from=&to=`. Times are milliseconds since the Unix epoch, or ISO 8601. */
+/** `GET /api/timeline?from=&to=`. Times are milliseconds since the Unix epoch, or ISO 8601 (default: UTC). */
 export function serveTimeline(
   { url = "", method }: IncomingMessage,
   response: ServerResponse,
@@ -18,7 +18,7 @@ export function serveTimeline(
   const fromMs = timeOf(parameters.get("from"), (toMs ?? 0) - MINUTES_BY_DEFAULT * 60_000);
   if (fromMs === null || toMs === null) {
     const error =
-      "from and to must be milliseconds since the Unix epoch, or times with a zone such as 2026-12-24T15:00:00Z";
+      "from and to must be milliseconds since the Unix epoch, or ISO 8601 times such as 2026-12-24T15:00:00Z";
     return sendJson(response, 400, { error });
   }
   if (fromMs >= toMs) return sendJson(response, 400, { error: "from must be before to" });
@@ -35,6 +35,6 @@ function timeOf(text: string | null, byDefault: number): number | null {
   if (/^\d{1,15}(\.\d+)?$/.test(text)) return Math.floor(Number(text));
   // An unencoded plus sign in a URL is decoded as a space.
   const iso = text.replace(/(T.*) (?=\d\d:\d\d$)/, "$1+");
-  const time = parseTime(iso);
+  const time = parseTime(assumeUtc(iso));
   return time?.ok ? time.value : null;
 }
