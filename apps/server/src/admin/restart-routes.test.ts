@@ -12,6 +12,7 @@ const CALM: NodeStanding = {
   needing: 0,
   alone: 0,
   hasDecidingVote: false,
+  hasCorruptStartupFile: false,
 };
 
 let server: AdminServer;
@@ -57,6 +58,8 @@ it("reports why the node should not be stopped now", async () => {
   expect(await get("/can-stop")).toEqual([503, "not now: 2 partitions have too few other replicas in sync"]);
   progress.standing = { ...CALM, hasDecidingVote: true };
   expect(await get("/can-stop")).toEqual([503, "not now: the remaining voters would not form a majority"]);
+  progress.standing = { ...CALM, hasCorruptStartupFile: true };
+  expect(await get("/can-stop")).toEqual([503, expect.stringContaining("a file that the next start needs is corrupt")]);
 });
 
 it("allows stopping a node that serves no clients, or a standalone node", async () => {

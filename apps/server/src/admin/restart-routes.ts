@@ -30,8 +30,8 @@ const NO_MAJORITY = "unknown: this node cannot reach a majority of the voters";
  * Handlers for rolling restarts:
  *
  * - `/in-sync`: 200 once the node serves clients and all its replicas are in sync, so the next node can be restarted.
- * - `/can-stop`: 200 if stopping the node makes no replicated partition unavailable. With `?wait=60`, waits up to that
- *   many seconds before it fails.
+ * - `/can-stop`: 200 if stopping the node makes no replicated partition unavailable, and no file that its next start
+ *   needs is corrupt. With `?wait=60`, waits up to that many seconds before it fails.
  *
  * Otherwise the status is 503 and the body gives the reason. The routes are public, so they reveal only counts.
  */
@@ -61,6 +61,8 @@ function inSync({ progress }: RestartSource): CheckResult {
 function canStop({ progress }: RestartSource): CheckResult {
   const state = progress.standing;
   if (state === null) return { ok: true, description: `yes: it serves no clients (${progress.description})` };
+  if (state.hasCorruptStartupFile)
+    return { ok: false, description: "not now: a file that the next start needs is corrupt; see chronik status" };
   if (!state.hearsMajority)
     return { ok: false, description: "not now: this node cannot reach a majority of the voters" };
   if (state.hasDecidingVote)

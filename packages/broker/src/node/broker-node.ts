@@ -306,10 +306,11 @@ export class BrokerNode {
   /** Reports whether this node is in sync and can safely be stopped. Null before its storage is open. */
   standing(): NodeStanding | null {
     if (this.#opened === null) return null;
-    const { metadata, quorum } = this.#opened;
+    const { metadata, quorum, scrubber } = this.#opened;
     const { voters } = quorum.configuration;
     const hears = (node: number) => this.#connections.hears(node);
-    return nodeStanding({ image: metadata.image, self: this.#options.nodeId, voters, hears });
+    const corruption = scrubber.findings;
+    return nodeStanding({ image: metadata.image, self: this.#options.nodeId, voters, hears, corruption });
   }
 
   /** The log in which a schema registry stores its state. Use it only after {@link register} has completed. */

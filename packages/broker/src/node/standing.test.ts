@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { registerNode, TestCluster } from "../metadata/testing/cluster.ts";
+import type { StorageFinding } from "../scrubber/findings.ts";
 import { nodeStanding } from "./standing.ts";
 
 function clusterOf(options: { nodes: number; minInsyncReplicas: number }): TestCluster {
@@ -12,10 +13,23 @@ function clusterOf(options: { nodes: number; minInsyncReplicas: number }): TestC
 
 /** All nodes that are up are connected to each other. */
 function standingOf({ image }: TestCluster, self: number, voters = [...image.nodes.keys()]) {
-  return nodeStanding({ image, self, voters, hears: (node) => image.nodes.get(node)?.fenced === false });
+  return nodeStanding({
+    image,
+    self,
+    voters,
+    corruption: [],
+    hears: (node) => image.nodes.get(node)?.fenced === false,
+  });
 }
 
-const FREE = { hearsMajority: true, behind: 0, needing: 0, alone: 0, hasDecidingVote: false };
+const FREE = {
+  hearsMajority: true,
+  behind: 0,
+  needing: 0,
+  alone: 0,
+  hasDecidingVote: false,
+  hasCorruptStartupFile: false,
+};
 
 describe("a node of three", () => {
   it("is in sync and can stop while all are up", () => {
@@ -55,7 +69,9 @@ describe("a node of three", () => {
     cluster.fence(1);
     expect(standingOf(cluster, 1).behind).toBe(1);
     const { image } = cluster;
-    expect(nodeStanding({ image, self: 1, voters: [1, 2, 3], hears: () => false }).hearsMajority).toBe(false);
+    expect(nodeStanding({ image, self: 1, voters: [1, 2, 3], corruption: [], hears: () => false }).hearsMajority).toBe(
+      false,
+    );
   });
 });
 
@@ -88,4 +104,14 @@ describe("a restart is not delayed by", () => {
     expect(standingOf(cluster, 3, [1, 2]).hasDecidingVote).toBe(false);
     expect(standingOf(cluster, 1, [1, 2]).hasDecidingVote).toBe(true);
   });
+});
+
+it.each<[StorageFinding, boolean]>([
+  [{ kind: "journal", file: "f" }, true],
+  [{ kind: "metadataLog", file: "f" }, true],
+  [{ kind: "replica", file: "f", topic: "a", partition: 0, offset: 0, obstacle: null, isOnlyCopy: false }, false],
+])("reports whether the next start needs the corrupt file of %j", (finding, expected) => {
+  const { image } = clusterOf({ nodes: 1, minInsyncReplicas: 1 });
+  const standing = nodeStanding({ image, self: 1, voters: [1], hears: () => true, corruption: [finding] });
+  expect(standing.hasCorruptStartupFile).toBe(expected);
 });

@@ -1,6 +1,7 @@
 import type { NodeId } from "@chronik/raft-core";
 import { leastInSync } from "../metadata/apply/eligible-replicas.ts";
 import { type MetadataImage, NO_LEADER, type PartitionImage } from "../metadata/image.ts";
+import type { StorageFinding } from "../scrubber/findings.ts";
 
 /** Whether a node is in sync and can safely be stopped, for rolling restarts. */
 export interface NodeStanding {
@@ -18,6 +19,8 @@ export interface NodeStanding {
   readonly alone: number;
   /** Whether the quorum would lose its majority if the node stopped now, but not if it waited. */
   readonly hasDecidingVote: boolean;
+  /** Whether a file that the next start needs is corrupt. The node can rewrite it only while it runs. */
+  readonly hasCorruptStartupFile: boolean;
 }
 
 export interface StandingOptions {
@@ -26,9 +29,10 @@ export interface StandingOptions {
   readonly voters: readonly NodeId[];
   /** Whether another node is connected. */
   readonly hears: (node: NodeId) => boolean;
+  readonly corruption: readonly StorageFinding[];
 }
 
-export function nodeStanding({ image, self, voters, hears }: StandingOptions): NodeStanding {
+export function nodeStanding({ image, self, voters, hears, corruption }: StandingOptions): NodeStanding {
   const connected = voters.filter((node) => node === self || hears(node));
   const isUp = image.nodes.get(self)?.fenced === false;
   const counts = { replicas: 0, behind: 0, needing: 0, alone: 0 };
@@ -50,6 +54,7 @@ export function nodeStanding({ image, self, voters, hears }: StandingOptions): N
     hearsMajority: connected.length >= majorityOf(voters),
     ...counts,
     hasDecidingVote: voters.includes(self) && ready.length < needed,
+    hasCorruptStartupFile: corruption.some(({ kind }) => kind === "journal" || kind === "metadataLog"),
   };
 }
 

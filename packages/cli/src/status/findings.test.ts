@@ -9,6 +9,7 @@ const OLDER: LogDirs = { disk: null, isCordoned: false, sizes: new Map() };
 function assess(voters: number[], ...responses: LogDirs[]) {
   const nodes = [1, 2, 3].map((nodeId) => ({
     nodeId,
+    address: { host: `host${nodeId}`, port: 9092 },
     state: "up",
     role: voters.includes(nodeId) ? "voter" : "learner",
   }));
@@ -40,6 +41,15 @@ test("a single voter is a problem even if no node sends a report", () => {
     quorum: { voters: [1], toleratedFailures: 0 },
     findings: [{ kind: "weakQuorum", isProblem: true }, { kind: "notChecked" }],
   });
+});
+
+test("older nodes that share a host are one machine, which needs only one voter", () => {
+  const nodes = [1, 2, 3].map((nodeId) => {
+    const role = nodeId === 1 ? "leader" : "learner";
+    return { nodeId, address: { host: "host1", port: 9091 + nodeId }, state: "up", role } as NodeStatus;
+  });
+  const { findings } = assessSafety(nodes, new Map(nodes.map(({ nodeId }) => [nodeId, OLDER])), []);
+  expect(findings).toMatchObject([{ kind: "notChecked", isProblem: false }]);
 });
 
 test("takes local findings from every node, and the others from the most current one", () => {

@@ -34,14 +34,18 @@ export function assessSafety(
   };
 }
 
-/** Assumes one node per machine, because the Kafka protocol does not tell. */
+/** The Kafka protocol does not report machines, so nodes that advertise the same host count as one machine. */
 function checkUnreportedVoters(
   voters: readonly number[],
   nodes: readonly NodeStatus[],
   connectionArgs: readonly string[],
 ): HealthFinding[] {
   if (voters.length === 0) return [];
-  return [...checkVoters(voters, nodes)].map((finding) => {
+  const located = nodes.map(({ nodeId, address }) => {
+    const first = address === null ? undefined : nodes.find((other) => other.address?.host === address.host);
+    return { nodeId, machine: first?.nodeId ?? nodeId };
+  });
+  return [...checkVoters(voters, located)].map((finding) => {
     const advice = `in Apache Kafka, add controllers; in Chronik, ${finding.advice}`;
     return formatFinding({ ...finding, advice }, connectionArgs);
   });
