@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Health, Overview } from "../../api.ts";
-import { headlineOf } from "./cluster-headline.ts";
+import { currentHealth, headlineOf } from "./cluster-headline.ts";
 
 const HEALTHY: Overview = {
   clusterId: "harbour",
@@ -29,6 +29,13 @@ const health = (...findings: [kind: string, isProblem: boolean][]): Health => ({
 test("is green only if all nodes were checked and report no problem", () => {
   const checks = [undefined, health(["unknown", true]), health(["corruptJournal", true]), health(["throttle", false])];
   expect(checks.map((each) => headlineOf(HEALTHY, each).tone)).toEqual(["pending", "warn", "bad", "good"]);
+});
+
+test("is not green while the health check fails, whatever it reported before", () => {
+  const toneAfter = (last?: Health, failure?: Error) => headlineOf(HEALTHY, currentHealth(last, failure)).tone;
+  const before = [undefined, health(), health(["corruptJournal", true])];
+  expect(before.map((last) => toneAfter(last, new Error("timed out")))).toEqual(["warn", "warn", "bad"]);
+  expect(toneAfter(health())).toBe("good");
 });
 
 test("shows the most severe condition", () => {

@@ -8,6 +8,14 @@ export interface Headline {
   readonly description: string;
 }
 
+/** If the latest check failed, the health is unknown. The findings of the last successful check stay visible. */
+export function currentHealth(last: Health | undefined, failure: Error | undefined): Health | undefined {
+  if (failure === undefined) return last;
+  const advice = "the check is repeated automatically";
+  const unknown = { kind: "unknown", isProblem: true, message: failure.message, advice, commands: [] };
+  return { quorum: null, findings: [unknown, ...(last?.findings ?? [])] };
+}
+
 /**
  * Returns the most severe condition of the cluster, or that it is healthy.
  *

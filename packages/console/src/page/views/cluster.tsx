@@ -9,7 +9,7 @@ import { type Column, Table } from "../parts/table.tsx";
 import { Untrusted } from "../parts/text.tsx";
 import { LatestEvents } from "./cluster-events.tsx";
 import { Findings } from "./cluster-findings.tsx";
-import { headlineOf, quorumText } from "./cluster-headline.ts";
+import { currentHealth, headlineOf, quorumText } from "./cluster-headline.ts";
 import { GroupLags } from "./cluster-lags.tsx";
 import { Throughput } from "./cluster-throughput.tsx";
 
@@ -28,7 +28,7 @@ const NODE_STATES = {
 export function ClusterView() {
   const overview = useLive<Overview>("overview", EVERY_MS);
   const live = useLive<Health>("health", EVERY_MS);
-  const health = live.data ?? (live.error && failedCheck(live.error.message));
+  const health = currentHealth(live.data, live.error);
   const timeline = useLive<Timeline>("timeline", TIMELINE_EVERY_MS).data;
   return (
     <Loaded of={overview}>
@@ -63,11 +63,6 @@ export function ClusterView() {
       )}
     </Loaded>
   );
-}
-
-function failedCheck(message: string): Health {
-  const advice = "the check is repeated automatically";
-  return { quorum: null, findings: [{ kind: "unknown", isProblem: true, message, advice, commands: [] }] };
 }
 
 function Headline({ overview, health }: { overview: Overview; health: Health | undefined }) {
