@@ -10,6 +10,7 @@ it.each([
   "${file:/run/secrets.properties:controller}",
   "${ADMIN_PASSWORD:-changeme}",
   "${var.password}",
+  "${db-pw}",
   '"${PW}"',
   "${{ secrets.KAFKA }}",
   "{{password}}",
@@ -44,6 +45,15 @@ it.each([
   "q{{7}}z",
   "<3you>",
 ])("accepts %s", (text) => expect(hasPlaceholder(text)).toBe(false));
+
+// With quadratic backtracking, each of these takes far longer than the test's timeout.
+it.each([
+  ["<path:", "#"],
+  ["${a", "-"],
+])("checks %s followed by many %s in linear time", (start, filler) => {
+  expect(hasPlaceholder(start + filler.repeat(500_000))).toBe(false);
+  expect(hasPlaceholder(`${start}a${filler.repeat(500_000)}`)).toBe(false);
+});
 
 it("accepts generated passwords of all printable characters", () => {
   const passwords = Array.from({ length: 50_000 }, (_, seed) => {

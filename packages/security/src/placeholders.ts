@@ -17,7 +17,7 @@ const UPPERCASE_NAME = "(?:[A-Z][A-Z0-9]*(?:_[A-Z0-9]+)+|PASSWORD|SECRET|TOKEN)"
 
 const WHOLE_SECRET: readonly RegExp[] = [
   // Shells, Kafka's config providers, Compose, Spring and Terraform; Ruby, Octopus and Puppet; Kubernetes and Make.
-  /^[$#%]\{[A-Za-z_][\w.-]*(?:[:?=[ -].*)?\}#?$/s,
+  /^[$#%]\{[A-Za-z_][\w.]*(?:[:?=[ -].*)?\}#?$/s,
   /^\$\([A-Za-z_][\w.-]*(?: .*)?\)$/s,
   // Helm, Jinja, Mustache and GitHub Actions; ERB and EJS; Concourse; Python.
   /^\$?\{\{.+\}\}$/s,
@@ -28,7 +28,7 @@ const WHOLE_SECRET: readonly RegExp[] = [
   new RegExp(String.raw`^\$(?:${UPPERCASE_NAME}|env:\w+)$`),
   new RegExp(`^(%%?|@@?|__)${UPPERCASE_NAME}\\1$`),
   // Examples in documentation, and the Argo CD Vault plugin.
-  new RegExp(`^<(?:${UPPERCASE_NAME}|[a-z]+(?:[ ._-][a-z]+)*|path:.+#.+)>$`),
+  new RegExp(`^<(?:${UPPERCASE_NAME}|[a-z]+(?:[ ._-][a-z]+)*|path:[^#]+#.+)>$`),
 ];
 
 const PART_OF_SECRET: readonly RegExp[] = [
