@@ -15,6 +15,7 @@ export { checkVoters, toleratedFailures } from "./health/quorum-rules.ts";
 export { LEADER_EPOCH_GAP } from "./inspect/advance-counters.ts";
 export { DroppedBatches, type RestoredMarker } from "./inspect/dropped-batches.ts";
 export { SAFE_VOTER_COUNT } from "./metadata/cluster-size.ts";
+export { howToUnprotect } from "./metadata/deletion-protection.ts";
 export { FEATURE_LEVEL } from "./metadata/feature-level.ts";
 export { LimitedLog } from "./metadata/limited-log.ts";
 export { type GivenTopicConfig, validateTopicConfigs } from "./metadata/validate-topic-configs.ts";
@@ -31,4 +32,5 @@ export {
 } from "./nodejs/directory-identity.ts";
 export { SocketConnection } from "./nodejs/socket-connection.ts";
 export { restoreRetained } from "./partition/retained-restore.ts";
+export { THROTTLE_MARKER } from "./partition/throttle/marker.ts";
 export { ConnectionPace } from "./session/quotas/connection-pace.ts";

@@ -3,12 +3,11 @@ import { ownTopicConfig } from "../config/effective-topic-config.ts";
 import { countMachines } from "../metadata/apply/machines.ts";
 import { isCordoned } from "../metadata/cordoned-nodes.ts";
 import { type MetadataImage, NO_LEADER, type PartitionImage, type TopicImage } from "../metadata/image.ts";
+import { THROTTLE_MARKER } from "../partition/throttle/marker.ts";
 import { configuredLimits } from "../partition/throttle/throttled-flows.ts";
 import { command, type Finding, problem } from "./finding.ts";
 
 const SIDES = ["leader", "follower"] as const;
-/** `--throttle` marks its entries with partition numbers from here on (`client/src/reassignments/throttle.ts`). */
-const MARKER_MIN = 1_000_000_000;
 
 /** Returns a function that checks one topic of the image. */
 export function topicRules(image: MetadataImage): (topic: TopicImage) => Finding[] {
@@ -57,7 +56,7 @@ function checkThrottles(topic: TopicImage, rates: ReturnType<typeof configuredLi
     const applies = isForAll
       ? rates[side].size > 0
       : pairs.some(([partition, node]) => partitions[partition]?.replicas.includes(node) && rates[side].has(node));
-    return applies ? [{ config, isForAll, isMarked: pairs.some(([partition]) => partition >= MARKER_MIN) }] : [];
+    return applies ? [{ config, isForAll, isMarked: pairs.some(([partition]) => partition >= THROTTLE_MARKER) }] : [];
   });
   if (lists.length === 0) return null;
   // No tool writes `*` for a move, so it is the operator's policy.

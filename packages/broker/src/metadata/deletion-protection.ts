@@ -93,7 +93,11 @@ function limitOf(value: number): number {
 
 function explain(image: Level, topic: Topic, consequence: string): string {
   const state = isProtectedByDefault(topic) ? "is internal and protected" : "is protected";
-  const command = `chronik topics alter ${topic.name} --config ${DELETION_PROTECTION}=false`;
   const first = isEnforcedByLog(image) ? "first" : "finalize the upgrade (chronik features finalize) and then";
-  return `${topic.name} ${state}, and ${consequence}; to allow this, ${first} run: ${command}`;
+  return `${topic.name} ${state}, and ${consequence}; ${howToUnprotect(topic.name, first)}`;
+}
+
+/** Returns the advice that ends every message about a protected topic. */
+export function howToUnprotect(topic: string, first = "first"): string {
+  return `to allow this, ${first} run: chronik topics alter ${topic} --config ${DELETION_PROTECTION}=false`;
 }

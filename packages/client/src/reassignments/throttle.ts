@@ -10,6 +10,7 @@
  *
  * A marker is written no later than its setting and removed no earlier, so a killed process leaves nothing unmarked.
  */
+import { THROTTLE_MARKER } from "@chronik/broker/internal";
 import { groupBy } from "@chronik/common";
 import { describeConfigs, errorCodes, incrementalAlterConfigs } from "@chronik/kafka-protocol";
 import { ClientError } from "../client-error.ts";
@@ -19,7 +20,6 @@ import { keyOf } from "../topics/partitions.ts";
 import { within } from "../within.ts";
 import { addedReplicas, listReassignments, type Reassignment } from "./list.ts";
 
-const ENTRY_MARKER = 1_000_000_000;
 const RATE_MARKER = 2_000_000_000;
 const SIDES = ["leader", "follower"] as const;
 const TOPIC = 2;
@@ -87,7 +87,7 @@ export class MoveThrottle {
           // Any of the original replicas may become the leader during the move.
           (side === "leader" ? move.from : addedReplicas(move))
             .filter((nodeId) => !entries.includes(entryOf(move.partition, nodeId)))
-            .flatMap((nodeId) => [entryOf(move.partition, nodeId), entryOf(ENTRY_MARKER + move.partition, nodeId)]),
+            .flatMap((nodeId) => [entryOf(move.partition, nodeId), entryOf(THROTTLE_MARKER + move.partition, nodeId)]),
         ),
       }));
       const rates = await this.#availableRates(new Set(copying.flatMap(({ from, to }) => [...from, ...to])));
@@ -158,7 +158,7 @@ export class MoveThrottle {
       const unused = entries.filter(isMarker).flatMap((marker) => {
         const [number, nodeId] = parseEntry(marker);
         if (number === RATE_MARKER) return isRemoved({ side, nodeId }) ? [marker] : [];
-        const partition = number - ENTRY_MARKER;
+        const partition = number - THROTTLE_MARKER;
         return moving.has(keyOf({ topic, partition })) ? [] : [marker, entryOf(partition, nodeId)];
       });
       const operation = entries.every((entry) => unused.includes(entry)) ? OPERATIONS.delete : OPERATIONS.subtract;
@@ -252,7 +252,7 @@ function parseEntry(entry: string): [partition: number, nodeId: number] {
 }
 
 function isMarker(entry: string): boolean {
-  return parseEntry(entry)[0] >= ENTRY_MARKER;
+  return parseEntry(entry)[0] >= THROTTLE_MARKER;
 }
 
 /** `*` throttles all replicas and cannot be combined with other entries. */

@@ -1,3 +1,4 @@
+import { howToUnprotect } from "@chronik/broker/internal";
 import { errorCodes } from "@chronik/kafka-protocol";
 import { ClientError } from "../client-error.ts";
 import type { Cluster } from "../cluster.ts";
@@ -24,7 +25,6 @@ export async function requireUnprotected(cluster: Cluster, topic: string): Promi
       .toLowerCase() !== "true"
   )
     return;
-  const command = `chronik topics alter ${topic} --config ${DELETION_PROTECTION}=false`;
-  const message = `topic ${topic} is protected from deletion; to allow this, first run: ${command}`;
+  const message = `topic ${topic} is protected from deletion; ${howToUnprotect(topic)}`;
   throw new ClientError("REFUSED", message, { kafkaCode: errorCodes.POLICY_VIOLATION });
 }

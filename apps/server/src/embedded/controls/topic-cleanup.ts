@@ -1,5 +1,5 @@
 /** The controls that remove data from a topic: deleting, emptying and compacting it. */
-import type { LocalReplica } from "@chronik/broker/internal";
+import { howToUnprotect, type LocalReplica } from "@chronik/broker/internal";
 import { nodeClock } from "@chronik/common";
 import { deleteTopics, errorCodes, metadata } from "@chronik/kafka-protocol";
 import { ControlError, formatValue, invalid } from "./control-error.ts";
@@ -40,15 +40,11 @@ export async function emptyTopic({ nodes, signal }: Context, topic: string): Pro
         if (replica === undefined) done(errorCodes.NOT_LEADER_OR_FOLLOWER);
         else replica.deleteRecords(nodeClock.monotonicMs() + TIMEOUT_MS, done);
       });
-      const errorMessage = errorCode === errorCodes.POLICY_VIOLATION ? whyProtected(topic) : null;
+      const errorMessage =
+        errorCode === errorCodes.POLICY_VIOLATION ? `the topic is protected; ${howToUnprotect(topic)}` : null;
       expectNoError(`partition ${topic}-${partition} cannot be emptied`, { errorCode, errorMessage });
     }
   });
-}
-
-function whyProtected(topic: string): string {
-  const command = `chronik topics alter ${topic} --config deletion.protection.enable=false`;
-  return `the topic is protected; to allow this, first run: ${command}`;
 }
 
 /** Compacts the replicas on all responsive nodes, so that the result survives a leader change. */
