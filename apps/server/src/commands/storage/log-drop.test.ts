@@ -93,9 +93,9 @@ describe("log repair --drop-corrupt", () => {
     expect(await served()).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8, 9].filter((offset) => offset !== base + 1));
   });
 
-  it("requires --accept-loss if another replica may have the batches", async () => {
+  it.each([[[]], [[2, 3]]])("requires --accept-loss if there are other replicas, with %j fenced", async (fenced) => {
     data.remove();
-    data = await StorageDirectory.make({ replicas: [1, 2, 3] });
+    data = await StorageDirectory.make({ replicas: [1, 2, 3], fenced });
     data.rot(data.segment(0), 350);
     await expect(drop({ yes: true })).rejects.toThrow(/nodes 2, 3 may have intact copies/);
     expect(await drop({ yes: true, acceptLoss: true })).toBe(0);

@@ -5,10 +5,21 @@ import { DroppedBatches, type RestoredMarker } from "@chronik/broker/internal";
 import { storedReplicas } from "@chronik/broker/recovery";
 import type { Output } from "@chronik/cli";
 import { counted } from "@chronik/common";
-import type { StoredLog } from "@chronik/wal/inspect";
 import { type DropPlan, dropBatches, planDrop, type Scan, storedSnapshots } from "@chronik/wal/internal";
 import { nodeDisk } from "@chronik/wal/node";
 import { findLog, openAndClose, RepairRejectedError } from "./repaired-log.ts";
+
+/** What the loss of a batch can do to the state that is stored in an internal topic. */
+const INTERNAL_RISKS: ReadonlyMap<string, string> = new Map([
+  ["__consumer_offsets", "groups can return to earlier offsets, or lose them"],
+  ["__share_group_state", "share groups can receive records again"],
+  ["_schemas", "schemas can disappear, and their ids can be issued again"],
+  [
+    "__transaction_state",
+    "an open transaction can be forgotten, and then commit with its producer's next one. After the start, and before " +
+      "any producer connects, abort those that chronik transactions list --hanging shows",
+  ],
+]);
 
 interface DropFlags {
   readonly partition: string;
@@ -55,6 +66,7 @@ export async function dropCorrupt(
     output.line("Dry run: nothing was changed. Add --yes to drop the corrupt batches.");
     return { ...report, result: "wouldDrop" };
   }
+  requireSpace(directory, plan);
   const init = { disk: nodeDisk, directory, framing: kafkaBatchFraming };
   for (const file of dropBatches(init, plan, (range) => filler.fill(range))) output.line(`kept: ${file}`);
   await openAndClose(directory);
@@ -130,17 +142,33 @@ function requireSafe(
         `producer snapshot records its result. Dropping it could make aborted records visible. ${truncate}`,
     );
   }
-  const others = plan.segments.length === 0 || acceptLoss ? [] : otherInSync(directory, nodeId, plan.log);
-  if (others.length === 0) return;
-  throw new RepairRejectedError(
-    `nodes ${others.join(", ")} may have intact copies of these batches. Start this node while one of them is ` +
-      "running, and it repairs the log without a loss. If chronik status reports that no replica has the records, " +
-      "or if those nodes are permanently lost, add --accept-loss",
-  );
+  if (plan.segments.length === 0 || acceptLoss) return;
+  const others = storedReplicas(nodeDisk, directory, plan.log)?.replicas.filter((node) => node !== nodeId) ?? [];
+  if (others.length > 0) {
+    throw new RepairRejectedError(
+      `nodes ${others.join(", ")} may have intact copies of these batches, which they can discard after a drop. If ` +
+        "one of them is in sync, start this node while that one is running, and it repairs the log without a loss. " +
+        "Otherwise look for the offsets on those nodes with chronik log dump, also in directories ending in " +
+        "-retained. To drop the batches anyway, add --accept-loss",
+    );
+  }
+  const risk = INTERNAL_RISKS.get(plan.log.topic);
+  if (risk !== undefined) {
+    throw new RepairRejectedError(`${name} is internal: ${risk}. To drop the batches anyway, add --accept-loss`);
+  }
 }
 
-function otherInSync(directory: string, nodeId: number, log: StoredLog): readonly number[] {
-  return storedReplicas(nodeDisk, directory, log)?.mayLead.filter((node) => node !== nodeId) ?? [];
+function requireSpace(directory: string, { segments }: DropPlan): void {
+  const backups = segments
+    .flatMap(({ ranges }) => ranges)
+    .reduce((sum, one) => sum + one.endPosition - one.position, 0);
+  const neededBytes = backups + segments.reduce((largest, { sizeBytes }) => Math.max(largest, sizeBytes), 0);
+  const { usableBytes = neededBytes } = nodeDisk.volume?.(directory) ?? {};
+  if (usableBytes >= neededBytes) return;
+  throw new RepairRejectedError(
+    `the repair rewrites a segment and needs ${neededBytes} bytes of free space in ${directory}, but only ` +
+      `${usableBytes} are free. Nothing was changed; free some space and run it again`,
+  );
 }
 
 async function finished<Result>(scan: Scan<Result>): Promise<Result> {
