@@ -5,8 +5,10 @@ import { type DirectoryOption, directoryOf } from "./directory-option.ts";
 import { startFailure, WalError } from "./errors.ts";
 import type { LogIdentity } from "./frames.ts";
 import type { Journal } from "./journal/journal.ts";
+import { JOURNAL_DIRECTORY } from "./journal/layout.ts";
 import { BatchWalk } from "./log/batch-walk.ts";
 import { BlockedLogs } from "./log/blocked-logs.ts";
+import type { CorruptRange } from "./log/corrupt-ranges.ts";
 import { DirectoryNames } from "./log/directory-names.ts";
 import { FilePool } from "./log/file-pool.ts";
 import { InPlace } from "./log/in-place.ts";
@@ -27,6 +29,7 @@ import { recover } from "./recovery/recover.ts";
 import type { PartitionKey } from "./replication/message.ts";
 import { RetainedLogs } from "./retained/retained-logs.ts";
 import { scanCheckpoint } from "./scrub/checkpoint-scan.ts";
+import { journaledCopy } from "./scrub/journaled-copy.ts";
 import { type LogScanOptions, type LogVerdict, scanLog, scanSuspect } from "./scrub/log-scan.ts";
 import type { ScanPosition } from "./scrub/next-batch.ts";
 import type { Corruption, Scan } from "./scrub/scan.ts";
@@ -396,6 +399,16 @@ export class Wal {
   *scrubSuspect(key: PartitionKey, suspect: ScanPosition, options: LogScanOptions): Scan<LogVerdict> {
     const record = this.#records.get(keyOf(key));
     return record === undefined ? "changed" : yield* scanSuspect(record.log, suspect, options);
+  }
+
+  /** Returns the journal's copy of batches that no checkpoint covers yet, or null. For repairs; not a stable API. */
+  journaledCopy(key: PartitionKey, range: CorruptRange): Uint8Array | null {
+    const record = this.#records.get(keyOf(key));
+    if (record === undefined || range.offset < (record.entry?.logEndOffset ?? 0)) return null;
+    const { disk, framing } = this.#init;
+    const frames = { from: record.neededFrom, upTo: this.#journal.durableSequence };
+    const source = { disk, directory: `${this.#directory}/${JOURNAL_DIRECTORY}`, ...frames };
+    return journaledCopy(source, { stream: record.log.stream, framing }, range);
   }
 
   /** Verifies the part of the journal that the next startup reads. For the scrubber; not a stable API. */

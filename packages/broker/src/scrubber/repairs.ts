@@ -1,7 +1,7 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
-import type { TimerHandle } from "@chronik/wal";
-import type { LogCorruption } from "@chronik/wal/internal";
+import type { TimerHandle, Wal } from "@chronik/wal";
+import { type LogCorruption, rethrowViolation } from "@chronik/wal/internal";
 import { neededInSync } from "../metadata/apply/eligible-replicas.ts";
 import { LEVELS } from "../metadata/feature-level.ts";
 import { NO_LEADER, type PartitionImage } from "../metadata/image.ts";
@@ -32,6 +32,7 @@ export interface RepairsOptions {
   readonly logger: Logger;
   readonly addressOf: (node: NodeId) => Address | undefined;
   readonly copies: Pick<BatchCopies, "fetch">;
+  readonly wal: Pick<Wal, "journaledCopy">;
   readonly replicas: Pick<ReplicaManager, "partition">;
   /** Whether the disk has the space that a refill of the log needs. */
   readonly fitsRefill: (partition: Partition) => boolean;
@@ -47,6 +48,8 @@ interface Repair {
   blocksReads: boolean;
   /** Whether no other replica has the records. */
   isLost: boolean;
+  /** Whether the journal was searched for a copy. That blocks the event loop, so it is done last and only once. */
+  hasSearchedJournal: boolean;
   overwrites: number;
   /** Number of overwrites that could not be started. */
   rejectedWrites: number;
@@ -60,7 +63,8 @@ interface Repair {
  * The only place that decides what happens to a log with corrupt batches, whether a client, a follower, compaction or
  * the scrubber has found them (ADR 47). The log stays in service, and the first of these steps that is possible is taken:
  *
- * 1. Overwrite the batches with copies from other replicas. This needs no disk space and does not change the ISR.
+ * 1. Overwrite the batches with copies from other replicas, or else from the journal. This needs no disk space and
+ *    does not change the ISR.
  * 2. If this replica leads and reads fail, hand the leadership to a replica that can serve them.
  * 3. Quarantine the log, so that it is refilled (`partition/failed-replicas.ts`).
  *
@@ -117,7 +121,14 @@ export class Repairs {
       return false;
     }
     const isLost = partition.image.replicas.length === 1;
-    const progress = { overwrites: 0, rejectedWrites: 0, obstacle: null, retryMs: RETRY_MS_MIN, timer: null };
+    const progress = {
+      hasSearchedJournal: false,
+      overwrites: 0,
+      rejectedWrites: 0,
+      obstacle: null,
+      retryMs: RETRY_MS_MIN,
+      timer: null,
+    };
     const repair: Repair = { partition, corruption, blocksReads: isRead, isLost, ...progress };
     this.#repairs.add(repair);
     this.#after(repair, 0, (image) => this.#attempt(repair, image));
@@ -160,7 +171,7 @@ export class Repairs {
       // The log has reported the error.
       if (error !== null) return this.#retry(repair);
       SIMULATION: globalThis.chronikSometimes?.("corrupt batches are overwritten with copies");
-      logger.warn("replaced corrupt batches with copies from another replica", fields);
+      logger.warn("replaced corrupt batches with intact copies", fields);
       repair.obstacle = null;
       if (repair.overwrites++ === 0) onRepair();
       verify(partition, corruption, () => this.#retry(repair));
@@ -179,6 +190,8 @@ export class Repairs {
   #handOverOrRefill(repair: Repair, image: PartitionImage, holders: readonly NodeId[]): void {
     const { self, metadata } = this.#options;
     const { partition, corruption } = repair;
+    const journaled = holders.length === 0 ? this.#journaledCopy(repair) : null;
+    if (journaled !== null && this.#overwrite(repair, journaled)) return;
     const inSync = this.#othersInSync(image);
     // No follower can fetch past uncommitted corrupt batches, and the next leader does without them.
     const isCommitted = corruption.endOffset <= partition.highWatermark;
@@ -192,6 +205,20 @@ export class Repairs {
     if (metadata.image.featureLevel < LEVELS.balancing) corruption.quarantine();
     // The replica keeps its log, so it rejoins the ISR at once, and a preferred election can make it lead again.
     this.#leaveIsr(repair, image, successor, (_, after) => this.#refillFrom(repair, after, inSync));
+  }
+
+  #journaledCopy(repair: Repair): Uint8Array | null {
+    if (repair.hasSearchedJournal) return null;
+    const { wal, logger } = this.#options;
+    repair.hasSearchedJournal = true;
+    try {
+      return wal.journaledCopy(repair.partition.key, repair.corruption);
+    } catch (error) {
+      rethrowViolation(error);
+      const fields = { ...fieldsOf(repair.partition), reason: (error as Error).message };
+      logger.warn("cannot search the journal for a copy of corrupt batches", fields);
+      return null;
+    }
   }
 
   #othersInSync(image: PartitionImage): readonly NodeId[] {

@@ -16,6 +16,18 @@ describe("corruption that a read finds, without the scrubber", () => {
     expect([isrSizeMin(), client.leader(TOPIC, 0)]).toEqual([3, 1]);
   });
 
+  it("in the only copy is repaired from the journal if no checkpoint has released it", () => {
+    const { world, client, corrupt, untilRepaired } = corruptibleCluster([1], {
+      ...PAUSED,
+      checkpointIntervalMs: 60_000,
+    });
+    // Buffered appends reach their file within a second.
+    world.queue.runFor(1500);
+    corrupt(1, 19);
+    expect(() => client.consume(TOPIC)).toThrow(STORAGE_ERROR);
+    untilRepaired();
+  });
+
   it("does not stop a move away from the corrupt leader", () => {
     const { world, corrupt, move, untilRepaired } = corruptibleCluster([1, 2], PAUSED);
     corrupt(1, 19);

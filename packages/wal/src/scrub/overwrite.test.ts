@@ -89,6 +89,18 @@ describe("a corrupt batch", () => {
     expect(sizes).toEqual([BATCH_BYTES]);
   });
 
+  test("has a copy in the journal until the next checkpoint", () => {
+    const { fixture, log, file, scan } = setup();
+    for (const _ of [12, 13, 14]) fixture.append(log, { leaderEpoch: 2 });
+    fixture.settle();
+    const intact = log.read({ offset: 13, bytesMax: 2 * BATCH_BYTES });
+    const range = { offset: 13, endOffset: 15, position: 13 * BATCH_BYTES, endPosition: 15 * BATCH_BYTES };
+    expect(fixture.wal.journaledCopy(log, range)).toEqual(intact);
+    fixture.checkpoint();
+    fixture.disk.rot(file, range.position + 70);
+    expect(fixture.wal.journaledCopy(log, scan(range) as LogCorruption)).toBeNull();
+  });
+
   test("extends over a zeroed block", () => {
     const { fixture, file, intact, isReadable, find } = setup();
     for (let at = 3 * BATCH_BYTES + 40; at < 6 * BATCH_BYTES + 30; at++) {

@@ -59,6 +59,14 @@ describe("a scan of a log", () => {
     expect(scan()).toMatchObject({ file, offset: 4 });
   });
 
+  test("finds a missing segment that is still open for writing", () => {
+    const { fixture, log, scan } = setup();
+    fixture.append(log, { leaderEpoch: 2 });
+    fixture.settle();
+    fixture.disk.remove(fixture.file(segmentFile(8)));
+    expect(scan()).toMatchObject({ offset: 8, endOffset: 11 });
+  });
+
   test("ignores corruption in deleted records", () => {
     const { fixture, log, scan } = setup();
     fixture.disk.rot(fixture.file(segmentFile(4)), 70);

@@ -186,7 +186,9 @@ export class SegmentScan {
 
   #reader(sizeBytes: number): ScanReader {
     const { file } = this.segment;
-    const unsynced = () => (file.dirty || this.#options.isCached === true ? file.handle : null);
+    const { disk } = this.#log.home.context;
+    // A file that is open for writing stays readable after it was deleted.
+    const unsynced = () => ((file.dirty || this.#options.isCached) && disk.exists(file.path) ? file.handle : null);
     return new ScanReader({ ...this.#file(file.path), unsynced }, sizeBytes);
   }
 

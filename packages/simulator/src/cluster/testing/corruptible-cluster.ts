@@ -15,9 +15,12 @@ export const VALUES = Array.from({ length: 20 }, (_, index) => `record-${index}.
 export const SCRUBBER = { stepBytes: 1024, bytesPerSecond: 64 * 1024, intervalMs: 500 };
 
 /** A partition with {@link VALUES} in several segments on the given nodes. The first one leads. */
-export function corruptibleCluster(brokerIds: number[], { minInsyncReplicas = 2, scrubber = SCRUBBER } = {}) {
+export function corruptibleCluster(
+  brokerIds: number[],
+  { minInsyncReplicas = 2, scrubber = SCRUBBER, checkpointIntervalMs = 100 } = {},
+) {
   const topicDefaults = { ...STANDARD_TOPIC_CONFIG, minInsyncReplicas, segmentBytes: 512, retentionMs: -1 };
-  const storage = { ...SMALL_STORAGE, wal: { checkpointIntervalMs: 100 }, replication: { messageBytesMax: 100 } };
+  const storage = { ...SMALL_STORAGE, wal: { checkpointIntervalMs }, replication: { messageBytesMax: 100 } };
   const world = new TestCluster({ seed: 1, knobs: { storage, broker: { topicDefaults, scrubber } } });
   world.startAll();
   const client = new TestClient(world);
