@@ -64,6 +64,7 @@ export {
 } from "./health.ts";
 // Reassignments and leader elections.
 export { type Election, electPartitionLeaders } from "./reassignments/elections.ts";
+export { findUnsafeRemovals } from "./reassignments/kept-replicas.ts";
 export { addedReplicas, listReassignments, type Reassignment } from "./reassignments/list.ts";
 export { cancelReassignments, type ReassignmentOutcome, startReassignments } from "./reassignments/reassignments.ts";
 export { MoveThrottle } from "./reassignments/throttle.ts";

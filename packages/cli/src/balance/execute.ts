@@ -7,7 +7,7 @@ import type { CommandFlags } from "../with-cluster.ts";
 import { type PartitionLayout, readLayout, readNodes, readPartitions } from "./layout.ts";
 import { MOVE_DEFAULTS } from "./move-defaults.ts";
 import { MoveRunner } from "./move-runner.ts";
-import { checkFreeSpace, nodeTable, nodeTotals, type Plan, printPlan } from "./plan.ts";
+import { checkFreeSpace, listError, nodeTable, nodeTotals, type Plan, printPlan, unsafeRemovals } from "./plan.ts";
 import { ProgressBar } from "./progress-bar.ts";
 
 /** The flags that `addMoveOptions` declares. */
@@ -28,13 +28,15 @@ export interface MoveContext {
 
 /** Prints the plan and asks for confirmation. Returns false for `--dry-run`. */
 export async function approve(
-  { flags, output }: MoveContext,
+  { cluster, flags, output }: MoveContext,
   plan: Plan,
   question: string | null,
   options?: ConfirmOptions,
 ): Promise<boolean> {
   if (flags.dryRun || plan.moves.length + plan.adopted.length > 0) printPlan(output, flags, plan);
   checkFreeSpace(plan);
+  const unsafe = await unsafeRemovals(cluster, plan.moves, plan.layout.partitions);
+  if (unsafe.length > 0) throw listError("nothing was moved", unsafe);
   if (flags.dryRun) return false;
   if (question !== null) await confirm(question, flags, options);
   return true;

@@ -14,6 +14,7 @@ import { errorCodes } from "@chronik/kafka-protocol";
 import { note } from "../note.ts";
 import { isSameOrder, type NodeLayout, type Partitions, readNodes, readPartitions } from "./layout.ts";
 import { obstacleOf, progressOf, sum } from "./move-progress.ts";
+import { unsafeRemovals } from "./plan.ts";
 import type { ProgressBar } from "./progress-bar.ts";
 
 export interface MoveRunnerOptions {
@@ -162,6 +163,9 @@ export class MoveRunner {
 
   async #start(batch: readonly Reassignment[]): Promise<void> {
     const { throttle, rate } = this.#options;
+    // Corruption may have been found since the plan was approved.
+    this.#failures.push(...(await unsafeRemovals(this.#cluster, batch, this.#partitions)));
+    if (this.#failures.length > 0) return;
     // A new target applies to the original replicas, so those are the sources of the copy.
     const copies = batch.map((move) => ({ ...move, from: this.#partitions.get(keyOf(move))?.move?.from ?? move.from }));
     if (rate !== null) await throttle.apply(copies, rate);

@@ -1,10 +1,17 @@
 import { type PlanInput, planMoves } from "@chronik/broker/internal";
-import { addedReplicas, ClientError, keyOf, type Reassignment } from "@chronik/client";
+import {
+  addedReplicas,
+  ClientError,
+  type Cluster,
+  findUnsafeRemovals,
+  keyOf,
+  type Reassignment,
+} from "@chronik/client";
 import { counted } from "@chronik/common";
 import { type JsonFlag, type Output, printOutcome } from "../output.ts";
 import { formatBytes } from "../status/status-lines.ts";
 import { table } from "../table.ts";
-import type { Layout, NodeLayout } from "./layout.ts";
+import type { Layout, NodeLayout, Partitions } from "./layout.ts";
 import { progressOf, sum } from "./move-progress.ts";
 
 export interface Plan {
@@ -101,4 +108,18 @@ export function checkFreeSpace({ layout, moves }: Plan): void {
     const problem = `node ${nodeId} would grow by ${formatBytes(growth)}, but has only ${formatBytes(freeBytes)} free`;
     throw new ClientError("REFUSED", `${problem}; free up space or add a node`);
   }
+}
+
+/** Returns why moves must not start: they keep a corrupt replica and delete the copies that could repair it. */
+export async function unsafeRemovals(
+  cluster: Cluster,
+  moves: readonly Reassignment[],
+  partitions: Partitions,
+): Promise<string[]> {
+  const changes = moves.map((move) => {
+    // A new target replaces the move in progress, whose new replicas count once they are in sync.
+    const { move: running, inSync = [] } = partitions.get(keyOf(move)) ?? {};
+    return running ? { ...move, from: [...new Set([...running.from, ...inSync])] } : move;
+  });
+  return [...(await findUnsafeRemovals(cluster, changes)).values()].map(({ message }) => message);
 }

@@ -1,0 +1,77 @@
+import { type Cluster, cancelReassignments, type MoveThrottle } from "@chronik/client";
+import { alterPartitionReassignments, describeLogDirs, listPartitionReassignments } from "@chronik/kafka-protocol";
+import { expect, it } from "vitest";
+import { approve } from "./execute.ts";
+import { readLayout } from "./layout.ts";
+import { MoveRunner } from "./move-runner.ts";
+import type { ProgressBar } from "./progress-bar.ts";
+
+const CORRUPT = { kind: "corruptReplica", topic: "t", message: "the replica of t-0 on node 1 is corrupt at offset 2" };
+const REJECTION = /t-0: .*node 1.*only intact copy.*chronik status/;
+
+/** Four nodes and the partition t-0 on nodes 1 to 3. Node 1 reports the finding. */
+function scene(finding: object, { adding = [] as number[], isrNodes = [1, 2, 3] } = {}) {
+  const altered: unknown[] = [];
+  const replicas = [1, 2, 3];
+  const partitions = [{ partitionIndex: 0, leaderId: 1, replicaNodes: replicas, isrNodes }];
+  const moving = [{ partitionIndex: 0, replicas, addingReplicas: adding, removingReplicas: [] }];
+  const cluster = {
+    checkResponse() {},
+    brokers: async () => [],
+    describe: async () => ({
+      brokers: [1, 2, 3, 4].map((nodeId) => ({ nodeId, rack: null })),
+      topics: [{ name: "t", errorCode: 0, partitions }],
+    }),
+    async request(nodeId: unknown, api: unknown, body: { includeHealth?: boolean }) {
+      if (api === alterPartitionReassignments) altered.push(body);
+      const isMoving = api === listPartitionReassignments && adding.length > 0;
+      if (api === describeLogDirs) {
+        return { results: [], ...(body.includeHealth && { health: { findings: nodeId === 1 ? [finding] : [] } }) };
+      }
+      return { topics: isMoving ? [{ name: "t", partitions: moving }] : [], responses: [], results: [{ configs: [] }] };
+    },
+  } as unknown as Cluster;
+  const movesTo = (to: number[]) => [{ topic: "t", partition: 0, from: replicas, to }];
+  const context = { cluster, flags: {}, output: { line() {}, json() {} } } as Parameters<typeof approve>[0];
+  const plan = async (to: number[]) =>
+    approve(context, { layout: await readLayout(cluster), moves: movesTo(to), adopted: [] }, null);
+  return { cluster, altered, movesTo, plan };
+}
+
+it.each([
+  CORRUPT,
+  { kind: "failedReplica", topic: "t", message: "the replica of t-0 on node 1 failed: EIO" },
+  { kind: "corruptReplica", topic: null, message: "3 more of kind corruptReplica on node 1" },
+])("rejects a plan that only removes replicas after: $message", async (finding) => {
+  await expect(scene(finding).plan([1])).rejects.toThrow(REJECTION);
+  await expect(scene(finding).plan([2, 1])).rejects.toThrow(REJECTION);
+});
+
+it.each([
+  ["removes the corrupt replica", CORRUPT, [2, 3]],
+  ["adds a replica", CORRUPT, [1, 4]],
+  ["only reorders", CORRUPT, [3, 2, 1]],
+  ["concerns another partition", { ...CORRUPT, message: CORRUPT.message.replace("t-0", "t-10") }, [1]],
+  ["concerns another topic", { ...CORRUPT, topic: "u", message: CORRUPT.message.replace("t-0", "u-0") }, [1]],
+  ["meets another kind of finding", { ...CORRUPT, kind: "throttle" }, [1]],
+])("approves a plan that %s", async (_, finding, to) => {
+  expect(await scene(finding).plan(to)).toBe(true);
+});
+
+it("checks again before it starts a move", async () => {
+  const { cluster, altered, movesTo } = scene(CORRUPT);
+  const { partitions } = await readLayout(cluster);
+  const unused = { throttle: {} as MoveThrottle, bar: {} as ProgressBar, rate: null, batchSize: 1, stallTimeoutMs: 1 };
+  const runner = new MoveRunner(cluster, { planned: movesTo([1]), adopted: [], partitions, ...unused });
+  await expect(runner.run()).rejects.toThrow(REJECTION);
+  expect(altered).toEqual([]);
+});
+
+it("cancels a move from a corrupt replica only while no new replica is in sync", async () => {
+  const copied = scene(CORRUPT, { adding: [2, 3], isrNodes: [1, 2] });
+  expect((await cancelReassignments(copied.cluster))[0]?.error?.message).toMatch(REJECTION);
+  expect(copied.altered).toEqual([]);
+  const stalled = scene(CORRUPT, { adding: [2, 3], isrNodes: [1] });
+  expect(await cancelReassignments(stalled.cluster)).toMatchObject([{ error: null }]);
+  expect(stalled.altered).toHaveLength(1);
+});
