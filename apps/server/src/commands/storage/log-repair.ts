@@ -241,6 +241,11 @@ function printPlan(
     '  Everything from that offset on is removed, and new records reuse the offsets. The bytes are kept in the "damaged" ' +
       "directory.",
   );
+  output.line(
+    "  If this removes the marker of a transaction whose records remain, the producer's next commit or abort may " +
+      "apply to them, so aborted records can be delivered. --drop-corrupt keeps the markers. Otherwise, run " +
+      "chronik transactions list --open before you restart transactional producers.",
+  );
   if (flags.to === undefined && !isEndLost && lostIntactBatches > 0) {
     output.line("  To lose only the corrupt batches, add --drop-corrupt.");
   }
