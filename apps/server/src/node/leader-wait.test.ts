@@ -62,8 +62,14 @@ it("reports when all peers are reachable", () => {
   const { elapse, errors } = begin();
   elapse();
   expect(errors).toEqual([
-    "no leader after 30 s: all peers can be reached, but none was elected leader; still waiting",
+    expect.stringMatching(/^no leader after 30 s: all peers can be reached, but none was elected leader; .*waiting$/),
   ]);
+});
+
+it.each([false, true])("names corrupt journals as a cause, and the command that recovers (joins: %s)", (joins) => {
+  const { elapse, errors } = begin([], joins);
+  elapse();
+  expect(errors).toEqual([expect.stringMatching(/corrupt journal.*cannot vote.*chronik member recover/)]);
 });
 
 it("explains how to bootstrap if there is no cluster to join", () => {

@@ -16,10 +16,14 @@ export interface LeaderWaitOptions {
   readonly signal: AbortSignal;
 }
 
-const NO_LEADER_ELECTED = "all peers can be reached, but none was elected leader";
+const LOST_QUORUM =
+  "a node that lost its disk or set a corrupt journal or metadata log aside cannot vote until a leader admits it " +
+  "again; if the logs show that for half or more of the voters, stop all nodes and run chronik member recover " +
+  "(see docs/operations/recover-quorum.md)";
+const NO_LEADER_ELECTED = `all peers can be reached, but none was elected leader; ${LOST_QUORUM}`;
 const NO_CLUSTER_TO_JOIN =
   "no node in controller.quorum.bootstrap.servers belongs to a cluster; to start a new cluster, " +
-  "set controller.quorum.voters";
+  `set controller.quorum.voters. In an existing cluster, ${LOST_QUORUM}`;
 
 /**
  * Waits indefinitely for a leader, and logs an error with the unreachable peers if that takes long. Resolves when a
