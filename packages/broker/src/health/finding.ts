@@ -3,6 +3,7 @@ export const FINDING_KINDS = [
   "corruptJournal",
   "corruptReplica",
   "failedReplica",
+  "lostReplica",
   "missingNodes",
   "weakQuorum",
   "missingReplicas",

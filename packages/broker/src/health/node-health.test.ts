@@ -140,6 +140,18 @@ describe("storage", () => {
     expect(scene.problems).toEqual([`failedReplica: ${command}`]);
   });
 
+  it("explains a partition whose only in-sync replica returned without its data, until the data is back", () => {
+    const scene = new Scene(1, 2, 3);
+    scene.cluster.topicOn(2).restart(2, "another-disk");
+    expect(scene.problems).toEqual(["lostReplica: partitions elect --unclean orders 0"]);
+    expect(scene.health.report().findings.find(({ kind }) => kind === "lostReplica")).toMatchObject({
+      message: "orders-0 is offline because its only in-sync replica, on node 2, returned without its data",
+      advice: expect.stringMatching(/original data directory.*-stray.*an empty log/),
+    });
+    scene.cluster.restart(2, "disk-2");
+    expect(scene.problems).toEqual([]);
+  });
+
   it("is reported in bounded size", () => {
     const scene = new Scene(1);
     scene.corruption = Array.from({ length: 1000 }, (_, partition) => ({ ...replica, partition, isOnlyCopy: true }));

@@ -1,6 +1,7 @@
 /** The rules that follow from a topic's metadata. Each reports at most one finding per topic. */
 import { ownTopicConfig } from "../config/effective-topic-config.ts";
 import { countMachines } from "../metadata/apply/machines.ts";
+import { NO_COMPLETE_DIRECTORY } from "../metadata/apply/unclean-election.ts";
 import { isCordoned } from "../metadata/cordoned-nodes.ts";
 import { type MetadataImage, NO_LEADER, type PartitionImage, type TopicImage } from "../metadata/image.ts";
 import { THROTTLE_MARKER } from "../partition/throttle/marker.ts";
@@ -14,9 +15,12 @@ export function topicRules(image: MetadataImage): (topic: TopicImage) => Finding
   const machines = countMachines([...image.nodes.values()].filter(({ nodeId }) => !isCordoned(image, nodeId)));
   const rates = configuredLimits(image);
   return (topic) =>
-    [checkInSync(topic), checkReplicaCount(topic, machines), checkThrottles(topic, rates)].filter(
-      (finding) => finding !== null,
-    );
+    [
+      checkInSync(topic),
+      checkLostReplicas(topic),
+      checkReplicaCount(topic, machines),
+      checkThrottles(topic, rates),
+    ].filter((finding) => finding !== null);
 }
 
 function checkInSync({ name, partitions }: TopicImage): Finding | null {
@@ -27,6 +31,26 @@ function checkInSync({ name, partitions }: TopicImage): Finding | null {
     topic: name,
     message: `topic ${name} has offline or under-replicated partitions`,
     advice: "start the nodes that are down, and wait for their replicas to catch up",
+  });
+}
+
+/** Reports partitions that stay offline until the operator restores a data directory or accepts the loss. */
+function checkLostReplicas({ name, partitions }: TopicImage): Finding | null {
+  const lost = partitions.filter(({ awaitsDirectoryId: id }) => id !== undefined && id !== NO_COMPLETE_DIRECTORY);
+  if (lost.length === 0) return null;
+  const { partition, isr, replicas } = lost[0]!;
+  const others = lost.length > 1 ? ` (the first of ${lost.length} such partitions of the topic)` : "";
+  const remains = replicas.length > 1 ? "the longest remaining log, which may lack records" : "an empty log";
+  return problem("lostReplica", {
+    topic: name,
+    message:
+      `${name}-${partition} is offline because its only in-sync replica, on node ${isr[0]}, returned without its ` +
+      `data${others}`,
+    advice:
+      "if the node started on a wrong or unmounted disk, restart it on its original data directory. If it logged " +
+      `that its journal is corrupt, chronik log dump --records reads what is left in ${name}-${partition}.*-stray ` +
+      `in its data directory. To continue with ${remains}, run an unclean election`,
+    commands: [command("partitions", "elect", "--unclean", ...(name.startsWith("-") ? ["--"] : []), name, partition)],
   });
 }
 
