@@ -60,7 +60,9 @@ it("detects, reports, quarantines and repairs corruption", async () => {
   expect((await ends("journal", "dump", "data"))[1]).toMatch(/orders-0 append offsets: 9\.\.9/);
   expect(await ends("log", "repair", "data", "--partition", "orders-0", "--yes")).toEqual([
     1,
-    expect.stringMatching(/^chronik: .* is in use by a running node; stop it before repairing a log\n$/),
+    expect.stringMatching(
+      /^chronik: .* is in use by a running node or by another chronik command; stop the node, .*\n$/,
+    ),
   ]);
   await stopNode(node);
 

@@ -21,6 +21,7 @@ export { LimitedLog } from "./metadata/limited-log.ts";
 export { type GivenTopicConfig, validateTopicConfigs } from "./metadata/validate-topic-configs.ts";
 export { DurationHistogram } from "./metrics/duration-histogram.ts";
 export { counter, gauge } from "./metrics/metric.ts";
+export { DirectoryFormat } from "./node/directory-format.ts";
 export { type LocalReplica, localReplicas } from "./node/local-replicas.ts";
 export {
   decodeMetaProperties,

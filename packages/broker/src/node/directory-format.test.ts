@@ -32,6 +32,21 @@ test("the format version is raised and lowered durably, and other properties are
   expect(disk.list("/data")).toEqual(["meta.properties"]);
 });
 
+test("earlier releases stay locked out while the directory has a truncation mark", () => {
+  const { scheduler, disk, read, format } = machine(TEXT);
+  const mark = `/data/truncated.${"a".repeat(32)}.0`;
+  const versionAfter = (change: "raise" | "lower" | "raiseForTruncation") => {
+    format[change]((error) => expect(error).toBeNull());
+    scheduler.drain();
+    return /format\.version=(\d)/.exec(read())![1];
+  };
+  expect(versionAfter("raiseForTruncation")).toBe("3");
+  disk.open(mark, "create").close();
+  expect([versionAfter("raise"), versionAfter("lower")]).toEqual(["3", "3"]);
+  disk.remove(mark);
+  expect(versionAfter("lower")).toBe("1");
+});
+
 test("a directory without the file does not get one", () => {
   const { disk, format } = machine(null);
   const errors: (Error | null)[] = [];

@@ -1,5 +1,5 @@
 import type { Disk, Done } from "@chronik/wal";
-import { type Corruption, replaceFile, type Scan, scanKnownFile } from "@chronik/wal/internal";
+import { type Corruption, replaceFile, type Scan, scanKnownFile, truncatedLogs } from "@chronik/wal/internal";
 
 const FILE = "meta.properties";
 const LINE = /^chronik\.format\.version=\d+[^\S\n]*$/m;
@@ -10,7 +10,9 @@ const COMMON = "1";
  * unacknowledged.
  */
 const IN_PLACE = "2";
-export const FORMAT_VERSIONS: readonly string[] = [COMMON, IN_PLACE];
+/** A repair has truncated a log, and no node has reported that yet. Earlier releases would not rewind any group. */
+const TRUNCATED = "3";
+export const FORMAT_VERSIONS: readonly string[] = [COMMON, IN_PLACE, TRUNCATED];
 
 /**
  * Manages the format version in a data directory's `meta.properties`. The version is raised while the directory holds
@@ -40,7 +42,12 @@ export class DirectoryFormat {
     this.#inTurn((next) => this.#setVersion(IN_PLACE, next), done);
   }
 
-  /** Lets earlier releases open the directory again. */
+  /** Locks out the releases that ignore truncation marks. Calls `done` once that is durable. */
+  raiseForTruncation(done: Done): void {
+    this.#inTurn((next) => this.#setVersion(TRUNCATED, next), done);
+  }
+
+  /** Lets earlier releases open the directory again, unless it has a truncation mark. */
   lower(done: Done): void {
     this.#inTurn((next) => this.#setVersion(COMMON, next), done);
   }
@@ -70,9 +77,16 @@ export class DirectoryFormat {
     if (this.#writes.push(run) === 1) run();
   }
 
-  #setVersion(version: string, done: Done): void {
-    const changed = this.#text?.replace(LINE, `chronik.format.version=${version}`);
-    if (changed === undefined || changed === this.#text) done(null);
+  #setVersion(wanted: string, done: Done): void {
+    if (this.#text === null) return done(null);
+    let version: string;
+    try {
+      version = truncatedLogs(this.#disk, this.#directory).length > 0 ? TRUNCATED : wanted;
+    } catch (error) {
+      return done(error as Error);
+    }
+    const changed = this.#text.replace(LINE, `chronik.format.version=${version}`);
+    if (changed === this.#text) done(null);
     else this.#write(changed, done);
   }
 

@@ -23,7 +23,7 @@ export const META_FILE = "meta.properties";
 const META_VERSION = "1";
 /**
  * Chronik's version of the directory layout, which also distinguishes it from an Apache Kafka directory. Version 2
- * marks a node that is running or was killed.
+ * marks a node that is running or was killed, and version 3 a truncation that no node has reported yet.
  */
 export const FORMAT_NAME = "chronik.format.version";
 

@@ -5,6 +5,7 @@
  */
 
 import { kafkaBatchFraming } from "@chronik/broker";
+import { DirectoryFormat } from "@chronik/broker/internal";
 import { storedReplicas } from "@chronik/broker/recovery";
 import type { Output } from "@chronik/cli";
 import { existingDirectory, UsageError } from "@chronik/common";
@@ -48,7 +49,7 @@ export async function repairLog(argument: string, flags: LogRepairFlags, output:
   }
   const directory = existingDirectory(argument);
   const meta = requireMeta(directory);
-  const lock = await lockDirectory(directory, RepairRejectedError, "stop it before repairing a log");
+  const lock = await lockDirectory(directory, RepairRejectedError, "stop the node, or wait for the command to end");
   try {
     if (flags.dropCorrupt) {
       const report = await dropCorrupt({ directory, nodeId: meta.nodeId }, flags, flags.json ? SILENT : output);
@@ -258,6 +259,10 @@ async function execute(directory: string, flags: LogRepairFlags, output: Output)
   const plan = planTruncation({ disk: nodeDisk, framing: kafkaBatchFraming }, log, flags.to);
   const init = { disk: nodeDisk, directory, framing: kafkaBatchFraming };
   for (const file of backUpTruncatedData(init, plan)) output.line(`kept: ${file}`);
+  if (plan.lostOffsets > 0 || plan.isEndLost) {
+    await lockOutEarlierReleases(directory);
+    output.line("Earlier versions reject this directory until this version has started and stopped the node once.");
+  }
   truncateLog(init, plan);
   await openAndClose(directory);
   const after = inspectWal(nodeDisk, directory, kafkaBatchFraming).logs.find(({ folder: own }) => own === log.folder);
@@ -267,4 +272,11 @@ async function execute(directory: string, flags: LogRepairFlags, output: Output)
     );
   }
   output.line(`${flags.partition} now ends at offset ${plan.place.offset} and returns to service at the next start.`);
+}
+
+/** Earlier releases ignore the truncation mark, so their share groups would skip the records that reuse the offsets. */
+function lockOutEarlierReleases(directory: string): Promise<void> {
+  return new Promise((resolve, reject) => {
+    new DirectoryFormat(nodeDisk, directory).raiseForTruncation((error) => (error ? reject(error) : resolve()));
+  });
 }

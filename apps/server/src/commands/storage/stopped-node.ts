@@ -11,7 +11,7 @@ export function requireMeta(directory: string): MetaProperties {
   return meta;
 }
 
-/** Locks a data directory. If a node is using it, throws the command's own error, ending with `advice`. */
+/** Locks a data directory. If it is in use, throws the command's own error, ending with `advice`. */
 export async function lockDirectory(
   directory: string,
   Rejection: new (message: string, options: ErrorOptions) => Error,
@@ -21,6 +21,6 @@ export async function lockDirectory(
     return await DirectoryLock.acquire(directory);
   } catch (cause) {
     if (!(cause instanceof ServerError && cause.code === "FOLDER_IN_USE")) throw cause;
-    throw new Rejection(`${directory} is in use by a running node; ${advice}`, { cause });
+    throw new Rejection(`${directory} is in use by a running node or by another chronik command; ${advice}`, { cause });
   }
 }

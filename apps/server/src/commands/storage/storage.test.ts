@@ -388,6 +388,17 @@ describe("log repair", () => {
     expect(await served()).toBe("0..3");
   });
 
+  it("locks earlier releases out only if offsets are lost", async () => {
+    const meta = () => readFileSync(join(data.path, "meta.properties"), "utf8");
+    await corrupt();
+    data.rot(data.segment(0), 350);
+    await repair({ yes: true });
+    expect(meta()).toContain("chronik.format.version=1");
+    await repair({ to: 2, yes: true });
+    expect(meta()).toContain("chronik.format.version=3");
+    expect(output.text).toContain("Earlier versions reject this directory");
+  });
+
   it("truncates further with --to", async () => {
     await corrupt();
     expect(await repair({ to: 2, yes: true })).toBe(0);
@@ -405,7 +416,9 @@ describe("log repair", () => {
   it("is rejected while a node is using the directory", async () => {
     await corrupt();
     const lock = await DirectoryLock.acquire(data.path);
-    await expect(repair({ yes: true })).rejects.toThrow(/is in use by a running node; stop it before repairing a log$/);
+    await expect(repair({ yes: true })).rejects.toThrow(
+      /a running node or by another chronik command; stop the node, or wait/,
+    );
     await lock.release();
     expect(await served()).toBe("quarantined");
   });
