@@ -32,7 +32,8 @@ export interface ShareOffsetSources {
  * DescribeShareGroupOffsets (key 90, KIP-932).
  *
  * Behavior: returns the start offsets of the given partitions, or of all of the group's partitions. An unknown group,
- * topic or partition is not an error, but has the start offset -1.
+ * topic or partition is not an error, but has the start offset -1. A partition whose state is lost has the start offset
+ * 0, from which it will be delivered.
  *
  * Version notes: v1 adds the lag, which is the number of offsets that are neither acknowledged nor archived.
  */
@@ -85,8 +86,11 @@ export function describeShareGroupOffsetsHandler(
 
 const UNKNOWN = { startOffset: -1, leaderEpoch: 0, lag: -1 };
 
-function position(summary: Summary, endOffset: number | undefined) {
-  if (summary === null) return UNKNOWN;
+/** What the group coordinator replaces lost state with. */
+const RESTORED: ShareStateSummary = { stateEpoch: 0, leaderEpoch: 0, startOffset: 0, deliveryCompleteCount: 0 };
+
+function position(stored: Summary, endOffset: number | undefined) {
+  const summary = stored ?? RESTORED;
   if (typeof summary === "number") return { ...UNKNOWN, ...outcomeOf(summary) };
   const leaderEpoch = Math.max(0, summary.leaderEpoch);
   return { startOffset: summary.startOffset, leaderEpoch, lag: shareLag(summary, endOffset) };

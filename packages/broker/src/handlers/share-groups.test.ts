@@ -78,6 +78,17 @@ test("offsets are altered, described with their lag, and deleted", () => {
   expect(offsets("admin")).toEqual([]);
 });
 
+test("the records of a partition that is added while the group is empty count as lag", () => {
+  client.createTopic("widening");
+  const topics = [{ topicName: "widening", partitions: [{ partitionIndex: 0, startOffset: 0 }] }];
+  client.ask(kafka.alterShareGroupOffsets, { groupId: "idle", topics });
+  const count = client.ask(kafka.metadata, { topics: [{ name: "widening" }] })!.topics[0]!.partitions.length + 1;
+  client.ask(kafka.createPartitions, { topics: [{ name: "widening", count, assignments: null }], timeoutMs: 5000 });
+  const added = () => offsets("idle")[0]!.partitions.find(({ partitionIndex }) => partitionIndex === count - 1);
+  sim.eventually(() => added()?.lag === 0);
+  expect(added()).toMatchObject({ startOffset: 0 });
+});
+
 test("the other group APIs treat a share group's id as Kafka does, until the group is deleted", () => {
   const groupId = "share";
   alter(groupId, 0);

@@ -258,6 +258,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
     changeLog.imageChanged(before, after, delta);
     logIgnoredConfigs(ports.logger, { before, after }, delta);
     logEarlyAcks(ports.logger, [...delta.topicsCreated, ...delta.configsChanged]);
+    if (delta.partitionsChanged.some((change) => change.before === null)) groups.partitionsAdded();
     const deleted = delta.topicsDeleted.map(({ name }) => name);
     if (deleted.length === 0) return;
     groups.topicsDeleted(new Set(deleted));

@@ -123,6 +123,11 @@ export class GroupCoordinator {
     for (const shard of this.#runtime.shards()) shard.topicsDeleted(topics);
   }
 
+  /** Initializes added partitions in the share groups that use their topics. */
+  partitionsAdded(): void {
+    for (const shard of this.#runtime.shards()) shard.shareGroups.topicsChanged();
+  }
+
   join(request: JoinRequest, respond: (response: JoinResult) => void): void {
     const { groupId, memberId, sessionTimeoutMs } = request;
     const { sessionTimeoutMsMin, sessionTimeoutMsMax } = this.#options;

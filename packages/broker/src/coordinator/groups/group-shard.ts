@@ -193,7 +193,7 @@ export class GroupShard implements CoordinatorShard {
 
   /** Deletes the offsets of deleted topics, so that a recreated topic does not inherit them. */
   topicsDeleted(topics: ReadonlySet<string>): void {
-    this.shareGroups.topicsDeleted();
+    this.shareGroups.topicsChanged();
     for (const [groupId, stored] of this.#image.groups) {
       const records = [...topics].flatMap((topic) => topicTombstones(groupId, stored, topic));
       if (records.length === 0) continue;

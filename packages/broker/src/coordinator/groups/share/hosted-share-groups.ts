@@ -76,7 +76,8 @@ export class HostedShareGroups {
     });
   }
 
-  topicsDeleted(): void {
+  /** Called when topics were deleted or got more partitions. */
+  topicsChanged(): void {
     for (const group of this.#groups.values()) group.maintain();
   }
 

@@ -1,7 +1,5 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { TopicId } from "../../../metadata/image.ts";
-import { SHARE_STATE_TOPIC } from "../../../metadata/internal-topics.ts";
-import { lastLossEpoch } from "../../../metadata/log-losses.ts";
 import type { SharePartitionKey, ShareStateSummary } from "../../../share/ports.ts";
 import { mapConcurrently } from "../../runtime/map-concurrently.ts";
 import { hasPartition, type Partitions } from "../consumer/owned-partitions.ts";
@@ -47,8 +45,6 @@ export class PartitionStates implements StatePartitions {
   readonly initializing: Map<TopicId, Set<number>>;
   readonly initialized: Map<TopicId, Set<number>>;
   readonly deleting: Set<TopicId>;
-  /** The value of {@link #stateLosses} at the last complete {@link restore}. */
-  #restoredLosses = 0;
   readonly #groupId: string;
   readonly #ports: ShareGroupPorts;
   readonly #save: (done: (error: number) => void) => void;
@@ -84,16 +80,21 @@ export class PartitionStates implements StatePartitions {
     return topicId !== undefined && (this.initialized.get(topicId)?.size ?? 0) < topics.partitionCount(topic)!;
   }
 
-  /** Returns the partitions of the topics that are not initialized. */
-  missing(topicNames: Iterable<string>): InitialState[] {
+  /**
+   * Returns the partitions that are not initialized: all those of the subscribed topics, and those that were added to
+   * the group's other topics, so that their records count as lag.
+   */
+  missing(subscribed: ReadonlySet<string>): InitialState[] {
     const deleted = new Set(this.#deletedTopics().values());
     const isAdded = ({ topicId, partition }: SharePartitionKey): boolean =>
       this.names.has(topicId)
         ? !this.deleting.has(topicId) && !hasPartition(this.initializing, topicId, partition)
         : deleted.has(this.#ports.topics.nameOf(topicId)!);
-    return [...topicNames]
-      .flatMap((topic) => (this.isIncomplete(topic) ? this.#keysOf(this.#ports.topics.idOf(topic)!) : []))
-      .filter(({ topicId, partition }) => !hasPartition(this.initialized, topicId, partition))
+    const keysOf = (topic: string): SharePartitionKey[] =>
+      this.isIncomplete(topic) ? this.#keysOf(this.#ports.topics.idOf(topic)!) : [];
+    return [...new Set([...subscribed, ...this.names.values()])]
+      .flatMap((topic) => (subscribed.has(topic) ? keysOf(topic) : keysOf(topic).filter(isAdded)))
+      .filter((key) => !this.#isInitialized(key))
       .map((key) => ({ ...key, startOffset: isAdded(key) ? 0 : -1, keepsState: true }));
   }
 
@@ -138,36 +139,37 @@ export class PartitionStates implements StatePartitions {
     });
   }
 
-  /** Whether `__share_group_state` has lost records since the initialized partitions were last checked. */
-  get mayLackState(): boolean {
-    return this.#stateLosses() !== this.#restoredLosses;
+  /**
+   * Finds the initialized partitions that have no state, because `__share_group_state` has lost it. Changes nothing, so
+   * it may run during an operation. A partition whose coordinator is unavailable is left out.
+   */
+  findLost(done: (lost: SharePartitionKey[]) => void): void {
+    const keys = [...this.initialized.keys()]
+      .flatMap((topicId) => this.#keysOf(topicId))
+      .filter((key) => this.#isInitialized(key));
+    const check = (key: SharePartitionKey, found: (isLost: boolean) => void) =>
+      this.#ports.states.summarize(key, (summary) => found(summary === null));
+    mapConcurrently(keys, check, (isLost) => done(keys.filter((_, i) => isLost[i])));
   }
 
   /**
-   * Creates the state that a loss in `__share_group_state` has erased, without which a partition delivers nothing. It
-   * starts at offset 0, since it is not known which records were done.
+   * Creates lost state again, without which a partition delivers nothing. It starts at offset 0, since it is not known
+   * which records were done. Skips partitions that were reset or deleted after {@link findLost}.
    */
-  restore(done: (errors: readonly number[]) => void): void {
-    if (!this.mayLackState) return done([]);
-    const losses = this.#stateLosses();
-    const keys = [...this.initialized.keys()]
-      .flatMap((topicId) => this.#keysOf(topicId))
-      .filter(({ topicId, partition }) => hasPartition(this.initialized, topicId, partition))
+  restore(lost: readonly SharePartitionKey[], done: () => void): void {
+    const { topics, logger } = this.#ports;
+    const wanted = lost
+      .filter((key) => this.#isInitialized(key) && topics.nameOf(key.topicId) !== undefined)
       .map((key) => ({ ...key, startOffset: 0, keepsState: true }));
-    this.initialize(keys, (errors) => {
-      if (errors.every((error) => error === errorCodes.NONE)) this.#restoredLosses = losses;
-      done(errors);
-    });
+    for (const { groupId, topicId, partition } of wanted) {
+      const fields = { groupId, topic: topics.nameOf(topicId), partition };
+      logger.warn("the state of a share partition is lost; it starts again at its first record", fields);
+    }
+    this.initialize(wanted, done);
   }
 
-  /** Returns a number that grows with each loss in `__share_group_state`. */
-  #stateLosses(): number {
-    const { topics } = this.#ports;
-    let sum = 0;
-    for (let partition = (topics.partitionCount(SHARE_STATE_TOPIC) ?? 0) - 1; partition >= 0; partition--) {
-      sum += lastLossEpoch(topics.lossesOf?.(SHARE_STATE_TOPIC, partition) ?? {}) + 1;
-    }
-    return sum;
+  #isInitialized({ topicId, partition }: SharePartitionKey): boolean {
+    return hasPartition(this.initialized, topicId, partition);
   }
 
   /** Deletes the state of whole topics. Calls `done` with one error code per topic, in order. */

@@ -156,6 +156,21 @@ describe("membership", () => {
     expect(group().summary).toMatchObject({ state: "Empty", memberCount: 0 });
   });
 
+  test("members get their partitions again whichever batch of the group's log was dropped", () => {
+    for (let index = 0, count = 1; index < count; index++) {
+      const { bench, settle, send, beat, epochs, failOver, group } = setUp();
+      settle("a", "b");
+      count = bench.log.committedCount(0);
+      bench.log.drop(0, index);
+      failOver();
+      // A client joins again after an error.
+      for (const memberId of ["a", "b"]) if (beat(memberId).errorCode !== NONE) epochs.delete(memberId);
+      expect(settle("a", "b").flat().sort(), `batch ${index}`).toEqual(ALL);
+      for (const memberId of ["a", "b"]) send(memberId, -1);
+      expect(group().summary.state).toBe("Empty");
+    }
+  });
+
   test("the assignment follows a topic that is deleted and created again", () => {
     const { bench, settle, beat, at, group, turns } = setUp();
     settle("a");
@@ -270,15 +285,28 @@ describe("start offsets", () => {
     expect(startOffsets(rig, rig.topicId)).toEqual([...POLICY, 0, 0]);
   });
 
-  test("a partition whose state was lost with the end of __share_group_state starts at 0", () => {
+  test.each(["the same", "a new"])("%s coordinator starts a partition whose state is lost at 0", (coordinator) => {
     const rig = setUp();
     rig.alter(7);
     rig.settle("a");
     rig.states.stored.delete(`group ${rig.topicId} 1`);
-    rig.bench.topicIds.set("__share_group_state", "5".repeat(32));
-    rig.bench.losses.set("__share_group_state", [{ leaderEpoch: 2, endOffset: 3 }]);
+    if (coordinator === "a new") rig.failOver();
+    else rig.turns.advance(5000);
     rig.settle("a");
     expect(startOffsets(rig, rig.topicId)).toEqual([7, 0, -1, -1]);
+    expect(JSON.stringify(rig.bench.logger)).toContain("the state of a share partition is lost");
+  });
+
+  test("a restoration that fails is repeated", () => {
+    const rig = setUp();
+    rig.settle("a");
+    rig.states.stored.clear();
+    for (const fails of [true, false]) {
+      rig.states.fails = () => fails;
+      rig.turns.advance(5000);
+      rig.settle("a");
+      expect(startOffsets(rig, rig.topicId)).toEqual(fails ? [] : [0, 0, 0, 0]);
+    }
   });
 
   test("a reset of one partition leaves the topic's other partitions to the reset policy", () => {

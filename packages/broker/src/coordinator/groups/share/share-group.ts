@@ -18,6 +18,8 @@ import type { ShareGroupRecord, StoredShareGroup } from "./stored-share-group.ts
 const INITIALIZING_INTERVAL_MS = 25;
 /** Delay before failed work is retried, and the longest heartbeat interval of a member that waits for partitions. */
 const RETRY_INTERVAL_MS = 500;
+/** Minimum interval between checks for lost state. */
+const STATE_CHECK_INTERVAL_MS = 5000;
 
 /** One error code per item of the request, in order, or the error of the whole request. */
 export type AdminResult = readonly number[] | GroupFailure;
@@ -49,6 +51,8 @@ export class ShareGroup {
   #isMaintenanceQueued = false;
   #initializingSinceMs: number | null = null;
   #retryTimer: TimerHandle | null = null;
+  /** When the next check for lost state is due. Infinite while one is running. */
+  #stateCheckAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(groupId: string, stored: StoredShareGroup | null, ports: ShareGroupPorts) {
     this.groupId = groupId;
@@ -88,7 +92,8 @@ export class ShareGroup {
     const isIncomplete = member?.metadata.topicNames.some((topic) => this.#states.isIncomplete(topic)) ?? false;
     const heartbeatIntervalMs = member === undefined ? 0 : this.#intervalMs(member, isIncomplete);
     this.#store((error) => respond(error ? failedHeartbeat(error) : { ...result, heartbeatIntervalMs }));
-    if ((isIncomplete || this.#states.mayLackState) && this.#retryTimer === null) this.maintain();
+    if (member !== undefined) this.#checkStates();
+    if (isIncomplete && this.#retryTimer === null) this.maintain();
   }
 
   /** Sets the start offsets of partitions, and discards the state of their records. */
@@ -144,7 +149,7 @@ export class ShareGroup {
         SIMULATION: globalThis.chronikSometimes?.("the deletion of a share group's state is resumed");
       }
       this.#states.delete([...this.#states.deleting], (deletions) => {
-        this.#createStates((initializations) => {
+        this.#states.initialize(this.#states.missing(this.#members.topicNames), (initializations) => {
           const error = [...deletions, ...initializations].find((one) => one !== errorCodes.NONE);
           if (error === undefined) this.#initializingSinceMs = null;
           else if (this.#closedError === errorCodes.NONE) {
@@ -161,11 +166,27 @@ export class ShareGroup {
     });
   }
 
-  /** Creates the state that was lost, and that of new partitions. */
-  #createStates(done: (errors: readonly number[]) => void): void {
-    this.#states.restore((restored) => {
-      const missing = this.#states.missing(this.#members.topicNames);
-      this.#states.initialize(missing, (errors) => done([...restored, ...errors]));
+  /**
+   * Restores lost state. This polls, because some losses leave no trace in the metadata, such as a dropped batch. The
+   * search is not queued, so that an unavailable share coordinator delays no operation. The next check repeats a
+   * restoration that has failed.
+   */
+  #checkStates(): void {
+    const { clock } = this.#ports;
+    if (clock.monotonicMs() < this.#stateCheckAtMs) return;
+    this.#stateCheckAtMs = Number.POSITIVE_INFINITY;
+    const scheduleNext = () => {
+      this.#stateCheckAtMs = clock.monotonicMs() + STATE_CHECK_INTERVAL_MS;
+    };
+    this.#states.findLost((lost) => {
+      if (lost.length === 0) return scheduleNext();
+      this.#enqueue((finish) => {
+        if (this.#closedError !== errorCodes.NONE) return finish();
+        this.#states.restore(lost, () => {
+          scheduleNext();
+          finish();
+        });
+      });
     });
   }
 

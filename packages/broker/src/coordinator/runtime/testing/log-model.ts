@@ -101,6 +101,14 @@ export class LogModel {
     if (this.autoCommit) this.commit(partition);
   }
 
+  /** Empties a batch, as `log repair --drop-corrupt` does. */
+  drop(partition: number, index: number): void {
+    this.#partition(partition).batches[index] = {
+      logged: { kind: "records", records: [], producer: null },
+      done: null,
+    };
+  }
+
   /** Removes superseded records and tombstones from the committed batches, which must not be transactional. */
   compact(partition: number): void {
     const { batches, committedCount } = this.#partition(partition);
