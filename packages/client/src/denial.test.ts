@@ -1,4 +1,4 @@
-import { createTopics, errorCodes, fetch, joinGroup, unregisterBroker } from "@chronik/kafka-protocol";
+import { createTopics, errorCodes, fetch, joinGroup, unregisterBroker, updateFeatures } from "@chronik/kafka-protocol";
 import { expect, it } from "vitest";
 import { PLAINTEXT } from "./client-settings.ts";
 import { Cluster } from "./cluster.ts";
@@ -11,6 +11,7 @@ it.each([
   [createTopics, "topic orders", TOPIC_AUTHORIZATION_FAILED, "may not create topic orders"],
   [fetch, { topic: "orders", partition: 2 }, TOPIC_AUTHORIZATION_FAILED, "may not read topic orders"],
   [joinGroup, "group billing", GROUP_AUTHORIZATION_FAILED, "may not read group billing"],
+  [updateFeatures, "the feature level", CLUSTER_AUTHORIZATION_FAILED, "may not alter the cluster"],
   [unregisterBroker, "node 4", CLUSTER_AUTHORIZATION_FAILED, "may not alter the cluster"],
 ])("names the principal, operation and resource: %#", (api, what, errorCode, words) => {
   const messageFor = (settings: object) => {

@@ -36,6 +36,7 @@ const OPERATIONS: Readonly<Record<string, string>> = {
   ShareGroupHeartbeat: "read",
   SyncGroup: "read",
   UnregisterBroker: "alter",
+  UpdateFeatures: "alter",
   WriteTxnMarkers: "alter",
 };
 const DEFAULT_OPERATION = "describe";

@@ -1,9 +1,10 @@
 import { alterConfigs, describeConfigs, errorCodes, incrementalAlterConfigs } from "@chronik/kafka-protocol";
 import { beforeEach, describe, expect, it } from "vitest";
 import { CONFIG_SOURCE } from "../config/describe-configs.ts";
-import type { CommandResult } from "../metadata/command.ts";
+import type { CommandResult, MetadataCommand } from "../metadata/command.ts";
 import { EMPTY_IMAGE } from "../metadata/image.ts";
 import type { ListenerSettings } from "../ports.ts";
+import { inspectNode } from "../testing/index.ts";
 import { SimClient } from "../testing/sim-client.ts";
 import { SimNode } from "../testing/sim-node.ts";
 import { alterNode } from "./alter-node.ts";
@@ -70,6 +71,19 @@ it("appends to lists, and replaces all configurations on request", () => {
   const configs = [{ name: "num.io.threads", value: "4" }];
   client.ask(alterConfigs, { resources: [{ resourceType: BROKER, resourceName: ALL, configs }], validateOnly: false });
   expect(dynamicConfigs(ALL)).toEqual({ "num.io.threads": ["4", CONFIG_SOURCE.dynamicDefaultBroker] });
+});
+
+it("does not let a replacement remove a hold on the feature level that the node has not applied yet", () => {
+  const { metadata } = inspectNode(sim.node)!;
+  const services = { options: { nodeId: 1 }, image: () => metadata.image } as Services;
+  const resource = { resourceType: BROKER, resourceName: ALL, replace: true, changes: [] };
+  alter(ALL, [["num.io.threads", SET, "4"]]);
+  const delayed: MetadataCommand[] = [];
+  alterNode(services, resource, { validateOnly: false, propose: (command) => void delayed.push(command) }, () => {});
+  alter(ALL, [["feature.level.hold", SET, "true"]]);
+  metadata.propose(delayed[0]!, { timeoutMs: 1000 }, () => {});
+  sim.eventually(() => dynamicConfigs(ALL)["num.io.threads"] === undefined);
+  expect(Object.keys(dynamicConfigs(ALL))).toEqual(["feature.level.hold"]);
 });
 
 it("stores an unknown configuration, as Kafka does, and hides its value", () => {

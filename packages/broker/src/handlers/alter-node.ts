@@ -8,7 +8,6 @@ import { isDynamicListenerConfig, LISTENER_PREFIX, listenerSettings } from "../c
 import { nearestName } from "../config/nearest-name.ts";
 import { isSecurityConfig, securityNearMiss } from "../config/security-names.ts";
 import type { AlterNodeConfigs, CommandResult } from "../metadata/command.ts";
-import { HOLD, isHeld } from "../metadata/feature-hold.ts";
 import { LEVELS } from "../metadata/feature-level.ts";
 import { ALL_NODES } from "../metadata/image.ts";
 import { dryRun } from "./dry-run.ts";
@@ -23,20 +22,18 @@ const VALUE_LENGTH_MAX = 32_767;
 /** Changes the dynamic configuration of this node, or the cluster-wide defaults if the resource name is empty. */
 export function alterNode(
   services: Services,
-  { resourceName, changes, replace }: ResourceChanges,
+  resource: ResourceChanges,
   { validateOnly, propose }: { readonly validateOnly: boolean; readonly propose: ProposeInTime },
   done: (result: CommandResult) => void,
 ): void {
   const { nodeId: self } = services.options;
+  const { resourceName, changes, replace } = keepingHold(services, resource);
   if (resourceName !== "" && resourceName !== String(self)) return done(otherNode(self, resourceName));
-  // Dropping the hold would finalize an upgrade, so a replacement that omits it keeps it.
-  const keepsHold =
-    replace && resourceName === "" && isHeld(services.image()) && changes.every(({ name }) => name !== HOLD.name);
   const command: AlterNodeConfigs = {
     kind: "alterNodeConfigs",
     nodeId: resourceName === "" ? ALL_NODES : self,
     replace,
-    changes: (keepsHold ? [...changes, HOLD] : changes).map(({ name, operation, value }) => {
+    changes: changes.map(({ name, operation, value }) => {
       const { type, default: standard } = dynamicNodeConfig(name)?.definition ?? {};
       return { name, operation, value: value ?? "", ...(type === "list" && { listDefault: standard ?? "" }) };
     }),
@@ -50,6 +47,19 @@ export function alterNode(
   if (removes || command.changes.some(({ name }) => isDynamicListenerConfig(name))) {
     checkListeners(services, command, { validateOnly, proceed }, done);
   } else proceed();
+}
+
+/**
+ * Turns a replacement of the cluster-wide defaults into deletions of the omitted ones. A replacement in the log would
+ * also remove a hold on the feature level, even one that this node has not applied yet, and so finalize an upgrade.
+ */
+function keepingHold({ image }: Services, resource: ResourceChanges): ResourceChanges {
+  if (!resource.replace || resource.resourceName !== "") return resource;
+  const kept = new Set([FEATURE_LEVEL_HOLD, ...resource.changes.map(({ name }) => name)]);
+  const deletions = [...(image().nodeConfigs.get(ALL_NODES)?.keys() ?? [])]
+    .filter((name) => !kept.has(name))
+    .map((name) => ({ name, operation: "delete" as const, value: null }));
+  return { ...resource, replace: false, changes: [...resource.changes, ...deletions] };
 }
 
 /** Rejects settings that the listeners cannot use. Setting an unchanged value reloads the files. */

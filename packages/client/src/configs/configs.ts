@@ -1,4 +1,4 @@
-import { describeConfigs, errorCodes, incrementalAlterConfigs } from "@chronik/kafka-protocol";
+import { describeConfigs, errorCodes, incrementalAlterConfigs, updateFeatures } from "@chronik/kafka-protocol";
 import type { Cluster, Destination } from "../cluster.ts";
 import { awaitPropagation } from "../propagation.ts";
 import { unknownTopic } from "../topics/partitions.ts";
@@ -38,6 +38,7 @@ const SOURCES: Readonly<Record<number, ConfigSource>> = {
 };
 const SET = 0;
 const DELETE = 1;
+const HOLD = "feature.level.hold";
 
 /** Returns the name of a resource for messages, such as "topic orders". */
 export function configResourceName(resource: ConfigResource): string {
@@ -79,7 +80,10 @@ export async function changeConfigs(
   const configs = changes.map(({ name, value }) => ({ name, value, configOperation: value === null ? DELETE : SET }));
   const body = { resources: [{ ...encode(resource), configs }], validateOnly };
   const { responses } = await cluster.request(destinationOf(resource), incrementalAlterConfigs, body);
-  cluster.checkResponse(incrementalAlterConfigs, configResourceName(resource), responses[0]!);
+  // Ending the hold on the feature level requires the permission of UpdateFeatures, which a denial must name.
+  const endsHold = resource.type === "cluster" && changes.some(({ name, value }) => name === HOLD && value === null);
+  const api = endsHold ? updateFeatures : incrementalAlterConfigs;
+  cluster.checkResponse(api, configResourceName(resource), responses[0]!);
 }
 
 /** Waits until the result of {@link changeConfigs} is visible to the next {@link readConfigs}. */

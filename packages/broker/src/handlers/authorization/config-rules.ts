@@ -1,4 +1,12 @@
-import { alterConfigs, describeConfigs, errorCodes, incrementalAlterConfigs } from "@chronik/kafka-protocol";
+import {
+  alterConfigs,
+  describeConfigs,
+  errorCodes,
+  incrementalAlterConfigs,
+  type RequestOf,
+} from "@chronik/kafka-protocol";
+import { FEATURE_LEVEL_HOLD } from "../../config/hold-config.ts";
+import { CONFIG_OPERATIONS } from "../../metadata/command.ts";
 import type { ResourceOperation } from "../../ports.ts";
 import type { Rights } from "./rights.ts";
 import { failure, perItem } from "./rule.ts";
@@ -11,6 +19,7 @@ interface ConfigResource {
 /** Kafka's resource types for brokers, broker loggers and client metrics, which need a cluster permission. */
 const OF_CLUSTER: readonly number[] = [4, 8, 16];
 const TOPIC = 2;
+const BROKER = 4;
 const GROUP = 32;
 
 const denied = ({ resourceType, resourceName }: ConfigResource, errorCode: number) => {
@@ -21,8 +30,24 @@ const denied = ({ resourceType, resourceName }: ConfigResource, errorCode: numbe
 export const CONFIG_RULES = [
   perItem(describeConfigs, "resources", "results", { item: errorOf("describeConfigs"), denied }),
   perItem(alterConfigs, "resources", "responses", { item: errorOf("alterConfigs"), denied }),
-  perItem(incrementalAlterConfigs, "resources", "responses", { item: errorOf("alterConfigs"), denied }),
+  perItem(incrementalAlterConfigs, "resources", "responses", { item: incrementalError, denied }),
 ] as const;
+
+/** Removing the hold on the feature level finalizes an upgrade, so it needs the permission of UpdateFeatures. */
+function incrementalError(
+  rights: Rights,
+  resource: RequestOf<typeof incrementalAlterConfigs>["resources"][number],
+): number {
+  const { resourceType, resourceName, configs } = resource;
+  const removals = configs.filter(({ name, configOperation }) => {
+    return name === FEATURE_LEVEL_HOLD && CONFIG_OPERATIONS[configOperation] !== "set";
+  });
+  if (resourceType === BROKER && resourceName === "" && removals.length > 0) {
+    const errorCode = rights.error("alter", "cluster");
+    if (errorCode !== errorCodes.NONE || removals.length === configs.length) return errorCode;
+  }
+  return errorOf("alterConfigs")(rights, resource);
+}
 
 function errorOf(operation: ResourceOperation) {
   return (rights: Rights, { resourceType, resourceName }: ConfigResource): number => {

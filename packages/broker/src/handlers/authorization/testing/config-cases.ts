@@ -13,6 +13,16 @@ const resourceErrors = resources.map((resource, index) => ({
 const withoutConfigs = (operation: string) =>
   ["cluster", "topic secret", "group hidden"].map((on) => `${operation} ${on}`);
 
+const ALL_NODES = { resourceType: 4, resourceName: "" };
+const END_HOLD = { name: "feature.level.hold", configOperation: 1, value: null };
+const changing = (...configs: { name: string; configOperation: number; value: string | null }[]) => ({
+  resources: [{ ...ALL_NODES, configs }],
+});
+const withError = (errorCode: number) => ({ responses: [{ ...ALL_NODES, errorCode }] });
+const allowed = (request: ReturnType<typeof changing>) => {
+  return { request, handled: request, handlerResponse: withError(0), response: withError(0) };
+};
+
 /** Cases for configuration requests. */
 export const CONFIG_CASES: readonly Case[] = [
   ...when(kafka.describeConfigs, {
@@ -28,5 +38,16 @@ export const CONFIG_CASES: readonly Case[] = [
       },
       response: { responses: resourceErrors },
     }),
+  ),
+  ...when(
+    kafka.incrementalAlterConfigs,
+    { denied: ["alter cluster"], request: changing(END_HOLD), response: withError(NO_CLUSTER) },
+    { denied: ["alter cluster"], ...allowed(changing({ ...END_HOLD, configOperation: 0, value: "true" })) },
+    { denied: ["alterConfigs cluster"], ...allowed(changing(END_HOLD)) },
+    {
+      denied: ["alterConfigs cluster"],
+      request: changing(END_HOLD, { name: "log.retention.ms", configOperation: 0, value: "5" }),
+      response: withError(NO_CLUSTER),
+    },
   ),
 ];
