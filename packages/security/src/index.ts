@@ -11,7 +11,7 @@ export { type ListenerSecurity, listenerSecurity } from "./listener-security.ts"
 // Connections between nodes
 export { openPeerSecurity, type PeerSecurity } from "./peers/peer-security.ts";
 export { unprotectedPeerPortWarning } from "./peers/unprotected-peer-port.ts";
-export { placeholderProblem } from "./placeholders.ts";
+export { hasPlaceholder, placeholderProblem, UNRESOLVED_PLACEHOLDER } from "./placeholders.ts";
 export { checkPrefixedSettings, hasKnownPrefix, type NamedListener } from "./prefixed-settings.ts";
 export { parseBootstrapUsers } from "./sasl/bootstrap-users.ts";
 export { toSaslName } from "./sasl/sasl-name.ts";

@@ -1,5 +1,6 @@
-// Follows docs/operations/security.md from top to bottom on three real nodes. Only host names, ports and paths differ
-// from the page. A code block that this script cannot follow is an error, so nothing on the page goes untested.
+// Follows docs/operations/security.md from top to bottom on three real nodes. Only host names, ports, paths and keys
+// differ from the page. A code block that this script cannot follow is an error, so nothing on the page goes untested.
+import { randomBytes } from "node:crypto";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { installCommand } from "./command.mjs";
@@ -64,7 +65,7 @@ async function runBlock(code, expectedOutput, { cluster, project, environment })
 }
 
 async function applyProperties(code, { cluster, project }) {
-  const [instruction, ...lines] = code.trim().split("\n");
+  const [instruction, ...lines] = code.replace("<random-key>", randomBytes(32).toString("base64")).trim().split("\n");
   const clientFile = /^# (\w+\.properties)$/.exec(instruction)?.[1];
   if (clientFile !== undefined) return writeFileSync(join(project, clientFile), cluster.localize(code));
   if (!Object.hasOwn(INSTRUCTIONS, instruction)) throw new Error(`cannot follow the first line of:\n${code}`);

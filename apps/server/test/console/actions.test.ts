@@ -132,6 +132,9 @@ test("a remote user has no actions while a host-specific ACL applies", async () 
     username: "admin",
     password: "admin-secret",
   });
+  // biome-ignore lint/suspicious/noTemplateCurlyInString: the placeholder is the input under test
+  const template = { user: "carol", password: "${ADMIN_PASSWORD}" };
+  expect(await browser.send("POST", "/api/users", template)).toMatchObject(failure(409, "unresolved placeholder"));
   const replacement = { user: "admin", password: "another" };
   expect(await browser.send("POST", "/api/users", replacement)).toMatchObject(failure(409, "already exists"));
   expect(await browser.send("DELETE", "/api/users", { user: "admin" })).toMatchObject(failure(409, "signed in as"));

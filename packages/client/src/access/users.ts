@@ -1,7 +1,13 @@
 import { pbkdf2, randomBytes } from "node:crypto";
 import { promisify } from "node:util";
 import { alterUserScramCredentials, describeUserScramCredentials, type RequestInputOf } from "@chronik/kafka-protocol";
-import { SCRAM_HASHES, SCRAM_ITERATIONS_MIN, type ScramMechanism } from "@chronik/security";
+import {
+  hasPlaceholder,
+  SCRAM_HASHES,
+  SCRAM_ITERATIONS_MIN,
+  type ScramMechanism,
+  UNRESOLVED_PLACEHOLDER,
+} from "@chronik/security";
 import { ClientError } from "../client-error.ts";
 import type { Cluster, Destination } from "../cluster.ts";
 import { awaitPropagation } from "../propagation.ts";
@@ -53,6 +59,9 @@ export async function listUsers(cluster: Cluster, from: Destination = "any"): Pr
 export async function upsertUser(cluster: Cluster, user: string, options: UserPassword): Promise<void> {
   const { password, mechanisms = SCRAM_MECHANISMS, iterations = SCRAM_ITERATIONS.min } = options;
   if (password === "") throw new ClientError("REFUSED", `user ${user}: the password is empty`);
+  // The broker receives only a hash, so it cannot check this.
+  if (hasPlaceholder(password))
+    throw new ClientError("REFUSED", `user ${user}: the password ${UNRESOLVED_PLACEHOLDER}`);
   for (const mechanism of mechanisms) {
     const { name: hash, bytes } = SCRAM_HASHES[mechanism];
     const salt = randomBytes(SALT_BYTES);
