@@ -6,6 +6,8 @@ import {
   type AnyApi,
   apis,
   decodeRequest,
+  deleteRecords,
+  deleteTopics,
   encodeResponse,
   errorCodes,
   saslAuthenticate,
@@ -40,7 +42,7 @@ async function listen(server: Server): Promise<number> {
 }
 
 /** A minimal Kafka server. Responses are empty except for the given fields. */
-function kafka(members: ReadonlyMap<AnyApi, object> = new Map()) {
+function kafka(members: ReadonlyMap<AnyApi, object> = new Map(), ignored: readonly AnyApi[] = []) {
   return (socket: Socket) => {
     const frames = new FrameReader();
     socket.on("error", () => {});
@@ -48,6 +50,7 @@ function kafka(members: ReadonlyMap<AnyApi, object> = new Map()) {
       for (const frame of frames.push(bytes)) {
         const { apiKey, apiVersion: version, correlationId } = decodeRequest(frame);
         const api = apis.get(apiKey)!;
+        if (ignored.includes(api)) continue;
         const apiKeys = [...apis.values()].map((each) => {
           return { apiKey: each.key, minVersion: each.versionMin, maxVersion: each.versionMax };
         });
@@ -69,6 +72,21 @@ async function ask(port: number, settings: Partial<ClientSettings>, host = "loca
     cluster.close();
   }
 }
+
+it("a timeout fails each request on the connection with an error that names its own API", async () => {
+  const port = await listen(createServer(kafka(new Map(), [deleteTopics, deleteRecords])));
+  const cluster = new Cluster([{ host: "localhost", port }], PLAINTEXT);
+  await cluster.describe([]);
+  const results = await Promise.allSettled([
+    cluster.request("any", deleteTopics, {}, { timeoutMs: 50 }),
+    cluster.request("any", deleteRecords, {}),
+  ]);
+  cluster.close();
+  expect(results).toMatchObject([
+    { reason: { code: "TIMED_OUT", message: expect.stringContaining("to DeleteTopics within") } },
+    { reason: { code: "TIMED_OUT", message: expect.stringContaining("to DeleteRecords before") } },
+  ]);
+});
 
 describe("a TLS mismatch between client and broker", () => {
   it("is reported with the setting to change", async () => {

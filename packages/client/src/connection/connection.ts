@@ -24,7 +24,7 @@ const LIFETIME_SHARE = 0.85;
 
 interface PendingRequest {
   readonly onResponse: (frame: Uint8Array) => void;
-  readonly fail: (error: Error) => void;
+  readonly fail: (error: ClientError) => void;
 }
 
 export interface RequestOptions {
@@ -149,10 +149,12 @@ export class Connection {
     const correlationId = ++this.#lastId;
     const request = { api, version, correlationId, clientId: this.#settings.clientId, body: body as never };
     return new Promise((resolve, reject) => {
-      if (this.#end !== null) return reject(this.#end);
+      if (this.#end !== null) return reject(this.#failureOf(api, this.#end));
       const timer = setTimeout(() => {
         const message = `${this.#address} did not respond to ${api.name} within ${timeoutMs / 1000} s`;
-        this.#stop(new ClientError("TIMED_OUT", message));
+        const error = new ClientError("TIMED_OUT", message);
+        reject(error);
+        this.#stop(error);
       }, timeoutMs);
       const settle = () => {
         clearTimeout(timer);
@@ -169,11 +171,18 @@ export class Connection {
         },
         fail: (error) => {
           settle();
-          reject(error);
+          reject(this.#failureOf(api, error));
         },
       });
       this.#socket.write(Buffer.concat(encodeRequest(request)));
     });
+  }
+
+  /** A timeout closes the connection and so fails the other requests, whose errors must not describe that request. */
+  #failureOf(api: AnyApi, end: ClientError): ClientError {
+    if (end.code !== "TIMED_OUT") return end;
+    const message = `${this.#address} did not respond to ${api.name} before another request on the connection timed out`;
+    return new ClientError("TIMED_OUT", message, { cause: end });
   }
 
   #receive(bytes: Uint8Array): void {

@@ -54,6 +54,23 @@ export function failureOf(error: unknown, isAuthenticated: boolean): Failure | n
   return { status: statusOf(code, kafkaCode), body: { error: withPeriod(withoutFlags(message)) } };
 }
 
+/** Like {@link failureOf}, for a request that changes something. A change that was sent cannot be withdrawn. */
+export function failureOfChange(error: unknown, isAuthenticated: boolean): Failure | null {
+  const failure = failureOf(error, isAuthenticated);
+  if (failure === null || !isOutcomeUnknown(error)) return failure;
+  const warning = "The change may still take effect, also much later; check the result before you repeat it.";
+  return { ...failure, body: { ...failure.body, error: `${failure.body.error} ${warning}` } };
+}
+
+function isOutcomeUnknown(error: unknown): boolean {
+  // Any of the attempts may have reached the cluster.
+  if (error instanceof RetryTimeout) return true;
+  if (!(error instanceof ClientError)) return false;
+  const { code, kafkaCode } = error;
+  if (code === "TIMED_OUT" || code === "UNREACHABLE") return true;
+  return kafkaCode === errorCodes.REQUEST_TIMED_OUT || kafkaCode === errorCodes.NOT_ENOUGH_REPLICAS_AFTER_APPEND;
+}
+
 /** Returns whether the broker rejected a request because of an ACL. */
 export function isDenial({ kafkaCode }: ClientError): boolean {
   return kafkaCode !== null && DENIALS.has(kafkaCode);

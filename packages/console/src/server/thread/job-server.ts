@@ -2,7 +2,7 @@ import type { MessagePort } from "node:worker_threads";
 import { Cluster } from "@chronik/client";
 import type { Transport } from "@chronik/schema-registry/serde";
 import { type ApiRequest, StreamedResponse } from "../api/api-request.ts";
-import { failureOf } from "../api/failure.ts";
+import { failureOf, failureOfChange } from "../api/failure.ts";
 import { MinIsr } from "../api/min-isr.ts";
 import { dispatch } from "../api/routes.ts";
 import { Semaphore } from "../api/semaphore.ts";
@@ -114,7 +114,8 @@ class JobServer {
   }
 
   #fail(job: Job, error: unknown): void {
-    const failure = failureOf(error, job.viewer.signIn !== null);
+    const isChange = job.method !== "GET" && !job.url.startsWith("/session");
+    const failure = (isChange ? failureOfChange : failureOf)(error, job.viewer.signIn !== null);
     if (failure !== null) return this.#respond(job, failure.status, failure.body);
     this.#post({ kind: "fault", request: `${job.method} ${job.url.split("?")[0]}`, error: error as Error });
     this.#respond(job, 500, { error: "Internal error. See the node's log for details." });
