@@ -90,6 +90,8 @@ export interface Overview {
 export interface Health {
   /** Null if no node reported it. */
   readonly quorum: { readonly voters: readonly number[]; readonly toleratedFailures: number } | null;
+  /** Whether all nodes that responded know no metadata leader. The overview is then outdated. */
+  readonly isQuorumLost: boolean;
   /** Problems first. A node that could not be checked is a problem of kind `unknown`. */
   readonly findings: readonly {
     readonly kind: string;
@@ -201,6 +203,14 @@ export interface RecordList {
   readonly newer: string;
   /** Number of partitions read. If a topic has very many, only those with the newest records are read. */
   readonly partitionsRead: number;
+  /** What this page omits because it could not be read. */
+  readonly unreadable: readonly Unreadable[];
+}
+
+export interface Unreadable {
+  readonly partition: number;
+  /** The offsets that the leader cannot read from its log, inclusive. Null if the partition is unavailable. */
+  readonly offsets: { readonly first: string; readonly last: string } | null;
 }
 
 /** Records arrived faster than they can be shown, and `count` were omitted. */

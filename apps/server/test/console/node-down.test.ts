@@ -43,10 +43,14 @@ test("lists an offline node and its unavailable partitions, and still reads the 
   expect(body.topics).toMatchObject([{ underReplicated: 0, offline: 1 }]);
   const orders = await browser.get("/api/topics/orders/records");
   expect(orders.body.records).toHaveLength(3);
-  expect((await browser.get("/api/topics/alone/records")).body).toMatchObject({ records: [], partitionsRead: 2 });
   const { partitions } = (await browser.get("/api/topics/alone")).body;
   const offline = partitions.find(({ leader }: { leader: number | null }) => leader === null);
   expect(offline).toMatchObject({ replicas: [3], startOffset: null, endOffset: null });
+  expect((await browser.get("/api/topics/alone/records")).body).toMatchObject({
+    records: [],
+    partitionsRead: 2,
+    unreadable: [{ partition: offline.partition, offsets: null }],
+  });
   const record = { key: null, value: "x", partition: offline.partition };
   expect(await browser.send("POST", "/api/topics/alone/records", record)).toMatchObject({
     status: 503,
@@ -54,4 +58,15 @@ test("lists an offline node and its unavailable partitions, and still reads the 
   });
   expect(await browser.get(`/api/topics/alone/records?partition=${offline.partition}`)).toMatchObject({ status: 503 });
   expect((await browser.send("POST", "/api/topics/alone/records", { key: null, value: "x" })).status).toBe(200);
+});
+
+test("reports a lost quorum, although the metadata still lists a majority as online", async () => {
+  expect((await browser.get("/api/health")).body.isQuorumLost).toBe(false);
+  await kafka.nodes[1]!.stop();
+  await vi.waitFor(async () => {
+    expect((await browser.get("/api/health")).body).toMatchObject({
+      isQuorumLost: true,
+      findings: expect.arrayContaining([expect.objectContaining({ kind: "noQuorum", isProblem: true })]),
+    });
+  }, WAIT);
 });

@@ -22,6 +22,7 @@ export class TestConsole {
   readonly url: string;
   /** The port of the first client listener. */
   readonly port: number;
+  readonly dataDir: string;
   /** The broker's counters. */
   readonly stats: BrokerNode["stats"];
   readonly registry: ChronikNode["schemaRegistry"];
@@ -29,11 +30,12 @@ export class TestConsole {
   readonly #clusters: Cluster[] = [];
 
   private constructor(
-    { url, port, stats, registry }: Pick<TestConsole, "url" | "port" | "stats" | "registry">,
+    { url, port, dataDir, stats, registry }: Pick<TestConsole, "url" | "port" | "dataDir" | "stats" | "registry">,
     stops: readonly (() => void | Promise<void>)[],
   ) {
     this.url = url;
     this.port = port;
+    this.dataDir = dataDir;
     this.stats = stats;
     this.registry = registry;
     this.#stops = stops;
@@ -74,7 +76,7 @@ export class TestConsole {
       timeline,
     });
     const port = Object.values(ports.listeners)[0]!;
-    return new TestConsole({ url: served.url, port, stats: broker!.stats, registry }, [
+    return new TestConsole({ url: served.url, port, dataDir: directory, stats: broker!.stats, registry }, [
       () => served.close(),
       () => node.stop(),
       () => rmSync(directory, { recursive: true }),

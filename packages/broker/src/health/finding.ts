@@ -5,6 +5,7 @@ export const FINDING_KINDS = [
   "failedReplica",
   "lostReplica",
   "missingNodes",
+  "noQuorum",
   "weakQuorum",
   "missingReplicas",
   "outOfSync",

@@ -10,6 +10,7 @@ import { NodeHealth } from "./node-health.ts";
 class Scene {
   readonly cluster = new TestCluster();
   voters: number[];
+  hasLeader = true;
   corruption: StorageFinding[] = [];
   fault: Error | null = null;
   /** The progress of partition 0. The others copy nothing. */
@@ -22,6 +23,7 @@ class Scene {
     image: () => this.cluster.image,
     partitions: () => this.cluster.image.topics.get(TOPIC_ID)?.partitions.map((each) => this.#partition(each)) ?? [],
     voters: () => this.voters,
+    hasLeader: () => this.hasLeader,
     corruption: () => this.corruption,
     clock: { monotonicMs: () => this.nowMs },
     timers: { set: (_delayMs, run) => ({ cancel() {}, id: this.timers.push(run) }) },
@@ -91,6 +93,12 @@ describe("the quorum", () => {
     const scene = Object.assign(new Scene(1, 11, 21, 31), { voters });
     for (const node of [2, 3]) scene.cluster.do(registerNode(node, { machine: 1 }));
     expect(scene.problems).toEqual(problems);
+  });
+
+  it("is lost without a leader, although no node is fenced", () => {
+    const { health } = Object.assign(new Scene(1, 2, 3), { hasLeader: false });
+    const findings = [{ kind: "noQuorum", isProblem: true, isLocal: true }];
+    expect(health.report()).toMatchObject({ toleratedFailures: 0, findings });
   });
 
   it("tolerates fewer failures while a voter is down", () => {

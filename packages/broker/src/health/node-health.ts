@@ -8,7 +8,7 @@ import type { Partition } from "../partition/partition.ts";
 import type { StorageFinding } from "../scrubber/findings.ts";
 import { type Finding, problem } from "./finding.ts";
 import { checkMoves, MoveWatch, type MoveWatchOptions } from "./move-watch.ts";
-import { checkSize, checkVoters, toleratedFailures } from "./quorum-rules.ts";
+import { checkSize, checkVoters, noQuorum, toleratedFailures } from "./quorum-rules.ts";
 import { describeCorruption, describeFault, type LocalNode } from "./storage-rules.ts";
 import { topicRules } from "./topic-rules.ts";
 
@@ -20,6 +20,8 @@ const PARTITIONS_PER_PIECE = 1024;
 export interface NodeHealthOptions extends LocalNode, MoveWatchOptions {
   readonly partitions: () => readonly Partition[];
   readonly voters: () => readonly NodeId[];
+  /** Whether this node knows a leader of the metadata quorum. */
+  readonly hasLeader: () => boolean;
   readonly corruption: () => readonly StorageFinding[];
 }
 
@@ -55,6 +57,8 @@ export class NodeHealth {
   }
 
   get toleratedFailures(): number {
+    // Only a leader can fence a node, so without one the flags are stale.
+    if (!this.#options.hasLeader()) return 0;
     const { nodes } = this.#options.image();
     return toleratedFailures(this.#options.voters(), (node) => nodes.get(node)?.fenced === false);
   }
@@ -63,6 +67,7 @@ export class NodeHealth {
   *findings(): Iterable<Finding | null> {
     const options = this.#options;
     const image = options.image();
+    if (!options.hasLeader()) yield noQuorum(options.self, options.voters());
     for (const finding of options.corruption()) yield describeCorruption(finding, options);
     for (const partition of options.partitions()) {
       if (partition.fault !== null) yield describeFault(partition, partition.fault, options);

@@ -50,6 +50,7 @@ import { LiveConfig } from "../metadata/live-config.ts";
 import { logIgnoredConfigs } from "../metadata/log-ignored-configs.ts";
 import { MetadataLog } from "../metadata/metadata-log.ts";
 import { METADATA_RULES } from "../metadata/metadata-rules.ts";
+import { NO_NODE } from "../metadata/raft-id.ts";
 import { logEarlyAcks, unsyncedReplicas } from "../partition/early-acks.ts";
 import { FormerProducers } from "../partition/former-producers.ts";
 import { IsrProposals } from "../partition/isr-proposals.ts";
@@ -191,6 +192,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
     image: () => metadata.image,
     partitions: () => replicas.all(),
     voters: () => quorum.configuration.voters,
+    hasLeader: () => loop.basicStatus().leader !== NO_NODE,
     corruption: () => scrubber.findings,
   });
   const services = makeServices(

@@ -181,7 +181,7 @@ export class Connection {
   /** A timeout closes the connection and so fails the other requests, whose errors must not describe that request. */
   #failureOf(api: AnyApi, end: ClientError): ClientError {
     if (end.code !== "TIMED_OUT") return end;
-    const message = `${this.#address} did not respond to ${api.name} before another request on the connection timed out`;
+    const message = `${this.#address} did not respond to ${api.name} before another request timed out`;
     return new ClientError("TIMED_OUT", message, { cause: end });
   }
 

@@ -25,6 +25,7 @@ export function listRecords(topic: MockTopic, written: readonly RecordView[], qu
     older: begin === 0 ? null : `older-${begin}`,
     newer: `newer-${end}`,
     partitionsRead: Math.min(topic.partitionCount, 100),
+    unreadable: [],
   };
 }
 

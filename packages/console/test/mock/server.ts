@@ -40,7 +40,7 @@ export class MockServer {
   readonly state: MockState = {
     session: SESSION,
     overview: OVERVIEW,
-    health: { quorum: { voters: [1, 2, 3], toleratedFailures: 1 }, findings: [] },
+    health: { quorum: { voters: [1, 2, 3], toleratedFailures: 1 }, isQuorumLost: false, findings: [] },
     needsToken: false,
     isBroken: false,
     hasTopics: true,

@@ -1,5 +1,5 @@
 import { useCallback, useEffect, useRef, useState } from "preact/hooks";
-import type { RecordList, RecordView } from "../../api.ts";
+import type { RecordList, RecordView, Unreadable } from "../../api.ts";
 import { queryText } from "../address.ts";
 import { ask, asRequestError, type RequestError } from "../request.ts";
 import { filtersOf } from "./start-position.ts";
@@ -15,6 +15,8 @@ export interface Pages {
   readonly scanned: number;
   /** Number of partitions read. Undefined until loaded. */
   readonly partitionsRead: number | undefined;
+  /** What the pages omit because it could not be read. */
+  readonly unreadable: readonly Unreadable[];
   /** Whether a next page or a new query is loading. */
   readonly isLoading: boolean;
   readonly error: RequestError | undefined;
@@ -75,6 +77,7 @@ export function usePages(topic: string, recordQuery: RecordQuery, isBackwards: b
     records: pages.flatMap(({ records }) => (state.isBackwards ? records.toReversed() : records)),
     scanned: pages.reduce((total, { scanned }) => total + scanned, 0),
     partitionsRead: last?.partitionsRead,
+    unreadable: pages.flatMap(({ unreadable }) => unreadable),
     isLoading: state.isLoading || !isCurrent,
     error: state.error,
     more: cursor === null ? null : () => void read(cursor, pages),

@@ -23,6 +23,7 @@ const partitions = (changes: Partial<Overview["partitions"]>) => ({
 
 const health = (...findings: [kind: string, isProblem: boolean][]): Health => ({
   quorum: null,
+  isQuorumLost: false,
   findings: findings.map(([kind, isProblem]) => ({ kind, isProblem, message: kind, advice: "", commands: [] })),
 });
 

@@ -13,7 +13,7 @@ export function currentHealth(last: Health | undefined, failure: Error | undefin
   if (failure === undefined) return last;
   const advice = "the check is repeated automatically";
   const unknown = { kind: "unknown", isProblem: true, message: failure.message, advice, commands: [] };
-  return { quorum: null, findings: [unknown, ...(last?.findings ?? [])] };
+  return { quorum: null, isQuorumLost: last?.isQuorumLost ?? false, findings: [unknown, ...(last?.findings ?? [])] };
 }
 
 /**

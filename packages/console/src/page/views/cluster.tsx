@@ -2,7 +2,7 @@ import type { Health, Overview } from "../../api.ts";
 import type { Timeline } from "../../timeline/timeline.ts";
 import { linkTo } from "../address.ts";
 import { count, counted } from "../format.ts";
-import { useLive } from "../live.ts";
+import { type Live, useLive } from "../live.ts";
 import { Bar, State } from "../parts/bar.tsx";
 import { Empty, Loaded, Stale } from "../parts/notice.tsx";
 import { type Column, Table } from "../parts/table.tsx";
@@ -31,7 +31,7 @@ export function ClusterView() {
   const health = currentHealth(live.data, live.error);
   const timeline = useLive<Timeline>("timeline", TIMELINE_EVERY_MS).data;
   return (
-    <Loaded of={overview}>
+    <Loaded of={health?.isQuorumLost ? withoutController(overview) : overview}>
       {(data) => (
         <div class="cluster">
           <Headline overview={data} health={health} />
@@ -65,6 +65,11 @@ export function ClusterView() {
   );
 }
 
+/** A node that knows no leader names itself as the controller, because Kafka clients need one. */
+function withoutController(overview: Live<Overview>): Live<Overview> {
+  return overview.data === undefined ? overview : { ...overview, data: { ...overview.data, controller: null } };
+}
+
 function Headline({ overview, health }: { overview: Overview; health: Health | undefined }) {
   const { tone, title, description } = headlineOf(overview, health);
   return (
@@ -96,7 +101,11 @@ function Nodes({ overview }: { overview: Overview }) {
     ...(hasRacks
       ? [{ head: "Rack", cell: (node: ClusterNode) => <Untrusted text={node.rack ?? "none"} />, isExtra: true }]
       : []),
-    { head: "State", cell: (node) => <NodeState node={node} />, class: "w-state" },
+    {
+      head: "State",
+      cell: (node) => <NodeState node={node} isCurrent={overview.controller !== null} />,
+      class: "w-state",
+    },
     {
       head: "Leaders",
       cell: (node) => <Bar share={node.leaderCount / total}>{count(node.leaderCount)}</Bar>,
@@ -108,7 +117,9 @@ function Nodes({ overview }: { overview: Overview }) {
   return <Table caption="Nodes" columns={columns} rows={overview.nodes} rowKey={(node) => String(node.nodeId)} />;
 }
 
-function NodeState({ node }: { node: ClusterNode }) {
+function NodeState({ node, isCurrent }: { node: ClusterNode; isCurrent: boolean }) {
+  // Only a controller marks a node as offline.
+  if (!isCurrent && node.state === "online") return <State tone="warn">unknown</State>;
   const { tone, description } = NODE_STATES[node.state];
   return <State tone={tone}>{description}</State>;
 }

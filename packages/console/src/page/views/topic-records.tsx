@@ -13,6 +13,7 @@ import { RecordPanel, recordIdIn } from "../records/panel.tsx";
 import { ProduceButton, ProduceDialog } from "../records/produce.tsx";
 import { filtersOf, isSearching, recordQueryOf, startPositionOf } from "../records/start-position.ts";
 import { Filters, Toolbar } from "../records/toolbar.tsx";
+import { unavailablePartitions, unreadableText } from "../records/unreadable.ts";
 
 interface Props {
   readonly topic: string;
@@ -41,6 +42,7 @@ export function RecordsView({ topic, partitionCount, query }: Props) {
     replaceAddress(path, { ...query, record: undefined, ...changes });
   const linkToRecord = (record: string | undefined) => linkTo(path, { ...query, record });
   const records = useCurrentMarks(topic, [...following.shown, ...pages.records], filters);
+  const availableCount = partitionCount - unavailablePartitions(pages.unreadable).length;
   const chosen = recordIdIn(query.record);
   const close = () => {
     const row = list.current?.querySelector<HTMLElement>("a[aria-current]");
@@ -67,13 +69,18 @@ export function RecordsView({ topic, partitionCount, query }: Props) {
       </div>
       <Filters query={query} change={change} />
       <StatusLine pages={pages} following={following} isSearching={isSearching(query)}>
-        {recordQuery.partition === undefined && (pages.partitionsRead ?? partitionCount) < partitionCount && (
+        {recordQuery.partition === undefined && (pages.partitionsRead ?? partitionCount) < availableCount && (
           <span>
             Showing the {counted(pages.partitionsRead!, "partition")} with the newest records. Select a partition to see
             any other.
           </span>
         )}
       </StatusLine>
+      {pages.unreadable.length > 0 && (
+        <div class="failure" role="alert">
+          <p>{unreadableText(pages.unreadable)}</p>
+        </div>
+      )}
       <div class={chosen === null ? "browser" : "browser has-record"}>
         <div class="list" ref={list}>
           {records.length > 0 && (
@@ -193,6 +200,7 @@ function End({
       </p>
     );
   }
+  if (pages.unreadable.length > 0) return <p class="more muted">No {isEmpty ? "" : "more "}readable records.</p>;
   if (!isEmpty) return <p class="more muted">No more records.</p>;
   if (isFiltered) return <Empty title="No matching records">Try another partition, start position or search.</Empty>;
   if (pages.scanned > 0 && linkToAborted !== null) {

@@ -25,6 +25,8 @@ export async function readHealth({ cluster }: ApiRequest): Promise<Health> {
   const newest = newestReport(reports);
   return {
     quorum: newest === undefined ? null : { voters: newest.voters, toleratedFailures: newest.toleratedFailures },
+    isQuorumLost:
+      reports.length > 0 && reports.every(({ findings }) => findings.some(({ kind }) => kind === "noQuorum")),
     findings: [...findingsOf(reports), ...failures.values()].sort((a, b) => Number(b.isProblem) - Number(a.isProblem)),
   };
 }

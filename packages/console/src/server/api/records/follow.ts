@@ -18,7 +18,7 @@ export async function followTopic(request: ApiRequest, [name]: readonly string[]
     throw new RequestError(400, "following a topic requires a newer cursor, not an older one");
   const matches = filtersIn(query);
   const topic = await describeTopic(cluster, name!);
-  const ranges = await logRanges(cluster, topic, partitionsIn(query, cursor));
+  const { ranges } = await logRanges(cluster, topic, partitionsIn(query, cursor));
   const positions = ranges.map(({ partition, end }) => ({ partition, offset: cursor?.offsets.get(partition) ?? end }));
   const decode = await decoderOf(request);
   const follower = new Follower({ cluster: request.ownCluster(), topic, positions, decode, matches });

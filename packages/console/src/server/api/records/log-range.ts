@@ -13,7 +13,7 @@ export interface LogRange extends LedPartition {
 const PARTITIONS_MAX = 100;
 
 /**
- * Returns the ranges of the partitions to read, omitting those without a leader.
+ * Returns the ranges of the partitions to read, and separately the partitions whose leader is missing or failed.
  *
  * @param wanted Null for all partitions. If there are too many, those with the newest records are chosen.
  * @throws ClientError if none of them has a leader.
@@ -22,7 +22,7 @@ export async function logRanges(
   cluster: Cluster,
   topic: DescribedTopic,
   wanted: readonly number[] | null,
-): Promise<readonly LogRange[]> {
+): Promise<{ readonly ranges: readonly LogRange[]; readonly unavailable: readonly number[] }> {
   const chosen = wanted === null ? topic.partitions : wanted.map((number) => partitionOf(topic, number));
   const candidates = chosen.map(({ partitionIndex, leaderId }) => {
     return { topic: topic.name!, partition: partitionIndex, leaderId };
@@ -36,7 +36,9 @@ export async function logRanges(
     const [start, end] = [starts.get(keyOf(candidate)), ends.get(keyOf(candidate))];
     return start === undefined || end === undefined ? [] : [{ ...candidate, start: start.offset, end: end.offset }];
   });
-  if (ranges.length > 0) return ranges;
+  const isRead = ({ partition }: LedPartition) => ranges.some((range) => range.partition === partition);
+  const unavailable = candidates.filter((each) => each.leaderId < 0 || (together.includes(each) && !isRead(each)));
+  if (ranges.length > 0) return { ranges, unavailable: unavailable.map(({ partition }) => partition) };
   const which = wanted?.length === 1 ? `partition ${wanted[0]}` : "no partition";
   const has = wanted?.length === 1 ? "has no leader" : "has a leader";
   throw new ClientError("NOT_NOW", `${which} of ${topic.name} ${has}; a node may be down`);

@@ -9,6 +9,7 @@ import { viewOf } from "./content.ts";
 import { byPartition, pick } from "./merge.ts";
 import type { ReadOptions, ReadRecords } from "./read-forward.ts";
 import { Scan } from "./scan.ts";
+import type { Gap } from "./unreadable.ts";
 
 /** A partition that is read backward, one span at a time. */
 interface Tail {
@@ -56,6 +57,8 @@ class BackwardReader {
   /** Number of offsets per partition in the next span. */
   #span: number;
   #scanned = 0;
+  readonly #gaps: Gap[] = [];
+  readonly #leaderless: number[] = [];
 
   constructor(ranges: Parameters<typeof readBackward>[0], options: ReadOptions) {
     this.#options = options;
@@ -74,6 +77,8 @@ class BackwardReader {
     return {
       records,
       scanned: this.#scanned,
+      gaps: this.#gaps,
+      leaderless: this.#leaderless,
       offsets: new Map(this.#tails.map(({ partition, low }) => [partition, low])),
     };
   }
@@ -136,6 +141,8 @@ class BackwardReader {
     });
     await scan.run();
     this.#scanned += scan.count;
+    this.#gaps.push(...scan.gaps);
+    this.#leaderless.push(...scan.leaderless);
     for (const [at, tail] of tails.entries()) {
       const { offset, end } = stretches[at]!;
       if (offset >= end) keep(tail, begins[at]!, found.get(tail.partition)!);

@@ -6,6 +6,7 @@ import type { OffsetRange } from "./fetching.ts";
 import { byPartition, pick } from "./merge.ts";
 import { Scan } from "./scan.ts";
 import type { Matches } from "./search.ts";
+import type { Gap } from "./unreadable.ts";
 
 export interface ReadOptions {
   readonly cluster: Cluster;
@@ -22,6 +23,8 @@ export interface ReadRecords {
   readonly scanned: number;
   /** By partition: the offset at which the next page in the same direction continues. */
   readonly offsets: ReadonlyMap<number, number>;
+  readonly gaps: readonly Gap[];
+  readonly leaderless: readonly number[];
 }
 
 /** Returns the oldest records from the given offsets on. */
@@ -51,5 +54,5 @@ export async function readForward(
       return [partition, leftOut === undefined ? offset : Number(leftOut.offset)];
     }),
   );
-  return { records, scanned: scan.count, offsets };
+  return { records, scanned: scan.count, offsets, gaps: scan.gaps, leaderless: scan.leaderless };
 }

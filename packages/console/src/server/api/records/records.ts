@@ -10,6 +10,7 @@ import { type LogRange, logRanges } from "./log-range.ts";
 import { readBackward } from "./read-backward.ts";
 import { readForward } from "./read-forward.ts";
 import { filtersIn } from "./search.ts";
+import { listUnreadable } from "./unreadable.ts";
 
 const LIMIT_DEFAULT = 50;
 const LIMIT_MAX = 200;
@@ -20,6 +21,8 @@ interface ReadPosition {
   readonly direction: Cursor["direction"];
   /** Undefined means the end or the start of the log. */
   readonly offsetOf: (range: LogRange) => number | undefined;
+  /** The partitions in which the position could not be looked up. */
+  readonly failed?: readonly number[];
 }
 
 /** `GET topics/<name>/records` */
@@ -29,8 +32,8 @@ export async function readRecords(request: ApiRequest, [name]: readonly string[]
   const cursor = cursorIn(query);
   const matches = filtersIn(query);
   const partitions = partitionsIn(query, cursor);
-  const ranges = await logRanges(cluster, await describeTopic(cluster, name!), partitions);
-  const { direction, offsetOf } = await positionIn(request, cursor, ranges);
+  const { ranges, unavailable } = await logRanges(cluster, await describeTopic(cluster, name!), partitions);
+  const { direction, offsetOf, failed = [] } = await positionIn(request, cursor, ranges);
   const isBackward = direction === "older";
   const bounds = ranges.map((range) => {
     const { partition, start, end } = range;
@@ -38,7 +41,7 @@ export async function readRecords(request: ApiRequest, [name]: readonly string[]
     return { partition, start, end, offset: Math.min(Math.max(offset, start), end) };
   });
   const decode = await decoderOf(request);
-  const { records, scanned, offsets } = await request.limits.lists.during(() => {
+  const { records, scanned, offsets, gaps, leaderless } = await request.limits.lists.during(() => {
     const untilMs = nodeClock.monotonicMs() + READING_MS_MAX;
     const options = { cluster: request.ownCluster(), topic: name!, limit, decode, matches, untilMs };
     return isBackward ? readBackward(bounds, options) : readForward(bounds, options);
@@ -56,6 +59,7 @@ export async function readRecords(request: ApiRequest, [name]: readonly string[]
     older: older.size === 0 ? null : cursorText("older", older),
     newer: cursorText("newer", high),
     partitionsRead: ranges.length,
+    unreadable: listUnreadable([...unavailable, ...failed, ...leaderless], gaps),
   };
 }
 
@@ -77,6 +81,7 @@ async function positionIn(
   const found = await lookUpOffsets(cluster, ranges, { timestamp });
   return {
     direction: "newer",
+    failed: ranges.filter((range) => !found.has(keyOf(range))).map(({ partition }) => partition),
     offsetOf(range) {
       const first = found.get(keyOf(range))?.offset ?? -1;
       return first < 0 ? range.end : first;

@@ -7,6 +7,7 @@ import { lookUpOffsets } from "../offsets.ts";
 import type { Decode, ReadableRecord } from "./decoder.ts";
 import type { OffsetRange } from "./fetching.ts";
 import { batchesIn, fetchMarked, type MarkedPartition } from "./marked-batches.ts";
+import { findGap, type Gap, isUnreadable } from "./unreadable.ts";
 
 export interface ScanOptions {
   readonly cluster: Cluster;
@@ -43,6 +44,10 @@ export class Scan {
   #emptyResponses = 0;
   /** How many records were read. */
   count = 0;
+  /** The offsets that were skipped because the leader cannot read them. */
+  readonly gaps: Gap[] = [];
+  /** The partitions that were not finished because they have no leader. */
+  readonly leaderless: number[] = [];
 
   constructor(ranges: readonly OffsetRange[], options: ScanOptions) {
     this.#options = options;
@@ -72,6 +77,7 @@ export class Scan {
     if (leader < 0) {
       // The partition may be offline for long, so show the others without it.
       for (const range of ranges) this.#open.delete(range);
+      this.leaderless.push(...ranges.map(({ partition }) => partition));
       return true;
     }
     const { partitions, isThrottled } = await fetchMarked(cluster, leader, ranges, { topic, waitMs: 0 });
@@ -84,6 +90,7 @@ export class Scan {
       if (range === undefined) continue;
       if (LEADER_CHANGED.has(found.errorCode)) isLeaderValid = false;
       else if (found.errorCode === errorCodes.OFFSET_OUT_OF_RANGE) await this.#skipDeleted(range, leader);
+      else if (isUnreadable(found.errorCode)) await this.#skipUnreadable(range, leader);
       else if (found.errorCode !== errorCodes.NONE) {
         throw cluster.responseError(fetch, { topic, partition: range.partition }, found.errorCode);
       } else await this.#take(range, found);
@@ -105,6 +112,15 @@ export class Scan {
       range.offset = Math.max(range.offset, Math.min(nextOffset, range.end));
       if (range.offset >= range.end || this.#isLate) break;
     }
+    if (range.offset >= range.end) this.#open.delete(range);
+  }
+
+  async #skipUnreadable(range: OffsetRange, leader: number): Promise<void> {
+    const gap = await findGap(this.#options.cluster, leader, this.#options.topic, range);
+    this.gaps.push(gap);
+    // An error is no sign that the rest of the range was compacted away.
+    this.#emptyResponses = 0;
+    range.offset = gap.to;
     if (range.offset >= range.end) this.#open.delete(range);
   }
 
