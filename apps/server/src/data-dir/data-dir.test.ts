@@ -92,10 +92,10 @@ describe("meta.properties", () => {
     renewDirectoryId(await open(), { keepsLogs: true });
     expect(readFileSync(file, "utf8")).toMatch(/^chronik\.format\.version=2$/m);
     await release();
-    setFormat(3);
+    setFormat(4);
     await expectError(
       "FOLDER_DAMAGED",
-      /needs a newer version of Chronik \(chronik\.format\.version=3\); .*start the newer one/,
+      /needs a newer version of Chronik \(chronik\.format\.version=4\); .*start the newer one/,
     );
   });
 

@@ -2,7 +2,7 @@ import { closeSync, openSync, readFileSync, writeSync } from "node:fs";
 import { join } from "node:path";
 import { Producer } from "@chronik/client";
 import type { RecordList } from "@chronik/console/api";
-import { expect, onTestFinished, test, vi } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { TestConsole } from "./running-console.ts";
 
 test("lists the records around a corrupt batch, and names its offsets", async () => {
@@ -23,7 +23,7 @@ test("lists the records around a corrupt batch, and names its offsets", async ()
     await producer.flush();
   }
   const segment = join(node.dataDir, "orders-0", "00000000000000000000.log");
-  await vi.waitFor(() => expect(readFileSync(segment).includes("amount=100")).toBe(true), { timeout: 30_000 });
+  await node.checkpoint();
   const file = openSync(segment, "r+");
   writeSync(file, "amount=900", readFileSync(segment).indexOf("amount=100"));
   closeSync(file);

@@ -26,17 +26,20 @@ export class TestConsole {
   /** The broker's counters. */
   readonly stats: BrokerNode["stats"];
   readonly registry: ChronikNode["schemaRegistry"];
+  readonly #broker: BrokerNode;
   readonly #stops: readonly (() => void | Promise<void>)[];
   readonly #clusters: Cluster[] = [];
 
   private constructor(
-    { url, port, dataDir, stats, registry }: Pick<TestConsole, "url" | "port" | "dataDir" | "stats" | "registry">,
+    { url, port, dataDir, registry }: Pick<TestConsole, "url" | "port" | "dataDir" | "registry">,
+    broker: BrokerNode,
     stops: readonly (() => void | Promise<void>)[],
   ) {
     this.url = url;
     this.port = port;
     this.dataDir = dataDir;
-    this.stats = stats;
+    this.stats = broker.stats;
+    this.#broker = broker;
     this.registry = registry;
     this.#stops = stops;
   }
@@ -76,11 +79,16 @@ export class TestConsole {
       timeline,
     });
     const port = Object.values(ports.listeners)[0]!;
-    return new TestConsole({ url: served.url, port, dataDir: directory, stats: broker!.stats, registry }, [
+    return new TestConsole({ url: served.url, port, dataDir: directory, registry }, broker!, [
       () => served.close(),
       () => node.stop(),
       () => rmSync(directory, { recursive: true }),
     ]);
+  }
+
+  /** Writes all records to their segments, and releases their copies in the journal. */
+  checkpoint(): Promise<void> {
+    return new Promise((resolve, reject) => this.#broker.checkpoint((error) => (error ? reject(error) : resolve())));
   }
 
   browser(): Browser {
