@@ -61,8 +61,8 @@ export class KafkaClient {
   }
 
   /** Returns the values of one fetch, or the error code. */
-  async consume(topic: string): Promise<string[] | number> {
-    const partitions = [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 10_000_000 }];
+  async consume(topic: string, fetchOffset = 0): Promise<string[] | number> {
+    const partitions = [{ partition: 0, fetchOffset, partitionMaxBytes: 10_000_000 }];
     const body = { maxWaitMs: 0, minBytes: 0, maxBytes: 10_000_000, topics: [{ topic, partitions }] };
     const { responses } = await this.#ask(fetch, body, 11);
     const found = responses[0]?.partitions[0];

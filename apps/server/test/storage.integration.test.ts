@@ -45,7 +45,7 @@ async function stopNode(node: ChronikProcess): Promise<void> {
   expect(await node.exited()).toBe(0);
 }
 
-it("detects, reports, quarantines and repairs corruption", async () => {
+it("detects, reports and repairs corruption", async () => {
   const client = new KafkaClient(port);
   let node = await startNode();
   await eventually("a leader", () => client.findTopic("orders"));
@@ -75,9 +75,11 @@ it("detects, reports, quarantines and repairs corruption", async () => {
   expect(await ends("log", "verify", "data")).toEqual([1, expect.stringContaining(`CORRUPT: ${place}`)]);
 
   node = await startNode();
-  const outOfService = [errorCodes.NOT_LEADER_OR_FOLLOWER, errorCodes.KAFKA_STORAGE_ERROR];
-  expect(outOfService).toContain(await client.consume("orders"));
-  await node.prints(new RegExp(`partition quarantined: ${segment} is corrupt at byte ${position}`));
+  const left = [0, 1, 2, 3, 4, 5].map((number) => `value ${number}`);
+  await eventually("the partition to have a leader", async () => Array.isArray(await client.consume("orders")));
+  expect(await client.consume("orders")).toEqual(left);
+  expect(await client.consume("orders", 6)).toBe(errorCodes.KAFKA_STORAGE_ERROR);
+  await node.prints(/corrupt records cannot be repaired/);
   await stopNode(node);
 
   const [dry, plan] = await ends("log", "repair", "data", "--partition", "orders-0");
@@ -93,7 +95,6 @@ it("detects, reports, quarantines and repairs corruption", async () => {
   );
 
   node = await startNode();
-  const left = [0, 1, 2, 3, 4, 5].map((number) => `value ${number}`);
   await eventually("the partition to have a leader", async () => Array.isArray(await client.consume("orders")));
   expect(await client.consume("orders")).toEqual(left);
   expect(await client.produce("orders", "new")).toBe(0);
