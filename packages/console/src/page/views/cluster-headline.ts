@@ -8,12 +8,16 @@ export interface Headline {
   readonly description: string;
 }
 
-/** If the latest check failed, the health is unknown. The findings of the last successful check stay visible. */
+/** If the latest check failed, the health is unknown. The results of the last successful check stay visible. */
 export function currentHealth(last: Health | undefined, failure: Error | undefined): Health | undefined {
   if (failure === undefined) return last;
   const advice = "the check is repeated automatically";
   const unknown = { kind: "unknown", isProblem: true, message: failure.message, advice, commands: [] };
-  return { quorum: null, isQuorumLost: last?.isQuorumLost ?? false, findings: [unknown, ...(last?.findings ?? [])] };
+  return {
+    quorum: last?.quorum ?? null,
+    isQuorumLost: last?.isQuorumLost ?? false,
+    findings: [unknown, ...(last?.findings ?? [])],
+  };
 }
 
 /**
@@ -79,7 +83,7 @@ export function headlineOf(
   }
   if (health === undefined) return { tone: "pending", title: "Checking the nodes…", description: "" };
   if (problems.length > 0) {
-    const description = "The visible partitions are in sync, but not all nodes could be checked.";
+    const description = "Not all nodes could be checked.";
     return { tone: "warn", title: "The cluster's health is unknown", description };
   }
   if (topicCount === 0) return { tone: "good", title: "Ready for the first record", description: "" };

@@ -35,7 +35,7 @@ export function ClusterView() {
       {(data) => (
         <div class="cluster">
           <Headline overview={data} health={health} />
-          <Findings findings={health?.findings ?? []} />
+          <Findings findings={live.data?.findings ?? []} />
           <Throughput throughput={data.clusterThroughput} timeline={timeline} />
           {data.topicCount === data.internalTopicCount && (
             <Empty title="No topics yet" command="echo hello | chronik produce greetings">
@@ -75,14 +75,11 @@ function Headline({ overview, health }: { overview: Overview; health: Health | u
   return (
     <div class={`headline ${tone}`}>
       <h1>{title}</h1>
-      <p>
-        {description}{" "}
-        <span class="muted">
-          {counted(overview.nodes.length, "node")},{" "}
-          {counted(overview.topicCount - overview.internalTopicCount, "topic")}
-          {overview.controller === null ? "." : `, node ${overview.controller} is the controller.`}
-          {health?.quorum && ` ${quorumText(health.quorum)}`}
-        </span>
+      <p>{description}</p>
+      <p class="muted">
+        {counted(overview.nodes.length, "node")}, {counted(overview.topicCount - overview.internalTopicCount, "topic")}
+        {overview.controller === null ? "." : `, node ${overview.controller} is the controller.`}
+        {health?.quorum && ` ${quorumText(health.quorum)}`}
       </p>
     </div>
   );
