@@ -169,6 +169,11 @@ export function startFailure(directory: string, error: unknown): unknown {
   );
 }
 
+/** Whether a read failed because of a corrupt batch. The log is still in service. */
+export function isCorruptBatch(error: unknown): boolean {
+  return error instanceof WalError && error.code === "corruptBatch";
+}
+
 /** File systems with checksums report corruption with the last two. */
 const DATA_LOSS = new Set<unknown>(["ENOENT", "EIO", "EBADMSG", "EUCLEAN"]);
 

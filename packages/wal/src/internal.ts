@@ -2,7 +2,7 @@
 export { type AdoptedLog, adoptedLogDirectory, adoptLogs, completeAdoptedLog } from "./adopt/adopt-logs.ts";
 export { SegmentSurvey } from "./adopt/segment-survey.ts";
 export { replaceFile } from "./checkpoint/replace-file.ts";
-export { assert, InvariantError, onViolation, rethrowViolation } from "./errors.ts";
+export { assert, InvariantError, isCorruptBatch, onViolation, rethrowViolation } from "./errors.ts";
 export type { CorruptRange } from "./log/corrupt-ranges.ts";
 export { isLogFileName, segmentFileName } from "./log/kafka-files.ts";
 export type { SegmentState } from "./log/segment-state.ts";

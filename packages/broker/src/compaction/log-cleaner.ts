@@ -1,6 +1,6 @@
 import type { Compression } from "@chronik/kafka-protocol";
 import type { TimerHandle } from "@chronik/wal";
-import { isCorruptBatch } from "../partition/log-failure.ts";
+import { isCorruptBatch } from "@chronik/wal/internal";
 import type { Partition } from "../partition/partition.ts";
 import type { BatchJobRunner, Clock, Logger, Random, Timers } from "../ports.ts";
 import { awaitsCheckpoint, type Dirtiness, dirtinessOf } from "./dirtiness.ts";

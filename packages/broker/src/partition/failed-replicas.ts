@@ -5,7 +5,7 @@ import { byTopic, type CommandResult, type TopicPartitions } from "../metadata/c
 import { NO_LEADER } from "../metadata/image.ts";
 import { partitionId } from "../metadata/partition-id.ts";
 import type { Logger, Timers } from "../ports.ts";
-import type { Partition } from "./partition.ts";
+import { fieldsOf, type Partition } from "./partition.ts";
 
 /** Maximum number of replicas per proposal. */
 const REPORT_BATCH_MAX = 1000;
@@ -207,8 +207,4 @@ export class FailedReplicas {
       reason: error.message,
     });
   }
-}
-
-function fieldsOf({ topic, key }: Partition): { topic: string; partition: number } {
-  return { topic, partition: key.partition };
 }

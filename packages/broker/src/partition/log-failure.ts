@@ -5,11 +5,6 @@ export function isTransient(error: Error): boolean {
   return error instanceof WalError && (error.retriable || error.code === "offsetOutOfRange");
 }
 
-/** Whether a read has met a corrupt batch. The log is in service, and its repair has been started. */
-export function isCorruptBatch(error: unknown): boolean {
-  return error instanceof WalError && error.code === "corruptBatch";
-}
-
 /**
  * Whether the log was closed or failed together with the journal. The node is then stopping, so nothing is reported.
  */

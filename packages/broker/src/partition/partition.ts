@@ -510,3 +510,8 @@ export class Partition {
 
   readonly #incarnationOf = (node: NodeId): number | undefined => this.#host.liveIncarnation(node);
 }
+
+/** Returns the fields that identify a partition in a log message. */
+export function fieldsOf({ topic, key }: Partition): { topic: string; partition: number } {
+  return { topic, partition: key.partition };
+}

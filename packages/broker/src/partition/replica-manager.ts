@@ -10,7 +10,7 @@ import {
   type TimerHandle,
   type ToFollower,
 } from "@chronik/wal";
-import { PartitionMap } from "@chronik/wal/internal";
+import { isCorruptBatch, PartitionMap } from "@chronik/wal/internal";
 import { connectionIncarnation } from "../cluster/quorum/incarnation.ts";
 import { NO_LIMIT } from "../config/config-definition.ts";
 import type { DeprecatedReplicaStartOptions } from "../deprecated-options.ts";
@@ -24,7 +24,7 @@ import { FailedReplicas } from "./failed-replicas.ts";
 import { FormerProducers } from "./former-producers.ts";
 import { countIsrChange } from "./isr-counts.ts";
 import { LargeArrivals } from "./large-arrivals.ts";
-import { endsWithNode, isCorruptBatch } from "./log-failure.ts";
+import { endsWithNode } from "./log-failure.ts";
 import { Partition } from "./partition.ts";
 import type { PartitionHost, ReplicaFailure } from "./partition-host.ts";
 import type { LeadershipListener, ReplicaManagerOptions } from "./replica-manager-options.ts";

@@ -1,13 +1,13 @@
 /** The peer request with which a replica fetches intact copies of its corrupt batches. Any replica may respond. */
+
 import { Codec, int32, int64, uuid } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
 import { OffsetOutOfRangeError, type PartitionKey, type PartitionLog, WalError } from "@chronik/wal";
-import { type LogCorruption, rethrowViolation } from "@chronik/wal/internal";
+import { isCorruptBatch, type LogCorruption, rethrowViolation } from "@chronik/wal/internal";
 import { decoded } from "../cluster/quorum/decoded.ts";
 import { KINDS } from "../cluster/quorum/peer-requests.ts";
 import { concat, sendTransfer, TransferReceiver } from "../cluster/quorum/peer-transfers.ts";
 import { kafkaBatchFraming } from "../partition/batch-framing.ts";
-import { isCorruptBatch } from "../partition/log-failure.ts";
 import type { Partition } from "../partition/partition.ts";
 import type { ReplicaManager } from "../partition/replica-manager.ts";
 import type { Address, BrokerPorts } from "../ports.ts";

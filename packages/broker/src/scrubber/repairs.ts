@@ -8,7 +8,7 @@ import { NO_LEADER, type PartitionImage } from "../metadata/image.ts";
 import type { Metadata } from "../metadata/ports.ts";
 import { isUnproven } from "../partition/isr-membership.ts";
 import { OrderedWork } from "../partition/ordered-work.ts";
-import type { Partition } from "../partition/partition.ts";
+import { fieldsOf, type Partition } from "../partition/partition.ts";
 import type { ReplicaManager } from "../partition/replica-manager.ts";
 import type { Address, Logger, PeerNetwork, Timers } from "../ports.ts";
 import type { BatchCopies } from "./batch-copies.ts";
@@ -61,7 +61,7 @@ interface Repair {
 
 /**
  * The only place that decides what happens to a log with corrupt batches, whether a client, a follower, compaction or
- * the scrubber has found them (ADR 47). The log stays in service, and the first of these steps that is possible is taken:
+ * the scrubber has found them (ADR 47). The log stays in service, and the first possible step is taken:
  *
  * 1. Overwrite the batches with copies from other replicas, or else from the journal. This needs no disk space and
  *    does not change the ISR.
@@ -277,7 +277,7 @@ export class Repairs {
     });
   }
 
-  /** Makes `source` the leader and removes this replica from the ISR, unless the partition has changed since `checked`. */
+  /** Makes `source` the leader and removes this replica from the ISR, if the partition is unchanged since `checked`. */
   #leaveIsr(
     repair: Repair,
     { partitionEpoch }: PartitionImage,
@@ -354,8 +354,4 @@ export class Repairs {
   #imageOf({ key }: Partition): PartitionImage | undefined {
     return this.#options.metadata.image.topics.get(key.topicId)?.partitions[key.partition];
   }
-}
-
-export function fieldsOf({ topic, key }: Partition): { topic: string; partition: number } {
-  return { topic, partition: key.partition };
 }

@@ -1,7 +1,9 @@
 /** The peer request with which a corrupt replica asks another to verify its log. It is repeated until that is done. */
-import { Codec, int8, int32, ProtocolError, uuid } from "@chronik/kafka-protocol";
+
+import { Codec, int8, int32, uuid } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
 import type { PartitionKey } from "@chronik/wal";
+import { decoded } from "../cluster/quorum/decoded.ts";
 import { asPeerRequest, KINDS } from "../cluster/quorum/peer-requests.ts";
 
 export interface VerifyRequest extends PartitionKey {
@@ -39,13 +41,4 @@ export function encodeVerifyResponse(response: VerifyResponse): Uint8Array {
 /** A malformed response counts as `unusable`. */
 export function decodeVerifyResponse(bytes: Uint8Array): VerifyResponse {
   return decoded(() => RESPONSES[responseCodec.decode(bytes, VERSION).state]) ?? "unusable";
-}
-
-function decoded<Value>(decode: () => Value): Value | undefined {
-  try {
-    return decode();
-  } catch (error) {
-    if (error instanceof ProtocolError) return undefined;
-    throw error;
-  }
 }

@@ -3,6 +3,7 @@
  * old end. A consumer group and a share group return now and then. Each must resume exactly at the first record that
  * has changed since its last visit: later, it skips a new record, and earlier, it was rewound without a reason.
  */
+
 import { kafkaBatchFraming as framing } from "@chronik/broker";
 import { inspectWal } from "@chronik/wal/inspect";
 import { planTruncation, truncateLog } from "@chronik/wal/repair";
@@ -11,6 +12,7 @@ import { ReturningGroups } from "../client/returning-groups.ts";
 import { runSteps, type Steps } from "../client/steps.ts";
 import { demand, SHARE_STATE_TOPIC } from "../invariants/index.ts";
 import { between } from "./between.ts";
+import { DATA_DIR } from "./bit-rot.ts";
 import type { ClusterView } from "./cluster-view.ts";
 import type { Accident } from "./fault-plan.ts";
 import type { Knobs } from "./plan.ts";
@@ -27,7 +29,6 @@ interface Context {
   readonly knobs: Knobs;
 }
 
-const DATA_DIR = "/data";
 /** The accident is skipped if earlier faults keep the cluster unhealthy for this long. */
 const HEALTHY_MS_MAX = 5000;
 /** Time that a share worker gets for a few records. */

@@ -1,5 +1,6 @@
 import { type DirectoryOption, directoryOf } from "../directory-option.ts";
 import { CorruptionError } from "../errors.ts";
+import { sizeOf } from "../journal/file-size.ts";
 import {
   alignedToSector,
   CONTROL_CLOSE,
@@ -196,13 +197,4 @@ function roleOf(number: number, scan: JournalScan | null): JournalFileRole {
   if (scan.tornFiles.includes(number)) return "torn";
   // This includes files created during the scan, which are also empty.
   return "ready";
-}
-
-function sizeOf(disk: Disk, path: string): number {
-  const file = disk.open(path, "read");
-  try {
-    return file.size();
-  } finally {
-    file.close();
-  }
 }

@@ -7,6 +7,8 @@ import type { BatchInfo, LoadedPart, ReadRange } from "./types.ts";
 
 const NOTHING = new Uint8Array(0);
 
+type ReadStart = Pick<ReadRange, "offset" | "staysOnline">;
+
 interface Access {
   readonly files: LogFiles;
   readonly epochAt: (offset: number) => number;
@@ -76,36 +78,32 @@ export class LogReader {
   }
 
   /** Runs a read. See `ReadRange.staysOnline` for what corruption does to the log. */
-  #onSegments<Result>(
-    { offset, staysOnline }: Pick<ReadRange, "offset" | "staysOnline">,
-    read: (segments: SegmentStore) => Result,
-  ): Result {
-    const { onFiles, corruptRead } = this.#access;
-    const result = onFiles(({ segments }) => {
+  #onSegments<Result>(range: ReadStart, read: (segments: SegmentStore) => Result): Result {
+    const result = this.#access.onFiles(({ segments }) => {
       try {
         return read(segments);
       } catch (cause) {
-        if (!(staysOnline ?? corruptRead !== undefined)) throw cause;
-        const fault = faultOf(cause, this.#log);
-        const isCorrupt = fault instanceof CorruptionError;
-        const segment = isCorrupt ? segments.segmentIn(fault.file) : segments.segmentOf(offset);
-        if (segment === undefined || !(isCorrupt || (staysOnline === true && isDataLoss(cause)))) throw cause;
-        const location = {
-          file: segment.file.path,
-          position: isCorrupt ? fault.position : segment.positionBefore(offset),
-        };
-        const error = new CorruptionError(
-          "corruptBatch",
-          location,
-          isCorrupt ? fault.reason : (cause as Error).message,
-        );
-        const isInside = offset >= segment.baseOffset && offset < segment.endOffset;
-        corruptRead?.(this.#log, { offset: isInside ? offset : segment.baseOffset, position: location.position });
-        return error;
+        return this.#reportCorruption(cause, segments, range);
       }
     });
     if (result instanceof CorruptionError) throw result;
     return result;
+  }
+
+  /** Reports a failed read that leaves the log in service, and returns the reader's error. Rethrows any other. */
+  #reportCorruption(cause: unknown, segments: SegmentStore, { offset, staysOnline }: ReadStart): CorruptionError {
+    const { corruptRead } = this.#access;
+    if (!(staysOnline ?? corruptRead !== undefined)) throw cause;
+    const fault = faultOf(cause, this.#log);
+    const isCorrupt = fault instanceof CorruptionError;
+    const segment = isCorrupt ? segments.segmentIn(fault.file) : segments.segmentOf(offset);
+    if (segment === undefined || !(isCorrupt || (staysOnline === true && isDataLoss(cause)))) throw cause;
+    const position = isCorrupt ? fault.position : segment.positionBefore(offset);
+    const reason = isCorrupt ? fault.reason : (cause as Error).message;
+    const error = new CorruptionError("corruptBatch", { file: segment.file.path, position }, reason);
+    const isInside = offset >= segment.baseOffset && offset < segment.endOffset;
+    corruptRead?.(this.#log, { offset: isInside ? offset : segment.baseOffset, position });
+    return error;
   }
 
   /** Applies defaults to the range. Returns null if the segments have nothing to read in it. */

@@ -1,4 +1,5 @@
 import type { StoredLog } from "../inspect/wal-directory.ts";
+import { sizeOf } from "../journal/file-size.ts";
 import type { CorruptRange } from "../log/corrupt-ranges.ts";
 import { segmentFileName } from "../log/kafka-files.ts";
 import { LeaderEpochs } from "../log/leader-epochs.ts";
@@ -9,7 +10,7 @@ import type { BatchFrame, BatchFraming, Disk } from "../ports.ts";
 import { frameAt, nextIntactBatch, type ScanPosition, type SearchedSegment } from "../scrub/next-batch.ts";
 import { type Scan, ScanReader, verdictOf } from "../scrub/scan.ts";
 import { openSalvaging } from "./open-salvaging.ts";
-import { isEndLost, sizeOf } from "./plan-truncation.ts";
+import { isEndLost } from "./plan-truncation.ts";
 
 const STEP_BYTES = 1024 * 1024;
 

@@ -1,5 +1,6 @@
 import { inspectLog, type LogFinding, type TruncationPoint } from "../inspect/log.ts";
 import type { StoredLog } from "../inspect/wal-directory.ts";
+import { sizeOf } from "../journal/file-size.ts";
 import { segmentFileName } from "../log/kafka-files.ts";
 import type { SegmentState } from "../log/segment-state.ts";
 import type { BatchFraming, Disk } from "../ports.ts";
@@ -130,13 +131,4 @@ function lostParts(disk: Disk, log: StoredLog, place: TruncationPoint): LostPart
     if (sizeBytes > 0) parts.push({ file, position, sizeBytes });
   }
   return parts;
-}
-
-export function sizeOf(disk: Disk, path: string): number {
-  const file = disk.open(path, "read");
-  try {
-    return file.size();
-  } finally {
-    file.close();
-  }
 }

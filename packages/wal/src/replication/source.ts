@@ -1,4 +1,4 @@
-import { WalError } from "../errors.ts";
+import { isCorruptBatch } from "../errors.ts";
 import type { BatchFraming, TimerHandle, Timers } from "../ports.ts";
 import { BatchReader, type BatchRun } from "./batch-reader.ts";
 import { CatchUpPace } from "./catch-up-pace.ts";
@@ -357,8 +357,7 @@ export class ReplicationSource {
   #readFailed(key: PartitionKey, error: Error): void {
     const { topicId, partition } = key;
     // A corrupt batch stops only the followers that need it.
-    const isLocal = error instanceof WalError && error.code === "corruptBatch";
-    for (const subscription of isLocal ? [] : this.#followersOf(key)) this.#end(subscription, "logError");
+    if (!isCorruptBatch(error)) for (const subscription of this.#followersOf(key)) this.#end(subscription, "logError");
     this.#host.readFailed({ topicId, partition }, error);
   }
 

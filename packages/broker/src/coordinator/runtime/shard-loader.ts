@@ -1,6 +1,5 @@
 import { errorCodes } from "@chronik/kafka-protocol";
-import { rethrowViolation } from "@chronik/wal/internal";
-import { isCorruptBatch } from "../../partition/log-failure.ts";
+import { isCorruptBatch, rethrowViolation } from "@chronik/wal/internal";
 import type { Logger, Timers } from "../../ports.ts";
 import type { CoordinatorKind, CoordinatorShard } from "./coordinator-kind.ts";
 import { LOAD_RETRY_MS, REPAIR_WAIT_MS } from "./limits.ts";
