@@ -120,7 +120,7 @@ test("credentials that expire cannot start a session", async () => {
   }
 });
 
-test("a user who signs in again and again replaces only that user's sessions", async () => {
+test("a user who authenticates repeatedly replaces only that user's sessions", async () => {
   const [admin, first] = [await signIn(ADMIN), await signIn(DAVE)];
   for (let count = 0; count < SESSIONS_MAX; count++) await signIn(DAVE);
   expect((await first.get("/api/topics")).status).toBe(401);
@@ -128,14 +128,14 @@ test("a user who signs in again and again replaces only that user's sessions", a
   await signIn(ADMIN);
 });
 
-test("a user who holds all request slots keeps nobody else out", async () => {
+test("a user who holds all request slots does not block other users", async () => {
   const dave = await signIn(DAVE);
   for (let count = 0; count < REQUESTS_MAX; count++) await beginRequest("GET", "/api/topics", { cookie: dave.cookie });
   expect((await dave.get("/api/topics")).status).toBe(503);
   expect((await (await signIn(ADMIN)).get("/api/topics")).status).toBe(200);
 });
 
-test("unfinished and failing sign-ins keep nobody else out", async () => {
+test("unfinished and failing authentications do not block other users", async () => {
   const browser = node.browser();
   const headers = { "x-chronik-console": (await browser.open()).csrfToken, cookie: browser.cookie };
   const stalled = await Promise.all(

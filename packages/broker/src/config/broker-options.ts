@@ -62,7 +62,7 @@ export interface LogCleanerOptions {
 
 /** Background verification of the stored data. */
 export interface ScrubberOptions {
-  /** Maximum read rate. With 0, the node only repairs the corruption that reads find, and helps others to repair theirs. */
+  /** Maximum read rate. With 0, the node only repairs corruption that reads find, and serves copies to others. */
   readonly bytesPerSecond: number;
   /** Pause between two passes over all data. */
   readonly intervalMs: number;

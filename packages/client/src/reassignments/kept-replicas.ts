@@ -16,8 +16,8 @@ const ADVICE =
   "the advice there, or keep other replicas";
 
 /**
- * Returns an error, by partition key, for each move that only removes replicas and keeps a corrupt or failed one. A move
- * that adds a replica is safe, because it completes only when that replica has a verified copy.
+ * Returns an error, by partition key, for each move that only removes replicas and keeps a corrupt or failed one. A
+ * move that adds a replica is safe, because it completes only when that replica has a verified copy.
  */
 export async function findUnsafeRemovals(
   cluster: Cluster,

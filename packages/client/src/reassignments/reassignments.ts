@@ -36,7 +36,7 @@ export async function cancelReassignments(
   return outcomes.filter(({ error }) => error?.kafkaCode !== errorCodes.NO_REASSIGNMENT_IN_PROGRESS);
 }
 
-/** Describes what canceling the moves does to their in-sync replicas. A move that corruption stalls stays cancelable. */
+/** Describes how canceling the moves affects their in-sync replicas. A move that corruption stalls stays cancelable. */
 async function reversalsOf(cluster: Cluster, moves: readonly Reassignment[]): Promise<Reassignment[]> {
   if (moves.length === 0) return [];
   const { topics } = await withRetries(() => cluster.describe([...new Set(moves.map(({ topic }) => topic))]));

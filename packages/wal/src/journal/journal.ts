@@ -213,8 +213,8 @@ export class Journal {
   /**
    * Gets rid of a corrupt file without reading it. For the scrubber; not a stable API.
    *
-   * @param supersede Makes the effects of all frames so far durable elsewhere, and releases them. If the corrupt file is
-   * the active one, or with `startsFile`, its first frame starts a new file, unless the journal has just used up its
+   * @param supersede Makes the effects of all frames so far durable elsewhere, and releases them. If the corrupt file
+   * is the active one, or with `startsFile`, its first frame starts a new file, unless the journal has just used up its
    * spare files.
    * @param done Called once the released files are durably gone. The corrupt file remains if it was not released.
    */

@@ -90,7 +90,7 @@ export function truncateLog(init: TruncationInit, plan: TruncationPlan): void {
   removeTruncatedData(disk, plan);
 }
 
-/** Returns the log's entry in the checkpoint, and a function that durably replaces it. Throws as {@link truncateLog}. */
+/** Returns the log's checkpoint entry, and a function that durably replaces it. Throws as {@link truncateLog}. */
 export function checkpointAtRest(
   init: TruncationInit,
   log: StoredLog,
