@@ -7,6 +7,7 @@ import { ChronikProcess, eventually, findBasePort } from "./chronik-process.ts";
 
 let cwd: string;
 let chronik: ChronikProcess | undefined;
+let start: () => Promise<void>;
 let kafka: Kafka;
 let bootstrapServer: string;
 const consumers: Consumer[] = [];
@@ -15,8 +16,11 @@ beforeEach(async () => {
   cwd = mkdtempSync(join(tmpdir(), "chronik-transactions-"));
   const base = await findBasePort();
   const ports = ["--port", `${base}`, "--raft-port", `${base + 100}`, "--admin-port", `${base + 200}`];
-  chronik = new ChronikProcess(["start", ...ports, "--data", join(cwd, "data")], { cwd });
-  await chronik.prints("startup 7/7");
+  start = async () => {
+    chronik = new ChronikProcess(["start", ...ports, "--data", join(cwd, "data")], { cwd });
+    await chronik.prints("startup 7/7");
+  };
+  await start();
   bootstrapServer = `127.0.0.1:${base}`;
   kafka = new Kafka({ brokers: [bootstrapServer], logLevel: logLevel.NOTHING });
 });
@@ -133,4 +137,31 @@ it("`chronik consume` reports partitions with records in an open transaction", a
   await eventually("the end of the transaction", async () => (await read()).stderr === "");
   expect(await read()).toEqual({ stdout: "undecided\n", stderr: "" });
   await producer.disconnect();
+});
+
+it("aborted records stay aborted if a repair truncates their marker", async () => {
+  const producer = await transactionalProducer("repaired");
+  const transact = async (value: string, end: "commit" | "abort") => {
+    const transaction = await producer.transaction();
+    await transaction.send({ topic: "t", messages: [{ value }] });
+    await transaction[end]();
+  };
+  // These share a producer epoch, so a coordinator that has restarted cannot tell them apart.
+  await transact("first", "commit");
+  await transact("aborted", "abort");
+  await transact("lost", "commit");
+  chronik!.signal("SIGTERM");
+  expect(await chronik!.exited()).toBe(0);
+  const repair = new ChronikProcess(["log", "repair", "data", "--partition", "t-0", "--to", "3", "--yes"], { cwd });
+  expect([await repair.exited(), repair.stdout]).toEqual([0, expect.stringContaining("loses its abort marker")]);
+  await start();
+  await producer.disconnect();
+  const next = await transactionalProducer("repaired");
+  const transaction = await next.transaction();
+  await transaction.send({ topic: "t", messages: [{ value: "next" }] });
+  await transaction.commit();
+  await next.disconnect();
+  const values = await consume("t", { readUncommitted: false });
+  await eventually("the last record", async () => values.includes("next"));
+  expect(values).toEqual(["first", "next"]);
 });

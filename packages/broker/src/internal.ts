@@ -14,6 +14,7 @@ export { SUBJECT_PREFIX } from "./handlers/authorization/acls.ts";
 export { checkVoters, toleratedFailures } from "./health/quorum-rules.ts";
 export { LEADER_EPOCH_GAP } from "./inspect/advance-counters.ts";
 export { DroppedBatches, type RestoredMarker } from "./inspect/dropped-batches.ts";
+export { type TruncatedTransaction, TruncatedTransactions } from "./inspect/truncated-transactions.ts";
 export { SAFE_VOTER_COUNT } from "./metadata/cluster-size.ts";
 export { howToUnprotect } from "./metadata/deletion-protection.ts";
 export { FEATURE_LEVEL } from "./metadata/feature-level.ts";
@@ -32,6 +33,7 @@ export {
   writeMetaProperties,
 } from "./nodejs/directory-identity.ts";
 export { SocketConnection } from "./nodejs/socket-connection.ts";
+export { addLostMarkers, readLostMarkers } from "./partition/lost-markers.ts";
 export { restoreRetained } from "./partition/retained-restore.ts";
 export { THROTTLE_MARKER } from "./partition/throttle/marker.ts";
 export { ConnectionPace } from "./session/quotas/connection-pace.ts";

@@ -3,6 +3,7 @@ export const FINDING_KINDS = [
   "corruptJournal",
   "corruptReplica",
   "failedReplica",
+  "hangingTransaction",
   "lostReplica",
   "missingNodes",
   "noQuorum",

@@ -25,7 +25,8 @@ class Scene {
     voters: () => this.voters,
     hasLeader: () => this.hasLeader,
     corruption: () => this.corruption,
-    clock: { monotonicMs: () => this.nowMs },
+    transactionTimeoutMsMax: 900_000,
+    clock: { monotonicMs: () => this.nowMs, nowMs: () => this.nowMs },
     timers: { set: (_delayMs, run) => ({ cancel() {}, id: this.timers.push(run) }) },
   });
 
@@ -55,7 +56,7 @@ class Scene {
   #partition(image: PartitionImage): Partition {
     const key = { topicId: TOPIC_ID, partition: image.partition };
     const state = { image, fault: this.fault, followerEndOffset: () => (key.partition === 0 ? this.copiedOffset : 0) };
-    return { key, topic: "orders", leadingEpoch: 0, ...state } as unknown as Partition;
+    return { key, topic: "orders", leadingEpoch: 0, hangingTransactions: () => [], ...state } as unknown as Partition;
   }
 }
 

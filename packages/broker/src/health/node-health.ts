@@ -5,12 +5,14 @@
 import type { NodeId } from "@chronik/raft-core";
 import type { ImageDelta } from "../metadata/delta.ts";
 import type { Partition } from "../partition/partition.ts";
+import type { Clock } from "../ports.ts";
 import type { StorageFinding } from "../scrubber/findings.ts";
 import { type Finding, problem } from "./finding.ts";
 import { checkMoves, MoveWatch, type MoveWatchOptions } from "./move-watch.ts";
 import { checkSize, checkVoters, noQuorum, toleratedFailures } from "./quorum-rules.ts";
 import { describeCorruption, describeFault, type LocalNode } from "./storage-rules.ts";
 import { topicRules } from "./topic-rules.ts";
+import { checkTransactions } from "./transaction-rules.ts";
 
 /** Bounds a report to about 100 KB. */
 const FINDINGS_PER_KIND_MAX = 10;
@@ -22,6 +24,9 @@ export interface NodeHealthOptions extends LocalNode, MoveWatchOptions {
   readonly voters: () => readonly NodeId[];
   /** Whether this node knows a leader of the metadata quorum. */
   readonly hasLeader: () => boolean;
+  /** `transaction.max.timeout.ms` */
+  readonly transactionTimeoutMsMax: number;
+  readonly clock: Clock;
   readonly corruption: () => readonly StorageFinding[];
 }
 
@@ -69,7 +74,9 @@ export class NodeHealth {
     const image = options.image();
     if (!options.hasLeader()) yield noQuorum(options.self, options.voters());
     for (const finding of options.corruption()) yield describeCorruption(finding, options);
+    const limits = { nowMs: options.clock.nowMs(), timeoutMsMax: options.transactionTimeoutMsMax };
     for (const partition of options.partitions()) {
+      yield* checkTransactions(partition, limits);
       if (partition.fault !== null) yield describeFault(partition, partition.fault, options);
     }
     yield* this.#moves.check();

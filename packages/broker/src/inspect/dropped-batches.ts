@@ -11,10 +11,7 @@ import type { EpochStart, StateSnapshot } from "@chronik/wal";
 import type { CorruptRange } from "@chronik/wal/internal";
 import { concat } from "../cluster/quorum/peer-transfers.ts";
 import { emptyBatch } from "../partition/batch-framing.ts";
-import { ProducerStates } from "../partition/producer-state.ts";
-
-/** Every transaction marker has this size. */
-const MARKER_BYTES = 78;
+import { mayHoldMarker, SnapshotOutcomes } from "./snapshot-outcomes.ts";
 
 /** The last intact batch of a transaction whose marker has not been seen yet. */
 interface Unended {
@@ -41,8 +38,7 @@ export interface RestoredMarker {
  */
 export class DroppedBatches {
   readonly #epochs: readonly EpochStart[];
-  readonly #snapshot = new ProducerStates();
-  #snapshotEndOffset = -1;
+  readonly #snapshot: SnapshotOutcomes;
   /** By producer, according to the snapshot. */
   readonly #producerEpochs: ReadonlyMap<number, number>;
   /** The largest timestamp of the intact batches so far. */
@@ -56,12 +52,9 @@ export class DroppedBatches {
   /** @param snapshots The log's producer snapshots, newest first. */
   constructor(epochs: readonly EpochStart[], snapshots: Iterable<StateSnapshot>) {
     this.#epochs = epochs;
-    for (const snapshot of snapshots) {
-      if (!this.#snapshot.restore(snapshot)) continue;
-      this.#snapshotEndOffset = snapshot.endOffset;
-      break;
-    }
-    this.#producerEpochs = new Map(this.#snapshot.active().map((each) => [each.producerId, each.producerEpoch]));
+    this.#snapshot = new SnapshotOutcomes(snapshots);
+    const active = this.#snapshot.producers.active();
+    this.#producerEpochs = new Map(active.map((each) => [each.producerId, each.producerEpoch]));
   }
 
   /** Must be called for every intact batch of the log, in order. */
@@ -70,7 +63,7 @@ export class DroppedBatches {
       this.#timestamp = Math.max(this.#timestamp, header.maxTimestamp);
       if (!isTransactionalBatch(header.attributes) || header.recordsCount === 0) continue;
       const previous = this.#unended.get(header.producerId);
-      const next = isControlBatch(header.attributes) ? null : { header, end: this.#endOf(header), ranges: [] };
+      const next = isControlBatch(header.attributes) ? null : { header, end: this.#snapshot.endOf(header), ranges: [] };
       const end = next === null ? decodeEndTxnMarker(decodeRecords(bytes)[0]!)?.result : next.end;
       // Two committed transactions in a row can share the second marker.
       if (previous?.end === "commit" && end !== "commit") this.#commits.push(previous);
@@ -81,16 +74,16 @@ export class DroppedBatches {
 
   /** Must be called for every corrupt range, in order with {@link batch}. */
   corrupt(range: CorruptRange): void {
-    // One offset is one batch.
-    if (range.endOffset - range.offset === 1 && range.endPosition - range.position > MARKER_BYTES) return;
+    if (!mayHoldMarker(range)) return;
     for (const [producerId, unended] of this.#unended) {
       const { end } = unended;
       if (end === "commit") unended.ranges.push(range);
-      else if (end === null && range.endOffset > this.#snapshotEndOffset) this.#undecided.add(producerId);
+      else if (end === null && range.endOffset > this.#snapshot.endOffset) this.#undecided.add(producerId);
     }
     // Also if no record of the transaction remains: fetches still list it, and a consumer then skips the producer's
     // records until it reads an abort marker.
-    for (const { producerId, lastOffset } of this.#snapshot.transactions.aborted(range.offset, range.endOffset)) {
+    const { transactions } = this.#snapshot.producers;
+    for (const { producerId, lastOffset } of transactions.aborted(range.offset, range.endOffset)) {
       if (lastOffset >= range.endOffset) continue;
       const unended = this.#unended.get(producerId);
       if (unended?.end === "commit") this.#commits.push(unended);
@@ -132,14 +125,6 @@ export class DroppedBatches {
       return encodeEndTxnMarker({ ...marker, coordinatorEpoch: 0, baseOffset, partitionLeaderEpoch: leaderEpoch });
     });
     return concat(batches);
-  }
-
-  #endOf({ producerId, baseOffset }: BatchHeader): Unended["end"] {
-    const { transactions } = this.#snapshot;
-    const openSince = transactions.openSince(producerId) ?? this.#snapshotEndOffset;
-    if (baseOffset >= openSince) return null;
-    const aborted = transactions.aborted(baseOffset, baseOffset + 1).find((one) => one.producerId === producerId);
-    return aborted?.lastOffset ?? "commit";
   }
 
   #restore(

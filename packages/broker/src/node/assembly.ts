@@ -193,6 +193,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
     partitions: () => replicas.all(),
     voters: () => quorum.configuration.voters,
     hasLeader: () => loop.basicStatus().leader !== NO_NODE,
+    transactionTimeoutMsMax: options.transactions.timeoutMsMax,
     corruption: () => scrubber.findings,
   });
   const services = makeServices(

@@ -11,6 +11,7 @@ import { PeerTransactionHandler } from "../coordinator/delivery/peer-transaction
 import type { AddPartitions, TransactionOutcomes } from "../coordinator/delivery/ports.ts";
 import type { Services } from "../handlers/services.ts";
 import { LEVELS } from "../metadata/feature-level.ts";
+import { readLostMarkers } from "../partition/lost-markers.ts";
 import type { Address } from "../ports.ts";
 
 /** Connects transaction coordinators with the partitions that they write to, on this node and others. */
@@ -55,6 +56,7 @@ export function linkTransactions(
   const outcomes: TransactionOutcomes = { outcomeOf: (at, query) => linked().transactions.outcomeOf(at, query) };
   const recovery = new MarkerRecovery({
     ...{ timers, logger, local: partitions },
+    lostMarkers: readLostMarkers(ports.disk, options.dataFolder),
     outcomes: new OutcomeLookup({ self, image, local: outcomes, peers }),
   });
   replicas.addLeadershipListener({

@@ -17,6 +17,13 @@ export interface OpenTransaction {
   readonly start: LogPosition;
 }
 
+/** An open transaction that its coordinator may never end. */
+export interface HangingTransaction {
+  readonly producerId: number;
+  readonly startOffset: number;
+  readonly cause: "unknownOutcome" | "idle";
+}
+
 /** How a transaction ended. It is `unknown` if the coordinator cannot prove any of the other values. */
 export type TransactionOutcome = "commit" | "abort" | "ongoing" | "unknown";
 
@@ -62,6 +69,15 @@ export class InDoubtTransactions {
     });
   }
 
+  /** Lists the producers whose transaction is still open although it is unknown whether it has ended. */
+  undecided(): number[] {
+    const { image, replica } = this.#partition;
+    const endOffset = image.unclean?.last?.endOffset ?? 0;
+    return Array.from(this.#outcomes).flatMap(([producerId, outcome]) =>
+      outcome === "unknown" && (replica.openSince(producerId) ?? endOffset) < endOffset ? [producerId] : [],
+    );
+  }
+
   resolve(producerId: number, outcome: TransactionOutcome): void {
     this.#outcomes.set(producerId, outcome);
   }
@@ -73,7 +89,7 @@ export class InDoubtTransactions {
 }
 
 /** Returns the leader epoch of the record at the offset, or -1 if the record has been deleted. */
-function leaderEpochAt(replica: ReplicaState, offset: number): number {
+export function leaderEpochAt(replica: ReplicaState, offset: number): number {
   if (offset < replica.logStartOffset) return -1;
   let epoch = replica.lastEpoch;
   for (;;) {

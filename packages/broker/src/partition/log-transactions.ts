@@ -54,6 +54,11 @@ export class LogTransactions {
     return this.#open.get(producerId);
   }
 
+  /** The producers that have an open transaction. */
+  get openProducers(): Iterable<number> {
+    return this.#open.keys();
+  }
+
   /** Records a transactional write, which opens a transaction if the producer has none. */
   written(producerId: number, offset: number): void {
     if (this.#open.has(producerId)) return;

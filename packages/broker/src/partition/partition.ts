@@ -9,7 +9,12 @@ import { NO_LEADER, type PartitionImage } from "../metadata/image.ts";
 import { TopicTraffic } from "../metrics/topic-traffic.ts";
 import { type AppendWait, AppendWaiters } from "./append-waiters.ts";
 import { type FetchWaiter, FetchWaiters } from "./fetch-waiters.ts";
-import { InDoubtTransactions, type OpenTransaction, type TransactionOutcome } from "./in-doubt-transactions.ts";
+import {
+  type HangingTransaction,
+  InDoubtTransactions,
+  type OpenTransaction,
+  type TransactionOutcome,
+} from "./in-doubt-transactions.ts";
 import { InSyncReplicas } from "./in-sync-replicas.ts";
 import { IsrMembership, isUnproven, type Leadership } from "./isr-membership.ts";
 import { isTransient } from "./log-failure.ts";
@@ -278,6 +283,20 @@ export class Partition {
   /** Lists the transactions for which {@link isInDoubt} is true. Returns null if the log cannot be read now. */
   inDoubtTransactions(): readonly OpenTransaction[] | null {
     return this.#read(() => this.#inDoubt.list());
+  }
+
+  /** Lists the open transactions whose outcome is unknown, or whose producer has not written since that time. */
+  hangingTransactions(idleSinceMs: number): readonly HangingTransaction[] {
+    if (this.#leadership === null) return [];
+    const { replica } = this;
+    const list = (): HangingTransaction[] => {
+      const undecided = this.#inDoubt.undecided();
+      return Array.from(new Set([...undecided, ...replica.idleInTransaction(idleSinceMs)]), (producerId) => {
+        const cause = undecided.includes(producerId) ? "unknownOutcome" : "idle";
+        return { producerId, startOffset: replica.openSince(producerId)!, cause };
+      });
+    };
+    return this.#read(list) ?? [];
   }
 
   /** Records the outcome of an in-doubt transaction. If it has ended, the caller must write the marker. */

@@ -172,6 +172,15 @@ describe("ProducerStates", () => {
     expect([left(2999), left(3000), left(3999)]).toEqual([[3], [3], []]);
   });
 
+  it("trusts the timestamp of an open transaction only if it was loaded at startup", () => {
+    const states = withBatches({ maxTimestamp: 1, isTransactional: true });
+    expect(states.idleInTransaction(9000)).toEqual([]);
+    states.forgetIdle({ nowMs: 5000, idleMsMax: 1000 });
+    expect([5000, 5001].map((sinceMs) => states.idleInTransaction(sinceMs).length)).toEqual([0, 1]);
+    states.loaded();
+    expect([1, 2].map((sinceMs) => states.idleInTransaction(sinceMs).length)).toEqual([0, 1]);
+  });
+
   it("does not forget a producer that writes old records", () => {
     const states = withBatches({ maxTimestamp: 1 });
     for (let nowMs = 10_000, baseSequence = 10; nowMs < 15_000; nowMs += 500, baseSequence += 10) {

@@ -214,6 +214,17 @@ export class ProducerStates {
     }
   }
 
+  /**
+   * Lists the producers that have an open transaction, but have not written since that time. Clients choose the
+   * timestamps, so those count only for writes before the startup.
+   */
+  idleInTransaction(sinceMs: number): number[] {
+    return Array.from(this.transactions.openProducers).filter((producerId) => {
+      const { seenMs, lastTimestamp } = this.#producers.get(producerId)!;
+      return seenMs !== null && (Number.isFinite(seenMs) ? seenMs : lastTimestamp) < sinceMs;
+    });
+  }
+
   /** Yields each producer's next sequence after its batches below the offset. */
   *nextSequences(endOffset: number): Generator<{ readonly producerId: number } & NextSequence> {
     for (const [producerId, { epoch: producerEpoch, batches }] of this.#producers) {

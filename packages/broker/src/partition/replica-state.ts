@@ -170,6 +170,11 @@ export class ReplicaState implements ReplicaLog, DerivedState {
     this.#producers.transactions.committed(highWatermark);
   }
 
+  /** See {@link ProducerStates.idleInTransaction}. Returns nothing while the producer state must be rebuilt. */
+  idleInTransaction(sinceMs: number): readonly number[] {
+    return this.#producersStale ? [] : this.#producers.idleInTransaction(sinceMs);
+  }
+
   /** See {@link ProducerStates.forgetIdle}. */
   forgetIdleProducers(limits: { readonly nowMs: number; readonly idleMsMax: number }): void {
     this.#producers.forgetIdle(limits);

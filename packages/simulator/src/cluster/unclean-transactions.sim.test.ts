@@ -4,6 +4,7 @@ import {
   alterPartitionReassignments,
   createTopics,
   decodeRecords,
+  describeLogDirs,
   electLeaders,
   errorCodes,
   fetch,
@@ -107,7 +108,13 @@ function setup(transactionVersion: number, fragile: string) {
     world.cluster.machine(producer.coordinator()).kill();
     settle();
   };
-  return { producer, loseWrites, committedValues, stableOffset, transact, killCoordinator };
+  /** Returns the commands that the partition's leader suggests for its hanging transactions. */
+  const hanging = () => {
+    const { health } = client.ask(client.leader(TOPIC, 0)!, describeLogDirs, { topics: [], includeHealth: true })!;
+    const findings = health!.findings.filter(({ kind }) => kind === "hangingTransaction");
+    return findings.map(({ commands }) => commands[0]!.args.join(" "));
+  };
+  return { producer, loseWrites, committedValues, stableOffset, transact, killCoordinator, hanging };
 }
 
 const VERSIONS = [2, 1].slice(0, runs(2));
@@ -178,15 +185,16 @@ describe.each(VERSIONS)("with transaction.version %i, after an unclean election"
   });
 });
 
-it("leaves a transaction open if transactions that share its epoch ended differently", () => {
-  const { producer, loseWrites, committedValues, transact, killCoordinator } = setup(1, TOPIC);
+it("leaves a transaction open, and reports it, if transactions that share its epoch ended differently", () => {
+  const { producer, loseWrites, committedValues, transact, killCoordinator, hanging } = setup(1, TOPIC);
   producer.send(TOPIC, "committed");
   loseWrites(() => {
     producer.end("commit");
     transact("lost", "abort");
   }, killCoordinator);
   expect(committedValues()).toEqual([]);
+  expect(hanging()).toEqual(["transactions abort --topic orders --partition 0 --start-offset 0"]);
   producer.init();
   transact("next", "commit");
-  expect(committedValues()).toEqual(["committed", "next"]);
+  expect([committedValues(), hanging()]).toEqual([["committed", "next"], []]);
 });

@@ -1,8 +1,10 @@
 import { copyFileSync, readdirSync, readFileSync, rmSync, statSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { readLostMarkers } from "@chronik/broker/internal";
 import { AdoptedProducers } from "@chronik/broker/recovery";
 import { encodeBatch, encodeEndTxnMarker, isControlBatch, readBatches } from "@chronik/kafka-protocol";
 import type { PartitionLog } from "@chronik/wal";
+import { nodeDisk } from "@chronik/wal/node";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { RecordedOutput, StorageDirectory } from "../../../test/storage-directory.ts";
 import { type LogRepairFlags, repairLog } from "./log-repair.ts";
@@ -108,7 +110,7 @@ describe("log repair --drop-corrupt", () => {
   });
 });
 
-describe("log repair --drop-corrupt, with transactions", () => {
+describe("log repair with transactions", () => {
   /** One producer's data batches, commits and aborts, from offset 10 on. */
   const HISTORY = "dcdadcddad";
 
@@ -183,6 +185,37 @@ describe("log repair --drop-corrupt, with transactions", () => {
       expect(await outcomes()).toBe(offsets.includes(14) ? "caao" : "ccaao");
     },
   );
+
+  const truncate = (flags = {}) => repairLog(data.path, { partition: "orders-0", yes: true, ...flags }, output);
+  const saved = () => readLostMarkers(nodeDisk, data.path).map(({ offset, result }) => `${offset} ${result}`);
+
+  it.each([
+    [[11], true, ["10 commit"]],
+    [[13], true, ["12 abort"]],
+    [[17], true, ["16 abort"]],
+    [[17], false, ["16 abort"]],
+    [[14], true, []],
+  ])("saves the results that a truncation at %j removes (snapshot: %s)", async (offsets, hasSnapshot, expected) => {
+    await setup(offsets, { hasSnapshot });
+    expect([await truncate(), saved()]).toEqual([0, expected]);
+  });
+
+  it("keeps a saved result through a second truncation", async () => {
+    await setup([]);
+    await truncate({ to: 18 });
+    output.lines.length = 0;
+    await truncate({ to: 17 });
+    expect([saved(), output.text]).toEqual([["16 abort"], expect.stringContaining("loses its abort marker")]);
+  });
+
+  it("does not take a later marker for one that is corrupt", async () => {
+    await setup([13], { hasSnapshot: false });
+    await truncate();
+    expect([saved(), output.text]).toEqual([
+      [],
+      expect.stringContaining("producer 7 at offset 12 may lose its marker"),
+    ]);
+  });
 
   it("rejects a drop that may include a marker whose result is unknown", async () => {
     await setup([13], { hasSnapshot: false });

@@ -5,9 +5,9 @@ import { DroppedBatches, type RestoredMarker } from "@chronik/broker/internal";
 import { storedReplicas } from "@chronik/broker/recovery";
 import type { Output } from "@chronik/cli";
 import { counted } from "@chronik/common";
-import { type DropPlan, dropBatches, planDrop, type Scan, storedSnapshots } from "@chronik/wal/internal";
+import { type DropPlan, dropBatches, planDrop, storedSnapshots } from "@chronik/wal/internal";
 import { nodeDisk } from "@chronik/wal/node";
-import { findLog, openAndClose, RepairRejectedError } from "./repaired-log.ts";
+import { findLog, finished, openAndClose, RepairRejectedError } from "./repaired-log.ts";
 
 /** What the loss of a batch can do to the state that is stored in an internal topic. */
 const INTERNAL_RISKS: ReadonlyMap<string, string> = new Map([
@@ -169,12 +169,4 @@ function requireSpace(directory: string, { segments }: DropPlan): void {
     `the repair rewrites a segment and needs ${neededBytes} bytes of free space in ${directory}, but only ` +
       `${usableBytes} are free. Nothing was changed; free some space and run it again`,
   );
-}
-
-async function finished<Result>(scan: Scan<Result>): Promise<Result> {
-  for (;;) {
-    const next = scan.next();
-    if (next.done) return next.value;
-    await new Promise<void>((resolve) => next.value.run(resolve));
-  }
 }

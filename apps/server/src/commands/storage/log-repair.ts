@@ -16,6 +16,7 @@ import { backUpTruncatedData, planTruncation, type TruncationPlan, truncateLog }
 import { withDeprecatedFields } from "../../deprecated.ts";
 import { dropCorrupt } from "./log-drop.ts";
 import { listRetained, restoreLog } from "./log-restore.ts";
+import { findTruncatedTransactions, printTransactions, saveResults } from "./log-transactions.ts";
 import { findLog, openAndClose, RepairRejectedError } from "./repaired-log.ts";
 import { lockDirectory, requireMeta } from "./stopped-node.ts";
 
@@ -100,6 +101,7 @@ async function runRepair(
     return "sound";
   }
   printPlan(plan, flags, output);
+  printTransactions(await findTruncatedTransactions(directory, plan), output);
   const leaders = possibleLeaders(directory, nodeId, plan, output);
   if (leaders.includes(nodeId) && !(flags.yes && flags.acceptLoss)) {
     return quarantineInstead(directory, { nodeId, leaders, plan }, flags, output);
@@ -242,11 +244,6 @@ function printPlan(
     '  Everything from that offset on is removed, and new records reuse the offsets. The bytes are kept in the "damaged" ' +
       "directory.",
   );
-  output.line(
-    "  If this removes the marker of a transaction whose records remain, the producer's next commit or abort may " +
-      "apply to them, so aborted records can be delivered. --drop-corrupt keeps the markers. Otherwise, run " +
-      "chronik transactions list --open before you restart transactional producers.",
-  );
   if (flags.to === undefined && !isEndLost && lostIntactBatches > 0) {
     output.line("  To lose only the corrupt batches, add --drop-corrupt.");
   }
@@ -263,6 +260,7 @@ async function execute(directory: string, flags: LogRepairFlags, output: Output)
     await lockOutEarlierReleases(directory);
     output.line("Earlier versions reject this directory until this version has started and stopped the node once.");
   }
+  await saveResults(directory, plan, await findTruncatedTransactions(directory, plan));
   truncateLog(init, plan);
   await openAndClose(directory);
   const after = inspectWal(nodeDisk, directory, kafkaBatchFraming).logs.find(({ folder: own }) => own === log.folder);

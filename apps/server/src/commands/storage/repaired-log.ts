@@ -3,6 +3,7 @@ import { kafkaBatchFraming } from "@chronik/broker";
 import { nodeClock } from "@chronik/common";
 import { Wal, type WalError } from "@chronik/wal";
 import type { StoredLog } from "@chronik/wal/inspect";
+import type { Scan } from "@chronik/wal/internal";
 import { nodeDisk, nodeTimers } from "@chronik/wal/node";
 import { findLogs } from "./directories.ts";
 
@@ -47,4 +48,13 @@ export function openAndClose(
       (error: unknown) => close(() => reject(error)),
     );
   });
+}
+
+/** Runs a scan to its end. */
+export async function finished<Result>(scan: Scan<Result>): Promise<Result> {
+  for (;;) {
+    const next = scan.next();
+    if (next.done) return next.value;
+    await new Promise<void>((resolve) => next.value.run(resolve));
+  }
 }

@@ -339,7 +339,6 @@ describe("log repair", () => {
     const before = readFileSync(join(data.path, "checkpoint"));
     expect(await repair()).toBe(0);
     expect(output.lines).toContain("  LOST: 7 offsets (3 to 9), 700 bytes, including 6 intact batches.");
-    expect(output.text).toMatch(/aborted records can be delivered\. --drop-corrupt keeps the markers/);
     expect(output.lines.at(-1)).toBe("Dry run: nothing was changed. Add --yes to truncate the log.");
     expect(readFileSync(join(data.path, "checkpoint"))).toEqual(before);
     expect(existsSync(join(data.path, "damaged"))).toBe(false);

@@ -1,5 +1,6 @@
 import { errorCodes } from "@chronik/kafka-protocol";
-import type { OpenTransaction, TransactionOutcome } from "../../partition/in-doubt-transactions.ts";
+import { leaderEpochAt, type OpenTransaction, type TransactionOutcome } from "../../partition/in-doubt-transactions.ts";
+import type { LostMarker } from "../../partition/lost-markers.ts";
 import type { Partition } from "../../partition/partition.ts";
 import type { Logger, Timers } from "../../ports.ts";
 import type { OutcomeLookup } from "./outcome-lookup.ts";
@@ -13,12 +14,15 @@ export interface MarkerRecoveryOptions {
   readonly timers: Timers;
   readonly logger: Logger;
   readonly outcomes: Pick<OutcomeLookup, "find">;
+  /** The results that repairs of this node's logs have saved. */
+  readonly lostMarkers: readonly LostMarker[];
   readonly local: EndTransaction;
 }
 
 /**
  * Rewrites the transaction markers that a partition lost in an unclean election. The leader asks the coordinators about
- * each transaction that was open at the election, and retries until all are resolved or its leadership ends.
+ * each transaction that was open at the election, unless a repair has saved its result. It retries until all are
+ * resolved or its leadership ends.
  */
 export class MarkerRecovery {
   readonly #options: MarkerRecoveryOptions;
@@ -55,6 +59,11 @@ export class MarkerRecovery {
           describe(partition, transaction),
         );
       }
+      const saved = this.#options.lostMarkers.find((marker) => ends(marker, partition, transaction));
+      if (saved !== undefined) {
+        this.#resolve(partition, transaction, saved.result, finished);
+        continue;
+      }
       const { producerId, producerEpoch, start } = transaction;
       outcomes.find({ topic: partition.topic, ...partition.key, producerId, producerEpoch, start }, (outcome) => {
         if (outcome === null || partition.leadingEpoch !== leaderEpoch) finished();
@@ -89,6 +98,13 @@ export class MarkerRecovery {
       done();
     });
   }
+}
+
+/** A producer's batch belongs to its open transaction if that began at or before the batch. */
+function ends(marker: LostMarker, { key, replica }: Partition, { producerId, start }: OpenTransaction): boolean {
+  if (marker.topicId !== key.topicId || marker.partition !== key.partition) return false;
+  if (marker.producerId !== producerId || marker.offset < start.offset) return false;
+  return marker.offset < replica.logEndOffset && leaderEpochAt(replica, marker.offset) === marker.leaderEpoch;
 }
 
 function describe({ topic, key }: Partition, { producerId, producerEpoch, start }: OpenTransaction) {

@@ -1,0 +1,31 @@
+/** The rule for transactions that no coordinator will end. */
+import type { Partition } from "../partition/partition.ts";
+import { command, type Finding, problem } from "./finding.ts";
+
+/** How long after the longest timeout a coordinator may need to abort a transaction. Kafka allows the same. */
+const ABORT_DELAY_MS = 5 * 60_000;
+
+/** Reports the transactions that block a partition which this node leads. */
+export function* checkTransactions(
+  partition: Pick<Partition, "topic" | "key" | "hangingTransactions">,
+  { nowMs, timeoutMsMax }: { readonly nowMs: number; readonly timeoutMsMax: number },
+): Iterable<Finding> {
+  const { topic, key } = partition;
+  const hanging = partition.hangingTransactions(nowMs - timeoutMsMax - ABORT_DELAY_MS);
+  for (const { producerId, startOffset, cause } of hanging) {
+    const state = cause === "idle" ? "has outlasted every transaction timeout" : "may have lost its marker";
+    yield problem("hangingTransaction", {
+      isLocal: true,
+      topic,
+      message:
+        `the transaction of producer ${producerId} at offset ${startOffset} of ${topic}-${key.partition} ${state}, ` +
+        "and blocks read_committed consumers",
+      advice:
+        "keep its producer stopped, because its next commit or abort also applies to these records. If the " +
+        "application has committed them, save them with a read_uncommitted consumer. Then abort the transaction",
+      commands: [
+        command("transactions", "abort", "--topic", topic, "--partition", key.partition, "--start-offset", startOffset),
+      ],
+    });
+  }
+}

@@ -1,0 +1,58 @@
+/*
+ * The results of transactions whose markers `chronik log repair` has truncated. A coordinator that has restarted may
+ * not know them, and the repair cannot append the markers itself: other replicas may have different records at those
+ * offsets in the same leader epoch.
+ *
+ * The file has one line per transaction. An offset and a leader epoch identify a batch for good, so a line never
+ * becomes wrong, and none is removed.
+ */
+import type { Disk, PartitionKey } from "@chronik/wal";
+import { replaceFile } from "@chronik/wal/internal";
+import type { LogPosition } from "./in-doubt-transactions.ts";
+
+const FILE = "lost-markers";
+const LINES = /^([0-9a-f]{32}) (\d+) (\d+) (\d+) (\d+) (commit|abort)\n/gm;
+
+/** The position is that of a batch of the transaction. */
+export interface LostMarker extends PartitionKey, LogPosition {
+  readonly producerId: number;
+  readonly result: "commit" | "abort";
+}
+
+/** Skips malformed lines. Throws the disk's error. */
+export function readLostMarkers(disk: Disk, dataDir: string): LostMarker[] {
+  return Array.from(readText(disk, dataDir).matchAll(LINES), ([, topicId, ...fields]) => {
+    const [partition, producerId, offset, leaderEpoch] = fields.map(Number) as [number, number, number, number];
+    const result = fields[4] as LostMarker["result"];
+    return { topicId: topicId!, partition, producerId, offset, leaderEpoch, result };
+  });
+}
+
+/** Adds to the file atomically. The caller must sync the directory. */
+export function addLostMarkers(
+  disk: Disk,
+  dataDir: string,
+  markers: readonly LostMarker[],
+  done: (error: Error | null) => void,
+): void {
+  const lines = [...readLostMarkers(disk, dataDir), ...markers].map(
+    ({ topicId, partition, producerId, offset, leaderEpoch, result }) =>
+      `${topicId} ${partition} ${producerId} ${offset} ${leaderEpoch} ${result}\n`,
+  );
+  const bytes = Uint8Array.from([...new Set(lines)].join(""), (character) => character.charCodeAt(0));
+  const to = `${dataDir}/${FILE}`;
+  replaceFile(disk, { through: `${to}.tmp`, to, ready: false }, bytes, done);
+}
+
+function readText(disk: Disk, dataDir: string): string {
+  const path = `${dataDir}/${FILE}`;
+  if (!disk.exists(path)) return "";
+  const file = disk.open(path, "read");
+  try {
+    const bytes = new Uint8Array(file.size());
+    file.read(bytes, 0);
+    return Array.from(bytes, (byte) => String.fromCharCode(byte)).join("");
+  } finally {
+    file.close();
+  }
+}
