@@ -6,7 +6,8 @@ import { inspectWal } from "../inspect/wal-directory.ts";
 import { dropBatches } from "./drop-batches.ts";
 import { planDrop } from "./plan-drop.ts";
 
-test("a drop loses only the batches on an unreadable block", () => {
+/** Plans a drop for twelve batches, of which some are on an unreadable block. */
+function setup() {
   const fixture = new WalFixture({ options: { log: { segmentBytesMax: 100_000 } } });
   const { disk } = fixture;
   const log = fixture.create();
@@ -22,9 +23,25 @@ test("a drop loses only the batches on an unreadable block", () => {
   for (; !next.done; next = scan.next()) next.value.run(() => {});
   // Bytes 4096 to 8191 belong to the batches 4 to 8, of 1000 bytes each.
   expect(next.value.segments.flatMap(({ ranges }) => ranges)).toMatchObject([{ offset: 4, endOffset: 9 }]);
-  dropBatches({ disk, directory: WAL_DIRECTORY, framing }, next.value, ({ offset, endOffset }) => {
-    return emptyBatch({ baseOffset: offset, lastOffset: endOffset - 1, leaderEpoch: 1 });
-  });
+  const plan = next.value;
+  const drop = () =>
+    dropBatches({ disk, directory: WAL_DIRECTORY, framing }, plan, ({ offset, endOffset }) => {
+      return emptyBatch({ baseOffset: offset, lastOffset: endOffset - 1, leaderEpoch: 1 });
+    });
+  return { fixture, lift, drop };
+}
+
+test("a drop changes nothing if a block that was intact becomes unreadable", () => {
+  const { fixture, drop } = setup();
+  const before = fixture.disk.contents(fixture.file(segmentFile(0)));
+  fixture.disk.plant({ on: "read", path: segmentFile(0), position: 100, code: "EIO" });
+  expect(drop).toThrow(/EIO/);
+  expect(fixture.disk.contents(fixture.file(segmentFile(0)))).toEqual(before);
+});
+
+test("a drop loses only the batches on an unreadable block", () => {
+  const { fixture, lift, drop } = setup();
+  drop();
   lift();
   fixture.open();
   expect(fixture.offsets(fixture.log())).toEqual([0, 1, 2, 3, 4, 9, 10, 11]);

@@ -23,12 +23,14 @@ const COPY_BYTES = 1024 * 1024;
 export function dropBatches(init: TruncationInit, plan: DropPlan, fill: (range: CorruptRange) => Uint8Array): string[] {
   const { disk } = init;
   const { entry, replace } = checkpointAtRest(init, plan.log);
+  // Only for the corrupt bytes. A read error in the intact ones must fail the repair before it replaces the file.
+  const salvaging = { open: (path: string) => openSalvaging(disk, path) };
   const backups = plan.segments.flatMap(({ file, ranges }) =>
     ranges
       .filter(({ position, endPosition }) => position < endPosition)
       .map(({ position, endPosition }) => {
         const path = backupPath(init, plan.log, { file, position });
-        writeSynced(disk, path, (target) => copy(disk, { file, position, endPosition }, target, 0));
+        writeSynced(disk, path, (target) => copy(salvaging, { file, position, endPosition }, target, 0));
         return path;
       }),
   );
@@ -73,13 +75,13 @@ function rewrite(
 
 /** Returns the position in the target after the copy. */
 function copy(
-  disk: Disk,
+  disk: Pick<Disk, "open">,
   { file, position, endPosition }: { readonly file: string; readonly position: number; readonly endPosition: number },
   target: DiskFile,
   targetPosition: number,
 ): number {
   if (position === endPosition) return targetPosition;
-  const source = openSalvaging(disk, file);
+  const source = disk.open(file, "read");
   try {
     const chunk = new Uint8Array(Math.min(COPY_BYTES, endPosition - position));
     for (let at = position; at < endPosition; at += chunk.length) {
