@@ -30,8 +30,20 @@ export function moveFile(disk: Disk, from: string, to: string): void {
 
 /** Copies a file from a position on and syncs the copy, but not its directory. Leaves no partial copy on failure. */
 export function copyFile(disk: Disk, source: { readonly from: string; readonly position: number }, to: string): void {
-  const { from, position } = source;
-  const file = disk.open(from, "read");
+  const file = disk.open(source.from, "read");
+  try {
+    copyOpenFile(disk, { file, position: source.position }, to);
+  } finally {
+    file.close();
+  }
+}
+
+/** Like {@link copyFile}, for a file that is already open. */
+export function copyOpenFile(
+  disk: Disk,
+  { file, position }: { readonly file: DiskFile; readonly position: number },
+  to: string,
+): void {
   let copy: DiskFile | null = null;
   let isWhole = false;
   try {
@@ -48,7 +60,6 @@ export function copyFile(disk: Disk, source: { readonly from: string; readonly p
   } finally {
     copy?.close();
     if (copy !== null && !isWhole) disk.remove(to);
-    file.close();
   }
 }
 

@@ -235,6 +235,9 @@ export class Scrubber {
           ...part,
           ...(from && { from }),
           stepBytes: this.#stepBytes,
+          onRestored: (file) => {
+            ports.logger.warn("the scrubber restored a segment that was deleted", { ...fieldsOf(partition), file });
+          },
           onIndexRebuilt: (mismatch) => {
             ports.logger.warn("the scrubber rebuilt an incorrect index", { ...fieldsOf(partition), ...mismatch });
           },

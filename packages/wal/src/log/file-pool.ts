@@ -179,6 +179,10 @@ export class PooledFile {
     this.mode = mode;
   }
 
+  get isOpen(): boolean {
+    return this.#handle !== null;
+  }
+
   /** Whether the file has unsynced writes. */
   get dirty(): boolean {
     return this.#pinned;

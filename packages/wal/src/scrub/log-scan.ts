@@ -1,4 +1,4 @@
-import { CorruptionError } from "../errors.ts";
+import { CorruptionError, rethrowViolation } from "../errors.ts";
 import { splitBatches } from "../log/batches.ts";
 import type { CorruptRange } from "../log/corrupt-ranges.ts";
 import type { JournaledLog } from "../log/journaled-log.ts";
@@ -80,9 +80,16 @@ export function* scanSuspect(log: JournaledLog, suspect: ScanPosition, options: 
 
 function* measured(log: JournaledLog, scan: SegmentScan, found: FileVerdict): Scan<LogVerdict> {
   if (typeof found === "string") return found;
+  const { segment } = scan;
+  let { reason } = found;
+  try {
+    if (scan.restore()) return "changed";
+  } catch (error) {
+    rethrowViolation(error);
+    reason += `, and cannot be restored from the open file: ${(error as Error).message}`;
+  }
   const range = yield* scan.corruptRange();
   if (range === null) return "changed";
-  const { segment } = scan;
   const isCurrent = (): boolean =>
     log.state === "online" &&
     log.store?.segmentOf(range.offset) === segment &&
@@ -91,6 +98,7 @@ function* measured(log: JournaledLog, scan: SegmentScan, found: FileVerdict): Sc
   return {
     ...found,
     ...range,
+    reason,
     isCurrent,
     overwrite: (batches, done) => {
       if (!isCurrent() || !fits(log, range, batches)) return false;

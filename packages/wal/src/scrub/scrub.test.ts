@@ -56,15 +56,32 @@ describe("a scan of a log", () => {
     fixture.disk.place(file, fixture.disk.contents(file).slice(0, -1));
     expect(scan()).toMatchObject({ file, reason: "the file ends here" });
     fixture.disk.remove(file);
-    expect(scan()).toMatchObject({ file, offset: 4 });
+    fixture.disk.plant({ on: "write", path: segmentFile(4), code: "ENOSPC" });
+    expect(scan()).toMatchObject({ file, offset: 4, reason: expect.stringMatching(/cannot be restored.*ENOSPC/) });
   });
 
-  test("finds a missing segment that is still open for writing", () => {
+  test("finds a missing segment that is not open", () => {
+    const { fixture, run } = setup();
+    fixture.close();
+    fixture.open();
+    const file = fixture.file(segmentFile(4));
+    fixture.disk.remove(file);
+    expect(run(fixture.wal.scrubLog(fixture.log(), { stepBytes: STEP_BYTES }))).toMatchObject({ file, offset: 4 });
+  });
+
+  test("restores a deleted segment that is still open, and appends to the new file", () => {
     const { fixture, log, scan } = setup();
     fixture.append(log, { leaderEpoch: 2 });
     fixture.settle();
     fixture.disk.remove(fixture.file(segmentFile(8)));
-    expect(scan()).toMatchObject({ offset: 8, endOffset: 11 });
+    const restored: string[] = [];
+    scan({ onRestored: (file) => restored.push(file) });
+    expect([scan(), restored]).toEqual(["intact", [fixture.file(segmentFile(8))]]);
+    fixture.append(log, { leaderEpoch: 2 });
+    fixture.settle();
+    fixture.close();
+    fixture.open();
+    expect(fixture.offsets(fixture.log())).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11]);
   });
 
   test("ignores corruption in deleted records", () => {

@@ -8,6 +8,7 @@ import { segmentPath } from "../log/segment-state.ts";
 import { TIME_ENTRY_BYTES, type TimeEntry } from "../log/time-index.ts";
 import type { BatchFrame } from "../ports.ts";
 import { nextIntactBatch, type ScanPosition } from "./next-batch.ts";
+import { restoreDeleted } from "./restore-deleted.ts";
 import { confirmedVerdictOf, type FileVerdict, type Scan, type ScannedFile, ScanReader, verdictOf } from "./scan.ts";
 
 /** A batch length of more than this many steps is checked against the next header before memory is allocated. */
@@ -20,6 +21,8 @@ export interface SegmentScanOptions {
   readonly onProgress?: (offset: number, position: number) => void;
   /** Called after a segment's indexes were rebuilt because of this entry. */
   readonly onIndexRebuilt?: (mismatch: IndexMismatch) => void;
+  /** Called after a segment that was deleted while it was open has been written again. */
+  readonly onRestored?: (file: string) => void;
   /** Whether to read through the page cache, as a fetch does. The cache and the disk can differ. Default: false. */
   readonly isCached?: boolean;
 }
@@ -75,6 +78,13 @@ export class SegmentScan {
   *runAround({ offset, position }: ScanPosition): Scan<FileVerdict> {
     const from = this.segment.batchBefore(offset, position);
     return yield* confirmedVerdictOf(() => this.#batches(from, () => {}, { offset, position }));
+  }
+
+  /** See {@link restoreDeleted}. */
+  restore(): boolean {
+    if (!this.isCurrent || !restoreDeleted(this.#log, this.segment)) return false;
+    this.#options.onRestored?.(this.segment.file.path);
+    return true;
   }
 
   /** Determines how far the corruption extends that the scan has found. Returns null if the segment has changed. */

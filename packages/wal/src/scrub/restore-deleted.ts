@@ -1,0 +1,30 @@
+import type { JournaledLog } from "../log/journaled-log.ts";
+import type { Segment } from "../log/segment.ts";
+import { copyOpenFile } from "../move.ts";
+import { parentOf } from "../paths.ts";
+
+/**
+ * Writes a segment file again that was deleted while it is open. Its bytes exist only until it is closed, and appends
+ * to it would not survive a restart. The copy is synchronous, so that no append can come between.
+ *
+ * @returns False if the file exists, or is closed and therefore lost.
+ * @throws The disk's error. The file is then still missing.
+ */
+export function restoreDeleted(log: JournaledLog, segment: Segment): boolean {
+  const { disk } = log.home.context;
+  const { file } = segment;
+  if (!file.isOpen || disk.exists(file.path)) return false;
+  const directory = parentOf(file.path);
+  disk.makeFolder(directory);
+  copyOpenFile(disk, { file: file.handle, position: 0 }, file.path);
+  try {
+    for (const each of [directory, parentOf(directory)]) disk.syncFolderNow(each);
+  } catch (error) {
+    disk.remove(file.path);
+    throw error;
+  }
+  // The copy is durable and has all buffered bytes. The next access opens it.
+  segment.truncations++;
+  file.close();
+  return true;
+}
