@@ -66,7 +66,7 @@ function dropCorrupt(name: string, { self, dataDir }: LocalNode): Pick<Finding, 
   return {
     advice:
       `no other replica has these records. Stop node ${self}, and run this on its host to see which offsets are ` +
-      "lost; repeat it with --yes to drop them",
+      "lost; repeat it with --yes to drop them. A replicated or internal topic also requires --accept-loss",
     commands: [command("log", "repair", dataDir, "--partition", name, "--drop-corrupt")],
   };
 }

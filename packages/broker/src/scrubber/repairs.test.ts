@@ -4,7 +4,7 @@ import { LEVELS } from "../metadata/feature-level.ts";
 import type { Partition } from "../partition/partition.ts";
 import { Repairs, type RepairsOptions } from "./repairs.ts";
 
-test("a repair keeps trying to overwrite after writes that were rejected", () => {
+test.each(["a replica", "the journal"])("a repair keeps trying to write the copy of %s after errors", (source) => {
   const image = { leader: 1, isr: [1, 2], replicas: [1, 2] };
   // With this minimum, the log can never be refilled.
   const config = { minInsyncReplicas: 2 };
@@ -17,8 +17,16 @@ test("a repair keeps trying to overwrite after writes that were rejected", () =>
     done(null);
     return true;
   };
+  const batches = new Uint8Array(1);
   const copies: RepairsOptions["copies"] = {
-    fetch: (_key, _range, holders, done) => done({ batches: new Uint8Array(1), holders, isLost: false }),
+    fetch: (_key, _range, holders, done) =>
+      done(source === "a replica" ? { batches, holders, isLost: false } : { batches: null, holders: [], isLost: true }),
+  };
+  let searches = 0;
+  // The first search fails, and a checkpoint follows the second.
+  const journaledCopy = () => {
+    if (++searches === 1) throw new Error("too many open files");
+    return searches === 2 ? batches : null;
   };
   const repairs = new Repairs({
     self: 1,
@@ -32,6 +40,7 @@ test("a repair keeps trying to overwrite after writes that were rejected", () =>
     timers: { set: (_: number, work: () => void) => void timers.push(work) },
     logger: { warn() {}, error() {} },
     copies,
+    wal: { journaledCopy },
     replicas: { partition: () => partition },
     verify() {},
     onRepair: () => repaired++,

@@ -1,6 +1,6 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
-import type { TimerHandle, Wal } from "@chronik/wal";
+import { CorruptionError, type TimerHandle, type Wal } from "@chronik/wal";
 import { type LogCorruption, rethrowViolation } from "@chronik/wal/internal";
 import { neededInSync } from "../metadata/apply/eligible-replicas.ts";
 import { LEVELS } from "../metadata/feature-level.ts";
@@ -48,8 +48,11 @@ interface Repair {
   blocksReads: boolean;
   /** Whether no other replica has the records. */
   isLost: boolean;
-  /** Whether the journal was searched for a copy. That blocks the event loop, so it is done last and only once. */
-  hasSearchedJournal: boolean;
+  /**
+   * The journal's copy, which the next checkpoint may release. Undefined until a search has completed. That blocks the
+   * event loop, so it is done last.
+   */
+  journaled?: Uint8Array | null;
   overwrites: number;
   /** Number of overwrites that could not be started. */
   rejectedWrites: number;
@@ -122,7 +125,6 @@ export class Repairs {
     }
     const isLost = partition.image.replicas.length === 1;
     const progress = {
-      hasSearchedJournal: false,
       overwrites: 0,
       rejectedWrites: 0,
       obstacle: null,
@@ -208,13 +210,14 @@ export class Repairs {
   }
 
   #journaledCopy(repair: Repair): Uint8Array | null {
-    if (repair.hasSearchedJournal) return null;
+    if (repair.journaled !== undefined) return repair.journaled;
     const { wal, logger } = this.#options;
-    repair.hasSearchedJournal = true;
     try {
-      return wal.journaledCopy(repair.partition.key, repair.corruption);
+      repair.journaled = wal.journaledCopy(repair.partition.key, repair.corruption);
+      return repair.journaled;
     } catch (error) {
       rethrowViolation(error);
+      if (error instanceof CorruptionError) repair.journaled = null;
       const fields = { ...fieldsOf(repair.partition), reason: (error as Error).message };
       logger.warn("cannot search the journal for a copy of corrupt batches", fields);
       return null;
