@@ -129,6 +129,9 @@ it.each([
   "groups delete -b a:1 -b b:1",
   "groups delete-offsets -b a:1 -b b:1",
   "log repair --partition a-0 --partition a-1",
+  "partitions elect -b a:1 -b b:1",
+  "partitions move a 0 --to 1 --to 2",
+  "topics alter a -r 3 -r 1",
   "schemas delete -b a:1 -b b:1",
   "transactions abort -b a:1 -b b:1",
 ])("rejects the repeated option in %s", async (text) =>
