@@ -13,8 +13,9 @@ export function unreadableText(unreadable: readonly Unreadable[]): string {
   const gaps = unreadable.flatMap(({ partition, offsets }) => {
     if (offsets === null) return [];
     const { first, last } = offsets;
-    const which = first === last ? `Offset ${first}` : `Offsets ${first} to ${last}`;
-    return `${which} of partition ${partition} could not be read: the data is corrupt, or the disk failed.`;
+    // The offsets between the first and the last are not all tried.
+    const which = first === last ? `Offset ${first} is` : `Offsets ${first} to ${last} are`;
+    return `${which} not shown for partition ${partition}: it has corrupt data there, or the disk failed.`;
   });
   const unavailable = partitions.length === 0 ? [] : [`${names} could not be read; a node may be down.`];
   return ["This list is incomplete.", ...unavailable, ...new Set(gaps), "See the Cluster view for details."].join(" ");
