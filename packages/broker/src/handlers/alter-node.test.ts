@@ -8,6 +8,7 @@ import { inspectNode } from "../testing/index.ts";
 import { SimClient } from "../testing/sim-client.ts";
 import { SimNode } from "../testing/sim-node.ts";
 import { alterNode } from "./alter-node.ts";
+import { alterResources } from "./config-resources.ts";
 import type { Services } from "./services.ts";
 
 const BROKER = 4;
@@ -84,6 +85,26 @@ it("does not let a replacement remove a hold on the feature level that the node 
   metadata.propose(delayed[0]!, { timeoutMs: 1000 }, () => {});
   sim.eventually(() => dynamicConfigs(ALL)["num.io.threads"] === undefined);
   expect(Object.keys(dynamicConfigs(ALL))).toEqual(["feature.level.hold"]);
+});
+
+it("waits for the latest metadata before it replaces the defaults", () => {
+  const { metadata } = inspectNode(sim.node)!;
+  let sync = () => {};
+  const proposed: MetadataCommand[] = [];
+  const services = {
+    options: { nodeId: 1 },
+    ports: { clock: { monotonicMs: () => 0 } },
+    image: () => metadata.image,
+    syncMetadata: (done: () => void) => {
+      sync = done;
+    },
+    propose: (command: MetadataCommand) => void proposed.push(command),
+  } as unknown as Services;
+  const resources = [{ resourceType: BROKER, resourceName: ALL, replace: true, changes: [] }];
+  alterResources(services, { resources, validateOnly: false }, () => {});
+  alter(ALL, [["num.io.threads", SET, "4"]]);
+  sync();
+  expect(proposed).toMatchObject([{ changes: [{ name: "num.io.threads", operation: "delete" }] }]);
 });
 
 it("stores an unknown configuration, as Kafka does, and hides its value", () => {

@@ -49,12 +49,16 @@ export function alterNode(
   } else proceed();
 }
 
+export function replacesDefaults({ replace, resourceName }: ResourceChanges): boolean {
+  return replace && resourceName === "";
+}
+
 /**
  * Turns a replacement of the cluster-wide defaults into deletions of the omitted ones. A replacement in the log would
  * also remove a hold on the feature level, even one that this node has not applied yet, and so finalize an upgrade.
  */
 function keepingHold({ image }: Services, resource: ResourceChanges): ResourceChanges {
-  if (!resource.replace || resource.resourceName !== "") return resource;
+  if (!replacesDefaults(resource)) return resource;
   const kept = new Set([FEATURE_LEVEL_HOLD, ...resource.changes.map(({ name }) => name)]);
   const deletions = [...(image().nodeConfigs.get(ALL_NODES)?.keys() ?? [])]
     .filter((name) => !kept.has(name))

@@ -4,7 +4,7 @@ import type { AlterTopicConfigs, CommandResult } from "../metadata/command.ts";
 import { checkRetention, inheritedRetention, isEnforcedByLog, isProtected } from "../metadata/deletion-protection.ts";
 import { topicNamed } from "../metadata/image.ts";
 import { alterGroup } from "./alter-group.ts";
-import { alterNode } from "./alter-node.ts";
+import { alterNode, replacesDefaults } from "./alter-node.ts";
 import { dryRun } from "./dry-run.ts";
 import { mapThrottled, type ProposeInTime, proposerFor } from "./map-throttled.ts";
 import type { ResourceChanges } from "./resource-changes.ts";
@@ -44,7 +44,10 @@ export function alterResources(
     else if (resourceType === CONFIG_RESOURCE.group) alterGroup(services, resource, options, respond);
     else alterTopic(services, resource, options, respond);
   };
-  mapThrottled(resources, services, alter, done);
+  const alterAll = () => mapThrottled(resources, services, alter, done);
+  // The defaults that a replacement deletes are taken from this node's metadata.
+  if (resources.some(replacesDefaults)) services.syncMetadata(alterAll);
+  else alterAll();
 }
 
 function idOf({ resourceType, resourceName }: ResourceChanges): string {

@@ -41,6 +41,8 @@ export interface Services {
   image(): MetadataImage;
   /** Calls back after every change of {@link image}, until the returned function is called. */
   onImage(listener: () => void): () => void;
+  /** Calls back once {@link image} has every change that was committed before, or with false if no quorum responds. */
+  readonly syncMetadata: (done: (isCurrent: boolean) => void) => void;
   /**
    * Returns the node to which clients should send admin requests: the known leader of the metadata log. Without a
    * leader it is this node, which accepts them and waits for one, because some clients fail if no controller is named.

@@ -222,23 +222,9 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
     transactions: directoryOf(TRANSACTIONS_TOPIC),
     shareState: directoryOf(SHARE_STATE_TOPIC),
   };
-  const syncMetadata = (done: (isCurrent: boolean) => void): void =>
-    loop.readIndex(({ ok }) =>
-      ports.timers.defer(() => {
-        // The entries up to the read index have been applied, but may not have been published yet.
-        metadata.flush();
-        done(ok);
-      }),
-    );
-  const shareGroups = makeShareGroups(services, { directory: directories.shareState, addressOf, syncMetadata });
+  const shareGroups = makeShareGroups(services, { directory: directories.shareState, addressOf });
   const links = linkTransactions(services, addressOf, () => ({ groups, transactions }));
-  const groups = makeGroups(
-    { ...services, syncMetadata },
-    directories.groups,
-    retentionTime,
-    shareGroups.store,
-    links.coordinators,
-  );
+  const groups = makeGroups(services, directories.groups, retentionTime, shareGroups.store, links.coordinators);
   const transactions = makeTransactions(services, { directories, retentionTime, delivery: links.markers });
   const changeLog = new ChangeLog({ ...options, ...ports, isController: () => loop.basicStatus().role === "leader" });
   const scrubber = new Scrubber({
@@ -312,7 +298,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
     transactions,
     transactionAnswers: links.peerHandler,
     shareGroups,
-    schemaLog: new SchemaLogService({ ...services, addressOf, syncMetadata }),
+    schemaLog: new SchemaLogService({ ...services, addressOf }),
     cleaner: makeCleaner(services, { retentionTime, wal }),
     scrubber,
     health,

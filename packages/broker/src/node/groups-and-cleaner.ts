@@ -16,7 +16,6 @@ import type { Services } from "../handlers/services.ts";
 import { LEVELS } from "../metadata/feature-level.ts";
 import { OFFSETS_TOPIC } from "../metadata/internal-topics.ts";
 import type { ClientTime, Timers } from "../ports.ts";
-import type { SyncMetadata } from "../share/delivery/metadata-barrier.ts";
 import type { ShareStateStore } from "../share/ports.ts";
 import { internalTopicLog } from "./internal-topic-log.ts";
 
@@ -26,7 +25,7 @@ const OFFSETS_RETENTION_CHECK_INTERVAL_MS = 600_000;
 
 /** Creates the group coordinator, which stores its state in the local partitions of `__consumer_offsets`. */
 export function makeGroups(
-  services: Services & { readonly syncMetadata?: SyncMetadata },
+  services: Services,
   directory: ImageCoordinatorDirectory,
   retentionTime: RetentionTime,
   states: ShareStateStore,

@@ -56,6 +56,14 @@ export function makeServices(
     }),
     image: () => metadata.image,
     onImage: (listener) => metadata.onChange(listener),
+    syncMetadata: (done) =>
+      loop.readIndex(({ ok }) =>
+        ports.timers.defer(() => {
+          // The entries up to the read index have been applied, but may not have been published yet.
+          metadata.flush();
+          done(ok);
+        }),
+      ),
     controllerId: () => {
       const { leader } = loop.basicStatus();
       return leader === NO_NODE ? options.nodeId : leader;

@@ -9,7 +9,6 @@ import { SHARE_STATE_TOPIC } from "../metadata/internal-topics.ts";
 import type { Address } from "../ports.ts";
 import { deadLetterSizeLimits } from "../share/dead-letters/dead-letter-appender.ts";
 import { DeadLetterService } from "../share/dead-letters/dead-letter-service.ts";
-import type { SyncMetadata } from "../share/delivery/metadata-barrier.ts";
 import type { ShareDelivery } from "../share/delivery/share-delivery.ts";
 import type { ShareStateStore } from "../share/ports.ts";
 import { PeerStateHandler } from "../share/state/peer-state-requests.ts";
@@ -35,7 +34,6 @@ export interface ShareGroupsParts {
   /** Locates the leaders of `__share_group_state`. */
   readonly directory: CoordinatorDirectory;
   readonly addressOf: (node: NodeId) => Address | undefined;
-  readonly syncMetadata: SyncMetadata;
 }
 
 /** Dead letters have no transactional id, so the produce handler never calls this. */
@@ -46,7 +44,8 @@ const NO_TRANSACTIONS: AddPartitions = {
 };
 
 export function makeShareGroups(services: Services, parts: ShareGroupsParts): ShareGroups {
-  const { directory, addressOf, syncMetadata } = parts;
+  const { directory, addressOf } = parts;
+  const { syncMetadata } = services;
   const { options, ports, image } = services;
   const { clock, timers, logger, network } = ports;
   const coordinator = makeCoordinator(services, directory);
