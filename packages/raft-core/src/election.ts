@@ -17,8 +17,9 @@ export function tickElection(core: RaftCore): void {
   core.electionElapsedTicks++;
   if (core.promisedTicks > 0) core.promisedTicks--;
   if (core.electionElapsedTicks < core.electionTimeoutTicks) return;
-  if (core.promotable) preCampaign(core);
-  // A learner is not notified if the entry that added it is lost, so it must forget a silent leader on its own.
+  if (core.promotable && mayElect(core, core.log)) preCampaign(core);
+  // Without a campaign, nothing else forgets a silent leader. A learner is not even notified if the entry that added it
+  // is lost.
   else core.leader = NO_NODE;
 }
 

@@ -35,6 +35,13 @@ describe("a node that may have lost state", () => {
     expect(lab.status(2).role).toBe("leader");
   });
 
+  test("forgets a silent leader although it may not campaign", () => {
+    const lab = lagging();
+    lab.node(2).setCaution({ least: null, term: lab.status(1).term });
+    lab.tick(2, 30);
+    expect(lab.status(2)).toMatchObject({ role: "follower", leader: 0 });
+  });
+
   test("votes only for a log as up to date as the best one known", () => {
     const lab = new Lab({ nodes: [1, 2, 3] });
     for (const id of [1, 2, 3]) lab.node(id).setCaution({ least: { lastTerm: 4, lastIndex: 9 }, term: 4 });

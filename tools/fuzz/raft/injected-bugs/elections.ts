@@ -42,8 +42,8 @@ export const ELECTION_BUGS: readonly InjectedBug[] = [
   {
     name: "without pre-vote, a restart loop inflates the term (thesis, section 9.6)",
     package: "raft-core",
-    find: "if (core.promotable) preCampaign(core);",
-    replace: "if (core.promotable) campaign(core, false);",
+    find: "mayElect(core, core.log)) preCampaign(core);",
+    replace: "mayElect(core, core.log)) campaign(core, false);",
   },
   {
     name: "a pre-vote from an earlier round counts",
