@@ -2,7 +2,7 @@ import { errorCodes } from "@chronik/kafka-protocol";
 import { describe, expect, it } from "vitest";
 import type { TopicPartitions } from "../../metadata/command.ts";
 import { FEATURE_LEVEL, LEVELS } from "../../metadata/feature-level.ts";
-import { EMPTY_IMAGE } from "../../metadata/image.ts";
+import { EMPTY_IMAGE, type TopicImage } from "../../metadata/image.ts";
 import { FIRST_PARTITION, registerNode } from "../../metadata/testing/cluster.ts";
 import { VirtualTime } from "../../metadata/testing/virtual-time.ts";
 import { REGISTRATION_DEFAULTS, Registration } from "./registration.ts";
@@ -97,6 +97,17 @@ describe("register", () => {
     expect(metadata.proposed).toMatchObject([{ kind: "registerNode", previousNodeEpoch: 1 }]);
     const [command] = metadata.proposed;
     expect(command?.kind === "registerNode" ? command.unsynced : null).toEqual(unsynced);
+  });
+
+  it("lists an unsynced replica after a clean shutdown if its log had failed", () => {
+    const { time, metadata, registration } = setup({ stopped: "1-first" });
+    metadata.cluster.register(1);
+    const topic = { partitions: [{ failed: [1] }] } as unknown as TopicImage;
+    const topics = EMPTY_IMAGE.topics.with(UNSYNCED[0]!.topicId, topic);
+    metadata.cluster.image = { ...metadata.cluster.image, topics };
+    registration.register(ENDPOINTS, () => {});
+    time.endTurn();
+    expect(metadata.proposed).toMatchObject([{ kind: "registerNode", unsynced: UNSYNCED }]);
   });
 
   it("waits until the cluster supports shared machines if it shares one", () => {

@@ -257,7 +257,11 @@ export class Registration {
     const { incarnation, stoppedIncarnation, unsyncedReplicas, truncatedReplicas, metadata } = this.#options;
     if (node === undefined || node.incarnation === incarnation) return [];
     const truncated = metadata.image.featureLevel >= LEVELS.operations ? (truncatedReplicas?.() ?? []) : [];
-    return node.incarnation === stoppedIncarnation ? truncated : [...unsyncedReplicas(), ...truncated];
+    if (node.incarnation !== stoppedIncarnation) return [...unsyncedReplicas(), ...truncated];
+    // A failed log was not synced at the shutdown, and has not led since, so no loss has been recorded for it.
+    const hasFailed = ({ topicId, partition }: UnsyncedReplica) =>
+      metadata.image.topics.get(topicId)?.partitions[partition]?.failed?.includes(node.nodeId) === true;
+    return [...unsyncedReplicas().filter(hasFailed), ...truncated];
   }
 
   #attempt(command: MetadataCommand): void {
