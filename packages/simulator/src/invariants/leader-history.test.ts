@@ -25,3 +25,9 @@ test("a partition is contested at an election, and whenever a deposed leader app
   history.acted(2, 50);
   expect(history.contestedAtMs).toBe(40);
 });
+
+test("a record counts as compacted only if the leader's log has reached its offset", () => {
+  const history = new LeaderHistory();
+  history.compacted(LogShadow.of(new FakeLog().asLog), 1, [0, 1], 50);
+  expect([history.compactedAtMs(0), history.compactedAtMs(1)]).toEqual([50, Number.POSITIVE_INFINITY]);
+});

@@ -39,11 +39,15 @@ export class LeaderHistory {
     if (forgottenBelow > 0) this.#appends.push({ fromOffset, endOffset, forgottenBelow });
   }
 
-  /** Records which of the committed offsets a leader's compacted log lacks. */
-  compacted(shadow: LogShadow, committedOffsets: Iterable<number>, nowMs: number): void {
+  /**
+   * Records which of the committed offsets a leader's compacted log lacks. A deposed leader has never had those from
+   * its `endOffset` on.
+   */
+  compacted(shadow: LogShadow, endOffset: number, committedOffsets: Iterable<number>, nowMs: number): void {
     const present = new Set(shadow.batches.flatMap(({ records }) => records.map(({ offset }) => offset)));
     for (const offset of committedOffsets) {
-      if (!present.has(offset) && !this.#compactedAtMs.has(offset)) this.#compactedAtMs.set(offset, nowMs);
+      if (offset >= endOffset || present.has(offset) || this.#compactedAtMs.has(offset)) continue;
+      this.#compactedAtMs.set(offset, nowMs);
     }
   }
 }

@@ -312,7 +312,7 @@ export class ReplicaInvariants {
     }
     if (committed instanceof CommittedLog || (!isElected && watched.shadow.replacements === watched.replacements))
       return;
-    leaderHistory.compacted(watched.shadow, committed.offsets, nowMs);
+    leaderHistory.compacted(watched.shadow, logEndOffset, committed.offsets, nowMs);
   }
 
   #becameLeader(node: number, replica: ObservedReplica, { key, shadow }: Watched): void {
