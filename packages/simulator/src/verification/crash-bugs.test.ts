@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { CRASH_BUGS } from "./crash-bugs.ts";
 
 test.each(CRASH_BUGS)("the bug can be injected: $name", (bug) => {
-  expect(injectBug(bug).size).toBe(1);
+  expect(injectBug(bug).size).toBeGreaterThan(0);
 });
 
 test("injected bugs have unique names", () => {

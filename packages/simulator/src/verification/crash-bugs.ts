@@ -1,10 +1,15 @@
 import type { InjectedBug } from "@chronik/testkit/verification";
 
+export interface CrashBug extends InjectedBug {
+  /** The lowest seed worth trying. */
+  readonly firstSeed?: number;
+}
+
 /**
  * One entry for each way in which a crash could lose, duplicate or invent data. `wal:crash` must detect each of them;
  * otherwise a passing run says nothing about that safeguard.
  */
-export const CRASH_BUGS: readonly InjectedBug[] = [
+export const CRASH_BUGS: readonly CrashBug[] = [
   {
     name: "an append is acknowledged before it is on disk",
     package: "wal",
@@ -138,6 +143,15 @@ export const CRASH_BUGS: readonly InjectedBug[] = [
     package: "wal",
     find: "        if (!effect.durable) return;",
     replace: "",
+    // Otherwise the assertion fails before any crash can show the damage.
+    also: [
+      {
+        find: 'assert(effect.durable, "files are changed destructively only after the journal has the operation");',
+        replace: "",
+      },
+    ],
+    // The scripts of the earlier seeds are long, and this is the first one that truncates.
+    firstSeed: 4,
   },
   {
     name: "a truncation does not survive a restart",

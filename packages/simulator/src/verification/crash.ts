@@ -7,7 +7,7 @@ import type { CrashFlags } from "./flags.ts";
 import { reportProgress } from "./progress.ts";
 
 const WORKER = fileURLToPath(new URL("crash-worker.ts", import.meta.url));
-/** A seed normally takes a few seconds. */
+/** A seed takes up to half a minute of CPU time. */
 const SEED_MS_MAX = 120_000;
 
 /** Explores seeds until enough states have been tested, or a single given seed. Returns the exit code. */
@@ -59,8 +59,10 @@ export function runCrashBugs({ from, seeds, ...order }: CrashFlags): Promise<num
   return checkBugs(CRASH_BUGS, order, (bug) =>
     detectBug<{ seed: number }, CrashSeedResult>(bug, {
       worker: WORKER,
-      tasks: Array.from({ length: seeds }, (_, at) => ({ seed: from + at })),
+      tasks: Array.from({ length: seeds }, (_, at) => ({ seed: Math.max(from, bug.firstSeed ?? 0) + at })),
       taskMsMax: SEED_MS_MAX,
+      // A long seed can exceed the limit on a busy machine.
+      timeoutDetects: false,
       failureOf: ({ seed, failure }) => failure && `seed ${seed}: ${failure.message}`,
     }),
   );

@@ -12,6 +12,8 @@ export interface DetectBugOptions<Task, Result> {
   /** Number of worker processes. Default: 1. */
   readonly jobs?: number;
   readonly taskMsMax: number;
+  /** Whether a task that times out has detected the bug, as an endless loop. Default true. */
+  readonly timeoutDetects?: boolean;
   /** Describes the failure in a result, or returns undefined if there is none. */
   readonly failureOf: (result: Result) => string | undefined;
 }
@@ -19,11 +21,20 @@ export interface DetectBugOptions<Task, Result> {
 /** Runs tasks with the bug injected until one of them fails. */
 export async function detectBug<Task extends object, Result>(
   bug: InjectedBug,
-  { worker, openFields = false, tasks, jobs = 1, taskMsMax, failureOf }: DetectBugOptions<Task, Result>,
+  {
+    worker,
+    openFields = false,
+    tasks,
+    jobs = 1,
+    taskMsMax,
+    timeoutDetects = true,
+    failureOf,
+  }: DetectBugOptions<Task, Result>,
 ): Promise<Outcome> {
   const { file, remove } = await bundle(worker, { bug, openFields });
   const waiting = [...tasks];
   let caught: string | undefined;
+  let timeoutCount = 0;
   const recordFailure = (failure: string | undefined) => {
     if (failure === undefined || caught !== undefined) return;
     caught = failure;
@@ -35,12 +46,16 @@ export async function detectBug<Task extends object, Result>(
     taskMsMax,
     next: () => waiting.shift(),
     onResult: (_, result) => recordFailure(failureOf(result)),
-    onLost: (task, why) => recordFailure(`${JSON.stringify(task)}: ${why}`),
+    onLost: (task, why, isTimeout) => {
+      if (isTimeout && !timeoutDetects) timeoutCount++;
+      else recordFailure(`${JSON.stringify(task)}: ${why}`);
+    },
   });
   try {
     await pool.run();
   } finally {
     remove();
   }
-  return { isCaught: caught !== undefined, end: caught ?? `not detected in ${tasks.length} runs` };
+  const timeouts = timeoutCount === 0 ? "" : `, of which ${timeoutCount} timed out`;
+  return { isCaught: caught !== undefined, end: caught ?? `not detected in ${tasks.length} runs${timeouts}` };
 }

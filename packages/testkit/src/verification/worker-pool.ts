@@ -21,7 +21,7 @@ export interface WorkerPoolOptions<Task, Result> {
   readonly next: () => Task | undefined;
   readonly onResult: (task: Task, result: Result) => void;
   /** Called if the worker exited or timed out, so the task has no result. Other tasks continue. */
-  readonly onLost: (task: Task, why: string) => void;
+  readonly onLost: (task: Task, why: string, isTimeout: boolean) => void;
 }
 
 /** A pool of worker processes that share tasks. Results do not depend on which worker runs a task. */
@@ -65,7 +65,7 @@ export class WorkerPool<Task extends object, Result> {
         child.kill("SIGKILL");
         this.#running.delete(child);
         child = null;
-        onLost(task, outcome.why);
+        onLost(task, outcome.why, outcome.isTimeout === true);
       }
     }
     child?.kill("SIGKILL");
@@ -73,7 +73,7 @@ export class WorkerPool<Task extends object, Result> {
   }
 }
 
-type Outcome<Result> = { readonly result: Result } | { readonly why: string };
+type Outcome<Result> = { readonly result: Result } | { readonly why: string; readonly isTimeout?: boolean };
 
 function runTask<Task extends object, Result>(
   child: ChildProcess,
@@ -90,7 +90,7 @@ function runTask<Task extends object, Result>(
     const exited = (code: number | null, signal: string | null) =>
       end({ why: `its process exited with ${signal ?? `code ${code}`}` });
     const failed = (error: Error) => end({ why: `its process failed: ${error.message}` });
-    const timer = setTimeout(() => end({ why: `timed out after ${msMax / 1000} s` }), msMax);
+    const timer = setTimeout(() => end({ why: `timed out after ${msMax / 1000} s`, isTimeout: true }), msMax);
     child.on("message", onMessage).on("exit", exited).on("error", failed);
     child.send(task);
   });

@@ -1,0 +1,20 @@
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, expect, test } from "vitest";
+import { detectBug } from "./detect-bug.ts";
+
+const directory = mkdtempSync(join(tmpdir(), "chronik-detect-"));
+const worker = join(directory, "worker.mjs");
+writeFileSync(worker, `process.on("message", () => {});`);
+afterAll(() => rmSync(directory, { recursive: true }));
+
+const bug = { name: "a bug", package: "testkit", find: "return this.below(0x7fffffff);", replace: "return 0;" };
+
+test.each([
+  [true, "{}: timed out after 0.05 s"],
+  [false, "not detected in 1 runs, of which 1 timed out"],
+])("a timeout counts as a detection: %s", async (timeoutDetects, end) => {
+  const options = { worker, tasks: [{}], taskMsMax: 50, timeoutDetects, failureOf: () => undefined };
+  expect(await detectBug(bug, options)).toEqual({ isCaught: timeoutDetects, end });
+});
