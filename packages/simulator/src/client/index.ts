@@ -10,7 +10,7 @@
  * - {@link GroupMember} (classic protocol) and {@link ConsumerGroupMember} (KIP-848) consume in a group. A member that
  *   restarts after `kill` or `stop` is a new object with a new `id`.
  * - {@link ShareWorker} consumes in a share group (KIP-932), which {@link ShareAdmin} configures and resets.
- *   {@link JobProducer} writes to a topic that it keeps deleting and creating again.
+ *   {@link JobProducer} writes to a second topic of that group, which it may grow, or delete and create again.
  * - {@link Admin} manages topics, and {@link Mover} reassigns partitions.
  * - {@link LogReader}, {@link OffsetsReader} and {@link TimeReader} collect the final state for the checks at the end
  *   of a run.

@@ -1,4 +1,5 @@
 import type { DiskSnapshot, SimMachine } from "../machine/sim-machine.ts";
+import type { AccidentContext } from "./accident-context.ts";
 import { BatchRot } from "./batch-rot.ts";
 import type { ClusterView } from "./cluster-view.ts";
 import { corruptDirectory } from "./directory-corruption.ts";
@@ -37,7 +38,7 @@ export class Accidents {
   #isInProgress = false;
   #awaitsOperator = false;
 
-  constructor(options: { world: SimWorld; view: ClusterView; workload: Workload; knobs: Knobs }) {
+  constructor(options: AccidentContext) {
     const { world, view } = options;
     this.#world = world;
     this.#view = view;
@@ -85,16 +86,10 @@ export class Accidents {
   }
 
   #scriptOf(accident: Accident): Script | null {
-    if (accident.kind === "movedWhilePaused") {
-      return movedWhilePaused({ world: this.#world, view: this.#view, workload: this.#workload }, accident);
-    }
-    if (accident.kind === "batchRot") {
-      const context = { world: this.#world, view: this.#view, workload: this.#workload, knobs: this.#knobs };
-      return new BatchRot(context, accident).run();
-    }
-    if (accident.kind === "lostTail") {
-      return lostTail({ world: this.#world, view: this.#view, workload: this.#workload, knobs: this.#knobs }, accident);
-    }
+    const context = { world: this.#world, view: this.#view, workload: this.#workload, knobs: this.#knobs };
+    if (accident.kind === "movedWhilePaused") return movedWhilePaused(context, accident);
+    if (accident.kind === "batchRot") return new BatchRot(context, accident).run();
+    if (accident.kind === "lostTail") return lostTail(context, accident);
     if (accident.kind === "loseDisks") {
       const nodes = new Set(accident.targets.map((target) => this.#view.find(target)).filter((node) => node !== null));
       return nodes.size === 0 ? null : this.#loseDisks([...nodes], accident);

@@ -5,13 +5,11 @@ import { Fetcher } from "../client/fetcher.ts";
 import { Producer } from "../client/index.ts";
 import { demand } from "../invariants/index.ts";
 import type { SimMachine } from "../machine/sim-machine.ts";
-import type { ClusterView } from "./cluster-view.ts";
+import type { AccidentContext } from "./accident-context.ts";
 import { CorruptBatch, retainedSegmentSizes, type StoredBatch, storedBatches } from "./corrupt-batch.ts";
 import type { Accident } from "./fault-plan.ts";
-import type { Knobs } from "./plan.ts";
 import { type Script, until } from "./script.ts";
-import type { SimWorld } from "./sim-world.ts";
-import { TOPIC, type Workload } from "./workload.ts";
+import { TOPIC } from "./workload.ts";
 
 /** Maximum wait for a healthy partition that has enough committed batches in its files. */
 const SETUP_MS_MAX = 2000;
@@ -25,31 +23,25 @@ const POLL_INTERVAL_MS = 10;
 
 type Fault = Extract<Accident, { kind: "batchRot" }>;
 
-interface Context {
-  readonly world: SimWorld;
-  readonly view: ClusterView;
-  readonly workload: Workload;
-  readonly knobs: Knobs;
-}
-
 /**
  * Flips bits in committed batches of running replicas, never in the same batch twice, and checks that the partition
  * keeps working:
  *
  * - It accepts writes, and serves every batch of which a replica has an intact copy.
- * - If every batch has an intact copy, a move completes and the corruption that a node has found is repaired.
+ * - If every batch has an intact copy, a move completes and the corruption that a node has found is repaired. With
+ *   the scrubber, all of it must disappear from the files.
  * - A repair does not start a second copy of a segment for which the disk has no space.
  *
  * The bits that remain flipped are restored at the end, so that later faults do not destroy the last intact copy.
  */
 export class BatchRot {
-  readonly #context: Context;
+  readonly #context: AccidentContext;
   readonly #fault: Fault;
   readonly #random: SeededRandom;
   readonly #name: string;
   #corrupt: readonly CorruptBatch[] = [];
 
-  constructor(context: Context, fault: Fault) {
+  constructor(context: AccidentContext, fault: Fault) {
     this.#context = context;
     this.#fault = fault;
     this.#random = context.world.streams.stream("batch rot");
@@ -85,11 +77,11 @@ export class BatchRot {
     const nodes = { leader: [leader], follower: [follower], two: [leader, follower], all: replicas };
     const picked: StoredBatch[] = [];
     for (const node of new Set(nodes[this.#fault.replicas])) {
-      const candidates = this.#committedBatches(world.cluster.machine(node)).filter(
-        ({ baseOffset, isInActiveSegment }) =>
-          isInActiveSegment === (this.#fault.segment === "active") &&
-          picked.every((other) => other.baseOffset !== baseOffset),
+      const unused = this.#committedBatches(world.cluster.machine(node)).filter(({ baseOffset }) =>
+        picked.every((other) => other.baseOffset !== baseOffset),
       );
+      const isActive = this.#fault.segment === "active" || unused.every(({ isInActiveSegment }) => isInActiveSegment);
+      const candidates = unused.filter(({ isInActiveSegment }) => isInActiveSegment === isActive);
       if (candidates.length === 0) return false;
       picked.push(this.#random.pick(candidates));
     }
@@ -100,6 +92,8 @@ export class BatchRot {
     }
     if (picked[0]!.isInActiveSegment) {
       SIMULATION: globalThis.chronikSometimes?.("a bit flips in an active segment");
+    } else {
+      SIMULATION: globalThis.chronikSometimes?.("a bit flips in a closed segment");
     }
     return true;
   }
@@ -209,7 +203,13 @@ export class BatchRot {
         ?.scrubber?.findings.some(
           (found) => found.kind === "replica" && `${found.topic}-${found.partition}` === this.#name,
         );
-    const isRepaired = () => view.whyUnhealthy() === null && !this.#corrupt.some(({ machine }) => isFound(machine));
+    // The scrubber reads every batch, so only the files show whether it has done its job.
+    const isOverlooked = ({ isPresent, baseOffset }: CorruptBatch) =>
+      knobs.scrubStepBytes !== undefined &&
+      isPresent &&
+      baseOffset >= world.invariants.deletions.startOffset(this.#partition);
+    const isRepaired = () =>
+      view.whyUnhealthy() === null && !this.#corrupt.some((batch) => isFound(batch.machine) || isOverlooked(batch));
     yield* this.#require(isRepaired, "a replica is not repaired although every batch has an intact copy");
     if (this.#corrupt.length === 1 || this.#corrupt.some(({ isPresent }) => isPresent)) return;
     SIMULATION: globalThis.chronikSometimes?.("several replicas with different corrupt batches are repaired");

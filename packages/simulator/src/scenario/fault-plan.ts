@@ -201,7 +201,10 @@ export type Accident =
       readonly part: DirectoryPart;
       readonly how: "missing" | "empty" | "half" | "old";
     } & Outage)
-  /** A topic with groups loses committed records, in offline repairs of its only replica or in unclean elections. */
+  /**
+   * A topic with groups loses committed records, in offline repairs of its only replica or in unclean elections. A
+   * cluster that cannot spare a node for the elections gets repairs instead.
+   */
   | { readonly kind: "lostTail"; readonly how: "repair" | "election"; readonly times: number }
   /** A suspended follower's replica of a compacted topic is reassigned away, and back after `awayMs`. */
   | {
@@ -215,6 +218,7 @@ export type Accident =
       readonly kind: "batchRot";
       readonly partition: number;
       readonly replicas: "leader" | "follower" | "two" | "all";
+      /** A replica without a closed segment is corrupted in the active one. */
       readonly segment: "active" | "closed";
       /** What else happens to the first corrupt replica. `moreReplicas` raises the replication factor. */
       readonly during: "nothing" | "move" | "moreReplicas" | "lowSpace" | "crash";

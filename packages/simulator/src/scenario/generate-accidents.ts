@@ -36,7 +36,7 @@ export const ACCIDENT_GENERATORS: FaultGenerators<Accident["kind"]> = {
       replicas: random.pick(
         during === "crash" ? ["leader", "follower"] : ["leader", "leader", "follower", "two", "all"],
       ),
-      segment: random.pick(["active", "active", "closed"]),
+      segment: random.pick(["active", "closed"]),
       during,
       waitsForScrubber: random.chance(0.5),
     };

@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import { durationOf, type FaultPlan } from "./fault-plan.ts";
 import { generate } from "./generate.ts";
 import { GUARANTEE_LIMITS, mayBegin, mayWaitForOperator, withinGuarantees } from "./guarantees.ts";
+import { suitsElections } from "./lost-tail-plan.ts";
 import { planFromJson } from "./plan-json.ts";
 import { sharePlanOf } from "./share-plan.ts";
 
@@ -103,6 +104,21 @@ describe("generated plans", () => {
       "leader lowSpace active on",
     ];
     for (const start of wanted) expect(cases.filter((each) => each.startsWith(start))).not.toEqual([]);
+  });
+
+  test("lose a tail independently of flipped bits, and often through elections that the cluster can run", () => {
+    const losses = plans.flatMap((plan) =>
+      plan.faults.flatMap((fault) => (fault.kind === "lostTail" ? [{ ...plan, how: fault.how }] : [])),
+    );
+    expect(losses.filter(({ faults }) => kindsOf(faults).has("batchRot")).length).toBeLessThan(losses.length / 4);
+    const elections = losses.filter(({ how }) => how === "election");
+    expect(elections.length).toBeGreaterThan(losses.length / 5);
+    for (const { knobs } of elections) expect(suitsElections(knobs)).toBe(true);
+  });
+
+  test.each(["batchRot", "lostTail"] as const)("have a share group as often with %s as without", (kind) => {
+    const chosen = plans.filter(({ faults }) => kindsOf(faults).has(kind));
+    expect(chosen.filter((plan) => sharePlanOf(plan) !== undefined).length / chosen.length).toBeGreaterThan(0.28);
   });
 
   test("take metadata snapshots in about a third of the runs", () => {

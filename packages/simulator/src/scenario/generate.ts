@@ -60,8 +60,9 @@ function withSnapshots(plan: Plan, only?: readonly FaultKind[]): Plan {
 }
 
 /**
- * One run in eight flips bits in the batches of running replicas. These clusters often have fewer replicas, so that a
- * partition has only one copy or can move to another node, and half of them have the scrubber.
+ * Of the runs that cannot lose records, one in eight flips bits in the batches of running replicas. These clusters
+ * often have fewer replicas, so that a partition has only one copy or can move to another node, and half of them have
+ * the scrubber.
  */
 function withBatchRot(plan: Plan, only?: readonly FaultKind[]): Plan {
   const random = new SeededRandom(Math.imul(plan.seed, 0x3c6ef373));
@@ -72,20 +73,25 @@ function withBatchRot(plan: Plan, only?: readonly FaultKind[]): Plan {
     ...drawn,
     replicationFactor,
     minInsyncReplicas: Math.min(drawn.minInsyncReplicas, replicationFactor),
-    ...(random.chance(0.4) && { scrubStepBytes: 64 * KIB }),
+    // The accident waits for a full pass, which takes too long in small steps.
+    ...((random.chance(0.4) || drawn.scrubStepBytes !== undefined) && { scrubStepBytes: 64 * KIB }),
   };
   const adjusted = { ...plan, knobs, clients: plan.clients.filter(({ kind }) => kind !== "mover") };
   return only === undefined ? withLateFaults(adjusted, "batchRot", random) : adjusted;
 }
 
-/** Adds faults that start only in a healthy cluster and suspend all others, so that the others mostly precede them. */
+/** Time by which a run is extended for faults that start only in a healthy cluster. */
+const LATE_MS = 2000;
+
+/** Extends the run with faults that start only in a healthy cluster, which it rarely is before the others have ended. */
 function withLateFaults(plan: Plan, kind: FaultKind, random: SeededRandom): Plan {
   const picker = new TargetPicker(random, plan.knobs);
+  const safetyMs = plan.safetyMs + LATE_MS;
   const added = Array.from({ length: 3 }, () => ({
-    atMs: between(random, plan.safetyMs >> 1, plan.safetyMs - 1),
+    atMs: between(random, plan.safetyMs, safetyMs - 1),
     ...makeFault(kind, random, picker),
   }));
-  return { ...plan, faults: [...plan.faults, ...added].sort((one, other) => one.atMs - other.atMs) };
+  return { ...plan, safetyMs, faults: [...plan.faults, ...added].sort((one, other) => one.atMs - other.atMs) };
 }
 
 /** A quarter of all clusters throttle replication, and half of those that a node joins rebalance automatically. */

@@ -11,23 +11,14 @@ import type { SeededRandom } from "@chronik/wal/testing";
 import { ReturningGroups } from "../client/returning-groups.ts";
 import { runSteps, type Steps } from "../client/steps.ts";
 import { demand, SHARE_STATE_TOPIC } from "../invariants/index.ts";
+import type { AccidentContext } from "./accident-context.ts";
 import { between } from "./between.ts";
 import { DATA_DIR } from "./bit-rot.ts";
-import type { ClusterView } from "./cluster-view.ts";
 import type { Accident } from "./fault-plan.ts";
-import type { Knobs } from "./plan.ts";
+import { suitsElections } from "./lost-tail-plan.ts";
 import type { Script } from "./script.ts";
-import type { SimWorld } from "./sim-world.ts";
-import type { Workload } from "./workload.ts";
 
 type Fault = Extract<Accident, { kind: "lostTail" }>;
-
-interface Context {
-  readonly world: SimWorld;
-  readonly view: ClusterView;
-  readonly workload: Workload;
-  readonly knobs: Knobs;
-}
 
 /** The accident is skipped if earlier faults keep the cluster unhealthy for this long. */
 const HEALTHY_MS_MAX = 5000;
@@ -42,7 +33,7 @@ const CONFIGS = {
   "retention.bytes": "-1",
 };
 
-export function* lostTail(context: Context, fault: Fault): Script {
+export function* lostTail(context: AccidentContext, fault: Fault): Script {
   let isDone = false;
   const run = function* (): Steps {
     yield* new LostTail(context).run(fault);
@@ -53,7 +44,7 @@ export function* lostTail(context: Context, fault: Fault): Script {
 }
 
 class LostTail {
-  readonly #context: Context;
+  readonly #context: AccidentContext;
   readonly #random: SeededRandom;
   readonly #topic: string;
   readonly #clients: ReturningGroups;
@@ -63,7 +54,7 @@ class LostTail {
   #groupOffset = -1;
   #shareOffset: number | null = null;
 
-  constructor(context: Context) {
+  constructor(context: AccidentContext) {
     const { world, workload } = context;
     this.#context = context;
     this.#random = world.streams.stream("lost tail");
@@ -76,8 +67,7 @@ class LostTail {
     const deadlineMs = world.queue.nowMs + HEALTHY_MS_MAX;
     yield* this.#until(() => view.isStablyHealthy || world.queue.nowMs > deadlineMs);
     if (!view.isStablyHealthy) return this.#record("skipped because the cluster is not healthy");
-    // The groups must be able to work while a replica is down.
-    const elects = how === "election" && knobs.replicationFactor >= 3 && knobs.minInsyncReplicas < 3;
+    const elects = how === "election" && suitsElections(knobs);
     const first = this.#random.pick(world.cluster.ids);
     const others = world.cluster.ids.filter((id) => id !== first);
     yield* this.#clients.create(elects ? [first, this.#random.pick(others)] : [first], CONFIGS);

@@ -1,11 +1,11 @@
 import { alterPartitionReassignments, encodeBatch, errorCodes, produce } from "@chronik/kafka-protocol";
 import { ClusterClient } from "../client/cluster-client.ts";
 import { hostOf } from "../cluster/addresses.ts";
+import type { AccidentContext } from "./accident-context.ts";
 import type { ClusterView } from "./cluster-view.ts";
 import type { Accident } from "./fault-plan.ts";
 import { type Script, until } from "./script.ts";
-import type { SimWorld } from "./sim-world.ts";
-import { TABLE_TOPIC, type Workload } from "./workload.ts";
+import { TABLE_TOPIC } from "./workload.ts";
 
 /** A key that no other client writes, so nothing overwrites it after it is deleted. */
 const KEY = Uint8Array.of(255);
@@ -16,19 +16,13 @@ const FENCING_MS_MAX = 10_000;
 
 type Fault = Extract<Accident, { kind: "movedWhilePaused" }>;
 
-interface Context {
-  readonly world: SimWorld;
-  readonly view: ClusterView;
-  readonly workload: Workload;
-}
-
 /**
  * Suspends a follower of the compacted table topic, reassigns its replica away, deletes a key, and assigns the replica
  * back after the tombstone has had time to be compacted away. The node resumes without having seen the removal.
  *
  * @returns Null if the run has no such follower.
  */
-export function movedWhilePaused(context: Context, fault: Fault): Script | null {
+export function movedWhilePaused(context: AccidentContext, fault: Fault): Script | null {
   const partition = tablePartition(context.view);
   const node = partition?.replicas.findLast((replica) => replica !== partition.leader);
   if (partition === undefined || node === undefined) return null;
@@ -36,7 +30,7 @@ export function movedWhilePaused(context: Context, fault: Fault): Script | null 
 }
 
 function* moveAwayAndBack(
-  { world, view, workload }: Context,
+  { world, view, workload }: AccidentContext,
   { node, replicas }: { readonly node: number; readonly replicas: readonly number[] },
   { awayMs, priorChanges }: Fault,
 ): Script {

@@ -50,7 +50,9 @@ export function withShareGroup(plan: Plan): Plan {
   const varied = withLargeJobs(withAddedPartitions(share, random), random);
   const { knobs } = plan;
   const canRemoveFollowers = knobs.nodeCount > knobs.replicationFactor && !mayLoseRecords(knobs);
-  if (!canRemoveFollowers || !random.chance(0.6)) return { ...plan, clients: [...plan.clients, varied] };
+  const excludesMoves = plan.faults.some(({ kind }) => kind === "batchRot" || kind === "lostTail");
+  if (!canRemoveFollowers || excludesMoves || !random.chance(0.6))
+    return { ...plan, clients: [...plan.clients, varied] };
   // Many moves keep the leader and bump its epoch. Slow handlers make sure that they meet locks.
   const movers = movesPartitions(plan) ? [] : [{ kind: "mover", intervalMs: 200 } as const];
   return { ...plan, clients: [...plan.clients, ...movers, { ...varied, lockMs: 2000, slowPercent: 10 }] };
