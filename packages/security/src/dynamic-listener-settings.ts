@@ -5,8 +5,18 @@ import { ownPrefix, ownSettings } from "./listener-security.ts";
 import { placeholderProblem } from "./placeholders.ts";
 import { misplacementOf } from "./prefixed-settings.ts";
 
+export interface DynamicListenerSettings extends ListenerSettings {
+  /**
+   * Resolves once the stored settings decide who is trusted. Call it before the listeners accept connections.
+   *
+   * @throws ServerError if a stored truststore is invalid.
+   */
+  applied(): Promise<void>;
+}
+
 /** Applies dynamic changes to the certificates and PLAIN users of client listeners. */
-export function dynamicListenerSettings(guards: readonly ListenerGuard[], logger: Logger): ListenerSettings {
+export function dynamicListenerSettings(guards: readonly ListenerGuard[], logger: Logger): DynamicListenerSettings {
+  let stored: ReadonlyMap<string, string> = new Map();
   const changed = ({ listener }: ListenerGuard, settings: ReadonlyMap<string, string>) =>
     new Map([...listener.security.settings, ...ownSettings(listener.name, settings)]);
   return {
@@ -21,7 +31,11 @@ export function dynamicListenerSettings(guards: readonly ListenerGuard[], logger
       );
       void Promise.all(problems).then((all) => done(all.find((problem) => problem !== null) ?? null));
     },
+    async applied() {
+      for (const guard of guards) await guard.tls?.requireTruststore(changed(guard, stored));
+    },
     use(settings) {
+      stored = settings;
       // An earlier version may have stored them, or the listeners may have changed since.
       for (const name of settings.keys()) {
         const reason = whyIneffective(name, guards);

@@ -1,4 +1,4 @@
-import type { ClientConnection, ClientSession, Endpoint, ListenerSettings, Logger } from "@chronik/broker";
+import type { ClientConnection, ClientSession, Endpoint, Logger } from "@chronik/broker";
 import { ConnectionPace } from "@chronik/broker/internal";
 import { formatAddress, nodeClock } from "@chronik/common";
 import { dynamicListenerSettings, type ListenerGuard, openListenerGuard } from "@chronik/security";
@@ -34,7 +34,7 @@ export class ClientListeners {
   /** The bound port of each listener, by name. */
   readonly ports: ReadonlyMap<string, number>;
   /** Lets the broker change listener settings dynamically. */
-  readonly settings: ListenerSettings;
+  readonly settings: ReturnType<typeof dynamicListenerSettings>;
   /** The TLS and SASL state of each listener. */
   readonly gates: readonly ListenerGuard[];
   readonly #held: readonly HeldPort[];

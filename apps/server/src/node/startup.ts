@@ -76,6 +76,7 @@ async function joinAndServe(node: Assembly, opened: Opened): Promise<NodePorts |
   warnOfTooManyPartitions({ config, files }, broker.status()?.partitions.length ?? 0, logger);
 
   // 7. Open the schema registry and the Kafka listeners.
+  await listeners.settings.applied();
   if (node.schemaRegistry !== undefined) await node.schemaRegistry.listen();
   await listeners.listen();
   if (stopping.aborted) return null;

@@ -111,3 +111,18 @@ it("does not let a running listener that verifies clients lose its truststore", 
   await tls.reload(changed);
   expect(tls.rules.context.ca).toHaveLength(1);
 });
+
+it("uses a stored truststore without its missing keystore, and fails if the truststore itself is missing", async () => {
+  write("keystore.pem", first);
+  const other = issue({ subject: ["CN=other authority"], isAuthority: true });
+  writeFileSync(file("old.pem"), authority.certificate);
+  const { tls, settings } = await open({ "ssl.client.auth": "required", "ssl.truststore.location": file("old.pem") });
+  const stored = new Map(settings)
+    .set("ssl.keystore.location", file("missing.pem"))
+    .set("ssl.truststore.location", file("new.pem"));
+  await expect(tls.requireTruststore(stored)).rejects.toThrow(/truststore that was set dynamically cannot be used/);
+  writeFileSync(file("new.pem"), other.certificate);
+  void tls.reload(stored);
+  await tls.requireTruststore(stored);
+  expect(String(tls.rules.context.ca).trim()).toBe(pem(other).trim());
+});

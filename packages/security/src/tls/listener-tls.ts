@@ -1,5 +1,6 @@
 import { stat } from "node:fs/promises";
 import { createSecureContext } from "node:tls";
+import { isDeepStrictEqual } from "node:util";
 import type { Logger } from "@chronik/broker";
 import { invalidSetting } from "../invalid-setting.ts";
 import type { ListenerSecurity } from "../listener-security.ts";
@@ -103,6 +104,26 @@ export class ListenerTls {
     return this.#work;
   }
 
+  /**
+   * Waits for reloads, and then makes sure that the truststore of these settings is in effect, even if their keystore
+   * is invalid. The previous truststore may accept certificates that have been revoked.
+   *
+   * @throws ServerError if the truststore is invalid.
+   */
+  async requireTruststore(settings: StoreSettings): Promise<void> {
+    await this.#work;
+    const isTruststore = ([name]: [string, string]) => name.startsWith("ssl.truststore.");
+    const others = [...this.#settings].filter((entry) => !isTruststore(entry));
+    const wanted = new Map([...others, ...[...settings].filter(isTruststore)]);
+    if (this.rules.clientAuth === "none" || isDeepStrictEqual(wanted, this.#settings)) return;
+    try {
+      this.#use(await this.#successor(wanted), wanted);
+    } catch (error) {
+      const problem = `the truststore that was set dynamically cannot be used: ${(error as Error).message}`;
+      throw invalidSetting(`listener ${this.#options.listener}`, `${problem}. Restore the file`, error);
+    }
+  }
+
   close(): void {
     clearInterval(this.#pollTimer);
     this.handshakes.close();
@@ -143,6 +164,12 @@ export class ListenerTls {
     return loaded;
   }
 
+  #use(loaded: Loaded, settings: StoreSettings): void {
+    this.handshakes.change(loaded.rules);
+    this.#loaded = loaded;
+    this.#settings = settings;
+  }
+
   async #reload(settings: StoreSettings): Promise<void> {
     const { listener, logger } = this.#options;
     const before = this.#loaded;
@@ -150,9 +177,7 @@ export class ListenerTls {
     const versions = await versionsOf([...before.versions.keys()]);
     try {
       const loaded = await this.#successor(settings);
-      this.handshakes.change(loaded.rules);
-      this.#loaded = loaded;
-      this.#settings = settings;
+      this.#use(loaded, settings);
       const [old, { fingerprint256, validTo }] = [before.keyStore.chain[0]!, loaded.keyStore.chain[0]!];
       if (fingerprint256 === old.fingerprint256) logger.debug("certificates reloaded", { listener });
       else logger.info("listener certificate changed", { listener, validTo });
