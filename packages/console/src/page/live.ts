@@ -1,9 +1,10 @@
 import { useCallback, useEffect, useState } from "preact/hooks";
-import { ask, asRequestError, type RequestError } from "./request.ts";
+import { ask, asRequestError, RequestError } from "./request.ts";
 
 /** Recent responses, so that navigating back renders immediately. */
 const cache = new Map<string, unknown>();
 const CACHE_SIZE_MAX = 40;
+const LATE_MS = 10_000;
 /** The window event that is dispatched when the node responds with 401. */
 export const SIGNED_OUT = "chronik-signed-out";
 
@@ -38,6 +39,12 @@ export function useLive<T>(path: string, everyMs: number | null = null, read: Re
 
   useEffect(() => {
     return repeat(everyMs, async (signal) => {
+      // A frozen node keeps the connection open, and the page must not show its old data as current.
+      const late = () => {
+        const error = new RequestError(`The node has not responded for ${LATE_MS / 1000} seconds.`, 0);
+        if (!signal.aborted) setKnown((before) => ({ ...before, error }));
+      };
+      const timer = everyMs === null ? undefined : setTimeout(late, LATE_MS);
       try {
         const data = await read(path, { signal });
         remember(path, data);
@@ -47,6 +54,8 @@ export function useLive<T>(path: string, everyMs: number | null = null, read: Re
         const failure = asRequestError(error);
         setKnown((before) => ({ ...before, error: failure }));
         if (failure.status === 401) dispatchEvent(new Event(SIGNED_OUT));
+      } finally {
+        clearTimeout(timer);
       }
     });
   }, [path, everyMs, round, read]);
