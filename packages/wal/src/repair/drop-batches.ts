@@ -4,7 +4,7 @@ import type { SegmentState } from "../log/segment-state.ts";
 import type { BatchFraming, Disk, DiskFile } from "../ports.ts";
 import { openSalvaging } from "./open-salvaging.ts";
 import type { CorruptSegment, DropPlan } from "./plan-drop.ts";
-import { backupPath, checkpointAtRest, syncBackups, type TruncationInit } from "./truncate-log.ts";
+import { backupPath, checkpointAtRest, restoreDirectory, syncBackups, type TruncationInit } from "./truncate-log.ts";
 
 const COPY_BYTES = 1024 * 1024;
 
@@ -35,6 +35,7 @@ export function dropBatches(init: TruncationInit, plan: DropPlan, fill: (range: 
       }),
   );
   if (backups.length > 0) syncBackups(init, plan.log);
+  restoreDirectory(init, plan.log);
   const states = new Map(plan.segments.map((segment) => [segment.state.baseOffset, rewrite(init, segment, fill)]));
   disk.syncFolderNow(plan.log.folder);
   replace({ ...entry, segments: entry.segments.map((state) => states.get(state.baseOffset) ?? state), fault: null });

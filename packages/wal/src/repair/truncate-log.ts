@@ -78,6 +78,7 @@ export function truncateLog(init: TruncationInit, plan: TruncationPlan): void {
     fault: null,
   };
   if (plan.lostOffsets > 0 || plan.isEndLost) markTruncated(disk, directoryOf(init), log);
+  restoreDirectory(init, log);
   removeSnapshotsAfter(disk, log.folder, place.offset);
   // If the first segment is missing, create an empty one.
   const first = `${log.folder}/${segmentFileName(segments[0]!.baseOffset, "log")}`;
@@ -112,6 +113,13 @@ export function checkpointAtRest(
     replaceCheckpoint(disk, directory, { ...checkpoint, entries });
   };
   return { entry, replace };
+}
+
+/** Creates the log's directory again if it was deleted. */
+export function restoreDirectory(init: TruncationInit, { folder }: StoredLog): void {
+  if (init.disk.exists(folder)) return;
+  init.disk.makeFolder(folder);
+  init.disk.syncFolderNow(directoryOf(init));
 }
 
 /** Returns an unused path for a backup of a file from a position on, and creates its directory. */

@@ -84,6 +84,12 @@ describe("log repair --drop-corrupt", () => {
     expect(await served()).toEqual(offsets);
   });
 
+  it.each([{ dropCorrupt: true }, {}] as const)("repairs a log whose directory was deleted, with %j", async (flags) => {
+    rmSync(join(data.path, "orders-0"), { recursive: true });
+    expect(await repairLog(data.path, { partition: "orders-0", yes: true, ...flags }, output)).toBe(0);
+    expect(await served()).toEqual([]);
+  });
+
   it.each([0, 7])("completes after an interruption between segment %i and the checkpoint", async (base) => {
     const checkpoint = join(data.path, "checkpoint");
     data.rot(data.segment(base), 150);
