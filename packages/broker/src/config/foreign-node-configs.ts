@@ -34,6 +34,7 @@ const NAMES: ReadonlyMap<string, Classification> = new Map<string, Classificatio
   ["config.providers", ["unsupported", "values are used literally"]],
   ["cordoned.log.dirs", ["unsupported", DYNAMIC_ONLY]],
   ["create.topic.policy.class.name", ["unsupported", NO_CLASSES]],
+  ["deletion.protection.enable", ["unsupported", "it protects one topic; set it with chronik topics alter"]],
   ["feature.level.hold", ["unsupported", "a hold applies to the whole cluster; run chronik features hold"]],
   ["follower.fetch.last.tiered.offset.enable", ["kept", NO_TIERS]],
   ["follower.replication.throttled.rate", ["ignored", DYNAMIC_ONLY]],

@@ -36,5 +36,6 @@ function problemOf(request: RequestOf<typeof shareGroupHeartbeat>): string | nul
   if (memberEpoch === 0 && names.length === 0) return "a joining member must subscribe to at least one topic";
   if (names.length > TOPICS_MAX) return `the subscription has more than ${TOPICS_MAX} topics`;
   const length = names.reduce((sum, name) => sum + name.length, 0);
-  return length > TOPIC_NAMES_LENGTH_MAX ? "the subscription has too many topics" : null;
+  if (length <= TOPIC_NAMES_LENGTH_MAX) return null;
+  return `the names of the subscribed topics have more than ${TOPIC_NAMES_LENGTH_MAX} characters in total`;
 }

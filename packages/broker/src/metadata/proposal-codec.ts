@@ -41,7 +41,9 @@ export const PROPOSAL_BYTES_MAX = 1_048_576;
 export function encodeProposal(proposal: Proposal): Uint8Array {
   const bytes = encode(proposal);
   if (bytes.length > PROPOSAL_BYTES_MAX) {
-    const message = `a ${proposal.command.kind} of ${bytes.length} bytes exceeds the maximum of ${PROPOSAL_BYTES_MAX}`;
+    const message =
+      `the change (${proposal.command.kind}) takes ${bytes.length} bytes, but the maximum is ${PROPOSAL_BYTES_MAX}; ` +
+      "split the request";
     throw new MetadataError("METADATA_UNENCODABLE", message);
   }
   try {

@@ -45,7 +45,7 @@ export function addMoveCommands(partitions: Command): void {
     .option("--json", "Print one JSON object per line")
     .action(lazyAction("listMoves"));
   addSelection(addConfirmOptions(clientCommand(partitions, "cancel")))
-    .description("Cancel moves in progress, and remove their throttles")
+    .description("Cancel moves in progress, and remove the throttles that --throttle set")
     .option("--json", "Print one JSON object per line")
     .action(lazyAction("cancelMoves"));
   addSelection(addConfirmOptions(clientCommand(partitions, "elect")))

@@ -111,7 +111,11 @@ export const ADMIN_CHANGES: ReadonlyMap<number, Describe> = new Map<number, Desc
       return `token ${tokenId} of ${principalType}:${principalName}`;
     }),
   ),
-  entry(alterUserScramCredentials, (_request, { results }) => done(results).map(({ user }) => user!)),
+  entry(alterUserScramCredentials, ({ deletions }, { results }) => {
+    // A request cannot both delete and set the credentials of one user.
+    const deleted = new Set(deletions.map(({ name }) => name));
+    return done(results).map(({ user }) => (deleted.has(user!) ? `${user} (credentials deleted)` : user!));
+  }),
 ]);
 
 function describeConfigs(
