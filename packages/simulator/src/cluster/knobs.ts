@@ -26,6 +26,8 @@ export interface ClusterKnobs {
   readonly diskLatency?: DiskLatency;
   /** See `SimDisk.writesLater`. Default false. */
   readonly writesLater?: boolean;
+  /** Whether nodes can ask for their disk's free space. Default false. */
+  readonly reportsFreeSpace?: boolean;
   /** Per node, in id order. Default 0. */
   readonly clockSkewPpm?: readonly number[];
   /** Maximum duration of an event loop turn. Default 0.2. */

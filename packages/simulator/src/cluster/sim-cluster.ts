@@ -162,6 +162,7 @@ export class SimCluster {
       streams,
       diskLatency: knobs.diskLatency ?? DEFAULT_DISK_LATENCY,
       writesLater: knobs.writesLater ?? false,
+      reportsFreeSpace: knobs.reportsFreeSpace ?? false,
       clockSkewPpm: knobs.clockSkewPpm?.[id - this.#firstId] ?? 0,
       ...(knobs.turnMsMax !== undefined && { turnMsMax: knobs.turnMsMax }),
       boot: (ports) => this.#boot(id, ports),

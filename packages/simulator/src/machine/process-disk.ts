@@ -1,4 +1,4 @@
-import type { Disk, DiskFile } from "@chronik/wal";
+import type { Disk, DiskFile, DiskVolume } from "@chronik/wal";
 import type { SimProcess } from "./sim-process.ts";
 
 /**
@@ -6,10 +6,12 @@ import type { SimProcess } from "./sim-process.ts";
  * because the disk rejects the handles of earlier incarnations.
  */
 export class ProcessDisk implements Disk {
+  readonly volume?: () => DiskVolume;
   readonly #disk: Disk;
   readonly #process: SimProcess;
 
-  constructor(disk: Disk, process: SimProcess) {
+  constructor(disk: Disk, process: SimProcess, volume?: () => DiskVolume) {
+    if (volume !== undefined) this.volume = volume;
     this.#disk = disk;
     this.#process = process;
   }

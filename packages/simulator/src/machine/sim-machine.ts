@@ -4,7 +4,7 @@
  * Every operation takes effect synchronously. The caller schedules any delays.
  */
 import type { Clock, Random } from "@chronik/broker";
-import type { Disk } from "@chronik/wal";
+import type { Disk, DiskVolume } from "@chronik/wal";
 import { type DiskFault, type SeededRandom, SimDisk } from "@chronik/wal/testing";
 import type { EventQueue } from "../world/event-queue.ts";
 import type { RandomStreams } from "../world/random-streams.ts";
@@ -48,6 +48,8 @@ export interface SimMachineInit {
   readonly diskLatency: DiskLatency;
   /** See `SimDisk.writesLater`. Default false. */
   readonly writesLater?: boolean;
+  /** Whether processes can ask for the disk's free space. Default false. */
+  readonly reportsFreeSpace?: boolean;
   /** Default 0. */
   readonly clockSkewPpm?: number;
   /** Maximum duration of an event loop turn. Default 0.2. */
@@ -62,6 +64,9 @@ interface ArmedCrash {
   readonly effects: number;
   readonly death: Death;
 }
+
+/** What a disk without a limit reports. */
+const UNLIMITED_VOLUME: DiskVolume = { totalBytes: 2 ** 40, usableBytes: 2 ** 40 };
 
 /** A point-in-time copy of a disk, for rollbacks. */
 export interface DiskSnapshot {
@@ -154,7 +159,7 @@ export class SimMachine {
     });
     this.#process = process;
     hooks.onStart?.(this);
-    const disk = new ProcessDisk(this.disk, process);
+    const disk = new ProcessDisk(this.disk, process, this.#init.reportsFreeSpace ? () => this.#volume() : undefined);
     const ports = { process, disk, clock: this.clock.ofProcess(), random: randomOf(streams.stream(`node/${id}`)) };
     process.run(() => {
       this.#program = boot(ports);
@@ -250,6 +255,12 @@ export class SimMachine {
   limitFreeBytes(freeBytes: number, { copiesOnWrite = false }: { readonly copiesOnWrite?: boolean } = {}): void {
     this.disk.copiesOnWrite = copiesOnWrite;
     this.disk.capacityBytes = this.disk.usedBytes + freeBytes;
+  }
+
+  #volume(): DiskVolume {
+    if (!this.diskIsLimited) return UNLIMITED_VOLUME;
+    const { capacityBytes, usedBytes } = this.disk;
+    return { totalBytes: capacityBytes, usableBytes: Math.max(0, capacityBytes - usedBytes) };
   }
 
   /** Kills the process and replaces the disk with an empty one. */

@@ -38,7 +38,7 @@ export function generate(seed: number, only?: readonly FaultKind[]): Plan {
     SEGMENT_BYTES_MIN,
     ...clients.map((client) => batchesPerSegment(clients, drawn.disk) * largestBatch(client)),
   );
-  const knobs = { ...drawn, journalFileBytes, segmentBytes, compacted, ...writeBehind(seed) };
+  const knobs = { ...drawn, journalFileBytes, segmentBytes, compacted, ...writeBehind(seed), ...freeSpace(seed) };
   const faults = withCopyOnWrite(generateFaults(random, { knobs, safetyMs }, only), seed);
   const hasWrongClock = faults.some(({ kind }) => kind === "wrongClock") && !mayLoseRecords(knobs);
   const dated = hasWrongClock ? { ...knobs, compacted: false, retention: keepDays(random, knobs.retention) } : knobs;
@@ -132,6 +132,11 @@ function withScrubber(plan: Plan, only?: readonly FaultKind[]): Plan {
 function writeBehind(seed: number): Pick<Knobs, "writeBehindBytes"> {
   const writeBehindBytes = new SeededRandom(Math.imul(seed, 0x165667b1)).pick([0, 16 * KIB, 256 * KIB]);
   return writeBehindBytes === 0 ? {} : { writeBehindBytes };
+}
+
+/** In half of all runs, disks report their free space, so that nodes can act before a write fails. */
+function freeSpace(seed: number): Pick<Knobs, "reportsFreeSpace"> {
+  return new SeededRandom(Math.imul(seed, 0x2c1b3c6d)).chance(0.5) ? { reportsFreeSpace: true } : {};
 }
 
 /** In one third of all runs, disks that fill up use copy-on-write. */

@@ -32,6 +32,7 @@ export function planFromJson(text: string): Plan {
     autoRebalanceMovesMax: _3,
     scrubStepBytes: _4,
     raftSnapshotEntries: _5,
+    reportsFreeSpace: _6,
     ...required
   } = generate(1).knobs;
   requireKeys(plan.knobs, required, "knobs");

@@ -46,6 +46,8 @@ export interface Knobs {
   readonly raftSnapshotEntries?: number;
   /** If set, disks can write on another thread, and segments buffer this much. By default they cannot. */
   readonly writeBehindBytes?: number;
+  /** Whether nodes can see that a disk is filling up. By default, only a failed write shows it. */
+  readonly reportsFreeSpace?: boolean;
   /** If set, the clients' topic has these replication throttles until the faults end. */
   readonly throttle?: { readonly leaderBytesPerS: number; readonly followerBytesPerS: number };
   /** If set, the controller rebalances when a node joins, with this many moves at a time. */

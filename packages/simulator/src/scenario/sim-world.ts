@@ -174,6 +174,7 @@ function clusterKnobs(knobs: Knobs, share: SharePlan | undefined) {
     clockSkewPpm: knobs.clockSkewPpm,
     diskLatency: knobs.disk,
     writesLater: knobs.writeBehindBytes !== undefined,
+    reportsFreeSpace: knobs.reportsFreeSpace ?? false,
     clientBufferBytesMax: knobs.clientBufferBytesMax,
     broker: {
       topicDefaults: {
