@@ -7,6 +7,7 @@ export const STORAGE_BUGS: readonly InjectedBug[] = [
     package: "wal",
     find: "    if (isOutOfSpace(error)) return this.#postpone(position);\n    if (error) return this.#fail(error);\n",
     replace: "    void [error, position];\n",
+    fault: "diskError",
   },
   {
     name: "memory reserved for pending appends is never released",
@@ -19,6 +20,7 @@ export const STORAGE_BUGS: readonly InjectedBug[] = [
     package: "wal",
     find: "    if ((state.expected ?? 1) <= this.#upTo) this.#requireTornTail(all, end);",
     replace: "    if (all.length === 0) this.#requireTornTail(all, end);",
+    fault: "rot",
   },
   {
     name: "a timestamp lookup skips the batch with exactly that timestamp",
