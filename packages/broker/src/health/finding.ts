@@ -10,6 +10,7 @@ export const FINDING_KINDS = [
   "weakQuorum",
   "missingReplicas",
   "outOfSync",
+  "stalledDeadLetters",
   "stalledMove",
   "throttle",
 ] as const;

@@ -25,6 +25,7 @@ class Scene {
     voters: () => this.voters,
     hasLeader: () => this.hasLeader,
     corruption: () => this.corruption,
+    stalledDeadLetters: () => [],
     transactionTimeoutMsMax: 900_000,
     clock: { monotonicMs: () => this.nowMs, nowMs: () => this.nowMs },
     timers: { set: (_delayMs, run) => ({ cancel() {}, id: this.timers.push(run) }) },

@@ -10,6 +10,7 @@ import type { StorageFinding } from "../scrubber/findings.ts";
 import { type Finding, problem } from "./finding.ts";
 import { checkMoves, MoveWatch, type MoveWatchOptions } from "./move-watch.ts";
 import { checkSize, checkVoters, noQuorum, toleratedFailures } from "./quorum-rules.ts";
+import { describeDeadLetters, type StalledDeadLetters } from "./share-rules.ts";
 import { describeCorruption, describeFault, type LocalNode } from "./storage-rules.ts";
 import { topicRules } from "./topic-rules.ts";
 import { checkTransactions } from "./transaction-rules.ts";
@@ -27,6 +28,7 @@ export interface NodeHealthOptions extends LocalNode, MoveWatchOptions {
   /** `transaction.max.timeout.ms` */
   readonly transactionTimeoutMsMax: number;
   readonly clock: Clock;
+  readonly stalledDeadLetters: () => readonly StalledDeadLetters[];
   readonly corruption: () => readonly StorageFinding[];
 }
 
@@ -79,6 +81,7 @@ export class NodeHealth {
       yield* checkTransactions(partition, limits);
       if (partition.fault !== null) yield describeFault(partition, partition.fault, options);
     }
+    yield* options.stalledDeadLetters().map(describeDeadLetters);
     yield* this.#moves.check();
     yield* checkSize(image);
     // The first node of a machine has its lowest id, and is the one that should vote.

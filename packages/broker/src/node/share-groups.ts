@@ -5,6 +5,7 @@ import type { CoordinatorDirectory } from "../coordinator/runtime/ports.ts";
 import type { ShareOffsetSources } from "../handlers/describe-share-group-offsets.ts";
 import { produceHandler } from "../handlers/produce.ts";
 import type { Services } from "../handlers/services.ts";
+import { topicNamed } from "../metadata/image.ts";
 import { SHARE_STATE_TOPIC } from "../metadata/internal-topics.ts";
 import type { Address } from "../ports.ts";
 import { deadLetterSizeLimits } from "../share/dead-letters/dead-letter-appender.ts";
@@ -87,6 +88,8 @@ function makeCoordinator(services: Services, directory: CoordinatorDirectory): S
       logger,
       log,
       hasTopic: (topicId) => image().topics.has(topicId),
+      hasLostRecords: (partition) =>
+        Boolean(topicNamed(image(), SHARE_STATE_TOPIC)?.partitions[partition]?.unclean?.last),
       leaderEpochOf: ({ topicId, partition }) => image().topics.get(topicId)?.partitions[partition]?.leaderEpoch,
     },
     directory,

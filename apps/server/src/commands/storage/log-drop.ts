@@ -10,9 +10,9 @@ import { nodeDisk } from "@chronik/wal/node";
 import { findLog, finished, openAndClose, RepairRejectedError } from "./repaired-log.ts";
 
 /** What the loss of a batch can do to the state that is stored in an internal topic. */
-const INTERNAL_RISKS: ReadonlyMap<string, string> = new Map([
+export const INTERNAL_RISKS: ReadonlyMap<string, string> = new Map([
   ["__consumer_offsets", "groups can return to earlier offsets, or lose them"],
-  ["__share_group_state", "share groups can receive records again"],
+  ["__share_group_state", "share groups can receive records again, or return to their position before a reset"],
   ["_schemas", "schemas can disappear, and their ids can be issued again"],
   [
     "__transaction_state",

@@ -14,7 +14,7 @@ import { inspectWal } from "@chronik/wal/inspect";
 import { nodeDisk } from "@chronik/wal/node";
 import { backUpTruncatedData, planTruncation, type TruncationPlan, truncateLog } from "@chronik/wal/repair";
 import { withDeprecatedFields } from "../../deprecated.ts";
-import { dropCorrupt } from "./log-drop.ts";
+import { dropCorrupt, INTERNAL_RISKS } from "./log-drop.ts";
 import { listRetained, restoreLog } from "./log-restore.ts";
 import { findTruncatedTransactions, printTransactions, saveResults } from "./log-transactions.ts";
 import { findLog, openAndClose, RepairRejectedError } from "./repaired-log.ts";
@@ -244,6 +244,8 @@ function printPlan(
     '  Everything from that offset on is removed, and new records reuse the offsets. The bytes are kept in the "damaged" ' +
       "directory.",
   );
+  const risk = INTERNAL_RISKS.get(log.topic);
+  if (risk !== undefined) output.line(`  ${flags.partition} is internal: ${risk}.`);
   if (flags.to === undefined && !isEndLost && lostIntactBatches > 0) {
     output.line("  To lose only the corrupt batches, add --drop-corrupt.");
   }

@@ -1,5 +1,6 @@
 import {
   createTopics,
+  describeLogDirs,
   findCoordinator,
   incrementalAlterConfigs,
   metadata,
@@ -66,6 +67,20 @@ it("keeps rejected records until the dead-letter topic exists and is enabled", (
   expect(metric("acknowledged_records_total", '{group="g",topic="jobs",type="reject"}')).toBe(2);
   const warnings = sim.logger.lines.filter(({ message }) => message.startsWith("cannot write dead letters"));
   expect(warnings).toMatchObject([{ fields: { group: "g", reason: expect.stringContaining("create the topic") } }]);
+});
+
+it("reports a finding while dead letters cannot be written", () => {
+  const { sim, client, set } = afterRejection("dlq.jobs");
+  const findings = () => client.ask(describeLogDirs, { topics: [], includeHealth: true })!.health!.findings;
+  sim.advance(3000);
+  expect(findings()).toEqual([]);
+  sim.advance(8000);
+  const args = ["topics", "create", "--config", `${ENABLE}=true`, "dlq.jobs"];
+  expect(findings()).toMatchObject([{ kind: "stalledDeadLetters", commands: [{ args }] }]);
+  client.createTopic("dlq.jobs");
+  set(TOPIC, "dlq.jobs", ENABLE, "true");
+  sim.advance(1000);
+  expect(findings()).toEqual([]);
 });
 
 it("copies a record that exceeds the limits of the dead-letter topic", () => {

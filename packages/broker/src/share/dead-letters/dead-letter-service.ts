@@ -6,6 +6,7 @@
 import { errorCodes, errorInfo } from "@chronik/kafka-protocol";
 import { shareGroupSettings } from "../../config/share-group-settings.ts";
 import type { Services } from "../../handlers/services.ts";
+import type { StalledDeadLetters } from "../../health/share-rules.ts";
 import { partitionConfig } from "../../partition/partition-config.ts";
 import type { DeadLetters, DeadLetterWriter } from "../ports.ts";
 import { type AppendResult, DeadLetterAppender, type DeadLetterAppenderOptions } from "./dead-letter-appender.ts";
@@ -17,6 +18,11 @@ import { SourceRecords } from "./source-records.ts";
 const ROUNDS_MAX = 4;
 /** The same warning is logged once per group in this time. */
 const LOG_INTERVAL_MS = 60_000;
+
+/** Writes that have failed for this long are reported. */
+const STALL_MS = 10_000;
+/** Without a retry in this time, the share partition was closed. It is longer than one attempt can take. */
+const RETRY_GAP_MS_MAX = 20_000;
 
 export type DeadLetterServiceOptions = DeadLetterAppenderOptions &
   Pick<Services, "config" | "replicas" | "topics" | "propose">;
@@ -31,6 +37,8 @@ export class DeadLetterService implements DeadLetterWriter {
   /** By share partition, in the order of their turns. */
   readonly #queued = new Map<string, PendingLetters[]>();
   readonly #running = new Set<string>();
+  /** By share partition. */
+  readonly #failing = new Map<string, StalledDeadLetters & { readonly firstMs: number; readonly lastMs: number }>();
   readonly #logged = new Set<string>();
   #loggedSinceMs = 0;
   #isScheduled = false;
@@ -47,6 +55,14 @@ export class DeadLetterService implements DeadLetterWriter {
     this.#queued.set(key, queue);
     queue.push({ letters, done });
     this.#schedule();
+  }
+
+  /** Lists one stalled share partition of each group. */
+  stalled(): StalledDeadLetters[] {
+    const nowMs = this.#options.ports.clock.monotonicMs();
+    for (const [key, { lastMs }] of this.#failing) if (nowMs - lastMs > RETRY_GAP_MS_MAX) this.#failing.delete(key);
+    const stalled = [...this.#failing.values()].filter(({ firstMs, lastMs }) => lastMs - firstMs >= STALL_MS);
+    return [...new Map(stalled.map((each) => [each.group, each])).values()];
   }
 
   /** Handles a peer request, or returns false if it is of another kind. */
@@ -70,7 +86,7 @@ export class DeadLetterService implements DeadLetterWriter {
         if (this.#running.has(key)) continue;
         this.#queued.delete(key);
         this.#running.add(key);
-        this.#runRound(ranges, () => {
+        this.#runRound(key, ranges, () => {
           this.#running.delete(key);
           if (this.#queued.size > 0) this.#schedule();
         });
@@ -78,7 +94,7 @@ export class DeadLetterService implements DeadLetterWriter {
     });
   }
 
-  #runRound(ranges: readonly PendingLetters[], done: () => void): void {
+  #runRound(key: string, ranges: readonly PendingLetters[], done: () => void): void {
     const { options, ports, config, replicas, image } = this.#options;
     const { groupId, topicId, partition } = ranges[0]!.letters;
     const { deadLetters } = shareGroupSettings(image().groupConfigs.get(groupId)?.configs, options);
@@ -89,12 +105,17 @@ export class DeadLetterService implements DeadLetterWriter {
     }
     const fields = { group: groupId, deadLetterTopic: deadLetters.topic };
     const onEnd = (failure: AppendResult | null, unwritten: readonly PendingLetters[]) => {
-      if (failure !== null) {
+      if (failure === null) this.#failing.delete(key);
+      else {
         SIMULATION: globalThis.chronikSometimes?.("a write of dead letters fails");
         this.failureCount++;
         const error = errorInfo(failure.error)?.name ?? String(failure.error);
         const reason = failure.message === null ? error : `${error}: ${failure.message}`;
         this.#warn("cannot write dead letters; the records are kept and the write is retried", fields, reason);
+        const lastMs = ports.clock.monotonicMs();
+        const before = this.#failing.get(key);
+        const firstMs = before !== undefined && lastMs - before.lastMs <= RETRY_GAP_MS_MAX ? before.firstMs : lastMs;
+        this.#failing.set(key, { ...fields, reason, error: failure.error, firstMs, lastMs });
         this.#complete(unwritten, failure.error);
       }
       done();

@@ -45,7 +45,7 @@ function validEndOffset({ partition: { replica, image } }: PartitionContext, lea
   // An earlier release stores no epoch with a reset, so it is not known which log the start offset refers to.
   const epochEndOffset =
     leaderEpoch < 0
-      ? replica.logEndOffset
+      ? Math.min(replica.logEndOffset, image.unclean!.last!.endOffset)
       : (replica.endOffsetForEpoch(leaderEpoch)?.endOffset ?? replica.logStartOffset);
   // The log alone does not show the start of an epoch that this replica has missed.
   return Math.min(epochEndOffset, firstLostOffset(image, leaderEpoch));

@@ -256,6 +256,10 @@ describe("a share partition", () => {
       expect(change).toEqual({ ...STORED, leaderEpoch: 6, startOffset: 10, batches: [batch(10, 17, available, 0)] });
     });
 
+    it("rewinds a reset by an earlier release, which may have come before the loss", () => {
+      expect(elected(true, { startOffset: 14, leaderEpoch: -1 }).finish()).toMatchObject({ startOffset: 10 });
+    });
+
     it("keeps the state of the records that survived", () => {
       const change = elected(true, { startOffset: 4, batches: [batch(8, 11, acknowledged)] }).finish();
       expect(change).toMatchObject({
@@ -268,7 +272,6 @@ describe("a share partition", () => {
     it.each([
       ["the election was clean", false, 5],
       ["the new leader has already read the state", true, 6],
-      ["the offset was reset", true, -1],
     ])("does not rewind if %s", (_, isUnclean, leaderEpoch) => {
       expect(elected(isUnclean, { startOffset: 14, leaderEpoch }).writes).toEqual([]);
     });

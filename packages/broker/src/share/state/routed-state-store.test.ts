@@ -131,3 +131,14 @@ test.each([1, 2, 3, 4, 5])("keeps every confirmed write through faults and pruni
     expect(read(group)).toEqual(change(batches));
   }
 });
+
+test("a share partition whose start offset may be lost starts at its first record", () => {
+  const { world, read } = setUp([]);
+  const initialize = (group: string) =>
+    world.result((done) => world.store.initialize(world.key(group), { stateEpoch: 1, startOffset: -1 }, done));
+  initialize("before");
+  world.hasLostRecords = true;
+  world.elect(3);
+  initialize("after");
+  expect([read("before"), read("after")]).toMatchObject([{ startOffset: 0 }, { startOffset: -1 }]);
+});

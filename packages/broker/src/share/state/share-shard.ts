@@ -29,6 +29,8 @@ export interface ShareCoordinatorPorts extends RuntimePorts {
   hasTopic(topicId: string): boolean;
   /** Returns the partition's leader epoch in the local metadata. Default: unknown. */
   leaderEpochOf?(key: SharePartitionKey): number | undefined;
+  /** Whether this partition of `__share_group_state` has ever lost records. Default: false. */
+  hasLostRecords?(partition: number): boolean;
 }
 
 /** One step for one share partition. */
@@ -67,6 +69,11 @@ export class ShareShard implements CoordinatorShard {
   #ready: string[] = [];
   /** The highest sequence number of each sending process. */
   readonly #sequences = new Map<string, number>();
+  /**
+   * The state epoch of each share partition that was loaded without a start offset from a log that has lost records.
+   * Its start offset may be among them, and `share.auto.offset.reset` could now choose a later one.
+   */
+  readonly #mayHaveStarted = new Map<string, number>();
   /** The log end offset when pruning last started. */
   #pruneOffset: number;
   #isClosed = false;
@@ -78,6 +85,9 @@ export class ShareShard implements CoordinatorShard {
     this.#ports = ports;
     this.#policy = { updatesPerSnapshot, nowMs: () => Math.round(ports.clock.nowMs()) };
     this.#pruneOffset = ports.log.logStartOffset(setup.at.partition);
+    for (const [id, { state }] of ports.hasLostRecords?.(setup.at.partition) ? setup.state.byKey : []) {
+      if (state.startOffset === -1) this.#mayHaveStarted.set(id, state.stateEpoch);
+    }
     this.removeDeletedTopics();
   }
 
@@ -97,7 +107,11 @@ export class ShareShard implements CoordinatorShard {
     this.#enqueue(id, {
       key,
       plan: (stored) =>
-        planOperation(kind === "initialize" ? this.#withLeaderEpoch(attempt) : attempt, stored, this.#policy),
+        planOperation(
+          kind === "initialize" ? this.#withLeaderEpoch(attempt) : attempt,
+          kind === "read" ? this.#withStartOffset(id, stored) : stored,
+          this.#policy,
+        ),
       done: (error) => {
         if (error !== errorCodes.NONE || (kind !== "read" && kind !== "summarize")) return done(error);
         const { state } = this.#states.byKey.get(id)!;
@@ -123,6 +137,14 @@ export class ShareShard implements CoordinatorShard {
     const { key, state } = attempt;
     const leaderEpoch = state.startOffset > 0 ? (this.#ports.leaderEpochOf?.(key) ?? -1) : -1;
     return { ...attempt, state: { ...state, leaderEpoch } };
+  }
+
+  /** Starts a share partition at its first record if its start offset may be lost. The read then stores that. */
+  #withStartOffset(id: string, stored: StoredState | undefined): StoredState | undefined {
+    if (stored?.state.startOffset !== -1 || this.#mayHaveStarted.get(id) !== stored.state.stateEpoch) return stored;
+    const message = "the start offset of a share partition may be lost; it starts at its first record";
+    this.#ports.logger.warn(message, { ...stored.key });
+    return { ...stored, state: { ...stored.state, startOffset: 0, deliveryCompleteCount: 0 } };
   }
 
   /** Includes the share partitions whose first snapshot is in flight. */

@@ -16,6 +16,8 @@ export interface InitialState extends SharePartitionKey {
 
 /** The steps of a change to the state of some partitions. */
 interface Change<Key> {
+  /** If given, it is called instead of all other steps if the state of a partition cannot be read. */
+  abandon?(error: number): void;
   /** Records the intent. */
   begin(): void;
   /** Changes one partition's state. `stateEpoch` is higher than the stored one. */
@@ -177,6 +179,8 @@ export class PartitionStates implements StatePartitions {
     if (topicIds.length === 0) return done([]);
     const keys = topicIds.flatMap((topicId) => this.#keysOf(topicId));
     this.#change(keys, {
+      // The intent would complete the deletion later, although the client is told that it has failed.
+      abandon: (error) => done(topicIds.map(() => error)),
       begin: () => {
         for (const topicId of topicIds) {
           this.initializing.delete(topicId);
@@ -200,6 +204,8 @@ export class PartitionStates implements StatePartitions {
     const find = (key: Key, found: (result: Found) => void) =>
       this.#ports.states.summarize(key, (summary) => found({ key, summary }));
     mapConcurrently(keys, find, (all) => {
+      const error = all.map(({ summary }) => summary).find((summary) => typeof summary === "number");
+      if (error !== undefined && change.abandon !== undefined) return change.abandon(error);
       const epochMin = this.#ports.logEndOffset() % STATE_EPOCH_RANGE;
       change.begin();
       this.#save((intentError) => {

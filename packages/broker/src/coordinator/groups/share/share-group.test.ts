@@ -1,5 +1,5 @@
 import { errorCodes } from "@chronik/kafka-protocol";
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import { box } from "../../testing/box.ts";
 import { failedHeartbeat, type HeartbeatResult } from "../consumer/heartbeat-messages.ts";
 import { CoordinatorBench, deleteGroup } from "../testing/coordinator-bench.ts";
@@ -238,6 +238,16 @@ describe("state", () => {
     expect([at().list().groups, states.stored.size]).toEqual([[], 0]);
     failOver();
     expect(at().list().groups).toEqual([]);
+  });
+
+  test("a deletion changes nothing if the state is unavailable from the start", () => {
+    const { alter, remove, states, turns, first } = setUp();
+    alter(7);
+    const summarize = vi.spyOn(states, "summarize").mockImplementation((_, done) => done(COORDINATOR_NOT_AVAILABLE));
+    expect(remove().response).toBe(COORDINATOR_NOT_AVAILABLE);
+    summarize.mockRestore();
+    turns.advance(5000);
+    expect(first()!.startOffset).toBe(7);
   });
 
   test("a new coordinator completes a deletion, whose late calls spare the re-created group", () => {
