@@ -10,6 +10,7 @@ export const FINDING_KINDS = [
   "weakQuorum",
   "missingReplicas",
   "outOfSync",
+  "pausedCopy",
   "stalledDeadLetters",
   "stalledMove",
   "throttle",

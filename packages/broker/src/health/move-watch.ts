@@ -132,10 +132,12 @@ function awaitedReplicas(partition: PartitionImage): NodeId[] {
 function stalledMove(topic: string, image: PartitionImage, { reason, remedy }: Obstacle): Finding {
   const { adding, removing } = image.reassignment!;
   const cost = adding.length > removing.length ? ", which keeps the lower replication factor" : "";
+  // A cancellation is rejected if it would remove every in-sync replica.
+  const canCancel = image.isr.some((node) => !adding.includes(node));
   return problem("stalledMove", {
     topic,
     message: `the move of ${topic}-${image.partition} is stalled: ${reason}`,
-    advice: `${remedy}, or cancel the move${cost}`,
-    commands: [cancelCommand(topic, image.partition)],
+    advice: canCancel ? `${remedy}, or cancel the move${cost}` : remedy,
+    commands: canCancel ? [cancelCommand(topic, image.partition)] : [],
   });
 }

@@ -11,6 +11,7 @@ class Scene {
   readonly cluster = new TestCluster();
   voters: number[];
   hasLeader = true;
+  isPaused = false;
   corruption: StorageFinding[] = [];
   fault: Error | null = null;
   /** The progress of partition 0. The others copy nothing. */
@@ -26,6 +27,7 @@ class Scene {
     hasLeader: () => this.hasLeader,
     corruption: () => this.corruption,
     stalledDeadLetters: () => [],
+    isPaused: () => this.isPaused,
     transactionTimeoutMsMax: 900_000,
     clock: { monotonicMs: () => this.nowMs, nowMs: () => this.nowMs },
     timers: { set: (_delayMs, run) => ({ cancel() {}, id: this.timers.push(run) }) },
@@ -126,7 +128,15 @@ it("a growing cluster is unhealthy until it has its nodes and replicas", () => {
 });
 
 describe("storage", () => {
-  const replica = { kind: "replica", topic: "orders", partition: 0, offset: 7, file: "f", obstacle: null } as const;
+  const replica = {
+    kind: "replica",
+    topic: "orders",
+    partition: 0,
+    offset: 7,
+    file: "f",
+    obstacle: null,
+    replicas: [1],
+  } as const;
   const DROP = "log repair /data --partition orders-0 --drop-corrupt";
 
   it("suggests dropping batches only from the only copy", () => {
@@ -251,4 +261,10 @@ describe("a throttle", () => {
   it("on all replicas is a note", () => {
     expect(throttled("*").health.report().findings).toMatchObject([{ kind: "throttle", isProblem: false }]);
   });
+});
+
+it("reports a replica that waits for disk space", () => {
+  const scene = Object.assign(new Scene(1), { isPaused: true });
+  scene.cluster.do(createTopic({ assignments: [[1]] }));
+  expect(scene.problems).toEqual(["pausedCopy: "]);
 });

@@ -11,7 +11,7 @@ import { type Finding, problem } from "./finding.ts";
 import { checkMoves, MoveWatch, type MoveWatchOptions } from "./move-watch.ts";
 import { checkSize, checkVoters, noQuorum, toleratedFailures } from "./quorum-rules.ts";
 import { describeDeadLetters, type StalledDeadLetters } from "./share-rules.ts";
-import { describeCorruption, describeFault, type LocalNode } from "./storage-rules.ts";
+import { describeCorruption, describeFault, describePause, type LocalNode } from "./storage-rules.ts";
 import { topicRules } from "./topic-rules.ts";
 import { checkTransactions } from "./transaction-rules.ts";
 
@@ -29,6 +29,8 @@ export interface NodeHealthOptions extends LocalNode, MoveWatchOptions {
   readonly transactionTimeoutMsMax: number;
   readonly clock: Clock;
   readonly stalledDeadLetters: () => readonly StalledDeadLetters[];
+  /** Whether the replica waits for disk space. */
+  readonly isPaused: (partition: Partition) => boolean;
   readonly corruption: () => readonly StorageFinding[];
 }
 
@@ -79,6 +81,7 @@ export class NodeHealth {
     const limits = { nowMs: options.clock.nowMs(), timeoutMsMax: options.transactionTimeoutMsMax };
     for (const partition of options.partitions()) {
       yield* checkTransactions(partition, limits);
+      if (options.isPaused(partition)) yield describePause(partition, options);
       if (partition.fault !== null) yield describeFault(partition, partition.fault, options);
     }
     yield* options.stalledDeadLetters().map(describeDeadLetters);

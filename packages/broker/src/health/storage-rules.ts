@@ -2,7 +2,12 @@
 import type { NodeId } from "@chronik/raft-core";
 import { CorruptionError } from "@chronik/wal";
 import type { Partition } from "../partition/partition.ts";
-import type { CorruptJournal, CorruptReplica, StorageFinding } from "../scrubber/findings.ts";
+import {
+  type CorruptJournal,
+  type CorruptReplica,
+  NO_INTACT_SOURCE,
+  type StorageFinding,
+} from "../scrubber/findings.ts";
 import { command, type Finding, problem } from "./finding.ts";
 
 export interface LocalNode {
@@ -26,15 +31,31 @@ function describeJournal({ file }: CorruptJournal, { self }: LocalNode): Finding
 }
 
 function describeReplica(replica: CorruptReplica, node: LocalNode): Finding {
-  const { topic, partition, offset, obstacle, isOnlyCopy } = replica;
+  const { topic, partition, offset, obstacle, isOnlyCopy, replicas } = replica;
   const name = `${topic}-${partition}`;
   const message = `the replica of ${name} on node ${node.self} is corrupt at offset ${offset}`;
-  const automatic =
-    obstacle === null
-      ? "it is being repaired from another replica"
-      : `it is repaired automatically once this is resolved: ${obstacle}`;
-  const remedy = isOnlyCopy ? dropCorrupt(name, node) : { advice: automatic };
+  const remedy = isOnlyCopy ? dropCorrupt(name, node, replicas) : { advice: automaticRepair(obstacle) };
   return problem("corruptReplica", { isLocal: true, topic, message, ...remedy });
+}
+
+function automaticRepair(obstacle: string | null): string {
+  if (obstacle === null) return "it is being repaired from another replica";
+  const advice = `it is repaired automatically once this is resolved: ${obstacle}`;
+  if (obstacle !== NO_INTACT_SOURCE) return advice;
+  return (
+    `${advice}. If all replicas are corrupt, add one with chronik partitions move: it copies each batch from a ` +
+    "replica that can read it"
+  );
+}
+
+/** Describes a new or rebuilt replica that has stopped copying. */
+export function describePause({ topic, key }: Pick<Partition, "topic" | "key">, { self }: LocalNode): Finding {
+  return problem("pausedCopy", {
+    isLocal: true,
+    topic,
+    message: `the replica of ${topic}-${key.partition} on node ${self} has stopped copying: the disk is almost full`,
+    advice: `free disk space on node ${self}, and it continues. So does an unclean election that waits for it`,
+  });
 }
 
 /** Describes a replica that is out of service: quarantined because of corruption, or offline after an I/O error. */
@@ -55,18 +76,27 @@ export function describeFault(
     });
   }
   if (!isCorrupt) return failed({ advice: `repair the disk of node ${self}, and restart the node` });
-  if (image.replicas.length === 1) return failed(dropCorrupt(name, node));
+  if (image.replicas.length === 1) return failed(dropCorrupt(name, node, image.replicas));
   return failed({
     advice: `no other replica is in sync. Stop node ${self}, and run this on its host to see the options and their loss`,
     commands: [command("log", "repair", dataDir, "--partition", name)],
   });
 }
 
-function dropCorrupt(name: string, { self, dataDir }: LocalNode): Pick<Finding, "advice" | "commands"> {
+function dropCorrupt(
+  name: string,
+  { self, dataDir }: LocalNode,
+  replicas: readonly NodeId[],
+): Pick<Finding, "advice" | "commands"> {
+  const next =
+    replicas.length === 1
+      ? "repeat it with --yes to drop them. An internal topic also requires --accept-loss"
+      : "compare that with the other nodes that report this partition. Only on the one that loses the fewest, repeat " +
+        "it with --yes --accept-loss";
   return {
     advice:
-      `no other replica has these records. Stop node ${self}, and run this on its host to see which offsets are ` +
-      "lost; repeat it with --yes to drop them. A replicated or internal topic also requires --accept-loss",
+      `no other replica has that record. Stop node ${self}, and run this on its host to see which offsets are ` +
+      `lost; ${next}`,
     commands: [command("log", "repair", dataDir, "--partition", name, "--drop-corrupt")],
   };
 }

@@ -195,6 +195,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
     hasLeader: () => loop.basicStatus().leader !== NO_NODE,
     transactionTimeoutMsMax: options.transactions.timeoutMsMax,
     corruption: () => scrubber.findings,
+    isPaused: (partition) => replicas.isPaused(partition),
     stalledDeadLetters: () => shareGroups.deadLetters.stalled(),
   });
   const services = makeServices(

@@ -109,7 +109,19 @@ describe("a restart is not delayed by", () => {
 it.each<[StorageFinding, boolean]>([
   [{ kind: "journal", file: "f" }, true],
   [{ kind: "metadataLog", file: "f" }, true],
-  [{ kind: "replica", file: "f", topic: "a", partition: 0, offset: 0, obstacle: null, isOnlyCopy: false }, false],
+  [
+    {
+      kind: "replica",
+      file: "f",
+      topic: "a",
+      partition: 0,
+      offset: 0,
+      obstacle: null,
+      replicas: [1],
+      isOnlyCopy: false,
+    },
+    false,
+  ],
 ])("reports whether the next start needs the corrupt file of %j", (finding, expected) => {
   const { image } = clusterOf({ nodes: 1, minInsyncReplicas: 1 });
   const standing = nodeStanding({ image, self: 1, voters: [1], hears: () => true, corruption: [finding] });

@@ -20,16 +20,20 @@ function setup(usableBytes: number) {
 }
 
 describe("the space for catch-up", () => {
-  it.each([{ adding: [1] }, { copies: 1 }])("pauses a copy before the disk is full, and warns once: %o", (state) => {
-    const { space, warn } = setup(51 * MB);
-    const partition = replica(state);
-    space.admit(partition, MB);
-    for (const _ of [1, 2])
-      expect(() => space.admit(partition, MB + 1)).toThrow(expect.objectContaining({ retriable: true }));
-    expect(warn).toHaveBeenCalledOnce();
-  });
+  it.each([{ adding: [1] }, { copies: 1 }, { leader: -1, copies: 1 }])(
+    "pauses a copy before the disk is full, and warns once: %o",
+    (state) => {
+      const { space, warn } = setup(51 * MB);
+      const partition = replica(state);
+      space.admit(partition, MB);
+      for (const _ of [1, 2])
+        expect(() => space.admit(partition, MB + 1)).toThrow(expect.objectContaining({ retriable: true }));
+      expect(warn).toHaveBeenCalledOnce();
+      expect(space.isPaused(partition)).toBe(true);
+    },
+  );
 
-  it.each([{}, { isr: [1, 2], adding: [1] }, { leader: -1, copies: 1 }])("does not hold back %o", (state) => {
+  it.each([{}, { isr: [1, 2], adding: [1] }])("does not hold back %o", (state) => {
     expect(() => setup(0).space.admit(replica(state), MB)).not.toThrow();
   });
 

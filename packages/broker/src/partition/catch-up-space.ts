@@ -28,12 +28,8 @@ export class CatchUpSpace {
 
   /** Called before replicated batches are appended. @throws WalError `diskFull` if the replica must wait. */
   admit(partition: Partition, sizeBytes: number): void {
-    const { self, logger } = this.#init;
-    const { isr, leader, reassignment } = partition.image;
-    // Without a leader, the batches come from a retained copy, and an unclean election needs all of them.
-    if (isr.includes(self) || leader === NO_LEADER) return;
-    if (reassignment?.adding.includes(self) !== true && !isRefilling(partition)) return;
-    if (sizeBytes <= this.#spareBytes()) return void this.#paused.delete(partition);
+    const { logger } = this.#init;
+    if (!this.#isCopy(partition) || sizeBytes <= this.#spareBytes()) return void this.#paused.delete(partition);
     if (!this.#paused.has(partition)) {
       SIMULATION: globalThis.chronikSometimes?.("a new replica waits for disk space");
       this.#paused.add(partition);
@@ -45,10 +41,22 @@ export class CatchUpSpace {
     throw new WalError("diskFull", `no disk space for ${partition.topic}-${partition.key.partition}`);
   }
 
+  isPaused(partition: Partition): boolean {
+    return this.#paused.has(partition) && this.#isCopy(partition);
+  }
+
   /** Whether this log can be refilled along with those that already are. Each needs the space of one more segment. */
   fitsRefill(partition: Partition, all: readonly Partition[]): boolean {
     const refilled = [partition, ...all.filter((other) => other !== partition && isRefilling(other))];
     return refilled.reduce((sum, each) => sum + refillBytes(each), 0) <= this.#spareBytes();
+  }
+
+  /** Includes a log that is being restored from its retained copies for an unclean election. */
+  #isCopy(partition: Partition): boolean {
+    const { self } = this.#init;
+    const { isr, leader, reassignment } = partition.image;
+    if (isRefilling(partition) && leader === NO_LEADER) return true;
+    return !isr.includes(self) && (reassignment?.adding.includes(self) === true || isRefilling(partition));
   }
 
   #spareBytes(): number {

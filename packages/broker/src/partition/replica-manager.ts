@@ -219,6 +219,11 @@ export class ReplicaManager {
     return this.#partitions.list();
   }
 
+  /** Whether the replica has stopped copying for lack of disk space. */
+  isPaused(partition: Partition): boolean {
+    return this.#space.isPaused(partition);
+  }
+
   /** Whether the disk has the space to refill the replica's log. */
   fitsRefill(partition: Partition): boolean {
     return this.#space.fitsRefill(partition, this.all());

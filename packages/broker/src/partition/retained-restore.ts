@@ -69,6 +69,8 @@ export class RetainedRestore {
       try {
         if (this.#advance(copy, (error) => this.#stepEnded(copy, error))) return;
       } catch (error) {
+        // Giving up would offer a shorter log than this replica has.
+        if (error instanceof WalError && error.retriable) return this.#stepEnded(copy, error);
         this.#reject(copy, error as Error);
       }
     }

@@ -34,7 +34,10 @@ export interface BatchCopiesInit {
 }
 
 export interface CopyOutcome {
-  /** Batches that cover exactly the offsets and the size of the range, or null if none were found. */
+  /**
+   * Batches that cover exactly the offsets and the size of the range, or null if none were found. If {@link isLost},
+   * they are those before the first offset that no node has.
+   */
   readonly batches: Uint8Array | null;
   /** The nodes that were asked for the first offset of the range and could read it. */
   readonly holders: readonly NodeId[];
@@ -74,7 +77,10 @@ export class BatchCopies {
     let parts: Uint8Array[] = [];
     let leftBytes = sizeBytes;
     const request = (offset: number, [source, ...others]: readonly NodeId[]): void => {
-      if (source === undefined) return done({ batches: null, holders, isLost: isConclusive });
+      if (source === undefined) {
+        const batches = isConclusive && parts.length > 0 ? concat(parts) : null;
+        return done({ batches, holders, isLost: isConclusive });
+      }
       this.#request({ ...key, source, offset, bytesMax: Math.min(leftBytes, READ_BYTES_MAX) }, (response) => {
         if (response === null) isConclusive = false;
         if (response === null || response.length === 0) return request(offset, others);

@@ -12,7 +12,7 @@ import { fieldsOf, type Partition } from "../partition/partition.ts";
 import type { ReplicaManager } from "../partition/replica-manager.ts";
 import type { Address, Logger, PeerNetwork, Timers } from "../ports.ts";
 import type { BatchCopies } from "./batch-copies.ts";
-import type { CorruptReplica } from "./findings.ts";
+import { type CorruptReplica, NO_INTACT_SOURCE } from "./findings.ts";
 import { decodeVerifyResponse, encodeVerifyRequest } from "./verify-request.ts";
 
 /** Interval between requests to a replica that is verifying its log. */
@@ -101,7 +101,8 @@ export class Repairs {
     for (const repair of this.pending.toSorted(order))
       if (!first.has(repair.partition)) first.set(repair.partition, repair);
     return Array.from(first.values(), ({ partition, corruption: { offset, file }, obstacle, isLost }) => {
-      return { kind: "replica", ...fieldsOf(partition), offset, file, obstacle, isOnlyCopy: isLost };
+      const { replicas } = partition.image;
+      return { kind: "replica", ...fieldsOf(partition), offset, file, obstacle, isOnlyCopy: isLost, replicas };
     });
   }
 
@@ -154,8 +155,10 @@ export class Repairs {
     this.#fetches.add(null, (next) => {
       copies.fetch(repair.partition.key, repair.corruption, live, ({ batches, holders, isLost }) => {
         repair.isLost = isLost && live.length === others.length;
+        // The size of a prefix cannot be checked, so it is used only if no complete copy can turn up.
+        const copy = isLost && !repair.isLost ? null : batches;
         this.#continue(repair, (image) => {
-          if (batches === null || !this.#overwrite(repair, batches)) this.#handOverOrRefill(repair, image, holders);
+          if (copy === null || !this.#overwrite(repair, copy, isLost)) this.#handOverOrRefill(repair, image, holders);
         });
         next();
       });
@@ -163,7 +166,7 @@ export class Repairs {
   }
 
   /** Returns false if the range cannot be repaired in this way. */
-  #overwrite(repair: Repair, batches: Uint8Array): boolean {
+  #overwrite(repair: Repair, batches: Uint8Array, isPrefix = false): boolean {
     const { logger, verify, onRepair } = this.#options;
     const { partition, corruption } = repair;
     if (repair.overwrites === OVERWRITES_MAX) return false;
@@ -173,13 +176,13 @@ export class Repairs {
       // The log has reported the error.
       if (error !== null) return this.#retry(repair);
       SIMULATION: globalThis.chronikSometimes?.("corrupt batches are overwritten with copies");
-      logger.warn("replaced corrupt batches with intact copies", fields);
+      logger.warn(`replaced ${isPrefix ? "some " : ""}corrupt batches with intact copies`, fields);
       repair.obstacle = null;
       if (repair.overwrites++ === 0) onRepair();
       verify(partition, corruption, () => this.#retry(repair));
     };
     try {
-      return corruption.overwrite(batches, onSynced);
+      return corruption.overwrite(batches, onSynced, isPrefix);
     } catch (error) {
       // The cause may be temporary and a refill impossible, so later attempts still try this first.
       if (++repair.rejectedWrites > OVERWRITES_MAX) return false;
@@ -253,7 +256,7 @@ export class Repairs {
     const obstacle = this.#obstacle(repair, image);
     if (obstacle !== null) return this.#postpone(repair, obstacle);
     const [source, ...others] = sources.filter((node) => addressOf(node) !== undefined);
-    if (source === undefined) return this.#postpone(repair, "no other in-sync replica has confirmed an intact log");
+    if (source === undefined) return this.#postpone(repair, NO_INTACT_SOURCE);
     network.ask(addressOf(source)!, encodeVerifyRequest({ ...repair.partition.key, source }), (bytes) => {
       const response = bytes instanceof Error ? "unusable" : decodeVerifyResponse(bytes);
       this.#after(repair, response === "pending" ? POLL_MS : 0, (now) => {

@@ -28,6 +28,15 @@ describe("corruption that a read finds, without the scrubber", () => {
     untilRepaired();
   });
 
+  it("is reduced to what no replica has if the corrupt ranges overlap", () => {
+    const { world, corrupt, scrubberOf } = corruptibleCluster([1, 2]);
+    for (const record of [1, 2, 3]) corrupt(1, record);
+    for (const record of [3, 4]) corrupt(2, record);
+    world.queue.runFor(3000);
+    const lost = [{ offset: 3, isOnlyCopy: true }];
+    expect([scrubberOf(1).findings, scrubberOf(2).findings]).toMatchObject([lost, lost]);
+  });
+
   it("does not stop a move away from the corrupt leader", () => {
     const { world, corrupt, move, untilRepaired } = corruptibleCluster([1, 2], PAUSED);
     corrupt(1, 19);

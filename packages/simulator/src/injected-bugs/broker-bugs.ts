@@ -321,7 +321,9 @@ export const BROKER_BUGS: readonly InjectedBug[] = [
   {
     name: "corruption: every repair is a refill, whatever the free space",
     package: "broker",
-    find: "if (batches === null || !this.#overwrite(repair, batches)) this.#handOverOrRefill(repair, image, holders);",
+    find:
+      "if (copy === null || !this.#overwrite(repair, copy, isLost)) " +
+      "this.#handOverOrRefill(repair, image, holders);",
     replace:
       "if (batches !== null && image.isr.length > 1 && image.isr.length === image.replicas.length) {\n" +
       "  repair.corruption.quarantine();\n" +

@@ -16,11 +16,12 @@ export interface LogCorruption extends Corruption, CorruptRange {
    * Overwrites the corrupt bytes with another replica's copy of the batches, and syncs them. A crash can leave the
    * range corrupt, but changes nothing else. Scan the range afterwards: the disk may not have kept the bytes.
    *
+   * @param isPrefix Whether the batches are only the first ones of the range. The rest stays corrupt.
    * @returns False, without calling `done`, unless the batches are intact and have exactly the offsets, the leader
    * epochs and the size of the range. Replicas differ in size if they were compacted differently.
    * @throws The disk's error. The log stays in service.
    */
-  overwrite(batches: Uint8Array, done: Done): boolean;
+  overwrite(batches: Uint8Array, done: Done, isPrefix?: boolean): boolean;
   /** Takes the log out of service. */
   quarantine(): void;
 }
@@ -100,8 +101,8 @@ function* measured(log: JournaledLog, scan: SegmentScan, found: FileVerdict): Sc
     ...range,
     reason,
     isCurrent,
-    overwrite: (batches, done) => {
-      if (!isCurrent() || !fits(log, range, batches)) return false;
+    overwrite: (batches, done, isPrefix = false) => {
+      if (!isCurrent() || !fits(log, range, { batches, isPrefix })) return false;
       overwrite(log, { segment, range, batches }, done);
       return true;
     },
@@ -110,9 +111,14 @@ function* measured(log: JournaledLog, scan: SegmentScan, found: FileVerdict): Sc
 }
 
 /** Two batches with the same offsets and leader epoch have the same records, except for compaction (KIP-101). */
-function fits(log: JournaledLog, range: CorruptRange, batches: Uint8Array): boolean {
+function fits(
+  log: JournaledLog,
+  range: CorruptRange,
+  { batches, isPrefix }: { readonly batches: Uint8Array; readonly isPrefix: boolean },
+): boolean {
   const { framing } = log.home.context;
-  if (batches.length !== range.endPosition - range.position || range.endOffset > log.readableEndOffset) return false;
+  const leftBytes = range.endPosition - range.position - batches.length;
+  if ((isPrefix ? leftBytes <= 0 : leftBytes !== 0) || range.endOffset > log.readableEndOffset) return false;
   let { offset } = range;
   let position = 0;
   for (const { baseOffset, lastOffset, leaderEpoch, sizeBytes } of splitBatches(framing, batches) ?? []) {
@@ -121,7 +127,7 @@ function fits(log: JournaledLog, range: CorruptRange, batches: Uint8Array): bool
     offset = lastOffset + 1;
     position += sizeBytes;
   }
-  return offset === range.endOffset;
+  return isPrefix ? offset > range.offset && offset < range.endOffset : offset === range.endOffset;
 }
 
 function overwrite(

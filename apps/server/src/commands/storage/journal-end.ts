@@ -7,7 +7,7 @@ export function endText({ end, damage }: JournalReport): string {
     case "torn":
       return (
         `torn at byte ${end.position} of ${end.file}: the group starting at sequence ${end.firstSequence} is ` +
-        "incomplete. It was never acknowledged and is truncated at startup"
+        "incomplete, and is truncated at startup. A write that a crash interrupts was never acknowledged"
       );
     case "closed":
       return "closed cleanly";

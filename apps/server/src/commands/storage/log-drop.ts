@@ -91,7 +91,7 @@ function reportOf(partition: string, { log, segments }: DropPlan, markers: reado
   return { partition, result: "sound", logStartOffset, logEndOffset, lost, lostOffsets, restoredMarkers };
 }
 
-function printPlan({ log, segments }: DropPlan, report: DropReport, output: Output): void {
+function printPlan({ log, segments, isEndLost }: DropPlan, report: DropReport, output: Output): void {
   const { partition, logStartOffset, logEndOffset, lost, lostOffsets } = report;
   const offsets = logEndOffset > logStartOffset ? `offsets ${logStartOffset} to ${logEndOffset - 1}` : "no offsets";
   output.line(`${partition}: ${offsets}`);
@@ -105,8 +105,9 @@ function printPlan({ log, segments }: DropPlan, report: DropReport, output: Outp
   const ranges = lost.map(({ firstOffset: first, lastOffset: last }) =>
     first === last ? first : `${first} to ${last}`,
   );
-  if (lostOffsets === 0) output.line("  No record would be lost.");
-  else
+  if (isEndLost) output.line(`  LOST: all offsets from ${logEndOffset} on.`);
+  else if (lostOffsets === 0) output.line("  No record would be lost.");
+  if (lostOffsets > 0)
     output.line(
       `  LOST: ${counted(lostOffsets, "offset")} (${ranges.join(", ")}). All other records keep their offsets.`,
     );
@@ -146,10 +147,9 @@ function requireSafe(
   const others = storedReplicas(nodeDisk, directory, plan.log)?.replicas.filter((node) => node !== nodeId) ?? [];
   if (others.length > 0) {
     throw new RepairRejectedError(
-      `nodes ${others.join(", ")} may have intact copies of these batches, which they can discard after a drop. If ` +
-        "one of them is in sync, start this node while that one is running, and it repairs the log without a loss. " +
-        "Otherwise look for the offsets on those nodes with chronik log dump, also in directories ending in " +
-        "-retained. To drop the batches anyway, add --accept-loss",
+      `nodes ${others.join(", ")} may have intact copies of these batches, which they can discard after a drop. ` +
+        "Start this node while they are running, and it repairs what they have. If chronik status then reports that " +
+        "no other replica has a record, add --accept-loss on the node whose dry run loses the fewest offsets",
     );
   }
   const risk = INTERNAL_RISKS.get(plan.log.topic);

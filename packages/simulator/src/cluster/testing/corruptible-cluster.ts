@@ -54,9 +54,11 @@ export function corruptibleCluster(
       const { path, text } = segments(node).find(({ text }) => text.includes(VALUES[record]!))!;
       machine(node).rot(path, text.indexOf(VALUES[record]!));
     },
-    /** Deletes the segment with the record. Only a refill repairs that. */
+    /** Replaces the segment that has the record with an empty file. Only a refill repairs that. */
     lose(node: number, record: number): void {
-      machine(node).disk.remove(segments(node).find(({ text }) => text.includes(VALUES[record]!))!.path);
+      const { path } = segments(node).find(({ text }) => text.includes(VALUES[record]!))!;
+      machine(node).disk.remove(path);
+      machine(node).disk.open(path, "create").close();
     },
     move(replicas: number[]): void {
       const topics = [{ name: TOPIC, partitions: [{ partitionIndex: 0, replicas }] }];
