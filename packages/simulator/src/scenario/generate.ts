@@ -83,7 +83,7 @@ function withBatchRot(plan: Plan, only?: readonly FaultKind[]): Plan {
 /** Time by which a run is extended for faults that start only in a healthy cluster. */
 const LATE_MS = 2000;
 
-/** Extends the run with faults that start only in a healthy cluster, which it rarely is before the others have ended. */
+/** Extends the run with faults that start only in a healthy cluster, so that most other faults have ended. */
 function withLateFaults(plan: Plan, kind: FaultKind, random: SeededRandom): Plan {
   const picker = new TargetPicker(random, plan.knobs);
   const safetyMs = plan.safetyMs + LATE_MS;
