@@ -113,7 +113,8 @@ it("does not let a running listener that verifies clients lose its truststore", 
 });
 
 it("uses a stored truststore without its missing keystore, and fails if the truststore itself is missing", async () => {
-  write("keystore.pem", first);
+  // The certificate in use has expired, which only causes a warning.
+  write("keystore.pem", issue({ subject: ["CN=old"], fromDay: -3, toDay: -2 }));
   const other = issue({ subject: ["CN=other authority"], isAuthority: true });
   writeFileSync(file("old.pem"), authority.certificate);
   const { tls, settings } = await open({ "ssl.client.auth": "required", "ssl.truststore.location": file("old.pem") });

@@ -117,7 +117,7 @@ export class ListenerTls {
     const wanted = new Map([...others, ...[...settings].filter(isTruststore)]);
     if (this.rules.clientAuth === "none" || isDeepStrictEqual(wanted, this.#settings)) return;
     try {
-      this.#use(await this.#successor(wanted), wanted);
+      this.#use(await this.#successor(wanted, { keepsKeyStore: true }), wanted);
     } catch (error) {
       const problem = `the truststore that was set dynamically cannot be used: ${(error as Error).message}`;
       throw invalidSetting(`listener ${this.#options.listener}`, `${problem}. Restore the file`, error);
@@ -150,11 +150,12 @@ export class ListenerTls {
    *
    * @throws Error if it cannot replace the current certificates.
    */
-  async #successor(settings: StoreSettings): Promise<Loaded> {
+  async #successor(settings: StoreSettings, { keepsKeyStore = false } = {}): Promise<Loaded> {
     const loaded = await load(this.#options, settings);
     const [before, after] = [this.#loaded.keyStore.chain[0]!, loaded.keyStore.chain[0]!];
-    const fault =
-      loaded.keyStore.warnings[0] ?? replacementProblem(before, after, settings) ?? this.#validate?.(loaded.rules);
+    const keyStoreFault = loaded.keyStore.warnings[0] ?? replacementProblem(before, after, settings);
+    // A certificate that is already in use may have expired.
+    const fault = (keepsKeyStore ? undefined : keyStoreFault) ?? this.#validate?.(loaded.rules);
     if (fault !== undefined) throw new Error(fault);
     if (this.#trustsPublicCas(loaded) && !this.#trustsPublicCas(this.#loaded)) {
       throw new Error(`the truststore cannot be removed, because then ${PUBLIC_CAS}`);
