@@ -88,8 +88,8 @@ function makeCoordinator(services: Services, directory: CoordinatorDirectory): S
       logger,
       log,
       hasTopic: (topicId) => image().topics.has(topicId),
-      hasLostRecords: (partition) =>
-        Boolean(topicNamed(image(), SHARE_STATE_TOPIC)?.partitions[partition]?.unclean?.last),
+      lastLossOffset: (partition) =>
+        topicNamed(image(), SHARE_STATE_TOPIC)?.partitions[partition]?.unclean?.last?.endOffset,
       leaderEpochOf: ({ topicId, partition }) => image().topics.get(topicId)?.partitions[partition]?.leaderEpoch,
     },
     directory,

@@ -73,9 +73,9 @@ describe("a transaction in the coordinator log", () => {
     const { transactionVersion: _, ...logged } = END;
     expect(coordinatorLog.read(0, 0)).toEqual({
       batches: [
-        { kind: "records", records: RECORDS, producer: null },
-        { kind: "records", records: RECORDS, producer: PRODUCER },
-        { kind: "records", records: RECORDS, producer: PRODUCER },
+        { kind: "records", baseOffset: expect.any(Number), records: RECORDS, producer: null },
+        { kind: "records", baseOffset: expect.any(Number), records: RECORDS, producer: PRODUCER },
+        { kind: "records", baseOffset: expect.any(Number), records: RECORDS, producer: PRODUCER },
         { kind: "end", end: logged },
       ],
       nextOffset: 4,

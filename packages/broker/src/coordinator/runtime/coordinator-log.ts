@@ -145,14 +145,14 @@ function leads(partition: Partition | undefined, at: LedPartition): partition is
 
 /** Returns null for a control batch that is not a transaction marker. */
 function loggedBatch(header: BatchHeader, decoded: readonly DecodedRecord[]): LoggedBatch | null {
-  const { attributes, producerId, producerEpoch } = header;
+  const { attributes, baseOffset, producerId, producerEpoch } = header;
   const producer = { producerId, producerEpoch };
   if (isControlBatch(attributes)) {
     const marker = decoded[0] === undefined ? null : decodeEndTxnMarker(decoded[0]);
     return marker === null ? null : { kind: "end", end: { ...producer, ...marker } };
   }
   const records = decoded.flatMap(({ key, value }) => (key === null ? [] : [{ key, value }]));
-  return { kind: "records", records, producer: isTransactionalBatch(attributes) ? producer : null };
+  return { kind: "records", baseOffset, records, producer: isTransactionalBatch(attributes) ? producer : null };
 }
 
 /**

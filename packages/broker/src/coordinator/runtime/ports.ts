@@ -37,6 +37,7 @@ export type LoggedEnd = Omit<TransactionEnd, "transactionVersion">;
 export type LoggedBatch =
   | {
       readonly kind: "records";
+      readonly baseOffset?: number;
       readonly records: readonly CoordinatorRecord[];
       /** Null for non-transactional records. */
       readonly producer: TransactionalProducer | null;

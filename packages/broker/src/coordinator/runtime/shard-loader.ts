@@ -103,7 +103,7 @@ export class ShardLoader<Stored, State extends ShardState<Stored>> {
     for (const record of batch.records) {
       const stored = this.#kind.decode(record);
       if (stored === null) this.#unknownCount++;
-      else this.#state.apply(stored, batch.producer);
+      else this.#state.apply(stored, batch.producer, batch.baseOffset);
     }
     this.#recordCount += batch.records.length;
   }

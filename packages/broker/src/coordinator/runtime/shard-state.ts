@@ -7,8 +7,8 @@ import type { LoggedEnd, TransactionalProducer } from "./ports.ts";
  * for later writes. It therefore always equals the state that a new coordinator would load (KAFKA-15784).
  */
 export interface ShardState<Stored> {
-  /** `producer` is null for a non-transactional record. */
-  apply(record: Stored, producer: TransactionalProducer | null): void;
+  /** `producer` is null for a non-transactional record. The offset of its batch is given only during loading. */
+  apply(record: Stored, producer: TransactionalProducer | null, offset?: number): void;
   /** Commits or discards the records of the producer's transaction. */
   applyEnd(end: LoggedEnd): void;
 }

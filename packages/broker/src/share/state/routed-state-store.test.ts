@@ -137,8 +137,9 @@ test("a share partition whose start offset may be lost starts at its first recor
   const initialize = (group: string) =>
     world.result((done) => world.store.initialize(world.key(group), { stateEpoch: 1, startOffset: -1 }, done));
   initialize("before");
-  world.hasLostRecords = true;
+  world.lastLossOffset = 1;
   world.elect(3);
   initialize("after");
+  world.elect(2);
   expect([read("before"), read("after")]).toMatchObject([{ startOffset: 0 }, { startOffset: -1 }]);
 });

@@ -29,8 +29,8 @@ export interface ShareCoordinatorPorts extends RuntimePorts {
   hasTopic(topicId: string): boolean;
   /** Returns the partition's leader epoch in the local metadata. Default: unknown. */
   leaderEpochOf?(key: SharePartitionKey): number | undefined;
-  /** Whether this partition of `__share_group_state` has ever lost records. Default: false. */
-  hasLostRecords?(partition: number): boolean;
+  /** Returns the offset from which this partition of `__share_group_state` last lost records, if it has. */
+  lastLossOffset?(partition: number): number | undefined;
 }
 
 /** One step for one share partition. */
@@ -69,11 +69,6 @@ export class ShareShard implements CoordinatorShard {
   #ready: string[] = [];
   /** The highest sequence number of each sending process. */
   readonly #sequences = new Map<string, number>();
-  /**
-   * The state epoch of each share partition that was loaded without a start offset from a log that has lost records.
-   * Its start offset may be among them, and `share.auto.offset.reset` could now choose a later one.
-   */
-  readonly #mayHaveStarted = new Map<string, number>();
   /** The log end offset when pruning last started. */
   #pruneOffset: number;
   #isClosed = false;
@@ -85,9 +80,6 @@ export class ShareShard implements CoordinatorShard {
     this.#ports = ports;
     this.#policy = { updatesPerSnapshot, nowMs: () => Math.round(ports.clock.nowMs()) };
     this.#pruneOffset = ports.log.logStartOffset(setup.at.partition);
-    for (const [id, { state }] of ports.hasLostRecords?.(setup.at.partition) ? setup.state.byKey : []) {
-      if (state.startOffset === -1) this.#mayHaveStarted.set(id, state.stateEpoch);
-    }
     this.removeDeletedTopics();
   }
 
@@ -109,7 +101,7 @@ export class ShareShard implements CoordinatorShard {
       plan: (stored) =>
         planOperation(
           kind === "initialize" ? this.#withLeaderEpoch(attempt) : attempt,
-          kind === "read" ? this.#withStartOffset(id, stored) : stored,
+          kind === "read" && stored !== undefined ? this.#withStartOffset(stored) : stored,
           this.#policy,
         ),
       done: (error) => {
@@ -139,9 +131,13 @@ export class ShareShard implements CoordinatorShard {
     return { ...attempt, state: { ...state, leaderEpoch } };
   }
 
-  /** Starts a share partition at its first record if its start offset may be lost. The read then stores that. */
-  #withStartOffset(id: string, stored: StoredState | undefined): StoredState | undefined {
-    if (stored?.state.startOffset !== -1 || this.#mayHaveStarted.get(id) !== stored.state.stateEpoch) return stored;
+  /**
+   * Starts a share partition at its first record if the log may have lost its start offset, because
+   * `share.auto.offset.reset` could now choose a later one. The caller stores the result.
+   */
+  #withStartOffset(stored: StoredState): StoredState {
+    const lostOffset = this.#ports.lastLossOffset?.(this.#at.partition) ?? 0;
+    if (stored.state.startOffset !== -1 || stored.offset >= lostOffset) return stored;
     const message = "the start offset of a share partition may be lost; it starts at its first record";
     this.#ports.logger.warn(message, { ...stored.key });
     return { ...stored, state: { ...stored.state, startOffset: 0, deliveryCompleteCount: 0 } };
@@ -160,7 +156,7 @@ export class ShareShard implements CoordinatorShard {
     const plan = (stored: StoredState | undefined): StateRecord | number => {
       if (stored === undefined) return errorCodes.NONE;
       if (!this.#ports.hasTopic(key.topicId)) return { kind: "tombstone", key };
-      return snapshotRecord(key, stored.state, stored, this.#policy);
+      return snapshotRecord(key, this.#withStartOffset(stored).state, stored, this.#policy);
     };
     this.#enqueue(id, { key, plan, done });
   }

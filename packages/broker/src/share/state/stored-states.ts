@@ -10,6 +10,8 @@ export interface StoredState {
   readonly snapshotEpoch: number;
   /** Number of updates since the last snapshot. */
   readonly updateCount: number;
+  /** The offset of its last record; `Infinity` if that was written after loading. */
+  readonly offset: number;
 }
 
 /** The share partitions of one `__share_group_state` partition, built from its committed records. */
@@ -21,20 +23,20 @@ export class StoredStates implements ShardState<StateRecord> {
     return this.#byKey;
   }
 
-  apply(record: StateRecord): void {
+  apply(record: StateRecord, _producer?: unknown, offset = Number.POSITIVE_INFINITY): void {
     const { key } = record;
     const id = coordinatorKey(key);
     if (record.kind === "tombstone") {
       this.#byKey.delete(id);
     } else if (record.kind === "snapshot") {
       const state = updated({ ...record.value, batches: [] }, record.value);
-      this.#byKey.set(id, { key, state, snapshotEpoch: record.value.snapshotEpoch, updateCount: 0 });
+      this.#byKey.set(id, { key, state, snapshotEpoch: record.value.snapshotEpoch, updateCount: 0, offset });
     } else {
       const stored = this.#byKey.get(id);
       // The update's snapshot was pruned, so a newer snapshot or a tombstone follows.
       if (stored === undefined) return;
       const state = updated(stored.state, record.value);
-      this.#byKey.set(id, { key, state, snapshotEpoch: stored.snapshotEpoch, updateCount: stored.updateCount + 1 });
+      this.#byKey.set(id, { ...stored, state, updateCount: stored.updateCount + 1, offset });
     }
   }
 

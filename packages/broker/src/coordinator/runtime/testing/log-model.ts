@@ -149,7 +149,8 @@ export class LogModel {
         if (this.unreadable.has(partition)) throw new Error("the disk has failed");
         const readable = this.#partition(partition).batches.slice(0, this.readableCount);
         const batches = readable.slice(offset, offset + READ_BATCHES);
-        return { batches: batches.map(({ logged }) => logged), nextOffset: offset + batches.length };
+        const located = batches.map(({ logged }, at) => ({ ...logged, baseOffset: offset + at }));
+        return { batches: located, nextOffset: offset + batches.length };
       },
       logStartOffset: () => 0,
       logEndOffset: (partition) => this.#partition(partition).batches.length,

@@ -28,7 +28,7 @@ export class StateWorld {
   readonly messageBytes: number[] = [];
   fate: () => Fate = () => "arrives";
   logStartOffset = 0;
-  hasLostRecords = false;
+  lastLossOffset: number | undefined;
   readonly #coordinators = new Map<number, ShareCoordinator>();
   #image: MetadataImage;
 
@@ -48,7 +48,7 @@ export class StateWorld {
           if (this.log.leaderOf(0) === node) this.logStartOffset = Math.max(this.logStartOffset, offset);
         },
       };
-      const ports = { clock, timers, logger, log, hasTopic: () => true, hasLostRecords: () => this.hasLostRecords };
+      const ports = { clock, timers, logger, log, hasTopic: () => true, lastLossOffset: () => this.lastLossOffset };
       const coordinator = new ShareCoordinator({ ports, directory: { partitionCount: () => 1 }, updatesPerSnapshot });
       this.#coordinators.set(node, coordinator);
       this.handlers.set(node, new PeerStateHandler({ coordinator, timers, logger }));
