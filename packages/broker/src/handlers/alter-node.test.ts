@@ -89,21 +89,22 @@ it("does not let a replacement remove a hold on the feature level that the node 
 
 it("waits for the latest metadata before it replaces the defaults", () => {
   const { metadata } = inspectNode(sim.node)!;
-  let sync = () => {};
+  let sync = (_isCurrent: boolean) => {};
   const proposed: MetadataCommand[] = [];
   const services = {
     options: { nodeId: 1 },
-    ports: { clock: { monotonicMs: () => 0 } },
+    ports: { clock: { monotonicMs: () => 0 }, timers: { set: (_: number, run: () => void) => run() } },
     image: () => metadata.image,
-    syncMetadata: (done: () => void) => {
+    syncMetadata: (done: typeof sync) => {
       sync = done;
     },
     propose: (command: MetadataCommand) => void proposed.push(command),
   } as unknown as Services;
   const resources = [{ resourceType: BROKER, resourceName: ALL, replace: true, changes: [] }];
   alterResources(services, { resources, validateOnly: false }, () => {});
+  sync(false);
   alter(ALL, [["num.io.threads", SET, "4"]]);
-  sync();
+  sync(true);
   expect(proposed).toMatchObject([{ changes: [{ name: "num.io.threads", operation: "delete" }] }]);
 });
 

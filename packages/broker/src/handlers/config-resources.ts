@@ -13,6 +13,8 @@ import type { Services } from "./services.ts";
 /** Kafka's codes for configuration resource types. */
 export const CONFIG_RESOURCE = { topic: 2, broker: 4, group: 32 } as const;
 
+const SYNC_RETRY_MS = 1000;
+
 export const EMPTY_GROUP_ID = "the group id is empty; the defaults of groups are the node settings group.consumer.*";
 
 /** These requests carry no timeout, so use Kafka's default `request.timeout.ms`. */
@@ -46,8 +48,19 @@ export function alterResources(
   };
   const alterAll = () => mapThrottled(resources, services, alter, done);
   // The defaults that a replacement deletes are taken from this node's metadata.
-  if (resources.some(replacesDefaults)) services.syncMetadata(alterAll);
-  else alterAll();
+  if (!resources.some(replacesDefaults)) return alterAll();
+  whenCurrent(services, TIMEOUT_MS / SYNC_RETRY_MS, (isCurrent) => {
+    if (isCurrent) return alterAll();
+    const failure = { errorCode: errorCodes.REQUEST_TIMED_OUT, errorMessage: "the metadata quorum has no leader" };
+    done(resources.map(({ resourceType, resourceName }) => ({ ...failure, resourceType, resourceName })));
+  });
+}
+
+function whenCurrent(services: Services, attempts: number, done: (isCurrent: boolean) => void): void {
+  services.syncMetadata((isCurrent) => {
+    if (isCurrent || attempts <= 1) done(isCurrent);
+    else services.ports.timers.set(SYNC_RETRY_MS, () => whenCurrent(services, attempts - 1, done));
+  });
 }
 
 function idOf({ resourceType, resourceName }: ResourceChanges): string {
