@@ -12,6 +12,8 @@ class Scene {
   voters: number[];
   hasLeader = true;
   isPaused = false;
+  /** When the producer of an open transaction last wrote. */
+  lastWriteMs = Number.POSITIVE_INFINITY;
   corruption: StorageFinding[] = [];
   fault: Error | null = null;
   /** The progress of partition 0. The others copy nothing. */
@@ -57,9 +59,11 @@ class Scene {
   }
 
   #partition(image: PartitionImage): Partition {
+    const idle = { producerId: 7, startOffset: 3, cause: "idle" };
+    const hangingTransactions = (sinceMs: number) => (this.lastWriteMs < sinceMs ? [idle] : []);
     const key = { topicId: TOPIC_ID, partition: image.partition };
     const state = { image, fault: this.fault, followerEndOffset: () => (key.partition === 0 ? this.copiedOffset : 0) };
-    return { key, topic: "orders", leadingEpoch: 0, hangingTransactions: () => [], ...state } as unknown as Partition;
+    return { key, topic: "orders", leadingEpoch: 0, hangingTransactions, ...state } as unknown as Partition;
   }
 }
 
@@ -267,4 +271,14 @@ it("reports a replica that waits for disk space", () => {
   const scene = Object.assign(new Scene(1), { isPaused: true });
   scene.cluster.do(createTopic({ assignments: [[1]] }));
   expect(scene.problems).toEqual(["pausedCopy: "]);
+});
+
+it("reports an idle transaction only once the node has run for longer than any timeout", () => {
+  const scene = Object.assign(new Scene(1), { lastWriteMs: -3_600_000 });
+  scene.cluster.do(createTopic({ assignments: [[1]] }));
+  expect(scene.problems).toEqual([]);
+  scene.advance(20 * 60_000);
+  expect(scene.problems).toEqual([
+    "hangingTransaction: transactions abort --topic orders --partition 0 --start-offset 3",
+  ]);
 });

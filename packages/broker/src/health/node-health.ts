@@ -45,10 +45,12 @@ export interface HealthReport {
 export class NodeHealth {
   readonly #options: NodeHealthOptions;
   readonly #moves: MoveWatch;
+  readonly #startedMs: number;
 
   constructor(options: NodeHealthOptions) {
     this.#options = options;
     this.#moves = new MoveWatch(options);
+    this.#startedMs = options.clock.monotonicMs();
   }
 
   imageChanged({ partitionsChanged, topicsCreated, nodesChanged }: ImageDelta): void {
@@ -78,7 +80,8 @@ export class NodeHealth {
     const image = options.image();
     if (!options.hasLeader()) yield noQuorum(options.self, options.voters());
     for (const finding of options.corruption()) yield describeCorruption(finding, options);
-    const limits = { nowMs: options.clock.nowMs(), timeoutMsMax: options.transactionTimeoutMsMax };
+    const uptimeMs = options.clock.monotonicMs() - this.#startedMs;
+    const limits = { nowMs: options.clock.nowMs(), uptimeMs, timeoutMsMax: options.transactionTimeoutMsMax };
     for (const partition of options.partitions()) {
       yield* checkTransactions(partition, limits);
       if (options.isPaused(partition)) yield describePause(partition, options);

@@ -91,8 +91,8 @@ function dropCorrupt(
   const next =
     replicas.length === 1
       ? "repeat it with --yes to drop them. An internal topic also requires --accept-loss"
-      : "compare that with the other nodes that report this partition. Only on the one that loses the fewest, repeat " +
-        "it with --yes --accept-loss";
+      : "compare that with the other nodes that report this partition. Repeat it with --yes --accept-loss on one " +
+        "node whose lost offsets are also lost on all others";
   return {
     advice:
       `no other replica has that record. Stop node ${self}, and run this on its host to see which offsets are ` +

@@ -8,10 +8,12 @@ const ABORT_DELAY_MS = 5 * 60_000;
 /** Reports the transactions that block a partition which this node leads. */
 export function* checkTransactions(
   partition: Pick<Partition, "topic" | "key" | "hangingTransactions">,
-  { nowMs, timeoutMsMax }: { readonly nowMs: number; readonly timeoutMsMax: number },
+  { nowMs, uptimeMs, timeoutMsMax }: Readonly<Record<"nowMs" | "uptimeMs" | "timeoutMsMax", number>>,
 ): Iterable<Finding> {
   const { topic, key } = partition;
-  const hanging = partition.hangingTransactions(nowMs - timeoutMsMax - ABORT_DELAY_MS);
+  const idleMsMax = timeoutMsMax + ABORT_DELAY_MS;
+  // A transaction from before the startup may be recent although its timestamps are old.
+  const hanging = partition.hangingTransactions(uptimeMs < idleMsMax ? Number.NEGATIVE_INFINITY : nowMs - idleMsMax);
   for (const { producerId, startOffset, cause } of hanging) {
     const state = cause === "idle" ? "has outlasted every transaction timeout" : "may have lost its marker";
     yield problem("hangingTransaction", {

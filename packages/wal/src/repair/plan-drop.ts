@@ -1,3 +1,4 @@
+import { isDataLoss } from "../errors.ts";
 import type { StoredLog } from "../inspect/wal-directory.ts";
 import { sizeOf } from "../journal/file-size.ts";
 import type { CorruptRange } from "../log/corrupt-ranges.ts";
@@ -73,11 +74,16 @@ export function* planDrop(
   return { log, segments, isEndLost: isEndLost(log) };
 }
 
-/** Yields the snapshots of a log that its checkpoint covers, newest first. They are not validated. */
+/** Yields the snapshots of a log that its checkpoint covers, newest first, unless they are unreadable. */
 export function* storedSnapshots(disk: Disk, log: StoredLog): Generator<StateSnapshot> {
   const snapshots = new StateSnapshots(disk, log.folder);
-  for (const offset of snapshots.offsets.toReversed())
-    if (offset <= log.vouched.endOffset) yield snapshots.read(offset);
+  for (const offset of snapshots.offsets.toReversed()) {
+    try {
+      if (offset <= log.vouched.endOffset) yield snapshots.read(offset);
+    } catch (error) {
+      if (!isDataLoss(error)) throw error;
+    }
+  }
 }
 
 function* walk(

@@ -16,6 +16,9 @@ export function restoreDeleted(log: JournaledLog, segment: Segment): boolean {
   if (!file.isOpen || disk.exists(file.path)) return false;
   const directory = parentOf(file.path);
   disk.makeFolder(directory);
+  // The file may have been deleted because the disk is almost full. Its space is freed only when it is closed.
+  const usableBytes = disk.volume?.(directory).usableBytes ?? Number.POSITIVE_INFINITY;
+  if (usableBytes < 2 * segment.sizeBytes) throw new Error("the disk has too little free space");
   copyOpenFile(disk, { file: file.handle, position: 0 }, file.path);
   try {
     for (const each of [directory, parentOf(directory)]) disk.syncFolderNow(each);

@@ -149,7 +149,7 @@ function requireSafe(
     throw new RepairRejectedError(
       `nodes ${others.join(", ")} may have intact copies of these batches, which they can discard after a drop. ` +
         "Start this node while they are running, and it repairs what they have. If chronik status then reports that " +
-        "no other replica has a record, add --accept-loss on the node whose dry run loses the fewest offsets",
+        "no other replica has a record, add --accept-loss on a node that loses only offsets which all others lose too",
     );
   }
   const risk = INTERNAL_RISKS.get(plan.log.topic);

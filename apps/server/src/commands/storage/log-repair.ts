@@ -101,7 +101,7 @@ async function runRepair(
     return "sound";
   }
   printPlan(plan, flags, output);
-  printTransactions(await findTruncatedTransactions(directory, plan), output);
+  if (!flags.yes) printTransactions(await findTruncatedTransactions(directory, plan), output);
   const leaders = possibleLeaders(directory, nodeId, plan, output);
   if (leaders.includes(nodeId) && !(flags.yes && flags.acceptLoss)) {
     return quarantineInstead(directory, { nodeId, leaders, plan }, flags, output);
@@ -262,7 +262,9 @@ async function execute(directory: string, flags: LogRepairFlags, output: Output)
     await lockOutEarlierReleases(directory);
     output.line("Earlier versions reject this directory until this version has started and stopped the node once.");
   }
-  await saveResults(directory, plan, await findTruncatedTransactions(directory, plan));
+  const transactions = await findTruncatedTransactions(directory, plan);
+  printTransactions(transactions, output);
+  await saveResults(directory, plan, transactions);
   truncateLog(init, plan);
   await openAndClose(directory);
   const after = inspectWal(nodeDisk, directory, kafkaBatchFraming).logs.find(({ folder: own }) => own === log.folder);
