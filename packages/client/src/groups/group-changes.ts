@@ -103,7 +103,7 @@ export async function resetOffsets(
   const isShare = (exists ? type : creates) === "share";
   await withRetries(() =>
     isShare ? alterShareOffsets(cluster, group, offsets) : commitOffsets(cluster, { group, offsets }),
-  );
+  ).catch(rethrowUncertain);
 }
 
 /**
@@ -131,7 +131,7 @@ export function offsetsToDelete(group: string, found: GroupState, topics: readon
 export async function deleteOffsets(cluster: Cluster, group: string, topics: readonly string[]): Promise<void> {
   const found = await findGroup(cluster, group);
   const offsets = offsetsToDelete(group, found, topics);
-  if (found.type === "share") await deleteShareOffsets(cluster, group, topics);
+  if (found.type === "share") await deleteShareOffsets(cluster, group, topics).catch(rethrowUncertain);
   else await deleteCommitted(cluster, group, offsets);
 }
 
@@ -155,5 +155,16 @@ export async function removeGroup(cluster: Cluster, group: string): Promise<Clie
   const { errorCode, errorMessage } = results[0]!;
   if (errorCode === errorCodes.NONE) return null;
   if (errorCode === errorCodes.GROUP_ID_NOT_FOUND) return unknownGroup(group);
-  return cluster.responseError(deleteGroups, `group ${group}`, errorCode, errorMessage);
+  return uncertain(cluster.responseError(deleteGroups, `group ${group}`, errorCode, errorMessage));
+}
+
+/** A coordinator that cannot store a change may have stored a part of it, or may complete it later. */
+function uncertain(error: ClientError): ClientError {
+  if (error.kafkaCode !== errorCodes.COORDINATOR_NOT_AVAILABLE) return error;
+  const advice = "the change may still take effect, wholly or in part, so check the group before you start its members";
+  return new ClientError(error.code, `${error.message}; ${advice}`, { kafkaCode: error.kafkaCode, cause: error });
+}
+
+function rethrowUncertain(error: unknown): never {
+  throw error instanceof ClientError ? uncertain(error) : error;
 }
