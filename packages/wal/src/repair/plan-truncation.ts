@@ -81,6 +81,7 @@ export function planTruncation(
 export function isEndLost({ fault, journaled, vouched }: StoredLog): boolean {
   if (fault === null || journaled) return false;
   const { file, position } = fault.place;
+  if (/\.(time)?index$/.test(file)) return false;
   return !vouched.segments.some(
     ({ baseOffset, sizeBytes }) => file.endsWith(`/${segmentFileName(baseOffset, "log")}`) && position < sizeBytes,
   );

@@ -67,6 +67,8 @@ export async function dropCorrupt(
     return { ...report, result: "wouldDrop" };
   }
   requireSpace(directory, plan);
+  // A rerun after an interruption cannot tell which offsets were lost.
+  output.flush?.();
   const init = { disk: nodeDisk, directory, framing: kafkaBatchFraming };
   for (const file of dropBatches(init, plan, (range) => filler.fill(range))) output.line(`kept: ${file}`);
   await openAndClose(directory);
@@ -105,8 +107,11 @@ function printPlan({ log, segments, isEndLost }: DropPlan, report: DropReport, o
   const ranges = lost.map(({ firstOffset: first, lastOffset: last }) =>
     first === last ? first : `${first} to ${last}`,
   );
+  for (const { file, ranges } of segments) {
+    if (ranges.length === 0) output.line(`  An interrupted repair has already dropped batches of ${file}.`);
+  }
   if (isEndLost) output.line(`  LOST: all offsets from ${logEndOffset} on.`);
-  else if (lostOffsets === 0) output.line("  No record would be lost.");
+  else if (lostOffsets === 0) output.line(`  No ${segments.length > 0 ? "further " : ""}record would be lost.`);
   if (lostOffsets > 0)
     output.line(
       `  LOST: ${counted(lostOffsets, "offset")} (${ranges.join(", ")}). All other records keep their offsets.`,
@@ -148,8 +153,9 @@ function requireSafe(
   if (others.length > 0) {
     throw new RepairRejectedError(
       `nodes ${others.join(", ")} may have intact copies of these batches, which they can discard after a drop. ` +
-        "Start this node while they are running, and it repairs what they have. If chronik status then reports that " +
-        "no other replica has a record, add --accept-loss on a node that loses only offsets which all others lose too",
+        "If one of them is in sync, start this node while that one is running, and it repairs what it can. If none " +
+        "is, or chronik status reports that no other replica has a record, compare the dry runs of all replicas. Add " +
+        "--accept-loss on a node that loses only offsets which all others lose too",
     );
   }
   const risk = INTERNAL_RISKS.get(plan.log.topic);

@@ -265,6 +265,8 @@ async function execute(directory: string, flags: LogRepairFlags, output: Output)
   const transactions = await findTruncatedTransactions(directory, plan);
   printTransactions(transactions, output);
   await saveResults(directory, plan, transactions);
+  // A rerun after an interruption cannot tell which offsets were lost.
+  output.flush?.();
   truncateLog(init, plan);
   await openAndClose(directory);
   const after = inspectWal(nodeDisk, directory, kafkaBatchFraming).logs.find(({ folder: own }) => own === log.folder);
