@@ -2,7 +2,7 @@ import { CHECKPOINT_FILE, NEXT_CHECKPOINT_FILE } from "./checkpoint/checkpoint.t
 import { Checkpointer, type LogRecord, makeNextCheckpointFile } from "./checkpoint/checkpointer.ts";
 import { CheckpointTrigger } from "./checkpoint/trigger.ts";
 import { type DirectoryOption, directoryOf } from "./directory-option.ts";
-import { startFailure, WalError } from "./errors.ts";
+import { rethrowViolation, startFailure, WalError } from "./errors.ts";
 import type { LogIdentity } from "./frames.ts";
 import type { Journal } from "./journal/journal.ts";
 import { JOURNAL_DIRECTORY } from "./journal/layout.ts";
@@ -32,6 +32,7 @@ import { scanCheckpoint } from "./scrub/checkpoint-scan.ts";
 import { journaledCopy } from "./scrub/journaled-copy.ts";
 import { type LogScanOptions, type LogVerdict, scanLog, scanSuspect } from "./scrub/log-scan.ts";
 import type { ScanPosition } from "./scrub/next-batch.ts";
+import { restoreAllDeleted } from "./scrub/restore-deleted.ts";
 import type { Corruption, Scan } from "./scrub/scan.ts";
 import { syncDirectory } from "./sync-directory.ts";
 import { asciiBytes, asciiText } from "./text.ts";
@@ -363,6 +364,11 @@ export class Wal {
     this.#closing = true;
     this.#checkpointTimer?.cancel();
     this.#blocked.close();
+    for (const { log } of this.#records.values()) {
+      this.#attempt("cannot restore a deleted segment; its records are lost on this node", log, () => {
+        for (const file of restoreAllDeleted(log)) this.#log("warn", "restored a segment that was deleted", { file });
+      });
+    }
     for (const { log } of this.#records.values()) log.rejectOperations();
     this.#checkpointer.stateSnapshotBytes = 0;
     const { closingCheckpointMsMax } = this.#options;
@@ -455,12 +461,22 @@ export class Wal {
   /** Waits for flushes in flight, which could otherwise overwrite what the directory's next owner writes. */
   #closeLogs(done: () => void): void {
     const close = (): void => {
-      for (const { log } of this.#records.values()) log.close();
+      for (const { log } of this.#records.values()) this.#attempt("cannot close a log", log, () => log.close());
       done();
     };
     const { writeBehind } = this.#context.pool;
     if (writeBehind === null) close();
     else writeBehind.close(close);
+  }
+
+  /** Runs a step of the shutdown for one log. Its failure must not keep the other logs from closing. */
+  #attempt(message: string, { topic, partition }: JournaledLog, step: () => void): void {
+    try {
+      step();
+    } catch (error) {
+      rethrowViolation(error);
+      this.#log("error", message, { partition: `${topic}-${partition}`, error: (error as Error).message });
+    }
   }
 
   #add(record: LogRecord): void {

@@ -87,8 +87,7 @@ export class Journal {
     this.#encoder = new GroupEncoder(Math.min(STAGING_BYTES_MAX, groupBytesMax, fileBytes));
     const { disk, from } = init;
     const directory = directoryOf(init);
-    disk.makeFolder(directory);
-    disk.syncFolderNow(parentOf(directory));
+    makeDirectory(disk, directory);
     const scan = scanJournal({ disk, directory, from }, onFrame);
     this.#files = new JournalFiles(
       {
@@ -225,6 +224,12 @@ export class Journal {
   ): void {
     const unusable = () => (this.#state === "open" ? null : new WalError("closed", "the journal is closed"));
     if (unusable() !== null) return done(unusable());
+    try {
+      // The file may be missing because its whole directory was deleted.
+      if (!this.#init.disk.exists(directoryOf(this.#init))) makeDirectory(this.#init.disk, directoryOf(this.#init));
+    } catch (error) {
+      return done(error as Error);
+    }
     if (this.#files.suspect(file) || startsFile) {
       // Waiting for a file would stall all appends for as long as the disk is full.
       if (!this.#files.hasReadyFile) return done(new WalError("diskFull", "the journal has no spare file yet"));
@@ -520,4 +525,9 @@ export class Journal {
       for (const { done } of waiting) done(failure);
     });
   }
+}
+
+function makeDirectory(disk: OpenJournalOptions["disk"], directory: string): void {
+  disk.makeFolder(directory);
+  disk.syncFolderNow(parentOf(directory));
 }

@@ -131,6 +131,29 @@ describe("DurableRaftLog", () => {
       expect([outcomes, disk.exists(file), contents(open())]).toEqual([[null], false, contents(log)]);
     });
 
+    it("survives the deletion of its directory", () => {
+      const { scheduler, disk, open, log, outcomes } = rewriting(false);
+      scheduler.drain();
+      disk.remove(DIRECTORY);
+      const scrub = () => {
+        const scan = log.scrub(4096);
+        let next = scan.next();
+        for (; !next.done; next = scan.next()) {
+          next.value.run(() => {});
+          scheduler.drain();
+        }
+        return next.value;
+      };
+      // The spare files were deleted too, so the first rewrites go to files that no longer exist.
+      for (let found = scrub(); found !== null && outcomes.length < 10; found = scrub()) {
+        log.rewrite(found.file, (error) => outcomes.push(error));
+        scheduler.drain();
+      }
+      scheduler.clear();
+      disk.restart(1, "nothing");
+      expect([outcomes.at(-1), contents(open())]).toEqual([null, contents(log)]);
+    });
+
     it("loses nothing if the power fails at any step", () => {
       for (let steps = 0, isOver = false; !isOver; steps++) {
         for (let seed = 1; seed <= 8; seed++) {

@@ -31,3 +31,10 @@ export function restoreDeleted(log: JournaledLog, segment: Segment): boolean {
   file.close();
   return true;
 }
+
+/** Applies {@link restoreDeleted} to every segment of a log that is in service. Returns the restored files. */
+export function restoreAllDeleted(log: JournaledLog): string[] {
+  const store = log.state === "online" ? log.store : null;
+  const segments = store?.states.flatMap(({ baseOffset }) => store.segmentOf(baseOffset) ?? []) ?? [];
+  return segments.filter((segment) => restoreDeleted(log, segment)).map(({ file }) => file.path);
+}

@@ -84,6 +84,16 @@ describe("a scan of a log", () => {
     expect(fixture.offsets(fixture.log())).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11]);
   });
 
+  test("is not needed to restore a deleted segment at a shutdown", () => {
+    const { fixture, log } = setup();
+    fixture.disk.remove(fixture.file(segmentFile(8)));
+    fixture.append(log, { leaderEpoch: 2 });
+    fixture.settle();
+    fixture.close();
+    fixture.open();
+    expect(fixture.offsets(fixture.log())).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10]);
+  });
+
   test("ignores corruption in deleted records", () => {
     const { fixture, log, scan } = setup();
     fixture.disk.rot(fixture.file(segmentFile(4)), 70);
