@@ -219,7 +219,7 @@ export const BROKER_BUGS: readonly InjectedBug[] = [
   {
     name: "committed offsets are not loaded on failover",
     package: "broker",
-    find: "      else this.#state.apply(stored, batch.producer);",
+    find: "      else this.#state.apply(stored, batch.producer, batch.baseOffset);",
     replace: "",
   },
   {
