@@ -2,7 +2,7 @@ import { assert, isOutOfDescriptors, isShortage, WalError } from "../errors.ts";
 import type { Defer, Disk, DiskFile, TimerHandle, Timers } from "../ports.ts";
 import { syncDirectory } from "../sync-directory.ts";
 import { type DiskSpace, diskSpaceOf, nextFileBytes, sizeOf, totalBytes } from "./file-size.ts";
-import { journalFileName, UNFINISHED_FILE_NAME } from "./layout.ts";
+import { journalFileName, SECTOR_BYTES, UNFINISHED_FILE_NAME } from "./layout.ts";
 import type { JournalOptions } from "./options.ts";
 import type { JournalScan, ScannedFile } from "./scan.ts";
 import { ZeroFill } from "./zero-fill.ts";
@@ -316,8 +316,10 @@ export class JournalFiles {
     const { readyFilesMax, fileBytes } = this.#init.options;
     for (const number of unused) {
       const expected = this.#active.number + this.#ready.length + 1;
-      const fits =
-        number === expected && this.#ready.length < readyFilesMax && this.#stat(number).sizeBytes <= fileBytes;
+      const { sizeBytes } = this.#stat(number);
+      // A file that was emptied cannot even hold the first group of this incarnation.
+      const hasUsableSize = sizeBytes >= SECTOR_BYTES && sizeBytes <= fileBytes;
+      const fits = number === expected && this.#ready.length < readyFilesMax && hasUsableSize;
       if (fits) this.#ready.push(this.#open(number));
       else this.#disk.remove(this.#path(journalFileName(number)));
     }

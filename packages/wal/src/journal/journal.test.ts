@@ -445,6 +445,15 @@ describe("files", () => {
     expect(sizes(rig).length).toBeLessThanOrEqual(4);
   });
 
+  test("are not used if they were emptied", () => {
+    const rig = new JournalRig(GROWING);
+    rig.commit("a");
+    rig.cutPower(2);
+    rig.disk.place(`${JOURNAL_DIRECTORY}/${journalFileName(2)}`, new Uint8Array(0));
+    rig.open({ options: GROWING });
+    expect(sizes(rig)).not.toContain(0);
+  });
+
   test("grow to fit an append that is larger than the ready file", () => {
     const rig = new JournalRig(GROWING);
     // Create released files in addition to the ready one.
