@@ -105,6 +105,13 @@ export interface BatchFraming {
    */
   checksum?(batch: Uint8Array): number;
   /**
+   * Whether an intact batch from another replica is the one that was corrupted, given that it has the same offsets,
+   * leader epoch and size. Default: true. Never throws.
+   *
+   * @param corrupt Reads the corrupt bytes. Those that cannot be read are zero.
+   */
+  isCopyOf?(batch: Uint8Array, corrupt: () => Uint8Array): boolean;
+  /**
    * Splits an empty batch: returns an empty batch for its offsets from `offset` on, or null if it has records.
    * Compaction leaves empty batches for removed records, and their boundaries can differ between replicas. Never
    * throws.

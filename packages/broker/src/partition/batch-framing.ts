@@ -1,6 +1,7 @@
 import {
   BATCH_HEADER_BYTES,
   encodeBatch,
+  hasDeleteHorizon,
   NO_PRODUCER_ID,
   readBatchHeader,
   verifyBatchCrc,
@@ -8,6 +9,10 @@ import {
 import { crcOfWholeBatch } from "@chronik/kafka-protocol/internal";
 import type { BatchFraming } from "@chronik/wal";
 import { hasRemovedTombstones, TOMBSTONES_REMOVED_MS } from "./removed-tombstones.ts";
+
+/** Position of the checksum in a batch. It covers all later bytes. */
+const CRC_START = 17;
+const CRC_END = 21;
 
 /** Framing of Kafka record batches, for the storage layer. */
 export const kafkaBatchFraming: BatchFraming = {
@@ -21,6 +26,16 @@ export const kafkaBatchFraming: BatchFraming = {
   },
   verify: (batch) => verifyBatchCrc(batch, 0),
   checksum: crcOfWholeBatch,
+  isCopyOf(batch, corrupt) {
+    const read = readBatchHeader(batch);
+    if (!read.ok) return false;
+    const { recordsCount, lastOffsetDelta, attributes } = read.header;
+    if (recordsCount === lastOffsetDelta + 1 && !hasDeleteHorizon(attributes)) return true;
+    // Compaction can leave different records of the same size. Either the checksum or what it covers must match.
+    const own = corrupt();
+    const matches = (from: number, to: number) => batch.subarray(from, to).every((byte, at) => byte === own[from + at]);
+    return matches(CRC_START, CRC_END) || matches(CRC_END, batch.length);
+  },
   remainder(batch, offset) {
     const read = readBatchHeader(batch);
     if (!read.ok || read.header.recordsCount > 0 || read.header.producerId !== NO_PRODUCER_ID) return null;

@@ -1,4 +1,4 @@
-import { CorruptionError, rethrowViolation } from "../errors.ts";
+import { CorruptionError, isDataLoss, rethrowViolation } from "../errors.ts";
 import { splitBatches } from "../log/batches.ts";
 import type { CorruptRange } from "../log/corrupt-ranges.ts";
 import type { JournaledLog } from "../log/journaled-log.ts";
@@ -102,7 +102,7 @@ function* measured(log: JournaledLog, scan: SegmentScan, found: FileVerdict): Sc
     reason,
     isCurrent,
     overwrite: (batches, done, isPrefix = false) => {
-      if (!isCurrent() || !fits(log, range, { batches, isPrefix })) return false;
+      if (!isCurrent() || !fits(log, range, { segment, batches, isPrefix })) return false;
       overwrite(log, { segment, range, batches }, done);
       return true;
     },
@@ -114,7 +114,11 @@ function* measured(log: JournaledLog, scan: SegmentScan, found: FileVerdict): Sc
 function fits(
   log: JournaledLog,
   range: CorruptRange,
-  { batches, isPrefix }: { readonly batches: Uint8Array; readonly isPrefix: boolean },
+  {
+    segment,
+    batches,
+    isPrefix,
+  }: { readonly segment: Segment; readonly batches: Uint8Array; readonly isPrefix: boolean },
 ): boolean {
   const { framing } = log.home.context;
   const leftBytes = range.endPosition - range.position - batches.length;
@@ -123,11 +127,23 @@ function fits(
   let position = 0;
   for (const { baseOffset, lastOffset, leaderEpoch, sizeBytes } of splitBatches(framing, batches) ?? []) {
     if (baseOffset !== offset || leaderEpoch !== log.epochAt(lastOffset)) return false;
-    if (!framing.verify(batches.subarray(position, position + sizeBytes))) return false;
+    const batch = batches.subarray(position, position + sizeBytes);
+    const corrupt = () => readCorrupt(segment, range.position + position, sizeBytes);
+    if (!framing.verify(batch) || framing.isCopyOf?.(batch, corrupt) === false) return false;
     offset = lastOffset + 1;
     position += sizeBytes;
   }
   return isPrefix ? offset > range.offset && offset < range.endOffset : offset === range.endOffset;
+}
+
+function readCorrupt({ file }: Segment, position: number, sizeBytes: number): Uint8Array {
+  const bytes = new Uint8Array(sizeBytes);
+  try {
+    file.handle.read(bytes, position);
+  } catch (error) {
+    if (!isDataLoss(error)) throw error;
+  }
+  return bytes;
 }
 
 function overwrite(
