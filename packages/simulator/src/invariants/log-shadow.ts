@@ -60,6 +60,8 @@ export class LogShadow {
   hasTransactions = false;
   /** The log start offset at the last start, truncation or reset, when the replica rebuilds its producer state. */
   rebuiltFromOffset = 0;
+  /** The log end offset when the process started. */
+  recoveredEndOffset = 0;
   readonly #batches: ShadowBatch[] = [];
   readonly #compacted: boolean;
   #startOffset: number;
@@ -81,6 +83,7 @@ export class LogShadow {
     const shadow = new LogShadow(firstOffset ?? log.logStartOffset, compacted);
     if (log.state === "online") shadow.#peek(log, disk);
     shadow.rebuiltFromOffset = log.logStartOffset;
+    shadow.recoveredEndOffset = log.logEndOffset;
     shadow.#watch(log);
     return shadow;
   }

@@ -38,6 +38,10 @@ describe("the last stable offset", () => {
       demandStableOffset({ reported, derived: 5, startOffset }, () => "t-0");
     expect(check(5, 0)).not.toThrow();
     expect(check(2, 2)).not.toThrow();
+    const restarted = (reported: number) => () =>
+      demandStableOffset({ reported, derived: 5, decided: 7, startOffset: 0 }, () => "t-0");
+    expect(restarted(7)).not.toThrow();
+    expect(restarted(8)).toThrow("does not match the log");
     for (const wrong of [check(6, 0), check(0, 0), check(3, 2)]) expect(wrong).toThrow("does not match the log");
   });
 });

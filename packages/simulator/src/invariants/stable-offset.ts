@@ -21,13 +21,21 @@ export function stableOffsetOf(shadow: LogShadow, startOffset: number, highWater
 /**
  * Compares a replica's last stable offset with the derived one. After a deletion, it may also be the log start offset,
  * because an open transaction may have begun in the deleted batches.
+ *
+ * @param decided The stable offset if all markers count that were ever committed. A replica that has restarted can know
+ * of those from its snapshot, although its high watermark is still lower.
  */
 export function demandStableOffset(
-  { reported, derived, startOffset }: { reported: number; derived: number; startOffset: number },
+  {
+    reported,
+    derived,
+    decided = derived,
+    startOffset,
+  }: { reported: number; derived: number; decided?: number; startOffset: number },
   at: () => string,
 ): void {
   demand(
-    reported === derived || (startOffset > 0 && reported === Math.min(startOffset, derived)),
+    (reported >= derived && reported <= decided) || (startOffset > 0 && reported === Math.min(startOffset, derived)),
     "the last stable offset does not match the log",
     () => `${at()} reports ${reported}, but its batches are stable up to ${derived}`,
   );
