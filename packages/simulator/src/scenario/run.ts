@@ -15,6 +15,8 @@ import { SimWorld } from "./sim-world.ts";
 import { WatchedHistory } from "./watched-history.ts";
 import { groupName, TOPIC, Workload } from "./workload.ts";
 
+/** After half of `healMs`, a share group must reduce its lag to this fraction in each further half. */
+const DRAIN_FACTOR = 0.75;
 /** A fault with a negative time starts at `START_MS + atMs` after the start of the run. */
 const START_MS = 1000;
 /** Polling interval for conditions that are expensive to evaluate. */
@@ -227,7 +229,12 @@ export class Run {
 
   #drain(group: ShareGroup): void {
     group.watchProgress();
-    this.#until("a share group does not drain", () => group.whyNotDrained());
+    // Workers with small fetches on a slow network need longer for a large backlog, but they reduce it steadily.
+    let lag = Number.POSITIVE_INFINITY;
+    while (this.#missingAfter(this.#plan.healMs / 2, () => group.whyNotDrained()) !== null) {
+      demand(group.lag < lag * DRAIN_FACTOR, "a share group does not drain", () => `${group.whyNotDrained()}`);
+      lag = group.lag;
+    }
     group.stop();
   }
 

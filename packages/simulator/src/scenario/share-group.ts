@@ -106,6 +106,11 @@ export class ShareGroup {
     runSteps(this.#watchProgress());
   }
 
+  /** The sum of the lags that were last reported. */
+  get lag(): number {
+    return this.#progress.reduce((sum, { lag }) => sum + Math.max(0, lag), 0);
+  }
+
   /** Describes why the group has not finished all committed records, or returns null. */
   whyNotDrained(): string | null {
     if (this.#isResetPending) return "the group cannot be reset";
