@@ -97,6 +97,8 @@ class LostTail {
       this.#kill(absent);
       machine.tamper((disk) => {
         const log = inspectWal(disk, DATA_DIR, framing).logs.find(({ topic }) => topic === this.#topic)!;
+        // The last checkpoint leaves out a log that waits for file descriptors. The real command recovers it first.
+        if (log.journaled) return this.#record(`node ${node} is not truncated: its log is not checkpointed`);
         const plan = planTruncation({ disk, framing }, log, this.#random.below(log.logEndOffset));
         truncateLog({ disk, directory: DATA_DIR, framing }, plan);
         this.#record(`node ${node} is truncated to ${plan.place.offset}`);
