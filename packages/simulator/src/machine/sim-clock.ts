@@ -66,6 +66,10 @@ export class SimClock {
     this.#wrongMs = byMs;
   }
 
+  get wallMs(): number {
+    return this.#wallOffsetMs + this.#localMs();
+  }
+
   /** The wall clock time, ignoring jumps since the last process started. */
   get steadyWallMs(): number {
     return this.#processWallOffsetMs + this.#localMs();

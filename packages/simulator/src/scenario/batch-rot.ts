@@ -218,7 +218,10 @@ export class BatchRot {
   *#write(): Script {
     const { partition } = this.#fault;
     const options = { topic: TOPIC, partitions: partition + 1, deliveryTimeoutMs: PROGRESS_MS_MAX };
-    const writer = new Producer({ ...this.#clientOptions("writer"), ...options });
+    // A node whose clock has jumped back rejects current timestamps.
+    const { machines } = this.#context.world.cluster;
+    const stamp = (nowMs: number) => Math.floor(Math.min(nowMs, ...machines.map(({ clock }) => clock.wallMs)));
+    const writer = new Producer({ ...this.#clientOptions("writer"), ...options, stamp });
     writer.start();
     const send = writer.send(partition);
     yield* this.#require(() => send.type === "ok", "a corrupt batch stops writes");
