@@ -56,7 +56,7 @@ export function linkTransactions(
   const outcomes: TransactionOutcomes = { outcomeOf: (at, query) => linked().transactions.outcomeOf(at, query) };
   const recovery = new MarkerRecovery({
     ...{ timers, logger, local: partitions },
-    lostMarkers: readLostMarkers(ports.disk, options.dataFolder),
+    lostMarkers: () => readLostMarkers(ports.disk, options.dataFolder),
     outcomes: new OutcomeLookup({ self, image, local: outcomes, peers }),
   });
   replicas.addLeadershipListener({

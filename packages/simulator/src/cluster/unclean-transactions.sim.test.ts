@@ -114,7 +114,7 @@ function setup(transactionVersion: number, fragile: string) {
     const findings = health!.findings.filter(({ kind }) => kind === "hangingTransaction");
     return findings.map(({ commands }) => commands[0]!.args.join(" "));
   };
-  return { producer, loseWrites, committedValues, stableOffset, transact, killCoordinator, hanging };
+  return { world, producer, loseWrites, committedValues, stableOffset, transact, killCoordinator, hanging };
 }
 
 const VERSIONS = [2, 1].slice(0, runs(2));
@@ -197,4 +197,21 @@ it("leaves a transaction open, and reports it, if transactions that share its ep
   producer.init();
   transact("next", "commit");
   expect([committedValues(), hanging()]).toEqual([["committed", "next"], []]);
+});
+
+it("starts although lost-markers is unreadable, and decides no transaction until the file is deleted", () => {
+  const { world, producer, loseWrites, committedValues } = setup(2, TOPIC);
+  const { disk } = world.cluster.machine(5);
+  disk.place("/data/lost-markers", new Uint8Array(1));
+  disk.syncFolderNow("/data");
+  const open = disk.open.bind(disk);
+  disk.open = (path, mode) => {
+    if (path.endsWith("lost-markers")) throw Object.assign(new Error("permission denied"), { code: "EACCES" });
+    return open(path, mode);
+  };
+  producer.send(TOPIC, "committed");
+  loseWrites(() => producer.end("commit"));
+  expect(committedValues()).toEqual([]);
+  disk.remove("/data/lost-markers");
+  expect(committedValues()).toEqual(["committed"]);
 });

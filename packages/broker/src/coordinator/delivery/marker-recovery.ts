@@ -14,8 +14,8 @@ export interface MarkerRecoveryOptions {
   readonly timers: Timers;
   readonly logger: Logger;
   readonly outcomes: Pick<OutcomeLookup, "find">;
-  /** The results that repairs of this node's logs have saved. */
-  readonly lostMarkers: readonly LostMarker[];
+  /** Reads the results that repairs of this node's logs have saved. Throws the disk's error. */
+  readonly lostMarkers: () => readonly LostMarker[];
   readonly local: EndTransaction;
 }
 
@@ -47,6 +47,22 @@ export class MarkerRecovery {
       retry();
       return;
     }
+    if (transactions.length === 0) return;
+    let lostMarkers: readonly LostMarker[];
+    try {
+      lostMarkers = this.#options.lostMarkers();
+    } catch (error) {
+      // The coordinator may not know these results, and the producer's next commit would then deliver aborted records.
+      if (attempts % ATTEMPTS_BEFORE_WARNING === 0) {
+        logger.error(
+          "cannot read the file lost-markers, so transactions that were open at an unclean election stay blocked; " +
+            "make it readable, or delete it to use the coordinator's results",
+          { partition: `${partition.topic}-${partition.key.partition}`, error: (error as Error).message },
+        );
+      }
+      retry();
+      return;
+    }
     let pending = transactions.length;
     const finished = () => {
       if (--pending === 0) retry();
@@ -59,7 +75,7 @@ export class MarkerRecovery {
           describe(partition, transaction),
         );
       }
-      const saved = this.#options.lostMarkers.find((marker) => ends(marker, partition, transaction));
+      const saved = lostMarkers.find((marker) => ends(marker, partition, transaction));
       if (saved !== undefined) {
         this.#resolve(partition, transaction, saved.result, finished);
         continue;
