@@ -47,8 +47,9 @@ export interface ShadowRecord {
  * A copy of what a replica's log holds. The invariants cannot read the log itself, because a read is a side effect and
  * may hit an injected fault.
  *
- * The shadow intercepts the log's methods. After a start, it loads the segments directly from the simulated disk. A
- * corrupt batch and everything after it become known only when the process reads them.
+ * The shadow intercepts the log's methods. After a start, it loads the segments directly from the simulated disk,
+ * which also knows what a batch was before its bits were flipped. Any other corrupt batch, and everything after it,
+ * become known only when the process reads them.
  *
  * Invariant: `batches` equals the log from its start up to `endOffset`. It also retains batches that were deleted from
  * the start of the log in this incarnation.
@@ -130,21 +131,30 @@ export class LogShadow {
     for (const { baseOffset, sizeBytes } of log.segments()) {
       const name = `${String(baseOffset).padStart(20, "0")}.log`;
       if (!names.includes(name)) return;
-      const bytes = disk.contents(`${directory}/${name}`).subarray(0, sizeBytes);
+      const path = `${directory}/${name}`;
+      const bytes = disk.contents(path).subarray(0, sizeBytes);
       for (let position = 0; position < bytes.length; ) {
-        if (!verifyBatchCrc(bytes, position)) return;
-        const read = readBatchHeader(bytes, position);
-        if (!read.ok) return;
-        const { baseOffset, lastOffsetDelta, partitionLeaderEpoch, sizeBytes } = read.header;
-        const lastOffset = baseOffset + lastOffsetDelta;
-        // No checksum covers the offset and epoch, so check them against the log's own state.
-        if (baseOffset !== this.endOffset) return;
-        if (lastOffset < log.logStartOffset) this.#startOffset = lastOffset + 1;
-        else if (partitionLeaderEpoch !== epochAt(epochs, lastOffset)) return;
-        else this.#append(bytes.subarray(position, position + sizeBytes));
-        position += sizeBytes;
+        const batchBytes =
+          this.#load(bytes.subarray(position), log, epochs) ??
+          this.#load(disk.contentsBeforeRot(path).subarray(position, sizeBytes), log, epochs);
+        if (batchBytes === null) return;
+        position += batchBytes;
       }
     }
+  }
+
+  /** Adds the first batch of the bytes, and returns its size. Returns null if it is corrupt. */
+  #load(bytes: Uint8Array, { logStartOffset }: PartitionLog, epochs: readonly EpochStart[]): number | null {
+    const read = readBatchHeader(bytes, 0);
+    if (!read.ok || !verifyBatchCrc(bytes, 0)) return null;
+    const { baseOffset, lastOffsetDelta, partitionLeaderEpoch, sizeBytes } = read.header;
+    const lastOffset = baseOffset + lastOffsetDelta;
+    // No checksum covers the offset and epoch, so check them against the log's own state.
+    if (baseOffset !== this.endOffset) return null;
+    if (lastOffset < logStartOffset) this.#startOffset = lastOffset + 1;
+    else if (partitionLeaderEpoch !== epochAt(epochs, lastOffset)) return null;
+    else this.#append(bytes.subarray(0, sizeBytes));
+    return sizeBytes;
   }
 
   #batchesIn(bytes: Uint8Array): Iterable<ShadowBatch> {

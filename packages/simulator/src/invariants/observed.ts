@@ -77,10 +77,16 @@ export interface ObservedDisk {
   /** Lists a directory. Returns no names if it does not exist. */
   list(directory: string): string[];
   contents(path: string): Uint8Array;
+  /** See `SimDisk.contentsBeforeRot`. */
+  contentsBeforeRot(path: string): Uint8Array;
 }
 
 /** A disk that appears empty. */
-export const UNSEEN_DISK: ObservedDisk = { list: () => [], contents: () => new Uint8Array(0) };
+export const UNSEEN_DISK: ObservedDisk = {
+  list: () => [],
+  contents: () => new Uint8Array(0),
+  contentsBeforeRot: () => new Uint8Array(0),
+};
 
 /** Returns the directory of a log. */
 export function directoryOf({ topic, partition }: { readonly topic: string; readonly partition: number }): string {

@@ -1,5 +1,6 @@
 import { encodeProducerSnapshot, type ProducerSnapshotEntryInput } from "@chronik/kafka-protocol";
 import { beforeEach, describe, expect, test } from "vitest";
+import { UNSEEN_DISK } from "./observed.ts";
 import { ReplicaInvariants } from "./replica-invariants.ts";
 import { batchOf, FakeReplica, TOPIC_ID } from "./testing/fake-log.ts";
 
@@ -143,7 +144,7 @@ function restarted(producers: ProducerSnapshotEntryInput[], others: Record<strin
   invariants.stopped([before]);
   const files = new Map([["00000000000000000000.log", after.fake.read({ offset: 0 })], ...Object.entries(others)]);
   const contents = (path: string) => files.get(path.slice("/data/t-0/".length))!;
-  invariants.recovered(3, [after.fake.asLog], { list: () => [...files.keys()], contents });
+  invariants.recovered(3, [after.fake.asLog], { ...UNSEEN_DISK, list: () => [...files.keys()], contents });
   return after;
 }
 
@@ -158,7 +159,11 @@ test("corruption in the deleted prefix of a log does not affect committed record
   // The last byte of the leader epoch, which no checksum covers.
   bytes[15]! ^= 0x01;
   invariants.stopped([before]);
-  invariants.recovered(3, [after.fake.asLog], { list: () => ["00000000000000000000.log"], contents: () => bytes });
+  invariants.recovered(3, [after.fake.asLog], {
+    ...UNSEEN_DISK,
+    list: () => ["00000000000000000000.log"],
+    contents: () => bytes,
+  });
   replicas.set(3, after);
   after.highWatermark = 3;
   check(3);

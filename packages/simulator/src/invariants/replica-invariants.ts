@@ -14,7 +14,7 @@ import {
   type ObservedTopic,
   UNSEEN_DISK,
 } from "./observed.ts";
-import { demandStableOffset, stableOffsetOf } from "./stable-offset.ts";
+import { demandStableOffset, stableOffsetOf, stableOffsetsAhead } from "./stable-offset.ts";
 import { type Partition, unseenPartition, type Watched } from "./tracked-state.ts";
 import { demand } from "./violation.ts";
 
@@ -289,30 +289,14 @@ export class ReplicaInvariants {
     const { logStartOffset: startOffset } = state.log;
     const derived = stableOffsetOf(shadow, startOffset, highWatermark);
     const partition = this.#partition(key, replica.topic);
-    const stableOffset = shadow.endOffset >= highWatermark ? derived : this.#stableOffsetOfOthers(key, replica);
-    partition.stableOffset = Math.max(partition.stableOffset, stableOffset);
+    if (shadow.endOffset >= highWatermark) partition.stableOffset = Math.max(partition.stableOffset, derived);
     const isKnown = state.log.state === "online" && shadow.endOffset === state.logEndOffset;
     if (!shadow.hasTransactions || !isKnown || state.capture() === null) return;
     const reported = replica.lastStableOffset;
     // Only markers that were in the log when the process started can be in its snapshot.
     const markersEnd = Math.max(highWatermark, Math.min(partition.highWatermark, shadow.recoveredEndOffset));
-    const decided =
-      reported > derived ? Math.min(highWatermark, stableOffsetOf(shadow, startOffset, markersEnd)) : derived;
-    demandStableOffset({ reported, derived, decided, startOffset }, () => nameOf(node, replica));
-  }
-
-  /**
-   * For a leader whose batches are unknown because it started with a corrupt one. Its in-sync followers have the same
-   * batches below the high watermark. Only if none of them is known either does the leader's own value count.
-   */
-  #stableOffsetOfOthers(key: string, replica: ObservedReplica): number {
-    const { highWatermark, isr, leadingEpoch } = replica;
-    if (leadingEpoch === undefined) return 0;
-    const other = [...this.#watched.values()].find(
-      (each) => each.key === key && isr.includes(each.node) && each.shadow.endOffset >= highWatermark,
-    );
-    if (other !== undefined) return stableOffsetOf(other.shadow, replica.replica.log.logStartOffset, highWatermark);
-    return replica.replica.capture() === null ? highWatermark : replica.lastStableOffset;
+    const ahead = reported > derived ? stableOffsetsAhead(shadow, { startOffset, highWatermark, markersEnd }) : [];
+    demandStableOffset({ reported, derived, ahead, startOffset }, () => nameOf(node, replica));
   }
 
   #noteLeader(epoch: number, { topic, replica: { logEndOffset } }: ObservedReplica, watched: Watched): void {

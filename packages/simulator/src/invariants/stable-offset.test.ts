@@ -1,7 +1,7 @@
 import { encodeEndTxnMarker, stampBaseOffset } from "@chronik/kafka-protocol";
 import { describe, expect, test } from "vitest";
 import { LogShadow } from "./log-shadow.ts";
-import { demandStableOffset, stableOffsetOf } from "./stable-offset.ts";
+import { demandStableOffset, stableOffsetOf, stableOffsetsAhead } from "./stable-offset.ts";
 import { batchOf, FakeLog } from "./testing/fake-log.ts";
 
 /** Each word is a batch: `-` without a transaction, `1` in a transaction of producer 1, and `1!` its marker. */
@@ -38,10 +38,17 @@ describe("the last stable offset", () => {
       demandStableOffset({ reported, derived: 5, startOffset }, () => "t-0");
     expect(check(5, 0)).not.toThrow();
     expect(check(2, 2)).not.toThrow();
-    const restarted = (reported: number) => () =>
-      demandStableOffset({ reported, derived: 5, decided: 7, startOffset: 0 }, () => "t-0");
-    expect(restarted(7)).not.toThrow();
-    expect(restarted(8)).toThrow("does not match the log");
     for (const wrong of [check(6, 0), check(0, 0), check(3, 2)]) expect(wrong).toThrow("does not match the log");
+  });
+
+  test("of a restarted replica may count the committed markers above its high watermark", () => {
+    const shadow = shadowOf("1 - 2 - 1! 2!");
+    const accepted = (markersEnd: number) =>
+      stableOffsetsAhead(shadow, { startOffset: 0, highWatermark: 4, markersEnd });
+    expect([accepted(4), accepted(5), accepted(6)]).toEqual([[], [2], [2, 4]]);
+    const check = (reported: number) => () =>
+      demandStableOffset({ reported, derived: 0, ahead: accepted(6), startOffset: 0 }, () => "t-0");
+    expect(check(2)).not.toThrow();
+    expect(check(3)).toThrow("does not match the log");
   });
 });

@@ -19,23 +19,37 @@ export function stableOffsetOf(shadow: LogShadow, startOffset: number, highWater
 }
 
 /**
+ * Lists the stable offsets of a replica that knows of markers above its high watermark, up to any offset until
+ * `markersEnd`. A replica that has restarted can know of them from its snapshot.
+ */
+export function stableOffsetsAhead(
+  shadow: LogShadow,
+  { startOffset, highWatermark, markersEnd }: { startOffset: number; highWatermark: number; markersEnd: number },
+): number[] {
+  return shadow.batches
+    .filter(({ isControl, lastOffset }) => isControl && lastOffset >= highWatermark && lastOffset < markersEnd)
+    .map(({ lastOffset }) => Math.min(highWatermark, stableOffsetOf(shadow, startOffset, lastOffset + 1)));
+}
+
+/**
  * Compares a replica's last stable offset with the derived one. After a deletion, it may also be the log start offset,
  * because an open transaction may have begun in the deleted batches.
  *
- * @param decided The stable offset if all markers count that were ever committed. A replica that has restarted can know
- * of those from its snapshot, although its high watermark is still lower.
+ * @param ahead See {@link stableOffsetsAhead}.
  */
 export function demandStableOffset(
   {
     reported,
     derived,
-    decided = derived,
+    ahead = [],
     startOffset,
-  }: { reported: number; derived: number; decided?: number; startOffset: number },
+  }: { reported: number; derived: number; ahead?: readonly number[]; startOffset: number },
   at: () => string,
 ): void {
   demand(
-    (reported >= derived && reported <= decided) || (startOffset > 0 && reported === Math.min(startOffset, derived)),
+    reported === derived ||
+      ahead.includes(reported) ||
+      (startOffset > 0 && reported === Math.min(startOffset, derived)),
     "the last stable offset does not match the log",
     () => `${at()} reports ${reported}, but its batches are stable up to ${derived}`,
   );

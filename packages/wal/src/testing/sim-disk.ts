@@ -34,6 +34,13 @@ export class SimDisk implements Disk, SimFileOwner {
   /** @internal */
   readonly faults = new DiskFaults();
   readonly #device: DiskDevice;
+  /** Every byte that {@link rot} has changed, oldest first. */
+  readonly #rotted: {
+    readonly path: string;
+    readonly position: number;
+    readonly mask: number;
+    readonly now: number;
+  }[] = [];
   #root = new SimDirectory();
   #operation = 0;
   #incarnation = 0;
@@ -146,6 +153,19 @@ export class SimDisk implements Disk, SimFileOwner {
     const byte = new Uint8Array(1);
     inode.read(byte, position);
     inode.corrupt(position, Uint8Array.of(byte[0]! ^ mask));
+    this.#rotted.push({ path, position, mask, now: byte[0]! ^ mask });
+  }
+
+  /**
+   * The contents of a file with {@link rot} reverted. A byte that was overwritten with its corrupt value is changed
+   * too, so use this only for parts that fail verification.
+   */
+  contentsBeforeRot(path: string): Uint8Array {
+    const bytes = this.contents(path);
+    for (const { position, mask, now } of this.#rotted.filter((each) => each.path === path).reverse()) {
+      if (bytes[position] === now) bytes[position] = now ^ mask;
+    }
+    return bytes;
   }
 
   /** The contents of a file as a reader sees them. */
