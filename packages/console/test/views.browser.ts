@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { MARKUP } from "./mock/topics.ts";
-import { browserSessions, heading } from "./visit.ts";
+import { browserSessions, heading, TIMEOUT_MS } from "./visit.ts";
 
 const visit = browserSessions();
 
@@ -16,6 +16,13 @@ test("shows the cluster's health first and keeps it up to date", async () => {
   const { overview } = mock.state;
   mock.state.overview = { ...overview, partitions: { ...overview.partitions, offline: 2 } };
   await heading(page, "2 partitions are offline").waitFor();
+});
+
+test("warns when its node accepts requests but does not respond", async () => {
+  const { page } = await visit("#/");
+  await heading(page, "All partitions are in sync").waitFor();
+  await page.route("**/api/**", () => {});
+  await expect.poll(() => page.locator("body").textContent(), { timeout: TIMEOUT_MS }).toContain("has not responded");
 });
 
 test("the layout does not shift when data updates", async () => {

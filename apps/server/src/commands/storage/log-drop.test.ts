@@ -55,6 +55,18 @@ describe("log repair --drop-corrupt", () => {
     expect(readFileSync(data.segment(0))).toEqual(before);
   });
 
+  it.each([true, false])("writes out the lost offsets before it changes a file (dropping: %s)", async (dropCorrupt) => {
+    data.rot(data.segment(0), 350);
+    const before = readFileSync(data.segment(0));
+    const flushes: unknown[] = [];
+    const flush = () => flushes.push([output.text.includes("LOST"), readFileSync(data.segment(0)).equals(before)]);
+    Object.assign(output, { flush });
+    expect(
+      await repairLog(data.path, { partition: "orders-0", yes: true, ...(dropCorrupt && { dropCorrupt }) }, output),
+    ).toBe(0);
+    expect(flushes[0]).toEqual([true, true]);
+  });
+
   it.each([
     ["base offset", 7],
     ["length", 11],
