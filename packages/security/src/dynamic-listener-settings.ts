@@ -7,7 +7,7 @@ import { misplacementOf } from "./prefixed-settings.ts";
 
 export interface DynamicListenerSettings extends ListenerSettings {
   /**
-   * Resolves once the stored settings decide who is trusted. Call it before the listeners accept connections.
+   * Resolves once the stored truststores are in effect. Call it before the listeners accept connections.
    *
    * @throws ServerError if a stored truststore is invalid.
    */

@@ -6,6 +6,7 @@ export { assert, InvariantError, isCorruptBatch, onViolation, rethrowViolation }
 export type { CorruptRange } from "./log/corrupt-ranges.ts";
 export { isLogFileName, segmentFileName } from "./log/kafka-files.ts";
 export type { SegmentState } from "./log/segment-state.ts";
+export { readFile } from "./read-file.ts";
 export { dropBatches } from "./repair/drop-batches.ts";
 export { type DropPlan, planDrop, storedSnapshots } from "./repair/plan-drop.ts";
 export { truncatedLogs, unmarkTruncated } from "./repair/truncation-marks.ts";
@@ -15,3 +16,4 @@ export { scanKnownFile } from "./scrub/known-file-scan.ts";
 export type { LogCorruption, LogVerdict } from "./scrub/log-scan.ts";
 export type { ScanPosition } from "./scrub/next-batch.ts";
 export type { Corruption, Scan, ScanStep } from "./scrub/scan.ts";
+export { asciiBytes, asciiText } from "./text.ts";

@@ -106,7 +106,7 @@ export interface BatchFraming {
   checksum?(batch: Uint8Array): number;
   /**
    * Whether an intact batch from another replica is the one that was corrupted, given that it has the same offsets,
-   * leader epoch and size. Default: true. Never throws.
+   * leader epoch and size. Default: true. Throws only what `corrupt` throws.
    *
    * @param corrupt Reads the corrupt bytes. Those that cannot be read are zero.
    */

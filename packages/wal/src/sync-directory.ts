@@ -1,5 +1,6 @@
 import { isOutOfDescriptors } from "./errors.ts";
 import type { Done } from "./log/types.ts";
+import { parentOf } from "./paths.ts";
 import type { Disk, EventLog, Timers } from "./ports.ts";
 
 const RETRY_MS = 50;
@@ -22,4 +23,10 @@ export function syncDirectory(at: SyncPorts, path: string, done: Done): void {
       at.timers.set(RETRY_MS, sync);
     });
   sync();
+}
+
+/** Creates a directory, unless it exists, and makes its name durable. */
+export function makeDurableDirectory(disk: Pick<Disk, "makeFolder" | "syncFolderNow">, path: string): void {
+  disk.makeFolder(path);
+  disk.syncFolderNow(parentOf(path));
 }

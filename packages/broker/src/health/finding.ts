@@ -37,6 +37,11 @@ export function command(...args: readonly (string | number)[]): Finding["command
   return { args: args.map(String) };
 }
 
+/** Returns a topic name as the first positional argument of a command. A name may look like an option. */
+export function topicArgument(topic: string): string[] {
+  return topic.startsWith("-") ? ["--", topic] : [topic];
+}
+
 /** Creates a problem. By default it is cluster-wide, concerns no topic and has no command. */
 export function problem(kind: FindingKind, fields: Pick<Finding, "message" | "advice"> & Partial<Finding>): Finding {
   return { kind, isProblem: true, isLocal: false, topic: null, commands: [], ...fields };

@@ -1,6 +1,6 @@
 /** The rule for share groups that cannot make progress. */
 import { errorCodes } from "@chronik/kafka-protocol";
-import { command, type Finding, problem } from "./finding.ts";
+import { command, type Finding, problem, topicArgument } from "./finding.ts";
 
 export interface StalledDeadLetters {
   readonly group: string;
@@ -17,8 +17,6 @@ export function describeDeadLetters({ group, deadLetterTopic: topic, error, reas
     topic,
     message: `share group ${group} cannot write dead letters to ${topic}, so its partitions will stall: ${reason}`,
     advice: "resolve that, and the records are written. Resetting or deleting the group would discard them",
-    commands: isMissing
-      ? [command("topics", "create", "--config", enable, ...(topic.startsWith("-") ? ["--"] : []), topic)]
-      : [],
+    commands: isMissing ? [command("topics", "create", "--config", enable, ...topicArgument(topic))] : [],
   });
 }

@@ -6,7 +6,7 @@ import { isCordoned } from "../metadata/cordoned-nodes.ts";
 import { type MetadataImage, NO_LEADER, type PartitionImage, type TopicImage } from "../metadata/image.ts";
 import { THROTTLE_MARKER } from "../partition/throttle/marker.ts";
 import { configuredLimits } from "../partition/throttle/throttled-flows.ts";
-import { command, type Finding, problem } from "./finding.ts";
+import { command, type Finding, problem, topicArgument } from "./finding.ts";
 
 const SIDES = ["leader", "follower"] as const;
 
@@ -50,7 +50,7 @@ function checkLostReplicas({ name, partitions }: TopicImage): Finding | null {
       "if the node started on a wrong or unmounted disk, restart it on its original data directory. If it logged " +
       `that its journal is corrupt, chronik log dump --records reads what is left in ${name}-${partition}.*-stray ` +
       `in its data directory. To continue with ${remains}, run an unclean election`,
-    commands: [command("partitions", "elect", "--unclean", ...(name.startsWith("-") ? ["--"] : []), name, partition)],
+    commands: [command("partitions", "elect", "--unclean", ...topicArgument(name), partition)],
   });
 }
 
@@ -102,5 +102,5 @@ function checkThrottles(topic: TopicImage, rates: ReturnType<typeof configuredLi
 }
 
 export function cancelCommand(topic: string, ...partitions: readonly number[]): ReturnType<typeof command> {
-  return command("partitions", "cancel", ...(topic.startsWith("-") ? ["--"] : []), topic, ...partitions);
+  return command("partitions", "cancel", ...topicArgument(topic), ...partitions);
 }

@@ -1,5 +1,13 @@
 import type { Disk, Done } from "@chronik/wal";
-import { type Corruption, replaceFile, type Scan, scanKnownFile, truncatedLogs } from "@chronik/wal/internal";
+import {
+  asciiText,
+  type Corruption,
+  readFile,
+  replaceFile,
+  type Scan,
+  scanKnownFile,
+  truncatedLogs,
+} from "@chronik/wal/internal";
 
 const FILE = "meta.properties";
 const LINE = /^chronik\.format\.version=\d+[^\S\n]*$/m;
@@ -34,7 +42,7 @@ export class DirectoryFormat {
     this.#disk = disk;
     this.#directory = directory;
     this.#path = `${directory}/${FILE}`;
-    this.#text = disk.exists(this.#path) ? this.#read() : null;
+    this.#text = disk.exists(this.#path) ? asciiText(readFile(disk, this.#path)) : null;
   }
 
   /** Locks earlier releases out. Calls `done` once that is durable. */
@@ -97,17 +105,6 @@ export class DirectoryFormat {
       this.#text = text;
       this.#disk.syncFolder(this.#directory, done);
     });
-  }
-
-  #read(): string {
-    const file = this.#disk.open(this.#path, "read");
-    try {
-      const bytes = new Uint8Array(file.size());
-      file.read(bytes, 0);
-      return Array.from(bytes, (byte) => String.fromCharCode(byte)).join("");
-    } finally {
-      file.close();
-    }
   }
 }
 

@@ -6,13 +6,9 @@ import {
   readBatchHeader,
   verifyBatchCrc,
 } from "@chronik/kafka-protocol";
-import { crcOfWholeBatch } from "@chronik/kafka-protocol/internal";
+import { crcOfWholeBatch, OFFSET_ATTRIBUTES, OFFSET_CRC } from "@chronik/kafka-protocol/internal";
 import type { BatchFraming } from "@chronik/wal";
 import { hasRemovedTombstones, TOMBSTONES_REMOVED_MS } from "./removed-tombstones.ts";
-
-/** Position of the checksum in a batch. It covers all later bytes. */
-const CRC_START = 17;
-const CRC_END = 21;
 
 /** Framing of Kafka record batches, for the storage layer. */
 export const kafkaBatchFraming: BatchFraming = {
@@ -34,7 +30,7 @@ export const kafkaBatchFraming: BatchFraming = {
     // Compaction can leave different records of the same size. Either the checksum or what it covers must match.
     const own = corrupt();
     const matches = (from: number, to: number) => batch.subarray(from, to).every((byte, at) => byte === own[from + at]);
-    return matches(CRC_START, CRC_END) || matches(CRC_END, batch.length);
+    return matches(OFFSET_CRC, OFFSET_ATTRIBUTES) || matches(OFFSET_ATTRIBUTES, batch.length);
   },
   remainder(batch, offset) {
     const read = readBatchHeader(batch);

@@ -7,7 +7,7 @@
  * becomes wrong, and none is removed.
  */
 import type { Disk, PartitionKey } from "@chronik/wal";
-import { replaceFile } from "@chronik/wal/internal";
+import { asciiBytes, asciiText, readFile, replaceFile } from "@chronik/wal/internal";
 import type { LogPosition } from "./in-doubt-transactions.ts";
 
 const FILE = "lost-markers";
@@ -21,7 +21,9 @@ export interface LostMarker extends PartitionKey, LogPosition {
 
 /** Skips malformed lines. Throws the disk's error. */
 export function readLostMarkers(disk: Disk, dataDir: string): LostMarker[] {
-  return Array.from(readText(disk, dataDir).matchAll(LINES), ([, topicId, ...fields]) => {
+  const path = `${dataDir}/${FILE}`;
+  if (!disk.exists(path)) return [];
+  return Array.from(asciiText(readFile(disk, path)).matchAll(LINES), ([, topicId, ...fields]) => {
     const [partition, producerId, offset, leaderEpoch] = fields.map(Number) as [number, number, number, number];
     const result = fields[4] as LostMarker["result"];
     return { topicId: topicId!, partition, producerId, offset, leaderEpoch, result };
@@ -39,20 +41,7 @@ export function addLostMarkers(
     ({ topicId, partition, producerId, offset, leaderEpoch, result }) =>
       `${topicId} ${partition} ${producerId} ${offset} ${leaderEpoch} ${result}\n`,
   );
-  const bytes = Uint8Array.from([...new Set(lines)].join(""), (character) => character.charCodeAt(0));
+  const bytes = asciiBytes([...new Set(lines)].join(""));
   const to = `${dataDir}/${FILE}`;
   replaceFile(disk, { through: `${to}.tmp`, to, ready: false }, bytes, done);
-}
-
-function readText(disk: Disk, dataDir: string): string {
-  const path = `${dataDir}/${FILE}`;
-  if (!disk.exists(path)) return "";
-  const file = disk.open(path, "read");
-  try {
-    const bytes = new Uint8Array(file.size());
-    file.read(bytes, 0);
-    return Array.from(bytes, (byte) => String.fromCharCode(byte)).join("");
-  } finally {
-    file.close();
-  }
 }

@@ -25,8 +25,8 @@ export const NO_TIMESTAMP = -1;
 const OFFSET_LENGTH = 8;
 const OFFSET_LEADER_EPOCH = 12;
 const OFFSET_MAGIC = 16;
-const OFFSET_CRC = 17;
-const OFFSET_ATTRIBUTES = 21;
+export const OFFSET_CRC = 17;
+export const OFFSET_ATTRIBUTES = 21;
 const OFFSET_BASE_TIMESTAMP = 27;
 const OFFSET_MAX_TIMESTAMP = 35;
 

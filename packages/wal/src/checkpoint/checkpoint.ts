@@ -6,6 +6,7 @@ import type { LogContents } from "../log/log-owner.ts";
 import { readSegmentStates, writeSegmentStates } from "../log/segment-state.ts";
 import type { EpochStart, LogFault } from "../log/types.ts";
 import type { Disk } from "../ports.ts";
+import { readFile } from "../read-file.ts";
 import { asciiJson, asciiText } from "../text.ts";
 
 /** The state of one log with all frames below `sequence` applied. The log's files durably hold this state. */
@@ -77,15 +78,7 @@ export function encodeCheckpoint({ entries, ...rest }: Checkpoint): Uint8Array {
 export function readCheckpoint(disk: Disk, directory: string): Checkpoint {
   const path = `${directory}/${CHECKPOINT_FILE}`;
   if (!disk.exists(path)) return EMPTY_CHECKPOINT;
-  const file = disk.open(path, "read");
-  let bytes: Uint8Array;
-  try {
-    bytes = new Uint8Array(file.size());
-    bytes = bytes.subarray(0, file.read(bytes, 0));
-  } finally {
-    file.close();
-  }
-  return decodeCheckpoint(bytes, path);
+  return decodeCheckpoint(readFile(disk, path), path);
 }
 
 /** Returns why the contents of a checkpoint file are corrupt, or null if they are intact. */

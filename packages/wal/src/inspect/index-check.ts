@@ -1,7 +1,7 @@
 import { segmentFileName } from "../log/kafka-files.ts";
 import { OFFSET_ENTRY_BYTES } from "../log/offset-index.ts";
 import { TIME_ENTRY_BYTES } from "../log/time-index.ts";
-import type { BatchFrame, Disk } from "../ports.ts";
+import type { BatchFrame } from "../ports.ts";
 
 type ReadFile = (path: string) => Uint8Array | null;
 
@@ -111,17 +111,5 @@ class Entries {
 
   wrong(position: number, reason: string): void {
     this.mismatch ??= { file: this.#file, position, reason };
-  }
-}
-
-/** Returns null if the file does not exist. */
-export function readWhole(disk: Disk, path: string): Uint8Array | null {
-  if (!disk.exists(path)) return null;
-  const file = disk.open(path, "read");
-  try {
-    const bytes = new Uint8Array(file.size());
-    return bytes.subarray(0, file.read(bytes, 0));
-  } finally {
-    file.close();
   }
 }

@@ -3,9 +3,10 @@ import { WindowReader } from "../journal/window-reader.ts";
 import { replacementSuffix, segmentFileName } from "../log/kafka-files.ts";
 import type { SegmentState } from "../log/segment-state.ts";
 import type { BatchFrame, BatchFraming, Disk } from "../ports.ts";
+import { readFile } from "../read-file.ts";
 import { KeptBatches } from "../recovery/kept-batches.ts";
 import { BatchSearch } from "./batch-search.ts";
-import { IndexCheck, readWhole } from "./index-check.ts";
+import { IndexCheck } from "./index-check.ts";
 import { type SegmentLimits, SegmentWalk, type WalkEvents } from "./segment-walk.ts";
 import type { StoredLog } from "./wal-directory.ts";
 
@@ -192,7 +193,8 @@ class LogInspector {
 
   #segment(baseOffset: number, path: string, limits: SegmentLimits): void {
     const { disk, framing } = this.#init;
-    const indexes = new IndexCheck((path) => readWhole(disk, path), { directory: this.#directory, baseOffset });
+    const read = (path: string) => (disk.exists(path) ? readFile(disk, path) : null);
+    const indexes = new IndexCheck(read, { directory: this.#directory, baseOffset });
     const file = disk.open(path, "read");
     try {
       const reader = new WindowReader(file, WINDOW_BYTES);

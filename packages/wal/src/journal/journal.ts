@@ -1,10 +1,10 @@
 import { directoryOf } from "../directory-option.ts";
 import { assert, isOutOfSpace, WalError } from "../errors.ts";
 import { slice } from "../log/slice.ts";
-import { parentOf } from "../paths.ts";
 import type { DiskFile } from "../ports.ts";
 import { scanJournalFiles } from "../scrub/journal-scan.ts";
 import type { Corruption, Scan } from "../scrub/scan.ts";
+import { makeDurableDirectory } from "../sync-directory.ts";
 import { CommitDelay } from "./commit-delay.ts";
 import { JournalFiles } from "./files.ts";
 import { type EncodedGroup, GroupEncoder, type PendingFrame, payloadChecksum, sizeOf } from "./group-encoder.ts";
@@ -87,7 +87,7 @@ export class Journal {
     this.#encoder = new GroupEncoder(Math.min(STAGING_BYTES_MAX, groupBytesMax, fileBytes));
     const { disk, from } = init;
     const directory = directoryOf(init);
-    makeDirectory(disk, directory);
+    makeDurableDirectory(disk, directory);
     const scan = scanJournal({ disk, directory, from }, onFrame);
     this.#files = new JournalFiles(
       {
@@ -226,7 +226,8 @@ export class Journal {
     if (unusable() !== null) return done(unusable());
     try {
       // The file may be missing because its whole directory was deleted.
-      if (!this.#init.disk.exists(directoryOf(this.#init))) makeDirectory(this.#init.disk, directoryOf(this.#init));
+      const directory = directoryOf(this.#init);
+      if (!this.#init.disk.exists(directory)) makeDurableDirectory(this.#init.disk, directory);
     } catch (error) {
       return done(error as Error);
     }
@@ -525,9 +526,4 @@ export class Journal {
       for (const { done } of waiting) done(failure);
     });
   }
-}
-
-function makeDirectory(disk: OpenJournalOptions["disk"], directory: string): void {
-  disk.makeFolder(directory);
-  disk.syncFolderNow(parentOf(directory));
 }

@@ -84,6 +84,10 @@ export class SegmentStore {
     return this.#segments.map((segment) => segment.state);
   }
 
+  get openSegments(): readonly Segment[] {
+    return this.#segments.filter(({ file }) => file.isOpen);
+  }
+
   /** Whether dropped segments still await removal. See {@link takeDropped}. */
   get sweeping(): boolean {
     return this.#dropped.size > 0;

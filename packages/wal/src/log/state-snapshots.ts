@@ -1,5 +1,6 @@
 import { isShortage } from "../errors.ts";
 import type { Disk, DiskFile } from "../ports.ts";
+import { readFile } from "../read-file.ts";
 import { snapshotFileName, snapshotOffset } from "./kafka-files.ts";
 import type { Done, StateSnapshot } from "./types.ts";
 
@@ -47,13 +48,7 @@ export class StateSnapshots {
 
   /** Reads a snapshot without validating it. */
   read(endOffset: number): StateSnapshot {
-    const file = this.#disk.open(this.path(endOffset), "read");
-    try {
-      const bytes = new Uint8Array(file.size());
-      return { endOffset, bytes: bytes.subarray(0, file.read(bytes, 0)) };
-    } finally {
-      file.close();
-    }
+    return { endOffset, bytes: readFile(this.#disk, this.path(endOffset)) };
   }
 
   /** Registers a captured snapshot that will be written later. */

@@ -1,5 +1,6 @@
 import { logDirectoryName, PARTITION_METADATA, partitionMetadata, uniqueDirectoryName } from "../log/kafka-files.ts";
 import type { Disk } from "../ports.ts";
+import { readFile } from "../read-file.ts";
 import { asciiText } from "../text.ts";
 import type { LogPlan } from "./replay-plan.ts";
 
@@ -31,13 +32,5 @@ export function separateCaseCollisions(disk: Disk, directory: string, logs: read
 
 function isOwnedBy(disk: Disk, directory: string, topicId: string): boolean {
   const path = `${directory}/${PARTITION_METADATA}`;
-  if (!disk.exists(path)) return false;
-  const file = disk.open(path, "read");
-  try {
-    const bytes = new Uint8Array(file.size());
-    file.read(bytes, 0);
-    return asciiText(bytes) === asciiText(partitionMetadata(topicId));
-  } finally {
-    file.close();
-  }
+  return disk.exists(path) && asciiText(readFile(disk, path)) === asciiText(partitionMetadata(topicId));
 }

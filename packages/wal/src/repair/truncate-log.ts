@@ -13,6 +13,7 @@ import { LEADER_EPOCH_CHECKPOINT, leaderEpochCheckpoint, segmentFileName, snapsh
 import { LeaderEpochs } from "../log/leader-epochs.ts";
 import { copyFile } from "../move.ts";
 import type { BatchFraming, Disk } from "../ports.ts";
+import { makeDurableDirectory } from "../sync-directory.ts";
 import { writeFile } from "../write-file.ts";
 import type { TruncationPlan } from "./plan-truncation.ts";
 import { markTruncated } from "./truncation-marks.ts";
@@ -116,10 +117,8 @@ export function checkpointAtRest(
 }
 
 /** Creates the log's directory again if it was deleted. */
-export function restoreDirectory(init: TruncationInit, { folder }: StoredLog): void {
-  if (init.disk.exists(folder)) return;
-  init.disk.makeFolder(folder);
-  init.disk.syncFolderNow(directoryOf(init));
+export function restoreDirectory(init: TruncationInit, log: StoredLog): void {
+  if (!init.disk.exists(log.folder)) makeDurableDirectory(init.disk, log.folder);
 }
 
 /** Returns an unused path for a backup of a file from a position on, and creates its directory. */

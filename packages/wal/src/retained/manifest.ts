@@ -1,6 +1,7 @@
 import { crc32c } from "@chronik/crc32c";
 import type { EpochStart } from "../log/types.ts";
 import type { Disk } from "../ports.ts";
+import { readFile } from "../read-file.ts";
 import { asciiBytes, asciiJson, asciiText } from "../text.ts";
 import { writeFile } from "../write-file.ts";
 
@@ -32,13 +33,6 @@ export function writeManifest(disk: Disk, directory: string, manifest: Manifest)
 export function readManifest(disk: Disk, directory: string): Manifest | null {
   const path = `${directory}/${MANIFEST_FILE}`;
   if (!disk.exists(path)) return null;
-  const file = disk.open(path, "read");
-  try {
-    const bytes = new Uint8Array(file.size());
-    file.read(bytes, 0);
-    const [checksum, json = ""] = asciiText(bytes).split("\n");
-    return json !== "" && checksum === `${crc32c(asciiBytes(json))}` ? (JSON.parse(json) as Manifest) : null;
-  } finally {
-    file.close();
-  }
+  const [checksum, json = ""] = asciiText(readFile(disk, path)).split("\n");
+  return json !== "" && checksum === `${crc32c(asciiBytes(json))}` ? (JSON.parse(json) as Manifest) : null;
 }
