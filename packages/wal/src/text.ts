@@ -1,4 +1,4 @@
-/** Encodes an ASCII string. */
+/** Encodes one byte per character. With {@link asciiText}, it preserves text in any encoding. */
 export function asciiBytes(text: string): Uint8Array {
   const bytes = new Uint8Array(text.length);
   for (let at = 0; at < text.length; at++) bytes[at] = text.charCodeAt(at);

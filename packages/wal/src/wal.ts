@@ -364,11 +364,7 @@ export class Wal {
     this.#closing = true;
     this.#checkpointTimer?.cancel();
     this.#blocked.close();
-    for (const { log } of this.#records.values()) {
-      this.#attempt("cannot restore a deleted segment; its records are lost on this node", log, () => {
-        for (const file of restoreAllDeleted(log)) this.#log("warn", "restored a segment that was deleted", { file });
-      });
-    }
+    for (const { log } of this.#records.values()) restoreAllDeleted(log, this.#log);
     for (const { log } of this.#records.values()) log.rejectOperations();
     this.#checkpointer.stateSnapshotBytes = 0;
     const { closingCheckpointMsMax } = this.#options;

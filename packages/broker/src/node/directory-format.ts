@@ -1,5 +1,6 @@
 import type { Disk, Done } from "@chronik/wal";
 import {
+  asciiBytes,
   asciiText,
   type Corruption,
   readFile,
@@ -65,7 +66,7 @@ export class DirectoryFormat {
     if (this.#text === null) return null;
     const ended = this.#writesEnded;
     const isCurrent = () => this.#writes.length === 0 && this.#writesEnded === ended;
-    return yield* scanKnownFile({ disk: this.#disk, path: this.#path, stepBytes, isCurrent }, bytesOf(this.#text));
+    return yield* scanKnownFile({ disk: this.#disk, path: this.#path, stepBytes, isCurrent }, asciiBytes(this.#text));
   }
 
   /** Writes the file again from memory. */
@@ -100,15 +101,10 @@ export class DirectoryFormat {
 
   #write(text: string, done: Done): void {
     const to = this.#path;
-    replaceFile(this.#disk, { through: `${to}.tmp`, to, ready: false }, bytesOf(text), (error) => {
+    replaceFile(this.#disk, { through: `${to}.tmp`, to, ready: false }, asciiBytes(text), (error) => {
       if (error !== null) return done(error);
       this.#text = text;
       this.#disk.syncFolder(this.#directory, done);
     });
   }
-}
-
-/** One character per byte, which preserves comments in any encoding. */
-function bytesOf(text: string): Uint8Array {
-  return Uint8Array.from(text, (character) => character.charCodeAt(0));
 }

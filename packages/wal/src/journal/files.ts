@@ -346,7 +346,10 @@ export class JournalFiles {
       const isWanted = this.#ready.length + recycled.length < readyFilesMax;
       const number = this.#active.number + this.#ready.length + recycled.length + 1;
       const isTrusted = old.number > this.#suspectUpTo || this.#diskSpace === "little";
-      if (isWanted && isTrusted && old.sizeBytes >= sizeBytesMin && old.sizeBytes <= fileBytes) {
+      const oldPath = this.#path(journalFileName(old.number));
+      const fits = old.sizeBytes >= sizeBytesMin && old.sizeBytes <= fileBytes;
+      // An operator may have deleted the file, whose contents are no longer needed.
+      if (isWanted && isTrusted && fits && this.#disk.exists(oldPath)) {
         try {
           recycled.push(this.#openAs(number, old.number));
         } catch (error) {
@@ -354,7 +357,7 @@ export class JournalFiles {
           break;
         }
       } else {
-        this.#disk.remove(this.#path(journalFileName(old.number)));
+        this.#disk.remove(oldPath);
       }
       this.#released.shift();
     }

@@ -1,17 +1,20 @@
+import { rethrowViolation } from "../errors.ts";
 import type { JournaledLog } from "../log/journaled-log.ts";
 import type { Segment } from "../log/segment.ts";
 import { copyOpenFile } from "../move.ts";
 import { parentOf } from "../paths.ts";
+import type { EventLog } from "../ports.ts";
 import { makeDurableDirectory } from "../sync-directory.ts";
 
 /**
  * Writes a segment file again that was deleted while it is open. Its bytes exist only until it is closed, and appends
  * to it would not survive a restart. The copy is synchronous, so that no append can come between.
  *
+ * @param spareBytes Free space that must remain after the copy.
  * @returns False if the file exists, or is closed and therefore lost.
  * @throws The disk's error. The file is then still missing.
  */
-export function restoreDeleted(log: JournaledLog, segment: Segment): boolean {
+export function restoreDeleted(log: JournaledLog, segment: Segment, spareBytes = segment.sizeBytes): boolean {
   const { disk } = log.home.context;
   const { file } = segment;
   if (!file.isOpen || disk.exists(file.path)) return false;
@@ -19,7 +22,7 @@ export function restoreDeleted(log: JournaledLog, segment: Segment): boolean {
   makeDurableDirectory(disk, directory);
   // The file may have been deleted because the disk is almost full. Its space is freed only when it is closed.
   const usableBytes = disk.volume?.(directory).usableBytes ?? Number.POSITIVE_INFINITY;
-  if (usableBytes < 2 * segment.sizeBytes) throw new Error("the disk has too little free space");
+  if (usableBytes < segment.sizeBytes + spareBytes) throw new Error("the disk has too little free space");
   copyOpenFile(disk, { file: file.handle, position: 0 }, file.path);
   try {
     disk.syncFolderNow(directory);
@@ -33,8 +36,16 @@ export function restoreDeleted(log: JournaledLog, segment: Segment): boolean {
   return true;
 }
 
-/** Applies {@link restoreDeleted} to every segment of a log that is in service. Returns the restored files. */
-export function restoreAllDeleted(log: JournaledLog): string[] {
-  const segments = (log.state === "online" ? log.store?.openSegments : null) ?? [];
-  return segments.filter((segment) => restoreDeleted(log, segment)).map(({ file }) => file.path);
+/** Restores the deleted segments of a log before it is closed. This is the last chance, so it may fill the disk. */
+export function restoreAllDeleted(log: JournaledLog, report: EventLog): void {
+  for (const segment of (log.state === "online" ? log.store?.openSegments : null) ?? []) {
+    const { path: file } = segment.file;
+    try {
+      if (restoreDeleted(log, segment, 0)) report("warn", "restored a segment that was deleted", { file });
+    } catch (error) {
+      rethrowViolation(error);
+      const fields = { partition: `${log.topic}-${log.partition}`, file, error: (error as Error).message };
+      report("error", "cannot restore a deleted segment; its records are lost on this node", fields);
+    }
+  }
 }

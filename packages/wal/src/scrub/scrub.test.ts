@@ -9,6 +9,18 @@ import type { Scan } from "./scan.ts";
 const BATCH_BYTES = 81;
 const STEP_BYTES = 100;
 
+/** @param between Called while each read is in flight, with its number. */
+function runScan<Result>(fixture: WalFixture, scan: Scan<Result>, between: (step: number) => void = () => {}): Result {
+  for (let step = 0; ; step++) {
+    const next = scan.next();
+    if (next.done) return next.value;
+    expect(next.value.sizeBytes).toBeLessThanOrEqual(STEP_BYTES);
+    next.value.run(() => {});
+    between(step);
+    fixture.settle();
+  }
+}
+
 /** Ten checkpointed batches in two epochs, four per segment, with an index entry for every other batch. */
 function setup() {
   const fixture = new WalFixture({ options: { log: { segmentBytesMax: 4 * BATCH_BYTES, indexIntervalBytes: 100 } } });
@@ -17,17 +29,7 @@ function setup() {
   fixture.settle();
   fixture.checkpoint();
   const rebuilt: string[] = [];
-  /** @param between Called while each read is in flight, with its number. */
-  const run = <Result>(scan: Scan<Result>, between: (step: number) => void = () => {}): Result => {
-    for (let step = 0; ; step++) {
-      const next = scan.next();
-      if (next.done) return next.value;
-      expect(next.value.sizeBytes).toBeLessThanOrEqual(STEP_BYTES);
-      next.value.run(() => {});
-      between(step);
-      fixture.settle();
-    }
-  };
+  const run = <Result>(scan: Scan<Result>, between?: (step: number) => void) => runScan(fixture, scan, between);
   const scan = (options: Partial<LogScanOptions> = {}, between?: (step: number) => void) => {
     const onIndexRebuilt = ({ file }: { file: string }) => void rebuilt.push(file);
     return run(fixture.wal.scrubLog(log, { stepBytes: STEP_BYTES, onIndexRebuilt, ...options }), between);
@@ -92,6 +94,15 @@ describe("a scan of a log", () => {
     fixture.close();
     fixture.open();
     expect(fixture.offsets(fixture.log())).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10]);
+  });
+
+  test("is not needed at a shutdown to restore each deleted segment that fits the disk", () => {
+    const { fixture } = setup();
+    const files = [4, 8].map((offset) => fixture.file(segmentFile(offset)));
+    for (const file of files) fixture.disk.remove(file);
+    Object.assign(fixture.disk, { volume: () => ({ totalBytes: 1e6, usableBytes: 3 * BATCH_BYTES }) });
+    fixture.close();
+    expect(files.map((file) => fixture.disk.exists(file))).toEqual([false, true]);
   });
 
   test("ignores corruption in deleted records", () => {
@@ -172,6 +183,25 @@ describe("a scan of the node's files", () => {
     expect([fixture.outcomes.errorOf("discard"), run(fixture.wal.scrubJournal(STEP_BYTES))]).toEqual([null, null]);
     fixture.cutPower(1);
     expect([fixture.disk.exists(file), fixture.offsets(fixture.log())]).toEqual([false, [...Array(13).keys()]]);
+  });
+
+  test.each([1, 10, 20, 30, 40, 60, 100])("replaces a deleted journal directory with %i batches", (count) => {
+    const fixture = new WalFixture({ options: { journal: { fileBytes: 8192, firstFileBytes: 4096 } } });
+    const log = fixture.create();
+    for (let at = 0; at < count; at++) {
+      fixture.append(log, { leaderEpoch: 1 });
+      fixture.settle();
+    }
+    fixture.disk.remove(`${WAL_DIRECTORY}/journal`);
+    // The spare files were deleted too, so the first attempts go to files that no longer exist.
+    for (let attempt = 0; attempt < 10; attempt++) {
+      const found = runScan(fixture, fixture.wal.scrubJournal(STEP_BYTES));
+      if (found !== null) fixture.wal.discardJournalFile(found.file, () => {});
+      fixture.settle();
+    }
+    expect(fixture.failures).toEqual([]);
+    fixture.kill();
+    expect(fixture.log().logEndOffset).toBe(count);
   });
 
   test("finds corruption in the checkpoint, unless it is being replaced", () => {
