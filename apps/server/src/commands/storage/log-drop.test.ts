@@ -67,6 +67,17 @@ describe("log repair --drop-corrupt", () => {
     expect(flushes[0]).toEqual([true, true]);
   });
 
+  it("fails and changes nothing if its output is closed", async () => {
+    data.rot(data.segment(0), 350);
+    const before = readFileSync(data.segment(0));
+    const flush = () => {
+      throw Object.assign(new Error("the output was closed"), { name: "OutputClosed" });
+    };
+    Object.assign(output, { flush });
+    await expect(drop({ yes: true })).rejects.toThrow("the log was not repaired, because the output was closed");
+    expect(readFileSync(data.segment(0))).toEqual(before);
+  });
+
   it.each([
     ["base offset", 7],
     ["length", 11],

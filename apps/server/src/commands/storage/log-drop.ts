@@ -7,7 +7,7 @@ import type { Output } from "@chronik/cli";
 import { counted } from "@chronik/common";
 import { type DropPlan, dropBatches, planDrop, storedSnapshots } from "@chronik/wal/internal";
 import { nodeDisk } from "@chronik/wal/node";
-import { findLog, finished, openAndClose, RepairRejectedError } from "./repaired-log.ts";
+import { findLog, finished, flushBeforeChange, openAndClose, RepairRejectedError } from "./repaired-log.ts";
 
 /** What the loss of a batch can do to the state that is stored in an internal topic. */
 export const INTERNAL_RISKS: ReadonlyMap<string, string> = new Map([
@@ -67,8 +67,7 @@ export async function dropCorrupt(
     return { ...report, result: "wouldDrop" };
   }
   requireSpace(directory, plan);
-  // A rerun after an interruption cannot tell which offsets were lost.
-  output.flush?.();
+  flushBeforeChange(output);
   const init = { disk: nodeDisk, directory, framing: kafkaBatchFraming };
   for (const file of dropBatches(init, plan, (range) => filler.fill(range))) output.line(`kept: ${file}`);
   await openAndClose(directory);

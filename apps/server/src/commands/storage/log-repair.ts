@@ -17,7 +17,7 @@ import { withDeprecatedFields } from "../../deprecated.ts";
 import { dropCorrupt, INTERNAL_RISKS } from "./log-drop.ts";
 import { listRetained, restoreLog } from "./log-restore.ts";
 import { findTruncatedTransactions, printTransactions, saveResults } from "./log-transactions.ts";
-import { findLog, openAndClose, RepairRejectedError } from "./repaired-log.ts";
+import { findLog, flushBeforeChange, openAndClose, RepairRejectedError } from "./repaired-log.ts";
 import { lockDirectory, requireMeta } from "./stopped-node.ts";
 
 export interface LogRepairFlags {
@@ -265,8 +265,7 @@ async function execute(directory: string, flags: LogRepairFlags, output: Output)
   const transactions = await findTruncatedTransactions(directory, plan);
   printTransactions(transactions, output);
   await saveResults(directory, plan, transactions);
-  // A rerun after an interruption cannot tell which offsets were lost.
-  output.flush?.();
+  flushBeforeChange(output);
   truncateLog(init, plan);
   await openAndClose(directory);
   const after = inspectWal(nodeDisk, directory, kafkaBatchFraming).logs.find(({ folder: own }) => own === log.folder);

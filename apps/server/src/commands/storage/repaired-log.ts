@@ -1,5 +1,6 @@
 /** Access to the log that `chronik log repair` changes. */
 import { kafkaBatchFraming } from "@chronik/broker";
+import type { Output } from "@chronik/cli";
 import { nodeClock } from "@chronik/common";
 import { Wal, type WalError } from "@chronik/wal";
 import type { StoredLog } from "@chronik/wal/inspect";
@@ -48,6 +49,17 @@ export function openAndClose(
       (error: unknown) => close(() => reject(error)),
     );
   });
+}
+
+/** Writes out the lost offsets, because a rerun after an interruption cannot tell them. */
+export function flushBeforeChange(output: Output): void {
+  try {
+    output.flush?.();
+  } catch (error) {
+    // A closed output would otherwise end the command as a success.
+    const reason = (error as Error).message;
+    throw new RepairRejectedError(`the log was not repaired, because ${reason}; run the command again without a pipe`);
+  }
 }
 
 /** Runs a scan to its end. */
