@@ -61,7 +61,7 @@ export class LogShadow {
   hasTransactions = false;
   /** The log start offset at the last start, truncation or reset, when the replica rebuilds its producer state. */
   rebuiltFromOffset = 0;
-  /** The log end offset when the process started. */
+  /** The end of the batches that the log has had since the process started. */
   recoveredEndOffset = 0;
   readonly #batches: ShadowBatch[] = [];
   readonly #compacted: boolean;
@@ -180,11 +180,13 @@ export class LogShadow {
       if (offset < log.logEndOffset) this.rebuiltFromOffset = log.logStartOffset;
       truncateTo.call(log, offset, done);
       this.#truncateTo(log.logEndOffset);
+      this.recoveredEndOffset = Math.min(this.recoveredEndOffset, log.logEndOffset);
     };
     log.resetTo = (offset, done) => {
       resetTo.call(log, offset, done);
       if (log.logStartOffset !== log.logEndOffset) return;
       this.#batches.length = 0;
+      this.recoveredEndOffset = 0;
       this.#startOffset = log.logStartOffset;
       this.rebuiltFromOffset = log.logStartOffset;
     };

@@ -17,6 +17,8 @@ import { groupName, TOPIC, Workload } from "./workload.ts";
 
 /** After half of `healMs`, a share group must reduce its lag to this fraction in each further half. */
 const DRAIN_FACTOR = 0.75;
+/** The number of these halves within which it must reach a lag of 0. */
+const DRAIN_PERIODS_MAX = 6;
 /** A fault with a negative time starts at `START_MS + atMs` after the start of the run. */
 const START_MS = 1000;
 /** Polling interval for conditions that are expensive to evaluate. */
@@ -231,8 +233,9 @@ export class Run {
     group.watchProgress();
     // Workers with small fetches on a slow network need longer for a large backlog, but they reduce it steadily.
     let lag = Number.POSITIVE_INFINITY;
-    while (this.#missingAfter(this.#plan.healMs / 2, () => group.whyNotDrained()) !== null) {
-      demand(group.lag < lag * DRAIN_FACTOR, "a share group does not drain", () => `${group.whyNotDrained()}`);
+    for (let period = 1; this.#missingAfter(this.#plan.healMs / 2, () => group.whyNotDrained()) !== null; period++) {
+      const mayContinue = period < DRAIN_PERIODS_MAX && group.lag < lag * DRAIN_FACTOR;
+      demand(mayContinue, "a share group does not drain", () => `${group.whyNotDrained()}`);
       lag = group.lag;
     }
     group.stop();
