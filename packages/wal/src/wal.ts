@@ -32,7 +32,7 @@ import { scanCheckpoint } from "./scrub/checkpoint-scan.ts";
 import { journaledCopy } from "./scrub/journaled-copy.ts";
 import { type LogScanOptions, type LogVerdict, scanLog, scanSuspect } from "./scrub/log-scan.ts";
 import type { ScanPosition } from "./scrub/next-batch.ts";
-import { restoreAllDeleted } from "./scrub/restore-deleted.ts";
+import { restoreAllDeleted, restoreDeletedDirectory } from "./scrub/restore-deleted.ts";
 import type { Corruption, Scan } from "./scrub/scan.ts";
 import { syncDirectory } from "./sync-directory.ts";
 import { asciiBytes, asciiText } from "./text.ts";
@@ -364,7 +364,7 @@ export class Wal {
     this.#closing = true;
     this.#checkpointTimer?.cancel();
     this.#blocked.close();
-    for (const { log } of this.#records.values()) restoreAllDeleted(log, this.#log);
+    for (const { log } of this.#records.values()) if (log.state === "online") restoreAllDeleted(log, this.#log);
     for (const { log } of this.#records.values()) log.rejectOperations();
     this.#checkpointer.stateSnapshotBytes = 0;
     const { closingCheckpointMsMax } = this.#options;
@@ -516,6 +516,8 @@ export class Wal {
   #onFault(log: OwnedLog, error: WalError): void {
     const partition = `${log.topic}-${log.partition}`;
     this.#log("error", `partition ${log.state}: ${error.message}`, { partition, code: error.code });
+    const record = this.#records.get(keyOf(log));
+    if (record?.log === log) restoreDeletedDirectory(record.log, this.#log);
     if (!this.#closing) this.#init.onPartitionFault?.(log, error);
   }
 

@@ -9,6 +9,7 @@ import {
 } from "../log/kafka-files.ts";
 import type { Done, StateSnapshot } from "../log/types.ts";
 import type { Defer, Disk, EventLog, Timers } from "../ports.ts";
+import { restoreDeletedDirectory } from "../scrub/restore-deleted.ts";
 import { syncDirectory } from "../sync-directory.ts";
 import { asciiText } from "../text.ts";
 import { CHECKPOINT_FILE, CheckpointEncoder, type CheckpointEntry, NEXT_CHECKPOINT_FILE } from "./checkpoint.ts";
@@ -178,6 +179,7 @@ export class Checkpointer {
     const { log } = record;
     const { store } = log;
     if (store === null || this.#abandoned) return next();
+    restoreDeletedDirectory(log, this.#init.log);
     const ended =
       (step: () => void): Done =>
       (error) => {

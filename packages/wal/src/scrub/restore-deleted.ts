@@ -36,9 +36,14 @@ export function restoreDeleted(log: JournaledLog, segment: Segment, spareBytes =
   return true;
 }
 
-/** Restores the deleted segments of a log before it is closed. This is the last chance, so it may fill the disk. */
+/** Restores the open segments of a log whose whole directory was deleted, even if the log has already failed. */
+export function restoreDeletedDirectory(log: JournaledLog, report: EventLog): void {
+  if (!log.deleted && !log.home.context.disk.exists(log.home.directory)) restoreAllDeleted(log, report);
+}
+
+/** Restores the deleted segments of a log that are open. This may be the last chance, so it may fill the disk. */
 export function restoreAllDeleted(log: JournaledLog, report: EventLog): void {
-  for (const segment of (log.state === "online" ? log.store?.openSegments : null) ?? []) {
+  for (const segment of log.store?.openSegments ?? []) {
     const { path: file } = segment.file;
     try {
       if (restoreDeleted(log, segment, 0)) report("warn", "restored a segment that was deleted", { file });

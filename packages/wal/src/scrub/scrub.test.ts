@@ -105,6 +105,20 @@ describe("a scan of a log", () => {
     expect(files.map((file) => fixture.disk.exists(file))).toEqual([false, true]);
   });
 
+  test.each([
+    ["a checkpoint", 1],
+    ["a failed roll", 3],
+  ])("is not needed to restore a deleted directory at %s", (_, count) => {
+    const { fixture, log } = setup();
+    fixture.disk.remove(fixture.file("").slice(0, -1));
+    for (let at = 0; at < count; at++) fixture.append(log, { leaderEpoch: 2 });
+    fixture.settle();
+    fixture.checkpoint();
+    const sizes = [0, 4, 8].map((offset) => fixture.disk.contents(fixture.file(segmentFile(offset))).length);
+    expect(sizes).toEqual([4, 4, Math.min(4, 2 + count)].map((batches) => batches * BATCH_BYTES));
+    expect(log.state).toBe(count === 1 ? "online" : "quarantined");
+  });
+
   test("ignores corruption in deleted records", () => {
     const { fixture, log, scan } = setup();
     fixture.disk.rot(fixture.file(segmentFile(4)), 70);
