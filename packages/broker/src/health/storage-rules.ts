@@ -44,7 +44,7 @@ function automaticRepair(obstacle: string | null): string {
   if (obstacle !== NO_INTACT_SOURCE) return advice;
   return (
     `${advice}. If all replicas are corrupt, add one with chronik partitions move: it copies each batch from a ` +
-    "replica that can read it"
+    "replica that can read it. If that replica keeps starting over, drop the batches of one with chronik log repair"
   );
 }
 

@@ -98,6 +98,15 @@ describe("a log that is retained across a reset", () => {
     expect(copies(wal)).toEqual([range(3, RECORDS), range(0, 3)]);
   });
 
+  it("does not accumulate if each new log gets as far as the previous one, without being in sync", () => {
+    const wal = setup();
+    for (let round = 0; round < 3; round++) {
+      replace(wal);
+      append(wal, RECORDS);
+    }
+    expect(copies(wal)).toEqual([range(0, RECORDS)]);
+  });
+
   it("stays in place if the disk is too full to retain it", () => {
     const wal = setup();
     const lift = wal.disk.plant({ on: "write", path: "retained.manifest", code: "ENOSPC" });

@@ -46,6 +46,8 @@ export class RetainedLogs implements RetainedCopies {
   readonly #copies = new Map<string, readonly RetainedCopy[]>();
   /** Logs whose directory is marked and not renamed yet. */
   readonly #marked = new WeakSet<OwnedLog>();
+  /** Marked logs that had not failed, and their copies: their manifests have the exact end. Lost in a restart. */
+  readonly #exact = new WeakSet<OwnedLog | RetainedCopy>();
   /** Copies whose last release failed. The error is logged once. */
   readonly #failing = new WeakSet<RetainedCopy>();
 
@@ -70,7 +72,14 @@ export class RetainedLogs implements RetainedCopies {
     const { directory } = log.home;
     const { topicId, partition, logStartOffset, logEndOffset } = log;
     try {
+      // A log that was marked earlier may have grown since.
+      this.#exact.delete(log);
       if (!disk.exists(directory) || this.#marked.has(log)) return;
+      if (log.state === "online") {
+        // A replica that starts over again and again would otherwise fill the disk with copies.
+        this.release(log, false);
+        this.#exact.add(log);
+      }
       for (const name of disk.list(directory)) if (isLogFileName(name)) this.#sync(`${directory}/${name}`);
       disk.syncFolderNow(this.#init.walDirectory);
       writeManifest(disk, directory, { topicId, partition, logStartOffset, logEndOffset, epochs: log.epochs() });
@@ -89,7 +98,10 @@ export class RetainedLogs implements RetainedCopies {
   take(log: OwnedLog, close: () => void): void {
     const directory = retainIfMarked(this.#init, { directory: log.home.directory, stream: log.stream }, close);
     this.#marked.delete(log);
-    if (directory !== null) this.#add(directory, () => true);
+    if (directory === null) return;
+    this.#add(directory, () => true);
+    const copy = this.of(log).find((each) => each.directory === directory);
+    if (this.#exact.delete(log) && copy !== undefined) this.#exact.add(copy);
   }
 
   /** See `LogRetaining.release`. */
@@ -123,7 +135,7 @@ export class RetainedLogs implements RetainedCopies {
     const { directory, manifest } = copy;
     const covered = copy.coveredBy(log);
     // The last segment of a failed log may extend beyond the recorded end, so the replica must also be in sync.
-    if (covered >= manifest.logEndOffset && isInSync) {
+    if (covered >= manifest.logEndOffset && (isInSync || this.#exact.has(copy))) {
       this.#init.trash.discard(directory, log.stream);
       this.#forget(copy);
       return this.#init.log("info", "deleted the retained copy of a log: its replacement has caught up", { directory });
