@@ -16,4 +16,4 @@ export { scanKnownFile } from "./scrub/known-file-scan.ts";
 export type { LogCorruption, LogVerdict } from "./scrub/log-scan.ts";
 export type { ScanPosition } from "./scrub/next-batch.ts";
 export type { Corruption, Scan, ScanStep } from "./scrub/scan.ts";
-export { asciiBytes, asciiText } from "./text.ts";
+export { asciiBytes, asciiText, withChecksum, withoutChecksum } from "./text.ts";

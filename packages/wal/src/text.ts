@@ -1,3 +1,5 @@
+import { crc32c } from "@chronik/crc32c";
+
 /** Encodes one byte per character. With {@link asciiText}, it preserves text in any encoding. */
 export function asciiBytes(text: string): Uint8Array {
   const bytes = new Uint8Array(text.length);
@@ -24,4 +26,15 @@ export function hexBytes(hex: string): Uint8Array {
 
 export function hexText(bytes: Uint8Array): string {
   return Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
+}
+
+/** Prefixes ASCII text with a line that has its CRC-32C. */
+export function withChecksum(text: string): string {
+  return `${crc32c(asciiBytes(text))}\n${text}`;
+}
+
+/** Reverses {@link withChecksum}. Returns null if the checksum does not match. */
+export function withoutChecksum(checked: string): string | null {
+  const text = checked.slice(checked.indexOf("\n") + 1);
+  return checked === withChecksum(text) ? text : null;
 }

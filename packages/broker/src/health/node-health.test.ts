@@ -28,6 +28,7 @@ class Scene {
     voters: () => this.voters,
     hasLeader: () => this.hasLeader,
     corruption: () => this.corruption,
+    lostMarkers: () => [],
     stalledDeadLetters: () => [],
     isPaused: () => this.isPaused,
     transactionTimeoutMsMax: 900_000,

@@ -13,7 +13,7 @@ import { checkSize, checkVoters, noQuorum, toleratedFailures } from "./quorum-ru
 import { describeDeadLetters, type StalledDeadLetters } from "./share-rules.ts";
 import { describeCorruption, describeFault, describePause, type LocalNode } from "./storage-rules.ts";
 import { topicRules } from "./topic-rules.ts";
-import { checkTransactions } from "./transaction-rules.ts";
+import { checkLostMarkers, checkTransactions } from "./transaction-rules.ts";
 
 /** Bounds a report to about 100 KB. */
 const FINDINGS_PER_KIND_MAX = 10;
@@ -32,6 +32,8 @@ export interface NodeHealthOptions extends LocalNode, MoveWatchOptions {
   /** Whether the replica waits for disk space. */
   readonly isPaused: (partition: Partition) => boolean;
   readonly corruption: () => readonly StorageFinding[];
+  /** See `readLostMarkers`. */
+  readonly lostMarkers: () => unknown;
 }
 
 export interface HealthReport {
@@ -80,6 +82,7 @@ export class NodeHealth {
     const image = options.image();
     if (!options.hasLeader()) yield noQuorum(options.self, options.voters());
     for (const finding of options.corruption()) yield describeCorruption(finding, options);
+    yield* checkLostMarkers(options.self, options.lostMarkers);
     const uptimeMs = options.clock.monotonicMs() - this.#startedMs;
     const limits = { nowMs: options.clock.nowMs(), uptimeMs, timeoutMsMax: options.transactionTimeoutMsMax };
     for (const partition of options.partitions()) {

@@ -1,4 +1,5 @@
-/** The rule for transactions that no coordinator will end. */
+/** The rules for transactions that no coordinator will end. */
+import type { NodeId } from "@chronik/raft-core";
 import type { Partition } from "../partition/partition.ts";
 import { command, type Finding, problem } from "./finding.ts";
 
@@ -28,6 +29,21 @@ export function* checkTransactions(
       commands: [
         command("transactions", "abort", "--topic", topic, "--partition", key.partition, "--start-offset", startOffset),
       ],
+    });
+  }
+}
+
+/** Reports a file of saved transaction results that this node cannot use. */
+export function* checkLostMarkers(self: NodeId, read: () => unknown): Iterable<Finding> {
+  try {
+    read();
+  } catch (error) {
+    yield problem("hangingTransaction", {
+      isLocal: true,
+      message: `node ${self} cannot end transactions after an unclean election: ${(error as Error).message}`,
+      advice:
+        "make the file readable or restore it. Otherwise stop the transactional producers, delete the file, and " +
+        "resolve the transactions that are then reported",
     });
   }
 }

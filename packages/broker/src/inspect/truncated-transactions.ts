@@ -24,6 +24,8 @@ export class TruncatedTransactions {
   readonly #kept: { readonly startOffset: number; readonly endOffset: number };
   readonly #snapshot: SnapshotOutcomes;
   readonly #open = new Map<number, TruncatedTransaction>();
+  /** Producers whose transaction has only had empty batches so far. */
+  readonly #emptied = new Set<number>();
 
   /**
    * @param kept The offsets that remain. None of them is corrupt.
@@ -38,12 +40,16 @@ export class TruncatedTransactions {
   batch(bytes: Uint8Array): void {
     for (const { header } of readBatches(bytes)) {
       const { attributes, producerId, baseOffset, lastOffsetDelta, partitionLeaderEpoch: leaderEpoch } = header;
-      if (!isTransactionalBatch(attributes) || header.recordsCount === 0) continue;
+      const isEmpty = header.recordsCount === 0;
+      if (!isTransactionalBatch(attributes) || (isEmpty && isControlBatch(attributes))) continue;
       if (baseOffset + lastOffsetDelta < this.#kept.startOffset) continue;
       const isKept = baseOffset < this.#kept.endOffset;
       const open = this.#open.get(producerId);
       if (!isControlBatch(attributes)) {
-        if (!isKept || open !== undefined) continue;
+        // A batch that compaction has emptied still opens a transaction, but one with records is better evidence.
+        if (!isKept || (open !== undefined && (isEmpty || !this.#emptied.has(producerId)))) continue;
+        if (isEmpty) this.#emptied.add(producerId);
+        else this.#emptied.delete(producerId);
         const end = this.#snapshot.endOf(header);
         const outcome = typeof end === "number" ? "abort" : (end ?? "ongoing");
         const offset = Math.max(baseOffset, this.#kept.startOffset);

@@ -54,6 +54,7 @@ import { NO_NODE } from "../metadata/raft-id.ts";
 import { logEarlyAcks, unsyncedReplicas } from "../partition/early-acks.ts";
 import { FormerProducers } from "../partition/former-producers.ts";
 import { IsrProposals } from "../partition/isr-proposals.ts";
+import { readLostMarkers } from "../partition/lost-markers.ts";
 import { partitionConfig } from "../partition/partition-config.ts";
 import { ProducerExpiration } from "../partition/producer-expiration.ts";
 import { producerSearch } from "../partition/producer-search.ts";
@@ -195,6 +196,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
     hasLeader: () => loop.basicStatus().leader !== NO_NODE,
     transactionTimeoutMsMax: options.transactions.timeoutMsMax,
     corruption: () => scrubber.findings,
+    lostMarkers: () => readLostMarkers(ports.disk, options.dataFolder),
     isPaused: (partition) => replicas.isPaused(partition),
     stalledDeadLetters: () => shareGroups.deadLetters.stalled(),
   });

@@ -112,7 +112,7 @@ function setup(transactionVersion: number, fragile: string) {
   const hanging = () => {
     const { health } = client.ask(client.leader(TOPIC, 0)!, describeLogDirs, { topics: [], includeHealth: true })!;
     const findings = health!.findings.filter(({ kind }) => kind === "hangingTransaction");
-    return findings.map(({ commands }) => commands[0]!.args.join(" "));
+    return findings.map(({ commands, message }) => commands[0]?.args.join(" ") ?? message);
   };
   return { world, producer, loseWrites, committedValues, stableOffset, transact, killCoordinator, hanging };
 }
@@ -199,19 +199,14 @@ it("leaves a transaction open, and reports it, if transactions that share its ep
   expect([committedValues(), hanging()]).toEqual([["committed", "next"], []]);
 });
 
-it("starts although lost-markers is unreadable, and decides no transaction until the file is deleted", () => {
-  const { world, producer, loseWrites, committedValues } = setup(2, TOPIC);
+it("starts although lost-markers is corrupt, reports it, and decides no transaction until it is deleted", () => {
+  const { world, producer, loseWrites, committedValues, hanging } = setup(2, TOPIC);
   const { disk } = world.cluster.machine(5);
   disk.place("/data/lost-markers", new Uint8Array(1));
   disk.syncFolderNow("/data");
-  const open = disk.open.bind(disk);
-  disk.open = (path, mode) => {
-    if (path.endsWith("lost-markers")) throw Object.assign(new Error("permission denied"), { code: "EACCES" });
-    return open(path, mode);
-  };
   producer.send(TOPIC, "committed");
   loseWrites(() => producer.end("commit"));
-  expect(committedValues()).toEqual([]);
+  expect([committedValues(), hanging()]).toEqual([[], [expect.stringContaining("/data/lost-markers is corrupt")]]);
   disk.remove("/data/lost-markers");
-  expect(committedValues()).toEqual(["committed"]);
+  expect([committedValues(), hanging()]).toEqual([["committed"], []]);
 });

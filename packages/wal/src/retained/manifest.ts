@@ -1,8 +1,7 @@
-import { crc32c } from "@chronik/crc32c";
 import type { EpochStart } from "../log/types.ts";
 import type { Disk } from "../ports.ts";
 import { readFile } from "../read-file.ts";
-import { asciiBytes, asciiJson, asciiText } from "../text.ts";
+import { asciiBytes, asciiJson, asciiText, withChecksum, withoutChecksum } from "../text.ts";
 import { writeFile } from "../write-file.ts";
 
 export const MANIFEST_FILE = "retained.manifest";
@@ -21,7 +20,7 @@ export function writeManifest(disk: Disk, directory: string, manifest: Manifest)
   const path = `${directory}/${MANIFEST_FILE}`;
   const json = asciiJson(manifest);
   try {
-    writeFile(disk, path, asciiBytes(`${crc32c(json)}\n${asciiText(json)}`));
+    writeFile(disk, path, asciiBytes(withChecksum(asciiText(json))));
     disk.syncFolderNow(directory);
   } catch (error) {
     disk.remove(path);
@@ -33,6 +32,6 @@ export function writeManifest(disk: Disk, directory: string, manifest: Manifest)
 export function readManifest(disk: Disk, directory: string): Manifest | null {
   const path = `${directory}/${MANIFEST_FILE}`;
   if (!disk.exists(path)) return null;
-  const [checksum, json = ""] = asciiText(readFile(disk, path)).split("\n");
-  return json !== "" && checksum === `${crc32c(asciiBytes(json))}` ? (JSON.parse(json) as Manifest) : null;
+  const json = withoutChecksum(asciiText(readFile(disk, path)));
+  return json ? (JSON.parse(json) as Manifest) : null;
 }

@@ -143,16 +143,16 @@ describe("log repair with transactions", () => {
   /** One producer's data batches, commits and aborts, from offset 10 on. */
   const HISTORY = "dcdadcddad";
 
-  function appendHistory(log: PartitionLog): void {
+  function appendHistory(log: PartitionLog, emptied: number[]): void {
     log.configure({ segmentBytesMax: 10_000 });
     for (const step of HISTORY) {
       const baseOffset = log.logEndOffset;
       const timestamp = 1_700_000_000_100;
       const producer = { baseOffset, partitionLeaderEpoch: 0, producerId: 7, producerEpoch: 0 };
-      const records = [{ timestamp, key: null, value: new Uint8Array(30) }];
+      const records = emptied.includes(baseOffset) ? [] : [{ timestamp, key: null, value: new Uint8Array(30) }];
       const bytes =
         step === "d"
-          ? encodeBatch({ ...producer, baseSequence: baseOffset, transactional: true, records })
+          ? encodeBatch({ ...producer, baseSequence: baseOffset, transactional: true, lastOffsetDelta: 0, records })
           : encodeEndTxnMarker({
               ...producer,
               timestamp,
@@ -160,15 +160,15 @@ describe("log repair with transactions", () => {
               result: step === "c" ? "commit" : "abort",
             });
       log.appendAsLeader(
-        [{ bytes, baseOffset, lastOffset: baseOffset, leaderEpoch: 0, maxTimestamp: timestamp }],
+        [{ bytes, baseOffset, lastOffset: baseOffset, leaderEpoch: 0, maxTimestamp: headerOf(bytes).maxTimestamp }],
         () => {},
       );
     }
   }
 
   /** Corrupts these offsets. */
-  async function setup(offsets: number[], { hasSnapshot = true } = {}): Promise<void> {
-    await data.withWal((wal) => appendHistory([...wal.partitions()][0]!));
+  async function setup(offsets: number[], { hasSnapshot = true, emptied = [] as number[] } = {}): Promise<void> {
+    await data.withWal((wal) => appendHistory([...wal.partitions()][0]!, emptied));
     const producers = new AdoptedProducers();
     for (const bytes of await batches()) producers.add(headerOf(bytes), bytes);
     const { bytes } = producers.snapshot({ logStartOffset: 0, logEndOffset: 20 });
@@ -227,6 +227,26 @@ describe("log repair with transactions", () => {
   ])("saves the results that a truncation at %j removes (snapshot: %s)", async (offsets, hasSnapshot, expected) => {
     await setup(offsets, { hasSnapshot });
     expect([await truncate(), saved()]).toEqual([0, expected]);
+  });
+
+  it.each([
+    [[16], 17, ["16 abort"]],
+    [[16], 18, ["17 abort"]],
+    [[16, 17], 18, ["16 abort"]],
+  ])("saves the result although compaction has emptied %j (truncating at %i)", async (emptied, to, expected) => {
+    await setup([], { emptied });
+    expect([await truncate({ to }), saved()]).toEqual([0, expected]);
+  });
+
+  it("detects any flipped bit in the saved results", async () => {
+    await setup([17]);
+    await truncate();
+    const path = join(data.path, "lost-markers");
+    const bytes = readFileSync(path);
+    for (const at of bytes.keys()) {
+      writeFileSync(path, bytes.with(at, bytes[at]! ^ 1));
+      expect(saved).toThrow("lost-markers is corrupt");
+    }
   });
 
   it("keeps a saved result through a second truncation", async () => {

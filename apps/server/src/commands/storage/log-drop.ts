@@ -121,7 +121,7 @@ function printPlan({ log, segments, isEndLost }: DropPlan, report: DropReport, o
     );
   }
   if (log.journaled) {
-    output.line("  The node was not shut down cleanly. Its newest records are checked only with --yes.");
+    output.line("  The newest records are only in the journal, as after a crash. They are checked only with --yes.");
   }
 }
 
@@ -137,8 +137,7 @@ function requireSafe(
   const truncate = "Run the command without --drop-corrupt to truncate the log instead";
   if (plan.isEndLost) {
     throw new RepairRejectedError(
-      `recovery has found the end of ${name} corrupt and moved it to a directory ending in -stray, so the offsets ` +
-        `after the corruption are unknown. ${truncate}`,
+      `the end of ${name} is missing or corrupt, so the offsets after the corruption are unknown. ${truncate}`,
     );
   }
   if (undecided.length > 0) {

@@ -217,8 +217,8 @@ function printPlan(
   }
   if (isEndLost) {
     output.line(
-      `  LOST: all offsets from ${log.logEndOffset} on. Recovery found them corrupt and moved their segments ` +
-        "to a directory ending in -stray.",
+      `  LOST: all offsets from ${log.logEndOffset} on. Their segments are missing, or recovery found them ` +
+        "corrupt and moved them to a directory ending in -stray.",
     );
   }
   if (lostOffsets === 0) {
@@ -236,8 +236,8 @@ function printPlan(
   );
   if (log.journaled) {
     output.line(
-      "  The node was not shut down cleanly: records that are only in the journal count as lost " +
-        "here. Start and stop it first.",
+      "  The newest records are only in the journal, as after a crash. They count as lost here, but may be intact. " +
+        "Start and stop the node first for an exact result.",
     );
   }
   output.line(

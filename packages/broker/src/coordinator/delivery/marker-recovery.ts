@@ -14,7 +14,7 @@ export interface MarkerRecoveryOptions {
   readonly timers: Timers;
   readonly logger: Logger;
   readonly outcomes: Pick<OutcomeLookup, "find">;
-  /** Reads the results that repairs of this node's logs have saved. Throws the disk's error. */
+  /** Reads the results that repairs of this node's logs have saved. Throws if they are unreadable or corrupt. */
   readonly lostMarkers: () => readonly LostMarker[];
   readonly local: EndTransaction;
 }
@@ -56,7 +56,7 @@ export class MarkerRecovery {
       if (attempts % ATTEMPTS_BEFORE_WARNING === 0) {
         logger.error(
           "cannot read the file lost-markers, so transactions that were open at an unclean election stay blocked; " +
-            "make it readable, or delete it to use the coordinator's results",
+            "restore it, or delete it to use the coordinator's results",
           { partition: `${partition.topic}-${partition.key.partition}`, error: (error as Error).message },
         );
       }
