@@ -13,11 +13,13 @@ import { nodeDisk, nodeTimers } from "@chronik/wal/node";
 export const TOPIC_ID = "0123456789abcdef0123456789abcdef";
 
 const MIB = 1024 * 1024;
+const REMOVED = new Error("the data directory was removed");
 const { defer, set } = nodeTimers;
 
 /** A data directory on the real disk with a journal, metadata, and a log of ten batches in two segments. */
 export class StorageDirectory {
   readonly path: string;
+  readonly #opened: Wal[] = [];
 
   private constructor(path: string) {
     this.path = path;
@@ -40,7 +42,9 @@ export class StorageDirectory {
     return directory;
   }
 
+  /** Also halts logs that were left open to simulate a kill, whose next checkpoint would fail in another test. */
   remove(): void {
+    for (const wal of this.#opened.splice(0)) wal.halt(REMOVED);
     rmSync(join(this.path, ".."), { recursive: true });
   }
 
@@ -56,7 +60,7 @@ export class StorageDirectory {
    * appends skip the journal.
    */
   async openWal({ inPlace = false } = {}): Promise<Wal> {
-    return Wal.open({
+    const wal = await Wal.open({
       disk: nodeDisk,
       directory: this.path,
       framing: kafkaBatchFraming,
@@ -66,9 +70,11 @@ export class StorageDirectory {
       ...(inPlace && { beforeInPlace: (done) => done(null) }),
       options: { journal: { fileBytes: MIB, firstFileBytes: MIB / 4, readyFilesMax: 1 } },
       onFailure: (error) => {
-        throw error;
+        if (error.cause !== REMOVED) throw error;
       },
     });
+    this.#opened.push(wal);
+    return wal;
   }
 
   /** Creates a journal with these frames and closes it cleanly. */

@@ -97,7 +97,7 @@ describe("chronik config check", () => {
   it.skipIf(openFilesLimit() === null)(
     "warns if max.connections exceeds the open file limit (skipped if the platform reports no limit)",
     async () => {
-      const { warnings } = await check({ override: [`max.connections=${openFilesLimit()}`] });
+      const { warnings } = await check({ data: directory, override: [`max.connections=${openFilesLimit()}`] });
       expect(warnings).toEqual([expect.stringMatching(/open file limit is too low.*Set ulimit -n/)]);
     },
   );
