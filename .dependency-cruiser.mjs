@@ -26,34 +26,33 @@ const consoleServer = "^packages/console/src/server/";
 /** The files that `@chronik/simulator` may bundle. Its build checks the same list. */
 const publishedSimulator = "packages/simulator/src/(index\\.ts$|(cluster|machine|network|sandbox|service|world)/)";
 
-/** The broker's directories from top to bottom. */
+const broker = "packages/broker/src";
+/** The broker's subsystems from top to bottom. */
 const brokerLayers = [
   "nodejs",
   "inspect",
   "node",
   "schema-log",
-  "share/dead-letters",
-  "session",
-  "handlers",
-  "share/delivery",
-  "share/state",
-  "coordinator/groups",
-  "coordinator/transactions",
-  "coordinator/delivery",
-  "coordinator/runtime",
-  "compaction",
+  "groups",
+  "share",
+  "transactions",
+  "coordinator",
   "health",
-  "scrubber",
-  "partition",
-  "cluster/controller",
-  "cluster/time",
-  "cluster/quorum",
-  "cluster/raft",
-  "balance",
+  "partitions",
+  "controller",
+  "security",
+  "requests",
   "metadata",
   "config",
   "metrics",
 ];
+/** The directories of some subsystems from top to bottom. They import nothing else of their subsystem but `base`. */
+const subsystemLayers = {
+  share: { layers: ["dead-letters", "handlers", "delivery", "state"], base: ["ports", "lag"] },
+  transactions: { layers: ["handlers", "coordinator", "delivery"], base: [] },
+  partitions: { layers: ["compaction", "scrubber", "replica"], base: [] },
+  controller: { layers: ["handlers", "duties", "time", "quorum", "raft", "balance"], base: [] },
+};
 /** The server's directories from top to bottom. */
 const serverLayers = [
   "commands",
@@ -67,41 +66,59 @@ const serverLayers = [
   "data-dir",
 ];
 
-/**
- * Returns the rules of a layered source tree. Its entry points may import any layer, a layer may import the layers
- * below it, and all of them may import the base files. Type imports count. A file that is not listed is an error.
- */
-function layered(name, root, { entries, layers, base }) {
-  const files = (names) => names.map((file) => `${file}\\.ts$`);
-  const below = (index) => [...layers.slice(index).map((layer) => `${layer}/`), ...files(base)];
-  const anyOf = (paths) => `^${root}/(${paths.join("|")})`;
-  const rule = (part, from, allowed) => ({
-    name: `${name}-${part}`,
-    comment: `${part} may import only from the layers below it`,
+const files = (names) => names.map((file) => `${file}\\.ts$`);
+const directories = (names) => names.map((directory) => `${directory}/`);
+const anyOf = (root, paths) => `^${root}/(${paths.join("|")})`;
+
+/** Returns a rule that allows the paths `from` to import only the `allowed` paths of `root`. Type imports count. */
+function onlyImports(name, root, from, allowed) {
+  return {
+    name,
+    comment: "a layer may import only from the layers below it",
     severity: "error",
-    from: { path: anyOf(from), pathNot: nonProduction },
-    to: { path: `^${root}/`, pathNot: anyOf(allowed) },
-  });
+    from: { path: anyOf(root, from), pathNot: nonProduction },
+    to: { path: `^${root}/`, pathNot: anyOf(root, allowed) },
+  };
+}
+
+/** Returns the rules that allow each layer to import the layers below it and the base files. */
+function ordered(name, root, { layers, base }) {
+  return layers.map((layer, index) =>
+    onlyImports(`${name}-${layer}`, root, directories([layer]), [...directories(layers.slice(index)), ...files(base)]),
+  );
+}
+
+/** Like `ordered`, for a whole source tree. Its entry points may import any layer. An unlisted file is an error. */
+function layered(name, root, { entries, layers, base }) {
+  const all = [...directories(layers), ...files(base)];
   return [
-    rule("entry-points", files(entries), [...below(0), "deprecated\\.ts$"]),
-    ...layers.map((layer, index) => rule(layer, [`${layer}/`], below(index))),
-    rule("base", files(base), files(base)),
+    onlyImports(`${name}-entry-points`, root, files(entries), [...all, ...files(["deprecated"])]),
+    ...ordered(name, root, { layers, base }),
+    onlyImports(`${name}-base`, root, files(base), files(base)),
     {
       name: `${name}-unlisted`,
       comment: "add a new directory to the layer order, here and in docs/internals/architecture.md",
       severity: "error",
-      from: { path: `^${root}/`, pathNot: `${nonProduction}|${anyOf([...files(entries), ...below(0)])}` },
+      from: { path: `^${root}/`, pathNot: `${nonProduction}|${anyOf(root, [...files(entries), ...all])}` },
       to: {},
     },
   ];
 }
 
 export const layerRules = [
-  ...layered("broker", "packages/broker/src", {
+  ...layered("broker", broker, {
     entries: ["index", "internal", "deprecated"],
     layers: brokerLayers,
-    base: ["ports", "share/ports", "share/lag", "monitoring-ports", "errors", "deprecated-options"],
+    base: ["ports", "monitoring-ports", "errors", "finding", "deprecated-options"],
   }),
+  {
+    name: "broker-subsystem-entry",
+    comment: "a subsystem imports another only through its index.ts",
+    severity: "error",
+    from: { path: `^${broker}/([^/]+)/`, pathNot: nonProduction },
+    to: { path: `^${broker}/[^/]+/`, pathNot: `^${broker}/($1/|[^/]+/index\\.ts$)` },
+  },
+  ...Object.entries(subsystemLayers).flatMap(([name, order]) => ordered(`broker-${name}`, `${broker}/${name}`, order)),
   ...layered("server", "apps/server/src", {
     entries: ["index", "chronik"],
     layers: serverLayers,

@@ -3,41 +3,40 @@
  * make the main entry point depend on Node.js.
  */
 
-export { /** @deprecated Not part of the public API. */ connectionIncarnation } from "./cluster/quorum/incarnation.ts";
-export { /** @deprecated Not part of the public API. */ runBatchJob } from "./compaction/batch-job.ts";
 export type { /** @deprecated Use `BootstrapUser`. */ BootstrapUser as FoundingUser } from "./config/broker-options.ts";
+export type {
+  ConfigDefinition,
+  ConfigProblem,
+  ConfigType,
+  ConfigValue,
+  ParsedConfig,
+} from "./config/config-definition.ts";
+export { ConfigError } from "./config/config-error.ts";
 export {
-  /** @deprecated Not part of the public API. */ CONFIG_SOURCE,
-  /** @deprecated Not part of the public API. */ type ConfigDefinition,
-  /** @deprecated Not part of the public API. */ ConfigError,
-  /** @deprecated Not part of the public API. */ type ConfigProblem,
-  /** @deprecated Not part of the public API. */ type ConfigSource,
-  /** @deprecated Not part of the public API. */ type ConfigSynonym,
-  /** @deprecated Not part of the public API. */ type ConfigType,
-  /** @deprecated Not part of the public API. */ type ConfigValue,
-  /** @deprecated Not part of the public API. */ canonicalAddress,
-  /** @deprecated Not part of the public API. */ type DescribedConfig,
-  /** @deprecated Not part of the public API. */ type DynamicConfigs,
-  /** @deprecated Not part of the public API. */ describeNodeConfigs,
-  /** @deprecated Not part of the public API. */ describeTopicConfigs,
-  /** @deprecated Not part of the public API. */ effectiveTopicConfig,
-  /** @deprecated Not part of the public API. */ type ForeignConfig,
-  /** @deprecated Not part of the public API. */ foreignNodeConfig,
-  /** @deprecated Not part of the public API. */ isListenerConfig,
-  /** @deprecated Not part of the public API. */ isNodeConfigName,
-  /** @deprecated Not part of the public API. */ isTopicConfigName,
-  /** @deprecated Not part of the public API. */ LISTENER_PREFIX,
-  /** @deprecated Not part of the public API. */ NODE_CONFIG_SYNONYMS,
-  /** @deprecated Not part of the public API. */ NODE_CONFIGS,
-  /** @deprecated Not part of the public API. */ NODE_SYNONYMS,
-  /** @deprecated Not part of the public API. */ type NodeConfigName,
-  /** @deprecated Not part of the public API. */ type NodeConfigValues,
-  /** @deprecated Not part of the public API. */ nearestName,
-  /** @deprecated Not part of the public API. */ type ParsedConfig,
-  /** @deprecated Not part of the public API. */ prefixedConfig,
-  /** @deprecated Not part of the public API. */ TOPIC_CONFIGS,
-  /** @deprecated Not part of the public API. */ type TopicConfigName,
-} from "./config/index.ts";
+  CONFIG_SOURCE,
+  type ConfigSource,
+  type ConfigSynonym,
+  type DescribedConfig,
+  type DynamicConfigs,
+  describeNodeConfigs,
+  describeTopicConfigs,
+} from "./config/describe-configs.ts";
+export { effectiveTopicConfig } from "./config/effective-topic-config.ts";
+export { type ForeignConfig, foreignNodeConfig } from "./config/foreign-node-configs.ts";
+export { canonicalAddress } from "./config/ip-address.ts";
+export { isListenerConfig, LISTENER_PREFIX, prefixedConfig } from "./config/listener-configs.ts";
+export { nearestName } from "./config/nearest-name.ts";
+export {
+  isNodeConfigName,
+  NODE_CONFIG_SYNONYMS,
+  NODE_CONFIGS,
+  type NodeConfigName,
+  type NodeConfigValues,
+} from "./config/node-configs.ts";
+export { isTopicConfigName, NODE_SYNONYMS, TOPIC_CONFIGS, type TopicConfigName } from "./config/topic-configs.ts";
+export {
+  /** @deprecated Not part of the public API. */ connectionIncarnation,
+} from "./controller/quorum/incarnation.ts";
 export {
   /** @deprecated Import from `@chronik/broker/recovery`. */ AdoptedMetadata,
   /** @deprecated Import from `@chronik/broker/recovery`. */ AdoptedProducers,
@@ -66,6 +65,7 @@ export {
   /** @deprecated Not part of the public API. */ counter,
   /** @deprecated Not part of the public API. */ gauge,
 } from "./metrics/metric.ts";
+export { /** @deprecated Not part of the public API. */ runBatchJob } from "./partitions/compaction/batch-job.ts";
 export type {
   /** @deprecated Use `ConnectionLifetime`. */ ConnectionLifetime as ConnectionLife,
   /** @deprecated Use `ResponseMemoryBudget`. */ ResponseMemoryBudget as AnswerRoom,
@@ -73,4 +73,4 @@ export type {
   /** @deprecated Use `SaslProvider`. */ SaslProvider as SignIn,
   /** @deprecated Use `SaslStep`. */ SaslStep as SignInStep,
 } from "./ports.ts";
-export { /** @deprecated Not part of the public API. */ ConnectionPace } from "./session/quotas/connection-pace.ts";
+export { /** @deprecated Not part of the public API. */ ConnectionPace } from "./requests/quotas/connection-pace.ts";

@@ -1,4 +1,45 @@
 /** Internals that other Chronik packages use. They have no stability guarantee and may change in any release. */
+
+export { EXPECTED_SIZE } from "./config/cluster-size-config.ts";
+export type {
+  ConfigDefinition,
+  ConfigProblem,
+  ConfigType,
+  ConfigValue,
+  ParsedConfig,
+} from "./config/config-definition.ts";
+export { ConfigError } from "./config/config-error.ts";
+export {
+  CONFIG_SOURCE,
+  type ConfigSource,
+  type ConfigSynonym,
+  type DescribedConfig,
+  type DynamicConfigs,
+  describeNodeConfigs,
+  describeTopicConfigs,
+} from "./config/describe-configs.ts";
+export { effectiveTopicConfig } from "./config/effective-topic-config.ts";
+export { type ForeignConfig, foreignNodeConfig } from "./config/foreign-node-configs.ts";
+export { GROUP_CONFIGS, isGroupConfigName } from "./config/group-configs.ts";
+export { whyValueIgnored } from "./config/ignored-values.ts";
+export { canonicalAddress } from "./config/ip-address.ts";
+export { isListenerConfig, LISTENER_PREFIX, prefixedConfig } from "./config/listener-configs.ts";
+export { nearestName } from "./config/nearest-name.ts";
+export {
+  isNodeConfigName,
+  NODE_CONFIG_SYNONYMS,
+  NODE_CONFIGS,
+  type NodeConfigName,
+  type NodeConfigValues,
+} from "./config/node-configs.ts";
+export {
+  closeSecurityNearMiss,
+  isClientSecurityConfig,
+  isSecurityConfig,
+  securityNearMiss,
+} from "./config/security-names.ts";
+export { toShareGroupOptions } from "./config/share-group-options.ts";
+export { isTopicConfigName, NODE_SYNONYMS, TOPIC_CONFIGS, type TopicConfigName } from "./config/topic-configs.ts";
 export {
   type MovePlan,
   type PlanInput,
@@ -6,11 +47,8 @@ export {
   type PlannedNode,
   type PlannedPartition,
   planMoves,
-} from "./balance/plan-moves.ts";
-export { connectionIncarnation } from "./cluster/quorum/incarnation.ts";
-export { runBatchJob } from "./compaction/batch-job.ts";
-export * from "./config/index.ts";
-export { SUBJECT_PREFIX } from "./handlers/authorization/acls.ts";
+} from "./controller/balance/plan-moves.ts";
+export { connectionIncarnation } from "./controller/quorum/incarnation.ts";
 export { checkVoters, toleratedFailures } from "./health/quorum-rules.ts";
 export { LEADER_EPOCH_GAP } from "./inspect/advance-counters.ts";
 export { DroppedBatches, type RestoredMarker } from "./inspect/dropped-batches.ts";
@@ -33,7 +71,9 @@ export {
   writeMetaProperties,
 } from "./nodejs/directory-identity.ts";
 export { SocketConnection } from "./nodejs/socket-connection.ts";
-export { addLostMarkers, readLostMarkers } from "./partition/lost-markers.ts";
-export { restoreRetained } from "./partition/retained-restore.ts";
-export { THROTTLE_MARKER } from "./partition/throttle/marker.ts";
-export { ConnectionPace } from "./session/quotas/connection-pace.ts";
+export { runBatchJob } from "./partitions/compaction/batch-job.ts";
+export { addLostMarkers, readLostMarkers } from "./partitions/replica/lost-markers.ts";
+export { restoreRetained } from "./partitions/replica/retained-restore.ts";
+export { THROTTLE_MARKER } from "./partitions/replica/throttle/marker.ts";
+export { ConnectionPace } from "./requests/quotas/connection-pace.ts";
+export { SUBJECT_PREFIX } from "./security/authorization/acls.ts";

@@ -9,7 +9,7 @@ import {
   SimDisk,
   SimScheduler,
 } from "@chronik/wal/testing";
-import { openRaftLog as open } from "../src/cluster/raft/raft-log.ts";
+import { openRaftLog as open } from "../src/controller/raft/raft-log.ts";
 
 /** How often each situation that a run must cover was reached. */
 export interface RaftLogReached {

@@ -1,4 +1,4 @@
-// Records Apache Kafka's responses under each set of ACLs; see src/handlers/authorization/testing/generated/README.md.
+// Records Apache Kafka's responses under each set of ACLs; see src/security/authorization/testing/generated/README.md.
 import { once } from "node:events";
 import { writeFileSync } from "node:fs";
 import { connect, type Socket } from "node:net";
@@ -18,11 +18,11 @@ import {
   saslAuthenticate,
   saslHandshake,
 } from "@chronik/kafka-protocol";
-import type { Acl } from "../src/handlers/authorization/acls.ts";
-import { OPEN_ID, SECRET_ID } from "../src/handlers/authorization/testing/case.ts";
-import { aclsFor, outcomeOf, SETTINGS, titledCases } from "../src/handlers/authorization/testing/kafka-codes.ts";
+import type { Acl } from "../src/security/authorization/acls.ts";
+import { OPEN_ID, SECRET_ID } from "../src/security/authorization/testing/case.ts";
+import { aclsFor, outcomeOf, SETTINGS, titledCases } from "../src/security/authorization/testing/kafka-codes.ts";
 
-const OUTPUT = new URL("../src/handlers/authorization/testing/generated/kafka-4.4.0.json", import.meta.url);
+const OUTPUT = new URL("../src/security/authorization/testing/generated/kafka-4.4.0.json", import.meta.url);
 const RESPONSE_MS_MAX = 20_000;
 const ALL_ACLS = {
   ...{ resourceTypeFilter: 1, resourceNameFilter: null, patternTypeFilter: 1 },

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { type Compression, encodeBatch, produce } from "@chronik/kafka-protocol";
 // Imported from source, like the node, so that validation can be replaced with a stub.
-import { BatchIntake } from "../../../packages/broker/src/partition/batch-intake.ts";
+import { BatchIntake } from "../../../packages/broker/src/partitions/replica/batch-intake.ts";
 import type { BenchClient } from "./bench-client.ts";
 import { decoded, encoded } from "./bench-client.ts";
 import { type BenchNode, TOPIC } from "./bench-node.ts";

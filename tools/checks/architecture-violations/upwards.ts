@@ -1,5 +1,8 @@
-// Deliberate violation: imports the entry points of the server and the broker from a lower layer.
-import * as server from "../../../apps/server/src/index.ts";
-import * as broker from "../../../packages/broker/src/index.ts";
-
-export const above = [server, broker];
+// Deliberate violations: imports entry points from a lower layer, and a file that is private to a subsystem.
+import "../../../apps/server/src/index.ts";
+import "../../../packages/broker/src/index.ts";
+import "../../../packages/broker/src/controller/index.ts";
+import "../../../packages/broker/src/metrics/metric.ts";
+import "../../../packages/broker/src/partitions/index.ts";
+import "../../../packages/broker/src/share/index.ts";
+import "../../../packages/broker/src/transactions/index.ts";

@@ -1,29 +1,55 @@
-export { EXPECTED_SIZE } from "./cluster-size-config.ts";
-export type { ConfigDefinition, ConfigProblem, ConfigType, ConfigValue, ParsedConfig } from "./config-definition.ts";
+/** Configuration definitions. */
+
+export { AGREED_CONFIGS } from "./agreed-configs.ts";
+export { type AssignorName, DEFAULT_ASSIGNORS } from "./assignors-config.ts";
+export type {
+  AclOptions,
+  BootstrapUser,
+  BrokerOptions,
+  LogCleanerOptions,
+  QuotaWindows,
+  ScrubberOptions,
+  TransactionOptions,
+} from "./broker-options.ts";
+export { EXPECTED_SIZE, EXPECTED_SIZE_CONFIG } from "./cluster-size-config.ts";
+export type { CompactionConfig } from "./compaction-config.ts";
+export { INT_MAX, isLargeLong, LONG_MAX, NO_LIMIT, splitList } from "./config-definition.ts";
 export { ConfigError } from "./config-error.ts";
+export { CORDONED_LOG_DIRS } from "./cordon-config.ts";
 export {
-  CONFIG_SOURCE,
-  type ConfigSource,
-  type ConfigSynonym,
   type DescribedConfig,
   type DynamicConfigs,
+  describeDefaultConfigs,
+  describeDefaultProtection,
+  describeGroupConfigs,
+  describeMachine,
   describeNodeConfigs,
+  describeSchemaRegistry,
   describeTopicConfigs,
+  type NodeConfigMap,
 } from "./describe-configs.ts";
-export { effectiveTopicConfig } from "./effective-topic-config.ts";
-export { type ForeignConfig, foreignNodeConfig } from "./foreign-node-configs.ts";
-export { GROUP_CONFIGS, isGroupConfigName } from "./group-configs.ts";
+export { dynamicNodeConfig, isSecretConfig, isUnknownConfig, SHOWN_NODE_CONFIGS } from "./dynamic-node-configs.ts";
+export { effectiveGroupTimeouts, validateGroupConfig, validateGroupConfigs } from "./effective-group-config.ts";
+export { effectiveTopicConfig, ownTopicConfig, STANDARD_TOPIC_CONFIG } from "./effective-topic-config.ts";
+export { foreignNodeConfig } from "./foreign-node-configs.ts";
+export { GROUP_CONFIGS, isGroupConfigName, isReleaseBackoffConfig } from "./group-configs.ts";
+export { FEATURE_LEVEL_HOLD } from "./hold-config.ts";
 export { whyValueIgnored } from "./ignored-values.ts";
 export { canonicalAddress } from "./ip-address.ts";
-export { isListenerConfig, LISTENER_PREFIX, prefixedConfig } from "./listener-configs.ts";
+export { isDynamicListenerConfig, LISTENER_PREFIX, listenerSettings } from "./listener-configs.ts";
 export { nearestName } from "./nearest-name.ts";
+export { NODE_CONFIGS, type NodeConfigName, type NodeConfigValues } from "./node-configs.ts";
+export { CONFIG_RESOURCE } from "./resource-types.ts";
+export { isSchemaValidationConfig } from "./schema-validation-configs.ts";
+export { isSecurityConfig, securityNearMiss } from "./security-names.ts";
+export { shareGroupOptions } from "./share-group-options.ts";
+export { type ShareGroupSettings, shareGroupSettings } from "./share-group-settings.ts";
+export { THROTTLED_RATE_CONFIGS } from "./throttle-configs.ts";
 export {
-  isNodeConfigName,
-  NODE_CONFIG_SYNONYMS,
-  NODE_CONFIGS,
-  type NodeConfigName,
-  type NodeConfigValues,
-} from "./node-configs.ts";
-export { closeSecurityNearMiss, isClientSecurityConfig, isSecurityConfig, securityNearMiss } from "./security-names.ts";
-export { toShareGroupOptions } from "./share-group-options.ts";
-export { isTopicConfigName, NODE_SYNONYMS, TOPIC_CONFIGS, type TopicConfigName } from "./topic-configs.ts";
+  DELETION_PROTECTION,
+  isTopicConfigName,
+  NODE_SYNONYMS,
+  type StoredCompression,
+  TOPIC_CONFIGS,
+  type TopicConfig,
+} from "./topic-configs.ts";

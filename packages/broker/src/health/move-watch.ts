@@ -1,12 +1,17 @@
 import type { NodeId } from "@chronik/raft-core";
 import type { TimerHandle } from "@chronik/wal";
-import { targetReplicas } from "../metadata/apply/reassignment.ts";
-import { type MetadataImage, NO_LEADER, type PartitionImage, type TopicImage } from "../metadata/image.ts";
-import { partitionId } from "../metadata/partition-id.ts";
-import type { Partition } from "../partition/partition.ts";
-import { throttledFlows } from "../partition/throttle/throttled-flows.ts";
+import { type Finding, problem } from "../finding.ts";
+import {
+  type MetadataImage,
+  NO_LEADER,
+  type PartitionImage,
+  partitionId,
+  type TopicImage,
+  targetReplicas,
+} from "../metadata/index.ts";
+import type { Partition } from "../partitions/index.ts";
+import { throttledFlows } from "../partitions/index.ts";
 import type { Clock, Timers } from "../ports.ts";
-import { type Finding, problem } from "./finding.ts";
 import { cancelCommand } from "./topic-rules.ts";
 
 const SAMPLE_INTERVAL_MS = 10_000;

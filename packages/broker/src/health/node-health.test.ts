@@ -2,8 +2,8 @@ import { CorruptionError } from "@chronik/wal";
 import { describe, expect, it } from "vitest";
 import { ALL_NODES, type PartitionImage } from "../metadata/image.ts";
 import { createTopic, registerNode, TestCluster, TOPIC_ID } from "../metadata/testing/cluster.ts";
-import type { Partition } from "../partition/partition.ts";
-import type { StorageFinding } from "../scrubber/findings.ts";
+import type { Partition } from "../partitions/replica/partition.ts";
+import type { StorageFinding } from "../partitions/scrubber/findings.ts";
 import { NodeHealth } from "./node-health.ts";
 
 /** The health of node 1. */

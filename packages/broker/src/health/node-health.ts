@@ -3,11 +3,10 @@
  * DescribeLogDirs, and the metrics count it, so all three show the same.
  */
 import type { NodeId } from "@chronik/raft-core";
-import type { ImageDelta } from "../metadata/delta.ts";
-import type { Partition } from "../partition/partition.ts";
+import { type Finding, problem } from "../finding.ts";
+import type { ImageDelta } from "../metadata/index.ts";
+import type { Partition, StorageFinding } from "../partitions/index.ts";
 import type { Clock } from "../ports.ts";
-import type { StorageFinding } from "../scrubber/findings.ts";
-import { type Finding, problem } from "./finding.ts";
 import { checkMoves, MoveWatch, type MoveWatchOptions } from "./move-watch.ts";
 import { checkSize, checkVoters, noQuorum, toleratedFailures } from "./quorum-rules.ts";
 import { describeDeadLetters, type StalledDeadLetters } from "./share-rules.ts";

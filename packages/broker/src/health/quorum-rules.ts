@@ -1,9 +1,15 @@
 import type { NodeId } from "@chronik/raft-core";
-import { EXPECTED_SIZE } from "../config/cluster-size-config.ts";
-import { countMachines, type MachineNode, machineOf } from "../metadata/apply/machines.ts";
-import { expectedSize, missingVoters, SAFE_VOTER_COUNT } from "../metadata/cluster-size.ts";
-import type { MetadataImage } from "../metadata/image.ts";
-import { command, type Finding, problem } from "./finding.ts";
+import { EXPECTED_SIZE } from "../config/index.ts";
+import { command, type Finding, problem } from "../finding.ts";
+import type { MetadataImage } from "../metadata/index.ts";
+import {
+  countMachines,
+  expectedSize,
+  type MachineNode,
+  machineOf,
+  missingVoters,
+  SAFE_VOTER_COUNT,
+} from "../metadata/index.ts";
 
 /** Returns how many more voters can fail before the quorum loses its majority. */
 export function toleratedFailures(voters: readonly NodeId[], isUp: (node: NodeId) => boolean): number {

@@ -1,6 +1,6 @@
 /** The rule for share groups that cannot make progress. */
 import { errorCodes } from "@chronik/kafka-protocol";
-import { command, type Finding, problem, topicArgument } from "./finding.ts";
+import { command, type Finding, problem, topicArgument } from "../finding.ts";
 
 export interface StalledDeadLetters {
   readonly group: string;

@@ -1,14 +1,14 @@
 /** The rules for what a node knows about its own disk. */
 import type { NodeId } from "@chronik/raft-core";
 import { CorruptionError } from "@chronik/wal";
-import type { Partition } from "../partition/partition.ts";
+import { command, type Finding, problem } from "../finding.ts";
+import type { Partition } from "../partitions/index.ts";
 import {
   type CorruptJournal,
   type CorruptReplica,
   NO_INTACT_SOURCE,
   type StorageFinding,
-} from "../scrubber/findings.ts";
-import { command, type Finding, problem } from "./finding.ts";
+} from "../partitions/index.ts";
 
 export interface LocalNode {
   readonly self: NodeId;

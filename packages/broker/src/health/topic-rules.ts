@@ -1,12 +1,16 @@
 /** The rules that follow from a topic's metadata. Each reports at most one finding per topic. */
-import { ownTopicConfig } from "../config/effective-topic-config.ts";
-import { countMachines } from "../metadata/apply/machines.ts";
-import { NO_COMPLETE_DIRECTORY } from "../metadata/apply/unclean-election.ts";
-import { isCordoned } from "../metadata/cordoned-nodes.ts";
-import { type MetadataImage, NO_LEADER, type PartitionImage, type TopicImage } from "../metadata/image.ts";
-import { THROTTLE_MARKER } from "../partition/throttle/marker.ts";
-import { configuredLimits } from "../partition/throttle/throttled-flows.ts";
-import { command, type Finding, problem, topicArgument } from "./finding.ts";
+import { ownTopicConfig } from "../config/index.ts";
+import { command, type Finding, problem, topicArgument } from "../finding.ts";
+import {
+  countMachines,
+  isCordoned,
+  type MetadataImage,
+  NO_COMPLETE_DIRECTORY,
+  NO_LEADER,
+  type PartitionImage,
+  type TopicImage,
+} from "../metadata/index.ts";
+import { configuredLimits, THROTTLE_MARKER } from "../partitions/index.ts";
 
 const SIDES = ["leader", "follower"] as const;
 

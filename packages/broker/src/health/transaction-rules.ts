@@ -1,7 +1,7 @@
 /** The rules for transactions that no coordinator will end. */
 import type { NodeId } from "@chronik/raft-core";
-import type { Partition } from "../partition/partition.ts";
-import { command, type Finding, problem } from "./finding.ts";
+import { command, type Finding, problem } from "../finding.ts";
+import type { Partition } from "../partitions/index.ts";
 
 /** How long after the longest timeout a coordinator may need to abort a transaction. Kafka allows the same. */
 const ABORT_DELAY_MS = 5 * 60_000;

@@ -6,26 +6,27 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import { encodeConfiguration, type NodeId } from "@chronik/raft-core";
 import type { Defer, Disk, Timers } from "@chronik/wal";
-import { openRaftLog } from "../cluster/raft/raft-log.ts";
-import { dynamicNodeConfig, isUnknownConfig } from "../config/dynamic-node-configs.ts";
-import { validateGroupConfig } from "../config/effective-group-config.ts";
-import { isDynamicListenerConfig } from "../config/listener-configs.ts";
+import { dynamicNodeConfig, isDynamicListenerConfig, isUnknownConfig, validateGroupConfig } from "../config/index.ts";
+import { openRaftLog, validateAlteration } from "../controller/index.ts";
 import { dataDirOf, type WithDataDir } from "../deprecated-options.ts";
-import { aclProblem } from "../handlers/authorization/acl-problems.ts";
-import { type Acl, writeAcl } from "../handlers/authorization/acls.ts";
-import { validateAlteration } from "../handlers/quota-alterations.ts";
-import type { AccessChange } from "../metadata/access.ts";
-import { applyCommand } from "../metadata/apply/apply-command.ts";
-import type { MetadataCommand } from "../metadata/command.ts";
-import { FEATURE_LEVEL } from "../metadata/feature-level.ts";
-import { ALL_NODES, EMPTY_IMAGE, type MetadataImage, type TopicId } from "../metadata/image.ts";
-import { isCoordinatorTopic } from "../metadata/internal-topics.ts";
-import { METADATA_RULES } from "../metadata/metadata-rules.ts";
-import { raftIdOf } from "../metadata/raft-id.ts";
-import { mechanismOf, scramChanges } from "../metadata/scram-credentials.ts";
-import { encodeSnapshot } from "../metadata/snapshot-codec.ts";
-import { validateTopicConfigs } from "../metadata/validate-topic-configs.ts";
+import type { AccessChange, MetadataCommand } from "../metadata/index.ts";
+import {
+  ALL_NODES,
+  applyCommand,
+  EMPTY_IMAGE,
+  encodeSnapshot,
+  FEATURE_LEVEL,
+  isCoordinatorTopic,
+  METADATA_RULES,
+  type MetadataImage,
+  mechanismOf,
+  raftIdOf,
+  scramChanges,
+  type TopicId,
+  validateTopicConfigs,
+} from "../metadata/index.ts";
 import type { ScramCredential } from "../ports.ts";
+import { type Acl, aclProblem, writeAcl } from "../security/index.ts";
 
 /** A topic imported from another broker. */
 export interface AdoptedTopic {

@@ -7,7 +7,7 @@ import {
   NO_PRODUCER_ID,
 } from "@chronik/kafka-protocol";
 import type { StateSnapshot } from "@chronik/wal";
-import { ProducerStates } from "../partition/producer-state.ts";
+import { ProducerStates } from "../partitions/index.ts";
 
 /** A transaction without an end marker in the log. */
 export interface OpenTransaction {

@@ -2,8 +2,9 @@
  * Moves the counters of a metadata image past every value that a lost part of its history may have used (ADR 42).
  * Clients, partition logs and transaction markers remember those values, and reject or misread lower or reused ones.
  */
-import { mapPartitions } from "../metadata/apply/election.ts";
-import type { MetadataImage } from "../metadata/image.ts";
+
+import type { MetadataImage } from "../metadata/index.ts";
+import { mapPartitions } from "../metadata/index.ts";
 
 /**
  * Number of leader epochs that a recovery or an import skips. Epochs are 32-bit integers, which allows 20,000 such

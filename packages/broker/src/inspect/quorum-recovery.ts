@@ -19,17 +19,10 @@ import {
   unsafelyRecoverQuorum,
 } from "@chronik/raft-core";
 import type { Defer, Disk, Timers } from "@chronik/wal";
-import { directoryOf } from "../cluster/quorum/directory-of.ts";
-import { configurationInNodeIds, inNodeIds } from "../cluster/raft/raft-group.ts";
-import { openRaftLog } from "../cluster/raft/raft-log.ts";
+import { configurationInNodeIds, directoryOf, inNodeIds, openRaftLog } from "../controller/index.ts";
 import { dataDirOf, type WithDataDir } from "../deprecated-options.ts";
-import type { SeatNode } from "../metadata/command.ts";
-import { isHeld, withPrecautionaryHold } from "../metadata/feature-hold.ts";
-import { LEVELS } from "../metadata/feature-level.ts";
-import type { MetadataImage } from "../metadata/image.ts";
-import { encodeProposal } from "../metadata/proposal-codec.ts";
-import { raftIdOf } from "../metadata/raft-id.ts";
-import { encodeSnapshot } from "../metadata/snapshot-codec.ts";
+import type { MetadataImage, SeatNode } from "../metadata/index.ts";
+import { encodeProposal, encodeSnapshot, isHeld, LEVELS, raftIdOf, withPrecautionaryHold } from "../metadata/index.ts";
 import { advanceCounters } from "./advance-counters.ts";
 import { storedImages, storedRaftLog } from "./stored-metadata.ts";
 

@@ -1,7 +1,7 @@
 import type { BatchHeader } from "@chronik/kafka-protocol";
 import type { StateSnapshot } from "@chronik/wal";
 import type { CorruptRange } from "@chronik/wal/internal";
-import { ProducerStates } from "../partition/producer-state.ts";
+import { ProducerStates } from "../partitions/index.ts";
 
 /** Every transaction marker has this size. */
 const MARKER_BYTES = 78;

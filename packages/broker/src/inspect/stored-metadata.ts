@@ -2,9 +2,8 @@ import { LogMirror } from "@chronik/raft-core";
 import type { Disk } from "@chronik/wal";
 import { inspectJournal } from "@chronik/wal/inspect";
 import { LogRecovery } from "@chronik/wal/raft";
-import type { MetadataImage } from "../metadata/image.ts";
-import { MetadataLog } from "../metadata/metadata-log.ts";
-import { METADATA_RULES } from "../metadata/metadata-rules.ts";
+import type { MetadataImage } from "../metadata/index.ts";
+import { METADATA_RULES, MetadataLog } from "../metadata/index.ts";
 
 const UNSUPPORTED = () => {
   throw new Error("read-only metadata cannot propose commands");

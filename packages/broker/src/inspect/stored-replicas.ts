@@ -1,6 +1,6 @@
 import type { NodeId } from "@chronik/raft-core";
 import type { Disk, PartitionKey } from "@chronik/wal";
-import type { MetadataImage } from "../metadata/image.ts";
+import type { MetadataImage } from "../metadata/index.ts";
 import { storedImages, storedRaftLog } from "./stored-metadata.ts";
 
 /** A partition's replicas according to one node's copy of the metadata. */

@@ -2,8 +2,7 @@
  * Tracks topics that have ever acknowledged records before they were on disk (`flush.messages`, ADR 19). Their replicas
  * are not trusted after a crash, even if the topic is strict again, because earlier records may still be unsynced.
  */
-import { NO_LIMIT } from "../config/config-definition.ts";
-import { TOPIC_CONFIGS } from "../config/topic-configs.ts";
+import { NO_LIMIT, TOPIC_CONFIGS } from "../config/index.ts";
 import { LEVELS } from "./feature-level.ts";
 import type { MetadataImage, TopicImage } from "./image.ts";
 

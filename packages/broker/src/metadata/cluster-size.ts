@@ -1,5 +1,5 @@
 import type { NodeId } from "@chronik/raft-core";
-import { EXPECTED_SIZE, EXPECTED_SIZE_CONFIG } from "../config/cluster-size-config.ts";
+import { EXPECTED_SIZE, EXPECTED_SIZE_CONFIG } from "../config/index.ts";
 import { type MachineNode, machineOf } from "./apply/machines.ts";
 import { ALL_NODES, type MetadataImage } from "./image.ts";
 

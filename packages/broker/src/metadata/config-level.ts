@@ -1,6 +1,11 @@
-import { isLargeLong, LONG_MAX, splitList } from "../config/config-definition.ts";
-import { isSchemaValidationConfig } from "../config/schema-validation-configs.ts";
-import { DELETION_PROTECTION, isTopicConfigName } from "../config/topic-configs.ts";
+import {
+  DELETION_PROTECTION,
+  isLargeLong,
+  isSchemaValidationConfig,
+  isTopicConfigName,
+  LONG_MAX,
+  splitList,
+} from "../config/index.ts";
 import { LEVELS } from "./feature-level.ts";
 
 /** The topic configurations allowed below feature level `operations`, with their only allowed value (null for any). */

@@ -1,5 +1,5 @@
 import type { NodeId } from "@chronik/raft-core";
-import { CORDONED_LOG_DIRS } from "../config/cordon-config.ts";
+import { CORDONED_LOG_DIRS } from "../config/index.ts";
 import { LEVELS } from "./feature-level.ts";
 import type { MetadataImage } from "./image.ts";
 

@@ -10,8 +10,7 @@
  * change of the protection. Older nodes would apply the command regardless, so below that level the proposer runs them.
  */
 import { errorCodes } from "@chronik/kafka-protocol";
-import { ownTopicConfig } from "../config/effective-topic-config.ts";
-import { DELETION_PROTECTION, type TopicConfig } from "../config/topic-configs.ts";
+import { DELETION_PROTECTION, ownTopicConfig, type TopicConfig } from "../config/index.ts";
 import type { CommandResult, CreateTopic } from "./command.ts";
 import { LEVELS } from "./feature-level.ts";
 import type { MetadataImage, TopicImage } from "./image.ts";

@@ -5,7 +5,7 @@
  *
  * Those releases neither validate nor describe the value, so any value holds the level.
  */
-import { FEATURE_LEVEL_HOLD } from "../config/hold-config.ts";
+import { FEATURE_LEVEL_HOLD } from "../config/index.ts";
 import { withNodeConfigs } from "./apply/alter-node-configs.ts";
 import type { ConfigChange } from "./command.ts";
 import { FEATURE_LEVEL, LEVELS } from "./feature-level.ts";

@@ -178,7 +178,7 @@ export interface PartitionImage {
    */
   readonly losses?: readonly LogLoss[];
   /**
-   * The replica count to grow to once there are enough nodes (`cluster/controller/replica-growth.ts`): the default at
+   * The replica count to grow to once there are enough nodes (`controller/duties/replica-growth.ts`): the default at
    * creation, or the size of the last manual reassignment. Absent if neither happened since feature level `accidents`.
    */
   readonly replicasWanted?: number;

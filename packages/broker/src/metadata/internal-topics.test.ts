@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { STANDARD_TOPIC_CONFIG } from "../config/effective-topic-config.ts";
-import { partitionConfig } from "../partition/partition-config.ts";
+import { partitionConfig } from "../partitions/replica/partition-config.ts";
 import { LEVELS } from "./feature-level.ts";
 import { canBeCreated, shownTopicConfigs, TRANSACTIONS_TOPIC } from "./internal-topics.ts";
 import { createTopic, TestCluster } from "./testing/cluster.ts";

@@ -1,6 +1,5 @@
-import type { BrokerOptions } from "../config/broker-options.ts";
-import { shareGroupOptions } from "../config/share-group-options.ts";
-import type { TopicConfig } from "../config/topic-configs.ts";
+import type { BrokerOptions, TopicConfig } from "../config/index.ts";
+import { shareGroupOptions } from "../config/index.ts";
 import { LEVELS } from "./feature-level.ts";
 import type { MetadataImage, TopicImage } from "./image.ts";
 

@@ -1,10 +1,14 @@
-import type { BrokerOptions, LogCleanerOptions, TransactionOptions } from "../config/broker-options.ts";
-import { ConfigError } from "../config/config-error.ts";
-import type { DynamicConfigs } from "../config/describe-configs.ts";
-import { dynamicNodeConfig, isSecretConfig } from "../config/dynamic-node-configs.ts";
-import { effectiveTopicConfig } from "../config/effective-topic-config.ts";
-import { NODE_CONFIGS, type NodeConfigName } from "../config/node-configs.ts";
-import { NODE_SYNONYMS, type TopicConfig } from "../config/topic-configs.ts";
+import type { BrokerOptions, DynamicConfigs, LogCleanerOptions, TransactionOptions } from "../config/index.ts";
+import {
+  ConfigError,
+  dynamicNodeConfig,
+  effectiveTopicConfig,
+  isSecretConfig,
+  NODE_CONFIGS,
+  NODE_SYNONYMS,
+  type NodeConfigName,
+  type TopicConfig,
+} from "../config/index.ts";
 import type { Logger } from "../ports.ts";
 import { isSameConfigs } from "./apply/change-config.ts";
 import { ALL_NODES, type MetadataImage } from "./image.ts";

@@ -1,4 +1,4 @@
-import { whyValueIgnored } from "../config/ignored-values.ts";
+import { whyValueIgnored } from "../config/index.ts";
 import type { Logger } from "../ports.ts";
 import type { ImageDelta } from "./delta.ts";
 import type { MetadataImage } from "./image.ts";

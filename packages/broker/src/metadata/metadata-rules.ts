@@ -1,4 +1,4 @@
-import { isTopicConfigName, TOPIC_CONFIGS } from "../config/topic-configs.ts";
+import { isTopicConfigName, TOPIC_CONFIGS } from "../config/index.ts";
 import type { MetadataRules } from "./apply/rules.ts";
 import { validateTopicConfigs } from "./validate-topic-configs.ts";
 

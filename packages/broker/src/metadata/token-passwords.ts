@@ -1,4 +1,4 @@
-import type { BrokerOptions } from "../config/broker-options.ts";
+import type { BrokerOptions } from "../config/index.ts";
 import type { BrokerPorts, Hashing } from "../ports.ts";
 
 const HMAC_BYTES = 64;

@@ -1,8 +1,7 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
-import type { BrokerOptions } from "../config/broker-options.ts";
-import { shareGroupOptions } from "../config/share-group-options.ts";
-import { TOPIC_CONFIGS } from "../config/topic-configs.ts";
+import type { BrokerOptions } from "../config/index.ts";
+import { shareGroupOptions, TOPIC_CONFIGS } from "../config/index.ts";
 import type { Random } from "../ports.ts";
 import type { CommandResult, CreateTopic, MetadataCommand } from "./command.ts";
 import { inheritedRetention, retentionToPin } from "./deletion-protection.ts";

@@ -1,7 +1,4 @@
-import { NO_LIMIT } from "../config/config-definition.ts";
-import { ownTopicConfig } from "../config/effective-topic-config.ts";
-import { nearestName } from "../config/nearest-name.ts";
-import { isTopicConfigName, TOPIC_CONFIGS } from "../config/topic-configs.ts";
+import { isTopicConfigName, NO_LIMIT, nearestName, ownTopicConfig, TOPIC_CONFIGS } from "../config/index.ts";
 import { levelOfConfigs } from "./config-level.ts";
 import { LEVELS } from "./feature-level.ts";
 

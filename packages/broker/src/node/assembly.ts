@@ -7,67 +7,77 @@ import { type Leadership, membersOf, type NodeId } from "@chronik/raft-core";
 import type { Wal } from "@chronik/wal";
 import { InvariantError } from "@chronik/wal/internal";
 import type { DurableRaftLog } from "@chronik/wal/raft";
-import { AutoRebalance } from "../cluster/controller/auto-rebalance.ts";
-import { BootstrapUsers } from "../cluster/controller/bootstrap-users.ts";
-import { Controller } from "../cluster/controller/controller.ts";
-import { DiskReport } from "../cluster/controller/disk-report.ts";
-import { ExpiredTokens } from "../cluster/controller/expired-tokens.ts";
-import { FeatureUpgrade } from "../cluster/controller/feature-upgrade.ts";
-import { LeaderBalance } from "../cluster/controller/leader-balance.ts";
-import { Registration } from "../cluster/controller/registration.ts";
-import { ReplicaGrowth } from "../cluster/controller/replica-growth.ts";
-import { directoriesIn } from "../cluster/quorum/directory-of.ts";
-import type { PeerConnections } from "../cluster/quorum/peer-connections.ts";
-import { Quorum } from "../cluster/quorum/quorum.ts";
-import { LeaderWatch } from "../cluster/raft/leader-watch.ts";
-import type { NodeMemory } from "../cluster/raft/node-memory.ts";
-import { ProposalGatherer } from "../cluster/raft/proposal-gatherer.ts";
-import { RaftGroup } from "../cluster/raft/raft-group.ts";
-import { type RaftTicker, TICK_MS } from "../cluster/raft/raft-ticker.ts";
-import { recordsTime } from "../cluster/time/client-time.ts";
-import { ClockExchange } from "../cluster/time/clock-exchange.ts";
-import { ClusterClock } from "../cluster/time/cluster-clock.ts";
-import { RetentionTime } from "../cluster/time/retention-time.ts";
-import type { LogCleaner } from "../compaction/log-cleaner.ts";
-import type { BrokerOptions } from "../config/broker-options.ts";
-import { listenerSettings } from "../config/listener-configs.ts";
-import type { PeerTransactionHandler } from "../coordinator/delivery/peer-transaction-handler.ts";
-import type { GroupCoordinator } from "../coordinator/groups/group-coordinator.ts";
-import { ImageCoordinatorDirectory } from "../coordinator/runtime/coordinator-directory.ts";
-import type { TransactionCoordinator } from "../coordinator/transactions/transaction-coordinator.ts";
+import type { BrokerOptions } from "../config/index.ts";
+import { listenerSettings } from "../config/index.ts";
+import type { NodeMemory, PeerConnections } from "../controller/index.ts";
+import {
+  AutoRebalance,
+  BootstrapUsers,
+  ClockExchange,
+  ClusterClock,
+  Controller,
+  DiskReport,
+  directoriesIn,
+  ExpiredTokens,
+  FeatureUpgrade,
+  LeaderBalance,
+  LeaderWatch,
+  ProposalGatherer,
+  Quorum,
+  RaftGroup,
+  type RaftTicker,
+  Registration,
+  ReplicaGrowth,
+  RetentionTime,
+  recordsTime,
+  TICK_MS,
+} from "../controller/index.ts";
+import { ImageCoordinatorDirectory } from "../coordinator/index.ts";
 import type { BrokerErrorCode } from "../errors.ts";
-import type { Handler } from "../handlers/handler.ts";
-import { handlerTable } from "../handlers/handler-table.ts";
-import { intercepted } from "../handlers/interception.ts";
-import { NodeHealth } from "../health/node-health.ts";
-import { ChangeLog } from "../metadata/change-log.ts";
-import { byTopic } from "../metadata/command.ts";
-import { imageDelta } from "../metadata/delta.ts";
-import { LEVELS } from "../metadata/feature-level.ts";
-import { topicNamed } from "../metadata/image.ts";
-import { isInternalTopic, OFFSETS_TOPIC, SHARE_STATE_TOPIC, TRANSACTIONS_TOPIC } from "../metadata/internal-topics.ts";
-import { LiveConfig } from "../metadata/live-config.ts";
-import { logIgnoredConfigs } from "../metadata/log-ignored-configs.ts";
-import { MetadataLog } from "../metadata/metadata-log.ts";
-import { METADATA_RULES } from "../metadata/metadata-rules.ts";
-import { NO_NODE } from "../metadata/raft-id.ts";
-import { logEarlyAcks, unsyncedReplicas } from "../partition/early-acks.ts";
-import { FormerProducers } from "../partition/former-producers.ts";
-import { IsrProposals } from "../partition/isr-proposals.ts";
-import { readLostMarkers } from "../partition/lost-markers.ts";
-import { partitionConfig } from "../partition/partition-config.ts";
-import { ProducerExpiration } from "../partition/producer-expiration.ts";
-import { producerSearch } from "../partition/producer-search.ts";
-import { ReplicaManager } from "../partition/replica-manager.ts";
-import { RetentionSchedule } from "../partition/retention-schedule.ts";
-import { TruncatedReplicas } from "../partition/truncated-replicas.ts";
+import type { GroupCoordinator } from "../groups/index.ts";
+import { NodeHealth } from "../health/index.ts";
+import {
+  byTopic,
+  ChangeLog,
+  imageDelta,
+  isInternalTopic,
+  LEVELS,
+  LiveConfig,
+  logIgnoredConfigs,
+  METADATA_RULES,
+  MetadataLog,
+  NO_NODE,
+  OFFSETS_TOPIC,
+  SHARE_STATE_TOPIC,
+  TRANSACTIONS_TOPIC,
+  topicNamed,
+} from "../metadata/index.ts";
+import type { LogCleaner } from "../partitions/index.ts";
+import {
+  FormerProducers,
+  IsrProposals,
+  logEarlyAcks,
+  ProducerExpiration,
+  partitionConfig,
+  producerSearch,
+  ReplicaManager,
+  RetentionSchedule,
+  readLostMarkers,
+  SCRUB_INTERVAL_MS,
+  Scrubber,
+  TruncatedReplicas,
+  unsyncedReplicas,
+} from "../partitions/index.ts";
 import type { BrokerPorts } from "../ports.ts";
-import { SchemaLogService } from "../schema-log/schema-log-service.ts";
-import { SCRUB_INTERVAL_MS, Scrubber } from "../scrubber/scrubber.ts";
+import type { Handler } from "../requests/index.ts";
+import { intercepted } from "../requests/index.ts";
+import { SchemaLogService } from "../schema-log/index.ts";
+import type { PeerTransactionHandler, TransactionCoordinator } from "../transactions/index.ts";
 import type { BrokerStats } from "./broker-stats.ts";
 import type { DirectoryFormat } from "./directory-format.ts";
 import { DiskSpaceWarning, volumeOf } from "./disk-space-warning.ts";
 import { makeCleaner, makeGroups } from "./groups-and-cleaner.ts";
+import { handlerTable } from "./handler-table.ts";
 import { makeServices } from "./services.ts";
 import { makeShareGroups, type ShareGroups } from "./share-groups.ts";
 import { openStorage, type StorageTuning } from "./storage.ts";

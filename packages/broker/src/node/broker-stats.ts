@@ -1,7 +1,6 @@
-import type { RequestCounts } from "../handlers/services.ts";
-import { TopicTraffics } from "../metrics/topic-traffic.ts";
-import type { ReplicaStats } from "../partition/replica-manager-options.ts";
-import { WindowedRate } from "../session/quotas/windowed-rate.ts";
+import { TopicTraffics } from "../metrics/index.ts";
+import type { ReplicaStats, RequestCounts } from "../partitions/index.ts";
+import { WindowedRate } from "../requests/index.ts";
 
 /** Kafka's default for the replication byte rates. */
 const REPLICATION_WINDOWS = { count: 11, sizeMs: 1000 };

@@ -1,12 +1,12 @@
 import type { NodeId } from "@chronik/raft-core";
-import type { ShareOffsetSources } from "../handlers/describe-share-group-offsets.ts";
-import type { Services } from "../handlers/services.ts";
+import type { ShareOffsetSources } from "../groups/index.ts";
 import type { Address } from "../ports.ts";
+import type { NodeServices } from "./services.ts";
 import { RemotePartitions } from "./telemetry/remote-partitions.ts";
 
 /** Returns a function that gets the high watermarks of partitions from their leaders, on this node or on others. */
 export function endOffsetsReader(
-  { replicas, image, ports }: Pick<Services, "replicas" | "image" | "ports">,
+  { replicas, image, ports }: Pick<NodeServices, "replicas" | "image" | "ports">,
   addressOf: (node: NodeId) => Address | undefined,
 ): ShareOffsetSources["endOffsets"] {
   return (keys, done) => {

@@ -1,23 +1,19 @@
 import { type Compression, errorCodes } from "@chronik/kafka-protocol";
 import type { Wal } from "@chronik/wal";
-import { skippingClock } from "../cluster/time/client-time.ts";
-import type { RetentionTime } from "../cluster/time/retention-time.ts";
-import { LogCleaner } from "../compaction/log-cleaner.ts";
-import { effectiveGroupTimeouts } from "../config/effective-group-config.ts";
-import { shareGroupOptions } from "../config/share-group-options.ts";
-import { shareGroupSettings } from "../config/share-group-settings.ts";
-import type { AddPartitions } from "../coordinator/delivery/ports.ts";
-import type { ConsumerGroupOptions } from "../coordinator/groups/consumer/consumer-group.ts";
-import { GroupCoordinator } from "../coordinator/groups/group-coordinator.ts";
-import { ImageTopicNames } from "../coordinator/groups/topic-names.ts";
-import type { ImageCoordinatorDirectory } from "../coordinator/runtime/coordinator-directory.ts";
-import { hasAuthorizer } from "../handlers/authorization/authorized.ts";
-import type { Services } from "../handlers/services.ts";
-import { LEVELS } from "../metadata/feature-level.ts";
-import { OFFSETS_TOPIC } from "../metadata/internal-topics.ts";
+import { effectiveGroupTimeouts, shareGroupOptions, shareGroupSettings } from "../config/index.ts";
+import type { RetentionTime } from "../controller/index.ts";
+import { skippingClock } from "../controller/index.ts";
+import type { ImageCoordinatorDirectory } from "../coordinator/index.ts";
+import type { ConsumerGroupOptions } from "../groups/index.ts";
+import { GroupCoordinator, ImageTopicNames } from "../groups/index.ts";
+import { LEVELS, OFFSETS_TOPIC } from "../metadata/index.ts";
+import type { AddPartitions } from "../partitions/index.ts";
+import { LogCleaner } from "../partitions/index.ts";
 import type { ClientTime, Timers } from "../ports.ts";
-import type { ShareStateStore } from "../share/ports.ts";
+import { hasAuthorizer } from "../security/index.ts";
+import type { ShareStateStore } from "../share/index.ts";
 import { internalTopicLog } from "./internal-topic-log.ts";
+import type { NodeServices } from "./services.ts";
 
 const MS_PER_MINUTE = 60_000;
 /** Kafka's default of `offsets.retention.check.interval.ms`. */
@@ -25,7 +21,7 @@ const OFFSETS_RETENTION_CHECK_INTERVAL_MS = 600_000;
 
 /** Creates the group coordinator, which stores its state in the local partitions of `__consumer_offsets`. */
 export function makeGroups(
-  services: Services,
+  services: NodeServices,
   directory: ImageCoordinatorDirectory,
   retentionTime: RetentionTime,
   states: ShareStateStore,
@@ -73,7 +69,7 @@ export function makeGroups(
 }
 
 /** Returns options whose timeouts follow the group's current configurations. */
-function liveConsumerOptions({ options, image }: Services, groupId: string): ConsumerGroupOptions {
+function liveConsumerOptions({ options, image }: NodeServices, groupId: string): ConsumerGroupOptions {
   const timeouts = () => effectiveGroupTimeouts(image().groupConfigs.get(groupId)?.configs, options);
   return {
     ...options.consumerGroups,
@@ -97,7 +93,7 @@ function noCoordinators(timers: Timers): AddPartitions {
 
 /** Creates the log cleaner; null if compaction is disabled. */
 export function makeCleaner(
-  { ports, config, replicas }: Services,
+  { ports, config, replicas }: NodeServices,
   { retentionTime, wal }: { readonly retentionTime: RetentionTime; readonly wal: Pick<Wal, "checkpoint"> },
 ): LogCleaner | null {
   if (config.logCleaner === null) return null;

@@ -1,10 +1,10 @@
-import { PartitionCoordinatorLog } from "../coordinator/runtime/coordinator-log.ts";
-import type { Services } from "../handlers/services.ts";
-import { topicNamed } from "../metadata/image.ts";
+import { PartitionCoordinatorLog } from "../coordinator/index.ts";
+import { topicNamed } from "../metadata/index.ts";
+import type { NodeServices } from "./services.ts";
 
 /** Returns a coordinator's log on the local partitions of its internal topic. */
 export function internalTopicLog(
-  { ports, replicas, image }: Pick<Services, "ports" | "replicas" | "image">,
+  { ports, replicas, image }: Pick<NodeServices, "ports" | "replicas" | "image">,
   name: string,
   onDiskWait?: () => void,
 ): PartitionCoordinatorLog {

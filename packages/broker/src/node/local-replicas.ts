@@ -1,8 +1,6 @@
 import { errorCodes } from "@chronik/kafka-protocol";
-import type { LogCleaner } from "../compaction/log-cleaner.ts";
-import { isProtected } from "../metadata/deletion-protection.ts";
-import { topicNamed } from "../metadata/image.ts";
-import type { Partition } from "../partition/partition.ts";
+import { isProtected, topicNamed } from "../metadata/index.ts";
+import type { LogCleaner, Partition } from "../partitions/index.ts";
 import { assemblyOf, type BrokerNode } from "./broker-node.ts";
 
 type Done = (error: Error | null) => void;

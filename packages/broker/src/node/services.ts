@@ -1,31 +1,28 @@
-import type { Quorum } from "../cluster/quorum/quorum.ts";
-import type { RaftGroup } from "../cluster/raft/raft-group.ts";
-import type { VerifiedClock } from "../cluster/time/cluster-clock.ts";
-import type { Services } from "../handlers/services.ts";
-import { countMachines } from "../metadata/apply/machines.ts";
-import { LEVELS } from "../metadata/feature-level.ts";
-import type { LiveConfig } from "../metadata/live-config.ts";
-import type { MetadataLog } from "../metadata/metadata-log.ts";
-import { METADATA_RULES } from "../metadata/metadata-rules.ts";
-import { ProducerIds } from "../metadata/producer-ids.ts";
-import { NO_NODE } from "../metadata/raft-id.ts";
-import { TopicCreator } from "../metadata/topic-creator.ts";
-import type { ReplicaManager } from "../partition/replica-manager.ts";
+import type { Quorum, QuorumServices, RaftGroup, VerifiedClock } from "../controller/index.ts";
+import type { HealthServices } from "../health/index.ts";
+import type { LiveConfig, MetadataLog } from "../metadata/index.ts";
+import { countMachines, LEVELS, METADATA_RULES, NO_NODE, ProducerIds, TopicCreator } from "../metadata/index.ts";
+import type { PartitionServices, ReplicaManager } from "../partitions/index.ts";
+
+/** The services of all subsystems. Each subsystem declares the part that it receives. */
+export interface NodeServices extends PartitionServices, QuorumServices, HealthServices {
+  readonly producerIds: ProducerIds;
+}
 
 /** Creates the services that request handlers use. */
 export function makeServices(
-  { ports, options, stats }: Pick<Services, "ports" | "options" | "stats"> & { ports: { clock: VerifiedClock } },
+  { ports, options, stats }: Pick<NodeServices, "ports" | "options" | "stats"> & { ports: { clock: VerifiedClock } },
   parts: {
     config: LiveConfig;
     metadata: MetadataLog;
     loop: RaftGroup;
     replicas: ReplicaManager;
     quorum: Quorum;
-    health: Services["health"];
+    health: NodeServices["health"];
   },
-): Services {
+): NodeServices {
   const { config, metadata, loop, replicas, quorum, health } = parts;
-  const propose: Services["propose"] = (command, limits, done) => metadata.propose(command, limits, done);
+  const propose: NodeServices["propose"] = (command, limits, done) => metadata.propose(command, limits, done);
   return {
     options,
     config,

@@ -1,9 +1,8 @@
-import { skippingClock } from "../cluster/time/client-time.ts";
-import { shareGroupOptions } from "../config/share-group-options.ts";
-import { shareGroupSettings } from "../config/share-group-settings.ts";
-import type { Services } from "../handlers/services.ts";
-import type { DeliveryPorts } from "../share/delivery/context.ts";
-import { ShareDelivery } from "../share/delivery/share-delivery.ts";
+import { shareGroupOptions, shareGroupSettings } from "../config/index.ts";
+import { skippingClock } from "../controller/index.ts";
+import type { Services } from "../requests/index.ts";
+import type { DeliveryPorts } from "../share/index.ts";
+import { ShareDelivery } from "../share/index.ts";
 
 /** Creates the part of share groups that delivers the records of the partitions that this node leads. */
 export function makeShareDelivery(

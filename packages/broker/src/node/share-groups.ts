@@ -1,22 +1,22 @@
 import type { NodeId } from "@chronik/raft-core";
-import { shareGroupOptions } from "../config/share-group-options.ts";
-import type { AddPartitions } from "../coordinator/delivery/ports.ts";
-import type { CoordinatorDirectory } from "../coordinator/runtime/ports.ts";
-import type { ShareOffsetSources } from "../handlers/describe-share-group-offsets.ts";
-import { produceHandler } from "../handlers/produce.ts";
-import type { Services } from "../handlers/services.ts";
-import { topicNamed } from "../metadata/image.ts";
-import { SHARE_STATE_TOPIC } from "../metadata/internal-topics.ts";
+import { shareGroupOptions } from "../config/index.ts";
+import type { CoordinatorDirectory } from "../coordinator/index.ts";
+import type { ShareOffsetSources } from "../groups/index.ts";
+import { SHARE_STATE_TOPIC, topicNamed } from "../metadata/index.ts";
+import type { AddPartitions } from "../partitions/index.ts";
+import { produceHandler } from "../partitions/index.ts";
 import type { Address } from "../ports.ts";
-import { deadLetterSizeLimits } from "../share/dead-letters/dead-letter-appender.ts";
-import { DeadLetterService } from "../share/dead-letters/dead-letter-service.ts";
-import type { ShareDelivery } from "../share/delivery/share-delivery.ts";
-import type { ShareStateStore } from "../share/ports.ts";
-import { PeerStateHandler } from "../share/state/peer-state-requests.ts";
-import { RoutedStateStore } from "../share/state/routed-state-store.ts";
-import { ShareCoordinator } from "../share/state/share-coordinator.ts";
+import type { ShareDelivery, ShareStateStore } from "../share/index.ts";
+import {
+  DeadLetterService,
+  deadLetterSizeLimits,
+  PeerStateHandler,
+  RoutedStateStore,
+  ShareCoordinator,
+} from "../share/index.ts";
 import { endOffsetsReader } from "./end-offsets.ts";
 import { internalTopicLog } from "./internal-topic-log.ts";
+import type { NodeServices } from "./services.ts";
 import { makeShareDelivery } from "./share-delivery.ts";
 
 /** The parts of share groups on one node; see `share/ports.ts`. */
@@ -44,7 +44,7 @@ const NO_TRANSACTIONS: AddPartitions = {
   },
 };
 
-export function makeShareGroups(services: Services, parts: ShareGroupsParts): ShareGroups {
+export function makeShareGroups(services: NodeServices, parts: ShareGroupsParts): ShareGroups {
   const { directory, addressOf } = parts;
   const { syncMetadata } = services;
   const { options, ports, image } = services;
@@ -77,7 +77,7 @@ export function makeShareGroups(services: Services, parts: ShareGroupsParts): Sh
   };
 }
 
-function makeCoordinator(services: Services, directory: CoordinatorDirectory): ShareCoordinator {
+function makeCoordinator(services: NodeServices, directory: CoordinatorDirectory): ShareCoordinator {
   const { options, ports, image } = services;
   const { clock, timers, logger } = ports;
   const log = internalTopicLog(services, SHARE_STATE_TOPIC);

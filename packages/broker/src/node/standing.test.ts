@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { registerNode, TestCluster } from "../metadata/testing/cluster.ts";
-import type { StorageFinding } from "../scrubber/findings.ts";
+import type { StorageFinding } from "../partitions/scrubber/findings.ts";
 import { nodeStanding } from "./standing.ts";
 
 function clusterOf(options: { nodes: number; minInsyncReplicas: number }): TestCluster {

@@ -1,7 +1,6 @@
 import type { NodeId } from "@chronik/raft-core";
-import { leastInSync } from "../metadata/apply/eligible-replicas.ts";
-import { type MetadataImage, NO_LEADER, type PartitionImage } from "../metadata/image.ts";
-import type { StorageFinding } from "../scrubber/findings.ts";
+import { leastInSync, type MetadataImage, NO_LEADER, type PartitionImage } from "../metadata/index.ts";
+import type { StorageFinding } from "../partitions/index.ts";
 
 /** Whether a node is in sync and can safely be stopped, for rolling restarts. */
 export interface NodeStanding {

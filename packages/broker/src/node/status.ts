@@ -1,7 +1,7 @@
 import type { NodeId, Status } from "@chronik/raft-core";
-import type { MetadataImage } from "../metadata/image.ts";
-import { NO_NODE } from "../metadata/raft-id.ts";
-import type { ReplicaManager } from "../partition/replica-manager.ts";
+import type { MetadataImage } from "../metadata/index.ts";
+import { NO_NODE } from "../metadata/index.ts";
+import type { ReplicaManager } from "../partitions/index.ts";
 
 /** A plain-data snapshot of a node's state, for operators and monitoring. */
 export interface NodeStatus {

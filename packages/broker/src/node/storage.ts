@@ -9,11 +9,10 @@ import {
   type WalOptions,
 } from "@chronik/wal";
 import { type DurableRaftLog, RaftLogError } from "@chronik/wal/raft";
-import { hasForgotten, NodeMemory } from "../cluster/raft/node-memory.ts";
-import { openRaftLog } from "../cluster/raft/raft-log.ts";
-import type { BrokerOptions } from "../config/broker-options.ts";
+import type { BrokerOptions } from "../config/index.ts";
+import { hasForgotten, NodeMemory, openRaftLog } from "../controller/index.ts";
 import { ForgottenError } from "../errors.ts";
-import { kafkaBatchFraming } from "../partition/batch-framing.ts";
+import { kafkaBatchFraming } from "../partitions/index.ts";
 import type { BrokerPorts } from "../ports.ts";
 import { DirectoryFormat } from "./directory-format.ts";
 

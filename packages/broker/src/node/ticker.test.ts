@@ -1,8 +1,8 @@
 import type { Configuration } from "@chronik/raft-core";
 import { expect, it } from "vitest";
-import { CONTROLLER_DEFAULTS, Controller } from "../cluster/controller/controller.ts";
-import { FakeLogger, FakeMetadata } from "../cluster/controller/testing/fake-metadata.ts";
-import { TICK_MS } from "../cluster/raft/raft-ticker.ts";
+import { CONTROLLER_DEFAULTS, Controller } from "../controller/duties/controller.ts";
+import { FakeLogger, FakeMetadata } from "../controller/duties/testing/fake-metadata.ts";
+import { TICK_MS } from "../controller/raft/raft-ticker.ts";
 import { VirtualTime } from "../metadata/testing/virtual-time.ts";
 import { nodeTicker } from "./ticker.ts";
 

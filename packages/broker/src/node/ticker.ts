@@ -1,9 +1,8 @@
 import { type BasicStatus, membersOf, type NodeId } from "@chronik/raft-core";
-import type { Controller } from "../cluster/controller/controller.ts";
-import type { Quorum } from "../cluster/quorum/quorum.ts";
-import { RaftTicker } from "../cluster/raft/raft-ticker.ts";
-import { isOnlyNode } from "../metadata/image.ts";
-import type { Metadata } from "../metadata/ports.ts";
+import type { Controller, Quorum } from "../controller/index.ts";
+import { RaftTicker } from "../controller/index.ts";
+import type { Metadata } from "../metadata/index.ts";
+import { isOnlyNode } from "../metadata/index.ts";
 import type { Clock, Timers } from "../ports.ts";
 
 export interface NodeTickerOptions {

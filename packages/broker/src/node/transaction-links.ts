@@ -1,18 +1,21 @@
 import type { NodeId } from "@chronik/raft-core";
-import { TransactionPartitions } from "../coordinator/delivery/add-partitions.ts";
-import { KnownPartitions } from "../coordinator/delivery/known-partitions.ts";
-import { LedPartitions, type LedPartitionsOptions } from "../coordinator/delivery/led-partitions.ts";
-import { MarkerDelivery } from "../coordinator/delivery/marker-delivery.ts";
-import { MarkerReceiver } from "../coordinator/delivery/marker-receiver.ts";
-import { MarkerRecovery } from "../coordinator/delivery/marker-recovery.ts";
-import { OutcomeLookup } from "../coordinator/delivery/outcome-lookup.ts";
-import type { PeerRequestPorts } from "../coordinator/delivery/peer-request-batcher.ts";
-import { PeerTransactionHandler } from "../coordinator/delivery/peer-transaction-handler.ts";
-import type { AddPartitions, TransactionOutcomes } from "../coordinator/delivery/ports.ts";
-import type { Services } from "../handlers/services.ts";
-import { LEVELS } from "../metadata/feature-level.ts";
-import { readLostMarkers } from "../partition/lost-markers.ts";
+import { LEVELS } from "../metadata/index.ts";
+import type { AddPartitions } from "../partitions/index.ts";
+import { readLostMarkers } from "../partitions/index.ts";
 import type { Address } from "../ports.ts";
+import type { PeerRequestPorts, TransactionOutcomes } from "../transactions/index.ts";
+import {
+  KnownPartitions,
+  LedPartitions,
+  type LedPartitionsOptions,
+  MarkerDelivery,
+  MarkerReceiver,
+  MarkerRecovery,
+  OutcomeLookup,
+  PeerTransactionHandler,
+  TransactionPartitions,
+} from "../transactions/index.ts";
+import type { NodeServices } from "./services.ts";
 
 /** Connects transaction coordinators with the partitions that they write to, on this node and others. */
 export interface TransactionLinks {
@@ -32,7 +35,7 @@ export interface LinkedCoordinators {
 }
 
 export function linkTransactions(
-  { options, ports, image, replicas }: Pick<Services, "options" | "ports" | "image" | "replicas">,
+  { options, ports, image, replicas }: Pick<NodeServices, "options" | "ports" | "image" | "replicas">,
   addressOf: (node: NodeId) => Address | undefined,
   linked: () => LinkedCoordinators,
 ): TransactionLinks {

@@ -1,18 +1,16 @@
-import { skippingClock } from "../cluster/time/client-time.ts";
-import type { RetentionTime } from "../cluster/time/retention-time.ts";
-import type { CoordinatorDirectory } from "../coordinator/runtime/ports.ts";
-import type { MarkerDelivery } from "../coordinator/transactions/ports.ts";
-import { TransactionCoordinator } from "../coordinator/transactions/transaction-coordinator.ts";
-import type { Services } from "../handlers/services.ts";
-import { topicNamed } from "../metadata/image.ts";
-import { TRANSACTIONS_TOPIC } from "../metadata/internal-topics.ts";
-import { TRANSACTION_VERSION } from "../metadata/kafka-features.ts";
+import type { RetentionTime } from "../controller/index.ts";
+import { skippingClock } from "../controller/index.ts";
+import type { CoordinatorDirectory } from "../coordinator/index.ts";
+import { TRANSACTION_VERSION, TRANSACTIONS_TOPIC, topicNamed } from "../metadata/index.ts";
 import type { ClientTime } from "../ports.ts";
+import type { MarkerDelivery } from "../transactions/index.ts";
+import { TransactionCoordinator } from "../transactions/index.ts";
 import { internalTopicLog } from "./internal-topic-log.ts";
+import type { NodeServices } from "./services.ts";
 
 /** Creates the transaction coordinator, which stores its state in the local partitions of `__transaction_state`. */
 export function makeTransactions(
-  services: Services,
+  services: NodeServices,
   parts: {
     readonly directories: { readonly groups: CoordinatorDirectory; readonly transactions: CoordinatorDirectory };
     readonly retentionTime: RetentionTime;

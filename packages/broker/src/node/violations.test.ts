@@ -1,10 +1,10 @@
 import { createTopics, findCoordinator, initProducerId, produce } from "@chronik/kafka-protocol";
 import { assert, InvariantError, onViolation } from "@chronik/wal/internal";
 import { afterEach, describe, expect, it, vi } from "vitest";
-import { TransactionState } from "../coordinator/transactions/transaction-state.ts";
 import { inspectNode, type NodeAssembly } from "../testing/index.ts";
 import { produceBody, SimClient } from "../testing/sim-client.ts";
 import { SimNode } from "../testing/sim-node.ts";
+import { TransactionState } from "../transactions/coordinator/transaction-state.ts";
 
 interface Rig {
   readonly sim: SimNode;

@@ -1,6 +1,6 @@
 import { createServer, type Server, type Socket } from "node:net";
-import { LimitedLog } from "../metadata/limited-log.ts";
-import type { BrokerNode } from "../node/broker-node.ts";
+import { LimitedLog } from "../metadata/index.ts";
+import type { BrokerNode } from "../node/index.ts";
 import type { BrokerPorts } from "../ports.ts";
 import { SocketConnection } from "./socket-connection.ts";
 

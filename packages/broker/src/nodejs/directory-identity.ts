@@ -2,7 +2,7 @@ import { existsSync, fsyncSync, openSync, readdirSync, readFileSync, writeSync }
 import { join } from "node:path";
 import { closeFile, nodeDisk } from "@chronik/wal/node";
 import { BrokerError } from "../errors.ts";
-import { FORMAT_VERSIONS } from "../node/directory-format.ts";
+import { FORMAT_VERSIONS } from "../node/index.ts";
 import { drawKafkaUuid } from "./node-random.ts";
 
 /** The identity of a data directory. This is Kafka's `meta.properties` with additional Chronik entries. */

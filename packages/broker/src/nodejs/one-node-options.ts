@@ -1,7 +1,5 @@
-import type { BrokerOptions } from "../config/broker-options.ts";
-import type { NodeConfigMap } from "../config/describe-configs.ts";
-import { STANDARD_TOPIC_CONFIG } from "../config/effective-topic-config.ts";
-import { NODE_CONFIGS, type NodeConfigName, type NodeConfigValues } from "../config/node-configs.ts";
+import type { BrokerOptions, NodeConfigMap } from "../config/index.ts";
+import { NODE_CONFIGS, type NodeConfigName, type NodeConfigValues, STANDARD_TOPIC_CONFIG } from "../config/index.ts";
 import { type DeprecatedOneNodeOptions, dataDirOf } from "../deprecated-options.ts";
 
 /** The required options of a single node. All others have defaults. */

@@ -1,5 +1,5 @@
 import type { Socket } from "node:net";
-import type { LimitedLog } from "../metadata/limited-log.ts";
+import type { LimitedLog } from "../metadata/index.ts";
 import type { ClientConnection, ClientSession, Logger, SaslProvider } from "../ports.ts";
 
 /** How long a client has to read its last responses and disconnect after the broker starts closing the connection. */

@@ -1,10 +1,10 @@
 import { resolve } from "node:path";
 import { createDurableDirectory, SocketLock } from "@chronik/wal/node";
-import type { BrokerOptions } from "../config/broker-options.ts";
+import type { BrokerOptions } from "../config/index.ts";
 import { type DeprecatedStartBrokerOptions, dataDirOf } from "../deprecated-options.ts";
 import { BrokerError } from "../errors.ts";
-import type { Endpoint } from "../metadata/image.ts";
-import { BrokerNode } from "../node/broker-node.ts";
+import type { Endpoint } from "../metadata/index.ts";
+import { BrokerNode } from "../node/index.ts";
 import type { BrokerPorts } from "../ports.ts";
 import { ClientServer } from "./client-server.ts";
 import { claimDirectory } from "./directory-identity.ts";

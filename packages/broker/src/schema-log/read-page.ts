@@ -7,7 +7,7 @@ import {
   readBatches,
 } from "@chronik/kafka-protocol";
 import type { ReadRange } from "@chronik/wal";
-import type { Partition } from "../partition/partition.ts";
+import type { Partition } from "../partitions/index.ts";
 import { BATCH_BYTES_MAX } from "./schemas-topic.ts";
 import type { SchemaLogPage } from "./types.ts";
 

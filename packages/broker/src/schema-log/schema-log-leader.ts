@@ -11,9 +11,9 @@
  */
 import { encodeBatch, errorCodes, errorInfo, ProtocolError } from "@chronik/kafka-protocol";
 import type { LoadedPart } from "@chronik/wal";
-import { SCHEMAS_TOPIC } from "../metadata/internal-topics.ts";
-import type { Partition } from "../partition/partition.ts";
-import { checkProducedBatch } from "../partition/produced-batch.ts";
+import { SCHEMAS_TOPIC } from "../metadata/index.ts";
+import type { Partition } from "../partitions/index.ts";
+import { checkProducedBatch } from "../partitions/index.ts";
 import type { BrokerPorts } from "../ports.ts";
 import { type LeaderRequest, type LeaderResponse, STATUS, statusResponse } from "./messages.ts";
 import { PAGE_BYTES, readPage } from "./read-page.ts";

@@ -8,13 +8,9 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
 import type { TimerHandle } from "@chronik/wal";
-import { decoded } from "../cluster/quorum/decoded.ts";
-import { KINDS } from "../cluster/quorum/peer-requests.ts";
-import { sendTransfer, TransferReceiver } from "../cluster/quorum/peer-transfers.ts";
-import type { Services } from "../handlers/services.ts";
-import { LEVELS } from "../metadata/feature-level.ts";
-import { NO_LEADER, type TopicImage, topicNamed } from "../metadata/image.ts";
-import { SCHEMAS_TOPIC } from "../metadata/internal-topics.ts";
+import { decoded, KINDS, sendTransfer, TransferReceiver } from "../controller/index.ts";
+import { LEVELS, NO_LEADER, SCHEMAS_TOPIC, type TopicImage, topicNamed } from "../metadata/index.ts";
+import type { PartitionServices } from "../partitions/index.ts";
 import type { Address } from "../ports.ts";
 import { type LeaderRequest, type LeaderResponse, requestCodec, responseCodec, STATUS, VERSION } from "./messages.ts";
 import { SchemaLogLeader } from "./schema-log-leader.ts";
@@ -37,7 +33,7 @@ const BACKOFF_MS_MAX = 200;
 const NO_LOG = "";
 
 export interface SchemaLogServiceOptions
-  extends Pick<Services, "options" | "ports" | "replicas" | "topics" | "image" | "propose"> {
+  extends Pick<PartitionServices, "options" | "ports" | "replicas" | "topics" | "image" | "propose"> {
   readonly addressOf: (node: NodeId) => Address | undefined;
   /** Calls back asynchronously: with true once `image` has every change that was committed before the call. */
   readonly syncMetadata: (done: (isCurrent: boolean) => void) => void;

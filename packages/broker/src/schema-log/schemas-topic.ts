@@ -1,9 +1,8 @@
 /** The topic in which the schema registry stores its state. */
-import { DELETION_PROTECTION } from "../config/topic-configs.ts";
-import type { TopicImage } from "../metadata/image.ts";
-import { SCHEMAS_TOPIC } from "../metadata/internal-topics.ts";
-import type { TopicRequest } from "../metadata/topic-creator.ts";
-import type { PartitionConfig } from "../partition/partition-host.ts";
+import { DELETION_PROTECTION } from "../config/index.ts";
+import type { TopicImage, TopicRequest } from "../metadata/index.ts";
+import { SCHEMAS_TOPIC } from "../metadata/index.ts";
+import type { PartitionConfig } from "../partitions/index.ts";
 
 const MIB = 1024 * 1024;
 

@@ -1,7 +1,7 @@
 /**
  * The interfaces between the parts of share groups (KIP-932), which usually run on different nodes:
  *
- * - The group coordinator keeps the members and assigns partitions (`coordinator/groups/share/`).
+ * - The group coordinator keeps the members and assigns partitions (`groups/share/`).
  * - A partition's leader delivers its records and tracks their state (`share/delivery/`).
  * - The share coordinator stores that state in `__share_group_state` (`share/state/`).
  * - The leader of a dead-letter topic's partition stores the records that failed (`share/dead-letters/`).

@@ -2,4 +2,4 @@
 
 export {
   /** @deprecated Use `INITIAL_VOTERS_WAIT_MS`. */ INITIAL_VOTERS_WAIT_MS as FOUNDERS_WAIT_MS,
-} from "../cluster/quorum/cluster-bootstrap.ts";
+} from "../controller/quorum/cluster-bootstrap.ts";

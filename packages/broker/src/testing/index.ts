@@ -1,11 +1,11 @@
 import type { NodeAssembly } from "../node/assembly.ts";
 import { assemblyOf, type BrokerNode } from "../node/broker-node.ts";
 
-export { INITIAL_VOTERS_WAIT_MS } from "../cluster/quorum/cluster-bootstrap.ts";
+export { INITIAL_VOTERS_WAIT_MS } from "../controller/quorum/cluster-bootstrap.ts";
 export type { MetadataCommand } from "../metadata/command.ts";
 export type { MetadataImage, PartitionImage, TopicImage } from "../metadata/image.ts";
 export type { StorageTuning } from "../node/storage.ts";
-export type { Partition } from "../partition/partition.ts";
+export type { Partition } from "../partitions/replica/partition.ts";
 export { type MemoryBatch, type MemoryLogKey, MemoryPartitionLog } from "./memory-partition-log.ts";
 export { readMetrics } from "./read-metrics.ts";
 export * from "./replicas.ts";

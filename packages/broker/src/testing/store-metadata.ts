@@ -1,5 +1,5 @@
 import type { Defer, Disk, Timers } from "@chronik/wal";
-import { openRaftLog } from "../cluster/raft/raft-log.ts";
+import { openRaftLog } from "../controller/raft/raft-log.ts";
 import { dataDirOf, type WithDataDir } from "../deprecated-options.ts";
 import type { MetadataCommand } from "../metadata/command.ts";
 import { encodeProposal } from "../metadata/proposal-codec.ts";

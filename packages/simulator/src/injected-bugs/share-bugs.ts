@@ -58,7 +58,7 @@ const BUGS: readonly Omit<InjectedBug, "package">[] = [
   },
   {
     name: "a topic that was created again counts as initialized",
-    file: "coordinator/groups/share/partition-states.ts",
+    file: "groups/share/partition-states.ts",
     find: "const topicId = topics.idOf(topic);",
     replace: "const topicId = [...this.names].find(([, name]) => name === topic)?.[0] ?? topics.idOf(topic);",
     also: [
@@ -118,7 +118,7 @@ const BUGS: readonly Omit<InjectedBug, "package">[] = [
   },
   {
     name: "a deposed leader delivers records",
-    file: "handlers/share-delivery/pending-share-fetch.ts",
+    file: "share/handlers/pending-share-fetch.ts",
     find: "if (!this.#hasPassedBarrier) return",
     replace: "if (this.#deadlineMs < 0) return",
     test: {

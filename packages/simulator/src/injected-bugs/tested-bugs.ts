@@ -71,7 +71,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
     find: "    this.#fetch.refresh(this.#parts);\n",
     replace: "",
     test: {
-      file: "packages/broker/src/handlers/fetch.test.ts",
+      file: "packages/broker/src/partitions/fetch/fetch.test.ts",
       name: "reflects partition changes during the read, even for a partition that was already read",
     },
   },
@@ -122,7 +122,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
     find: "    if (known !== undefined && this.#offers.isOvertaken(known, image)) this.#overtaken(known, image);\n",
     replace: "",
     test: {
-      file: "packages/broker/src/partition/replica-offers.test.ts",
+      file: "packages/broker/src/partitions/replica/replica-offers.test.ts",
       name: "a replica with a longer log is recreated under the new leader, and logs the loss",
     },
   },
@@ -132,7 +132,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
     find: "    if (!isSequenceAfter(baseSequence, rejected.baseSequence)) return",
     replace: "    if (!isSequenceAfter(baseSequence, baseSequence)) return",
     test: {
-      file: "packages/broker/src/partition/unknown-producers.test.ts",
+      file: "packages/broker/src/partitions/replica/unknown-producers.test.ts",
       name: "never overtake a batch that the leader has rejected",
     },
   },
@@ -142,7 +142,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
     find: "    if (replica.logEndOffset === 0) {",
     replace: "    if (replica.logEndOffset < 0) {",
     test: {
-      file: "packages/broker/src/partition/unknown-producers.test.ts",
+      file: "packages/broker/src/partitions/replica/unknown-producers.test.ts",
       name: "start an empty log with sequence 0",
     },
   },
@@ -152,7 +152,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
     find: "    return isRetry ? {",
     replace: "    return isRetry || rejected === undefined ? {",
     test: {
-      file: "packages/broker/src/handlers/produce.test.ts",
+      file: "packages/broker/src/partitions/produce/produce.test.ts",
       name: "can retry it, because the next in-flight batch was not accepted in its place",
     },
   },
@@ -192,7 +192,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
     find: "          return partition.isr.length === partition.image.replicas.length;",
     replace: "          return partition.image.replicas.length > 0;",
     test: {
-      file: "packages/broker/src/compaction/log-cleaner.test.ts",
+      file: "packages/broker/src/partitions/compaction/log-cleaner.test.ts",
       name: "stops removing tombstones mid-pass once a replica may be missing them",
     },
   },
@@ -222,7 +222,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
     find: "    if (atEnd) this.#awaitCommit();",
     replace: '    if (atEnd) this.#finish({ kind: "loaded", state: this.#state });',
     test: {
-      file: "packages/broker/src/coordinator/groups/group-coordinator.test.ts",
+      file: "packages/broker/src/groups/group-coordinator.test.ts",
       name: "waits until the loaded records are committed",
     },
   },
@@ -242,7 +242,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
     find: "    const leads = image.leader === this.#host.self && this.#fault === null;",
     replace: "    const leads = image.leader === this.#host.self;",
     test: {
-      file: "packages/broker/src/partition/partition.test.ts",
+      file: "packages/broker/src/partitions/replica/partition.test.ts",
       name: "never acknowledges a failed write, and goes offline",
     },
   },
@@ -252,7 +252,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
     find: "    if (leader === NO_LEADER) this.#logOffline(failed, isr.includes(this.#init.self));",
     replace: "    if (isr.includes(this.#init.self)) this.#drop(partition, 0);",
     test: {
-      file: "packages/broker/src/partition/failed-replicas.test.ts",
+      file: "packages/broker/src/partitions/replica/failed-replicas.test.ts",
       name: "does not report failures that the registration listed, and logs a failed sole replica once",
     },
   },
@@ -303,7 +303,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
     replace: "  if (isEnding(current)) return decideFence(request.transactionVersion, situation);",
     also: [{ find: '  if (current?.status !== "Ongoing") return', replace: "  if (current === undefined) return" }],
     test: {
-      file: "packages/broker/src/coordinator/transactions/transitions.test.ts",
+      file: "packages/broker/src/transactions/coordinator/transitions.test.ts",
       name: "is not fenced once its transaction has ended",
     },
   },
@@ -387,7 +387,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
       "    const changes = pending.map((each) => ({ ...each.request, isr: isr(each.request) }));",
     ].join("\n"),
     test: {
-      file: "packages/broker/src/partition/isr-proposals.test.ts",
+      file: "packages/broker/src/partitions/replica/isr-proposals.test.ts",
       name: "uses the node epochs at which the members were found in sync (KIP-903)",
     },
   },
@@ -407,7 +407,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
     find: "    return isKnown ? this.subscribedTopics : undefined;",
     replace: "    return isKnown ? this.subscribedTopics : new Set();",
     test: {
-      file: "packages/broker/src/coordinator/groups/offset-retention.test.ts",
+      file: "packages/broker/src/groups/offset-retention.test.ts",
       name: "skips a group that is rebalancing or has pending members",
     },
   },
@@ -419,7 +419,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
       "      const later = this.#log.verification(this.#at, producer);\n" +
       "      if (error === errorCodes.NONE) this.#commitVerified(request, { ...producer, verification: later }, respond);",
     test: {
-      file: "packages/broker/src/coordinator/groups/transactional-commits.test.ts",
+      file: "packages/broker/src/groups/transactional-commits.test.ts",
       name: "may confirm too late: a write after the marker would hang (KAFKA-14402)",
     },
   },
@@ -429,7 +429,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
     find: "      if (other.position < position) other.value = null;",
     replace: "",
     test: {
-      file: "packages/broker/src/coordinator/groups/transactional-commits.test.ts",
+      file: "packages/broker/src/groups/transactional-commits.test.ts",
       name: "is superseded by a later plain commit, which compaction would also keep",
     },
   },
@@ -439,7 +439,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
     find: "this.shard(partitionOfKey(key, partitionCount))",
     replace: "this.shard([...this.#slots.keys()][0] ?? 0)",
     test: {
-      file: "packages/broker/src/coordinator/groups/group-coordinator.test.ts",
+      file: "packages/broker/src/groups/group-coordinator.test.ts",
       name: "for each group separately",
     },
   },
@@ -449,7 +449,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
     find: "  const isKnown = directory === undefined || directory === identity.directoryId;",
     replace: "  const isKnown = directory === undefined || directory !== null;",
     test: {
-      file: "packages/broker/src/cluster/quorum/directory-of.test.ts",
+      file: "packages/broker/src/controller/quorum/directory-of.test.ts",
       name: "trusts an initial voter only with its registered directory",
     },
   },
@@ -469,7 +469,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
     find: "  return connectionIncarnation(known.incarnation) !== identity.incarnation;",
     replace: "  return connectionIncarnation(known.incarnation) === null;",
     test: {
-      file: "packages/broker/src/cluster/quorum/directory-of.test.ts",
+      file: "packages/broker/src/controller/quorum/directory-of.test.ts",
       name: "detects a directory that was not opened more often than the registered one",
     },
   },
@@ -479,7 +479,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
     find: "      if (this.#options.hasVote()) return this.#recheckLater();\n",
     replace: "",
     test: {
-      file: "packages/broker/src/cluster/controller/registration.test.ts",
+      file: "packages/broker/src/controller/duties/registration.test.ts",
       name: "stops when its vote is not needed any more, and proposes nothing",
     },
   },
@@ -509,7 +509,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
     find: "        get tombstonesMayGo() {\n          return partition.isr.length === partition.image.replicas.length;\n        },",
     replace: "        tombstonesMayGo: partition.isr.length === partition.image.replicas.length,",
     test: {
-      file: "packages/broker/src/compaction/log-cleaner.test.ts",
+      file: "packages/broker/src/partitions/compaction/log-cleaner.test.ts",
       name: "stops removing tombstones mid-pass once a replica may be missing them",
     },
   },
@@ -519,7 +519,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
     find: "image.elr?.includes(node) === true || ",
     replace: "",
     test: {
-      file: "packages/broker/src/partition/log-start.test.ts",
+      file: "packages/broker/src/partitions/replica/log-start.test.ts",
       name: "waits for an offline ELR member, which would bring the records back as leader",
     },
   },
@@ -549,7 +549,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
     find: "    if (leadMs <= this.#leadMs + STEP_MS_MAX) return true;",
     replace: "    if (leadMs <= this.#leadMs + STEP_MS_MAX * 1e9) return true;",
     test: {
-      file: "packages/broker/src/cluster/time/retention-time.test.ts",
+      file: "packages/broker/src/controller/time/retention-time.test.ts",
       name: "ignores a forward jump that is reverted",
     },
   },
@@ -580,7 +580,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
     find: "  return producerEpoch >= EPOCH_MAX - 1;",
     replace: "  return producerEpoch > EPOCH_MAX;",
     test: {
-      file: "packages/broker/src/coordinator/transactions/transitions.test.ts",
+      file: "packages/broker/src/transactions/coordinator/transitions.test.ts",
       name: "switches to a new producer id when the epochs are exhausted (KAFKA-18660)",
     },
   },
@@ -592,7 +592,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
       "    const raised = { ...current, producerEpoch: current.producerEpoch + 1 };\n" +
       '    return prepare({ result: "abort", transactionVersion }, situation, raised);',
     test: {
-      file: "packages/broker/src/coordinator/transactions/transitions.test.ts",
+      file: "packages/broker/src/transactions/coordinator/transitions.test.ts",
       name: "learns that its transaction was aborted, and gets the next epoch",
     },
   },
@@ -602,7 +602,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
     find: "      if (error !== errorCodes.NONE) this.#failed.add(id);\n      done(error);",
     replace: "      done(error);",
     test: {
-      file: "packages/broker/src/coordinator/transactions/transaction-coordinator.test.ts",
+      file: "packages/broker/src/transactions/coordinator/transaction-coordinator.test.ts",
       name: "blocks changes to the id until its outcome is known",
     },
   },
@@ -612,7 +612,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
     find: "    for (const id of state.transactions.keys()) this.#changed(id);\n",
     replace: "",
     test: {
-      file: "packages/broker/src/coordinator/transactions/transaction-coordinator.test.ts",
+      file: "packages/broker/src/transactions/coordinator/transaction-coordinator.test.ts",
       name: "a rejected marker leaves the transaction to the next coordinator",
     },
   },
@@ -622,7 +622,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
     find: "    if (!isOver && this.#ending.has(transactionalId)) return;\n",
     replace: "",
     test: {
-      file: "packages/broker/src/coordinator/transactions/transaction-coordinator.test.ts",
+      file: "packages/broker/src/transactions/coordinator/transaction-coordinator.test.ts",
       name: "rejecting a producer while its transaction ends sends no duplicate markers",
     },
   },
@@ -632,7 +632,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
     find: "  const isSure = isCommitted && request.transactionVersion >= EPOCH_PER_TRANSACTION;",
     replace: "  const isSure = isCommitted && request.producerId >= 0;",
     test: {
-      file: "packages/broker/src/coordinator/transactions/transitions.test.ts",
+      file: "packages/broker/src/transactions/coordinator/transitions.test.ts",
       name: "writes nothing for known partitions if the epoch identifies the transaction",
     },
   },
@@ -642,7 +642,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
     find: "isCommittedOnly ? this.lastStableOffset : highWatermark",
     replace: "highWatermark",
     test: {
-      file: "packages/broker/src/handlers/read-committed.test.ts",
+      file: "packages/broker/src/partitions/fetch/read-committed.test.ts",
       name: "gets the records below the last stable offset, and their aborted transactions",
     },
   },
@@ -652,7 +652,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
     find: "    if (!isOfNext) this.#pending.delete(",
     replace: "    if (!isOfNext && producerEpoch < 0) this.#pending.delete(",
     test: {
-      file: "packages/broker/src/partition/partition-transactions.test.ts",
+      file: "packages/broker/src/partitions/replica/partition-transactions.test.ts",
       name: "is rejected if a marker of its producer arrived after the verification (KAFKA-14402)",
     },
   },
@@ -662,7 +662,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
     find: "    return number < known;",
     replace: "    return number < 0;",
     test: {
-      file: "packages/broker/src/coordinator/delivery/marker-delivery.test.ts",
+      file: "packages/broker/src/transactions/delivery/marker-delivery.test.ts",
       name: "does not write a delayed marker that arrives after its retry",
     },
   },
@@ -672,7 +672,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
     find: "if (!isKnown.includes(false))",
     replace: "if (isKnown.length > 0)",
     test: {
-      file: "packages/broker/src/coordinator/delivery/add-partitions.test.ts",
+      file: "packages/broker/src/transactions/delivery/add-partitions.test.ts",
       name: "a coordinator does not add an unknown topic, which it would later treat as deleted",
     },
   },
@@ -682,7 +682,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
     find: "isOfEpoch && hasOwnEpoch && !isRepeated",
     replace: "isOfEpoch && (hasOwnEpoch || !isRepeated)",
     test: {
-      file: "packages/broker/src/partition/partition-transactions.test.ts",
+      file: "packages/broker/src/partitions/replica/partition-transactions.test.ts",
       name: "may be repeated harmlessly after a coordinator failover (KAFKA-19999)",
     },
   },
@@ -692,7 +692,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
     find: "Math.min(partition.lastStableOffset, replaceableEndOffset)",
     replace: "Math.min(partition.highWatermark, replaceableEndOffset)",
     test: {
-      file: "packages/broker/src/compaction/log-cleaner.test.ts",
+      file: "packages/broker/src/partitions/compaction/log-cleaner.test.ts",
       name: "stops at the last stable offset, since open transactions may still abort",
     },
   },
@@ -702,7 +702,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
     find: "    this.#records.store((isStored) => respond(isStored ? response : failedHeartbeat(NOT_AVAILABLE)));",
     replace: "    this.#records.store(() => {});\n    respond(response);",
     test: {
-      file: "packages/broker/src/coordinator/groups/consumer-group.sim.test.ts",
+      file: "packages/broker/src/groups/consumer-group.sim.test.ts",
       name: "consumer protocol groups keep their invariants",
     },
   },
@@ -713,7 +713,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
     replace:
       "    stored.members.set(memberId, { metadata, target, assignment: { ...assignment, assigned: new Map() } });",
     test: {
-      file: "packages/broker/src/coordinator/groups/mixed-group.sim.test.ts",
+      file: "packages/broker/src/groups/mixed-group.sim.test.ts",
       name: "groups keep their invariants while their members switch protocols",
     },
   },
@@ -723,7 +723,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
     find: '    this.#reconcile(member, sender.kind === "member" ? owned : new Map());',
     replace: "    this.#reconcile(member, new Map());",
     test: {
-      file: "packages/broker/src/coordinator/groups/mixed-group.sim.test.ts",
+      file: "packages/broker/src/groups/mixed-group.sim.test.ts",
       name: "groups keep their invariants while their members switch protocols",
     },
   },
@@ -733,7 +733,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
     find: "      this.#completeFrom = Number.POSITIVE_INFINITY;",
     replace: "",
     test: {
-      file: "packages/broker/src/coordinator/groups/consumer-group.sim.test.ts",
+      file: "packages/broker/src/groups/consumer-group.sim.test.ts",
       name: "consumer protocol groups keep their invariants",
     },
   },

@@ -1,5 +1,5 @@
 import type { AnyApi, RequestInputOf, RequestOf, ResponseOf } from "@chronik/kafka-protocol";
-import type { Handler } from "../../handlers/handler.ts";
+import type { Handler } from "../../requests/dispatch/handler.ts";
 import { type Box, box } from "./box.ts";
 
 /** Calls a handler, passing the request and the response through their codecs at one version. */

@@ -1,7 +1,6 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
-import { AGREED_CONFIGS } from "../../config/agreed-configs.ts";
-import { TOPIC_CONFIGS } from "../../config/topic-configs.ts";
+import { AGREED_CONFIGS, TOPIC_CONFIGS } from "../../config/index.ts";
 import type { AlterNodeConfigs } from "../command.ts";
 import { ALL_NODES, type MetadataImage } from "../image.ts";
 import { changeConfig, isSameConfigs } from "./change-config.ts";

@@ -1,6 +1,5 @@
 import { errorCodes } from "@chronik/kafka-protocol";
-import { ownTopicConfig } from "../../config/effective-topic-config.ts";
-import { DELETION_PROTECTION } from "../../config/topic-configs.ts";
+import { DELETION_PROTECTION, ownTopicConfig } from "../../config/index.ts";
 import { ACKNOWLEDGED_EARLY, keepFlushMessages, rememberEarlyAcks } from "../acknowledged-early.ts";
 import type { AlterTopicConfigs } from "../command.ts";
 import { checkRetention, isEnforcedByLog, retentionToPin } from "../deletion-protection.ts";

@@ -1,4 +1,4 @@
-import { splitList } from "../../config/config-definition.ts";
+import { splitList } from "../../config/index.ts";
 import type { ConfigChange } from "../command.ts";
 
 /**

@@ -3,7 +3,7 @@
  * `unclean.leader.election.enable`. If a topic does not set them, the cluster-wide value applies. They cannot be set
  * per node.
  */
-import { AGREED_CONFIGS } from "../../config/agreed-configs.ts";
+import { AGREED_CONFIGS } from "../../config/index.ts";
 import { ALL_NODES, type MetadataImage, type TopicImage } from "../image.ts";
 import type { ElectionContext } from "./eligible-replicas.ts";
 

@@ -10,7 +10,7 @@
  * default in the leader's registration, which is fixed until it registers again.
  */
 import type { NodeId } from "@chronik/raft-core";
-import { ownTopicConfig } from "../../config/effective-topic-config.ts";
+import { ownTopicConfig } from "../../config/index.ts";
 import { type MetadataImage, NO_LEADER, type PartitionImage, type TopicImage } from "../image.ts";
 
 /** The state outside a partition on which its elections and ELR depend. */

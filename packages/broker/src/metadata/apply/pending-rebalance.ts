@@ -1,5 +1,5 @@
 /**
- * Tracks which nodes await an automatic rebalance (`cluster/controller/auto-rebalance.ts`). The state is replicated, so
+ * Tracks which nodes await an automatic rebalance (`controller/duties/auto-rebalance.ts`). The state is replicated, so
  * a new controller continues, and the log orders the controller's steps with an operator's commands.
  *
  * Only a node's first registration counts as joining, so a drained node that restarts is not refilled.

@@ -10,7 +10,7 @@
  * or an empty log if it can read nothing. A failed replica that offers an empty log is never elected.
  */
 import type { NodeId } from "@chronik/raft-core";
-import { ownTopicConfig } from "../../config/effective-topic-config.ts";
+import { ownTopicConfig } from "../../config/index.ts";
 import { LEVELS } from "../feature-level.ts";
 import { NO_LEADER, type PartitionImage, type ReplicaOffer, type TopicImage, type UncleanElections } from "../image.ts";
 import { withLoss } from "../log-losses.ts";

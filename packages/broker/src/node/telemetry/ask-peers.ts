@@ -1,5 +1,5 @@
 import type { NodeId } from "@chronik/raft-core";
-import { decoded } from "../../cluster/quorum/decoded.ts";
+import { decoded } from "../../controller/index.ts";
 import type { OtherNodes } from "./remote-partitions.ts";
 
 export interface MonitoringRequest<Response> {

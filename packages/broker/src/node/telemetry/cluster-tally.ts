@@ -1,4 +1,4 @@
-import { type MetadataImage, NO_LEADER } from "../../metadata/image.ts";
+import { type MetadataImage, NO_LEADER } from "../../metadata/index.ts";
 
 /** Number of partitions counted between yields. */
 const PARTITIONS_PER_PIECE = 1024;

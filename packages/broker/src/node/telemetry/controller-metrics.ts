@@ -1,4 +1,4 @@
-import { counter, gauge, type Metric } from "../../metrics/metric.ts";
+import { counter, gauge, type Metric } from "../../metrics/index.ts";
 import type { ClusterTally } from "./cluster-tally.ts";
 
 const PREFIX = "kafka_controller_kafkacontroller";

@@ -1,10 +1,9 @@
 /** The peer request with which a node collects a share group's delivery counts from the partition leaders. */
 import { array, Codec, int32, int64, string } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
-import { decoded } from "../../cluster/quorum/decoded.ts";
-import { asPeerRequest, KINDS } from "../../cluster/quorum/peer-requests.ts";
-import { LEVELS } from "../../metadata/feature-level.ts";
-import type { ShareDeliveryView } from "../../share/delivery/view.ts";
+import { asPeerRequest, decoded, KINDS } from "../../controller/index.ts";
+import { LEVELS } from "../../metadata/index.ts";
+import type { ShareDeliveryView } from "../../share/index.ts";
 import { askPeers } from "./ask-peers.ts";
 import type { OtherNodes } from "./remote-partitions.ts";
 

@@ -1,10 +1,8 @@
 import { ZERO_UUID } from "@chronik/kafka-protocol";
-import type { GroupCoordinator } from "../../coordinator/groups/group-coordinator.ts";
-import type { CommittedOffset } from "../../coordinator/groups/group-metadata.ts";
-import { rewound } from "../../coordinator/groups/lost-offsets.ts";
-import { memberCountOf } from "../../coordinator/groups/shard-image.ts";
-import { type MetadataImage, type TopicImage, topicNamed } from "../../metadata/image.ts";
-import type { Metric, Sample } from "../../metrics/metric.ts";
+import type { CommittedOffset, GroupCoordinator } from "../../groups/index.ts";
+import { memberCountOf, rewound } from "../../groups/index.ts";
+import { type MetadataImage, type TopicImage, topicNamed } from "../../metadata/index.ts";
+import type { Metric, Sample } from "../../metrics/index.ts";
 import type { LogOffsets } from "./high-watermark-requests.ts";
 
 export interface GroupSource {

@@ -1,6 +1,6 @@
-import { FINDING_KINDS, type FindingKind } from "../../health/finding.ts";
-import type { NodeHealth } from "../../health/node-health.ts";
-import { gauge, type Metric } from "../../metrics/metric.ts";
+import { FINDING_KINDS, type FindingKind } from "../../finding.ts";
+import type { NodeHealth } from "../../health/index.ts";
+import { gauge, type Metric } from "../../metrics/index.ts";
 
 /** The findings of `chronik status` as metrics. */
 export class HealthMetrics {

@@ -1,8 +1,7 @@
 /** The peer request with which monitoring gets the start and end offsets of partitions that another node leads. */
 import { array, Codec, int32, int64, uuid } from "@chronik/kafka-protocol";
 import type { PartitionKey } from "@chronik/wal";
-import { decoded } from "../../cluster/quorum/decoded.ts";
-import { asPeerRequest, KINDS } from "../../cluster/quorum/peer-requests.ts";
+import { asPeerRequest, decoded, KINDS } from "../../controller/index.ts";
 
 /** The range of a partition's readable records. */
 export interface LogOffsets {

@@ -8,7 +8,7 @@ import {
   produce,
 } from "@chronik/kafka-protocol";
 import { expect, it } from "vitest";
-import { SessionClient } from "../../handlers/testing/session-client.ts";
+import { SessionClient } from "../../partitions/fetch/testing/session-client.ts";
 import { readMetrics } from "../../testing/read-metrics.ts";
 import { SimClient } from "../../testing/sim-client.ts";
 import { SimNode } from "../../testing/sim-node.ts";

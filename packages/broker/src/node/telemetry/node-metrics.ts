@@ -1,8 +1,8 @@
 import type { NodeId } from "@chronik/raft-core";
-import type { BrokerOptions } from "../../config/broker-options.ts";
-import { EMPTY_IMAGE } from "../../metadata/image.ts";
-import type { Metric, MetricSource } from "../../metrics/metric.ts";
-import { RequestMeter } from "../../metrics/request-meter.ts";
+import type { BrokerOptions } from "../../config/index.ts";
+import { EMPTY_IMAGE } from "../../metadata/index.ts";
+import type { Metric, MetricSource } from "../../metrics/index.ts";
+import { RequestMeter } from "../../metrics/index.ts";
 import type { BrokerPorts } from "../../ports.ts";
 import type { NodeAssembly } from "../assembly.ts";
 import type { BrokerStats } from "../broker-stats.ts";

@@ -1,6 +1,6 @@
 import type { Status } from "@chronik/raft-core";
-import { NO_NODE } from "../../metadata/raft-id.ts";
-import { gauge, type Metric } from "../../metrics/metric.ts";
+import { NO_NODE } from "../../metadata/index.ts";
+import { gauge, type Metric } from "../../metrics/index.ts";
 
 const PREFIX = "kafka_server_raft_metrics";
 /**

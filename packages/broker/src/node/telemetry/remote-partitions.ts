@@ -1,7 +1,7 @@
 import type { NodeId } from "@chronik/raft-core";
 import type { PartitionKey } from "@chronik/wal";
 import { PartitionMap } from "@chronik/wal/internal";
-import { type MetadataImage, NO_LEADER } from "../../metadata/image.ts";
+import { type MetadataImage, NO_LEADER } from "../../metadata/index.ts";
 import type { Address, PeerNetwork } from "../../ports.ts";
 import { encodeHighWatermarksRequest, type LogOffsets, readHighWatermarks } from "./high-watermark-requests.ts";
 

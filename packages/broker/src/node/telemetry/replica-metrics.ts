@@ -1,5 +1,5 @@
-import { counter, gauge, type Metric, type Sample } from "../../metrics/metric.ts";
-import type { Partition } from "../../partition/partition.ts";
+import { counter, gauge, type Metric, type Sample } from "../../metrics/index.ts";
+import type { Partition } from "../../partitions/index.ts";
 import type { BrokerStats } from "../broker-stats.ts";
 import type { FollowerLag, ReplicaTally } from "./replica-tally.ts";
 

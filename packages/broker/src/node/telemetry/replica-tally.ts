@@ -1,6 +1,6 @@
 import type { NodeId } from "@chronik/raft-core";
-import { neededInSync } from "../../metadata/apply/eligible-replicas.ts";
-import type { Partition } from "../../partition/partition.ts";
+import { neededInSync } from "../../metadata/index.ts";
+import type { Partition } from "../../partitions/index.ts";
 
 /** Number of replicas counted between yields: about 0.05 ms. */
 const REPLICAS_PER_PIECE = 128;

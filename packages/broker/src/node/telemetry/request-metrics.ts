@@ -1,6 +1,5 @@
 import { errorInfo, fetch } from "@chronik/kafka-protocol";
-import type { Metric, Sample } from "../../metrics/metric.ts";
-import type { ApiMeter, RequestMeter } from "../../metrics/request-meter.ts";
+import type { ApiMeter, Metric, RequestMeter, Sample } from "../../metrics/index.ts";
 
 /** Labeled as the JMX exporter labels Kafka's percentiles. */
 const QUANTILES: readonly (readonly [label: string, share: number])[] = [

@@ -1,5 +1,5 @@
-import { counter, gauge, type Metric } from "../../metrics/metric.ts";
-import type { Scrubber } from "../../scrubber/scrubber.ts";
+import { counter, gauge, type Metric } from "../../metrics/index.ts";
+import type { Scrubber } from "../../partitions/index.ts";
 
 /** @param scrubber Returns undefined if the node has none, or has not started. */
 export function scrubberMetrics(scrubber: () => Scrubber | undefined): readonly Metric[] {

@@ -1,4 +1,4 @@
-import { DeliveryCounters, type SharePartitionView } from "../../share/delivery/view.ts";
+import { DeliveryCounters, type SharePartitionView } from "../../share/index.ts";
 
 /** The deliveries of one share group from the partitions of one topic that this node leads. */
 export interface TopicDeliveries {

@@ -1,7 +1,7 @@
-import type { ShareGroupSummary } from "../../coordinator/groups/share/share-messages.ts";
-import { counter, gauge, type Metric, type Sample } from "../../metrics/metric.ts";
-import type { DeliveryCounters } from "../../share/delivery/view.ts";
-import { shareLag } from "../../share/lag.ts";
+import type { ShareGroupSummary } from "../../groups/index.ts";
+import { counter, gauge, type Metric, type Sample } from "../../metrics/index.ts";
+import type { DeliveryCounters } from "../../share/index.ts";
+import { shareLag } from "../../share/index.ts";
 import type { ShareGroups } from "../share-groups.ts";
 import type { GroupSource } from "./group-metrics.ts";
 import type { TopicDeliveries } from "./share-delivery-tally.ts";

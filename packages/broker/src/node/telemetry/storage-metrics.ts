@@ -1,5 +1,5 @@
 import type { DiskVolume, Wal } from "@chronik/wal";
-import { gauge, type Metric } from "../../metrics/metric.ts";
+import { gauge, type Metric } from "../../metrics/index.ts";
 
 export interface StorageSource {
   /** Undefined while the node has not started. */

@@ -1,5 +1,4 @@
-import type { Metric } from "../../metrics/metric.ts";
-import type { TopicTraffics, TrafficCount } from "../../metrics/topic-traffic.ts";
+import type { Metric, TopicTraffics, TrafficCount } from "../../metrics/index.ts";
 
 const COUNTERS: readonly (readonly [name: string, help: string, count: TrafficCount])[] = [
   ["messagesin", "Records written by producers", "recordsIn"],

@@ -1,8 +1,8 @@
 /** The peer request with which a node collects the client traffic counters of the other nodes. */
 import { Codec, int64 } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
-import { KINDS } from "../../cluster/quorum/peer-requests.ts";
-import { LEVELS } from "../../metadata/feature-level.ts";
+import { KINDS } from "../../controller/index.ts";
+import { LEVELS } from "../../metadata/index.ts";
 import type { BrokerStats } from "../broker-stats.ts";
 import { askPeers } from "./ask-peers.ts";
 import type { OtherNodes } from "./remote-partitions.ts";

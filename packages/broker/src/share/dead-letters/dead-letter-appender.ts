@@ -13,14 +13,11 @@ import {
 } from "@chronik/kafka-protocol";
 import { stampExactTimestamp } from "@chronik/kafka-protocol/internal";
 import type { NodeId } from "@chronik/raft-core";
-import { decoded } from "../../cluster/quorum/decoded.ts";
-import { KINDS } from "../../cluster/quorum/peer-requests.ts";
-import { sendTransfer, TransferReceiver } from "../../cluster/quorum/peer-transfers.ts";
-import type { Handler } from "../../handlers/handler.ts";
-import type { Services } from "../../handlers/services.ts";
-import { NO_LEADER } from "../../metadata/image.ts";
-import type { SizeLimitsOf } from "../../partition/produced-batch.ts";
+import { decoded, KINDS, sendTransfer, TransferReceiver } from "../../controller/index.ts";
+import { NO_LEADER } from "../../metadata/index.ts";
+import type { SizeLimitsOf } from "../../partitions/index.ts";
 import type { Address, RequestContext } from "../../ports.ts";
+import type { Handler, Services } from "../../requests/index.ts";
 
 const VERSION = 0;
 const ONLY = { versions: "0", flexible: "0+" } as const;

@@ -10,7 +10,7 @@ import {
   recompressBatch,
 } from "@chronik/kafka-protocol";
 import { expect, it } from "vitest";
-import type { Partition } from "../../partition/partition.ts";
+import type { Partition } from "../../partitions/replica/partition.ts";
 import type { BatchRecompressor, Timers } from "../../ports.ts";
 import { DeadLetterRound } from "./dead-letter-round.ts";
 import { SourceRecords } from "./source-records.ts";

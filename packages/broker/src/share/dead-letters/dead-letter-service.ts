@@ -4,10 +4,10 @@
  * Ranges queue per share partition. A round writes everything that one partition has queued, and partitions take turns.
  */
 import { errorCodes, errorInfo } from "@chronik/kafka-protocol";
-import { shareGroupSettings } from "../../config/share-group-settings.ts";
-import type { Services } from "../../handlers/services.ts";
-import type { StalledDeadLetters } from "../../health/share-rules.ts";
-import { partitionConfig } from "../../partition/partition-config.ts";
+import { shareGroupSettings } from "../../config/index.ts";
+import type { StalledDeadLetters } from "../../health/index.ts";
+import type { PartitionServices } from "../../partitions/index.ts";
+import { partitionConfig } from "../../partitions/index.ts";
 import type { DeadLetters, DeadLetterWriter } from "../ports.ts";
 import { type AppendResult, DeadLetterAppender, type DeadLetterAppenderOptions } from "./dead-letter-appender.ts";
 import { DeadLetterRound, type PendingLetters } from "./dead-letter-round.ts";
@@ -25,7 +25,7 @@ const STALL_MS = 10_000;
 const RETRY_GAP_MS_MAX = 20_000;
 
 export type DeadLetterServiceOptions = DeadLetterAppenderOptions &
-  Pick<Services, "config" | "replicas" | "topics" | "propose">;
+  Pick<PartitionServices, "config" | "replicas" | "topics" | "propose">;
 
 export class DeadLetterService implements DeadLetterWriter {
   /** Number of failed attempts to write dead letters. */

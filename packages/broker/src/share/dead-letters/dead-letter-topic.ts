@@ -1,8 +1,7 @@
 import { errorCodes } from "@chronik/kafka-protocol";
-import { ownTopicConfig } from "../../config/effective-topic-config.ts";
-import { shareGroupOptions } from "../../config/share-group-options.ts";
-import type { Services } from "../../handlers/services.ts";
-import { type TopicImage, topicNamed } from "../../metadata/image.ts";
+import { ownTopicConfig, shareGroupOptions } from "../../config/index.ts";
+import { type TopicImage, topicNamed } from "../../metadata/index.ts";
+import type { Services } from "../../requests/index.ts";
 import type { AppendResult } from "./dead-letter-appender.ts";
 
 const ENABLE = "errors.deadletterqueue.group.enable";

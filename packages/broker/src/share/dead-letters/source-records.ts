@@ -11,7 +11,7 @@ import {
 } from "@chronik/kafka-protocol";
 import { decompressPayload } from "@chronik/kafka-protocol/internal";
 import type { LoadedPart } from "@chronik/wal";
-import type { Partition } from "../../partition/partition.ts";
+import type { Partition } from "../../partitions/index.ts";
 import type { BrokerPorts } from "../../ports.ts";
 
 /** A record that failed. Its key and value are null if they are not copied. */

@@ -1,6 +1,6 @@
 import type { Decompression } from "@chronik/kafka-protocol";
-import type { ShareGroupSettings } from "../../config/share-group-settings.ts";
-import type { Partition } from "../../partition/partition.ts";
+import type { ShareGroupSettings } from "../../config/index.ts";
+import type { Partition } from "../../partitions/index.ts";
 import type { Clock, Logger, Timers } from "../../ports.ts";
 import type { DeadLetterWriter, SharePartitionKey, ShareStateStore } from "../ports.ts";
 import type { SyncMetadata } from "./metadata-barrier.ts";

@@ -1,5 +1,5 @@
 import { acknowledgeTypes } from "@chronik/kafka-protocol";
-import type { ShareGroupSettings } from "../../config/share-group-settings.ts";
+import type { ShareGroupSettings } from "../../config/index.ts";
 import { DELIVERY_STATES, type DeadLetters, type DeliveryState, type StateBatch } from "../ports.ts";
 import type { Acknowledgement } from "./acknowledgements.ts";
 import { invalidRecordState, invalidRequest, type ShareError } from "./errors.ts";

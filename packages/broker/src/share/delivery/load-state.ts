@@ -1,6 +1,6 @@
 import { errorCodes, ProtocolError } from "@chronik/kafka-protocol";
-import type { Portions } from "../../partition/latest-batch.ts";
-import { TimestampLookup } from "../../partition/timestamp-lookup.ts";
+import type { Portions } from "../../partitions/index.ts";
+import { TimestampLookup } from "../../partitions/index.ts";
 import type { ShareState } from "../ports.ts";
 import type { PartitionContext } from "./context.ts";
 import { isFenced, retryLater } from "./retry.ts";

@@ -1,5 +1,5 @@
 import { errorCodes } from "@chronik/kafka-protocol";
-import { firstLostOffset } from "../../metadata/log-losses.ts";
+import { firstLostOffset } from "../../metadata/index.ts";
 import { DELIVERY_STATES, type ShareState } from "../ports.ts";
 import type { PartitionContext } from "./context.ts";
 import { isComplete, sizeOf } from "./record-ranges.ts";

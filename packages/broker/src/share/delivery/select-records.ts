@@ -1,5 +1,5 @@
 import { type BatchHeader, isControlBatch, isTransactionalBatch, readBatches } from "@chronik/kafka-protocol";
-import type { AbortedTransaction } from "../../partition/log-transactions.ts";
+import type { AbortedTransaction } from "../../partitions/index.ts";
 import type { CountedRange, InFlightRecords } from "./in-flight-records.ts";
 import { sizeOf } from "./record-ranges.ts";
 

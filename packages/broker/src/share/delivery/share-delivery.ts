@@ -1,5 +1,5 @@
 import { errorCodes, shareSessionEpochs } from "@chronik/kafka-protocol";
-import type { ShareGroupSettings } from "../../config/share-group-settings.ts";
+import type { ShareGroupSettings } from "../../config/index.ts";
 import type { ConnectionLifetime } from "../../ports.ts";
 import type { SharePartitionKey } from "../ports.ts";
 import type { DeliveryPorts } from "./context.ts";

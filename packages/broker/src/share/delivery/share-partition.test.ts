@@ -2,7 +2,7 @@ import { acknowledgeTypes, errorCodes } from "@chronik/kafka-protocol";
 import { SeededRandom, SimScheduler } from "@chronik/wal/testing";
 import { describe, expect, it } from "vitest";
 import type { ShareGroupSettings } from "../../config/share-group-settings.ts";
-import { fixture, image, key } from "../../partition/testing/partition-fixture.ts";
+import { fixture, image, key } from "../../partitions/replica/testing/partition-fixture.ts";
 import { RecordingLogger } from "../../testing/recording-connection.ts";
 import { DELIVERY_STATES, type DeadLetters, type ShareState, type ShareStateStore } from "../ports.ts";
 import type { DeliveryPorts } from "./context.ts";

@@ -1,7 +1,7 @@
 import { acknowledgeTypes, errorCodes } from "@chronik/kafka-protocol";
 import type { TimerHandle } from "@chronik/wal";
-import type { ShareGroupSettings } from "../../config/share-group-settings.ts";
-import type { Partition } from "../../partition/partition.ts";
+import type { ShareGroupSettings } from "../../config/index.ts";
+import type { Partition } from "../../partitions/index.ts";
 import type { SharePartitionKey, ShareState } from "../ports.ts";
 import type { Acknowledgement } from "./acknowledgements.ts";
 import { Archiver } from "./archiver.ts";

@@ -1,4 +1,4 @@
-import type { Partition } from "../../partition/partition.ts";
+import type { Partition } from "../../partitions/index.ts";
 import type { SharePartitionKey } from "../ports.ts";
 import type { DeliveryPorts } from "./context.ts";
 import { SharePartition } from "./share-partition.ts";

@@ -1,5 +1,5 @@
 import { errorCodes } from "@chronik/kafka-protocol";
-import type { Partition } from "../../partition/partition.ts";
+import type { Partition } from "../../partitions/index.ts";
 import type { SharePartitionKey } from "../ports.ts";
 import { clientError } from "./errors.ts";
 import type { SharePartition } from "./share-partition.ts";

@@ -12,8 +12,8 @@ import {
   string,
   uuid,
 } from "@chronik/kafka-protocol";
-import { asPeerRequest, KINDS } from "../../cluster/quorum/peer-requests.ts";
-import type { PeerBatchProtocol } from "../../coordinator/runtime/peer-batcher.ts";
+import { asPeerRequest, KINDS } from "../../controller/index.ts";
+import type { PeerBatchProtocol } from "../../coordinator/index.ts";
 import type { Logger, Timers } from "../../ports.ts";
 import {
   type Attempt,

@@ -1,7 +1,7 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import { SeededRandom } from "@chronik/wal/testing";
 import { expect, test, vi } from "vitest";
-import { KINDS } from "../../cluster/quorum/peer-requests.ts";
+import { KINDS } from "../../controller/quorum/peer-requests.ts";
 import type { ShareState, StateBatch } from "../ports.ts";
 import { STATE_BATCHES_MAX } from "./operations.ts";
 import { type Fate, StateWorld } from "./testing/state-world.ts";

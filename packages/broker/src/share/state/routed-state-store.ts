@@ -1,9 +1,14 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
-import { partitionOfKey } from "../../coordinator/runtime/partition-of-key.ts";
-import { PeerBatcher, type PeerRequestPorts } from "../../coordinator/runtime/peer-batcher.ts";
-import { type MetadataImage, NO_LEADER, topicNamed } from "../../metadata/image.ts";
-import { canBeCreated, isInternalTopic, SHARE_STATE_TOPIC } from "../../metadata/internal-topics.ts";
+import { PeerBatcher, type PeerRequestPorts, partitionOfKey } from "../../coordinator/index.ts";
+import {
+  canBeCreated,
+  isInternalTopic,
+  type MetadataImage,
+  NO_LEADER,
+  SHARE_STATE_TOPIC,
+  topicNamed,
+} from "../../metadata/index.ts";
 import type { Clock } from "../../ports.ts";
 import type { SharePartitionKey, ShareState, ShareStateStore, ShareStateSummary } from "../ports.ts";
 import { coordinatorKey } from "./coordinator-key.ts";

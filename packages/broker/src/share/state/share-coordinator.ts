@@ -1,6 +1,6 @@
-import { CoordinatorRuntime } from "../../coordinator/runtime/coordinator-runtime.ts";
-import type { CoordinatorDirectory } from "../../coordinator/runtime/ports.ts";
-import { SHARE_STATE_TOPIC } from "../../metadata/internal-topics.ts";
+import type { CoordinatorDirectory } from "../../coordinator/index.ts";
+import { CoordinatorRuntime } from "../../coordinator/index.ts";
+import { SHARE_STATE_TOPIC } from "../../metadata/index.ts";
 import { coordinatorKey } from "./coordinator-key.ts";
 import type { Attempt, OperationResult } from "./operations.ts";
 import { type ShareCoordinatorPorts, ShareShard } from "./share-shard.ts";

@@ -1,7 +1,12 @@
 import { errorCodes } from "@chronik/kafka-protocol";
-import type { CoordinatorShard, ShardSetup } from "../../coordinator/runtime/coordinator-kind.ts";
-import type { CoordinatorLog, LedPartition, RuntimePorts } from "../../coordinator/runtime/ports.ts";
-import { type ShardWriter, storingError } from "../../coordinator/runtime/shard-writer.ts";
+import type {
+  CoordinatorLog,
+  CoordinatorShard,
+  LedPartition,
+  RuntimePorts,
+  ShardSetup,
+} from "../../coordinator/index.ts";
+import { type ShardWriter, storingError } from "../../coordinator/index.ts";
 import type { SharePartitionKey } from "../ports.ts";
 import { coordinatorKey } from "./coordinator-key.ts";
 import {

@@ -5,8 +5,8 @@ import {
   shareUpdateKey,
   shareUpdateValue,
 } from "@chronik/kafka-protocol";
-import { CoordinatorError } from "../../coordinator/runtime/coordinator-error.ts";
-import type { CoordinatorRecord } from "../../coordinator/runtime/ports.ts";
+import type { CoordinatorRecord } from "../../coordinator/index.ts";
+import { CoordinatorError } from "../../coordinator/index.ts";
 import { DELIVERY_STATES, type SharePartitionKey, type ShareState, type StateBatch } from "../ports.ts";
 
 export interface StateSnapshot extends ShareState {

@@ -1,4 +1,4 @@
-import type { ShardState } from "../../coordinator/runtime/shard-state.ts";
+import type { ShardState } from "../../coordinator/index.ts";
 import type { SharePartitionKey, ShareState } from "../ports.ts";
 import { coordinatorKey } from "./coordinator-key.ts";
 import { mergeBatches } from "./merge-batches.ts";

@@ -1,5 +1,5 @@
 import { encodeBatch } from "@chronik/kafka-protocol";
-import type { AbortedTransaction } from "../../../partition/log-transactions.ts";
+import type { AbortedTransaction } from "../../../partitions/replica/log-transactions.ts";
 import type { ReadBatches } from "../select-records.ts";
 
 /** A range of a log. `removed` has no batch at all, and `emptied` a batch without records. */

@@ -1,4 +1,4 @@
-import { LogModel } from "../../../coordinator/runtime/testing/log-model.ts";
+import { LogModel } from "../../../coordinator/testing/log-model.ts";
 import type { MetadataImage } from "../../../metadata/image.ts";
 import { SHARE_STATE_TOPIC } from "../../../metadata/internal-topics.ts";
 import { createTopic, TestCluster } from "../../../metadata/testing/cluster.ts";

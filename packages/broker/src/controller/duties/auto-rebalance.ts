@@ -1,0 +1,184 @@
+/**
+ * Evens out replicas and leaders after nodes have joined (`auto.replica.rebalance.enable`). Runs only on the Raft
+ * leader and only proposes: a step is rejected if a manual reassignment has ended the rebalance first
+ * (`metadata/apply/pending-rebalance.ts`). The leaders limit the rate (`partitions/replica/throttle/`).
+ *
+ * Invariants:
+ * - It acts only between `start` and `stop`, with at most one proposal in flight.
+ * - It starts moves only while no reassignment is in progress, and all nodes and replicas are healthy.
+ * - An empty node that has not just joined was drained, and receives nothing.
+ * - The plan is only a cache: a new controller plans again from the current placement.
+ */
+
+import type { NodeId } from "@chronik/raft-core";
+import type { TimerHandle } from "@chronik/wal";
+import type { AutoRebalanceConfig, Metadata, MetadataCommand } from "../../metadata/index.ts";
+import { isCordoned, type MetadataImage, NO_LEADER, type PendingRebalance, topicNamed } from "../../metadata/index.ts";
+import type { Logger, Timers } from "../../ports.ts";
+import { type PlannedMove, planMoves } from "../balance/plan-moves.ts";
+import { partitionsToMove } from "./leader-balance.ts";
+
+const IDLE_INTERVAL_MS = 1000;
+const ACTIVE_INTERVAL_MS = 100;
+/** Number of idle checks without an obstacle before the first move, so that nodes that join together share one plan. */
+const SETTLING_CHECKS = 3;
+const PROPOSAL_TIMEOUT_MS = 10_000;
+
+export interface AutoRebalanceOptions {
+  readonly metadata: Metadata;
+  readonly timers: Timers;
+  readonly logger: Logger;
+  readonly config: () => AutoRebalanceConfig;
+}
+
+/** This controller's progress. */
+interface Progress {
+  /** The joined nodes that it applies to. */
+  readonly joined: readonly NodeId[];
+  /** The planned moves that have not been started. */
+  moves: readonly PlannedMove[];
+  settlingChecks: number;
+  /** The last logged reason to pause. */
+  pausedFor: string | null;
+}
+
+export class AutoRebalance {
+  readonly #options: AutoRebalanceOptions;
+  #timer: TimerHandle | null = null;
+  #progress: Progress | null = null;
+
+  constructor(options: AutoRebalanceOptions) {
+    this.#options = options;
+  }
+
+  /** Called once this node leads the Raft group and has applied all earlier entries. */
+  start(): void {
+    this.stop();
+    this.#schedule();
+  }
+
+  /** Called when this node loses Raft leadership. */
+  stop(): void {
+    this.#timer?.cancel();
+    this.#timer = null;
+    this.#progress = null;
+  }
+
+  #schedule(): void {
+    const isActive = this.#progress?.settlingChecks === 0;
+    const timer = this.#options.timers.set(isActive ? ACTIVE_INTERVAL_MS : IDLE_INTERVAL_MS, () => this.#check(timer));
+    this.#timer = timer;
+  }
+
+  #check(timer: TimerHandle): void {
+    const { metadata, logger } = this.#options;
+    const command = this.#nextCommand(metadata.image);
+    if (command === null) return this.#schedule();
+    metadata.propose(command, { timeoutMs: PROPOSAL_TIMEOUT_MS }, ({ error, message, refused }) => {
+      if (this.#timer !== timer) return;
+      if (error !== 0 || refused !== undefined) {
+        logger.warn("a step of the automatic rebalance failed", { reason: refused?.[0]?.message ?? message });
+        if (this.#progress !== null) this.#progress = newProgress(this.#progress.joined);
+      } else if (command.kind === "alterReassignments" && command.reassignments.length === 0) {
+        SIMULATION: globalThis.chronikSometimes?.("an automatic rebalance completes");
+        logger.info("automatic rebalance completed", { joined: `${command.rebalancesFor}` });
+        this.#progress = null;
+      }
+      this.#schedule();
+    });
+  }
+
+  #nextCommand(image: MetadataImage): MetadataCommand | null {
+    const { logger, config } = this.#options;
+    const pending = image.pendingRebalance;
+    if (pending === undefined || !config().isEnabled) {
+      const reason = pending ? "it was disabled" : "an operator reassigned partitions or removed the joined node";
+      if (this.#progress !== null) logger.info("automatic rebalance stopped", { reason });
+      this.#progress = null;
+      return null;
+    }
+    if (this.#progress === null || `${this.#progress.joined}` !== `${pending.joined}`) {
+      logger.info("automatic rebalance scheduled", { joined: `${pending.joined}` });
+      this.#progress = newProgress(pending.joined);
+    }
+    return this.#mayProceed(image, pending, this.#progress) ? this.#nextStep(image, this.#progress) : null;
+  }
+
+  #mayProceed(image: MetadataImage, { hasStarted }: PendingRebalance, progress: Progress): boolean {
+    const reason = whyPaused(image, hasStarted);
+    if (reason !== progress.pausedFor) {
+      if (reason === null) this.#options.logger.info("automatic rebalance resumed");
+      else this.#options.logger.info("automatic rebalance paused", { reason });
+    }
+    progress.pausedFor = reason;
+    if (reason !== null) progress.settlingChecks = SETTLING_CHECKS;
+    else if (progress.settlingChecks > 0) progress.settlingChecks--;
+    return progress.settlingChecks === 0 && !allPartitions(image).some(({ reassignment }) => reassignment);
+  }
+
+  /** Starts the next moves. After the last, it elects the preferred leaders and then completes the rebalance. */
+  #nextStep(image: MetadataImage, progress: Progress): MetadataCommand {
+    const { logger, config } = this.#options;
+    const { movesMax } = config();
+    const isCurrent = ({ topic, partition, from, to }: PlannedMove) =>
+      `${topicNamed(image, topic)?.partitions[partition]?.replicas}` === `${from}` &&
+      to.every((nodeId) => image.nodes.has(nodeId) && (from.includes(nodeId) || !isCordoned(image, nodeId)));
+    if (progress.moves.length === 0 || !progress.moves.slice(0, movesMax).every(isCurrent)) {
+      progress.moves = plan(image, progress.joined);
+    }
+    const moves = progress.moves.slice(0, movesMax);
+    progress.moves = progress.moves.slice(movesMax);
+    if (moves.length > 0) {
+      SIMULATION: globalThis.chronikSometimes?.("an automatic rebalance moves partitions");
+      const partitions = moves.map(({ topic, partition, from, to }) => `${topic}-${partition} [${from}] to [${to}]`);
+      logger.info("automatic rebalance is moving partitions", {
+        partitions: partitions.join(", "),
+        remaining: progress.moves.length,
+      });
+    } else {
+      const partitions = partitionsToMove(image);
+      if (partitions.length > 0) return { kind: "electLeaders", partitions };
+    }
+    const reassignments = moves.map(({ topic, partition, to }) => {
+      return { topicId: image.topicIdByName.get(topic)!, partition, target: to };
+    });
+    return { kind: "alterReassignments", reassignments, keepsReplicationFactor: true, rebalancesFor: progress.joined };
+  }
+}
+
+function newProgress(joined: readonly NodeId[]): Progress {
+  return { joined, moves: [], settlingChecks: SETTLING_CHECKS, pausedFor: null };
+}
+
+function allPartitions({ topics }: MetadataImage) {
+  return [...topics.values()].flatMap(({ partitions }) => partitions);
+}
+
+function whyPaused(image: MetadataImage, hasStarted: boolean): string | null {
+  for (const { nodeId, fenced, diskFull } of image.nodes.values()) {
+    if (fenced) return `node ${nodeId} is down`;
+    if (diskFull) return `the disk of node ${nodeId} is full`;
+    const hasReplicas = () => allPartitions(image).some(({ replicas }) => replicas.includes(nodeId));
+    if (isCordoned(image, nodeId) && hasReplicas()) return `node ${nodeId} is being drained`;
+  }
+  for (const { leader, replicas, isr, reassignment } of allPartitions(image)) {
+    if (reassignment !== undefined) {
+      if (!hasStarted) return "other reassignments are in progress";
+    } else if (leader !== NO_LEADER && isr.length < replicas.length) return "partitions are under-replicated";
+  }
+  return null;
+}
+
+function plan(image: MetadataImage, joined: readonly NodeId[]): readonly PlannedMove[] {
+  const partitions = [...image.topics.values()].flatMap(({ name: topic, partitions }) =>
+    partitions.map(({ partition, replicas, leader }) => ({ topic, partition, replicas, pinned: leader === NO_LEADER })),
+  );
+  const inUse = new Set([...joined, ...partitions.flatMap(({ replicas }) => replicas)]);
+  const nodes = [...image.nodes.values()].map((node) => {
+    return {
+      ...node,
+      state: inUse.has(node.nodeId) && !isCordoned(image, node.nodeId) ? ("up" as const) : ("cordoned" as const),
+    };
+  });
+  return planMoves({ nodes, partitions }).moves;
+}

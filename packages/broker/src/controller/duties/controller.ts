@@ -1,0 +1,188 @@
+/**
+ * Fences unresponsive nodes. Runs only on the Raft leader and only proposes commands: partition changes are computed
+ * deterministically on every node when the command is applied.
+ *
+ * Invariants:
+ * - It acts only between `start` and `stop`, and never fences its own node: Raft deposes an isolated leader.
+ * - At most one fencing per node is in flight.
+ * - A session timeout starts no earlier than this controller's start or the node's last registration change. A
+ *   disconnect counts from when this process observed it, even under another controller.
+ * - Time during which this process was stalled does not count.
+ *
+ * A mistaken fencing costs a leader change but no data; {@link Registration} unfences the node.
+ */
+import type { NodeId } from "@chronik/raft-core";
+import type { CommandResult, Metadata } from "../../metadata/index.ts";
+import { isOnlyNode, type NodeRegistration } from "../../metadata/index.ts";
+import type { Clock, Logger } from "../../ports.ts";
+import type { Liveness } from "./ports.ts";
+
+export interface ControllerSettings {
+  /** A node that is silent for this long is fenced (`broker.session.timeout.ms`). Default 1000. */
+  readonly sessionTimeoutMs: number;
+  /** Shorter timeout for a disconnected node, which has most likely crashed. Default 200. */
+  readonly disconnectedTimeoutMs: number;
+  /** A gap this long between two ticks means that this process was stalled. Default 250. */
+  readonly standstillMs: number;
+  /** Timeout of one fencing proposal. Default 2000. */
+  readonly proposalTimeoutMs: number;
+}
+
+export const CONTROLLER_DEFAULTS: ControllerSettings = {
+  sessionTimeoutMs: 1000,
+  disconnectedTimeoutMs: 200,
+  standstillMs: 250,
+  proposalTimeoutMs: 2000,
+};
+
+export interface ControllerOptions {
+  readonly nodeId: NodeId;
+  readonly metadata: Metadata;
+  readonly liveness: Liveness;
+  readonly clock: Clock;
+  readonly logger: Logger;
+  readonly settings?: Partial<ControllerSettings>;
+}
+
+/** Number of session timeouts for which a pause is remembered. An older silence exceeds the timeout anyway. */
+const PAUSES_KEPT_SESSIONS = 10;
+
+/** An interval without ticks, on the monotonic clock. */
+interface Pause {
+  readonly fromMs: number;
+  readonly toMs: number;
+}
+
+/** A registration and the time at which it was first seen. */
+interface Watched {
+  readonly node: NodeRegistration;
+  readonly sinceMs: number;
+}
+
+export class Controller {
+  readonly #options: ControllerOptions;
+  readonly #settings: ControllerSettings;
+  readonly #watched = new Map<NodeId, Watched>();
+  /**
+   * Nodes with a fencing in flight. Replaced on each start, so that late results from an earlier term have no effect.
+   */
+  #fencing = new Set<NodeId>();
+  #running = false;
+  #startedMs = 0;
+  #lastTickMs = 0;
+  /** Whether this was the only node at the last tick. */
+  #wasAlone = false;
+  /** Recent stalls of this process. The list stays short because each stall has a minimum length. */
+  #pauses: Pause[] = [];
+
+  constructor(options: ControllerOptions) {
+    this.#options = options;
+    this.#settings = { ...CONTROLLER_DEFAULTS, ...options.settings };
+  }
+
+  get running(): boolean {
+    return this.#running;
+  }
+
+  /** Called once this node leads the Raft group in `term` and has applied all earlier entries. */
+  start(term: number): void {
+    this.stop();
+    const nowMs = this.#options.clock.monotonicMs();
+    this.#lastTickMs = nowMs;
+    this.#startedMs = nowMs;
+    this.#wasAlone = false;
+    this.#running = true;
+    this.#options.logger.info("controller started", { term });
+  }
+
+  /** Called when this node loses Raft leadership. */
+  stop(): void {
+    if (!this.#running) return;
+    this.#running = false;
+    this.#watched.clear();
+    this.#pauses = [];
+    this.#fencing = new Set();
+    this.#options.logger.info("controller stopped");
+  }
+
+  /** Checks for unresponsive nodes. Driven by the Raft tick: a separate timer would double an idle node's wake-ups. */
+  tick(): void {
+    if (!this.#running) return;
+    const nowMs = this.#options.clock.monotonicMs();
+    if (this.#wasAlone) this.#lastTickMs = nowMs;
+    this.#wasAlone = isOnlyNode(this.#options.metadata.image, this.#options.nodeId);
+    if (this.#wasAlone) return;
+    this.#notePause(nowMs);
+    const silenceOf = this.#options.liveness.silences();
+    for (const node of this.#options.metadata.image.nodes.values()) {
+      if (node.nodeId === this.#options.nodeId || node.fenced) continue;
+      const { sessionTimeoutMs, disconnectedTimeoutMs } = this.#settings;
+      const silentMs = this.#silentMs(node, { nowMs, lastHeardMs: nowMs - silenceOf(node.nodeId) });
+      const brokenMs = this.#brokenMs(node.nodeId, nowMs);
+      if (silentMs >= sessionTimeoutMs) this.#fence(node, silentMs);
+      else if (brokenMs >= Math.min(disconnectedTimeoutMs, sessionTimeoutMs)) this.#fence(node, brokenMs);
+    }
+  }
+
+  #notePause(nowMs: number): void {
+    const { standstillMs, sessionTimeoutMs } = this.#settings;
+    const pause = { fromMs: this.#lastTickMs, toMs: nowMs };
+    this.#lastTickMs = nowMs;
+    if (pause.toMs - pause.fromMs < standstillMs) return;
+    this.#pauses = this.#pauses.filter(({ toMs }) => nowMs - toMs < PAUSES_KEPT_SESSIONS * sessionTimeoutMs);
+    SIMULATION: globalThis.chronikSometimes?.("the controller has stalled");
+    this.#pauses.push(pause);
+    this.#options.logger.warn("the controller was paused; broker sessions are extended by this time", {
+      pausedMs: Math.round(pause.toMs - pause.fromMs),
+    });
+  }
+
+  #silentMs(
+    node: NodeRegistration,
+    { nowMs, lastHeardMs }: { readonly nowMs: number; readonly lastHeardMs: number },
+  ): number {
+    let watched = this.#watched.get(node.nodeId);
+    if (watched?.node !== node) {
+      watched = { node, sinceMs: nowMs };
+      this.#watched.set(node.nodeId, watched);
+    }
+    return this.#awakeMs(Math.max(lastHeardMs, watched.sinceMs, this.#startedMs), nowMs);
+  }
+
+  #brokenMs(nodeId: NodeId, nowMs: number): number {
+    const disconnectedMs = this.#options.liveness.disconnectedMs(nodeId);
+    return disconnectedMs === null ? 0 : this.#awakeMs(nowMs - disconnectedMs, nowMs);
+  }
+
+  /** Time elapsed since `fromMs`, excluding stalls of this process. */
+  #awakeMs(fromMs: number, nowMs: number): number {
+    const pausedMs = this.#pauses.map((pause) => Math.max(0, pause.toMs - Math.max(pause.fromMs, fromMs)));
+    return nowMs - fromMs - pausedMs.reduce((sum, paused) => sum + paused, 0);
+  }
+
+  #fence(node: NodeRegistration, silentMs: number): void {
+    const { nodeId, nodeEpoch } = node;
+    const fencing = this.#fencing;
+    if (fencing.has(nodeId)) return;
+    fencing.add(nodeId);
+    SIMULATION: globalThis.chronikSometimes?.("a silent node is fenced");
+    this.#options.logger.warn("fencing a node that does not respond", {
+      node: nodeId,
+      silentMs: Math.round(silentMs),
+    });
+    this.#options.metadata.propose(
+      { kind: "fenceNode", nodeId, nodeEpoch },
+      { timeoutMs: this.#settings.proposalTimeoutMs },
+      (result) => {
+        fencing.delete(nodeId);
+        this.#report(nodeId, result);
+      },
+    );
+  }
+
+  #report(nodeId: NodeId, result: CommandResult): void {
+    if (result.error === 0) return;
+    const { error, message } = result;
+    this.#options.logger.warn("fencing a node failed", { node: nodeId, error, reason: message });
+  }
+}

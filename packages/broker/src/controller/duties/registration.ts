@@ -1,0 +1,329 @@
+/**
+ * Keeps this process registered. Compares the node's entry in the metadata image with the desired state ("in" or "out")
+ * and proposes one command at a time until they match:
+ *
+ * - in, but not registered, or registered by an earlier incarnation: register
+ * - in, and no node is registered: raise the new cluster to this version's feature level
+ * - in, but registered at a lower feature level: register again with the newer fields
+ * - in, but fenced: unfence, since a node that can read the image is alive
+ * - out, but not fenced: fence, so that leadership moves before the process stops (controlled shutdown)
+ *
+ * A node that shares a machine with another waits until the feature level supports that. Otherwise both could get
+ * replicas of the same partition.
+ *
+ * Attempts back off exponentially, so that a node too slow to stay unfenced does not cause constant elections.
+ *
+ * Invariants:
+ * - At most one proposal is in flight.
+ * - A node that was removed from the cluster never registers again with the same data directory, and must stop.
+ * - A process whose registration was replaced by a later process never registers again, and must stop.
+ */
+import { errorCodes } from "@chronik/kafka-protocol";
+import type { NodeId } from "@chronik/raft-core";
+import type { TimerHandle } from "@chronik/wal";
+import type {
+  CommandResult,
+  Endpoint,
+  Metadata,
+  MetadataCommand,
+  NodeRegistration,
+  RegisterNode,
+  TopicPartitions,
+  UnsyncedReplica,
+} from "../../metadata/index.ts";
+import { FEATURE_LEVEL, isRemoved, LEVELS } from "../../metadata/index.ts";
+import type { Address, Clock, Logger, Timers } from "../../ports.ts";
+import { ReplacedError } from "./replaced-error.ts";
+
+export interface RegistrationSettings {
+  /** Timeout of one proposal, after which the image is checked again. Default 5000. */
+  readonly proposalTimeoutMs: number;
+  /** Initial backoff between attempts; doubles each time. Default 100. */
+  readonly retryDelayMsMin: number;
+  /** Default 2000. */
+  readonly retryDelayMsMax: number;
+  /** The backoff resets after this long without an attempt. Default 10,000. */
+  readonly calmMs: number;
+}
+
+export const REGISTRATION_DEFAULTS: RegistrationSettings = {
+  proposalTimeoutMs: 5000,
+  retryDelayMsMin: 100,
+  retryDelayMsMax: 2000,
+  calmMs: 10_000,
+};
+
+export interface RegistrationOptions {
+  readonly nodeId: NodeId;
+  /** Identifies this run of the process. */
+  readonly incarnation: string;
+  /** Identifies the data directory. A changed id means that the node has lost all its data. */
+  readonly directoryId: string;
+  readonly rack: string | null;
+  /** See `NodeRegistration.machine`. */
+  readonly machine?: NodeId;
+  /** The node's default of `min.insync.replicas`. */
+  readonly minInsyncReplicas: number;
+  /** The address at which other nodes reach this one. */
+  readonly controller: Address;
+  /** The previous incarnation, if it shut down cleanly; otherwise null. */
+  readonly stoppedIncarnation: string | null;
+  /** Number of times the data directory has been opened; 0 if unknown. */
+  readonly directoryStarts: number;
+  /** Ids that the directory had before it lost part of the metadata log. */
+  readonly earlierDirectoryIds: readonly string[];
+  /** Replicas that may lack acknowledged records if an earlier incarnation crashed. */
+  readonly unsyncedReplicas: () => readonly UnsyncedReplica[];
+  /** Replicas that a repair has truncated since the last registration. Default: none. */
+  readonly truncatedReplicas?: () => readonly UnsyncedReplica[];
+  /** Replicas whose logs are currently unusable. */
+  readonly failedReplicas: () => readonly TopicPartitions[];
+  readonly metadata: Metadata;
+  readonly clock: Clock;
+  readonly timers: Timers;
+  readonly logger: Logger;
+  /** Another process has registered as this node; this one must stop. Called at most once. */
+  readonly onReplaced: (error: ReplacedError) => void;
+  /** Whether the quorum may still need this node's vote, including for its own removal. */
+  readonly hasVote: () => boolean;
+  /** The node was removed from the cluster; this process must stop. Called at most once. */
+  readonly onRemoved: () => void;
+  readonly settings?: Partial<RegistrationSettings>;
+}
+
+type DesiredState =
+  | { readonly kind: "none" }
+  | { readonly kind: "in"; readonly endpoints: readonly Endpoint[] }
+  | { readonly kind: "out" };
+
+export class Registration {
+  readonly #options: RegistrationOptions;
+  readonly #settings: RegistrationSettings;
+  readonly #unsubscribe: () => void;
+  #desired: DesiredState = { kind: "none" };
+  /** Called when the image matches the desired state. */
+  #fulfilled: (() => void) | null = null;
+  #seenOwn = false;
+  #shouldLogWait = true;
+  #proposing = false;
+  #retry: TimerHandle | null = null;
+  #leaveDeadline: TimerHandle | null = null;
+  #delayMs = 0;
+  /** No attempt before this. */
+  #earliestMs = Number.NEGATIVE_INFINITY;
+
+  constructor(options: RegistrationOptions) {
+    this.#options = options;
+    this.#settings = { ...REGISTRATION_DEFAULTS, ...options.settings };
+    this.#unsubscribe = options.metadata.onChange(() => this.#reconcileLater());
+  }
+
+  /**
+   * Registers this process, tries until it succeeds, and keeps the node unfenced from then on. `done` is called once,
+   * never from inside this call, when the image shows the registration; not at all after `leave`, `stop` or a
+   * replacement.
+   */
+  register(endpoints: readonly Endpoint[], done: () => void): void {
+    this.#want({ kind: "in", endpoints }, done);
+  }
+
+  /**
+   * Gives up all leadership. Calls `done` once, asynchronously: with `true` when the image shows the node as fenced, or
+   * with `false` after `timeoutMs`.
+   */
+  leave({ timeoutMs }: { readonly timeoutMs: number }, done: (left: boolean) => void): void {
+    this.#leaveDeadline = this.#options.timers.set(timeoutMs, () => {
+      this.stop();
+      done(false);
+    });
+    this.#want({ kind: "out" }, () => {
+      this.stop();
+      done(true);
+    });
+  }
+
+  /** Stops proposing and drops pending callbacks. */
+  stop(): void {
+    this.#unsubscribe();
+    this.#desired = { kind: "none" };
+    this.#fulfilled = null;
+    this.#retry?.cancel();
+    this.#leaveDeadline?.cancel();
+  }
+
+  #want(desired: DesiredState, fulfilled: () => void): void {
+    this.#desired = desired;
+    this.#fulfilled = fulfilled;
+    // Earlier backoff does not delay a new desired state.
+    this.#retry?.cancel();
+    this.#retry = null;
+    this.#earliestMs = Number.NEGATIVE_INFINITY;
+    this.#reconcileLater();
+  }
+
+  /** Deferred so that the rest of the node has acted on the image first. */
+  #reconcileLater(): void {
+    this.#options.timers.defer(() => this.#reconcile());
+  }
+
+  #reconcile(): void {
+    if (this.#desired.kind === "none") return;
+    const { nodeId, incarnation, metadata, onRemoved } = this.#options;
+    if (this.#desired.kind === "in" && isRemoved(metadata.image, this.#options)) {
+      if (this.#options.hasVote()) return this.#recheckLater();
+      this.stop();
+      onRemoved();
+      return;
+    }
+    const node = metadata.image.nodes.get(nodeId);
+    const own = node?.incarnation === incarnation;
+    if (own) this.#seenOwn = true;
+    else if (this.#seenOwn && node !== undefined) {
+      this.#replaced(node);
+      return;
+    }
+    if (this.#proposing || this.#retry !== null || this.#mustWait()) return;
+    const command = this.#missing(node, own);
+    if (command === null) this.#fulfill();
+    else this.#attempt(command);
+  }
+
+  #mustWait(): boolean {
+    const { machine, metadata, logger, nodeId } = this.#options;
+    const { featureLevel, nodes } = metadata.image;
+    if (this.#desired.kind !== "in" || machine === undefined || featureLevel >= LEVELS.machines) return false;
+    if (nodes.size > 0 && this.#shouldLogWait) {
+      const message = "a node that shares a machine waits until all nodes of the cluster are upgraded to this version";
+      logger.warn(message, { node: nodeId, machine });
+      this.#shouldLogWait = false;
+    }
+    return true;
+  }
+
+  /** The command that brings the image closer to the desired state; null if they match. */
+  #missing(node: NodeRegistration | undefined, own: boolean): MetadataCommand | null {
+    const { featureLevel, nodes } = this.#options.metadata.image;
+    if (this.#desired.kind === "in" && nodes.size === 0 && featureLevel < FEATURE_LEVEL) {
+      return { kind: "setFeatureLevel", level: FEATURE_LEVEL };
+    }
+    const { nodeId, incarnation, directoryId, rack, machine, minInsyncReplicas } = this.#options;
+    const supportsAllFields = featureLevel >= LEVELS.operations;
+    if (this.#desired.kind === "in" && (!own || this.#lacksNewerFields(node))) {
+      const { endpoints } = this.#desired;
+      const identity = { nodeId, incarnation, directoryId, previousNodeEpoch: node?.nodeEpoch ?? 0, endpoints, rack };
+      const failed = this.#options.failedReplicas();
+      const newerFields = supportsAllFields && { minInsyncReplicas, controller: this.#options.controller };
+      const machineField = machine !== undefined && { machine };
+      return {
+        kind: "registerNode",
+        ...identity,
+        ...machineField,
+        failed,
+        ...this.#directoryState(node),
+        ...newerFields,
+      };
+    }
+    if (node === undefined || !own || node.fenced === (this.#desired.kind === "out")) return null;
+    return { kind: this.#desired.kind === "out" ? "fenceNode" : "unfenceNode", nodeId, nodeEpoch: node.nodeEpoch };
+  }
+
+  /** Whether the feature level now allows fields that the registration lacks. */
+  #lacksNewerFields(node: NodeRegistration | undefined): boolean {
+    const { featureLevel } = this.#options.metadata.image;
+    if (featureLevel >= LEVELS.operations && !hasAllFields(node)) return true;
+    const { directoryStarts } = this.#options;
+    return featureLevel >= LEVELS.accidents && directoryStarts > 0 && node?.directoryStarts === undefined;
+  }
+
+  /** The registration fields that describe what survived in the data directory. */
+  #directoryState(node: NodeRegistration | undefined): Partial<RegisterNode> {
+    const { metadata, stoppedIncarnation, directoryStarts, earlierDirectoryIds } = this.#options;
+    const unsynced = this.#unsyncedSince(node);
+    const older = unsynced.length > 0 ? { unsynced } : {};
+    if (metadata.image.featureLevel < LEVELS.accidents) return older;
+    return {
+      ...older,
+      stoppedIncarnation,
+      ...(directoryStarts > 0 && { directoryStarts }),
+      ...(earlierDirectoryIds.length > 0 && { earlierDirectoryIds }),
+    };
+  }
+
+  /**
+   * Replicas for which the last registered incarnation may have lost data. A clean shutdown of a later incarnation that
+   * never registered proves nothing about it (KIP-966 compares broker epochs for the same reason).
+   */
+  #unsyncedSince(node: NodeRegistration | undefined): readonly UnsyncedReplica[] {
+    const { incarnation, stoppedIncarnation, unsyncedReplicas, truncatedReplicas, metadata } = this.#options;
+    if (node === undefined || node.incarnation === incarnation) return [];
+    const truncated = metadata.image.featureLevel >= LEVELS.operations ? (truncatedReplicas?.() ?? []) : [];
+    if (node.incarnation !== stoppedIncarnation) return [...unsyncedReplicas(), ...truncated];
+    // A failed log was not synced at the shutdown, and has not led since, so no loss has been recorded for it.
+    const hasFailed = ({ topicId, partition }: UnsyncedReplica) =>
+      metadata.image.topics.get(topicId)?.partitions[partition]?.failed?.includes(node.nodeId) === true;
+    return [...unsyncedReplicas().filter(hasFailed), ...truncated];
+  }
+
+  #attempt(command: MetadataCommand): void {
+    const nowMs = this.#options.clock.monotonicMs();
+    if (nowMs < this.#earliestMs) {
+      this.#retryIn(this.#earliestMs - nowMs);
+      return;
+    }
+    // The registration must follow without backoff.
+    if (command.kind !== "setFeatureLevel") this.#backOff(nowMs);
+    this.#proposing = true;
+    if (command.kind === "unfenceNode") {
+      SIMULATION: globalThis.chronikSometimes?.("a fenced node requests to be unfenced");
+    }
+    this.#options.metadata.propose(command, { timeoutMs: this.#settings.proposalTimeoutMs }, (result) => {
+      this.#proposing = false;
+      if (this.#desired.kind !== "none") this.#report(command, result);
+      this.#reconcile();
+    });
+  }
+
+  #backOff(nowMs: number): void {
+    const { retryDelayMsMin, retryDelayMsMax, calmMs } = this.#settings;
+    const calm = nowMs - this.#earliestMs >= calmMs;
+    this.#delayMs = calm ? retryDelayMsMin : Math.min(2 * this.#delayMs, retryDelayMsMax);
+    this.#earliestMs = nowMs + this.#delayMs;
+  }
+
+  #recheckLater(): void {
+    if (this.#retry === null) this.#retryIn(this.#settings.retryDelayMsMin);
+  }
+
+  #retryIn(delayMs: number): void {
+    this.#retry = this.#options.timers.set(delayMs, () => {
+      this.#retry = null;
+      this.#reconcile();
+    });
+  }
+
+  #fulfill(): void {
+    const fulfilled = this.#fulfilled;
+    this.#fulfilled = null;
+    fulfilled?.();
+  }
+
+  #replaced(node: NodeRegistration): void {
+    const { nodeId, incarnation, onReplaced } = this.#options;
+    SIMULATION: globalThis.chronikSometimes?.("a process is replaced by a later one of its node");
+    this.stop();
+    onReplaced(new ReplacedError({ nodeId, incarnation, replacedBy: node.incarnation }));
+  }
+
+  #report(command: MetadataCommand, { error, message }: CommandResult): void {
+    const { logger, nodeId } = this.#options;
+    const fields = { node: nodeId, command: command.kind, error, reason: message };
+    // A stale epoch is normal when a restarted node races with its previous incarnation; the next image resolves it.
+    const usual = error === errorCodes.NONE || error === errorCodes.STALE_BROKER_EPOCH;
+    if (usual) logger.debug("registration changed", fields);
+    else logger.warn("broker registration failed; retrying", fields);
+  }
+}
+
+function hasAllFields(node: NodeRegistration | undefined): boolean {
+  return node?.minInsyncReplicas !== undefined && node.controller !== undefined;
+}

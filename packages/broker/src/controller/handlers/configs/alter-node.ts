@@ -1,0 +1,170 @@
+import { errorCodes } from "@chronik/kafka-protocol";
+import {
+  CORDONED_LOG_DIRS,
+  dynamicNodeConfig,
+  EXPECTED_SIZE,
+  FEATURE_LEVEL_HOLD,
+  foreignNodeConfig,
+  isDynamicListenerConfig,
+  isSecurityConfig,
+  isUnknownConfig,
+  LISTENER_PREFIX,
+  listenerSettings,
+  nearestName,
+  SHOWN_NODE_CONFIGS,
+  securityNearMiss,
+} from "../../../config/index.ts";
+import type { AlterNodeConfigs, CommandResult } from "../../../metadata/index.ts";
+import { ALL_NODES, LEVELS } from "../../../metadata/index.ts";
+import type { ProposeInTime, Services } from "../../../requests/index.ts";
+import { dryRun } from "../../../requests/index.ts";
+import type { ResourceChanges } from "./resource-changes.ts";
+
+const SUCCESS: CommandResult = { error: errorCodes.NONE, message: null };
+/** As in Kafka. */
+const VALUE_LENGTH_MAX = 32_767;
+
+/** Changes the dynamic configuration of this node, or the cluster-wide defaults if the resource name is empty. */
+export function alterNode(
+  services: Services,
+  resource: ResourceChanges,
+  { validateOnly, propose }: { readonly validateOnly: boolean; readonly propose: ProposeInTime },
+  done: (result: CommandResult) => void,
+): void {
+  const { nodeId: self } = services.options;
+  const { resourceName, changes, replace } = keepingHold(services, resource);
+  if (resourceName !== "" && resourceName !== String(self)) return done(otherNode(self, resourceName));
+  const command: AlterNodeConfigs = {
+    kind: "alterNodeConfigs",
+    nodeId: resourceName === "" ? ALL_NODES : self,
+    replace,
+    changes: changes.map(({ name, operation, value }) => {
+      const { type, default: standard } = dynamicNodeConfig(name)?.definition ?? {};
+      return { name, operation, value: value ?? "", ...(type === "list" && { listDefault: standard ?? "" }) };
+    }),
+  };
+  if (services.image().featureLevel < LEVELS.nodeConfigs) return done(belowFeatureLevel(command));
+  const rejection = validate(services, command);
+  if (rejection !== null) return done(rejection);
+  const proceed = () => (validateOnly ? done(SUCCESS) : propose(command, done));
+  // A replacement also removes the listener settings that it does not name.
+  const removes = replace && listenerSettings(services.image().nodeConfigs.get(command.nodeId) ?? new Map()).size > 0;
+  if (removes || command.changes.some(({ name }) => isDynamicListenerConfig(name))) {
+    checkListeners(services, command, { validateOnly, proceed }, done);
+  } else proceed();
+}
+
+export function replacesDefaults({ replace, resourceName }: ResourceChanges): boolean {
+  return replace && resourceName === "";
+}
+
+/**
+ * Turns a replacement of the cluster-wide defaults into deletions of the omitted ones. A replacement in the log would
+ * also remove a hold on the feature level, even one that this node has not applied yet, and so finalize an upgrade.
+ */
+function keepingHold({ image }: Services, resource: ResourceChanges): ResourceChanges {
+  if (!replacesDefaults(resource)) return resource;
+  const kept = new Set([FEATURE_LEVEL_HOLD, ...resource.changes.map(({ name }) => name)]);
+  const deletions = [...(image().nodeConfigs.get(ALL_NODES)?.keys() ?? [])]
+    .filter((name) => !kept.has(name))
+    .map((name) => ({ name, operation: "delete" as const, value: null }));
+  return { ...resource, replace: false, changes: [...resource.changes, ...deletions] };
+}
+
+/** Rejects settings that the listeners cannot use. Setting an unchanged value reloads the files. */
+function checkListeners(
+  services: Services,
+  command: AlterNodeConfigs,
+  { validateOnly, proceed }: { readonly validateOnly: boolean; readonly proceed: () => void },
+  done: (result: CommandResult) => void,
+): void {
+  const { ports } = services;
+  const { image: after } = dryRun(services, command);
+  const settings = listenerSettings(after.nodeConfigs.get(command.nodeId) ?? new Map());
+  if (ports.listenerSettings === undefined) return proceed();
+  ports.listenerSettings.check(settings, (problem) => {
+    if (problem !== null) return done({ error: errorCodes.INVALID_REQUEST, message: problem });
+    if (!validateOnly && after.nodeConfigs === services.image().nodeConfigs) ports.listenerSettings?.use(settings);
+    proceed();
+  });
+}
+
+/** Kafka's error for a configuration request that names another node. */
+export function otherNode(self: number, asked: string): CommandResult {
+  return { error: errorCodes.INVALID_REQUEST, message: `this is node ${self}; send the request to node ${asked}` };
+}
+
+/**
+ * Below the required feature level nothing has been set, so the precautionary deletions of Kafka's tools succeed.
+ * UNSUPPORTED_VERSION would make the tools report that the whole API is missing.
+ */
+function belowFeatureLevel({ changes }: AlterNodeConfigs): CommandResult {
+  if (changes.every(({ operation }) => operation === "delete")) return SUCCESS;
+  const message = "node configurations can be changed dynamically once every node is up and runs this version";
+  return { error: errorCodes.INVALID_CONFIG, message };
+}
+
+/** Validates only the changed entries, so that values stored by another version do not block a change. */
+function validate(services: Services, command: AlterNodeConfigs): CommandResult | null {
+  const set = command.changes.filter(({ operation }) => operation !== "delete").map(({ name }) => name);
+  for (const name of set) {
+    const rejection = whyNameRejected(services, command.nodeId, name);
+    if (rejection !== null) return rejection;
+  }
+  const outcome = dryRun(services, command);
+  if (outcome.result.error !== errorCodes.NONE) return outcome.result;
+  const configs = outcome.image.nodeConfigs.get(command.nodeId);
+  for (const name of set) {
+    const value = configs?.get(name) ?? "";
+    if (value.length > VALUE_LENGTH_MAX) {
+      return { error: errorCodes.INVALID_CONFIG, message: `${name} is longer than ${VALUE_LENGTH_MAX} characters` };
+    }
+    const parsed = dynamicNodeConfig(name)!.definition.parse(value);
+    if (!parsed.ok) return { error: errorCodes.INVALID_REQUEST, message: `${name}=${value} ${parsed.problem}` };
+  }
+  return null;
+}
+
+/**
+ * A security setting either takes effect or is rejected. Other settings may be stored without effect, as tools expect.
+ */
+function whyNameRejected({ ports }: Services, nodeId: number, name: string): CommandResult | null {
+  const dynamic = dynamicNodeConfig(name);
+  if (dynamic === undefined || (dynamic.isKept && isSecurityConfig(name))) return notDynamic(name);
+  if (name === CORDONED_LOG_DIRS && nodeId === ALL_NODES) return ofOneNode(name);
+  if (name === FEATURE_LEVEL_HOLD && nodeId !== ALL_NODES) {
+    return {
+      error: errorCodes.INVALID_REQUEST,
+      message: `${name} cannot be set for one node; run chronik features hold`,
+    };
+  }
+  if (name === EXPECTED_SIZE && nodeId !== ALL_NODES) {
+    return { error: errorCodes.INVALID_REQUEST, message: `${name} cannot be set for one node; set it for the cluster` };
+  }
+  if (isDynamicListenerConfig(name)) {
+    if (nodeId === ALL_NODES) return ofOneNode(name);
+    const reason = ports.listenerSettings?.whyIneffective?.(name) ?? null;
+    return reason === null ? null : { error: errorCodes.INVALID_REQUEST, message: `${name} has no effect: ${reason}` };
+  }
+  if (!isUnknownConfig(name)) return null;
+  const nearMiss = securityNearMiss(name);
+  const meant = nearMiss?.meant ?? nearestName(name, SHOWN_NODE_CONFIGS);
+  if (nearMiss === undefined && meant === undefined) return null;
+  const advice = meant === undefined ? "check the name of this security setting" : `did you mean ${meant}?`;
+  return { error: errorCodes.INVALID_CONFIG, message: `unknown configuration ${name}; ${advice}` };
+}
+
+function ofOneNode(name: string): CommandResult {
+  return {
+    error: errorCodes.INVALID_REQUEST,
+    message: `${name} cannot be set for all nodes; specify one with --entity-name`,
+  };
+}
+
+function notDynamic(name: string): CommandResult {
+  const ofListener = `${LISTENER_PREFIX}<name>.${name}`;
+  const reason = isDynamicListenerConfig(ofListener)
+    ? `set it for one listener, as ${ofListener}`
+    : (foreignNodeConfig(name)?.reason ?? "change it in the node's configuration and restart it");
+  return { error: errorCodes.INVALID_REQUEST, message: `${name} cannot be changed while a node runs: ${reason}` };
+}

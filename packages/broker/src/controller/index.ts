@@ -1,0 +1,32 @@
+/** The metadata quorum, the duties of its leader, and the APIs that change the cluster. */
+
+export { AutoRebalance } from "./duties/auto-rebalance.ts";
+export { BootstrapUsers } from "./duties/bootstrap-users.ts";
+export { Controller } from "./duties/controller.ts";
+export { DiskReport } from "./duties/disk-report.ts";
+export { ExpiredTokens } from "./duties/expired-tokens.ts";
+export { FeatureUpgrade } from "./duties/feature-upgrade.ts";
+export { LeaderBalance } from "./duties/leader-balance.ts";
+export { Registration } from "./duties/registration.ts";
+export { ReplicaGrowth } from "./duties/replica-growth.ts";
+export { addControllerHandlers } from "./handlers/add-handlers.ts";
+export { validateAlteration } from "./handlers/configs/quota-alterations.ts";
+export type { QuorumServices } from "./handlers/services.ts";
+export { decoded } from "./quorum/decoded.ts";
+export { directoriesIn, directoryOf } from "./quorum/directory-of.ts";
+export { connectionIncarnation } from "./quorum/incarnation.ts";
+export { PeerConnections } from "./quorum/peer-connections.ts";
+export { asPeerRequest, decodeProducerResponse, encodePeerRequest, KINDS } from "./quorum/peer-requests.ts";
+export { concat, sendTransfer, TransferReceiver } from "./quorum/peer-transfers.ts";
+export type { FormerProducerLookup, NextSequence, ProducerOfTopic } from "./quorum/ports.ts";
+export { Quorum } from "./quorum/quorum.ts";
+export { LeaderWatch } from "./raft/leader-watch.ts";
+export { hasForgotten, NodeMemory } from "./raft/node-memory.ts";
+export { ProposalGatherer } from "./raft/proposal-gatherer.ts";
+export { configurationInNodeIds, inNodeIds, RaftGroup } from "./raft/raft-group.ts";
+export { openRaftLog } from "./raft/raft-log.ts";
+export { RaftTicker, TICK_MS } from "./raft/raft-ticker.ts";
+export { recordsTime, skippingClock } from "./time/client-time.ts";
+export { ClockExchange } from "./time/clock-exchange.ts";
+export { ClusterClock, type VerifiedClock } from "./time/cluster-clock.ts";
+export { RetentionTime } from "./time/retention-time.ts";

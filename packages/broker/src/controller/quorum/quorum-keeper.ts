@@ -1,0 +1,131 @@
+/**
+ * Drives the metadata quorum toward its desired state: adds learners, promotes and demotes voters, and drops removed
+ * nodes. Runs only on the Raft leader; {@link nextStep} chooses each step.
+ *
+ * Invariant: at most one step (a membership change or a command) is in flight. Raft itself rejects a membership change
+ * until the previous one is committed.
+ */
+import type { MessageLoop, NodeId } from "@chronik/raft-core";
+import { membersOf } from "@chronik/raft-core";
+import type { TimerHandle } from "@chronik/wal";
+import type { Metadata } from "../../metadata/index.ts";
+import { LEVELS } from "../../metadata/index.ts";
+import type { Clock, Logger, Timers } from "../../ports.ts";
+import { nextStep, type QuorumStep } from "./next-step.ts";
+
+const CHECK_INTERVAL_MS = 200;
+/** Check interval for a single node. */
+const ALONE_INTERVAL_MS = 1000;
+/** Short interval between consecutive steps, because fault tolerance is reduced while a voter is being replaced. */
+const NEXT_STEP_MS = 20;
+const PROPOSAL_TIMEOUT_MS = 5000;
+
+export interface QuorumKeeperOptions {
+  readonly self: NodeId;
+  readonly loop: Pick<MessageLoop, "status" | "changeMembership">;
+  readonly metadata: Metadata;
+  /** The directory ids of this node and its connected peers. */
+  readonly connected: () => ReadonlyMap<NodeId, string>;
+  readonly clock: Clock;
+  readonly timers: Timers;
+  readonly logger: Logger;
+}
+
+export class QuorumKeeper {
+  readonly #options: QuorumKeeperOptions;
+  readonly #unregisteredSinceMs = new Map<NodeId, number>();
+  #timer: TimerHandle | null = null;
+  #proposing = false;
+  #isAlone = false;
+
+  constructor(options: QuorumKeeperOptions) {
+    this.#options = options;
+  }
+
+  /** Called once this node leads the Raft group and has applied all earlier entries. */
+  start(): void {
+    this.stop();
+    this.#schedule(CHECK_INTERVAL_MS);
+  }
+
+  stop(): void {
+    this.#timer?.cancel();
+    this.#timer = null;
+    this.#isAlone = false;
+    this.#unregisteredSinceMs.clear();
+  }
+
+  /** Switches from the slow single-node check interval back to the normal one. */
+  onPeerConnected(): void {
+    if (this.#isAlone) this.start();
+  }
+
+  /** @deprecated Use `onPeerConnected`. */
+  somebodyCame(): void {
+    this.onPeerConnected();
+  }
+
+  #schedule(delayMs: number): void {
+    this.#timer = this.#options.timers.set(delayMs, () => {
+      const isBusy = this.#check();
+      // A step may have ended this node's leadership.
+      if (this.#timer === null) return;
+      this.#isAlone = !isBusy && this.#isOnlyNode();
+      this.#schedule(isBusy ? NEXT_STEP_MS : this.#isAlone ? ALONE_INTERVAL_MS : CHECK_INTERVAL_MS);
+    });
+  }
+
+  #isOnlyNode(): boolean {
+    const { loop, connected } = this.#options;
+    return membersOf(loop.status().configuration).length === 1 && connected().size === 1;
+  }
+
+  /** Returns whether a step is in flight. */
+  #check(): boolean {
+    const { self, loop, metadata, connected, clock } = this.#options;
+    const { image } = metadata;
+    // Below this level, some nodes may be unable to read these entries.
+    if (image.featureLevel < LEVELS.operations) return false;
+    const raft = loop.status();
+    if (this.#proposing || raft.configurationIndex > raft.commit || raft.configuration.votersOutgoing.length > 0) {
+      return true;
+    }
+    this.#noteUnregistered(membersOf(raft.configuration));
+    const nowMs = clock.monotonicMs();
+    const unregisteredMs = (node: NodeId) => nowMs - (this.#unregisteredSinceMs.get(node) ?? nowMs);
+    const step = nextStep({ self, raft, image, connected: connected(), unregisteredMs });
+    if (step !== null) this.#execute(step);
+    return step !== null;
+  }
+
+  #noteUnregistered(members: readonly NodeId[]): void {
+    const { clock, metadata } = this.#options;
+    const unregistered = new Set(members.filter((node) => !metadata.image.nodes.has(node)));
+    for (const node of this.#unregisteredSinceMs.keys()) {
+      if (!unregistered.has(node)) this.#unregisteredSinceMs.delete(node);
+    }
+    for (const node of unregistered) {
+      if (!this.#unregisteredSinceMs.has(node)) this.#unregisteredSinceMs.set(node, clock.monotonicMs());
+    }
+  }
+
+  #execute(step: QuorumStep): void {
+    const { loop, logger, metadata } = this.#options;
+    if (step.kind === "change") {
+      const result = loop.changeMembership(step.changes);
+      if (result.ok) logger.info(`metadata quorum: ${step.what}`, { why: step.why });
+      else logger.debug(`metadata quorum: postponed: ${step.what}`, { reason: result.reason });
+      return;
+    }
+    this.#proposing = true;
+    logger.info(`metadata quorum: ${step.what}`, { why: step.why });
+    metadata.propose(step.command, { timeoutMs: PROPOSAL_TIMEOUT_MS }, ({ error, message }) => {
+      this.#proposing = false;
+      if (error !== 0)
+        logger.warn("writing a quorum change to the metadata log failed; retrying", {
+          what: step.what,
+          reason: message,
+        });
+    });
+  }
+}

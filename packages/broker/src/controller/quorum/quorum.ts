@@ -1,0 +1,396 @@
+/**
+ * This node's view of metadata quorum membership: which peers are trusted, where they are, and (on the leader) what has
+ * to change.
+ *
+ * Invariant: the configuration held here is the effective one, the last in the Raft log.
+ */
+
+import {
+  type Configuration,
+  identityOf,
+  isVoter,
+  type LogEnd,
+  type Message,
+  type MessageLoop,
+  membersOf,
+  type NodeId,
+  type Status,
+} from "@chronik/raft-core";
+import type { BrokerOptions } from "../../config/index.ts";
+import type { Metadata } from "../../metadata/index.ts";
+import { isRemoved, LEVELS, NO_NODE } from "../../metadata/index.ts";
+import type { Address, BrokerPorts } from "../../ports.ts";
+import { AutoJoin } from "./auto-join.ts";
+import { ClusterBootstrap } from "./cluster-bootstrap.ts";
+import { ClusterFinder } from "./cluster-finder.ts";
+import { directoryOf, isOutdated, isTrusted, type KnownDirectory } from "./directory-of.ts";
+import { connectionIncarnation } from "./incarnation.ts";
+import { LostVoters } from "./lost-voters.ts";
+import { numericInstanceId, OtherCluster } from "./other-cluster.ts";
+import { PeerBook } from "./peer-book.ts";
+import type { PeerConnections } from "./peer-connections.ts";
+import {
+  decodePeerRequest,
+  decodeQuorumResponse,
+  encodeClockResponse,
+  encodeIntroductionResponse,
+  encodePeerRequest,
+  encodeProducerResponse,
+  encodeQuorumResponse,
+  type Introduction,
+  type Knowledge,
+  type Rejection,
+} from "./peer-requests.ts";
+import type { FormerProducerLookup } from "./ports.ts";
+import { QuorumKeeper } from "./quorum-keeper.ts";
+import { type QuorumState, quorumStateOf } from "./quorum-state.ts";
+import { StaleStateCheck } from "./stale-state-check.ts";
+import { supportedLevels } from "./supported-levels.ts";
+
+export interface QuorumInit {
+  readonly options: BrokerOptions;
+  readonly ports: BrokerPorts;
+  readonly connections: PeerConnections;
+  readonly metadata: Metadata;
+  readonly loop: MessageLoop;
+  readonly formerProducers: FormerProducerLookup;
+  /** Whether the log is empty, so that this node must query the other initial voters before it bootstraps. */
+  readonly bootstrapsLater: boolean;
+  /** Whether the previous process did not shut down cleanly. */
+  readonly hasCrashed: boolean;
+  /** The registrations in the log at startup. */
+  readonly logged: ReadonlyMap<NodeId, KnownDirectory>;
+  /** The last entry of this node's log. */
+  readonly logEnd: () => LogEnd;
+  /** Number of times this node has opened its data directory; 0 if unknown. */
+  readonly directoryStarts: number;
+  /** Called when the cluster knows a newer state of this node's data directory. */
+  readonly onOutdated: () => void;
+  /** Called when this node has been removed from the cluster. */
+  readonly onRemoved: () => void;
+}
+
+const LEADER_MESSAGES: readonly Message["kind"][] = ["appendRequest", "heartbeatRequest", "installSnapshotRequest"];
+
+export class Quorum {
+  readonly keeper: QuorumKeeper;
+  readonly autoJoin: AutoJoin;
+  readonly #init: QuorumInit;
+  readonly #book: PeerBook;
+  readonly #finder: ClusterFinder;
+  readonly #otherCluster: OtherCluster;
+  readonly #lostVoters: LostVoters;
+  readonly #staleStateCheck: StaleStateCheck;
+  /** Null if the log is not empty or there are no other initial voters. */
+  readonly #bootstrap: ClusterBootstrap | null;
+  #configuration: Configuration;
+  #onAddressesConfirmed: (() => void) | null = null;
+
+  constructor(init: QuorumInit) {
+    const { options, ports, connections, metadata, loop } = init;
+    const { nodeId, clusterId, directoryId, peering } = options;
+    const { network, clock, timers, logger } = ports;
+    this.#init = init;
+    this.#configuration = loop.status().configuration;
+    this.#book = new PeerBook({
+      self: nodeId,
+      address: peering.address,
+      voters: peering.voters,
+      connectedIncarnation: (node) => connections.identity(node)?.incarnation,
+      network,
+      clock,
+    });
+    this.#otherCluster = new OtherCluster({ clusterId, timers, logger });
+    this.#lostVoters = new LostVoters(logger);
+    const self = { nodeId, directoryId, directoryStarts: init.directoryStarts, address: peering.address };
+    const incarnation = connectionIncarnation(options.incarnation);
+    const introduction = (bootstraps: boolean): Introduction => {
+      return { kind: "introduction", ...self, incarnation, bootstraps, birth: this.#otherCluster.birth };
+    };
+    const { voters } = peering;
+    const configured = [...voters].flatMap(([node, address]) => (node === nodeId ? [] : [address]));
+    this.#bootstrap = !init.bootstrapsLater
+      ? null
+      : new ClusterBootstrap({ introduction: () => introduction(true), voters, loop, network, clock, timers, logger });
+    this.#finder = new ClusterFinder({
+      introduction: () => introduction(false),
+      // If all nodes have moved, only the configured addresses are current.
+      addresses: () => [...peering.bootstrapServers, ...this.#book.known.values(), ...configured],
+      hasMembers: () => this.#configuration.voters.length > 0 || this.#bootstrap?.isUndecided === true,
+      leaderIsKnown: () => loop.status().leader !== NO_NODE,
+      hasUnconfirmedAddresses: () => this.#book.unconfirmed(metadata.image).length > 0,
+      onAdmitted: ({ nodeId: other, nodes }) => {
+        this.#book.onAdmitted(other, nodes);
+        this.#update();
+      },
+      onOtherCluster: (other) => this.#otherCluster.found(other, connections.directoryIdOf(other)),
+      onOutdated: init.onOutdated,
+      onRemoved: init.onRemoved,
+      network,
+      timers,
+      logger,
+    });
+    this.#staleStateCheck = new StaleStateCheck({
+      introduction: () => introduction(false),
+      configuration: () => this.#configuration,
+      addressOf: (node) => this.#book.peers.get(node),
+      isRegistered: () => metadata.image.nodes.get(nodeId)?.incarnation === options.incarnation,
+      hasCrashed: init.hasCrashed,
+      logEnd: init.logEnd,
+      isHeard: (node) => this.#isMember(node),
+      onOutdated: init.onOutdated,
+      ...{ loop, network, clock, timers },
+    });
+    const connected = () => {
+      const own = [...connections.directoryIds()].filter(
+        ([node, directory]) => !this.#otherCluster.has(node, directory),
+      );
+      return new Map([...own, [nodeId, directoryId]]);
+    };
+    this.keeper = new QuorumKeeper({ self: nodeId, loop, metadata, connected, clock, timers, logger });
+    this.autoJoin = new AutoJoin({ nodeId, directoryId, metadata, isVoter: () => this.isVoter(nodeId), timers });
+    metadata.onChange(() => this.#update());
+  }
+
+  /** The effective configuration. */
+  get configuration(): Configuration {
+    return this.#configuration;
+  }
+
+  isVoter(node: NodeId): boolean {
+    return isVoter(this.#configuration, node);
+  }
+
+  /** Whether the local metadata shows that this node's data directory is an older copy. */
+  get isOutdated(): boolean {
+    const { options, metadata, directoryStarts } = this.#init;
+    const { nodeId, directoryId } = options;
+    const incarnation = connectionIncarnation(options.incarnation);
+    return isOutdated(metadata.image.nodes, nodeId, { incarnation, directoryId, directoryStarts });
+  }
+
+  /** Whether this node is a voter, or may still be one because the configuration is uncommitted. */
+  hasVote(): boolean {
+    const { loop, options } = this.#init;
+    return this.isVoter(options.nodeId) || !isCommitted(loop.status());
+  }
+
+  /** The highest feature level that each member and registered node supports; see {@link supportedLevels}. */
+  supportedLevels(): ReadonlyMap<NodeId, number | null> {
+    const { options, metadata, connections } = this.#init;
+    return supportedLevels(options, membersOf(this.#configuration), metadata.image, connections);
+  }
+
+  /** The controller address of a member, if known. */
+  addressOf(node: NodeId): Address | undefined {
+    const { nodeId, peering } = this.#init.options;
+    return node === nodeId ? peering.address : this.#book.peers.get(node);
+  }
+
+  /** Called once the peer network is usable. */
+  start(): void {
+    this.#update();
+    this.#logUnconfirmedAddresses();
+    this.#bootstrap?.start();
+    this.#finder.start();
+    this.#staleStateCheck.start();
+  }
+
+  stop(): void {
+    this.#onAddressesConfirmed = null;
+    this.#bootstrap?.stop();
+    this.#finder.stop();
+    this.#staleStateCheck.stop();
+    this.#otherCluster.stop();
+    this.keeper.stop();
+    this.autoJoin.stop();
+  }
+
+  /** Handles a new incoming Raft connection. */
+  onPeerConnected(): void {
+    this.keeper.onPeerConnected();
+    if (this.#init.loop.running) this.#update();
+  }
+
+  /**
+   * Calls back, possibly synchronously, when it is safe to give clients the registered addresses of the other nodes. In
+   * a copy of a cluster they point to the original, until each node has registered again or has been fenced.
+   */
+  whenAddressesConfirmed(callback: () => void): void {
+    if (this.#hasStaleBrokers()) this.#onAddressesConfirmed = callback;
+    else callback();
+  }
+
+  #hasStaleBrokers(): boolean {
+    return this.#book.hasMoved && this.#book.unconfirmed(this.#init.metadata.image).some(({ fenced }) => !fenced);
+  }
+
+  #logUnconfirmedAddresses(): void {
+    const nodes = this.#book.unconfirmed(this.#init.metadata.image).map(({ nodeId }) => nodeId);
+    if (!this.#book.hasMoved || nodes.length === 0) return;
+    this.#init.ports.logger.warn(
+      "the address of this node has changed, so it ignores the stored addresses of other nodes and discovers them " +
+        "through controller.quorum.voters and controller.quorum.bootstrap.servers",
+      { nodes },
+    );
+  }
+
+  /** Called when another configuration takes effect. */
+  configured(configuration: Configuration): void {
+    this.#configuration = configuration;
+    this.#update();
+  }
+
+  /** Whether to accept a Raft message. `birth` is the sender's cluster instance id. */
+  isHeard({ kind, from: node }: Pick<Message, "kind" | "from">, birth: number): boolean {
+    if (this.#otherCluster.isApart(birth)) {
+      this.#otherCluster.found(node, this.#init.connections.directoryIdOf(node));
+      return false;
+    }
+    const leads = LEADER_MESSAGES.includes(kind) && birth !== 0 && birth === this.#otherCluster.birth;
+    const isAccepted = this.#isMember(node, leads);
+    if (!isAccepted) {
+      SIMULATION: globalThis.chronikSometimes?.("a node with another data directory is ignored");
+    }
+    return isAccepted;
+  }
+
+  /** Whether the node presents the member's data directory, or leads the cluster with another one. */
+  #isMember(node: NodeId, leads = false): boolean {
+    const { connections, metadata, loop } = this.#init;
+    const isSettled = () => isCommitted(loop.status());
+    const { logged } = this.#init;
+    const isBehind = (learner: NodeId) =>
+      connections.directoryIdOf(learner) === identityOf(this.#configuration, learner) &&
+      this.#staleStateCheck.isBehind(learner);
+    const quorum = { configuration: this.#configuration, image: metadata.image, logged, isSettled, isBehind };
+    return isTrusted(quorum, { node, identity: connections.identity(node), leads });
+  }
+
+  /** Handles a peer request, possibly from a non-member. Requests before the start get no response. */
+  asked(bytes: Uint8Array, respond: (bytes: Uint8Array) => void): void {
+    if (!this.#init.loop.running) return;
+    const request = this.#read(() => decodePeerRequest(bytes));
+    if (request?.kind === "introduction") respond(this.#introduced(request));
+    if (request?.kind === "clock") respond(encodeClockResponse(this.#init.ports.clock.nowMs()));
+    if (request?.kind === "producer") {
+      const { formerProducers, metadata } = this.#init;
+      respond(encodeProducerResponse(formerProducers.lookUp(request, metadata.image.topics)));
+    }
+    if (request?.kind === "quorum") {
+      const state = this.#ownState();
+      if (state !== null) respond(encodeQuorumResponse(state));
+    }
+  }
+
+  /** Gets each member's progress from the leader; null on failure. Calls `done` once, possibly synchronously. */
+  state(done: (state: QuorumState | null) => void): void {
+    const { loop, ports } = this.#init;
+    const own = this.#ownState();
+    const leader = this.#book.peers.get(loop.status().leader);
+    if (own !== null || leader === undefined) return done(own);
+    ports.network.ask(leader, encodePeerRequest({ kind: "quorum" }), (result) => {
+      done(result instanceof Error ? null : this.#read(() => decodeQuorumResponse(result)));
+    });
+  }
+
+  /** Logs and returns null for malformed input, which comes from outside and must not be fatal. */
+  #read<T>(decode: () => T): T | null {
+    try {
+      return decode();
+    } catch (error) {
+      this.#init.ports.logger.warn("invalid message from another node", { reason: (error as Error).message });
+      return null;
+    }
+  }
+
+  #ownState(): QuorumState | null {
+    const status = this.#init.loop.status();
+    return status.role === "leader" ? quorumStateOf(status, this.#init.ports.clock.nowMs()) : null;
+  }
+
+  #introduced(introduction: Introduction): Uint8Array {
+    const { nodeId, peering } = this.#init.options;
+    const rejection = this.#rejection(introduction);
+    const knowledge = introduction.bootstraps ? this.#knowledge(introduction) : null;
+    if (introduction.bootstraps) this.#bootstrap?.askedBy(introduction.nodeId);
+    if (rejection === null) {
+      SIMULATION: globalThis.chronikSometimes?.("a node introduces itself to the cluster");
+      this.#book.introduced(introduction.nodeId, introduction.address);
+      this.#update();
+    }
+    const nodes = new Map<NodeId, Address>([...this.#book.peers, [nodeId, peering.address]]);
+    nodes.delete(introduction.nodeId);
+    const raft = { term: this.#init.loop.basicStatus().term, ...this.#init.logEnd() };
+    return encodeIntroductionResponse({ rejection, nodeId, nodes, knowledge, raft });
+  }
+
+  /** What to report to an initial voter whose log is empty. */
+  #knowledge({ nodeId }: Introduction): Knowledge {
+    const { loop, metadata } = this.#init;
+    const { lastIndex, leader } = loop.basicStatus();
+    if (lastIndex === 0) return "nothing";
+    const { voters } = this.#configuration;
+    const isOpen = voters.length === 0 || this.isVoter(nodeId);
+    // A node that has registered once had a log, whatever its directory.
+    if (isOpen && directoryOf(this.#configuration, metadata.image, nodeId) === undefined) return "open";
+    if (leader === NO_NODE) this.#lostVoters.found(nodeId, this.#configuration);
+    return "closed";
+  }
+
+  #rejection(introduction: Introduction): Rejection | null {
+    const { nodeId, directoryId, birth } = introduction;
+    const { metadata, logged } = this.#init;
+    if (this.#otherCluster.isApart(birth)) {
+      this.#otherCluster.found(nodeId, directoryId);
+      return "apart";
+    }
+    const isMember = membersOf(this.#configuration).includes(nodeId);
+    if (!isMember && isRemoved(metadata.image, { nodeId, directoryId })) return "removed";
+    // There is no cluster until a node has registered.
+    if (metadata.image.nodes.size > 0 && metadata.image.featureLevel < levelToJoin(nodeId)) return "upgrade";
+    if (isOutdated(metadata.image.nodes, nodeId, introduction)) return "outdated";
+    if (isOutdated(logged, nodeId, introduction)) return "outdated";
+    return this.#isDuplicate(introduction) ? "taken" : null;
+  }
+
+  /** Returns whether another running process has the node id in the introduction. */
+  #isDuplicate({ nodeId, directoryId, incarnation }: Introduction): boolean {
+    const { options, connections } = this.#init;
+    const running =
+      nodeId === options.nodeId
+        ? { directoryId: options.directoryId, incarnation: connectionIncarnation(options.incarnation) }
+        : connections.identity(nodeId);
+    if (running === undefined) return false;
+    // Older releases send no incarnation.
+    if (incarnation === 0) return running.directoryId !== undefined && running.directoryId !== directoryId;
+    return running.incarnation !== incarnation;
+  }
+
+  #update(): void {
+    const { metadata, ports } = this.#init;
+    const birth = numericInstanceId(metadata.image.birth);
+    if (birth !== this.#otherCluster.birth) {
+      this.#otherCluster.birth = birth;
+      ports.network.setBirth?.(birth);
+    }
+    const { nodes } = metadata.image;
+    ports.network.setRegisteredIncarnations?.(
+      new Map(Array.from(nodes, ([node, { incarnation }]) => [node, connectionIncarnation(incarnation)])),
+    );
+    this.#book.update(this.#configuration, metadata.image);
+    const waiter = this.#onAddressesConfirmed;
+    if (waiter === null || this.#hasStaleBrokers()) return;
+    this.#onAddressesConfirmed = null;
+    ports.timers.defer(waiter);
+  }
+}
+
+/** The feature level that the cluster needs before this node can join. */
+function levelToJoin(nodeId: NodeId): number {
+  return nodeId === 0 ? LEVELS.nodeZero : LEVELS.operations;
+}
+
+function isCommitted({ configurationIndex, commit }: Status): boolean {
+  return configurationIndex <= commit;
+}

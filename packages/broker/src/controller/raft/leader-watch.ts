@@ -1,0 +1,58 @@
+import type { NodeId } from "@chronik/raft-core";
+import type { TimerHandle } from "@chronik/wal";
+import { NO_NODE } from "../../metadata/index.ts";
+import type { Random, Timers } from "../../ports.ts";
+
+/** Time that the leader has to reconnect before it is presumed dead. */
+const FORGET_AFTER_MS = 60;
+/** Random spread that avoids split votes. The base delay lets the other voters forget the leader too. */
+const CAMPAIGN_SPREAD_MS = 150;
+const CAMPAIGN_AFTER_MS = 100;
+
+export interface LeaderWatchOptions {
+  readonly timers: Timers;
+  readonly random: Random;
+  /** Whether the node is connected. */
+  readonly hears: (node: NodeId) => boolean;
+  /** The leader known to this node. */
+  readonly leader: () => NodeId;
+  readonly forgetLeader: () => void;
+  readonly campaign: () => void;
+}
+
+/**
+ * Speeds up failover: a killed leader's connections close immediately, long before the election timeout.
+ *
+ * This is only a hint. The campaign starts with a pre-vote, which nodes that still hear from the leader reject, so a
+ * broken connection between two live nodes causes no election.
+ */
+export class LeaderWatch {
+  readonly #options: LeaderWatchOptions;
+  #timer: TimerHandle | null = null;
+
+  constructor(options: LeaderWatchOptions) {
+    this.#options = options;
+  }
+
+  /** Called when the incoming connection from a node closes. */
+  connectionBroke(node: NodeId): void {
+    const { timers, random, hears, leader, forgetLeader, campaign } = this.#options;
+    if (node !== leader()) return;
+    this.#timer?.cancel();
+    this.#timer = timers.set(FORGET_AFTER_MS, () => {
+      this.#timer = null;
+      if (hears(node) || node !== leader()) return;
+      forgetLeader();
+      const delayMs = CAMPAIGN_AFTER_MS - FORGET_AFTER_MS + random.below(CAMPAIGN_SPREAD_MS);
+      this.#timer = timers.set(delayMs, () => {
+        this.#timer = null;
+        if (!hears(node) && leader() === NO_NODE) campaign();
+      });
+    });
+  }
+
+  stop(): void {
+    this.#timer?.cancel();
+    this.#timer = null;
+  }
+}

@@ -1,0 +1,136 @@
+import type { NodeId } from "@chronik/raft-core";
+import type { TimerHandle } from "@chronik/wal";
+import type { Address, Logger, PeerNetwork, Timers } from "../ports.ts";
+
+/** With this many requests in flight to a node, further items are held until a response arrives. */
+const IN_FLIGHT_MAX = 4;
+/** Maximum hold time, so that a request waiting for a slow replica does not block others. */
+const HELD_MS = 10;
+/**
+ * A live peer responds within a second, with partial results if necessary. The network layer detects a dead peer before
+ * this timeout.
+ */
+const RESPONSE_TIMEOUT_MS = 5000;
+
+export interface PeerRequestPorts {
+  readonly timers: Timers;
+  readonly network: Pick<PeerNetwork, "ask">;
+  readonly logger: Logger;
+  /** Returns undefined if the address is unknown or the node's version does not support these requests. */
+  readonly addressOf: (node: NodeId) => Address | undefined;
+}
+
+/**
+ * Sequence number of a request in this process. `firstOpen` is the lowest number that is neither completed nor
+ * abandoned.
+ */
+export interface RequestSequence {
+  readonly number: number;
+  readonly firstOpen: number;
+}
+
+/** The wire format of one kind of batched peer request. */
+export interface PeerBatchProtocol<Payload, Result> {
+  /** Names the requests in log messages. */
+  readonly name: string;
+  /** Limits the sum of {@link sizeOf} in one request. */
+  readonly sizeMax: number;
+  sizeOf(payload: Payload): number;
+  encode(batch: readonly Payload[], sequence: RequestSequence): Uint8Array;
+  /** Returns one result for each payload. Throws if the response is malformed. */
+  decode(response: Uint8Array, batch: readonly Payload[]): readonly Result[];
+}
+
+interface Item<Payload, Result> {
+  readonly asked: Payload;
+  readonly done: (result: Result | null) => void;
+}
+
+interface Recipient<Payload, Result> {
+  readonly waiting: Item<Payload, Result>[];
+  open: number;
+  /** Set while queued items are held until a response arrives. */
+  held: TimerHandle | null;
+}
+
+/** Batches concurrent items for the same node into one peer request. */
+export class PeerBatcher<Payload, Result> {
+  readonly #peers: PeerRequestPorts;
+  readonly #protocol: PeerBatchProtocol<Payload, Result>;
+  readonly #recipients = new Map<NodeId, Recipient<Payload, Result>>();
+  /** Sequence numbers of in-flight requests, ascending. */
+  readonly #open = new Set<number>();
+  #number = 0;
+
+  constructor(peers: PeerRequestPorts, protocol: PeerBatchProtocol<Payload, Result>) {
+    this.#peers = peers;
+    this.#protocol = protocol;
+  }
+
+  /** Calls `done` once, asynchronously: with null if no response arrived and the outcome is unknown. */
+  ask(node: NodeId, asked: Payload, done: (result: Result | null) => void): void {
+    const recipient: Recipient<Payload, Result> = this.#recipients.get(node) ?? { waiting: [], open: 0, held: null };
+    this.#recipients.set(node, recipient);
+    recipient.waiting.push({ asked, done });
+    if (recipient.waiting.length === 1) this.#peers.timers.defer(() => this.#flush(node, recipient));
+  }
+
+  #flush(node: NodeId, recipient: Recipient<Payload, Result>): void {
+    if (recipient.open < IN_FLIGHT_MAX) this.#send(node, recipient);
+    else recipient.held ??= this.#peers.timers.set(HELD_MS, () => this.#send(node, recipient));
+  }
+
+  #send(node: NodeId, recipient: Recipient<Payload, Result>): void {
+    recipient.held?.cancel();
+    recipient.held = null;
+    const sizeOf = ({ asked }: Item<Payload, Result>) => this.#protocol.sizeOf(asked);
+    while (recipient.waiting.length > 0) {
+      this.#ask(node, recipient, takeUpTo(recipient.waiting, this.#protocol.sizeMax, sizeOf));
+    }
+  }
+
+  #ask(node: NodeId, recipient: Recipient<Payload, Result>, items: readonly Item<Payload, Result>[]): void {
+    const { addressOf, network, timers } = this.#peers;
+    const number = ++this.#number;
+    this.#open.add(number);
+    recipient.open++;
+    const onResponse = (results: readonly Result[] | null) => {
+      this.#open.delete(number);
+      recipient.open--;
+      if (recipient.held !== null) this.#send(node, recipient);
+      for (const [index, { done }] of items.entries()) done(results?.[index] ?? null);
+    };
+    const address = addressOf(node);
+    if (address === undefined) return timers.defer(() => onResponse(null));
+    const firstOpen = this.#open.values().next().value!;
+    const asked = items.map((item) => item.asked);
+    const bytes = this.#protocol.encode(asked, { number, firstOpen });
+    const options = { moreFollow: true, timeoutMs: RESPONSE_TIMEOUT_MS };
+    network.ask(address, bytes, (result) => onResponse(this.#read(node, asked, result)), options);
+  }
+
+  #read(node: NodeId, asked: readonly Payload[], response: Uint8Array | Error): readonly Result[] | null {
+    const { logger } = this.#peers;
+    const { name } = this.#protocol;
+    if (response instanceof Error) {
+      logger.debug(`no response to a peer ${name} request`, { node, reason: response.message });
+      return null;
+    }
+    try {
+      return this.#protocol.decode(response, asked);
+    } catch (error) {
+      logger.warn(`invalid response to a peer ${name} request`, { node, reason: (error as Error).message });
+      return null;
+    }
+  }
+}
+
+/** Dequeues items with a total size of at most `sizeMax`, but always at least one item. */
+export function takeUpTo<Waiting>(waiting: Waiting[], sizeMax: number, sizeOf: (each: Waiting) => number): Waiting[] {
+  let size = 0;
+  const more = waiting.findIndex((each, at) => {
+    size += sizeOf(each);
+    return at > 0 && size > sizeMax;
+  });
+  return waiting.splice(0, more < 0 ? waiting.length : more);
+}

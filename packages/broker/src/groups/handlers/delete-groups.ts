@@ -1,0 +1,24 @@
+import { deleteGroups, errorInfo, type ResponseInputOf } from "@chronik/kafka-protocol";
+import { type ElementOf, type Handler, handler, mapConcurrently } from "../../requests/index.ts";
+import type { GroupCoordinator } from "../group-coordinator.ts";
+
+type Result = ElementOf<ResponseInputOf<typeof deleteGroups>["results"]>;
+
+/**
+ * DeleteGroups (key 42).
+ *
+ * Behavior: deletes each group with its offsets and responds after the commit. A group with members gets
+ * NON_EMPTY_GROUP, an unknown one GROUP_ID_NOT_FOUND.
+ *
+ * Version notes: v3 adds error messages.
+ */
+export function deleteGroupsHandler(groups: GroupCoordinator): Handler<typeof deleteGroups> {
+  return handler(deleteGroups, (request, _context, respond) => {
+    const groupIds = [...new Set(request.groupsNames)];
+    const remove = (groupId: string, done: (result: Result) => void) =>
+      groups.deleteGroup(groupId, (errorCode) => {
+        done({ groupId, errorCode, errorMessage: errorInfo(errorCode)?.message ?? null });
+      });
+    mapConcurrently(groupIds, remove, (results) => respond({ results }));
+  });
+}

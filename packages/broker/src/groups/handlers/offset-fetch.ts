@@ -1,0 +1,149 @@
+import { errorCodes, offsetFetch, type RequestOf, type ResponseInputOf, ZERO_UUID } from "@chronik/kafka-protocol";
+import { type ElementOf, type Handler, handler, mapConcurrently } from "../../requests/index.ts";
+import type { GroupCoordinator } from "../group-coordinator.ts";
+import type { CommittedOffset } from "../group-metadata.ts";
+import { rewound } from "../lost-offsets.ts";
+import type { FetchedTopic } from "../offset-messages.ts";
+
+type Request = RequestOf<typeof offsetFetch>;
+type GroupResponse = ElementOf<ResponseInputOf<typeof offsetFetch>["groups"]>;
+type PartitionResponse = ElementOf<ElementOf<GroupResponse["topics"]>["partitions"]>;
+
+/** One group's part of a request, independent of the version. */
+interface Wanted {
+  readonly groupId: string;
+  /** Null for all committed offsets of the group. */
+  readonly topics: readonly WantedTopic[] | null;
+  readonly byId: boolean;
+  readonly requireStable: boolean;
+  /** See `FetchOffsetsRequest`. */
+  readonly member?: { readonly memberId: string; readonly memberEpoch: number } | undefined;
+}
+
+interface WantedTopic {
+  readonly name: string;
+  readonly topicId: string;
+  readonly partitionIndexes: readonly number[];
+}
+
+/**
+ * OffsetFetch (key 9).
+ *
+ * Behavior: returns a group's committed offsets, or -1 if there is none. Offsets of a deleted topic with the same name
+ * are ignored. With `requireStable`, the response waits for in-flight commits, and a partition with an offset in an
+ * open transaction gets UNSTABLE_OFFSET_COMMIT (KIP-447), which consumers retry. An offset beyond the point at which
+ * its partition has since lost records is rewound to that point (ADR 51).
+ *
+ * Version notes: v2 adds null topics for all offsets, and a top-level error, which v1 repeats for each partition. v8
+ * batches groups (KIP-709). v9 adds the member id and epoch of the consumer protocol (KIP-848). v10 adds topic ids and
+ * UNKNOWN_TOPIC_ID, and omits deleted topics from a request for all offsets.
+ */
+export function offsetFetchHandler(groups: GroupCoordinator): Handler<typeof offsetFetch> {
+  const fetch = (
+    request: Request,
+    apiVersion: number,
+    respond: (response: ResponseInputOf<typeof offsetFetch>) => void,
+  ) => {
+    if (apiVersion >= 8) {
+      return fetchAll(groups, wantedGroups(request, apiVersion), (responses) => respond({ groups: responses }));
+    }
+    const topics = request.topics?.map((topic) => ({ ...topic, topicId: ZERO_UUID })) ?? null;
+    const { groupId, requireStable } = request;
+    fetchOne(groups, { groupId, topics, byId: false, requireStable }, ({ topics: fetched, errorCode }) => {
+      const failed = apiVersion < 2 && errorCode !== errorCodes.NONE;
+      respond({ errorCode, topics: failed ? everyPartition(request, errorCode!) : fetched });
+    });
+  };
+  // A coordinator whose metadata lags behind a loss would send the consumer past the new records.
+  return handler(offsetFetch, (request, { apiVersion }, respond) =>
+    groups.syncMetadata(() => fetch(request, apiVersion, respond)),
+  );
+}
+
+function wantedGroups({ groups, requireStable }: Request, apiVersion: number): Wanted[] {
+  return groups.map(({ groupId, topics, memberId, memberEpoch }) => {
+    const member = memberId === null || memberEpoch < 0 ? undefined : { memberId, memberEpoch };
+    return { groupId, topics, byId: apiVersion >= 10, requireStable, member };
+  });
+}
+
+function fetchAll(
+  groups: GroupCoordinator,
+  wanted: readonly Wanted[],
+  done: (responses: readonly GroupResponse[]) => void,
+): void {
+  mapConcurrently(
+    wanted,
+    (one, onResponse: (response: GroupResponse) => void) => fetchOne(groups, one, onResponse),
+    done,
+  );
+}
+
+function fetchOne(groups: GroupCoordinator, wanted: Wanted, done: (response: GroupResponse) => void): void {
+  const { groupId, requireStable, byId, member } = wanted;
+  const named = wanted.topics?.map((topic) => (byId ? groups.topics.nameOf(topic.topicId) : topic.name));
+  const known = wanted.topics?.flatMap(({ partitionIndexes }, i) => {
+    const name = named?.[i];
+    return name === undefined ? [] : [{ topic: name, partitions: partitionIndexes }];
+  });
+  groups.fetchOffsets({ groupId, topics: known ?? null, requireStable, member }, ({ errorCode, topics }) => {
+    if (errorCode !== errorCodes.NONE) return done({ groupId, errorCode });
+    const fetched = topics.flatMap((topic) => topicResponse(groups, topic, { byId, all: wanted.topics === null }));
+    const unknown = wanted.topics?.filter((_, i) => named?.[i] === undefined).map(unknownTopic) ?? [];
+    done({ groupId, errorCode, topics: [...fetched, ...unknown] });
+  });
+}
+
+function topicResponse(groups: GroupCoordinator, fetched: FetchedTopic, of: { byId: boolean; all: boolean }) {
+  const topicId = groups.topics.idOf(fetched.topic);
+  if (of.byId && topicId === undefined) return [];
+  const current = fetched.partitions.map(({ partition, committed, isUnstable }) => {
+    if (committed === undefined || !isOfTopic(committed, topicId))
+      return { partition, committed: undefined, isUnstable };
+    return {
+      partition,
+      committed: rewound(committed, groups.topics.lossesOf?.(fetched.topic, partition) ?? {}),
+      isUnstable,
+    };
+  });
+  // A request for all offsets omits partitions that have none.
+  const shown = of.all ? current.filter(({ committed, isUnstable }) => isUnstable || committed !== undefined) : current;
+  if (of.all && shown.length === 0) return [];
+  const partitions = shown.map(({ partition, committed, isUnstable }) =>
+    isUnstable
+      ? failedPartition(partition, errorCodes.UNSTABLE_OFFSET_COMMIT)
+      : partitionResponse(partition, committed),
+  );
+  return [{ name: fetched.topic, topicId: topicId ?? ZERO_UUID, partitions }];
+}
+
+/** If either id is unknown, the name decides. */
+function isOfTopic(committed: CommittedOffset, topicId: string | undefined): boolean {
+  if (committed.topicId === ZERO_UUID || topicId === undefined) return true;
+  return committed.topicId === topicId;
+}
+
+function partitionResponse(partitionIndex: number, committed: CommittedOffset | undefined): PartitionResponse {
+  return {
+    partitionIndex,
+    committedOffset: committed?.offset ?? -1,
+    committedLeaderEpoch: committed?.leaderEpoch ?? -1,
+    metadata: committed?.metadata ?? "",
+    errorCode: errorCodes.NONE,
+  };
+}
+
+function unknownTopic({ name, topicId, partitionIndexes }: WantedTopic) {
+  return { name, topicId, partitions: partitionIndexes.map((i) => failedPartition(i, errorCodes.UNKNOWN_TOPIC_ID)) };
+}
+
+function everyPartition({ topics }: Request, errorCode: number) {
+  return (topics ?? []).map(({ name, partitionIndexes }) => ({
+    name,
+    partitions: partitionIndexes.map((i) => failedPartition(i, errorCode)),
+  }));
+}
+
+function failedPartition(partitionIndex: number, errorCode: number): PartitionResponse {
+  return { ...partitionResponse(partitionIndex, undefined), errorCode };
+}

@@ -1,0 +1,46 @@
+import { type MetadataImage, type PartitionImage, type TopicId, topicNamed } from "../metadata/index.ts";
+
+/** The group coordinator's view of the topics in the metadata image. */
+export interface TopicNames {
+  /** Returns undefined for an unknown topic. */
+  partitionCount(topic: string): number | undefined;
+  nameOf(topicId: TopicId): string | undefined;
+  idOf(topic: string): TopicId | undefined;
+  all(): Iterable<[name: string, topicId: TopicId]>;
+  /** Returns where a partition has lost committed records. Default: nowhere. */
+  lossesOf?(topic: string, partition: number): Pick<PartitionImage, "losses"> | undefined;
+  /** Changes when topics are created or deleted. */
+  readonly version: unknown;
+}
+
+export class ImageTopicNames implements TopicNames {
+  readonly #image: () => MetadataImage;
+
+  constructor(image: () => MetadataImage) {
+    this.#image = image;
+  }
+
+  partitionCount(topic: string): number | undefined {
+    return topicNamed(this.#image(), topic)?.partitions.length;
+  }
+
+  nameOf(topicId: TopicId): string | undefined {
+    return this.#image().topics.get(topicId)?.name;
+  }
+
+  idOf(topic: string): TopicId | undefined {
+    return this.#image().topicIdByName.get(topic);
+  }
+
+  all(): Iterable<[name: string, topicId: TopicId]> {
+    return this.#image().topicIdByName.entries();
+  }
+
+  lossesOf(topic: string, partition: number): Pick<PartitionImage, "losses"> | undefined {
+    return topicNamed(this.#image(), topic)?.partitions[partition];
+  }
+
+  get version(): unknown {
+    return this.#image().topicIdByName;
+  }
+}

@@ -1,0 +1,135 @@
+/** The commands of the metadata log, how they apply, and the resulting image. */
+
+export type { AccessChange } from "./access.ts";
+export { hasAcknowledgedEarly, isStrict } from "./acknowledged-early.ts";
+export { applyCommand } from "./apply/apply-command.ts";
+export { PARTITION_COUNT_MAX } from "./apply/assignments.ts";
+export { awaitsPreferredLeader } from "./apply/elect-leaders.ts";
+export { mapPartitions } from "./apply/election.ts";
+export { electionConfigs } from "./apply/election-configs.ts";
+export { leastInSync, neededInSync } from "./apply/eligible-replicas.ts";
+export { furtherReplicas } from "./apply/further-replicas.ts";
+export { countMachines, type MachineNode, machineOf } from "./apply/machines.ts";
+export { namedTwice } from "./apply/named-twice.ts";
+export { SUCCESS } from "./apply/outcome.ts";
+export type { RackedNode } from "./apply/rack-placement.ts";
+export { targetReplicas } from "./apply/reassignment.ts";
+export type { MetadataRules } from "./apply/rules.ts";
+export { isRemoved } from "./apply/seat-node.ts";
+export { validateTopicName } from "./apply/topic-name.ts";
+export { awaitsOffers, awaitsUnclean, NO_COMPLETE_DIRECTORY } from "./apply/unclean-election.ts";
+export { awaitsComparison } from "./apply/unproven-replicas.ts";
+export { ChangeLog } from "./change-log.ts";
+export {
+  type ClientQuota,
+  clientQuotas,
+  keyOfEntity,
+  type QuotaEntity,
+  type QuotaEntityType,
+  type QuotaName,
+  quotaKey,
+} from "./client-quotas.ts";
+export { expectedSize, missingVoters, SAFE_VOTER_COUNT } from "./cluster-size.ts";
+export { brokerOn, brokersOn } from "./cluster-view.ts";
+export {
+  type AlterGroupConfigs,
+  type AlterNodeConfigs,
+  type AlterTopicConfigs,
+  byTopic,
+  CONFIG_OPERATIONS,
+  type CommandResult,
+  type ConfigChange,
+  type IsrRequest,
+  type MetadataCommand,
+  type OfferedReplica,
+  type PartitionRejection,
+  type Reassignment,
+  type RegisterNode,
+  type SeatNode,
+  type SetDiskFull,
+  type TopicPartitions,
+  type UnsyncedReplica,
+} from "./command.ts";
+export { isCordoned } from "./cordoned-nodes.ts";
+export { credentialsOf } from "./credentials.ts";
+export {
+  type DelegationToken,
+  delegationToken,
+  delegationTokenIds,
+  ENTRIES_PER_TOKEN,
+  isExpired,
+  issueToken,
+  removeToken,
+  removeTokensOf,
+  renewToken,
+  userDeletions,
+} from "./delegation-tokens.ts";
+export {
+  checkProtection,
+  checkRetention,
+  inheritedRetention,
+  isEnforcedByLog,
+  isProtected,
+} from "./deletion-protection.ts";
+export { hasSameLeadership, type ImageDelta, imageDelta, mayHideRemoval } from "./delta.ts";
+export { HOLD, isHeld, withPrecautionaryHold } from "./feature-hold.ts";
+export { FEATURE_LEVEL, IMPLICIT_LEVEL, LEVELS } from "./feature-level.ts";
+export {
+  ALL_NODES,
+  type DesiredRole,
+  EMPTY_IMAGE,
+  type Endpoint,
+  isOnlyNode,
+  type MetadataImage,
+  NO_LEADER,
+  type NodeRegistration,
+  type PartitionImage,
+  type PendingRebalance,
+  type TopicId,
+  type TopicImage,
+  topicNamed,
+} from "./image.ts";
+export {
+  canBeCreated,
+  type InternalTopicOptions,
+  isCoordinatorTopic,
+  isInternalTopic,
+  isProtectedByDefault,
+  isPrunedTopic,
+  OFFSETS_TOPIC,
+  SCHEMAS_TOPIC,
+  SHARE_STATE_TOPIC,
+  shownTopicConfigs,
+  TRANSACTIONS_TOPIC,
+  topicDefaults,
+} from "./internal-topics.ts";
+export { KAFKA_FEATURES, LEVEL_FEATURE, TRANSACTION_VERSION } from "./kafka-features.ts";
+export { LimitedLog } from "./limited-log.ts";
+export { type AutoRebalanceConfig, LiveConfig } from "./live-config.ts";
+export { logIgnoredConfigs } from "./log-ignored-configs.ts";
+export { firstLostOffset, lastLossEpoch } from "./log-losses.ts";
+export { MetadataLog } from "./metadata-log.ts";
+export { METADATA_RULES } from "./metadata-rules.ts";
+export { partitionId } from "./partition-id.ts";
+export { type MapChange, PersistentMap } from "./persistent-map.ts";
+export type { Metadata, ProposalSink } from "./ports.ts";
+export { ProducerIds } from "./producer-ids.ts";
+export { decodeProposal, encodeProposal } from "./proposal-codec.ts";
+export { NO_NODE, nodeIdOf, raftIdOf } from "./raft-id.ts";
+export {
+  credentialVersion,
+  hasHadUsers,
+  MECHANISM_NAMES,
+  mechanismOf,
+  SCRAM_ITERATIONS,
+  SCRAM_MECHANISMS,
+  scramChanges,
+  scramCredential,
+  scramCredentialFrom,
+  scramUsers,
+  usersDeletedBy,
+} from "./scram-credentials.ts";
+export { encodeSnapshot } from "./snapshot-codec.ts";
+export { type TokenPasswords, tokenPasswords } from "./token-passwords.ts";
+export { TopicCreator, type TopicRequest } from "./topic-creator.ts";
+export { validateTopicConfigs } from "./validate-topic-configs.ts";

@@ -1,0 +1,4 @@
+/** Builds the subsystems, and starts and stops them. */
+
+export { BrokerNode } from "./broker-node.ts";
+export { FORMAT_VERSIONS } from "./directory-format.ts";

@@ -1,0 +1,98 @@
+import type { Timers } from "../../ports.ts";
+import type { FetchedPartition } from "./fetched-partition.ts";
+
+/**
+ * Maximum number of fetches that read from disk concurrently, each one partition at a time. Each occupies one of the
+ * four pool threads, which the journal also needs for fsync. The limit also bounds the data that is read but not yet
+ * sent.
+ */
+const FETCHES_MAX = 2;
+/** Maximum number of disk reads per response. The client fetches the other partitions again. */
+const PARTITIONS_MAX = 64;
+
+/** A fetch that has enough data available and is ready to read. */
+export interface ReadingFetch {
+  /** Refreshes the state of the partitions. Drops data read from a partition whose leadership has changed since. */
+  refresh(parts: Iterable<FetchedPartition>): void;
+  /** Called when all reads are complete. */
+  respond(): void;
+}
+
+class DiskFetch {
+  readonly #fetch: ReadingFetch;
+  readonly #parts: readonly FetchedPartition[];
+  readonly #ended: () => void;
+  #bytesLeft: number;
+  #isFirst = true;
+  #at = 0;
+  #loads = 0;
+
+  constructor(
+    fetch: ReadingFetch,
+    parts: readonly FetchedPartition[],
+    { bytesMax, ended }: { readonly bytesMax: number; readonly ended: () => void },
+  ) {
+    this.#fetch = fetch;
+    this.#parts = parts;
+    this.#bytesLeft = bytesMax;
+    this.#ended = ended;
+  }
+
+  resume(): void {
+    while (this.#at < this.#parts.length && (this.#bytesLeft > 0 || this.#isFirst)) {
+      const part = this.#parts[this.#at++]!;
+      if (part.isRecent) this.#read(part);
+      else if (this.#loads < PARTITIONS_MAX) return this.#load(part);
+    }
+    this.#fetch.refresh(this.#parts);
+    this.#fetch.respond();
+    this.#ended();
+  }
+
+  #load(part: FetchedPartition): void {
+    this.#loads++;
+    part.load(this.#bytesLeft, () => {
+      this.#fetch.refresh([part]);
+      this.#read(part);
+      this.resume();
+    });
+  }
+
+  #read(part: FetchedPartition): void {
+    const sizeBytes = part.read({ bytesLeft: this.#bytesLeft, isFirst: this.#isFirst });
+    this.#bytesLeft -= sizeBytes;
+    if (sizeBytes > 0) this.#isFirst = false;
+  }
+}
+
+/**
+ * Queues fetches for records that are not in the page cache and reads them asynchronously, so that other requests are
+ * not blocked. Partitions are revalidated before the response is sent.
+ */
+export class DiskFetches {
+  readonly #timers: Timers;
+  readonly #waiting: (() => void)[] = [];
+  #running = 0;
+
+  constructor(timers: Timers) {
+    this.#timers = timers;
+  }
+
+  /** @param parts The partitions with records, in the order in which they may use the response's byte budget. */
+  read(fetch: ReadingFetch, parts: readonly FetchedPartition[], bytesMax: number): void {
+    SIMULATION: globalThis.chronikSometimes?.("a fetch reads from the disk");
+    const begin = () => new DiskFetch(fetch, parts, { bytesMax, ended: () => this.#end() }).resume();
+    if (this.#running === FETCHES_MAX) {
+      this.#waiting.push(begin);
+      return;
+    }
+    this.#running++;
+    begin();
+  }
+
+  #end(): void {
+    const next = this.#waiting.shift();
+    if (next === undefined) this.#running--;
+    else this.#timers.defer(next);
+  }
+}

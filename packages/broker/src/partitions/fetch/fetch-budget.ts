@@ -1,0 +1,45 @@
+import type { RequestContext, ResponseMemoryBudget } from "../../ports.ts";
+
+/**
+ * Maximum response size, regardless of the request. It is read and verified in one event loop turn: 8 MiB take about 3
+ * ms.
+ */
+const RESPONSE_BYTES_MAX = 8 * 1024 * 1024;
+
+/** The limits on the records of one Fetch or ShareFetch response. */
+export class FetchBudget {
+  /** What the request, the client's quota and the node allow. */
+  readonly responseBytesMax: number;
+  readonly #memory: ResponseMemoryBudget | undefined;
+  /** Whether the fetch has waited for memory and has been granted some. */
+  #hasGrant = false;
+
+  constructor(requestedBytes: number, { quota, responseMemory }: RequestContext) {
+    this.responseBytesMax = Math.min(requestedBytes, RESPONSE_BYTES_MAX, quota?.fetchedBytesMax ?? RESPONSE_BYTES_MAX);
+    this.#memory = responseMemory;
+  }
+
+  /** Number of bytes that the response memory pool currently allows. */
+  get memoryBytes(): number {
+    if (this.#memory === undefined) return Number.POSITIVE_INFINITY;
+    return this.#hasGrant ? this.#memory.turnBytesMax : this.#memory.bytesMax;
+  }
+
+  /** Number of bytes to read now. */
+  get bytesMax(): number {
+    return Math.min(this.responseBytesMax, this.memoryBytes);
+  }
+
+  /** Whether the response memory pool allows sending this many bytes. A grant covers one batch of any size. */
+  allows(bytes: number): boolean {
+    return this.#hasGrant || bytes <= this.memoryBytes;
+  }
+
+  /** Calls back once memory has been granted, unless the connection closes first. */
+  awaitMemory(proceed: () => void): void {
+    this.#memory?.wait(() => {
+      this.#hasGrant = true;
+      proceed();
+    });
+  }
+}

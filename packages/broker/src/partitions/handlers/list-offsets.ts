@@ -1,0 +1,178 @@
+import { errorCodes, listOffsets, ProtocolError, type RequestOf, type ResponseInputOf } from "@chronik/kafka-protocol";
+import type { ReadRange } from "@chronik/wal";
+import { type ElementOf, type Handler, handler, mapConcurrently } from "../../requests/index.ts";
+import { findLed, findTopic } from "../partition-lookup.ts";
+import type { Portions } from "../replica/latest-batch.ts";
+import type { Partition } from "../replica/partition.ts";
+import { type TimestampedOffset, TimestampLookup } from "../replica/timestamp-lookup.ts";
+import type { PartitionServices } from "../services.ts";
+
+type TopicRequest = RequestOf<typeof listOffsets>["topics"][number];
+type PartitionRequest = TopicRequest["partitions"][number];
+type PartitionResponse = ElementOf<ElementOf<ResponseInputOf<typeof listOffsets>["topics"]>["partitions"]>;
+type Found = Omit<TimestampedOffset, "timestamp"> & { readonly timestamp?: number };
+type OnResult = (response: PartitionResponse) => void;
+
+/** Special timestamps. */
+const LATEST = -1;
+const EARLIEST = -2;
+const MAX_TIMESTAMP = -3;
+const EARLIEST_LOCAL = -4;
+const LATEST_TIERED = -5;
+const EARLIEST_PENDING_UPLOAD = -6;
+
+/** The first version that supports each special timestamp. */
+const SPECIAL_VERSIONS: ReadonlyMap<number, number> = new Map([
+  [LATEST, 1],
+  [EARLIEST, 1],
+  [MAX_TIMESTAMP, 7],
+  [EARLIEST_LOCAL, 8],
+  [LATEST_TIERED, 9],
+  [EARLIEST_PENDING_UPLOAD, 11],
+]);
+
+const READ_COMMITTED = 1;
+
+/** The first version that returns the leader epoch of the record. */
+const LEADER_EPOCH_VERSION = 4;
+
+interface SearchOptions {
+  readonly lookup: TimestampLookup;
+  readonly wanted: PartitionRequest;
+  readonly version: number;
+  readonly isolationLevel: number;
+}
+
+/** One offset lookup in a partition. Usually takes one event loop turn, but can yield for long scans and disk reads. */
+class OffsetSearch {
+  readonly #partition: Partition;
+  readonly #wanted: PartitionRequest;
+  readonly #version: number;
+  readonly #isolationLevel: number;
+  readonly #onResult: OnResult;
+  readonly #leaderEpoch: number | undefined;
+  readonly #portions: Portions<PartitionResponse>;
+
+  constructor(partition: Partition, { lookup, wanted, version, isolationLevel }: SearchOptions, onResult: OnResult) {
+    this.#partition = partition;
+    this.#wanted = wanted;
+    this.#version = version;
+    this.#isolationLevel = isolationLevel;
+    this.#onResult = onResult;
+    this.#leaderEpoch = partition.leadingEpoch;
+    this.#portions = this.#search(lookup);
+  }
+
+  run(timers: PartitionServices["ports"]["timers"]): void {
+    if (this.#partition.leadingEpoch !== this.#leaderEpoch) {
+      return this.#onResult(this.#failed(errorCodes.NOT_LEADER_OR_FOLLOWER));
+    }
+    const portion = this.#next();
+    if (portion.done) this.#onResult(portion.value);
+    else if (portion.value === undefined) timers.set(0, () => this.run(timers));
+    else {
+      SIMULATION: globalThis.chronikSometimes?.("a timestamp lookup waits for the disk");
+      this.#partition.replica.readAhead(portion.value, () => this.run(timers));
+    }
+  }
+
+  #next(): IteratorResult<ReadRange | undefined, PartitionResponse> {
+    try {
+      return this.#portions.next();
+    } catch (error) {
+      // Records that fail to decompress are the producer's fault, not the disk's.
+      const isDiskFault = !(error instanceof ProtocolError);
+      if (isDiskFault) this.#partition.fail(error as Error);
+      const errorCode = isDiskFault ? errorCodes.KAFKA_STORAGE_ERROR : errorCodes.CORRUPT_MESSAGE;
+      return { done: true, value: this.#failed(errorCode) };
+    }
+  }
+
+  *#search(lookup: TimestampLookup): Portions<PartitionResponse> {
+    const { replica, highWatermark, lastStableOffset, epochStartOffset = 0 } = this.#partition;
+    const endOffset = this.#isolationLevel === READ_COMMITTED ? lastStableOffset : highWatermark;
+    const { timestamp } = this.#wanted;
+    const leaderEpoch = this.#leaderEpoch ?? -1;
+    if (timestamp === EARLIEST || timestamp === EARLIEST_LOCAL) {
+      const epoch = replica.endOffsetForEpoch(0)?.epoch ?? leaderEpoch;
+      return this.#found({ offset: replica.logStartOffset, leaderEpoch: epoch });
+    }
+    if (timestamp === LATEST_TIERED || timestamp === EARLIEST_PENDING_UPLOAD) return this.#found(undefined);
+    const isHighWatermarkKnown = highWatermark >= epochStartOffset;
+    if (isHighWatermarkKnown && timestamp === LATEST) return this.#found({ offset: endOffset, leaderEpoch });
+    // Records that are committed but not yet known to be can only yield a later match, never an earlier one.
+    if (timestamp >= 0) {
+      const found = yield* lookup.first(replica, timestamp, endOffset);
+      if (found !== undefined || isHighWatermarkKnown) return this.#found(found);
+    }
+    if (isHighWatermarkKnown) return this.#found(yield* lookup.latest(replica, endOffset));
+    return this.#failed(this.#version >= 5 ? errorCodes.OFFSET_NOT_AVAILABLE : errorCodes.LEADER_NOT_AVAILABLE);
+  }
+
+  #found(found: Found | undefined): PartitionResponse {
+    const none = { partitionIndex: this.#wanted.partitionIndex, errorCode: errorCodes.NONE };
+    if (found === undefined) return none;
+    const { leaderEpoch, ...position } = found;
+    return { ...none, ...position, ...(this.#version >= LEADER_EPOCH_VERSION && { leaderEpoch }) };
+  }
+
+  #failed(errorCode: number): PartitionResponse {
+    return { partitionIndex: this.#wanted.partitionIndex, errorCode };
+  }
+}
+
+/**
+ * ListOffsets (key 2).
+ *
+ * Behavior: the latest offset is the high watermark, or the last stable offset with `isolation.level=read_committed`. A
+ * leader whose high watermark has not reached the start of its epoch returns OFFSET_NOT_AVAILABLE, so that the offset
+ * never appears to go back (KIP-207). A timestamp lookup returns the first record below the latest offset with that
+ * timestamp or a later one, or offset -1. A duplicate partition is INVALID_REQUEST.
+ *
+ * Version notes: before v5, LEADER_NOT_AVAILABLE replaces OFFSET_NOT_AVAILABLE. Special timestamps: -3 from v7
+ * (KIP-734), -4 from v8 (KIP-405), -5 from v9 (KIP-1005), -6 from v11 (KIP-1023). There is no tiered storage, so the
+ * earliest local offset is the earliest offset, and -5 and -6 find nothing. Other negative values, and these in earlier
+ * versions, are UNSUPPORTED_VERSION.
+ */
+export function listOffsetsHandler(services: PartitionServices): Handler<typeof listOffsets> {
+  const lookup = new TimestampLookup(services.ports.decompression);
+  return handler(listOffsets, (request, { apiVersion }, respond) => {
+    const isDuplicate = duplicates(request.topics);
+    const { isolationLevel } = request;
+    const lookUp = (name: string, wanted: PartitionRequest, onResult: OnResult): void => {
+      const fail = (errorCode: number) => onResult({ partitionIndex: wanted.partitionIndex, errorCode });
+      if (isDuplicate(name, wanted)) return fail(errorCodes.INVALID_REQUEST);
+      if (!isSupported(wanted.timestamp, apiVersion)) return fail(errorCodes.UNSUPPORTED_VERSION);
+      const { partitionIndex: partition, currentLeaderEpoch } = wanted;
+      const led = findLed(services, findTopic(services.image(), { name }), { partition, currentLeaderEpoch });
+      if ("error" in led) return fail(led.error);
+      const search = new OffsetSearch(led.partition, { lookup, wanted, version: apiVersion, isolationLevel }, onResult);
+      search.run(services.ports.timers);
+    };
+    mapConcurrently(
+      request.topics,
+      ({ name, partitions }, done: (topic: { name: string; partitions: readonly PartitionResponse[] }) => void) =>
+        mapConcurrently(
+          partitions,
+          (wanted, onResult: OnResult) => lookUp(name, wanted, onResult),
+          (results) => done({ name, partitions: results }),
+        ),
+      (topics) => respond({ topics }),
+    );
+  });
+}
+
+function isSupported(timestamp: number, version: number): boolean {
+  return timestamp >= 0 || version >= (SPECIAL_VERSIONS.get(timestamp) ?? Number.POSITIVE_INFINITY);
+}
+
+/** Returns a predicate for partitions that occur more than once. */
+function duplicates(topics: readonly TopicRequest[]): (name: string, wanted: PartitionRequest) => boolean {
+  const countsOf = new Map<string, Map<number, number>>();
+  for (const { name, partitions } of topics) {
+    const counts = countsOf.get(name) ?? new Map<number, number>();
+    for (const { partitionIndex } of partitions) counts.set(partitionIndex, (counts.get(partitionIndex) ?? 0) + 1);
+    countsOf.set(name, counts);
+  }
+  return (name, { partitionIndex }) => countsOf.get(name)!.get(partitionIndex)! > 1;
+}

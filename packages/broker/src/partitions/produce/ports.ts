@@ -1,0 +1,29 @@
+/** What the produce path needs from the transaction coordinators. */
+
+export interface TopicPartition {
+  readonly topic: string;
+  readonly partition: number;
+}
+
+/** A request to add partitions to a transaction, or to verify that it contains them. */
+export interface AddPartitionsRequest {
+  readonly transactionalId: string;
+  readonly producerId: number;
+  readonly producerEpoch: number;
+  /**
+   * Only verify that the partitions are in the transaction (KIP-890 part 1, for clients that add partitions
+   * themselves).
+   */
+  readonly verifyOnly: boolean;
+  readonly transactionVersion: number;
+  readonly partitions: readonly TopicPartition[];
+}
+
+/** The transaction coordinators of this node or of the whole cluster. */
+export interface AddPartitions {
+  /**
+   * Calls `done` once with an error code per partition, in order: an AddPartitionsToTxn error, or NETWORK_EXCEPTION if
+   * there was no response.
+   */
+  addPartitions(request: AddPartitionsRequest, done: (errors: readonly number[]) => void): void;
+}

@@ -1,0 +1,329 @@
+import {
+  errorCodes,
+  errorInfo,
+  isTransactionalBatch,
+  produce,
+  type RecordRules,
+  type RequestOf,
+  type ResponseInputOf,
+} from "@chronik/kafka-protocol";
+import { isCoordinatorTopic } from "../../metadata/index.ts";
+import type { RequestContext } from "../../ports.ts";
+import { type ElementOf, type Handler, handler, type Mutable, type Respond } from "../../requests/index.ts";
+import { LeaderHints } from "../leader-hint.ts";
+import { findLed, findTopic } from "../partition-lookup.ts";
+import { BatchIntake } from "../replica/batch-intake.ts";
+import type { Partition } from "../replica/partition.ts";
+import {
+  acceptBatch,
+  type FramedBatch,
+  frameProducedBatch,
+  type IntakeReport,
+  type RejectedBatch,
+  type SizeLimitsOf,
+} from "../replica/produced-batch.ts";
+import { TurnQueue } from "../replica/turn-queue.ts";
+import type { Verification } from "../replica/verifications.ts";
+import type { PartitionServices } from "../services.ts";
+import type { AddPartitions } from "./ports.ts";
+import { ProducedTransactions } from "./produced-transactions.ts";
+import { RecordedProduce } from "./recorded-produce.ts";
+
+type Request = RequestOf<typeof produce>;
+type Response = ResponseInputOf<typeof produce>;
+type TopicName = Pick<Request["topicData"][number], "name" | "topicId">;
+type PartitionResponse = Mutable<ElementOf<ElementOf<Response["responses"]>["partitionResponses"]>>;
+
+const ACKS_ALL = -1;
+/** Timestamps in a batch header are 64-bit integers. */
+const TIMESTAMP_LIMIT = 2 ** 63;
+/** The first version that can return the current leader (KIP-951). */
+const LEADER_HINT_VERSION = 10;
+const TOPIC_ID_VERSION = 13;
+/** The first version that supports zstd (KIP-110). */
+const ZSTD_VERSION = 7;
+/** Bytes accepted per event loop turn across all requests. Validating and appending them takes about 5 ms. */
+const BYTES_PER_TURN = 4 * 1024 * 1024;
+
+/** A request and the services that process it. */
+interface ProduceContext {
+  readonly services: PartitionServices;
+  readonly intake: BatchIntake;
+  readonly turns: TurnQueue;
+  readonly transactions: ProducedTransactions;
+  readonly request: Request;
+  readonly context: RequestContext;
+  /** Null unless the request is sampled for tracing. */
+  readonly trace: RecordedProduce | null;
+}
+
+/** Callbacks for a request's progress. Each is called once. */
+interface Listener {
+  /** Called when all partitions have a result. */
+  readonly respond: (response: Response) => void;
+  /** Called when all batches are appended or rejected. */
+  readonly taken?: () => void;
+}
+
+/** One partition of a request. */
+interface Write {
+  readonly topic: TopicName;
+  readonly index: number;
+  readonly records: Uint8Array | null;
+  readonly response: PartitionResponse;
+  /** Whether the batch is appended or rejected. */
+  isTaken: boolean;
+  /** Whether the batch is in the log and its acknowledgment is outstanding. */
+  awaitsAck: boolean;
+}
+
+interface ReadBatch {
+  readonly framed: FramedBatch;
+  readonly report: IntakeReport;
+  /** Set for a batch that opens a transaction in its partition. */
+  readonly verification: Verification | null;
+}
+
+/**
+ * One in-flight Produce request. Each batch is framed, admitted to its transaction, recompressed if necessary,
+ * validated and appended. Any step may be asynchronous. A write ends in `#fail` or `#append`, and the request's
+ * progress is derived from the state of its writes.
+ */
+class ProduceRequest {
+  readonly #job: ProduceContext;
+  readonly #hints: LeaderHints;
+  readonly #responses: { name: string; topicId: string; partitionResponses: PartitionResponse[] }[] = [];
+  readonly #writes: Write[] = [];
+  /** Positions in `#writes` from which `#advance` resumes its search. */
+  #firstNotTaken = 0;
+  #firstNotAcked = 0;
+  /** Undefined once called. */
+  #respond: Listener["respond"] | undefined;
+  #taken: Listener["taken"];
+  /** Header of the first transactional batch. */
+  #producer: FramedBatch["header"] | null = null;
+
+  constructor(job: ProduceContext, listener: Listener) {
+    this.#job = job;
+    this.#respond = listener.respond;
+    this.#taken = listener.taken;
+    this.#hints = new LeaderHints(job.services.image(), job.context.listener);
+    for (const topic of job.request.topicData) {
+      const partitionResponses: PartitionResponse[] = [];
+      this.#responses.push({ name: topic.name, topicId: topic.topicId, partitionResponses });
+      for (const { index, records } of topic.partitionData) {
+        const response: PartitionResponse = { index, errorCode: errorCodes.NONE, baseOffset: -1 };
+        partitionResponses.push(response);
+        this.#writes.push({ topic, index, records, response, isTaken: false, awaitsAck: false });
+      }
+    }
+  }
+
+  run(): void {
+    const { turns } = this.#job;
+    for (const write of this.#writes) {
+      const sizeBytes = write.records?.byteLength ?? 0;
+      if (turns.admits(sizeBytes)) this.#start(write);
+      else turns.add(sizeBytes, () => this.#start(write));
+    }
+    // A request may have no partitions.
+    this.#advance();
+  }
+
+  #start(write: Write): void {
+    const { services, intake, request, context } = this.#job;
+    const { topic, index, records, response } = write;
+    const { acks } = request;
+    if (acks !== ACKS_ALL && acks !== 0 && acks !== 1) return this.#fail(write, errorCodes.INVALID_REQUIRED_ACKS);
+    const byId = context.apiVersion >= TOPIC_ID_VERSION;
+    const found = findTopic(services.image(), byId ? { topicId: topic.topicId } : { name: topic.name });
+    if ("name" in found && isCoordinatorTopic(found.name)) return this.#fail(write, errorCodes.INVALID_TOPIC_EXCEPTION);
+    const led = findLed(services, found, { partition: index });
+    if ("error" in led) {
+      if (context.apiVersion >= LEADER_HINT_VERSION && led.image !== null) {
+        response.currentLeader = this.#hints.hint(led.image);
+      }
+      return this.#fail(write, led.error);
+    }
+    const { partition } = led;
+    if (!intake.awaitsVerification(partition, records)) return this.#frame(write, partition);
+    intake.verify(partition, records, (isIntact) => this.#frame(write, partition, isIntact));
+  }
+
+  #frame(write: Write, partition: Partition, isIntact?: boolean): void {
+    const { maxMessageBytes: bytesMax, segmentBytes: segmentBytesMax } = this.#job.intake.limitsOf(partition);
+    const { logAppendTime } = partition.config;
+    const zstd = this.#job.context.apiVersion >= ZSTD_VERSION;
+    const framed = frameProducedBatch(write.records, { bytesMax, segmentBytesMax, zstd, logAppendTime, isIntact });
+    if (framed.kind === "refused") this.#reject(write, framed);
+    else if (isTransactionalBatch(framed.header.attributes)) this.#admit(write, partition, framed);
+    else this.#compress(write, partition, framed, null);
+  }
+
+  /** Admits a transactional batch, which may need verification by its coordinator. */
+  #admit(write: Write, partition: Partition, framed: FramedBatch): void {
+    const { transactions, request, context } = this.#job;
+    const { header } = framed;
+    const { transactionalId } = request;
+    if (transactionalId === null) return this.#fail(write, errorCodes.TRANSACTIONAL_ID_AUTHORIZATION_FAILED);
+    this.#producer ??= header;
+    if (header.producerId !== this.#producer.producerId || header.producerEpoch !== this.#producer.producerEpoch) {
+      const message = "the request has transactional batches of more than one producer";
+      return this.#fail(write, errorCodes.INVALID_PRODUCER_ID_MAPPING, message);
+    }
+    transactions.admit({ partition, header, transactionalId, apiVersion: context.apiVersion }, (admission) => {
+      if (admission.kind === "refused") this.#fail(write, admission.error, admission.message);
+      else this.#compress(write, partition, framed, admission.verification);
+    });
+  }
+
+  #compress(write: Write, partition: Partition, framed: FramedBatch, verification: Verification | null): void {
+    const { recompression } = this.#job.intake;
+    if (!recompression.concerns(partition, framed)) return this.#read(write, partition, framed, verification);
+    recompression.run(partition, framed, (recompressed) => {
+      if (recompressed.kind === "framed") this.#read(write, partition, recompressed, verification);
+      else this.#reject(write, recompressed);
+    });
+  }
+
+  #read(write: Write, partition: Partition, framed: FramedBatch, verification: Verification | null): void {
+    const { services, intake } = this.#job;
+    const rules = recordRules(partition, services.ports.clock.nowMs());
+    intake.read(partition, framed, rules, (report) => this.#append(write, partition, { framed, report, verification }));
+  }
+
+  #append(write: Write, partition: Partition, { framed, report, verification }: ReadBatch): void {
+    const { services, request, trace } = this.#job;
+    const { clock } = services.ports;
+    const checked = acceptBatch(framed, report, partition.config.logAppendTime ? clock.nowMs() : null);
+    if (checked.kind === "refused") {
+      if (errorInfo(checked.error)?.retriable) partition.expectRetry(framed.header);
+      return this.#reject(write, checked);
+    }
+    const wait = {
+      acks: request.acks === ACKS_ALL ? ("all" as const) : ("leader" as const),
+      deadlineMs: clock.monotonicMs() + Math.max(0, request.timeoutMs),
+    };
+    const batch = verification === null ? checked.batch : { ...checked.batch, verification };
+    const { response } = write;
+    write.awaitsAck = true;
+    // The callback may run synchronously. The write is not taken yet, so the response waits for the fields below.
+    const outcome = partition.append(batch, wait, (error) => {
+      if (error !== errorCodes.NONE) setError(response, error, null);
+      write.awaitsAck = false;
+      this.#advance();
+    });
+    // Also set on rejection: after UNKNOWN_PRODUCER_ID the Java client needs it to start a new epoch.
+    response.logStartOffset = partition.replica.logStartOffset;
+    partition.traffic.produced++;
+    if (outcome.kind === "refused") {
+      partition.traffic.produceFailures++;
+      return this.#fail(write, outcome.error);
+    }
+    response.baseOffset = outcome.baseOffset;
+    response.logAppendTimeMs = checked.appendTimeMs;
+    if (outcome.kind === "appended") {
+      services.stats.recordsIn += checked.batch.recordCount;
+      services.stats.bytesIn += checked.batch.bytes.byteLength;
+      partition.traffic.recordsIn += checked.batch.recordCount;
+      partition.traffic.bytesIn += checked.batch.bytes.byteLength;
+      trace?.appended(partition, checked.batch, outcome.endOffset);
+    }
+    write.isTaken = true;
+    this.#advance();
+  }
+
+  #reject(write: Write, { error, message, records }: RejectedBatch): void {
+    write.response.recordErrors = records.map((record) => ({
+      batchIndex: record.index,
+      batchIndexErrorMessage: record.message,
+    }));
+    this.#fail(write, error, message);
+  }
+
+  #fail(write: Write, error: number, message: string | null = null): void {
+    setError(write.response, error, message);
+    write.isTaken = true;
+    write.awaitsAck = false;
+    this.#advance();
+  }
+
+  /** Notifies the listener of what all writes have reached. Idempotent, so it may be called at any time. */
+  #advance(): void {
+    const writes = this.#writes;
+    while (this.#firstNotTaken < writes.length && writes[this.#firstNotTaken]!.isTaken) this.#firstNotTaken++;
+    if (this.#firstNotTaken < writes.length) return;
+    while (this.#firstNotAcked < writes.length && !writes[this.#firstNotAcked]!.awaitsAck) this.#firstNotAcked++;
+    if (this.#firstNotAcked === writes.length) {
+      const respond = this.#respond;
+      this.#respond = undefined;
+      respond?.({ responses: this.#responses, nodeEndpoints: this.#hints.endpoints() });
+    }
+    const taken = this.#taken;
+    this.#taken = undefined;
+    taken?.();
+  }
+}
+
+/**
+ * Produce (key 0).
+ *
+ * Behavior: each partition's batch is validated, appended and acknowledged independently. acks=all responds when the
+ * high watermark covers the batch and the ISR has `min.insync.replicas` members; acks=1 when the batch is durable on
+ * the leader. acks=0 gets no response, so an error closes the connection. A transaction's first batch in a partition is
+ * verified with the transaction coordinator (KIP-890).
+ *
+ * Version notes: as in Kafka, v0 to v2 are advertised but rejected, because librdkafka disables compression without
+ * them (KAFKA-18659). zstd needs v7. From v10 on NOT_LEADER_OR_FOLLOWER names the new leader (KIP-951). From v12 on the
+ * leader adds partitions to the transaction for the client. v13 uses topic ids.
+ *
+ * @param limitsOf Default: the topic's own limits.
+ */
+export function produceHandler(
+  services: PartitionServices,
+  coordinators: AddPartitions,
+  limitsOf?: SizeLimitsOf,
+): Handler<typeof produce> {
+  const intake = new BatchIntake(services.ports, limitsOf);
+  const turns = new TurnQueue(services.ports.timers, BYTES_PER_TURN);
+  const transactions = new ProducedTransactions(services, coordinators);
+  const tracer = services.ports.produceTracer;
+  return handler(produce, (request, context, respond) => {
+    services.stats.produceRequests++;
+    const trace = tracer?.wants() === true ? new RecordedProduce(tracer, services.ports.clock, request, context) : null;
+    const produceContext = { services, intake, turns, transactions, request, context, trace };
+    const send = trace === null ? respond : trace.noting(respond);
+    if (request.acks === 0) return produceWithoutResponse(produceContext, send);
+    new ProduceRequest(produceContext, { respond: send }).run();
+  });
+}
+
+function produceWithoutResponse(produceContext: ProduceContext, respond: Respond<typeof produce>): void {
+  new ProduceRequest(produceContext, {
+    respond: (response) => {
+      const partitions = response?.responses?.flatMap((topic) => topic.partitionResponses ?? []) ?? [];
+      const failed = partitions.find((partition) => partition.errorCode !== errorCodes.NONE);
+      if (failed !== undefined)
+        produceContext.context.close(`produce with acks=0 failed with error ${failed.errorCode}`);
+    },
+    // Do not wait for durability.
+    taken: () => respond(null),
+  }).run();
+}
+
+/** Returns the topic's validation rules for records that arrive now. */
+function recordRules({ config }: Partition, nowMs: number): RecordRules {
+  const { logAppendTime, timestampAfterMaxMs = Infinity, timestampBeforeMaxMs = Infinity, compaction } = config;
+  return {
+    timestampMin: logAppendTime ? -Infinity : Math.max(nowMs - timestampBeforeMaxMs, -TIMESTAMP_LIMIT),
+    timestampMax: logAppendTime ? Infinity : Math.min(nowMs + timestampAfterMaxMs, TIMESTAMP_LIMIT),
+    keysNeeded: compaction !== null,
+    schemaIds: config.schemaIds,
+  };
+}
+
+function setError(response: PartitionResponse, errorCode: number, message: string | null): void {
+  response.errorCode = errorCode;
+  response.errorMessage = message;
+  response.baseOffset = -1;
+}

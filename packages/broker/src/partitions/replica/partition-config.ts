@@ -1,0 +1,57 @@
+import {
+  effectiveTopicConfig,
+  NO_LIMIT,
+  ownTopicConfig,
+  STANDARD_TOPIC_CONFIG as STANDARD,
+} from "../../config/index.ts";
+import type { TopicImage } from "../../metadata/index.ts";
+import {
+  type InternalTopicOptions,
+  isInternalTopic,
+  isPrunedTopic,
+  isStrict,
+  topicDefaults,
+} from "../../metadata/index.ts";
+import type { PartitionConfig } from "./partition-host.ts";
+
+/** The delete horizon is a timestamp plus this value, and must stay a safe integer. */
+const DELETE_RETENTION_MS_MAX = 2 ** 52;
+
+/** Derives a partition's configuration from the topic's overrides and the node's defaults. */
+export function partitionConfig(options: InternalTopicOptions, topic: TopicImage): PartitionConfig {
+  const config = effectiveTopicConfig(topicDefaults(topic, options), topic.configs);
+  // Roll segments in time for max.compaction.lag.ms, since the active segment is not compacted.
+  const segmentMs = config.cleanupPolicy.has("compact")
+    ? Math.min(config.segmentMs, config.compaction.lagMsMax)
+    : config.segmentMs;
+  const deleteRetentionMs = Math.min(config.compaction.deleteRetentionMs, DELETE_RETENTION_MS_MAX);
+  const key = ownTopicConfig("confluent.key.schema.validation", topic.configs) ?? false;
+  const value = ownTopicConfig("confluent.value.schema.validation", topic.configs) ?? false;
+  return {
+    minInsyncReplicas: config.minInsyncReplicas,
+    maxMessageBytes: config.messageBytesMax,
+    unsyncedRecordsMax: isInternalTopic(topic) || isStrict(config.flushMessages) ? 0 : config.flushMessages - 1,
+    segmentBytes: config.segmentBytes,
+    segmentMs,
+    logAppendTime: config.messageTimestampType === "LogAppendTime",
+    timestampAfterMaxMs: distance(config.messageTimestampAfterMaxMs ?? STANDARD.messageTimestampAfterMaxMs),
+    timestampBeforeMaxMs: distance(config.messageTimestampBeforeMaxMs ?? STANDARD.messageTimestampBeforeMaxMs),
+    compaction:
+      config.cleanupPolicy.has("compact") && !isPrunedTopic(topic) ? { ...config.compaction, deleteRetentionMs } : null,
+    // Records of internal topics stay valid until they are superseded, so retention does not apply.
+    retention:
+      isInternalTopic(topic) || !config.cleanupPolicy.has("delete")
+        ? null
+        : { ageMs: limit(config.retentionMs), sizeBytes: limit(config.retentionBytes) },
+    compression: config.compression ?? STANDARD.compression,
+    schemaIds: key || value ? { key, value } : undefined,
+  };
+}
+
+function limit(value: number): number {
+  return value < 0 ? Number.POSITIVE_INFINITY : distance(value);
+}
+
+function distance(value: number): number {
+  return value === NO_LIMIT ? Number.POSITIVE_INFINITY : value;
+}

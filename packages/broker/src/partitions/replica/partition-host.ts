@@ -1,0 +1,82 @@
+import type { SchemaIdRules } from "@chronik/kafka-protocol";
+import type { NodeId } from "@chronik/raft-core";
+import type { BatchRun, PartitionKey } from "@chronik/wal";
+import type { CompactionConfig, StoredCompression } from "../../config/index.ts";
+import type { CommandResult } from "../../metadata/index.ts";
+import type { Logger } from "../../ports.ts";
+import type { FormerProducers } from "./former-producers.ts";
+import type { ReplicaState } from "./replica-state.ts";
+import type { Retention } from "./retention.ts";
+
+/** A partition's effective configuration. */
+export interface PartitionConfig {
+  readonly minInsyncReplicas: number;
+  readonly maxMessageBytes: number;
+  /** Maximum number of records that may be acknowledged before they are on disk. */
+  readonly unsyncedRecordsMax: number;
+  readonly segmentBytes: number;
+  readonly segmentMs: number;
+  /** LogAppendTime: the broker's clock replaces the producer's timestamps. */
+  readonly logAppendTime: boolean;
+  /** Otherwise, how far timestamps may be ahead of or behind the broker's clock. Default: unlimited. */
+  readonly timestampAfterMaxMs?: number;
+  readonly timestampBeforeMaxMs?: number;
+  /** Null if the topic is not compacted. */
+  readonly compaction: CompactionConfig | null;
+  /** Null if retention does not apply (`cleanup.policy` without `delete`). */
+  readonly retention: Retention | null;
+  /** The compression of stored batches. Default: as produced. */
+  readonly compression?: StoredCompression;
+  /** The parts of a record whose schema id is validated. Default: none. */
+  readonly schemaIds?: SchemaIdRules | undefined;
+}
+
+/** The node services that a partition uses. */
+export interface PartitionHost {
+  readonly self: NodeId;
+  readonly logger: Logger;
+  readonly lagMaxMs: number;
+  /** Producers of deleted topics. */
+  readonly formerProducers: FormerProducers;
+  monotonicMs(): number;
+  /** Wall-clock time in milliseconds since the Unix epoch. */
+  nowMs(): number;
+  /** Calls back at the end of this turn of the event loop. */
+  defer(callback: () => void): void;
+  /** A node's registered, unfenced incarnation, if any. */
+  liveIncarnation(node: NodeId): number | undefined;
+  /** Whether the node has not reported a full disk. */
+  hasFreeSpace(node: NodeId): boolean;
+  /** The incarnation at the other end of the replication connection, if connected. */
+  connectedIncarnation(node: NodeId): number | undefined;
+  /**
+   * Calls `done` only when the metadata log has decided, without a timeout: an undecided change may still be committed.
+   */
+  proposeIsr(change: IsrChange, done: (result: CommandResult) => void): void;
+  /** These two notify the followers of an append, or of a new high watermark or log start offset. */
+  appended(key: PartitionKey, run: BatchRun): void;
+  highWatermarkAdvanced(key: PartitionKey): void;
+  /** Notifies the leader that a log start offset, or an append from this node's former leadership, is now durable. */
+  durableAdvanced(key: PartitionKey): void;
+  /** Called once when the replica's log fails and it goes offline. */
+  failed(failure: ReplicaFailure): void;
+}
+
+export interface ReplicaFailure {
+  readonly key: PartitionKey;
+  readonly topic: string;
+  /** Identifies the failed partition object, since another may have its key by now. */
+  readonly replica: ReplicaState;
+  readonly error: Error;
+  /** Whether it was the leader. */
+  readonly led: boolean;
+  /** Whether the metadata already records the failure. */
+  readonly reported: boolean;
+}
+
+export interface IsrChange {
+  readonly key: PartitionKey;
+  readonly leaderEpoch: number;
+  readonly partitionEpoch: number;
+  readonly isr: readonly NodeId[];
+}

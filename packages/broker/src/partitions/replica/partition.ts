@@ -1,0 +1,534 @@
+import { errorCodes } from "@chronik/kafka-protocol";
+import type { NodeId } from "@chronik/raft-core";
+import { type PartitionKey, WalError } from "@chronik/wal";
+import { assert, rethrowViolation } from "@chronik/wal/internal";
+import type { DeprecatedFailOptions } from "../../deprecated-options.ts";
+import { hasSameLeadership, NO_LEADER, neededInSync, type PartitionImage } from "../../metadata/index.ts";
+import { TopicTraffic } from "../../metrics/index.ts";
+import { type AppendWait, AppendWaiters } from "./append-waiters.ts";
+import { type FetchWaiter, FetchWaiters } from "./fetch-waiters.ts";
+import {
+  type HangingTransaction,
+  InDoubtTransactions,
+  type OpenTransaction,
+  type TransactionOutcome,
+} from "./in-doubt-transactions.ts";
+import { InSyncReplicas } from "./in-sync-replicas.ts";
+import { IsrMembership, isUnproven, type Leadership } from "./isr-membership.ts";
+import { isTransient } from "./log-failure.ts";
+import { LogStart } from "./log-start.ts";
+import type { AbortedTransaction } from "./log-transactions.ts";
+import { markerBatch } from "./marker-batch.ts";
+import type { PartitionConfig, PartitionHost } from "./partition-host.ts";
+import type { SequenceVerdict } from "./producer-state.ts";
+import type { LeaderBatch, ReplicaState } from "./replica-state.ts";
+import type { TransactionEnd } from "./transaction-end.ts";
+import { type BatchSequence, UnknownProducers } from "./unknown-producers.ts";
+import type { Verification } from "./verifications.ts";
+
+export type AppendOutcome =
+  | { readonly kind: "appended"; readonly baseOffset: number; readonly endOffset: number }
+  | { readonly kind: "duplicate"; readonly baseOffset: number; readonly endOffset: number }
+  | { readonly kind: "refused"; readonly error: number };
+
+export interface FollowerLog {
+  readonly startOffset: number;
+  readonly endOffset: number;
+  /** Monotonic time at which it was last fully caught up. */
+  readonly caughtUpMs: number;
+}
+
+/**
+ * The local replica of one partition.
+ *
+ * Invariants:
+ * - It leads exactly while the metadata image says so, in the image's leader epoch.
+ * - The high watermark never decreases while the process runs. A leader derives it from what each member of the maximal
+ *   ISR has on disk, or may acknowledge early (`flush.messages`). A follower adopts the leader's once the logs agree,
+ *   capped at its own log end.
+ * - The high watermark does not advance while the ISR is below `min.insync.replicas` (KIP-966) or has an unproven
+ *   member (`metadata/apply/unproven-replicas.ts`).
+ * - An acks=all append succeeds only once the high watermark covers it, and only if this node led throughout.
+ * - All waiters are completed when leadership ends. Only fetches wait on a non-leader.
+ * - Waiting fetches are woken by any change to the high watermark, the log start offset or the partition's image.
+ * - A replica with a failed log neither leads nor follows, whatever the image says, and its high watermark stays fixed.
+ */
+export class Partition {
+  readonly key: PartitionKey;
+  readonly topic: string;
+  readonly replica: ReplicaState;
+  readonly logStart: LogStart;
+  /** Shared by the replicas of the topic on this node. */
+  readonly traffic: TopicTraffic;
+  #config: PartitionConfig;
+  readonly #host: PartitionHost;
+  readonly #appendWaiters = new AppendWaiters(() => this.#highWatermark);
+  /** Appends with acks=1, which wait for the local disk only. */
+  readonly #leaderWaiters = new AppendWaiters(() => this.replica.log.ackableEndOffset);
+  readonly #fetchWaiters = new FetchWaiters<Partition>();
+  readonly #unknownProducers: UnknownProducers;
+  readonly #inDoubt = new InDoubtTransactions(this);
+  readonly #membership: IsrMembership;
+  #image: PartitionImage;
+  #leadership: Leadership | null = null;
+  #leadingSinceEpoch: number | undefined;
+  #highWatermark: number;
+  #fault: Error | null = null;
+
+  constructor(options: {
+    key: PartitionKey;
+    topic: string;
+    replica: ReplicaState;
+    config: PartitionConfig;
+    image: PartitionImage;
+    host: PartitionHost;
+    traffic?: TopicTraffic;
+  }) {
+    this.key = options.key;
+    this.topic = options.topic;
+    this.replica = options.replica;
+    this.traffic = options.traffic ?? new TopicTraffic(options.topic);
+    this.#config = options.config;
+    this.#image = options.image;
+    this.#host = options.host;
+    this.#highWatermark = options.replica.logStartOffset;
+    this.#unknownProducers = new UnknownProducers(this, options.host.formerProducers);
+    this.#membership = new IsrMembership(this, options.host, {
+      leadership: () => this.#leadership,
+      rejected: () => this.#advanceHighWatermark(),
+    });
+    this.logStart = new LogStart(this, options.host, () => {
+      this.replica.forgetDeleted();
+      // Wake waiting fetches: their offsets may now be below the log start offset.
+      this.#fetchWaiters.wakeAll(this);
+      this.#membership.expand();
+    });
+  }
+
+  get config(): PartitionConfig {
+    return this.#config;
+  }
+
+  get image(): PartitionImage {
+    return this.#image;
+  }
+
+  get highWatermark(): number {
+    return this.#highWatermark;
+  }
+
+  /**
+   * The first offset of an open or not yet committed transaction, capped at the high watermark. The two change
+   * together, so read both in the same event loop turn.
+   */
+  get lastStableOffset(): number {
+    const firstUnstable = this.#read(() => this.replica.firstUnstableOffset) ?? this.replica.logStartOffset;
+    return Math.min(this.#highWatermark, Math.max(firstUnstable, this.replica.logStartOffset));
+  }
+
+  /** The epoch in which this node leads; undefined if it does not lead or its log has failed. */
+  get leadingEpoch(): number | undefined {
+    return this.#leadership?.epoch;
+  }
+
+  /**
+   * The epoch in which this node began to lead; undefined if it does not lead. Unlike {@link leadingEpoch}, it stays
+   * the same when the epoch is bumped under this leader. No other node has led since, and no record was truncated.
+   */
+  get leadingSinceEpoch(): number | undefined {
+    return this.#leadingSinceEpoch;
+  }
+
+  /** The log's failure, or null. The end offset of a failed log is meaningless. */
+  get fault(): Error | null {
+    return this.#fault;
+  }
+
+  get isr(): readonly NodeId[] {
+    return this.#leadership?.inSync.committed ?? this.#image.isr;
+  }
+
+  /** As leader: whether the high watermark waits for the follower, which is in the ISR or proposed for it. */
+  waitsFor(node: NodeId): boolean {
+    return this.isr.includes(node) || this.#leadership?.inSync.pending?.includes(node) === true;
+  }
+
+  /** As leader: the log range of an in-sync follower; undefined if it has not reported. */
+  followerLog(node: NodeId): FollowerLog | undefined {
+    const progress = this.#leadership?.inSync.progressOf(node, this.#incarnationOf(node));
+    if (progress === undefined) return undefined;
+    const { durableEndOffset: endOffset, caughtUpMs } = progress;
+    return { startOffset: this.logStart.startOf(node), endOffset, caughtUpMs };
+  }
+
+  /** As leader: the log end offset of any follower; undefined if it has not reported. */
+  followerEndOffset(node: NodeId): number | undefined {
+    return this.#leadership?.inSync.endOffsetOf(node);
+  }
+
+  /** The log end offset when this node became leader; undefined if it does not lead. */
+  get epochStartOffset(): number | undefined {
+    return this.#leadership?.startOffset;
+  }
+
+  /** Applies the topic's configuration. */
+  configure(config: PartitionConfig): void {
+    this.#config = config;
+    const { segmentBytes: segmentBytesMax, segmentMs: segmentAgeMsMax, unsyncedRecordsMax } = config;
+    this.replica.log.configure({ segmentBytesMax, segmentAgeMsMax, unsyncedRecordsMax });
+    this.#advanceHighWatermark();
+  }
+
+  /** Called when node registrations change. */
+  nodesChanged(): void {
+    this.#advanceHighWatermark();
+    this.#membership.expand();
+    this.logStart.settle();
+  }
+
+  /** Applies the partition's new image. The owner subscribes or unsubscribes this replica as a follower. */
+  update(image: PartitionImage): void {
+    const before = this.#image;
+    this.#image = image;
+    const leads = image.leader === this.#host.self && this.#fault === null;
+    if (!leads || !hasSameLeadership(before, image)) this.#leadingSinceEpoch = undefined;
+    if (this.#leadership !== null && (!leads || image.leaderEpoch !== this.#leadership.epoch)) this.#resign();
+    if (leads && this.#leadership === null) this.#lead();
+    else if (this.#leadership !== null && image.partitionEpoch > before.partitionEpoch) {
+      this.#leadership.inSync.commit(image.isr);
+    }
+    this.#membership.dismissUnproven();
+    this.#advanceHighWatermark();
+    if (image.partitionEpoch !== before.partitionEpoch) this.#fetchWaiters.wakeAll(this);
+  }
+
+  /**
+   * Appends one validated batch as leader. The batch is in the log and has its offsets when this returns. Unless the
+   * outcome is `refused`, `onCommitted` is called once with 0 or an error code, possibly synchronously. For acks=1 that
+   * happens when the batch is durable locally, or earlier if the topic allows it.
+   */
+  append(batch: LeaderBatch, wait: AppendWait, onCommitted: (error: number) => void): AppendOutcome {
+    const outcome = this.#append(batch, wait, onCommitted);
+    this.#unknownProducers.decided(batch, outcome.kind);
+    return outcome;
+  }
+
+  /** Records that a batch failed with a retriable error before {@link append}, so that later ones cannot overtake it. */
+  expectRetry(batch: BatchSequence): void {
+    if (this.#leadership !== null) this.#read(() => this.#unknownProducers.decided(batch, "refused"));
+  }
+
+  #append(batch: LeaderBatch, wait: AppendWait, onCommitted: (error: number) => void): AppendOutcome {
+    if (this.#fault !== null) return { kind: "refused", error: errorCodes.KAFKA_STORAGE_ERROR };
+    const leadership = this.#leadership;
+    if (leadership === null) return { kind: "refused", error: errorCodes.NOT_LEADER_OR_FOLLOWER };
+    if (wait.acks === "all" && this.#underMinIsr()) {
+      SIMULATION: globalThis.chronikSometimes?.("a batch is rejected because of too few in-sync replicas");
+      // A node with a full disk leads only if all disks are full; report that cause instead of the small ISR.
+      const hasFreeSpace = this.#host.hasFreeSpace(this.#host.self);
+      return { kind: "refused", error: hasFreeSpace ? errorCodes.NOT_ENOUGH_REPLICAS : errorCodes.KAFKA_STORAGE_ERROR };
+    }
+    const verdict = this.#checkSequence(batch);
+    if (verdict.kind === "refused") return verdict;
+    if (verdict.kind === "duplicate") {
+      SIMULATION: globalThis.chronikSometimes?.("a duplicate batch is acknowledged");
+      const endOffset = verdict.baseOffset + batch.recordCount;
+      this.#await(endOffset, wait, onCommitted);
+      // It may already be committed, in which case nothing else would complete it.
+      this.#completeWaiters();
+      return { kind: "duplicate", baseOffset: verdict.baseOffset, endOffset };
+    }
+    const baseOffset = this.replica.logEndOffset;
+    const endOffset = baseOffset + batch.recordCount;
+    assert(leadership.epoch === this.#image.leaderEpoch, "a leader appends only in its current epoch");
+    assert(baseOffset >= leadership.startOffset, "a leader's log never shrinks");
+    try {
+      this.replica.appendAsLeader(batch, leadership.epoch, (error) => this.#onDurable(error));
+    } catch (error) {
+      return this.#onAppendError(error);
+    }
+    assert(this.replica.logEndOffset === endOffset, "a batch gets the offsets that its producer is told");
+    this.#await(endOffset, wait, onCommitted);
+    this.#host.appended(this.key, { baseOffset, endOffset, payload: batch.bytes });
+    // Otherwise the durability callback does this.
+    if (this.replica.ackableEndOffset >= endOffset) this.durableAdvanced();
+    return { kind: "appended", baseOffset, endOffset };
+  }
+
+  /**
+   * Aborted transactions that may have records in `[fromOffset, endOffset)`, by first offset. Throws if the log cannot
+   * be read: returning none would expose aborted records.
+   */
+  abortedTransactions(fromOffset: number, endOffset: number): readonly AbortedTransaction[] {
+    return this.replica.abortedTransactions(fromOffset, endOffset);
+  }
+
+  /**
+   * Returns the token that the batch needs in order to be appended once the coordinator has verified its transaction.
+   * An intervening marker invalidates the token. Null if the transaction is already open here, or if the batch can be
+   * rejected without asking.
+   */
+  verification(batch: BatchSequence): Verification | null {
+    if (this.#leadership === null || this.isInDoubt(batch.producerId)) return null;
+    return this.#read(() => this.replica.verification(batch));
+  }
+
+  /** Returns whether the producer's writes must wait because an unclean election may have lost its last marker. */
+  isInDoubt(producerId: number): boolean {
+    return this.#read(() => this.#inDoubt.blocks(producerId)) ?? false;
+  }
+
+  /** Lists the transactions for which {@link isInDoubt} is true. Returns null if the log cannot be read now. */
+  inDoubtTransactions(): readonly OpenTransaction[] | null {
+    return this.#read(() => this.#inDoubt.list());
+  }
+
+  /** Lists the open transactions whose outcome is unknown, or whose producer has not written since that time. */
+  hangingTransactions(idleSinceMs: number): readonly HangingTransaction[] {
+    if (this.#leadership === null) return [];
+    const { replica } = this;
+    const list = (): HangingTransaction[] => {
+      const undecided = this.#inDoubt.undecided();
+      return Array.from(new Set([...undecided, ...replica.idleInTransaction(idleSinceMs)]), (producerId) => {
+        const cause = undecided.includes(producerId) ? "unknownOutcome" : "idle";
+        return { producerId, startOffset: replica.openSince(producerId)!, cause };
+      });
+    };
+    return this.#read(list) ?? [];
+  }
+
+  /** Records the outcome of an in-doubt transaction. If it has ended, the caller must write the marker. */
+  resolveInDoubt(producerId: number, outcome: TransactionOutcome): void {
+    this.#inDoubt.resolve(producerId, outcome);
+  }
+
+  /**
+   * Writes a transaction marker. Calls `done` once, asynchronously: with 0 when the high watermark covers the marker,
+   * otherwise with an error code.
+   */
+  endTransaction(end: TransactionEnd, done: (error: number) => void): void {
+    const wait = { acks: "all", deadlineMs: Number.POSITIVE_INFINITY } as const;
+    const complete = (error: number) => this.#host.defer(() => done(error));
+    const outcome = this.#append(markerBatch(end, this.#host.nowMs()), wait, complete);
+    if (outcome.kind === "refused") complete(outcome.error);
+  }
+
+  /**
+   * Calls `done(0)` once the high watermark covers the current log end, or with an error code if this node no longer
+   * leads in that epoch or its log has failed. May call back synchronously.
+   */
+  whenCommitted(leaderEpoch: number, done: (error: number) => void): void {
+    if (this.leadingEpoch !== leaderEpoch) return done(errorCodes.NOT_LEADER_OR_FOLLOWER);
+    this.#appendWaiters.add({ requiredOffset: this.replica.logEndOffset, deadlineMs: Number.POSITIVE_INFINITY, done });
+    this.#advanceHighWatermark();
+  }
+
+  /**
+   * As leader: calls back once when the log is durable locally up to the offset and once when it is committed, with an
+   * error code on failure or timeout.
+   */
+  watch(endOffset: number, deadlineMs: number, on: Record<"durable" | "committed", (error: number) => void>): void {
+    this.#await(endOffset, { acks: "leader", deadlineMs }, on.durable);
+    this.#await(endOffset, { acks: "all", deadlineMs }, on.committed);
+    this.#completeWaiters();
+  }
+
+  /** Records the durable end offset of a follower whose log agrees with ours in this epoch. */
+  followerDurable(node: NodeId, durableEndOffset: number): void {
+    const leadership = this.#leadership;
+    const incarnation = this.#host.connectedIncarnation(node);
+    if (leadership === null || incarnation === undefined) return;
+    leadership.inSync.followerDurable({
+      node,
+      incarnation,
+      durableEndOffset,
+      logEndOffset: this.replica.logEndOffset,
+      nowMs: this.#host.monotonicMs(),
+    });
+    this.#advanceHighWatermark();
+    this.#membership.expand();
+  }
+
+  /** Called when more of the log is durable, including appends made as a follower, for which a leader also waits. */
+  durableAdvanced(): void {
+    if (this.#leadership === null) return;
+    this.#advanceHighWatermark();
+    this.#completeWaiters();
+  }
+
+  /** Called when a follower's replication connection closes. */
+  followerGone(node: NodeId): void {
+    this.#leadership?.inSync.forget(node);
+  }
+
+  /** As follower: adopts the leader's high watermark and log start offset, once the logs agree. */
+  leaderProgress({ highWatermark, logStartOffset }: { highWatermark: number; logStartOffset: number }): void {
+    if (this.#leadership !== null || this.#fault !== null) return;
+    this.#raiseHighWatermark(Math.min(highWatermark, this.replica.logEndOffset));
+    this.logStart.follow(logStartOffset);
+  }
+
+  /**
+   * Periodic work. A leader expires waiters and shrinks or expands the ISR. Every replica releases retained segments.
+   */
+  tick(nowMs: number): void {
+    if (this.#fault === null) {
+      const { leader, isr } = this.#image;
+      this.replica.log.retained?.release(leader !== NO_LEADER && isr.includes(this.#host.self));
+    }
+    if (this.#leadership === null) return;
+    for (const waiters of [this.#appendWaiters, this.#leaderWaiters])
+      waiters.expire(nowMs, errorCodes.REQUEST_TIMED_OUT);
+    this.logStart.expire(nowMs);
+    this.#membership.dismissUnproven();
+    this.#membership.shrink(nowMs);
+    this.#membership.expand();
+  }
+
+  addFetchWaiter(waiter: FetchWaiter<Partition>): void {
+    this.#fetchWaiters.add(waiter);
+  }
+
+  /**
+   * Takes the replica offline unless the error is transient. It neither leads nor follows until it is recreated.
+   *
+   * @param options `reported`: whether the metadata already records the failure. Default false.
+   */
+  fail(error: Error, options: { readonly reported?: boolean } & DeprecatedFailOptions = {}): void {
+    rethrowViolation(error);
+    if (this.#fault !== null || isTransient(error)) return;
+    const led = this.#leadership !== null;
+    this.#fault = error;
+    this.#leadership = null;
+    this.#leadingSinceEpoch = undefined;
+    this.#failWaiters(errorCodes.KAFKA_STORAGE_ERROR);
+    const { key, topic, replica } = this;
+    const reported = options.reported ?? options.told ?? false;
+    this.#host.failed({ key, topic, replica, error, led, reported });
+  }
+
+  /** Called when the topic is deleted or the node stops. */
+  close(): void {
+    this.#leadership = null;
+    this.#leadingSinceEpoch = undefined;
+    this.#failWaiters(errorCodes.NOT_LEADER_OR_FOLLOWER);
+  }
+
+  #await(requiredOffset: number, wait: AppendWait, done: (error: number) => void) {
+    const waiters = wait.acks === "all" ? this.#appendWaiters : this.#leaderWaiters;
+    waiters.add({ requiredOffset, deadlineMs: wait.deadlineMs, done });
+  }
+
+  /** Returns null, and takes the replica offline, if the log cannot be read. */
+  #read<Result>(read: () => Result): Result | null {
+    try {
+      return read();
+    } catch (error) {
+      this.fail(error as Error);
+      return null;
+    }
+  }
+
+  #checkSequence(batch: LeaderBatch): SequenceVerdict {
+    try {
+      // Producers and coordinators retry after this error.
+      if (!this.#inDoubt.admits(batch)) return { kind: "refused", error: errorCodes.NOT_ENOUGH_REPLICAS };
+      const verdict = this.replica.checkSequence(batch);
+      return verdict.kind === "unknownProducer" ? this.#unknownProducers.check(batch) : verdict;
+    } catch (error) {
+      this.fail(error as Error);
+      return { kind: "refused", error: errorCodes.KAFKA_STORAGE_ERROR };
+    }
+  }
+
+  /** The log is unchanged. A full or overloaded disk is transient; any other error takes the replica offline. */
+  #onAppendError(error: unknown): AppendOutcome {
+    // `max.message.bytes` may allow more than a journal file holds.
+    if (error instanceof WalError && error.code === "appendTooLarge") {
+      return { kind: "refused", error: errorCodes.MESSAGE_TOO_LARGE };
+    }
+    this.fail(error as Error);
+    return { kind: "refused", error: errorCodes.KAFKA_STORAGE_ERROR };
+  }
+
+  #onDurable(error: Error | null): void {
+    if (error !== null) return this.fail(error);
+    if (this.#leadership === null) return this.#host.durableAdvanced(this.key);
+    this.durableAdvanced();
+  }
+
+  #completeWaiters(): void {
+    this.#leaderWaiters.committed(this.replica.ackableEndOffset);
+    this.#appendWaiters.committed(this.#highWatermark);
+  }
+
+  #lead(): void {
+    if (this.replica.logEndOffset > this.#highWatermark) {
+      SIMULATION: globalThis.chronikSometimes?.("a new leader does not know the high watermark");
+    }
+    // Only committed records are ever deleted.
+    this.#raiseHighWatermark(this.replica.logStartOffset);
+    this.#inDoubt.reset();
+    const { self } = this.#host;
+    this.#leadingSinceEpoch ??= this.#image.leaderEpoch;
+    this.#leadership = {
+      epoch: this.#image.leaderEpoch,
+      startOffset: this.replica.logEndOffset,
+      inSync: new InSyncReplicas({ self, isr: this.#image.isr, nowMs: this.#host.monotonicMs() }),
+    };
+  }
+
+  #resign(): void {
+    if (this.#appendWaiters.count > 0) {
+      SIMULATION: globalThis.chronikSometimes?.("a leader resigns while producers wait");
+    }
+    this.#leadership = null;
+    this.#failWaiters(errorCodes.NOT_LEADER_OR_FOLLOWER);
+  }
+
+  #failWaiters(error: number): void {
+    this.#appendWaiters.failAll(error);
+    this.#leaderWaiters.failAll(error);
+    this.logStart.resign(error);
+    this.#fetchWaiters.wakeAll(this);
+  }
+
+  #advanceHighWatermark(): void {
+    const leadership = this.#leadership;
+    if (leadership === null) return;
+    if (this.#underMinIsr()) {
+      // KIP-966: records on fewer than min.insync.replicas replicas are neither committed nor visible to consumers.
+      this.#appendWaiters.failBounded(errorCodes.NOT_ENOUGH_REPLICAS_AFTER_APPEND);
+      return;
+    }
+    if (this.#image.isr.some((node) => isUnproven(this.#image, node))) return;
+    const least = leadership.inSync.leastDurable(this.replica.ackableEndOffset, this.#incarnationOf);
+    if (this.#raiseHighWatermark(least)) this.#host.highWatermarkAdvanced(this.key);
+    this.#appendWaiters.committed(this.#highWatermark);
+  }
+
+  #underMinIsr(): boolean {
+    return this.isr.length < neededInSync(this.#image, this.#config.minInsyncReplicas);
+  }
+
+  #raiseHighWatermark(to: number): boolean {
+    if (to <= this.#highWatermark) return false;
+    assert(this.#fault === null, "the high watermark of a failed log stays fixed");
+    assert(to <= this.replica.logEndOffset, "the high watermark is within the log");
+    if (this.#leadership !== null) {
+      assert(to <= this.replica.ackableEndOffset, "a leader commits only what is durable in its own log");
+      assert(!this.#underMinIsr(), "nothing is committed on fewer than min.insync.replicas replicas");
+    }
+    this.#highWatermark = to;
+    this.replica.committed(to);
+    this.#fetchWaiters.wakeAll(this);
+    return true;
+  }
+
+  readonly #incarnationOf = (node: NodeId): number | undefined => this.#host.liveIncarnation(node);
+}
+
+/** Returns the fields that identify a partition in a log message. */
+export function fieldsOf({ topic, key }: Partition): { topic: string; partition: number } {
+  return { topic, partition: key.partition };
+}

@@ -1,0 +1,361 @@
+import { errorCodes } from "@chronik/kafka-protocol";
+import type { NodeId } from "@chronik/raft-core";
+import { CorruptionError, type TimerHandle, type Wal } from "@chronik/wal";
+import { type LogCorruption, rethrowViolation } from "@chronik/wal/internal";
+import type { Metadata } from "../../metadata/index.ts";
+import { LEVELS, NO_LEADER, neededInSync, type PartitionImage } from "../../metadata/index.ts";
+import type { Address, Logger, PeerNetwork, Timers } from "../../ports.ts";
+import { isUnproven } from "../replica/isr-membership.ts";
+import { OrderedWork } from "../replica/ordered-work.ts";
+import { fieldsOf, type Partition } from "../replica/partition.ts";
+import type { ReplicaManager } from "../replica/replica-manager.ts";
+import type { BatchCopies } from "./batch-copies.ts";
+import { type CorruptReplica, NO_INTACT_SOURCE } from "./findings.ts";
+import { decodeVerifyResponse, encodeVerifyRequest } from "./verify-request.ts";
+
+/** Interval between requests to a replica that is verifying its log. */
+const POLL_MS = 250;
+/** Delay before a repair that has not succeeded is attempted again. It doubles each time. */
+const RETRY_MS_MIN = 250;
+const RETRY_MS_MAX = 5000;
+/** A range that is still corrupt after this many writes is on a part of the disk that does not keep them. */
+const OVERWRITES_MAX = 2;
+
+export interface RepairsOptions {
+  readonly self: NodeId;
+  readonly incarnation: string;
+  readonly metadata: Metadata;
+  readonly network: Pick<PeerNetwork, "ask">;
+  readonly timers: Timers;
+  readonly logger: Logger;
+  readonly addressOf: (node: NodeId) => Address | undefined;
+  readonly copies: Pick<BatchCopies, "fetch">;
+  readonly wal: Pick<Wal, "journaledCopy">;
+  readonly replicas: Pick<ReplicaManager, "partition">;
+  /** Whether the disk has the space that a refill of the log needs. */
+  readonly fitsRefill: (partition: Partition) => boolean;
+  /** Scans a range that was overwritten. If it is intact, the corruption stops being current. */
+  readonly verify: (partition: Partition, corruption: LogCorruption, done: () => void) => void;
+  readonly onRepair: () => void;
+}
+
+interface Repair {
+  partition: Partition;
+  readonly corruption: LogCorruption;
+  /** Whether a read has failed in the range since the last handover. */
+  blocksReads: boolean;
+  /** Whether no other replica has the records. */
+  isLost: boolean;
+  /**
+   * The journal's copy, which the next checkpoint may release. Undefined until a search has completed. That blocks the
+   * event loop, so it is done last.
+   */
+  journaled?: Uint8Array | null;
+  overwrites: number;
+  /** Number of overwrites that could not be started. */
+  rejectedWrites: number;
+  /** The reason why the repair was last postponed. */
+  obstacle: string | null;
+  retryMs: number;
+  timer: TimerHandle | null;
+}
+
+/**
+ * The only place that decides what happens to a log with corrupt batches, whether a client, a follower, compaction or
+ * the scrubber has found them (ADR 47). The log stays in service, and the first possible step is taken:
+ *
+ * 1. Overwrite the batches with copies from other replicas, or else from the journal. This needs no disk space and
+ *    does not change the ISR.
+ * 2. If this replica leads and reads fail, hand the leadership to a replica that can serve them.
+ * 3. Quarantine the log, so that it is refilled (`partitions/replica/failed-replicas.ts`).
+ *
+ * Invariants:
+ * - A repair never waits for a reassignment, for catch-up or for compaction. They may wait for a repair.
+ * - The last in-sync replica is never taken out of service.
+ * - A log is quarantined only after another in-sync replica has just verified its whole log, and the metadata has made
+ *   that replica the leader and removed this one from an ISR that stays at or above `min.insync.replicas`.
+ *   Below feature level 15, which has no such command, a leader quarantines its log to hand the partition over.
+ */
+export class Repairs {
+  readonly #options: RepairsOptions;
+  readonly #repairs = new Set<Repair>();
+  /** Copies are fetched for one range at a time, which bounds their memory. */
+  readonly #fetches = new OrderedWork<null>();
+
+  constructor(options: RepairsOptions) {
+    this.#options = options;
+  }
+
+  /** The corrupt ranges of logs that are still in service. */
+  get pending(): readonly Readonly<Repair>[] {
+    return [...this.#repairs].filter((repair) => this.#isCurrent(repair));
+  }
+
+  /** One finding per replica: its first range that is lost, or else its first range. */
+  get findings(): readonly CorruptReplica[] {
+    const first = new Map<Partition, Readonly<Repair>>();
+    const order = (left: Repair, right: Repair) =>
+      Number(right.isLost) - Number(left.isLost) || left.corruption.offset - right.corruption.offset;
+    for (const repair of this.pending.toSorted(order))
+      if (!first.has(repair.partition)) first.set(repair.partition, repair);
+    return Array.from(first.values(), ({ partition, corruption: { offset, file }, obstacle, isLost }) => {
+      const { replicas } = partition.image;
+      return { kind: "replica", ...fieldsOf(partition), offset, file, obstacle, isOnlyCopy: isLost, replicas };
+    });
+  }
+
+  has(partition: Partition): boolean {
+    return this.pending.some((repair) => repair.partition === partition);
+  }
+
+  /** Records a failed read. Returns false unless the offset is known to be corrupt. */
+  readFailed(partition: Partition, offset: number): boolean {
+    const repair = this.#containing(partition, offset);
+    if (repair !== undefined) repair.blocksReads = true;
+    return repair !== undefined;
+  }
+
+  /** Returns false if the corruption is already known. */
+  add(partition: Partition, corruption: LogCorruption, { isRead }: { readonly isRead: boolean }): boolean {
+    const known = this.#containing(partition, corruption.offset);
+    if (known !== undefined) {
+      known.blocksReads ||= isRead;
+      return false;
+    }
+    const isLost = partition.image.replicas.length === 1;
+    const progress = {
+      overwrites: 0,
+      rejectedWrites: 0,
+      obstacle: null,
+      retryMs: RETRY_MS_MIN,
+      timer: null,
+    };
+    const repair: Repair = { partition, corruption, blocksReads: isRead, isLost, ...progress };
+    this.#repairs.add(repair);
+    this.#after(repair, 0, (image) => this.#attempt(repair, image));
+    return true;
+  }
+
+  stop(): void {
+    for (const repair of this.#repairs) repair.timer?.cancel();
+    this.#repairs.clear();
+    this.#fetches.clear();
+  }
+
+  #attempt(repair: Repair, image: PartitionImage): void {
+    const { self, metadata, copies } = this.#options;
+    const others = [...new Set([...image.isr, ...image.replicas])].filter((node) => node !== self);
+    if (metadata.image.featureLevel < LEVELS.safeOperations) {
+      repair.isLost = others.length === 0;
+      return this.#handOverOrRefill(repair, image, others);
+    }
+    const live = others.filter((node) => metadata.image.nodes.get(node)?.fenced === false);
+    this.#fetches.add(null, (next) => {
+      copies.fetch(repair.partition.key, repair.corruption, live, ({ batches, holders, isLost }) => {
+        repair.isLost = isLost && live.length === others.length;
+        // The size of a prefix cannot be checked, so it is used only if no complete copy can turn up.
+        const copy = isLost && !repair.isLost ? null : batches;
+        this.#continue(repair, (image) => {
+          if (copy === null || !this.#overwrite(repair, copy, isLost)) this.#handOverOrRefill(repair, image, holders);
+        });
+        next();
+      });
+    });
+  }
+
+  /** Returns false if the range cannot be repaired in this way. */
+  #overwrite(repair: Repair, batches: Uint8Array, isPrefix = false): boolean {
+    const { logger, verify, onRepair } = this.#options;
+    const { partition, corruption } = repair;
+    if (repair.overwrites === OVERWRITES_MAX) return false;
+    const fields = { ...fieldsOf(partition), offset: corruption.offset, lastOffset: corruption.endOffset - 1 };
+    const onSynced = (error: Error | null): void => {
+      if (!this.#repairs.has(repair)) return;
+      // The log has reported the error.
+      if (error !== null) return this.#retry(repair);
+      SIMULATION: globalThis.chronikSometimes?.("corrupt batches are overwritten with copies");
+      logger.warn(`replaced ${isPrefix ? "some " : ""}corrupt batches with intact copies`, fields);
+      repair.obstacle = null;
+      if (repair.overwrites++ === 0) onRepair();
+      verify(partition, corruption, () => this.#retry(repair));
+    };
+    try {
+      return corruption.overwrite(batches, onSynced, isPrefix);
+    } catch (error) {
+      // The cause may be temporary and a refill impossible, so later attempts still try this first.
+      if (++repair.rejectedWrites > OVERWRITES_MAX) return false;
+      this.#postpone(repair, `the segment cannot be written: ${(error as Error).message}`);
+      return true;
+    }
+  }
+
+  /** @param holders Other replicas that can probably read the corrupt offset. */
+  #handOverOrRefill(repair: Repair, image: PartitionImage, holders: readonly NodeId[]): void {
+    const { self, metadata } = this.#options;
+    const { partition, corruption } = repair;
+    const journaled = holders.length === 0 ? this.#journaledCopy(repair) : null;
+    if (journaled !== null && this.#overwrite(repair, journaled)) return;
+    const inSync = this.#othersInSync(image);
+    // No follower can fetch past uncommitted corrupt batches, and the next leader does without them.
+    const isCommitted = corruption.endOffset <= partition.highWatermark;
+    const successor = inSync.find((node) => holders.includes(node)) ?? (isCommitted ? undefined : inSync[0]);
+    if (!repair.blocksReads || image.leader !== self || successor === undefined) {
+      return this.#refillFrom(repair, image, inSync);
+    }
+    SIMULATION: globalThis.chronikSometimes?.("a leader with corrupt batches hands its partition over");
+    repair.blocksReads = false;
+    // Older nodes have no command for a handover.
+    if (metadata.image.featureLevel < LEVELS.balancing) corruption.quarantine();
+    // The replica keeps its log, so it rejoins the ISR at once, and a preferred election can make it lead again.
+    this.#leaveIsr(repair, image, successor, (_, after) => this.#refillFrom(repair, after, inSync));
+  }
+
+  #journaledCopy(repair: Repair): Uint8Array | null {
+    if (repair.journaled !== undefined) return repair.journaled;
+    const { wal, logger } = this.#options;
+    try {
+      repair.journaled = wal.journaledCopy(repair.partition.key, repair.corruption);
+      return repair.journaled;
+    } catch (error) {
+      rethrowViolation(error);
+      if (error instanceof CorruptionError) repair.journaled = null;
+      const fields = { ...fieldsOf(repair.partition), reason: (error as Error).message };
+      logger.warn("cannot search the journal for a copy of corrupt batches", fields);
+      return null;
+    }
+  }
+
+  #othersInSync(image: PartitionImage): readonly NodeId[] {
+    const { self, metadata } = this.#options;
+    return image.isr.filter(
+      (node) => node !== self && metadata.image.nodes.get(node)?.fenced === false && !isUnproven(image, node),
+    );
+  }
+
+  /** Returns why this replica must stay in service, whatever the other logs hold. */
+  #obstacle({ partition, isLost }: Repair, image: PartitionImage): string | null {
+    const { self, metadata, fitsRefill } = this.#options;
+    if (isLost) return "no other replica has these records";
+    if (metadata.image.featureLevel < LEVELS.balancing) return "not all nodes have been upgraded";
+    if (image.leader === NO_LEADER) return "the partition has no leader";
+    const others = image.isr.filter((node) => node !== self);
+    if (others.length < neededInSync(image, partition.config.minInsyncReplicas)) {
+      return "the ISR would be smaller than min.insync.replicas without this replica";
+    }
+    if (metadata.image.nodes.get(self)?.diskFull || !fitsRefill(partition)) {
+      return "the disk has no space for a second copy of the log's largest segment";
+    }
+    return null;
+  }
+
+  /** Asks the first of the sources to verify its log, and quarantines this one if that is intact. */
+  #refillFrom(repair: Repair, image: PartitionImage, sources: readonly NodeId[]): void {
+    const { self, network, addressOf } = this.#options;
+    const obstacle = this.#obstacle(repair, image);
+    if (obstacle !== null) return this.#postpone(repair, obstacle);
+    const [source, ...others] = sources.filter((node) => addressOf(node) !== undefined);
+    if (source === undefined) return this.#postpone(repair, NO_INTACT_SOURCE);
+    network.ask(addressOf(source)!, encodeVerifyRequest({ ...repair.partition.key, source }), (bytes) => {
+      const response = bytes instanceof Error ? "unusable" : decodeVerifyResponse(bytes);
+      this.#after(repair, response === "pending" ? POLL_MS : 0, (now) => {
+        if (response === "intact" && this.#obstacle(repair, now) === null) this.#refill(repair, now, source);
+        // The source continues its verification meanwhile.
+        else if (response === "pending" && repair.blocksReads && now.leader === self) this.#attempt(repair, now);
+        else this.#refillFrom(repair, now, response === "pending" ? [source, ...others] : others);
+      });
+    });
+  }
+
+  #refill(repair: Repair, checked: PartitionImage, source: NodeId): void {
+    const { self, logger, fitsRefill, onRepair } = this.#options;
+    const { partition, corruption } = repair;
+    this.#leaveIsr(repair, checked, source, (isApplied, image) => {
+      // Otherwise this replica catches up with its old log and tries again.
+      const isSafe = isApplied && image.leader === source && !image.isr.includes(self) && fitsRefill(partition);
+      if (!isSafe) return this.#retry(repair);
+      SIMULATION: globalThis.chronikSometimes?.("the scrubber repairs a log");
+      logger.warn("repairing a corrupt log from a verified replica", { ...fieldsOf(partition), source });
+      this.#repairs.delete(repair);
+      onRepair();
+      corruption.quarantine();
+    });
+  }
+
+  /** Makes `source` the leader and removes this replica from the ISR, if the partition is unchanged since `checked`. */
+  #leaveIsr(
+    repair: Repair,
+    { partitionEpoch }: PartitionImage,
+    source: NodeId,
+    done: (isApplied: boolean, image: PartitionImage) => void,
+  ): void {
+    const { self: nodeId, incarnation, metadata } = this.#options;
+    const node = metadata.image.nodes.get(nodeId);
+    if (node?.incarnation !== incarnation || !this.#isCurrent(repair)) return this.#retry(repair);
+    const { nodeEpoch } = node;
+    const command = {
+      kind: "repairReplica",
+      nodeId,
+      nodeEpoch,
+      ...repair.partition.key,
+      source,
+      partitionEpoch,
+    } as const;
+    metadata.propose(command, { timeoutMs: Number.POSITIVE_INFINITY }, ({ error }) => {
+      this.#continue(repair, (image) => done(error === errorCodes.NONE, image));
+    });
+  }
+
+  #postpone(repair: Repair, reason: string): void {
+    SIMULATION: globalThis.chronikSometimes?.("the scrubber postpones a repair");
+    if (repair.obstacle !== reason) {
+      const { partition, corruption, isLost } = repair;
+      const message = isLost
+        ? "corrupt records cannot be repaired; the rest of the log stays in service. To drop them, stop the node and " +
+          "run chronik log repair with --drop-corrupt"
+        : "a corrupt log cannot be repaired safely now; it stays in service, and the repair is retried";
+      const offsets = { offset: corruption.offset, lastOffset: corruption.endOffset - 1 };
+      this.#options.logger.error(message, { ...fieldsOf(partition), ...offsets, reason });
+    }
+    repair.obstacle = reason;
+    this.#retry(repair);
+  }
+
+  #retry(repair: Repair): void {
+    this.#after(repair, repair.retryMs, (image) => this.#attempt(repair, image));
+    repair.retryMs = Math.min(RETRY_MS_MAX, 2 * repair.retryMs);
+  }
+
+  #after(repair: Repair, delayMs: number, step: (image: PartitionImage) => void): void {
+    if (!this.#repairs.has(repair)) return;
+    repair.timer = this.#options.timers.set(delayMs, () => this.#continue(repair, step));
+  }
+
+  /** Takes the next step with the current image, or ends the repair if it is no longer needed. */
+  #continue(repair: Repair, step: (image: PartitionImage) => void): void {
+    if (this.#repairs.has(repair) && this.#isCurrent(repair)) step(this.#imageOf(repair.partition)!);
+    else this.#repairs.delete(repair);
+  }
+
+  #isCurrent(repair: Repair): boolean {
+    const { key } = repair.partition;
+    // An unclean election recreates a replica with the same log.
+    const partition = this.#options.replicas.partition(key.topicId, key.partition);
+    if (partition === undefined || this.#imageOf(partition) === undefined) return false;
+    repair.partition = partition;
+    return repair.corruption.isCurrent();
+  }
+
+  #containing(partition: Partition, offset: number): Repair | undefined {
+    for (const repair of this.#repairs) {
+      const { corruption } = repair;
+      const contains = corruption.offset <= offset && offset < corruption.endOffset;
+      if (contains && this.#isCurrent(repair) && repair.partition === partition) return repair;
+    }
+    return undefined;
+  }
+
+  /** The partition's own image can lag behind the metadata. */
+  #imageOf({ key }: Partition): PartitionImage | undefined {
+    return this.#options.metadata.image.topics.get(key.topicId)?.partitions[key.partition];
+  }
+}

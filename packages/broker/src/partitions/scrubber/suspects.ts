@@ -1,0 +1,64 @@
+import type { Wal } from "@chronik/wal";
+import type { LogCorruption, ScanPosition } from "@chronik/wal/internal";
+import type { Partition } from "../replica/partition.ts";
+import type { ScanRunner } from "./scan-runner.ts";
+
+/** A place in a log that may be corrupt. */
+export interface Suspect extends ScanPosition {
+  readonly partition: Partition;
+  /** Whether a read has failed there. Otherwise an earlier process or an earlier scan has found it. */
+  readonly isRead: boolean;
+  /** Called after its own check. Without it, a check of the same place that is already queued is enough. */
+  readonly done?: () => void;
+}
+
+/** Verifies suspect places one at a time, and determines how far their corruption extends. */
+export class Suspects {
+  readonly #wal: Pick<Wal, "scrubSuspect">;
+  readonly #runner: ScanRunner;
+  readonly #stepBytes: number;
+  readonly #onOutcome: (suspect: Suspect, outcome: LogCorruption | Error) => void;
+  /** The first is being verified. */
+  #queue: Suspect[] = [];
+
+  constructor(init: {
+    readonly wal: Pick<Wal, "scrubSuspect">;
+    readonly runner: ScanRunner;
+    readonly stepBytes: number;
+    /** Called for corruption, and for an error that has prevented the check. */
+    readonly onOutcome: (suspect: Suspect, outcome: LogCorruption | Error) => void;
+  }) {
+    this.#wal = init.wal;
+    this.#runner = init.runner;
+    this.#stepBytes = init.stepBytes;
+    this.#onOutcome = init.onOutcome;
+  }
+
+  get pending(): readonly Suspect[] {
+    return this.#queue;
+  }
+
+  add(suspect: Suspect): void {
+    const isQueued = ({ partition, position }: Suspect) =>
+      partition === suspect.partition && position === suspect.position;
+    if (suspect.done === undefined && this.#queue.some(isQueued)) return;
+    if (this.#queue.push(suspect) === 1) this.#verifyFirst();
+  }
+
+  stop(): void {
+    this.#runner.stop();
+    this.#queue = [];
+  }
+
+  #verifyFirst(): void {
+    const [suspect] = this.#queue;
+    if (suspect === undefined) return;
+    const options = { stepBytes: this.#stepBytes, isCached: suspect.isRead };
+    this.#runner.run(this.#wal.scrubSuspect(suspect.partition.key, suspect, options), 0, (outcome) => {
+      this.#queue.shift();
+      this.#verifyFirst();
+      if (typeof outcome !== "string") this.#onOutcome(suspect, outcome);
+      suspect.done?.();
+    });
+  }
+}

@@ -1,0 +1,20 @@
+import type { Services } from "../requests/index.ts";
+import type { ReplicaManager } from "./replica/replica-manager.ts";
+
+/** Counters maintained by the handlers. */
+export interface RequestCounts {
+  /** Records that producers appended. */
+  recordsIn: number;
+  /** Bytes of the batches that producers appended. */
+  bytesIn: number;
+  /** Bytes of the batches sent to consumers. */
+  bytesOut: number;
+  produceRequests: number;
+  fetchRequests: number;
+}
+
+/** The dependencies of the code that serves this node's replicas. */
+export interface PartitionServices extends Services {
+  readonly replicas: ReplicaManager;
+  readonly stats: RequestCounts;
+}

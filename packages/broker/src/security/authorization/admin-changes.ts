@@ -1,0 +1,145 @@
+import {
+  type AnyApi,
+  addRaftVoter,
+  alterClientQuotas,
+  alterConfigs,
+  alterPartitionReassignments,
+  alterShareGroupOffsets,
+  alterUserScramCredentials,
+  createAcls,
+  createDelegationToken,
+  createPartitions,
+  createTopics,
+  deleteAcls,
+  deleteGroups,
+  deleteRecords,
+  deleteShareGroupOffsets,
+  deleteTopics,
+  electLeaders,
+  incrementalAlterConfigs,
+  offsetDelete,
+  type RequestOf,
+  type ResponseInputOf,
+  removeRaftVoter,
+  unregisterBroker,
+  updateFeatures,
+} from "@chronik/kafka-protocol";
+import { CONFIG_RESOURCE } from "../../config/index.ts";
+import { describeAcl } from "./acls.ts";
+
+/** Lists what a request changed, without secrets. Node configurations can be passwords, so their values are omitted. */
+type Describe<Api extends AnyApi = AnyApi> = (
+  request: RequestOf<Api>,
+  response: ResponseInputOf<Api>,
+) => readonly string[];
+
+interface ItemResult {
+  readonly errorCode?: number | undefined;
+}
+
+const entry = <Api extends AnyApi>(api: Api, describe: Describe<Api>) => [api.key, describe as Describe] as const;
+
+/** The admin requests that change a cluster, by API key. */
+export const ADMIN_CHANGES: ReadonlyMap<number, Describe> = new Map<number, Describe>([
+  entry(createTopics, ({ validateOnly }, { topics }) => (validateOnly ? [] : done(topics).map(({ name }) => name!))),
+  entry(deleteTopics, (_request, { responses }) => done(responses).map(({ name, topicId }) => name ?? topicId ?? "")),
+  entry(createPartitions, ({ validateOnly, topics }, { results }) => {
+    const counts = new Map(topics.map(({ name, count }) => [name, count]));
+    return validateOnly ? [] : done(results).map(({ name }) => `${name} to ${counts.get(name!)}`);
+  }),
+  entry(alterConfigs, describeConfigs),
+  entry(incrementalAlterConfigs, describeConfigs),
+  entry(createAcls, ({ creations }, { results = [] }) =>
+    creations
+      .filter((_creation, index) => isDone(results[index]))
+      .map(({ resourcePatternType: patternType, ...acl }) => describeAcl({ ...acl, patternType })),
+  ),
+  entry(deleteAcls, (_request, { filterResults }) =>
+    done(filterResults).flatMap(({ matchingAcls = [] }) => matchingAcls.map((acl) => describeAcl(acl as never))),
+  ),
+  entry(alterPartitionReassignments, (_request, response) =>
+    done([response]).flatMap(({ responses = [] }) =>
+      responses.flatMap(({ name, partitions }) =>
+        done(partitions).map(({ partitionIndex }) => `${name}-${partitionIndex}`),
+      ),
+    ),
+  ),
+  entry(electLeaders, (_request, { replicaElectionResults = [] }) =>
+    replicaElectionResults.flatMap(({ topic, partitionResult }) =>
+      done(partitionResult).map(({ partitionId }) => `${topic}-${partitionId}`),
+    ),
+  ),
+  entry(deleteRecords, (_request, { topics = [] }) =>
+    topics.flatMap(({ name, partitions }) =>
+      done(partitions).map(
+        ({ partitionIndex, lowWatermark }) => `${name}-${partitionIndex} before offset ${lowWatermark}`,
+      ),
+    ),
+  ),
+  entry(deleteGroups, (_request, { results }) => done(results).map(({ groupId }) => groupId!)),
+  entry(offsetDelete, ({ groupId }, { topics = [] }) =>
+    topics.flatMap(({ name, partitions }) =>
+      done(partitions).map(({ partitionIndex }) => `${groupId}: ${name}-${partitionIndex}`),
+    ),
+  ),
+  entry(alterShareGroupOffsets, ({ groupId }, { responses = [] }) =>
+    responses.flatMap(({ topicName, partitions }) =>
+      done(partitions).map(({ partitionIndex }) => `${groupId}: ${topicName}-${partitionIndex}`),
+    ),
+  ),
+  entry(deleteShareGroupOffsets, ({ groupId }, { responses }) =>
+    done(responses).map(({ topicName }) => `${groupId}: ${topicName}`),
+  ),
+  entry(addRaftVoter, ({ voterId }, response) => done([response]).map(() => `node ${voterId}`)),
+  entry(removeRaftVoter, ({ voterId }, response) => done([response]).map(() => `node ${voterId}`)),
+  entry(unregisterBroker, ({ brokerId }, response) => done([response]).map(() => `node ${brokerId}`)),
+  entry(updateFeatures, ({ validateOnly, featureUpdates }, response) =>
+    validateOnly
+      ? []
+      : done([response]).flatMap(() => featureUpdates.map((one) => `${one.feature} to ${one.maxVersionLevel}`)),
+  ),
+  entry(alterClientQuotas, ({ validateOnly }, { entries }) =>
+    validateOnly
+      ? []
+      : done(entries).map(({ entity = [] }) =>
+          entity.map(({ entityType, entityName }) => `${entityType} ${entityName ?? "(default)"}`).join(", "),
+        ),
+  ),
+  // A token's HMAC is its password.
+  entry(createDelegationToken, (_request, response) =>
+    done([response]).map(({ tokenId, principalType, principalName }) => {
+      return `token ${tokenId} of ${principalType}:${principalName}`;
+    }),
+  ),
+  entry(alterUserScramCredentials, ({ deletions }, { results }) => {
+    // A request cannot both delete and set the credentials of one user.
+    const deleted = new Set(deletions.map(({ name }) => name));
+    return done(results).map(({ user }) => (deleted.has(user!) ? `${user} (credentials deleted)` : user!));
+  }),
+]);
+
+function describeConfigs(
+  { validateOnly, resources }: RequestOf<typeof alterConfigs>,
+  { responses }: ResponseInputOf<typeof alterConfigs>,
+): readonly string[] {
+  if (validateOnly) return [];
+  const idOf = (resource: { readonly resourceType?: number | undefined; readonly resourceName?: string | undefined }) =>
+    `${resource.resourceType} ${resource.resourceName}`;
+  const changed = new Set(done(responses).map(idOf));
+  return resources
+    .filter((resource) => changed.has(idOf(resource)))
+    .map(({ resourceType, resourceName, configs }) => {
+      const isNode = resourceType === CONFIG_RESOURCE.broker;
+      const settings = configs.map(({ name, value }) => (isNode ? name : `${name}=${value ?? ""}`)).join(" ");
+      const kind = resourceType === CONFIG_RESOURCE.group ? "group" : "topic";
+      return `${isNode ? "node" : kind} ${resourceName || "(default)"}: ${settings}`;
+    });
+}
+
+function done<Item extends ItemResult>(items: readonly Item[] | null | undefined): readonly Item[] {
+  return (items ?? []).filter(isDone);
+}
+
+function isDone(result: ItemResult | undefined): boolean {
+  return result !== undefined && !result.errorCode;
+}

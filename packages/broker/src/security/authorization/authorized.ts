@@ -1,0 +1,61 @@
+import { topicNamed } from "../../metadata/index.ts";
+import type { Authorizer } from "../../ports.ts";
+import type { Handler, Services } from "../../requests/index.ts";
+import { AclAuthorizer } from "./acl-authorizer.ts";
+import { ADMIN_CHANGES } from "./admin-changes.ts";
+import { Audit } from "./audit.ts";
+import { type AuthorizationScope, type KnownTopics, Rights } from "./rights.ts";
+import { RULES } from "./rules.ts";
+
+/** An authorizer that allows everything. */
+export const ALLOWS_ALL: Authorizer = { allows: () => true, allowsAny: () => true };
+
+/** Wraps each handler in the authorization rule of its API. Returns the handlers unchanged if everything is allowed. */
+export function authorized(
+  handlers: ReadonlyMap<number, Handler>,
+  services: Pick<Services, "ports" | "image" | "options">,
+): ReadonlyMap<number, Handler> {
+  const authorizer = authorizerOf(services);
+  if (authorizer === ALLOWS_ALL) return handlers;
+  const scope = { authorizer, topics: topicsOf(services), audit: new Audit(services.ports, authorizer) };
+  return new Map(Array.from(handlers, ([key, handler]) => [key, withRule(handler, { ...scope, api: handler.api })]));
+}
+
+/** Whether any request can be denied. */
+export function hasAuthorizer(services: Pick<Services, "ports" | "image" | "options">): boolean {
+  return authorizerOf(services) !== ALLOWS_ALL;
+}
+
+function authorizerOf({ ports, options, image }: Pick<Services, "ports" | "image" | "options">): Authorizer {
+  if (ports.authorizer !== undefined) return ports.authorizer;
+  return options.acls === undefined ? ALLOWS_ALL : new AclAuthorizer(options.acls, () => image().access.acls);
+}
+
+function withRule({ api, handle }: Handler, scope: AuthorizationScope): Handler {
+  const rule = RULES.get(api.key)!;
+  const changesCluster = ADMIN_CHANGES.has(api.key);
+  return {
+    api,
+    handle(request, context, respond) {
+      const verdict = rule.authorize(request, new Rights(context, scope));
+      if ("response" in verdict) return respond(verdict.response);
+      const { complete } = verdict;
+      if (complete === undefined && !changesCluster) {
+        return handle(verdict.request, context, respond);
+      }
+      handle(verdict.request, context, (response) => {
+        if (changesCluster) scope.audit.changed(api, context, verdict.request, response);
+        respond(response === null || complete === undefined ? response : complete(response));
+      });
+    },
+  };
+}
+
+function topicsOf({ image, options }: Pick<Services, "image" | "options">): KnownTopics {
+  return {
+    nameOf: (topicId) => image().topics.get(topicId)?.name,
+    names: () => image().topicIdByName.keys(),
+    has: (name) => topicNamed(image(), name) !== undefined,
+    autoCreate: options.autoCreateTopics,
+  };
+}

@@ -1,0 +1,82 @@
+/**
+ * Permissions on the subjects of the schema registry.
+ *
+ * Kafka has no resource type for subjects, so their ACLs are topic ACLs on `Subject:<name>`, which every Kafka tool can
+ * list. No topic name contains a colon, so they never apply to a topic. They have their own index here, so that a
+ * wildcard or a short prefix that was written for topics does not match them.
+ */
+import type { AclOptions } from "../../config/index.ts";
+import { PersistentMap } from "../../metadata/index.ts";
+import type { RequestOrigin, ResourceOperation } from "../../ports.ts";
+import { AclIndex, type Finding } from "./acl-index.ts";
+import { CLUSTER, OPERATION, PERMISSION, RESOURCE_TYPE, readAcl, SUBJECT_PREFIX } from "./acls.ts";
+import { hostAt } from "./hosts.ts";
+
+export type SubjectOperation = Extract<
+  ResourceOperation,
+  "read" | "write" | "delete" | "describeConfigs" | "alterConfigs"
+>;
+
+/** The operations that grant each operation. Serializers look up schemas and settings before they register. */
+const GRANTED_BY: Readonly<Record<SubjectOperation, readonly SubjectOperation[]>> = {
+  read: ["read", "write"],
+  write: ["write"],
+  delete: ["delete"],
+  describeConfigs: ["describeConfigs", "read", "write"],
+  alterConfigs: ["alterConfigs"],
+};
+
+/** The subjects that serializers derive from a topic name by default. */
+const TOPIC_SUBJECT = /^([\w.-]+)-(?:key|value)$/;
+
+type Client = Pick<RequestOrigin, "principal" | "clientHost">;
+
+/** Decides by the ACLs of a subject. If none matches, `T-key` and `T-value` follow the ACLs of the topic `T`. */
+export class SubjectAuthorizer {
+  readonly #options: AclOptions;
+  readonly #acls: () => PersistentMap<string>;
+  readonly #subjects = new AclIndex();
+  readonly #others = new AclIndex();
+  #indexed: PersistentMap<string> = PersistentMap.of();
+
+  /** @param acls Returns the current ACLs. */
+  constructor(options: AclOptions, acls: () => PersistentMap<string>) {
+    this.#options = options;
+    this.#acls = acls;
+  }
+
+  /** @param subject Null stands for the registry's global configuration, which follows the ACLs of the cluster. */
+  allows(client: Client, operation: SubjectOperation, subject: string | null): boolean {
+    if (this.#options.superUsers.has(client.principal)) return true;
+    this.#refresh();
+    const origin = { principal: client.principal, host: hostAt(client.clientHost) };
+    const find = (index: AclIndex, resourceType: number, name: string): Finding => {
+      const [own, ...implying] = GRANTED_BY[operation].map((each) =>
+        index.find({ ...origin, operation: OPERATION[each], resourceType }, name),
+      );
+      return own!.acl === null ? (implying.find(isAllowed) ?? own!) : own!;
+    };
+    const findings: Finding[] = [];
+    if (subject === null) findings.push(find(this.#others, RESOURCE_TYPE.cluster, CLUSTER));
+    else findings.push(find(this.#subjects, RESOURCE_TYPE.topic, SUBJECT_PREFIX + subject));
+    const topic = TOPIC_SUBJECT.exec(subject ?? "")?.[1];
+    if (topic !== undefined) findings.push(find(this.#others, RESOURCE_TYPE.topic, topic));
+    const deciding = findings.find(({ acl }) => acl !== null);
+    if (deciding !== undefined) return isAllowed(deciding);
+    return this.#options.allowsEveryoneWithoutAcl && findings.every((each) => each.acl === null && each.isFree);
+  }
+
+  #refresh(): void {
+    const acls = this.#acls();
+    if (acls === this.#indexed) return;
+    for (const change of PersistentMap.changesBetween(this.#indexed, acls)) {
+      const isSubject = readAcl((change.before ?? change.after)!).resourceName.startsWith(SUBJECT_PREFIX);
+      (isSubject ? this.#subjects : this.#others).update([change]);
+    }
+    this.#indexed = acls;
+  }
+}
+
+function isAllowed({ acl }: Finding): boolean {
+  return acl?.permissionType === PERMISSION.allow;
+}

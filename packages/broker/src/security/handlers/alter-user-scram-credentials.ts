@@ -1,0 +1,115 @@
+import { alterUserScramCredentials, errorCodes, type RequestOf, type ResponseInputOf } from "@chronik/kafka-protocol";
+import type { CommandResult, MetadataImage } from "../../metadata/index.ts";
+import {
+  LEVELS,
+  mechanismOf,
+  removeTokensOf,
+  SCRAM_ITERATIONS,
+  scramChanges,
+  scramCredential,
+  scramCredentialFrom,
+  usersDeletedBy,
+} from "../../metadata/index.ts";
+import type { Hashing } from "../../ports.ts";
+import type { Services } from "../../requests/index.ts";
+import { type ElementOf, type Handler, handler, mapThrottled, proposerFor } from "../../requests/index.ts";
+
+type Request = RequestOf<typeof alterUserScramCredentials>;
+type Upsertion = Request["upsertions"][number];
+type Result = ElementOf<ResponseInputOf<typeof alterUserScramCredentials>["results"]>;
+type Alteration = Request["deletions"][number] | Upsertion;
+
+/** Limits on credentials, which every node keeps in memory. */
+const NAME_LENGTH_MAX = 1024;
+const SALT_BYTES_MAX = 1024;
+/** The request carries no timeout. */
+const TIMEOUT_MS = 10_000;
+
+/**
+ * AlterUserScramCredentials (key 51, KIP-554).
+ *
+ * Behavior: each user's change succeeds or fails separately. The client sends a salted password; the stored keys can
+ * verify the password but cannot replace it. If a request names a user twice, even for different mechanisms, nothing
+ * changes for that user. Deleting a user's last credential deletes the user, and the same command removes the user's
+ * delegation tokens.
+ *
+ * Version notes: there is one version.
+ */
+export function alterUserScramCredentialsHandler(
+  services: Services,
+  hashing: Hashing,
+): Handler<typeof alterUserScramCredentials> {
+  return handler(alterUserScramCredentials, ({ deletions, upsertions }, _context, respond) => {
+    const propose = proposerFor(services, { timeoutMs: TIMEOUT_MS });
+    const alter = ([first, ...more]: readonly Alteration[], done: (result: CommandResult) => void) => {
+      const rejection = validate(services.image(), first!, more.length > 0);
+      if (rejection !== null) return done(rejection);
+      const mechanism = mechanismOf(first!.mechanism)!;
+      const credential = isUpsertion(first!) ? scramCredentialFrom(hashing, mechanism, first) : null;
+      const changes = scramChanges(mechanism, first!.name, credential);
+      const image = services.image();
+      const tokenRemovals = usersDeletedBy(image, changes).flatMap((user) => removeTokensOf(image, user));
+      propose({ kind: "alterAccess", changes: [...changes, ...tokenRemovals] }, done);
+    };
+    const users = [...byUser([...deletions, ...upsertions])];
+    mapThrottled(
+      users,
+      services,
+      ([user, alterations], done: (result: Result) => void) => {
+        alter(alterations, ({ error, message }) => done({ user, errorCode: error, errorMessage: message }));
+      },
+      (results) => respond({ results }),
+    );
+  });
+}
+
+function byUser(alterations: readonly Alteration[]): ReadonlyMap<string, readonly Alteration[]> {
+  const users = new Map<string, Alteration[]>();
+  for (const alteration of alterations) {
+    const others = users.get(alteration.name);
+    if (others === undefined) users.set(alteration.name, [alteration]);
+    else others.push(alteration);
+  }
+  return users;
+}
+
+function isUpsertion(alteration: Alteration): alteration is Upsertion {
+  return "saltedPassword" in alteration;
+}
+
+/** Applies Kafka's checks, in Kafka's order. */
+function validate(image: MetadataImage, alteration: Alteration, isDuplicate: boolean): CommandResult | null {
+  const { name, mechanism } = alteration;
+  if (image.featureLevel < LEVELS.access) {
+    const message = "SCRAM credentials can be changed once every node is up and runs this version";
+    return { error: errorCodes.UNSUPPORTED_VERSION, message };
+  }
+  if (name === "") return unacceptable("the user name is empty");
+  const mechanismName = mechanismOf(mechanism);
+  if (mechanismName === undefined) {
+    const message = `unknown SCRAM mechanism ${mechanism}; use 1 (SCRAM-SHA-256) or 2 (SCRAM-SHA-512)`;
+    return { error: errorCodes.UNSUPPORTED_SASL_MECHANISM, message };
+  }
+  if (isUpsertion(alteration)) {
+    const problem = problemOf(alteration);
+    if (problem !== null) return unacceptable(problem);
+  } else if (scramCredential(image, mechanismName, name) === undefined) {
+    return { error: errorCodes.RESOURCE_NOT_FOUND, message: `user ${name} has no credential for ${mechanismName}` };
+  }
+  if (!isDuplicate) return null;
+  const message = `the request changes user ${name} twice: send one request for each mechanism`;
+  return { error: errorCodes.DUPLICATE_RESOURCE, message };
+}
+
+function problemOf({ name, iterations, salt, saltedPassword }: Upsertion): string | null {
+  const { min, max } = SCRAM_ITERATIONS;
+  if (iterations < min) return `too few iterations: ${iterations}; at least ${min} are needed`;
+  if (iterations > max) return `too many iterations: ${iterations}; at most ${max} are allowed`;
+  if (name.length > NAME_LENGTH_MAX) return `the user name is longer than ${NAME_LENGTH_MAX} characters`;
+  if (salt.length > SALT_BYTES_MAX) return `the salt is longer than ${SALT_BYTES_MAX} bytes`;
+  return salt.length === 0 || saltedPassword.length === 0 ? "the salt or the salted password is empty" : null;
+}
+
+function unacceptable(message: string): CommandResult {
+  return { error: errorCodes.UNACCEPTABLE_CREDENTIAL, message };
+}

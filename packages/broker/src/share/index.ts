@@ -1,0 +1,14 @@
+/** Record delivery to share groups: locks, stored delivery state and dead letters. */
+
+export { deadLetterSizeLimits } from "./dead-letters/dead-letter-appender.ts";
+export { DeadLetterService } from "./dead-letters/dead-letter-service.ts";
+export type { DeliveryPorts } from "./delivery/context.ts";
+export { ShareDelivery } from "./delivery/share-delivery.ts";
+export { DeliveryCounters, type ShareDeliveryView, type SharePartitionView } from "./delivery/view.ts";
+export { addShareHandlers } from "./handlers/add-handlers.ts";
+export { shareLag } from "./lag.ts";
+export type { SharePartitionKey, ShareStateStore, ShareStateSummary } from "./ports.ts";
+export { coordinatorKey, parseCoordinatorKey } from "./state/coordinator-key.ts";
+export { PeerStateHandler } from "./state/peer-state-requests.ts";
+export { RoutedStateStore } from "./state/routed-state-store.ts";
+export { ShareCoordinator } from "./state/share-coordinator.ts";
