@@ -192,6 +192,9 @@ importers:
       '@chronik/crc32c':
         specifier: workspace:^
         version: link:../../packages/crc32c
+      '@chronik/credentials':
+        specifier: workspace:^
+        version: link:../../packages/credentials
       '@chronik/kafka-import':
         specifier: workspace:^
         version: link:../../packages/kafka-import
@@ -335,30 +338,21 @@ importers:
 
   packages/client:
     dependencies:
-      '@chronik/broker':
-        specifier: workspace:^
-        version: link:../broker
       '@chronik/common':
         specifier: workspace:^
         version: link:../common
+      '@chronik/credentials':
+        specifier: workspace:^
+        version: link:../credentials
       '@chronik/kafka-protocol':
         specifier: workspace:^
         version: link:../kafka-protocol
-      '@chronik/security':
-        specifier: workspace:^
-        version: link:../security
 
   packages/common:
     dependencies:
-      '@chronik/broker':
-        specifier: workspace:^
-        version: link:../broker
       '@chronik/kafka-protocol':
         specifier: workspace:^
         version: link:../kafka-protocol
-      '@chronik/wal':
-        specifier: workspace:^
-        version: link:../wal
       '@hpcc-js/wasm-zstd':
         specifier: 1.12.5
         version: 1.12.5
@@ -390,6 +384,9 @@ importers:
       '@chronik/common':
         specifier: workspace:^
         version: link:../common
+      '@chronik/credentials':
+        specifier: workspace:^
+        version: link:../credentials
       '@chronik/kafka-protocol':
         specifier: workspace:^
         version: link:../kafka-protocol
@@ -418,6 +415,25 @@ importers:
       '@chronik/testkit':
         specifier: workspace:^
         version: link:../testkit
+
+  packages/credentials:
+    dependencies:
+      '@chronik/common':
+        specifier: workspace:^
+        version: link:../common
+      '@chronik/kafka-protocol':
+        specifier: workspace:^
+        version: link:../kafka-protocol
+      jks-js:
+        specifier: 1.1.7
+        version: 1.1.7
+      node-forge:
+        specifier: 1.4.5
+        version: 1.4.5
+    devDependencies:
+      '@types/node-forge':
+        specifier: ^1.3.14
+        version: 1.3.14
 
   packages/kafka-import:
     dependencies:
@@ -508,22 +524,18 @@ importers:
       '@chronik/common':
         specifier: workspace:^
         version: link:../common
+      '@chronik/credentials':
+        specifier: workspace:^
+        version: link:../credentials
+      '@chronik/kafka-protocol':
+        specifier: workspace:^
+        version: link:../kafka-protocol
       '@chronik/transport-tcp':
         specifier: workspace:^
         version: link:../transport-tcp
-      jks-js:
-        specifier: 1.1.7
-        version: 1.1.7
       jose:
         specifier: 6.3.1
         version: 6.3.1
-      node-forge:
-        specifier: 1.4.5
-        version: 1.4.5
-    devDependencies:
-      '@types/node-forge':
-        specifier: ^1.3.14
-        version: 1.3.14
 
   packages/simulator:
     dependencies:

@@ -27,7 +27,7 @@ export default defineConfig({
     "compaction-worker": "src/adapters/threads/compaction-worker.ts",
     "console-worker": "../../packages/console/src/server/console-worker.ts",
     "registry-worker": "src/schema-registry/registry-worker.ts",
-    "store-worker": "../../packages/security/src/tls/store-worker.ts",
+    "store-worker": "../../packages/credentials/src/stores/store-worker.ts",
   },
   splitting: false,
   platform: "node",

@@ -2,8 +2,8 @@ import type { Plugin } from "esbuild";
 import { defineConfig } from "tsup";
 import { libraryOptions } from "../../tsup.base.ts";
 
-/** The only files that may be bundled. The client's index also reaches the broker, which tree shaking must remove. */
-const BUNDLED = /^(src|\.\.\/(client|common|crc32c|kafka-protocol))\/|\/(sasl-name|scram-crypto|node-clock)\.ts$/;
+/** The only files that may be bundled. Tree shaking must remove the readers of TLS stores and their libraries. */
+const BUNDLED = /^(src|\.\.\/(client|common|crc32c|kafka-protocol))\/|\/(sasl-name|scram-crypto)\.ts$/;
 
 const checkContents: Plugin = {
   name: "check-contents",

@@ -2,8 +2,8 @@
 
 import type { Logger } from "@chronik/broker";
 import { nodeClock } from "@chronik/common";
+import { type Holder, issue } from "@chronik/credentials/testing";
 import { openListenerGuard, openPeerSecurity } from "@chronik/security";
-import { type Holder, issue } from "@chronik/security/testing";
 import { TcpPeerNetwork } from "@chronik/transport-tcp";
 import { afterEach, expect, test, vi } from "vitest";
 import { loadConfig } from "../src/config/load.ts";

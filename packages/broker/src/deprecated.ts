@@ -3,14 +3,10 @@
  * make the main entry point depend on Node.js.
  */
 
+export type { ConfigProblem, ParsedConfig } from "@chronik/kafka-protocol/internal";
+export { nearestName } from "@chronik/kafka-protocol/internal";
 export type { /** @deprecated Use `BootstrapUser`. */ BootstrapUser as FoundingUser } from "./config/broker-options.ts";
-export type {
-  ConfigDefinition,
-  ConfigProblem,
-  ConfigType,
-  ConfigValue,
-  ParsedConfig,
-} from "./config/config-definition.ts";
+export type { ConfigDefinition, ConfigType, ConfigValue } from "./config/config-definition.ts";
 export { ConfigError } from "./config/config-error.ts";
 export {
   CONFIG_SOURCE,
@@ -25,7 +21,6 @@ export { effectiveTopicConfig } from "./config/effective-topic-config.ts";
 export { type ForeignConfig, foreignNodeConfig } from "./config/foreign-node-configs.ts";
 export { canonicalAddress } from "./config/ip-address.ts";
 export { isListenerConfig, LISTENER_PREFIX, prefixedConfig } from "./config/listener-configs.ts";
-export { nearestName } from "./config/nearest-name.ts";
 export {
   isNodeConfigName,
   NODE_CONFIG_SYNONYMS,

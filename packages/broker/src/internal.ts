@@ -1,13 +1,7 @@
 /** Internals that other Chronik packages use. They have no stability guarantee and may change in any release. */
 
 export { EXPECTED_SIZE } from "./config/cluster-size-config.ts";
-export type {
-  ConfigDefinition,
-  ConfigProblem,
-  ConfigType,
-  ConfigValue,
-  ParsedConfig,
-} from "./config/config-definition.ts";
+export type { ConfigDefinition, ConfigType, ConfigValue } from "./config/config-definition.ts";
 export { ConfigError } from "./config/config-error.ts";
 export {
   CONFIG_SOURCE,
@@ -24,7 +18,6 @@ export { GROUP_CONFIGS, isGroupConfigName } from "./config/group-configs.ts";
 export { whyValueIgnored } from "./config/ignored-values.ts";
 export { canonicalAddress } from "./config/ip-address.ts";
 export { isListenerConfig, LISTENER_PREFIX, prefixedConfig } from "./config/listener-configs.ts";
-export { nearestName } from "./config/nearest-name.ts";
 export {
   isNodeConfigName,
   NODE_CONFIG_SYNONYMS,
@@ -54,7 +47,6 @@ export { LEADER_EPOCH_GAP } from "./inspect/advance-counters.ts";
 export { DroppedBatches, type RestoredMarker } from "./inspect/dropped-batches.ts";
 export { type TruncatedTransaction, TruncatedTransactions } from "./inspect/truncated-transactions.ts";
 export { SAFE_VOTER_COUNT } from "./metadata/cluster-size.ts";
-export { howToUnprotect } from "./metadata/deletion-protection.ts";
 export { FEATURE_LEVEL } from "./metadata/feature-level.ts";
 export { LimitedLog } from "./metadata/limited-log.ts";
 export { type GivenTopicConfig, validateTopicConfigs } from "./metadata/validate-topic-configs.ts";
@@ -74,6 +66,5 @@ export { SocketConnection } from "./nodejs/socket-connection.ts";
 export { runBatchJob } from "./partitions/compaction/batch-job.ts";
 export { addLostMarkers, readLostMarkers } from "./partitions/replica/lost-markers.ts";
 export { restoreRetained } from "./partitions/replica/retained-restore.ts";
-export { THROTTLE_MARKER } from "./partitions/replica/throttle/marker.ts";
 export { ConnectionPace } from "./requests/quotas/connection-pace.ts";
 export { SUBJECT_PREFIX } from "./security/authorization/acls.ts";

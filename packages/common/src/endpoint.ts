@@ -1,5 +1,5 @@
 import { isIPv6 } from "node:net";
-import type { ParsedConfig } from "@chronik/broker/internal";
+import type { ParsedConfig } from "@chronik/kafka-protocol/internal";
 
 export type SecurityProtocol = "PLAINTEXT" | "SSL" | "SASL_PLAINTEXT" | "SASL_SSL";
 

@@ -1,6 +1,12 @@
 /** Internals that other Chronik packages use. They have no stability guarantee and may change in any release. */
+
+export { DELETION_PROTECTION, howToUnprotect } from "./config/deletion-protection.ts";
+export { levenshtein, nearestName } from "./config/nearest-name.ts";
+export type { ConfigProblem, ParsedConfig } from "./config/parsed-config.ts";
+export { THROTTLE_MARKER } from "./config/throttle-marker.ts";
 export { crcOfWholeBatch, OFFSET_ATTRIBUTES, OFFSET_CRC, stampExactTimestamp } from "./records/batch-header.ts";
 export { RecordsCheck } from "./records/check-records.ts";
+export type { CompressionTarget } from "./records/compression.ts";
 export { decompressPayload } from "./records/record.ts";
 export { producerSnapshotSize } from "./storage/producer-snapshot.ts";
 export * from "./storage/transaction-snapshot.ts";

@@ -1,8 +1,8 @@
 import type { ListenerSettings, Logger } from "@chronik/broker";
 import { prefixedConfig } from "@chronik/broker/internal";
+import { placeholderProblem } from "@chronik/credentials";
 import type { ListenerGuard } from "./listener-guard.ts";
 import { ownPrefix, ownSettings } from "./listener-security.ts";
-import { placeholderProblem } from "./placeholders.ts";
 import { misplacementOf } from "./prefixed-settings.ts";
 
 export interface DynamicListenerSettings extends ListenerSettings {

@@ -3,7 +3,7 @@ import { get as getHttp, type IncomingMessage, type ServerResponse } from "node:
 import { get as getHttps } from "node:https";
 import { connect, type Socket } from "node:net";
 import { connect as connectTls } from "node:tls";
-import { issue } from "@chronik/security/testing";
+import { issue } from "@chronik/credentials/testing";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { AdminServer } from "./admin-server.ts";
 import type { Route } from "./router.ts";

@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { type IncomingMessage, request } from "node:http";
 import { connect } from "node:tls";
-import { issue } from "@chronik/security/testing";
+import { issue } from "@chronik/credentials/testing";
 import { afterEach, expect, it } from "vitest";
 import { AdminServer, type AdminServerOptions } from "./admin-server.ts";
 import type { AdminFeatures } from "./routes.ts";

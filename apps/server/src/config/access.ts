@@ -3,7 +3,8 @@ import { resolve } from "node:path";
 import type { NodeConfigName, NodeConfigValues } from "@chronik/broker/internal";
 import type { Setting } from "@chronik/common";
 import { systemErrorCode } from "@chronik/common";
-import { type ListenerSecurity, listenerSecurity, placeholderProblem } from "@chronik/security";
+import { placeholderProblem } from "@chronik/credentials";
+import { type ListenerSecurity, listenerSecurity } from "@chronik/security";
 import type { ListenerAddresses } from "./listener-addresses.ts";
 import type { SettingsParser } from "./parse-settings.ts";
 

@@ -1,6 +1,6 @@
 import { isIP } from "node:net";
 import { hostname } from "node:os";
-import { type NodeConfigValues, nearestName } from "@chronik/broker/internal";
+import type { NodeConfigValues } from "@chronik/broker/internal";
 import type { SecurityProtocol, Setting } from "@chronik/common";
 import {
   type Address,
@@ -15,6 +15,7 @@ import {
   SECURITY_PROTOCOLS,
   type Voter,
 } from "@chronik/common";
+import { nearestName } from "@chronik/kafka-protocol/internal";
 import { type ListenerSecurity, listenerSecurity } from "@chronik/security";
 import type { SettingsParser } from "./parse-settings.ts";
 

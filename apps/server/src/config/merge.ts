@@ -6,12 +6,12 @@ import {
   NODE_CONFIG_SYNONYMS,
   NODE_CONFIGS,
   type NodeConfigName,
-  nearestName,
   prefixedConfig,
   securityNearMiss,
 } from "@chronik/broker/internal";
 import type { Setting } from "@chronik/common";
 import { visible } from "@chronik/common";
+import { nearestName } from "@chronik/kafka-protocol/internal";
 import { hasKnownPrefix } from "@chronik/security";
 import type { DeclaredListeners } from "./declared-listeners.ts";
 import { isSharedName, variableOf } from "./environment.ts";

@@ -3,12 +3,12 @@ import {
   NODE_CONFIGS,
   type NodeConfigName,
   type NodeConfigValues,
-  type ParsedConfig,
   prefixedConfig,
 } from "@chronik/broker/internal";
 import type { Setting } from "@chronik/common";
 import { visible } from "@chronik/common";
-import { placeholderProblem } from "@chronik/security";
+import { placeholderProblem } from "@chronik/credentials";
+import type { ParsedConfig } from "@chronik/kafka-protocol/internal";
 
 /** Parses setting values and collects problems and warnings. */
 export class SettingsParser {

@@ -1,5 +1,6 @@
-import type { NodeConfigValues, ParsedConfig } from "@chronik/broker/internal";
+import type { NodeConfigValues } from "@chronik/broker/internal";
 import { type Address, formatAddress, isLoopback, LOOPBACK, type Setting } from "@chronik/common";
+import type { ParsedConfig } from "@chronik/kafka-protocol/internal";
 import { type ListenerSecurity, listenerSecurity } from "@chronik/security";
 import type { ListenerAddresses } from "./listener-addresses.ts";
 import type { SettingsParser } from "./parse-settings.ts";

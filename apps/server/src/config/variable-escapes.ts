@@ -2,7 +2,7 @@
  * Kafka's images copy variables into a properties file, so a backslash in a variable starts an escape sequence. A value
  * that was evidently not written for such a file stays as it is, because unescaping would corrupt it.
  */
-import { parseJaas } from "@chronik/security";
+import { parseJaas } from "@chronik/credentials";
 
 export interface UnescapedVariable {
   readonly value: string;

@@ -1,6 +1,6 @@
 import { pbkdf2Sync, randomBytes } from "node:crypto";
+import { isScram, SCRAM_HASHES, SCRAM_ITERATIONS_MIN } from "@chronik/credentials";
 import { alterUserScramCredentials } from "@chronik/kafka-protocol";
-import { isScram, SCRAM_HASHES, SCRAM_ITERATIONS_MIN } from "@chronik/security";
 import { generateCertificate } from "./certificate.ts";
 import type { SaslUser, Security } from "./client-settings.ts";
 import { formatValue, invalid } from "./controls/control-error.ts";

@@ -6,6 +6,7 @@ import { type Cluster, changeConfigs, commitOffsets, plain, scram } from "@chron
 import { nodeClock } from "@chronik/common";
 import { EventMemory, REQUESTS_MAX } from "@chronik/console/server/testing";
 import type { Timeline } from "@chronik/console/timeline";
+import { issue } from "@chronik/credentials/testing";
 import {
   alterUserScramCredentials,
   createAcls,
@@ -15,7 +16,6 @@ import {
   metadata,
   syncGroup,
 } from "@chronik/kafka-protocol";
-import { issue } from "@chronik/security/testing";
 import { afterEach, expect, test, vi } from "vitest";
 import type { Reply } from "./browser.ts";
 import { TestConsole, type TestConsoleOptions } from "./running-console.ts";

@@ -1,3 +1,5 @@
+import type { ParsedConfig } from "@chronik/kafka-protocol/internal";
+
 /** The configuration types of Kafka's DescribeConfigs. */
 export type ConfigType = "boolean" | "string" | "int" | "long" | "double" | "list" | "password";
 
@@ -23,14 +25,6 @@ export interface ConfigDefinition<Value, Default extends string | null = string 
   readonly lenient?: true;
   /** Never throws. */
   parse(text: string): ParsedConfig<Value>;
-}
-
-/** `problem` completes the sentence "<name>=<value> …". */
-export type ParsedConfig<Value> = { readonly ok: true; readonly value: Value } | ConfigProblem;
-
-export interface ConfigProblem {
-  readonly ok: false;
-  readonly problem: string;
 }
 
 /** The value type that {@link ConfigDefinition.parse} returns for a definition. */

@@ -1,4 +1,5 @@
-import { type ConfigDefinition, INT_MAX, intConfig, type ParsedConfig, splitList } from "./config-definition.ts";
+import type { ParsedConfig } from "@chronik/kafka-protocol/internal";
+import { type ConfigDefinition, INT_MAX, intConfig, splitList } from "./config-definition.ts";
 import { canonicalAddress } from "./ip-address.ts";
 
 /** Limits on the number and creation rate of client connections. */

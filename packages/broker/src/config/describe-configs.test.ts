@@ -1,3 +1,4 @@
+import { DELETION_PROTECTION } from "@chronik/kafka-protocol/internal";
 import { describe, expect, it } from "vitest";
 import {
   CONFIG_SOURCE,
@@ -9,7 +10,7 @@ import {
 import { FORMER_TOPIC_CONFIGS } from "./kept-topic-configs.ts";
 import { NODE_CONFIGS } from "./node-configs.ts";
 import { SCHEMA_VALIDATION_CONFIGS } from "./schema-validation-configs.ts";
-import { DELETION_PROTECTION, TOPIC_CONFIGS } from "./topic-configs.ts";
+import { TOPIC_CONFIGS } from "./topic-configs.ts";
 
 const nodeConfigs: NodeConfigMap = new Map([
   ["min.insync.replicas", { value: "2", source: "static" }],

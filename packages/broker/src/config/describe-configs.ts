@@ -1,3 +1,4 @@
+import { DELETION_PROTECTION } from "@chronik/kafka-protocol/internal";
 import type { ConfigDefinition, ConfigType } from "./config-definition.ts";
 import { dynamicNodeConfig, isUnknownConfig, SHOWN_NODE_CONFIGS } from "./dynamic-node-configs.ts";
 import { GROUP_CONFIGS, INTERNAL_GROUP_CONFIGS, isReleaseBackoffConfig } from "./group-configs.ts";
@@ -5,7 +6,7 @@ import { isFormerTopicConfig } from "./kept-topic-configs.ts";
 import { prefixedConfig } from "./listener-configs.ts";
 import { isNodeConfigName, NODE_CONFIGS } from "./node-configs.ts";
 import { isSchemaValidationConfig } from "./schema-validation-configs.ts";
-import { DELETION_PROTECTION, NODE_SYNONYMS, TOPIC_CONFIGS, type TopicConfigName } from "./topic-configs.ts";
+import { NODE_SYNONYMS, TOPIC_CONFIGS, type TopicConfigName } from "./topic-configs.ts";
 
 /** One configuration as DescribeConfigs shows it (KIP-133, KIP-226, KIP-569). */
 export interface DescribedConfig {

@@ -1,7 +1,7 @@
+import { nearestName } from "@chronik/kafka-protocol/internal";
 import type { BrokerOptions } from "./broker-options.ts";
 import type { ConfigValue } from "./config-definition.ts";
 import { GROUP_CONFIGS, type GroupConfigName, isGroupConfigName } from "./group-configs.ts";
-import { nearestName } from "./nearest-name.ts";
 import { isNodeConfigName, NODE_CONFIGS } from "./node-configs.ts";
 import { shareGroupOptions } from "./share-group-options.ts";
 

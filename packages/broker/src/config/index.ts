@@ -37,7 +37,6 @@ export { FEATURE_LEVEL_HOLD } from "./hold-config.ts";
 export { whyValueIgnored } from "./ignored-values.ts";
 export { canonicalAddress } from "./ip-address.ts";
 export { isDynamicListenerConfig, LISTENER_PREFIX, listenerSettings } from "./listener-configs.ts";
-export { nearestName } from "./nearest-name.ts";
 export { NODE_CONFIGS, type NodeConfigName, type NodeConfigValues } from "./node-configs.ts";
 export { CONFIG_RESOURCE } from "./resource-types.ts";
 export { isSchemaValidationConfig } from "./schema-validation-configs.ts";
@@ -46,7 +45,6 @@ export { shareGroupOptions } from "./share-group-options.ts";
 export { type ShareGroupSettings, shareGroupSettings } from "./share-group-settings.ts";
 export { THROTTLED_RATE_CONFIGS } from "./throttle-configs.ts";
 export {
-  DELETION_PROTECTION,
   isTopicConfigName,
   NODE_SYNONYMS,
   type StoredCompression,

@@ -2,12 +2,13 @@
  * Recognizes unknown configuration names that were probably meant as security settings. Ignoring such a name would
  * leave a node less protected than its operator believes, so callers report an error instead of a warning.
  */
+
+import { levenshtein, nearestName } from "@chronik/kafka-protocol/internal";
 import { ACCESS_CONFIGS } from "./access-configs.ts";
 import { ACL_CONFIGS } from "./acl-configs.ts";
 import type { ConfigDefinition } from "./config-definition.ts";
 import { CONNECTION_CONFIGS } from "./connection-configs.ts";
 import { IDENTITY_CONFIGS } from "./identity-configs.ts";
-import { levenshtein, nearestName } from "./nearest-name.ts";
 import { isNodeConfigName, NODE_CONFIGS } from "./node-configs.ts";
 import { SASL_CONFIGS } from "./sasl-configs.ts";
 import { TLS_CONFIGS } from "./tls-configs.ts";

@@ -1,3 +1,4 @@
+import { DELETION_PROTECTION } from "@chronik/kafka-protocol/internal";
 import { type CleanupPolicy, cleanupPolicyConfig } from "./cleanup-policy.ts";
 import type { CompactionConfig } from "./compaction-config.ts";
 import {
@@ -25,9 +26,6 @@ const gzipLevelConfig: ConfigDefinition<number, string> = {
     return { ok: false, problem: "must be an integer from 1 to 9, or -1" };
   },
 };
-
-/** Described only where it applies, because tools would copy it to an Apache Kafka cluster, which rejects it. */
-export const DELETION_PROTECTION = "deletion.protection.enable";
 
 /** Topic configurations that take effect. */
 const IMPLEMENTED = {

@@ -1,4 +1,6 @@
 /** The rules that follow from a topic's metadata. Each reports at most one finding per topic. */
+
+import { THROTTLE_MARKER } from "@chronik/kafka-protocol/internal";
 import { ownTopicConfig } from "../config/index.ts";
 import { command, type Finding, problem, topicArgument } from "../finding.ts";
 import {
@@ -10,7 +12,7 @@ import {
   type PartitionImage,
   type TopicImage,
 } from "../metadata/index.ts";
-import { configuredLimits, THROTTLE_MARKER } from "../partitions/index.ts";
+import { configuredLimits } from "../partitions/index.ts";
 
 const SIDES = ["leader", "follower"] as const;
 

@@ -1,11 +1,5 @@
-import {
-  DELETION_PROTECTION,
-  isLargeLong,
-  isSchemaValidationConfig,
-  isTopicConfigName,
-  LONG_MAX,
-  splitList,
-} from "../config/index.ts";
+import { DELETION_PROTECTION } from "@chronik/kafka-protocol/internal";
+import { isLargeLong, isSchemaValidationConfig, isTopicConfigName, LONG_MAX, splitList } from "../config/index.ts";
 import { LEVELS } from "./feature-level.ts";
 
 /** The topic configurations allowed below feature level `operations`, with their only allowed value (null for any). */

@@ -9,8 +9,10 @@
  * From feature level `safeOperations` on, the checks run when a command is applied, where they cannot race with a
  * change of the protection. Older nodes would apply the command regardless, so below that level the proposer runs them.
  */
+
 import { errorCodes } from "@chronik/kafka-protocol";
-import { DELETION_PROTECTION, ownTopicConfig, type TopicConfig } from "../config/index.ts";
+import { DELETION_PROTECTION, howToUnprotect } from "@chronik/kafka-protocol/internal";
+import { ownTopicConfig, type TopicConfig } from "../config/index.ts";
 import type { CommandResult, CreateTopic } from "./command.ts";
 import { LEVELS } from "./feature-level.ts";
 import type { MetadataImage, TopicImage } from "./image.ts";
@@ -94,9 +96,4 @@ function explain(image: Level, topic: Topic, consequence: string): string {
   const state = isProtectedByDefault(topic) ? "is internal and protected" : "is protected";
   const first = isEnforcedByLog(image) ? "first" : "finalize the upgrade (chronik features finalize) and then";
   return `${topic.name} ${state}, and ${consequence}; ${howToUnprotect(topic.name, first)}`;
-}
-
-/** Returns the advice that ends every message about a protected topic. */
-export function howToUnprotect(topic: string, first = "first"): string {
-  return `to allow this, ${first} run: chronik topics alter ${topic} --config ${DELETION_PROTECTION}=false`;
 }

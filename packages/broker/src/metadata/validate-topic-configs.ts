@@ -1,4 +1,5 @@
-import { isTopicConfigName, NO_LIMIT, nearestName, ownTopicConfig, TOPIC_CONFIGS } from "../config/index.ts";
+import { nearestName } from "@chronik/kafka-protocol/internal";
+import { isTopicConfigName, NO_LIMIT, ownTopicConfig, TOPIC_CONFIGS } from "../config/index.ts";
 import { levelOfConfigs } from "./config-level.ts";
 import { LEVELS } from "./feature-level.ts";
 

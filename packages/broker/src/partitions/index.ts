@@ -33,7 +33,6 @@ export { ProducerStates } from "./replica/producer-state.ts";
 export { ReplicaManager } from "./replica/replica-manager.ts";
 export type { ReplicaStats } from "./replica/replica-manager-options.ts";
 export { RetentionSchedule } from "./replica/retention-schedule.ts";
-export { THROTTLE_MARKER } from "./replica/throttle/marker.ts";
 export { configuredLimits, throttledFlows } from "./replica/throttle/throttled-flows.ts";
 export { TimestampLookup } from "./replica/timestamp-lookup.ts";
 export type { TransactionEnd } from "./replica/transaction-end.ts";

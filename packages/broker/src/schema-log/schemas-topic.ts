@@ -1,5 +1,5 @@
 /** The topic in which the schema registry stores its state. */
-import { DELETION_PROTECTION } from "../config/index.ts";
+import { DELETION_PROTECTION } from "@chronik/kafka-protocol/internal";
 import type { TopicImage, TopicRequest } from "../metadata/index.ts";
 import { SCHEMAS_TOPIC } from "../metadata/index.ts";
 import type { PartitionConfig } from "../partitions/index.ts";

@@ -3,7 +3,6 @@ import {
   awaitConfigs,
   ClientError,
   type Cluster,
-  DELETION_PROTECTION,
   findPartitions,
   RETRY_TIMEOUT_MS,
   removeTopics,
@@ -11,6 +10,7 @@ import {
 } from "@chronik/client";
 import { counted, UsageError } from "@chronik/common";
 import { createPartitions, errorCodes, incrementalAlterConfigs } from "@chronik/kafka-protocol";
+import { DELETION_PROTECTION } from "@chronik/kafka-protocol/internal";
 import type { MoveFlags } from "../balance/execute.ts";
 import { changeReplicationFactor } from "../balance/replication-factor.ts";
 import { type ConfirmFlags, confirm } from "../confirm.ts";

@@ -1,13 +1,13 @@
 import { pbkdf2, randomBytes } from "node:crypto";
 import { promisify } from "node:util";
-import { alterUserScramCredentials, describeUserScramCredentials, type RequestInputOf } from "@chronik/kafka-protocol";
 import {
   hasPlaceholder,
   SCRAM_HASHES,
   SCRAM_ITERATIONS_MIN,
   type ScramMechanism,
   UNRESOLVED_PLACEHOLDER,
-} from "@chronik/security";
+} from "@chronik/credentials";
+import { alterUserScramCredentials, describeUserScramCredentials, type RequestInputOf } from "@chronik/kafka-protocol";
 import { ClientError } from "../client-error.ts";
 import type { Cluster, Destination } from "../cluster.ts";
 import { awaitPropagation } from "../propagation.ts";

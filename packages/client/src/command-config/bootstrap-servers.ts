@@ -1,5 +1,5 @@
-import type { ParsedConfig } from "@chronik/broker/internal";
 import { type Address, parseServer } from "@chronik/common";
+import type { ParsedConfig } from "@chronik/kafka-protocol/internal";
 
 export const PROTOCOLS: readonly string[] = ["PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"];
 

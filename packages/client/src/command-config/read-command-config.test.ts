@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { STORES } from "@chronik/security/testing";
+import { STORES } from "@chronik/credentials/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { PLAINTEXT } from "../client-settings.ts";
 import { type ConnectionOverrides, readCommandConfig } from "./read-command-config.ts";

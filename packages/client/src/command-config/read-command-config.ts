@@ -1,5 +1,5 @@
-import { nearestName } from "@chronik/broker/internal";
 import { type Address, readPropertiesFile, type Setting, UsageError } from "@chronik/common";
+import { nearestName } from "@chronik/kafka-protocol/internal";
 import { type ClientSettings, PLAINTEXT } from "../client-settings.ts";
 import { type BootstrapServer, PROTOCOLS, parseBootstrapServers } from "./bootstrap-servers.ts";
 import { KNOWN_PROPERTIES, UNSUPPORTED_PROPERTIES } from "./known-properties.ts";

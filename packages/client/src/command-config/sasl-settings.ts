@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { UsageError } from "@chronik/common";
-import { isScram, parseJaas } from "@chronik/security";
+import { isScram, parseJaas } from "@chronik/credentials";
 import { ClientError } from "../client-error.ts";
 import type { SaslClient } from "../sasl/exchange.ts";
 import { oauthBearer } from "../sasl/oauth-bearer.ts";

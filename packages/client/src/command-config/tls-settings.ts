@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { createSecureContext } from "node:tls";
 import { ServerError, UsageError } from "@chronik/common";
-import { readTlsOptions } from "@chronik/security";
+import { readTlsOptions } from "@chronik/credentials";
 import type { TlsSettings } from "../client-settings.ts";
 import type { Properties } from "./properties.ts";
 

@@ -2,6 +2,7 @@ import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { type AddressInfo, createServer, type Server, type Socket } from "node:net";
 import { createSecureContext, createServer as createTlsServer } from "node:tls";
+import { STORES } from "@chronik/credentials/testing";
 import {
   type AnyApi,
   apis,
@@ -13,7 +14,6 @@ import {
   saslAuthenticate,
   saslHandshake,
 } from "@chronik/kafka-protocol";
-import { STORES } from "@chronik/security/testing";
 import { afterEach, describe, expect, it } from "vitest";
 import { type ClientSettings, PLAINTEXT } from "../client-settings.ts";
 import { Cluster } from "../cluster.ts";

@@ -10,9 +10,10 @@
  *
  * A marker is written no later than its setting and removed no earlier, so a killed process leaves nothing unmarked.
  */
-import { THROTTLE_MARKER } from "@chronik/broker/internal";
+
 import { groupBy } from "@chronik/common";
 import { describeConfigs, errorCodes, incrementalAlterConfigs } from "@chronik/kafka-protocol";
+import { THROTTLE_MARKER } from "@chronik/kafka-protocol/internal";
 import { ClientError } from "../client-error.ts";
 import { type Cluster, withRetries } from "../cluster.ts";
 import { changeConfigs, readConfigs } from "../configs/configs.ts";

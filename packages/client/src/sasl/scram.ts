@@ -6,7 +6,7 @@ import {
   type ScramMechanism,
   scramHmac,
   toSaslName,
-} from "@chronik/security";
+} from "@chronik/credentials";
 import { type SaslClient, type SaslExchange, untrusted } from "./exchange.ts";
 import type { Password } from "./plain.ts";
 

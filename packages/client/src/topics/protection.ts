@@ -1,11 +1,8 @@
-import { howToUnprotect } from "@chronik/broker/internal";
 import { errorCodes } from "@chronik/kafka-protocol";
+import { DELETION_PROTECTION, howToUnprotect } from "@chronik/kafka-protocol/internal";
 import { ClientError } from "../client-error.ts";
 import type { Cluster } from "../cluster.ts";
 import { readConfigs } from "../configs/configs.ts";
-
-/** Chronik's topic setting that rejects deletion, truncation, new partitions and a shorter retention. */
-export const DELETION_PROTECTION = "deletion.protection.enable";
 
 /**
  * Reports a topic's protection where the broker cannot: in a preview, and after DeleteRecords, whose response has no

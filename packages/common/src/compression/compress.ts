@@ -1,5 +1,5 @@
 import * as zlib from "node:zlib";
-import type { CompressionTarget } from "@chronik/broker";
+import type { CompressionTarget } from "@chronik/kafka-protocol/internal";
 import { loadCodec } from "./load-codec.ts";
 
 /** Compresses with one codec at one level. */

@@ -1,5 +1,6 @@
 import { nodeClock } from "@chronik/common";
-import { type ListenerSecurity, readTrustStore, type StoreSettings } from "@chronik/security";
+import { readTrustStore, type StoreSettings } from "@chronik/credentials";
+import type { ListenerSecurity } from "@chronik/security";
 
 const CACHE_MS = 60_000;
 

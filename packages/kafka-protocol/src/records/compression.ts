@@ -20,3 +20,10 @@ export interface Decompression {
    */
   decompress(codec: CompressionCodec, bytes: Uint8Array, bytesMax: number): Uint8Array;
 }
+
+/** The codec and level with which to compress a batch. */
+export interface CompressionTarget {
+  readonly codec: CompressionCodec;
+  /** As Kafka's `compression.<codec>.level`. Ignored by codecs without levels. */
+  readonly level: number;
+}

@@ -1,6 +1,6 @@
 import type { Credentials, SaslProvider, SaslStep } from "@chronik/broker";
+import { isScram } from "@chronik/credentials";
 import { quoted, textOf } from "../sasl/mechanism.ts";
-import { isScram } from "../sasl/scram-crypto.ts";
 import { ScramKeys } from "../sasl/scram-keys.ts";
 import { subjectOf } from "../tls/distinguished-name.ts";
 import type { ListenerTls } from "../tls/listener-tls.ts";

@@ -1,6 +1,6 @@
 import { pbkdf2Sync } from "node:crypto";
+import { deriveScramKeys, SCRAM_ITERATIONS_MIN as iterations } from "@chronik/credentials";
 import { expect, it } from "vitest";
-import { deriveScramKeys, SCRAM_ITERATIONS_MIN as iterations } from "../sasl/scram-crypto.ts";
 import { ScramPasswords, WAITING_MAX } from "./scram-passwords.ts";
 
 const salt = Buffer.from("salt");

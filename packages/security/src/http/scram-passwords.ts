@@ -1,7 +1,7 @@
 import { createHmac, pbkdf2, randomBytes, timingSafeEqual } from "node:crypto";
 import { promisify } from "node:util";
 import type { ScramCredential } from "@chronik/broker";
-import { deriveScramKeys, SCRAM_HASHES, SCRAM_ITERATIONS_MIN, type ScramMechanism } from "../sasl/scram-crypto.ts";
+import { deriveScramKeys, SCRAM_HASHES, SCRAM_ITERATIONS_MIN, type ScramMechanism } from "@chronik/credentials";
 
 const derive = promisify(pbkdf2);
 const VERIFIED_MAX = 10_000;

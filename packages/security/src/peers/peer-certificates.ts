@@ -1,8 +1,8 @@
 import type { Logger } from "@chronik/broker";
 import { ServerError } from "@chronik/common";
+import { allowsUsage, certificatesIn } from "@chronik/credentials";
 import type { PeerCertificates } from "@chronik/transport-tcp";
 import type { ListenerGuard } from "../listener-guard.ts";
-import { allowsUsage, certificatesIn } from "../tls/certificates.ts";
 import type { HandshakeRules } from "../tls/client-handshakes.ts";
 import { ListenerTls } from "../tls/listener-tls.ts";
 import {

@@ -4,10 +4,9 @@
  * Nodes do not run a SASL exchange. The user name and password with which a Kafka node would authenticate become the
  * pre-shared key of a TLS connection, so each side proves that it has them, and all traffic is encrypted.
  */
-import { parseJaas } from "../jaas.ts";
+import { isScram, parseJaas } from "@chronik/credentials";
 import { type ListenerSecurity, ownPrefix } from "../listener-security.ts";
 import { SaslSettings } from "../sasl/sasl-settings.ts";
-import { isScram } from "../sasl/scram-crypto.ts";
 
 const MECHANISM = "sasl.mechanism.controller.protocol";
 /** The same as for `chronik.cluster.secret`. */

@@ -1,5 +1,5 @@
+import { parseAuthorizationId } from "@chronik/credentials";
 import { textOf } from "./mechanism.ts";
-import { parseAuthorizationId } from "./sasl-name.ts";
 
 /** The initial client response of OAUTHBEARER (RFC 7628, section 3.1). */
 export interface BearerMessage {

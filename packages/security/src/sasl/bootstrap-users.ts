@@ -1,8 +1,14 @@
 import { pbkdf2Sync, randomBytes } from "node:crypto";
 import type { BootstrapUser } from "@chronik/broker";
-import type { ParsedConfig } from "@chronik/broker/internal";
-import { hasPlaceholder, UNRESOLVED_PLACEHOLDER } from "../placeholders.ts";
-import { isScram, SCRAM_HASHES, SCRAM_ITERATIONS_MIN, type ScramMechanism } from "./scram-crypto.ts";
+import {
+  hasPlaceholder,
+  isScram,
+  SCRAM_HASHES,
+  SCRAM_ITERATIONS_MIN,
+  type ScramMechanism,
+  UNRESOLVED_PLACEHOLDER,
+} from "@chronik/credentials";
+import type { ParsedConfig } from "@chronik/kafka-protocol/internal";
 
 const ITERATIONS = { min: SCRAM_ITERATIONS_MIN, max: 16_384 } as const;
 const SALT_BYTES = 32;

@@ -1,5 +1,6 @@
 import type { SaslProvider } from "@chronik/broker";
-import { hasPlaceholder, UNRESOLVED_PLACEHOLDER } from "../placeholders.ts";
+import type { ScramMechanism } from "@chronik/credentials";
+import { hasPlaceholder, UNRESOLVED_PLACEHOLDER } from "@chronik/credentials";
 import { type AuthenticatorTools, type Mechanism, quoted } from "./mechanism.ts";
 import { oauthBearer } from "./oauth-bearer.ts";
 import { PasswordVersions } from "./password-versions.ts";
@@ -7,7 +8,6 @@ import { plain } from "./plain.ts";
 import { plainUsers } from "./plain-users.ts";
 import { SaslSettings } from "./sasl-settings.ts";
 import { scram } from "./scram.ts";
-import type { ScramMechanism } from "./scram-crypto.ts";
 import { type CheckToken, checkToken } from "./token-check.ts";
 import { tokenRules } from "./token-rules.ts";
 import { unsignedTokenCheck, usesUnsignedTokens } from "./unsigned-tokens.ts";

@@ -1,7 +1,5 @@
-import { invalidSetting } from "../invalid-setting.ts";
-import { parseJaas } from "../jaas.ts";
-import type { StoreSettings } from "../tls/stores.ts";
-import { readTlsOptions } from "../tls/tls-options.ts";
+import type { StoreSettings } from "@chronik/credentials";
+import { invalidSetting, parseJaas, readTlsOptions } from "@chronik/credentials";
 import { SaslSettings } from "./sasl-settings.ts";
 
 const SETTING = "sasl.jaas.config";

@@ -1,4 +1,4 @@
-import { parseJaas } from "../jaas.ts";
+import { parseJaas } from "@chronik/credentials";
 import type { SaslSettings } from "./sasl-settings.ts";
 
 const SETTING = "sasl.jaas.config";

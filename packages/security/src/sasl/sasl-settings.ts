@@ -1,5 +1,5 @@
 import type { ServerError } from "@chronik/common";
-import { invalidSetting } from "../invalid-setting.ts";
+import { invalidSetting } from "@chronik/credentials";
 
 /**
  * A listener's settings as seen by one mechanism: the lowercase `<mechanism>.<name>` overrides the plain name. In

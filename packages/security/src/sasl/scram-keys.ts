@@ -6,7 +6,7 @@ import {
   SCRAM_ITERATIONS_MIN as ITERATIONS,
   SCRAM_HASHES,
   type ScramMechanism,
-} from "./scram-crypto.ts";
+} from "@chronik/credentials";
 
 const TOKENS_KEPT_MAX = 1000;
 const derive = promisify(pbkdf2);

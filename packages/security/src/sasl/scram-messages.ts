@@ -1,5 +1,5 @@
+import { fromSaslName, parseAuthorizationId } from "@chronik/credentials";
 import { textOf } from "./mechanism.ts";
-import { fromSaslName, parseAuthorizationId } from "./sasl-name.ts";
 
 /** The client-first message: `n,,n=user,r=nonce`. */
 export interface ClientFirst {

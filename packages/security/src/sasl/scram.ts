@@ -1,7 +1,7 @@
 import { createHash, randomBytes, timingSafeEqual } from "node:crypto";
 import type { Credentials, SaslExchange, SaslStep, ScramCredential } from "@chronik/broker";
+import { SCRAM_ITERATIONS_MIN, type ScramMechanism, scramHmac } from "@chronik/credentials";
 import { INVALID_CREDENTIALS, impersonationRejected, type Mechanism, malformed, quoted } from "./mechanism.ts";
-import { SCRAM_ITERATIONS_MIN, type ScramMechanism, scramHmac } from "./scram-crypto.ts";
 import { ScramKeys } from "./scram-keys.ts";
 import { type ClientFirst, readClientFinal, readClientFirst } from "./scram-messages.ts";
 

@@ -1,9 +1,9 @@
 import { readFile } from "node:fs/promises";
 import type { IncomingMessage } from "node:http";
 import type { Clock, Logger } from "@chronik/broker";
+import type { StoreSettings } from "@chronik/credentials";
+import { readTlsOptions } from "@chronik/credentials";
 import type { CryptoKey, JWSHeaderParameters } from "jose";
-import type { StoreSettings } from "../tls/stores.ts";
-import { readTlsOptions } from "../tls/tls-options.ts";
 
 const FETCH_MS_MAX = 10_000;
 const BYTES_MAX = 1024 * 1024;

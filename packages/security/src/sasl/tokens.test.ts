@@ -5,10 +5,10 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
+import { issue } from "@chronik/credentials/testing";
 import { exportJWK, generateKeyPair, SignJWT } from "jose";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { openListenerGuard } from "../listener-guard.ts";
-import { issue } from "../testing/certificates.ts";
 import { authenticatorWith, logged, NOW_MS, send, Users } from "../testing/sasl-client.ts";
 
 const NOW = NOW_MS / 1000;

@@ -2,11 +2,11 @@ import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
 import { type ConnectionOptions, connect as connectTls, type TLSSocket } from "node:tls";
 import { fileURLToPath } from "node:url";
+import { readTlsOptions } from "@chronik/credentials";
+import { issue } from "@chronik/credentials/testing";
 import { afterEach, describe, expect, it, vi } from "vitest";
-import { issue } from "../testing/certificates.ts";
 import { ClientHandshakes, type HandshakeOutcome, type HandshakeRules } from "./client-handshakes.ts";
 import { parsePrincipalRules } from "./principal-rules.ts";
-import { readTlsOptions } from "./tls-options.ts";
 
 const authority = issue({ subject: ["CN=authority"], isAuthority: true });
 const node = issue({ subject: ["CN=node"], issuer: authority });

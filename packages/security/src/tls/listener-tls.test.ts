@@ -5,8 +5,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { connect } from "node:tls";
 import type { Logger } from "@chronik/broker";
+import { type Holder, issue } from "@chronik/credentials/testing";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { type Holder, issue } from "../testing/certificates.ts";
 import { ListenerTls } from "./listener-tls.ts";
 
 const authority = issue({ subject: ["CN=authority"], isAuthority: true });

@@ -2,13 +2,11 @@ import { stat } from "node:fs/promises";
 import { createSecureContext } from "node:tls";
 import { isDeepStrictEqual } from "node:util";
 import type { Logger } from "@chronik/broker";
-import { invalidSetting } from "../invalid-setting.ts";
+import type { KeyStore, StoreSettings, StoreTools } from "@chronik/credentials";
+import { invalidSetting, readTlsOptions, replacementProblem } from "@chronik/credentials";
 import type { ListenerSecurity } from "../listener-security.ts";
-import { replacementProblem } from "./certificates.ts";
 import { ClientHandshakes, type HandshakeRules } from "./client-handshakes.ts";
 import { parsePrincipalRules } from "./principal-rules.ts";
-import type { KeyStore, StoreSettings, StoreTools } from "./stores.ts";
-import { readTlsOptions } from "./tls-options.ts";
 
 export interface ListenerTlsOptions {
   readonly listener: string;

@@ -1,5 +1,5 @@
 import type { ServerError } from "@chronik/common";
-import { invalidSetting } from "../invalid-setting.ts";
+import { invalidSetting } from "@chronik/credentials";
 import { type JavaRegex, translateJavaRegex } from "./java-regex.ts";
 
 /** Maps a certificate's distinguished name to a user name. Returns undefined if no rule matches. */

@@ -1,6 +1,6 @@
 import { X509Certificate } from "node:crypto";
 import type { SecureContextOptions } from "node:tls";
-import { allowsUsage, validityProblem } from "./certificates.ts";
+import { allowsUsage, validityProblem } from "@chronik/credentials";
 
 /**
  * Returns whether a client certificate that OpenSSL reports as self-signed was in fact signed by a trusted CA of the

@@ -1,6 +1,6 @@
 /** Validates the options of `simulate` and applies their defaults. */
 import { inspect } from "node:util";
-import { nearestName } from "@chronik/broker/internal";
+import { nearestName } from "@chronik/kafka-protocol/internal";
 import { FAULT_KINDS, type FaultKind } from "./fault-plan.ts";
 import type { InputRecord, ProcessFunction, SimulationOptions, TopicOptions } from "./types.ts";
 

@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { NODE_CONFIGS } from "@chronik/broker/internal";
-import { STORES } from "@chronik/security/testing";
+import { STORES } from "@chronik/credentials/testing";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { RecordedOutput } from "../../../test/storage-directory.ts";
 import { openFilesLimit } from "../../adapters/file-limit.ts";

@@ -1,5 +1,5 @@
 /** Bitnami's image creates PLAIN and SCRAM users from variables. Its default passwords are deliberately left out. */
-import { formatJaas, isScram } from "@chronik/security";
+import { formatJaas, isScram } from "@chronik/credentials";
 import type { DeclaredListener } from "../declared-listeners.ts";
 import { type ImageContext, prefixed } from "./image-context.ts";
 import { LOGIN_MODULES } from "./jaas-file.ts";

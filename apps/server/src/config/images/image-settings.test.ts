@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { parseJaas } from "@chronik/security";
+import { parseJaas } from "@chronik/credentials";
 import { afterAll, describe, expect, it } from "vitest";
 import { listSettings } from "../../commands/config/listed-settings.ts";
 import { readConfig } from "../load.ts";

@@ -1,7 +1,7 @@
 /** Converts the JAAS file in `-Djava.security.auth.login.config` to the `sasl.jaas.config` of each listener. */
 import { existsSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { formatJaas, type LoginModule, parseJaasFile } from "@chronik/security";
+import { formatJaas, type LoginModule, parseJaasFile } from "@chronik/credentials";
 import type { DeclaredListener } from "../declared-listeners.ts";
 import { type ImageContext, prefixed } from "./image-context.ts";
 import type { JavaProperties } from "./java-options.ts";

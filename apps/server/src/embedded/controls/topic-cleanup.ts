@@ -1,7 +1,8 @@
 /** The controls that remove data from a topic: deleting, emptying and compacting it. */
-import { howToUnprotect, type LocalReplica } from "@chronik/broker/internal";
+import type { LocalReplica } from "@chronik/broker/internal";
 import { nodeClock } from "@chronik/common";
 import { deleteTopics, errorCodes, metadata } from "@chronik/kafka-protocol";
+import { howToUnprotect } from "@chronik/kafka-protocol/internal";
 import { ControlError, formatValue, invalid } from "./control-error.ts";
 import type { LocalNodes } from "./local-nodes.ts";
 import { expectNoError, pause, withRetries } from "./retry.ts";

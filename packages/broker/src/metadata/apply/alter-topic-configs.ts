@@ -1,5 +1,6 @@
 import { errorCodes } from "@chronik/kafka-protocol";
-import { DELETION_PROTECTION, ownTopicConfig } from "../../config/index.ts";
+import { DELETION_PROTECTION } from "@chronik/kafka-protocol/internal";
+import { ownTopicConfig } from "../../config/index.ts";
 import { ACKNOWLEDGED_EARLY, keepFlushMessages, rememberEarlyAcks } from "../acknowledged-early.ts";
 import type { AlterTopicConfigs } from "../command.ts";
 import { checkRetention, isEnforcedByLog, retentionToPin } from "../deletion-protection.ts";

@@ -1,4 +1,5 @@
 import { errorCodes } from "@chronik/kafka-protocol";
+import { nearestName } from "@chronik/kafka-protocol/internal";
 import {
   CORDONED_LOG_DIRS,
   dynamicNodeConfig,
@@ -10,7 +11,6 @@ import {
   isUnknownConfig,
   LISTENER_PREFIX,
   listenerSettings,
-  nearestName,
   SHOWN_NODE_CONFIGS,
   securityNearMiss,
 } from "../../../config/index.ts";

@@ -1,7 +1,7 @@
 import { describeConfigs, errorCodes, type RequestOf, type ResponseInputOf } from "@chronik/kafka-protocol";
+import { DELETION_PROTECTION } from "@chronik/kafka-protocol/internal";
 import {
   CONFIG_RESOURCE,
-  DELETION_PROTECTION,
   type DescribedConfig,
   describeDefaultConfigs,
   describeDefaultProtection,

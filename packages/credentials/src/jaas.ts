@@ -1,4 +1,4 @@
-import type { ParsedConfig } from "@chronik/broker/internal";
+import type { ParsedConfig } from "@chronik/kafka-protocol/internal";
 
 /** The contents of `sasl.jaas.config`: a Java class and its options. */
 export interface LoginModule {
