@@ -45,16 +45,6 @@ const benchmarks = {
     package: "@chronik/server",
     file: "tools/bench/cluster/growth.ts",
   },
-  throttle: {
-    what: "Compare the rate of throttled partition moves with the configured rate",
-    package: "@chronik/server",
-    file: "tools/bench/cluster/throttle.ts",
-  },
-  produce: {
-    what: "Measure the cost of record validation in a produce request, for each codec",
-    file: "tools/bench/node/produce.ts",
-    source: true,
-  },
   fetch: {
     what: "Measure the event loop cost of small, large and many-partition fetches",
     file: "tools/bench/node/fetch.ts",
@@ -65,62 +55,10 @@ const benchmarks = {
     package: "@chronik/server",
     file: "tools/bench/node/embed.ts",
   },
-  protocol: {
-    what: "Measure the time to encode and decode the most frequent Kafka messages",
-    file: "tools/bench/protocol.ts",
-    source: true,
-  },
-  raft: {
-    what: "Measure commits per second of three in-process Raft servers, without network or disk",
-    package: "@chronik/raft-core",
-    file: "tools/bench/raft/main.ts",
-  },
-  sim: {
-    what: "Measure simulated seconds per CPU second, for three nodes and their clients",
-    file: "tools/bench/sim.ts",
-    // Run from source, so that edits take effect without a build.
-    source: true,
-  },
-  simulation: {
-    what: "Measure seeds per CPU second, for the order service in examples/simulation",
-    package: "@chronik/simulator",
-    file: "tools/bench/simulation.ts",
-  },
-  "sim-large": {
-    what: "Simulate 50 nodes and 20,000 partitions: failovers, metadata, CPU time and memory",
-    file: "tools/bench/sim-large.ts",
-    source: true,
-    nodeFlags: ["--max-old-space-size=16384"],
-  },
-  schemas: {
-    what: "Measure the schema registry's load time, and compare its lookups per second with Karapace",
-    package: "@chronik/server",
-    file: "tools/bench/cluster/schemas.ts",
-  },
-  scrubber: {
-    what: "Measure what the scrubber adds to the p99 latency of a producer",
-    package: "@chronik/server",
-    file: "tools/bench/cluster/scrubber.ts",
-  },
   shares: {
     what: "Compare the throughput of share groups with Apache Kafka",
     package: "@chronik/server",
     file: "tools/bench/cluster/shares.ts",
-  },
-  tls: {
-    what: "Compare the throughput cost of TLS with Apache Kafka",
-    package: "@chronik/server",
-    file: "tools/bench/cluster/tls.ts",
-  },
-  transactions: {
-    what: "Compare transactions per second with Apache Kafka",
-    package: "@chronik/server",
-    file: "tools/bench/cluster/transactions.ts",
-  },
-  wal: {
-    what: "Measure durable appends against a bare sync loop, recovery time and event loop delay",
-    package: "@chronik/wal",
-    file: "tools/bench/wal/main.ts",
   },
 };
 
@@ -272,7 +210,7 @@ const commands = {
 function bench(name, ...args) {
   const benchmark = Object.hasOwn(benchmarks, name ?? "") ? benchmarks[name] : undefined;
   if (benchmark?.source) {
-    runSource(benchmark.file, args, benchmark.nodeFlags);
+    runSource(benchmark.file, args);
     return;
   }
   if (benchmark !== undefined) {
@@ -295,9 +233,9 @@ function storageChecks(...args) {
   runSource("packages/simulator/src/verification/main.ts", args);
 }
 
-function runSource(file, args, nodeFlags = []) {
+function runSource(file, args) {
   const loader = pathToFileURL(join(root, "node_modules/tsx/dist/loader.mjs")).href;
-  foreground(join(root, file), args, ["--conditions=source", "--import", loader, ...nodeFlags]);
+  foreground(join(root, file), args, ["--conditions=source", "--import", loader]);
 }
 
 /** Runs a Node.js program in the foreground, forwards signals to it, and exits with its exit code. */

@@ -1,5 +1,4 @@
-import { connect as connectTcp, type Socket } from "node:net";
-import { connect as connectTls } from "node:tls";
+import { connect } from "node:net";
 
 /** Enough to keep both sides busy. */
 const IN_FLIGHT = 4;
@@ -8,8 +7,6 @@ const READ_BYTES = 256 * 1024;
 export interface Endpoint {
   readonly host: string;
   readonly port: number;
-  /** The CA of the server's certificate, or undefined for a plaintext listener. */
-  readonly ca: string | undefined;
 }
 
 /** An endless source of encoded requests. */
@@ -19,7 +16,7 @@ export interface Requests {
 
 /** Keeps several requests in flight while `shouldContinue` returns true. @throws Error if the connection breaks. */
 export function exchange(
-  { host, port, ca }: Endpoint,
+  { host, port }: Endpoint,
   requests: Requests,
   shouldContinue: (requestCount: number) => boolean,
 ): Promise<{ sent: number; received: number }> {
@@ -35,8 +32,7 @@ export function exchange(
   };
   // Reuse one buffer. Otherwise Node.js allocates per chunk, which costs the client more than sending costs the server.
   const onread = { buffer: Buffer.alloc(READ_BYTES), callback: receive };
-  const to = { host, port, onread };
-  const socket: Socket = ca === undefined ? connectTcp(to) : connectTls({ ...to, ca });
+  const socket = connect({ host, port, onread });
   let send = () => {};
   const done = new Promise<typeof bytes>((resolve, reject) => {
     send = () => {
@@ -47,7 +43,7 @@ export function exchange(
       }
       if (inFlight === 0) resolve(bytes);
     };
-    socket.once(ca === undefined ? "connect" : "secureConnect", () => send());
+    socket.once("connect", () => send());
     socket.on("error", reject);
     socket.on("close", () => reject(new Error("the server closed a connection")));
   });

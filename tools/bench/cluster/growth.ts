@@ -51,7 +51,7 @@ async function run(directory: string, signal: AbortSignal): Promise<void> {
   const overrides = () => ["min.insync.replicas=1", "log.retention.check.interval.ms=5000"];
   const options = { directory, signal, overrides, nodeCount: 1, basePort: undefined };
   const cluster = await Cluster.prepare({ ...options, chronik: findChronik(undefined) });
-  const endpoint = { ...cluster.address(NODE), ca: undefined };
+  const endpoint = cluster.address(NODE);
   const create = (topic: string, numPartitions: number, configs: object = {}) => {
     const configEntries = Object.entries(configs).map(([name, value]) => ({ name, value: `${value}` }));
     const topics = [{ topic, numPartitions, replicationFactor: 1, configEntries }];

@@ -1,7 +1,5 @@
-import { Worker } from "node:worker_threads";
 import { BrokerNode } from "@chronik/broker";
 import { metadata } from "@chronik/kafka-protocol";
-import { recordsThreads } from "../../../apps/server/src/adapters/threads/threads.ts";
 import { loadConfig } from "../../../apps/server/src/config/load.ts";
 import { ChronikNode } from "../../../apps/server/src/node/chronik-node.ts";
 import { BenchClient } from "./bench-client.ts";
@@ -26,7 +24,6 @@ export class BenchNode {
       "listeners=PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0",
       "chronik.admin.port=0",
       `log.dirs=${directory}/data`,
-      "message.max.bytes=2000000",
     ];
     const { config } = loadConfig({ file: undefined, environment: {}, overrides, flags: [], workingDir: directory });
     let broker: BrokerNode | undefined;
@@ -34,8 +31,7 @@ export class BenchNode {
       config,
       logger: LOGGER,
       createBroker: (init) => {
-        const recordsReader = recordsThreads({ logger: LOGGER, start: startFromSource });
-        broker = new BrokerNode({ ...init, ports: { ...init.ports, recordsReader } });
+        broker = new BrokerNode(init);
         return broker;
       },
       onFatal: (error) => {
@@ -64,14 +60,4 @@ export class BenchNode {
       leader = response.topics[0]?.partitions[0]?.leaderId ?? -1;
     }
   }
-}
-
-/** Starts the worker from source, so that no build is needed. */
-function startFromSource(): Worker {
-  const entry = new URL("../../../apps/server/src/adapters/threads/records-worker.ts", import.meta.url).href;
-  const load = `import(${JSON.stringify(import.meta.resolve("tsx/esm/api"))}).then(({ register }) => {
-    register();
-    return import(${JSON.stringify(entry)});
-  })`;
-  return new Worker(load, { eval: true, execArgv: ["--conditions=source"] });
 }

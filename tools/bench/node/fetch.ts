@@ -7,7 +7,7 @@
  * written just before.
  */
 
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { loadavg } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
@@ -16,7 +16,6 @@ import { DIRECTORY_FLAGS, OUTPUT_FLAGS, positiveInteger } from "../shared/flags.
 import { ENVIRONMENT } from "../shared/output.ts";
 import { type BenchClient, decoded, encoded } from "./bench-client.ts";
 import { BenchNode, TOPIC } from "./bench-node.ts";
-import { mainThreadUs } from "./measure.ts";
 
 const HELP = `npm run bench -- fetch [options]
 
@@ -133,6 +132,14 @@ class Session {
       );
     }
   }
+}
+
+/** Returns the main thread's CPU time. Linux reports it in nanoseconds; other systems need Node.js 23.9 or later. */
+function mainThreadUs(): number {
+  if (process.platform === "linux") return Number(readFileSync("/proc/self/schedstat", "latin1").split(" ")[0]) / 1000;
+  const { threadCpuUsage } = process as { readonly threadCpuUsage?: () => { user: number; system: number } };
+  const usage = threadCpuUsage?.();
+  return usage === undefined ? Number.NaN : usage.user + usage.system;
 }
 
 function request(

@@ -1,6 +1,5 @@
 /** Formatting of benchmark results. */
 import { cpus } from "node:os";
-import type { Spread } from "./statistics.ts";
 
 /** The `environment` field of JSON output. */
 export const ENVIRONMENT = { node: process.version, cpu: cpus()[0]?.model ?? "unknown", cores: cpus().length };
@@ -14,10 +13,6 @@ export function formatNumber(value: number): string {
 
 export function formatInteger(value: number): string {
   return Math.round(value).toLocaleString("en");
-}
-
-export function formatSpread({ median, min, max }: Spread): string {
-  return `${formatNumber(median)} (${formatNumber(min)}–${formatNumber(max)})`;
 }
 
 /** Formats a table row with a left-aligned label and right-aligned cells of equal width. */

@@ -237,5 +237,5 @@ export const CASES: readonly Case[] = [
 
 function endpointOf(address: string): Endpoint {
   const [host, port] = address.split(":");
-  return { host: host!, port: Number(port), ca: undefined };
+  return { host: host!, port: Number(port) };
 }

@@ -26,7 +26,7 @@ export class NullBroker {
 
   private constructor(child: ChildProcess, port: number) {
     this.#child = child;
-    this.endpoint = { host: "127.0.0.1", port, ca: undefined };
+    this.endpoint = { host: "127.0.0.1", port };
   }
 
   get pid(): number {
