@@ -1,4 +1,3 @@
-/** @module-tag long */
 import { Cluster, readConfigs } from "@chronik/client";
 import { readmeExample } from "@chronik/testkit/readme-example";
 import { expect, it, onTestFinished } from "vitest";

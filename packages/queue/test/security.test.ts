@@ -1,4 +1,3 @@
-/** @module-tag long */
 import { expect, it, vi } from "vitest";
 import { manualHandler, openNode, openQueue, openWorker, roundTrip, until } from "./fixture.ts";
 
@@ -18,7 +17,7 @@ it("closes a misconfigured worker, and names the option to change", async () => 
   await start({ ssl: { rejectUnauthorized: false } });
 });
 
-it("renews an OAUTHBEARER session without losing its locks", async () => {
+it("renews an OAUTHBEARER session without losing its locks", { tags: "long" }, async () => {
   const { brokers } = await openNode({
     configs: {
       ...SASL_LISTENER,

@@ -178,7 +178,7 @@ it("acquires nothing while it is paused", LONG, async () => {
   await until(() => completed.length === 1);
 });
 
-it("reports a listener's exception, and warns of a failure that has no listener", LONG, async () => {
+it("reports a listener's exception, and warns of a failure that has no listener", async () => {
   const warning = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
   await openQueue("noisy", { brokers }).add(1);
   const handler = ({ deliveryCount }: { deliveryCount: number }) => expect(deliveryCount).toBe(2);
