@@ -20,6 +20,8 @@ jobs:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
+          # The changeset check compares private packages with the commit of each release.
+          fetch-depth: 0
       - uses: actions/setup-node@v4
         with:
           # The oldest supported major version. The release check also runs Node.js 22 and 24.

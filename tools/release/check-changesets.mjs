@@ -1,9 +1,11 @@
 // The server bundles other packages, so their changes reach its users only with a server release, which changesets do
 // not derive from devDependencies. Each changeset for a bundled package must therefore also list the server.
+// Private packages have no changesets, so bundled-changes.mjs finds their changes in the git history.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import getReleasePlan from "@changesets/get-release-plan";
 import { root } from "../../scripts/bootstrap.mjs";
+import { hasFullHistory, missingReleases } from "./bundled-changes.mjs";
 
 const SERVER = "@chronik/server";
 const { devDependencies } = JSON.parse(readFileSync(join(root, "apps/server/package.json"), "utf8"));
@@ -32,8 +34,13 @@ for (const { name, newVersion } of unrequested) {
     `${name} would become ${newVersion}, which no changeset requests: widen the range of its peer dependencies`,
   );
 }
-console.log(`changesets: ${changesets.length} read, ${silent.length + unrequested.length} invalid`);
-if (silent.length + unrequested.length > 0) process.exit(1);
+const canCompare = hasFullHistory(root);
+if (!canCompare) console.log("changes to private packages were not checked, because the git history is incomplete");
+const missing = canCompare ? missingReleases(root, releases) : [];
+for (const message of missing) console.error(message);
+const invalid = silent.length + unrequested.length;
+console.log(`changesets: ${changesets.length} read, ${invalid} invalid, ${missing.length} missing`);
+if (invalid + missing.length > 0) process.exit(1);
 
 function missingServer(all) {
   const names = ({ releases }) => releases.map(({ name }) => name);

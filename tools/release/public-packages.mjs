@@ -5,10 +5,14 @@ import { root } from "../../scripts/bootstrap.mjs";
 
 export const readManifest = (directory) => JSON.parse(readFileSync(join(directory, "package.json"), "utf8"));
 
-/** Returns their directories. */
-export function publicPackages() {
-  const directories = ["packages", "apps"].flatMap((group) =>
-    readdirSync(join(root, group)).map((name) => join(root, group, name)),
+/** Returns the directories of all packages, including the private ones. */
+export function allPackages(repository = root) {
+  return ["packages", "apps"].flatMap((group) =>
+    readdirSync(join(repository, group)).map((name) => join(repository, group, name)),
   );
-  return directories.filter((directory) => !readManifest(directory).private);
+}
+
+/** Returns the directories of the published packages. */
+export function publicPackages() {
+  return allPackages().filter((directory) => !readManifest(directory).private);
 }

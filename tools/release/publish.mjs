@@ -3,6 +3,7 @@ import { writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import getReleasePlan from "@changesets/get-release-plan";
 import { root, run, toolEnvironment } from "../../scripts/bootstrap.mjs";
+import { hasFullHistory, missingReleases } from "./bundled-changes.mjs";
 import { publicPackages, readManifest } from "./public-packages.mjs";
 
 const flags = process.argv.slice(2).join(" ");
@@ -26,6 +27,7 @@ function rehearse() {
 
 async function release() {
   await requireVersions();
+  requireBundledChanges();
   const repository = provenanceRepository();
   if (repository) nameRepository(repository);
   else console.log("publishing without provenance: this is not a CI run that can attest the build");
@@ -41,6 +43,16 @@ async function requireVersions() {
   console.error(
     `${changesets.length} changesets are pending: run npx changeset version, commit the result, and release that`,
   );
+  process.exit(1);
+}
+
+/** A package whose version is already in the registry is not published again, even if its bundle has changed. */
+function requireBundledChanges() {
+  const problems = hasFullHistory(root)
+    ? missingReleases(root, [])
+    : ["a release needs the full git history: use a git clone, and run git fetch --unshallow if it is shallow"];
+  if (problems.length === 0) return;
+  console.error(problems.join("\n"));
   process.exit(1);
 }
 
