@@ -1,0 +1,102 @@
+# The checks that are too slow for .ci/run, or that need Java or Go. See docs/internals/verification.md.
+name: Scheduled checks
+
+on:
+  schedule:
+    - cron: "17 2 * * 0" # Sundays at 02:17 UTC
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  injected-bugs:
+    name: ${{ matrix.check }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 300
+    strategy:
+      fail-fast: false
+      matrix:
+        check: ["raft:bugs", "sim:bugs", "wal:crash -- --bugs", "model -- --bugs"]
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 24
+      - run: npm run verify ${{ matrix.check }}
+
+  tla:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 300
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 24
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 17
+      # The check downloads TLC with pip.
+      - uses: actions/setup-python@v5
+        with:
+          python-version: "3.12"
+      - run: npm run verify raft:tla
+      - run: npm run verify raft:tla -- --bugs
+
+  clients:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 24
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 17
+      - uses: actions/setup-go@v5
+        with:
+          go-version-file: tools/compat/clients/franz-go/go.mod
+          cache-dependency-path: tools/compat/clients/franz-go/go.sum
+      - uses: actions/setup-python@v5
+        with:
+          python-version: "3.12"
+      - name: Install confluent-kafka, which the protocol migration check needs besides Java
+        run: pip install --requirement tools/compat/schemas/requirements.txt
+      - name: Download Apache Kafka
+        id: kafka
+        run: >-
+          mvn --batch-mode --quiet --file .github/kafka-pom.xml
+          dependency:copy-dependencies -DoutputDirectory="$RUNNER_TEMP/kafka"
+      # With --only, a client that is missing fails the check instead of being skipped.
+      - name: Clients, tools, Kafka Streams and Kafka Connect
+        run: >-
+          npm run verify clients -- --kafka-libs "$RUNNER_TEMP/kafka" --only franz-go --only java --only java-share
+          --only share-tools --only protocol-migration --only streams --only connect
+      - name: TLS and authentication
+        if: ${{ !cancelled() && steps.kafka.outcome == 'success' }}
+        run: npm run verify clients -- security --kafka-libs "$RUNNER_TEMP/kafka" --only franz-go --only java
+      - name: Schema registry
+        if: ${{ !cancelled() && steps.kafka.outcome == 'success' }}
+        run: npm run verify clients -- schemas --only franz-go
+
+  simulation:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 270
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 24
+      # Each run covers new seeds. A failure prints the command that replays its seed.
+      - run: npm run sim -- --minutes 240 --from "$((GITHUB_RUN_NUMBER * 1000000))"
