@@ -27,7 +27,7 @@ export const baseConfig: ViteUserConfig = {
     restoreMocks: true,
     unstubEnvs: true,
     unstubGlobals: true,
-    // Tests wait for conditions, never for time to pass, so this timeout only stops a test that hangs.
+    // Long enough for a loaded machine: this timeout is meant only to stop a test that hangs.
     testTimeout: 120_000,
     hookTimeout: 120_000,
   },

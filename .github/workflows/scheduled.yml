@@ -1,4 +1,4 @@
-# The checks that are too slow for .ci/run, or that need Java or Go. See docs/internals/verification.md.
+# The checks that are too slow for .ci/run, or that need Java or Go. See CONTRIBUTING.md.
 name: Scheduled checks
 
 on:
