@@ -113,6 +113,9 @@ importers:
       protobufjs:
         specifier: 8.8.1
         version: 8.8.1
+      protobufjs-cli:
+        specifier: 2.7.1
+        version: 2.7.1(protobufjs@8.8.1)
       publint:
         specifier: 0.3.25
         version: 0.3.25
@@ -283,9 +286,6 @@ importers:
       kafkajs:
         specifier: 2.2.4
         version: 2.2.4
-      protobufjs-cli:
-        specifier: 2.7.1
-        version: 2.7.1(protobufjs@8.8.1)
 
   packages/chaos-cli:
     dependencies:
@@ -613,9 +613,6 @@ importers:
       '@chronik/testkit':
         specifier: workspace:^
         version: link:../testkit
-      protobufjs-cli:
-        specifier: 2.7.1
-        version: 2.7.1(protobufjs@8.8.1)
 
   packages/wal:
     dependencies:
@@ -656,12 +653,6 @@ importers:
       kafkajs:
         specifier: 2.2.4
         version: 2.2.4
-      lz4-napi:
-        specifier: 2.10.0
-        version: 2.10.0
-      snappy:
-        specifier: 7.4.3
-        version: 7.4.3
       typedoc:
         specifier: 0.28.20
         version: 0.28.20(typescript@5.9.3)

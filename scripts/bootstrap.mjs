@@ -42,6 +42,11 @@ export function ensureInstalled() {
   writeFileSync(join(root, "package-lock.json"), JSON.stringify({ lockfileVersion: 3, packages: {} }));
 }
 
+/** Generates the code that is not committed, if it is out of date. */
+export function ensureGenerated() {
+  run(process.execPath, [join(root, "scripts/generate-protobuf.mjs")]);
+}
+
 /** Runs a command with the workspace's tools first on PATH. Exits with its code if it fails. */
 export function run(command, args, options = {}) {
   const [program, ...first] = process.platform === "win32" ? withoutShim(command) : [command];

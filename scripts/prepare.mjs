@@ -1,17 +1,19 @@
 // Builds the server when this repository is packed or installed from git, by npm, pnpm or yarn.
 import { existsSync, mkdirSync, readdirSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
-import { ensureInstalled, hasWorkspace, root, run } from "./bootstrap.mjs";
+import { ensureGenerated, ensureInstalled, hasWorkspace, root, run } from "./bootstrap.mjs";
 
 const modules = join(root, "node_modules");
 const byPnpm = (process.env.npm_config_user_agent ?? "").startsWith("pnpm/");
 
 // pnpm also runs `prepack`. A checkout that pnpm installs is for development, and `npm start` and `npm test` build what
 // they need.
-if (!(byPnpm && process.env.npm_lifecycle_event === "prepare")) {
+if (byPnpm && process.env.npm_lifecycle_event === "prepare") ensureGenerated();
+else {
   const overwritten = existsSync(join(modules, ".modules.yaml")) && !hasWorkspace();
   if (overwritten || !existsSync(join(modules, "turbo"))) ensureInstalled();
   if (!hasWorkspace()) linkPackages();
+  ensureGenerated();
   // The server bundles the other packages from source, so they need no build.
   run("turbo", ["run", "build", "--filter=@chronik/server", "--only", "--output-logs=errors-only"]);
 }

@@ -2,7 +2,7 @@
 import { spawn } from "node:child_process";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { ensureInstalled, root, run, toolEnvironment } from "./bootstrap.mjs";
+import { ensureGenerated, ensureInstalled, root, run, toolEnvironment } from "./bootstrap.mjs";
 import { withLock } from "./checkout-lock.mjs";
 
 /** The checks of `npm run verify <name>`. Each has a command of the same name below. */
@@ -255,5 +255,8 @@ if (!(command in commands)) {
   console.error(`unknown command ${command ?? ""}; use one of: ${Object.keys(commands).join(", ")}`);
   process.exit(1);
 }
-exclusively(ensureInstalled);
+exclusively(() => {
+  ensureInstalled();
+  ensureGenerated();
+});
 commands[command]();
