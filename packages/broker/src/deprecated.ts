@@ -3,32 +3,59 @@
  * make the main entry point depend on Node.js.
  */
 
-export type { ConfigProblem, ParsedConfig } from "@chronik/kafka-protocol/internal";
-export { nearestName } from "@chronik/kafka-protocol/internal";
+export type {
+  /** @deprecated Not part of the public API. */ ConfigProblem,
+  /** @deprecated Not part of the public API. */ ParsedConfig,
+} from "@chronik/kafka-protocol/internal";
+export {
+  /** @deprecated Not part of the public API. */ nearestName,
+} from "@chronik/kafka-protocol/internal";
 export type { /** @deprecated Use `BootstrapUser`. */ BootstrapUser as FoundingUser } from "./config/broker-options.ts";
-export type { ConfigDefinition, ConfigType, ConfigValue } from "./config/config-definition.ts";
-export { ConfigError } from "./config/config-error.ts";
+export type {
+  /** @deprecated Not part of the public API. */ ConfigDefinition,
+  /** @deprecated Not part of the public API. */ ConfigType,
+  /** @deprecated Not part of the public API. */ ConfigValue,
+} from "./config/config-definition.ts";
 export {
-  CONFIG_SOURCE,
-  type ConfigSource,
-  type ConfigSynonym,
-  type DescribedConfig,
-  type DynamicConfigs,
-  describeNodeConfigs,
-  describeTopicConfigs,
+  /** @deprecated Not part of the public API. */ ConfigError,
+} from "./config/config-error.ts";
+export {
+  /** @deprecated Not part of the public API. */ CONFIG_SOURCE,
+  /** @deprecated Not part of the public API. */ type ConfigSource,
+  /** @deprecated Not part of the public API. */ type ConfigSynonym,
+  /** @deprecated Not part of the public API. */ type DescribedConfig,
+  /** @deprecated Not part of the public API. */ type DynamicConfigs,
+  /** @deprecated Not part of the public API. */ describeNodeConfigs,
+  /** @deprecated Not part of the public API. */ describeTopicConfigs,
 } from "./config/describe-configs.ts";
-export { effectiveTopicConfig } from "./config/effective-topic-config.ts";
-export { type ForeignConfig, foreignNodeConfig } from "./config/foreign-node-configs.ts";
-export { canonicalAddress } from "./config/ip-address.ts";
-export { isListenerConfig, LISTENER_PREFIX, prefixedConfig } from "./config/listener-configs.ts";
 export {
-  isNodeConfigName,
-  NODE_CONFIG_SYNONYMS,
-  NODE_CONFIGS,
-  type NodeConfigName,
-  type NodeConfigValues,
+  /** @deprecated Not part of the public API. */ effectiveTopicConfig,
+} from "./config/effective-topic-config.ts";
+export {
+  /** @deprecated Not part of the public API. */ type ForeignConfig,
+  /** @deprecated Not part of the public API. */ foreignNodeConfig,
+} from "./config/foreign-node-configs.ts";
+export {
+  /** @deprecated Not part of the public API. */ canonicalAddress,
+} from "./config/ip-address.ts";
+export {
+  /** @deprecated Not part of the public API. */ isListenerConfig,
+  /** @deprecated Not part of the public API. */ LISTENER_PREFIX,
+  /** @deprecated Not part of the public API. */ prefixedConfig,
+} from "./config/listener-configs.ts";
+export {
+  /** @deprecated Not part of the public API. */ isNodeConfigName,
+  /** @deprecated Not part of the public API. */ NODE_CONFIG_SYNONYMS,
+  /** @deprecated Not part of the public API. */ NODE_CONFIGS,
+  /** @deprecated Not part of the public API. */ type NodeConfigName,
+  /** @deprecated Not part of the public API. */ type NodeConfigValues,
 } from "./config/node-configs.ts";
-export { isTopicConfigName, NODE_SYNONYMS, TOPIC_CONFIGS, type TopicConfigName } from "./config/topic-configs.ts";
+export {
+  /** @deprecated Not part of the public API. */ isTopicConfigName,
+  /** @deprecated Not part of the public API. */ NODE_SYNONYMS,
+  /** @deprecated Not part of the public API. */ TOPIC_CONFIGS,
+  /** @deprecated Not part of the public API. */ type TopicConfigName,
+} from "./config/topic-configs.ts";
 export {
   /** @deprecated Not part of the public API. */ connectionIncarnation,
 } from "./controller/quorum/incarnation.ts";

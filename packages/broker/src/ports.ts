@@ -265,7 +265,7 @@ export interface BatchRecompressor {
   recompress(batch: Uint8Array, to: CompressionTarget, done: (batch: Uint8Array | null) => void): void;
 }
 
-export type { CompressionTarget };
+export type { CompressionTarget } from "@chronik/kafka-protocol/internal";
 
 /** A compaction job for one whole batch. Can be sent to a worker thread. */
 export interface BatchJob {
