@@ -1,9 +1,8 @@
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
 import { type ConnectionOptions, connect as connectTls, type TLSSocket } from "node:tls";
-import { fileURLToPath } from "node:url";
 import { readTlsOptions } from "@chronik/credentials";
-import { issue } from "@chronik/credentials/testing";
+import { issue, STORES } from "@chronik/credentials/testing";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { ClientHandshakes, type HandshakeOutcome, type HandshakeRules } from "./client-handshakes.ts";
 import { parsePrincipalRules } from "./principal-rules.ts";
@@ -132,7 +131,7 @@ describe("a client's certificate", () => {
   });
 
   it("is rejected if revoked, while others from its CA are accepted", async () => {
-    const at = (name: string) => fileURLToPath(new URL(`../testing/stores/${name}.pem`, import.meta.url));
+    const at = (name: string) => `${STORES}${name}.pem`;
     const optionsFor = (keyStore: string) =>
       readTlsOptions(
         new Map([
