@@ -4,7 +4,7 @@ import type { Broker } from "../../node/broker.ts";
 import type { Gate } from "./gate.ts";
 
 /** Wraps a broker so that all incoming events pass through a {@link Gate}, which lets tests pause the node. */
-export class ControlledBroker implements Broker {
+export class ControlledBroker implements Required<Broker> {
   readonly #node: BrokerNode;
   readonly #gate: Gate;
   readonly #onShutdown: () => void;
@@ -46,6 +46,14 @@ export class ControlledBroker implements Broker {
 
   credentials(): ReturnType<BrokerNode["credentials"]> {
     return this.#node.credentials();
+  }
+
+  credentialVersion(mechanism: string, user: string): number | undefined {
+    return this.#node.credentialVersion(mechanism, user);
+  }
+
+  connectionRate(address: string): number | undefined {
+    return this.#node.connectionRate(address);
   }
 
   allowsSubject(...query: Parameters<BrokerNode["allowsSubject"]>): boolean {
