@@ -1,4 +1,5 @@
 /** Former option names that still work. New code should use the replacements that the tags name. */
+import type { ClientConnection, ClientTime, SaslProvider, Timers } from "./ports.ts";
 
 /** The former name of `startBroker`'s `dataDir`. */
 export interface DeprecatedStartBrokerOptions {
@@ -36,4 +37,14 @@ export function dataDirOf(options: {
   const dataDir = options.dataDir ?? options.dataFolder ?? options.folder;
   if (dataDir === undefined) throw new TypeError("the option dataDir is missing: set it to the path of a directory");
   return dataDir;
+}
+
+/** Returns a connection's SASL provider under its current or former name. */
+export function saslOf(connection: ClientConnection): SaslProvider | undefined {
+  return connection.sasl ?? connection.signIn;
+}
+
+/** Returns the timers for expiration checks under their current or former name, or else `fallback`. */
+export function expirationTimersOf(time: ClientTime | undefined, fallback: Timers): Timers {
+  return time?.expirationTimers ?? time?.looks ?? fallback;
 }

@@ -4,10 +4,11 @@ import { join } from "node:path";
 import { metadata } from "@chronik/kafka-protocol";
 import { Wal } from "@chronik/wal";
 import { expect, it, onTestFinished, vi } from "vitest";
+import { numericInstanceId } from "./controller/quorum/other-cluster.ts";
 import { planRecovery } from "./inspect/index.ts";
 import { hasHadUsers } from "./metadata/scram-credentials.ts";
 import { TOPIC_ID } from "./metadata/testing/cluster.ts";
-import { oneNodeOptions, startBroker } from "./nodejs/index.ts";
+import { nodePorts, oneNodeOptions, startBroker } from "./nodejs/index.ts";
 import { fixture } from "./partitions/replica/testing/partition-fixture.ts";
 import { ReplicasRig } from "./partitions/replica/testing/replicas-rig.ts";
 import type { RequestContext } from "./ports.ts";
@@ -103,4 +104,41 @@ it("Partition.fail accepts told as an alias of reported", () => {
   const { partition, failures } = fixture();
   partition.fail(new Error("EIO"), { told: true });
   expect(failures).toMatchObject([{ reported: true }]);
+});
+
+it("a connection with signIn instead of sasl must authenticate too", () => {
+  const sim = startedNode();
+  const signIn = { mechanisms: ["PLAIN"], begin: () => ({ next: () => {} }) };
+  const close = vi.fn();
+  const write = vi.fn(() => true);
+  const connection = { listener: "PLAINTEXT", clientHost: "/127.0.0.1", signIn, write, close, pause() {}, resume() {} };
+  // A Metadata request of version 0 for all topics.
+  sim.node.accept(connection).data(Uint8Array.of(0, 0, 0, 14, 0, 3, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0));
+  sim.advance(1000);
+  expect(write).not.toHaveBeenCalled();
+  expect(close).toHaveBeenCalledWith(expect.stringMatching(/authenticat/));
+});
+
+it("a network with setBirth instead of setClusterInstanceId gets the id that the image has as birth", () => {
+  const setBirth = vi.fn();
+  const sim = startedNode({ ports: { network: { ...nodePorts().network, setBirth } } });
+  const { image } = inspectNode(sim.node)!.metadata;
+  expect(image.birth).toBe(image.clusterInstanceId);
+  expect(setBirth).toHaveBeenLastCalledWith(numericInstanceId(image.birth));
+  expect(image.seats).toBe(image.desiredRoles);
+});
+
+it("clientTime accepts looks as an alias of expirationTimers", () => {
+  const looks = { set: vi.fn(() => ({ cancel() {} })), defer() {} };
+  startedNode({ ports: { clientTime: { skippedMs: 0, timers: looks, looks, recordsNowMs: (nowMs) => nowMs } } });
+  expect(looks.set).toHaveBeenCalled();
+});
+
+it("BrokerNode keeps onQuestion and hearsMajority", () => {
+  const { node } = startedNode();
+  const onPeerRequest = vi.spyOn(node, "onPeerRequest").mockReturnValue();
+  const [request, respond] = [Uint8Array.of(1), () => {}];
+  node.onQuestion(request, respond);
+  expect(onPeerRequest).toHaveBeenCalledWith(request, respond);
+  expect(node.standing()).toMatchObject({ reachesMajority: true, hearsMajority: true });
 });

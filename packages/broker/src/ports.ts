@@ -52,7 +52,9 @@ export interface PeerNetwork {
    * Sets the cluster instance id to send with every Raft message; the receiver passes it to `BrokerNode.onRaftMessage`.
    * Optional for networks that cannot carry it.
    */
-  setBirth?(birth: number): void;
+  setClusterInstanceId?(clusterInstanceId: number): void;
+  /** @deprecated Implement `setClusterInstanceId`. */
+  setBirth?(clusterInstanceId: number): void;
   /**
    * Sets the number of times this node has opened its data directory, to send in every handshake. Called before
    * anything is sent.
@@ -61,7 +63,7 @@ export interface PeerNetwork {
   /** Sets the registered process of each node, which takes precedence over another process with the same node id. */
   setRegisteredIncarnations?(incarnations: ReadonlyMap<NodeId, number>): void;
   /**
-   * Sends a peer request to any address, where `BrokerNode.onQuestion` handles it. Calls `done` once, asynchronously,
+   * Sends a request to any address, where `BrokerNode.onPeerRequest` handles it. Calls `done` once, asynchronously,
    * with the response or an error, and never after the network is closed. The error's `code` is `handshakeTimeout` if
    * the address accepts the connection but does not respond.
    *
@@ -109,6 +111,8 @@ export interface ClientConnection {
   /** Marks an in-process client, which is allowed everything. Never set it for a network connection. Default: false. */
   readonly isOwn?: boolean;
   /** Requires clients of this listener to authenticate first. Default: no authentication. */
+  readonly sasl?: SaslProvider;
+  /** @deprecated Use `sasl`. */
   readonly signIn?: SaslProvider;
   /** Called once, when the client first completes SASL authentication. */
   authenticated?(): void;
@@ -451,8 +455,10 @@ export interface ClientTime {
   readonly skippedMs: number;
   /** Timers for group member sessions, which include skipped time. */
   readonly timers: Timers;
-  /** Timers for periodic expiration checks, which may fire early. */
-  readonly looks: Timers;
+  /** Timers for periodic expiration checks, which may fire early. Default: the node's own timers. */
+  readonly expirationTimers?: Timers;
+  /** @deprecated Use `expirationTimers`. */
+  readonly looks?: Timers;
   /** Returns the time that determines the age of records retained for `ageMs`, given the node's own time `nowMs`. */
   recordsNowMs(nowMs: number, ageMs: number): number;
 }

@@ -65,7 +65,7 @@ export function countOwnVote(core: RaftCore): void {
 }
 
 /** Returns whether a leader was heard recently, in which case candidates are ignored (thesis, section 4.2.3). */
-export function hearsLeader(core: RaftCore): boolean {
+export function hasRecentLeaderContact(core: RaftCore): boolean {
   if (core.promisedTicks > 0) return true;
   return core.leader !== NO_NODE && core.electionElapsedTicks < core.options.electionTimeoutTicks;
 }

@@ -5,7 +5,7 @@ import type { Configuration } from "./configuration.ts";
 import { isVoter, isWitness, NO_MEMBERS } from "./configuration.ts";
 import type { MemberChange, Transition } from "./configuration-change.ts";
 import { RaftCore } from "./core.ts";
-import { countOwnVote, hearsLeader, preCampaign, tickElection } from "./election.ts";
+import { countOwnVote, hasRecentLeaderContact, preCampaign, tickElection } from "./election.ts";
 import { type Entry, type HardState, NO_NODE, type NodeId, type Snapshot } from "./entry.ts";
 import { invariant } from "./error.ts";
 import { type TransferResult, transferLeadership } from "./leadership-transfer.ts";
@@ -113,7 +113,7 @@ export class RawNode {
    */
   campaign(): void {
     const core = this.#enter();
-    if (core.options.lease === undefined || !hearsLeader(core)) preCampaign(core);
+    if (core.options.lease === undefined || !hasRecentLeaderContact(core)) preCampaign(core);
     this.#settle();
   }
 

@@ -4,7 +4,7 @@ import {
   handlePreVoteResponse,
   handleVoteRequest,
   handleVoteResponse,
-  hearsLeader,
+  hasRecentLeaderContact,
 } from "./election.ts";
 import { NO_NODE } from "./entry.ts";
 import { handleAppendRequest, handleHeartbeatRequest } from "./following.ts";
@@ -48,7 +48,7 @@ export function stepMessage(core: RaftCore, message: Message): void {
 /** A later term makes this server a follower, except in a pre-vote. Returns false if the message is ignored. */
 function admitLaterTerm(core: RaftCore, message: Message): boolean {
   const asksForVote = message.kind === "preVoteRequest" || (message.kind === "voteRequest" && !message.transfer);
-  if (asksForVote && hearsLeader(core)) return false;
+  if (asksForVote && hasRecentLeaderContact(core)) return false;
   if (message.kind === "preVoteRequest") return true;
   if (message.kind === "preVoteResponse" && message.granted) return true;
   traceMessage(core, "Receive", message);

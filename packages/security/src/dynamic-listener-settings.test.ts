@@ -32,27 +32,33 @@ async function listener() {
     warnings,
     use: (users?: string) => gates.use(new Map(users === undefined ? [] : [[USERS, users]])),
     check: (users: string) => new Promise((done) => gates.check(new Map([[USERS, users]]), done)),
-    signIn: async (user: string, password: string) =>
-      (await send(gate.signIn!.begin("PLAIN", {} as Credentials), `\0${user}\0${password}`)).kind,
+    authenticate: async (user: string, password: string) =>
+      (await send(gate.sasl!.begin("PLAIN", {} as Credentials), `\0${user}\0${password}`)).kind,
   };
 }
 
 it("changes PLAIN users at runtime, and restores the static ones when the dynamic setting is removed", async () => {
-  const { use, signIn } = await listener();
+  const { use, authenticate } = await listener();
   use(jaas(["bob", "builder"]));
-  expect([await signIn("alice", "wonder"), await signIn("bob", "builder")]).toEqual(["refused", "signedIn"]);
+  expect([await authenticate("alice", "wonder"), await authenticate("bob", "builder")]).toEqual([
+    "refused",
+    "signedIn",
+  ]);
   use();
-  expect([await signIn("alice", "wonder"), await signIn("bob", "builder")]).toEqual(["signedIn", "refused"]);
+  expect([await authenticate("alice", "wonder"), await authenticate("bob", "builder")]).toEqual([
+    "signedIn",
+    "refused",
+  ]);
 });
 
 it("rejects invalid users without revealing passwords, and keeps the previous ones", async () => {
-  const { use, check, signIn, errors } = await listener();
+  const { use, check, authenticate, errors } = await listener();
   expect(await check(jaas(["bob", "builder"]))).toBe(null);
   const problem = await check('x.PlainLoginModule required user_bob="builder"');
   expect(problem).toMatch(/^listener CLIENTS: plain.sasl.jaas.config: there is no semicolon/);
   use("nonsense");
   expect(errors).toEqual([expect.stringContaining("keeping the current PLAIN users")]);
-  expect(await signIn("alice", "wonder")).toBe("signedIn");
+  expect(await authenticate("alice", "wonder")).toBe("signedIn");
 });
 
 it.each([
@@ -68,7 +74,7 @@ it.each([
 });
 
 it("warns about a stored setting that has no effect, and still checks and applies the others", async () => {
-  const { gates, signIn, warnings } = await listener();
+  const { gates, authenticate, warnings } = await listener();
   const name = "listener.name.controller.ssl.keystore.location";
   const stored = new Map([
     [name, "/missing"],
@@ -77,16 +83,19 @@ it("warns about a stored setting that has no effect, and still checks and applie
   expect(await new Promise((done) => gates.check(stored, done))).toBe(null);
   gates.use(stored);
   expect(warnings).toMatchObject([{ name }]);
-  expect(await signIn("bob", "builder")).toBe("signedIn");
+  expect(await authenticate("bob", "builder")).toBe("signedIn");
 });
 
 it("rejects a placeholder in a secret, and disables a user who was stored with one", async () => {
-  const { gates, use, check, signIn, errors } = await listener();
+  const { gates, use, check, authenticate, errors } = await listener();
   const users = jaas(["bob", "{{ bob }}"], ["carol", "x$y{z}"]);
   expect(await check(users)).toMatch(`${USERS}: the option user_bob has an unresolved placeholder`);
   const keystore = new Map([["listener.name.clients.ssl.keystore.password", "$STORE_PASSWORD"]]);
   expect(await new Promise((done) => gates.check(keystore, done))).toMatch("keystore.password: has an unresolved");
   use(users);
   expect(errors).toEqual([expect.stringContaining('PLAIN user "bob" is disabled')]);
-  expect([await signIn("bob", "{{ bob }}"), await signIn("carol", "x$y{z}")]).toEqual(["refused", "signedIn"]);
+  expect([await authenticate("bob", "{{ bob }}"), await authenticate("carol", "x$y{z}")]).toEqual([
+    "refused",
+    "signedIn",
+  ]);
 });

@@ -42,7 +42,7 @@ export function dynamicListenerSettings(guards: readonly ListenerGuard[], logger
         if (reason !== null) logger.warn("a dynamic configuration has no effect; delete it", { name, reason });
       }
       for (const guard of guards) {
-        guard.signIn?.change(changed(guard, settings));
+        guard.sasl?.change(changed(guard, settings));
         void guard.tls?.reload(changed(guard, settings));
       }
     },
@@ -64,9 +64,9 @@ function whyIneffective(name: string, guards: readonly ListenerGuard[]): string 
   return isOtherMechanism ? "only the PLAIN mechanism reads sasl.jaas.config while the node runs" : null;
 }
 
-function checkUsers({ listener, signIn }: ListenerGuard, settings: ReadonlyMap<string, string>): string | null {
+function checkUsers({ listener, sasl }: ListenerGuard, settings: ReadonlyMap<string, string>): string | null {
   try {
-    signIn?.check(settings);
+    sasl?.check(settings);
     return null;
   } catch (error) {
     return `listener ${listener.name}: ${(error as Error).message}`;

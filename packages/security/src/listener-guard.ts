@@ -14,18 +14,18 @@ export interface GuardedListener {
 export interface ListenerGuard {
   readonly listener: GuardedListener;
   readonly tls: ListenerTls | undefined;
-  readonly signIn: DynamicAuthenticator | undefined;
+  readonly sasl: DynamicAuthenticator | undefined;
 }
 
 /** @throws ServerError if the listener's security settings are invalid. */
 export async function openListenerGuard(listener: GuardedListener, tools: AuthenticatorTools): Promise<ListenerGuard> {
   const { name, security } = listener;
   const { protocol } = security;
-  const signIn = protocol.startsWith("SASL_") ? await authenticatorFor(listener, tools) : undefined;
+  const sasl = protocol.startsWith("SASL_") ? await authenticatorFor(listener, tools) : undefined;
   const tls = protocol.endsWith("SSL")
     ? await ListenerTls.open({ listener: name, security, logger: tools.logger })
     : undefined;
-  return { listener, tls, signIn };
+  return { listener, tls, sasl };
 }
 
 async function authenticatorFor(

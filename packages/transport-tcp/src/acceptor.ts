@@ -36,7 +36,7 @@ export interface AcceptorHandlers extends IncomingHandlers {
   onRefused(event: RefusalEvent): void;
   onUp(connection: IncomingConnection): void;
   onDown(connection: IncomingConnection, error: TransportError): void;
-  onQuestion(request: Uint8Array, respond: (bytes: Uint8Array) => void): void;
+  onPeerRequest(request: Uint8Array, respond: (bytes: Uint8Array) => void): void;
 }
 
 export class Acceptor {
@@ -56,7 +56,7 @@ export class Acceptor {
     this.#isPeer = options.isPeer;
     this.#handlers = options.handlers;
     this.#requestConnections = new RequestConnections((request, respond) =>
-      this.#handlers.onQuestion(request, respond),
+      this.#handlers.onPeerRequest(request, respond),
     );
   }
 
@@ -117,7 +117,7 @@ export class Acceptor {
     let admitted: IncomingConnection | null = null;
     let onFrame: OnFrame = (type, header, payload) => {
       onFrame = () => {};
-      if (type === FRAME_TYPE.question) {
+      if (type === FRAME_TYPE.request) {
         if (!this.#handleRequest(frames, header, payload)) return;
         cancelTimer();
         onFrame = (nextType, _, request) => this.#requestConnections.received(frames, nextType, request);
@@ -185,7 +185,7 @@ export class Acceptor {
     }
     let hasResponded = false;
     // Copy, because the frame is a view of the receive buffer and the handler may retain the request.
-    this.#handlers.onQuestion(new Uint8Array(request), (response) => {
+    this.#handlers.onPeerRequest(new Uint8Array(request), (response) => {
       if (hasResponded || frames.isClosed) return;
       hasResponded = true;
       frames.write([encodeResponse(response)]);

@@ -23,8 +23,8 @@ export const FRAME_TYPE = {
   ping: 4,
   raft: 5,
   replication: 6,
-  question: 7,
-  answer: 8,
+  request: 7,
+  response: 8,
 } as const;
 
 /** Length, type and header length. */

@@ -62,12 +62,12 @@ export function decodeHello(header: Uint8Array): Hello {
 /** Encodes the first peer request of a connection. */
 export function encodeRequest(clusterId: string, request: Uint8Array, { moreFollow = false } = {}): Frame {
   const fields = { magic: MAGIC, version: PROTOCOL_VERSION, clusterId, ...(moreFollow && { moreFollow }) };
-  return finishFrame(FRAME_TYPE.question, chronik.peer.v1.Question.encode(fields, beginFrame()), [request]);
+  return finishFrame(FRAME_TYPE.request, chronik.peer.v1.PeerRequest.encode(fields, beginFrame()), [request]);
 }
 
 /** Encodes a subsequent peer request. */
 export function encodeNextRequest(request: Uint8Array): Frame {
-  return finishFrame(FRAME_TYPE.question, beginFrame(), [request]);
+  return finishFrame(FRAME_TYPE.request, beginFrame(), [request]);
 }
 
 /**
@@ -76,14 +76,14 @@ export function encodeNextRequest(request: Uint8Array): Frame {
  * @throws {@link TransportError} like {@link decodeHello}.
  */
 export function decodeRequest(header: Uint8Array): { readonly clusterId: string; readonly moreFollow: boolean } {
-  const fields = decode(() => chronik.peer.v1.Question.decode(header));
+  const fields = decode(() => chronik.peer.v1.PeerRequest.decode(header));
   checkProtocol(fields);
   return { clusterId: fields.clusterId ?? "", moreFollow: fields.moreFollow ?? false };
 }
 
 export function encodeResponse(response: Uint8Array, { moreWelcome = false } = {}): Frame {
-  const header = moreWelcome ? chronik.peer.v1.Answer.encode({ moreWelcome }, beginFrame()) : beginFrame();
-  return finishFrame(FRAME_TYPE.answer, header, [response]);
+  const header = moreWelcome ? chronik.peer.v1.PeerResponse.encode({ moreWelcome }, beginFrame()) : beginFrame();
+  return finishFrame(FRAME_TYPE.response, header, [response]);
 }
 
 /**
@@ -92,7 +92,7 @@ export function encodeResponse(response: Uint8Array, { moreWelcome = false } = {
  * @throws {@link TransportError} `protocolViolation`.
  */
 export function decodeResponse(header: Uint8Array): boolean {
-  return decode(() => chronik.peer.v1.Answer.decode(header)).moreWelcome ?? false;
+  return decode(() => chronik.peer.v1.PeerResponse.decode(header)).moreWelcome ?? false;
 }
 
 export function encodeWelcome(identity: Identity): Frame {

@@ -15,7 +15,7 @@ import { decodeReplicationMessage } from "./replication-codec.ts";
 export interface IncomingHandlers {
   /** Called for each frame, before it is validated. */
   onReceived(node: number, channel: Channel, byteCount: number): void;
-  onRaftMessage(message: Message, birth: number): void;
+  onRaftMessage(message: Message, clusterInstanceId: number): void;
   onReplicationMessage(node: number, message: ReplicationMessage): void;
 }
 
@@ -58,7 +58,7 @@ export class IncomingConnection {
   }
 
   #receivedRaft(header: Uint8Array, payload: Uint8Array): void {
-    let frame: { readonly message: Message; readonly birth: number };
+    let frame: { readonly message: Message; readonly clusterInstanceId: number };
     try {
       frame = decodeRaftMessage(header, payload);
       const { message } = frame;
@@ -70,7 +70,7 @@ export class IncomingConnection {
       return;
     }
     // Outside the try block, because an error in the handler is not the peer's fault.
-    this.#handlers.onRaftMessage(frame.message, frame.birth);
+    this.#handlers.onRaftMessage(frame.message, frame.clusterInstanceId);
   }
 
   #receivedReplication(header: Uint8Array, payload: Uint8Array): void {

@@ -107,7 +107,7 @@ export interface Context {
   readonly featureLevel: number;
   readonly directoryId: string;
   /** The cluster instance id that is sent with every Raft message. */
-  birth: number;
+  clusterInstanceId: number;
   directoryStarts: number;
   /** See `TcpPeerNetwork.setRegisteredIncarnations`. */
   registeredIncarnations: ReadonlyMap<number, number>;
@@ -146,7 +146,7 @@ export function contextOf(options: TcpPeerNetworkOptions): Context {
     identity: { clusterId, nodeId, incarnation },
     featureLevel,
     directoryId,
-    birth: 0,
+    clusterInstanceId: 0,
     directoryStarts: 0,
     registeredIncarnations: new Map(),
     limits,

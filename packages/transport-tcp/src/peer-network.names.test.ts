@@ -18,7 +18,7 @@ test("with slow DNS, the name is resolved once and the connection timeout starts
   vi.spyOn(dns, "lookup").mockImplementation(((_host: string, _options: object, respond: LookupCallback) => {
     asked.push(respond);
   }) as unknown as typeof dns.lookup);
-  b.onQuestion = (request, respond) => respond(request);
+  b.onPeerRequest = (request, respond) => respond(request);
   b.network.setPeers(new Map([[1, a.address]]));
   const address = { host: "two.test", port: b.port };
   a.network.setPeers(new Map([[2, address]]));

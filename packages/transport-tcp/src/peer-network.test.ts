@@ -54,12 +54,12 @@ describe("a pair of nodes", () => {
     a.network.start();
     await eventually(() => b.raft.length === 3);
     expect(b.clusterInstanceIds).toEqual([0, 0, 0]);
-    a.network.setBirth(77);
+    a.network.setClusterInstanceId(77);
     for (let round = 4; round <= 1000; round++) a.network.raft.send(heartbeat(1, 2, round));
     await eventually(() => b.raft.length === 1000);
     expect(b.raft).toEqual(Array.from({ length: 1000 }, (_, at) => heartbeat(1, 2, at + 1)));
     expect(b.clusterInstanceIds.at(-1)).toBe(77);
-    expect(() => a.network.setBirth(-1)).toThrow("the cluster instance id must be an integer");
+    expect(() => a.network.setClusterInstanceId(-1)).toThrow("the cluster instance id must be an integer");
   });
 
   test("delivers record batches of every size in order", async () => {

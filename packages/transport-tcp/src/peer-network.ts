@@ -120,9 +120,14 @@ export class TcpPeerNetwork {
    *
    * @throws {@link TransportError} `invalidOptions`.
    */
-  setBirth(birth: number): void {
-    checkClusterInstanceId(birth);
-    this.#context.birth = birth;
+  setClusterInstanceId(clusterInstanceId: number): void {
+    checkClusterInstanceId(clusterInstanceId);
+    this.#context.clusterInstanceId = clusterInstanceId;
+  }
+
+  /** @deprecated Use `setClusterInstanceId`. */
+  setBirth(clusterInstanceId: number): void {
+    this.setClusterInstanceId(clusterInstanceId);
   }
 
   /**
@@ -274,8 +279,11 @@ export class TcpPeerNetwork {
         counters.messages += 1;
         counters.bytes += byteCount;
       },
-      onQuestion: (request, respond) => this.#context.handlers.onQuestion?.(request, respond),
-      onRaftMessage: (message, birth) => this.#context.handlers.onRaftMessage?.(message, birth),
+      onPeerRequest: (request, respond) => {
+        const { handlers } = this.#context;
+        (handlers.onPeerRequest ?? handlers.onQuestion)?.call(handlers, request, respond);
+      },
+      onRaftMessage: (message, clusterInstanceId) => this.#context.handlers.onRaftMessage?.(message, clusterInstanceId),
       onReplicationMessage: (node, message) => this.#context.handlers.onReplicationMessage?.(node, message),
     };
   }

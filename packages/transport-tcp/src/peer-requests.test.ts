@@ -32,9 +32,9 @@ describe("a peer request", () => {
   test("gets an immediate or delayed response from a node that is not a peer", async () => {
     const receiver = await nodeOf({ nodeId: 1 });
     const sender = await nodeOf({ nodeId: 9 });
-    receiver.onQuestion = (request, respond) => respond(bytes(`${text(request)} 1`));
+    receiver.onPeerRequest = (request, respond) => respond(bytes(`${text(request)} 1`));
     expect(await send(sender, receiver.address)).toBe("who leads? 1");
-    receiver.onQuestion = (_, respond) => void setImmediate(() => respond(new Uint8Array(100_000)));
+    receiver.onPeerRequest = (_, respond) => void setImmediate(() => respond(new Uint8Array(100_000)));
     expect(await send(sender, receiver.address)).toHaveLength(100_000);
     expect([receiver.connections, sender.connections, receiver.refusals]).toEqual([[], [], []]);
   });
@@ -62,7 +62,7 @@ describe("a peer request", () => {
     const timers = new FakeTimers();
     const receiver = await nodeOf({ nodeId: 1 });
     const requests: string[] = [];
-    receiver.onQuestion = (request) => void requests.push(text(request));
+    receiver.onPeerRequest = (request) => void requests.push(text(request));
     const sender = await nodeOf({ nodeId: 9, timers });
     const result = send(sender, receiver.address);
     await eventually(() => requests.length === 1);
@@ -75,7 +75,7 @@ describe("a peer request", () => {
     const sender = await nodeOf({ nodeId: 9 });
     let late: (respond: Uint8Array) => void = () => {};
     let hasRequest = false;
-    receiver.onQuestion = (_, respond) => {
+    receiver.onPeerRequest = (_, respond) => {
       hasRequest = true;
       late = respond;
     };
@@ -89,7 +89,7 @@ describe("a peer request", () => {
   test("ignores further frames on its connection", async () => {
     const receiver = await nodeOf({ nodeId: 1 });
     let count = 0;
-    receiver.onQuestion = () => void count++;
+    receiver.onPeerRequest = () => void count++;
     const client = await RawPeer.connect(receiver.port);
     for (let each = 0; each < 3; each++) client.send(encodeRequest("test", bytes("?")));
     await eventually(() => count > 0);
@@ -105,7 +105,7 @@ describe("peer requests with moreFollow", () => {
   /** Counts the connections that come in for a node. */
   async function countedNode() {
     const receiver = await nodeOf({ nodeId: 1 });
-    receiver.onQuestion = (request, respond) => respond(request);
+    receiver.onPeerRequest = (request, respond) => respond(request);
     const connections: RawPeer[] = [];
     const relay = await serverOf(
       new RawServer((from) => {
@@ -153,12 +153,12 @@ describe("peer requests with moreFollow", () => {
 
   test("reconnect to a restarted node", async () => {
     const receiver = await nodeOf({ nodeId: 1 });
-    receiver.onQuestion = (_, respond) => respond(bytes("first"));
+    receiver.onPeerRequest = (_, respond) => respond(bytes("first"));
     const sender = await nodeOf({ nodeId: 9 });
     expect(await send(sender, receiver.address, "?", often)).toBe("first");
     await receiver.network.close();
     const again = await nodeOf({ nodeId: 1, port: receiver.port });
-    again.onQuestion = (_, respond) => respond(bytes("second"));
+    again.onPeerRequest = (_, respond) => respond(bytes("second"));
     // Only the next request may notice that the old connection has closed.
     const responses = [
       await send(sender, receiver.address, "?", often),
@@ -174,7 +174,7 @@ describe("peer requests with moreFollow", () => {
     expect(await send(sender, address, "?", often)).toBe("?");
     for (let tick = 0; tick < 61; tick++) timers.advance(10);
     await eventually(() => connections[0]!.isClosed);
-    receiver.onQuestion = () => {};
+    receiver.onPeerRequest = () => {};
     const late = send(sender, address, "?", { ...often, timeoutMs: 50 });
     await eventually(() => connections[1]?.frames.length === 1);
     timers.advance(50);
@@ -184,20 +184,20 @@ describe("peer requests with moreFollow", () => {
   test("are sequential: a second one before the response closes the connection", async () => {
     const receiver = await nodeOf({ nodeId: 1 });
     let count = 0;
-    receiver.onQuestion = () => void count++;
+    receiver.onPeerRequest = () => void count++;
     const client = await RawPeer.connect(receiver.port);
     client.send(encodeRequest("test", bytes("?"), { moreFollow: true }));
     client.send(encodeNextRequest(bytes("?")));
     await eventually(() => client.isClosed);
-    expect([count, client.types.includes(FRAME_TYPE.answer)]).toEqual([1, false]);
+    expect([count, client.types.includes(FRAME_TYPE.response)]).toEqual([1, false]);
   });
 
   test("are dropped when either side closes", async () => {
     const receiver = await nodeOf({ nodeId: 1 });
-    receiver.onQuestion = (_, respond) => respond(bytes("!"));
+    receiver.onPeerRequest = (_, respond) => respond(bytes("!"));
     const sender = await nodeOf({ nodeId: 9 });
     expect(await send(sender, receiver.address, "?", often)).toBe("!");
-    receiver.onQuestion = () => void receiver.network.close();
+    receiver.onPeerRequest = () => void receiver.network.close();
     expect(await send(sender, receiver.address, "?", often)).toMatch(/^connectionLost: no response/);
   });
 });

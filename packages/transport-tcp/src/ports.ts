@@ -144,7 +144,7 @@ export interface RefusalEvent {
 export interface PeerNetworkHandlers {
   /**
    * `message.from` is the peer of the handshake, and `message.to` is this node. The message owns its bytes.
-   * `clusterInstanceId` is the value of the peer's {@link TcpPeerNetwork.setBirth} at send time, or 0.
+   * `clusterInstanceId` is the value of the peer's {@link TcpPeerNetwork.setClusterInstanceId} at send time, or 0.
    */
   onRaftMessage(message: Message, clusterInstanceId: number): void;
   /**
@@ -161,5 +161,7 @@ export interface PeerNetworkHandlers {
    * `respond` at most once, within `handshakeTimeoutMs` or, if more requests follow, within the sender's timeout. The
    * handler owns the bytes. Without this handler, requests get no response.
    */
+  onPeerRequest?(request: Uint8Array, respond: (bytes: Uint8Array) => void): void;
+  /** @deprecated Implement `onPeerRequest`. */
   onQuestion?(request: Uint8Array, respond: (bytes: Uint8Array) => void): void;
 }

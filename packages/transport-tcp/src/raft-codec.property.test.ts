@@ -106,10 +106,10 @@ const anyMessage: fc.Arbitrary<Message> = fc.oneof(...Object.values(messages));
 describe("raft codec", () => {
   test.each(Object.entries(messages))("%s round-trips", (_, arbitrary) => {
     fc.assert(
-      fc.property(arbitrary as fc.Arbitrary<Message>, natural, (message, birth) => {
-        const { type, header, payload } = transmit(encodeRaftMessage(message, birth));
+      fc.property(arbitrary as fc.Arbitrary<Message>, natural, (message, clusterInstanceId) => {
+        const { type, header, payload } = transmit(encodeRaftMessage(message, clusterInstanceId));
         expect(type).toBe(FRAME_TYPE.raft);
-        expect(decodeRaftMessage(header, payload)).toEqual({ message, birth });
+        expect(decodeRaftMessage(header, payload)).toEqual({ message, clusterInstanceId });
       }),
       { numRuns: 50 },
     );
@@ -120,7 +120,7 @@ describe("raft codec", () => {
     const { header, payload } = transmit(encodeRaftMessage(message));
     const decoded = decodeRaftMessage(header, payload);
     payload.fill(9);
-    expect(decoded).toEqual({ message, birth: 0 });
+    expect(decoded).toEqual({ message, clusterInstanceId: 0 });
   });
 
   test("mutated bytes are either decoded or rejected", () => {
@@ -158,7 +158,7 @@ describe("raft decoder rejects", () => {
   const cases: [what: string, header: Header, payloadByteCount: number][] = [
     ["no kind", base, 0],
     ["a term beyond 2^53 − 1", { ...base, term: 2 ** 53, timeoutNowRequest: {} }, 0],
-    ["a cluster instance id beyond 2^53 − 1", { ...base, birth: 2 ** 53, timeoutNowRequest: {} }, 0],
+    ["a cluster instance id beyond 2^53 − 1", { ...base, clusterInstanceId: 2 ** 53, timeoutNowRequest: {} }, 0],
     ["an index beyond 2^53 − 1", { ...base, voteRequest: { lastLogIndex: 2 ** 60 } }, 0],
     ["an unexpected payload", { ...base, timeoutNowRequest: {} }, 1],
     ["a payload that is too short", appendOf(entry), 1],

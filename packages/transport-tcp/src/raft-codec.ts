@@ -17,13 +17,12 @@ type HeaderBody<K extends Kind> = NonNullable<Header[K]>;
 type Body<K extends Kind> = Omit<Extract<Message, { kind: K }>, "kind" | "from" | "to" | "term">;
 
 /**
- * Encodes a message. The frame shares the message's bytes, which must not change until it is written. `birth` is the
- * wire name of the cluster instance id. Never throws.
+ * Encodes a message. The frame shares the message's bytes, which must not change until it is written. Never throws.
  */
-export function encodeRaftMessage(message: Message, birth = 0): Frame {
+export function encodeRaftMessage(message: Message, clusterInstanceId = 0): Frame {
   const { from, to, term } = message;
   const header: Header = { from, to, term, [message.kind]: headerBodyOf(message) };
-  if (birth !== 0) header.birth = birth;
+  if (clusterInstanceId !== 0) header.clusterInstanceId = clusterInstanceId;
   return finishFrame(FRAME_TYPE.raft, chronik.peer.v1.RaftMessage.encode(header, beginFrame()), payloadOf(message));
 }
 
@@ -31,7 +30,10 @@ export function encodeRaftMessage(message: Message, birth = 0): Frame {
  * @returns A message that owns its bytes, and the sender's cluster instance id.
  * @throws {@link TransportError} `protocolViolation` if the message is invalid. Nothing else is thrown.
  */
-export function decodeRaftMessage(headerBytes: Uint8Array, payload: Uint8Array): { message: Message; birth: number } {
+export function decodeRaftMessage(
+  headerBytes: Uint8Array,
+  payload: Uint8Array,
+): { message: Message; clusterInstanceId: number } {
   const header = decodeHeader(headerBytes);
   const from = naturalOf(header.from, "from");
   const to = naturalOf(header.to, "to");
@@ -41,7 +43,7 @@ export function decodeRaftMessage(headerBytes: Uint8Array, payload: Uint8Array):
   if (!KINDS_WITH_PAYLOAD.has(kind)) expectNoPayload(payload);
   const decodeBody = BODIES[kind] as (body: object, payload: Uint8Array) => object;
   const message = { kind, from, to, term, ...decodeBody(header[kind]!, payload) } as Message;
-  return { message, birth: naturalOf(header.birth, "birth") };
+  return { message, clusterInstanceId: naturalOf(header.clusterInstanceId, "clusterInstanceId") };
 }
 
 const KINDS_WITH_PAYLOAD: ReadonlySet<Kind> = new Set(["appendRequest", "proposeRequest", "installSnapshotRequest"]);

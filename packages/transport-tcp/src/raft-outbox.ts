@@ -19,9 +19,9 @@ export class RaftOutbox {
 
   /** Never throws, never blocks, never sends from inside the call. */
   send(message: Message): void {
-    const { limits, birth } = this.#context;
+    const { limits, clusterInstanceId } = this.#context;
     const { queue } = this.connection;
-    const frame = encodeRaftMessage(message, birth);
+    const frame = encodeRaftMessage(message, clusterInstanceId);
     if (!frame.representable || frame.byteCount > limits.frameBytesMax) {
       this.messagesDropped += 1;
       this.connection.reportTooLarge(`${message.kind} of ${frame.byteCount} bytes`);

@@ -103,7 +103,7 @@ export class RequestConnection {
 
   #received(type: number, header: Uint8Array, payload: Uint8Array): void {
     const request = this.#request;
-    if (type !== FRAME_TYPE.answer || request === null) return this.destroy(errorOfFrame(type, header));
+    if (type !== FRAME_TYPE.response || request === null) return this.destroy(errorOfFrame(type, header));
     // Copy, because the frame is a view of the receive buffer.
     const response = new Uint8Array(payload);
     this.#request = null;

@@ -37,7 +37,7 @@ export class RequestConnections {
   }
 
   received(frames: FrameSocket, type: number, request: Uint8Array): void {
-    if (type !== FRAME_TYPE.question || this.#busy.get(frames) !== false) {
+    if (type !== FRAME_TYPE.request || this.#busy.get(frames) !== false) {
       return frames.destroy(new TransportError("protocolViolation", `frame of type ${type} instead of a peer request`));
     }
     this.#busy.set(frames, true);

@@ -36,7 +36,7 @@ export class TestNode {
   /** Called for each connection event, after it is recorded. */
   onConnection: (event: ConnectionEvent) => void = () => {};
   /** Handles peer requests. By default there is no response. */
-  onQuestion: (request: Uint8Array, respond: (bytes: Uint8Array) => void) => void = () => {};
+  onPeerRequest: (request: Uint8Array, respond: (bytes: Uint8Array) => void) => void = () => {};
 
   constructor(options: NodeOptions) {
     this.nodeId = options.nodeId;
@@ -68,7 +68,7 @@ export class TestNode {
           this.onConnection(event);
         },
         onRefused: (event) => this.refusals.push(event),
-        onQuestion: (request, respond) => this.onQuestion(request, respond),
+        onPeerRequest: (request, respond) => this.onPeerRequest(request, respond),
       },
     });
   }

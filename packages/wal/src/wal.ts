@@ -71,7 +71,7 @@ export interface OpenWalOptions extends DirectoryOption {
    * Called once before large appends start bypassing the journal (see `WalOptions.inPlaceBytesMin`). Call `done` once
    * the directory is durably marked as requiring this version, because older versions would discard such appends. If
    * this is omitted or fails, everything is journaled. Older versions can open the directory again once the WAL is
-   * closed and {@link Wal.namesPlaces} is false.
+   * closed and {@link Wal.hasInPlaceReferences} is false.
    */
   readonly beforeInPlace?: (done: Done) => void;
   readonly log?: EventLog;
@@ -243,11 +243,16 @@ export class Wal {
     return this.#journal.failure;
   }
 
+  /** @deprecated Use `hasInPlaceReferences`. */
+  get namesPlaces(): boolean {
+    return this.hasInPlaceReferences;
+  }
+
   /**
    * Whether the next startup needs in-place frames, whose batches older versions would discard. Exact once the WAL is
    * closed. See `OpenWalOptions.beforeInPlace`.
    */
-  get namesPlaces(): boolean {
+  get hasInPlaceReferences(): boolean {
     const last = Math.max(this.#inPlace.lastSequence, this.#lastStored);
     for (const { neededFrom } of this.#records.values()) if (neededFrom <= last) return true;
     return false;

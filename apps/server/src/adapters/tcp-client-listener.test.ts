@@ -279,7 +279,7 @@ describe("a SASL listener", () => {
     const opened = await open({
       limiter,
       unauthenticated,
-      signIn: authenticator,
+      sasl: authenticator,
       bind: { host: "localhost", port: 0 },
     });
     const arrive = async (host?: string) => {

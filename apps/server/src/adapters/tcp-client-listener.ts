@@ -20,7 +20,7 @@ export interface TcpClientListenerOptions {
   /** Default: connections are not encrypted. */
   readonly handshakes?: ClientHandshakes | undefined;
   /** Default: no SASL authentication. */
-  readonly signIn?: SaslProvider | undefined;
+  readonly sasl?: SaslProvider | undefined;
   /** Called for every connection, before any of its bytes are delivered. */
   readonly accept: (connection: ClientConnection) => ClientSession;
   readonly clock: Clock;
@@ -110,7 +110,7 @@ export class TcpClientListener {
   }
 
   #accept(socket: Socket): void {
-    const { name: listener, limiter, unauthenticated, handshakes, signIn } = this.#options;
+    const { name: listener, limiter, unauthenticated, handshakes, sasl } = this.#options;
     const address = canonicalAddress(socket.remoteAddress ?? "") ?? "";
     const rejectDelayMs = limiter.rejectionDelayMs(address);
     if (rejectDelayMs > 0) this.#rejectAfter(socket, rejectDelayMs);
@@ -123,13 +123,13 @@ export class TcpClientListener {
         address,
       });
       socket.destroy();
-    } else if (handshakes !== undefined || signIn !== undefined) this.#authenticate(socket, { listener, address });
+    } else if (handshakes !== undefined || sasl !== undefined) this.#authenticate(socket, { listener, address });
     else this.#acquireSlot(socket, { listener, address }, () => this.#openSession(socket));
     unauthenticated.evictExcess();
   }
 
   #authenticate(socket: Socket, arrival: Arrival): void {
-    const { unauthenticated, handshakes, signIn, clock } = this.#options;
+    const { unauthenticated, handshakes, sasl, clock } = this.#options;
     let isEvicted = false;
     const onAuthenticated = (proceed: () => void) => {
       this.#forgetUnauthenticated(pending);
@@ -137,7 +137,7 @@ export class TcpClientListener {
     };
     const afterHandshake = (secured?: SecuredClient) => {
       secured?.socket.on("error", ignore);
-      if (signIn === undefined) return onAuthenticated(() => this.#openSession(socket, secured));
+      if (sasl === undefined) return onAuthenticated(() => this.#openSession(socket, secured));
       this.#openSession(socket, secured, (connection) => {
         connection.setSuspended(true);
         onAuthenticated(() => connection.setSuspended(false));
@@ -235,13 +235,13 @@ export class TcpClientListener {
     secured?: SecuredClient,
     onAuthenticated?: (connection: SocketConnection) => void,
   ): void {
-    const { name: listener, signIn, accept, clock, logger } = this.#options;
+    const { name: listener, sasl, accept, clock, logger } = this.#options;
     const streams = secured === undefined ? { socket } : { ...secured, wire: socket };
     if (streams.socket.destroyed) return;
     const connection: SocketConnection = new SocketConnection({
       ...streams,
       listener,
-      signIn,
+      sasl,
       logger,
       closures: this.#closures,
       onAuthenticated: () => onAuthenticated?.(connection),

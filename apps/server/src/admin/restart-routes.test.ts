@@ -6,6 +6,7 @@ import { AdminServer } from "./admin-server.ts";
 import { testRoutes } from "./testing/test-routes.ts";
 
 const CALM: NodeStanding = {
+  reachesMajority: true,
   hearsMajority: true,
   replicas: 12,
   behind: 0,
@@ -47,7 +48,7 @@ it("reports that the node is in sync, without requiring a token", async () => {
 it("reports why the node is not in sync", async () => {
   progress.standing = { ...CALM, behind: 3 };
   expect(await get("/in-sync")).toEqual([503, "3 of 12 replicas are not in sync"]);
-  progress.standing = { ...CALM, hearsMajority: false };
+  progress.standing = { ...CALM, reachesMajority: false };
   expect(await get("/in-sync")).toEqual([503, "unknown: this node cannot reach a majority of the voters"]);
   Object.assign(progress, starting);
   expect(await get("/in-sync")).toEqual([503, "startup 5/7: waiting for a leader"]);

@@ -51,7 +51,7 @@ function respond(response: ServerResponse, { ok, description }: CheckResult): vo
 function inSync({ progress }: RestartSource): CheckResult {
   const state = progress.standing;
   if (state === null) return { ok: false, description: progress.description };
-  if (!state.hearsMajority) return { ok: false, description: NO_MAJORITY };
+  if (!state.reachesMajority) return { ok: false, description: NO_MAJORITY };
   if (state.behind > 0)
     return { ok: false, description: `${state.behind} of ${state.replicas} replicas are not in sync` };
   return { ok: true, description: `in sync: ${state.replicas} replicas` };
@@ -63,7 +63,7 @@ function canStop({ progress }: RestartSource): CheckResult {
   if (state === null) return { ok: true, description: `yes: it serves no clients (${progress.description})` };
   if (state.hasCorruptStartupFile)
     return { ok: false, description: "not now: a file that the next start needs is corrupt; see chronik status" };
-  if (!state.hearsMajority)
+  if (!state.reachesMajority)
     return { ok: false, description: "not now: this node cannot reach a majority of the voters" };
   if (state.hasDecidingVote)
     return { ok: false, description: "not now: the remaining voters would not form a majority" };

@@ -10,7 +10,7 @@ export type Broker = Pick<
   | "onReplicationMessage"
   | "onReplicationWritable"
   | "onPeerConnection"
-  | "onQuestion"
+  | "onPeerRequest"
   | "whenLeaderKnown"
   | "register"
   | "accept"

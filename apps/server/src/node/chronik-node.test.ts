@@ -42,7 +42,7 @@ class FakeBroker implements Broker {
   onReplicationMessage = () => {};
   onReplicationWritable = () => {};
   onPeerConnection = () => {};
-  onQuestion = () => {};
+  onPeerRequest = () => {};
   whenLeaderKnown(callback: () => void): () => void {
     this.calls.push("whenLeaderKnown");
     if (this.hasLeader) setImmediate(callback);

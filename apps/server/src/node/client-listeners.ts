@@ -52,8 +52,8 @@ export class ClientListeners {
       return { listener: name, host: advertised.host, port: advertised.port || port };
     });
     this.#listeners = named.map(({ name, bind, port }, at) => {
-      const { tls, signIn } = gates[at]!;
-      const served = { name, bind: { host: bind.host, port }, handshakes: tls?.handshakes, signIn, accept };
+      const { tls, sasl } = gates[at]!;
+      const served = { name, bind: { host: bind.host, port }, handshakes: tls?.handshakes, sasl, accept };
       return new TcpClientListener({ ...served, clock: nodeClock, logger, ...limits });
     });
   }

@@ -73,7 +73,7 @@ export function createConsoleNode(options: ConsoleNodeOptions): ConsoleNode {
     watchCredential({ name }, { mechanism, username }) {
       const gate = listeners()?.gates?.find(({ listener }) => listener.name === name);
       const currentVersion = () =>
-        mechanism === "PLAIN" ? gate?.signIn?.plainVersion(username) : scramVersion(broker(), mechanism, username);
+        mechanism === "PLAIN" ? gate?.sasl?.plainVersion(username) : scramVersion(broker(), mechanism, username);
       const firstVersion = currentVersion();
       return () => firstVersion === undefined || currentVersion() !== firstVersion;
     },

@@ -73,7 +73,7 @@ export function createPeerNetwork(options: PeerNetworkOptions, sockets = options
       onReplicationMessage: (node, message) => broker().onReplicationMessage(node, message),
       onReplicationWritable: (node) => broker().onReplicationWritable(node),
       onConnection: (event) => broker().onPeerConnection(event),
-      onQuestion: (request, respond) => broker().onQuestion(request, respond),
+      onPeerRequest: (request, respond) => broker().onPeerRequest(request, respond),
     },
   });
 }

@@ -58,7 +58,7 @@ export class NodeRegistry implements SubjectDirectory {
     this.#tls = tls;
     this.#limitedLog = new LimitedLog({ logger, clock: nodeClock });
     this.#authenticator = new HttpAuthenticator({
-      sasl: guards.find(({ listener }) => listener.name === config.saslListener)?.signIn,
+      sasl: guards.find(({ listener }) => listener.name === config.saslListener)?.sasl,
       credentials: () => this.#broker().credentials!(),
       tls,
       allowsAnonymous: config.allowsAnonymous,

@@ -127,6 +127,6 @@ export interface CoordinatorPorts extends RuntimePorts {
   /** The clock for retention; -Infinity while no trusted time is available. */
   readonly retentionTime: { nowMs(): number };
   /** Timers for expiration checks. Default: {@link timers}. */
-  readonly looks?: Timers;
+  readonly expirationTimers?: Timers;
   readonly random: Random;
 }

@@ -250,8 +250,8 @@ export class GroupShard implements CoordinatorShard {
   }
 
   #scheduleExpiry(): void {
-    const { looks, timers } = this.#ports;
-    this.#expiryTimer = (looks ?? timers).set(this.#options.offsetsRetentionCheckIntervalMs, () => {
+    const { expirationTimers, timers } = this.#ports;
+    this.#expiryTimer = (expirationTimers ?? timers).set(this.#options.offsetsRetentionCheckIntervalMs, () => {
       this.#expire();
       this.#scheduleExpiry();
     });

@@ -21,7 +21,7 @@ import {
 import type { Defer, Disk, Timers } from "@chronik/wal";
 import { configurationInNodeIds, directoryOf, inNodeIds, openRaftLog } from "../controller/index.ts";
 import { dataDirOf, type WithDataDir } from "../deprecated-options.ts";
-import type { MetadataImage, SeatNode } from "../metadata/index.ts";
+import type { MetadataImage, SetDesiredRole } from "../metadata/index.ts";
 import { encodeProposal, encodeSnapshot, isHeld, LEVELS, raftIdOf, withPrecautionaryHold } from "../metadata/index.ts";
 import { advanceCounters } from "./advance-counters.ts";
 import { storedImages, storedRaftLog } from "./stored-metadata.ts";
@@ -39,7 +39,9 @@ export interface RecoveryPlan {
   /** For comparison with other survivors (`rankSurvivors`). */
   readonly survivor: Survivor;
   readonly report: RecoveryReport;
-  /** The cluster instance id ({@link MetadataImage.birth}); null if there is none. */
+  /** The cluster instance id ({@link MetadataImage.clusterInstanceId}); null if there is none. */
+  readonly clusterInstanceId: string | null;
+  /** @deprecated Use `clusterInstanceId`. */
   readonly birth: string | null;
   readonly topicCount: number;
   /** The feature level, if it is held after the recovery. */
@@ -73,12 +75,21 @@ export function planRecovery(
   const result = recover(log, image, nodeId);
   if (!result.ok) return { refusal: result.reason };
   const survivor = inspectSurvivor({ id: nodeId, log });
-  const { birth = null, topics } = image;
+  const { clusterInstanceId = null, topics } = image;
   const machineOf = (id: NodeId) => image.nodes.get(id)?.machine ?? id;
   const sameMachine = [...image.nodes.keys()].filter((id) => id !== nodeId && machineOf(id) === machineOf(nodeId));
   const partitions = partitionsOf(image, [nodeId, ...intactNodes]);
   const held = isHeld(withPrecautionaryHold(image)) && { heldLevel: image.featureLevel };
-  return { survivor, report: result.report, birth, topicCount: topics.size, sameMachine, ...held, ...partitions };
+  return {
+    survivor,
+    report: result.report,
+    clusterInstanceId,
+    birth: clusterInstanceId,
+    topicCount: topics.size,
+    sameMachine,
+    ...held,
+    ...partitions,
+  };
 }
 
 /**
@@ -143,12 +154,15 @@ function lastImage(log: LogMirror): MetadataImage {
 }
 
 /** Omits nodes that an operator has demoted or removed. */
-function roleChangesOf(image: MetadataImage, { excludedVoters, previousConfiguration }: RecoveryReport): SeatNode[] {
+function roleChangesOf(
+  image: MetadataImage,
+  { excludedVoters, previousConfiguration }: RecoveryReport,
+): SetDesiredRole[] {
   if (image.featureLevel < LEVELS.operations) return [];
-  return excludedVoters.flatMap((nodeId): SeatNode[] => {
-    if ((image.seats.get(nodeId)?.role ?? "voter") !== "voter") return [];
+  return excludedVoters.flatMap((nodeId): SetDesiredRole[] => {
+    if ((image.desiredRoles.get(nodeId)?.role ?? "voter") !== "voter") return [];
     const directoryId = directoryOf(previousConfiguration, image, nodeId) ?? "unknown";
-    return [{ kind: "seatNode", nodeId, directoryId, role: "voter" }];
+    return [{ kind: "setDesiredRole", nodeId, directoryId, role: "voter" }];
   });
 }
 

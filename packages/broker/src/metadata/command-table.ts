@@ -22,7 +22,7 @@ import type { Outcome } from "./apply/outcome.ts";
 import { applyRegisterNode } from "./apply/register-node.ts";
 import { applyRepairReplica } from "./apply/repair-replica.ts";
 import type { MetadataRules } from "./apply/rules.ts";
-import { applySeatNode } from "./apply/seat-node.ts";
+import { applySetDesiredRole } from "./apply/set-desired-role.ts";
 import { applySetDiskFull } from "./apply/set-disk-full.ts";
 import { applySetFeatureLevel } from "./apply/set-feature-level.ts";
 import { applyUnfenceNode } from "./apply/unfence-node.ts";
@@ -43,7 +43,7 @@ import type { MetadataImage } from "./image.ts";
 import {
   levelOfRegisterNode,
   readRegisterNode,
-  readSeatNode,
+  readSetDesiredRole,
   writeDesiredRole,
   writeRegisterNode,
 } from "./node-codec.ts";
@@ -109,11 +109,11 @@ const COMMANDS: { readonly [Kind in CommandKind]: CommandDefinition<Kind> } = {
     read: (message) => ({ kind: "unregisterNode", ...readNodeEpoch(message) }),
     apply: applyUnregisterNode,
   },
-  seatNode: {
+  setDesiredRole: {
     level: () => LEVELS.operations,
     write: writeDesiredRole,
-    read: readSeatNode,
-    apply: applySeatNode,
+    read: readSetDesiredRole,
+    apply: applySetDesiredRole,
   },
   setDiskFull: {
     level: () => LEVELS.accidents,

@@ -25,7 +25,7 @@ export type MetadataCommand =
   | FailReplicas
   | SetDiskFull
   | RepairReplica
-  | SeatNode
+  | SetDesiredRole
   | UnregisterNode
   | SetFeatureLevel
   | AlterReassignments
@@ -332,8 +332,8 @@ export interface SetFeatureLevel {
 }
 
 /** Sets the desired quorum role of a node with this data directory. See {@link DesiredRole}. */
-export interface SeatNode {
-  readonly kind: "seatNode";
+export interface SetDesiredRole {
+  readonly kind: "setDesiredRole";
   readonly nodeId: NodeId;
   readonly directoryId: string;
   readonly role: Exclude<DesiredRole["role"], "removed">;

@@ -34,9 +34,9 @@ export interface MetadataImage {
    * The cluster instance id, which distinguishes clusters that were bootstrapped with the same cluster id. Absent below
    * feature level 5 and before the first registration; never changes.
    */
-  readonly birth?: string;
+  readonly clusterInstanceId?: string;
   /** Desired quorum roles, for the nodes that have one. */
-  readonly seats: ReadonlyMap<NodeId, DesiredRole>;
+  readonly desiredRoles: ReadonlyMap<NodeId, DesiredRole>;
   /** Dynamic configurations by Kafka name: per node, and cluster-wide under {@link ALL_NODES}. Has no empty entries. */
   readonly nodeConfigs: ReadonlyMap<NodeId, ReadonlyMap<string, string>>;
   /** The groups that have configurations, by group id. They do not have to exist. */
@@ -233,7 +233,7 @@ export const EMPTY_IMAGE: MetadataImage = {
   topicNameByMetricName: PersistentMap.of(),
   nextProducerId: 0,
   featureLevel: IMPLICIT_LEVEL,
-  seats: new Map(),
+  desiredRoles: new Map(),
   nodeConfigs: new Map(),
   groupConfigs: PersistentMap.of(),
   access: NO_ACCESS,

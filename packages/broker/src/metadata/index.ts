@@ -15,7 +15,7 @@ export { SUCCESS } from "./apply/outcome.ts";
 export type { RackedNode } from "./apply/rack-placement.ts";
 export { targetReplicas } from "./apply/reassignment.ts";
 export type { MetadataRules } from "./apply/rules.ts";
-export { isRemoved } from "./apply/seat-node.ts";
+export { isRemoved } from "./apply/set-desired-role.ts";
 export { validateTopicName } from "./apply/topic-name.ts";
 export { awaitsOffers, awaitsUnclean, NO_COMPLETE_DIRECTORY } from "./apply/unclean-election.ts";
 export { awaitsComparison } from "./apply/unproven-replicas.ts";
@@ -45,7 +45,7 @@ export {
   type PartitionRejection,
   type Reassignment,
   type RegisterNode,
-  type SeatNode,
+  type SetDesiredRole,
   type SetDiskFull,
   type TopicPartitions,
   type UnsyncedReplica,

@@ -74,7 +74,7 @@ class World {
         this.refusedOrUnknown++;
         return;
       }
-      const ids = Array.from({ length: count }, (_, place) => result.firstProducerId! + place);
+      const ids = Array.from({ length: count }, (_, location) => result.firstProducerId! + location);
       for (const id of ids) {
         expect(this.#given.has(id)).toBe(false);
         this.#given.add(id);

@@ -11,6 +11,7 @@
  * - The replicated state (image and request window) is a function of the log alone.
  * - An undecodable entry stops the node. Skipping it would make all later images diverge.
  */
+
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { Entry, NodeId, StateMachine } from "@chronik/raft-core";
 import type { Timers } from "../ports.ts";
@@ -18,6 +19,7 @@ import { applyCommand } from "./apply/apply-command.ts";
 import type { MetadataRules } from "./apply/rules.ts";
 import type { CommandResult, MetadataCommand } from "./command.ts";
 import { levelOf } from "./command-table.ts";
+import { withDeprecatedFields } from "./deprecated.ts";
 import { EMPTY_IMAGE, type MetadataImage } from "./image.ts";
 import { MetadataError } from "./metadata-error.ts";
 import { PendingProposals, type ProposalLimits } from "./pending-proposals.ts";
@@ -50,7 +52,7 @@ export class MetadataLog implements StateMachine, Metadata {
   readonly #listeners = new Set<ImageListener>();
   #applied: MetadataImage = EMPTY_IMAGE;
   #window = new RequestWindow();
-  #published: MetadataImage = EMPTY_IMAGE;
+  #published: MetadataImage = withDeprecatedFields(EMPTY_IMAGE);
   /** Callbacks whose entries are in `#applied`, in log order. */
   #completions: { readonly done: ProposalDone; readonly result: CommandResult }[] = [];
   /** Pre-encoded parts of the next snapshot. */
@@ -157,7 +159,7 @@ export class MetadataLog implements StateMachine, Metadata {
     const before = this.#published;
     const after = this.#applied;
     const completions = this.#completions;
-    this.#published = after;
+    this.#published = withDeprecatedFields(after);
     this.#completions = [];
     for (const listener of this.#listeners) listener(before, after);
     for (const { done, result } of completions) done(result);

@@ -1,4 +1,4 @@
-import type { RegisterNode, SeatNode, UnsyncedReplica } from "./command.ts";
+import type { RegisterNode, SetDesiredRole, UnsyncedReplica } from "./command.ts";
 import { LEVELS } from "./feature-level.ts";
 import type { chronik } from "./generated/metadata.js";
 import type { DesiredRole, NodeRegistration } from "./image.ts";
@@ -107,23 +107,31 @@ function readUnsyncedReplica(message: chronik.metadata.v1.UnsyncedReplica.$Prope
 }
 
 const QUORUM_ROLES = {
-  voter: wire.SeatRole.SEAT_ROLE_VOTER,
-  learner: wire.SeatRole.SEAT_ROLE_LEARNER,
-  removed: wire.SeatRole.SEAT_ROLE_REMOVED,
+  voter: wire.QuorumRole.QUORUM_ROLE_VOTER,
+  learner: wire.QuorumRole.QUORUM_ROLE_LEARNER,
+  removed: wire.QuorumRole.QUORUM_ROLE_REMOVED,
 } as const satisfies Record<DesiredRole["role"], number>;
 
-export function readDesiredRole({ nodeId, directoryId, role }: chronik.metadata.v1.SeatNode.$Properties): DesiredRole {
+export function readDesiredRole({
+  nodeId,
+  directoryId,
+  role,
+}: chronik.metadata.v1.SetDesiredRole.$Properties): DesiredRole {
   const name = (Object.keys(QUORUM_ROLES) as DesiredRole["role"][]).find((key) => QUORUM_ROLES[key] === role);
   if (name === undefined) throw corrupt(`the unknown quorum role ${role}`);
   return { nodeId: readNodeId(nodeId), directoryId: readName(directoryId, "a directory id"), role: name };
 }
 
-export function writeDesiredRole({ nodeId, directoryId, role }: DesiredRole): chronik.metadata.v1.SeatNode.$Properties {
+export function writeDesiredRole({
+  nodeId,
+  directoryId,
+  role,
+}: DesiredRole): chronik.metadata.v1.SetDesiredRole.$Properties {
   return { nodeId: writeNodeId(nodeId), directoryId, role: QUORUM_ROLES[role] };
 }
 
-export function readSeatNode(message: chronik.metadata.v1.SeatNode.$Properties): SeatNode {
+export function readSetDesiredRole(message: chronik.metadata.v1.SetDesiredRole.$Properties): SetDesiredRole {
   const { nodeId, directoryId, role } = readDesiredRole(message);
-  if (role === "removed") throw corrupt("a SeatNode command with the role 'removed'");
-  return { kind: "seatNode", nodeId, directoryId, role };
+  if (role === "removed") throw corrupt("a SetDesiredRole command with the role 'removed'");
+  return { kind: "setDesiredRole", nodeId, directoryId, role };
 }

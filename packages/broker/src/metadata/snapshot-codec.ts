@@ -57,8 +57,8 @@ export function encodeSnapshot(
     nextProducerId: uint64(image.nextProducerId, "next producer id"),
     appliedProposals: [...appliedRequests].map(writeAppliedRequest),
     ...(image.featureLevel > IMPLICIT_LEVEL && { clusterFeatureLevel: image.featureLevel }),
-    seats: [...image.seats.values()].map(writeDesiredRole),
-    ...(image.birth !== undefined && { birth: image.birth }),
+    desiredRoles: [...image.desiredRoles.values()].map(writeDesiredRole),
+    ...(image.clusterInstanceId !== undefined && { clusterInstanceId: image.clusterInstanceId }),
     nodeConfigs: Array.from(image.nodeConfigs, ([nodeId, configs]) => ({
       ...writeConfiguredNode(nodeId),
       configs: writeConfigs(configs),
@@ -120,8 +120,8 @@ export function decodeSnapshot(bytes: Uint8Array): MetadataSnapshot {
           topicNameByMetricName: PersistentMap.of(topics.map(({ name }) => [metricNameOf(name), name])),
           nextProducerId: readInteger(message.nextProducerId),
           featureLevel: message.clusterFeatureLevel || IMPLICIT_LEVEL,
-          seats: new Map(message.seats.map(readDesiredRole).map((seat) => [seat.nodeId, seat])),
-          ...(message.birth && { birth: message.birth }),
+          desiredRoles: new Map(message.desiredRoles.map(readDesiredRole).map((desired) => [desired.nodeId, desired])),
+          ...(message.clusterInstanceId && { clusterInstanceId: message.clusterInstanceId }),
           nodeConfigs: new Map(
             message.nodeConfigs.map((node) => [readConfiguredNode(node), readConfigs(node.configs)]),
           ),

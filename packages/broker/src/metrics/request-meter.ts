@@ -64,7 +64,7 @@ export class RequestMeter {
    * @param beganMs The value of {@link nowMs} when the request arrived.
    * @param wokenMs Its value when a waiting fetch got data or timed out.
    */
-  answered(api: AnyApi, version: number, beganMs: number, response: object | null, wokenMs = beganMs): void {
+  responded(api: AnyApi, version: number, beganMs: number, response: object | null, wokenMs = beganMs): void {
     const nowMs = this.#clock.monotonicMs();
     this.#apis[api.key] ??= new ApiMeter(api);
     const meter = this.#apis[api.key]!;

@@ -33,6 +33,7 @@ import {
   TICK_MS,
 } from "../controller/index.ts";
 import { ImageCoordinatorDirectory } from "../coordinator/index.ts";
+import { expirationTimersOf } from "../deprecated-options.ts";
 import type { BrokerErrorCode } from "../errors.ts";
 import type { GroupCoordinator } from "../groups/index.ts";
 import { NodeHealth } from "../health/index.ts";
@@ -124,7 +125,7 @@ export interface NodeAssembly {
   readonly replicaGrowth: ReplicaGrowth;
   readonly autoRebalance: AutoRebalance;
   readonly featureUpgrade: FeatureUpgrade;
-  readonly foundingUsers: BootstrapUsers;
+  readonly bootstrapUsers: BootstrapUsers;
   readonly expiredTokens: ExpiredTokens;
   readonly registration: Registration;
   readonly truncated: TruncatedReplicas;
@@ -137,7 +138,7 @@ export interface NodeAssembly {
   readonly groups: GroupCoordinator;
   readonly transactions: TransactionCoordinator;
   /** Handles transaction requests from other nodes. */
-  readonly transactionAnswers: PeerTransactionHandler;
+  readonly peerTransactions: PeerTransactionHandler;
   readonly shareGroups: ShareGroups;
   readonly schemaLog: SchemaLogService;
   /** Null if log compaction is disabled. */
@@ -222,9 +223,9 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
   });
   storage.listen({
     onPartitionFault: (log, error) => replicas.partition(log.topicId, log.partition)?.fail(error),
-    onCorruptRead: (log, place) => {
+    onCorruptRead: (log, location) => {
       const partition = replicas.partition(log.topicId, log.partition);
-      if (partition !== undefined) scrubber.readFailed(partition, place);
+      if (partition !== undefined) scrubber.readFailed(partition, location);
     },
     onDiskFull: (diskFull) => diskReport.changed(diskFull),
   });
@@ -297,7 +298,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
       // Followers of an older version would not advance their log start, and could not rejoin the ISR.
       partitions: () => (metadata.image.featureLevel < LEVELS.operations ? [] : replicas.all()),
       time: recordsTime(retentionTime, ports.clientTime),
-      timers: ports.clientTime?.looks ?? ports.timers,
+      timers: expirationTimersOf(ports.clientTime, ports.timers),
       logger: ports.logger,
       intervalMs: options.retentionCheckIntervalMs,
     }),
@@ -310,7 +311,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
     }),
     groups,
     transactions,
-    transactionAnswers: links.peerHandler,
+    peerTransactions: links.peerHandler,
     shareGroups,
     schemaLog: new SchemaLogService({ ...services, addressOf }),
     cleaner: makeCleaner(services, { retentionTime, wal }),
@@ -321,7 +322,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
     leaderWatch: new LeaderWatch({
       timers: ports.timers,
       random: ports.random,
-      hears: (node) => init.connections.hears(node),
+      isConnected: (node) => init.connections.isConnected(node),
       leader: () => loop.basicStatus().leader,
       forgetLeader: () => loop.forgetLeader(),
       campaign: () => loop.campaign(),
@@ -350,7 +351,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
       timers: ports.timers,
       logger: ports.logger,
     }),
-    foundingUsers: new BootstrapUsers({
+    bootstrapUsers: new BootstrapUsers({
       ...ports,
       hashing: ports.hashing,
       users: options.bootstrapUsers ?? options.foundingUsers ?? [],

@@ -120,20 +120,25 @@ export class BrokerNode {
     clocks.start();
   }
 
-  /** Handles a Raft message. `birth` is the sender's cluster instance id (`PeerNetwork.setBirth`). */
-  onRaftMessage(message: Message, birth = 0): void {
-    if (this.#opened?.quorum.isHeard(message, birth)) this.#opened.loop.step(message);
+  /** Handles a Raft message. `clusterInstanceId` is the sender's; see `PeerNetwork.setClusterInstanceId`. */
+  onRaftMessage(message: Message, clusterInstanceId = 0): void {
+    if (this.#opened?.quorum.accepts(message, clusterInstanceId)) this.#opened.loop.step(message);
+  }
+
+  /** @deprecated Use `onPeerRequest`. */
+  onQuestion(request: Uint8Array, send: (bytes: Uint8Array) => void): void {
+    this.onPeerRequest(request, send);
   }
 
   /** Handles a peer request, possibly from a node that is not a member; see `PeerNetwork.ask`. */
-  onQuestion(request: Uint8Array, send: (bytes: Uint8Array) => void): void {
+  onPeerRequest(request: Uint8Array, send: (bytes: Uint8Array) => void): void {
     if (this.#opened === null || !this.#opened.loop.running) return;
     const respond = (bytes: Uint8Array) => {
       if (!this.#isHalted) send(bytes);
     };
-    const { quorum, transactionAnswers, shareGroups, schemaLog, scrubber } = this.#opened;
+    const { quorum, peerTransactions, shareGroups, schemaLog, scrubber } = this.#opened;
     const isHandled =
-      transactionAnswers.asked(request, respond) ||
+      peerTransactions.asked(request, respond) ||
       shareGroups.asked(request, respond) ||
       this.metrics.asked(request, respond) ||
       schemaLog.asked(request, respond) ||
@@ -156,7 +161,7 @@ export class BrokerNode {
     if (event.channel !== "raft") return;
     // A restarted process may have a shorter log than it acknowledged, so the leader must probe it.
     if (event.state === "up" && event.direction === "incoming") this.#opened?.loop.reportUnreachable(event.node);
-    if (this.#connections.hears(event.node)) return this.#opened.quorum.onPeerConnected();
+    if (this.#connections.isConnected(event.node)) return this.#opened.quorum.onPeerConnected();
     this.#opened.leaderWatch.connectionBroke(event.node);
     if (!this.#hasMajority()) this.#abandonLeaving?.();
   }
@@ -174,7 +179,7 @@ export class BrokerNode {
 
   /** Last startup step: calls `done` once this incarnation is registered and its replicas have taken their roles. */
   register(endpoints: readonly Endpoint[], done: () => void): void {
-    const { registration, replicas, retention, producerExpiration, metadata, quorum, cleaner, foundingUsers } =
+    const { registration, replicas, retention, producerExpiration, metadata, quorum, cleaner, bootstrapUsers } =
       this.#open();
     const { scrubber, diskSpaceWarning } = this.#open();
     this.#whenReady(() => {
@@ -191,7 +196,7 @@ export class BrokerNode {
           scrubber.start();
           diskSpaceWarning.start();
           if (this.#options.peering.autoJoin) quorum.autoJoin.start();
-          quorum.whenAddressesConfirmed(() => foundingUsers.whenCreated(done));
+          quorum.whenAddressesConfirmed(() => bootstrapUsers.whenCreated(done));
         });
       });
     });
@@ -224,7 +229,7 @@ export class BrokerNode {
     const shared = {
       memory: this.#sessionMemory,
       quotas: this.#quotas,
-      signIn: authentication,
+      authentication,
       requests: this.metrics.requests,
       isHalted: () => this.#isHalted,
     };
@@ -302,9 +307,9 @@ export class BrokerNode {
     if (this.#opened === null) return null;
     const { metadata, quorum, scrubber } = this.#opened;
     const { voters } = quorum.configuration;
-    const hears = (node: number) => this.#connections.hears(node);
+    const isConnected = (node: number) => this.#connections.isConnected(node);
     const corruption = scrubber.findings;
-    return nodeStanding({ image: metadata.image, self: this.#options.nodeId, voters, hears, corruption });
+    return nodeStanding({ image: metadata.image, self: this.#options.nodeId, voters, isConnected, corruption });
   }
 
   /** The log in which a schema registry stores its state. Use it only after {@link register} has completed. */
@@ -327,7 +332,7 @@ export class BrokerNode {
     const before = this.#leadership;
     this.#leadership = leadership;
     const { metadata, controller, leaderBalance, replicaGrowth, featureUpgrade, quorum } = this.#open();
-    const { autoRebalance, foundingUsers, expiredTokens } = this.#open();
+    const { autoRebalance, bootstrapUsers, expiredTokens } = this.#open();
     if (leadership.leader !== before.leader) {
       metadata.leaderChanged();
       this.#notifyLeaderWaiters();
@@ -338,7 +343,7 @@ export class BrokerNode {
       replicaGrowth.start();
       autoRebalance.start();
       featureUpgrade.start();
-      foundingUsers.start();
+      bootstrapUsers.start();
       expiredTokens.start();
       quorum.keeper.start();
     } else if (!leadership.ready && before.ready) {
@@ -347,7 +352,7 @@ export class BrokerNode {
       replicaGrowth.stop();
       autoRebalance.stop();
       featureUpgrade.stop();
-      foundingUsers.stop();
+      bootstrapUsers.stop();
       expiredTokens.stop();
       quorum.keeper.stop();
     }
@@ -373,7 +378,7 @@ export class BrokerNode {
   #hasMajority(): boolean {
     const { voters } = this.#open().quorum.configuration;
     const { nodeId } = this.#options;
-    const connected = voters.filter((node) => node === nodeId || this.#connections.hears(node));
+    const connected = voters.filter((node) => node === nodeId || this.#connections.isConnected(node));
     return connected.length > voters.length / 2;
   }
 
@@ -393,7 +398,7 @@ export class BrokerNode {
   }
 
   #transferRaftLeadership({ loop, quorum }: NodeAssembly, done: () => void): void {
-    const successor = this.#connections.heardNodes().find((node) => quorum.isVoter(node));
+    const successor = this.#connections.connectedNodes().find((node) => quorum.isVoter(node));
     if (this.#leadership.role !== "leader" || successor === undefined) return done();
     if (!loop.transferLeadership(successor).ok) return done();
     SIMULATION: globalThis.chronikSometimes?.("a node that stops hands over the metadata log");
@@ -422,7 +427,7 @@ export class BrokerNode {
     replicaGrowth.stop();
     opened.autoRebalance.stop();
     featureUpgrade.stop();
-    opened.foundingUsers.close();
+    opened.bootstrapUsers.close();
     opened.expiredTokens.stop();
     quorum.stop();
     opened.clocks.stop();
@@ -457,7 +462,7 @@ export class BrokerNode {
           this.#unsubscribe?.();
           done(walError ?? raftError);
         });
-      if (walError === null && !wal.namesPlaces) this.#allowDowngrade(closeRaftLog);
+      if (walError === null && !wal.hasInPlaceReferences) this.#allowDowngrade(closeRaftLog);
       else closeRaftLog();
     }, shutdownMarker);
   }

@@ -4,6 +4,7 @@ import { effectiveGroupTimeouts, shareGroupOptions, shareGroupSettings } from ".
 import type { RetentionTime } from "../controller/index.ts";
 import { skippingClock } from "../controller/index.ts";
 import type { ImageCoordinatorDirectory } from "../coordinator/index.ts";
+import { expirationTimersOf } from "../deprecated-options.ts";
 import type { ConsumerGroupOptions } from "../groups/index.ts";
 import { GroupCoordinator, ImageTopicNames } from "../groups/index.ts";
 import { LEVELS, OFFSETS_TOPIC } from "../metadata/index.ts";
@@ -37,7 +38,7 @@ export function makeGroups(
     clock: skippingClock(clock, time),
     retentionTime: { nowMs: () => retentionTime.nowMs() + time.skippedMs },
     timers: time.timers,
-    looks: time.looks,
+    expirationTimers: expirationTimersOf(time, timers),
     writing: { clock, timers },
   });
   return new GroupCoordinator({

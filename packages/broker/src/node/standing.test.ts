@@ -18,11 +18,12 @@ function standingOf({ image }: TestCluster, self: number, voters = [...image.nod
     self,
     voters,
     corruption: [],
-    hears: (node) => image.nodes.get(node)?.fenced === false,
+    isConnected: (node) => image.nodes.get(node)?.fenced === false,
   });
 }
 
 const FREE = {
+  reachesMajority: true,
   hearsMajority: true,
   behind: 0,
   needing: 0,
@@ -69,9 +70,9 @@ describe("a node of three", () => {
     cluster.fence(1);
     expect(standingOf(cluster, 1).behind).toBe(1);
     const { image } = cluster;
-    expect(nodeStanding({ image, self: 1, voters: [1, 2, 3], corruption: [], hears: () => false }).hearsMajority).toBe(
-      false,
-    );
+    expect(
+      nodeStanding({ image, self: 1, voters: [1, 2, 3], corruption: [], isConnected: () => false }).reachesMajority,
+    ).toBe(false);
   });
 });
 
@@ -124,6 +125,6 @@ it.each<[StorageFinding, boolean]>([
   ],
 ])("reports whether the next start needs the corrupt file of %j", (finding, expected) => {
   const { image } = clusterOf({ nodes: 1, minInsyncReplicas: 1 });
-  const standing = nodeStanding({ image, self: 1, voters: [1], hears: () => true, corruption: [finding] });
+  const standing = nodeStanding({ image, self: 1, voters: [1], isConnected: () => true, corruption: [finding] });
   expect(standing.hasCorruptStartupFile).toBe(expected);
 });

@@ -5,6 +5,8 @@ import type { StorageFinding } from "../partitions/index.ts";
 /** Whether a node is in sync and can safely be stopped, for rolling restarts. */
 export interface NodeStanding {
   /** Whether the node is connected to a majority of the voters. If not, the other fields may be stale. */
+  readonly reachesMajority: boolean;
+  /** @deprecated Use `reachesMajority`. */
   readonly hearsMajority: boolean;
   /** Replicas on this node. */
   readonly replicas: number;
@@ -27,12 +29,12 @@ export interface StandingOptions {
   readonly self: NodeId;
   readonly voters: readonly NodeId[];
   /** Whether another node is connected. */
-  readonly hears: (node: NodeId) => boolean;
+  readonly isConnected: (node: NodeId) => boolean;
   readonly corruption: readonly StorageFinding[];
 }
 
-export function nodeStanding({ image, self, voters, hears, corruption }: StandingOptions): NodeStanding {
-  const connected = voters.filter((node) => node === self || hears(node));
+export function nodeStanding({ image, self, voters, isConnected, corruption }: StandingOptions): NodeStanding {
+  const connected = voters.filter((node) => node === self || isConnected(node));
   const isUp = image.nodes.get(self)?.fenced === false;
   const counts = { replicas: 0, behind: 0, needing: 0, alone: 0 };
   for (const { partitions, configs } of image.topics.values()) {
@@ -49,8 +51,10 @@ export function nodeStanding({ image, self, voters, hears, corruption }: Standin
   }
   const ready = connected.filter((node) => node !== self && image.nodes.get(node)?.fenced === false);
   const needed = Math.min(majorityOf(voters), voters.length - 1);
+  const reachesMajority = connected.length >= majorityOf(voters);
   return {
-    hearsMajority: connected.length >= majorityOf(voters),
+    reachesMajority,
+    hearsMajority: reachesMajority,
     ...counts,
     hasDecidingVote: voters.includes(self) && ready.length < needed,
     hasCorruptStartupFile: corruption.some(({ kind }) => kind === "journal" || kind === "metadataLog"),

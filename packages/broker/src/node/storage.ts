@@ -42,7 +42,7 @@ export interface StorageInit {
 /** See `OpenWalOptions`. */
 export interface StorageListeners {
   readonly onPartitionFault: (log: PartitionLog, error: WalError) => void;
-  readonly onCorruptRead: (log: PartitionLog, place: { offset: number; position: number }) => void;
+  readonly onCorruptRead: (log: PartitionLog, location: { offset: number; position: number }) => void;
   readonly onDiskFull: (diskFull: boolean) => void;
 }
 
@@ -76,7 +76,7 @@ export function openStorage(init: StorageInit): Storage {
     const wal = openWal(init, {
       ...{ memory, raftLog, format },
       onPartitionFault: (log, error) => registered!.onPartitionFault(log, error),
-      onCorruptRead: (log, place) => registered!.onCorruptRead(log, place),
+      onCorruptRead: (log, location) => registered!.onCorruptRead(log, location),
       onDiskFull: (diskFull) => registered!.onDiskFull(diskFull),
     });
     return { memory, raftLog, wal, format, listen };

@@ -1,6 +1,7 @@
 import type { RetentionTime } from "../controller/index.ts";
 import { skippingClock } from "../controller/index.ts";
 import type { CoordinatorDirectory } from "../coordinator/index.ts";
+import { expirationTimersOf } from "../deprecated-options.ts";
 import { TRANSACTION_VERSION, TRANSACTIONS_TOPIC, topicNamed } from "../metadata/index.ts";
 import type { ClientTime } from "../ports.ts";
 import type { MarkerDelivery } from "../transactions/index.ts";
@@ -25,7 +26,7 @@ export function makeTransactions(
   const skipping = (time: ClientTime) => ({
     clock: skippingClock(clock, time),
     retentionTime: { nowMs: () => retentionTime.nowMs() + time.skippedMs },
-    looks: time.looks,
+    expirationTimers: expirationTimersOf(time, timers),
     writing: { clock, timers },
   });
   return new TransactionCoordinator({

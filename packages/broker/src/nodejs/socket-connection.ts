@@ -12,7 +12,7 @@ export interface SocketConnectionOptions {
   /** Default: anonymous. */
   readonly principal?: string | undefined;
   /** Default: no SASL authentication. */
-  readonly signIn?: SaslProvider | undefined;
+  readonly sasl?: SaslProvider | undefined;
   /** Called when the client first completes SASL authentication. */
   readonly onAuthenticated?: (() => void) | undefined;
   readonly listener: string;
@@ -40,7 +40,7 @@ export class SocketConnection implements ClientConnection {
   readonly listener: string;
   readonly clientHost: string;
   readonly principal?: string;
-  readonly signIn?: SaslProvider;
+  readonly sasl?: SaslProvider;
   readonly #socket: Socket;
   /** Bytes are counted on the TCP socket, so that data buffered in the TLS layer does not count as sent. */
   readonly #wire: Socket;
@@ -55,9 +55,9 @@ export class SocketConnection implements ClientConnection {
   #lastMovedMs = 0;
 
   constructor(options: SocketConnectionOptions) {
-    const { socket, wire = socket, listener, principal, signIn, logger, closures } = options;
+    const { socket, wire = socket, listener, principal, sasl, logger, closures } = options;
     if (principal !== undefined) this.principal = principal;
-    if (signIn !== undefined) this.signIn = signIn;
+    if (sasl !== undefined) this.sasl = sasl;
     this.#socket = socket;
     this.#wire = wire;
     this.listener = listener;

@@ -1,5 +1,5 @@
-import type { NodeAssembly } from "../node/assembly.ts";
 import { assemblyOf, type BrokerNode } from "../node/broker-node.ts";
+import { type NodeAssembly, withDeprecatedParts } from "./deprecated.ts";
 
 export { INITIAL_VOTERS_WAIT_MS } from "../controller/quorum/cluster-bootstrap.ts";
 export type { MetadataCommand } from "../metadata/command.ts";
@@ -17,6 +17,7 @@ export type { NodeAssembly };
  * write-ahead log. Null before `recover`. The objects stay the same for the lifetime of the node.
  */
 export function inspectNode(node: BrokerNode): NodeAssembly | null {
-  return assemblyOf(node);
+  const assembly = assemblyOf(node);
+  return assembly && withDeprecatedParts(assembly);
 }
 export { FOUNDERS_WAIT_MS } from "./deprecated.ts";

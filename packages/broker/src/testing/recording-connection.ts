@@ -9,10 +9,10 @@ export class RecordingConnection implements ClientConnection {
   closeReason: string | null = null;
   /** The return value of `write`. */
   isWritable = true;
-  readonly signIn?: SaslProvider;
+  readonly sasl?: SaslProvider;
 
-  constructor(options: { readonly signIn?: SaslProvider } = {}) {
-    if (options.signIn !== undefined) this.signIn = options.signIn;
+  constructor(options: { readonly sasl?: SaslProvider } = {}) {
+    if (options.sasl !== undefined) this.sasl = options.sasl;
   }
 
   write(chunks: readonly Uint8Array[]): boolean {

@@ -16,7 +16,7 @@ export class SimConnection {
   readonly #connection: RecordingConnection;
   #sent = 0;
 
-  constructor(sim: SimNode, options: { readonly signIn?: SaslProvider } = {}) {
+  constructor(sim: SimNode, options: { readonly sasl?: SaslProvider } = {}) {
     this.#sim = sim;
     this.#connection = new RecordingConnection(options);
     this.#session = sim.node.accept(this.#connection);

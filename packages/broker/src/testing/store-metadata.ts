@@ -2,6 +2,7 @@ import type { Defer, Disk, Timers } from "@chronik/wal";
 import { openRaftLog } from "../controller/raft/raft-log.ts";
 import { dataDirOf, type WithDataDir } from "../deprecated-options.ts";
 import type { MetadataCommand } from "../metadata/command.ts";
+import { type DeprecatedCommand, withCurrentKind } from "../metadata/deprecated.ts";
 import { encodeProposal } from "../metadata/proposal-codec.ts";
 
 /** Small files, because creating them dominates the cost. */
@@ -11,7 +12,10 @@ const FRAME_BYTES_MAX = 64 * 1024;
 /** Creates a data directory whose metadata log holds these commands from index 1 on, as if node 1 had proposed them. */
 export function storeMetadata(
   at: WithDataDir<{ readonly disk: Disk; readonly dataFolder: string; readonly defer: Defer; readonly timers: Timers }>,
-  { commands, commit }: { readonly commands: readonly MetadataCommand[]; readonly commit: number },
+  {
+    commands,
+    commit,
+  }: { readonly commands: readonly (MetadataCommand | DeprecatedCommand)[]; readonly commit: number },
   done: (error: Error | null) => void,
 ): void {
   const { disk, defer, timers } = at;
@@ -20,7 +24,7 @@ export function storeMetadata(
   const log = openRaftLog({ disk, directory, defer, timers, onFailure: done, ...sizes });
   const entries = commands.map((command, position) => {
     const requestId = { proposer: 1, incarnation: "life 1", sequence: position + 1 };
-    const data = encodeProposal({ requestId, basisIndex: position, command });
+    const data = encodeProposal({ requestId, basisIndex: position, command: withCurrentKind(command) });
     return { index: position + 1, term: 1, kind: "command" as const, data };
   });
   log.append({ entries, hardState: { term: 1, vote: 1, commit } }, (error) => (error ? done(error) : log.close(done)));

@@ -66,7 +66,7 @@ class Walk {
   /** Probability that the oldest message is delivered first. */
   readonly #inOrder: number;
   /** Probability per step of starting a new partition. */
-  readonly #phaseChance: number;
+  readonly #phaseProbability: number;
   /** Members change one at a time, never by way of a joint configuration. */
   readonly #simpleChanges: boolean;
   /** One side of the partition. The remaining nodes form the other. */
@@ -102,7 +102,7 @@ class Walk {
     this.#disksStall = random.chance(0.5);
     this.#drawLazy();
     this.#inOrder = random.pick([0, 0.7, 0.95]);
-    this.#phaseChance = random.pick([0, 0.005, 0.01, 0.02]);
+    this.#phaseProbability = random.pick([0, 0.005, 0.01, 0.02]);
     this.#options = {
       outstandingWritesMax: random.pick(this.#disksStall ? [1, 1, 2] : [1, 2, 16]),
       appendBytesMax: random.pick([1, 1, forcesElections ? 1 : 1_000]),
@@ -117,7 +117,7 @@ class Walk {
 
   step(step: number): void {
     this.#step = step;
-    if (this.#random.chance(this.#phaseChance)) this.#nextPhase();
+    if (this.#random.chance(this.#phaseProbability)) this.#nextPhase();
     const walker = this.#random.pick(this.#walkers);
     this.#moves[this.#random.below(this.#moves.length)]!(walker);
     this.#process(walker);

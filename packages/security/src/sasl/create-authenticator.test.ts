@@ -8,15 +8,15 @@ const PACKAGE = "org.apache.kafka.common.security.oauthbearer";
 it("uses Kafka's defaults, and prefers per-mechanism settings", () => {
   const plain = { "sasl.enabled.mechanisms": "SCRAM-SHA-256,PLAIN", "plain.sasl.jaas.config": PLAIN_USERS };
   expect(authenticatorWith(plain)).toMatchObject({ requestBytesMax: 524_288, failureDelayMs: 100 });
-  const signIn = authenticatorWith({
+  const sasl = authenticatorWith({
     ...plain,
     "connections.max.reauth.ms": "60000",
     "plain.connections.max.reauth.ms": "1000",
     "sasl.server.max.receive.size": "1000",
     "connection.failed.authentication.delay.ms": "5",
   });
-  expect(signIn).toMatchObject({ requestBytesMax: 1000, failureDelayMs: 5, mechanisms: ["SCRAM-SHA-256", "PLAIN"] });
-  expect(signIn.mechanisms.map((mechanism) => signIn.sessionMsMax!(mechanism))).toEqual([60_000, 1000]);
+  expect(sasl).toMatchObject({ requestBytesMax: 1000, failureDelayMs: 5, mechanisms: ["SCRAM-SHA-256", "PLAIN"] });
+  expect(sasl.mechanisms.map((mechanism) => sasl.sessionMsMax!(mechanism))).toEqual([60_000, 1000]);
 });
 
 it.each<[string, Record<string, string>, RegExp]>([

@@ -15,11 +15,11 @@ const SCRAM = ["SCRAM-SHA-256", "SCRAM-SHA-512"] as const;
 const users = new Users();
 for (const mechanism of SCRAM) users.add(mechanism, "alice", "wonder").add(mechanism, AWKWARD, "ß");
 
-const signIn = authenticatorWith({
+const sasl = authenticatorWith({
   "sasl.enabled.mechanisms": `PLAIN, ${SCRAM.join(",")}`,
   "plain.sasl.jaas.config": PLAIN_USERS,
 });
-const plain = (message: string | Uint8Array) => send(signIn.begin("PLAIN", users), message);
+const plain = (message: string | Uint8Array) => send(sasl.begin("PLAIN", users), message);
 
 describe("PLAIN", () => {
   it.each([
@@ -57,7 +57,7 @@ describe("PLAIN", () => {
 
 describe.each(SCRAM)("%s", (mechanism) => {
   const scram = (client: Parameters<typeof authenticateByScram>[3]) =>
-    authenticateByScram(signIn, mechanism, users, client);
+    authenticateByScram(sasl, mechanism, users, client);
 
   it("authenticates users with any characters in their names", async () => {
     expect(await scram({ user: "alice", password: "wonder" })).toMatchObject({ principal: "User:alice" });
@@ -88,7 +88,7 @@ describe.each(SCRAM)("%s", (mechanism) => {
 
   it("challenges an unknown user with a stable salt, then fails like a wrong password", async () => {
     const first = async (user: string) => {
-      const step = await send(signIn.begin(mechanism, users), `n,,n=${user},r=abc`);
+      const step = await send(sasl.begin(mechanism, users), `n,,n=${user},r=abc`);
       return (
         step.kind === "goesOn" &&
         Buffer.from(step.answer)
@@ -109,7 +109,7 @@ describe.each(SCRAM)("%s", (mechanism) => {
 
   it.each([0, 4095])("rejects a password that is stored with %d iterations", async (iterations) => {
     const weak = new Users().add(mechanism, "carol", "x", iterations);
-    const step = await authenticateByScram(signIn, mechanism, weak, { user: "carol", password: "x" });
+    const step = await authenticateByScram(sasl, mechanism, weak, { user: "carol", password: "x" });
     expect(logged(step)).toMatch(`"carol" is stored with ${iterations} iterations: set it again`);
   });
 
@@ -137,7 +137,7 @@ describe.each(SCRAM)("%s", (mechanism) => {
     "n,,n=a=b,r=a",
     "n,,n=,r=a",
   ])("rejects %j", async (message) => {
-    expect(logged(await send(signIn.begin(mechanism, users), message))).toBe(`malformed ${mechanism} message`);
+    expect(logged(await send(sasl.begin(mechanism, users), message))).toBe(`malformed ${mechanism} message`);
   });
 });
 
@@ -148,8 +148,8 @@ it("rejects or challenges on arbitrary or truncated input", async () => {
     .constantFrom("=2C", ",", "=", "a", "\0", "ü")
     .map((part) => Buffer.from(`n,,n=${part.repeat(200_000)}`));
   const messages = fc.array(fc.oneof(cut, fc.uint8Array({ maxLength: 40 }), large), { minLength: 1, maxLength: 3 });
-  const property = fc.asyncProperty(fc.constantFrom(...signIn.mechanisms), messages, async (mechanism, given) => {
-    const exchange = signIn.begin(mechanism, users);
+  const property = fc.asyncProperty(fc.constantFrom(...sasl.mechanisms), messages, async (mechanism, given) => {
+    const exchange = sasl.begin(mechanism, users);
     for (const message of given) {
       const step = await send(exchange, message);
       if (step.kind === "signedIn") expect(Buffer.from(message)).toEqual(whole[0]);

@@ -184,9 +184,9 @@ describe("keys from a server", () => {
   it("are fetched once for many clients", async () => {
     reply = { status: 200, body: await keySet(known) };
     fetchCount = 0;
-    const signIn = authenticatorWith({ ...settings, "sasl.oauthbearer.jwks.endpoint.url": url });
+    const sasl = authenticatorWith({ ...settings, "sasl.oauthbearer.jwks.endpoint.url": url });
     const message = messageWith(await token());
-    const steps = await Promise.all([1, 2, 3].map(() => send(signIn.begin("OAUTHBEARER", users), message)));
+    const steps = await Promise.all([1, 2, 3].map(() => send(sasl.begin("OAUTHBEARER", users), message)));
     expect([steps.map(({ kind }) => kind), fetchCount]).toEqual([["signedIn", "signedIn", "signedIn"], 1]);
   });
 
@@ -199,8 +199,8 @@ describe("keys from a server", () => {
     reply = { status, body };
     const warnings: string[] = [];
     const logger = { warn: (message: string) => void warnings.push(message) };
-    const signIn = authenticatorWith({ ...settings, "sasl.oauthbearer.jwks.endpoint.url": url }, logger);
-    const step = await send(signIn.begin("OAUTHBEARER", users), messageWith(await token()));
+    const sasl = authenticatorWith({ ...settings, "sasl.oauthbearer.jwks.endpoint.url": url }, logger);
+    const step = await send(sasl.begin("OAUTHBEARER", users), messageWith(await token()));
     expect(step).toMatchObject({
       kind: "refused",
       mayRetry: true,

@@ -70,12 +70,12 @@ export interface ScramClient {
 
 /** Runs the client side of RFC 5802. Returns the last step, after verifying the server signature. */
 export async function authenticateByScram(
-  signIn: SaslProvider,
+  sasl: SaslProvider,
   mechanism: string,
   users: Credentials,
   client: ScramClient,
 ) {
-  const exchange = signIn.begin(mechanism, users);
+  const exchange = sasl.begin(mechanism, users);
   const name = client.user.replaceAll("=", "=3D").replaceAll(",", "=2C");
   const bare = `n=${name},r=fyko+d2lbbFgONRv9qkxdawL${client.extensions ?? ""}`;
   const challenge = await send(exchange, `n,,${bare}`);

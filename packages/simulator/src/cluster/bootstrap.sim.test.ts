@@ -16,7 +16,7 @@ function topicCount(world: TestCluster, node: NodeId): number | undefined {
 }
 
 function instanceId(world: TestCluster, node: NodeId): string | undefined {
-  return world.cluster.inspect(node)?.metadata.image.birth;
+  return world.cluster.inspect(node)?.metadata.image.clusterInstanceId;
 }
 
 function leader(world: TestCluster, node: NodeId): NodeId | null | undefined {

@@ -93,7 +93,7 @@ export class SimNode implements Program {
         onReplicationMessage: (node, message) => this.broker.onReplicationMessage(node, message),
         onReplicationWritable: (node) => this.broker.onReplicationWritable(node),
         onConnection: (event) => this.broker.onPeerConnection(event),
-        onQuestion: (request, respond) => this.broker.onQuestion(request, respond),
+        onPeerRequest: (request, respond) => this.broker.onPeerRequest(request, respond),
       },
     });
     const { firstId = 1, nodesPerMachine = 1 } = knobs;

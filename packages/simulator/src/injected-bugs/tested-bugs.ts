@@ -536,8 +536,8 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
   {
     name: "a node accepts messages from another cluster with the same id",
     package: "broker",
-    find: "    return birth !== 0 && this.birth !== 0 && birth !== this.birth;",
-    replace: "    return birth < 0;",
+    find: "    return other !== 0 && this.clusterInstanceId !== 0 && other !== this.clusterInstanceId;",
+    replace: "    return other < 0;",
     test: {
       file: "packages/simulator/src/cluster/bootstrap.sim.test.ts",
       name: "join the node that a quorum was recovered from, and leave the other cluster alone until then",

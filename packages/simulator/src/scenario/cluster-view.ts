@@ -119,8 +119,9 @@ export class ClusterView {
     const { metadata, replicas, quorum, wal } = this.#world.cluster.inspect(id)!;
     const voters = quorum.configuration.voters;
     const { cluster } = this.#world;
-    const { nodes, seats } = metadata.image;
-    const hasRejoined = (node: number) => cluster.mayRejoinAsLearner(node) && nodes.has(node) && !seats.has(node);
+    const { nodes, desiredRoles } = metadata.image;
+    const hasRejoined = (node: number) =>
+      cluster.mayRejoinAsLearner(node) && nodes.has(node) && !desiredRoles.has(node);
     // All other nodes are initial voters or request to become voters.
     const expected = cluster.ids.filter((node) => voters.includes(node) || !hasRejoined(node));
     if (voters.join() !== expected.join()) return `the voters are ${voters}`;

@@ -134,7 +134,7 @@ export class SimWorld {
   #noteRemoved(node: number, image: MetadataImage): void {
     if (this.#images.get(node) === image) return;
     this.#images.set(node, image);
-    for (const { nodeId, role } of image.seats.values()) if (role === "removed") this.#removed.add(nodeId);
+    for (const { nodeId, role } of image.desiredRoles.values()) if (role === "removed") this.#removed.add(nodeId);
   }
 
   /**

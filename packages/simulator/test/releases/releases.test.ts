@@ -37,7 +37,7 @@ describe.each(releases)("%s", (file) => {
 
   it("its messages decode, and ours are byte-identical", () => {
     const raft = recorded.raftFrames.map(unframe).map(({ header, payload }) => decodeRaftMessage(header, payload));
-    expect(raft).toEqual(RAFT_MESSAGES.map((message) => ({ message, birth: 0 })));
+    expect(raft).toEqual(RAFT_MESSAGES.map((message) => ({ message, clusterInstanceId: 0 })));
     expect(now.raftFrames).toEqual(recorded.raftFrames);
     const replication = recorded.replicationFrames
       .map(unframe)

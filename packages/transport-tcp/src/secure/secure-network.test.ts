@@ -34,7 +34,7 @@ async function expectMessagesBothWays(a: TestNode, b: TestNode): Promise<void> {
   b.network.raft.send(heartbeat(b.nodeId, a.nodeId));
   await eventually(() => a.raft.length === 1 && b.raft.length === 1);
   const request = Uint8Array.of(1, 2);
-  b.onQuestion = (bytes, respond) => respond(bytes);
+  b.onPeerRequest = (bytes, respond) => respond(bytes);
   const responses: (Uint8Array | TransportError)[] = [];
   a.network.ask(b.address, request, (result) => responses.push(result));
   await eventually(() => responses.length === 1);

@@ -33,7 +33,7 @@ test("a large append bypasses the journal once older versions are locked out, an
   fixture.settle();
   expect(fixture.outcomes.errorOf("0:5")).toBeNull();
   expect([0xab, 0xcd].map((fill) => isJournaled(fixture, fill))).toEqual([false, false]);
-  expect(fixture.wal.namesPlaces).toBe(true);
+  expect(fixture.wal.hasInPlaceReferences).toBe(true);
   for (let seed = 0; seed < 4; seed++) {
     fixture.cutPower(seed);
     expect(fixture.offsets(fixture.log())).toEqual([0, 1, 3, 5]);
@@ -41,7 +41,7 @@ test("a large append bypasses the journal once older versions are locked out, an
   fixture.checkpoint();
   expect(fixture.disk.list(`${WAL_DIRECTORY}/recovered`)).toEqual([]);
   fixture.close();
-  expect(fixture.wal.namesPlaces).toBe(false);
+  expect(fixture.wal.hasInPlaceReferences).toBe(false);
 });
 
 test("small appends to many logs go through the journal, regardless of their number", () => {
@@ -63,7 +63,7 @@ describe("the journal holds the full payload", () => {
     fixture.append(fixture.log(), { ...LARGE, fill: 0xab });
     fixture.settle();
     expect(isJournaled(fixture, 0xab)).toBe(true);
-    expect(fixture.wal.namesPlaces).toBe(false);
+    expect(fixture.wal.hasInPlaceReferences).toBe(false);
   });
 
   test("if a segment sync fails: nothing is lost, and the log is offline until the next startup", () => {

@@ -53,7 +53,7 @@ export const READ_BUGS: readonly InjectedBug[] = [
   {
     name: "a follower that promised not to vote campaigns on request (thesis, section 6.4.1)",
     package: "raft-core",
-    find: "if (core.options.lease === undefined || !hearsLeader(core)) preCampaign(core);",
+    find: "if (core.options.lease === undefined || !hasRecentLeaderContact(core)) preCampaign(core);",
     replace: "preCampaign(core);",
   },
   {

@@ -48,7 +48,7 @@ export async function recoverMember(argument: string, flags: RecoverFlags, outpu
     for (const path of neighbors.values()) locks.push(await lockDirectory(path, RecoveryRejectedError, advice));
     const plan = neighbors.size === 0 ? alone : planOf(directory, meta, [...neighbors.keys()]);
     const sameMachine = neighbors.size === 0 ? {} : { sameMachine: survivorsIn(neighbors) };
-    const own = { clusterId: meta.clusterId, birth: plan.birth, survivor: plan.survivor, ...sameMachine };
+    const own = { clusterId: meta.clusterId, birth: plan.clusterInstanceId, survivor: plan.survivor, ...sameMachine };
     if (flags.json) {
       output.json({ ...own, clusterInstanceId: own.birth });
       return 0;

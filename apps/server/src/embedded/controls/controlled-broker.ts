@@ -92,8 +92,8 @@ export class ControlledBroker implements Required<Broker> {
     this.#gate.pass(() => this.#node.onPeerConnection(event));
   }
 
-  onQuestion(request: Uint8Array, respond: (bytes: Uint8Array) => void): void {
-    this.#gate.pass(() => this.#node.onQuestion(request, respond));
+  onPeerRequest(request: Uint8Array, respond: (bytes: Uint8Array) => void): void {
+    this.#gate.pass(() => this.#node.onPeerRequest(request, respond));
   }
 
   whenLeaderKnown(callback: () => void): () => void {

@@ -43,7 +43,7 @@ export class LocalNodes {
         return time.skippedMs;
       },
       timers: gate.timers(time.timers),
-      looks: gate.timers(time.looks),
+      expirationTimers: gate.timers(time.expirationTimers),
       recordsNowMs: (nowMs: number, ageMs: number) => time.recordsNowMs(nowMs, ageMs),
     };
     const ports = { ...init.ports, timers: gate.timers(init.ports.timers), clientTime, intercept: interceptOf(nodeId) };

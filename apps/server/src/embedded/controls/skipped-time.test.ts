@@ -44,7 +44,7 @@ test("a skip fires due timers in order, each at its time, and brings the others 
     time.timers.set(1000, note("later"));
   });
   time.timers.set(10, note("cancelled")).cancel();
-  time.looks.set(1_000_000, note("look"));
+  time.expirationTimers.set(1_000_000, note("look"));
   await skip(time, real, 500);
   expect(fired).toEqual([
     ["first", 100],

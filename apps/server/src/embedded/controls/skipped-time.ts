@@ -28,7 +28,7 @@ const TICK_WAIT_MS_MAX = 100;
 export class SkippedTime implements ClientTime {
   skippedMs = 0;
   readonly timers: Timers;
-  readonly looks: Timers;
+  readonly expirationTimers: Timers;
   readonly #clock: Clock;
   readonly #real: Timers;
   readonly #waiting = new Set<PendingTimer>();
@@ -40,7 +40,7 @@ export class SkippedTime implements ClientTime {
     this.#real = timers;
     const defer = (callback: () => void) => timers.defer(callback);
     this.timers = { defer, set: (delayMs, callback) => this.#set(this.#waiting, delayMs, callback) };
-    this.looks = { defer, set: (delayMs, callback) => this.#set(this.#checks, delayMs, callback) };
+    this.expirationTimers = { defer, set: (delayMs, callback) => this.#set(this.#checks, delayMs, callback) };
   }
 
   recordsNowMs(nowMs: number, ageMs: number): number {

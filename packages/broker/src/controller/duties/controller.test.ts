@@ -13,14 +13,14 @@ function setup() {
   const time = new VirtualTime();
   const metadata = new FakeMetadata();
   metadata.cluster.register(1, 2, 3);
-  const lastHeardMs = new Map<NodeId, number>();
+  const lastContactMs = new Map<NodeId, number>();
   const brokenAtMs = new Map<NodeId, number>();
   const logger = new FakeLogger();
   const controller = new Controller({
     nodeId: 1,
     metadata,
     liveness: {
-      silences: () => (nodeId) => time.monotonicMs() - (lastHeardMs.get(nodeId) ?? time.monotonicMs()),
+      silences: () => (nodeId) => time.monotonicMs() - (lastContactMs.get(nodeId) ?? time.monotonicMs()),
       disconnectedMs: (nodeId) => {
         const since = brokenAtMs.get(nodeId);
         return since === undefined ? null : time.monotonicMs() - since;
@@ -31,9 +31,9 @@ function setup() {
   });
   new RaftTicker({ clock: time, timers: time, tick: () => controller.tick() }).start();
   /** Makes the node unresponsive. */
-  const silence = (nodeId: NodeId) => lastHeardMs.set(nodeId, time.monotonicMs());
+  const silence = (nodeId: NodeId) => lastContactMs.set(nodeId, time.monotonicMs());
   const fencing = () => metadata.proposed.map((command) => ("nodeId" in command ? command.nodeId : null));
-  return { time, metadata, controller, logger, lastHeardMs, brokenAtMs, silence, fencing };
+  return { time, metadata, controller, logger, lastContactMs, brokenAtMs, silence, fencing };
 }
 
 describe("Controller", () => {
@@ -111,7 +111,7 @@ describe("Controller", () => {
   });
 
   it("does not count its own stall against other nodes", () => {
-    const { time, controller, silence, logger, lastHeardMs, fencing } = setup();
+    const { time, controller, silence, logger, lastContactMs, fencing } = setup();
     controller.start(7);
     time.advance(5000);
     silence(2);
@@ -119,10 +119,10 @@ describe("Controller", () => {
     time.stall(30_000);
     expect(fencing()).toEqual([]);
     expect(logger.lines.at(-1)).toContain("was paused");
-    lastHeardMs.set(2, time.monotonicMs());
+    lastContactMs.set(2, time.monotonicMs());
     time.advance(sessionTimeoutMs - 1);
     expect(fencing()).toEqual([]);
-    lastHeardMs.set(2, time.monotonicMs());
+    lastContactMs.set(2, time.monotonicMs());
     time.advance(TICK_MS);
     expect(fencing()).toEqual([3]);
   });

@@ -117,7 +117,7 @@ export class Controller {
     for (const node of this.#options.metadata.image.nodes.values()) {
       if (node.nodeId === this.#options.nodeId || node.fenced) continue;
       const { sessionTimeoutMs, disconnectedTimeoutMs } = this.#settings;
-      const silentMs = this.#silentMs(node, { nowMs, lastHeardMs: nowMs - silenceOf(node.nodeId) });
+      const silentMs = this.#silentMs(node, { nowMs, lastContactMs: nowMs - silenceOf(node.nodeId) });
       const brokenMs = this.#brokenMs(node.nodeId, nowMs);
       if (silentMs >= sessionTimeoutMs) this.#fence(node, silentMs);
       else if (brokenMs >= Math.min(disconnectedTimeoutMs, sessionTimeoutMs)) this.#fence(node, brokenMs);
@@ -139,14 +139,14 @@ export class Controller {
 
   #silentMs(
     node: NodeRegistration,
-    { nowMs, lastHeardMs }: { readonly nowMs: number; readonly lastHeardMs: number },
+    { nowMs, lastContactMs }: { readonly nowMs: number; readonly lastContactMs: number },
   ): number {
     let watched = this.#watched.get(node.nodeId);
     if (watched?.node !== node) {
       watched = { node, sinceMs: nowMs };
       this.#watched.set(node.nodeId, watched);
     }
-    return this.#awakeMs(Math.max(lastHeardMs, watched.sinceMs, this.#startedMs), nowMs);
+    return this.#awakeMs(Math.max(lastContactMs, watched.sinceMs, this.#startedMs), nowMs);
   }
 
   #brokenMs(nodeId: NodeId, nowMs: number): number {

@@ -55,7 +55,7 @@ export function changeRole(
     if (ports.clock.monotonicMs() < deadlineMs) ports.timers.set(POLL_MS, wait);
     else done({ error: errorCodes.REQUEST_TIMED_OUT, message: "the change was requested, but did not finish in time" });
   };
-  propose({ kind: "seatNode", nodeId, directoryId, role }, { timeoutMs }, (result) => {
+  propose({ kind: "setDesiredRole", nodeId, directoryId, role }, { timeoutMs }, (result) => {
     if (result.error === 0) wait();
     else done(result);
   });

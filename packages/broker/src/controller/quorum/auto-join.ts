@@ -27,8 +27,8 @@ export class AutoJoin {
   /** Called once the node is registered. Retries until the request is recorded. */
   start(): void {
     const { nodeId, directoryId, metadata, isVoter, timers } = this.#options;
-    if (isVoter() || metadata.image.seats.get(nodeId)?.directoryId === directoryId) return;
-    metadata.propose({ kind: "seatNode", nodeId, directoryId, role: "voter" }, { timeoutMs: RETRY_MS }, () => {});
+    if (isVoter() || metadata.image.desiredRoles.get(nodeId)?.directoryId === directoryId) return;
+    metadata.propose({ kind: "setDesiredRole", nodeId, directoryId, role: "voter" }, { timeoutMs: RETRY_MS }, () => {});
     this.#timer = timers.set(RETRY_MS, () => this.start());
   }
 

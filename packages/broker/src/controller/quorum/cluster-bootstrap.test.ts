@@ -11,7 +11,7 @@ const address = { nodeId: int32(), host: string(), port: uint16() } as const;
 const ONLY = { versions: "0", flexible: "0+" } as const;
 const oldRequest = new Codec({ name: "Introduction", ...ONLY, fields: { ...address, directoryId: string() } });
 const oldResponse = new Codec({
-  name: "IntroductionAnswer",
+  name: "IntroductionResponse",
   ...ONLY,
   fields: { rejection: string({ nullable: true }), nodeId: int32(), nodes: array({ of: address }) },
 });
@@ -25,7 +25,7 @@ const REQUEST: Introduction = {
   directoryId: "directory",
   address: at(1),
   bootstraps: false,
-  birth: 0,
+  clusterInstanceId: 0,
   incarnation: 7,
   directoryStarts: 1,
 };

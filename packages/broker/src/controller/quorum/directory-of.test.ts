@@ -9,7 +9,7 @@ const configurationOf = (voters: number[], more: Partial<Configuration> = {}): C
 };
 
 const { image } = new TestCluster().register(1, 2, 3);
-const heard = (configuration: Configuration, directoryId: string | undefined, settled = true) =>
+const accepts = (configuration: Configuration, directoryId: string | undefined, settled = true) =>
   isTrusted(
     { configuration, image, isSettled: () => settled },
     { node: 3, identity: { incarnation: 0, directoryId, directoryStarts: 0 } },
@@ -36,13 +36,13 @@ describe("isOutdated", () => {
 describe("isTrusted", () => {
   it("trusts an initial voter only with its registered directory", () => {
     const three = configurationOf([1, 2, 3]);
-    expect([heard(three, "disk-3"), heard(three, "new")]).toEqual([true, false]);
-    expect(heard(three, undefined)).toBe(true);
+    expect([accepts(three, "disk-3"), accepts(three, "new")]).toEqual([true, false]);
+    expect(accepts(three, undefined)).toBe(true);
   });
 
   it("trusts a member with the directory in the configuration, regardless of its registration", () => {
     const named = configurationOf([1, 2, 3], { identities: [{ node: 3, identity: "new" }] });
-    expect([heard(named, "disk-3"), heard(named, "new")]).toEqual([false, true]);
+    expect([accepts(named, "disk-3"), accepts(named, "new")]).toEqual([false, true]);
   });
 
   it("trusts a leader with any directory except an outdated copy", () => {
@@ -57,11 +57,11 @@ describe("isTrusted", () => {
 
   it("trusts either of two voters, as long as no node can have joined without the other", () => {
     const two = configurationOf([2, 3]);
-    expect([heard(two, "new"), heard(two, "new", false)]).toEqual([true, false]);
-    expect(heard(configurationOf([2, 3], { learners: [4] }), "new")).toBe(false);
+    expect([accepts(two, "new"), accepts(two, "new", false)]).toEqual([true, false]);
+    expect(accepts(configurationOf([2, 3], { learners: [4] }), "new")).toBe(false);
     const known = { configuration: configurationOf([2, 3], { learners: [4] }), image, isSettled: () => true };
     const identity = { incarnation: 0, directoryId: "new", directoryStarts: 0 };
     expect(isTrusted({ ...known, isBehind: () => true }, { node: 3, identity })).toBe(true);
-    expect(heard(configurationOf([2, 3], { votersOutgoing: [1, 2, 3] }), "new")).toBe(false);
+    expect(accepts(configurationOf([2, 3], { votersOutgoing: [1, 2, 3] }), "new")).toBe(false);
   });
 });

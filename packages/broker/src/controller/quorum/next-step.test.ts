@@ -46,11 +46,12 @@ class Scene {
     return { self: 1, raft, image, connected, unregisteredMs: () => unregisteredMs };
   }
 
-  /** The next step as text, such as `addLearner 4` or `seat 3 voter`; empty if there is none. */
+  /** The next step as text, such as `addLearner 4` or `desired 3 voter`; empty if there is none. */
   get next(): string {
     const step = nextStep(this.view);
     if (step === null) return "";
-    if (step.kind === "propose") return `seat ${step.command.nodeId} ${step.command.role} ${step.command.directoryId}`;
+    if (step.kind === "propose")
+      return `desired ${step.command.nodeId} ${step.command.role} ${step.command.directoryId}`;
     return step.changes.map(({ kind, node, identity }) => [kind, node, identity].join(" ").trim()).join(", ");
   }
 
@@ -80,7 +81,7 @@ describe("the next step", () => {
     scene.learners = [4];
     scene.identities.set(4, "disk-4");
     expect(scene.next).toBe("");
-    scene.cluster.do({ kind: "seatNode", nodeId: 4, directoryId: "disk-4", role: "voter" });
+    scene.cluster.do({ kind: "setDesiredRole", nodeId: 4, directoryId: "disk-4", role: "voter" });
     expect(scene.next).toBe("");
     scene.cluster.register(4);
     scene.behind = [4];
@@ -93,7 +94,7 @@ describe("the next step", () => {
 
   it("demotes a voter unless the remaining responsive voters would lack a majority", () => {
     const scene = new Scene(1, 2, 3);
-    scene.cluster.do({ kind: "seatNode", nodeId: 3, directoryId: "disk-3", role: "learner" });
+    scene.cluster.do({ kind: "setDesiredRole", nodeId: 3, directoryId: "disk-3", role: "learner" });
     expect(scene.next).toBe("addLearner 3");
     scene.connected.delete(2);
     expect(canSpare(scene.view, 3)).toBe(false);
@@ -103,8 +104,8 @@ describe("the next step", () => {
   it("replaces a voter that returns with another directory, recording its desired role first", () => {
     const scene = new Scene(1, 2, 3);
     scene.connect(3, "new");
-    expect(scene.next).toBe("seat 3 voter new");
-    scene.cluster.do({ kind: "seatNode", nodeId: 3, directoryId: "new", role: "voter" });
+    expect(scene.next).toBe("desired 3 voter new");
+    scene.cluster.do({ kind: "setDesiredRole", nodeId: 3, directoryId: "new", role: "voter" });
     expect(scene.next).toBe("remove 3");
     scene.voters = [1, 2];
     scene.identities.delete(3);
@@ -120,11 +121,11 @@ describe("the next step", () => {
     const scene = new Scene(1, 2, 3);
     scene.voters = [1, 2];
     scene.learners = [3];
-    scene.cluster.do({ kind: "seatNode", nodeId: 3, directoryId: "disk-3", role: "voter" });
+    scene.cluster.do({ kind: "setDesiredRole", nodeId: 3, directoryId: "disk-3", role: "voter" });
     scene.identities.set(3, "new");
     scene.connect(3, "new");
-    expect(scene.next).toBe("seat 3 voter new");
-    scene.cluster.do({ kind: "seatNode", nodeId: 3, directoryId: "new", role: "learner" });
+    expect(scene.next).toBe("desired 3 voter new");
+    scene.cluster.do({ kind: "setDesiredRole", nodeId: 3, directoryId: "new", role: "learner" });
     expect(scene.next).toBe("");
   });
 
@@ -132,7 +133,7 @@ describe("the next step", () => {
     const scene = new Scene(1, 2, 3);
     scene.connected.delete(2);
     scene.connect(3, "new");
-    scene.cluster.do({ kind: "seatNode", nodeId: 3, directoryId: "new", role: "voter" });
+    scene.cluster.do({ kind: "setDesiredRole", nodeId: 3, directoryId: "new", role: "voter" });
     expect(scene.next).toBe("");
   });
 
@@ -193,8 +194,8 @@ describe("with cluster.expected.size=3", () => {
   it("chooses learners until there are three voters", () => {
     const scene = imported(2, 3, 4);
     for (const nodeId of [2, 3]) {
-      expect(scene.next).toBe(`seat ${nodeId} voter disk-${nodeId}`);
-      scene.cluster.do({ kind: "seatNode", nodeId, directoryId: `disk-${nodeId}`, role: "voter" });
+      expect(scene.next).toBe(`desired ${nodeId} voter disk-${nodeId}`);
+      scene.cluster.do({ kind: "setDesiredRole", nodeId, directoryId: `disk-${nodeId}`, role: "voter" });
       expect(scene.next).toBe(`addVoter ${nodeId}`);
       scene.voters.push(scene.learners.shift()!);
     }
@@ -210,7 +211,7 @@ describe("with cluster.expected.size=3", () => {
 
   it("does not undo a demotion", () => {
     const scene = imported(2, 3);
-    scene.cluster.do({ kind: "seatNode", nodeId: 3, directoryId: "disk-3", role: "learner" });
+    scene.cluster.do({ kind: "setDesiredRole", nodeId: 3, directoryId: "disk-3", role: "learner" });
     expect(scene.next).toBe("");
   });
 });

@@ -18,7 +18,7 @@
  * Invariant: no step removes a voter unless the responsive voters form a majority of those that remain.
  */
 import { identityOf, isVoter, type MemberChange, membersOf, type NodeId, type Status } from "@chronik/raft-core";
-import type { DesiredRole, MetadataImage, SeatNode } from "../../metadata/index.ts";
+import type { DesiredRole, MetadataImage, SetDesiredRole } from "../../metadata/index.ts";
 import { expectedSize, isRemoved, machineOf, missingVoters, SAFE_VOTER_COUNT } from "../../metadata/index.ts";
 import { directoryOf } from "./directory-of.ts";
 
@@ -43,7 +43,7 @@ export interface QuorumView {
 export type QuorumStep =
   /** `what` and `why` describe the step for the log. */
   | { readonly kind: "change"; readonly changes: readonly MemberChange[]; readonly what: string; readonly why: string }
-  | { readonly kind: "propose"; readonly command: SeatNode; readonly what: string; readonly why: string };
+  | { readonly kind: "propose"; readonly command: SetDesiredRole; readonly what: string; readonly why: string };
 
 /** Returns null if there is nothing to do, or nothing that can be done yet. */
 export function nextStep(view: QuorumView): QuorumStep | null {
@@ -73,18 +73,18 @@ export function nextStep(view: QuorumView): QuorumStep | null {
 function stepToExpectedSize(view: QuorumView): QuorumStep | null {
   const { image, raft } = view;
   if (expectedSize(image) < SAFE_VOTER_COUNT) return null;
-  const votes = (node: NodeId) => isVoter(raft.configuration, node) || image.seats.get(node)?.role === "voter";
+  const votes = (node: NodeId) => isVoter(raft.configuration, node) || image.desiredRoles.get(node)?.role === "voter";
   const voters = membersOf(raft.configuration)
     .filter(votes)
     .map((nodeId) => image.nodes.get(nodeId) ?? { nodeId });
   const firstNodes = [...image.nodes.values()].filter((node) => machineOf(node) === node.nodeId);
   const candidates = firstNodes.filter(
-    ({ nodeId, directoryId }) => image.seats.get(nodeId)?.directoryId !== directoryId && isReady(view, nodeId),
+    ({ nodeId, directoryId }) => image.desiredRoles.get(nodeId)?.directoryId !== directoryId && isReady(view, nodeId),
   );
   const [nodeId] = missingVoters(voters, candidates);
   if (nodeId === undefined) return null;
   const command = {
-    kind: "seatNode",
+    kind: "setDesiredRole",
     nodeId,
     directoryId: image.nodes.get(nodeId)!.directoryId,
     role: "voter",
@@ -118,7 +118,7 @@ export function canSpare({ self, raft }: Pick<QuorumView, "self" | "raft">, node
 function stepOfMember(view: QuorumView, node: NodeId): QuorumStep | null {
   const { image, connected, raft } = view;
   const directory = directoryOf(raft.configuration, image, node);
-  const desired = image.seats.get(node);
+  const desired = image.desiredRoles.get(node);
   const presentDirectory = connected.get(node);
   if (desired !== undefined && (directory === undefined || directory === desired.directoryId)) {
     const step = stepToDesiredRole(view, desired);
@@ -158,7 +158,7 @@ function stepOfReturned(view: QuorumView, node: NodeId, directoryId: string): Qu
   const { image, raft } = view;
   if (isRemoved(image, { nodeId: node, directoryId })) return null;
   const why = "it has come back with another data directory";
-  const isKept = image.seats.get(node)?.directoryId === directoryId;
+  const isKept = image.desiredRoles.get(node)?.directoryId === directoryId;
   if (isVoter(raft.configuration, node) && !isKept) {
     return toVoteAgain(node, directoryId, why);
   }
@@ -172,7 +172,7 @@ function removal(view: QuorumView, node: NodeId, why: string): QuorumStep | null
 }
 
 function toVoteAgain(nodeId: NodeId, directoryId: string, why: string): QuorumStep {
-  const command = { kind: "seatNode", nodeId, directoryId, role: "voter" } as const;
+  const command = { kind: "setDesiredRole", nodeId, directoryId, role: "voter" } as const;
   return { kind: "propose", command, what: `node ${nodeId} becomes a voter again`, why };
 }
 

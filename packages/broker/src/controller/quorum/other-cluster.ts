@@ -13,8 +13,8 @@ import { connectionIncarnation } from "./incarnation.ts";
 const LOG_AFTER_MS = 1000;
 
 /** The cluster instance id as the number that nodes exchange; 0 if there is none yet. */
-export function numericInstanceId(birth: string | undefined): number {
-  return birth === undefined ? 0 : connectionIncarnation(birth);
+export function numericInstanceId(clusterInstanceId: string | undefined): number {
+  return clusterInstanceId === undefined ? 0 : connectionIncarnation(clusterInstanceId);
 }
 
 export interface OtherClusterOptions {
@@ -25,7 +25,7 @@ export interface OtherClusterOptions {
 
 export class OtherCluster {
   /** Instance id of this node's cluster; 0 if unknown. */
-  birth = 0;
+  clusterInstanceId = 0;
   readonly #options: OtherClusterOptions;
   /** The directory id of each node in the other cluster. */
   readonly #nodes = new Map<NodeId, string | undefined>();
@@ -40,8 +40,8 @@ export class OtherCluster {
    * Whether the instance id belongs to another cluster. A peer sends 0 if it has no cluster yet or runs an older
    * version.
    */
-  isApart(birth: number): boolean {
-    return birth !== 0 && this.birth !== 0 && birth !== this.birth;
+  isApart(other: number): boolean {
+    return other !== 0 && this.clusterInstanceId !== 0 && other !== this.clusterInstanceId;
   }
 
   /** Whether the node, with this data directory, is known to belong to the other cluster. */

@@ -95,7 +95,7 @@ export class PeerBook {
       ...image.nodes.keys(),
       ...this.#introduced.keys(),
     ]);
-    for (const node of this.#admittedBy) if (image.seats.get(node)?.role !== "removed") nodes.add(node);
+    for (const node of this.#admittedBy) if (image.desiredRoles.get(node)?.role !== "removed") nodes.add(node);
     const peers = new Map<NodeId, Address>();
     for (const node of nodes) {
       const address = this.#addressOf(node, image);

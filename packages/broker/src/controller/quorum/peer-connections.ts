@@ -35,11 +35,11 @@ export class PeerConnections {
     } else if (this.#connected.delete(node)) this.#brokenAtMs.set(node, nowMs);
   }
 
-  hears(node: NodeId): boolean {
+  isConnected(node: NodeId): boolean {
     return this.#connected.has(node);
   }
 
-  heardNodes(): NodeId[] {
+  connectedNodes(): NodeId[] {
     return [...this.#connected.keys()];
   }
 

@@ -7,7 +7,7 @@ const introduction: Introduction = {
   directoryId: "d",
   address: { host: "h", port: 9192 },
   bootstraps: false,
-  birth: 5,
+  clusterInstanceId: 5,
   incarnation: 6,
   directoryStarts: 7,
 };

@@ -31,7 +31,7 @@ export interface Introduction {
   /** Whether the sender is an initial voter with an empty log that is looking for an existing cluster. */
   readonly bootstraps: boolean;
   /** The sender's cluster instance id (`other-cluster.ts`); 0 for none. */
-  readonly birth: number;
+  readonly clusterInstanceId: number;
   /** As in the connection handshake; see `PeerIdentity`. */
   readonly incarnation: number;
   readonly directoryStarts: number;
@@ -122,14 +122,14 @@ const introduction = new Codec({
     ...address,
     directoryId: string(),
     bootstraps: bool({ tag: 0 }),
-    birth: int64({ tag: 1 }),
+    clusterInstanceId: int64({ tag: 1 }),
     incarnation: int64({ tag: 2 }),
     directoryStarts: int64({ tag: 3 }),
   },
 });
 
 const introductionResponse = new Codec({
-  name: "IntroductionAnswer",
+  name: "IntroductionResponse",
   ...ONLY,
   fields: {
     rejection: string({ nullable: true }),
@@ -143,17 +143,17 @@ const introductionResponse = new Codec({
 });
 
 const quorumResponse = new Codec({
-  name: "QuorumAnswer",
+  name: "QuorumResponse",
   ...ONLY,
   fields: {
     leader: int32(),
     term: int64(),
     highWatermark: int64(),
-    members: array({ of: { nodeId: int32(), logEndOffset: int64(), lastHeardMs: int64(), lastCaughtUpMs: int64() } }),
+    members: array({ of: { nodeId: int32(), logEndOffset: int64(), lastContactMs: int64(), lastCaughtUpMs: int64() } }),
   },
 });
 
-const clockResponse = new Codec({ name: "ClockAnswer", ...ONLY, fields: { wallMs: int64() } });
+const clockResponse = new Codec({ name: "ClockResponse", ...ONLY, fields: { wallMs: int64() } });
 
 const producer = new Codec({
   name: "Producer",
@@ -162,7 +162,7 @@ const producer = new Codec({
 });
 
 const producerResponse = new Codec({
-  name: "ProducerAnswer",
+  name: "ProducerResponse",
   ...ONLY,
   fields: { isReady: bool(), producerEpoch: int16(), nextSequence: int32() },
 });

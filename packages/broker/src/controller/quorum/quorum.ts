@@ -105,7 +105,13 @@ export class Quorum {
     const self = { nodeId, directoryId, directoryStarts: init.directoryStarts, address: peering.address };
     const incarnation = connectionIncarnation(options.incarnation);
     const introduction = (bootstraps: boolean): Introduction => {
-      return { kind: "introduction", ...self, incarnation, bootstraps, birth: this.#otherCluster.birth };
+      return {
+        kind: "introduction",
+        ...self,
+        incarnation,
+        bootstraps,
+        clusterInstanceId: this.#otherCluster.clusterInstanceId,
+      };
     };
     const { voters } = peering;
     const configured = [...voters].flatMap(([node, address]) => (node === nodeId ? [] : [address]));
@@ -137,7 +143,7 @@ export class Quorum {
       isRegistered: () => metadata.image.nodes.get(nodeId)?.incarnation === options.incarnation,
       hasCrashed: init.hasCrashed,
       logEnd: init.logEnd,
-      isHeard: (node) => this.#isMember(node),
+      isMember: (node) => this.#isMember(node),
       onOutdated: init.onOutdated,
       ...{ loop, network, clock, timers },
     });
@@ -241,13 +247,16 @@ export class Quorum {
     this.#update();
   }
 
-  /** Whether to accept a Raft message. `birth` is the sender's cluster instance id. */
-  isHeard({ kind, from: node }: Pick<Message, "kind" | "from">, birth: number): boolean {
-    if (this.#otherCluster.isApart(birth)) {
+  /** Whether to accept a Raft message from a node with this cluster instance id. */
+  accepts({ kind, from: node }: Pick<Message, "kind" | "from">, clusterInstanceId: number): boolean {
+    if (this.#otherCluster.isApart(clusterInstanceId)) {
       this.#otherCluster.found(node, this.#init.connections.directoryIdOf(node));
       return false;
     }
-    const leads = LEADER_MESSAGES.includes(kind) && birth !== 0 && birth === this.#otherCluster.birth;
+    const leads =
+      LEADER_MESSAGES.includes(kind) &&
+      clusterInstanceId !== 0 &&
+      clusterInstanceId === this.#otherCluster.clusterInstanceId;
     const isAccepted = this.#isMember(node, leads);
     if (!isAccepted) {
       SIMULATION: globalThis.chronikSometimes?.("a node with another data directory is ignored");
@@ -339,9 +348,9 @@ export class Quorum {
   }
 
   #rejection(introduction: Introduction): Rejection | null {
-    const { nodeId, directoryId, birth } = introduction;
+    const { nodeId, directoryId, clusterInstanceId } = introduction;
     const { metadata, logged } = this.#init;
-    if (this.#otherCluster.isApart(birth)) {
+    if (this.#otherCluster.isApart(clusterInstanceId)) {
       this.#otherCluster.found(nodeId, directoryId);
       return "apart";
     }
@@ -369,10 +378,10 @@ export class Quorum {
 
   #update(): void {
     const { metadata, ports } = this.#init;
-    const birth = numericInstanceId(metadata.image.birth);
-    if (birth !== this.#otherCluster.birth) {
-      this.#otherCluster.birth = birth;
-      ports.network.setBirth?.(birth);
+    const clusterInstanceId = numericInstanceId(metadata.image.clusterInstanceId);
+    if (clusterInstanceId !== this.#otherCluster.clusterInstanceId) {
+      this.#otherCluster.clusterInstanceId = clusterInstanceId;
+      (ports.network.setClusterInstanceId ?? ports.network.setBirth)?.call(ports.network, clusterInstanceId);
     }
     const { nodes } = metadata.image;
     ports.network.setRegisteredIncarnations?.(

@@ -17,7 +17,7 @@ const address = (node: number) => ({ host: `node${node}`, port: 9192 });
 
 const introduction: Introduction = {
   ...{ kind: "introduction", nodeId: 1, directoryId: "a", address: address(1) },
-  ...{ bootstraps: false, birth: 0, incarnation: 1, directoryStarts: 1 },
+  ...{ bootstraps: false, clusterInstanceId: 0, incarnation: 1, directoryStarts: 1 },
 };
 
 function checkOf(
@@ -31,7 +31,7 @@ function checkOf(
     hasCrashed: true,
     logEnd: () => ({ lastTerm: 1, lastIndex: 40 }),
     isRegistered: () => false,
-    isHeard: () => true,
+    isMember: () => true,
     onOutdated: () => expect.unreachable(),
     loop: { basicStatus: () => ({ term: 1, leader: NO_NODE }) as BasicStatus, setCaution: () => {} },
     clock: time,
@@ -65,7 +65,7 @@ test("after a crash, a member with a replaced data directory is awaited only for
     ["node3", { nodeId: 3, raft: { term: 3, lastTerm: 2, lastIndex: 50 } }],
   ]);
   const check = checkOf(time, {
-    isHeard: (node) => node !== 2,
+    isMember: (node) => node !== 2,
     loop: {
       basicStatus: () => ({ term: 1, leader: NO_NODE }) as BasicStatus,
       setCaution: (caution) => cautions.push(caution),

@@ -28,7 +28,7 @@ export interface StaleStateCheckInit {
   readonly logEnd: () => LogEnd;
   readonly isRegistered: () => boolean;
   /** Whether this node accepts the member's votes. */
-  readonly isHeard: (node: NodeId) => boolean;
+  readonly isMember: (node: NodeId) => boolean;
   readonly onOutdated: () => void;
   readonly loop: Pick<MessageLoop, "basicStatus" | "setCaution">;
   readonly network: Pick<PeerNetwork, "ask">;
@@ -103,7 +103,7 @@ export class StaleStateCheck {
   }
 
   #updateCaution(): void {
-    const { hasCrashed, loop, clock, isHeard } = this.#init;
+    const { hasCrashed, loop, clock, isMember } = this.#init;
     const others = this.#others();
     if (!hasCrashed || others.length === 0) return;
     const nowMs = clock.monotonicMs();
@@ -111,7 +111,7 @@ export class StaleStateCheck {
     const received = others.flatMap((node) => {
       const response = this.#responses.get(node);
       if (response === undefined || nowMs - response.atMs >= SILENCE_MS_MAX) return [];
-      return hasWaited && !isHeard(node) ? [] : [response];
+      return hasWaited && !isMember(node) ? [] : [response];
     });
     const isKnown = received.length === others.length || hasWaited;
     const { term, leader } = loop.basicStatus();

@@ -6,11 +6,11 @@ import { LeaderWatch } from "./leader-watch.ts";
 /** Node 1 follows node 2, whose connection is up. */
 function fixture() {
   const turns = new ManualTurns();
-  const state = { leader: 2, hears: new Set([2, 3]), campaigns: 0 };
+  const state = { leader: 2, isConnected: new Set([2, 3]), campaigns: 0 };
   const watch = new LeaderWatch({
     timers: turns,
     random: { below: (bound) => bound - 1, uuid: () => "" },
-    hears: (node) => state.hears.has(node),
+    isConnected: (node) => state.isConnected.has(node),
     leader: () => state.leader,
     forgetLeader: () => {
       state.leader = NO_NODE;
@@ -20,7 +20,7 @@ function fixture() {
     },
   });
   const lose = (node: number) => {
-    state.hears.delete(node);
+    state.isConnected.delete(node);
     watch.connectionBroke(node);
   };
   return { turns, state, watch, lose };
@@ -39,7 +39,7 @@ describe("LeaderWatch", () => {
   it("does nothing if the connection returns in time or another leader is known by then", () => {
     const back = fixture();
     back.lose(2);
-    back.state.hears.add(2);
+    back.state.isConnected.add(2);
     back.turns.advance(1000);
     expect([back.state.leader, back.state.campaigns]).toEqual([2, 0]);
     const replaced = fixture();

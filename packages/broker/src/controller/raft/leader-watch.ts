@@ -13,7 +13,7 @@ export interface LeaderWatchOptions {
   readonly timers: Timers;
   readonly random: Random;
   /** Whether the node is connected. */
-  readonly hears: (node: NodeId) => boolean;
+  readonly isConnected: (node: NodeId) => boolean;
   /** The leader known to this node. */
   readonly leader: () => NodeId;
   readonly forgetLeader: () => void;
@@ -36,17 +36,17 @@ export class LeaderWatch {
 
   /** Called when the incoming connection from a node closes. */
   connectionBroke(node: NodeId): void {
-    const { timers, random, hears, leader, forgetLeader, campaign } = this.#options;
+    const { timers, random, isConnected, leader, forgetLeader, campaign } = this.#options;
     if (node !== leader()) return;
     this.#timer?.cancel();
     this.#timer = timers.set(FORGET_AFTER_MS, () => {
       this.#timer = null;
-      if (hears(node) || node !== leader()) return;
+      if (isConnected(node) || node !== leader()) return;
       forgetLeader();
       const delayMs = CAMPAIGN_AFTER_MS - FORGET_AFTER_MS + random.below(CAMPAIGN_SPREAD_MS);
       this.#timer = timers.set(delayMs, () => {
         this.#timer = null;
-        if (!hears(node) && leader() === NO_NODE) campaign();
+        if (!isConnected(node) && leader() === NO_NODE) campaign();
       });
     });
   }

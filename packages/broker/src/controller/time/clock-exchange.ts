@@ -65,7 +65,7 @@ export class ClockExchange {
       const isSettled = clock.isSettledBy(readings);
       if (isOver || (open > 0 && !isSettled)) return;
       isOver = true;
-      clock.heard(readings);
+      clock.observe(readings);
       done(isSettled);
     };
     for (const address of addresses) {

@@ -81,7 +81,7 @@ export class ClusterClock implements VerifiedClock {
   }
 
   /** Applies new readings. They are ignored unless, with this node, they come from a majority. */
-  heard({ leadsMs, memberCount }: ClockReadings): void {
+  observe({ leadsMs, memberCount }: ClockReadings): void {
     const all = [...leadsMs, this.#aheadMs(0)];
     if (all.length <= memberCount / 2) return;
     const agreed = agreedLead({ leadsMs: all, memberCount }, DIFFERENCE_MS_MAX);

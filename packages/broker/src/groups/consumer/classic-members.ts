@@ -24,10 +24,10 @@ export function identifyJoining(
 ): Exclude<Sender, { kind: "rejected" }> | number {
   if (memberId === "") {
     const predecessor = groupInstanceId === null ? undefined : roster.findInstance(groupInstanceId);
-    return predecessor === undefined ? { kind: "newcomer" } : { kind: "successor", predecessor };
+    return predecessor === undefined ? { kind: "newMember" } : { kind: "successor", predecessor };
   }
   // Ids issued with MEMBER_ID_REQUIRED are not tracked, so a dynamic member may join with any unused id.
-  if (groupInstanceId === null && !roster.has(memberId)) return { kind: "newcomer" };
+  if (groupInstanceId === null && !roster.has(memberId)) return { kind: "newMember" };
   const member = findClassic(roster, memberId, groupInstanceId);
   return typeof member === "number" ? member : { kind: "member", member };
 }

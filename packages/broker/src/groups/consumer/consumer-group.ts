@@ -370,7 +370,7 @@ export class ConsumerGroup {
     const sender = identify(this.#roster, request);
     if (sender.kind === "rejected") return sender.response;
     if (sender.kind === "member") return sender.member;
-    if (sender.kind === "newcomer") {
+    if (sender.kind === "newMember") {
       const { size } = this.#roster;
       if (size < this.#options.sizeMax)
         return this.#join(request.memberId, metadataAfter(request, EMPTY_METADATA), NEW_ASSIGNMENT);

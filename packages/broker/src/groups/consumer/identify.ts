@@ -7,18 +7,18 @@ import { areAmong } from "./owned-partitions.ts";
 /** Classification of a heartbeat's sender. */
 export type Sender =
   | { readonly kind: "member"; readonly member: ConsumerMember }
-  | { readonly kind: "newcomer" }
+  | { readonly kind: "newMember" }
   /** A restarted static member (KIP-345), which inherits its predecessor's assignment. */
   | { readonly kind: "successor"; readonly predecessor: ConsumerMember }
   | { readonly kind: "rejected"; readonly response: HeartbeatResult };
 
-const NEWCOMER: Sender = { kind: "newcomer" };
+const NEW_MEMBER: Sender = { kind: "newMember" };
 
 /** Classifies the sender of a heartbeat that does not leave the group. */
 export function identify(roster: Roster, request: HeartbeatRequest): Sender {
   const { memberId, memberEpoch, instanceId } = request;
   const member = instanceId === null ? roster.find(memberId) : roster.findInstance(instanceId);
-  if (member === undefined) return memberEpoch === 0 ? NEWCOMER : rejected(errorCodes.UNKNOWN_MEMBER_ID);
+  if (member === undefined) return memberEpoch === 0 ? NEW_MEMBER : rejected(errorCodes.UNKNOWN_MEMBER_ID);
   if (member.memberId === memberId && member.isClassic) return rejected(errorCodes.UNKNOWN_MEMBER_ID);
   if (member.memberId === memberId)
     return isFenced(member, request) ? fenced(member, memberEpoch) : { kind: "member", member };

@@ -188,13 +188,13 @@ const others: fc.Arbitrary<Draw> = fc.oneof(
   fc.integer({ min: -1, max: 5 }).map((count) => () => ({ kind: "allocateProducerIds" as const, count })),
 );
 
-const seat: fc.Arbitrary<Draw> = fc
+const desired: fc.Arbitrary<Draw> = fc
   .record({
     nodeId,
     directoryId: fc.constantFrom("d1", "d2", "e3", "e4"),
     role: fc.constantFrom("voter" as const, "learner" as const),
   })
-  .map((request) => () => ({ kind: "seatNode", ...request }));
+  .map((request) => () => ({ kind: "setDesiredRole", ...request }));
 
 /** Rarely picks a removable node: most have replicas, and small clusters make uninteresting histories. */
 const unregister: fc.Arbitrary<Draw> = fc.nat(5).map((pick) => (image) => {
@@ -222,7 +222,7 @@ const histories = fc.array(
     { weight: 3, arbitrary: configure },
     { weight: 3, arbitrary: configureNodes },
     { weight: 4, arbitrary: others },
-    { weight: 1, arbitrary: seat },
+    { weight: 1, arbitrary: desired },
     { weight: 1, arbitrary: unregister },
   ),
   { minLength: 30, maxLength: 80 },

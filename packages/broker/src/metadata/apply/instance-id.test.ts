@@ -7,11 +7,11 @@ import { registerNode, TestCluster } from "../testing/cluster.ts";
 describe("the cluster instance id", () => {
   it("is the first registered incarnation, and never changes", () => {
     const cluster = new TestCluster();
-    expect(cluster.image.birth).toBeUndefined();
+    expect(cluster.image.clusterInstanceId).toBeUndefined();
     cluster.do(registerNode(2, { incarnation: "random" }));
     cluster.register(1);
     cluster.restart(2);
-    expect(cluster.image.birth).toBe("random");
+    expect(cluster.image.clusterInstanceId).toBe("random");
     const bytes = encodeSnapshot({ image: cluster.image, appliedRequests: [] });
     expect(decodeSnapshot(bytes).image).toEqual(cluster.image);
   });
@@ -21,8 +21,8 @@ describe("the cluster instance id", () => {
     cluster.image = { ...EMPTY_IMAGE, featureLevel: LEVELS.keepsCopies };
     cluster.register(3, 1);
     cluster.restart(3);
-    expect(cluster.image.birth).toBeUndefined();
+    expect(cluster.image.clusterInstanceId).toBeUndefined();
     cluster.do({ kind: "setFeatureLevel", level: LEVELS.accidents });
-    expect(cluster.image.birth).toBe("1-first");
+    expect(cluster.image.clusterInstanceId).toBe("1-first");
   });
 });

@@ -6,8 +6,8 @@ import type { MetadataImage, NodeRegistration } from "../image.ts";
  * is random, so another cluster bootstrapped with the same cluster id gets a different one.
  */
 export function withInstanceId(image: MetadataImage): MetadataImage {
-  if (image.birth !== undefined || image.featureLevel < LEVELS.accidents) return image;
+  if (image.clusterInstanceId !== undefined || image.featureLevel < LEVELS.accidents) return image;
   let first: NodeRegistration | undefined;
   for (const node of image.nodes.values()) if (first === undefined || node.nodeEpoch < first.nodeEpoch) first = node;
-  return first === undefined ? image : { ...image, birth: first.incarnation };
+  return first === undefined ? image : { ...image, clusterInstanceId: first.incarnation };
 }

@@ -8,7 +8,7 @@ import type { ElectionContext } from "./eligible-replicas.ts";
 import { accept, type Outcome, reject } from "./outcome.ts";
 import { PartitionSet } from "./partition-set.ts";
 import { withJoined } from "./pending-rebalance.ts";
-import { isRemoved } from "./seat-node.ts";
+import { isRemoved } from "./set-desired-role.ts";
 import { ledWithLoss, successors } from "./unsynced-replica.ts";
 
 /**
@@ -55,7 +55,7 @@ export function applyRegisterNode(image: MetadataImage, command: RegisterNode, e
     ...(command.directoryStarts !== undefined && { directoryStarts: command.directoryStarts }),
   };
   const nodes = new Map(image.nodes).set(command.nodeId, after);
-  const registered = { ...image, nodes, seats: withoutRemoval(image.seats, command.nodeId) };
+  const registered = { ...image, nodes, desiredRoles: withoutRemoval(image.desiredRoles, command.nodeId) };
   if (before === undefined) return accept(withJoined(registered, command.nodeId));
   const failed = new PartitionSet(command.failed);
   const { stoppedIncarnation } = command;
@@ -72,9 +72,9 @@ export function applyRegisterNode(image: MetadataImage, command: RegisterNode, e
 }
 
 /** Clears an earlier removal of this node id, which applied to another directory. */
-function withoutRemoval(seats: MetadataImage["seats"], nodeId: NodeId): MetadataImage["seats"] {
-  if (seats.get(nodeId)?.role !== "removed") return seats;
-  return new Map([...seats].filter(([seated]) => seated !== nodeId));
+function withoutRemoval(desiredRoles: MetadataImage["desiredRoles"], nodeId: NodeId): MetadataImage["desiredRoles"] {
+  if (desiredRoles.get(nodeId)?.role !== "removed") return desiredRoles;
+  return new Map([...desiredRoles].filter(([node]) => node !== nodeId));
 }
 
 /** Adds the fields that the same process sends after the feature level was raised. */

@@ -1,10 +1,10 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import { describe, expect, it } from "vitest";
-import type { SeatNode } from "../command.ts";
+import type { SetDesiredRole } from "../command.ts";
 import { createTopic, registerNode, TestCluster } from "../testing/cluster.ts";
 
-const seat = (nodeId: number, role: SeatNode["role"], directoryId = `disk-${nodeId}`): SeatNode => {
-  return { kind: "seatNode", nodeId, directoryId, role };
+const desired = (nodeId: number, role: SetDesiredRole["role"], directoryId = `disk-${nodeId}`): SetDesiredRole => {
+  return { kind: "setDesiredRole", nodeId, directoryId, role };
 };
 
 function unregister(cluster: TestCluster, nodeId: number) {
@@ -16,7 +16,7 @@ describe("unregisterNode", () => {
     const cluster = new TestCluster().register(1, 2, 3, 4).topicOn(1, 2, 3);
     expect(unregister(cluster, 4)).toEqual({ error: errorCodes.NONE, message: null });
     expect([...cluster.image.nodes.keys()]).toEqual([1, 2, 3]);
-    expect(cluster.image.seats.get(4)).toEqual({ nodeId: 4, directoryId: "disk-4", role: "removed" });
+    expect(cluster.image.desiredRoles.get(4)).toEqual({ nodeId: 4, directoryId: "disk-4", role: "removed" });
   });
 
   it("lists up to ten partitions that must be moved first", () => {
@@ -43,21 +43,21 @@ describe("unregisterNode", () => {
       error: errorCodes.INVALID_REQUEST,
       message: expect.stringMatching(/needs an empty data directory/),
     });
-    expect(cluster.apply(seat(2, "voter")).error).toBe(errorCodes.INVALID_REQUEST);
+    expect(cluster.apply(desired(2, "voter")).error).toBe(errorCodes.INVALID_REQUEST);
     cluster.do(registerNode(2, { incarnation: "later", directoryId: "new" }));
-    expect(cluster.image.seats.size).toBe(0);
+    expect(cluster.image.desiredRoles.size).toBe(0);
   });
 });
 
-describe("seatNode", () => {
+describe("setDesiredRole", () => {
   it("records the latest desired role, even for an unregistered node", () => {
     const cluster = new TestCluster().register(1);
-    cluster.do(seat(4, "voter"));
-    cluster.do(seat(4, "learner", "other"));
-    expect([...cluster.image.seats.values()]).toEqual([{ nodeId: 4, directoryId: "other", role: "learner" }]);
-    const { seats } = cluster.image;
-    cluster.do(seat(4, "learner", "other"));
-    expect(cluster.image.seats).toBe(seats);
+    cluster.do(desired(4, "voter"));
+    cluster.do(desired(4, "learner", "other"));
+    expect([...cluster.image.desiredRoles.values()]).toEqual([{ nodeId: 4, directoryId: "other", role: "learner" }]);
+    const { desiredRoles } = cluster.image;
+    cluster.do(desired(4, "learner", "other"));
+    expect(cluster.image.desiredRoles).toBe(desiredRoles);
   });
 });
 

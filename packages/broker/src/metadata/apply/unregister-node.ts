@@ -27,11 +27,11 @@ export function applyUnregisterNode(image: MetadataImage, command: UnregisterNod
   if (image.nodes.size === 1) return reject(image, errorCodes.INVALID_REQUEST, `node ${nodeId} is the only node`);
   const nodes = new Map(image.nodes);
   nodes.delete(nodeId);
-  const seats = new Map(image.seats).set(nodeId, { nodeId, directoryId, role: "removed" });
+  const desiredRoles = new Map(image.desiredRoles).set(nodeId, { nodeId, directoryId, role: "removed" });
   return accept({
     ...withoutJoined(image, [nodeId]),
     nodes,
-    seats,
+    desiredRoles,
     nodeConfigs: withNodeConfigs(image, nodeId, new Map()),
   });
 }

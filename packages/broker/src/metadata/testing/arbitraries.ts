@@ -185,9 +185,9 @@ const commands: { readonly [Kind in CommandKind]: Variants<CommandOf<Kind>> } = 
   ],
   changeIsr: [isrRequest.map((request) => ({ kind: "changeIsr" as const, ...request }))],
   changeIsrs: [fc.record({ kind: fc.constant("changeIsrs" as const), changes: fc.array(isrRequest) })],
-  seatNode: [
+  setDesiredRole: [
     fc.record({
-      kind: fc.constant("seatNode" as const),
+      kind: fc.constant("setDesiredRole" as const),
       nodeId,
       directoryId: name,
       role: fc.constantFrom("voter" as const, "learner" as const),

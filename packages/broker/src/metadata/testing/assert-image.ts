@@ -41,7 +41,7 @@ export function assertImage(image: MetadataImage): void {
   for (const [nodeId, node] of image.nodes) {
     check(node.nodeId === nodeId, `node ${nodeId} under its own id`);
     check(node.nodeEpoch <= image.appliedIndex, `node ${nodeId} registered by an applied entry`);
-    check(image.seats.get(nodeId)?.role !== "removed", `node ${nodeId} is registered and not removed`);
+    check(image.desiredRoles.get(nodeId)?.role !== "removed", `node ${nodeId} is registered and not removed`);
   }
   for (const [nodeId, configs] of image.nodeConfigs) {
     check(nodeId === ALL_NODES || image.nodes.has(nodeId), `configurations of node ${nodeId}, which is registered`);
@@ -73,7 +73,7 @@ export function assertSuccession(before: MetadataImage, after: MetadataImage): v
   check(after.featureLevel >= before.featureLevel, "the feature level does not fall");
   for (const [nodeId, node] of before.nodes) {
     const later = after.nodes.get(nodeId);
-    const isRemoved = after.seats.get(nodeId)?.role === "removed";
+    const isRemoved = after.desiredRoles.get(nodeId)?.role === "removed";
     check(later !== undefined || isRemoved, `node ${nodeId} does not vanish`);
     check(later === undefined || later.nodeEpoch >= node.nodeEpoch, `the epoch of node ${nodeId} does not fall`);
   }

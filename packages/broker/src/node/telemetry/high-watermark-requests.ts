@@ -15,13 +15,13 @@ const VERSION = 0;
 const ONLY = { versions: "0", flexible: "0+" } as const;
 
 const requestCodec = new Codec({
-  name: "HighWatermarksQuestion",
+  name: "HighWatermarksRequest",
   ...ONLY,
   fields: { topics: array({ of: { topicId: uuid(), partitions: array({ of: int32() }) } }) },
 });
 
 const responseCodec = new Codec({
-  name: "HighWatermarksAnswer",
+  name: "HighWatermarksResponse",
   ...ONLY,
   fields: {
     topics: array({

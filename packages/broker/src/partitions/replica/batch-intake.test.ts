@@ -99,6 +99,7 @@ describe("BatchIntake", () => {
     const steps: string[] = [];
     const ends: (() => void)[] = [];
     const large = partition({
+      isWorthwhile: (sizeBytes) => sizeBytes > 1000,
       pays: (sizeBytes) => sizeBytes > 1000,
       verify: (bytes, done) => ends.push(() => done(bytes.length < 6000)),
       write: (_batch, done) => ends.push(done),

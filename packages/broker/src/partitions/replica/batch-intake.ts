@@ -144,7 +144,7 @@ export class BatchIntake {
   /** Whether the batch is large enough to be verified and written incrementally. */
   #isLarge(partition: Partition, sizeBytes: number): boolean {
     const { ahead } = partition.replica.log;
-    return ahead?.pays(sizeBytes) === true && sizeBytes <= this.limitsOf(partition).maxMessageBytes;
+    return ahead?.isWorthwhile(sizeBytes) === true && sizeBytes <= this.limitsOf(partition).maxMessageBytes;
   }
 
   #hasTimeFor({ recordsCount }: BatchHeader): boolean {

@@ -38,7 +38,7 @@ export class LargeArrivals {
   }
 
   #isLarge(message: ReplicationMessage): boolean {
-    return message.kind === "batches" && this.#logOf(message)?.ahead?.pays(message.payload.byteLength) === true;
+    return message.kind === "batches" && this.#logOf(message)?.ahead?.isWorthwhile(message.payload.byteLength) === true;
   }
 
   /** Best effort: the log itself verifies anything that was not verified here. */

@@ -357,7 +357,7 @@ export class Partition {
   }
 
   /** Called when a follower's replication connection closes. */
-  followerGone(node: NodeId): void {
+  followerDisconnected(node: NodeId): void {
     this.#leadership?.inSync.forget(node);
   }
 

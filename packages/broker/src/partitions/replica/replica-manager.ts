@@ -266,7 +266,7 @@ export class ReplicaManager {
     if (direction === "incoming") this.#connected.delete(node);
     this.#source.nodeDown(node);
     this.#sink?.nodeDown(node);
-    for (const partition of this.#partitions.values()) partition.followerGone(node);
+    for (const partition of this.#partitions.values()) partition.followerDisconnected(node);
   }
 
   /** Completes all waiters and stops replicating. */

@@ -131,9 +131,9 @@ export class Scrubber {
     const [position = null, ...unrepaired] = readPositions(ports.disk, dataDir);
     this.#position = position;
     const partitions = new Map(replicas.all().map((partition) => [partitionId(partition.key), partition]));
-    for (const { log, ...place } of unrepaired) {
+    for (const { log, ...location } of unrepaired) {
       const partition = partitions.get(log);
-      if (partition !== undefined) this.#suspects.add({ ...place, partition, isRead: false });
+      if (partition !== undefined) this.#suspects.add({ ...location, partition, isRead: false });
     }
     this.#restart(Math.min(this.#init.options.intervalMs, START_DELAY_MS_MAX));
   }
@@ -154,9 +154,9 @@ export class Scrubber {
   }
 
   /** Called when a read has met a corrupt batch. See `OpenWalOptions.onCorruptRead`. */
-  readFailed(partition: Partition, place: ScanPosition): void {
-    if (!this.#isStarted || this.#repairs.readFailed(partition, place.offset)) return;
-    this.#suspects.add({ ...place, partition, isRead: true });
+  readFailed(partition: Partition, location: ScanPosition): void {
+    if (!this.#isStarted || this.#repairs.readFailed(partition, location.offset)) return;
+    this.#suspects.add({ ...location, partition, isRead: true });
   }
 
   /** Handles the requests of another node's repairs, even while the rate is 0. Returns false for other requests. */
@@ -255,8 +255,8 @@ export class Scrubber {
   }
 
   #reportLog(partition: Partition, { file, position, offset, endOffset, reason }: LogCorruption): void {
-    const place = { offset, lastOffset: endOffset - 1, file, position };
-    this.#report("a partition log", { ...fieldsOf(partition), ...place, reason });
+    const location = { offset, lastOffset: endOffset - 1, file, position };
+    this.#report("a partition log", { ...fieldsOf(partition), ...location, reason });
     this.#save();
   }
 

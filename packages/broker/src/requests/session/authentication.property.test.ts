@@ -9,7 +9,7 @@ import { type Handler, handler } from "../dispatch/handler.ts";
 import { Session } from "./session.ts";
 
 const KEY = "open sesame";
-const signIn: SaslProvider = {
+const sasl: SaslProvider = {
   mechanisms: ["WORD"],
   begin: () => ({
     next(message, done) {
@@ -42,13 +42,13 @@ it("no handler sees a request from an unauthenticated client, whatever it sends 
     (requests, step) => {
       const handled: string[] = [];
       const beat = handler(heartbeat, (_request, { principal }) => void handled.push(principal)) as unknown as Handler;
-      const connection = new RecordingConnection({ signIn });
+      const connection = new RecordingConnection({ sasl });
       const [logger, timers] = [new RecordingLogger(), new ManualTurns()];
       const clock = { nowMs: () => timers.nowMs, monotonicMs: () => timers.nowMs };
       const credentials = () => ({ scram: () => undefined, delegationToken: () => undefined });
       const handlers = new Map([[heartbeat.key, beat]]);
       const tools = { clock, credentials, metadata: { image: EMPTY_IMAGE, onChange: () => () => {} } };
-      const options = { connection, handlers, requestBytesMax: 1000, timers, logger, signIn: tools };
+      const options = { connection, handlers, requestBytesMax: 1000, timers, logger, authentication: tools };
       const session = new Session(options);
       const bytes = Uint8Array.from(requests.flat());
       for (let at = 0; at < bytes.length; at += step) {

@@ -72,7 +72,7 @@ class Guest extends SimConnection {
     return this.ask(saslAuthenticate, { authBytes: text.encode(name) }, version);
   }
 
-  signIn(name: string): ResponseOf<typeof saslAuthenticate> {
+  authenticateAs(name: string): ResponseOf<typeof saslAuthenticate> {
     expect(this.handshake().errorCode).toBe(errorCodes.NONE);
     return this.say(name);
   }
@@ -80,7 +80,7 @@ class Guest extends SimConnection {
 
 describe("an unauthenticated client", () => {
   it("may send ApiVersions, SaslHandshake and SaslAuthenticate, and then has its authenticated principal", () => {
-    const guest = new Guest(sim, { signIn: names() });
+    const guest = new Guest(sim, { sasl: names() });
     expect(guest.ask(apiVersions, SOFTWARE, 3).errorCode).toBe(errorCodes.NONE);
     expect(guest.handshake()).toEqual({ errorCode: errorCodes.NONE, mechanisms: ["NAME", "OTHER"] });
     expect(guest.say("slowly")).toMatchObject({ errorCode: errorCodes.NONE, authBytes: text.encode("hello slowly") });
@@ -90,7 +90,7 @@ describe("an unauthenticated client", () => {
   });
 
   it("is disconnected for any other request before a handler sees it", () => {
-    const guest = new Guest(sim, { signIn: names() });
+    const guest = new Guest(sim, { sasl: names() });
     const response = guest.send(metadata, { topics: null }, 9);
     sim.advance(1000);
     expect([response(), origin]).toEqual([undefined, null]);
@@ -98,7 +98,7 @@ describe("an unauthenticated client", () => {
   });
 
   it("may send raw SASL messages after version 0 of SaslHandshake", () => {
-    const guest = new Guest(sim, { signIn: names() });
+    const guest = new Guest(sim, { sasl: names() });
     guest.handshake("NAME", 0);
     const responses = ["slowly", "alice"].map((name) => guest.sendBytes(text.encode(name)));
     sim.until(() => responses[1]!() !== undefined);
@@ -108,7 +108,7 @@ describe("an unauthenticated client", () => {
   });
 
   it("gets a delayed failure response and is then disconnected, with one logged reason", () => {
-    const guest = new Guest(sim, { signIn: names({ failureDelayMs: 300 }) });
+    const guest = new Guest(sim, { sasl: names({ failureDelayMs: 300 }) });
     guest.handshake();
     const response = guest.send(saslAuthenticate, { authBytes: text.encode("mallory") }, 2);
     const next = guest.send(saslAuthenticate, { authBytes: text.encode("alice") }, 2);
@@ -122,7 +122,7 @@ describe("an unauthenticated client", () => {
   });
 
   it("is logged as failed even if it disconnects before the response", () => {
-    const guest = new Guest(sim, { signIn: names() });
+    const guest = new Guest(sim, { sasl: names() });
     guest.handshake();
     guest.send(saslAuthenticate, { authBytes: text.encode("mallory") }, 2);
     guest.close();
@@ -130,7 +130,7 @@ describe("an unauthenticated client", () => {
   });
 
   it("receives a mechanism-specific failure, which is logged whatever it does next", () => {
-    const guest = new Guest(sim, { signIn: names() });
+    const guest = new Guest(sim, { sasl: names() });
     guest.handshake();
     expect(guest.say("late").errorCode).toBe(errorCodes.NONE);
     const response = guest.send(metadata, { topics: null }, 9);
@@ -140,7 +140,7 @@ describe("an unauthenticated client", () => {
   });
 
   it("is disconnected without a response after a server-side failure, so that it retries", () => {
-    const guest = new Guest(sim, { signIn: names() });
+    const guest = new Guest(sim, { sasl: names() });
     guest.handshake();
     const response = guest.send(saslAuthenticate, { authBytes: text.encode("unknown") }, 2);
     sim.until(() => guest.closeReason !== null);
@@ -148,7 +148,7 @@ describe("an unauthenticated client", () => {
   });
 
   it("receives the enabled mechanisms if it requests another one", () => {
-    const guest = new Guest(sim, { signIn: names() });
+    const guest = new Guest(sim, { sasl: names() });
     const mechanisms = ["NAME", "OTHER"];
     expect(guest.handshake("GSSAPI")).toEqual({ errorCode: errorCodes.UNSUPPORTED_SASL_MECHANISM, mechanisms });
     sim.until(() => guest.closeReason !== null);
@@ -156,11 +156,11 @@ describe("an unauthenticated client", () => {
   });
 
   it("gets an error for another request in the middle of an exchange", () => {
-    const guest = new Guest(sim, { signIn: names() });
+    const guest = new Guest(sim, { sasl: names() });
     guest.handshake();
     expect(guest.handshake().errorCode).toBe(errorCodes.ILLEGAL_SASL_STATE);
     sim.until(() => guest.closeReason !== null);
-    const other = new Guest(sim, { signIn: names() });
+    const other = new Guest(sim, { sasl: names() });
     other.handshake();
     const topics = [{ name: "orders", errorCode: errorCodes.ILLEGAL_SASL_STATE }];
     expect(other.ask(metadata, { topics: [{ name: "orders" }] }, 6)).toMatchObject({ topics, brokers: [] });
@@ -168,15 +168,15 @@ describe("an unauthenticated client", () => {
   });
 
   it("has a request size limit", () => {
-    const guest = new Guest(sim, { signIn: names({ requestBytesMax: 1000 }) });
+    const guest = new Guest(sim, { sasl: names({ requestBytesMax: 1000 }) });
     guest.handshake();
     guest.send(saslAuthenticate, { authBytes: new Uint8Array(1000) }, 2);
     expect(guest.closeReason).toMatch(/has 1\d\d\d bytes, .*sasl.server.max.receive.size is 1000/);
   });
 
   it("times out, and its late messages are ignored", () => {
-    const signIn = names();
-    const guest = new Guest(sim, { signIn });
+    const sasl = names();
+    const guest = new Guest(sim, { sasl });
     sim.advance(20_000);
     guest.handshake();
     guest.send(saslAuthenticate, { authBytes: text.encode("later") }, 2);
@@ -184,7 +184,7 @@ describe("an unauthenticated client", () => {
     expect(guest.closeReason).toBeNull();
     sim.advance(2);
     expect(guest.closeReason).toBe("the client has not authenticated within 30 s");
-    for (const done of signIn.waiting) done();
+    for (const done of sasl.waiting) done();
   });
 });
 
@@ -192,18 +192,18 @@ describe("an authenticated client", () => {
   const EVERY_MINUTE = { sessionMsMax: () => 60_000 };
 
   it("cannot re-authenticate if its session does not expire", () => {
-    const guest = new Guest(sim, { signIn: names() });
-    guest.signIn("alice");
+    const guest = new Guest(sim, { sasl: names() });
+    guest.authenticateAs("alice");
     expect(guest.handshake().errorCode).toBe(errorCodes.ILLEGAL_SASL_STATE);
     expect(guest.say("bob").errorCode).toBe(errorCodes.ILLEGAL_SASL_STATE);
     expect(guest.closeReason).toBeNull();
   });
 
   it("is disconnected on its first request after expiry, unless it has re-authenticated", () => {
-    const [faithful, idle] = [0, 1].map(() => new Guest(sim, { signIn: names(EVERY_MINUTE) })) as [Guest, Guest];
-    for (const guest of [faithful, idle]) expect(guest.signIn("alice").sessionLifetimeMs).toBe(60_000);
+    const [faithful, idle] = [0, 1].map(() => new Guest(sim, { sasl: names(EVERY_MINUTE) })) as [Guest, Guest];
+    for (const guest of [faithful, idle]) expect(guest.authenticateAs("alice").sessionLifetimeMs).toBe(60_000);
     sim.advance(50_000);
-    expect(faithful.signIn("alice").sessionLifetimeMs).toBe(60_000);
+    expect(faithful.authenticateAs("alice").sessionLifetimeMs).toBe(60_000);
     sim.advance(20_000);
     expect(faithful.ask(listGroups, {}, 4).errorCode).toBe(errorCodes.NONE);
     expect(idle.closeReason).toBeNull();
@@ -211,35 +211,35 @@ describe("an authenticated client", () => {
     expect(idle.closeReason).toMatch(/the session of User:alice has expired/);
     // Kafka allows re-authentication after the session has expired.
     sim.advance(60_000);
-    expect(faithful.signIn("alice").errorCode).toBe(errorCodes.NONE);
+    expect(faithful.authenticateAs("alice").errorCode).toBe(errorCodes.NONE);
   });
 
   it("has a session that expires with its credential", () => {
     const endsAtMs = 1_700_000_000_000 + sim.scheduler.nowMs() + 5000;
-    const guest = new Guest(sim, { signIn: names({ ...EVERY_MINUTE, endsAtMs }) });
-    const { sessionLifetimeMs } = guest.signIn("alice");
+    const guest = new Guest(sim, { sasl: names({ ...EVERY_MINUTE, endsAtMs }) });
+    const { sessionLifetimeMs } = guest.authenticateAs("alice");
     expect(sessionLifetimeMs).toBeGreaterThan(4000);
     expect(sessionLifetimeMs).toBeLessThanOrEqual(5000);
   });
 
   it("cannot re-authenticate twice within a second", () => {
-    const guest = new Guest(sim, { signIn: names(EVERY_MINUTE) });
-    for (const _time of [1, 2]) expect(guest.signIn("alice").errorCode).toBe(errorCodes.NONE);
+    const guest = new Guest(sim, { sasl: names(EVERY_MINUTE) });
+    for (const _time of [1, 2]) expect(guest.authenticateAs("alice").errorCode).toBe(errorCodes.NONE);
     expect(guest.handshake().errorCode).toBe(errorCodes.ILLEGAL_SASL_STATE);
     sim.advance(1000);
-    expect(guest.signIn("alice").errorCode).toBe(errorCodes.NONE);
+    expect(guest.authenticateAs("alice").errorCode).toBe(errorCodes.NONE);
   });
 
   it("must keep its principal and mechanism", () => {
     const rejections = [
-      (guest: Guest) => guest.signIn("bob"),
+      (guest: Guest) => guest.authenticateAs("bob"),
       (guest: Guest) => {
         expect(guest.handshake("OTHER").errorCode).toBe(errorCodes.NONE);
         return guest.say("alice");
       },
     ].map((again) => {
-      const guest = new Guest(sim, { signIn: names(EVERY_MINUTE) });
-      guest.signIn("alice");
+      const guest = new Guest(sim, { sasl: names(EVERY_MINUTE) });
+      guest.authenticateAs("alice");
       const { errorCode } = again(guest);
       sim.until(() => guest.closeReason !== null);
       return [errorCode, guest.closeReason];

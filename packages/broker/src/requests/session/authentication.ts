@@ -11,6 +11,7 @@ import {
   saslHandshake,
 } from "@chronik/kafka-protocol";
 import type { TimerHandle } from "@chronik/wal";
+import { saslOf } from "../../deprecated-options.ts";
 import type { Metadata, MetadataImage } from "../../metadata/index.ts";
 import type {
   ClientConnection,
@@ -47,7 +48,7 @@ export interface AuthenticationServices {
 
 export interface SaslAuthenticatorOptions extends AuthenticationServices {
   readonly connection: ClientConnection;
-  readonly signIn: SaslProvider;
+  readonly sasl: SaslProvider;
   readonly timers: Timers;
   /** Closes the session. */
   readonly close: (reason: string) => void;
@@ -118,7 +119,7 @@ export class SaslAuthenticator {
   /** The frame size limit. It applies only before authentication. */
   get requestBytesMax(): number {
     if (this.#identity !== null) return Number.POSITIVE_INFINITY;
-    return this.#options.signIn.requestBytesMax ?? REQUEST_BYTES_MAX;
+    return this.#options.sasl.requestBytesMax ?? REQUEST_BYTES_MAX;
   }
 
   /**
@@ -145,7 +146,7 @@ export class SaslAuthenticator {
 
   /** @throws FrameError or ProtocolError if the frame is invalid. */
   take(frame: Uint8Array, reply: Reply): void {
-    const { requestBytesMax = REQUEST_BYTES_MAX } = this.#options.signIn;
+    const { requestBytesMax = REQUEST_BYTES_MAX } = this.#options.sasl;
     if (frame.byteLength > requestBytesMax) {
       const limit = `sasl.server.max.receive.size is ${requestBytesMax}`;
       throw new FrameError(`the client's re-authentication request has ${frame.byteLength} bytes; ${limit}`);
@@ -169,10 +170,10 @@ export class SaslAuthenticator {
   }
 
   #begin(frame: Uint8Array, reply: Reply): void {
-    const { signIn, clock, credentials } = this.#options;
+    const { sasl, clock, credentials } = this.#options;
     const header = decodeRequest(frame);
     const { mechanism } = decodeBody(saslHandshake, frame, header);
-    const { mechanisms } = signIn;
+    const { mechanisms } = sasl;
     const encoded = (errorCode: number) => encodeBoundedResponse(saslHandshake, header, { errorCode, mechanisms });
     if (!mechanisms.includes(mechanism)) {
       const requested = JSON.stringify(mechanism.slice(0, 64));
@@ -184,7 +185,7 @@ export class SaslAuthenticator {
     if (this.#identity !== null) this.#reauthenticatedAtMs = clock.monotonicMs();
     this.#startTimeout();
     const before = this.#identity?.mechanism ?? mechanism;
-    const steps = before === mechanism ? signIn.begin(mechanism, credentials()) : rejectingExchange(before);
+    const steps = before === mechanism ? sasl.begin(mechanism, credentials()) : rejectingExchange(before);
     this.#exchange = { mechanism, steps, image: this.#options.metadata.image, isWrapped: header.apiVersion >= 1 };
     reply(encoded(errorCodes.NONE));
   }
@@ -216,10 +217,10 @@ export class SaslAuthenticator {
       const reason = "re-authentication must use the same user";
       return this.#fail(failed(`${before} cannot become ${principal}`), envelope.rejected(reason), reply);
     }
-    const { metadata: log, signIn } = this.#options;
+    const { metadata: log, sasl } = this.#options;
     const used = { principal, mechanism, delegationTokenId: step.delegationTokenId };
     // The credential may have been revoked since the handshake.
-    const revoked = whyRevoked(used, { before: exchange.image, after: log.image }, signIn);
+    const revoked = whyRevoked(used, { before: exchange.image, after: log.image }, sasl);
     if (revoked !== null) return this.#fail(failed(revoked), envelope.rejected("the credential was revoked"), reply);
     this.#unsubscribe ??= log.onChange((before, after) => this.#closeIfRevoked({ before, after }));
     const lifetimeMs = this.#lifetimeMs(mechanism, step.endsAtMs);
@@ -233,13 +234,13 @@ export class SaslAuthenticator {
 
   #closeIfRevoked(change: ImageChange): void {
     if (this.#identity === null || !mayRevoke(change)) return;
-    const reason = whyRevoked(this.#identity, change, this.#options.signIn);
+    const reason = whyRevoked(this.#identity, change, this.#options.sasl);
     if (reason !== null) this.#options.close(reason);
   }
 
   #lifetimeMs(mechanism: string, endsAtMs = Number.POSITIVE_INFINITY): number {
-    const { signIn, clock } = this.#options;
-    const sessionMsMax = signIn.sessionMsMax?.(mechanism) || Number.POSITIVE_INFINITY;
+    const { sasl, clock } = this.#options;
+    const sessionMsMax = sasl.sessionMsMax?.(mechanism) || Number.POSITIVE_INFINITY;
     const lifetimeMs = Math.floor(Math.min(sessionMsMax, Math.max(0, endsAtMs - clock.nowMs())));
     return Number.isSafeInteger(lifetimeMs) ? lifetimeMs : Number.POSITIVE_INFINITY;
   }
@@ -255,7 +256,7 @@ export class SaslAuthenticator {
     this.#isBusy = true;
     this.#failure ??= reason;
     const closeReason = this.#failure;
-    this.#setTimer(this.#options.signIn.failureDelayMs ?? FAILURE_DELAY_MS, () => {
+    this.#setTimer(this.#options.sasl.failureDelayMs ?? FAILURE_DELAY_MS, () => {
       this.#failure = null;
       reply(chunks, closeReason);
     });
@@ -277,14 +278,18 @@ export class SaslAuthenticator {
 
 /** Returns null if the connection does not use SASL. */
 export function authenticatorFor(
-  session: { readonly connection: ClientConnection; readonly timers: Timers; readonly signIn?: AuthenticationServices },
+  session: {
+    readonly connection: ClientConnection;
+    readonly timers: Timers;
+    readonly authentication?: AuthenticationServices;
+  },
   close: (reason: string) => void,
 ): SaslAuthenticator | null {
-  const { connection, timers, signIn: tools } = session;
-  const { signIn } = connection;
-  if (signIn === undefined) return null;
+  const { connection, timers, authentication: tools } = session;
+  const sasl = saslOf(connection);
+  if (sasl === undefined) return null;
   if (tools === undefined) throw new Error("a session on a SASL listener requires authentication services");
-  return new SaslAuthenticator({ ...tools, connection, signIn, timers, close });
+  return new SaslAuthenticator({ ...tools, connection, sasl, timers, close });
 }
 
 const WITHOUT_HEADER: Envelope = {

@@ -18,7 +18,7 @@ const OWNER = "User:alice";
 const TOKEN = { owner: OWNER, requester: OWNER, renewers: [], issuedAtMs: 0, maxMs: 9e12, expiresAtMs: 9e12 };
 
 /** Accepts the user name that the client sends. The name "token" stands for alice's delegation token. */
-const signIn: SaslProvider = {
+const sasl: SaslProvider = {
   mechanisms: [SHA_256, SHA_512],
   begin: () => ({
     next(message, done) {
@@ -53,7 +53,7 @@ function applied(image: MetadataImage, ...commands: (readonly AccessChange[])[])
 }
 
 function handshake(mechanism = SHA_256): SimConnection {
-  const connection = new SimConnection(sim, { signIn });
+  const connection = new SimConnection(sim, { sasl });
   connection.ask(saslHandshake, { mechanism }, 1);
   return connection;
 }

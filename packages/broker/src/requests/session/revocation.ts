@@ -28,7 +28,7 @@ export function mayRevoke({ before, after }: ImageChange): boolean {
  * Returns why a credential that was valid in `before` is revoked in `after`, or null if it is still valid.
  * A password change revokes nothing, so that passwords can be rotated without disconnecting clients.
  */
-export function whyRevoked(used: UsedCredential, { before, after }: ImageChange, signIn: SaslProvider): string | null {
+export function whyRevoked(used: UsedCredential, { before, after }: ImageChange, sasl: SaslProvider): string | null {
   const { principal, mechanism, delegationTokenId } = used;
   if (delegationTokenId !== undefined) {
     if (delegationToken(after, delegationTokenId) !== undefined) return null;
@@ -37,6 +37,6 @@ export function whyRevoked(used: UsedCredential, { before, after }: ImageChange,
   const user = principal.slice(principal.indexOf(":") + 1);
   const version = credentialVersion(before, mechanism, user);
   const isDeleted = version !== undefined && version !== credentialVersion(after, mechanism, user);
-  if (!isDeleted && signIn.isUserRemoved?.(mechanism, user) !== true) return null;
+  if (!isDeleted && sasl.isUserRemoved?.(mechanism, user) !== true) return null;
   return `the ${mechanism} credential of ${principal} was deleted`;
 }

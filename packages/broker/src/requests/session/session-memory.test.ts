@@ -74,12 +74,20 @@ class Node {
   accept(connection: RecordingConnection): Session {
     const { turns: timers, memory } = this;
     const logger = new RecordingLogger();
-    const signIn = {
+    const authentication = {
       clock: { nowMs: () => 0, monotonicMs: () => 0 },
       credentials: () => ({}) as Credentials,
       metadata: { image: EMPTY_IMAGE, onChange: () => () => {} },
     };
-    return new Session({ connection, handlers: this.#handlers, requestBytesMax: 1e8, timers, logger, memory, signIn });
+    return new Session({
+      connection,
+      handlers: this.#handlers,
+      requestBytesMax: 1e8,
+      timers,
+      logger,
+      memory,
+      authentication,
+    });
   }
 
   /** Lets the clients send until all are paused, then advances the time. */
@@ -111,8 +119,8 @@ class Client {
   authentications = 0;
   #rest: Uint8Array;
 
-  constructor(node: Node, bytes: Uint8Array, signIn?: SaslProvider) {
-    if (signIn !== undefined) Object.assign(this.connection, { signIn, authenticated: () => this.authentications++ });
+  constructor(node: Node, bytes: Uint8Array, sasl?: SaslProvider) {
+    if (sasl !== undefined) Object.assign(this.connection, { sasl, authenticated: () => this.authentications++ });
     this.session = node.accept(this.connection);
     this.#rest = bytes;
   }
@@ -226,9 +234,9 @@ describe("the response memory pool", () => {
     node.run(ahead, 30_000);
     const responses = () => ahead.reduce((sum, client) => sum + client.responseCount, 0);
     const before = responses();
-    const patient = new Client(node, LARGE);
-    node.run([patient, ...ahead], 100);
-    expect(patient.responseCount).toBe(1);
+    const waiting = new Client(node, LARGE);
+    node.run([waiting, ...ahead], 100);
+    expect(waiting.responseCount).toBe(1);
     node.run(ahead, 60_000);
     expect(responses() - before).toBeGreaterThan(3);
     expect(responses() - before).toBeLessThan(10);

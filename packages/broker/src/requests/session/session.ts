@@ -8,6 +8,7 @@ import {
   unsupportedApiVersions,
 } from "@chronik/kafka-protocol";
 import { rethrowViolation } from "@chronik/wal/internal";
+import { saslOf } from "../../deprecated-options.ts";
 import type { RequestMeter } from "../../metrics/index.ts";
 import { isFetchApi } from "../../metrics/index.ts";
 import type {
@@ -61,7 +62,7 @@ export interface SessionOptions {
   /** Whether the node has stopped because of a bug. The connection is then closed instead of responding. */
   readonly isHalted?: () => boolean;
   /** Required if the connection uses SASL. */
-  readonly signIn?: AuthenticationServices;
+  readonly authentication?: AuthenticationServices;
 }
 
 /** A request's position in the response order. */
@@ -117,7 +118,7 @@ export class Session implements ClientSession {
     this.#options = options;
     this.#frames = new FrameReader(options.requestBytesMax, options.allocate);
     this.#nodeMemory = options.memory ?? new SessionMemory({ timers: options.timers });
-    if (options.connection.signIn !== undefined) {
+    if (saslOf(options.connection) !== undefined) {
       this.#unauthenticated = { requestCount: 0, close: (reason) => this.#close(reason, true) };
     }
     this.#memory = this.#unauthenticated === null ? this.#nodeMemory : this.#nodeMemory.unauthenticated;
@@ -229,19 +230,20 @@ export class Session implements ClientSession {
       if (this.#closed) return;
       const finalResponse = usage === null ? response : usage.onResponse(response);
       this.#respond(slot, finalResponse === null ? [] : this.#encode(handler.api, header, finalResponse));
-      if (!this.#closed) requests?.answered(handler.api, header.apiVersion, beganMs, finalResponse, wokenMs);
+      if (!this.#closed) requests?.responded(handler.api, header.apiVersion, beganMs, finalResponse, wokenMs);
     });
     usage?.handled();
   }
 
-  #authenticate(signIn: SaslAuthenticator, frame: Uint8Array): void {
+  #authenticate(authenticator: SaslAuthenticator, frame: Uint8Array): void {
     const slot: Slot = { requestBytes: frame.byteLength, chunks: null };
     this.#admit(slot);
-    signIn.take(frame, (chunks, closeReason) => {
+    authenticator.take(frame, (chunks, closeReason) => {
       slot.closeReason = closeReason;
       if (this.#closed) return;
       this.#respond(slot, chunks);
-      if (this.#unauthenticated !== null && signIn.identity !== null) this.#onAuthenticated(this.#unauthenticated);
+      if (this.#unauthenticated !== null && authenticator.identity !== null)
+        this.#onAuthenticated(this.#unauthenticated);
     });
   }
 

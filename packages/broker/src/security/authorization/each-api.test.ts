@@ -65,7 +65,7 @@ function outcome({ api, version = api.versionMax, request, handlerResponse }: Ca
   const clock = { monotonicMs: () => 0, nowMs: () => 0 };
   const ports = { authorizer, clock, logger: new RecordingLogger() } as Partial<BrokerPorts>;
   const services = { ports, image: () => metadata.image, options: { autoCreateTopics: true } };
-  const table = authorized(new Map([[api.key, handler]]), services as Services);
+  const table = authorized(new Map([[api.key, handler]]), services as unknown as Services);
   return { requests, response: call(table.get(api.key)!, version, request).response };
 }
 

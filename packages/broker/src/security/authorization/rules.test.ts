@@ -59,7 +59,7 @@ describe("the handler gets the allowed items, and the client gets Kafka's errors
       image: () => metadata.image,
       options: { autoCreateTopics: true },
     };
-    const table = authorized(new Map([[api.key, handler]]), services as Services);
+    const table = authorized(new Map([[api.key, handler]]), services as unknown as Services);
     expect(call(table.get(api.key)!, version, request).response).toMatchObject(expected);
     expect(requests).toMatchObject(handled === undefined ? [] : [handled]);
   });

@@ -11,7 +11,7 @@ const RECORD_OVERHEAD_BYTES = 64;
 const BYTES_PER_CODE_UNIT = 3;
 
 export interface ExpiredIdsOptions {
-  readonly ports: Pick<TransactionPorts, "retentionTime" | "timers" | "looks" | "logger">;
+  readonly ports: Pick<TransactionPorts, "retentionTime" | "timers" | "expirationTimers" | "logger">;
   readonly options: Pick<TransactionOptions, "idExpirationMs" | "idExpirationIntervalMs">;
   readonly state: { readonly transactions: ReadonlyMap<string, TransactionMetadata> };
   /** Removes the ids that are not currently in use, and reports their count. */
@@ -34,7 +34,7 @@ export class ExpiredIds {
 
   #schedule(): TimerHandle {
     const { ports, options } = this.#options;
-    return (ports.looks ?? ports.timers).set(options.idExpirationIntervalMs, () => {
+    return (ports.expirationTimers ?? ports.timers).set(options.idExpirationIntervalMs, () => {
       this.#timer = this.#schedule();
       for (const ids of batches(this.#expired()))
         this.#options.remove(ids, (error, count) => this.#report(error, count));

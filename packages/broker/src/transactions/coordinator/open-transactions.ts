@@ -3,7 +3,7 @@ import type { TransactionPorts } from "./ports.ts";
 import type { TransactionMetadata } from "./transaction-metadata.ts";
 
 export interface OpenTransactionsOptions {
-  readonly ports: Pick<TransactionPorts, "clock" | "timers" | "looks">;
+  readonly ports: Pick<TransactionPorts, "clock" | "timers" | "expirationTimers">;
   /** Interval between checks for timed-out transactions. */
   readonly intervalMs: number;
   readonly abort: (transactionalId: string) => void;
@@ -42,7 +42,7 @@ export class OpenTransactions {
 
   #schedule(): void {
     const { ports, intervalMs } = this.#options;
-    this.#timer ??= (ports.looks ?? ports.timers).set(intervalMs, () => {
+    this.#timer ??= (ports.expirationTimers ?? ports.timers).set(intervalMs, () => {
       this.#timer = null;
       this.#abortExpired();
       if (this.#deadlines.size > 0) this.#schedule();

@@ -75,7 +75,7 @@ const VERSION = 0;
 const ONLY = { versions: "0", flexible: "0+" } as const;
 
 const markersCodec = new Codec({
-  name: "MarkersQuestion",
+  name: "MarkersRequest",
   ...ONLY,
   fields: {
     incarnation: string(),
@@ -95,7 +95,7 @@ const markersCodec = new Codec({
 });
 
 const partitionsCodec = new Codec({
-  name: "PartitionsQuestion",
+  name: "PartitionsRequest",
   ...ONLY,
   fields: {
     requests: array({
@@ -112,7 +112,7 @@ const partitionsCodec = new Codec({
 });
 
 const outcomesCodec = new Codec({
-  name: "OutcomesQuestion",
+  name: "OutcomesRequest",
   ...ONLY,
   fields: {
     requests: array({
@@ -131,7 +131,7 @@ const outcomesCodec = new Codec({
 });
 
 const errorsCodec = new Codec({
-  name: "ErrorsAnswer",
+  name: "ErrorsResponse",
   ...ONLY,
   fields: { errors: array({ of: int16() }), logEndOffsets: array({ of: int64(), tag: 0 }) },
 });

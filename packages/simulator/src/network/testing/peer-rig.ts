@@ -67,7 +67,7 @@ export class SimPeer {
         onReplicationMessage: (from, message) => this.#onReplication(from, message),
         onReplicationWritable: () => {},
         onConnection: (event) => this.#onConnection(event),
-        onQuestion: (request, respond) => respond(request),
+        onPeerRequest: (request, respond) => respond(request),
       },
     });
     void this.network.listen();

@@ -76,7 +76,7 @@ it("appends to lists, and replaces all configurations on request", () => {
 
 it("does not let a replacement remove a hold on the feature level that the node has not applied yet", () => {
   const { metadata } = inspectNode(sim.node)!;
-  const services = { options: { nodeId: 1 }, image: () => metadata.image } as Services;
+  const services = { options: { nodeId: 1 }, image: () => metadata.image } as unknown as Services;
   const resource = { resourceType: BROKER, resourceName: ALL, replace: true, changes: [] };
   alter(ALL, [["num.io.threads", SET, "4"]]);
   const delayed: MetadataCommand[] = [];
@@ -216,7 +216,7 @@ it("checks the listeners when AlterConfigs removes their settings by omitting th
 });
 
 it("allows only deletions until all nodes support dynamic configurations", () => {
-  const services = { options: { nodeId: 1 }, image: () => EMPTY_IMAGE } as Services;
+  const services = { options: { nodeId: 1 }, image: () => EMPTY_IMAGE } as unknown as Services;
   const responses: CommandResult[] = [];
   for (const operation of ["set", "delete"] as const) {
     const changes = [{ name: "num.io.threads", operation, value: "4" }];
