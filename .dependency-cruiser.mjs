@@ -50,9 +50,20 @@ const brokerLayers = [
 const subsystemLayers = {
   share: { layers: ["dead-letters", "handlers", "delivery", "state"], base: ["ports", "lag"] },
   transactions: { layers: ["handlers", "coordinator", "delivery"], base: [] },
-  partitions: { layers: ["compaction", "scrubber", "replica"], base: [] },
+  partitions: {
+    layers: ["handlers", "fetch", "produce", "compaction", "scrubber", "replica"],
+    base: ["leader-hint", "partition-lookup", "services"],
+  },
   controller: { layers: ["handlers", "duties", "time", "quorum", "raft", "balance"], base: [] },
+  requests: { layers: ["handlers", "session", "dispatch", "quotas"], base: [] },
 };
+/** The code that serves client requests. The rest of these subsystems is state, which knows nothing of requests. */
+const statefulSubsystems = ["schema-log", "groups", "share", "transactions", "coordinator", "partitions", "controller"];
+const requestCode = [
+  "[^/]+/(handlers/|index\\.ts$)",
+  "partitions/(fetch/|produce/|services\\.ts$)",
+  "share/dead-letters/",
+];
 /** The server's directories from top to bottom. */
 const serverLayers = [
   "commands",
@@ -88,6 +99,17 @@ function ordered(name, root, { layers, base }) {
   );
 }
 
+/** Returns a rule that rejects the files below `root` that match none of the `listed` paths. */
+function unlisted(name, root, listed) {
+  return {
+    name: `${name}-unlisted`,
+    comment: "add a new directory to the layer order, here and in docs/internals/architecture.md",
+    severity: "error",
+    from: { path: `^${root}/`, pathNot: `${nonProduction}|${anyOf(root, listed)}` },
+    to: {},
+  };
+}
+
 /** Like `ordered`, for a whole source tree. Its entry points may import any layer. An unlisted file is an error. */
 function layered(name, root, { entries, layers, base }) {
   const all = [...directories(layers), ...files(base)];
@@ -95,13 +117,7 @@ function layered(name, root, { entries, layers, base }) {
     onlyImports(`${name}-entry-points`, root, files(entries), [...all, ...files(["deprecated"])]),
     ...ordered(name, root, { layers, base }),
     onlyImports(`${name}-base`, root, files(base), files(base)),
-    {
-      name: `${name}-unlisted`,
-      comment: "add a new directory to the layer order, here and in docs/internals/architecture.md",
-      severity: "error",
-      from: { path: `^${root}/`, pathNot: `${nonProduction}|${anyOf(root, [...files(entries), ...all])}` },
-      to: {},
-    },
+    unlisted(name, root, [...files(entries), ...all]),
   ];
 }
 
@@ -109,7 +125,7 @@ export const layerRules = [
   ...layered("broker", broker, {
     entries: ["index", "internal", "deprecated"],
     layers: brokerLayers,
-    base: ["ports", "monitoring-ports", "errors", "finding", "deprecated-options"],
+    base: ["ports", "monitoring-ports", "errors", "finding", "map-concurrently", "deprecated-options"],
   }),
   {
     name: "broker-subsystem-entry",
@@ -118,7 +134,20 @@ export const layerRules = [
     from: { path: `^${broker}/([^/]+)/`, pathNot: nonProduction },
     to: { path: `^${broker}/[^/]+/`, pathNot: `^${broker}/($1/|[^/]+/index\\.ts$)` },
   },
-  ...Object.entries(subsystemLayers).flatMap(([name, order]) => ordered(`broker-${name}`, `${broker}/${name}`, order)),
+  {
+    name: "broker-state-without-requests",
+    comment: "a subsystem's state imports neither its handlers nor the request and authorization code",
+    severity: "error",
+    from: {
+      path: anyOf(broker, directories(statefulSubsystems)),
+      pathNot: `${nonProduction}|${anyOf(broker, requestCode)}`,
+    },
+    to: { path: anyOf(broker, ["[^/]+/handlers/", "requests/", "security/"]) },
+  },
+  ...Object.entries(subsystemLayers).flatMap(([name, order]) => [
+    ...ordered(`broker-${name}`, `${broker}/${name}`, order),
+    unlisted(`broker-${name}`, `${broker}/${name}`, [...directories(order.layers), ...files(["index", ...order.base])]),
+  ]),
   ...layered("server", "apps/server/src", {
     entries: ["index", "chronik"],
     layers: serverLayers,

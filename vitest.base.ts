@@ -1,3 +1,4 @@
+import { fileURLToPath } from "node:url";
 import type { ViteUserConfig } from "vitest/config";
 
 /**
@@ -15,6 +16,7 @@ export const baseConfig: ViteUserConfig = {
   test: {
     include: ["**/*.test.ts"],
     exclude: ["**/*.integration.test.ts", "**/node_modules/**", "**/dist/**", "examples/**"],
+    globalSetup: fileURLToPath(new URL("scripts/generate-protobuf.mjs", import.meta.url)),
     reporters: ["default"],
     tags: LONG,
     // Not threads: while one thread spawns a process, the child holds a copy of every thread's sockets until it calls

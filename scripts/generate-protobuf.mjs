@@ -1,7 +1,7 @@
 // Compiles the .proto files of the packages into static ESM code without reflection, and its declarations. The output
-// is not committed. Every npm script runs this first, and it does nothing if the output is current.
+// is not committed. Installs, builds, checks and tests run this first. It does nothing if the output is current.
 import { createHash } from "node:crypto";
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, realpathSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
@@ -20,7 +20,12 @@ const OPTIONS = [
   ["create", "verify", "convert", "delimited", "typeurl", "service"].map((unused) => `--no-${unused}`),
 ].flat();
 
-for (const target of TARGETS) await generate(target);
+if (realpathSync(process.argv[1]) === fileURLToPath(import.meta.url)) await setup();
+
+/** Also the global setup of Vitest. */
+export async function setup() {
+  for (const target of TARGETS) await generate(target);
+}
 
 async function generate({ name, rootName, home, output }) {
   const sources = readdirSync(join(root, home, "proto"))

@@ -8,8 +8,10 @@ const byPnpm = (process.env.npm_config_user_agent ?? "").startsWith("pnpm/");
 
 // pnpm also runs `prepack`. A checkout that pnpm installs is for development, and `npm start` and `npm test` build what
 // they need.
-if (byPnpm && process.env.npm_lifecycle_event === "prepare") ensureGenerated();
-else {
+if (byPnpm && process.env.npm_lifecycle_event === "prepare") {
+  // Editors need the generated types. `pnpm install --prod` does not install the compiler.
+  if (existsSync(join(modules, "protobufjs-cli"))) ensureGenerated();
+} else {
   const overwritten = existsSync(join(modules, ".modules.yaml")) && !hasWorkspace();
   if (overwritten || !existsSync(join(modules, "turbo"))) ensureInstalled();
   if (!hasWorkspace()) linkPackages();

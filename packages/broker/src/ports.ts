@@ -1,5 +1,11 @@
-import type { AnyApi, BatchHeader, Decompression, RecordRules, RecordsReport } from "@chronik/kafka-protocol";
-import type { CompressionTarget } from "@chronik/kafka-protocol/internal";
+import type {
+  AnyApi,
+  BatchHeader,
+  CompressionCodec,
+  Decompression,
+  RecordRules,
+  RecordsReport,
+} from "@chronik/kafka-protocol";
 import type { NodeId, RaftNetwork } from "@chronik/raft-core";
 import type { Disk, ReplicationNetwork, TimerHandle } from "@chronik/wal";
 import type { ClusterEventListener, Logger, ProduceTracer } from "./monitoring-ports.ts";
@@ -269,7 +275,11 @@ export interface BatchRecompressor {
   recompress(batch: Uint8Array, to: CompressionTarget, done: (batch: Uint8Array | null) => void): void;
 }
 
-export type { CompressionTarget } from "@chronik/kafka-protocol/internal";
+export interface CompressionTarget {
+  readonly codec: CompressionCodec;
+  /** As Kafka's `compression.<codec>.level`. Ignored by codecs without levels. */
+  readonly level: number;
+}
 
 /** A compaction job for one whole batch. Can be sent to a worker thread. */
 export interface BatchJob {

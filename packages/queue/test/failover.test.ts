@@ -1,4 +1,3 @@
-/** @module-tag long */
 import { startCluster } from "@chronik/server";
 import { expect, it, onTestFinished } from "vitest";
 import { FAST, manualHandler, numberedJobs, openNode, openQueue, openWorker, until } from "./fixture.ts";

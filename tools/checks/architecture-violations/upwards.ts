@@ -6,3 +6,4 @@ import "../../../packages/broker/src/metrics/metric.ts";
 import "../../../packages/broker/src/partitions/index.ts";
 import "../../../packages/broker/src/share/index.ts";
 import "../../../packages/broker/src/transactions/index.ts";
+import "../../../packages/broker/src/requests/index.ts";

@@ -4,7 +4,6 @@ export { dryRun } from "./dispatch/dry-run.ts";
 export { type ElementOf, type Handler, handler, type Mutable, type Respond } from "./dispatch/handler.ts";
 export { inParts } from "./dispatch/in-parts.ts";
 export { intercepted } from "./dispatch/interception.ts";
-export { mapConcurrently } from "./dispatch/map-concurrently.ts";
 export { describeInChunks, mapThrottled, type ProposeInTime, proposerFor } from "./dispatch/map-throttled.ts";
 export { once } from "./dispatch/once.ts";
 export { operationTimeoutMs } from "./dispatch/operation-timeout.ts";

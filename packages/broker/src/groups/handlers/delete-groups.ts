@@ -1,5 +1,6 @@
 import { deleteGroups, errorInfo, type ResponseInputOf } from "@chronik/kafka-protocol";
-import { type ElementOf, type Handler, handler, mapConcurrently } from "../../requests/index.ts";
+import { mapConcurrently } from "../../map-concurrently.ts";
+import { type ElementOf, type Handler, handler } from "../../requests/index.ts";
 import type { GroupCoordinator } from "../group-coordinator.ts";
 
 type Result = ElementOf<ResponseInputOf<typeof deleteGroups>["results"]>;

@@ -1,5 +1,6 @@
 import { errorCodes, offsetFetch, type RequestOf, type ResponseInputOf, ZERO_UUID } from "@chronik/kafka-protocol";
-import { type ElementOf, type Handler, handler, mapConcurrently } from "../../requests/index.ts";
+import { mapConcurrently } from "../../map-concurrently.ts";
+import { type ElementOf, type Handler, handler } from "../../requests/index.ts";
 import type { GroupCoordinator } from "../group-coordinator.ts";
 import type { CommittedOffset } from "../group-metadata.ts";
 import { rewound } from "../lost-offsets.ts";

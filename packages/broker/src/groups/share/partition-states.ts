@@ -1,6 +1,6 @@
 import { errorCodes } from "@chronik/kafka-protocol";
+import { mapConcurrently } from "../../map-concurrently.ts";
 import type { TopicId } from "../../metadata/index.ts";
-import { mapConcurrently } from "../../requests/index.ts";
 import type { SharePartitionKey, ShareStateSummary } from "../../share/index.ts";
 import { hasPartition, type Partitions } from "../consumer/owned-partitions.ts";
 import type { ShareGroupPorts } from "./ports.ts";

@@ -1,6 +1,7 @@
 import { errorCodes, listOffsets, ProtocolError, type RequestOf, type ResponseInputOf } from "@chronik/kafka-protocol";
 import type { ReadRange } from "@chronik/wal";
-import { type ElementOf, type Handler, handler, mapConcurrently } from "../../requests/index.ts";
+import { mapConcurrently } from "../../map-concurrently.ts";
+import { type ElementOf, type Handler, handler } from "../../requests/index.ts";
 import { findLed, findTopic } from "../partition-lookup.ts";
 import type { Portions } from "../replica/latest-batch.ts";
 import type { Partition } from "../replica/partition.ts";

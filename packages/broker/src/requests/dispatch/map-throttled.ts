@@ -1,6 +1,6 @@
 import { errorCodes } from "@chronik/kafka-protocol";
+import { mapConcurrently } from "../../map-concurrently.ts";
 import type { CommandResult, MetadataCommand } from "../../metadata/index.ts";
-import { mapConcurrently } from "./map-concurrently.ts";
 import { operationTimeoutMs } from "./operation-timeout.ts";
 import type { Services } from "./services.ts";
 

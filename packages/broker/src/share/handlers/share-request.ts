@@ -1,10 +1,10 @@
 import { errorCodes, type ShareAcknowledgeRequest } from "@chronik/kafka-protocol";
+import { mapConcurrently } from "../../map-concurrently.ts";
 import type { MetadataImage } from "../../metadata/index.ts";
 import { LEVELS } from "../../metadata/index.ts";
 import type { Partition, PartitionServices } from "../../partitions/index.ts";
 import { findLed, findReadable } from "../../partitions/index.ts";
 import type { RequestContext } from "../../ports.ts";
-import { mapConcurrently } from "../../requests/index.ts";
 import { type AcknowledgementBatch, parseAcknowledgements } from "../delivery/acknowledgements.ts";
 import { invalidRequest, type ShareError } from "../delivery/errors.ts";
 import type { ShareDelivery, ShareMember } from "../delivery/share-delivery.ts";

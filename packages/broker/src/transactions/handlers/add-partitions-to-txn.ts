@@ -5,9 +5,10 @@ import {
   type ResponseInputOf,
   type ResponseOf,
 } from "@chronik/kafka-protocol";
+import { mapConcurrently } from "../../map-concurrently.ts";
 import { isCoordinatorTopic } from "../../metadata/index.ts";
 import type { AddPartitionsRequest } from "../../partitions/index.ts";
-import { type ElementOf, type Handler, handler, mapConcurrently } from "../../requests/index.ts";
+import { type ElementOf, type Handler, handler } from "../../requests/index.ts";
 import type { TransactionCoordinator } from "../coordinator/transaction-coordinator.ts";
 import { EPOCH_PER_TRANSACTION } from "../coordinator/transaction-metadata.ts";
 import { fencedError } from "./end-txn.ts";

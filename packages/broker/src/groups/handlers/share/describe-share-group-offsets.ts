@@ -6,8 +6,9 @@ import {
   ZERO_UUID,
 } from "@chronik/kafka-protocol";
 import type { PartitionKey } from "@chronik/wal";
+import { mapConcurrently } from "../../../map-concurrently.ts";
 import type { Services } from "../../../requests/index.ts";
-import { type ElementOf, type Handler, handler, mapConcurrently } from "../../../requests/index.ts";
+import { type ElementOf, type Handler, handler } from "../../../requests/index.ts";
 import type { ShareStateStore, ShareStateSummary } from "../../../share/index.ts";
 import { shareLag } from "../../../share/index.ts";
 import { partitionsOf, topicPartitionsOf } from "../../consumer/owned-partitions.ts";
