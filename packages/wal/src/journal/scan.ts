@@ -73,8 +73,6 @@ export interface JournalScan {
   readonly lastSequence: number;
   /** The highest incarnation seen, or 0 if the journal has no frames. */
   readonly incarnation: number;
-  /** All frames with a lower sequence number were released. */
-  readonly releasedSequence: number;
   /** Payload of the close frame if it is the last frame, otherwise null. */
   readonly shutdownMarker: Uint8Array | null;
   /** A partly written group at the end, or null if none was detected. */
@@ -173,7 +171,6 @@ class JournalScanner {
       position,
       lastSequence: (state.expected ?? 1) - 1,
       incarnation: state.incarnation,
-      releasedSequence: state.released,
       shutdownMarker: state.shutdownMarker,
       torn: state.torn,
       firsts: this.#firsts,

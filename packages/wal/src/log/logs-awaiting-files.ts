@@ -28,10 +28,6 @@ export class LogsAwaitingFiles {
     this.#log = log;
   }
 
-  get count(): number {
-    return this.#waiting.size;
-  }
-
   add(log: OwnedLog): void {
     if (this.#closed || this.#waiting.has(log)) return;
     this.#waiting.set(log, 0);

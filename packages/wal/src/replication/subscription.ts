@@ -40,6 +40,7 @@ export class Subscription implements PartitionKey {
   /** The follower's log start offset, as last reported. */
   followerStartOffset = 0;
   #nextOffset: number;
+  /** Everything below is durable at the follower. */
   #acknowledgedOffset: number;
   #inflight: Inflight[] = [];
   #inflightHead = 0;
@@ -66,11 +67,6 @@ export class Subscription implements PartitionKey {
   /** Everything below was sent to the follower or was already in its log. */
   get nextOffset(): number {
     return this.#nextOffset;
-  }
-
-  /** Everything below is durable at the follower. */
-  get acknowledgedOffset(): number {
-    return this.#acknowledgedOffset;
   }
 
   get inflightBytes(): number {
