@@ -3,10 +3,10 @@ export { type AdoptedLog, adoptedLogDirectory, adoptLogs, completeAdoptedLog } f
 export { SegmentSurvey } from "./adopt/segment-survey.ts";
 export { replaceFile } from "./checkpoint/replace-file.ts";
 export { assert, InvariantError, isCorruptBatch, onViolation, rethrowViolation } from "./errors.ts";
+export { readFile } from "./file-io.ts";
 export type { CorruptRange } from "./log/corrupt-ranges.ts";
 export { isLogFileName, segmentFileName } from "./log/kafka-files.ts";
 export type { SegmentState } from "./log/segment-state.ts";
-export { readFile } from "./read-file.ts";
 export { dropBatches } from "./repair/drop-batches.ts";
 export { type DropPlan, planDrop, storedSnapshots } from "./repair/plan-drop.ts";
 export { truncatedLogs, unmarkTruncated } from "./repair/truncation-marks.ts";

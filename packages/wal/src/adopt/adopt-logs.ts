@@ -5,6 +5,7 @@
 
 import { CHECKPOINT_FILE, encodeCheckpoint } from "../checkpoint/checkpoint.ts";
 import { type DirectoryOption, directoryOf } from "../directory-option.ts";
+import { writeFile } from "../file-io.ts";
 import type { LogIdentity } from "../frames.ts";
 import {
   LEADER_EPOCH_CHECKPOINT,
@@ -17,7 +18,6 @@ import {
 import type { SegmentState } from "../log/segment-state.ts";
 import type { EpochStart, StateSnapshot } from "../log/types.ts";
 import type { Disk } from "../ports.ts";
-import { writeFile } from "../write-file.ts";
 
 export interface AdoptedLog extends LogIdentity {
   readonly logStartOffset: number;

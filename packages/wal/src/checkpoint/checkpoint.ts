@@ -1,12 +1,12 @@
 import { crc32c } from "@chronik/crc32c";
 import { ByteReader, ByteWriter } from "../bytes.ts";
 import { CorruptionError } from "../errors.ts";
+import { readFile } from "../file-io.ts";
 import { type LogIdentity, readStoredTopic, storedTopic } from "../frames.ts";
 import type { LogContents } from "../log/log-owner.ts";
 import { readSegmentStates, writeSegmentStates } from "../log/segment-state.ts";
 import type { EpochStart, LogFault } from "../log/types.ts";
 import type { Disk } from "../ports.ts";
-import { readFile } from "../read-file.ts";
 import { asciiJson, asciiText } from "../text.ts";
 
 /** The state of one log with all frames below `sequence` applied. The log's files durably hold this state. */

@@ -1,6 +1,6 @@
 import { type DirectoryOption, directoryOf } from "../directory-option.ts";
 import { CorruptionError } from "../errors.ts";
-import { sizeOf } from "../journal/file-size.ts";
+import { sizeOf } from "../file-io.ts";
 import {
   alignedToSector,
   CONTROL_CLOSE,

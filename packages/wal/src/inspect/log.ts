@@ -1,9 +1,9 @@
 import { type DirectoryOption, directoryOf } from "../directory-option.ts";
+import { readFile } from "../file-io.ts";
 import { WindowReader } from "../journal/window-reader.ts";
 import { replacementSuffix, segmentFileName } from "../log/kafka-files.ts";
 import type { SegmentState } from "../log/segment-state.ts";
 import type { BatchFrame, BatchFraming, Disk } from "../ports.ts";
-import { readFile } from "../read-file.ts";
 import { KeptBatches } from "../recovery/kept-batches.ts";
 import { BatchSearch } from "./batch-search.ts";
 import { IndexCheck } from "./index-check.ts";

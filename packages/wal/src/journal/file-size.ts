@@ -64,15 +64,6 @@ export function diskSpaceOf(
   return usableBytes < PLENTY_FILES * fileBytes ? "some" : "plenty";
 }
 
-export function sizeOf(disk: Disk, path: string): number {
-  const file = disk.open(path, "read");
-  try {
-    return file.size();
-  } finally {
-    file.close();
-  }
-}
-
 export function totalBytes(files: readonly { readonly sizeBytes: number }[]): number {
   return files.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
 }

@@ -1,7 +1,8 @@
 import { assert, isOutOfDescriptors, isShortage, WalError } from "../errors.ts";
+import { sizeOf } from "../file-io.ts";
 import type { Defer, Disk, DiskFile, TimerHandle, Timers } from "../ports.ts";
 import { syncDirectory } from "../sync-directory.ts";
-import { type DiskSpace, diskSpaceOf, nextFileBytes, sizeOf, totalBytes } from "./file-size.ts";
+import { type DiskSpace, diskSpaceOf, nextFileBytes, totalBytes } from "./file-size.ts";
 import { journalFileName, SECTOR_BYTES, UNFINISHED_FILE_NAME } from "./layout.ts";
 import type { JournalOptions } from "./options.ts";
 import type { JournalScan, ScannedFile } from "./scan.ts";

@@ -1,6 +1,6 @@
 import { isShortage } from "../errors.ts";
+import { readFile } from "../file-io.ts";
 import type { Disk, DiskFile } from "../ports.ts";
-import { readFile } from "../read-file.ts";
 import { snapshotFileName, snapshotOffset } from "./kafka-files.ts";
 import type { Done, StateSnapshot } from "./types.ts";
 

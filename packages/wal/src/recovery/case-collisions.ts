@@ -1,6 +1,6 @@
+import { readFile } from "../file-io.ts";
 import { logDirectoryName, PARTITION_METADATA, partitionMetadata, uniqueDirectoryName } from "../log/kafka-files.ts";
 import type { Disk } from "../ports.ts";
-import { readFile } from "../read-file.ts";
 import { asciiText } from "../text.ts";
 import type { LogPlan } from "./replay-plan.ts";
 

@@ -1,6 +1,6 @@
 import { isDataLoss } from "../errors.ts";
+import { sizeOf } from "../file-io.ts";
 import type { StoredLog } from "../inspect/wal-directory.ts";
-import { sizeOf } from "../journal/file-size.ts";
 import type { CorruptRange } from "../log/corrupt-ranges.ts";
 import { segmentFileName } from "../log/kafka-files.ts";
 import { LeaderEpochs } from "../log/leader-epochs.ts";

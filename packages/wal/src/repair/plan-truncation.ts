@@ -1,6 +1,6 @@
+import { sizeOf } from "../file-io.ts";
 import { inspectLog, type LogFinding, type TruncationPoint } from "../inspect/log.ts";
 import type { StoredLog } from "../inspect/wal-directory.ts";
-import { sizeOf } from "../journal/file-size.ts";
 import { segmentFileName } from "../log/kafka-files.ts";
 import type { SegmentState } from "../log/segment-state.ts";
 import type { BatchFraming, Disk } from "../ports.ts";

@@ -8,13 +8,13 @@ import {
 } from "../checkpoint/checkpoint.ts";
 import { type DirectoryOption, directoryOf } from "../directory-option.ts";
 import { WalError } from "../errors.ts";
+import { writeFile } from "../file-io.ts";
 import { inspectWal, type StoredLog } from "../inspect/wal-directory.ts";
 import { LEADER_EPOCH_CHECKPOINT, leaderEpochCheckpoint, segmentFileName, snapshotOffset } from "../log/kafka-files.ts";
 import { LeaderEpochs } from "../log/leader-epochs.ts";
 import { copyFile } from "../move.ts";
 import type { BatchFraming, Disk } from "../ports.ts";
 import { makeDurableDirectory } from "../sync-directory.ts";
-import { writeFile } from "../write-file.ts";
 import type { TruncationPlan } from "./plan-truncation.ts";
 import { markTruncated } from "./truncation-marks.ts";
 

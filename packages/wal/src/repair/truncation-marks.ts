@@ -2,9 +2,9 @@
  * Marks of offline truncations. A truncated log looks like any other, so a mark tells the next start that the log may
  * lack acknowledged records. Each mark is an empty file in the WAL directory.
  */
+import { writeFile } from "../file-io.ts";
 import type { Disk } from "../ports.ts";
 import type { PartitionKey } from "../replication/message.ts";
-import { writeFile } from "../write-file.ts";
 
 const MARK = /^truncated\.([0-9a-f]{32})\.(\d+)$/;
 

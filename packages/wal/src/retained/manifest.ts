@@ -1,8 +1,7 @@
+import { readFile, writeFile } from "../file-io.ts";
 import type { EpochStart } from "../log/types.ts";
 import type { Disk } from "../ports.ts";
-import { readFile } from "../read-file.ts";
 import { asciiBytes, asciiJson, asciiText, withChecksum, withoutChecksum } from "../text.ts";
-import { writeFile } from "../write-file.ts";
 
 export const MANIFEST_FILE = "retained.manifest";
 
