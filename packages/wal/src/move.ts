@@ -1,3 +1,4 @@
+import { withFile } from "./file-io.ts";
 import { parentOf } from "./paths.ts";
 import type { Disk, DiskFile } from "./ports.ts";
 
@@ -30,12 +31,7 @@ export function moveFile(disk: Disk, from: string, to: string): void {
 
 /** Copies a file from a position on and syncs the copy, but not its directory. Leaves no partial copy on failure. */
 export function copyFile(disk: Disk, source: { readonly from: string; readonly position: number }, to: string): void {
-  const file = disk.open(source.from, "read");
-  try {
-    copyOpenFile(disk, { file, position: source.position }, to);
-  } finally {
-    file.close();
-  }
+  withFile(disk, source.from, "read", (file) => copyOpenFile(disk, { file, position: source.position }, to));
 }
 
 /** Like {@link copyFile}, for a file that is already open. */

@@ -1,5 +1,5 @@
 import { type DirectoryOption, directoryOf } from "../directory-option.ts";
-import { readFile } from "../file-io.ts";
+import { readFile, withFile } from "../file-io.ts";
 import { WindowReader } from "../journal/window-reader.ts";
 import { replacementSuffix, segmentFileName } from "../log/kafka-files.ts";
 import type { SegmentState } from "../log/segment-state.ts";
@@ -195,8 +195,7 @@ class LogInspector {
     const { disk, framing } = this.#init;
     const read = (path: string) => (disk.exists(path) ? readFile(disk, path) : null);
     const indexes = new IndexCheck(read, { directory: this.#directory, baseOffset });
-    const file = disk.open(path, "read");
-    try {
+    withFile(disk, path, "read", (file) => {
       const reader = new WindowReader(file, WINDOW_BYTES);
       const { sizeBytes } = reader;
       this.#segments++;
@@ -212,9 +211,7 @@ class LogInspector {
       for (const { file: index, position, reason } of indexes.finish(whole)) {
         this.#found("note", { file: index, position }, `${reason}; the index is rebuilt when it is next used`);
       }
-    } finally {
-      file.close();
-    }
+    });
   }
 
   #events(baseOffset: number, file: string, indexes: IndexCheck): WalkEvents {

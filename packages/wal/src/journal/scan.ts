@@ -8,6 +8,7 @@
  */
 import { crc32c } from "@chronik/crc32c";
 import { CorruptionError } from "../errors.ts";
+import { withFile } from "../file-io.ts";
 import type { Disk } from "../ports.ts";
 import {
   alignedToSector,
@@ -332,12 +333,8 @@ class JournalScanner {
   }
 
   #read<Result>(number: number, read: (reader: WindowReader) => Result, windowBytes = WINDOW_BYTES): Result {
-    const file = this.#disk.open(`${this.#directory}/${journalFileName(number)}`, "read");
-    try {
-      return read(new WindowReader(file, windowBytes));
-    } finally {
-      file.close();
-    }
+    const path = `${this.#directory}/${journalFileName(number)}`;
+    return withFile(this.#disk, path, "read", (file) => read(new WindowReader(file, windowBytes)));
   }
 }
 

@@ -1,3 +1,4 @@
+import { withFile } from "../file-io.ts";
 import type { Disk } from "../ports.ts";
 import { isSegmentFileName, PARTITION_METADATA, partitionMetadata, segmentFileName } from "./kafka-files.ts";
 import { Segment } from "./segment.ts";
@@ -8,7 +9,8 @@ import { SegmentStore } from "./segment-store.ts";
 export function createLogDirectory(home: SegmentHome, topicId: string, startOffset: number): SegmentStore {
   const { disk } = home.context;
   disk.makeFolder(home.directory);
-  writeWhole(disk, `${home.directory}/${PARTITION_METADATA}`, partitionMetadata(topicId));
+  const metadata = partitionMetadata(topicId);
+  withFile(disk, `${home.directory}/${PARTITION_METADATA}`, "create", (file) => file.write([metadata], 0));
   return new SegmentStore(home, [Segment.create(home, startOffset)]);
 }
 
@@ -33,15 +35,12 @@ export function recreateLogDirectory(home: SegmentHome, topicId: string, startOf
 }
 
 function holds(disk: Disk, path: string, bytes: Uint8Array): boolean {
-  const file = disk.open(path, "read");
-  try {
+  return withFile(disk, path, "read", (file) => {
     if (file.size() !== bytes.length) return false;
     const found = new Uint8Array(bytes.length);
     file.read(found, 0);
     return found.every((byte, at) => byte === bytes[at]);
-  } finally {
-    file.close();
-  }
+  });
 }
 
 /** Removes all segment files except those with the given base offsets, including unfinished replacements. */
@@ -50,14 +49,5 @@ export function removeOtherSegments(home: SegmentHome, baseOffsets: ReadonlySet<
   for (const name of disk.list(home.directory)) {
     const kept = baseOffsets.has(Number.parseInt(name, 10)) && !name.endsWith(".cleaned");
     if (isSegmentFileName(name) && !kept) disk.remove(`${home.directory}/${name}`);
-  }
-}
-
-function writeWhole(disk: Disk, path: string, bytes: Uint8Array): void {
-  const file = disk.open(path, "create");
-  try {
-    file.write([bytes], 0);
-  } finally {
-    file.close();
   }
 }

@@ -4,6 +4,7 @@
  * journal where they are, up to the last such batch, and the replay starts there.
  */
 import { crc32c } from "@chronik/crc32c";
+import { withFile } from "../file-io.ts";
 import { FRAME_APPEND, FRAME_STORED, FRAME_TRUNCATE, readOffsetPayload, type StoredBatch } from "../frames.ts";
 import { rewrite } from "../journal/resume.ts";
 import type { JournalFrame } from "../journal/scan.ts";
@@ -77,14 +78,11 @@ export class SegmentAdoption {
     const later = bases.filter((base) => base > first.baseOffset && base < endOffset);
     const expected = new Map(this.#batches.map((batch) => [batch.baseOffset, batch]));
     for (const [index, start] of [first, ...later.map(stateOfEmpty)].entries()) {
-      const file = disk.open(segmentPath(this.#home, start.baseOffset, "log"), "open");
-      try {
-        const segment = this.#verify(file, start, { endOffset: later[index] ?? endOffset, expected });
-        if (segment === null) return null;
-        segments.push(segment);
-      } finally {
-        file.close();
-      }
+      const segment = withFile(disk, segmentPath(this.#home, start.baseOffset, "log"), "open", (file) =>
+        this.#verify(file, start, { endOffset: later[index] ?? endOffset, expected }),
+      );
+      if (segment === null) return null;
+      segments.push(segment);
     }
     disk.syncFolderNow(this.#home.directory);
     const epochs = this.#batches

@@ -1,6 +1,7 @@
 import { crc32c } from "@chronik/crc32c";
 import { ByteReader, ByteWriter } from "../bytes.ts";
 import { CorruptionError, isOutOfSpace } from "../errors.ts";
+import { withFile } from "../file-io.ts";
 import type { StoredBatches } from "../frames.ts";
 import { segmentFileName } from "../log/kafka-files.ts";
 import type { Disk, DiskFile } from "../ports.ts";
@@ -109,12 +110,7 @@ export class KeptBatches {
 
   /** Opens the file for each use, because hundreds of logs may be recovering at once. */
   #read(use: (file: DiskFile) => void): void {
-    const file = this.#disk.open(this.#path, "read");
-    try {
-      use(file);
-    } finally {
-      file.close();
-    }
+    withFile(this.#disk, this.#path, "read", use);
   }
 
   #findParts(file: DiskFile): void {
@@ -208,12 +204,7 @@ function readStored({ disk, logDirectory }: KeptAt, frame: StoredFrame): Uint8Ar
     new CorruptionError("partitionQuarantined", { file: path, position: at }, what);
   if (!disk.exists(path)) return damage(position, "the file is missing, and it held the only copy of these records");
   const bytes = new Uint8Array(neededBytes(frame));
-  const file = disk.open(path, "read");
-  try {
-    file.read(bytes, position);
-  } finally {
-    file.close();
-  }
+  withFile(disk, path, "read", (file) => file.read(bytes, position));
   const wrong = firstMismatch(frame, bytes);
   return wrong === null ? bytes : damage(position + wrong, "the batch does not match the checksum in the journal");
 }

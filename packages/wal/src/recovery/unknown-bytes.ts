@@ -1,5 +1,6 @@
 import { crc32c } from "@chronik/crc32c";
 import type { Checkpoint } from "../checkpoint/checkpoint.ts";
+import { withFile } from "../file-io.ts";
 import {
   FRAME_APPEND,
   FRAME_REPLACE,
@@ -129,15 +130,12 @@ export class UnknownBytes {
 
   /** Returns null if the file is too short. */
   #read(path: string, position: number, sizeBytes: number): Uint8Array | null {
-    const file = this.#disk.open(path, "read");
-    try {
+    return withFile(this.#disk, path, "read", (file) => {
       if (file.size() < position + sizeBytes) return null;
       const bytes = new Uint8Array(sizeBytes);
       file.read(bytes, position);
       return bytes;
-    } finally {
-      file.close();
-    }
+    });
   }
 }
 

@@ -1,3 +1,4 @@
+import { withFile } from "../file-io.ts";
 import { requireSuccession, splitBatches } from "../log/batches.ts";
 import type { CorruptRange } from "../log/corrupt-ranges.ts";
 import type { SegmentState } from "../log/segment-state.ts";
@@ -82,17 +83,14 @@ function copy(
   targetPosition: number,
 ): number {
   if (position === endPosition) return targetPosition;
-  const source = disk.open(file, "read");
-  try {
+  withFile(disk, file, "read", (source) => {
     const chunk = new Uint8Array(Math.min(COPY_BYTES, endPosition - position));
     for (let at = position; at < endPosition; at += chunk.length) {
       const part = chunk.subarray(0, endPosition - at);
       if (source.read(part, at) < part.length) throw new Error(`${file} has changed during the repair`);
       target.write([part], targetPosition + at - position);
     }
-  } finally {
-    source.close();
-  }
+  });
   return targetPosition + endPosition - position;
 }
 

@@ -8,7 +8,7 @@ import {
 } from "../checkpoint/checkpoint.ts";
 import { type DirectoryOption, directoryOf } from "../directory-option.ts";
 import { WalError } from "../errors.ts";
-import { writeFile } from "../file-io.ts";
+import { withFile, writeFile } from "../file-io.ts";
 import { inspectWal, type StoredLog } from "../inspect/wal-directory.ts";
 import { LEADER_EPOCH_CHECKPOINT, leaderEpochCheckpoint, segmentFileName, snapshotOffset } from "../log/kafka-files.ts";
 import { LeaderEpochs } from "../log/leader-epochs.ts";
@@ -155,13 +155,10 @@ function removeTruncatedData(disk: Disk, { log, lost, segments }: TruncationPlan
 }
 
 function truncate(disk: Disk, path: string, sizeBytes: number): void {
-  const file = disk.open(path, "open");
-  try {
+  withFile(disk, path, "open", (file) => {
     file.truncate(sizeBytes);
     file.datasyncNow();
-  } finally {
-    file.close();
-  }
+  });
 }
 
 /** Removes snapshots past the new end, which would look valid once the log grows back. */

@@ -1,3 +1,4 @@
+import { withFile } from "../file-io.ts";
 import { isLogFileName, SEGMENT_FILE_KINDS, segmentFileName } from "../log/kafka-files.ts";
 import type { EpochStart } from "../log/types.ts";
 import type { BatchFrame, BatchFraming, Disk, DiskFile } from "../ports.ts";
@@ -93,13 +94,10 @@ export class RetainedCopy {
   read(offset: number): Uint8Array {
     const segment = this.#segments.findLast((baseOffset) => baseOffset <= offset);
     if (segment === undefined) return new Uint8Array(0);
-    const file = this.#disk.open(`${this.directory}/${segmentFileName(segment, "log")}`, "read");
-    try {
+    return withFile(this.#disk, `${this.directory}/${segmentFileName(segment, "log")}`, "read", (file) => {
       const start = this.#seek(file, segment, offset);
       return start === null ? new Uint8Array(0) : this.#readIntact(file, start, offset);
-    } finally {
-      file.close();
-    }
+    });
   }
 
   /** Finds the batch that contains `offset` by its headers. Returns null if a corrupt header is in the way. */

@@ -16,6 +16,7 @@
  */
 import { type DirectoryOption, directoryOf } from "../directory-option.ts";
 import { isShortage, WalError } from "../errors.ts";
+import { withFile } from "../file-io.ts";
 import { isLogFileName, isRetainedDirectoryName, retainedDirectoryName } from "../log/kafka-files.ts";
 import { unusedStrayDirectory } from "../log/log-directories.ts";
 import type { OwnedLog, RetainedCopies } from "../log/log-owner.ts";
@@ -176,12 +177,7 @@ export class RetainedLogs implements RetainedCopies {
   /** The journal stops protecting unsynced writes once it holds the reset. */
   #sync(path: string): void {
     try {
-      const file = this.#init.disk.open(path, "open");
-      try {
-        file.datasyncNow();
-      } finally {
-        file.close();
-      }
+      withFile(this.#init.disk, path, "open", (file) => file.datasyncNow());
     } catch (error) {
       if (isShortage(error)) throw error;
       // This may be the very failure that the reset is to repair.

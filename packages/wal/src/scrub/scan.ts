@@ -4,6 +4,7 @@
  * scan started with.
  */
 import { type CorruptionLocation, isDataLoss } from "../errors.ts";
+import { sizeOf } from "../file-io.ts";
 import type { Disk, DiskFile } from "../ports.ts";
 
 /** One read of a scan. */
@@ -126,12 +127,7 @@ export class ScanReader {
 
   #currentSize(): number {
     try {
-      const handle = this.#file.disk.open(this.#file.path, "read");
-      try {
-        return handle.size();
-      } finally {
-        handle.close();
-      }
+      return sizeOf(this.#file.disk, this.#file.path);
     } catch (error) {
       return this.#failed(0, error as Error);
     }
