@@ -22,7 +22,6 @@ import type { PartitionLog } from "./log/partition-log.ts";
 import type { SegmentContext } from "./log/segment-context.ts";
 import { DEFAULT_LOG_SETTINGS, type Done } from "./log/types.ts";
 import { WriteBehind } from "./log/write-behind.ts";
-import { parentOf } from "./paths.ts";
 import type { BatchFraming, Defer, Disk, EventLog, TimerHandle, Timers, WallClock } from "./ports.ts";
 import { removeKept } from "./recovery/kept-batches.ts";
 import { recover } from "./recovery/recover.ts";
@@ -34,7 +33,7 @@ import { type LogScanOptions, type LogVerdict, scanLog, scanSuspect } from "./sc
 import type { ScanPosition } from "./scrub/next-batch.ts";
 import { restoreAllDeleted, restoreDeletedDirectory } from "./scrub/restore-deleted.ts";
 import type { Corruption, Scan } from "./scrub/scan.ts";
-import { syncDirectory } from "./sync-directory.ts";
+import { makeDurableDirectory, syncDirectory } from "./sync-directory.ts";
 import { asciiBytes, asciiText } from "./text.ts";
 import { Trash } from "./trash.ts";
 import { type WalOptions, walOptions } from "./wal-options.ts";
@@ -176,8 +175,7 @@ export class Wal {
     });
     this.#awaitingFiles = new LogsAwaitingFiles({ timers, log: this.#log });
     this.#inPlace = new InPlace(framing, this.#options.inPlaceBytesMin, init.beforeInPlace);
-    disk.makeFolder(directory);
-    disk.syncFolderNow(parentOf(directory));
+    makeDurableDirectory(disk, directory);
     const recovered = recover({
       disk,
       directory,
@@ -580,11 +578,7 @@ export class Wal {
     const directory = this.#directory;
     for (const name of disk.list(directory)) if (isDeletedDirectoryName(name)) this.#trash.add(`${directory}/${name}`);
     if (disk.exists(`${directory}/${NEXT_CHECKPOINT_FILE}`)) return;
-    try {
-      makeNextCheckpointFile(disk, directory, 0);
-    } catch (error) {
-      this.#log("warn", "cannot prepare the file of the next checkpoint", { error: (error as Error).message });
-    }
+    makeNextCheckpointFile({ disk, directory, log: this.#log }, 0);
   }
 }
 

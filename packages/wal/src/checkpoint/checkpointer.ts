@@ -1,4 +1,5 @@
-import { assert, isShortage, type WalError } from "../errors.ts";
+import { assert, isShortage } from "../errors.ts";
+import { writeFile } from "../file-io.ts";
 import type { Journal } from "../journal/journal.ts";
 import type { JournaledLog } from "../log/journaled-log.ts";
 import {
@@ -328,23 +329,19 @@ export class Checkpointer {
   }
 
   #prepareNext(sizeBytes: number): void {
-    try {
-      makeNextCheckpointFile(this.#init.disk, this.#init.directory, sizeBytes);
-    } catch (error) {
-      const { message } = error as WalError;
-      this.#init.log("warn", "cannot prepare the file of the next checkpoint", { error: message });
-    }
+    makeNextCheckpointFile(this.#init, sizeBytes);
   }
 }
 
-/** Preallocates the next checkpoint file, with space for growth. */
-export function makeNextCheckpointFile(disk: Disk, directory: string, lastSizeBytes: number): void {
-  const path = `${directory}/${NEXT_CHECKPOINT_FILE}`;
-  disk.remove(path);
-  const file = disk.open(path, "create");
+/** Preallocates the next checkpoint file, with space for growth. A failure is only logged. */
+export function makeNextCheckpointFile(
+  { disk, directory, log }: Pick<CheckpointerInit, "disk" | "directory" | "log">,
+  lastSizeBytes: number,
+): void {
   try {
-    file.write([new Uint8Array(Math.max(NEXT_FILE_BYTES_MIN, lastSizeBytes * NEXT_FILE_GROWTH))], 0);
-  } finally {
-    file.close();
+    const zeros = new Uint8Array(Math.max(NEXT_FILE_BYTES_MIN, lastSizeBytes * NEXT_FILE_GROWTH));
+    writeFile(disk, `${directory}/${NEXT_CHECKPOINT_FILE}`, zeros, { syncs: false });
+  } catch (error) {
+    log("warn", "cannot prepare the file of the next checkpoint", { error: (error as Error).message });
   }
 }
