@@ -80,3 +80,18 @@ export class ByteReader {
     return asciiText(this.#bytes.subarray(this.#position - sizeBytes, this.#position));
   }
 }
+
+/** Concatenates buffers into a new one. */
+export function concatenate(buffers: readonly Uint8Array[]): Uint8Array {
+  const whole = new Uint8Array(buffers.reduce((sum, { length }) => sum + length, 0));
+  let position = 0;
+  for (const buffer of buffers) {
+    whole.set(buffer, position);
+    position += buffer.length;
+  }
+  return whole;
+}
+
+export function sameBytes(left: Uint8Array, right: Uint8Array): boolean {
+  return left.length === right.length && left.every((byte, at) => byte === right[at]);
+}

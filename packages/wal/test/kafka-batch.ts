@@ -1,4 +1,5 @@
 import { crc32c, crc32cConcat } from "@chronik/crc32c";
+import { concatenate } from "../src/bytes.ts";
 import type { LogBatch } from "../src/log/types.ts";
 import type { BatchFraming } from "../src/ports.ts";
 
@@ -75,11 +76,5 @@ export function emptyBatch(of: { baseOffset: number; lastOffset: number; leaderE
 }
 
 export function concatenated(batches: readonly { readonly bytes: Uint8Array }[]): Uint8Array {
-  const whole = new Uint8Array(batches.reduce((sum, { bytes }) => sum + bytes.length, 0));
-  let at = 0;
-  for (const { bytes } of batches) {
-    whole.set(bytes, at);
-    at += bytes.length;
-  }
-  return whole;
+  return concatenate(batches.map(({ bytes }) => bytes));
 }

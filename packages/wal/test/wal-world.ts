@@ -1,3 +1,4 @@
+import { sameBytes } from "../src/bytes.ts";
 import type { WalError } from "../src/errors.ts";
 import type { JournaledLog } from "../src/log/journaled-log.ts";
 import type { PartitionLog } from "../src/log/partition-log.ts";
@@ -569,10 +570,6 @@ function resumeWork(wal: Wal): () => string {
 
 function keyOf(log: { topicId: string; partition: number }): string {
   return `${log.topicId}/${log.partition}`;
-}
-
-function sameBytes(left: Uint8Array, right: Uint8Array): boolean {
-  return left.length === right.length && left.every((byte, at) => byte === right[at]);
 }
 
 function digestOfWal(wal: Wal): string {

@@ -86,8 +86,7 @@ export class GroupEncoder {
 
   /** Encodes the frames selected by {@link choose}, padded to whole sectors. */
   encode(frames: readonly PendingFrame[], header: Omit<GroupHeader, "frameCount" | "frameBytes" | "firstSequence">) {
-    let frameBytes = 0;
-    for (const frame of frames) frameBytes += FRAME_HEADER_BYTES + frame.payloadBytes;
+    const frameBytes = sizeOf(frames);
     this.#buffers.length = 0;
     this.#flushedBytes = 0;
     this.#stagedBytes = GROUP_HEADER_BYTES;

@@ -1,3 +1,4 @@
+import { concatenate } from "../bytes.ts";
 import {
   FRAME_CREATE,
   FRAME_DELETE,
@@ -170,13 +171,7 @@ export class EffectQueue {
       parts.push(...bytes());
       sizeBytes += frame.sizeBytes;
     }
-    const read = new Uint8Array(sizeBytes);
-    let position = 0;
-    for (const part of parts) {
-      read.set(part, position);
-      position += part.length;
-    }
-    return read;
+    return concatenate(parts);
   }
 
   /** Finds the first queued batch that reaches both this offset and this timestamp. */

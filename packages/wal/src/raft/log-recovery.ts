@@ -1,4 +1,5 @@
 import type { LogMirror } from "@chronik/raft-core";
+import { concatenate } from "../bytes.ts";
 import type { JournalFrame } from "../journal/scan.ts";
 import { type Checkpoint, decodeCheckpoint, decodeWrite, FRAME, type Write } from "./log-codec.ts";
 import { RaftLogError } from "./raft-log-error.ts";
@@ -68,15 +69,4 @@ function restore(mirror: LogMirror, { hardState, snapshot, base, entries }: Chec
   }
   mirror.write({ entries });
   mirror.write({ compaction: { snapshot, keepFrom: base.index + 1 }, entries: [], hardState });
-}
-
-/** Concatenates buffers into a new one. */
-export function concatenate(buffers: readonly Uint8Array[]): Uint8Array {
-  const whole = new Uint8Array(buffers.reduce((sum, { length }) => sum + length, 0));
-  let position = 0;
-  for (const buffer of buffers) {
-    whole.set(buffer, position);
-    position += buffer.length;
-  }
-  return whole;
 }

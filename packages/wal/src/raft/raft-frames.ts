@@ -1,6 +1,6 @@
 import type { Entry, HardState } from "@chronik/raft-core";
+import { concatenate } from "../bytes.ts";
 import { decodeCheckpoint, decodeWrite, FRAME } from "./log-codec.ts";
-import { concatenate } from "./log-recovery.ts";
 import { RaftLogError } from "./raft-log-error.ts";
 
 /** Summary of Raft entries that were written together. */

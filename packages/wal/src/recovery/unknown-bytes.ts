@@ -1,4 +1,5 @@
 import { crc32c } from "@chronik/crc32c";
+import { sameBytes } from "../bytes.ts";
 import type { Checkpoint } from "../checkpoint/checkpoint.ts";
 import { withFile } from "../file-io.ts";
 import {
@@ -149,8 +150,4 @@ function recognizeStored(candidates: Candidate[], { baseOffset, batches }: Store
 
 function remove<Item>(items: Item[], removed: (item: Item) => boolean): void {
   for (let at = items.length - 1; at >= 0; at--) if (removed(items[at]!)) items.splice(at, 1);
-}
-
-function sameBytes(left: Uint8Array, right: Uint8Array): boolean {
-  return left.length === right.length && left.every((byte, at) => byte === right[at]);
 }

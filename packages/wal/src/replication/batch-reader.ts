@@ -1,3 +1,4 @@
+import { concatenate } from "../bytes.ts";
 import { WalError } from "../errors.ts";
 import type { ReadRange } from "../log/types.ts";
 import type { BatchFraming } from "../ports.ts";
@@ -85,11 +86,7 @@ export class BatchReader {
     const remainder = this.#framing.remainder(payload.subarray(0, first.sizeBytes), offset);
     if (remainder === null) return payload;
     SIMULATION: globalThis.chronikSometimes?.("a follower resumes inside a compacted range");
-    const rest = payload.subarray(first.sizeBytes);
-    const trimmed = new Uint8Array(remainder.length + rest.length);
-    trimmed.set(remainder);
-    trimmed.set(rest, remainder.length);
-    return trimmed;
+    return concatenate([remainder, payload.subarray(first.sizeBytes)]);
   }
 
   /**

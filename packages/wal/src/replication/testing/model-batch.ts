@@ -1,3 +1,4 @@
+import { concatenate } from "../../bytes.ts";
 import type { BatchFrame, BatchFraming } from "../../ports.ts";
 
 /** A batch in the model: the header fields that a log needs, a value, and padding. */
@@ -71,11 +72,5 @@ export function decodeBatches(payload: Uint8Array): ModelBatch[] {
 }
 
 export function encodeBatches(batches: readonly ModelBatch[]): Uint8Array {
-  const payload = new Uint8Array(batches.reduce((sum, { bytes }) => sum + bytes.byteLength, 0));
-  let position = 0;
-  for (const { bytes } of batches) {
-    payload.set(bytes, position);
-    position += bytes.byteLength;
-  }
-  return payload;
+  return concatenate(batches.map(({ bytes }) => bytes));
 }
