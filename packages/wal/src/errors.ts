@@ -156,9 +156,15 @@ export function rethrowViolation(error: unknown): void {
   if (error instanceof InvariantError) throw error;
 }
 
+/** Returns the `code` of a system error (`EADDRINUSE`, …), if any. */
+export function systemErrorCode(error: unknown): string | undefined {
+  if (typeof error !== "object" || error === null || !("code" in error)) return undefined;
+  return typeof error.code === "string" ? error.code : undefined;
+}
+
 /** Converts an out-of-space or out-of-descriptors error at startup into an actionable one. Returns others unchanged. */
 export function startFailure(directory: string, error: unknown): unknown {
-  if (!isShortage(error) && (error as { code?: unknown } | null)?.code !== "diskFull") return error;
+  if (!isShortage(error) && systemErrorCode(error) !== "diskFull") return error;
   const shortage = (error as { code: string }).code.endsWith("FILE")
     ? "the open file limit was reached"
     : "the disk is full";
@@ -179,7 +185,7 @@ const DATA_LOSS = new Set<unknown>(["ENOENT", "EIO", "EBADMSG", "EUCLEAN"]);
 
 /** Whether the error of a read means that stored data is lost. */
 export function isDataLoss(error: unknown): boolean {
-  return DATA_LOSS.has((error as { code?: unknown } | null)?.code);
+  return DATA_LOSS.has(systemErrorCode(error));
 }
 
 const NO_SPACE = new Set<unknown>(["ENOSPC", "EDQUOT"]);
@@ -194,10 +200,10 @@ export function isShortage(error: unknown): boolean {
 
 /** Whether the disk is full or a quota is exhausted. */
 export function isOutOfSpace(error: unknown): boolean {
-  return NO_SPACE.has((error as { code?: unknown } | null)?.code);
+  return NO_SPACE.has(systemErrorCode(error));
 }
 
 /** Whether the open file limit was reached. The operation was not attempted. */
 export function isOutOfDescriptors(error: unknown): boolean {
-  return NO_DESCRIPTOR.has((error as { code?: unknown } | null)?.code);
+  return NO_DESCRIPTOR.has(systemErrorCode(error));
 }

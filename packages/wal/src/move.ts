@@ -1,3 +1,4 @@
+import { systemErrorCode } from "./errors.ts";
 import { withFile } from "./file-io.ts";
 import { parentOf } from "./paths.ts";
 import type { Disk, DiskFile } from "./ports.ts";
@@ -22,7 +23,7 @@ export function moveFile(disk: Disk, from: string, to: string): void {
   try {
     copyFile(disk, { from, position: 0 }, to);
   } catch (error) {
-    if (codeOf(error) !== "EISDIR") throw error;
+    if (systemErrorCode(error) !== "EISDIR") throw error;
     return moveDirectory(disk, from, to);
   }
   disk.syncFolderNow(parentOf(to));
@@ -77,11 +78,7 @@ function renamed(disk: Disk, from: string, to: string): boolean {
     disk.rename(from, to);
     return true;
   } catch (error) {
-    if (codeOf(error) !== "EXDEV") throw error;
+    if (systemErrorCode(error) !== "EXDEV") throw error;
     return false;
   }
-}
-
-function codeOf(error: unknown): unknown {
-  return (error as { code?: unknown } | null)?.code;
 }

@@ -25,7 +25,7 @@ import { WriteBehind } from "./log/write-behind.ts";
 import type { BatchFraming, Defer, Disk, EventLog, TimerHandle, Timers, WallClock } from "./ports.ts";
 import { removeKept } from "./recovery/kept-batches.ts";
 import { recover } from "./recovery/recover.ts";
-import type { PartitionKey } from "./replication/message.ts";
+import { keyOf, type PartitionKey } from "./replication/message.ts";
 import { RetainedLogs } from "./retained/retained-logs.ts";
 import { scanCheckpoint } from "./scrub/checkpoint-scan.ts";
 import { journaledCopy } from "./scrub/journaled-copy.ts";
@@ -580,8 +580,4 @@ export class Wal {
     if (disk.exists(`${directory}/${NEXT_CHECKPOINT_FILE}`)) return;
     makeNextCheckpointFile({ disk, directory, log: this.#log }, 0);
   }
-}
-
-function keyOf({ topicId, partition }: PartitionKey): string {
-  return `${topicId}/${partition}`;
 }

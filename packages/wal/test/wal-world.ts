@@ -3,6 +3,7 @@ import type { WalError } from "../src/errors.ts";
 import type { JournaledLog } from "../src/log/journaled-log.ts";
 import type { PartitionLog } from "../src/log/partition-log.ts";
 import type { Done, LogBatch } from "../src/log/types.ts";
+import { keyOf } from "../src/replication/message.ts";
 import {
   CrashExplorer,
   type CrashPolicy,
@@ -566,10 +567,6 @@ function resumeWork(wal: Wal): () => string {
     if (digest !== expected) throw new Error(`the WAL holds\n${digest}\nbut should hold\n${expected}`);
     return digest;
   };
-}
-
-function keyOf(log: { topicId: string; partition: number }): string {
-  return `${log.topicId}/${log.partition}`;
 }
 
 function digestOfWal(wal: Wal): string {

@@ -1,5 +1,5 @@
 import { closeSync } from "node:fs";
-import { systemErrorCode } from "./system-error.ts";
+import { systemErrorCode } from "../errors.ts";
 
 /** Errors of earlier writes that close may report, as on NFS. The descriptor is still closed. */
 const ABOUT_WRITES = new Set<string | undefined>(["EIO", "ENOSPC", "EDQUOT"]);

@@ -4,8 +4,8 @@
  * The scrubber's direct reads share the aligned buffers.
  */
 import { constants, openSync, read, statfsSync, write } from "node:fs";
+import { systemErrorCode } from "../errors.ts";
 import { slice } from "../log/slice.ts";
-import { systemErrorCode } from "./system-error.ts";
 
 /**
  * ext4, XFS, Btrfs and OverlayFS. Others may accept `O_DSYNC` and ignore it: FUSE, for one, leaves it to the daemon.

@@ -1,9 +1,9 @@
 import { statfsSync } from "node:fs";
+import { systemErrorCode } from "../errors.ts";
 import type { Disk } from "../ports.ts";
 import { fsyncDirectory, fsyncDirectoryNow } from "./directory-sync.ts";
 import { files } from "./files.ts";
 import { NodeFile } from "./node-file.ts";
-import { systemErrorCode } from "./system-error.ts";
 
 const FLAGS = { create: "wx+", open: "r+", read: "r" } as const;
 

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { closeSync, openSync, readdirSync, realpathSync, rmSync, statSync } from "node:fs";
 import { connect, createServer, type Server } from "node:net";
 import { join } from "node:path";
-import { systemErrorCode } from "./system-error.ts";
+import { systemErrorCode } from "../errors.ts";
 
 /**
  * Locks a directory for one process on this machine (Node has no flock). The lock is a listening Unix socket in the

@@ -13,7 +13,7 @@
 import { randomUUID } from "node:crypto";
 import * as fs from "node:fs";
 import { dirname, join, resolve } from "node:path";
-import { systemErrorCode } from "./system-error.ts";
+import { systemErrorCode } from "../errors.ts";
 
 /** The calls that behave differently on Windows. Tests substitute them. */
 export interface WindowsCalls {

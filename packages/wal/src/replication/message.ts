@@ -5,6 +5,11 @@ export interface PartitionKey {
   readonly partition: number;
 }
 
+/** Returns a string that identifies the partition, for use as a map key. */
+export function keyOf({ topicId, partition }: PartitionKey): string {
+  return `${topicId}/${partition}`;
+}
+
 /**
  * A message between leader and follower about one partition.
  *

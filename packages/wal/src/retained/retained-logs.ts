@@ -22,7 +22,7 @@ import { unusedStrayDirectory } from "../log/log-directories.ts";
 import type { OwnedLog, RetainedCopies } from "../log/log-owner.ts";
 import { moveDirectory, unusedDirectory } from "../move.ts";
 import type { BatchFraming, Disk, EventLog } from "../ports.ts";
-import type { PartitionKey } from "../replication/message.ts";
+import { keyOf, type PartitionKey } from "../replication/message.ts";
 import type { Trash } from "../trash.ts";
 import { MANIFEST_FILE, readManifest, writeManifest } from "./manifest.ts";
 import { RetainedCopy } from "./retained-copy.ts";
@@ -214,8 +214,4 @@ export function inspectRetained(
     const manifest = readManifest(ports.disk, directory);
     return manifest !== null && keyOf(manifest) === keyOf(key) ? [new RetainedCopy(ports, directory, manifest)] : [];
   });
-}
-
-function keyOf({ topicId, partition }: PartitionKey): string {
-  return `${topicId}/${partition}`;
 }
