@@ -1,4 +1,5 @@
 import { assert } from "../errors.ts";
+import { Fifo } from "../log/fifo.ts";
 import type { LoadedPart } from "../log/types.ts";
 import type { PartitionKey } from "./message.ts";
 
@@ -7,9 +8,6 @@ interface Inflight {
   readonly endOffset: number;
   readonly sizeBytes: number;
 }
-
-/** Acknowledged entries allowed at the front of the queue before it is compacted. */
-const INFLIGHT_SLACK = 64;
 
 /**
  * The leader's state for one follower of one partition, from the moment their logs match.
@@ -42,8 +40,7 @@ export class Subscription implements PartitionKey {
   #nextOffset: number;
   /** Everything below is durable at the follower. */
   #acknowledgedOffset: number;
-  #inflight: Inflight[] = [];
-  #inflightHead = 0;
+  readonly #inflight = new Fifo<Inflight>();
   #inflightBytes = 0;
 
   constructor(options: {
@@ -85,14 +82,10 @@ export class Subscription implements PartitionKey {
     if (!(durableEndOffset > this.#acknowledgedOffset && durableEndOffset <= this.#nextOffset)) return false;
     this.#acknowledgedOffset = durableEndOffset;
     for (;;) {
-      const first = this.#inflight[this.#inflightHead];
+      const first = this.#inflight.peek();
       if (first === undefined || first.endOffset > durableEndOffset) break;
       this.#inflightBytes -= first.sizeBytes;
-      this.#inflightHead += 1;
-    }
-    if (this.#inflightHead >= INFLIGHT_SLACK && this.#inflightHead * 2 >= this.#inflight.length) {
-      this.#inflight.splice(0, this.#inflightHead);
-      this.#inflightHead = 0;
+      this.#inflight.shift();
     }
     return true;
   }
