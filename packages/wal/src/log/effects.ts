@@ -1,13 +1,5 @@
 import { concatenate } from "../bytes.ts";
-import {
-  FRAME_CREATE,
-  FRAME_DELETE,
-  FRAME_RESET,
-  FRAME_SET_ASIDE,
-  FRAME_START,
-  FRAME_TRUNCATE,
-  offsetPayload,
-} from "../frames.ts";
+import { FRAME_CREATE, FRAME_DELETE, FRAME_RESET, FRAME_SET_ASIDE, FRAME_START, FRAME_TRUNCATE } from "../frames.ts";
 import type { BatchFrame } from "../ports.ts";
 import type { CheckedBatches } from "./batches.ts";
 import { Fifo } from "./fifo.ts";
@@ -32,11 +24,6 @@ export const FRAME_OF_EFFECT: Readonly<Record<DestructiveEffect["kind"], number>
   delete: FRAME_DELETE,
   setAside: FRAME_SET_ASIDE,
 };
-
-/** Encodes the journal payload of an effect that has an offset. */
-export function effectPayload({ offset }: DestructiveEffect): Uint8Array {
-  return offsetPayload(offset);
-}
 
 /** The location of consecutively written batches. */
 export interface WrittenRun {

@@ -12,14 +12,15 @@ import {
   FRAME_APPEND,
   FRAME_QUARANTINE,
   type LogIdentity,
+  offsetPayload,
   quarantinePayload,
   reasonPayload,
 } from "../frames.ts";
 import { LargeBatches } from "./append-ahead.ts";
 import { type CheckedBatches, checkFollowerBatches, checkLeaderBatches, knownChecksum } from "./batches.ts";
-import { type DestructiveEffect, effectPayload, FRAME_OF_EFFECT, WriteEffect } from "./effects.ts";
+import { type DestructiveEffect, FRAME_OF_EFFECT, WriteEffect } from "./effects.ts";
 import { faultOf } from "./fault.ts";
-import { InFlightFrames } from "./in-flight-frames.ts";
+import { Fifo } from "./fifo.ts";
 import { InPlaceLog, PlacedAppend } from "./in-place.ts";
 import { KeptState } from "./kept-state.ts";
 import { LeaderEpochs } from "./leader-epochs.ts";
@@ -43,6 +44,17 @@ import type {
   SegmentInfo,
   StateSnapshot,
 } from "./types.ts";
+
+/** A frame that the journal has accepted but not yet made durable. */
+interface InFlightFrame {
+  /** The log's durable end offset once the frame is durable. */
+  endOffset: number;
+  /** The effect to apply to the files at that point. */
+  readonly effect: DestructiveEffect | null;
+  /** The write to the segment, which runs concurrently. */
+  readonly write: WriteEffect | null;
+  readonly done: Done;
+}
 
 /**
  * A partition log backed by the journal. Offsets and epochs in memory reflect every accepted operation immediately. The
@@ -70,7 +82,7 @@ export class JournaledLog implements OwnedLog {
   readonly #owner: LogOwner;
   readonly #epochs: LeaderEpochs;
   readonly #files: LogFiles;
-  readonly #inFlight = new InFlightFrames();
+  readonly #inFlight = new Fifo<InFlightFrame>();
   readonly #condition: LogCondition;
   readonly #reader: LogReader;
   readonly #inPlace: InPlaceLog;
@@ -498,19 +510,20 @@ export class JournaledLog implements OwnedLog {
   }
 
   #destroy(effect: DestructiveEffect, done: Done): void {
-    this.#journal(FRAME_OF_EFFECT[effect.kind], [effectPayload(effect)], { done, effect });
+    this.#journal(FRAME_OF_EFFECT[effect.kind], [offsetPayload(effect.offset)], { done, effect });
   }
 
   /** Moves the log end back to `offset`, overriding in-flight appends beyond it. */
   #endAt(offset: number): void {
     this.#logEndOffset = offset;
     this.#durableEndOffset = Math.min(this.#durableEndOffset, offset);
-    this.#inFlight.truncateAt(offset);
+    for (const flight of this.#inFlight) flight.endOffset = Math.min(flight.endOffset, offset);
     this.replaceable.coverage.truncateAt(offset);
   }
 
   #durable(error: Error | null): void {
-    const flight = this.#inFlight.land();
+    const flight = this.#inFlight.shift();
+    assert(flight !== undefined, "a frame becomes durable once");
     if (error === null) {
       assert(flight.endOffset <= this.#logEndOffset, "the durable end offset is within the log");
       if (flight.effect !== null) this.#files.durable(flight.effect, () => this.#advance());
