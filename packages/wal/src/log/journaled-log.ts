@@ -26,7 +26,7 @@ import { KeptState } from "./kept-state.ts";
 import { LeaderEpochs } from "./leader-epochs.ts";
 import { LogCondition } from "./log-condition.ts";
 import { LogFiles } from "./log-files.ts";
-import { directoryOwner, type LogContents, type LogHome, type LogOwner, type OwnedLog } from "./log-owner.ts";
+import type { LogContents, LogHome, LogOwner, OwnedLog } from "./log-owner.ts";
 import { LogReader } from "./log-reader.ts";
 import type { LogRetaining } from "./partition-log.ts";
 import { ReplaceableSegments } from "./replaceable-segments.ts";
@@ -118,7 +118,7 @@ export class JournaledLog implements OwnedLog {
     this.folderName = log.folderName;
     this.home = log.home;
     this.#epochs = new LeaderEpochs(contents.epochs);
-    this.#files = new LogFiles(directoryOwner(owner, this), store, contents);
+    this.#files = new LogFiles(owner, this, store, contents);
     this.#condition = new LogCondition(this, fault);
     this.#reader = new LogReader(this, {
       files: this.#files,

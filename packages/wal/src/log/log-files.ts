@@ -7,29 +7,16 @@ import {
   type WriteEffect,
   type WrittenRun,
 } from "./effects.ts";
+import type { LogOwner, OwnedLog } from "./log-owner.ts";
 import type { SegmentStore } from "./segment-store.ts";
-
-/** Creates and removes a log's directory. */
-export interface DirectoryOwner {
-  createStore(startOffset: number): SegmentStore;
-  removeDirectory(): void;
-  /** If the directory is marked to be retained, calls `close` and renames it. */
-  retainDirectory(close: () => void): void;
-  setDirectoryAside(store: SegmentStore | null, reason: string): void;
-  /** See `LogOwner.paced`. */
-  paced(work: () => void): void;
-  /** See `LogOwner.swept`. */
-  swept(work: () => void): void;
-  /** Reports that the files are no longer usable. */
-  fail(error: unknown): void;
-}
 
 /**
  * Applies a log's operations to its files, slightly after the log itself. Writes are gathered until the end of the turn
  * or the next read. A destructive operation waits until its frame is durable, and blocks everything after it.
  */
 export class LogFiles implements EffectExecutor {
-  readonly #owner: DirectoryOwner;
+  readonly #owner: LogOwner;
+  readonly #log: OwnedLog;
   readonly #effects = new EffectQueue();
   #store: SegmentStore | null;
   #blocked = false;
@@ -43,11 +30,13 @@ export class LogFiles implements EffectExecutor {
 
   /** @param store Null if the log's files do not exist yet or are unusable. */
   constructor(
-    owner: DirectoryOwner,
+    owner: LogOwner,
+    log: OwnedLog,
     store: SegmentStore | null,
     { logStartOffset, logEndOffset }: { readonly logStartOffset: number; readonly logEndOffset: number },
   ) {
     this.#owner = owner;
+    this.#log = log;
     this.#store = store;
     this.#readableEndOffset = logEndOffset;
     this.#durableStartOffset = logStartOffset;
@@ -182,7 +171,7 @@ export class LogFiles implements EffectExecutor {
         try {
           store?.removeDropped(segment);
         } catch (error) {
-          this.#owner.fail(error);
+          this.#log.fail(error);
         }
       });
     }
@@ -217,12 +206,12 @@ export class LogFiles implements EffectExecutor {
   perform(effect: DestructiveEffect): void {
     assert(effect.durable, "files are changed destructively only after the journal has the operation");
     if (effect.kind === "create") {
-      this.#store = this.#owner.createStore(effect.offset);
+      this.#store = this.#owner.createStore(this.#log, effect.offset);
     } else if (effect.kind === "delete") {
       this.#store?.close();
-      this.#owner.removeDirectory();
+      this.#owner.removeDirectory(this.#log);
     } else if (effect.kind === "setAside") {
-      this.#owner.setDirectoryAside(this.#store, effect.reason ?? "");
+      this.#owner.setDirectoryAside(this.#log, this.#store, effect.reason ?? "");
     } else if (effect.kind === "reset") {
       this.#reset(effect.offset);
     } else if (effect.kind === "truncate") {
@@ -234,7 +223,7 @@ export class LogFiles implements EffectExecutor {
 
   /** Resets the segments. If they are unavailable, or an earlier reset failed, recreates the whole directory. */
   #reset(offset: number): void {
-    this.#owner.retainDirectory(() => {
+    this.#owner.retained.take(this.#log, () => {
       const store = this.#store;
       this.#store = null;
       try {
@@ -244,8 +233,8 @@ export class LogFiles implements EffectExecutor {
       }
     });
     if (this.#store === null) {
-      this.#owner.removeDirectory();
-      this.#store = this.#owner.createStore(offset);
+      this.#owner.removeDirectory(this.#log);
+      this.#store = this.#owner.createStore(this.#log, offset);
       return;
     }
     try {

@@ -1,7 +1,6 @@
 import type { WalError } from "../errors.ts";
 import type { Journal } from "../journal/journal.ts";
 import type { RetainedCopy } from "../retained/retained-copy.ts";
-import type { DirectoryOwner } from "./log-files.ts";
 import type { PartitionLog } from "./partition-log.ts";
 import type { SegmentHome, SegmentState } from "./segment-state.ts";
 import type { SegmentStore } from "./segment-store.ts";
@@ -32,6 +31,7 @@ export interface RetainedCopies {
   of(log: OwnedLog): readonly RetainedCopy[];
   mark(log: OwnedLog): void;
   isMarked(log: OwnedLog): boolean;
+  /** If the directory is marked to be retained, calls `close` and renames it. */
   take(log: OwnedLog, close: () => void): void;
   release(log: OwnedLog, isInSync: boolean): void;
 }
@@ -62,19 +62,6 @@ export interface LogOwner {
   removeDirectory(log: OwnedLog): void;
   /** Closes a log's files and renames its directory, once the set-aside frame is durable. */
   setDirectoryAside(log: OwnedLog, store: SegmentStore | null, reason: string): void;
-}
-
-/** Binds the owner's directory operations to one log. */
-export function directoryOwner(owner: LogOwner, log: OwnedLog): DirectoryOwner {
-  return {
-    createStore: (startOffset) => owner.createStore(log, startOffset),
-    removeDirectory: () => owner.removeDirectory(log),
-    retainDirectory: (close) => owner.retained.take(log, close),
-    setDirectoryAside: (store, reason) => owner.setDirectoryAside(log, store, reason),
-    paced: (work) => owner.paced(work),
-    swept: (work) => owner.swept(work),
-    fail: (error) => log.fail(error),
-  };
 }
 
 /** Log metadata that is available without reading batches. */
