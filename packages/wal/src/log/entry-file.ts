@@ -10,9 +10,9 @@ const TAIL_ENTRIES_MIN = 16;
  * written together. The file is never synced: users check each entry against the segment, from which the whole file can
  * be rebuilt.
  */
-export class EntryFile {
+export abstract class EntryFile {
   /** The buffer that the positions returned by {@link at} and {@link extend} refer to. */
-  view: DataView;
+  protected view: DataView;
   readonly #disk: Disk;
   readonly #file: PooledFile;
   readonly #entryBytes: number;
@@ -35,7 +35,7 @@ export class EntryFile {
     this.#storedCount = files.disk.exists(path) ? Math.floor(this.#file.handle.size() / entryBytes) : 0;
   }
 
-  get count(): number {
+  protected get count(): number {
     return this.#storedCount + this.#tailCount;
   }
 
@@ -44,7 +44,7 @@ export class EntryFile {
   }
 
   /** Loads an entry into {@link view} and returns its position there. */
-  at(entry: number): number {
+  protected at(entry: number): number {
     if (entry >= this.#storedCount) {
       this.view = this.#tailView;
       return (entry - this.#storedCount) * this.#entryBytes;
@@ -56,7 +56,7 @@ export class EntryFile {
   }
 
   /** Appends an entry and returns its position in {@link view}, for the caller to fill in. */
-  extend(): number {
+  protected extend(): number {
     if (this.#tailCount >= TAIL_ENTRIES_MAX && this.#tailCount % TAIL_ENTRIES_MAX === 0) this.store();
     const at = this.#tailCount * this.#entryBytes;
     if (at === this.#tail.length) this.#grow();
@@ -81,7 +81,7 @@ export class EntryFile {
   }
 
   /** Keeps the first `count` entries. */
-  truncate(count: number): void {
+  protected keepFirst(count: number): void {
     if (count >= this.count) return;
     this.#tailCount = Math.max(0, count - this.#storedCount);
     if (count < this.#storedCount) {
@@ -90,10 +90,14 @@ export class EntryFile {
     }
   }
 
+  clear(): void {
+    this.keepFirst(0);
+  }
+
   /**
    * Binary search for the first entry that satisfies the monotonic predicate `reaches`. Returns `count` if none does.
    */
-  firstWhere(reaches: (view: DataView, at: number) => boolean): number {
+  protected firstWhere(reaches: (view: DataView, at: number) => boolean): number {
     let low = 0;
     let high = this.count;
     while (low < high) {

@@ -15,14 +15,13 @@ export interface TimeEntry {
  * Kafka's `.timeindex` file. Each entry has the largest timestamp so far (eight bytes) and the last offset of its
  * batch, relative to the segment base (four bytes). Both are big-endian and increasing.
  */
-export class TimeIndex {
-  readonly #entries: EntryFile;
+export class TimeIndex extends EntryFile {
   readonly #baseOffset: number;
   /** Cached timestamp of the last entry: −1 if there is none, null if not loaded. */
   #largest: number | null = null;
 
   constructor(files: { disk: Disk; pool: FilePool }, path: string, baseOffset: number) {
-    this.#entries = new EntryFile(files, path, TIME_ENTRY_BYTES);
+    super(files, path, TIME_ENTRY_BYTES);
     this.#baseOffset = baseOffset;
   }
 
@@ -30,46 +29,38 @@ export class TimeIndex {
   appendLarger(entry: TimeEntry): void {
     this.#largest ??= this.last()?.timestamp ?? -1;
     if (entry.timestamp <= this.#largest) return;
-    const at = this.#entries.extend();
+    const at = this.extend();
     this.#largest = entry.timestamp;
-    this.#entries.view.setBigInt64(at, int64(entry.timestamp));
-    this.#entries.view.setInt32(at + 8, entry.lastOffset - this.#baseOffset);
+    this.view.setBigInt64(at, int64(entry.timestamp));
+    this.view.setInt32(at + 8, entry.lastOffset - this.#baseOffset);
   }
 
   /** Returns the last entry below `timestamp`. All batches up to it have smaller timestamps. */
   before(timestamp: number): TimeEntry | null {
     const bound = int64(timestamp);
-    return this.#entry(this.#entries.firstWhere((view, at) => view.getBigInt64(at) >= bound) - 1);
+    return this.#entry(this.firstWhere((view, at) => view.getBigInt64(at) >= bound) - 1);
   }
 
   last(): TimeEntry | null {
-    return this.#entry(this.#entries.count - 1);
+    return this.#entry(this.count - 1);
   }
 
   /** Removes the entries of batches that end at or beyond `offset`. */
   truncate(offset: number): void {
     const relative = offset - this.#baseOffset;
     this.#largest = null;
-    this.#entries.truncate(this.#entries.firstWhere((view, at) => view.getInt32(at + 8) >= relative));
+    this.keepFirst(this.firstWhere((view, at) => view.getInt32(at + 8) >= relative));
   }
 
-  clear(): void {
+  override clear(): void {
     this.#largest = null;
-    this.#entries.truncate(0);
-  }
-
-  store(): void {
-    this.#entries.store();
-  }
-
-  close(): void {
-    this.#entries.close();
+    super.clear();
   }
 
   #entry(entry: number): TimeEntry | null {
     if (entry < 0) return null;
-    const at = this.#entries.at(entry);
-    const { view } = this.#entries;
+    const at = this.at(entry);
+    const { view } = this;
     return { timestamp: Number(view.getBigInt64(at)), lastOffset: this.#baseOffset + view.getInt32(at + 8) };
   }
 }
