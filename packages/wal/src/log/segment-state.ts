@@ -1,4 +1,5 @@
 import type { ByteReader, ByteWriter } from "../bytes.ts";
+import type { BatchFrame } from "../ports.ts";
 import { type SegmentFileKind, segmentFileName } from "./kafka-files.ts";
 import type { SegmentContext } from "./segment-context.ts";
 import type { LogSettings, SegmentInfo } from "./types.ts";
@@ -29,6 +30,14 @@ export interface IndexHome {
 
 export function stateOfEmpty(baseOffset: number): SegmentState {
   return { baseOffset, endOffset: baseOffset, sizeBytes: 0, maxTimestamp: -1, maxTimestampOffset: -1 };
+}
+
+/** Returns the state of the segment with one more batch. */
+export function withBatch(segment: SegmentState, { lastOffset, sizeBytes, maxTimestamp }: BatchFrame): SegmentState {
+  // Without a record timestamp, `maxTimestamp` is the time of the last write, which is not known any more.
+  const known = segment.maxTimestampOffset < 0 ? { maxTimestamp: -1, maxTimestampOffset: -1 } : segment;
+  const latest = maxTimestamp > known.maxTimestamp ? { maxTimestamp, maxTimestampOffset: lastOffset } : known;
+  return { ...segment, ...latest, endOffset: lastOffset + 1, sizeBytes: segment.sizeBytes + sizeBytes };
 }
 
 export function segmentPath({ directory, suffix = "" }: IndexHome, baseOffset: number, kind: SegmentFileKind): string {

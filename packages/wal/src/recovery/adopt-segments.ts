@@ -10,7 +10,7 @@ import { rewrite } from "../journal/resume.ts";
 import type { JournalFrame } from "../journal/scan.ts";
 import { splitBatches } from "../log/batches.ts";
 import { isLogFileName } from "../log/kafka-files.ts";
-import { type SegmentHome, type SegmentState, segmentPath, stateOfEmpty } from "../log/segment-state.ts";
+import { type SegmentHome, type SegmentState, segmentPath, stateOfEmpty, withBatch } from "../log/segment-state.ts";
 import type { EpochStart } from "../log/types.ts";
 import type { BatchFrame, DiskFile } from "../ports.ts";
 import type { KeptBatches } from "./kept-batches.ts";
@@ -158,11 +158,4 @@ export class SegmentAdoption {
     const isInPlace = place === null || (place.segment === segment.baseOffset && place.position === position);
     return isInPlace && crc32c(bytes) === checksum ? frame : null;
   }
-}
-
-function withBatch(segment: SegmentState, { lastOffset, sizeBytes, maxTimestamp }: BatchFrame): SegmentState {
-  // Without a record timestamp, `maxTimestamp` is the time of the last write, which is not known any more.
-  const known = segment.maxTimestampOffset < 0 ? { maxTimestamp: -1, maxTimestampOffset: -1 } : segment;
-  const latest = maxTimestamp > known.maxTimestamp ? { maxTimestamp, maxTimestampOffset: lastOffset } : known;
-  return { ...segment, ...latest, endOffset: lastOffset + 1, sizeBytes: segment.sizeBytes + sizeBytes };
 }

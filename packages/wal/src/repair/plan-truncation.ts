@@ -2,8 +2,8 @@ import { sizeOf } from "../file-io.ts";
 import { inspectLog, type LogFinding, type TruncationPoint } from "../inspect/log.ts";
 import type { StoredLog } from "../inspect/wal-directory.ts";
 import { segmentFileName } from "../log/kafka-files.ts";
-import type { SegmentState } from "../log/segment-state.ts";
-import type { BatchFraming, Disk } from "../ports.ts";
+import { type SegmentState, stateOfEmpty, withBatch } from "../log/segment-state.ts";
+import type { BatchFrame, BatchFraming, Disk } from "../ports.ts";
 
 /** A plan for returning a log to service. Logs have no gaps, so only the data before the first corruption is kept. */
 export interface TruncationPlan {
@@ -58,7 +58,7 @@ export function planTruncation(
       batch: (batch) => {
         if (!batch.vouched) return;
         if (batch.frame.lastOffset >= endOffset) point ??= kept.end(log);
-        if (point === null) kept.add(batch.frame, batch.position + batch.frame.sizeBytes);
+        if (point === null) kept.add(batch.frame);
         else if (batch.intact) lostIntactBatches++;
       },
       finding: (finding) => {
@@ -92,20 +92,11 @@ class KeptSegments {
   readonly #segments: SegmentState[] = [];
 
   begin(baseOffset: number): void {
-    const empty = { baseOffset, endOffset: baseOffset, sizeBytes: 0, maxTimestamp: -1, maxTimestampOffset: -1 };
-    this.#segments.push(empty);
+    this.#segments.push(stateOfEmpty(baseOffset));
   }
 
-  add(batch: { readonly lastOffset: number; readonly maxTimestamp: number }, sizeBytes: number): void {
-    const last = this.#segments.at(-1)!;
-    const later = batch.maxTimestamp > last.maxTimestamp;
-    this.#segments[this.#segments.length - 1] = {
-      baseOffset: last.baseOffset,
-      endOffset: batch.lastOffset + 1,
-      sizeBytes,
-      maxTimestamp: later ? batch.maxTimestamp : last.maxTimestamp,
-      maxTimestampOffset: later ? batch.lastOffset : last.maxTimestampOffset,
-    };
+  add(frame: BatchFrame): void {
+    this.#segments.push(withBatch(this.#segments.pop()!, frame));
   }
 
   end(log: StoredLog): TruncationPoint {
