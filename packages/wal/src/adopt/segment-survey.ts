@@ -1,12 +1,10 @@
 import { type DirectoryOption, directoryOf } from "../directory-option.ts";
 import { FilePool } from "../log/file-pool.ts";
 import { SegmentIndexes } from "../log/segment-indexes.ts";
-import type { SegmentState } from "../log/segment-state.ts";
-import type { TimeEntry } from "../log/time-index.ts";
+import { latestOf, type SegmentState, stateOfEmpty, withBatch } from "../log/segment-state.ts";
 import { DEFAULT_LOG_SETTINGS } from "../log/types.ts";
 import type { BatchFrame, Disk } from "../ports.ts";
 
-const NO_TIME: TimeEntry = { timestamp: -1, lastOffset: -1 };
 /** Both indexes of one segment. */
 const FILES_OPEN_MAX = 2;
 
@@ -18,9 +16,7 @@ const FILES_OPEN_MAX = 2;
 export class SegmentSurvey {
   readonly baseOffset: number;
   readonly #indexes: SegmentIndexes;
-  #endOffset: number;
-  #sizeBytes = 0;
-  #latest = NO_TIME;
+  #state: SegmentState;
 
   /** @param location The log directory. It must exist and contain no indexes for this segment. */
   constructor(location: DirectoryOption & { readonly disk: Disk }, baseOffset: number) {
@@ -28,7 +24,7 @@ export class SegmentSurvey {
     const directory = directoryOf(location);
     const pool = new FilePool(disk, FILES_OPEN_MAX, Number.POSITIVE_INFINITY);
     this.baseOffset = baseOffset;
-    this.#endOffset = baseOffset;
+    this.#state = stateOfEmpty(baseOffset);
     this.#indexes = new SegmentIndexes(
       { context: { disk, pool }, directory, settings: DEFAULT_LOG_SETTINGS },
       baseOffset,
@@ -36,20 +32,18 @@ export class SegmentSurvey {
   }
 
   get endOffset(): number {
-    return this.#endOffset;
+    return this.#state.endOffset;
   }
 
   get sizeBytes(): number {
-    return this.#sizeBytes;
+    return this.#state.sizeBytes;
   }
 
   /** Adds the next batch of the file. */
   add(frame: BatchFrame): void {
-    const { maxTimestamp: timestamp, lastOffset, sizeBytes } = frame;
-    if (timestamp > this.#latest.timestamp) this.#latest = { timestamp, lastOffset };
-    this.#indexes.add(frame, this.#sizeBytes, this.#latest);
-    this.#sizeBytes += sizeBytes;
-    this.#endOffset = lastOffset + 1;
+    const position = this.#state.sizeBytes;
+    this.#state = withBatch(this.#state, frame);
+    this.#indexes.add(frame, position, latestOf(this.#state));
   }
 
   /**
@@ -58,16 +52,10 @@ export class SegmentSurvey {
    * @param writtenMs When the last batch was written. Used as the age of records without timestamps.
    */
   finish(writtenMs: number): SegmentState {
-    if (this.#latest.timestamp >= 0) this.#indexes.times.appendLarger(this.#latest);
+    const state = this.#state;
+    if (state.maxTimestamp >= 0) this.#indexes.times.appendLarger(latestOf(state));
     this.#indexes.store();
     this.#indexes.close();
-    const { timestamp, lastOffset } = this.#latest;
-    return {
-      baseOffset: this.baseOffset,
-      endOffset: this.#endOffset,
-      sizeBytes: this.#sizeBytes,
-      maxTimestamp: timestamp >= 0 || this.#sizeBytes === 0 ? timestamp : writtenMs,
-      maxTimestampOffset: lastOffset,
-    };
+    return state.maxTimestamp >= 0 || state.sizeBytes === 0 ? state : { ...state, maxTimestamp: writtenMs };
   }
 }

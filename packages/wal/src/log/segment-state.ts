@@ -2,6 +2,7 @@ import type { ByteReader, ByteWriter } from "../bytes.ts";
 import type { BatchFrame } from "../ports.ts";
 import { type SegmentFileKind, segmentFileName } from "./kafka-files.ts";
 import type { SegmentContext } from "./segment-context.ts";
+import { NO_TIME, type TimeEntry } from "./time-index.ts";
 import type { LogSettings, SegmentInfo } from "./types.ts";
 
 /** A segment's metadata, as stored in a checkpoint. */
@@ -38,6 +39,10 @@ export function withBatch(segment: SegmentState, { lastOffset, sizeBytes, maxTim
   const known = segment.maxTimestampOffset < 0 ? { maxTimestamp: -1, maxTimestampOffset: -1 } : segment;
   const latest = maxTimestamp > known.maxTimestamp ? { maxTimestamp, maxTimestampOffset: lastOffset } : known;
   return { ...segment, ...latest, endOffset: lastOffset + 1, sizeBytes: segment.sizeBytes + sizeBytes };
+}
+
+export function latestOf({ maxTimestamp: timestamp, maxTimestampOffset: lastOffset }: SegmentState): TimeEntry {
+  return lastOffset < 0 ? NO_TIME : { timestamp, lastOffset };
 }
 
 export function segmentPath({ directory, suffix = "" }: IndexHome, baseOffset: number, kind: SegmentFileKind): string {

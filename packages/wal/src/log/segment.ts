@@ -7,8 +7,8 @@ import { SEGMENT_FILE_KINDS, type SegmentFileKind } from "./kafka-files.ts";
 import { SegmentAge } from "./segment-age.ts";
 import type { SegmentContext } from "./segment-context.ts";
 import { type IndexedBatch, SegmentIndexes } from "./segment-indexes.ts";
-import { type SegmentHome, type SegmentState, segmentPath, stateOfEmpty } from "./segment-state.ts";
-import type { TimeEntry } from "./time-index.ts";
+import { latestOf, type SegmentHome, type SegmentState, segmentPath, stateOfEmpty } from "./segment-state.ts";
+import { NO_TIME, type TimeEntry } from "./time-index.ts";
 import type { LogSettings } from "./types.ts";
 
 /** A batch's position and header. */
@@ -21,7 +21,6 @@ interface LocatedBatch {
 const INT32_MAX = 2 ** 31 - 1;
 /** Maximum number of index entries that are checked to find an intact header before corruption. */
 const ENTRIES_TRIED_MAX = 64;
-const NO_TIME: TimeEntry = { timestamp: -1, lastOffset: -1 };
 
 /**
  * One segment of a log: the `.log` file and its two indexes.
@@ -507,10 +506,6 @@ export class Segment {
   #path(kind: SegmentFileKind): string {
     return segmentPath(this.#home, this.baseOffset, kind);
   }
-}
-
-function latestOf({ maxTimestamp: timestamp, maxTimestampOffset: lastOffset }: SegmentState): TimeEntry {
-  return lastOffset < 0 ? NO_TIME : { timestamp, lastOffset };
 }
 
 /** Returns the time of the last write. Undefined for segments of earlier versions, and if batches have timestamps. */

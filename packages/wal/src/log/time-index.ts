@@ -11,6 +11,8 @@ export interface TimeEntry {
   readonly lastOffset: number;
 }
 
+export const NO_TIME: TimeEntry = { timestamp: -1, lastOffset: -1 };
+
 /**
  * Kafka's `.timeindex` file. Each entry has the largest timestamp so far (eight bytes) and the last offset of its
  * batch, relative to the segment base (four bytes). Both are big-endian and increasing.
