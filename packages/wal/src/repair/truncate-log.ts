@@ -10,8 +10,9 @@ import { type DirectoryOption, directoryOf } from "../directory-option.ts";
 import { WalError } from "../errors.ts";
 import { withFile, writeFile } from "../file-io.ts";
 import { inspectWal, type StoredLog } from "../inspect/wal-directory.ts";
-import { LEADER_EPOCH_CHECKPOINT, leaderEpochCheckpoint, segmentFileName, snapshotOffset } from "../log/kafka-files.ts";
+import { LEADER_EPOCH_CHECKPOINT, leaderEpochCheckpoint, segmentFileName } from "../log/kafka-files.ts";
 import { LeaderEpochs } from "../log/leader-epochs.ts";
+import { StateSnapshots } from "../log/state-snapshots.ts";
 import { copyFile } from "../move.ts";
 import type { BatchFraming, Disk } from "../ports.ts";
 import { makeDurableDirectory } from "../sync-directory.ts";
@@ -80,7 +81,8 @@ export function truncateLog(init: TruncationInit, plan: TruncationPlan): void {
   };
   if (plan.lostOffsets > 0 || plan.isEndLost) markTruncated(disk, directoryOf(init), log);
   restoreDirectory(init, log);
-  removeSnapshotsAfter(disk, log.folder, place.offset);
+  // Snapshots past the new end would look valid once the log grows back.
+  new StateSnapshots(disk, log.folder).removeAbove(place.offset);
   // If the first segment is missing, create an empty one.
   const first = `${log.folder}/${segmentFileName(segments[0]!.baseOffset, "log")}`;
   if (!disk.exists(first)) writeFile(disk, first, new Uint8Array(0));
@@ -159,14 +161,6 @@ function truncate(disk: Disk, path: string, sizeBytes: number): void {
     file.truncate(sizeBytes);
     file.datasyncNow();
   });
-}
-
-/** Removes snapshots past the new end, which would look valid once the log grows back. */
-function removeSnapshotsAfter(disk: Disk, directory: string, offset: number): void {
-  for (const name of disk.list(directory)) {
-    const endOffset = snapshotOffset(name);
-    if (endOffset !== null && endOffset > offset) disk.remove(`${directory}/${name}`);
-  }
 }
 
 function replaceCheckpoint(disk: Disk, directory: string, checkpoint: Checkpoint): void {
