@@ -1,4 +1,4 @@
-import { asciiBytes } from "../text.ts";
+import { asciiBytes, asciiText, hexBytes } from "../text.ts";
 import type { EpochStart } from "./types.ts";
 
 /* File names and text files in Apache Kafka's layout, so that Kafka's tools can read a log directory. */
@@ -129,16 +129,10 @@ export function leaderEpochCheckpoint(epochs: readonly EpochStart[]): Uint8Array
   return asciiBytes(`0\n${epochs.length}\n${lines.join("")}`);
 }
 
-const BASE64_URL = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-
 /** Formats 32 hex digits as Kafka prints a UUID: URL-safe base64 without padding. */
 function uuidText(hex: string): string {
-  let text = "";
-  // Three hex digits make two characters. The last two digits (8 bits) are padded with 4 zero bits.
-  for (let at = 0; at < hex.length; at += 3) {
-    const digits = hex.slice(at, at + 3);
-    const bits = Number.parseInt(digits, 16) << (4 * (3 - digits.length));
-    text += BASE64_URL[bits >>> 6]! + BASE64_URL[bits & 63]!;
-  }
-  return text;
+  return btoa(asciiText(hexBytes(hex)))
+    .replaceAll("+", "-")
+    .replaceAll("/", "_")
+    .replaceAll("=", "");
 }
