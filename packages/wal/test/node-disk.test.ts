@@ -5,7 +5,7 @@ import { describe, expect, test } from "vitest";
 import { type PartitionLog, Wal } from "../src/index.ts";
 import { diskCompliance } from "../src/testing/disk-compliance.ts";
 import { framing, makeBatch } from "./kafka-batch.ts";
-import { Incarnation, nodeDisk } from "./node-disk.ts";
+import { Incarnation, killableDisk } from "./node-disk.ts";
 import { readAll } from "./wal-rig.ts";
 
 async function until(condition: () => boolean): Promise<void> {
@@ -20,7 +20,7 @@ describe("a disk over node:fs complies", () => {
   diskCompliance({ describe, test }, () => {
     const directory = temporaryDirectory();
     return {
-      disk: nodeDisk(new Incarnation()),
+      disk: killableDisk(new Incarnation()),
       folder: directory,
       until,
       dispose: () => rmSync(directory, { recursive: true }),
@@ -33,7 +33,7 @@ describe("WAL on a real file system", () => {
 
   function open(directory: string, life = new Incarnation()): Wal {
     return Wal.open({
-      disk: nodeDisk(life),
+      disk: killableDisk(life),
       directory: `${directory}/wal`,
       framing,
       defer: (callback) => setImmediate(life.guard(callback)),
