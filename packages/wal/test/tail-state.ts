@@ -3,7 +3,7 @@ import { snapshotOffset } from "../src/log/kafka-files.ts";
 import type { PartitionLog } from "../src/log/partition-log.ts";
 import type { DerivedState, StateSnapshot } from "../src/log/types.ts";
 import type { SimDisk } from "../src/testing/sim-disk.ts";
-import { asciiBytes, asciiText } from "../src/text.ts";
+import { asciiBytes, asciiText, withChecksum, withoutChecksum } from "../src/text.ts";
 import { readAll, WAL_DIRECTORY } from "./wal-rig.ts";
 
 const REMEMBERED = 6;
@@ -29,7 +29,7 @@ export class TailState implements DerivedState {
 
   capture(): StateSnapshot {
     const { endOffset, batches } = this.#log();
-    return { endOffset, bytes: sealed(tailOf(batches)) };
+    return { endOffset, bytes: asciiBytes(withChecksum(tailOf(batches))) };
   }
 }
 
@@ -41,7 +41,7 @@ export function checkSnapshots(disk: SimDisk, log: PartitionLog): number {
   for (const name of disk.list(directory)) {
     const endOffset = snapshotOffset(name);
     if (endOffset === null || endOffset < log.logStartOffset || endOffset > log.logEndOffset) continue;
-    const found = opened(disk.contents(`${directory}/${name}`));
+    const found = withoutChecksum(asciiText(disk.contents(`${directory}/${name}`)));
     // A snapshot of a log that is unchanged since the checkpoint may be torn. Its owner must detect that.
     if (found === null) continue;
     count++;
@@ -60,16 +60,4 @@ function tailOf(batches: readonly Batch[]): string {
     .slice(-REMEMBERED)
     .map(({ bytes, baseOffset }) => `${baseOffset}:${crc32c(bytes).toString(16)};`);
   return text.join("");
-}
-
-/** Encodes with a checksum, like real snapshots. */
-function sealed(text: string): Uint8Array {
-  return asciiBytes(`${text}|${crc32c(asciiBytes(text))}`);
-}
-
-/** Returns null if the checksum does not match. */
-function opened(bytes: Uint8Array): string | null {
-  const text = asciiText(bytes);
-  const tail = text.slice(0, text.lastIndexOf("|"));
-  return text === asciiText(sealed(tail)) ? tail : null;
 }
