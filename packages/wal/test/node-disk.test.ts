@@ -31,15 +31,15 @@ describe("a disk over node:fs complies", () => {
 describe("WAL on a real file system", () => {
   const MiB = 1024 * 1024;
 
-  function open(directory: string, life = new Incarnation()): Wal {
+  function open(directory: string, incarnation = new Incarnation()): Wal {
     return Wal.open({
-      disk: killableDisk(life),
+      disk: killableDisk(incarnation),
       directory: `${directory}/wal`,
       framing,
-      defer: (callback) => setImmediate(life.guard(callback)),
+      defer: (callback) => setImmediate(incarnation.guard(callback)),
       timers: {
         set(delayMs, callback) {
-          const timer = setTimeout(life.guard(callback), delayMs).unref();
+          const timer = setTimeout(incarnation.guard(callback), delayMs).unref();
           return { cancel: () => clearTimeout(timer) };
         },
       },

@@ -50,11 +50,11 @@ export class WalFrameReader {
   }
 
   read(frame: { readonly stream: number; readonly kind: number; readonly payload: Uint8Array }): WalFrameReport {
-    const meaning = this.#meaningOf(frame);
-    return { log: this.#names.get(frame.stream) ?? null, frame: meaning };
+    const decoded = this.#decode(frame);
+    return { log: this.#names.get(frame.stream) ?? null, frame: decoded };
   }
 
-  #meaningOf({ stream, kind, payload }: { stream: number; kind: number; payload: Uint8Array }): WalFrame {
+  #decode({ stream, kind, payload }: { stream: number; kind: number; payload: Uint8Array }): WalFrame {
     try {
       switch (kind) {
         case FRAME_CREATE: {

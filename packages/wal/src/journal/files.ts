@@ -146,7 +146,7 @@ export class JournalFiles {
   }
 
   /** Rewinds after the last group could not be written. */
-  goBackTo(position: number): void {
+  rewindTo(position: number): void {
     this.#position = position;
   }
 

@@ -420,7 +420,7 @@ export class Journal {
    */
   #postpone(position: number): void {
     SIMULATION: globalThis.chronikSometimes?.("the journal waits for space to overwrite a block");
-    this.#files.goBackTo(position);
+    this.#files.rewindTo(position);
     this.#queue = this.#group.concat(this.#queue);
     this.#queuedBytes += sizeOf(this.#group);
     this.#group = [];
@@ -504,7 +504,7 @@ export class Journal {
     try {
       this.#writeNow([frame]).datasyncNow();
     } catch (error) {
-      this.#files.goBackTo(position);
+      this.#files.rewindTo(position);
       throw error;
     }
     this.#lastSequence = frame.sequence;

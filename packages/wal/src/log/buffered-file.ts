@@ -178,7 +178,7 @@ export class BufferedFile implements DiskFile, FlushTarget {
     return this.#start === this.#end;
   }
 
-  /** Makes room for the range `[position, end)`. Returns false if it must be written synchronously. */
+  /** Takes pages for the range `[position, end)`. Returns false if it must be written synchronously. */
   #reserve(position: number, end: number): boolean {
     if (this.#isEmpty) {
       this.#start = position;

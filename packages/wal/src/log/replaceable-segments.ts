@@ -80,8 +80,8 @@ export class ReplaceableSegments {
   /** Returns a truncation point at or below `offset` that is valid in both the old and the replacement segments. */
   truncateAt(offset: number): number {
     const segments = this.#awaited?.segments ?? [];
-    const cut = segments.find(({ baseOffset, endOffset }) => baseOffset < offset && offset < endOffset);
-    return cut?.baseOffset ?? offset;
+    const containing = segments.find(({ baseOffset, endOffset }) => baseOffset < offset && offset < endOffset);
+    return containing?.baseOffset ?? offset;
   }
 
   #require({ baseOffset, endOffset }: SegmentRange): void {

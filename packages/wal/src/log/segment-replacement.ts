@@ -59,7 +59,7 @@ export class SegmentReplacement {
     if (frames === null) throw new WalError("badBatch", "the payload does not consist of whole batches");
     requireSuccession(frames, { logEndOffset: this.#endOffset, lastEpoch: this.#lastEpoch });
     const last = frames.at(-1)!;
-    if (this.#active?.hasRoomFor({ ...last, sizeBytes: payload.length })) {
+    if (this.#active?.hasSpaceFor({ ...last, sizeBytes: payload.length })) {
       this.#active.append({ frames, from: 0, to: frames.length }, [payload]);
     } else {
       let position = 0;
@@ -159,7 +159,7 @@ export class SegmentReplacement {
   }
 
   #appendOne(frame: BatchFrame, bytes: Uint8Array): void {
-    if (!this.#active?.hasRoomFor(frame)) {
+    if (!this.#active?.hasSpaceFor(frame)) {
       this.#active?.seal();
       this.#segments.push(Segment.create(this.#home, frame.baseOffset));
     }

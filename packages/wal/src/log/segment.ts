@@ -130,11 +130,11 @@ export class Segment {
   /** Whether the batch must start a new segment. */
   isFullFor(batch: BatchFrame): boolean {
     if (this.#sizeBytes === 0) return false;
-    return !this.hasRoomFor(batch) || this.#age.withMs(batch) > this.#settings.segmentAgeMsMax;
+    return !this.hasSpaceFor(batch) || this.#age.withMs(batch) > this.#settings.segmentAgeMsMax;
   }
 
   /** Whether the batch fits this segment, ignoring age. */
-  hasRoomFor(batch: BatchFrame): boolean {
+  hasSpaceFor(batch: BatchFrame): boolean {
     if (this.#sizeBytes + batch.sizeBytes > Math.min(this.#settings.segmentBytesMax, INT32_MAX)) return false;
     return this.canIndex(batch.lastOffset) && this.indexEntriesLeft >= 1;
   }

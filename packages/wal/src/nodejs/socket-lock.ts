@@ -136,8 +136,8 @@ function probeHolder(path: string): Promise<string | undefined | "none"> {
     });
     socket.on("error", (error) => {
       // Any other error (a full backlog, no permission) means that there may be a listener.
-      const gone = ["ECONNREFUSED", "ENOENT"].includes(systemErrorCode(error) ?? "");
-      resolve(gone ? "none" : undefined);
+      const isStale = ["ECONNREFUSED", "ENOENT"].includes(systemErrorCode(error) ?? "");
+      resolve(isStale ? "none" : undefined);
     });
     socket.on("close", () => resolve(/^\d+$/.test(reply) ? reply : undefined));
   });

@@ -48,7 +48,7 @@ export class RaftFrameReader {
     }
     this.#pieces = [];
     try {
-      return meaningOf(kind, pieces.length === 0 ? payload : concatenate([...pieces, payload]));
+      return decodeFrame(kind, pieces.length === 0 ? payload : concatenate([...pieces, payload]));
     } catch (error) {
       if (error instanceof RaftLogError) return { kind: "unreadable" };
       throw error;
@@ -56,7 +56,7 @@ export class RaftFrameReader {
   }
 }
 
-function meaningOf(kind: number, bytes: Uint8Array): RaftFrame {
+function decodeFrame(kind: number, bytes: Uint8Array): RaftFrame {
   if (kind === FRAME.write) {
     const { hardState, entries } = decodeWrite(bytes);
     return { kind: "write", hardState: hardState ?? null, entries: summaryOf(entries) };

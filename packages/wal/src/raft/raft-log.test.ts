@@ -75,13 +75,13 @@ function contents(log: Pick<DurableRaftLog, keyof LogMirror & keyof DurableRaftL
 /** Each step is one disk or timer event, so power can fail between any two. */
 function underTest(): RaftLogUnderTest {
   const { scheduler, disk, open } = setup();
-  let cuts = 0;
+  let restarts = 0;
   return {
     log: open(),
     step: () => scheduler.step(),
     crash: () => {
       scheduler.clear();
-      disk.restart(++cuts);
+      disk.restart(++restarts);
       return open();
     },
   };

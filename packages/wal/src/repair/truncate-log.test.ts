@@ -39,7 +39,7 @@ function plan(disk: SimDisk, endOffset?: number): TruncationPlan {
   return planTruncation({ disk, framing }, inspectWal(disk, WAL_DIRECTORY, framing).logs[0]!, endOffset);
 }
 
-function cut(disk: SimDisk, endOffset?: number): TruncationPlan {
+function truncate(disk: SimDisk, endOffset?: number): TruncationPlan {
   const planned = plan(disk, endOffset);
   truncateLog({ disk, directory: WAL_DIRECTORY, framing }, planned);
   return planned;
@@ -72,7 +72,7 @@ describe("a corrupt log", () => {
     const fixture = tenAtRest();
     fixture.disk.rot(SEGMENT, 370);
     quarantine(fixture);
-    const planned = cut(fixture.disk);
+    const planned = truncate(fixture.disk);
     expect(planned).toMatchObject({
       place: { offset: 3, baseOffset: 0, position: 300 },
       segments: [{ baseOffset: 0, endOffset: 3, sizeBytes: 300, maxTimestamp: 1002, maxTimestampOffset: 2 }],
@@ -90,7 +90,7 @@ describe("a corrupt log", () => {
   test("can be truncated even if no node has detected the corruption", () => {
     const fixture = tenAtRest();
     fixture.disk.rot(`${DIRECTORY}/${segmentFile(7)}`, 150);
-    expect(cut(fixture.disk).place).toEqual({ offset: 8, baseOffset: 7, position: 100 });
+    expect(truncate(fixture.disk).place).toEqual({ offset: 8, baseOffset: 7, position: 100 });
     expectServes(fixture, 8);
   });
 
@@ -103,7 +103,7 @@ describe("a corrupt log", () => {
     const fixture = tenAtRest();
     if (byte < 700) fixture.disk.rot(SEGMENT, byte);
     else fixture.disk.rot(`${DIRECTORY}/${segmentFile(7)}`, byte - 700);
-    cut(fixture.disk);
+    truncate(fixture.disk);
     expectServes(fixture, endOffset);
   });
 
@@ -116,7 +116,7 @@ describe("a corrupt log", () => {
     fixture.open();
     fixture.settle();
     fixture.close();
-    cut(fixture.disk);
+    truncate(fixture.disk);
     expectServes(fixture, endOffset);
   });
 
@@ -131,7 +131,7 @@ describe("a corrupt log", () => {
     expect(fixture.log().segments().at(-1)?.baseOffset).toBe(10);
     fixture.settle();
     fixture.close();
-    expect(cut(fixture.disk)).toMatchObject({ place: { offset: 9 }, lostOffsets: 2, lostIntactBatches: 1 });
+    expect(truncate(fixture.disk)).toMatchObject({ place: { offset: 9 }, lostOffsets: 2, lostIntactBatches: 1 });
     expectServes(fixture, 9);
   });
 
@@ -153,7 +153,7 @@ describe("a corrupt log", () => {
     fixture.disk.rot(SEGMENT, 370);
     quarantine(fixture);
     fixture.disk.rot(SEGMENT, 370);
-    expect(cut(fixture.disk)).toMatchObject({ lost: [], lostOffsets: 0, findings: [] });
+    expect(truncate(fixture.disk)).toMatchObject({ lost: [], lostOffsets: 0, findings: [] });
     expectServes(fixture, 10);
   });
 
@@ -163,7 +163,7 @@ describe("a corrupt log", () => {
     fixture.append(fixture.log(), { payloadBytes: 39 });
     fixture.settle();
     const before = fixture.disk.operations;
-    expect(() => cut(fixture.disk)).toThrow(expect.objectContaining({ code: "notAtRest" }));
+    expect(() => truncate(fixture.disk)).toThrow(expect.objectContaining({ code: "notAtRest" }));
     expect(fixture.disk.operations).toBe(before);
   });
 
@@ -199,7 +199,7 @@ describe("a corrupt log", () => {
     for (const offset of [2, 3, 4, 10])
       fixture.disk.place(`${DIRECTORY}/${segmentFile(offset, "snapshot")}`, new Uint8Array(1));
     fixture.disk.rot(SEGMENT, 370);
-    cut(fixture.disk);
+    truncate(fixture.disk);
     const left = fixture.disk.list(DIRECTORY).filter((name) => name.endsWith(".snapshot"));
     expect(left).toEqual([segmentFile(2, "snapshot"), segmentFile(3, "snapshot")]);
   });
@@ -213,7 +213,7 @@ describe("a corrupt log", () => {
     const before = digestOfLog(other);
     fixture.close();
     fixture.disk.rot(SEGMENT, 370);
-    cut(fixture.disk);
+    truncate(fixture.disk);
     fixture.open();
     expect(digestOfLog(fixture.log(1))).toBe(before);
   });
@@ -224,7 +224,7 @@ describe("a corrupt log", () => {
         const fixture = tenAtRest();
         if (byte < 700) fixture.disk.rot(SEGMENT, byte);
         else fixture.disk.rot(`${DIRECTORY}/${segmentFile(7)}`, byte - 700);
-        cut(fixture.disk);
+        truncate(fixture.disk);
         expectServes(fixture, Math.floor(byte / 100));
       }),
       { numRuns: runs(60) },
@@ -241,7 +241,7 @@ describe("a crash", () => {
       quarantine(fixture);
       const crashes: string[] = [];
       fixture.disk.onBoundary = () => crashes.push(stateAfterCrash(fixture.disk, seed * 1000 + crashes.length));
-      cut(fixture.disk);
+      truncate(fixture.disk);
       fixture.disk.onBoundary = null;
       crashes.push(stateAfterCrash(fixture.disk, seed));
       expect(crashes.length).toBeGreaterThan(5);
@@ -280,7 +280,7 @@ describe("the truncated data", () => {
     fixture.disk.restart(3);
     expect(fixture.disk.contents(written[0]!)).toEqual(first);
     expect(fixture.disk.contents(written[1]!)).toEqual(second);
-    cut(fixture.disk);
+    truncate(fixture.disk);
     expectServes(fixture, 3);
     expect(fixture.disk.contents(written[0]!)).toEqual(first);
     // No second copy is set aside.

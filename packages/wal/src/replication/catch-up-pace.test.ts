@@ -88,8 +88,8 @@ test("a follower catches up with a leader that is being written to", () => {
   bench.subscribe();
   let sentOffset = 0;
   let appended = 0;
-  const lacked = () => bench.log().logEndOffset - sentOffset;
-  for (const before = lacked(); lacked() > 0; appended++) {
+  const lag = () => bench.log().logEndOffset - sentOffset;
+  for (const before = lag(); lag() > 0; appended++) {
     expect(appended).toBeLessThan(4 * before);
     const baseOffset = bench.log().logEndOffset;
     const batch = modelBatch({ baseOffset, leaderEpoch: 5, value: appended, sizeBytes: 100 });

@@ -74,7 +74,7 @@ export class FollowerStream {
   }
 
   /** Removes a subscription from the send queues. */
-  rest(subscription: Subscription): void {
+  dequeue(subscription: Subscription): void {
     this.backlog.delete(subscription);
     this.behind.delete(subscription);
   }
@@ -112,7 +112,7 @@ export class FollowerStream {
     subscription.live = false;
     this.#count(subscription, -subscription.inflightBytes);
     this.subscriptions.delete(subscription);
-    this.rest(subscription);
+    this.dequeue(subscription);
     this.notices.delete(subscription);
   }
 

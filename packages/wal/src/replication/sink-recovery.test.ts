@@ -75,7 +75,7 @@ describe("a subscription", () => {
     bench.unfollow();
     bench.network.take();
     bench.followed();
-    bench.loop.runToRest(5);
+    bench.loop.runUntilIdle(5);
     expect(bench.loop.nowMs).toBe(0);
   });
 });
@@ -166,7 +166,7 @@ describe("a log that fails", () => {
     expect(bench.failures).toEqual([[0, "EIO"]]);
     expect(other.logEndOffset).toBe(1);
     expect(bench.network.takeOne("unsubscribe", 1)).toMatchObject({ partition: 0, session: sessions[0] });
-    bench.loop.runToRest(10);
+    bench.loop.runUntilIdle(10);
   });
 
   test("on sync is reported once for all in-flight appends, and none is acknowledged", () => {
@@ -189,7 +189,7 @@ describe("a log that fails", () => {
     bench.loop.turn(() => bench.log.failPending(new Error("EIO")));
     expect(bench.failures).toEqual([[0, "EIO"]]);
     bench.network.take();
-    bench.loop.runToRest(10);
+    bench.loop.runUntilIdle(10);
     expect(bench.network.take()).toEqual([]);
   });
 
@@ -228,7 +228,7 @@ describe("a log that fails", () => {
       bench.diverged(bench.network.takeOne("subscribe", 1).session, { epoch: 4, endOffset: 1 });
       bench.loop.turn(() => bench.log.failPending(new Error("EIO")));
       expect(bench.failures).toEqual([[0, "EIO"]]);
-      bench.loop.runToRest(10);
+      bench.loop.runUntilIdle(10);
       expect(bench.network.take()).toEqual([]);
     }
   });
@@ -244,7 +244,7 @@ describe("a log that fails", () => {
     bench.batches(session, 0, 1);
     expect(bench.failures).toEqual([[0, "rotten"]]);
     bench.network.take();
-    bench.loop.runToRest(10);
+    bench.loop.runUntilIdle(10);
     expect(bench.network.take()).toEqual([]);
   });
 

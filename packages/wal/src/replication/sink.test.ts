@@ -58,7 +58,7 @@ describe("following", () => {
     bench.unfollow();
     bench.unfollow();
     expect(bench.network.takeOne("unsubscribe", 1).session).toBe(session);
-    bench.loop.runToRest(10);
+    bench.loop.runUntilIdle(10);
     expect(bench.network.take()).toEqual([]);
   });
 
@@ -68,7 +68,7 @@ describe("following", () => {
       bench.sink.follow(partitionKey(), { leader: 1, leaderEpoch: 5, log: bench.log });
       bench.sink.unfollow(partitionKey());
     });
-    bench.loop.runToRest(10);
+    bench.loop.runUntilIdle(10);
     expect(bench.network.take()).toEqual([]);
   });
 });

@@ -29,16 +29,16 @@ test("an out-of-sync follower is sent a limited amount per turn, in a separate w
   expect(bytesSent(bench)).toBe(300);
   bench.loop.step();
   expect(bytesSent(bench)).toBe(300);
-  bench.loop.runToRest(10);
+  bench.loop.runUntilIdle(10);
   expect(bytesSent(bench)).toBe(400);
   bench.acknowledge(6);
-  bench.loop.runToRest(10);
+  bench.loop.runUntilIdle(10);
   expect(bytesSent(bench)).toBe(600);
 });
 
 test("in-sync partitions never wait for out-of-sync ones, even on the same node", () => {
   const bench = benchWithFollowerBehind();
-  bench.loop.runToRest(10);
+  bench.loop.runUntilIdle(10);
   bench.lead({ partition: 1 });
   bench.subscribe({ partition: 1 });
   bytesSent(bench);
@@ -49,7 +49,7 @@ test("in-sync partitions never wait for out-of-sync ones, even on the same node"
 
 test("once in sync, a follower and its in-flight bytes move to the regular window", () => {
   const bench = benchWithFollowerBehind();
-  bench.loop.runToRest(10);
+  bench.loop.runUntilIdle(10);
   bench.lead({ log: bench.log(), inSync: [2, 3] });
   bytesSent(bench);
   bench.loop.turn(() => bench.source.appended(partitionKey()));
@@ -70,7 +70,7 @@ test("uncached data is prefetched one part at a time, without delaying in-sync p
     });
     bench.subscribe({ partition });
   }
-  bench.loop.runToRest(10);
+  bench.loop.runUntilIdle(10);
   expect([reads.length, bytesSent(bench)]).toEqual([1, 0]);
   bench.lead({ partition: 2 });
   bench.subscribe({ partition: 2 });
@@ -79,6 +79,6 @@ test("uncached data is prefetched one part at a time, without delaying in-sync p
   expect(bytesSent(bench, 2, 2)).toBe(500);
   bench.loop.turn(reads.shift()!);
   expect(bytesSent(bench)).toBe(300);
-  bench.loop.runToRest(10);
+  bench.loop.runUntilIdle(10);
   expect(reads).toHaveLength(1);
 });

@@ -220,7 +220,7 @@ describe("a log that cannot be read", () => {
     bench.loop.runUntil(bench.loop.nowMs + 20);
     expect(bench.network.take()).toEqual([]);
     bench.log().read = read;
-    bench.loop.runToRest(5);
+    bench.loop.runUntilIdle(5);
     expect(bench.network.takeOne("batches", 2)).toMatchObject({ baseOffset: 0 });
     expect(bench.readFailures).toEqual([]);
   });

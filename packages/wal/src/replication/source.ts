@@ -317,7 +317,7 @@ export class ReplicationSource {
 
   /** A new leader's log is unreadable while its last truncation as a follower is in flight. This is rare and brief. */
   #readLater(subscription: Subscription): void {
-    this.#stream(subscription.node).rest(subscription);
+    this.#stream(subscription.node).dequeue(subscription);
     this.#unreadable.add(subscription);
     this.#readTimer ??= this.#timers.set(UNREADABLE_DELAY_MS, () => {
       this.#readTimer = null;

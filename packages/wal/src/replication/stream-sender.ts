@@ -130,7 +130,7 @@ export class StreamSender {
     if (this.#throttle === undefined || subscription.nextOffset >= log.logEndOffset) return Number.POSITIVE_INFINITY;
     const allowedBytes = this.#throttle.allowance(stream.node, subscription);
     subscription.isThrottled = allowedBytes === 0;
-    if (subscription.isThrottled) stream.rest(subscription);
+    if (subscription.isThrottled) stream.dequeue(subscription);
     return allowedBytes;
   }
 
@@ -166,7 +166,7 @@ export class StreamSender {
     if (run === null) return 0;
     if (!this.#send(subscription, leading, run.payload)) return null;
     stream.sent(subscription, run);
-    stream.rest(subscription);
+    stream.dequeue(subscription);
     stream.notices.delete(subscription);
     const { isBehind } = subscription;
     if (subscription.nextOffset < leading.log.logEndOffset) stream.sort(subscription, { isBehind });
@@ -195,7 +195,7 @@ export class StreamSender {
   ): BatchRun | null {
     const offset = subscription.nextOffset;
     if (offset >= log.logEndOffset) {
-      stream.rest(subscription);
+      stream.dequeue(subscription);
       return null;
     }
     const range: { offset: number; bytesMax: number; staysOnline?: true } = {

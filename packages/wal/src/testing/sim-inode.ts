@@ -61,12 +61,12 @@ export class SimInode {
   }
 
   /** Takes ownership of `bytes`, which must not change afterwards. */
-  write(bytes: Uint8Array, position: number, operation: number, mishap: WriteFaultEffect = {}): void {
+  write(bytes: Uint8Array, position: number, operation: number, fault: WriteFaultEffect = {}): void {
     if (bytes.length === 0) return;
     const end = position + bytes.length;
     this.#cache.write(bytes, position);
     if (end > this.#sizeBytes) this.#resize(end, operation);
-    const devicePosition = mishap.lost ? -1 : Math.max(0, position + (mishap.misdirectedBytes ?? 0));
+    const devicePosition = fault.lost ? -1 : Math.max(0, position + (fault.misdirectedBytes ?? 0));
     this.#writes.push({ operation, bytes, position: devicePosition });
   }
 

@@ -19,7 +19,7 @@ export class EventLoop extends ManualTime implements Timers, TurnEnd {
   }
 
   /** Runs until idle. Throws if that takes more than `stepsMax` timers. */
-  runToRest(stepsMax: number): void {
+  runUntilIdle(stepsMax: number): void {
     this.endTurn();
     for (let steps = 0; this.step(); steps++) {
       if (steps > stepsMax) throw new Error(`not idle after ${stepsMax} timers, at ${this.elapsedMs} ms`);
