@@ -166,7 +166,7 @@ class LogInspector {
     if (found === null) return;
     const { baseOffset, segment, position } = found.frame;
     this.#point = { offset: baseOffset, baseOffset: segment, position };
-    this.#found("damage", found.damage, found.damage.reason);
+    this.#found("damage", found.corruption, found.corruption.reason);
   }
 
   /** Returns the segment's path. Until a replacement is finished, the segment still has its temporary name. */
@@ -221,7 +221,7 @@ class LogInspector {
         indexes.batch(position, frame);
         this.#visitor.batch?.({ file, position, frame, ...batch });
       },
-      damage: (position, reason) => this.#found("damage", { file, position }, reason),
+      corruption: (position, reason) => this.#found("damage", { file, position }, reason),
       note: (position, reason) => this.#found("note", { file, position }, reason),
       reached: ({ offset, position }) => {
         this.#point = { offset, baseOffset, position };

@@ -16,7 +16,7 @@ export interface SegmentLimits {
 export interface WalkEvents {
   /** Called after any findings for the batch. */
   batch(position: number, frame: BatchFrame, batch: { bytes: Uint8Array; intact: boolean; vouched: boolean }): void;
-  damage(position: number, reason: string): void;
+  corruption(position: number, reason: string): void;
   note(position: number, reason: string): void;
   /** Everything before this point is intact, unless corruption was reported. */
   reached(place: { offset: number; position: number }): void;
@@ -72,11 +72,11 @@ export class SegmentWalk {
         checkpointedBytes === null || this.#position >= checkpointedBytes
           ? `continue to offset ${checkpointedOffset}`
           : `have ${checkpointedBytes} bytes`;
-      events.damage(this.#position, `the file ends here, but should ${expectation}`);
+      events.corruption(this.#position, `the file ends here, but should ${expectation}`);
       return false;
     }
     if (checkpointedBytes !== null && (this.#position !== checkpointedBytes || this.#offset !== checkpointedOffset)) {
-      events.damage(this.#position, `found offset ${this.#offset}, expected ${checkpointedOffset}`);
+      events.corruption(this.#position, `found offset ${this.#offset}, expected ${checkpointedOffset}`);
       return false;
     }
     return true;
@@ -96,18 +96,18 @@ export class SegmentWalk {
         this.#position = end;
         return true;
       }
-      events.damage(position, wrongStart(frame, offset));
+      events.corruption(position, wrongStart(frame, offset));
       return false;
     }
     const bytes = search.bytesAt(position, frame)!;
     const intact = framing.verify(bytes);
-    if (!intact) events.damage(position, `the checksum of the batch with offset ${offset} does not match`);
+    if (!intact) events.corruption(position, `the checksum of the batch with offset ${offset} does not match`);
     const epoch = epochOf(offset);
     if (epoch !== null && epoch !== frame.leaderEpoch) {
       const what =
         `the batch with offset ${offset} has leader epoch ${frame.leaderEpoch}, but was ` +
         `appended in epoch ${epoch}`;
-      events.damage(position, what);
+      events.corruption(position, what);
     }
     events.batch(position, frame, { bytes, intact, vouched: true });
     // With a bad checksum the size may be wrong too, unless the next batch starts at the expected position.

@@ -124,10 +124,10 @@ test("a corrupt large append quarantines its log, and all later segments are kep
   fixture.scheduler.clear();
   fixture.disk.restartProcess();
   fixture.disk.place(path, bytes);
-  const damages = findingsOf(fixture.disk, inspectWal(fixture.disk, WAL_DIRECTORY, framing)).filter(
+  const corruptions = findingsOf(fixture.disk, inspectWal(fixture.disk, WAL_DIRECTORY, framing)).filter(
     ({ severity }) => severity === "damage",
   );
-  expect(damages).toEqual([expect.objectContaining({ file: path, position: 0 })]);
+  expect(corruptions).toEqual([expect.objectContaining({ file: path, position: 0 })]);
   fixture.open();
   const { state, fault } = fixture.log();
   expect([state, fault?.message]).toEqual(["quarantined", expect.stringContaining(path)]);

@@ -371,7 +371,7 @@ export class JournaledLog implements OwnedLog {
       logEndOffset: this.#logEndOffset,
       epochs: this.#epochs.entries.slice(),
       segments: this.#files.segments.states,
-      fault: this.#condition.damage,
+      fault: this.#condition.corruption,
     };
   }
 
@@ -438,12 +438,12 @@ export class JournaledLog implements OwnedLog {
     if (isOutOfDescriptors(cause) || cause instanceof NotWrittenError) return this.#shortage(cause);
     const error = faultOf(cause, this);
     if (this.#deleted || !this.#condition.fail(error)) return error;
-    const { damage } = this.#condition;
-    if (damage) {
+    const { corruption } = this.#condition;
+    if (corruption) {
       SIMULATION: globalThis.chronikSometimes?.("a log is put into quarantine");
       // For a closed log, the following checkpoint records the corruption, or it is detected again later.
       if (this.state !== "closed")
-        this.#journal(FRAME_QUARANTINE, [quarantinePayload(damage)], { done: () => {}, effect: null });
+        this.#journal(FRAME_QUARANTINE, [quarantinePayload(corruption)], { done: () => {}, effect: null });
     } else this.#files.forget();
     this.#owner.faulted(this, error);
     return error;

@@ -28,7 +28,7 @@ export class LogCondition {
   }
 
   /** The known corruption and its location, or null. */
-  get damage(): LogFault | null {
+  get corruption(): LogFault | null {
     const fault = this.#fault;
     if (!(fault instanceof CorruptionError)) return null;
     const { file, position, reason } = fault;

@@ -203,7 +203,7 @@ export class SegmentStore {
     walk.start(segment.file, segment.sizeBytes);
     const first = walk.frameAt(position);
     if (first?.baseOffset !== baseOffset || first.lastOffset < range.offset) {
-      throw segment.damage(position, `the batch with offset ${range.offset} should start here`);
+      throw segment.corruptionAt(position, `the batch with offset ${range.offset} should start here`);
     }
     if (first.lastOffset >= range.endOffset) {
       segment.requireIntact(position, first);
@@ -214,7 +214,7 @@ export class SegmentStore {
     const bytesMax = Math.max(Math.min(range.bytesMax, READ_BYTES_MAX), first.sizeBytes);
     const wanted = Math.min(bytesMax, target.length, segment.sizeBytes - position);
     const read = segment.file.handle.read(target.subarray(0, wanted), position);
-    if (read < wanted) throw segment.damage(position + read, "the file ends here");
+    if (read < wanted) throw segment.corruptionAt(position + read, "the file ends here");
     return this.#wholeBatches(range, { segment, position, offset: baseOffset }, target, wanted);
   }
 
@@ -253,7 +253,7 @@ export class SegmentStore {
         offset = frame.lastOffset + 1;
       }
     }
-    if (problem !== null && end === 0) throw segment.damage(position, problem);
+    if (problem !== null && end === 0) throw segment.corruptionAt(position, problem);
     this.#hint({ offset, segment, position: position + end });
     return end;
   }

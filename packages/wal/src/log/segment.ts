@@ -106,14 +106,16 @@ export class Segment {
     this.requireLength(position, sizeBytes);
     const batch = this.#context.allocate(sizeBytes).subarray(0, sizeBytes);
     this.file.handle.read(batch, position);
-    if (!this.#context.framing.verify(batch)) throw this.damage(position, "the checksum of the batch does not match");
+    if (!this.#context.framing.verify(batch)) {
+      throw this.corruptionAt(position, "the checksum of the batch does not match");
+    }
   }
 
   /** Throws if a batch is known to be shorter. Clients retry, and a wrong length can span the rest of the segment. */
   requireLength(position: number, sizeBytes: number): void {
     const range = this.corrupt.startingAt(position);
     if (range !== undefined && position + sizeBytes > range.endPosition) {
-      throw this.damage(position, "the length of the batch is wrong");
+      throw this.corruptionAt(position, "the length of the batch is wrong");
     }
   }
 
@@ -300,7 +302,7 @@ export class Segment {
       offset = frame.lastOffset + 1;
     }
     if (offset !== undefined && offset !== this.#endOffset) {
-      throw this.damage(position, `found offset ${offset}, expected ${this.#endOffset}`);
+      throw this.corruptionAt(position, `found offset ${offset}, expected ${this.#endOffset}`);
     }
   }
 
@@ -384,7 +386,7 @@ export class Segment {
   }
 
   /** Creates the error for corruption at a position in this file. */
-  damage(position: number, what: string): CorruptionError {
+  corruptionAt(position: number, what: string): CorruptionError {
     return new CorruptionError("partitionQuarantined", { file: this.file.path, position }, what);
   }
 
@@ -443,9 +445,9 @@ export class Segment {
 
   #frameAt(position: number, expectedOffset = position === 0 ? this.baseOffset : undefined): BatchFrame {
     const frame = this.#walk.frameAt(position);
-    if (frame === null) throw this.damage(position, "no batch starts here");
+    if (frame === null) throw this.corruptionAt(position, "no batch starts here");
     if (expectedOffset !== undefined && frame.baseOffset !== expectedOffset) {
-      throw this.damage(position, `found offset ${frame.baseOffset}, expected ${expectedOffset}`);
+      throw this.corruptionAt(position, `found offset ${frame.baseOffset}, expected ${expectedOffset}`);
     }
     return frame;
   }
@@ -458,7 +460,9 @@ export class Segment {
       position += frame.sizeBytes;
       frame = this.#frameAt(position, frame.lastOffset + 1);
     }
-    if (frame.baseOffset > offset) throw this.damage(position, `found offset ${frame.baseOffset}, expected ${offset}`);
+    if (frame.baseOffset > offset) {
+      throw this.corruptionAt(position, `found offset ${frame.baseOffset}, expected ${offset}`);
+    }
     return { position, frame, passed };
   }
 
@@ -500,7 +504,7 @@ export class Segment {
     if (offset === this.#endOffset) return this.#sizeBytes;
     const { position, frame } = this.locate(offset - 1, offset);
     if (frame.lastOffset === offset - 1) return position + frame.sizeBytes;
-    throw this.damage(position, `no batch ends before offset ${offset}`);
+    throw this.corruptionAt(position, `no batch ends before offset ${offset}`);
   }
 
   #path(kind: SegmentFileKind): string {

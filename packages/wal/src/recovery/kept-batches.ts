@@ -87,11 +87,11 @@ export class KeptBatches {
   }
 
   /** Returns the first frame whose batches recovery would not find, with the reason, or null. Changes nothing. */
-  static check(at: KeptAt, frames: readonly StoredFrame[]): { frame: StoredFrame; damage: CorruptionError } | null {
+  static check(at: KeptAt, frames: readonly StoredFrame[]): { frame: StoredFrame; corruption: CorruptionError } | null {
     const kept = KeptBatches.existing(at);
     for (const frame of frames) {
       const bytes = kept.#partOf(at, frame);
-      if (bytes instanceof CorruptionError) return { frame, damage: bytes };
+      if (bytes instanceof CorruptionError) return { frame, corruption: bytes };
     }
     return null;
   }
@@ -200,13 +200,13 @@ export function removeKept(
 function readStored({ disk, logDirectory }: KeptAt, frame: StoredFrame): Uint8Array | CorruptionError {
   const { segment, position } = frame;
   const path = `${logDirectory}/${segmentFileName(segment, "log")}`;
-  const damage = (at: number, what: string) =>
+  const corrupt = (at: number, what: string) =>
     new CorruptionError("partitionQuarantined", { file: path, position: at }, what);
-  if (!disk.exists(path)) return damage(position, "the file is missing, and it held the only copy of these records");
+  if (!disk.exists(path)) return corrupt(position, "the file is missing, and it held the only copy of these records");
   const bytes = new Uint8Array(neededBytes(frame));
   withFile(disk, path, "read", (file) => file.read(bytes, position));
   const wrong = firstMismatch(frame, bytes);
-  return wrong === null ? bytes : damage(position + wrong, "the batch does not match the checksum in the journal");
+  return wrong === null ? bytes : corrupt(position + wrong, "the batch does not match the checksum in the journal");
 }
 
 /** Size of the frame's batches that no later truncation removed. */

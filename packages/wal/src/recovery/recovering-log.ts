@@ -331,7 +331,7 @@ export class RecoveringLog {
     const segment = new Segment(this.#home, state);
     const sizeBytes = segment.file.handle.size();
     if (sizeBytes < state.sizeBytes) {
-      throw segment.damage(sizeBytes, `the file ends here, but should have ${state.sizeBytes} bytes`);
+      throw segment.corruptionAt(sizeBytes, `the file ends here, but should have ${state.sizeBytes} bytes`);
     }
     segment.file.close();
   }
