@@ -152,11 +152,11 @@ export function storedPayload({ segment, position, baseOffset, batches }: Stored
 
 export function readStoredPayload(bytes: Uint8Array): StoredBatches {
   const payload = new ByteReader(bytes);
-  const place = { segment: payload.uint53(), position: payload.uint32(), baseOffset: payload.uint53() };
+  const location = { segment: payload.uint53(), position: payload.uint32(), baseOffset: payload.uint53() };
   const batches: StoredBatch[] = [];
   for (let left = payload.uint32(); left > 0; left--) {
     const [lastOffset, leaderEpoch] = [payload.uint53(), payload.uint32()];
     batches.push({ lastOffset, leaderEpoch, sizeBytes: payload.uint32(), checksum: payload.uint32() });
   }
-  return { ...place, batches };
+  return { ...location, batches };
 }

@@ -43,13 +43,13 @@ export class IndexCheck {
     const relative = lastOffset - this.#baseOffset;
     const offsets = this.#offsets;
     for (let at = offsets.next(); at !== null && offsets.view.getInt32(at + 4) <= position; at = offsets.next()) {
-      const place = offsets.view.getInt32(at + 4);
+      const indexed = offsets.view.getInt32(at + 4);
       const offset = this.#baseOffset + offsets.view.getInt32(at);
-      if (place < position) offsets.wrong(at, `the entry points at byte ${place}, where no batch starts`);
+      if (indexed < position) offsets.wrong(at, `the entry points at byte ${indexed}, where no batch starts`);
       else if (offset !== lastOffset)
         offsets.wrong(
           at,
-          `the entry claims that the batch at byte ${place} ends with offset ${offset}, but ` +
+          `the entry claims that the batch at byte ${indexed} ends with offset ${offset}, but ` +
             `it ends with ${lastOffset}`,
         );
       offsets.advance();

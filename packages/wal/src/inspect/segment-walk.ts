@@ -19,7 +19,7 @@ export interface WalkEvents {
   corruption(position: number, reason: string): void;
   note(position: number, reason: string): void;
   /** Everything before this point is intact, unless corruption was reported. */
-  reached(place: { offset: number; position: number }): void;
+  reached(point: { offset: number; position: number }): void;
 }
 
 export interface SegmentWalkInit {

@@ -5,7 +5,7 @@ import type { PendingFrame } from "./group-encoder.ts";
 import type { JournalOptions } from "./options.ts";
 
 /** Makes payloads durable in place, so that the journal need not hold a copy. */
-export interface PayloadPlaces {
+export interface InPlaceWriter {
   /**
    * Called with the frames of the next group.
    *
@@ -31,7 +31,7 @@ export interface OpenJournalOptions extends DirectoryOption {
    */
   readonly from?: number | undefined;
   /** If omitted, the journal stores every payload. */
-  readonly places?: PayloadPlaces;
+  readonly places?: InPlaceWriter;
   /** Called once if the journal fails, before any append's `done` receives the error. */
   readonly onFailure: (error: WalError) => void;
   /** Called after a group became durable and its callbacks have run. */
@@ -56,6 +56,6 @@ export interface JournalAppend {
    * false.
    */
   readonly essential?: boolean;
-  /** A handle that lets {@link PayloadPlaces} make the payload durable in place. */
+  /** A handle that lets {@link InPlaceWriter} make the payload durable in place. */
   readonly placed?: object | null | undefined;
 }

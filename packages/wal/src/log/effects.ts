@@ -39,7 +39,7 @@ export class WriteEffect {
   readonly kind = "write";
   readonly frames: readonly BatchFrame[];
   /** Their location once written. Null before that, or if they span segments. */
-  place: { readonly segment: number; readonly position: number } | null = null;
+  location: { readonly segment: number; readonly position: number } | null = null;
   #buffers: readonly Uint8Array[];
   #written = false;
 
@@ -201,7 +201,7 @@ export class EffectQueue {
     const locator = new WriteLocator(executor.write(frames, buffers));
     for (; count > 0; count--) {
       const write = this.#effects.shift() as WriteEffect;
-      write.place = locator.next(write.frames);
+      write.location = locator.next(write.frames);
       write.finish();
     }
   }
@@ -219,17 +219,17 @@ class WriteLocator {
     this.#runs = runs;
   }
 
-  next(frames: readonly BatchFrame[]): WriteEffect["place"] {
+  next(frames: readonly BatchFrame[]): WriteEffect["location"] {
     this.#skipEnded();
     const { segment, position, count } = this.#runs[this.#run]!;
     const isWhole = this.#taken + frames.length <= count;
-    const place = isWhole ? { segment, position: position + this.#position } : null;
+    const location = isWhole ? { segment, position: position + this.#position } : null;
     for (const { sizeBytes } of frames) {
       this.#skipEnded();
       this.#taken++;
       this.#position += sizeBytes;
     }
-    return place;
+    return location;
   }
 
   #skipEnded(): void {

@@ -1,7 +1,7 @@
 import { crc32c } from "@chronik/crc32c";
 import { FRAME_STORED, type StoredBatch, storedPayload } from "../frames.ts";
 import { type PendingFrame, payloadChecksum } from "../journal/group-encoder.ts";
-import type { PayloadPlaces } from "../journal/journal-init.ts";
+import type { InPlaceWriter } from "../journal/journal-init.ts";
 import { parentOf } from "../paths.ts";
 import type { BatchFrame, BatchFraming } from "../ports.ts";
 import { knownChecksum } from "./batches.ts";
@@ -11,7 +11,7 @@ import { slice } from "./slice.ts";
 import type { Done } from "./types.ts";
 
 /** An append that the journal has not made durable yet. */
-export class PlacedAppend {
+export class InPlaceAppend {
   readonly log: InPlaceLog;
   readonly write: WriteEffect;
 
@@ -48,8 +48,8 @@ export class InPlaceLog {
    */
   sync(writes: readonly WriteEffect[], done: (isDurable: boolean) => void): void {
     const store = this.#target.written();
-    if (store === null || writes.some(({ place }) => place === null)) return done(false);
-    const from = Math.min(...writes.map(({ place }) => place!.segment));
+    if (store === null || writes.some(({ location }) => location === null)) return done(false);
+    const from = Math.min(...writes.map(({ location }) => location!.segment));
     const files = store.dirtyFilesFrom(from);
     let left = files.length + 1;
     let isDurable = true;
@@ -84,7 +84,7 @@ export class InPlaceLog {
  * Makes large appends durable directly in their segments and journals only their location, so that their bytes are
  * written once instead of twice.
  */
-export class InPlace implements PayloadPlaces {
+export class InPlace implements InPlaceWriter {
   readonly #framing: BatchFraming;
   /** Minimum bytes of one log in a group that justify a separate sync. */
   readonly #bytesMin: number;
@@ -107,7 +107,7 @@ export class InPlace implements PayloadPlaces {
     const stored = new Set<PendingFrame>();
     let left = large.size;
     for (const [log, appends] of large) {
-      const writes = appends.map(({ placed }) => (placed as PlacedAppend).write);
+      const writes = appends.map(({ placed }) => (placed as InPlaceAppend).write);
       log.sync(writes, (isDurable) => {
         if (isDurable) for (const frame of appends) stored.add(frame);
         if (--left === 0) done(frames.map((frame) => (stored.has(frame) ? this.#reference(frame) : frame)));
@@ -132,7 +132,7 @@ export class InPlace implements PayloadPlaces {
     for (const { payloadBytes } of frames) groupBytes += payloadBytes;
     if (groupBytes < this.#bytesMin) return byLog;
     for (const frame of frames) {
-      if (!(frame.placed instanceof PlacedAppend)) continue;
+      if (!(frame.placed instanceof InPlaceAppend)) continue;
       const { log } = frame.placed;
       const appends = byLog.get(log);
       if (appends === undefined) byLog.set(log, [frame]);
@@ -145,10 +145,10 @@ export class InPlace implements PayloadPlaces {
   }
 
   #reference(frame: PendingFrame): PendingFrame {
-    const { write } = frame.placed as PlacedAppend;
+    const { write } = frame.placed as InPlaceAppend;
     this.lastSequence = frame.sequence;
     const payload = storedPayload({
-      ...write.place!,
+      ...write.location!,
       baseOffset: write.frames[0]!.baseOffset,
       batches: this.#batches(frame, write),
     });

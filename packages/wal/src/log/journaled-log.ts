@@ -21,7 +21,7 @@ import { type CheckedBatches, checkFollowerBatches, checkLeaderBatches, knownChe
 import { type DestructiveEffect, FRAME_OF_EFFECT, WriteEffect } from "./effects.ts";
 import { faultOf } from "./fault.ts";
 import { Fifo } from "./fifo.ts";
-import { InPlaceLog, PlacedAppend } from "./in-place.ts";
+import { InPlaceAppend, InPlaceLog } from "./in-place.ts";
 import { KeptState } from "./kept-state.ts";
 import { LeaderEpochs } from "./leader-epochs.ts";
 import { LogCondition } from "./log-condition.ts";
@@ -499,7 +499,7 @@ export class JournaledLog implements OwnedLog {
     buffers: readonly Uint8Array[],
     flight: { done: Done; effect: DestructiveEffect | null; write?: WriteEffect; checksum?: number | undefined },
   ): number {
-    const placed = flight.write && new PlacedAppend(this.#inPlace, flight.write);
+    const placed = flight.write && new InPlaceAppend(this.#inPlace, flight.write);
     const frame = { stream: this.stream, kind, buffers, essential: true, payloadChecksum: flight.checksum, placed };
     const sequence = this.#owner.journal.append(frame, this.#onDurable);
     this.#changes++;

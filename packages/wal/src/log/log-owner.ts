@@ -45,7 +45,7 @@ export interface LogOwner {
   /** Reports that the log went offline or was quarantined. */
   faulted(log: OwnedLog, error: WalError): void;
   /** See `OpenWalOptions.onCorruptRead`. */
-  readonly corruptRead?: ((log: OwnedLog, place: { offset: number; position: number }) => void) | undefined;
+  readonly corruptRead?: ((log: OwnedLog, location: { offset: number; position: number }) => void) | undefined;
   /** Reports that a corrupt state snapshot was removed. */
   snapshotRejected(log: OwnedLog, path: string): void;
   /** Reports that the log waits for disk space or a descriptor. The owner must call {@link OwnedLog.retry} later. */

@@ -70,11 +70,11 @@ export class LogReader {
     this.#access.catchUp();
     if (log.readableEndOffset <= log.logStartOffset) return undefined;
     const from = Math.max(fromOffset, log.logStartOffset);
-    const place = this.#onSegments({ offset: from }, (segments) =>
+    const batch = this.#onSegments({ offset: from }, (segments) =>
       segments.firstBatchAt(timestampMs, from, walkBytesMax),
     );
-    if (place === undefined) return this.#access.files.waiting?.firstBatchAt(timestampMs, from);
-    return place.lastOffset < log.readableEndOffset ? place : undefined;
+    if (batch === undefined) return this.#access.files.waiting?.firstBatchAt(timestampMs, from);
+    return batch.lastOffset < log.readableEndOffset ? batch : undefined;
   }
 
   /** Runs a read. See `ReadRange.staysOnline` for what corruption does to the log. */

@@ -74,8 +74,8 @@ describe("bit rot in a header", () => {
     const fixture = threeBatches();
     const file = fixture.file(segmentFile(0));
     fixture.disk.rot(file, 81 + LAST_OFFSET_DELTA_AT, 0x40);
-    const place = expect.objectContaining({ code: "partitionQuarantined", file, position: 81 });
-    expect(() => fixture.log().read({ offset: 1, bytesMax: 1 })).toThrow(place);
+    const corruption = expect.objectContaining({ code: "partitionQuarantined", file, position: 81 });
+    expect(() => fixture.log().read({ offset: 1, bytesMax: 1 })).toThrow(corruption);
   });
 
   test("in a last offset does not make a truncation remove too much", () => {

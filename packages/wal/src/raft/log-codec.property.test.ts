@@ -19,7 +19,7 @@ const entries = fc
       { maxLength: 8 },
     ),
   })
-  .map(({ firstIndex, rest }) => rest.map((entry, place): Entry => ({ index: firstIndex + place, ...entry })));
+  .map(({ firstIndex, rest }) => rest.map((entry, at): Entry => ({ index: firstIndex + at, ...entry })));
 
 const writes = fc.oneof(fc.record({ entries }), fc.record({ hardState, entries }));
 const checkpoints = fc.record({
@@ -101,9 +101,9 @@ describe("the Raft log codec", () => {
 
   it("rejects a truncated or overlong write", () => {
     fc.assert(
-      fc.property(writes, fc.nat(), (write, place) => {
+      fc.property(writes, fc.nat(), (write, at) => {
         const encoded = whole(encodeWrite(write));
-        expect(() => decodeWrite(encoded.subarray(0, place % encoded.length))).toThrow(RaftLogError);
+        expect(() => decodeWrite(encoded.subarray(0, at % encoded.length))).toThrow(RaftLogError);
         expect(() => decodeWrite(Uint8Array.from([...encoded, 0]))).toThrow(RaftLogError);
       }),
     );

@@ -49,7 +49,7 @@ function entry(index: number, term = 1, size = 10): Entry {
 }
 
 function entries(from: number, to: number, term = 1, size = 10): Entry[] {
-  return Array.from({ length: to - from + 1 }, (_, place) => entry(from + place, term, size));
+  return Array.from({ length: to - from + 1 }, (_, at) => entry(from + at, term, size));
 }
 
 const hardState = (term: number, commit = 0): HardState => ({ term, vote: 1, commit });

@@ -29,7 +29,7 @@ export interface AdoptedSegments {
 interface ExpectedBatch extends StoredBatch {
   readonly baseOffset: number;
   /** Location of the only copy of the batch, or null if the journal or an earlier recovery has another. */
-  readonly place: { readonly segment: number; readonly position: number } | null;
+  readonly location: { readonly segment: number; readonly position: number } | null;
 }
 
 /** Verifies the segments of one log against the journal. Never changes their contents. */
@@ -96,7 +96,7 @@ export class SegmentAdoption {
     for (const frame of splitBatches(this.#home.context.framing, payload) ?? []) {
       const { baseOffset, lastOffset, leaderEpoch, sizeBytes } = frame;
       const checksum = crc32c(payload.subarray(position, position + sizeBytes));
-      this.#batches.push({ baseOffset, lastOffset, leaderEpoch, sizeBytes, checksum, place: null });
+      this.#batches.push({ baseOffset, lastOffset, leaderEpoch, sizeBytes, checksum, location: null });
       position += sizeBytes;
     }
   }
@@ -106,7 +106,7 @@ export class SegmentAdoption {
     const isCopied = this.#kept.read(stored) instanceof Uint8Array;
     let { baseOffset, position } = stored;
     for (const batch of stored.batches) {
-      this.#batches.push({ ...batch, baseOffset, place: isCopied ? null : { segment: stored.segment, position } });
+      this.#batches.push({ ...batch, baseOffset, location: isCopied ? null : { segment: stored.segment, position } });
       baseOffset = batch.lastOffset + 1;
       position += batch.sizeBytes;
     }
@@ -134,7 +134,7 @@ export class SegmentAdoption {
       const frame = this.#matchingBatch(file, segment, batch);
       if (frame === null) return null;
       segment = withBatch(segment, frame);
-      if (batch?.place !== null) syncedBytes = segment.sizeBytes;
+      if (batch?.location !== null) syncedBytes = segment.sizeBytes;
     }
     if (segment.endOffset !== endOffset) return null;
     // After a failed sync the page cache shows bytes that are not on disk, and only writing them again gets them there.
@@ -154,8 +154,8 @@ export class SegmentAdoption {
     file.read(bytes, position);
     if (expected === undefined)
       return frame.baseOffset < this.#plan.stableOffset && framing.verify(bytes) ? frame : null;
-    const { place, checksum } = expected;
-    const isInPlace = place === null || (place.segment === segment.baseOffset && place.position === position);
+    const { location, checksum } = expected;
+    const isInPlace = location === null || (location.segment === segment.baseOffset && location.position === position);
     return isInPlace && crc32c(bytes) === checksum ? frame : null;
   }
 }

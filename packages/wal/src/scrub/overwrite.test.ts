@@ -12,7 +12,7 @@ function setup() {
   const suspects: ScanPosition[] = [];
   const fixture = new WalFixture({
     options: { log: { segmentBytesMax: 10_000, indexIntervalBytes: 100 } },
-    onCorruptRead: (_, place) => suspects.push(place),
+    onCorruptRead: (_, location) => suspects.push(location),
   });
   const log = fixture.create();
   for (const at of OFFSETS) fixture.append(log, { leaderEpoch: at < 5 ? 1 : 2, maxTimestamp: 10 * at });
