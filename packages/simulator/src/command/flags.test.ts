@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { FlagError, parseFlags } from "./flags.ts";
+import { FlagError } from "./arguments.ts";
+import { parseFlags } from "./flags.ts";
 
 describe("the command line", () => {
   test("runs many seeds by default", () => {

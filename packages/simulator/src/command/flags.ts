@@ -1,7 +1,7 @@
 import { availableParallelism } from "node:os";
-import { parseArgs } from "node:util";
 import type { FaultKind } from "../scenario/fault-plan.ts";
 import { FAULT_KINDS } from "../scenario/generate-faults.ts";
+import { FlagError, parseOptions, SWITCH, TEXT } from "./arguments.ts";
 
 /** The parsed command line. */
 export type Command =
@@ -38,9 +38,6 @@ export type PlanSource =
   | { readonly seed: number; readonly onlyFaults?: readonly FaultKind[] }
   | { readonly file: string };
 
-/** An invalid command line. The message is one sentence. */
-export class FlagError extends Error {}
-
 export const HELP = `Run simulated clusters with injected faults.
 
   npm run sim -- --seeds 200             Run seeds 1 to 200 on all cores
@@ -63,22 +60,22 @@ export const HELP = `Run simulated clusters with injected faults.
 `;
 
 const OPTIONS = {
-  help: { type: "boolean" },
-  seeds: { type: "string" },
-  from: { type: "string" },
-  jobs: { type: "string" },
-  minutes: { type: "string" },
-  twice: { type: "boolean" },
-  "until-violation": { type: "boolean" },
-  "only-faults": { type: "string" },
-  "only-share": { type: "boolean" },
-  seed: { type: "string" },
-  plan: { type: "string" },
-  trace: { type: "boolean" },
-  report: { type: "string" },
-  shrink: { type: "boolean" },
-  bugs: { type: "boolean" },
-  only: { type: "string" },
+  help: SWITCH,
+  seeds: TEXT,
+  from: TEXT,
+  jobs: TEXT,
+  minutes: TEXT,
+  twice: SWITCH,
+  "until-violation": SWITCH,
+  "only-faults": TEXT,
+  "only-share": SWITCH,
+  seed: TEXT,
+  plan: TEXT,
+  trace: SWITCH,
+  report: TEXT,
+  shrink: SWITCH,
+  bugs: SWITCH,
+  only: TEXT,
 } as const;
 
 type Name = keyof typeof OPTIONS;
@@ -101,7 +98,7 @@ const SEEDS_DEFAULT = 200;
 
 /** @throws {FlagError} */
 export function parseFlags(args: readonly string[]): Command {
-  const values = read(args);
+  const values = parseOptions(args, OPTIONS, "; --help lists the flags.");
   const given = Object.keys(values) as Name[];
   const only = (names: readonly Name[], mode: string) => {
     const stray = given.find((name) => !names.includes(name));
@@ -144,15 +141,6 @@ export function parseFlags(args: readonly string[]): Command {
       ...(values["only-share"] && { onlyShare: true }),
     },
   };
-}
-
-function read(args: readonly string[]) {
-  try {
-    return parseArgs({ args: [...args], options: OPTIONS }).values;
-  } catch (error) {
-    const [sentence = ""] = (error as Error).message.split(". ");
-    throw new FlagError(`${sentence.replace(/\.$/, "")}; --help lists the flags.`);
-  }
 }
 
 function faultKinds(text: string | undefined): readonly FaultKind[] | undefined {

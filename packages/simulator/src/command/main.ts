@@ -1,7 +1,7 @@
 /* The simulator's command-line entry point. See `--help`. */
+
 import { readFileSync } from "node:fs";
 import { ReportFile } from "@chronik/console/timeline/report-file";
-import { bundle, WorkerPool } from "@chronik/testkit/verification";
 import { runInjectedBugs } from "../injected-bugs/run.ts";
 import { generate } from "../scenario/generate.ts";
 import type { Outcome } from "../scenario/outcome.ts";
@@ -11,24 +11,19 @@ import { runPlan } from "../scenario/runner.ts";
 import { shrink } from "../scenario/shrink.ts";
 import { UNREACHED_MARKS } from "../scenario/unreached-marks.ts";
 import { KNOWN_MARKS } from "../world/known-marks.ts";
-import { type Command, FlagError, HELP, type PlanSource, parseFlags, type SeedWork } from "./flags.ts";
+import { runTool } from "./arguments.ts";
+import { type Command, HELP, type PlanSource, parseFlags, type SeedWork } from "./flags.ts";
+import { runTasks } from "./run-tasks.ts";
 import { SEED_MS_MAX, type SeedResult, type SeedTask, seedsFrom, WORKER } from "./seeds.ts";
 import { describeShareStats, Summary } from "./summary.ts";
 
 /** Interval between progress lines if stderr is not a terminal. */
 const PROGRESS_MS = 60_000;
 
-process.exitCode = await main(process.argv.slice(2));
+await runTool(main);
 
 async function main(args: readonly string[]): Promise<number> {
-  let command: Command;
-  try {
-    command = parseFlags(args);
-  } catch (error) {
-    if (!(error instanceof FlagError)) throw error;
-    console.error(error.message);
-    return 2;
-  }
+  const command = parseFlags(args);
   switch (command.kind) {
     case "help":
       console.log(HELP);
@@ -47,6 +42,7 @@ async function runSeeds(work: SeedWork): Promise<number> {
   const summary = new Summary({ knownMarks, jobs: work.jobs });
   const startedMs = performance.now();
   const progress = progressLine(() => `${summary.seeds} seeds, ${summary.violations} violations`);
+  const violated = new AbortController();
   const report = (seed: number, violation: Outcome["violation"] | null) => {
     progress.update();
     if (violation == null) return;
@@ -55,27 +51,19 @@ async function runSeeds(work: SeedWork): Promise<number> {
     console.log(
       `seed ${seed}: ${violation.name}\n  ${violation.detail}\n  npm run sim -- --seed ${seed}${faults} --trace`,
     );
-    if (work.untilViolation) pool.stop();
+    if (work.untilViolation) violated.abort();
   };
-  const { file, remove } = await bundle(WORKER, { openFields: true });
   const tasks = seedTasks(work, startedMs + work.minutes * 60_000);
-  const pool = new WorkerPool<SeedTask, SeedResult>({
-    file,
+  await runTasks<SeedTask, SeedResult>(WORKER, {
+    openFields: true,
+    isInterruptible: true,
+    signal: violated.signal,
     jobs: Math.min(work.jobs, work.seeds),
     taskMsMax: SEED_MS_MAX,
     next: () => tasks.next().value,
     onResult: ({ seed }, result) => report(seed, summary.add(result)),
     onLost: ({ seed }, why) => report(seed, summary.lost(seed, why)),
   });
-  const interrupted = () => pool.stop();
-  // SIGINT may arrive twice, from the terminal and from the parent process.
-  process.on("SIGINT", interrupted);
-  try {
-    await pool.run();
-  } finally {
-    remove();
-    process.off("SIGINT", interrupted);
-  }
   progress.clear();
   console.log(summary.lines(performance.now() - startedMs).join("\n"));
   return summary.ok ? 0 : 1;

@@ -1,4 +1,6 @@
+import { groupBy } from "@chronik/common";
 import type { ShareStats, ViolationReport } from "../scenario/outcome.ts";
+import { Marks } from "../world/marks.ts";
 import type { SeedResult } from "./seeds.ts";
 
 /** With at least this many seeds, an unreached coverage mark indicates a gap in the plan generator. */
@@ -16,7 +18,7 @@ export function describeShareStats({ deliveries, acknowledged, deadLetters }: Sh
 /** Aggregates the results of many seeds. */
 export class Summary {
   readonly #options: SummaryOptions;
-  readonly #marks = new Map<string, number>();
+  readonly #marks = new Marks();
   readonly #violations: { readonly seed: number; readonly violation: ViolationReport }[] = [];
   readonly #share = { seeds: 0, deliveries: 0, acknowledged: 0, deadLetters: 0 };
   #seeds = 0;
@@ -51,7 +53,7 @@ export class Summary {
       this.#share.seeds++;
       for (const name of ["deliveries", "acknowledged", "deadLetters"] as const) this.#share[name] += share[name];
     }
-    for (const [mark, count] of outcome.marks) this.#marks.set(mark, (this.#marks.get(mark) ?? 0) + count);
+    this.#marks.add(outcome.marks);
     const differs = hashes.find((hash) => hash !== hashes[0]);
     if (outcome.violation !== undefined) return this.#violated(outcome.seed, outcome.violation);
     if (differs === undefined) return null;
@@ -67,7 +69,7 @@ export class Summary {
 
   /** Known coverage marks that were not reached. */
   get unreached(): string[] {
-    return this.#options.knownMarks.filter((mark) => !this.#marks.has(mark));
+    return this.#marks.unreached(this.#options.knownMarks);
   }
 
   /** Whether the command has succeeded. */
@@ -82,8 +84,8 @@ export class Summary {
     const { jobs } = this.#options;
     const lines = [
       "",
-      `marks reached: ${this.#marks.size}`,
-      ...[...this.#marks].sort().map(([mark, count]) => `${String(count).padStart(9)}  ${mark}`),
+      `marks reached: ${this.#marks.counts.size}`,
+      ...[...this.#marks.counts].sort().map(([mark, count]) => `${String(count).padStart(9)}  ${mark}`),
     ];
     const { unreached } = this;
     if (unreached.length > 0)
@@ -97,7 +99,9 @@ export class Summary {
         `(${(rate / jobs).toFixed(0)} for each of ${jobs} processes), ` +
         `${(this.#simulatedMs / this.#cpuMs).toFixed(0)} per CPU second`,
     );
-    for (const [name, seeds] of this.#byName()) lines.push(`violated by seeds ${seeds.join(", ")}: ${name}`);
+    for (const [name, failed] of groupBy(this.#violations, ({ violation }) => violation.name)) {
+      lines.push(`violated by seeds ${failed.map(({ seed }) => seed).join(", ")}: ${name}`);
+    }
     if (this.#seeds >= SEEDS_FOR_MARKS && unreached.length > 0) lines.push("failed: known marks were not reached");
     return lines;
   }
@@ -105,13 +109,5 @@ export class Summary {
   #violated(seed: number, violation: ViolationReport): ViolationReport {
     this.#violations.push({ seed, violation });
     return violation;
-  }
-
-  #byName(): Map<string, number[]> {
-    const byName = new Map<string, number[]>();
-    for (const { seed, violation } of this.#violations) {
-      byName.set(violation.name, [...(byName.get(violation.name) ?? []), seed]);
-    }
-    return byName;
   }
 }

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { FlagError, parseModelFlags } from "./flags.ts";
+import { FlagError } from "../command/arguments.ts";
+import { parseModelFlags } from "./flags.ts";
 
 test("explores every scope with its own bounds by default", () => {
   expect(parseModelFlags([])).toMatchObject({ mode: "scopes", only: "", budgets: {}, minutes: 10 });

@@ -1,10 +1,7 @@
 import { availableParallelism } from "node:os";
-import { parseArgs } from "node:util";
+import { FlagError, parseInteger, parseOptions, SWITCH, TEXT } from "../command/arguments.ts";
 import type { Budget } from "./bounds.ts";
 import { SCOPES } from "./scopes.ts";
-
-/** An invalid command line. The message is one sentence. */
-export class FlagError extends Error {}
 
 export interface ModelFlags {
   readonly mode: "help" | "scopes" | "bugs";
@@ -48,11 +45,20 @@ Exit codes: 0 success, 1 violation or undetected bug, 2 invalid arguments, 3 inc
 
 /** @throws {FlagError} */
 export function parseModelFlags(args: readonly string[]): ModelFlags {
-  const values = parse(args);
+  const limits = Object.fromEntries(Object.keys(BUDGETS).map((flag) => [flag, TEXT]));
+  const values = parseOptions(args, {
+    ...(limits as Record<keyof typeof BUDGETS, typeof TEXT>),
+    only: TEXT,
+    minutes: TEXT,
+    jobs: TEXT,
+    bugs: SWITCH,
+    planted: SWITCH, // Deprecated alias of --bugs.
+    help: SWITCH,
+  });
   const budgets: Partial<Record<Budget, number>> = {};
   for (const [flag, budget] of Object.entries(BUDGETS)) {
     const text = values[flag as keyof typeof BUDGETS];
-    if (text !== undefined) budgets[budget] = parseInteger(flag, text, { min: 0, max: BUDGET_MAX });
+    if (text !== undefined) budgets[budget] = parseInteger(flag, text, 0, BUDGET_MAX);
   }
   const injectsBugs = values.bugs === true || values.planted === true;
   if (injectsBugs && Object.keys(budgets).length > 0) throw new FlagError("--bugs cannot be used with budget flags");
@@ -63,35 +69,6 @@ export function parseModelFlags(args: readonly string[]): ModelFlags {
     only: values.only ?? "",
     budgets,
     minutes,
-    jobs: parseInteger("jobs", values.jobs ?? String(availableParallelism()), { min: 1, max: 1000 }),
+    jobs: parseInteger("jobs", values.jobs ?? availableParallelism(), 1, 1000),
   };
-}
-
-function parse(args: readonly string[]) {
-  const text = { type: "string" } as const;
-  const flag = { type: "boolean" } as const;
-  const budgets = {
-    records: text,
-    kills: text,
-    restarts: text,
-    "power-cuts": text,
-    blackouts: text,
-    wipes: text,
-    suspicions: text,
-    lags: text,
-  };
-  // --planted is a deprecated alias of --bugs.
-  const options = { ...budgets, only: text, minutes: text, jobs: text, bugs: flag, planted: flag, help: flag };
-  try {
-    return parseArgs({ args: [...args], options }).values;
-  } catch (error) {
-    // Only the first sentence describes the problem. The rest is about escaping.
-    throw new FlagError((error as Error).message.split(/\. |\n/)[0]!);
-  }
-}
-
-function parseInteger(name: string, text: string, { min, max }: { min: number; max: number }): number {
-  const value = Number(text);
-  if (/^\d+$/.test(text) && value >= min && value <= max) return value;
-  throw new FlagError(`--${name} takes an integer from ${min} to ${max}, not "${text}"`);
 }

@@ -36,7 +36,7 @@ export class Links {
   }
 
   /** Drops all messages to and from a node that has died. */
-  cut(node: number): void {
+  disconnect(node: number): void {
     for (const [link, messages] of this.#messages) {
       const kept = messages.filter(({ from, to }) => from !== node && to !== node);
       if (kept.length < messages.length) this.#messages.set(link, kept);

@@ -1,5 +1,6 @@
 import { fileURLToPath } from "node:url";
-import { bundle, checkBugs, type InjectedBug, WorkerPool } from "@chronik/testkit/verification";
+import { checkBugs, type InjectedBug } from "@chronik/testkit/verification";
+import { runTasks } from "../command/run-tasks.ts";
 import type { Bounds } from "./bounds.ts";
 import type { Exploration } from "./explore.ts";
 import type { ModelFlags } from "./flags.ts";
@@ -24,14 +25,13 @@ export async function runScopes({ only, budgets, minutes, jobs }: ModelFlags): P
     console.error(`no scope has "${only}" in its name`);
     return 2;
   }
-  const { file, remove } = await bundle(WORKER, { openFields: true });
   const waiting: ScopeTask[] = scopes.map((scope) => ({
     ...taskOf({ ...scope.bounds, ...budgets }, minutes),
     scope: scope.name,
   }));
   let code = 0;
-  const pool = new WorkerPool<ScopeTask, Exploration>({
-    file,
+  await runTasks<ScopeTask, Exploration>(WORKER, {
+    openFields: true,
     jobs: Math.min(jobs, scopes.length),
     taskMsMax: minutes * 60_000 + GRACE_MS,
     next: () => waiting.shift(),
@@ -45,11 +45,6 @@ export async function runScopes({ only, budgets, minutes, jobs }: ModelFlags): P
       code = 1;
     },
   });
-  try {
-    await pool.run();
-  } finally {
-    remove();
-  }
   return code;
 }
 
@@ -65,11 +60,11 @@ export function runModelBugs({ minutes, ...order }: ModelFlags): Promise<number>
 
 /** Runs an exploration in a worker process, optionally with an injected bug. */
 export async function exploreWith(bug: InjectedBug | undefined, bounds: Bounds, minutes: number): Promise<Exploration> {
-  const { file, remove } = await bundle(WORKER, { openFields: true, bug });
   const waiting = [taskOf(bounds, minutes)];
   const results: Exploration[] = [];
-  const pool = new WorkerPool<ModelTask, Exploration>({
-    file,
+  await runTasks<ModelTask, Exploration>(WORKER, {
+    openFields: true,
+    bug,
     jobs: 1,
     taskMsMax: minutes * 60_000 + GRACE_MS,
     next: () => waiting.shift(),
@@ -78,11 +73,6 @@ export async function exploreWith(bug: InjectedBug | undefined, bounds: Bounds, 
       throw new Error(why);
     },
   });
-  try {
-    await pool.run();
-  } finally {
-    remove();
-  }
   return results[0]!;
 }
 

@@ -300,7 +300,7 @@ export class World {
   #stop(id: number, what: { readonly keeps: "written" | "synced" }): void {
     this.#nodes.delete(id);
     this.#disks.get(id)!.log?.restart(what);
-    this.#links.cut(id);
+    this.#links.disconnect(id);
     for (const node of this.#living()) this.#connect(node, { id, connection: 0, state: "down" });
   }
 

@@ -1,8 +1,7 @@
 import { fileURLToPath } from "node:url";
-import { bundle, WorkerPool } from "@chronik/testkit/verification";
+import { runTasks } from "../command/run-tasks.ts";
 import { type BitRange, type BitRangeResult, SAMPLE_BITS, type SilentBit } from "./bitflip-run.ts";
 import type { BitflipFlags } from "./flags.ts";
-import { reportProgress } from "./progress.ts";
 
 const WORKER = fileURLToPath(new URL("bitflip-worker.ts", import.meta.url));
 /** Number of bit flips per worker task. */
@@ -19,10 +18,9 @@ export async function runBitflip({ slice, slices, jobs }: BitflipFlags): Promise
   const startedMs = performance.now();
   let next = slice - 1;
   let flipped = 0;
-  let interrupted = false;
-  const { file, remove } = await bundle(WORKER);
-  const pool = new WorkerPool<BitRange, BitRangeResult>({
-    file,
+  const seconds = () => (performance.now() - startedMs) / 1000;
+  const interrupted = await runTasks<BitRange, BitRangeResult>(WORKER, {
+    isInterruptible: true,
     jobs,
     taskMsMax: TASK_MS_MAX,
     next() {
@@ -39,21 +37,8 @@ export async function runBitflip({ slice, slices, jobs }: BitflipFlags): Promise
       }
     },
     onLost: ({ from, to }, why) => lost.push(`bits ${from} to ${to - 1}: ${why}`),
+    progress: () => `${flipped} bits, ${silent.length} silent, ${seconds().toFixed(0)} s`,
   });
-  const interrupt = () => {
-    interrupted = true;
-    pool.stop();
-  };
-  process.on("SIGINT", interrupt);
-  const seconds = () => (performance.now() - startedMs) / 1000;
-  const stopProgress = reportProgress(() => `${flipped} bits, ${silent.length} silent, ${seconds().toFixed(0)} s`);
-  try {
-    await pool.run();
-  } finally {
-    stopProgress();
-    process.off("SIGINT", interrupt);
-    remove();
-  }
   for (const line of lost) console.log(line);
   for (const { bit, path, position, message } of silent.slice(0, SILENT_SHOWN_MAX)) {
     console.log(`bit ${bit}, byte ${position} of ${path}: ${message}`);

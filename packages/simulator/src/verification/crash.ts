@@ -1,10 +1,10 @@
 import { fileURLToPath } from "node:url";
-import { bundle, checkBugs, detectBug, WorkerPool } from "@chronik/testkit/verification";
+import { checkBugs, detectBug } from "@chronik/testkit/verification";
+import { runTasks } from "../command/run-tasks.ts";
 import { CRASH_BUGS } from "./crash-bugs.ts";
 import type { CrashSeedResult } from "./crash-seed.ts";
 import { CrashSummary } from "./crash-summary.ts";
 import type { CrashFlags } from "./flags.ts";
-import { reportProgress } from "./progress.ts";
 
 const WORKER = fileURLToPath(new URL("crash-worker.ts", import.meta.url));
 /** A seed takes up to half a minute of CPU time. */
@@ -16,11 +16,9 @@ export async function runCrash(flags: CrashFlags): Promise<number> {
   const summary = new CrashSummary();
   const startedMs = performance.now();
   const seconds = () => (performance.now() - startedMs) / 1000;
-  const { file, remove } = await bundle(WORKER);
   let next = one ? flags.seed : flags.from;
-  let interrupted = false;
-  const pool = new WorkerPool<{ seed: number }, CrashSeedResult>({
-    file,
+  const interrupted = await runTasks<{ seed: number }, CrashSeedResult>(WORKER, {
+    isInterruptible: true,
     jobs: one ? 1 : flags.jobs,
     taskMsMax: SEED_MS_MAX,
     next() {
@@ -29,23 +27,11 @@ export async function runCrash(flags: CrashFlags): Promise<number> {
     },
     onResult: (_, result) => summary.add(result),
     onLost: ({ seed }, why) => summary.lost(seed, why),
+    progress() {
+      const rate = (summary.states / seconds()).toFixed(0);
+      return `${summary.states} crash states from ${summary.seeds} seeds, ${rate}/s, ${seconds().toFixed(0)} s`;
+    },
   });
-  const interrupt = () => {
-    interrupted = true;
-    pool.stop();
-  };
-  process.on("SIGINT", interrupt);
-  const stopProgress = reportProgress(() => {
-    const rate = (summary.states / seconds()).toFixed(0);
-    return `${summary.states} crash states from ${summary.seeds} seeds, ${rate}/s, ${seconds().toFixed(0)} s`;
-  });
-  try {
-    await pool.run();
-  } finally {
-    stopProgress();
-    process.off("SIGINT", interrupt);
-    remove();
-  }
   console.log(summary.lines(seconds()).join("\n"));
   if (summary.failed) return 1;
   if (interrupted) return 130;

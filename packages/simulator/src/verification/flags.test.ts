@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { FlagError, parseBitflipFlags, parseCrashFlags } from "./flags.ts";
+import { FlagError } from "../command/arguments.ts";
+import { parseBitflipFlags, parseCrashFlags } from "./flags.ts";
 
 describe("flags of wal:crash", () => {
   test("default to 100,000 states, starting at seed 1", () => {

@@ -1,8 +1,5 @@
 import { availableParallelism } from "node:os";
-import { type ParseArgsConfig, parseArgs } from "node:util";
-
-/** An invalid command line. The message is one sentence. */
-export class FlagError extends Error {}
+import { FlagError, parseInteger, parseOptions, SWITCH, TEXT } from "../command/arguments.ts";
 
 export interface CrashFlags {
   readonly mode: "help" | "states" | "seed" | "bugs";
@@ -52,19 +49,19 @@ Exit codes: 0 success, 1 silent corruption, 2 invalid arguments, 130 interrupted
 
 const STATES_DEFAULT = 100_000;
 const BUG_SEEDS_DEFAULT = 60;
-const NUMBER_MAX = 1_000_000_000;
+const SLICES_MAX = 1_000_000_000;
 
 /** @throws {FlagError} */
 export function parseCrashFlags(args: readonly string[]): CrashFlags {
-  const values = parse(args, {
-    states: { type: "string" },
-    from: { type: "string" },
-    seed: { type: "string" },
-    jobs: { type: "string" },
-    bugs: { type: "boolean" },
-    planted: { type: "boolean" }, // Deprecated alias of --bugs.
-    only: { type: "string" },
-    seeds: { type: "string" },
+  const values = parseOptions(args, {
+    states: TEXT,
+    from: TEXT,
+    seed: TEXT,
+    jobs: TEXT,
+    bugs: SWITCH,
+    planted: SWITCH, // Deprecated alias of --bugs.
+    only: TEXT,
+    seeds: TEXT,
     help: { type: "boolean", short: "h" },
   });
   const injectsBugs = values.bugs === true || values.planted === true;
@@ -79,44 +76,30 @@ export function parseCrashFlags(args: readonly string[]): CrashFlags {
     mode: values.help ? "help" : injectsBugs ? "bugs" : values.seed === undefined ? "states" : "seed",
     from: parseInteger("from", values.from ?? "1", 0),
     seed: parseInteger("seed", values.seed ?? "0", 0),
-    states: parseInteger("states", values.states ?? String(STATES_DEFAULT), 1),
-    seeds: parseInteger("seeds", values.seeds ?? String(BUG_SEEDS_DEFAULT), 1),
-    jobs: jobsOf(values.jobs),
+    states: parseInteger("states", values.states ?? STATES_DEFAULT, 1),
+    seeds: parseInteger("seeds", values.seeds ?? BUG_SEEDS_DEFAULT, 1),
+    jobs: parseInteger("jobs", values.jobs ?? availableParallelism(), 1),
     only: values.only ?? "",
   };
 }
 
 /** @throws {FlagError} */
 export function parseBitflipFlags(args: readonly string[]): BitflipFlags {
-  const values = parse(args, {
-    slice: { type: "string" },
-    jobs: { type: "string" },
+  const values = parseOptions(args, {
+    slice: TEXT,
+    jobs: TEXT,
     help: { type: "boolean", short: "h" },
   });
   const [, part = "", parts = ""] = /^(\d+)\/(\d+)$/.exec(values.slice ?? "1/1") ?? [];
   const slice = Number(part);
   const slices = Number(parts);
-  if (!(slice >= 1 && slice <= slices && slices <= NUMBER_MAX)) {
+  if (!(slice >= 1 && slice <= slices && slices <= SLICES_MAX)) {
     throw new FlagError(`--slice must be I/N with I from 1 to N, such as 1/16, not "${values.slice}"`);
   }
-  return { mode: values.help ? "help" : "slice", slice, slices, jobs: jobsOf(values.jobs) };
-}
-
-function parse<Options extends NonNullable<ParseArgsConfig["options"]>>(args: readonly string[], options: Options) {
-  try {
-    return parseArgs({ args: [...args], options }).values;
-  } catch (error) {
-    // Only the first sentence describes the problem. The rest is about escaping.
-    throw new FlagError((error as Error).message.split(/\. |\n/)[0]!);
-  }
-}
-
-function jobsOf(text: string | undefined): number {
-  return parseInteger("jobs", text ?? String(availableParallelism()), 1);
-}
-
-function parseInteger(name: string, text: string, min: number): number {
-  const value = Number(text);
-  if (/^\d+$/.test(text) && value >= min && value <= NUMBER_MAX) return value;
-  throw new FlagError(`--${name} takes an integer from ${min} to ${NUMBER_MAX}, not "${text}"`);
+  return {
+    mode: values.help ? "help" : "slice",
+    slice,
+    slices,
+    jobs: parseInteger("jobs", values.jobs ?? availableParallelism(), 1),
+  };
 }

@@ -1,21 +1,12 @@
 /*
  * Entry point of the storage verification tools, which test crashes and bit flips on a simulated disk. See `--help`.
  */
+import { runTool } from "../command/arguments.ts";
 import { runBitflip } from "./bitflip.ts";
 import { runCrash, runCrashBugs } from "./crash.ts";
-import { BITFLIP_HELP, CRASH_HELP, FlagError, parseBitflipFlags, parseCrashFlags } from "./flags.ts";
+import { BITFLIP_HELP, CRASH_HELP, parseBitflipFlags, parseCrashFlags } from "./flags.ts";
 
-process.exitCode = await main(process.argv.slice(2));
-
-async function main([tool, ...args]: readonly string[]): Promise<number> {
-  try {
-    return tool === "bitflip" ? await bitflip(args) : await crash(args);
-  } catch (error) {
-    if (!(error instanceof FlagError)) throw error;
-    console.error(`${error.message}; see --help`);
-    return 2;
-  }
-}
+await runTool(([tool, ...args]) => (tool === "bitflip" ? bitflip(args) : crash(args)), "; see --help");
 
 async function crash(args: readonly string[]): Promise<number> {
   const flags = parseCrashFlags(args);
