@@ -123,14 +123,12 @@ describe("Admin", () => {
     expect(outcome()).toEqual([`delete-topic ${type}`]);
   });
 
-  it("describes a topic and lists all topics", () => {
+  it("describes a topic", () => {
     const { admin, queue } = administrating();
     const results: unknown[] = [];
     admin.describeTopic("t", (configs) => results.push(configs));
-    admin.listTopics((topics) => results.push(topics));
     queue.runFor(50);
     expect(results).toContainEqual(new Map([["a", "1"]]));
-    expect(results).toContainEqual(new Set(["t"]));
   });
 
   it("creates and deletes its own topics, and is idle once stopped with no request in flight", () => {

@@ -13,13 +13,14 @@ import type { ClientLifecycle } from "./client-lifecycle.ts";
 import type { Endpoint, VersionCaps } from "./ports.ts";
 import { ResponseFrames } from "./response-frames.ts";
 
-/** The outcome of a request. */
+/**
+ * The outcome of a request. If `sent` is true, bytes were written to the connection, so the request may have been or
+ * may still be executed.
+ */
 export type RequestOutcome<Api extends AnyApi> =
-  | { readonly kind: "responded"; readonly version: number; readonly body: ResponseOf<Api> }
-  /** Written to the connection; no response is expected. */
-  | { readonly kind: "posted" }
-  /** If `sent` is true, bytes were written to the connection, so the request may have been or may still be executed. */
-  | { readonly kind: "failed"; readonly sent: boolean; readonly reason: string };
+  | { readonly kind: "responded"; readonly sent: true; readonly version: number; readonly body: ResponseOf<Api> }
+  /** A `posted` request expects no response. */
+  | { readonly kind: "posted" | "failed"; readonly sent: boolean; readonly reason: string; readonly body?: undefined };
 
 export interface Request<Api extends AnyApi> {
   readonly api: Api;
@@ -54,11 +55,6 @@ interface Pending {
   version: number;
 }
 
-interface ApiRange {
-  readonly min: number;
-  readonly max: number;
-}
-
 /**
  * A connection to a broker. Negotiates API versions and then pipelines requests.
  *
@@ -75,7 +71,7 @@ export class BrokerConnection {
   #waiting: Pending[] = [];
   /** Sent, oldest first. */
   readonly #inFlight: Pending[] = [];
-  #ranges: ReadonlyMap<number, ApiRange> | null = null;
+  #ranges: ReadonlyMap<number, { readonly minVersion: number; readonly maxVersion: number }> | null = null;
   #correlationId = 0;
   #closed = false;
 
@@ -92,10 +88,6 @@ export class BrokerConnection {
     options.lifecycle.after(options.connectTimeoutMs, () => {
       if (this.#ranges === null) this.close("connection timed out");
     });
-  }
-
-  get closed(): boolean {
-    return this.#closed;
   }
 
   /** Number of requests that are waiting for a response or for the connection. */
@@ -138,12 +130,7 @@ export class BrokerConnection {
       done: (response) => {
         if (response.kind !== "responded") return;
         if (response.body.errorCode !== errorCodes.NONE) return this.close(`ApiVersions: ${response.body.errorCode}`);
-        this.#ranges = new Map(
-          response.body.apiKeys.map(({ apiKey, minVersion, maxVersion }) => [
-            apiKey,
-            { min: minVersion, max: maxVersion },
-          ]),
-        );
+        this.#ranges = new Map(response.body.apiKeys.map((range) => [range.apiKey, range]));
         onReady();
         for (const pending of this.#waiting.splice(0)) this.#transmit(pending);
       },
@@ -156,8 +143,8 @@ export class BrokerConnection {
     const { api } = pending.request;
     const range = this.#ranges!.get(api.key);
     const cap = this.#options.versionMax[api.name] ?? Number.POSITIVE_INFINITY;
-    const version = Math.min(api.versionMax, range?.max ?? -1, cap);
-    if (range === undefined || version < Math.max(api.versionMin, range.min)) {
+    const version = Math.min(api.versionMax, range?.maxVersion ?? -1, cap);
+    if (range === undefined || version < Math.max(api.versionMin, range.minVersion)) {
       pending.timer.cancel();
       const reason = `the broker and this client have no common version of ${api.name}`;
       this.#options.lifecycle.after(0, () => pending.request.done({ kind: "failed", sent: false, reason }));
@@ -183,14 +170,10 @@ export class BrokerConnection {
       clientId,
       body: body(version) as never,
     });
-    if (expectsResponse !== false) {
-      this.#inFlight.push(pending);
-      this.#stream.write(chunks, ignore);
-      return;
-    }
-    this.#stream.write(chunks, ignore);
+    this.#stream.write(chunks, () => {});
+    if (expectsResponse !== false) return void this.#inFlight.push(pending);
     pending.timer.cancel();
-    this.#options.lifecycle.after(0, () => pending.request.done({ kind: "posted" }));
+    this.#options.lifecycle.after(0, () => pending.request.done({ kind: "posted", sent: true, reason: "no response" }));
   }
 
   #data(bytes: Uint8Array): void {
@@ -219,7 +202,7 @@ export class BrokerConnection {
     if (body === null) return;
     this.#inFlight.shift();
     pending.timer.cancel();
-    done({ kind: "responded", version: pending.version, body });
+    done({ kind: "responded", sent: true, version: pending.version, body });
   }
 
   #decode(api: AnyApi, version: number, frame: Uint8Array): ResponseOf<AnyApi> | null {
@@ -244,5 +227,3 @@ export class BrokerConnection {
     pending.request.done({ kind: "failed", sent: false, reason: "timed out waiting for the connection" });
   }
 }
-
-function ignore(): void {}

@@ -42,6 +42,19 @@ export class ClientLifecycle implements ClientTime {
     };
   }
 
+  /** Returns a function that schedules the callback, unless it is already scheduled. */
+  coalesced(callback: () => void): (delayMs: number) => void {
+    let isScheduled = false;
+    return (delayMs) => {
+      if (isScheduled) return;
+      isScheduled = true;
+      this.after(delayMs, () => {
+        isScheduled = false;
+        callback();
+      });
+    };
+  }
+
   /** Opens a connection and attaches the handlers. */
   connect(address: Endpoint, handlers: StreamHandlers): ByteStream {
     const stream = this.#sockets.connect(address);

@@ -1,8 +1,11 @@
-import { type AnyApi, metadata, type ResponseOf } from "@chronik/kafka-protocol";
+import { type AnyApi, metadata } from "@chronik/kafka-protocol";
+import type { History } from "../history/history.ts";
+import type { RequestOutcome } from "./broker-connection.ts";
 import { BrokerConnection, type Request } from "./broker-connection.ts";
 import { ClientLifecycle } from "./client-lifecycle.ts";
-import { MetadataView } from "./metadata-view.ts";
+import { MetadataView, type PartitionLeader } from "./metadata-view.ts";
 import type { ClientOptions, Endpoint, VersionCaps } from "./ports.ts";
+import { type Steps, step } from "./steps.ts";
 
 /** Connection state for one node. */
 interface Link {
@@ -28,6 +31,8 @@ const METADATA_MAX_AGE_MS = 10_000;
  * - An unreachable node is retried with capped exponential backoff until it responds.
  */
 export class ClusterClient {
+  readonly id: string;
+  readonly history: History;
   readonly lifecycle: ClientLifecycle;
   readonly metadata = new MetadataView();
   readonly retryBackoffMs: number;
@@ -43,6 +48,8 @@ export class ClusterClient {
   #refreshedAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(options: ClientOptions) {
+    this.id = options.id;
+    this.history = options.history;
     this.#options = options;
     this.#versionMax = consistent(options.versionMax ?? {});
     this.lifecycle = new ClientLifecycle(options.queue, options.sockets);
@@ -50,8 +57,18 @@ export class ClusterClient {
     this.requestTimeoutMs = options.requestTimeoutMs ?? REQUEST_TIMEOUT_MS;
   }
 
-  get id(): string {
-    return this.#options.id;
+  /** Records a protocol violation as an anomaly with this name. */
+  report(name: string, detail: string): void {
+    this.history.report(this.id, name, detail);
+  }
+
+  /** Calls back after the retry backoff. */
+  retryLater(callback: () => void): void {
+    this.lifecycle.after(this.retryBackoffMs, callback);
+  }
+
+  sleep(delayMs = this.retryBackoffMs): Steps {
+    return step<void>((done) => this.lifecycle.after(delayMs, done));
   }
 
   /** Reports the producer id of a successful InitProducerId response. */
@@ -100,10 +117,26 @@ export class ClusterClient {
     this.#connection(this.#options.random.pick(choice)).send(request as unknown as Request<AnyApi>);
   }
 
-  /** Whether a request to the node would be tried now. */
-  isReachable(nodeId: number): boolean {
-    const link = this.#links.get(`node ${nodeId}`);
-    return this.metadata.brokers.has(nodeId) && (link === undefined || this.#isOpen(link));
+  /** Sends a request as a step: to a node, to the least loaded node, or to a coordinator. */
+  call<Api extends AnyApi>(
+    to: number | "any" | { send(request: Request<Api>): void },
+    api: Api,
+    body: Request<Api>["body"],
+  ): Steps<RequestOutcome<Api>> {
+    return step((done) => {
+      if (to === "any") this.sendAny({ api, body, done });
+      else if (typeof to === "number") this.send(to, { api, body, done });
+      else to.send({ api, body, done });
+    });
+  }
+
+  /** Returns the partition's leader if a request to it would be tried now. Otherwise requests metadata. */
+  reachableLeader(topic: string, partition: number): PartitionLeader | undefined {
+    const leader = this.metadata.leader(topic, partition);
+    const link = leader && this.#links.get(`node ${leader.nodeId}`);
+    if (leader && this.metadata.brokers.has(leader.nodeId) && (link === undefined || this.#isOpen(link))) return leader;
+    this.refresh();
+    return undefined;
   }
 
   #knownLinks(): Link[] {
@@ -134,14 +167,13 @@ export class ClusterClient {
 
   #connection(link: Link): BrokerConnection {
     if (link.connection !== null) return link.connection;
-    const { id, history, connectTimeoutMs } = this.#options;
     const connection = new BrokerConnection({
       lifecycle: this.lifecycle,
       endpoint: link.endpoint,
-      clientId: id,
+      clientId: this.id,
       versionMax: this.#versionMax,
       requestTimeoutMs: this.requestTimeoutMs,
-      connectTimeoutMs: connectTimeoutMs ?? CONNECT_TIMEOUT_MS,
+      connectTimeoutMs: CONNECT_TIMEOUT_MS,
       onReady: () => {
         link.failures = 0;
       },
@@ -150,7 +182,7 @@ export class ClusterClient {
         this.#backOff(link);
         this.refresh();
       },
-      onAnomaly: (name, detail) => history.report(id, name, detail),
+      onAnomaly: (name, detail) => this.report(name, detail),
     });
     link.connection = connection;
     return connection;
@@ -180,25 +212,17 @@ export class ClusterClient {
     this.#refreshing = true;
     this.#refreshWanted = false;
     const topics = [...this.#topics].map((name) => ({ name }));
-    this.sendMetadataRequest(topics, (response) => {
-      this.#refreshing = false;
-      this.#refreshedAtMs = this.lifecycle.nowMs;
-      if (response !== null) this.metadata.update(response);
-      const again = response === null || this.#refreshWanted;
-      this.#refreshIn(again ? this.retryBackoffMs : (this.#options.metadataMaxAgeMs ?? METADATA_MAX_AGE_MS));
-      if (response !== null) for (const listener of this.#listeners) listener();
-    });
-  }
-
-  /** Requests metadata from any node without updating the view. Reports null on failure. */
-  sendMetadataRequest(
-    topics: { name: string }[] | null,
-    done: (response: ResponseOf<typeof metadata> | null) => void,
-  ): void {
     this.sendAny({
       api: metadata,
       body: () => ({ topics, allowAutoTopicCreation: false }),
-      done: (response) => done(response.kind === "responded" ? response.body : null),
+      done: ({ body }) => {
+        this.#refreshing = false;
+        this.#refreshedAtMs = this.lifecycle.nowMs;
+        if (body !== undefined) this.metadata.update(body);
+        const again = body === undefined || this.#refreshWanted;
+        this.#refreshIn(again ? this.retryBackoffMs : (this.#options.metadataMaxAgeMs ?? METADATA_MAX_AGE_MS));
+        if (body !== undefined) for (const listener of this.#listeners) listener();
+      },
     });
   }
 }

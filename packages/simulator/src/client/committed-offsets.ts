@@ -1,18 +1,20 @@
-import { errorCodes, offsetFetch, type ResponseOf } from "@chronik/kafka-protocol";
-import type { History } from "../history/history.ts";
+import { errorCodes, offsetFetch } from "@chronik/kafka-protocol";
 import type { CommittedOperation } from "../history/operation.ts";
 import type { RequestOutcome } from "./broker-connection.ts";
 import type { ClusterClient } from "./cluster-client.ts";
 import type { CoordinatorLink } from "./coordinator-link.ts";
 import { errorName } from "./produce-errors.ts";
 
-/** Parameters of an OffsetFetch request. */
-export interface CommittedOffsetsQuery {
+/** A client's connection to a group that consumes one topic. */
+export interface GroupContext {
   readonly cluster: ClusterClient;
   readonly link: CoordinatorLink;
-  readonly history: History;
   readonly group: string;
   readonly topic: string;
+}
+
+/** Parameters of an OffsetFetch request. */
+export interface CommittedOffsetsQuery extends GroupContext {
   readonly partitions: readonly number[];
   /** Generation of the requesting member; null for a non-member that reads while the cluster is healthy. */
   readonly generation: number | null;
@@ -28,7 +30,8 @@ export function fetchCommitted(
   query: CommittedOffsetsQuery,
   done: (offsets: ReadonlyMap<number, number> | null) => void,
 ): void {
-  const { cluster, link, history, group, topic, partitions, generation, memberId } = query;
+  const { cluster, link, group, topic, partitions, generation, memberId } = query;
+  const { history } = cluster;
   const reads: CommittedOperation[] = partitions.map((partition) =>
     history.invoke(cluster.id, { f: "committed", group, topic, partition, generation }),
   );
@@ -39,7 +42,9 @@ export function fetchCommitted(
       const stable = version >= 7 && { requireStable: true };
       const member = memberId !== undefined && generation !== null && { memberId, memberEpoch: generation };
       const groups = [{ groupId: group, topics: [wanted], ...member }];
-      return version >= 8 ? { groups, ...stable } : oneGroup(wanted, stable);
+      return version >= 8
+        ? { groups, ...stable }
+        : { groupId: group, topics: [{ name: topic, partitionIndexes: [...partitions] }], ...stable };
     },
     done: (response) => {
       const offsets = offsetsIn(response, partitions, (error) => link.noteError(error));
@@ -50,10 +55,6 @@ export function fetchCommitted(
       done(typeof offsets === "string" ? null : new Map([...offsets].map(([at, { offset }]) => [at, offset])));
     },
   });
-
-  function oneGroup({ name, partitionIndexes }: { name: string; partitionIndexes: number[] }, stable: object | false) {
-    return { groupId: group, topics: [{ name, partitionIndexes }], ...stable };
-  }
 }
 
 interface Committed {
@@ -67,8 +68,10 @@ function offsetsIn(
   partitions: readonly number[],
   noteError: (error: number) => void,
 ): Map<number, Committed> | string {
-  if (response.kind !== "responded") return response.kind === "failed" ? response.reason : "no response";
-  const { errorCode, found } = response.version >= 8 ? inGroup(response.body) : topLevel(response.body);
+  if (response.kind !== "responded") return response.reason;
+  const group = response.version >= 8 ? response.body.groups[0] : response.body;
+  const errorCode = group?.errorCode ?? errorCodes.UNKNOWN_SERVER_ERROR;
+  const found = group?.topics[0]?.partitions ?? [];
   const failure = [errorCode, ...found.map((partition) => partition.errorCode)].find(
     (code) => code !== errorCodes.NONE,
   );
@@ -83,16 +86,4 @@ function offsetsIn(
     ]),
   );
   return partitions.every((partition) => offsets.has(partition)) ? offsets : "the response is missing a partition";
-}
-
-function inGroup({ groups }: ResponseOf<typeof offsetFetch>) {
-  const group = groups[0];
-  return {
-    errorCode: group?.errorCode ?? errorCodes.UNKNOWN_SERVER_ERROR,
-    found: group?.topics[0]?.partitions ?? [],
-  };
-}
-
-function topLevel({ errorCode, topics }: ResponseOf<typeof offsetFetch>) {
-  return { errorCode, found: topics[0]?.partitions ?? [] };
 }

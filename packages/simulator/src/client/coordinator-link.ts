@@ -41,7 +41,7 @@ export class CoordinatorLink {
       },
     };
     if (this.#nodeId !== null) this.#cluster.send(this.#nodeId, counted, "coordinator");
-    else this.#find((reason) => this.#found(counted, reason));
+    else this.#findAndSend(counted);
   }
 
   /** Forgets the coordinator if the error requires rediscovery. */
@@ -49,12 +49,7 @@ export class CoordinatorLink {
     if (LOST.has(error)) this.#nodeId = null;
   }
 
-  #found<Api extends AnyApi>(request: Request<Api>, reason: string | null): void {
-    if (this.#nodeId !== null) this.#cluster.send(this.#nodeId, request, "coordinator");
-    else request.done({ kind: "failed", sent: false, reason: reason ?? "no coordinator" });
-  }
-
-  #find(done: (reason: string | null) => void): void {
+  #findAndSend<Api extends AnyApi>(request: Request<Api>): void {
     const [key, keyType] = [this.#key, this.#keyType];
     this.#cluster.sendAny({
       api: findCoordinator,
@@ -63,12 +58,15 @@ export class CoordinatorLink {
         return version >= 1 ? { key, keyType } : { key };
       },
       done: (response) => {
-        if (response.kind !== "responded") return done(response.kind === "failed" ? response.reason : null);
-        const { nodeId, host, port, errorCode } = coordinatorIn(response.body, response.version);
-        if (errorCode !== errorCodes.NONE) return done(`FindCoordinator: error ${errorCode}`);
-        this.#cluster.metadata.addBroker(nodeId, { host, port });
-        this.#nodeId = nodeId;
-        done(null);
+        const found = response.kind === "responded" ? coordinatorIn(response.body, response.version) : undefined;
+        if (found?.errorCode === errorCodes.NONE) {
+          this.#cluster.metadata.addBroker(found.nodeId, { host: found.host, port: found.port });
+          this.#nodeId = found.nodeId;
+        }
+        // Another lookup may have succeeded in the meantime.
+        if (this.#nodeId !== null) return this.#cluster.send(this.#nodeId, request, "coordinator");
+        const reason = response.kind === "responded" ? `FindCoordinator: error ${found!.errorCode}` : response.reason;
+        request.done({ kind: "failed", sent: false, reason });
       },
     });
   }

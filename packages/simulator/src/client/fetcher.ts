@@ -1,24 +1,20 @@
+import { groupBy } from "@chronik/common";
 import { errorCodes, fetch, offsetForLeaderEpoch, type RequestInputOf, type ResponseOf } from "@chronik/kafka-protocol";
-import type { History } from "../history/history.ts";
 import type { PolledRecord, SeekReason } from "../history/operation.ts";
 import type { ClusterClient } from "./cluster-client.ts";
 import { FetchedRecords } from "./fetched-records.ts";
-import { EARLIEST, LATEST, listOffset } from "./list-offset.ts";
+import { EARLIEST, listOffset } from "./list-offset.ts";
 import type { PartitionLeader } from "./metadata-view.ts";
 
 /** How a consumer fetches. Times are milliseconds of simulated time. */
 export interface FetchOptions {
   /** Long poll timeout, after which an empty response is returned. Default 500. */
   readonly maxWaitMs?: number;
-  /** Default 1. */
-  readonly minBytes?: number;
   /** Size limits per response and per partition. Default 1 MiB each. */
   readonly maxBytes?: number;
   readonly partitionMaxBytes?: number;
   /** Default false. */
   readonly readCommitted?: boolean;
-  /** Where to start if the position is missing or out of range. Default `earliest`. */
-  readonly reset?: "earliest" | "latest";
   /** Pause after an empty response. After other responses, the next fetch is sent immediately. Default 0. */
   readonly pollIntervalMs?: number;
   /**
@@ -30,7 +26,6 @@ export interface FetchOptions {
 
 export interface FetcherOptions extends FetchOptions {
   readonly cluster: ClusterClient;
-  readonly history: History;
   readonly topic: string;
   /** The consumer's group, if any. */
   readonly group: string | null;
@@ -77,22 +72,16 @@ export class Fetcher {
   readonly #positions = new Map<number, Position>();
   readonly #fetchingNodes = new Set<number>();
   readonly #records: FetchedRecords;
-  #lookupsInFlight = 0;
-  #pumpTimerSet = false;
-  #stopped = false;
+  readonly #pumpIn: (delayMs: number) => void;
 
   constructor(options: FetcherOptions) {
     this.#options = options;
     this.#cluster = options.cluster;
-    const { cluster, history, topic, readCommitted = false } = options;
-    const report = (name: string, detail: string) => history.report(cluster.id, name, `${topic}${detail}`);
+    const { cluster, topic, readCommitted = false } = options;
+    const report = (name: string, detail: string) => cluster.report(name, `${topic}${detail}`);
     this.#records = new FetchedRecords(readCommitted, report);
+    this.#pumpIn = cluster.lifecycle.coalesced(() => this.pump());
     cluster.onMetadata(() => this.pump());
-  }
-
-  /** Number of in-flight requests. */
-  get inFlightCount(): number {
-    return this.#fetchingNodes.size + this.#lookupsInFlight;
   }
 
   /** Returns the next offset to read, or undefined if it is unknown or the partition is not assigned. */
@@ -110,7 +99,7 @@ export class Fetcher {
     return positions;
   }
 
-  /** Starts reading the partition. If `offset` is null, the `reset` policy applies. */
+  /** Starts reading the partition. If `offset` is null, it starts at the beginning of the log. */
   assign(partition: number, offset: number | null, reason: SeekReason = "assigned"): void {
     this.#positions.set(partition, { partition, offset: null, lastEpoch: -1, checkedEpoch: -1, busy: false });
     if (offset !== null) this.#seek(this.#positions.get(partition)!, offset, reason);
@@ -125,39 +114,28 @@ export class Fetcher {
     this.#positions.clear();
   }
 
-  stop(): void {
-    this.#stopped = true;
-    this.#positions.clear();
-  }
-
   /** Sends every request that can be sent now. */
   pump(): void {
-    if (this.#stopped || this.#cluster.lifecycle.ended) return;
-    const byNode = new Map<number, Position[]>();
+    if (this.#cluster.lifecycle.ended) return;
+    const ready: { readonly node: number; readonly position: Position }[] = [];
     let waiting = false;
     for (const position of this.#positions.values()) {
       if (position.busy) continue;
-      const leader = this.#cluster.metadata.leader(this.#options.topic, position.partition);
-      if (leader === undefined || !this.#cluster.isReachable(leader.nodeId)) {
-        waiting = true;
-        this.#cluster.refresh();
-      } else if (position.offset === null) this.#reset(position, leader);
+      const leader = this.#cluster.reachableLeader(this.#options.topic, position.partition);
+      if (leader === undefined) waiting = true;
+      else if (position.offset === null) this.#reset(position, leader);
       else if (this.#needsCheck(position, leader)) this.#check(position, leader);
-      else if (!this.#fetchingNodes.has(leader.nodeId)) {
-        const positions = byNode.get(leader.nodeId);
-        if (positions === undefined) byNode.set(leader.nodeId, [position]);
-        else positions.push(position);
-      }
+      else if (!this.#fetchingNodes.has(leader.nodeId)) ready.push({ node: leader.nodeId, position });
     }
-    for (const [node, positions] of byNode) this.#fetch(node, positions);
+    for (const [node, partitions] of groupBy(ready, (each) => each.node)) this.#fetch(node, partitions);
     if (waiting) this.#pumpIn(this.#cluster.retryBackoffMs);
   }
 
-  #fetch(node: number, positions: readonly Position[]): void {
-    const { topic, maxWaitMs, minBytes, maxBytes, readCommitted, pollIntervalMs } = this.#options;
+  #fetch(node: number, partitions: readonly { readonly position: Position }[]): void {
+    const { topic, maxWaitMs, maxBytes, readCommitted, pollIntervalMs } = this.#options;
     const { metadata } = this.#cluster;
     this.#fetchingNodes.add(node);
-    const requested: RequestedPartition[] = positions.map((position) => ({
+    const requested: RequestedPartition[] = partitions.map(({ position }) => ({
       position,
       offset: position.offset!,
       leaderEpoch: metadata.leader(topic, position.partition)?.epoch ?? -1,
@@ -167,7 +145,7 @@ export class Fetcher {
       timeoutMs: (maxWaitMs ?? 500) + this.#cluster.requestTimeoutMs,
       body: (version) => ({
         maxWaitMs: maxWaitMs ?? 500,
-        minBytes: minBytes ?? 1,
+        minBytes: 1,
         maxBytes: maxBytes ?? BYTES_MAX,
         isolationLevel: readCommitted === true ? 1 : 0,
         sessionEpoch: 0,
@@ -181,9 +159,9 @@ export class Fetcher {
       }),
       done: (reply) => {
         this.#fetchingNodes.delete(node);
-        if (this.#stopped) return;
+        if (this.#cluster.lifecycle.ended) return;
         if (reply.kind === "responded") this.#fetched(node, requested, reply.body);
-        else for (const position of positions) this.#backOff(position);
+        else for (const { position } of partitions) this.#backOff(position);
         const hasMoved = requested.some(({ position, offset }) => position.offset !== offset);
         if (hasMoved || (pollIntervalMs ?? 0) === 0) this.pump();
         else this.#pumpIn(pollIntervalMs!);
@@ -239,24 +217,20 @@ export class Fetcher {
   }
 
   #polled(node: number, partition: number, position: number, records: readonly PolledRecord[]): void {
-    const { history, topic, group, onRecords, readCommitted = false } = this.#options;
+    const { topic, group, onRecords, readCommitted = false } = this.#options;
+    const { history, id } = this.#cluster;
     const isolation = readCommitted && { readCommitted };
     if (records.length > 0) {
-      history.done(this.#cluster.id, { f: "poll", topic, partition, position, records, group, node, ...isolation });
+      history.done(id, { f: "poll", topic, partition, position, records, group, node, ...isolation });
     }
     onRecords?.(partition, records);
   }
 
-  /** Looks up the start offset according to the reset policy. */
+  /** Looks up the start of the log. */
   #reset(position: Position, leader: PartitionLeader): void {
-    const { topic, reset, readCommitted } = this.#options;
-    const query = {
-      topic,
-      partition: position.partition,
-      readCommitted,
-      timestamp: reset === "latest" ? LATEST : EARLIEST,
-    };
-    this.#beginLookup(position);
+    const { topic, readCommitted } = this.#options;
+    const query = { topic, partition: position.partition, readCommitted, timestamp: EARLIEST };
+    position.busy = true;
     listOffset(this.#cluster, leader, query, (found) => {
       this.#endLookup(position, found !== null, () => this.#seek(position, found!.offset, "reset"));
     });
@@ -270,7 +244,7 @@ export class Fetcher {
   #check(position: Position, leader: PartitionLeader): void {
     const { topic } = this.#options;
     const { partition, lastEpoch: leaderEpoch } = position;
-    this.#beginLookup(position);
+    position.busy = true;
     this.#cluster.send(leader.nodeId, {
       api: offsetForLeaderEpoch,
       body: () => ({
@@ -278,7 +252,7 @@ export class Fetcher {
         topics: [{ topic, partitions: [{ partition, currentLeaderEpoch: leader.epoch, leaderEpoch }] }],
       }),
       done: (reply) => {
-        const found = reply.kind === "responded" ? reply.body.topics[0]?.partitions[0] : undefined;
+        const found = reply.body?.topics[0]?.partitions[0];
         this.#endLookup(position, found?.errorCode === errorCodes.NONE, () => {
           position.checkedEpoch = leader.epoch;
           const { leaderEpoch: epoch, endOffset } = found!;
@@ -302,20 +276,15 @@ export class Fetcher {
   }
 
   #seek(position: Position, offset: number, reason: SeekReason): void {
-    const { history, topic, group } = this.#options;
+    const { topic, group } = this.#options;
+    const { history, id } = this.#cluster;
     position.offset = offset;
-    history.done(this.#cluster.id, { f: "seek", topic, partition: position.partition, offset, reason, group });
-  }
-
-  #beginLookup(position: Position): void {
-    position.busy = true;
-    this.#lookupsInFlight++;
+    history.done(id, { f: "seek", topic, partition: position.partition, offset, reason, group });
   }
 
   #endLookup(position: Position, known: boolean, use: () => void): void {
-    this.#lookupsInFlight--;
     position.busy = false;
-    if (this.#stopped || this.#positions.get(position.partition) !== position) return;
+    if (this.#positions.get(position.partition) !== position) return;
     if (known) use();
     else this.#backOff(position);
     this.pump();
@@ -325,17 +294,8 @@ export class Fetcher {
     this.#cluster.refresh();
     if (position.busy) return;
     position.busy = true;
-    this.#cluster.lifecycle.after(this.#cluster.retryBackoffMs, () => {
+    this.#cluster.retryLater(() => {
       position.busy = false;
-      this.pump();
-    });
-  }
-
-  #pumpIn(delayMs: number): void {
-    if (this.#pumpTimerSet) return;
-    this.#pumpTimerSet = true;
-    this.#cluster.lifecycle.after(delayMs, () => {
-      this.#pumpTimerSet = false;
       this.pump();
     });
   }

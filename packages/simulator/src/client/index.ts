@@ -16,21 +16,22 @@
  *   of a run.
  * - {@link TableWriter} writes and deletes keys of a compacted topic, and records no history.
  */
-export { Admin, type AdminOptions, type TopicSpec } from "./admin.ts";
-export { Consumer, type ConsumerOptions } from "./consumer.ts";
-export { ConsumerGroupMember, type ConsumerGroupMemberOptions } from "./consumer-group-member.ts";
-export type { FetchOptions } from "./fetcher.ts";
-export { GroupMember, type GroupMemberOptions } from "./group-member.ts";
+export { Admin } from "./admin.ts";
+export { ClientProcess } from "./client-process.ts";
+export { Consumer } from "./consumer.ts";
+export { ConsumerGroupMember } from "./consumer-group-member.ts";
+export type { GroupClient } from "./group-client.ts";
+export { GroupMember } from "./group-member.ts";
 export { LogReader, type LogReaderOptions } from "./log-reader.ts";
-export { Mover, type MoverOptions } from "./mover.ts";
-export { OffsetsReader, type OffsetsReaderOptions } from "./offsets-reader.ts";
-export type { ClientOptions, ClientProcess, ClientTime, Dialer, Endpoint, VersionCaps } from "./ports.ts";
-export { Producer, type ProducerOptions } from "./producer.ts";
-export type { EpochBump } from "./producer-identity.ts";
+export { Mover } from "./mover.ts";
+export { OffsetsReader } from "./offsets-reader.ts";
+export type { ClientOptions } from "./ports.ts";
+export { Producer } from "./producer.ts";
+export type { TopicSpec } from "./request-bodies.ts";
 export { JobProducer } from "./share/job-producer.ts";
 export { ShareAdmin } from "./share/share-admin.ts";
 export type { ShareFetchOptions } from "./share/share-session.ts";
 export { type HandlerOptions, ShareWorker } from "./share/share-worker.ts";
-export { TableWriter, type TableWriterOptions } from "./table-writer.ts";
+export { TableWriter } from "./table-writer.ts";
 export { TimeReader } from "./time-reader.ts";
-export { TransactionalProducer, type TransactionalProducerOptions } from "./transactions/transactional-producer.ts";
+export { TransactionalProducer } from "./transactions/transactional-producer.ts";

@@ -35,7 +35,7 @@ export function listOffset(
       topics: [{ name: topic, partitions }],
     }),
     done: (reply) => {
-      const found = reply.kind === "responded" ? reply.body.topics[0]?.partitions[0] : undefined;
+      const found = reply.body?.topics[0]?.partitions[0];
       const needsOffset = timestamp === LATEST || timestamp === EARLIEST;
       done(found?.errorCode !== errorCodes.NONE || (needsOffset && found.offset < 0) ? null : found);
     },
@@ -46,7 +46,7 @@ export function listOffset(
 export function awaitOffset(cluster: ClusterClient, query: OffsetQuery, done: (found: ListedOffset) => void): void {
   const retry = () => {
     cluster.refresh();
-    cluster.lifecycle.after(cluster.retryBackoffMs, () => awaitOffset(cluster, query, done));
+    cluster.retryLater(() => awaitOffset(cluster, query, done));
   };
   const leader = cluster.metadata.leader(query.topic, query.partition);
   if (leader === undefined) retry();

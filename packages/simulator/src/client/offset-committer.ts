@@ -1,10 +1,8 @@
-import { errorCodes, errorInfo, offsetCommit, type ResponseOf } from "@chronik/kafka-protocol";
-import type { History } from "../history/history.ts";
+import { errorCodes, offsetCommit, type ResponseOf } from "@chronik/kafka-protocol";
 import type { CommitOperation } from "../history/operation.ts";
 import type { RequestOutcome } from "./broker-connection.ts";
-import type { ClusterClient } from "./cluster-client.ts";
-import type { CoordinatorLink } from "./coordinator-link.ts";
-import { errorName } from "./produce-errors.ts";
+import type { GroupContext } from "./committed-offsets.ts";
+import { errorName, isRetriable } from "./produce-errors.ts";
 
 /** Identity of the committing member. */
 export interface Committer {
@@ -37,29 +35,15 @@ const LAST_COMMIT_ATTEMPTS = 20;
 
 /** Commits a member's offsets, one request at a time. */
 export class OffsetCommitter {
-  readonly #cluster: ClusterClient;
-  readonly #link: CoordinatorLink;
-  readonly #history: History;
-  readonly #group: string;
-  readonly #topic: string;
+  readonly #context: GroupContext;
   /** Offsets known to be committed, used to skip redundant commits. */
   readonly #committed = new Map<number, number>();
   #busy = false;
   /** The commit that is waiting for the in-flight request. */
   #next: (() => void) | null = null;
 
-  constructor(options: {
-    cluster: ClusterClient;
-    link: CoordinatorLink;
-    history: History;
-    group: string;
-    topic: string;
-  }) {
-    this.#cluster = options.cluster;
-    this.#link = options.link;
-    this.#history = options.history;
-    this.#group = options.group;
-    this.#topic = options.topic;
+  constructor(context: GroupContext) {
+    this.#context = context;
   }
 
   /** Clears the known offsets after an assignment change. */
@@ -82,11 +66,10 @@ export class OffsetCommitter {
     attempts = LAST_COMMIT_ATTEMPTS,
   ): void {
     this.commitNext(committer, positions, (error) => {
-      this.#link.noteError(error ?? errorCodes.NONE);
-      const canRetry = error === null || errorInfo(error)?.retriable === true;
+      this.#context.link.noteError(error ?? errorCodes.NONE);
+      const canRetry = error === null || isRetriable(error);
       if (!canRetry || attempts <= 1) return done();
-      const { lifecycle, retryBackoffMs } = this.#cluster;
-      lifecycle.after(retryBackoffMs, () => this.commitLast(committer, positions, done, attempts - 1));
+      this.#context.cluster.retryLater(() => this.commitLast(committer, positions, done, attempts - 1));
     });
   }
 
@@ -99,9 +82,9 @@ export class OffsetCommitter {
     if (moved.length === 0 || this.#busy) return done(errorCodes.NONE);
     this.#busy = true;
     const { memberId, generation, groupInstanceId } = committer;
-    const [group, topic] = [this.#group, this.#topic];
+    const { cluster, link, group, topic } = this.#context;
     const commits: CommitOperation[] = moved.map(([partition, offset]) =>
-      this.#history.invoke(this.#cluster.id, {
+      cluster.history.invoke(cluster.id, {
         f: "commit",
         group,
         generation,
@@ -111,7 +94,7 @@ export class OffsetCommitter {
         offset,
       }),
     );
-    this.#link.send({
+    link.send({
       api: offsetCommit,
       body: (version) => ({
         groupId: group,
@@ -121,7 +104,7 @@ export class OffsetCommitter {
         topics: [
           {
             name: topic,
-            topicId: this.#cluster.metadata.topicId(topic),
+            topicId: cluster.metadata.topicId(topic),
             partitions: moved.map(([partitionIndex, committedOffset]) => ({
               partitionIndex,
               committedOffset,
@@ -141,29 +124,24 @@ export class OffsetCommitter {
   }
 
   #onResponse(commits: readonly CommitOperation[], response: RequestOutcome<typeof offsetCommit>): number | null {
+    const { history } = this.#context.cluster;
     if (response.kind !== "responded") {
-      const { sent, reason } = response.kind === "failed" ? response : { sent: true, reason: "no response" };
-      for (const commit of commits) this.#end(commit, { definite: !sent, reason });
+      for (const commit of commits) history.failOrInfo(commit, response.reason, response.sent);
       return null;
     }
     let first: number = errorCodes.NONE;
     for (const commit of commits) {
       const error = errorOf(response.body, commit.partition);
       if (error === errorCodes.NONE) {
-        this.#history.ok(commit);
+        history.ok(commit);
         this.#committed.set(commit.partition, commit.offset);
         continue;
       }
-      this.#link.noteError(error);
-      this.#end(commit, { definite: REJECTIONS.has(error), reason: errorName(error) });
+      this.#context.link.noteError(error);
+      history.failOrInfo(commit, errorName(error), !REJECTIONS.has(error));
       if (first === errorCodes.NONE) first = error;
     }
     return first;
-  }
-
-  #end(commit: CommitOperation, { definite, reason }: { definite: boolean; reason: string }): void {
-    if (definite) this.#history.fail(commit, reason);
-    else this.#history.info(commit, reason);
   }
 }
 

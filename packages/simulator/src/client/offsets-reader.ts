@@ -1,7 +1,7 @@
-import { ClusterClient } from "./cluster-client.ts";
+import { ClientProcess } from "./client-process.ts";
 import { fetchCommitted } from "./committed-offsets.ts";
 import { CoordinatorLink } from "./coordinator-link.ts";
-import type { ClientOptions, ClientProcess } from "./ports.ts";
+import type { ClientOptions } from "./ports.ts";
 
 export interface OffsetsReaderOptions extends ClientOptions {
   readonly group: string;
@@ -15,57 +15,22 @@ export interface OffsetsReaderOptions extends ClientOptions {
  * Fetches a group's committed offsets, retrying until it succeeds. Used for the final checks, once the cluster has
  * healed.
  */
-export class OffsetsReader implements ClientProcess {
-  readonly id: string;
-  onIdle: () => void = () => {};
-  readonly #options: OffsetsReaderOptions;
-  readonly #cluster: ClusterClient;
-  readonly #link: CoordinatorLink;
-  #running = false;
-
-  constructor(options: OffsetsReaderOptions) {
-    this.id = options.id;
-    this.#options = options;
-    this.#cluster = new ClusterClient(options);
-    this.#link = new CoordinatorLink(this.#cluster, options.group);
-  }
-
-  get idle(): boolean {
-    return !this.#running;
-  }
+export class OffsetsReader extends ClientProcess<OffsetsReaderOptions> {
+  readonly #link = new CoordinatorLink(this.cluster, this.options.group);
 
   start(): void {
-    this.#running = true;
-    this.#cluster.onMetadata(() => this.#fetch());
-    this.#cluster.follow(this.#options.topic);
-  }
-
-  stop(): void {
-    if (!this.#running) return;
-    this.kill();
-    this.onIdle();
-  }
-
-  kill(): void {
-    this.#running = false;
-    this.#cluster.lifecycle.end();
-  }
-
-  pause(): void {
-    this.#cluster.lifecycle.pause();
-  }
-
-  resume(): void {
-    this.#cluster.lifecycle.resume();
+    this.running = true;
+    this.cluster.onMetadata(() => this.#fetch());
+    this.cluster.follow(this.options.topic);
   }
 
   #fetch(): void {
-    const { history, group, topic, onDone } = this.#options;
+    const { group, topic, onDone } = this.options;
     if (this.#link.inFlightCount > 0) return;
-    const partitions = Array.from({ length: this.#options.partitions }, (_, partition) => partition);
-    const [cluster, link] = [this.#cluster, this.#link];
-    fetchCommitted({ cluster, link, history, group, topic, partitions, generation: null }, (offsets) => {
-      if (offsets === null) return void cluster.lifecycle.after(cluster.retryBackoffMs, () => this.#fetch());
+    const partitions = Array.from({ length: this.options.partitions }, (_, partition) => partition);
+    const [cluster, link] = [this.cluster, this.#link];
+    fetchCommitted({ cluster, link, group, topic, partitions, generation: null }, (offsets) => {
+      if (offsets === null) return cluster.retryLater(() => this.#fetch());
       this.stop();
       onDone(offsets);
     });

@@ -1,12 +1,12 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { History } from "../history/history.ts";
 import type { SendOperation } from "../history/operation.ts";
+import type { BatchOutcome } from "./batch-sender.ts";
 import { errorName, isRejection, isRetriable } from "./produce-errors.ts";
 import { ProducerBatch } from "./producer-batch.ts";
 import type { ProducerIdentities, ProducerIdentity } from "./producer-identity.ts";
 
 export interface PartitionQueueOptions {
-  readonly partition: number;
   readonly history: History;
   /** Null if the producer is not idempotent. */
   readonly identities: ProducerIdentities | null;
@@ -16,12 +16,6 @@ export interface PartitionQueueOptions {
   readonly lingerMs: number;
   readonly deliveryTimeoutMs: number;
   readonly retryBackoffMs: number;
-}
-
-/** The broker's result for a batch: an error code and the base offset. */
-export interface ProduceResult {
-  readonly errorCode: number;
-  readonly baseOffset: number;
 }
 
 const SEQUENCE_MODULUS = 2 ** 31;
@@ -44,7 +38,7 @@ const BATCHES_REMEMBERED = 5;
  *   in-flight requests complete. A new epoch then starts at sequence 0 (KIP-360).
  */
 export class PartitionQueue {
-  readonly partition: number;
+  readonly #partition: number;
   readonly #options: PartitionQueueOptions;
   #batches: ProducerBatch[] = [];
   #inFlightCount = 0;
@@ -54,8 +48,8 @@ export class PartitionQueue {
   #lastAckedSequence = -1;
   #gap = false;
 
-  constructor(options: PartitionQueueOptions) {
-    this.partition = options.partition;
+  constructor(partition: number, options: PartitionQueueOptions) {
+    this.#partition = partition;
     this.#options = options;
   }
 
@@ -76,14 +70,14 @@ export class PartitionQueue {
   /** Adds a record. Returns its batch if that is new. */
   add(send: SendOperation, nowMs: number): ProducerBatch | null {
     const last = this.#batches.at(-1);
-    const isOpen = last !== undefined && !last.full && !last.inFlight && last.retryAtMs === 0 && last.baseSequence < 0;
+    const isOpen =
+      last !== undefined && !this.#isFull(last) && !last.inFlight && last.retryAtMs === 0 && last.baseSequence < 0;
     if (isOpen && !last.uncertain) {
       last.sends.push(send);
       return null;
     }
-    const { partition, batchRecords: recordsMax, valueBytes } = this.#options;
-    const batch = new ProducerBatch({ partition, createdAtMs: nowMs, recordsMax, valueBytes });
-    batch.sends.push(send);
+    const { valueBytes } = this.#options;
+    const batch = new ProducerBatch(this.#partition, [send], nowMs, { valueBytes, transactional: false });
     this.#batches.push(batch);
     return batch;
   }
@@ -94,18 +88,16 @@ export class PartitionQueue {
     if (this.#inFlightCount >= this.#options.inFlightMax) return null;
     const batch = this.#batches.find((candidate) => !candidate.inFlight);
     if (batch === undefined || batch.retryAtMs > nowMs) return null;
-    if (!batch.full && batch.createdAtMs + this.#options.lingerMs > nowMs) return null;
+    if (!this.#isFull(batch) && batch.createdAtMs + this.#options.lingerMs > nowMs) return null;
     if (this.#options.identities === null) return batch;
     if (batch.identity !== null) return this.#hasEarlierInFlight(batch, nowMs) ? null : batch;
     return this.#hasIdentity() && this.#isRemembered() ? batch : null;
   }
 
-  /** Marks the batch returned by {@link next} as in flight. */
+  /** Counts the batch returned by {@link next} as in flight, and gives it its sequence numbers. */
   sent(batch: ProducerBatch, nowMs: number): void {
-    batch.inFlight = true;
     batch.sentAtMs = nowMs;
     this.#inFlightCount++;
-    for (const send of batch.sends) send.attempts = (send.attempts ?? 0) + 1;
     if (this.#options.identities === null || batch.identity !== null) return;
     batch.identity = this.#identity;
     batch.baseSequence = this.#nextSequence;
@@ -113,17 +105,15 @@ export class PartitionQueue {
     this.#nextSequence = (this.#nextSequence + batch.sends.length) % SEQUENCE_MODULUS;
   }
 
-  /** Handles an attempt without a response. If `sent` is true, its outcome is unknown. */
-  failed(batch: ProducerBatch, options: { sent: boolean; nowMs: number }): void {
-    this.#ended(batch);
-    if (options.sent) batch.uncertain = true;
-    this.#retry(batch, options.nowMs);
-  }
-
-  /** Handles the response to an attempt. */
-  onResponse(batch: ProducerBatch, { errorCode, baseOffset }: ProduceResult, nowMs: number): void {
-    this.#ended(batch);
-    if (batch.settled) return;
+  /** Handles the end of an attempt. */
+  onOutcome(outcome: BatchOutcome, nowMs: number): void {
+    const { batch } = outcome;
+    batch.inFlight = false;
+    batch.retryAtMs = nowMs + this.#options.retryBackoffMs;
+    this.#inFlightCount--;
+    if (outcome.kind === "failed") batch.uncertain ||= outcome.sent;
+    if (outcome.kind === "failed" || batch.settled) return;
+    const { errorCode, baseOffset } = outcome;
     // DUPLICATE_SEQUENCE_NUMBER means that the batch is in the log, but the broker no longer knows its offset.
     if (errorCode === errorCodes.NONE || errorCode === errorCodes.DUPLICATE_SEQUENCE_NUMBER) {
       return this.#acked(batch, baseOffset);
@@ -131,8 +121,7 @@ export class PartitionQueue {
     if (!isRejection(errorCode)) batch.uncertain = true;
     if (batch.identity !== null && this.#breaksSequence(batch, errorCode)) this.#gap = true;
     const canRetry = this.#gap || errorCode === errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER || isRetriable(errorCode);
-    if (canRetry) this.#retry(batch, nowMs);
-    else this.#giveUp(batch, errorName(errorCode));
+    if (!canRetry) this.#giveUp(batch, errorName(errorCode));
   }
 
   /** Abandons batches that exceeded the delivery timeout. */
@@ -148,42 +137,23 @@ export class PartitionQueue {
     for (const batch of [...this.#batches]) this.#giveUp(batch, "the producer died");
   }
 
-  #ended(batch: ProducerBatch): void {
-    batch.inFlight = false;
-    this.#inFlightCount--;
-  }
-
-  #retry(batch: ProducerBatch, nowMs: number): void {
-    batch.retryAtMs = nowMs + this.#options.retryBackoffMs;
+  #isFull({ sends }: ProducerBatch): boolean {
+    return sends.length >= this.#options.batchRecords;
   }
 
   #acked(batch: ProducerBatch, baseOffset: number): void {
-    const { history } = this.#options;
     if (batch.identity !== null && batch.identity === this.#identity) {
       const last = batch.baseSequence + batch.sends.length - 1;
       this.#lastAckedSequence = Math.max(this.#lastAckedSequence, last);
     }
-    this.#settle(batch);
-    batch.sends.forEach((send, delta) => {
-      history.ok(send, { offset: baseOffset < 0 ? null : baseOffset + delta });
-    });
+    this.#batches.splice(this.#batches.indexOf(batch), 1);
+    batch.succeed(this.#options.history, baseOffset);
   }
 
   #giveUp(batch: ProducerBatch, reason: string): void {
-    const { history } = this.#options;
-    const indefinite = batch.uncertain || batch.inFlight;
     if (batch.identity !== null) this.#gap = true;
-    this.#settle(batch);
-    for (const send of batch.sends) {
-      if (indefinite) history.info(send, reason);
-      else history.fail(send, reason);
-    }
-  }
-
-  #settle(batch: ProducerBatch): void {
-    batch.settled = true;
-    batch.expiry?.cancel();
     this.#batches.splice(this.#batches.indexOf(batch), 1);
+    batch.abandon(this.#options.history, reason);
   }
 
   /**

@@ -34,8 +34,6 @@ export interface ClientOptions {
   readonly versionMax?: VersionCaps;
   /** Time to wait for a response before closing the connection. Default 2000. */
   readonly requestTimeoutMs?: number;
-  /** Time allowed for connecting and negotiating versions. Default 1000. */
-  readonly connectTimeoutMs?: number;
   /** Delay before a retry. Default 50. */
   readonly retryBackoffMs?: number;
   /** Initial and maximum delay of the exponential reconnect backoff. Defaults: 50 and 1000. */
@@ -45,21 +43,4 @@ export interface ClientOptions {
   readonly metadataMaxAgeMs?: number;
   /** Called with the producer id of every successful InitProducerId response. */
   readonly onProducerId?: (producerId: number, transactionalId: string | null) => void;
-}
-
-/** The interface through which the runner controls a client. */
-export interface ClientProcess {
-  readonly id: string;
-  start(): void;
-  /** Starts no new operations and completes those in flight. The client is then `idle`. */
-  stop(): void;
-  /** SIGKILL. The outcome of in-flight operations remains unknown. */
-  kill(): void;
-  /** SIGSTOP and SIGCONT. */
-  pause(): void;
-  resume(): void;
-  /** Whether no operation is in flight or queued. */
-  readonly idle: boolean;
-  /** Called whenever it becomes idle. */
-  onIdle: () => void;
 }

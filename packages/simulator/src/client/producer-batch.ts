@@ -1,16 +1,21 @@
 import { encodeBatch } from "@chronik/kafka-protocol";
+import type { History } from "../history/history.ts";
 import type { SendOperation } from "../history/operation.ts";
 import type { ProducerIdentity } from "./producer-identity.ts";
 import { recordBytes } from "./record-text.ts";
 
+interface BatchFormat {
+  /** Minimum size of a record value. */
+  readonly valueBytes: number;
+  readonly transactional: boolean;
+}
+
 /** Records of one partition that are sent together. */
 export class ProducerBatch {
   readonly partition: number;
-  readonly sends: SendOperation[] = [];
+  readonly sends: SendOperation[];
   readonly createdAtMs: number;
-  readonly #recordsMax: number;
-  readonly #valueBytes: number;
-  readonly #transactional: boolean;
+  readonly #format: BatchFormat;
   /** Producer identity and first sequence number. Set at the first attempt if the producer is idempotent. */
   identity: ProducerIdentity | null = null;
   baseSequence = -1;
@@ -27,23 +32,30 @@ export class ProducerBatch {
   retryAtMs = 0;
   expiry: { cancel(): void } | null = null;
 
-  constructor(options: {
-    partition: number;
-    createdAtMs: number;
-    recordsMax: number;
-    valueBytes: number;
-    /** Default false. */
-    transactional?: boolean;
-  }) {
-    this.partition = options.partition;
-    this.createdAtMs = options.createdAtMs;
-    this.#recordsMax = options.recordsMax;
-    this.#valueBytes = options.valueBytes;
-    this.#transactional = options.transactional ?? false;
+  constructor(partition: number, sends: SendOperation[], createdAtMs: number, format: BatchFormat) {
+    this.partition = partition;
+    this.sends = sends;
+    this.createdAtMs = createdAtMs;
+    this.#format = format;
   }
 
-  get full(): boolean {
-    return this.sends.length >= this.#recordsMax;
+  /** Records that the batch is in the log. `baseOffset` is negative if the broker has not reported it. */
+  succeed(history: History, baseOffset: number): void {
+    this.#settle();
+    for (const [delta, send] of this.sends.entries()) {
+      history.ok(send, { offset: baseOffset < 0 ? null : baseOffset + delta });
+    }
+  }
+
+  /** Records that the batch is not sent again. */
+  abandon(history: History, reason: string): void {
+    this.#settle();
+    for (const send of this.sends) history.failOrInfo(send, reason, this.uncertain || this.inFlight);
+  }
+
+  #settle(): void {
+    this.settled = true;
+    this.expiry?.cancel();
   }
 
   /** Encodes a fresh copy for each attempt, because the receiver may modify the bytes. */
@@ -51,10 +63,10 @@ export class ProducerBatch {
     const records = this.sends.map(({ key, value }) => ({
       timestamp,
       key: key === null ? null : recordBytes(key, 0),
-      value: recordBytes(value, this.#valueBytes),
+      value: recordBytes(value, this.#format.valueBytes),
     }));
     const { identity, baseSequence } = this;
     if (identity === null) return encodeBatch({ records });
-    return encodeBatch({ records, ...identity, baseSequence, transactional: this.#transactional });
+    return encodeBatch({ records, ...identity, baseSequence, transactional: this.#format.transactional });
   }
 }

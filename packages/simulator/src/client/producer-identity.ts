@@ -58,12 +58,12 @@ export class ProducerIdentities {
       }),
       done: (response) => {
         this.#requesting = false;
-        if (response.kind === "responded" && response.body.errorCode === errorCodes.NONE) {
+        if (response.body?.errorCode === errorCodes.NONE) {
           this.#cluster.receivedProducerId(response.body.producerId, null);
           this.#current = { producerId: response.body.producerId, producerEpoch: response.body.producerEpoch };
           this.#onIdentity();
         } else {
-          this.#cluster.lifecycle.after(this.#cluster.retryBackoffMs, () => this.#requestIdentity());
+          this.#cluster.retryLater(() => this.#requestIdentity());
         }
       },
     });

@@ -13,16 +13,14 @@ import {
   readBatches,
 } from "@chronik/kafka-protocol";
 import { History } from "../history/index.ts";
-import type { RequestOutcome } from "./broker-connection.ts";
 import { ClusterClient } from "./cluster-client.ts";
 import { CoordinatorLink } from "./coordinator-link.ts";
 import type { ClientOptions } from "./ports.ts";
+import { BROKER_TIMEOUT_MS, produceBody } from "./request-bodies.ts";
 import { ShareAdmin } from "./share/share-admin.ts";
 import { ShareWorker } from "./share/share-worker.ts";
-import { type Steps, step } from "./steps.ts";
+import type { Steps } from "./steps.ts";
 
-const TIMEOUT_MS = 1000;
-const RETRY_MS = 50;
 const BYTES_MAX = 1024 * 1024;
 /** The versions that KafkaJS sends. It commits no leader epoch. */
 const OLD_VERSIONS = { Produce: 7, Fetch: 11, OffsetCommit: 5, OffsetFetch: 4 };
@@ -59,7 +57,7 @@ export class ReturningGroups {
     const configs = Object.entries(settings).map(([name, value]) => ({ name, value }));
     const assignments = [{ partitionIndex: 0, brokerIds }];
     const topics = [{ name: this.#topic, numPartitions: -1, replicationFactor: -1, assignments, configs }];
-    yield* this.#call("any", createTopics, { topics, timeoutMs: TIMEOUT_MS }, ({ topics: [topic] }) =>
+    yield* this.#call("any", createTopics, { topics, timeoutMs: BROKER_TIMEOUT_MS }, ({ topics: [topic] }) =>
       topic!.errorCode === errorCodes.TOPIC_ALREADY_EXISTS ? errorCodes.NONE : topic!.errorCode,
     );
     this.#cluster.follow(this.#topic);
@@ -69,8 +67,8 @@ export class ReturningGroups {
   *write(): Steps {
     const value = new TextEncoder().encode(`${this.#count++}`);
     const timestamp = Math.floor(this.#cluster.lifecycle.nowMs);
-    const partitionData = [{ index: 0, records: encodeBatch({ records: [{ timestamp, key: null, value }] }) }];
-    const request = { acks: -1, timeoutMs: TIMEOUT_MS, topicData: [{ name: this.#topic, partitionData }] };
+    const batch = encodeBatch({ records: [{ timestamp, key: null, value }] });
+    const request = produceBody({ name: this.#topic }, 0, batch);
     yield* this.#call("leader", produce, request, ({ responses }) => responses[0]!.partitionResponses[0]!.errorCode);
   }
 
@@ -133,8 +131,8 @@ export class ReturningGroups {
     return received();
   }
 
-  sleep(delayMs = RETRY_MS): Steps {
-    return step<void>((done) => this.#cluster.lifecycle.after(delayMs, done));
+  sleep(delayMs?: number): Steps {
+    return this.#cluster.sleep(delayMs);
   }
 
   stop(): void {
@@ -148,12 +146,9 @@ export class ReturningGroups {
     errorOf: (response: ResponseOf<Api>) => number,
   ): Steps<ResponseOf<Api>> {
     for (;;) {
-      const outcome = yield* step<RequestOutcome<Api>>((done) => {
-        const request = { api, body: () => body, done };
-        if (to === "any") this.#cluster.sendAny(request);
-        else if (to === "coordinator") this.#coordinator.send(request);
-        else this.#cluster.send(this.#cluster.metadata.leader(this.#topic, 0)?.nodeId ?? -1, request);
-      });
+      const leader = this.#cluster.metadata.leader(this.#topic, 0)?.nodeId ?? -1;
+      const targets = { any: "any", leader, coordinator: this.#coordinator } as const;
+      const outcome = yield* this.#cluster.call<Api>(targets[to], api, () => body);
       if (outcome.kind === "responded") {
         const error = errorOf(outcome.body);
         if (error === errorCodes.NONE) return outcome.body;

@@ -1,5 +1,5 @@
 import type { TimeQuery, TimeResult } from "../history/index.ts";
-import { ClusterClient } from "./cluster-client.ts";
+import { ClientProcess } from "./client-process.ts";
 import { awaitOffset } from "./list-offset.ts";
 import type { ClientOptions } from "./ports.ts";
 
@@ -10,23 +10,16 @@ export interface TimeReaderOptions extends ClientOptions {
 /**
  * Looks up offsets by timestamp, retrying until it succeeds. Used for the final checks, once the cluster has healed.
  */
-export class TimeReader {
+export class TimeReader extends ClientProcess<TimeReaderOptions> {
   readonly results: TimeResult[] = [];
-  readonly #topic: string;
-  readonly #cluster: ClusterClient;
 
-  constructor(options: TimeReaderOptions) {
-    this.#topic = options.topic;
-    this.#cluster = new ClusterClient(options);
-    this.#cluster.follow(options.topic);
+  start(): void {
+    this.running = true;
+    this.cluster.follow(this.options.topic);
   }
 
-  ask(query: TimeQuery): void {
-    const lookup = { topic: this.#topic, partition: query.partition, timestamp: query.from };
-    awaitOffset(this.#cluster, lookup, ({ offset, timestamp }) => this.results.push({ ...query, offset, timestamp }));
-  }
-
-  stop(): void {
-    this.#cluster.lifecycle.end();
+  lookUp(query: TimeQuery): void {
+    const lookup = { topic: this.options.topic, partition: query.partition, timestamp: query.from };
+    awaitOffset(this.cluster, lookup, ({ offset, timestamp }) => this.results.push({ ...query, offset, timestamp }));
   }
 }

@@ -18,7 +18,7 @@ function setup({ enable = true } = {}) {
   world.startAll();
   const client = new TestClient(world);
   const topics = [{ name: TOPIC, numPartitions: 4, replicationFactor: 3 }];
-  expect(client.ask(1, createTopics, { topics, timeoutMs: 5000 })!.topics[0]!.errorCode).toBe(0);
+  expect(client.request(1, createTopics, { topics, timeoutMs: 5000 })!.topics[0]!.errorCode).toBe(0);
   for (let batch = 0; batch < 10; batch++) client.produceAcked(TOPIC, ["x".repeat(RATE / 2)]);
   const image = () => world.cluster.inspect(world.cluster.readyNodes[0]!)!.metadata.image;
   const partitions = () => [...image().topics.values()].flatMap((topic) => topic.partitions);
@@ -42,7 +42,7 @@ function setup({ enable = true } = {}) {
     },
     reassign(partitionIndex: number, replicas: number[] | null): void {
       const body = { timeoutMs: 5000, topics: [{ name: TOPIC, partitions: [{ partitionIndex, replicas }] }] };
-      expect(client.ask(1, alterPartitionReassignments, body)!.responses[0]!.partitions[0]!.errorCode).toBe(0);
+      expect(client.request(1, alterPartitionReassignments, body)!.responses[0]!.partitions[0]!.errorCode).toBe(0);
     },
   };
 }

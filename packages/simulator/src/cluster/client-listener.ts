@@ -36,11 +36,6 @@ export class ClientListener {
     );
   }
 
-  /** Number of open connections. */
-  get connectionCount(): number {
-    return this.#open.size;
-  }
-
   /** Stops accepting connections but keeps the open ones. */
   stopAccepting(): void {
     if (!this.#accepts) return;

@@ -40,7 +40,7 @@ function running(seed: number, messageTimestampType: "LogAppendTime" | "CreateTi
   const leadsAgain = (node: number) => {
     const topicPartitions = [{ topic: TOPIC, partitions: [0] }];
     world.eventually(() => {
-      client.ask(world.cluster.readyNodes[0]!, electLeaders, { electionType: 0, topicPartitions, timeoutMs: 5000 });
+      client.request(world.cluster.readyNodes[0]!, electLeaders, { electionType: 0, topicPartitions, timeoutMs: 5000 });
       return world.replica(node, TOPIC)?.leader === node;
     });
   };
@@ -83,7 +83,7 @@ describe.each(seeds(2))("a node, seed %i,", (seed) => {
     leadsAgain(leader);
     const records = encodeBatch({ records: [{ timestamp: -1, key: null, value: Uint8Array.of(97) }] });
     const topicData = [{ name: TOPIC, partitionData: [{ index: 0, records }] }];
-    const response = client.ask(leader, produce, { acks: -1, timeoutMs: 5000, topicData }, { version: 9 });
+    const response = client.request(leader, produce, { acks: -1, timeoutMs: 5000, topicData }, { version: 9 });
     expect(response?.responses[0]?.partitionResponses[0]).toMatchObject({ errorCode: 0 });
     // After the restart, the node trusts what it persisted at shutdown.
     world.cluster.machine(leader).terminate();
@@ -115,7 +115,7 @@ it("offsets of a dead group expire a week after the commit, regardless of coordi
   const coordinator = () => {
     let nodeId = -1;
     world.eventually(() => {
-      const response = client.ask(world.cluster.readyNodes[0]!, findCoordinator, {
+      const response = client.request(world.cluster.readyNodes[0]!, findCoordinator, {
         coordinatorKeys: ["g"],
         keyType: 0,
       });
@@ -128,7 +128,7 @@ it("offsets of a dead group expire a week after the commit, regardless of coordi
     let offset: number | undefined;
     world.eventually(() => {
       const groups = [{ groupId: "g", topics: [{ name: TOPIC, partitionIndexes: [0] }] }];
-      const group = client.ask(coordinator(), offsetFetch, { groups }, { version: 8 })?.groups[0];
+      const group = client.request(coordinator(), offsetFetch, { groups }, { version: 8 })?.groups[0];
       offset = group?.errorCode === 0 ? group.topics[0]!.partitions[0]!.committedOffset : undefined;
       return offset !== undefined;
     });
@@ -142,7 +142,7 @@ it("offsets of a dead group expire a week after the commit, regardless of coordi
   };
   const topics = [{ name: TOPIC, partitions: [{ partitionIndex: 0, committedOffset: 7 }] }];
   world.eventually(() => {
-    const response = client.ask(coordinator(), offsetCommit, { groupId: "g", topics }, { version: 8 });
+    const response = client.request(coordinator(), offsetCommit, { groupId: "g", topics }, { version: 8 });
     return response?.topics[0]?.partitions[0]?.errorCode === 0;
   });
   restartAfter(4 * DAY_MS);

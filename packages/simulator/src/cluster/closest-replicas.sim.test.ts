@@ -19,7 +19,7 @@ function setup(replicaSelector: ReplicaSelector = "rackAware") {
   const client = new TestClient(world);
   const assignments = [{ partitionIndex: 0, brokerIds: [LEADER, FOLLOWER, 3] }];
   const topics = [{ name: TOPIC, numPartitions: -1, replicationFactor: -1, assignments }];
-  client.ask(LEADER, createTopics, { topics, timeoutMs: 5000 });
+  client.request(LEADER, createTopics, { topics, timeoutMs: 5000 });
   client.produceAcked(TOPIC, ["a"]);
   world.until(() => world.replica(FOLLOWER, TOPIC)?.highWatermark === 1);
 
@@ -30,13 +30,13 @@ function setup(replicaSelector: ReplicaSelector = "rackAware") {
   const send = (node: number, partition: object = {}, options: Partial<FetchRequestInput> = {}, version = VERSION) =>
     client.send(node, fetch, body(partition, options), { version });
   /** Returns a node's fetch response for the partition. */
-  const ask = (...args: Parameters<typeof send>) => {
+  const fetchFrom = (...args: Parameters<typeof send>) => {
     const pending = send(...args);
     world.until(() => pending.settled);
     const { errorCode, preferredReadReplica, records } = pending.response!.responses[0]!.partitions[0]!;
     return { errorCode, preferredReadReplica, count: [...readBatches(records ?? new Uint8Array(0))].length };
   };
-  return { world, client, send, ask };
+  return { world, client, send, fetchFrom };
 }
 
 const served = { errorCode: errorCodes.NONE, preferredReadReplica: -1, count: 1 };
@@ -44,40 +44,40 @@ const sent = { errorCode: errorCodes.NONE, preferredReadReplica: FOLLOWER, count
 
 describe("a leader", () => {
   it("immediately redirects a consumer to the follower in its rack", () => {
-    const { ask } = setup();
-    expect(ask(LEADER)).toEqual(sent);
-    expect(ask(LEADER, { fetchOffset: 1 }, { maxWaitMs: 20_000 })).toEqual(sent);
+    const { fetchFrom } = setup();
+    expect(fetchFrom(LEADER)).toEqual(sent);
+    expect(fetchFrom(LEADER, { fetchOffset: 1 }, { maxWaitMs: 20_000 })).toEqual(sent);
   });
 
   it("serves all other consumers itself", () => {
-    const { ask } = setup();
-    expect(ask(LEADER, {}, { rackId: "" })).toEqual(served);
-    expect(ask(LEADER, {}, { rackId: "rack 1" })).toEqual(served);
-    expect(ask(LEADER, {}, { rackId: "elsewhere" })).toEqual(served);
-    expect(ask(LEADER, {}, { rackId: "" }, 10)).toEqual(served);
-    expect(ask(LEADER, { fetchOffset: 2 }).errorCode).toBe(errorCodes.OFFSET_OUT_OF_RANGE);
+    const { fetchFrom } = setup();
+    expect(fetchFrom(LEADER, {}, { rackId: "" })).toEqual(served);
+    expect(fetchFrom(LEADER, {}, { rackId: "rack 1" })).toEqual(served);
+    expect(fetchFrom(LEADER, {}, { rackId: "elsewhere" })).toEqual(served);
+    expect(fetchFrom(LEADER, {}, { rackId: "" }, 10)).toEqual(served);
+    expect(fetchFrom(LEADER, { fetchOffset: 2 }).errorCode).toBe(errorCodes.OFFSET_OUT_OF_RANGE);
   });
 
   it("serves the consumer itself without replica.selector.class, or while the follower is down", () => {
-    expect(setup("leader").ask(LEADER)).toEqual(served);
-    const { world, ask } = setup();
+    expect(setup("leader").fetchFrom(LEADER)).toEqual(served);
+    const { world, fetchFrom } = setup();
     world.cluster.machine(FOLLOWER).kill();
     world.until(() => !world.isr(TOPIC, LEADER).includes(FOLLOWER));
-    expect(ask(LEADER)).toEqual(served);
+    expect(fetchFrom(LEADER)).toEqual(served);
     world.cluster.machine(FOLLOWER).start();
     world.until(() => world.isr(TOPIC, LEADER).includes(FOLLOWER));
-    expect(ask(LEADER)).toEqual(sent);
+    expect(fetchFrom(LEADER)).toEqual(sent);
   });
 });
 
 describe("a follower", () => {
   it("serves a consumer that specifies its rack and rejects others", () => {
-    const { ask } = setup();
-    expect(ask(FOLLOWER)).toEqual(served);
+    const { fetchFrom } = setup();
+    expect(fetchFrom(FOLLOWER)).toEqual(served);
     const rejected = { ...served, errorCode: errorCodes.NOT_LEADER_OR_FOLLOWER, count: 0 };
-    expect(ask(FOLLOWER, {}, { rackId: "" })).toEqual(rejected);
-    expect(ask(FOLLOWER, { fetchOffset: 2 }).errorCode).toBe(errorCodes.OFFSET_OUT_OF_RANGE);
-    expect(ask(FOLLOWER, { currentLeaderEpoch: 7 }).errorCode).toBe(errorCodes.UNKNOWN_LEADER_EPOCH);
+    expect(fetchFrom(FOLLOWER, {}, { rackId: "" })).toEqual(rejected);
+    expect(fetchFrom(FOLLOWER, { fetchOffset: 2 }).errorCode).toBe(errorCodes.OFFSET_OUT_OF_RANGE);
+    expect(fetchFrom(FOLLOWER, { currentLeaderEpoch: 7 }).errorCode).toBe(errorCodes.UNKNOWN_LEADER_EPOCH);
   });
 
   it("holds a fetch until it learns that more records are committed", () => {

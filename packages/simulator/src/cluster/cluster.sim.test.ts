@@ -103,7 +103,7 @@ describe.each(seeds(2))("three nodes, seed %i", (seed) => {
 
   it("report a controller id even while the metadata log has no leader", () => {
     const { world, client } = threeNodes(seed);
-    const controllerId = () => client.ask(1, metadata, { topics: [] })!.controllerId;
+    const controllerId = () => client.request(1, metadata, { topics: [] })!.controllerId;
     const leader = () => world.cluster.node(1)!.status()!.raft.leader;
     expect(controllerId()).toBe(leader());
     for (const id of [2, 3]) world.cluster.machine(id).kill();
@@ -113,7 +113,7 @@ describe.each(seeds(2))("three nodes, seed %i", (seed) => {
 
   it("deduplicate a batch that its producer sent to two leaders", () => {
     const { world, client } = threeNodes(seed);
-    const { producerId } = client.ask(1, initProducerId, { transactionalId: null, transactionTimeoutMs: 0 })!;
+    const { producerId } = client.request(1, initProducerId, { transactionalId: null, transactionTimeoutMs: 0 })!;
     const producer = { producerId, producerEpoch: 0, baseSequence: 0 };
     const first = client.leader(TOPIC, 0)!;
     expect(client.produce(TOPIC, ["once"], { node: first, producer })?.errorCode).toBe(0);
@@ -132,9 +132,9 @@ describe.each(seeds(2))("three nodes, seed %i", (seed) => {
     world.until(() => !world.cluster.machine(leader).isUp, 5000);
     expect(stopped).toEqual([[leader, null]]);
     const other = world.cluster.readyNodes[0]!;
-    const ask = () => client.ask(other, metadata, { topics: [{ name: TOPIC }] }, { version: 9 })!;
-    expect(ask().topics[0]!.partitions[0]!.leaderId).not.toBe(leader);
-    expect(ask().brokers.map(({ nodeId }) => nodeId)).not.toContain(leader);
+    const metadataNow = () => client.request(other, metadata, { topics: [{ name: TOPIC }] }, { version: 9 })!;
+    expect(metadataNow().topics[0]!.partitions[0]!.leaderId).not.toBe(leader);
+    expect(metadataNow().brokers.map(({ nodeId }) => nodeId)).not.toContain(leader);
     world.cluster.machine(leader).start();
     world.until(() => world.isr(TOPIC, other).includes(leader));
   });

@@ -38,7 +38,7 @@ function setup({ held = true, raftSnapshotEntries = 10_000 } = {}) {
   client.produceAcked("t", ["a"]);
   const configure = (name: string, value: string, resourceName = "") => {
     const resources = [{ resourceType: BROKER, resourceName, configs: [{ name, configOperation: 0, value }] }];
-    return client.ask(1, incrementalAlterConfigs, { resources, validateOnly: false })!.responses[0]!;
+    return client.request(1, incrementalAlterConfigs, { resources, validateOnly: false })!.responses[0]!;
   };
   const hold = () => expect(configure(HOLD, "true").errorCode).toBe(errorCodes.NONE);
   const stop = (...ids: number[]) => {
@@ -75,7 +75,7 @@ function setup({ held = true, raftSnapshotEntries = 10_000 } = {}) {
   };
   const finalize = (validateOnly = false) => {
     const featureUpdates = [{ feature: "chronik.feature.level", maxVersionLevel: NEW, upgradeType: 1 }];
-    return client.ask(1, updateFeatures, { featureUpdates, timeoutMs: 5000, validateOnly })!;
+    return client.request(1, updateFeatures, { featureUpdates, timeoutMs: 5000, validateOnly })!;
   };
   if (held) hold();
   return { world, cluster, client, configure, hold, stop, start, restart, expectLevel, rollBack, finalize };
@@ -163,7 +163,7 @@ describe("a held feature level", () => {
     const resources = [
       { resourceType: BROKER, resourceName: "", configs: [{ name: "log.retention.ms", value: "-1" }] },
     ];
-    expect(client.ask(1, alterConfigs, { resources, validateOnly: false })!.responses[0]!.errorCode).toBe(0);
+    expect(client.request(1, alterConfigs, { resources, validateOnly: false })!.responses[0]!.errorCode).toBe(0);
     expect(configure(HOLD, "false").errorMessage).toContain("chronik features finalize");
     expect(configure(HOLD, "true", "1").errorMessage).toContain("cannot be set for one node");
     expect(configure("cluster.expected.size", "3", "1").errorMessage).toContain("cannot be set for one node");
@@ -176,7 +176,7 @@ describe("a held feature level", () => {
     client.createTopic("_schemas");
     const alter = (resourceName: string, name: string, value: string) => {
       const resources = [{ resourceType: 2, resourceName, configs: [{ name, configOperation: 0, value }] }];
-      return client.ask(1, incrementalAlterConfigs, { resources, validateOnly: false })!.responses[0]!;
+      return client.request(1, incrementalAlterConfigs, { resources, validateOnly: false })!.responses[0]!;
     };
     expect(alter("t", "retention.ms", "-1").errorCode).toBe(errorCodes.NONE);
     expect(alter("t", "deletion.protection.enable", "true").errorMessage).toContain("the upgrade is finalized");
@@ -184,10 +184,10 @@ describe("a held feature level", () => {
     const advice = expect.stringContaining("chronik features finalize");
     const denied = { errorCode: errorCodes.POLICY_VIOLATION, errorMessage: advice };
     expect(alter("_schemas", "cleanup.policy", "delete")).toMatchObject(denied);
-    const deletion = client.ask(1, deleteTopics, { topics: [{ name: "_schemas" }], timeoutMs: 5000 })!;
+    const deletion = client.request(1, deleteTopics, { topics: [{ name: "_schemas" }], timeoutMs: 5000 })!;
     expect(deletion.responses).toMatchObject([denied]);
     const topics = [{ name: "_schemas", count: 9, assignments: null }];
-    expect(client.ask(1, createPartitions, { topics, timeoutMs: 5000 })!.results).toMatchObject([denied]);
+    expect(client.request(1, createPartitions, { topics, timeoutMs: 5000 })!.results).toMatchObject([denied]);
     rollBack();
   });
 });

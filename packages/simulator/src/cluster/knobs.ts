@@ -1,6 +1,5 @@
 import { type BrokerOptions, type BrokerPorts, STANDARD_TOPIC_CONFIG } from "@chronik/broker";
 import type { StorageTuning } from "@chronik/broker/testing";
-import type { PeerNetworkLimits } from "@chronik/transport-tcp";
 import type { DiskLatency } from "../machine/latency-device.ts";
 
 /** Parameters of a simulated cluster. All have defaults that suit most tests. */
@@ -21,7 +20,6 @@ export interface ClusterKnobs {
   readonly storage?: StorageTuning;
   /** Default: the codec in `run-length-codec.ts`. */
   readonly codecs?: Pick<BrokerPorts, "decompression" | "gzip">;
-  readonly peerLimits?: Partial<PeerNetworkLimits>;
   /** Default: 0.5 to 1.5 ms. */
   readonly diskLatency?: DiskLatency;
   /** See `SimDisk.writesLater`. Default false. */
@@ -30,8 +28,6 @@ export interface ClusterKnobs {
   readonly reportsFreeSpace?: boolean;
   /** Per node, in id order. Default 0. */
   readonly clockSkewPpm?: readonly number[];
-  /** Maximum duration of an event loop turn. Default 0.2. */
-  readonly turnMsMax?: number;
   /** Bytes buffered on a client connection before backpressure applies. Default 1 MiB, as in the server. */
   readonly clientBufferBytesMax?: number;
 }

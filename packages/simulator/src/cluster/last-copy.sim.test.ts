@@ -31,7 +31,7 @@ function setup(brokerIds: number[]) {
   const client = new TestClient(world);
   const assignments = [{ partitionIndex: 0, brokerIds }];
   const topics = [{ name: TOPIC, numPartitions: -1, replicationFactor: -1, assignments, configs: [] }];
-  expect(client.ask(4, createTopics, { topics, timeoutMs: 5000 })!.topics[0]!.errorCode).toBe(errorCodes.NONE);
+  expect(client.request(4, createTopics, { topics, timeoutMs: 5000 })!.topics[0]!.errorCode).toBe(errorCodes.NONE);
   for (const value of VALUES) client.produceAcked(TOPIC, [value]);
   world.queue.runFor(500);
   const machine = (node: number) => world.cluster.machine(node);
@@ -60,7 +60,7 @@ function setup(brokerIds: number[]) {
     },
     electUncleanly(): number {
       const topicPartitions = [{ topic: TOPIC, partitions: [0] }];
-      const response = client.ask(4, electLeaders, { electionType: 1, topicPartitions, timeoutMs: 5000 })!;
+      const response = client.request(4, electLeaders, { electionType: 1, topicPartitions, timeoutMs: 5000 })!;
       return response.replicaElectionResults[0]!.partitionResult[0]!.errorCode;
     },
   };

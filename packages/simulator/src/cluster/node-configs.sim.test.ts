@@ -13,11 +13,11 @@ function setup() {
   const client = new TestClient(world);
   const assignments = [{ partitionIndex: 0, brokerIds: [1, 2, 3] }];
   const topics = [{ name: TOPIC, numPartitions: -1, replicationFactor: -1, assignments }];
-  expect(client.ask(4, createTopics, { topics, timeoutMs: 5000 })!.topics[0]!.errorCode).toBe(errorCodes.NONE);
+  expect(client.request(4, createTopics, { topics, timeoutMs: 5000 })!.topics[0]!.errorCode).toBe(errorCodes.NONE);
   const setForAll = (name: string, value: string) => {
     const configs = [{ name, configOperation: SET, value }];
     const resources = [{ resourceType: BROKER, resourceName: "", configs }];
-    const response = client.ask(5, incrementalAlterConfigs, { resources, validateOnly: false })!;
+    const response = client.request(5, incrementalAlterConfigs, { resources, validateOnly: false })!;
     expect(response.responses[0]!.errorCode).toBe(errorCodes.NONE);
   };
   return { world, client, setForAll };

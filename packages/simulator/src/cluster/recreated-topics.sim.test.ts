@@ -14,12 +14,12 @@ function setup(seed: number) {
   const make = (brokerIds: readonly number[]) => {
     const assignments = [{ partitionIndex: 0, brokerIds }];
     const topics = [{ name: TOPIC, numPartitions: -1, replicationFactor: -1, assignments, configs: [] }];
-    const response = client.ask(1, createTopics, { topics, timeoutMs: 5000, validateOnly: false });
+    const response = client.request(1, createTopics, { topics, timeoutMs: 5000, validateOnly: false });
     expect(response?.topics[0]?.errorCode).toBe(errorCodes.NONE);
     world.eventually(() => client.leader(TOPIC, 0, brokerIds[0]) === brokerIds[0]);
   };
   const remove = () => {
-    const response = client.ask(1, deleteTopics, { topics: [{ name: TOPIC }], timeoutMs: 5000 });
+    const response = client.request(1, deleteTopics, { topics: [{ name: TOPIC }], timeoutMs: 5000 });
     expect(response?.responses[0]?.errorCode).toBe(errorCodes.NONE);
   };
   /** Sends one record until it is accepted or permanently rejected, and returns the last response. */
@@ -28,7 +28,7 @@ function setup(seed: number) {
       producer: { producerId: 7, producerEpoch: 0, baseSequence },
     });
     for (;;) {
-      const { errorCode, logStartOffset } = client.ask(node, produce, body, { version: 9 })!.responses[0]!
+      const { errorCode, logStartOffset } = client.request(node, produce, body, { version: 9 })!.responses[0]!
         .partitionResponses[0]!;
       if (errorCode === errorCodes.NONE) baseSequence++;
       if (errorCode !== errorCodes.LEADER_NOT_AVAILABLE) return { errorCode, logStartOffset };

@@ -62,7 +62,7 @@ function runSeed(seed: number): void {
       onReady: (id) => {
         const { timers } = world.cluster.machine(id).process!;
         const pause = (next: () => void) => timers.set(random.below(150), next);
-        world.cluster.simNode(id)!.ask(({ schemaLog }) => writers.run(schemaLog, pause));
+        world.cluster.simNode(id)!.post(({ schemaLog }) => writers.run(schemaLog, pause));
       },
     },
   });

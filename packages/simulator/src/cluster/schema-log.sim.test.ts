@@ -26,7 +26,7 @@ function setup(knobs: ClusterKnobs = {}) {
   const create = (numPartitions: number, policy: string) => {
     const configs = [{ name: "cleanup.policy", value: policy }];
     const topics = [{ name: SCHEMAS, numPartitions, replicationFactor: -1, configs }];
-    expect(client.ask(1, createTopics, { topics, timeoutMs: 5000 })?.topics[0]?.errorCode).toBe(0);
+    expect(client.request(1, createTopics, { topics, timeoutMs: 5000 })?.topics[0]?.errorCode).toBe(0);
   };
   return { world, client, create, log: new SchemaLogCalls(world) };
 }
@@ -88,8 +88,8 @@ describe("the _schemas topic", () => {
     const { log, client } = withRecord({ nodeCount: 1 });
     const before = log.end(1);
     const configs = [{ name: "deletion.protection.enable", configOperation: 0, value: "false" }];
-    client.ask(1, incrementalAlterConfigs, { resources: [{ resourceType: 2, resourceName: SCHEMAS, configs }] });
-    client.ask(1, deleteTopics, { topics: [{ name: SCHEMAS }], timeoutMs: 5000 });
+    client.request(1, incrementalAlterConfigs, { resources: [{ resourceType: 2, resourceName: SCHEMAS, configs }] });
+    client.request(1, deleteTopics, { topics: [{ name: SCHEMAS }], timeoutMs: 5000 });
     expect(log.append(1, ["stale"], before)).toBe(false);
     expect(log.append(1, ["b"])).toBe(true);
     expect(log.append(1, ["stale"], before)).toBe(false);
@@ -103,7 +103,7 @@ describe("the _schemas topic", () => {
       { name: "flush.messages", value: "1000" },
     ];
     const topics = [{ name: SCHEMAS, numPartitions: 1, replicationFactor: 1, configs }];
-    client.ask(1, createTopics, { topics, timeoutMs: 5000 });
+    client.request(1, createTopics, { topics, timeoutMs: 5000 });
     expect(log.append(1, ["a"])).toBe(true);
     const before = log.end(1);
     world.cluster.machine(1).powerCut();
@@ -118,15 +118,15 @@ describe("the _schemas topic", () => {
     const transactionalId = "mirror";
     const transaction = (text: string) => {
       const init = () =>
-        client.ask(1, initProducerId, { transactionalId, transactionTimeoutMs: 60_000 }, { version: 4 })!;
-      client.ask(1, findCoordinator, { keyType: 1, coordinatorKeys: [transactionalId] });
+        client.request(1, initProducerId, { transactionalId, transactionTimeoutMs: 60_000 }, { version: 4 })!;
+      client.request(1, findCoordinator, { keyType: 1, coordinatorKeys: [transactionalId] });
       world.eventually(() => init().errorCode === 0);
       const { producerId, producerEpoch } = init();
       const producer = { producerId, producerEpoch };
       const records = [{ timestamp: 0, ...recordOf(text) }];
       const batch = encodeBatch({ ...producer, baseSequence: 0, transactional: true, records });
       const topicData = [{ name: SCHEMAS, partitionData: [{ index: 0, records: batch }] }];
-      const response = client.ask(
+      const response = client.request(
         1,
         produce,
         { transactionalId, acks: -1, timeoutMs: 5000, topicData },
@@ -134,7 +134,7 @@ describe("the _schemas topic", () => {
       );
       expect(response?.responses[0]?.partitionResponses[0]?.errorCode).toBe(0);
       return (committed: boolean) => {
-        expect(client.ask(1, endTxn, { transactionalId, ...producer, committed })?.errorCode).toBe(0);
+        expect(client.request(1, endTxn, { transactionalId, ...producer, committed })?.errorCode).toBe(0);
       };
     };
     const end = transaction("aborted");
@@ -204,7 +204,7 @@ describe("the schema log", () => {
     const page = log.start<ReturnType<typeof log.read>>(other, (it, done) => it.read(0, done));
     world.queue.runFor(200);
     replicas.onMessage = onMessage;
-    world.cluster.simNode(successor)!.ask(() => {
+    world.cluster.simNode(successor)!.post(() => {
       for (const message of held) replicas.onMessage(...message);
     });
     expect(textsOf(page())).toEqual(["a", "b"]);

@@ -23,10 +23,10 @@ function setUp() {
   client.produceAcked("jobs", ["a", "b"]);
   const groupId = "workers";
   world.eventually(() => {
-    const found = client.ask(1, findCoordinator, { coordinatorKeys: [groupId] })!.coordinators[0]!;
+    const found = client.request(1, findCoordinator, { coordinatorKeys: [groupId] })!.coordinators[0]!;
     if (found.errorCode !== 0) return false;
     const topics = [{ topicName: "jobs", partitions: [{ partitionIndex: 0, startOffset: 0 }] }];
-    const response = client.ask(found.nodeId, alterShareGroupOffsets, { groupId, topics })!;
+    const response = client.request(found.nodeId, alterShareGroupOffsets, { groupId, topics })!;
     return response.errorCode === 0 && response.responses[0]!.partitions[0]!.errorCode === 0;
   });
   const { topicId } = [...world.cluster.inspect(1)!.metadata.image.topics.values()].find((t) => t.name === "jobs")!;
@@ -34,7 +34,7 @@ function setUp() {
     const topics = [{ topicId, partitions: [{ partitionIndex: 0 }] }];
     const limits = { maxWaitMs: 5000, maxRecords, shareAcquireMode: shareAcquireModes.recordLimit };
     const request = { groupId, memberId, shareSessionEpoch, topics, ...limits };
-    const response = client.ask(node, shareFetch, request, { keepsConnection: true })!;
+    const response = client.request(node, shareFetch, request, { keepsConnection: true })!;
     expect(response.errorCode).toBe(0);
     return response.responses[0]?.partitions[0];
   };
@@ -63,7 +63,7 @@ it("locks, sessions and pending acknowledgements outlast the removal of follower
     ];
     const topics = [{ topicId, partitions: [{ partitionIndex: 0, acknowledgementBatches }] }];
     const body = { groupId, memberId: "a", shareSessionEpoch: offset + 1, topics };
-    return client.ask(leader, shareAcknowledge, body)?.responses[0]?.partitions[0]?.errorCode;
+    return client.request(leader, shareAcknowledge, body)?.responses[0]?.partitions[0]?.errorCode;
   };
 
   const removal = removeFollowers(1);
@@ -95,7 +95,12 @@ it("a deposed leader does not deliver a record whose acknowledgement its success
   expect(fetch(successor, "b", 0, 2)?.acquiredRecords).toMatchObject([{ firstOffset: 0, lastOffset: 1 }]);
   const acknowledgementBatches = [{ firstOffset: 0, lastOffset: 1, acknowledgeTypes: [acknowledgeTypes.accept] }];
   const topics = [{ topicId, partitions: [{ partitionIndex: 0, acknowledgementBatches }] }];
-  const accepted = client.ask(successor, shareAcknowledge, { groupId, memberId: "b", shareSessionEpoch: 1, topics });
+  const accepted = client.request(successor, shareAcknowledge, {
+    groupId,
+    memberId: "b",
+    shareSessionEpoch: 1,
+    topics,
+  });
   expect(accepted?.responses[0]?.partitions[0]?.errorCode).toBe(0);
 
   expect(fetch(old, "a", 1, 2)?.acquiredRecords).toBeUndefined();

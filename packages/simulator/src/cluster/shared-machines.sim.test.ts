@@ -35,16 +35,18 @@ describe.each([1, 2])("machines with two nodes each, seed %i", (seed) => {
     start(world, 1, 2, 3, 4);
     const client = new TestClient(world);
     const topics = [{ name: TOPIC, numPartitions: PARTITION_COUNT, replicationFactor: -1, assignments: [] }];
-    expect(client.ask(2, createTopics, { topics, timeoutMs: 5000 })?.topics[0]?.errorCode).toBe(0);
+    expect(client.request(2, createTopics, { topics, timeoutMs: 5000 })?.topics[0]?.errorCode).toBe(0);
     const hasCoordinator = () =>
-      client.ask(4, findCoordinator, { coordinatorKeys: ["g"] })?.coordinators[0]?.errorCode === 0;
+      client.request(4, findCoordinator, { coordinatorKeys: ["g"] })?.coordinators[0]?.errorCode === 0;
     world.eventually(hasCoordinator);
     expect(new Set([...machines(world, TOPIC), ...machines(world, OFFSETS_TOPIC)])).toEqual(new Set(["1,2"]));
     start(world, 5, 6);
     world.until(() => [...machines(world, TOPIC), ...machines(world, OFFSETS_TOPIC)].every((on) => on === "1,2,3"));
     world.queue.runFor(10_000);
     const desiredRole = { clusterId: null, voterId: 2, voterDirectoryId: ZERO_UUID, timeoutMs: 1000, listeners: [] };
-    expect(client.ask(4, addRaftVoter, desiredRole)?.errorMessage).toMatch(/^node 2 is on the same host as voter 1;/);
+    expect(client.request(4, addRaftVoter, desiredRole)?.errorMessage).toMatch(
+      /^node 2 is on the same host as voter 1;/,
+    );
     expect(world.cluster.inspect(1)?.quorum.configuration).toMatchObject({ voters: FIRST_NODES, learners: [2, 4, 6] });
     expect(world.fatal).toEqual([]);
   });

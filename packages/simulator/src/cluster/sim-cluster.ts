@@ -1,4 +1,4 @@
-import type { BrokerNode, ClusterEvent } from "@chronik/broker";
+import type { BrokerNode } from "@chronik/broker";
 import { inspectNode, type NodeAssembly } from "@chronik/broker/testing";
 import { type ProcessPorts, SimMachine } from "../machine/sim-machine.ts";
 import type { Death } from "../machine/sim-process.ts";
@@ -8,34 +8,19 @@ import type { RandomStreams } from "../world/random-streams.ts";
 import type { Trace } from "../world/trace.ts";
 import { hostOf, KAFKA_PORT } from "./addresses.ts";
 import { type ClusterKnobs, DEFAULT_DISK_LATENCY } from "./knobs.ts";
-import { SimNode } from "./sim-node.ts";
-import { traceLogger } from "./trace-logger.ts";
+import { type NodeHooks, SimNode } from "./sim-node.ts";
 
 /** Restart delay of a node whose directory got a new id. */
 const RESTART_MS = 20;
 
 /** Callbacks that report events synchronously. Observers must not modify any state. */
-export interface ClusterHooks {
+export interface ClusterHooks extends NodeHooks {
   /** Called after each callback that a node completes without dying. */
   onStep?(id: number): void;
   /** Called when a process starts, before any of its code runs. */
   onStart?(id: number): void;
-  /** Called when a node has recovered its storage, before it contacts any peer. */
-  onRecovered?(id: number): void;
-  /** Called when a node finds that it has lost data, before it restarts with a new directory id. */
-  onForgotten?(id: number): void;
-  /** Called when a node starts serving clients. */
-  onReady?(id: number): void;
   /** Called when a process has exited, for any reason. */
   onDeath?(id: number, death: Death): void;
-  /**
-   * Called on a fatal error, before the process exits. See `SimMachine.storageWasFaulty` for when that is legitimate.
-   */
-  onFatal?(id: number, error: Error): void;
-  /** Called after a requested shutdown, with an error if it was not clean. */
-  onStopped?(id: number, error: Error | null): void;
-  /** Receives cluster events, like `BrokerPorts.onEvent`. */
-  onEvent?(id: number, event: ClusterEvent): void;
   /** Called when a node's code throws, which is always a bug. By default, the run fails. */
   onThrow?(id: number, error: unknown): void;
 }
@@ -62,7 +47,7 @@ export class SimCluster {
   readonly #firstId: number;
   readonly #initialVoterCount: number;
   readonly #retired = new Set<number>();
-  readonly #askedToLeave = new Set<number>();
+  readonly #leaving = new Set<number>();
   readonly #nodes = new Map<number, SimNode>();
 
   constructor(init: SimClusterInit) {
@@ -137,8 +122,8 @@ export class SimCluster {
   }
 
   /** Records that an operator has requested the node's removal. */
-  askedToLeave(id: number): void {
-    this.#askedToLeave.add(id);
+  removalRequested(id: number): void {
+    this.#leaving.add(id);
   }
 
   /**
@@ -146,7 +131,7 @@ export class SimCluster {
    * voters do not auto-join.
    */
   mayRejoinAsLearner(id: number): boolean {
-    return this.#askedToLeave.has(id) && id < this.#firstId + this.#initialVoterCount;
+    return this.#leaving.has(id) && id < this.#firstId + this.#initialVoterCount;
   }
 
   startAll(): void {
@@ -164,48 +149,25 @@ export class SimCluster {
       writesLater: knobs.writesLater ?? false,
       reportsFreeSpace: knobs.reportsFreeSpace ?? false,
       clockSkewPpm: knobs.clockSkewPpm?.[id - this.#firstId] ?? 0,
-      ...(knobs.turnMsMax !== undefined && { turnMsMax: knobs.turnMsMax }),
       boot: (ports) => this.#boot(id, ports),
       hooks: {
         onStep: () => hooks.onStep?.(id),
         onStart: () => hooks.onStart?.(id),
-        onDeath: (_, death) => {
+        onDeath: (death) => {
           network.processEnded(hostOf(id), death);
           this.#nodes.delete(id);
           hooks.onDeath?.(id, death);
         },
-        onThrow: (_, error) => this.#onThrow(id, error),
+        onThrow: (error) => this.#onThrow(id, error),
       },
     });
   }
 
   #boot(id: number, ports: ProcessPorts): SimNode {
     const { queue, trace, knobs = {}, hooks = {}, network } = this.#init;
-    const node = new SimNode({
-      id,
-      ports,
-      sockets: network.sockets(hostOf(id), ports.process),
-      logger: traceLogger(trace, id),
-      onEvent: hooks.onEvent && ((event) => hooks.onEvent!(id, event)),
-      knobs,
-      hooks: {
-        onRecovered: () => hooks.onRecovered?.(id),
-        onReady: () => {
-          trace.event(id, "ready");
-          hooks.onReady?.(id);
-        },
-        onFatal: (_, error) => {
-          trace.event(id, "fatal", 0, 0, () => error.message);
-          hooks.onFatal?.(id, error);
-        },
-        onForgotten: (_, error) => {
-          trace.event(id, "forgotten", 0, 0, () => error.message);
-          hooks.onForgotten?.(id);
-          queue.after(RESTART_MS, () => this.machine(id).start());
-        },
-        onStopped: (_, error) => hooks.onStopped?.(id, error),
-      },
-    });
+    const sockets = network.sockets(hostOf(id), ports.process);
+    const restartLater = () => queue.after(RESTART_MS, () => this.machine(id).start());
+    const node = new SimNode({ id, ports, sockets, trace, restartLater, knobs, hooks });
     this.#nodes.set(id, node);
     node.start();
     return node;

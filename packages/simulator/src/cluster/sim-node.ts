@@ -3,15 +3,18 @@
  * server (`apps/server/src/node/startup.ts`). Each step runs in its own event loop turn, so a crash can occur
  * between any two steps.
  */
-import { BrokerNode, type ClusterEventListener, ForgottenError, type Logger } from "@chronik/broker";
+
+import { BrokerNode, type ClusterEvent, ForgottenError } from "@chronik/broker";
 import { connectionIncarnation, FEATURE_LEVEL } from "@chronik/broker/internal";
 import { DEFAULT_LIMITS, type LogRecord, type Sockets, TcpPeerNetwork } from "@chronik/transport-tcp";
 import type { ProcessPorts, Program } from "../machine/sim-machine.ts";
+import type { Trace } from "../world/trace.ts";
 import { hostOf, KAFKA_PORT, LISTENER, peerAddressOf } from "./addresses.ts";
 import { ClientListener } from "./client-listener.ts";
 import { openDataDir, renewDirectoryId } from "./data-dir.ts";
 import { type ClusterKnobs, defaultOptions, SMALL_STORAGE } from "./knobs.ts";
 import { runLengthPorts } from "./run-length-codec.ts";
+import { traceLogger } from "./trace-logger.ts";
 
 /** As in the server: how long the broker may take to hand off its leaderships and to flush. */
 const SHUTDOWN_MS_MAX = 10_000;
@@ -20,20 +23,20 @@ const CLIENT_BUFFER_BYTES_MAX = 1024 * 1024;
 /** A node's lifecycle phase. */
 export type NodeStep = "recovering" | "waitingForLeader" | "registering" | "ready" | "stopping";
 
+/** Callbacks that report a node's events synchronously. Observers must not modify any state. */
 export interface NodeHooks {
-  /** Called when storage is open, before the node contacts any peer. */
-  onRecovered(node: SimNode): void;
-  /** Called when the node starts serving clients. */
-  onReady(node: SimNode): void;
-  /** Called on a fatal error. The process exits when this returns. */
-  onFatal(node: SimNode, error: Error): void;
+  /** Called when a node finds that it has lost data, before it restarts with a new directory id. */
+  onForgotten?(id: number): void;
+  /** Called when a node starts serving clients. */
+  onReady?(id: number): void;
   /**
-   * Called when the data directory has lost data and has a new id. The process exits when this returns and must be
-   * restarted.
+   * Called on a fatal error, before the process exits. See `SimMachine.storageWasFaulty` for when that is legitimate.
    */
-  onForgotten(node: SimNode, error: ForgottenError): void;
-  /** Called after a requested shutdown, with an error if it was not clean. The process exits when this returns. */
-  onStopped(node: SimNode, error: Error | null): void;
+  onFatal?(id: number, error: Error): void;
+  /** Called after a requested shutdown, with an error if it was not clean. */
+  onStopped?(id: number, error: Error | null): void;
+  /** Receives cluster events, like `BrokerPorts.onEvent`. */
+  onEvent?(id: number, event: ClusterEvent): void;
 }
 
 export interface SimNodeInit {
@@ -41,9 +44,9 @@ export interface SimNodeInit {
   readonly ports: ProcessPorts;
   /** The sockets of this incarnation. */
   readonly sockets: Sockets;
-  readonly logger: Logger;
-  /** Default: no listener. */
-  readonly onEvent?: ClusterEventListener | undefined;
+  readonly trace: Trace;
+  /** Schedules the start of the next process. */
+  readonly restartLater: () => void;
   readonly knobs: ClusterKnobs;
   readonly hooks: NodeHooks;
 }
@@ -59,7 +62,8 @@ export class SimNode implements Program {
 
   /** Opens the data directory and throws if it is unusable. {@link start} does the rest. */
   constructor(init: SimNodeInit) {
-    const { id, ports, sockets, logger, onEvent, knobs } = init;
+    const { id, ports, sockets, trace, hooks, knobs } = init;
+    const logger = traceLogger(trace, id);
     const { disk, clock, random, process } = ports;
     this.#init = init;
     this.id = id;
@@ -77,7 +81,6 @@ export class SimNode implements Program {
       featureLevel: FEATURE_LEVEL,
       listen: peerAddressOf(id),
       peers: joins ? new Map() : initialVoters,
-      limits: knobs.peerLimits ?? {},
       logger: ({ level, message, attributes }: LogRecord) => logger[level](message, attributes),
       timers: {
         set: (callback, delayMs) => {
@@ -105,7 +108,7 @@ export class SimNode implements Program {
         random,
         disk,
         logger,
-        ...(onEvent !== undefined && { onEvent }),
+        ...(hooks.onEvent && { onEvent: (event) => hooks.onEvent!(id, event) }),
         network: this.network,
         ...(knobs.codecs ?? runLengthPorts(timers)),
       },
@@ -144,11 +147,6 @@ export class SimNode implements Program {
     return this.#step;
   }
 
-  /** Number of open client connections. */
-  get clientConnections(): number {
-    return this.#listener?.connectionCount ?? 0;
-  }
-
   /** Recovers storage synchronously. The remaining startup steps run in later event loop turns. */
   start(): void {
     void this.network.listen();
@@ -158,12 +156,11 @@ export class SimNode implements Program {
       if (error instanceof ForgottenError) this.#forget(error);
       this.fail(error as Error);
     }
-    this.#init.hooks.onRecovered(this);
     this.#inSteps([() => this.broker.startRaft(), () => this.network.start(), () => this.#awaitLeader()]);
   }
 
   /** Runs an action on the broker in its own event loop turn, like a client request. */
-  ask(action: (broker: BrokerNode) => void): void {
+  post(action: (broker: BrokerNode) => void): void {
     this.#init.ports.process.timers.defer(() => action(this.broker));
   }
 
@@ -190,7 +187,8 @@ export class SimNode implements Program {
     const { process } = this.#init.ports;
     // If the process is already dead, the error is only a consequence of its death.
     process.requireAlive();
-    this.#init.hooks.onFatal(this, error);
+    this.#init.trace.event(this.id, "fatal", 0, 0, () => error.message);
+    this.#init.hooks.onFatal?.(this.id, error);
     process.die("exited");
     process.requireAlive();
     throw error;
@@ -198,12 +196,14 @@ export class SimNode implements Program {
 
   /** Unlike the server, which continues in the same process, the simulated node restarts. */
   #forget(error: ForgottenError): never {
-    const { ports, knobs, hooks } = this.#init;
+    const { ports, knobs, hooks, trace, restartLater } = this.#init;
     const { process, disk, random } = ports;
     const { dataFolder: dataDir } = { ...defaultOptions(knobs.nodeCount ?? 3, knobs.firstId), ...knobs.broker };
     process.requireAlive();
     renewDirectoryId(disk, dataDir, random, error);
-    hooks.onForgotten(this, error);
+    trace.event(this.id, "forgotten", 0, 0, () => error.message);
+    hooks.onForgotten?.(this.id);
+    restartLater();
     process.die("exited");
     process.requireAlive();
     throw error;
@@ -232,7 +232,7 @@ export class SimNode implements Program {
 
   #open(): void {
     if (this.#step === "stopping") return;
-    const { sockets, ports, knobs, hooks } = this.#init;
+    const { sockets, ports, knobs, hooks, trace } = this.#init;
     this.#listener = new ClientListener({
       node: this.id,
       sockets,
@@ -241,7 +241,8 @@ export class SimNode implements Program {
       accept: (connection) => this.broker.accept(connection),
     });
     this.#step = "ready";
-    hooks.onReady(this);
+    trace.event(this.id, "ready");
+    hooks.onReady?.(this.id);
   }
 
   /**
@@ -249,15 +250,14 @@ export class SimNode implements Program {
    * take.
    */
   #close(error: Error | null): void {
-    const { ports, knobs, hooks } = this.#init;
+    const { ports, hooks } = this.#init;
     this.#listener?.close();
     this.network.close().catch((error) => {
       // Ignore errors from a process that died while closing.
       if (!ports.process.isDead) throw error;
     });
-    const closeMs = knobs.peerLimits?.closeTimeoutMs ?? DEFAULT_LIMITS.closeTimeoutMs;
-    ports.process.timers.set(closeMs, () => {
-      hooks.onStopped(this, error);
+    ports.process.timers.set(DEFAULT_LIMITS.closeTimeoutMs, () => {
+      hooks.onStopped?.(this.id, error);
       ports.process.die("exited");
     });
   }

@@ -19,7 +19,7 @@ function setup({ nodeCount = 1, intervalMs = 500, raftSnapshotEntries = 10_000 }
   const client = new TestClient(world);
   const create = (name: string) => {
     const topics = [{ name, numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] }];
-    expect(client.ask(1, createTopics, { topics, timeoutMs: 5000 })!.topics[0]!.errorCode).toBe(errorCodes.NONE);
+    expect(client.request(1, createTopics, { topics, timeoutMs: 5000 })!.topics[0]!.errorCode).toBe(errorCodes.NONE);
   };
   create(TOPIC);
   for (const value of VALUES) client.produceAcked(TOPIC, [value]);
@@ -29,11 +29,11 @@ function setup({ nodeCount = 1, intervalMs = 500, raftSnapshotEntries = 10_000 }
     /** Flips a bit in `meta.properties`, or in the topic's name in every file below a path. */
     corrupt(prefix: string, node = 1): void {
       const target = world.cluster.machine(node);
-      const places = [...target.disk.files()]
+      const positions = [...target.disk.files()]
         .map(([path, bytes]) => ({ path, at: Buffer.from(bytes).indexOf(prefix === META ? metaText : TOPIC) }))
         .filter(({ path, at }) => path.startsWith(prefix) && at >= 0);
-      expect(places).not.toEqual([]);
-      for (const { path, at } of places) target.rot(path, at);
+      expect(positions).not.toEqual([]);
+      for (const { path, at } of positions) target.rot(path, at);
     },
     expectIntactStart(): void {
       world.until(() => !machine.isUp);

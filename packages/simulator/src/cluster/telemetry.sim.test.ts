@@ -15,11 +15,11 @@ function started(): { world: TestCluster; client: TestClient } {
 /** Returns a node's metrics after it has queried its peers. */
 function metricsOf(world: TestCluster, node: number): ReadonlyMap<string, number> {
   const { metrics } = world.cluster.node(node)!;
-  let hasAsked = false;
+  let hasRun = false;
   metrics.ask(() => {
-    hasAsked = true;
+    hasRun = true;
   });
-  world.until(() => hasAsked);
+  world.until(() => hasRun);
   return readMetrics(metrics);
 }
 
@@ -52,16 +52,16 @@ it("group lag includes partitions without a local replica, and those without a c
   const { world, client } = started();
   const assignments = world.cluster.ids.map((id, partitionIndex) => ({ partitionIndex, brokerIds: [id] }));
   const topic = { name: "t", numPartitions: -1, replicationFactor: -1, assignments };
-  client.ask(1, createTopics, { topics: [topic], timeoutMs: 30_000 }, { version: 7 });
+  client.request(1, createTopics, { topics: [topic], timeoutMs: 30_000 }, { version: 7 });
   world.until(() => world.cluster.ids.every((id, partition) => world.replica(id, "t", partition)?.leader === id));
   let coordinator = 0;
   const commit = () => {
-    const found = client.ask(1, findCoordinator, { keyType: 0, coordinatorKeys: [GROUP] }, { version: 4 });
+    const found = client.request(1, findCoordinator, { keyType: 0, coordinatorKeys: [GROUP] }, { version: 4 });
     coordinator = found?.coordinators[0]?.nodeId ?? -1;
     if (coordinator < 0) return false;
     const partitions = assignments.slice(0, 1).map(({ partitionIndex }) => ({ partitionIndex, committedOffset: 0 }));
     const body = { groupId: GROUP, topics: [{ name: "t", partitions }] };
-    const response = client.ask(coordinator, offsetCommit, body, { version: 8 });
+    const response = client.request(coordinator, offsetCommit, body, { version: 8 });
     return response?.topics[0]?.partitions.every(({ errorCode }) => errorCode === errorCodes.NONE) === true;
   };
   world.eventually(commit);

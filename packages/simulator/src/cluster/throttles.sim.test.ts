@@ -34,7 +34,7 @@ function setup() {
       }));
       const assignments = [{ partitionIndex: 0, brokerIds }];
       const topics = [{ name, numPartitions: -1, replicationFactor: -1, assignments, configs }];
-      expect(client.ask(brokerIds[0]!, createTopics, { topics, timeoutMs: 5000 })!.topics[0]!.errorCode).toBe(0);
+      expect(client.request(brokerIds[0]!, createTopics, { topics, timeoutMs: 5000 })!.topics[0]!.errorCode).toBe(0);
       for (let bytes = 0; bytes < 80_000; bytes += batchBytes) {
         const response = client.produce(name, ["x".repeat(batchBytes)], { node: brokerIds[0]! });
         expect(response?.errorCode).toBe(0);
@@ -44,7 +44,7 @@ function setup() {
     setRate(node: number | "", name: string, rate: number | null) {
       const configs = [{ name, configOperation: rate === null ? DELETE : SET, value: `${rate}` }];
       const resources = [{ resourceType: BROKER, resourceName: `${node}`, configs }];
-      const response = client.ask(node || 1, incrementalAlterConfigs, { resources, validateOnly: false })!;
+      const response = client.request(node || 1, incrementalAlterConfigs, { resources, validateOnly: false })!;
       expect(response.responses[0]!.errorCode).toBe(0);
     },
     move(targets: Record<string, number[]>) {
@@ -52,7 +52,7 @@ function setup() {
         name,
         partitions: [{ partitionIndex: 0, replicas }],
       }));
-      expect(client.ask(1, alterPartitionReassignments, { timeoutMs: 5000, topics })!.errorCode).toBe(0);
+      expect(client.request(1, alterPartitionReassignments, { timeoutMs: 5000, topics })!.errorCode).toBe(0);
     },
     /** Returns the rate at which each replica grows over the next seconds, as a fraction of {@link RATE}. */
     growth(replicas: [topic: string, node: number][], seconds = 4): number[] {
@@ -107,7 +107,7 @@ describe("replication throttles", () => {
     fill("other", [1], { listed: { "follower.replication.throttled.replicas": "0:2,1:3" } });
     move({ listed: [1, 2, 3], other: [1, 3] });
     world.until(() => world.isr("other", 1).length === 2, 200);
-    const response = client.ask(1, produce, produceBody("listed", ["a"]), { version: 9, withinMs: 50 });
+    const response = client.request(1, produce, produceBody("listed", ["a"]), { version: 9, withinMs: 50 });
     expect(response?.responses[0]?.partitionResponses[0]?.errorCode).toBe(0);
     expect(sizeOf("listed", 3)).toBe(0);
     setRate(1, LEADER_RATE, 100 * RATE);

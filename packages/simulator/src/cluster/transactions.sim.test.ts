@@ -27,14 +27,14 @@ function setup(seed: number) {
     { partitionIndex: 2, brokerIds: [3, 1, 2] },
   ];
   const topics = [{ name: "t", numPartitions: -1, replicationFactor: -1, assignments, configs: [] }];
-  const made = client.ask(1, createTopics, { topics, timeoutMs: 5000, validateOnly: false });
+  const made = client.request(1, createTopics, { topics, timeoutMs: 5000, validateOnly: false });
   expect(made?.topics[0]?.errorCode).toBe(errorCodes.NONE);
   const producer = { transactionalId: "x", producerId: -1, producerEpoch: -1 };
   const coordinator = () => {
     const request = { keyType: 1, coordinatorKeys: [producer.transactionalId] };
     return (
-      client.ask(world.cluster.readyNodes[0]!, findCoordinator, request, { withinMs: 5000 })?.coordinators[0]?.nodeId ??
-      -1
+      client.request(world.cluster.readyNodes[0]!, findCoordinator, request, { withinMs: 5000 })?.coordinators[0]
+        ?.nodeId ?? -1
     );
   };
   const begin = () =>
@@ -43,7 +43,7 @@ function setup(seed: number) {
       if (node < 0) return false;
       const { transactionalId } = producer;
       const request = { transactionalId, transactionTimeoutMs: 60_000 };
-      const response = client.ask(node, initProducerId, request, { version: 4, withinMs: 5000 });
+      const response = client.request(node, initProducerId, request, { version: 4, withinMs: 5000 });
       if (response?.errorCode !== errorCodes.NONE) return false;
       Object.assign(producer, { producerId: response.producerId, producerEpoch: response.producerEpoch });
       return true;
@@ -62,7 +62,7 @@ function setup(seed: number) {
       world.eventually(() => {
         const leader = client.leader("t", index);
         if (leader === undefined) return false;
-        const response = client.ask(leader, produce, body, { version: 12, withinMs: 5000 });
+        const response = client.request(leader, produce, body, { version: 12, withinMs: 5000 });
         return response?.responses[0]?.partitionResponses[0]?.errorCode === errorCodes.NONE;
       });
     }
@@ -71,7 +71,7 @@ function setup(seed: number) {
     world.eventually(() => {
       const { transactionalId, producerId, producerEpoch } = producer;
       const request = { transactionalId, producerId, producerEpoch, committed: true };
-      const response = client.ask(coordinator(), endTxn, request, { version: 5, withinMs: 5000 });
+      const response = client.request(coordinator(), endTxn, request, { version: 5, withinMs: 5000 });
       return response?.errorCode === errorCodes.NONE;
     });
   /** Returns the last stable offset of each partition. */
@@ -81,7 +81,8 @@ function setup(seed: number) {
       if (leader === undefined) return undefined;
       const topics = [{ name: "t", partitions: [{ partitionIndex, timestamp: -1 }] }];
       const request = { replicaId: -1, isolationLevel: READ_COMMITTED, topics };
-      return client.ask(leader, listOffsets, request, { version: 7, withinMs: 5000 })?.topics[0]?.partitions[0]?.offset;
+      return client.request(leader, listOffsets, request, { version: 7, withinMs: 5000 })?.topics[0]?.partitions[0]
+        ?.offset;
     });
   return { world, client, coordinator, begin, write, end, stableOffsets };
 }

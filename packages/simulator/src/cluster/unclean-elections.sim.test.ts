@@ -17,7 +17,7 @@ function setup(configs: { name: string; value: string }[] = []) {
   const assignments = [{ partitionIndex: 0, brokerIds: [1, 2, 3] }];
   const all = [{ name: "min.insync.replicas", value: "1" }, ...configs];
   const topics = [{ name: TOPIC, numPartitions: -1, replicationFactor: -1, assignments, configs: all }];
-  expect(client.ask(4, createTopics, { topics, timeoutMs: 5000 })!.topics[0]!.errorCode).toBe(errorCodes.NONE);
+  expect(client.request(4, createTopics, { topics, timeoutMs: 5000 })!.topics[0]!.errorCode).toBe(errorCodes.NONE);
   client.produceAcked(TOPIC, ["a", "b"]);
   for (const [node, value] of [
     [3, "c"],
@@ -37,7 +37,7 @@ function setup(configs: { name: string; value: string }[] = []) {
 
 const elect = (client: TestClient, { electionType = 1, node = 4 } = {}) => {
   const topicPartitions = [{ topic: TOPIC, partitions: [0] }];
-  const response = client.ask(node, electLeaders, { electionType, topicPartitions, timeoutMs: 5000 })!;
+  const response = client.request(node, electLeaders, { electionType, topicPartitions, timeoutMs: 5000 })!;
   return response.replicaElectionResults[0]!.partitionResult[0]!.errorCode;
 };
 
@@ -84,7 +84,7 @@ it("an election request fails if no replica is up", () => {
   const client = new TestClient(world);
   const assignments = [{ partitionIndex: 0, brokerIds: [1] }];
   const topics = [{ name: TOPIC, numPartitions: -1, replicationFactor: -1, assignments }];
-  client.ask(3, createTopics, { topics, timeoutMs: 5000 });
+  client.request(3, createTopics, { topics, timeoutMs: 5000 });
   world.cluster.machine(1).kill();
   world.until(() => world.cluster.readyNodes.length === 2);
   world.eventually(() => client.leader(TOPIC, 0) === undefined);

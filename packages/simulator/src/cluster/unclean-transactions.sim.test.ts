@@ -33,7 +33,10 @@ function setup(transactionVersion: number, fragile: string) {
   world.startAll();
   const client = new TestClient(world);
   const producer = new TestProducer(world, client, transactionVersion);
-  client.ask(1, createTopics, { topics: [{ name: TOPIC, numPartitions: 1, replicationFactor: 3 }], timeoutMs: 5000 });
+  client.request(1, createTopics, {
+    topics: [{ name: TOPIC, numPartitions: 1, replicationFactor: 3 }],
+    timeoutMs: 5000,
+  });
   producer.init();
   producer.groupCoordinator(GROUP);
   const partitionsOf = (topic: string) => {
@@ -42,12 +45,12 @@ function setup(transactionVersion: number, fragile: string) {
   };
   for (const name of [TOPIC, OFFSETS, STATE]) {
     const configs = [{ name: "min.insync.replicas", configOperation: 0, value: "1" }];
-    client.ask(1, incrementalAlterConfigs, {
+    client.request(1, incrementalAlterConfigs, {
       resources: [{ resourceType: TOPIC_RESOURCE, resourceName: name, configs }],
     });
     const replicas = name === fragile ? [4, 5] : [1, 2, 3];
     const partitions = partitionsOf(name).map((partitionIndex) => ({ partitionIndex, replicas }));
-    client.ask(1, alterPartitionReassignments, { topics: [{ name, partitions }], timeoutMs: 5000 });
+    client.request(1, alterPartitionReassignments, { topics: [{ name, partitions }], timeoutMs: 5000 });
   }
   const settle = () => world.queue.runFor(3000);
   settle();
@@ -66,7 +69,7 @@ function setup(transactionVersion: number, fragile: string) {
     beforeElection();
     const topicPartitions = [{ topic: fragile, partitions: partitionsOf(fragile) }];
     const request = { electionType: UNCLEAN, topicPartitions, timeoutMs: 5000 };
-    const response = client.ask(world.cluster.readyNodes[0]!, electLeaders, request)!;
+    const response = client.request(world.cluster.readyNodes[0]!, electLeaders, request)!;
     expect(response.replicaElectionResults[0]!.partitionResult[0]!.errorCode).toBe(errorCodes.NONE);
   };
 
@@ -78,7 +81,7 @@ function setup(transactionVersion: number, fragile: string) {
     for (let fetchOffset = 0; ; ) {
       const topics = [{ topic: TOPIC, partitions: [{ partition: 0, fetchOffset, partitionMaxBytes: 1e6 }] }];
       const request = { isolationLevel: READ_COMMITTED, maxWaitMs: 0, minBytes: 1, maxBytes: 1e6, topics };
-      const response = client.ask(client.leader(TOPIC, 0)!, fetch, request, { version: 11 })!;
+      const response = client.request(client.leader(TOPIC, 0)!, fetch, request, { version: 11 })!;
       const { errorCode, records, abortedTransactions } = response.responses[0]!.partitions[0]!;
       expect(errorCode).toBe(errorCodes.NONE);
       if (records === null || records.length === 0) return values;
@@ -94,7 +97,7 @@ function setup(transactionVersion: number, fragile: string) {
   const stableOffset = () => {
     settle();
     const request = { groupId: GROUP, requireStable: true, topics: [{ name: TOPIC, partitionIndexes: [0] }] };
-    const response = client.ask(producer.groupCoordinator(GROUP), offsetFetch, request, { version: 7 })!;
+    const response = client.request(producer.groupCoordinator(GROUP), offsetFetch, request, { version: 7 })!;
     const { errorCode, committedOffset } = response.topics[0]!.partitions[0]!;
     expect(errorCode).toBe(errorCodes.NONE);
     return committedOffset;
@@ -110,7 +113,7 @@ function setup(transactionVersion: number, fragile: string) {
   };
   /** Returns the commands that the partition's leader suggests for its hanging transactions. */
   const hanging = () => {
-    const { health } = client.ask(client.leader(TOPIC, 0)!, describeLogDirs, { topics: [], includeHealth: true })!;
+    const { health } = client.request(client.leader(TOPIC, 0)!, describeLogDirs, { topics: [], includeHealth: true })!;
     const findings = health!.findings.filter(({ kind }) => kind === "hangingTransaction");
     return findings.map(({ commands, message }) => commands[0]?.args.join(" ") ?? message);
   };

@@ -15,7 +15,7 @@ function withoutTheThird(seed: number) {
   const client = new TestClient(world);
   client.createTopic(TOPIC);
   const hasCoordinator = () =>
-    client.ask(1, findCoordinator, { coordinatorKeys: ["g"] })?.coordinators[0]?.errorCode === 0;
+    client.request(1, findCoordinator, { coordinatorKeys: ["g"] })?.coordinators[0]?.errorCode === 0;
   world.eventually(hasCoordinator);
   return { world, client };
 }

@@ -45,7 +45,7 @@ export interface ShareEvidence {
   readonly deadLetters: { readonly copiesRecords: boolean; readonly letters: readonly DeadLetter[] } | null;
 }
 
-interface TopicPartition {
+export interface TopicPartition {
   readonly topic: string;
   readonly partition: number;
 }
@@ -87,39 +87,10 @@ export interface Evidence {
   readonly share?: ShareEvidence | undefined;
 }
 
-/** The names follow Jepsen's Kafka workload if it has an equivalent. */
-export type AnomalyName =
-  | "lost-write"
-  | "vanished-read"
-  | "unsent-read"
-  | "duplicate"
-  | "inconsistent-offsets"
-  | "int-nonmonotonic-poll"
-  | "nonmonotonic-poll"
-  | "int-poll-skip"
-  | "poll-skip"
-  | "nonmonotonic-send"
-  | "unseen"
-  | "diverged-replica"
-  | "lost-commit"
-  | "phantom-commit"
-  | "fenced-commit"
-  | "two-owners"
-  | "torn-transaction"
-  | "lost-transaction"
-  | "aborted-read"
-  | "aborted-commit"
-  | "zombie-write"
-  | "lost-topic"
-  | "undeleted-topic"
-  | "lost-partitions"
-  | "lost-config"
-  /** Found by a share check, or detected by a client; see `ReportValue`. */
-  | (string & {});
-
 /** A violated guarantee. */
 export interface Anomaly {
-  readonly name: AnomalyName;
+  /** Follows Jepsen's Kafka workload if that has an equivalent. Each check documents the names that it reports. */
+  readonly name: string;
   readonly detail: string;
   /** The operations that demonstrate it. */
   readonly operations: readonly Operation[];

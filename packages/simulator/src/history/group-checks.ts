@@ -1,3 +1,4 @@
+import { groupBy } from "@chronik/common";
 import type { Anomaly, Evidence } from "./evidence.ts";
 import type { AssignedOperation, CommitOperation, CommittedOperation } from "./operation.ts";
 import { compactedAtMs, isDiscarded, type PartitionFacts, partitionFacts } from "./partition-facts.ts";
@@ -59,13 +60,7 @@ function takesOver({ member, partitions }: AssignedOperation, commit: CommitOper
  */
 export function committedOffsets(evidence: Evidence): Anomaly[] {
   const { history } = evidence;
-  const commits = new Map<string, CommitOperation[]>();
-  for (const commit of history.of("commit")) {
-    const name = nameOf(commit);
-    const known = commits.get(name);
-    if (known === undefined) commits.set(name, [commit]);
-    else known.push(commit);
-  }
+  const commits = groupBy(history.of("commit"), nameOf);
   const consumerProtocolGroups = new Set(
     history.of("assigned").flatMap(({ group, protocol }) => (protocol ? [group] : [])),
   );

@@ -58,6 +58,12 @@ export class History {
     operation.completed = Number.POSITIVE_INFINITY;
   }
 
+  /** Records an operation that was not confirmed. It has failed, unless it may still take effect. */
+  failOrInfo(operation: Operation, error: string, isUncertain: boolean): void {
+    if (isUncertain) this.info(operation, error);
+    else this.fail(operation, error);
+  }
+
   /** Records an operation that succeeds instantly. */
   done<Value extends OperationValue>(process: string, value: Value): void {
     this.ok(this.invoke(process, value));

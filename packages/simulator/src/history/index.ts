@@ -1,13 +1,6 @@
 /** The history of client operations, and the consistency checks on it. */
 export { checkHistory } from "./check-history.ts";
-export type { Anomaly, AnomalyName, Evidence, FinalLog } from "./evidence.ts";
+export type { Evidence, FinalLog } from "./evidence.ts";
 export { History } from "./history.ts";
-export {
-  type Acks,
-  describe,
-  type Operation,
-  type OperationOf,
-  type OperationValue,
-  type PolledRecord,
-} from "./operation.ts";
+export { describe, type OperationOf, type OperationValue, type PolledRecord } from "./operation.ts";
 export { type TimeQuery, type TimeResult, timeQueries, whyTimeIsWrong } from "./time-checks.ts";

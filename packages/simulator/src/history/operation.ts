@@ -120,45 +120,17 @@ export interface CommittedValue {
   metadata?: string;
 }
 
-export interface CreateTopicValue {
-  readonly f: "create-topic";
-  readonly topic: string;
-  /** Number of attempts. */
-  attempts?: number;
-}
-
-export interface DeleteTopicValue {
-  readonly f: "delete-topic";
-  readonly topic: string;
-  attempts?: number;
-}
-
-export interface GrowTopicValue {
-  readonly f: "grow-topic";
-  readonly topic: string;
-  /** The requested partition count. */
-  readonly partitions: number;
-  attempts?: number;
-}
-
-/** IncrementalAlterConfigs of one configuration of a topic. */
-export interface AlterTopicValue {
-  readonly f: "alter-topic";
-  readonly topic: string;
-  readonly config: string;
-  readonly value: string;
-  attempts?: number;
-}
-
-/** DeleteRecords of one partition. */
-export interface DeleteRecordsValue {
-  readonly f: "delete-records";
-  readonly topic: string;
-  readonly partition: number;
-  /** Records below this offset are deleted. */
-  readonly offset: number;
-  attempts?: number;
-}
+/** A request that changes a topic. */
+export type AdminValue = { readonly topic: string; attempts?: number } & (
+  | { readonly f: "create-topic" }
+  | { readonly f: "delete-topic" }
+  /** `partitions` is the requested partition count. */
+  | { readonly f: "grow-topic"; readonly partitions: number }
+  /** IncrementalAlterConfigs of one configuration. */
+  | { readonly f: "alter-topic"; readonly config: string; readonly value: string }
+  /** DeleteRecords of the records below `offset` in one partition. */
+  | { readonly f: "delete-records"; readonly partition: number; readonly offset: number }
+);
 
 /** A protocol violation that a client detected. */
 export interface ReportValue {
@@ -176,11 +148,7 @@ export type OperationValue =
   | AssignedValue
   | CommitValue
   | CommittedValue
-  | CreateTopicValue
-  | DeleteTopicValue
-  | GrowTopicValue
-  | AlterTopicValue
-  | DeleteRecordsValue
+  | AdminValue
   | ShareValue
   | ReportValue;
 
@@ -208,9 +176,7 @@ export type OperationOf<Value extends OperationValue> = OperationFrame & Value;
 export type Operation = OperationFrame & OperationValue;
 export type SendOperation = OperationOf<SendValue>;
 export type TransactionOperation = OperationOf<TransactionValue>;
-export type InitProducerOperation = OperationOf<InitProducerValue>;
 export type PollOperation = OperationOf<PollValue>;
-export type SeekOperation = OperationOf<SeekValue>;
 export type CommitOperation = OperationOf<CommitValue>;
 export type CommittedOperation = OperationOf<CommittedValue>;
 export type AssignedOperation = OperationOf<AssignedValue>;

@@ -1,5 +1,5 @@
-import type { Evidence, FinalLog } from "./evidence.ts";
-import type { Operation, PolledRecord, PollOperation, SendOperation } from "./operation.ts";
+import type { Evidence, FinalLog, TopicPartition } from "./evidence.ts";
+import type { Operation, PollOperation, SendOperation } from "./operation.ts";
 
 /* Indexes the client history and the final logs by partition, for the read, write and group checks. */
 
@@ -21,9 +21,9 @@ export interface PartitionFacts {
   readonly sends: SendOperation[];
   readonly polls: PollOperation[];
   readonly log: FinalLog | null;
-  /** Indexes of the final log. */
-  readonly offsetsByValue: ReadonlyMap<string, readonly number[]>;
-  readonly valueByOffset: ReadonlyMap<number, string>;
+  /** The values and offsets in the final log. */
+  readonly logValues: ReadonlySet<string>;
+  readonly logOffsets: ReadonlySet<number>;
   /** Returns whether the record is transactional and no read_committed consumer received it. */
   readonly isAborted: (value: string) => boolean;
   /**
@@ -56,8 +56,9 @@ export function partitionFacts(evidence: Evidence): PartitionFacts[] {
       const last = new Map(replacing.map(({ key, offset }) => [key, offset]));
       const mayBeCompacted: PartitionFacts["mayBeCompacted"] = ({ key, value, offset }) =>
         (last.get(key) ?? -1) > (offset ?? -1) || (compacted && isAborted(value));
-      const known = indexed(log?.records ?? []);
-      facts = { topic, partition, name, sends: [], polls: [], log, isAborted, mayBeCompacted, ...known };
+      const logValues = new Set(log?.records.map(({ value }) => value));
+      const logOffsets = new Set(log?.records.map(({ offset }) => offset));
+      facts = { topic, partition, name, sends: [], polls: [], log, isAborted, mayBeCompacted, logValues, logOffsets };
       byName.set(name, facts);
     }
     return facts;
@@ -82,21 +83,9 @@ function abortedIn({ history, committedLogs }: Evidence): (value: string) => boo
   return (value) => uncommitted.has(value);
 }
 
-function indexed(records: readonly PolledRecord[]) {
-  const offsetsByValue = new Map<string, number[]>();
-  const valueByOffset = new Map<number, string>();
-  for (const { offset, value } of records) {
-    const offsets = offsetsByValue.get(value);
-    if (offsets === undefined) offsetsByValue.set(value, [offset]);
-    else offsets.push(offset);
-    valueByOffset.set(offset, value);
-  }
-  return { offsetsByValue, valueByOffset };
-}
-
 /** Returns whether an unclean election may have discarded the committed record at the offset. */
 export function isDiscarded(
-  { topic, partition }: { readonly topic: string; readonly partition: number },
+  { topic, partition }: TopicPartition,
   offset: number | null | undefined,
   evidence: Evidence,
 ): boolean {
@@ -111,11 +100,7 @@ export function isBinding(send: SendOperation, evidence: Evidence): boolean {
 }
 
 /** See {@link Evidence.compactedAtMs}. */
-export function compactedAtMs(
-  where: { readonly topic: string; readonly partition: number },
-  offset: number,
-  evidence: Evidence,
-): number {
+export function compactedAtMs(where: TopicPartition, offset: number, evidence: Evidence): number {
   return evidence.compactedAtMs?.(where, offset) ?? Number.POSITIVE_INFINITY;
 }
 

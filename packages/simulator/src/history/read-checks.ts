@@ -27,14 +27,15 @@ export function vanishedReads(facts: PartitionFacts, evidence: Evidence): Anomal
   const { log } = facts;
   if (log === null) return [];
   for (const poll of facts.polls) {
-    const isRemoved = (offset: number) => offset >= log.startOffset && !facts.valueByOffset.has(offset);
-    const gone = poll.records.find(
+    const isRemoved = (offset: number) => offset >= log.startOffset && !facts.logOffsets.has(offset);
+    const missing = poll.records.find(
       (record) =>
         isRemoved(record.offset) && !isDiscarded(facts, record.offset, evidence) && !facts.mayBeCompacted(record),
     );
-    if (gone === undefined) continue;
+    if (missing === undefined) continue;
     const detail =
-      `${facts.name}: ${gone.value} was read at ${gone.offset}, and the log ends at ` + `${log.endOffset} without it`;
+      `${facts.name}: ${missing.value} was read at ${missing.offset}, and the log ends at ` +
+      `${log.endOffset} without it`;
     return [{ name: "vanished-read", detail, operations: [poll] }];
   }
   return [];
@@ -76,9 +77,9 @@ function whyUnsent({ key }: { key: string | null }, send: SendOperation | undefi
  *   a read_committed consumer, or records that compaction had removed from a leader by then.
  */
 export function pollOrder(facts: PartitionFacts, evidence: Evidence): Anomaly[] {
-  const there = observations(facts, evidence);
-  const known = offsetsOf(there);
-  const committed = offsetsOf(there.filter(({ value }) => !facts.isAborted(value)));
+  const observed = observations(facts, evidence);
+  const known = offsetsOf(observed);
+  const committed = offsetsOf(observed.filter(({ value }) => !facts.isAborted(value)));
   const anomalies: Anomaly[] = [];
   const positions = new Map<string, { next: number; operation: Operation }>();
   for (const operation of readingOf(facts, evidence)) {

@@ -2,7 +2,7 @@ import type { Anomaly, Evidence } from "./evidence.ts";
 import type { PolledRecord } from "./operation.ts";
 import { isDiscarded } from "./partition-facts.ts";
 import type { ShareFacts } from "./share-facts.ts";
-import type { SharePartition } from "./share-operation.ts";
+import { inPartition } from "./share-facts.ts";
 
 /**
  * skipped-after-loss: the share group passed a record at a reused offset without receiving it, and too few responses
@@ -17,7 +17,7 @@ export function skippedAfterLoss(share: ShareFacts, evidence: Evidence): Anomaly
   const fetches = history.of("share-fetch").filter(({ invoked }) => invoked > (reset?.completed ?? -1));
   return share.logs.flatMap((log) => {
     const reused = log.records.filter(({ offset }) => isDiscarded(log, offset, evidence));
-    const isOfLog = ({ topicId, partition }: SharePartition) => topicId === log.topicId && partition === log.partition;
+    const isOfLog = inPartition(log);
     const lostCount = share.lostFetches.filter(({ partitions }) => partitions.some(isOfLog)).length;
     if (reused.length === 0 || lostCount >= share.deliveryLimit) return [];
     const deliveries = fetches.flatMap((fetch) =>

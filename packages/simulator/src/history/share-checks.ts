@@ -2,12 +2,21 @@
  * The guarantees of share groups. A broker acts at an unknown time between a request and its response, so a check
  * reports an anomaly only if no such times can explain what the workers saw.
  */
+
 import type { Anomaly, DeadLetter, Evidence } from "./evidence.ts";
 import type { PolledRecord } from "./operation.ts";
 import { compactedAtMs, isBinding, isDiscarded } from "./partition-facts.ts";
 import { skippedAfterLoss } from "./reused-offsets.ts";
-import { type Delivery, type OffsetFacts, offsetKey, type ShareFacts, shareFacts, untouched } from "./share-facts.ts";
-import type { AcknowledgeType, SharePartition } from "./share-operation.ts";
+import {
+  type Delivery,
+  inPartition,
+  type OffsetFacts,
+  offsetKey,
+  type ShareFacts,
+  shareFacts,
+  untouched,
+} from "./share-facts.ts";
+import type { AcknowledgeType } from "./share-operation.ts";
 
 const DELIVERY_CHECKS = [doubleLock, deliveryAfterAcknowledgement, excessDelivery, crowdedLastDelivery] as const;
 
@@ -185,7 +194,7 @@ function skippedBeforeCompaction(
   evidence: Evidence,
 ): Anomaly[] {
   const { offsets } = share.rounds.at(-1)!;
-  const isOfLog = ({ topicId, partition }: SharePartition) => topicId === log.topicId && partition === log.partition;
+  const isOfLog = inPartition(log);
   const lostFetches = share.lostFetches.filter(({ partitions }) => partitions.some(isOfLog));
   const seen = [...offsets.values()].filter(isOfLog);
   return evidence.history.of("send").flatMap((send) => {

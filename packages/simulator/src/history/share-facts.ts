@@ -54,6 +54,11 @@ export function offsetKey({ topicId, partition }: SharePartition, offset: number
   return `${topicId}-${partition}@${offset}`;
 }
 
+/** Returns a predicate for the items that belong to this partition. */
+export function inPartition(where: SharePartition): (other: SharePartition) => boolean {
+  return ({ topicId, partition }) => topicId === where.topicId && partition === where.partition;
+}
+
 /** Omits the offsets that a loss has reused, which can stand for several records. See `reused-offsets.ts`. */
 export function shareFacts(share: ShareEvidence, evidence: Evidence): ShareFacts {
   const rounds: Round[] = [{ startOffsets: null, offsets: new Map() }];

@@ -1,5 +1,5 @@
 import type { Anomaly, Evidence } from "./evidence.ts";
-import type { AlterTopicValue, OperationOf } from "./operation.ts";
+import type { AdminValue, OperationOf } from "./operation.ts";
 
 /**
  * Checks the final set of topics.
@@ -13,10 +13,9 @@ export function topics({ history, topicsAtEnd }: Evidence): Anomaly[] {
   if (topicsAtEnd === undefined) return [];
   const created = history.of("create-topic");
   const deleted = history.of("delete-topic");
-  const lost = created.filter(
-    ({ type, topic }) =>
-      type === "ok" && !topicsAtEnd.has(topic) && !deleted.some((deletion) => deletion.topic === topic),
-  );
+  const mustExist = ({ type, topic }: OperationOf<AdminValue>) =>
+    type === "ok" && !deleted.some((deletion) => deletion.topic === topic);
+  const lost = created.filter((creation) => mustExist(creation) && !topicsAtEnd.has(creation.topic));
   const undeleted = deleted.filter(
     ({ type, topic, invoked }) =>
       type === "ok" &&
@@ -27,30 +26,22 @@ export function topics({ history, topicsAtEnd }: Evidence): Anomaly[] {
   );
   const shrunk = history
     .of("grow-topic")
-    .filter(
-      ({ type, topic, partitions }) =>
-        type === "ok" &&
-        (topicsAtEnd.get(topic) ?? partitions) < partitions &&
-        !deleted.some((deletion) => deletion.topic === topic),
-    );
+    .filter((growth) => mustExist(growth) && (topicsAtEnd.get(growth.topic) ?? growth.partitions) < growth.partitions);
+  const anomaly = (name: string, operation: OperationOf<AdminValue>, what: string): Anomaly => ({
+    name,
+    detail: `${operation.topic} ${what}`,
+    operations: [operation],
+  });
   return [
-    ...shrunk.map((operation) => ({
-      name: "lost-partitions",
-      detail:
-        `${operation.topic} was given ${operation.partitions} partitions and has ` +
-        `${topicsAtEnd.get(operation.topic)}`,
-      operations: [operation],
-    })),
-    ...lost.map((operation) => ({
-      name: "lost-topic",
-      detail: `${operation.topic} was created but does not exist`,
-      operations: [operation],
-    })),
-    ...undeleted.map((operation) => ({
-      name: "undeleted-topic",
-      detail: `${operation.topic} was deleted but still exists`,
-      operations: [operation],
-    })),
+    ...shrunk.map((each) =>
+      anomaly(
+        "lost-partitions",
+        each,
+        `was given ${each.partitions} partitions and has ${topicsAtEnd.get(each.topic)}`,
+      ),
+    ),
+    ...lost.map((each) => anomaly("lost-topic", each, "was created but does not exist")),
+    ...undeleted.map((each) => anomaly("undeleted-topic", each, "was deleted but still exists")),
   ];
 }
 
@@ -82,6 +73,6 @@ export function topicConfigs({ history, configsAtEnd }: Evidence): Anomaly[] {
 }
 
 /** A retried request may have reached two nodes, one of which executes it late. */
-function lastEffect({ completed, attempts }: OperationOf<AlterTopicValue>): number {
+function lastEffect({ completed, attempts }: OperationOf<AdminValue>): number {
   return (attempts ?? 1) > 1 ? Number.POSITIVE_INFINITY : completed;
 }

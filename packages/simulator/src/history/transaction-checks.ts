@@ -1,3 +1,4 @@
+import { groupBy } from "@chronik/common";
 import type { Anomaly, Evidence } from "./evidence.ts";
 import type { CommittedOperation, PollOperation, SendOperation, TransactionOperation } from "./operation.ts";
 import { isDiscarded, type PartitionFacts, partitionFacts } from "./partition-facts.ts";
@@ -88,10 +89,10 @@ export function zombieWrites(evidence: Evidence): Anomaly[] {
   const successors = history.of("init-producer").filter(({ type }) => type === "ok");
   if (successors.length < 2) return [];
   const owners = new Map(history.of("transaction").map((transaction) => [transaction.name, transaction]));
-  return partitionFacts(evidence).flatMap(({ name, sends, offsetsByValue }) =>
+  return partitionFacts(evidence).flatMap(({ name, sends, logValues }) =>
     sends.flatMap((send) => {
       const owner = owners.get(send.transaction ?? "");
-      if (owner === undefined || !offsetsByValue.has(send.value)) return [];
+      if (owner === undefined || !logValues.has(send.value)) return [];
       const successor = successors.find(
         ({ transactionalId, producerId, producerEpoch, completed }) =>
           transactionalId === owner.transactionalId &&
@@ -112,24 +113,18 @@ function outcomes(evidence: Evidence): TransactionOutcome[] {
   const { history, committedLogs } = evidence;
   const all = history.of("transaction");
   if (committedLogs === undefined || all.length === 0) return [];
-  const partOf = new Map<string, { facts: PartitionFacts; send: SendOperation }[]>();
+  const partitions = partitionFacts(evidence);
+  const allSends = partitions.flatMap((facts) => facts.sends.map((send) => ({ facts, send })));
+  const partOf = groupBy(allSends, ({ send }) => send.transaction);
   const polled = new Map<string, PollOperation>();
-  for (const facts of partitionFacts(evidence)) {
-    for (const send of facts.sends) {
-      if (send.transaction === undefined) continue;
-      const sends = partOf.get(send.transaction);
-      if (sends === undefined) partOf.set(send.transaction, [{ facts, send }]);
-      else sends.push({ facts, send });
-    }
-    for (const poll of facts.polls) {
-      if (poll.readCommitted === true) for (const { value } of poll.records) polled.set(value, poll);
-    }
+  for (const poll of partitions.flatMap(({ polls }) => polls)) {
+    if (poll.readCommitted === true) for (const { value } of poll.records) polled.set(value, poll);
   }
-  const there = new Set(committedLogs.flatMap(({ records }) => records.map(({ value }) => value)));
+  const committed = new Set(committedLogs.flatMap(({ records }) => records.map(({ value }) => value)));
   return all.map((transaction) => {
     const sends = partOf.get(transaction.name) ?? [];
-    const seen = sends.find(({ send }) => there.has(send.value) || polled.has(send.value))?.send ?? null;
-    const missing = sends.find(({ facts, send }) => !there.has(send.value) && !mayBeMissing(facts, send, evidence));
+    const seen = sends.find(({ send }) => committed.has(send.value) || polled.has(send.value))?.send ?? null;
+    const missing = sends.find(({ facts, send }) => !committed.has(send.value) && !mayBeMissing(facts, send, evidence));
     return { transaction, seen, seenBy: polled.get(seen?.value ?? "") ?? null, missing: missing?.send ?? null };
   });
 }

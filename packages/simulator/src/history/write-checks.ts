@@ -1,3 +1,4 @@
+import { groupBy } from "@chronik/common";
 import type { Anomaly, Evidence } from "./evidence.ts";
 import type { SendOperation } from "./operation.ts";
 import { isBinding, isDiscarded, observations, type PartitionFacts } from "./partition-facts.ts";
@@ -12,7 +13,7 @@ export function lostWrites(facts: PartitionFacts, evidence: Evidence): Anomaly[]
   const isLost = (send: SendOperation): boolean => {
     const { value, offset } = send;
     if (facts.mayBeCompacted(send)) return false;
-    if (facts.log !== null) return !facts.offsetsByValue.has(value) && (offset ?? 0) >= facts.log.startOffset;
+    if (facts.log !== null) return !facts.logValues.has(value) && (offset ?? 0) >= facts.log.startOffset;
     return typeof offset === "number" && offset < highest && !polled.has(value);
   };
   return facts.sends
@@ -29,15 +30,10 @@ export function lostWrites(facts: PartitionFacts, evidence: Evidence): Anomaly[]
  * if the leader that wrote the later copy had rebuilt its producer state from a log that started after the earlier one.
  */
 export function duplicates(facts: PartitionFacts, evidence: Evidence): Anomaly[] {
-  const offsets = new Map<string, Set<number>>();
-  for (const { value, offset } of observations(facts, evidence)) {
-    const known = offsets.get(value);
-    if (known === undefined) offsets.set(value, new Set([offset]));
-    else known.add(offset);
-  }
+  const observed = groupBy(observations(facts, evidence), ({ value }) => value);
   return facts.sends.flatMap((send) => {
-    const found = offsets.get(send.value);
-    if (found === undefined || found.size < 2) return [];
+    const found = new Set(observed.get(send.value)?.map(({ offset }) => offset));
+    if (found.size < 2) return [];
     const ascending = [...found].sort((a, b) => a - b);
     const isForgotten = ascending.slice(1).every((copy, at) => ascending[at]! < forgottenBelow(facts, copy, evidence));
     if ((send.attempts ?? 0) > 1 && (!send.idempotent || isForgotten)) return [];

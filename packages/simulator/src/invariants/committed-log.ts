@@ -1,4 +1,4 @@
-import { type LogShadow, type ShadowBatch, sameBatch, textOfBatch } from "./log-shadow.ts";
+import { indexAt, type LogShadow, type ShadowBatch, sameBatch, textOfBatch } from "./log-shadow.ts";
 
 /**
  * The batches that a partition's high watermark has ever covered on any node. Consumers may have seen them, so they
@@ -52,14 +52,7 @@ export class CommittedLog {
   }
 
   #differenceAt(batch: ShadowBatch): string | null {
-    let low = 0;
-    let high = this.#batches.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if (this.#batches[middle]!.lastOffset < batch.baseOffset) low = middle + 1;
-      else high = middle;
-    }
-    const known = this.#batches[low]!;
+    const known = this.#batches[indexAt(this.#batches, batch.baseOffset)]!;
     return sameBatch(known, batch) ? null : `has ${textOfBatch(batch)} where ${textOfBatch(known)} was committed`;
   }
 }

@@ -52,7 +52,7 @@ describe("deletions are allowed", () => {
   });
 
   test("on a client's request, if the next leader knows about them", () => {
-    invariants.asked(KEY, 3);
+    invariants.requested(KEY, 3);
     deleteBefore(leader, 3);
     deleteBefore(follower, 3);
     invariants.promised(KEY, 3);
@@ -62,7 +62,7 @@ describe("deletions are allowed", () => {
 
   test("even if a deposed leader that learns of its election late does not know about them", () => {
     leader.leadingEpoch = 3;
-    invariants.asked(KEY, 3);
+    invariants.requested(KEY, 3);
     deleteBefore(leader, 3);
     invariants.promised(KEY, 3);
     follower.leadingEpoch = 2;
@@ -72,7 +72,7 @@ describe("deletions are allowed", () => {
 
 describe("a violation is reported if", () => {
   test("uncommitted records are deleted", () => {
-    invariants.asked(KEY, 4);
+    invariants.requested(KEY, 4);
     expect(() => deleteBefore(leader, 4)).toThrow("uncommitted records are deleted");
   });
 
@@ -87,7 +87,7 @@ describe("a violation is reported if", () => {
   });
 
   test("more records are deleted than requested", () => {
-    invariants.asked(KEY, 1);
+    invariants.requested(KEY, 1);
     expect(() => deleteBefore(leader, 2)).toThrow("retained records are deleted");
   });
 
@@ -97,7 +97,7 @@ describe("a violation is reported if", () => {
   });
 
   test("a leader has records whose deletion was acknowledged", () => {
-    invariants.asked(KEY, 3);
+    invariants.requested(KEY, 3);
     deleteBefore(leader, 3);
     invariants.promised(KEY, 3);
     follower.leadingEpoch = 2;

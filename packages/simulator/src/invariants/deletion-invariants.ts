@@ -1,6 +1,6 @@
 import type { PartitionLog } from "@chronik/wal";
 import type { LogShadow, ShadowBatch } from "./log-shadow.ts";
-import { keyOf, type ObservedReplica } from "./observed.ts";
+import { keyOf, nameOf, type ObservedReplica, type PartitionKey } from "./observed.ts";
 import { demand } from "./violation.ts";
 
 /** Deletion state of one partition. */
@@ -40,18 +40,18 @@ export class DeletionInvariants {
   }
 
   /** Returns the offset below which records may have been deleted. */
-  startOffset(key: { topicId: string; partition: number }): number {
+  startOffset(key: PartitionKey): number {
     return this.#partition(keyOf(key)).startOffset;
   }
 
   /** Records a client's deletion request. */
-  asked(key: { topicId: string; partition: number }, offset: number): void {
+  requested(key: PartitionKey, offset: number): void {
     const deletions = this.#partition(keyOf(key));
     deletions.requestedOffset = Math.max(deletions.requestedOffset, offset);
   }
 
   /** Records that a deletion was acknowledged to a client. */
-  promised(key: { topicId: string; partition: number }, offset: number): void {
+  promised(key: PartitionKey, offset: number): void {
     const deletions = this.#partition(keyOf(key));
     deletions.promisedOffset = Math.max(deletions.promisedOffset, offset);
   }
@@ -81,7 +81,8 @@ export class DeletionInvariants {
         demand(
           isDeposed || logStartOffset >= partition.promisedOffset,
           "deleted records reappear",
-          () => `${at(node, replica)} leads with start offset ${logStartOffset}, expected ${partition.promisedOffset}`,
+          () =>
+            `${nameOf(node, replica)} leads with start offset ${logStartOffset}, expected ${partition.promisedOffset}`,
         );
       }
       this.#seen.set(replica, { deletedOffset, leadingEpoch });
@@ -97,13 +98,13 @@ export class DeletionInvariants {
     demand(
       deletedOffset <= highWatermark,
       "uncommitted records are deleted",
-      () => `${at(node, replica)} starts at ${deletedOffset}, and ${highWatermark} are committed`,
+      () => `${nameOf(node, replica)} starts at ${deletedOffset}, and ${highWatermark} are committed`,
     );
     if (deletedOffset <= partition.startOffset) return;
     demand(
       leadingEpoch !== undefined,
       "a follower deletes records before its leader",
-      () => `${at(node, replica)}: ${deletedOffset}`,
+      () => `${nameOf(node, replica)}: ${deletedOffset}`,
     );
     const keptFrom = Math.max(partition.startOffset, partition.requestedOffset);
     const wrong =
@@ -111,7 +112,7 @@ export class DeletionInvariants {
     demand(
       topic === SHARE_STATE_TOPIC || (wrong === null && !topic.startsWith("__")),
       "retained records are deleted",
-      () => `${at(node, replica)} starts at ${deletedOffset}; ${wrong ?? "internal topics must be retained"}`,
+      () => `${nameOf(node, replica)} starts at ${deletedOffset}; ${wrong ?? "internal topics must be retained"}`,
     );
     partition.startOffset = deletedOffset;
   }
@@ -151,8 +152,4 @@ export class DeletionInvariants {
     }
     return partition;
   }
-}
-
-function at(node: number, { topic, key }: ObservedReplica): string {
-  return `${topic}-${key.partition} on node ${node}`;
 }

@@ -1,7 +1,7 @@
 import { BoundInvariants, type Bounds } from "./bounds.ts";
 import { DeletionInvariants } from "./deletion-invariants.ts";
 import { MetadataInvariants } from "./metadata-invariants.ts";
-import { type ObservedDisk, type ObservedImage, type ObservedNode, UNSEEN_DISK } from "./observed.ts";
+import type { ObservedDisk, ObservedImage, ObservedNode } from "./observed.ts";
 import { ProducerIdInvariants } from "./producer-id-invariants.ts";
 import { RaftInvariants } from "./raft-invariants.ts";
 import { ReplicaChangeDetector } from "./replica-change-detector.ts";
@@ -26,10 +26,10 @@ export class Invariants {
 
   constructor(
     bounds: Bounds,
-    diskOf: (node: number) => ObservedDisk = () => UNSEEN_DISK,
-    isCompacted: (topic: string) => boolean = () => false,
-    isRelaxed: (topic: string) => boolean = () => false,
-    time?: { readonly nowMs: number },
+    diskOf: (node: number) => ObservedDisk,
+    isCompacted: (topic: string) => boolean,
+    isRelaxed: (topic: string) => boolean,
+    time: { readonly nowMs: number },
   ) {
     this.replicas = new ReplicaInvariants(isCompacted, isRelaxed, time);
     this.#diskOf = diskOf;

@@ -112,16 +112,8 @@ export class LogShadow {
     return this.#problem;
   }
 
-  /** Index of the first batch that ends at `offset` or later. */
   indexAt(offset: number): number {
-    let low = 0;
-    let high = this.#batches.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if (this.#batches[middle]!.lastOffset < offset) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return indexAt(this.#batches, offset);
   }
 
   #peek(log: PartitionLog, disk: ObservedDisk): void {
@@ -155,10 +147,6 @@ export class LogShadow {
     else if (partitionLeaderEpoch !== epochAt(epochs, lastOffset)) return null;
     else this.#append(bytes.subarray(0, sizeBytes));
     return sizeBytes;
-  }
-
-  #batchesIn(bytes: Uint8Array): Iterable<ShadowBatch> {
-    return batchesIn(bytes, this.#compacted);
   }
 
   #watch(log: PartitionLog): void {
@@ -215,7 +203,7 @@ export class LogShadow {
       const batches: ShadowBatch[] = [];
       replacement.append = (payload) => {
         append.call(replacement, payload);
-        batches.push(...this.#batchesIn(payload));
+        batches.push(...batchesIn(payload, this.#compacted));
       };
       replacement.commit = (done) =>
         commit.call(replacement, (error) => {
@@ -235,7 +223,7 @@ export class LogShadow {
   }
 
   #append(bytes: Uint8Array): void {
-    for (const batch of this.#batchesIn(bytes)) this.#extend(batch);
+    for (const batch of batchesIn(bytes, this.#compacted)) this.#extend(batch);
   }
 
   #extend(batch: ShadowBatch): void {
@@ -251,7 +239,7 @@ export class LogShadow {
   #wasRead(bytes: Uint8Array): void {
     const rule = "a read returns what was not appended";
     try {
-      for (const batch of this.#batchesIn(bytes)) {
+      for (const batch of batchesIn(bytes, this.#compacted)) {
         this.#extend(batch);
         const known = this.#batches[this.indexAt(batch.baseOffset)];
         if (known === undefined || sameBatch(known, batch)) continue;
@@ -268,6 +256,18 @@ export class LogShadow {
 export interface ShadowProblem {
   readonly rule: string;
   readonly detail: string;
+}
+
+/** Returns the index of the first batch that ends at `offset` or later. */
+export function indexAt(batches: readonly ShadowBatch[], offset: number): number {
+  let low = 0;
+  let high = batches.length;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (batches[middle]!.lastOffset < offset) low = middle + 1;
+    else high = middle;
+  }
+  return low;
 }
 
 function epochAt(epochs: readonly EpochStart[], offset: number): number | undefined {

@@ -31,8 +31,8 @@ describe("metadata images", () => {
     invariants.afterStep(1, imageOf(4, { leader: 2, leaderEpoch: 5, partitionEpoch: 9, isr: [2] }));
     invariants.afterStep(1, imageOf(5, { leader: 2, leaderEpoch: 6, partitionEpoch: 10, isr: [2], failed: [1, 3] }));
     invariants.afterStep(1, imageOf(6, { leader: -1, leaderEpoch: 7, partitionEpoch: 11, isr: [2], failed: [2] }));
-    const asked = { requested: true, last: null };
-    invariants.afterStep(1, imageOf(7, { leader: -1, leaderEpoch: 7, partitionEpoch: 12, isr: [2], unclean: asked }));
+    const request = { requested: true, last: null };
+    invariants.afterStep(1, imageOf(7, { leader: -1, leaderEpoch: 7, partitionEpoch: 12, isr: [2], unclean: request }));
     const held = { requested: false, last: { leaderEpoch: 8 } };
     invariants.afterStep(1, imageOf(8, { leader: 3, leaderEpoch: 8, partitionEpoch: 13, isr: [3], unclean: held }));
     invariants.started(1);

@@ -98,10 +98,13 @@ function checkFailed(name: string, { isr, leader, failed = [] }: ObservedPartiti
   demand(member === undefined, "a failed replica shares an ISR", () => `${name}: node ${member} of ISR ${isr}`);
 }
 
-function checkUnclean(
-  name: string,
-  change: { earlier: ObservedPartition; partition: ObservedPartition; configs: ReadonlyMap<string, string> },
-): void {
+interface Change {
+  readonly earlier: ObservedPartition;
+  readonly partition: ObservedPartition;
+  readonly configs: ReadonlyMap<string, string>;
+}
+
+function checkUnclean(name: string, change: Change): void {
   const { earlier, partition, configs } = change;
   const isNew = partition.unclean?.last?.leaderEpoch !== earlier.unclean?.last?.leaderEpoch;
   const isRequested = configs.get("unclean.leader.election.enable") === "true" || earlier.unclean?.requested === true;
@@ -112,12 +115,7 @@ function checkUnclean(
   );
 }
 
-function isLastAfterCrash(change: {
-  earlier: ObservedPartition;
-  partition: ObservedPartition;
-  configs: ReadonlyMap<string, string>;
-}): boolean {
-  const { earlier, partition, configs } = change;
+function isLastAfterCrash({ earlier, partition, configs }: Change): boolean {
   if (!configs.has("flush.messages") && !configs.has("acknowledged.early")) return false;
   // Intermediate states were skipped. A node that observed them checks them.
   if (partition.partitionEpoch > earlier.partitionEpoch + 1) return true;
@@ -135,11 +133,11 @@ function checkChange(name: string, before: ObservedPartition, after: ObservedPar
     "the leader changes within its epoch",
     () => `${name}, epoch ${after.leaderEpoch}: from node ${before.leader} to ${after.leader}`,
   );
-  const gone = before.replicas.find((node) => !after.replicas.includes(node));
+  const removed = before.replicas.find((node) => !after.replicas.includes(node));
   demand(
-    gone === undefined || after.leaderEpoch > before.leaderEpoch || after.leader === -1,
+    removed === undefined || after.leaderEpoch > before.leaderEpoch || after.leader === -1,
     "a replica leaves within a leader epoch",
-    () => `${name}, epoch ${after.leaderEpoch}: node ${gone}`,
+    () => `${name}, epoch ${after.leaderEpoch}: node ${removed}`,
   );
   const same = after.leaderEpoch === before.leaderEpoch && String(after.isr) === String(before.isr);
   demand(

@@ -1,13 +1,6 @@
 import type { ObservedPartition, ObservedReplica } from "./observed.ts";
+import type { Partition } from "./tracked-state.ts";
 import { demand } from "./violation.ts";
-
-/** The copies of a partition and their durable end offsets. */
-interface Copies {
-  readonly highWatermark: number;
-  readonly durableEndOffsets: ReadonlyMap<number, number>;
-  readonly replicaCountMin: number;
-  readonly copiesWereLost: boolean;
-}
 
 /** Returns the guaranteed replica count: the smaller of the counts before and after a reassignment. */
 export function replicaCountOf({ replicas, reassignment }: ObservedPartition): number {
@@ -24,7 +17,7 @@ export function hasLeft(
 }
 
 /** Requires enough other replicas to have the committed records when a reassigned replica's log is removed. */
-export function demandCopies(node: number, { topic, key, config }: ObservedReplica, partition: Copies): void {
+export function demandCopies(node: number, { topic, key, config }: ObservedReplica, partition: Partition): void {
   const { durableEndOffsets, highWatermark, replicaCountMin, copiesWereLost } = partition;
   const holders = [...durableEndOffsets].filter(([, endOffset]) => endOffset >= highWatermark);
   const promised = Math.min(config.minInsyncReplicas, replicaCountMin);

@@ -95,7 +95,7 @@ export function directoryOf({ topic, partition }: { readonly topic: string; read
 
 /** One replica of a partition on a node. */
 export interface ObservedReplica {
-  readonly key: { readonly topicId: string; readonly partition: number };
+  readonly key: PartitionKey;
   readonly topic: string;
   readonly highWatermark: number;
   /** Reading it loads the producer state, which is a side effect unless `capture` shows that it is loaded. */
@@ -119,6 +119,15 @@ export interface ObservedReplica {
   };
 }
 
-export function keyOf({ topicId, partition }: { readonly topicId: string; readonly partition: number }): string {
+export interface PartitionKey {
+  readonly topicId: string;
+  readonly partition: number;
+}
+
+export function nameOf(node: number, { topic, key }: ObservedReplica): string {
+  return `${topic}-${key.partition} on node ${node}`;
+}
+
+export function keyOf({ topicId, partition }: PartitionKey): string {
   return `${topicId}-${partition}`;
 }

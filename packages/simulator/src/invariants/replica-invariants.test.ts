@@ -30,7 +30,7 @@ beforeEach(() => {
 });
 
 /** Removes the node's replica, as of this leader epoch in its metadata. */
-const moveAway = (node: number, leaderEpoch = 2) => {
+const removeReplica = (node: number, leaderEpoch = 2) => {
   const partition = { partition: 0, replicas: [1], isr: [1], leader: 1, leaderEpoch, partitionEpoch: 5 };
   const topic = { topicId: TOPIC_ID, name: "t", partitions: [partition], configs: new Map() };
   invariants.afterStep(node, [], { nodes, topics: new Map([[TOPIC_ID, topic]]) });
@@ -45,7 +45,7 @@ const failLog = (node: number) => {
 
 describe("correct replicas", () => {
   test("may be removed if enough others have the committed records, even before the leader knows", () => {
-    moveAway(3);
+    removeReplica(3);
     replica(1).highWatermark = 3;
     check(1);
   });
@@ -54,8 +54,8 @@ describe("correct replicas", () => {
     invariants = new ReplicaInvariants();
     replicas = new Map([1, 2, 3].map((node) => [node, new FakeReplica()]));
     check(1, 2, 3);
-    moveAway(3);
-    moveAway(2);
+    removeReplica(3);
+    removeReplica(2);
   });
 
   test("may count an acknowledgment from a member whose log failure the leader does not know about", () => {
@@ -233,12 +233,12 @@ describe("a violation is reported if", () => {
   });
 
   test("the second-to-last log is removed although two copies are required", () => {
-    moveAway(3);
-    expect(() => moveAway(2)).toThrow("a log is removed before enough replicas have its records");
+    removeReplica(3);
+    expect(() => removeReplica(2)).toThrow("a log is removed before enough replicas have its records");
   });
 
   test("a leader counts a replica that was removed before its epoch began", () => {
-    moveAway(3, 1);
+    removeReplica(3, 1);
     replica(1).highWatermark = 3;
     raises("the high watermark is beyond what the ISR has on disk", 1);
   });

@@ -8,20 +8,17 @@ import { LogShadow } from "./log-shadow.ts";
 import { demandCopies, replicaCountOf } from "./moved-logs.ts";
 import {
   keyOf,
+  nameOf,
   type ObservedDisk,
   type ObservedImage,
   type ObservedReplica,
   type ObservedTopic,
+  type PartitionKey,
   UNSEEN_DISK,
 } from "./observed.ts";
 import { demandStableOffset, stableOffsetOf, stableOffsetsAhead } from "./stable-offset.ts";
 import { type Partition, unseenPartition, type Watched } from "./tracked-state.ts";
 import { demand } from "./violation.ts";
-
-interface PartitionKey {
-  readonly topicId: string;
-  readonly partition: number;
-}
 
 /**
  * Invariants of partition replication:
@@ -348,8 +345,8 @@ export class ReplicaInvariants {
     const { committed, discarded, leaders } = this.#partition(watched.key, replica.topic);
     const { highWatermark, leadingEpoch } = replica;
     const at = () => `${replica.topic}-${replica.key.partition}: node ${node}`;
-    if (leadingEpoch !== undefined && leadingEpoch !== watched.provedEpoch) {
-      watched.provedEpoch = leadingEpoch;
+    if (leadingEpoch !== undefined && leadingEpoch !== watched.verifiedEpoch) {
+      watched.verifiedEpoch = leadingEpoch;
       if (discarded.isOpen && committed instanceof CommittedLog) discarded.settle(committed.giveUp(watched.shadow));
       // A deposed leader that learns of its election late cannot commit anything.
       const isDeposed = Math.max(...leaders.keys()) > leadingEpoch;
@@ -410,7 +407,7 @@ export class ReplicaInvariants {
       leadingEpoch: undefined,
       isr: null,
       comparedEndOffset: 0,
-      provedEpoch: undefined,
+      verifiedEpoch: undefined,
       replacements: shadow.replacements,
       seenAt: this.#step,
     };
@@ -453,8 +450,4 @@ export class ReplicaInvariants {
     }
     return partition;
   }
-}
-
-function nameOf(node: number, { topic, key }: ObservedReplica): string {
-  return `${topic}-${key.partition} on node ${node}`;
 }

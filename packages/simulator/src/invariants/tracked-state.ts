@@ -21,7 +21,7 @@ export interface Watched {
    */
   comparedEndOffset: number;
   /** The leader epoch at whose start the log was verified to hold all committed records. */
-  provedEpoch: number | undefined;
+  verifiedEpoch: number | undefined;
   /** Number of compaction replacements at the last check. */
   replacements: number;
   /** The last step after which the replica existed. */

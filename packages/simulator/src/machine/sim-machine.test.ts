@@ -38,8 +38,8 @@ function makeMachine(seed = 1, overrides: Partial<SimMachineInit> = {}) {
     diskLatency: { syncMs: 0.5, syncJitterMs: 0.1 },
     boot: counter(log),
     hooks: {
-      onDeath: (_, death) => log.push(death),
-      onThrow: (_, error) => thrown.push(error),
+      onDeath: (death) => log.push(death),
+      onThrow: (error) => thrown.push(error),
     },
     ...overrides,
   });
@@ -115,21 +115,6 @@ describe("SimMachine", () => {
     expect([machine.isUp, last(log)]).toEqual([false, "killed"]);
     machine.start();
     expect([machine.isUp, last(log)]).toEqual([true, "start at 3"]);
-  });
-
-  it("restarts repeatedly", () => {
-    const { machine, queue, log } = makeMachine();
-    machine.start();
-    machine.restartLoop({ times: 3, downMs: 2, upMs: 2.5 });
-    expect(machine.isUp).toBe(false);
-    queue.runFor(100);
-    expect(machine.incarnationCount).toBe(4);
-    expect(log.filter((line) => line.startsWith("start"))).toEqual([
-      "start at 0",
-      "start at 0",
-      "start at 2",
-      "start at 4",
-    ]);
   });
 
   it("lets its program exit", () => {

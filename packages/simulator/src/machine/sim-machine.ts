@@ -30,13 +30,13 @@ export interface Program {
 
 export interface MachineHooks {
   /** Called after each callback of the process. */
-  onStep?(machine: SimMachine): void;
+  onStep?(): void;
   /** Called when a process starts, before any of its code runs. */
-  onStart?(machine: SimMachine): void;
+  onStart?(): void;
   /** Called when the process has exited. */
-  onDeath?(machine: SimMachine, death: Death): void;
+  onDeath?(death: Death): void;
   /** Called when the process's code throws. */
-  onThrow(machine: SimMachine, error: unknown): void;
+  onThrow(error: unknown): void;
 }
 
 export interface SimMachineInit {
@@ -52,8 +52,6 @@ export interface SimMachineInit {
   readonly reportsFreeSpace?: boolean;
   /** Default 0. */
   readonly clockSkewPpm?: number;
-  /** Maximum duration of an event loop turn. Default 0.2. */
-  readonly turnMsMax?: number;
   /** Starts the program; runs as a callback of the process. */
   readonly boot: (ports: ProcessPorts) => Program;
   readonly hooks: MachineHooks;
@@ -73,6 +71,7 @@ export interface DiskSnapshot {
   readonly disk: SimDisk;
 }
 
+/** Maximum duration of an event loop turn. */
 const TURN_MS_MAX = 0.2;
 
 export class SimMachine {
@@ -151,14 +150,14 @@ export class SimMachine {
       trace,
       clock: this.clock,
       random: streams.stream(`turn/${id}`),
-      turnMsMax: this.#init.turnMsMax ?? TURN_MS_MAX,
+      turnMsMax: TURN_MS_MAX,
       crash: crash === null ? undefined : { atEffect: crash.effects, death: crash.death },
       onDeath: (death) => this.#died(death),
-      onStep: () => hooks.onStep?.(this),
-      onThrow: (error) => hooks.onThrow(this, error),
+      onStep: () => hooks.onStep?.(),
+      onThrow: (error) => hooks.onThrow(error),
     });
     this.#process = process;
-    hooks.onStart?.(this);
+    hooks.onStart?.();
     const disk = new ProcessDisk(this.disk, process, this.#init.reportsFreeSpace ? () => this.#volume() : undefined);
     const ports = { process, disk, clock: this.clock.ofProcess(), random: randomOf(streams.stream(`node/${id}`)) };
     process.run(() => {
@@ -173,6 +172,16 @@ export class SimMachine {
 
   release(): void {
     this.#isHeld = false;
+  }
+
+  killAndHold(): void {
+    this.hold();
+    this.kill();
+  }
+
+  releaseAndStart(): void {
+    this.release();
+    this.start();
   }
 
   /** SIGKILL. Written data survives, whether synced or not. No-op if no process is running. */
@@ -213,17 +222,6 @@ export class SimMachine {
   /** Crashes the next process before its n-th side effect. */
   crashNextProcessAtEffect(effects: number, death: Death): void {
     this.#nextCrash = { effects, death };
-  }
-
-  /** Kills and restarts the process `times` times, with `downMs` of downtime and `upMs` of uptime. */
-  restartLoop(options: { readonly times: number; readonly downMs: number; readonly upMs: number }): void {
-    const { times, downMs, upMs } = options;
-    if (times <= 0) return;
-    this.kill();
-    this.#init.queue.after(downMs, () => {
-      this.start();
-      this.#init.queue.after(upMs, () => this.restartLoop({ times: times - 1, downMs, upMs }));
-    });
   }
 
   /**
@@ -298,7 +296,7 @@ export class SimMachine {
     this.#program = null;
     if (death === "powerCut") this.disk.restart(this.#random.seed());
     else this.disk.restartProcess();
-    this.#init.hooks.onDeath?.(this, death);
+    this.#init.hooks.onDeath?.(death);
     this.#storageWasFaulty = this.#faultsActive > 0;
   }
 }

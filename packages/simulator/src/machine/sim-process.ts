@@ -141,8 +141,8 @@ export class SimProcess {
     const timer = new ProcessTimer(callback);
     // As in Node.js, delays are whole milliseconds and at least 1. A timer may therefore fire a fraction early, but
     // never immediately.
-    const recoveryMs = Math.max(1, Math.trunc(delayMs));
-    timer.event = queue.after(clock.worldMs(recoveryMs), () => this.#runTimer(timer));
+    const wholeMs = Math.max(1, Math.trunc(delayMs));
+    timer.event = queue.after(clock.worldMs(wholeMs), () => this.#runTimer(timer));
     return timer;
   }
 

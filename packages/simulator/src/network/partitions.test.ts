@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { oneWay, oneWayRing, ring, split } from "./partitions.ts";
+import { oneWay, ring, split } from "./partitions.ts";
 import type { Way } from "./sim-network.ts";
 
 const FIVE = ["a", "b", "c", "d", "e"];
@@ -23,9 +23,4 @@ test("in a ring of five, every host reaches a different majority", () => {
   const blocked = ring(FIVE);
   expect(FIVE.map((host) => reachedBy(host, FIVE, blocked))).toEqual(["be", "ac", "bd", "ce", "ad"]);
   expect(ring(["a", "b", "c"])).toEqual([]);
-});
-
-test("in a one-way ring, every host reaches only the next one", () => {
-  const three = ["a", "b", "c"];
-  expect(three.map((host) => reachedBy(host, three, oneWayRing(three)))).toEqual(["b", "c", "a"]);
 });

@@ -28,12 +28,3 @@ export function ring(hosts: readonly string[]): Way[] {
     }),
   );
 }
-
-/** Lets each host reach only the next one in the ring. */
-export function oneWayRing(hosts: readonly string[]): Way[] {
-  return hosts.flatMap((one, at) =>
-    hosts.flatMap((other, otherAt): Way[] =>
-      otherAt === at || otherAt === (at + 1) % hosts.length ? [] : [[one, other]],
-    ),
-  );
-}

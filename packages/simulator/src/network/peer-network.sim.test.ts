@@ -148,7 +148,6 @@ function during(rig: PeerRig, durationMs: number, over: () => void): void {
 interface Run {
   readonly violations: readonly string[];
   readonly downCodes: readonly (TransportErrorCode | undefined)[];
-  readonly connections: number;
   readonly recoveryMs: number;
 }
 
@@ -163,12 +162,7 @@ function run(fault: Fault, seed: number): Run {
     rig.talk(3000);
     const events = [1, 2].flatMap((node) => rig.peer(node).events);
     const downCodes = events.filter(({ state }) => state === "down").map(({ error }) => error?.code);
-    return {
-      violations: rig.violations,
-      downCodes,
-      connections: rig.network.counters.established,
-      recoveryMs,
-    };
+    return { violations: rig.violations, downCodes, recoveryMs };
   });
 }
 

@@ -37,15 +37,6 @@ export interface SimNetworkOptions {
   readonly onDelivered?: (host: string, byteCount: number) => void;
 }
 
-export interface NetworkCounters {
-  dialled: number;
-  established: number;
-  resets: number;
-  severed: number;
-  pieces: number;
-  bytes: number;
-}
-
 const OPEN: Pick<LinkConditions, "bytesPerMs" | "lossProbability" | "isBlocked" | "dialling"> = {
   bytesPerMs: 0,
   lossProbability: 0,
@@ -61,7 +52,6 @@ const CONNECTIONS_SWEEP = 64;
 
 export class SimNetwork {
   readonly environment: NetworkEnvironment;
-  readonly counters: NetworkCounters = { dialled: 0, established: 0, resets: 0, severed: 0, pieces: 0, bytes: 0 };
   readonly #options: SimNetworkOptions;
   readonly #hosts = new Map<string, Host>();
   /** The sockets of the process that is running on each host. */
@@ -77,11 +67,7 @@ export class SimNetwork {
       queue: options.queue,
       random: options.streams.stream("network faults"),
       bufferBytes: options.bufferBytes ?? 256 * 1024,
-      delivered: (host, byteCount) => {
-        this.counters.pieces += 1;
-        this.counters.bytes += byteCount;
-        options.onDelivered?.(host, byteCount);
-      },
+      delivered: (host, byteCount) => options.onDelivered?.(host, byteCount),
     };
   }
 
@@ -153,7 +139,6 @@ export class SimNetwork {
   reset(one: string, other: string, options: { sides?: ResetSides; skewMsMax?: number } = {}): number {
     const connections = this.#between(one, other);
     for (const connection of connections) connection.reset(options.sides ?? "both", options.skewMsMax ?? 0);
-    this.counters.resets += connections.length;
     return connections.length;
   }
 
@@ -161,7 +146,6 @@ export class SimNetwork {
   sever(one: string, other: string): number {
     const connections = this.#between(one, other);
     for (const connection of connections) connection.sever();
-    this.counters.severed += connections.length;
     return connections.length;
   }
 
@@ -172,7 +156,6 @@ export class SimNetwork {
 
   /** @internal */
   dial(stream: SimStream, address: PeerAddress): void {
-    this.counters.dialled += 1;
     this.#connections.push(new Connection(this, stream, address));
     if (this.#connections.length < this.#sweepAt) return;
     this.#connections = this.#connections.filter((connection) => !connection.isOver);

@@ -130,7 +130,7 @@ class Walk {
 }
 
 test("under any fault, the bytes read are a prefix of those written, and complete before a FIN", () => {
-  let [ended, cut, refused] = [0, 0, 0];
+  let [ended, truncated, refused] = [0, 0, 0];
   for (let seed = 1; seed <= 150; seed++) {
     const walk = new Walk(seed);
     walk.run(120);
@@ -139,10 +139,10 @@ test("under any fault, the bytes read are a prefix of those written, and complet
       expect(isPrefix(reader.bytes, WORDS.subarray(0, writtenBytes)), where).toBe(true);
       if (reader.isEnded && isComplete) expect(reader.byteCount, where).toBe(writtenBytes);
       if (reader.isEnded && isComplete) ended += 1;
-      if (reader.error !== null && reader.byteCount < writtenBytes) cut += 1;
+      if (reader.error !== null && reader.byteCount < writtenBytes) truncated += 1;
       if (writer.error !== null) refused += 1;
     }
     expect(walk.rig.calls.violations, `seed ${seed}`).toEqual([]);
   }
-  expect([ended > 50, cut > 50, refused > 50]).toEqual([true, true, true]);
+  expect([ended > 50, truncated > 50, refused > 50]).toEqual([true, true, true]);
 });

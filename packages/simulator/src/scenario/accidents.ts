@@ -1,17 +1,14 @@
-import type { DiskSnapshot, SimMachine } from "../machine/sim-machine.ts";
+import type { SeededRandom } from "@chronik/wal/testing";
+import type { SimMachine } from "../machine/sim-machine.ts";
 import type { AccidentContext } from "./accident-context.ts";
 import { BatchRot } from "./batch-rot.ts";
-import type { ClusterView } from "./cluster-view.ts";
 import { corruptDirectory } from "./directory-corruption.ts";
-import type { Accident, Outage, Target } from "./fault-plan.ts";
+import type { Accident, Outage } from "./fault-plan.ts";
 import { fullLeader } from "./full-leader.ts";
 import { mayWaitForOperator } from "./guarantees.ts";
 import { lostTail } from "./lost-tail.ts";
 import { movedWhilePaused } from "./moved-while-paused.ts";
-import type { Knobs } from "./plan.ts";
 import { play, type Script, until } from "./script.ts";
-import type { SimWorld } from "./sim-world.ts";
-import type { Workload } from "./workload.ts";
 
 /** Longer than a clean shutdown can take. */
 const STOP_MS_MAX = 20_000;
@@ -29,22 +26,15 @@ type Losses = Extract<Accident, { kind: "loseDisks" }>;
  * accident is skipped if it would destroy the only copy of committed data.
  */
 export class Accidents {
-  readonly #world: SimWorld;
-  readonly #view: ClusterView;
-  readonly #workload: Workload;
-  readonly #knobs: Knobs;
+  readonly #context: AccidentContext;
   /** Nodes that lost data and have not been seen fully recovered since. */
   readonly #affectedNodes = new Set<number>();
   #isInProgress = false;
   #awaitsOperator = false;
 
-  constructor(options: AccidentContext) {
-    const { world, view } = options;
-    this.#world = world;
-    this.#view = view;
-    this.#workload = options.workload;
-    this.#knobs = options.knobs;
-    world.onGaveUp = (node) => this.#onStartupFailure(node);
+  constructor(context: AccidentContext) {
+    this.#context = context;
+    context.world.onExcusedExit = (node) => this.#onStartupFailure(node);
   }
 
   /** Whether an accident is in progress. Accidents are never interrupted. */
@@ -55,7 +45,7 @@ export class Accidents {
   /** Returns whether the cluster has fully recovered from all accidents. */
   isRecovered(): boolean {
     if (this.#isInProgress) return false;
-    if (this.#affectedNodes.size > 0 && this.#view.whyUnhealthy() === null) {
+    if (this.#affectedNodes.size > 0 && this.#context.view.whyUnhealthy() === null) {
       this.#affectedNodes.clear();
       this.#awaitsOperator = false;
     }
@@ -71,7 +61,7 @@ export class Accidents {
 
   /** Nodes that have lost no data. */
   get intactNodes(): number[] {
-    return this.#world.cluster.ids.filter((id) => !this.#affectedNodes.has(id));
+    return this.#context.world.cluster.ids.filter((id) => !this.#affectedNodes.has(id));
   }
 
   /** Starts an accident. Returns false if no node matches its target. */
@@ -79,36 +69,36 @@ export class Accidents {
     const script = this.#scriptOf(accident);
     if (script === null) return false;
     this.#isInProgress = true;
-    play(this.#world.queue, script, () => {
+    play(this.#context.world.queue, script, () => {
       this.#isInProgress = false;
     });
     return true;
   }
 
   #scriptOf(accident: Accident): Script | null {
-    const context = { world: this.#world, view: this.#view, workload: this.#workload, knobs: this.#knobs };
+    const context = this.#context;
     if (accident.kind === "movedWhilePaused") return movedWhilePaused(context, accident);
     if (accident.kind === "batchRot") return new BatchRot(context, accident).run();
     if (accident.kind === "lostTail") return lostTail(context, accident);
     if (accident.kind === "loseDisks") {
-      const nodes = new Set(accident.targets.map((target) => this.#view.find(target)).filter((node) => node !== null));
-      return nodes.size === 0 ? null : this.#loseDisks([...nodes], accident);
+      const nodes = context.view.findAll(accident.targets);
+      return nodes.length === 0 ? null : this.#loseDisks(nodes, accident);
     }
-    const node = this.#view.find(accident.kind === "fullLeader" ? `leaderOf${accident.partition}` : accident.target);
+    const node = context.view.find(accident.kind === "fullLeader" ? `leaderOf${accident.partition}` : accident.target);
     if (node === null) return null;
-    const machine = this.#world.cluster.machine(node);
+    const machine = this.#context.world.cluster.machine(node);
     if (accident.kind === "restoreFolder") return this.#restore(machine, accident);
     if (accident.kind === "damageFolder") return this.#corrupt(machine, accident);
-    return fullLeader({ machine, workload: this.#workload, knobs: this.#knobs }, accident);
+    return fullLeader(context, machine, accident);
   }
 
   *#loseDisks(nodes: readonly number[], { everyMs, downMs }: Losses): Script {
     for (const node of nodes) {
-      const machine = this.#world.cluster.machine(node);
+      const machine = this.#context.world.cluster.machine(node);
       if (yield* until(() => this.#canLoseDisk(node), QUIESCE_MS_MAX)) {
         machine.hold();
         this.#replaceDisk(machine);
-        this.#world.queue.after(downMs, () => releaseAndStart([machine]));
+        this.#context.world.queue.after(downMs, () => machine.releaseAndStart());
       }
       yield everyMs;
     }
@@ -120,7 +110,7 @@ export class Accidents {
     if (isStopped) yield* this.#stop([machine], "terminate");
     const copy = machine.takeSnapshot();
     if (isStopped) {
-      releaseAndStart([machine]);
+      machine.releaseAndStart();
       // A node that has not seen this one since the copy was made cannot tell that the copy is stale.
       yield* until(() => this.#isKnown(machine.id), STOP_MS_MAX);
     }
@@ -136,14 +126,14 @@ export class Accidents {
 
   /** Returns whether all nodes know this node's current incarnation. */
   #isKnown(node: number): boolean {
-    const { cluster } = this.#world;
+    const { cluster } = this.#context.world;
     if (!cluster.readyNodes.includes(node)) return false;
     const epochs = cluster.ids.map((id) => cluster.inspect(id)?.metadata.image.nodes.get(node)?.nodeEpoch);
     return new Set(epochs).size === 1;
   }
 
   *#corrupt(machine: SimMachine, accident: Corruption): Script {
-    const before: DiskSnapshot = machine.takeSnapshot();
+    const before = machine.takeSnapshot();
     yield* this.#outage(machine, accident, (random) => {
       let done: string | null = null;
       machine.tamper((disk) => {
@@ -157,39 +147,31 @@ export class Accidents {
   *#outage(
     machine: SimMachine,
     { away, ageMs, end, all, aheadMs }: Outage,
-    accident: (random: ReturnType<SimWorld["streams"]["stream"]>) => string | null,
+    accident: (random: SeededRandom) => string | null,
   ): Script {
-    const { cluster, streams, invariants } = this.#world;
-    const absent = this.#takeDown(away, machine);
+    const { cluster, streams, invariants } = this.#context.world;
+    // This node misses the following writes.
+    const absentId = away === null ? null : this.#context.view.find(away);
+    const absent = absentId === null || absentId === machine.id ? null : cluster.machine(absentId);
+    absent?.killAndHold();
     yield ageMs;
     const others = all ? cluster.machines.filter((other) => other !== machine) : [];
     // With min.insync.replicas=1, the last replica to stop is the only one that may lead.
-    const isMinIsrOne = this.#knobs.minInsyncReplicas === 1;
+    const isMinIsrOne = this.#context.knobs.minInsyncReplicas === 1;
     if (isMinIsrOne) yield* this.#stop([machine], end);
     const wasQuiescent = yield* this.#stop([machine, ...others], end);
     const isSkipped = (isMinIsrOne && !wasQuiescent) || !this.#hasCopies([machine.id]);
     const done = isSkipped ? null : accident(streams.stream("accidents"));
-    this.#record(
-      machine.id,
-      done ?? (isSkipped ? "skipped because it is the only in-sync replica" : "nothing to corrupt"),
-    );
+    const whyNot = isSkipped ? "skipped because it is the only in-sync replica" : "nothing to corrupt";
+    this.#context.world.recordAccident(machine.id, done ?? whyNot);
     if (done !== null) {
       this.#affectedNodes.add(machine.id);
       invariants.directoryChanged(machine.id);
     }
-    releaseAndStart([machine, ...absent]);
+    machine.releaseAndStart();
+    absent?.releaseAndStart();
     if (all) yield aheadMs;
-    releaseAndStart(cluster.machines);
-  }
-
-  /** Kills the node that is to miss the following writes, if there is one, and holds it down. */
-  #takeDown(away: Target | null, machine: SimMachine): SimMachine[] {
-    const node = away === null ? null : this.#view.find(away);
-    if (node === null || node === machine.id) return [];
-    const absent = this.#world.cluster.machine(node);
-    absent.hold();
-    absent.kill();
-    return [absent];
+    for (const each of cluster.machines) each.releaseAndStart();
   }
 
   /**
@@ -197,7 +179,7 @@ export class Accidents {
    * later.
    */
   *#stop(machines: readonly SimMachine[], end: Outage["end"]): Script<boolean> {
-    const isQuiescent = yield* until(() => !this.#view.hasPendingProposals, QUIESCE_MS_MAX);
+    const isQuiescent = yield* until(() => !this.#context.view.hasPendingProposals, QUIESCE_MS_MAX);
     for (const machine of machines) machine.hold();
     for (const machine of machines) {
       if (end === "terminate") machine.terminate();
@@ -211,17 +193,17 @@ export class Accidents {
 
   /** Returns whether all committed metadata and records would survive the loss of this node's disk. */
   #canLoseDisk(node: number): boolean {
-    const { cluster } = this.#world;
+    const { cluster } = this.#context.world;
     const lost = [...this.#affectedNodes, node];
     const committed = (id: number) => cluster.inspect(id)?.loop.basicStatus().commit ?? -1;
     const all = Math.max(...cluster.ids.map(committed));
     const hasMetadata = cluster.ids.some((id) => !lost.includes(id) && committed(id) === all);
-    return hasMetadata && !this.#view.hasPendingProposals && this.#hasCopies(lost);
+    return hasMetadata && !this.#context.view.hasPendingProposals && this.#hasCopies(lost);
   }
 
   /** Returns whether every partition has an electable replica with all committed records on another node. */
   #hasCopies(lost: readonly number[]): boolean {
-    const image = this.#world.invariants.newestImage;
+    const image = this.#context.world.invariants.newestImage;
     const partitions = [...(image?.topics.values() ?? [])].flatMap((topic) => topic.partitions);
     return partitions.every(({ isr, elr = [], failed = [] }) =>
       [...isr, ...elr].some((node) => !lost.includes(node) && !failed.includes(node)),
@@ -229,36 +211,24 @@ export class Accidents {
   }
 
   #replaceDisk(machine: SimMachine): void {
-    const { invariants, cluster } = this.#world;
+    const { invariants, cluster } = this.#context.world;
     this.#affectedNodes.add(machine.id);
     const voters = cluster.ids;
     const intact = voters.filter((voter) => !this.#affectedNodes.has(voter));
     if (mayWaitForOperator({ voters: voters.length, intact: intact.length })) this.#awaitsOperator = true;
     invariants.diskReplaced(machine.id);
     machine.wipe();
-    this.#record(machine.id, "disk replaced with an empty one");
+    this.#context.world.recordAccident(machine.id, "disk replaced with an empty one");
   }
 
   /** Simulates an operator who gives an empty directory to a node that rejects its corrupt one. */
   #onStartupFailure(node: number): void {
     if (!this.#affectedNodes.has(node)) return;
-    const machine = this.#world.cluster.machine(node);
+    const machine = this.#context.world.cluster.machine(node);
     machine.hold();
-    this.#world.queue.after(OPERATOR_MS, () => {
+    this.#context.world.queue.after(OPERATOR_MS, () => {
       this.#replaceDisk(machine);
-      releaseAndStart([machine]);
+      machine.releaseAndStart();
     });
-  }
-
-  #record(node: number, what: string): void {
-    this.#world.trace.event(node, "accident", 0, 0, () => what);
-    this.#world.recorder?.accident(node, what);
-  }
-}
-
-function releaseAndStart(machines: readonly SimMachine[]): void {
-  for (const machine of machines) {
-    machine.release();
-    machine.start();
   }
 }

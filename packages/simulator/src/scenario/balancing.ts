@@ -43,7 +43,7 @@ export function throttleUntil(
   });
   if (outdated !== undefined) {
     const command = { kind: "alterNodeConfigs", nodeId: ALL_NODES, replace: false, changes } as const;
-    cluster.simNode(outdated)!.ask((broker) => {
+    cluster.simNode(outdated)!.post((broker) => {
       inspectNode(broker)!.metadata.propose(command, { timeoutMs: 2000 }, () => {});
     });
   }

@@ -3,13 +3,14 @@ import type { SeededRandom } from "@chronik/wal/testing";
 import { ClusterClient } from "../client/cluster-client.ts";
 import { Fetcher } from "../client/fetcher.ts";
 import { Producer } from "../client/index.ts";
+import { reassignBody } from "../client/request-bodies.ts";
 import { demand } from "../invariants/index.ts";
 import type { SimMachine } from "../machine/sim-machine.ts";
 import type { AccidentContext } from "./accident-context.ts";
+import { TOPIC } from "./cluster-view.ts";
 import { CorruptBatch, retainedSegmentSizes, type StoredBatch, storedBatches } from "./corrupt-batch.ts";
 import type { Accident } from "./fault-plan.ts";
 import { type Script, until } from "./script.ts";
-import { TOPIC } from "./workload.ts";
 
 /** Maximum wait for a healthy partition that has enough committed batches in its files. */
 const SETUP_MS_MAX = 2000;
@@ -86,10 +87,7 @@ export class BatchRot {
       picked.push(this.#random.pick(candidates));
     }
     this.#corrupt = picked.map((batch) => new CorruptBatch(batch, this.#random));
-    for (const batch of this.#corrupt) {
-      world.trace.event(batch.machine.id, "accident", 0, 0, () => `${batch}`);
-      world.recorder?.accident(batch.machine.id, `${batch}`);
-    }
+    for (const batch of this.#corrupt) world.recordAccident(batch.machine.id, `${batch}`);
     if (picked[0]!.isInActiveSegment) {
       SIMULATION: globalThis.chronikSometimes?.("a bit flips in an active segment");
     } else {
@@ -102,10 +100,8 @@ export class BatchRot {
   #committedBatches(machine: SimMachine): StoredBatch[] {
     const { invariants } = this.#context.world;
     const key = this.#partition;
-    const [startOffset, endOffset] = [
-      invariants.deletions.startOffset(key),
-      invariants.replicas.committedEndOffset(key),
-    ];
+    const startOffset = invariants.deletions.startOffset(key);
+    const endOffset = invariants.replicas.committedEndOffset(key);
     return storedBatches(machine, this.#name).filter(
       ({ baseOffset, lastOffset }) => baseOffset >= startOffset && lastOffset < endOffset,
     );
@@ -117,15 +113,13 @@ export class BatchRot {
     if (spare === undefined) return false;
     const removed = this.#fault.during === "move" ? this.#corrupt[0]!.machine.id : null;
     const target = [...replicas.filter((node) => node !== removed), spare];
-    const topics = [{ name: TOPIC, partitions: [{ partitionIndex: this.#fault.partition, replicas: target }] }];
-    const client = new ClusterClient(this.#clientOptions("operator"));
+    const client = new ClusterClient(this.#context.workload.optionsForRole("operator"));
     const errors: (number | undefined)[] = [];
     client.refresh();
     client.sendAny({
       api: alterPartitionReassignments,
-      body: () => ({ timeoutMs: 1000, topics }),
-      done: (reply) =>
-        errors.push(reply.kind === "responded" ? reply.body.responses[0]?.partitions[0]?.errorCode : undefined),
+      body: () => reassignBody(TOPIC, this.#fault.partition, target),
+      done: ({ body }) => errors.push(body?.responses[0]?.partitions[0]?.errorCode),
     });
     yield* until(() => errors.length > 0, PROGRESS_MS_MAX);
     client.lifecycle.end();
@@ -204,12 +198,12 @@ export class BatchRot {
           (found) => found.kind === "replica" && `${found.topic}-${found.partition}` === this.#name,
         );
     // The scrubber reads every batch, so only the files show whether it has done its job.
-    const isOverlooked = ({ isPresent, baseOffset }: CorruptBatch) =>
+    const isMissed = ({ isPresent, baseOffset }: CorruptBatch) =>
       knobs.scrubStepBytes !== undefined &&
       isPresent &&
       baseOffset >= world.invariants.deletions.startOffset(this.#partition);
     const isRepaired = () =>
-      view.whyUnhealthy() === null && !this.#corrupt.some((batch) => isFound(batch.machine) || isOverlooked(batch));
+      view.whyUnhealthy() === null && !this.#corrupt.some((batch) => isFound(batch.machine) || isMissed(batch));
     yield* this.#require(isRepaired, "a replica is not repaired although every batch has an intact copy");
     if (this.#corrupt.length === 1 || this.#corrupt.some(({ isPresent }) => isPresent)) return;
     SIMULATION: globalThis.chronikSometimes?.("several replicas with different corrupt batches are repaired");
@@ -221,7 +215,7 @@ export class BatchRot {
     // A node whose clock has jumped back rejects current timestamps.
     const { machines } = this.#context.world.cluster;
     const stamp = (nowMs: number) => Math.floor(Math.min(nowMs, ...machines.map(({ clock }) => clock.wallMs)));
-    const writer = new Producer({ ...this.#clientOptions("writer"), ...options, stamp });
+    const writer = new Producer({ ...this.#context.workload.optionsForRole("writer"), ...options, stamp });
     writer.start();
     const send = writer.send(partition);
     yield* this.#require(() => send.type === "ok", "a corrupt batch stops writes");
@@ -237,13 +231,12 @@ export class BatchRot {
 
   #startReader(offset: number): { position(): number; stop(): void } {
     const { partition } = this.#fault;
-    const options = this.#clientOptions("reader");
-    const cluster = new ClusterClient(options);
-    const fetcher = new Fetcher({ cluster, history: options.history, topic: TOPIC, group: null });
+    const cluster = new ClusterClient(this.#context.workload.optionsForRole("reader"));
+    const fetcher = new Fetcher({ cluster, topic: TOPIC, group: null });
     cluster.follow(TOPIC);
     fetcher.assign(partition, offset);
     const stop = () => {
-      fetcher.stop();
+      fetcher.revokeAll();
       cluster.lifecycle.end();
     };
     return { position: () => fetcher.position(partition) ?? -1, stop };
@@ -252,10 +245,5 @@ export class BatchRot {
   *#require(holds: () => boolean, rule: string, detail = () => this.#context.view.whyUnhealthy() ?? "healthy"): Script {
     const isMet = yield* until(holds, PROGRESS_MS_MAX);
     demand(isMet, rule, () => `after ${PROGRESS_MS_MAX} ms: ${detail()}; ${this.#corrupt.join("; ")}`);
-  }
-
-  #clientOptions(role: string) {
-    const { workload } = this.#context;
-    return workload.clientOptions(`${role}-${workload.hosts.length}`);
   }
 }

@@ -111,8 +111,12 @@ export function pickRaftCorruption(disk: SimDisk, random: SeededRandom): BitFlip
   if (all.length === 0) return null;
   const { path, position } = random.pick(all.slice(-random.pick([2, 10, all.length])));
   const sector = disk.contents(path).subarray(position, position + SECTOR_BYTES);
-  const writtenBytes = sector.findLastIndex((byte) => byte !== 0) + 1;
-  return { path, position: position + random.below(writtenBytes), mask: 1 << random.below(8) };
+  return { path, position: position + random.below(writtenBytes(sector)), mask: 1 << random.below(8) };
+}
+
+/** Journals are preallocated, so trailing zeros do not count. */
+export function writtenBytes(bytes: Uint8Array): number {
+  return bytes.findLastIndex((byte) => byte !== 0) + 1;
 }
 
 /** Picks a bit in the stored copy of a metadata snapshot. Returns null if it is empty or not stored yet. */

@@ -1,23 +1,22 @@
-import type { MetadataImage, TopicImage } from "@chronik/broker/testing";
+import type { MetadataImage, PartitionImage } from "@chronik/broker/testing";
 import { stableOffsetOf } from "../invariants/stable-offset.ts";
 import type { Target } from "./fault-plan.ts";
 import type { SimWorld } from "./sim-world.ts";
 
+/** The topic that producers and consumers use. */
+export const TOPIC = "orders";
+/** Returns the id of the n-th group. */
+export const groupName = (index: number) => `group${index}`;
 export const OFFSETS_TOPIC = "__consumer_offsets";
 
 /** Queries the state of the whole cluster by inspecting its nodes. */
 export class ClusterView {
   readonly #world: SimWorld;
-  readonly #topic: string;
-  readonly #groupId: string;
   /** After a quorum recovery, the nodes that still had their disks. */
   #survivors: readonly number[] | null = null;
 
-  /** `topic` is the clients' topic, `groupId` the first group's. */
-  constructor(world: SimWorld, names: { readonly topic: string; readonly groupId: string }) {
+  constructor(world: SimWorld) {
     this.#world = world;
-    this.#topic = names.topic;
-    this.#groupId = names.groupId;
   }
 
   /** Resolves a target to a node, or null if none matches. */
@@ -33,13 +32,27 @@ export class ClusterView {
       }
       case "newLeader":
         return invariants.replicas.newestLeader;
-      case "coordinator":
-        return this.#leaderOf(OFFSETS_TOPIC, (count) => partitionOfGroup(this.#groupId, count));
+      case "coordinator": {
+        const partitions = this.partitionsOf(OFFSETS_TOPIC);
+        return leaderOf(partitions[partitionOfGroup(groupName(0), partitions.length)]);
+      }
       default: {
-        if (target.startsWith("followerOf")) return this.#followerOf(Number(target.slice("followerOf".length)));
-        return this.#leaderOf(this.#topic, () => Number(target.slice("leaderOf".length)));
+        const partition = this.partitionsOf(TOPIC)[Number(target.replace(/^\D+Of/, ""))];
+        if (target.startsWith("leaderOf")) return leaderOf(partition);
+        return partition?.replicas.find((replica) => replica !== partition.leader) ?? null;
       }
     }
+  }
+
+  /** Returns the distinct nodes that match these targets. */
+  findAll(targets: readonly Target[]): number[] {
+    return [...new Set(targets.flatMap((target) => this.find(target) ?? []))];
+  }
+
+  /** Returns a topic's partitions according to {@link image}, or none if the topic is unknown. */
+  partitionsOf(topic: string): readonly PartitionImage[] {
+    const { image } = this;
+    return image?.topics.get(image.topicIdByName.get(topic) ?? "")?.partitions ?? [];
   }
 
   /** Every node runs and serves clients. */
@@ -154,24 +167,10 @@ export class ClusterView {
     }
     return leader?.id ?? null;
   }
+}
 
-  #leaderOf(name: string, partitionOf: (count: number) => number): number | null {
-    const topic = this.#topicNamed(name);
-    if (topic === undefined) return null;
-    const leader = topic.partitions[partitionOf(topic.partitions.length)]?.leader ?? -1;
-    return leader < 0 ? null : leader;
-  }
-
-  #followerOf(index: number): number | null {
-    const partition = this.#topicNamed(this.#topic)?.partitions[index];
-    return partition?.replicas.find((replica) => replica !== partition.leader) ?? null;
-  }
-
-  #topicNamed(name: string): TopicImage | undefined {
-    const { image } = this;
-    const topicId = image?.topicIdByName.get(name);
-    return topicId === undefined ? undefined : image?.topics.get(topicId);
-  }
+function leaderOf(partition: PartitionImage | undefined): number | null {
+  return partition === undefined || partition.leader < 0 ? null : partition.leader;
 }
 
 /** Computes a group's partition as Kafka does, from the absolute value of Java's `String.hashCode`. */

@@ -1,4 +1,5 @@
 import type { SeededRandom, SimDisk } from "@chronik/wal/testing";
+import { DATA_DIR, writtenBytes } from "./bit-rot.ts";
 import type { DirectoryPart, FaultPlan } from "./fault-plan.ts";
 
 type CorruptionKind = Extract<FaultPlan, { kind: "damageFolder" }>["how"];
@@ -18,8 +19,6 @@ const FILES: { readonly [Part in DirectoryPart]: RegExp } = {
 };
 export const DIRECTORY_PARTS = Object.keys(FILES) as DirectoryPart[];
 
-const DATA_DIR = "/data/";
-
 /**
  * Corrupts one file of the given part on a stopped node's disk. `before` is an earlier state of the same disk. Returns
  * a description of the change, or null if no file qualifies.
@@ -30,9 +29,11 @@ export function corruptDirectory(
 ): string | null {
   const older = new Map(before.files());
   const files = [...disk.files()].filter(([path, bytes]) => {
-    if (!path.startsWith(DATA_DIR) || !FILES[part].test(path.slice(DATA_DIR.length))) return false;
+    if (!path.startsWith(`${DATA_DIR}/`) || !FILES[part].test(path.slice(DATA_DIR.length + 1))) return false;
     const old = older.get(path);
-    return how === "missing" || (how === "old" ? old !== undefined && !isSame(old, bytes) : bytes.length > 0);
+    return (
+      how === "missing" || (how === "old" ? old !== undefined && Buffer.compare(old, bytes) !== 0 : bytes.length > 0)
+    );
   });
   if (files.length === 0) return null;
   const [path, bytes] = random.pick(files);
@@ -52,13 +53,4 @@ export function corruptDirectory(
       break;
   }
   return `${path}: ${how}`;
-}
-
-/** Journals are preallocated, so trailing zeros do not count. */
-function writtenBytes(bytes: Uint8Array): number {
-  return bytes.findLastIndex((byte) => byte !== 0) + 1;
-}
-
-function isSame(one: Uint8Array, other: Uint8Array): boolean {
-  return one.length === other.length && one.every((byte, at) => byte === other[at]);
 }

@@ -3,6 +3,7 @@ import { unregisterBroker } from "@chronik/kafka-protocol";
 import { hostOf, LISTENER } from "../cluster/addresses.ts";
 import type { SimMachine } from "../machine/sim-machine.ts";
 import { oneWay, ring, split, type Way } from "../network/index.ts";
+import type { AccidentContext } from "./accident-context.ts";
 import { Accidents } from "./accidents.ts";
 import {
   corruptSegment,
@@ -16,7 +17,6 @@ import {
 import type { ClusterView } from "./cluster-view.ts";
 import { type Accident, durationOf, type FaultPlan, isAccident, type Target } from "./fault-plan.ts";
 import { mayBegin } from "./guarantees.ts";
-import type { Knobs } from "./plan.ts";
 import type { SimWorld } from "./sim-world.ts";
 import type { Workload } from "./workload.ts";
 
@@ -51,12 +51,7 @@ export class FaultInjector {
   begun = 0;
   skipped = 0;
 
-  constructor(options: {
-    world: SimWorld;
-    view: ClusterView;
-    workload: Workload;
-    knobs: Knobs;
-  }) {
+  constructor(options: AccidentContext) {
     this.#world = options.world;
     this.#view = options.view;
     this.#workload = options.workload;
@@ -80,13 +75,8 @@ export class FaultInjector {
     });
     const target = "target" in fault ? this.#view.find(fault.target) : null;
     const undo = allowed ? this.#apply(fault) : null;
-    this.#world.trace.event(
-      0,
-      "fault",
-      this.begun,
-      0,
-      () => `${undo === null ? "skipped: " : ""}${JSON.stringify(fault)}`,
-    );
+    const text = () => `${undo === null ? "skipped: " : ""}${JSON.stringify(fault)}`;
+    this.#world.trace.event(0, "fault", this.begun, 0, text);
     if (undo === null) {
       this.skipped++;
       return;
@@ -118,8 +108,8 @@ export class FaultInjector {
    * replaced.
    */
   #isReplaced(): boolean {
-    const isThere = [...this.#undo.keys()].every(({ kind }) => kind !== "rot" && kind !== "raftRot" && kind !== "wipe");
-    return this.#replacing !== null && isThere && !this.#isCorrupt() && this.#view.whyUnhealthy() === null;
+    const hasDisk = [...this.#undo.keys()].every(({ kind }) => kind !== "rot" && kind !== "raftRot" && kind !== "wipe");
+    return this.#replacing !== null && hasDisk && !this.#isCorrupt() && this.#view.whyUnhealthy() === null;
   }
 
   #end(fault: FaultPlan): void {
@@ -292,10 +282,10 @@ export class FaultInjector {
     const { cluster } = this.#world;
     const via = cluster.readyNodes.find((node) => node !== brokerId);
     if (via === undefined) return null;
-    cluster.askedToLeave(brokerId);
+    cluster.removalRequested(brokerId);
     const origin = { principal: "User:ANONYMOUS", clientHost: "operator", listener: LISTENER };
     const context = { ...origin, apiVersion: 0, clientId: null, close: () => {} };
-    cluster.simNode(via)!.ask((broker) => {
+    cluster.simNode(via)!.post((broker) => {
       inspectNode(broker)!
         .handlers.get(unregisterBroker.key)!
         .handle({ brokerId }, context, () => {});
@@ -382,37 +372,26 @@ export class FaultInjector {
   }
 
   #powerCut(targets: readonly Target[] | "all", durationMs: number): (() => void) | null {
-    const machines =
-      targets === "all"
-        ? [...this.#world.cluster.machines]
-        : this.#nodes(targets).map((node) => this.#world.cluster.machine(node));
+    const { cluster } = this.#world;
+    const machines = (targets === "all" ? cluster.ids : this.#view.findAll(targets)).map((id) => cluster.machine(id));
     if (machines.length === 0) return null;
-    for (const machine of machines) {
-      if (machine.isUp) this.#downMs.set(machine.id, durationMs);
-      machine.powerCut();
-    }
+    const restarts = machines.map((machine) => this.#down(machine, durationMs, () => machine.powerCut()));
     return () => {
-      for (const machine of machines) machine.start();
+      for (const restart of restarts) restart();
     };
   }
 
   #oneWay(from: Target, to: Target): (() => void) | null {
-    const [one] = this.#nodes([from]);
-    const [other] = this.#nodes([to]);
-    if (one === undefined || other === undefined || one === other) return null;
+    const [one, other] = this.#view.findAll([from, to]);
+    if (one === undefined || other === undefined) return null;
     return this.#world.network.block(oneWay([hostOf(one)], [hostOf(other)]));
   }
 
   #split(targets: readonly Target[]): (() => void) | null {
-    const side = this.#nodes(targets).map(hostOf);
+    const side = this.#view.findAll(targets).map(hostOf);
     const others = this.#hosts().filter((host) => !side.includes(host));
     if (side.length === 0 || others.length === 0) return null;
     return this.#world.network.block(split(side, others));
-  }
-
-  #nodes(targets: readonly Target[]): number[] {
-    const found = targets.map((target) => this.#view.find(target)).filter((node) => node !== null);
-    return [...new Set(found)];
   }
 
   #hosts(): string[] {

@@ -1,10 +1,10 @@
 import { Producer } from "../client/index.ts";
 import { demand } from "../invariants/index.ts";
 import type { SimMachine } from "../machine/sim-machine.ts";
+import type { AccidentContext } from "./accident-context.ts";
+import { TOPIC } from "./cluster-view.ts";
 import type { Accident } from "./fault-plan.ts";
-import type { Knobs } from "./plan.ts";
 import { type Script, until } from "./script.ts";
-import { TOPIC, type Workload } from "./workload.ts";
 
 /** Time allowed for the cluster to detect that a disk stays full and to move leadership. */
 const NOTICE_MS = 8000;
@@ -18,13 +18,14 @@ const BATCH_OVERHEAD_BYTES = 150;
  * once leadership has moved and the full node has left the ISR.
  */
 export function* fullLeader(
-  { machine, workload, knobs }: { machine: SimMachine; workload: Workload; knobs: Knobs },
+  { workload, knobs }: AccidentContext,
+  machine: SimMachine,
   fault: Extract<Accident, { kind: "fullLeader" }>,
 ): Script {
   const { partition, fullMs } = fault;
   const boundMs = NOTICE_MS + knobs.replicaLagTimeMsMax;
   const writer = new Producer({
-    ...workload.clientOptions(`writer-${workload.hosts.length}`),
+    ...workload.optionsForRole("writer"),
     topic: TOPIC,
     partitions: knobs.partitionCount,
     // A batch must fit in a segment.

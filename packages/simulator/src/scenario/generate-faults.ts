@@ -72,9 +72,9 @@ function successions(random: SeededRandom, { knobs, safetyMs }: { knobs: Knobs; 
   const faults: FaultPlan[] = [];
   for (let atMs = between(random, 0, 500); atMs < safetyMs * 0.7; atMs += between(random, 2500, 6000)) {
     const partition = random.below(knobs.partitionCount);
-    const awayMs = knobs.brokerSessionTimeoutMs + between(random, 300, 1000);
-    faults.push({ atMs, kind: "kill", target: `followerOf${partition}`, durationMs: awayMs });
-    const lastMs = atMs + awayMs - between(random, 0, 200);
+    const downMs = knobs.brokerSessionTimeoutMs + between(random, 300, 1000);
+    faults.push({ atMs, kind: "kill", target: `followerOf${partition}`, durationMs: downMs });
+    const lastMs = atMs + downMs - between(random, 0, 200);
     faults.push({ atMs: lastMs, kind: "kill", target: `leaderOf${partition}`, durationMs: duration(random) + 500 });
     if (random.chance(0.3)) faults.push({ atMs, ...makeFault(random.pick(KINDS), random, picker) });
   }

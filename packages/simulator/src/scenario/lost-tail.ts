@@ -94,7 +94,7 @@ class LostTail {
       yield* this.#until(() => !machine.isUp);
       // This may be a coordinator, which then misses the loss.
       const absent = this.#random.pick(cluster.ids);
-      this.#kill(absent);
+      cluster.machine(absent).killAndHold();
       machine.tamper((disk) => {
         const log = inspectWal(disk, DATA_DIR, framing).logs.find(({ topic }) => topic === this.#topic)!;
         // The last checkpoint leaves out a log that waits for file descriptors. The real command recovers it first.
@@ -104,7 +104,7 @@ class LostTail {
         this.#record(`node ${node} is truncated to ${plan.place.offset}`);
       });
       invariants.directoryChanged(node);
-      this.#start(node);
+      machine.releaseAndStart();
       yield* this.#clients.sleep(this.#random.pick([0, 2000]));
       yield* this.#rejoin(absent);
       yield* this.#write();
@@ -113,20 +113,21 @@ class LostTail {
 
   /** The two replicas take turns. One that stays down between two elections brings back the records that were lost. */
   *#elections(times: number): Steps {
+    const { cluster } = this.#context.world;
     let down: number | null = null;
     for (let count = 0; count < times; count++) {
       if (down === null) {
         const { replicas, leader } = this.#partition!;
         down = replicas.find((node) => node !== leader)!;
-        this.#kill(down);
+        cluster.machine(down).killAndHold();
         yield* this.#write();
       }
       if (count === 0 || this.#random.chance(0.7)) yield* this.#visit();
       const successor: number = down;
       down = this.#partition!.leader;
       this.#record(`node ${successor} replaces node ${down}`);
-      this.#kill(down);
-      this.#start(successor);
+      cluster.machine(down).killAndHold();
+      cluster.machine(successor).releaseAndStart();
       yield* this.#until(() => this.#partition?.leader === successor);
       yield* this.#write();
       if (count < times - 1 && this.#random.chance(0.6)) continue;
@@ -170,24 +171,11 @@ class LostTail {
   }
 
   get #partition() {
-    const { image } = this.#context.view;
-    return image?.topics.get(image.topicIdByName.get(this.#topic) ?? "")?.partitions[0];
-  }
-
-  #kill(node: number): void {
-    const machine = this.#context.world.cluster.machine(node);
-    machine.hold();
-    machine.kill();
-  }
-
-  #start(node: number): void {
-    const machine = this.#context.world.cluster.machine(node);
-    machine.release();
-    machine.start();
+    return this.#context.view.partitionsOf(this.#topic)[0];
   }
 
   *#rejoin(node: number): Steps {
-    this.#start(node);
+    this.#context.world.cluster.machine(node).releaseAndStart();
     yield* this.#until(() => this.#context.view.isStablyHealthy);
   }
 

@@ -1,15 +1,14 @@
 import { alterPartitionReassignments, encodeBatch, errorCodes, produce } from "@chronik/kafka-protocol";
 import { ClusterClient } from "../client/cluster-client.ts";
+import { produceBody, reassignBody } from "../client/request-bodies.ts";
 import { hostOf } from "../cluster/addresses.ts";
 import type { AccidentContext } from "./accident-context.ts";
-import type { ClusterView } from "./cluster-view.ts";
 import type { Accident } from "./fault-plan.ts";
 import { type Script, until } from "./script.ts";
 import { TABLE_TOPIC } from "./workload.ts";
 
 /** A key that no other client writes, so nothing overwrites it after it is deleted. */
 const KEY = Uint8Array.of(255);
-const TIMEOUT_MS = 2000;
 const RETRY_MS = 100;
 const ATTEMPTS_MAX = 20;
 const FENCING_MS_MAX = 10_000;
@@ -23,21 +22,20 @@ type Fault = Extract<Accident, { kind: "movedWhilePaused" }>;
  * @returns Null if the run has no such follower.
  */
 export function movedWhilePaused(context: AccidentContext, fault: Fault): Script | null {
-  const partition = tablePartition(context.view);
+  const [partition] = context.view.partitionsOf(TABLE_TOPIC);
   const node = partition?.replicas.findLast((replica) => replica !== partition.leader);
   if (partition === undefined || node === undefined) return null;
-  return moveAwayAndBack(context, { node, replicas: partition.replicas }, fault);
+  return removeAndReassign(context, { node, replicas: partition.replicas }, fault);
 }
 
-function* moveAwayAndBack(
+function* removeAndReassign(
   { world, view, workload }: AccidentContext,
   { node, replicas }: { readonly node: number; readonly replicas: readonly number[] },
   { awayMs, priorChanges }: Fault,
 ): Script {
   const { cluster, network } = world;
   const others = cluster.ids.filter((id) => id !== node);
-  const options = workload.clientOptions(`operator-${workload.hosts.length}`);
-  const client = new ClusterClient({ ...options, requestTimeoutMs: TIMEOUT_MS });
+  const client = new ClusterClient(workload.optionsForRole("operator"));
   client.follow(TABLE_TOPIC);
   yield* write(client, Uint8Array.of(1));
   cluster.machine(node).pause();
@@ -59,11 +57,6 @@ function* moveAwayAndBack(
   client.lifecycle.end();
 }
 
-function tablePartition({ image }: ClusterView) {
-  const topicId = image?.topicIdByName.get(TABLE_TOPIC);
-  return topicId === undefined ? undefined : image?.topics.get(topicId)?.partitions[0];
-}
-
 function write(client: ClusterClient, value: Uint8Array | null): Script {
   return retry(client, (done) => {
     const leader = client.metadata.leader(TABLE_TOPIC, 0);
@@ -72,29 +65,18 @@ function write(client: ClusterClient, value: Uint8Array | null): Script {
     const topic = { name: TABLE_TOPIC, topicId: client.metadata.topicId(TABLE_TOPIC) };
     client.send(leader.nodeId, {
       api: produce,
-      body: () => ({
-        acks: -1,
-        timeoutMs: TIMEOUT_MS / 2,
-        topicData: [{ ...topic, partitionData: [{ index: 0, records }] }],
-      }),
-      done: (response) => {
-        const partition = response.kind === "responded" ? response.body.responses[0]?.partitionResponses[0] : undefined;
-        done(partition?.errorCode === errorCodes.NONE);
-      },
+      body: () => produceBody(topic, 0, records),
+      done: ({ body }) => done(body?.responses[0]?.partitionResponses[0]?.errorCode === errorCodes.NONE),
     });
   });
 }
 
 function reassign(client: ClusterClient, replicas: readonly number[]): Script {
-  const topics = [{ name: TABLE_TOPIC, partitions: [{ partitionIndex: 0, replicas }] }];
   return retry(client, (done) => {
     client.sendAny({
       api: alterPartitionReassignments,
-      body: () => ({ timeoutMs: TIMEOUT_MS / 2, topics }),
-      done: (response) => {
-        const partition = response.kind === "responded" ? response.body.responses[0]?.partitions[0] : undefined;
-        done(partition?.errorCode === errorCodes.NONE);
-      },
+      body: () => reassignBody(TABLE_TOPIC, 0, replicas),
+      done: ({ body }) => done(body?.responses[0]?.partitions[0]?.errorCode === errorCodes.NONE),
     });
   });
 }
@@ -104,7 +86,7 @@ function* retry(client: ClusterClient, attempt: (done: (succeeded: boolean) => v
   for (let count = 0; count < ATTEMPTS_MAX; count++) {
     const outcomes: boolean[] = [];
     attempt((succeeded) => outcomes.push(succeeded));
-    yield* until(() => outcomes.length > 0, RETRY_MS + TIMEOUT_MS);
+    yield* until(() => outcomes.length > 0, RETRY_MS + client.requestTimeoutMs);
     if (outcomes[0] === true) return;
     client.refresh();
     yield RETRY_MS;

@@ -3,8 +3,8 @@ import { rankSurvivors } from "@chronik/raft-core";
 import { type SeededRandom, SimScheduler } from "@chronik/wal/testing";
 import { Violation } from "../invariants/index.ts";
 import type { SimMachine } from "../machine/sim-machine.ts";
+import { DATA_DIR } from "./bit-rot.ts";
 
-const DATA_DIR = "/data";
 const RULE = "a metadata quorum cannot be recovered";
 
 /**

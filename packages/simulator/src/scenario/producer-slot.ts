@@ -1,7 +1,18 @@
+import type { SeededRandom } from "@chronik/wal/testing";
 import { type ClientOptions, Producer } from "../client/index.ts";
 import type { ProducerPlan } from "./plan.ts";
 import type { RecordClock } from "./record-clock.ts";
 import type { SimWorld } from "./sim-world.ts";
+
+/** What the clients of a run share. */
+export interface ClientContext {
+  readonly world: SimWorld;
+  readonly clientOptions: (id: string) => ClientOptions;
+  readonly topic: { readonly topic: string; readonly partitions: number };
+  readonly clock: RecordClock;
+  /** Whether the nodes' clocks may be wrong. */
+  readonly clocksMayBeWrong: boolean;
+}
 
 /** Runs a succession of producers. Each is a new process that no broker knows when it starts. */
 export class ProducerSlot {
@@ -9,39 +20,22 @@ export class ProducerSlot {
   readonly producers: Producer[] = [];
   readonly #name: string;
   readonly #plan: ProducerPlan;
-  readonly #world: SimWorld;
-  readonly #clientOptions: (id: string) => ClientOptions;
-  readonly #topic: { readonly topic: string; readonly partitions: number };
-  readonly #clock: RecordClock;
-  #calm = false;
+  readonly #context: ClientContext;
 
-  constructor(
-    name: string,
-    options: {
-      plan: ProducerPlan;
-      world: SimWorld;
-      clientOptions: (id: string) => ClientOptions;
-      topic: { readonly topic: string; readonly partitions: number };
-      clock: RecordClock;
-    },
-  ) {
+  constructor(name: string, plan: ProducerPlan, context: ClientContext) {
     this.#name = name;
-    this.#plan = options.plan;
-    this.#world = options.world;
-    this.#clientOptions = options.clientOptions;
-    this.#topic = options.topic;
-    this.#clock = options.clock;
+    this.#plan = plan;
+    this.#context = context;
     this.#createProducer();
   }
 
   start(): void {
     this.#current.start();
-    if (this.#plan.lifeMs > 0) this.#replaceLater();
+    this.#context.world.churn(this.#name, this.#plan.lifeMs, (random) => this.#replace(random));
   }
 
-  /** Stops generating records and replacing the producer. */
+  /** Stops generating records. */
   calm(): void {
-    this.#calm = true;
     this.#current.stop();
   }
 
@@ -51,24 +45,20 @@ export class ProducerSlot {
 
   #createProducer(): void {
     const { acks, idempotent, batchRecords, recordsPerS: ratePerS, inFlightMax, valueBytes } = this.#plan;
+    const { clientOptions, topic, clock } = this.#context;
     const lingerMs = batchRecords > 1 ? 20 : 0;
     const count = this.producers.length;
     const id = count === 0 ? this.#name : `${this.#name}.${count}`;
-    const stamp: RecordClock["stamp"] = (nowMs, random) => this.#clock.stamp(nowMs, random);
+    const stamp: RecordClock["stamp"] = (nowMs, random) => clock.stamp(nowMs, random);
     const own = { acks, idempotent, batchRecords, ratePerS, inFlightMax, valueBytes, lingerMs, stamp };
-    this.producers.push(new Producer({ ...this.#clientOptions(id), ...this.#topic, ...own }));
+    this.producers.push(new Producer({ ...clientOptions(id), ...topic, ...own }));
   }
 
-  #replaceLater(): void {
-    const random = this.#world.streams.stream(`churn ${this.#name}`);
-    this.#world.queue.after(this.#plan.lifeMs * (0.5 + random.below(1000) / 1000), () => {
-      if (this.#calm) return;
-      // The old producer either drains its requests alongside the new one or dies immediately.
-      if (random.chance(0.5)) this.#current.stop();
-      else this.#current.kill();
-      this.#createProducer();
-      this.#current.start();
-      this.#replaceLater();
-    });
+  /** The old producer either drains its requests alongside the new one or dies immediately. */
+  #replace(random: SeededRandom): void {
+    if (random.chance(0.5)) this.#current.stop();
+    else this.#current.kill();
+    this.#createProducer();
+    this.#current.start();
   }
 }

@@ -46,8 +46,7 @@ function recoverStale(context: RollbackContext): void {
   const { cluster, streams } = context.world;
   const survivor = cluster.machines.at(-1)!;
   const lost = cluster.machines.slice(0, -1);
-  survivor.hold();
-  survivor.kill();
+  survivor.killAndHold();
   // Restarts use up leader epochs, broker epochs and blocks of producer ids that the survivor never learns about.
   for (let round = 0; round < 3; round++) {
     stop(lost, context);
@@ -104,10 +103,7 @@ function stop(machines: readonly SimMachine[], { until }: RollbackContext): void
 }
 
 function start(machines: readonly SimMachine[], { world, until }: RollbackContext): void {
-  for (const machine of machines) {
-    machine.release();
-    machine.start();
-  }
+  for (const machine of machines) machine.releaseAndStart();
   until("the cluster does not start", () => {
     const starting = machines.find(({ id }) => !world.cluster.readyNodes.includes(id));
     return starting === undefined ? null : `node ${starting.id} is not ready`;

@@ -2,18 +2,17 @@ import { Admin, LogReader, type LogReaderOptions, OffsetsReader, TimeReader, typ
 import { checkHistory, type Evidence, type FinalLog, History, timeQueries, whyTimeIsWrong } from "../history/index.ts";
 import { demand, Violation } from "../invariants/index.ts";
 import { THROTTLED_TOPIC_CONFIGS, throttleUntil } from "./balancing.ts";
-import { ClusterView } from "./cluster-view.ts";
+import { ClusterView, TOPIC } from "./cluster-view.ts";
 import { FaultInjector } from "./fault-injector.ts";
-import type { FaultKind } from "./fault-plan.ts";
 import { recoverFrom } from "./operator.ts";
 import type { RunStats } from "./outcome.ts";
 import type { Plan } from "./plan.ts";
 import { rollBack } from "./rollback.ts";
-import { ShareGroup } from "./share-group.ts";
+import { LATE_BYTES_MS, ShareGroup } from "./share-group.ts";
 import { sharePlanOf } from "./share-plan.ts";
 import { SimWorld } from "./sim-world.ts";
 import { WatchedHistory } from "./watched-history.ts";
-import { groupName, TOPIC, Workload } from "./workload.ts";
+import { Workload } from "./workload.ts";
 
 /** After half of `healMs`, a share group must reduce its lag to this fraction in each further half. */
 const DRAIN_FACTOR = 0.75;
@@ -23,14 +22,11 @@ const DRAIN_PERIODS_MAX = 6;
 const START_MS = 1000;
 /** Polling interval for conditions that are expensive to evaluate. */
 const POLL_INTERVAL_MS = 25;
-/** TCP may still retransmit the bytes of an abandoned request for this long. */
-const LATE_BYTES_MS = 3000;
 /**
  * How long a cluster that has lost most disks is observed, to check that it commits nothing and keeps its remaining
  * data.
  */
 const WAIT_MS = 15_000;
-const SETS_CLOCKS: ReadonlySet<FaultKind> = new Set(["clockJump", "wrongClock"]);
 /** More events than this in one simulated millisecond indicate a livelock. */
 const EVENTS_PER_MS_MAX = 200_000;
 
@@ -62,19 +58,16 @@ export class Run {
       stableOffset: (partition, topicId = this.#topicId!) => replicas.stableOffset({ topicId, partition }),
       isShareGroupReadCommitted: sharePlanOf(plan)?.readCommitted ?? false,
       deletedOffset: (key) => deletions.startOffset(key),
-      deletionRequested: (partition, offset) => deletions.asked({ topicId: this.#topicId!, partition }, offset),
-      deletionPromised: (partition, offset) => deletions.promised({ topicId: this.#topicId!, partition }, offset),
+      deletionRequested: (partition, offset) => deletions.requested(this.#key(partition), offset),
+      deletionPromised: (partition, offset) => deletions.promised(this.#key(partition), offset),
     });
-    this.#view = new ClusterView(this.world, { topic: TOPIC, groupId: groupName(0) });
-    const { knobs, clients, faults } = plan;
-    const clocksMayBeWrong = faults.some(({ kind }) => SETS_CLOCKS.has(kind));
-    this.#workload = new Workload({ world: this.world, history: this.history, knobs, clients, clocksMayBeWrong });
-    const { world } = this;
-    this.#injector = new FaultInjector({ world, view: this.#view, workload: this.#workload, knobs });
+    const { world, history } = this;
+    this.#view = new ClusterView(world);
+    this.#workload = new Workload(world, history, plan);
+    this.#injector = new FaultInjector({ world, view: this.#view, workload: this.#workload, knobs: plan.knobs });
     const share = sharePlanOf(plan);
     const clientOptions = (id: string) => this.#workload.clientOptions(id);
-    this.#shareGroup =
-      share && new ShareGroup({ plan, share, topic: TOPIC, world, history: this.history, clientOptions });
+    this.#shareGroup = share && new ShareGroup({ plan, share, world, history, clientOptions });
   }
 
   get stats(): RunStats {
@@ -217,7 +210,7 @@ export class Run {
     });
     this.#until("a consumer does not reach the end", () => {
       for (let partition = 0; partition < partitionCount; partition++) {
-        const endOffset = this.#committedEndOffset(partition);
+        const endOffset = this.world.invariants.replicas.committedEndOffset(this.#key(partition));
         const behind = consumers.find((consumer) => (consumer.position(partition) ?? 0) < endOffset);
         if (behind !== undefined) {
           return `${behind.id} is at ${behind.position(partition)} of ${endOffset} in partition ${partition}`;
@@ -263,19 +256,18 @@ export class Run {
     const topics = [...this.#view.image!.topics.values()];
     const topicsAtEnd = new Map(topics.map(({ name, partitions }) => [name, partitions.length]));
     const isDiscarded = ({ topic, partition, offset }: { topic: string; partition: number; offset: number }) =>
-      topic === TOPIC && this.world.invariants.replicas.isDiscarded({ topicId: this.#topicId!, partition }, offset);
+      topic === TOPIC && this.world.invariants.replicas.isDiscarded(this.#key(partition), offset);
     const { compacted } = this.#plan.knobs;
     const configsAtEnd = new Map(topics.map(({ name, configs }) => [name, configs]));
     const share = this.#shareGroup?.evidence({ logs, committedLogs }, (...what) => this.#readUnrecorded(...what));
     const atEnd = { logs, committedLogs, topicsAtEnd, configsAtEnd, share };
-    const anomalies = checkHistory({
+    const [first] = checkHistory({
       history: this.history,
       ...atEnd,
       isDiscarded,
       compacted,
       ...this.#leaderEvidence(),
     });
-    const [first] = anomalies;
     if (first === undefined) return this.#lookUpTimes(logs);
     const { operations } = first;
     const shown = operations.slice(0, 6).map((operation) => JSON.stringify(operation));
@@ -285,7 +277,7 @@ export class Run {
   /** What the leaders of the clients' topic had and knew. No other topic in the history is compacted. */
   #leaderEvidence(): Pick<Evidence, "compactedAtMs" | "forgottenBelow" | "mayLoseUnreplicated"> {
     const leadersOf = ({ topic, partition }: { topic: string; partition: number }) =>
-      topic === TOPIC ? this.world.invariants.replicas.leaderHistory({ topicId: this.#topicId!, partition }) : null;
+      topic === TOPIC ? this.world.invariants.replicas.leaderHistory(this.#key(partition)) : null;
     return {
       compactedAtMs: (where, offset) => leadersOf(where)?.compactedAtMs(offset) ?? Number.POSITIVE_INFINITY,
       forgottenBelow: (where, offset) => leadersOf(where)?.forgottenBelow(offset) ?? 0,
@@ -299,7 +291,8 @@ export class Run {
   #lookUpTimes(logs: readonly FinalLog[]): void {
     const reader = new TimeReader({ ...this.#workload.clientOptions("time reader"), topic: TOPIC });
     const queries = logs.flatMap(timeQueries);
-    for (const query of queries) reader.ask(query);
+    reader.start();
+    for (const query of queries) reader.lookUp(query);
     this.#until("offsets cannot be looked up by time", () =>
       reader.results.length === queries.length ? null : "the reader is not done",
     );
@@ -346,7 +339,7 @@ export class Run {
    */
   #withoutDeleted(log: FinalLog): FinalLog {
     const { partition, records } = log;
-    const deleted = this.world.invariants.deletions.startOffset({ topicId: this.#topicId!, partition });
+    const deleted = this.world.invariants.deletions.startOffset(this.#key(partition));
     const startOffset = Math.max(log.startOffset, deleted);
     return { ...log, startOffset, records: records.filter(({ offset }) => offset >= startOffset) };
   }
@@ -386,16 +379,16 @@ export class Run {
     return null;
   }
 
+  /** Identifies a partition of the clients' topic, once that exists. */
+  #key(partition: number) {
+    return { topicId: this.#topicId!, partition };
+  }
+
   #everCommittedEndOffset(partition: number, otherTopicId?: string): number {
     const { replicas } = this.world.invariants;
     // A fault's own producer may get a response while the cluster is still starting.
     const topicId = otherTopicId ?? this.#topicId ?? this.#view.image?.topicIdByName.get(TOPIC);
     return topicId === undefined ? 0 : replicas.everCommittedEndOffset({ topicId, partition });
-  }
-
-  #committedEndOffset(partition: number): number {
-    const { replicas } = this.world.invariants;
-    return this.#topicId === null ? 0 : replicas.committedEndOffset({ topicId: this.#topicId, partition });
   }
 
   /** Advances time until `missing` returns null, and reports a violation of `rule` if it never does. */

@@ -1,4 +1,5 @@
 import { errorCodes } from "@chronik/kafka-protocol";
+import type { SeededRandom } from "@chronik/wal/testing";
 import { type ClientOptions, JobProducer, ShareAdmin, ShareWorker, type TopicSpec } from "../client/index.ts";
 import type { PartitionProgress } from "../client/share/share-admin.ts";
 import { runSteps, type Steps } from "../client/steps.ts";
@@ -6,6 +7,7 @@ import type { DeadLetter, ShareEvidence } from "../history/evidence.ts";
 import type { FinalLog, History, PolledRecord } from "../history/index.ts";
 import type { SharePartition } from "../history/share-operation.ts";
 import { demand } from "../invariants/index.ts";
+import { TOPIC } from "./cluster-view.ts";
 import type { Plan, SharePlan } from "./plan.ts";
 import { isReset } from "./share-plan.ts";
 import type { SimWorld } from "./sim-world.ts";
@@ -13,8 +15,6 @@ import type { SimWorld } from "./sim-world.ts";
 export interface ShareGroupOptions {
   readonly plan: Plan;
   readonly share: SharePlan;
-  /** The clients' topic. */
-  readonly topic: string;
   readonly world: SimWorld;
   readonly history: History;
   readonly clientOptions: (id: string) => ClientOptions;
@@ -29,7 +29,7 @@ const SEGMENT_BYTES = "1048576";
 const RESTART_MS = 50;
 const POLL_INTERVAL_MS = 100;
 /** TCP may still retransmit the bytes of an abandoned request for this long. */
-const LATE_BYTES_MS = 3000;
+export const LATE_BYTES_MS = 3000;
 /** Allows for the fastest clock of any plan, and for timers that count whole milliseconds. */
 const LOCK_FRACTION_MIN = 0.94;
 /** A deletion fails with these if there is no state, for example because an earlier attempt has deleted it. */
@@ -47,7 +47,6 @@ export class ShareGroup {
   /** By replica. One that has failed or restarted is a new object. */
   readonly #ledEpochs = new WeakMap<object, { readonly first: number; readonly last: number }>();
   #startCount = 0;
-  #isCalm = false;
   /** Whether a worker that exits is replaced. */
   #isRunning = false;
   #isResetPending = false;
@@ -89,15 +88,14 @@ export class ShareGroup {
     const { plan, share, world } = this.#options;
     this.#jobs?.start();
     this.#startWorkers();
-    if (share.churnMs > 0) this.#churnLater();
+    world.churn(GROUP, share.churnMs, (random) => this.#churn(random));
     if (!isReset(share)) return;
     this.#isResetPending = true;
     world.queue.after(plan.safetyMs / 2, () => runSteps(this.#reset()));
   }
 
-  /** Ends the churn and the slow handlers. */
+  /** Stops writing jobs. */
   calm(): void {
-    this.#isCalm = true;
     this.#jobs?.stop();
   }
 
@@ -140,13 +138,13 @@ export class ShareGroup {
     final: { readonly logs: readonly FinalLog[]; readonly committedLogs: readonly FinalLog[] },
     read: (topic: string, partitionCount: number) => readonly FinalLog[],
   ): ShareEvidence {
-    const { topic, share } = this.#options;
+    const { share } = this.#options;
     const { deliveryLimit, readCommitted, offsetReset } = share;
     const own = readCommitted ? final.committedLogs : final.logs;
     const partitions = this.#partitions();
     const jobs = this.#jobs === null ? [] : read(JOB_TOPIC, partitions.length - own.length);
     const logs = partitions.map((where) => {
-      const log = (where.topic === topic ? own : jobs)[where.partition]!;
+      const log = (where.topic === TOPIC ? own : jobs)[where.partition]!;
       const isAdded = where.topic === JOB_TOPIC && where.partition > 0;
       // A delayed write may have been appended after the group had drained.
       const { startOffset } = this.#progress.find(
@@ -162,7 +160,7 @@ export class ShareGroup {
   }
 
   get #subscription(): string[] {
-    return [this.#options.topic, ...(this.#jobs === null ? [] : [JOB_TOPIC])];
+    return [TOPIC, ...(this.#jobs === null ? [] : [JOB_TOPIC])];
   }
 
   /** Returns the current partitions of the subscribed topics. */
@@ -202,7 +200,7 @@ export class ShareGroup {
   }
 
   *#reset(): Steps {
-    const { share, topic, world, history } = this.#options;
+    const { share, world, history } = this.#options;
     const random = world.streams.stream("share operator");
     this.#isRunning = false;
     for (const worker of this.#workers) worker.stop();
@@ -210,14 +208,14 @@ export class ShareGroup {
     const endOffsets = this.#partitions().map((where) => world.invariants.replicas.committedEndOffset(where));
     const startOffsets = share.operator === "alterOffsets" ? endOffsets.map((end) => random.below(end + 1)) : null;
     const attempt = () => {
-      if (startOffsets !== null) return this.#admin.alterOffsets(topic, startOffsets);
-      return share.operator === "deleteOffsets" ? this.#admin.deleteOffsets(topic) : this.#admin.deleteGroup();
+      if (startOffsets !== null) return this.#admin.alterOffsets(TOPIC, startOffsets);
+      return share.operator === "deleteOffsets" ? this.#admin.deleteOffsets(TOPIC) : this.#admin.deleteGroup();
     };
     for (;;) {
       const result = yield* attempt();
       if (result === errorCodes.NONE || (startOffsets === null && NO_STATE.has(result))) break;
       // A lost attempt must not reset the group a second time after the workers have started again.
-      while (result === "lost" && !this.#isCalm) yield* this.#admin.sleep(POLL_INTERVAL_MS);
+      while (result === "lost" && !world.isCalm) yield* this.#admin.sleep(POLL_INTERVAL_MS);
       yield* this.#admin.sleep(result === "lost" ? LATE_BYTES_MS : POLL_INTERVAL_MS);
     }
     history.done("share admin", { f: "share-reset", group: GROUP, startOffsets });
@@ -237,7 +235,7 @@ export class ShareGroup {
       ...clientOptions(`w${slot}-${this.#startCount++}`),
       group: GROUP,
       topics: this.#subscription,
-      isCalm: () => this.#isCalm,
+      isCalm: () => world.isCalm,
       leaderEpochOf: (node, where) => this.#firstLeaderEpoch(node, where),
     });
     this.#workers[slot] = worker;
@@ -263,18 +261,12 @@ export class ShareGroup {
     return first;
   }
 
-  #churnLater(): void {
-    const { queue, streams } = this.#options.world;
-    const random = streams.stream(`churn ${GROUP}`);
-    queue.after(this.#options.share.churnMs * (0.5 + random.below(1000) / 1000), () => {
-      if (this.#isCalm) return;
-      const worker = random.pick(this.#workers);
-      const action = random.pick(["stop", "kill", "pause"] as const);
-      worker[action]();
-      if (action === "kill") worker.onIdle();
-      if (action === "pause") queue.after(random.pick([100, 500, 2000]), () => worker.resume());
-      this.#churnLater();
-    });
+  #churn(random: SeededRandom): void {
+    const worker = random.pick(this.#workers);
+    const action = random.pick(["stop", "kill", "pause"] as const);
+    worker[action]();
+    if (action === "kill") worker.onIdle();
+    if (action === "pause") this.#options.world.queue.after(random.pick([100, 500, 2000]), () => worker.resume());
   }
 }
 

@@ -1,11 +1,11 @@
 import { type BrokerError, STANDARD_TOPIC_CONFIG } from "@chronik/broker";
 import type { MetadataImage } from "@chronik/broker/testing";
 import { membersOf } from "@chronik/raft-core";
+import type { SeededRandom } from "@chronik/wal/testing";
 import { defaultOptions } from "../cluster/knobs.ts";
 import { SimCluster } from "../cluster/sim-cluster.ts";
 import { Invariants, SHARE_STATE_TOPIC, Violation } from "../invariants/index.ts";
 import { retentionTimeMax } from "../machine/retention-time-max.ts";
-import type { Death } from "../machine/sim-process.ts";
 import { SimNetwork } from "../network/index.ts";
 import { EventQueue, RandomStreams, Trace } from "../world/index.ts";
 import { autoRebalanceConfigs } from "./balancing.ts";
@@ -41,9 +41,6 @@ const SCRUB_INTERVAL_MS = 300;
 /** Small enough that the journal writes many groups over several event loop turns. */
 const JOURNAL_WRITE_BYTES_MAX = 4096;
 
-/** Called when a node's process exits. */
-export type DeathListener = (node: number, death: Death) => void;
-
 /**
  * The environment of a run, without its faults and clients: time, randomness, the network, the cluster and the
  * invariants.
@@ -57,9 +54,12 @@ export class SimWorld {
   readonly invariants: Invariants;
   /** Null unless a report was requested. */
   readonly recorder: RunRecorder | null;
-  onDeath: DeathListener = () => {};
+  /** Set once the cluster has healed. Clients then no longer die, stall or restart at random. */
+  isCalm = false;
+  /** Called when a node's process exits. */
+  onDeath: (node: number) => void = () => {};
   /** Called when a node exits with a fatal error that a storage fault excuses. */
-  onGaveUp: (node: number) => void = () => {};
+  onExcusedExit: (node: number) => void = () => {};
   /** Called when a node finds that it has lost data. */
   onForgotten: (node: number) => void = () => {};
   /** Nodes whose removal from the cluster has been observed on any node. */
@@ -96,12 +96,29 @@ export class SimWorld {
         onStep: (node) => this.#observe(node),
         onDeath: (node, death) => {
           recorder?.died(node, death);
-          this.onDeath(node, death);
+          this.onDeath(node);
         },
         onForgotten: (node) => this.onForgotten(node),
         onFatal: (node, error) => this.#judgeFatal(node, error as BrokerError),
-        onThrow: (node, error) => throwAsViolation(node, error),
+        onThrow: throwAsViolation,
       },
+    });
+  }
+
+  /** Records what an accident has done to a node. */
+  recordAccident(node: number, what: string): void {
+    this.trace.event(node, "accident", 0, 0, () => what);
+    this.recorder?.accident(node, what);
+  }
+
+  /** Repeats an action at random intervals around `meanMs` until {@link isCalm}. An interval of 0 means never. */
+  churn(name: string, meanMs: number, action: (random: SeededRandom) => void): void {
+    if (meanMs <= 0) return;
+    const random = this.streams.stream(`churn ${name}`);
+    this.queue.after(meanMs * (0.5 + random.below(1000) / 1000), () => {
+      if (this.isCalm) return;
+      action(random);
+      this.churn(name, meanMs, action);
     });
   }
 
@@ -116,11 +133,8 @@ export class SimWorld {
     if (observed === null) return;
     const { clock } = this.cluster.machine(node);
     const retentionMs = () => {
-      const members = membersOf(observed.quorum.configuration);
-      return retentionTimeMax(
-        clock,
-        members.map((member) => this.cluster.machine(member).clock),
-      );
+      const clocks = membersOf(observed.quorum.configuration).map((member) => this.cluster.machine(member).clock);
+      return retentionTimeMax(clock, clocks);
     };
     try {
       this.invariants.afterStep(node, observed, retentionMs);
@@ -149,7 +163,7 @@ export class SimWorld {
     // A full disk may prevent a start, but a running node must survive it.
     const lacksSpaceToStart = machine.diskIsLimited && this.cluster.inspect(node) === null;
     const excused = machine.storageWasFaulty || lacksSpaceToStart || error.code === "replaced";
-    if (excused && error.code !== "invariantViolated") return this.onGaveUp(node);
+    if (excused && error.code !== "invariantViolated") return this.onExcusedExit(node);
     throw new Violation("a node exits with an unexpected fatal error", `node ${node}: ${error.stack ?? error.message}`);
   }
 }

@@ -1,18 +1,7 @@
 import type { SeededRandom } from "@chronik/wal/testing";
-import { type ClientOptions, TransactionalProducer } from "../client/index.ts";
-import type { EventQueue } from "../world/index.ts";
+import { TransactionalProducer } from "../client/index.ts";
 import type { TransactionsPlan } from "./plan.ts";
-
-export interface TransactionSlotOptions {
-  readonly plan: TransactionsPlan;
-  readonly queue: EventQueue;
-  /** Randomness for the producers' faults. */
-  readonly random: SeededRandom;
-  readonly clientOptions: (id: string) => ClientOptions;
-  readonly topic: { readonly topic: string; readonly partitions: number };
-  /** Whether the nodes' clocks may be wrong. */
-  readonly clocksMayBeWrong: boolean;
-}
+import type { ClientContext } from "./producer-slot.ts";
 
 /** Maximum delay until a successor starts. */
 const ABSENCE_MS_MAX = 600;
@@ -27,14 +16,18 @@ export class TransactionSlot {
   /** The group for which offsets are committed, or null. */
   readonly groupId: string | null;
   readonly #name: string;
-  readonly #options: TransactionSlotOptions;
+  readonly #plan: TransactionsPlan;
+  readonly #context: ClientContext;
+  /** Randomness for the producers' faults. */
+  readonly #random: SeededRandom;
   #awaited = false;
-  #calm = false;
 
-  constructor(name: string, options: TransactionSlotOptions) {
+  constructor(name: string, plan: TransactionsPlan, context: ClientContext) {
     this.#name = name;
-    this.#options = options;
-    this.groupId = options.plan.commitsOffsets ? `group of ${name}` : null;
+    this.#plan = plan;
+    this.#context = context;
+    this.#random = context.world.streams.stream(`trouble ${name}`);
+    this.groupId = plan.commitsOffsets ? `group of ${name}` : null;
   }
 
   start(): void {
@@ -43,7 +36,6 @@ export class TransactionSlot {
 
   /** Stops new transactions and resumes stalled producers. */
   calm(): void {
-    this.#calm = true;
     for (const producer of this.producers) {
       producer.stop();
       producer.resume();
@@ -52,8 +44,9 @@ export class TransactionSlot {
 
   #startProducer(): void {
     this.#awaited = false;
-    if (this.#calm) return;
-    const { plan, clientOptions, topic, clocksMayBeWrong } = this.#options;
+    const plan = this.#plan;
+    const { world, clientOptions, topic, clocksMayBeWrong } = this.#context;
+    if (world.isCalm) return;
     const { transactionVersion, timeoutMs: transactionTimeoutMs, recordsMax, pauseMs, abortPercent, valueBytes } = plan;
     const id = `${this.#name}.${this.producers.length}`;
     const own = { transactionVersion, transactionTimeoutMs, recordsMax, pauseMs, abortPercent, valueBytes };
@@ -77,25 +70,22 @@ export class TransactionSlot {
   }
 
   #onStep(producer: TransactionalProducer): void {
-    const { plan, queue, random } = this.#options;
-    if (this.#calm || !random.chance(plan.troublePercent / 100)) return;
-    switch (random.below(3)) {
-      case 0:
-        producer.kill();
-        return this.#startProducerLater();
-      case 1:
-        producer.pause();
-        queue.after(random.pick([100, 1000, 5000]), () => producer.resume());
-        return this.#startProducerLater();
-      default:
-        return this.#startProducerLater();
+    const { isCalm, queue } = this.#context.world;
+    const random = this.#random;
+    if (isCalm || !random.chance(this.#plan.troublePercent / 100)) return;
+    const action = random.below(3);
+    if (action === 0) producer.kill();
+    if (action === 1) {
+      producer.pause();
+      queue.after(random.pick([100, 1000, 5000]), () => producer.resume());
     }
+    this.#startProducerLater();
   }
 
   #startProducerLater(): void {
-    if (this.#awaited || this.#calm) return;
+    const { isCalm, queue } = this.#context.world;
+    if (this.#awaited || isCalm) return;
     this.#awaited = true;
-    const { queue, random } = this.#options;
-    queue.after(random.pick([0, random.below(ABSENCE_MS_MAX)]), () => this.#startProducer());
+    queue.after(this.#random.pick([0, this.#random.below(ABSENCE_MS_MAX)]), () => this.#startProducer());
   }
 }

@@ -1,6 +1,5 @@
-export { DeterminismError, deterministically } from "./determinism-guard.ts";
-export { type EventHandle, EventQueue } from "./event-queue.ts";
-export { KNOWN_MARKS } from "./known-marks.ts";
+export { deterministically } from "./determinism-guard.ts";
+export { EventQueue } from "./event-queue.ts";
 export { Marks } from "./marks.ts";
 export { RandomStreams } from "./random-streams.ts";
-export { Trace, type TraceLine, type TraceOptions } from "./trace.ts";
+export { Trace } from "./trace.ts";

@@ -1,5 +1,4 @@
 import {
-  type AnyApi,
   createPartitions,
   createTopics,
   deleteTopics,
@@ -7,15 +6,13 @@ import {
   errorCodes,
   metadata,
   produce,
-  type RequestInputOf,
-  type ResponseOf,
 } from "@chronik/kafka-protocol";
 import { RUN_LENGTH_CODEC } from "../../cluster/run-length-codec.ts";
-import type { RequestOutcome } from "../broker-connection.ts";
 import { ClusterClient } from "../cluster-client.ts";
 import type { ClientOptions } from "../ports.ts";
 import { recordBytes } from "../record-text.ts";
-import { runSteps, type Steps, step } from "../steps.ts";
+import { BROKER_TIMEOUT_MS, createTopicBody, produceBody } from "../request-bodies.ts";
+import { runSteps, type Steps } from "../steps.ts";
 
 export interface JobProducerOptions extends ClientOptions {
   /** Created by this client, with one partition. */
@@ -39,9 +36,8 @@ const COMPRESSED_JOB_BYTES = 300 * 1024;
 const PARTITIONS_MAX = 4;
 
 const INTERVAL_MS = 100;
-const TIMEOUT_MS = 1000;
-const DELETE_CHANCE = 0.1;
-const ADD_CHANCE = 0.2;
+const DELETE_PROBABILITY = 0.1;
+const ADD_PROBABILITY = 0.2;
 
 /** Writes jobs to the newest partition of a topic of its own, which it changes now and then. It records no history. */
 export class JobProducer {
@@ -67,44 +63,44 @@ export class JobProducer {
 
   *#run(): Steps {
     const { topic: name, random, recreates, mayAddPartition } = this.#options;
+    const cluster = this.#cluster;
+    const timeoutMs = BROKER_TIMEOUT_MS;
     while (!this.idle) {
-      const response = yield* this.#call(null, metadata, { topics: [{ name }], allowAutoTopicCreation: false });
-      if (response !== null) this.#cluster.metadata.update(response);
+      const query = { topics: [{ name }], allowAutoTopicCreation: false };
+      const { body: response } = yield* cluster.call("any", metadata, () => query);
+      if (response !== undefined) cluster.metadata.update(response);
       const topic = response?.topics[0];
       if (topic?.errorCode === errorCodes.UNKNOWN_TOPIC_OR_PARTITION) yield* this.#create();
       else if (topic?.errorCode === errorCodes.NONE) {
         const { topicId, partitions } = topic;
         const count = partitions.length;
         const isLast = this.#isStopping;
-        if (!isLast && recreates && random.chance(DELETE_CHANCE)) {
+        if (!isLast && recreates && random.chance(DELETE_PROBABILITY)) {
           // By id, so that a delayed request cannot delete a later topic.
-          yield* this.#call(null, deleteTopics, { topics: [{ name: null, topicId }], timeoutMs: TIMEOUT_MS });
+          yield* cluster.call("any", deleteTopics, () => ({ topics: [{ name: null, topicId }], timeoutMs }));
           yield* this.#create();
-        } else if (!isLast && count < PARTITIONS_MAX && random.chance(ADD_CHANCE) && mayAddPartition(topicId)) {
+        } else if (!isLast && count < PARTITIONS_MAX && random.chance(ADD_PROBABILITY) && mayAddPartition(topicId)) {
           const topics = [{ name, count: count + 1, assignments: null }];
-          const added = yield* this.#call(null, createPartitions, { topics, timeoutMs: TIMEOUT_MS });
+          const { body: added } = yield* cluster.call("any", createPartitions, () => ({ topics, timeoutMs }));
           // The first records must precede the group's first fetch.
           if (added?.results[0]?.errorCode === errorCodes.NONE) continue;
         } else this.idle = (yield* this.#write(topicId, partitions.at(-1)!)) && isLast;
       }
-      yield* step<void>((done) => this.#cluster.lifecycle.after(INTERVAL_MS, done));
+      yield* cluster.sleep(INTERVAL_MS);
     }
   }
 
   *#create(): Steps {
     const { topic: name, replicationFactor } = this.#options;
-    const all = { ...this.#options.configs, "max.message.bytes": `${JOB_BYTES_MAX}` };
-    const configs = Object.entries(all).map(([config, value]) => ({ name: config, value }));
-    const topics = [{ name, numPartitions: 1, replicationFactor, assignments: [], configs }];
-    yield* this.#call(null, createTopics, { topics, timeoutMs: TIMEOUT_MS, validateOnly: false });
+    const configs = { ...this.#options.configs, "max.message.bytes": `${JOB_BYTES_MAX}` };
+    const request = createTopicBody({ name, partitions: 1, replicationFactor, configs });
+    yield* this.#cluster.call("any", createTopics, () => request);
   }
 
   *#write(topicId: string, to: { readonly partitionIndex: number; readonly leaderId: number }): Steps<boolean> {
-    const { topic: name } = this.#options;
-    const partitionData = [{ index: to.partitionIndex, records: this.#batch() }];
-    const request = { acks: -1, timeoutMs: TIMEOUT_MS, topicData: [{ name, topicId, partitionData }] };
-    const response = yield* this.#call(to.leaderId, produce, request);
-    return response?.responses[0]?.partitionResponses[0]?.errorCode === errorCodes.NONE;
+    const request = produceBody({ name: this.#options.topic, topicId }, to.partitionIndex, this.#batch());
+    const { body } = yield* this.#cluster.call(to.leaderId, produce, () => request);
+    return body?.responses[0]?.partitionResponses[0]?.errorCode === errorCodes.NONE;
   }
 
   #batch(): Uint8Array {
@@ -120,15 +116,5 @@ export class JobProducer {
     if (kind === "plain") return encodeBatch({ records: [record(PLAIN_JOB_BYTES)] });
     const compression = { codec: "gzip", with: RUN_LENGTH_CODEC } as const;
     return encodeBatch({ records: [record(COMPRESSED_JOB_BYTES), record()], compression });
-  }
-
-  /** Sends a request to a node, or to any node if `node` is null. Returns null if there is no response. */
-  *#call<Api extends AnyApi>(node: number | null, api: Api, body: RequestInputOf<Api>): Steps<ResponseOf<Api> | null> {
-    const outcome = yield* step<RequestOutcome<Api>>((done) => {
-      const request = { api, body: () => body, done };
-      if (node === null) this.#cluster.sendAny(request);
-      else this.#cluster.send(node, request);
-    });
-    return outcome.kind === "responded" ? outcome.body : null;
   }
 }

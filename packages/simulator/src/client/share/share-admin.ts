@@ -9,11 +9,10 @@ import {
   type RequestInputOf,
   type ResponseOf,
 } from "@chronik/kafka-protocol";
-import type { RequestOutcome } from "../broker-connection.ts";
 import { ClusterClient } from "../cluster-client.ts";
 import { CoordinatorLink } from "../coordinator-link.ts";
 import type { ClientOptions } from "../ports.ts";
-import { type Steps, step } from "../steps.ts";
+import type { Steps } from "../steps.ts";
 
 export interface PartitionProgress {
   readonly topicId: string;
@@ -43,9 +42,7 @@ export class ShareAdmin {
   *configure(values: Readonly<Record<string, string>>): Steps<AdminResult> {
     const configs = Object.entries(values).map(([name, value]) => ({ name, configOperation: OPERATION_SET, value }));
     const resources = [{ resourceType: RESOURCE_GROUP, resourceName: this.#groupId, configs }];
-    const outcome = yield* step<RequestOutcome<typeof incrementalAlterConfigs>>((done) =>
-      this.#cluster.sendAny({ api: incrementalAlterConfigs, body: () => ({ resources, validateOnly: false }), done }),
-    );
+    const outcome = yield* this.#cluster.call("any", incrementalAlterConfigs, () => ({ resources }));
     return outcome.kind === "responded" ? outcome.body.responses[0]!.errorCode : failureOf(outcome);
   }
 
@@ -86,7 +83,7 @@ export class ShareAdmin {
   }
 
   sleep(delayMs: number): Steps {
-    return step<void>((done) => this.#cluster.lifecycle.after(delayMs, done));
+    return this.#cluster.sleep(delayMs);
   }
 
   /** Sends a request to the group coordinator, and returns the first error among the parts of the response. */
@@ -95,9 +92,7 @@ export class ShareAdmin {
     request: RequestInputOf<Api>,
     partsOf: (response: ResponseOf<Api>) => readonly { readonly errorCode: number }[],
   ): Steps<AdminResult> {
-    const outcome = yield* step<RequestOutcome<Api>>((done) =>
-      this.#coordinator.send({ api, body: () => request, done }),
-    );
+    const outcome = yield* this.#cluster.call<Api>(this.#coordinator, api, () => request);
     if (outcome.kind !== "responded") return failureOf(outcome);
     const error = partsOf(outcome.body).find(({ errorCode }) => errorCode !== errorCodes.NONE)?.errorCode;
     if (error !== undefined) this.#coordinator.noteError(error);
@@ -105,6 +100,6 @@ export class ShareAdmin {
   }
 }
 
-function failureOf(outcome: Exclude<RequestOutcome<AnyApi>, { kind: "responded" }>): AdminResult {
-  return outcome.kind === "failed" && !outcome.sent ? "unsent" : "lost";
+function failureOf({ sent }: { readonly sent: boolean }): AdminResult {
+  return sent ? "lost" : "unsent";
 }

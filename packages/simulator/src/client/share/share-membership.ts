@@ -8,7 +8,6 @@ export interface ShareMembershipOptions {
   readonly group: string;
   readonly topics: readonly string[];
   readonly onAssigned: () => void;
-  readonly report: (name: string, detail: string) => void;
 }
 
 const JOIN_EPOCH = 0;
@@ -69,12 +68,12 @@ export class ShareMembership {
   }
 
   #onError(error: number): void {
-    const { cluster, report } = this.#options;
+    const { cluster } = this.#options;
     this.#coordinator.noteError(error);
     if (EXPELLED.has(error)) {
       this.#epoch = JOIN_EPOCH;
       this.assigned = [];
-    } else if (!isRetriable(error)) report("unexpected-error", `ShareGroupHeartbeat: ${errorName(error)}`);
+    } else if (!isRetriable(error)) cluster.report("unexpected-error", `ShareGroupHeartbeat: ${errorName(error)}`);
     this.#heartbeatAfter(cluster.retryBackoffMs);
   }
 

@@ -17,7 +17,7 @@ import type {
 import type { RequestOutcome } from "../broker-connection.ts";
 import type { ClusterClient } from "../cluster-client.ts";
 import { errorName, isRetriable } from "../produce-errors.ts";
-import { type Steps, step } from "../steps.ts";
+import type { Steps } from "../steps.ts";
 import { acquiredRecords, type FetchedPartition } from "./acquired-records.ts";
 import {
   byTopic,
@@ -92,10 +92,10 @@ export class ShareSession {
       const waitMs = Math.min(maxWaitMs, Math.ceil(this.#held.nextDueMs - lifecycle.nowMs));
       if (due.length > 0 && (isFull || random.chance(separatePercent / 100)))
         yield* this.#acknowledge(due, this.#epoch);
-      else if (isFull) yield* this.#sleep(waitMs);
+      else if (isFull) yield* cluster.sleep(waitMs);
       else yield* this.#fetch(wanted, due, waitMs);
     }
-    yield* this.#sleep(cluster.retryBackoffMs);
+    yield* cluster.sleep();
   }
 
   *#acknowledge(due: readonly DueAcknowledgements[], shareSessionEpoch: number): Steps {
@@ -103,9 +103,7 @@ export class ShareSession {
     const pending = this.#invoke(due);
     const ids = { groupId, memberId: cluster.id, shareSessionEpoch };
     const body = () => ({ ...ids, isRenewAck: renews(due), topics: requestTopics(due) });
-    const outcome = yield* step<RequestOutcome<typeof shareAcknowledge>>((done) =>
-      cluster.send(node, { api: shareAcknowledge, body, done }),
-    );
+    const outcome = yield* cluster.call(node, shareAcknowledge, body);
     if (!this.#continues(outcome, pending)) return;
     const results = resultsByPartition(outcome.body.responses);
     for (const operation of pending) this.#acknowledged(operation, results.get(partitionKey(operation))?.errorCode);
@@ -119,9 +117,7 @@ export class ShareSession {
     // The broker applies the acknowledgements before it acquires records.
     const pending = this.#invoke(due);
     const fetch = history.invoke<ShareFetchValue>(cluster.id, { f: "share-fetch", group, session, node, partitions });
-    const outcome = yield* step<RequestOutcome<typeof shareFetch>>((done) =>
-      cluster.send(node, { api: shareFetch, body: () => request, done }),
-    );
+    const outcome = yield* cluster.call(node, shareFetch, () => request);
     if (!this.#continues(outcome, [...pending, fetch])) return;
     const results = resultsByPartition(outcome.body.responses);
     for (const each of pending) this.#acknowledged(each, results.get(partitionKey(each))?.acknowledgeErrorCode);
@@ -134,7 +130,7 @@ export class ShareSession {
     this.#hold(acquired, request.maxRecords);
     const errors = [...results.values()].flatMap(({ errorCode }) => (errorCode === errorCodes.NONE ? [] : [errorCode]));
     for (const error of errors) this.#noteError(error);
-    if (errors.length > 0) yield* this.#sleep(cluster.retryBackoffMs);
+    if (errors.length > 0) yield* cluster.sleep();
   }
 
   /** Builds an incremental request that changes the session's partitions to `wanted`. */
@@ -165,7 +161,7 @@ export class ShareSession {
   }
 
   #acquisition(where: SharePartition, result: FetchedPartition, leaderEpoch: number | null): Acquisition {
-    const records = acquiredRecords(result, (name, detail) => this.#report(name, where.topic + detail));
+    const records = acquiredRecords(result, (name, detail) => this.#options.cluster.report(name, where.topic + detail));
     return { ...where, ranges: result.acquiredRecords, records, leaderEpoch };
   }
 
@@ -173,7 +169,7 @@ export class ShareSession {
     const { cluster, acquireMode, handle } = this.#options;
     const count = acquired.reduce((sum, { records }) => sum + records.length, 0);
     if (acquireMode === "recordLimit" && count > maxRecords) {
-      this.#report("record-limit-exceeded", `${count} records were acquired, and ${maxRecords} were requested`);
+      cluster.report("record-limit-exceeded", `${count} records were acquired, and ${maxRecords} were requested`);
     }
     for (const acquisition of acquired) {
       const where = this.#partitions.get(partitionKey(acquisition))!;
@@ -201,15 +197,14 @@ export class ShareSession {
     this.#isLost = true;
     for (const operation of operations) {
       if (outcome.kind === "responded") this.#complete(operation, outcome.body.errorCode);
-      else if (outcome.kind === "failed" && !outcome.sent) history.fail(operation, outcome.reason);
-      else history.info(operation, "no response");
+      else history.failOrInfo(operation, outcome.sent ? "no response" : outcome.reason, outcome.sent);
     }
     return false;
   }
 
   /** As in Kafka, INVALID_REQUEST can mean that a new leader epoch has not yet delivered the acknowledged offsets. */
   #acknowledged(operation: PendingAcknowledgement, error: number | undefined): void {
-    if (error === undefined) this.#report("incomplete-response", "acknowledgements have no result");
+    if (error === undefined) this.#options.cluster.report("incomplete-response", "acknowledgements have no result");
     else if (error === errorCodes.INVALID_REQUEST) this.#options.history.fail(operation, errorName(error));
     else this.#complete(operation, error);
   }
@@ -224,15 +219,7 @@ export class ShareSession {
 
   #noteError(error: number): void {
     this.#options.cluster.refresh();
-    if (!isRetriable(error)) this.#report("unexpected-error", `share session: ${errorName(error)}`);
-  }
-
-  #report(name: string, detail: string): void {
-    this.#options.history.report(this.#options.cluster.id, name, detail);
-  }
-
-  #sleep(delayMs: number): Steps {
-    return step<void>((done) => this.#options.cluster.lifecycle.after(delayMs, done));
+    if (!isRetriable(error)) this.#options.cluster.report("unexpected-error", `share session: ${errorName(error)}`);
   }
 }
 

@@ -1,6 +1,6 @@
 import type { Acquisition, SharePartition } from "../../history/share-operation.ts";
-import { ClusterClient } from "../cluster-client.ts";
-import type { ClientOptions, ClientProcess } from "../ports.ts";
+import { ClientProcess } from "../client-process.ts";
+import type { ClientOptions } from "../ports.ts";
 import { runSteps, type Steps } from "../steps.ts";
 import type { HeldRecord } from "./held-records.ts";
 import { ShareMembership } from "./share-membership.ts";
@@ -30,83 +30,56 @@ export interface ShareWorkerOptions extends ClientOptions, ShareFetchOptions, Ha
 
 const NEVER = Number.POSITIVE_INFINITY;
 
-/** Simulated member of a share group (KIP-932). It has one session with each leader of its partitions. */
-export class ShareWorker implements ClientProcess {
-  readonly id: string;
-  /** Also called when a poison record crashes the worker. */
-  onIdle: () => void = () => {};
-  readonly #options: ShareWorkerOptions;
-  readonly #cluster: ClusterClient;
-  readonly #membership: ShareMembership;
+/**
+ * Simulated member of a share group (KIP-932). It has one session with each leader of its partitions. `onIdle` is also
+ * called when a poison record crashes it.
+ */
+export class ShareWorker extends ClientProcess<ShareWorkerOptions> {
+  readonly #membership = new ShareMembership({
+    ...this.options,
+    cluster: this.cluster,
+    onAssigned: () => this.#openSessions(),
+  });
   /** The nodes with which it has a session. */
   readonly #nodes = new Set<number>();
   #sessionCount = 0;
   #isStopping = false;
 
-  constructor(options: ShareWorkerOptions) {
-    const { id, history, group, topics } = options;
-    this.id = id;
-    this.#options = options;
-    this.#cluster = new ClusterClient(options);
-    this.#membership = new ShareMembership({
-      cluster: this.#cluster,
-      group,
-      topics,
-      onAssigned: () => this.#openSessions(),
-      report: (name, detail) => history.report(id, name, detail),
-    });
-  }
-
-  get idle(): boolean {
-    return this.#cluster.lifecycle.ended;
+  override get idle(): boolean {
+    return this.cluster.lifecycle.ended;
   }
 
   start(): void {
-    this.#cluster.onMetadata(() => this.#openSessions());
-    for (const topic of this.#options.topics) this.#cluster.follow(topic);
+    this.cluster.onMetadata(() => this.#openSessions());
+    for (const topic of this.options.topics) this.cluster.follow(topic);
     this.#membership.join();
   }
 
   /** Closes the sessions, which releases the records of unfinished handlers, and leaves the group. */
-  stop(): void {
+  override stop(): void {
     if (this.#isStopping || this.idle) return;
     this.#isStopping = true;
     if (this.#nodes.size === 0) this.#leave();
   }
 
-  kill(): void {
-    this.#cluster.lifecycle.end();
-  }
-
-  pause(): void {
-    this.#cluster.lifecycle.pause();
-  }
-
-  resume(): void {
-    this.#cluster.lifecycle.resume();
-  }
-
   #leave(): void {
-    this.#membership.leave(() => this.#exit());
+    this.#membership.leave(() => this.#exitLater());
   }
 
-  #exit(): void {
+  #exitLater(): void {
     // The exit has its own turn, so that no code of the worker runs after it.
-    this.#cluster.lifecycle.after(0, () => {
-      this.kill();
-      this.onIdle();
-    });
+    this.cluster.lifecycle.after(0, () => this.exit());
   }
 
   /** Returns the assigned partitions whose leaders are known, and requests metadata for the others. */
   #assigned(): { readonly where: SharePartition; readonly node: number }[] {
-    const { metadata } = this.#cluster;
+    const { metadata } = this.cluster;
     return this.#membership.assigned.flatMap(({ topicId, partitions }) =>
       partitions.flatMap((partition) => {
         const topic = metadata.topicNameOf(topicId);
         const node = topic === undefined ? undefined : metadata.leader(topic, partition)?.nodeId;
         if (topic !== undefined && node !== undefined) return [{ where: { topic, topicId, partition }, node }];
-        this.#cluster.refresh();
+        this.cluster.refresh();
         return [];
       }),
     );
@@ -120,8 +93,8 @@ export class ShareWorker implements ClientProcess {
   *#runSession(node: number): Steps {
     this.#nodes.add(node);
     yield* new ShareSession({
-      ...this.#options,
-      cluster: this.#cluster,
+      ...this.options,
+      cluster: this.cluster,
       session: `${this.id}/${this.#sessionCount++}`,
       node,
       assigned: () => this.#assigned().flatMap((each) => (each.node === node ? [each.where] : [])),
@@ -134,14 +107,14 @@ export class ShareWorker implements ClientProcess {
   }
 
   #handle({ partition, ranges, records }: Acquisition): HeldRecord[] {
-    const { random, handleMs, poisonOffset } = this.#options;
+    const { random, handleMs, poisonOffset } = this.options;
     const offsets = new Set(records.map(({ offset }) => offset));
     if (partition === 0 && poisonOffset !== null && offsets.has(poisonOffset)) {
-      this.#exit();
+      this.#exitLater();
       return [];
     }
     // Handlers finish at one of two times, so that acknowledgements are out of order but need few requests.
-    const { nowMs } = this.#cluster.lifecycle;
+    const { nowMs } = this.cluster.lifecycle;
     const doneAtMs = [nowMs + random.below(handleMs + 1), nowMs + random.below(handleMs + 1)];
     const held: HeldRecord[] = [];
     for (const { firstOffset, lastOffset } of ranges) {
@@ -155,7 +128,7 @@ export class ShareWorker implements ClientProcess {
   }
 
   #verdict(): HeldRecord["type"] {
-    const { random, releasePercent, rejectPercent } = this.#options;
+    const { random, releasePercent, rejectPercent } = this.options;
     const percent = random.below(100);
     if (percent < releasePercent) return "release";
     return percent < releasePercent + rejectPercent ? "reject" : "accept";
@@ -163,9 +136,9 @@ export class ShareWorker implements ClientProcess {
 
   /** Returns the timing of a slow handler, or null for an ordinary one. */
   #slowness(): Pick<HeldRecord, "doneAtMs" | "renewMs"> | null {
-    const { random, slowPercent, lockMs, isCalm } = this.#options;
+    const { random, slowPercent, lockMs, isCalm } = this.options;
     if (isCalm() || !random.chance(slowPercent / 100)) return null;
-    const doneAtMs = this.#cluster.lifecycle.nowMs + lockMs * random.pick([1, 1.5, 3]);
+    const doneAtMs = this.cluster.lifecycle.nowMs + lockMs * random.pick([1, 1.5, 3]);
     return { doneAtMs, renewMs: random.pick([NEVER, lockMs / 2]) };
   }
 }

@@ -1,3 +1,4 @@
+import type { ResponseOf } from "@chronik/kafka-protocol";
 import {
   type AnyApi,
   addOffsetsToTxn,
@@ -12,7 +13,7 @@ import type { Request } from "../broker-connection.ts";
 import type { ClusterClient } from "../cluster-client.ts";
 import { CoordinatorLink } from "../coordinator-link.ts";
 import type { ProducerIdentity } from "../producer-identity.ts";
-import { type Steps, step } from "../steps.ts";
+import type { Steps } from "../steps.ts";
 import { additionVerdict, coordinatorVerdict, type Verdict } from "./verdicts.ts";
 
 /** The final result of a request, after retries. */
@@ -120,23 +121,20 @@ export class CoordinatorRequests {
   *#request<Api extends AnyApi>(
     link: CoordinatorLink,
     api: Api,
-    how: Pick<Request<Api>, "body"> & { read: (body: ResponseBody<Api>) => CoordinatorResponse },
+    how: Pick<Request<Api>, "body"> & { read: (body: ResponseOf<Api>) => CoordinatorResponse },
   ): Steps<CoordinatorResult> {
     for (let attempts = 0; ; ) {
-      const response = yield* step<OutcomeOf<Api>>((done) => link.send({ api, body: how.body, done }));
-      if (response.kind !== "failed" || response.sent) attempts++;
+      const response = yield* this.#cluster.call<Api>(link, api, how.body);
+      if (response.sent) attempts++;
       if (response.kind === "responded") {
         const { error, verdict, identity = null } = how.read(response.body);
         link.noteError(error);
         if (verdict !== "retry") return { verdict, error, attempts, identity };
       }
-      yield* step<void>((done) => this.#cluster.lifecycle.after(this.#cluster.retryBackoffMs, done));
+      yield* this.#cluster.sleep();
     }
   }
 }
-
-type OutcomeOf<Api extends AnyApi> = Parameters<Request<Api>["done"]>[0];
-type ResponseBody<Api extends AnyApi> = Extract<OutcomeOf<Api>, { kind: "responded" }>["body"];
 
 function simple(error: number): CoordinatorResponse {
   return { error, verdict: coordinatorVerdict(error) };

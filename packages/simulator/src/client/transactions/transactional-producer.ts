@@ -1,11 +1,11 @@
 import type { InitProducerValue, SendOperation, TransactionOperation } from "../../history/operation.ts";
-import { ClusterClient } from "../cluster-client.ts";
-import type { ClientOptions, ClientProcess, VersionCaps } from "../ports.ts";
+import { ClientProcess } from "../client-process.ts";
+import type { ClientOptions, VersionCaps } from "../ports.ts";
 import { errorName } from "../produce-errors.ts";
 import type { ProducerIdentity } from "../producer-identity.ts";
 import { runSteps, type Steps, step } from "../steps.ts";
 import { CoordinatorRequests, type CoordinatorResult } from "./coordinator-requests.ts";
-import { TransactionRecords } from "./transaction-records.ts";
+import { IN_FLIGHT_MAX, TransactionRecords } from "./transaction-records.ts";
 
 /** Times are in simulated milliseconds. */
 export interface TransactionalProducerOptions extends ClientOptions {
@@ -29,8 +29,6 @@ export interface TransactionalProducerOptions extends ClientOptions {
   readonly abortPercent?: number;
   /** Default 0. */
   readonly valueBytes?: number;
-  /** Default 5. */
-  readonly inFlightMax?: number;
   /** How long a record is retried. Default 2000. */
   readonly deliveryTimeoutMs?: number;
   /** A dedicated group for which most transactions commit an offset. Default null (none). */
@@ -50,7 +48,6 @@ const CAPS: Readonly<Record<1 | 2, VersionCaps>> = {
   2: { AddPartitionsToTxn: 3 },
 };
 const KEYS = 8;
-const WALL_CLOCK_START_MS = 1_700_000_000_000;
 const ROUNDS_MAX = 3;
 /** Most transactions end within this time. */
 const ENDING_MS = 10;
@@ -62,11 +59,7 @@ const CLOCK_ERROR = 0.01;
  * partitions, often commits a group offset, and then commits or aborts. A fatal error stops the producer, and `fenced`
  * reports whether fencing explains it.
  */
-export class TransactionalProducer implements ClientProcess {
-  readonly id: string;
-  onIdle: () => void = () => {};
-  readonly #options: TransactionalProducerOptions;
-  readonly #cluster: ClusterClient;
+export class TransactionalProducer extends ClientProcess<TransactionalProducerOptions> {
   readonly #requests: CoordinatorRequests;
   readonly #records: TransactionRecords;
   readonly #version: 1 | 2;
@@ -78,8 +71,6 @@ export class TransactionalProducer implements ClientProcess {
   #begun = false;
   #commitRequested = false;
   #failure: "abort" | "fatal" | null = null;
-  #running = false;
-  #finished = false;
   #fenced = false;
   /** History position at which the last successful initialization started; infinite until then. */
   #initialized = Number.POSITIVE_INFINITY;
@@ -89,30 +80,23 @@ export class TransactionalProducer implements ClientProcess {
   #recordCount = 0;
 
   constructor(options: TransactionalProducerOptions) {
-    const { id, history, topic, partitions, transactionalId } = options;
-    this.id = id;
-    this.#options = options;
-    this.#version = options.transactionVersion ?? 2;
-    const versionMax = { ...CAPS[this.#version], ...options.versionMax };
-    this.#cluster = new ClusterClient({ ...options, versionMax });
-    const cluster = this.#cluster;
-    this.#requests = new CoordinatorRequests(cluster, transactionalId);
+    const { topic, partitions, transactionalId, transactionVersion = 2 } = options;
+    super({ ...options, versionMax: { ...CAPS[transactionVersion], ...options.versionMax } });
+    this.#version = transactionVersion;
+    this.#requests = new CoordinatorRequests(this.cluster, transactionalId);
     this.#records = new TransactionRecords({
-      cluster,
-      history,
+      cluster: this.cluster,
       topic,
       partitions,
       transactionalId,
-      inFlightMax: options.inFlightMax ?? 5,
       valueBytes: options.valueBytes ?? 0,
       deliveryTimeoutMs: options.deliveryTimeoutMs ?? 2000,
-      stamp: () => WALL_CLOCK_START_MS + Math.floor(cluster.lifecycle.nowMs),
       onFailure: (verdict, error) => this.#failed(verdict, error, "Produce"),
     });
   }
 
-  get idle(): boolean {
-    return this.#finished || this.#cluster.lifecycle.ended;
+  override get idle(): boolean {
+    return this.cluster.lifecycle.ended;
   }
 
   /** Whether it stopped because another producer took its transactional id or the coordinator timed it out. */
@@ -121,54 +105,43 @@ export class TransactionalProducer implements ClientProcess {
   }
 
   start(): void {
-    this.#running = true;
-    this.#cluster.follow(this.#options.topic);
+    this.running = true;
+    this.cluster.follow(this.options.topic);
     runSteps(this.#work());
   }
 
   /** Completes the current transaction and starts no new one. */
-  stop(): void {
-    this.#running = false;
+  override stop(): void {
+    this.running = false;
   }
 
-  kill(): void {
+  override kill(): void {
     if (this.idle) return;
-    this.#running = false;
     this.#records.abandon();
     this.#settle("the producer died");
-    this.#cluster.lifecycle.end();
-  }
-
-  pause(): void {
-    this.#cluster.lifecycle.pause();
-  }
-
-  resume(): void {
-    this.#cluster.lifecycle.resume();
+    super.kill();
   }
 
   *#work(): Steps {
     yield* this.#initialize(null);
-    while (this.#running && this.#failure !== "fatal") {
+    while (this.running && this.#failure !== "fatal") {
       yield* this.#between();
-      if (this.#running) yield* this.#runTransaction();
+      if (this.running) yield* this.#runTransaction();
     }
-    this.#finished = true;
-    this.#cluster.lifecycle.end();
+    this.cluster.lifecycle.end();
     this.onIdle();
   }
 
   /** Waits between steps, and lets `onStep` kill or pause the process. */
   *#between(): Steps {
-    const { random, pauseMs = 0, onStep } = this.#options;
-    const { lifecycle } = this.#cluster;
-    yield* step<void>((done) => lifecycle.after((pauseMs * random.below(200)) / 100, done));
+    const { random, pauseMs = 0, onStep } = this.options;
+    yield* this.cluster.sleep((pauseMs * random.below(200)) / 100);
     onStep?.();
-    yield* step<void>((done) => lifecycle.after(0, done));
+    yield* this.cluster.sleep(0);
   }
 
   *#initialize(expected: ProducerIdentity | null): Steps {
-    const { history, transactionalId, transactionTimeoutMs = 3000 } = this.#options;
+    const { history, transactionalId, transactionTimeoutMs = 3000 } = this.options;
     const operation = history.invoke<InitProducerValue>(this.id, { f: "init-producer", transactionalId });
     const result = yield* this.#requests.initProducerId(transactionTimeoutMs, expected);
     this.#failure = null;
@@ -190,7 +163,7 @@ export class TransactionalProducer implements ClientProcess {
   }
 
   *#runTransaction(): Steps {
-    const { history, transactionalId, random, abortPercent = 20 } = this.#options;
+    const { history, transactionalId, random, abortPercent = 20 } = this.options;
     const name = `${this.id}/${this.#transactionCount++}`;
     this.#transaction = history.invoke(this.id, { f: "transaction", transactionalId, name, ...this.#identity });
     this.#addedPartitions.clear();
@@ -212,7 +185,7 @@ export class TransactionalProducer implements ClientProcess {
 
   /** Sends records to a random set of partitions. */
   *#produce(): Steps {
-    const { random, partitions, recordsMax = 5, topic } = this.#options;
+    const { random, partitions, recordsMax = 5, topic } = this.options;
     const chosen = Array.from({ length: partitions }, (_, partition) => partition).filter(() => random.chance(0.6));
     const isNew = (partition: number) => !this.#addedPartitions.has(partition);
     if (this.#version === 1 && chosen.some(isNew)) {
@@ -233,7 +206,7 @@ export class TransactionalProducer implements ClientProcess {
   }
 
   #makeRecord(partition: number): SendOperation {
-    const { history, topic, random, inFlightMax = 5 } = this.#options;
+    const { history, topic, random } = this.options;
     return history.invoke(this.id, {
       f: "send",
       topic,
@@ -242,13 +215,13 @@ export class TransactionalProducer implements ClientProcess {
       value: `${this.id}-${this.#recordCount++}`,
       acks: -1,
       idempotent: true,
-      inFlightMax,
+      inFlightMax: IN_FLIGHT_MAX,
       transaction: this.#transaction!.name,
     });
   }
 
   *#commitOffsets(): Steps {
-    const { group = null, topic, random } = this.#options;
+    const { group = null, topic, random } = this.options;
     if (group === null || random.chance(0.3)) return;
     const transaction = this.#transaction!;
     if (this.#version === 1) {
@@ -263,13 +236,13 @@ export class TransactionalProducer implements ClientProcess {
   }
 
   *#end(wantsCommit: boolean): Steps {
-    const { random, onStep } = this.#options;
-    if (onStep !== undefined) this.#cluster.lifecycle.after(random.below(ENDING_MS), onStep);
+    const { random, onStep } = this.options;
+    if (onStep !== undefined) this.cluster.lifecycle.after(random.below(ENDING_MS), onStep);
     if (wantsCommit && this.#failure === null && this.#begun) {
       this.#commitRequested = true;
       const result = yield* this.#requests.end(this.#identity, true);
       if (this.#checkResult(result, "EndTxn")) {
-        this.#options.history.ok(this.#transaction!);
+        this.options.history.ok(this.#transaction!);
         this.#transaction = null;
         return this.#renew(result);
       }
@@ -307,7 +280,7 @@ export class TransactionalProducer implements ClientProcess {
     if (this.#failure !== "fatal") this.#failure = verdict;
     if (verdict !== "fatal") return;
     this.#fenced = this.#hasReasonToBeFenced();
-    const { history, transactionalId } = this.#options;
+    const { history, transactionalId } = this.options;
     const detail = `${transactionalId}: ${api} returned ${error}`;
     // A correct client that is not fenced never receives a fatal error.
     if (!this.#fenced) history.report(this.id, "unexpected-transaction-error", detail);
@@ -318,9 +291,9 @@ export class TransactionalProducer implements ClientProcess {
    * valid.
    */
   #hasReasonToBeFenced(): boolean {
-    const { history, transactionalId, transactionTimeoutMs = 3000, clocksMayBeWrong = false } = this.#options;
+    const { history, transactionalId, transactionTimeoutMs = 3000, clocksMayBeWrong = false } = this.options;
     if (this.#mayFenceItself || clocksMayBeWrong) return true;
-    const ageMs = this.#cluster.lifecycle.nowMs - (this.#transaction?.invokedAtMs ?? Number.POSITIVE_INFINITY);
+    const ageMs = this.cluster.lifecycle.nowMs - (this.#transaction?.invokedAtMs ?? Number.POSITIVE_INFINITY);
     if (ageMs >= transactionTimeoutMs * (1 - CLOCK_ERROR)) return true;
     return history
       .of("init-producer")
@@ -334,8 +307,6 @@ export class TransactionalProducer implements ClientProcess {
   #settle(reason: string): void {
     const transaction = this.#transaction;
     this.#transaction = null;
-    if (transaction === null) return;
-    if (this.#commitRequested) this.#options.history.info(transaction, reason);
-    else this.#options.history.fail(transaction, reason);
+    if (transaction !== null) this.options.history.failOrInfo(transaction, reason, this.#commitRequested);
   }
 }

@@ -26,7 +26,7 @@ export function corruptibleCluster(
   const client = new TestClient(world);
   const assignments = [{ partitionIndex: 0, brokerIds }];
   const topics = [{ name: TOPIC, numPartitions: -1, replicationFactor: -1, assignments, configs: [] }];
-  expect(client.ask(1, createTopics, { topics, timeoutMs: 5000 })!.topics[0]!.errorCode).toBe(errorCodes.NONE);
+  expect(client.request(1, createTopics, { topics, timeoutMs: 5000 })!.topics[0]!.errorCode).toBe(errorCodes.NONE);
   for (const value of VALUES) client.produceAcked(TOPIC, [value]);
   world.queue.runFor(300);
   const machine = (node: number) => world.cluster.machine(node);
@@ -62,7 +62,7 @@ export function corruptibleCluster(
     },
     move(replicas: number[]): void {
       const topics = [{ name: TOPIC, partitions: [{ partitionIndex: 0, replicas }] }];
-      const response = client.ask(1, alterPartitionReassignments, { topics, timeoutMs: 5000 })!;
+      const response = client.request(1, alterPartitionReassignments, { topics, timeoutMs: 5000 })!;
       expect(response.responses[0]!.partitions[0]!.errorCode).toBe(errorCodes.NONE);
     },
     untilRepaired(nodes = brokerIds): void {
@@ -72,7 +72,7 @@ export function corruptibleCluster(
     setRate(value: string): void {
       const configs = [{ name: "log.scrubber.io.max.bytes.per.second", configOperation: 0, value }];
       const resources = [{ resourceType: 4, resourceName: "", configs }];
-      const response = client.ask(1, incrementalAlterConfigs, { resources, validateOnly: false })!;
+      const response = client.request(1, incrementalAlterConfigs, { resources, validateOnly: false })!;
       expect(response.responses[0]!.errorCode).toBe(errorCodes.NONE);
     },
   };

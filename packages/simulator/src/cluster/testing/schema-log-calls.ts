@@ -23,7 +23,7 @@ export class SchemaLogCalls {
   /** Starts a call. The returned function waits for its result, and throws if that is an error. */
   start<Result>(node: number, call: (log: SchemaLog, done: (result: Result | SchemaLogError) => void) => void) {
     const results: (Result | SchemaLogError)[] = [];
-    this.#world.cluster.simNode(node)!.ask(({ schemaLog }) => call(schemaLog, (result) => results.push(result)));
+    this.#world.cluster.simNode(node)!.post(({ schemaLog }) => call(schemaLog, (result) => results.push(result)));
     return (): Result => {
       this.#world.until(() => results.length > 0);
       if (results[0] instanceof Error) throw results[0];

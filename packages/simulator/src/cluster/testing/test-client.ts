@@ -48,7 +48,7 @@ export class TestClient {
   }
 
   /** Sends a request and waits for the response. Returns undefined on a timeout or disconnect. */
-  ask<Api extends AnyApi>(
+  request<Api extends AnyApi>(
     node: number,
     api: Api,
     body: RequestInputOf<Api>,
@@ -101,7 +101,7 @@ export class TestClient {
   leader(topic: string, partition: number, node = this.#world.cluster.readyNodes[0]): number | undefined {
     if (node === undefined) return undefined;
     const body = { topics: [{ name: topic }], allowAutoTopicCreation: true };
-    const response = this.ask(node, metadata, body, { version: 9, withinMs: 5000 });
+    const response = this.request(node, metadata, body, { version: 9, withinMs: 5000 });
     const found = response?.topics[0]?.partitions.find((candidate) => candidate.partitionIndex === partition);
     return found === undefined || found.leaderId < 0 ? undefined : found.leaderId;
   }
@@ -114,7 +114,7 @@ export class TestClient {
   ): { errorCode: number; baseOffset: number } | undefined {
     const node = options.node ?? this.leader(topic, 0);
     if (node === undefined) return undefined;
-    const response = this.ask(node, produce, produceBody(topic, values, options), { version: 9 });
+    const response = this.request(node, produce, produceBody(topic, values, options), { version: 9 });
     return response?.responses[0]?.partitionResponses[0];
   }
 
@@ -133,7 +133,7 @@ export class TestClient {
     for (let offset = this.offset(topic, -2, node)!; ; ) {
       const partitions = [{ partition: 0, fetchOffset: offset, partitionMaxBytes: 1_000_000 }];
       const body = { maxWaitMs: 0, minBytes: 1, maxBytes: 10_000_000, topics: [{ topic, partitions }] };
-      const partition = this.ask(node, fetch, body, { version: 11 })?.responses[0]?.partitions[0];
+      const partition = this.request(node, fetch, body, { version: 11 })?.responses[0]?.partitions[0];
       if (partition?.errorCode !== 0) throw new Error(`fetch failed with error ${partition?.errorCode}`);
       const records = partition.records ?? new Uint8Array(0);
       if (records.length === 0) return values;
@@ -148,7 +148,8 @@ export class TestClient {
   /** Sends ListOffsets. Returns undefined on an error. */
   offset(topic: string, timestamp: number, node = this.leader(topic, 0)!): number | undefined {
     const topics = [{ name: topic, partitions: [{ partitionIndex: 0, timestamp }] }];
-    const partition = this.ask(node, listOffsets, { replicaId: -1, topics }, { version: 7 })?.topics[0]?.partitions[0];
+    const partition = this.request(node, listOffsets, { replicaId: -1, topics }, { version: 7 })?.topics[0]
+      ?.partitions[0];
     return partition?.errorCode === 0 ? partition.offset : undefined;
   }
 }

@@ -32,7 +32,7 @@ export class TestProducer {
 
   init(): void {
     const request = { transactionalId: TRANSACTIONAL_ID, transactionTimeoutMs: 600_000 };
-    this.#retry(() => this.#adopt(this.#client.ask(this.coordinator(), initProducerId, request, { version: 4 })));
+    this.#retry(() => this.#adopt(this.#client.request(this.coordinator(), initProducerId, request, { version: 4 })));
   }
 
   /** Adds partition 0 of the topic to the transaction, as clients do before `transaction.version` 2. */
@@ -44,7 +44,7 @@ export class TestProducer {
       v3AndBelowTopics: [{ name: topic, partitions: [0] }],
     };
     this.#retry(() => {
-      const response = this.#client.ask(this.coordinator(), addPartitionsToTxn, request, { version: 3 });
+      const response = this.#client.request(this.coordinator(), addPartitionsToTxn, request, { version: 3 });
       return response?.resultsByTopicV3AndBelow[0]?.resultsByPartition[0]?.partitionErrorCode;
     });
   }
@@ -61,7 +61,8 @@ export class TestProducer {
     this.#retry(() => {
       const leader = this.#client.leader(topic, 0);
       if (leader === undefined) return undefined;
-      return this.#client.ask(leader, produce, request, { version })?.responses[0]?.partitionResponses[0]?.errorCode;
+      return this.#client.request(leader, produce, request, { version })?.responses[0]?.partitionResponses[0]
+        ?.errorCode;
     });
     this.#sequences.set(topic, baseSequence + 1);
   }
@@ -69,12 +70,12 @@ export class TestProducer {
   sendOffset(groupId: string, topic: string, committedOffset: number): void {
     const group = { ...this.#identity, groupId };
     if (!this.#hasEpochPerTransaction) {
-      this.#retry(() => this.#client.ask(this.coordinator(), addOffsetsToTxn, group, { version: 3 })?.errorCode);
+      this.#retry(() => this.#client.request(this.coordinator(), addOffsetsToTxn, group, { version: 3 })?.errorCode);
     }
     const request = { ...group, topics: [{ name: topic, partitions: [{ partitionIndex: 0, committedOffset }] }] };
     const version = this.#hasEpochPerTransaction ? 5 : 3;
     this.#retry(() => {
-      const response = this.#client.ask(this.groupCoordinator(groupId), txnOffsetCommit, request, { version });
+      const response = this.#client.request(this.groupCoordinator(groupId), txnOffsetCommit, request, { version });
       return response?.topics[0]?.partitions[0]?.errorCode;
     });
   }
@@ -83,7 +84,7 @@ export class TestProducer {
     const request = { ...this.#identity, committed: result === "commit" };
     this.#retry(() => {
       const version = this.#hasEpochPerTransaction ? 5 : 3;
-      const response = this.#client.ask(this.coordinator(), endTxn, request, { version });
+      const response = this.#client.request(this.coordinator(), endTxn, request, { version });
       return this.#hasEpochPerTransaction ? this.#adopt(response) : response?.errorCode;
     });
   }
@@ -100,7 +101,7 @@ export class TestProducer {
     let node = -1;
     this.#retry(() => {
       const request = { keyType, coordinatorKeys: [key] };
-      const found = this.#client.ask(this.#world.cluster.readyNodes[0]!, findCoordinator, request)?.coordinators[0];
+      const found = this.#client.request(this.#world.cluster.readyNodes[0]!, findCoordinator, request)?.coordinators[0];
       node = found?.nodeId ?? -1;
       return found?.errorCode;
     });

@@ -22,8 +22,8 @@ const MARGIN_MS = 2000;
 
 export function timelineOf(run: Run, activities: readonly Activity[], story: Story | undefined): Timeline {
   const { seed, failure, simulatedMs } = run;
-  const told = new Set(story?.activities);
-  const own = activities.flatMap((each) => eventOf(each, told.has(each)) ?? []);
+  const inStory = new Set(story?.activities);
+  const own = activities.flatMap((each) => eventOf(each, inStory.has(each)) ?? []);
   const work = activities.findLast(({ kind }) => kind === "fetch" || kind === "produce" || kind === "store");
   const cluster = clusterEvents(run);
   const lastMs = [...own, ...cluster].reduce((most, each) => Math.max(most, each.endMs ?? each.atMs), work?.atMs ?? 0);
