@@ -4,7 +4,7 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { allPackages, readManifest } from "./public-packages.mjs";
 
 /** Git pathspecs of the files in a private package that may be bundled. */
-const BUNDLED_FILES = [".", ":!test/", ":!*.test.ts", ":!*.test.tsx", ":!*.md"];
+const BUNDLED_FILES = [".", ":!test/", ":!src/testing/", ":!src/*/testing/*", ":!*.test.ts", ":!*.test.tsx", ":!*.md"];
 /** Most packages use testkit in their tests, but bundles contain only its main entry point. */
 const BUNDLED_TESTKIT_FILES = ["src/index.ts", "src/manual-time.ts", "src/seeded-random.ts"];
 
@@ -38,11 +38,14 @@ export function missingReleases(repository, releases) {
   });
 }
 
-/** Returns the private packages that a package depends on, directly or through other private packages. */
+/**
+ * Returns the private packages that a published package bundles. It lists them among its devDependencies, whereas the
+ * devDependencies of a private package serve only its tests and its build.
+ */
 function bundledBy(published, packages) {
   const found = new Set([published]);
-  for (const { dependencies, devDependencies } of found) {
-    const used = { ...dependencies, ...devDependencies };
+  for (const user of found) {
+    const used = { ...user.dependencies, ...(user === published && user.devDependencies) };
     for (const other of packages) if (other.private && other.name in used) found.add(other);
   }
   return [...found].slice(1);

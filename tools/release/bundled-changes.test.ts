@@ -67,6 +67,21 @@ test("tests, docs and test helpers that are not bundled need no release", () => 
   expect(unreleased()).toEqual(["wal"]);
 });
 
+test("the devDependencies of a private package are not bundled", () => {
+  writePackage("packages/common", { private: true, devDependencies: uses("client", "testkit") });
+  writePackage("apps/server", { version: "0.1.1", devDependencies: uses("common") });
+  commit();
+  commit("packages/client/src/index.ts", "packages/testkit/src/seeded-random.ts");
+  expect(unreleased()).toEqual(["queue", "wal"]);
+});
+
+test("testing directories are not bundled", () => {
+  commit("packages/client/src/testing/fake.ts", "packages/client/src/admin/testing/fake.ts");
+  expect(unreleased()).toEqual([]);
+  commit("packages/client/src/admin/testing.ts");
+  expect(unreleased()).toEqual(["queue"]);
+});
+
 test("a shallow clone and a copy inside another repository lack the history", () => {
   commit("packages/client/src/index.ts");
   git("clone", "--depth=1", pathToFileURL(repository).href, "shallow");
