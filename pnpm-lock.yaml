@@ -638,9 +638,6 @@ importers:
       '@chronik/kafka-protocol':
         specifier: workspace:^
         version: link:../packages/kafka-protocol
-      '@chronik/raft-core':
-        specifier: workspace:^
-        version: link:../packages/raft-core
       '@chronik/testkit':
         specifier: workspace:^
         version: link:../packages/testkit
