@@ -1,14 +1,13 @@
 /* Runs Chronik's administrative commands against Apache Kafka. */
 import { execFile } from "node:child_process";
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { parseArgs, promisify } from "node:util";
+import { promisify } from "node:util";
 import { ADMIN_STEPS, ADMIN_USER, AdminSession, BROKER_SETTINGS } from "../../apps/server/test/cli/admin-scenario.ts";
 import { findChronik } from "../../packages/chaos-cli/src/chronik-command.ts";
 import { findFreePorts } from "../../packages/chaos-cli/src/free-ports.ts";
 import { KafkaNode } from "../bench/cluster/kafka-node.ts";
 import { untilServing } from "../bench/cluster/until-serving.ts";
+import { exitWithUsageError, inTempDir, parseFlags } from "../command.mjs";
 
 const HELP = `npm run verify clients -- admin --kafka-libs <dir>
 
@@ -19,22 +18,17 @@ partitions and transactions against it.
 
 const READY_MS_MAX = 300_000;
 
-const { values: flags } = parseArgs({
-  options: { "kafka-libs": { type: "string" }, help: { type: "boolean", short: "h" } },
-});
-const abort = new AbortController();
-for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) {
-  process.on(signal, () => abort.abort(new Error(`interrupted by ${signal}`)));
-}
+const { values: flags } = parseFlags(HELP, { options: { "kafka-libs": { type: "string" } } });
+const libs = flags["kafka-libs"] ?? exitWithUsageError("--kafka-libs is required");
 
-async function runChronik(words: readonly string[]): Promise<readonly string[]> {
-  const [program, ...args] = findChronik(undefined);
-  const { stdout } = await promisify(execFile)(program, [...args, ...words], { signal: abort.signal });
+async function runChronik(args: readonly string[], signal: AbortSignal): Promise<readonly string[]> {
+  const [program, ...prefix] = findChronik(undefined);
+  const { stdout } = await promisify(execFile)(program, [...prefix, ...args], { signal });
   return stdout.trimEnd().split("\n");
 }
 
 /** Clients use `port`. The broker talks to itself on the next two, without authentication. */
-async function startKafka(libs: string, directory: string, port: number): Promise<{ stop(): Promise<unknown> }> {
+async function startKafka(directory: string, port: number, signal: AbortSignal): Promise<{ stop(): Promise<unknown> }> {
   const [clients, broker, controller] = [port, port + 1, port + 2].map((each) => `127.0.0.1:${each}`);
   const settings = {
     ...BROKER_SETTINGS,
@@ -55,7 +49,6 @@ async function startKafka(libs: string, directory: string, port: number): Promis
   const properties = Object.entries(settings)
     .map(([name, value]) => `${name}=${value}\n`)
     .join("");
-  const { signal } = abort;
   const options = { format: ["--add-scram", ADMIN_USER], javaFlags: ["-XX:TieredStopAtLevel=1"] };
   const node = await KafkaNode.start({ libs, directory, name: "kafka", properties, signal, ...options });
   const server = { name: "Apache Kafka", stop: () => node.stop() };
@@ -68,11 +61,10 @@ async function startKafka(libs: string, directory: string, port: number): Promis
   });
 }
 
-async function main(libs: string): Promise<boolean> {
-  const directory = mkdtempSync(join(tmpdir(), "chronik-admin-"));
+await inTempDir({ name: "admin" }, async (directory, signal) => {
   const port = await findFreePorts(3);
-  const kafka = await startKafka(libs, directory, port);
-  const session = new AdminSession(runChronik, `127.0.0.1:${port}`, directory);
+  const kafka = await startKafka(directory, port, signal);
+  const session = new AdminSession((args) => runChronik(args, signal), `127.0.0.1:${port}`, directory);
   let hasPassed = true;
   for (const [name, step] of Object.entries(ADMIN_STEPS)) {
     try {
@@ -84,15 +76,5 @@ async function main(libs: string): Promise<boolean> {
     }
   }
   await kafka.stop();
-  if (hasPassed) rmSync(directory, { recursive: true });
-  else console.log(`Kafka's data and log are in ${directory}`);
   return hasPassed;
-}
-
-const libs = flags["kafka-libs"];
-if (flags.help || libs === undefined) {
-  console.log(HELP);
-  process.exitCode = flags.help ? 0 : 2;
-} else {
-  process.exitCode = (await main(libs)) ? 0 : 1;
-}
+});

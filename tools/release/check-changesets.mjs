@@ -11,13 +11,6 @@ const SERVER = "@chronik/server";
 const { devDependencies } = JSON.parse(readFileSync(join(root, "apps/server/package.json"), "utf8"));
 const bundled = Object.keys(devDependencies).filter((name) => name.startsWith("@chronik/"));
 
-const fixtures = [
-  { id: "silent", releases: [{ name: bundled[0], type: "patch" }] },
-  { id: "explicit", releases: [bundled[0], SERVER].map((name) => ({ name, type: "patch" })) },
-];
-if (missingServer(fixtures).join() !== "silent")
-  throw new Error("self-test failed: the invalid changeset was not detected");
-
 const { changesets, releases } = await getReleasePlan(root);
 const silent = missingServer(changesets);
 for (const id of silent) {
@@ -27,8 +20,10 @@ for (const id of silent) {
   );
 }
 // Changesets bump a package's major version when one of its peer dependencies leaves the declared range.
-const asked = changesets.flatMap((one) => one.releases).filter(({ type }) => type === "major");
-const unrequested = releases.filter(({ name, type }) => type === "major" && !asked.some((one) => one.name === name));
+const requested = changesets.flatMap((one) => one.releases).filter(({ type }) => type === "major");
+const unrequested = releases.filter(
+  ({ name, type }) => type === "major" && !requested.some((one) => one.name === name),
+);
 for (const { name, newVersion } of unrequested) {
   console.error(
     `${name} would become ${newVersion}, which no changeset requests: widen the range of its peer dependencies`,

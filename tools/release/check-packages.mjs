@@ -1,11 +1,11 @@
 // Packs every publishable package as pnpm would publish it. Checks the tarball with publint and "are the types wrong?",
 // and the bundle with size-limit if the package declares a limit.
-import { spawnSync } from "node:child_process";
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { root, toolEnvironment } from "../../scripts/bootstrap.mjs";
+import { command } from "./command.mjs";
 import { publicPackages, readManifest } from "./public-packages.mjs";
 
 requireSameAsServer();
@@ -87,8 +87,6 @@ function requireNoMarks(directory) {
   }
 }
 
-function tool(cwd, command, args) {
-  const { status, stdout, stderr, error } = spawnSync(command, args, { cwd, env: toolEnvironment(), encoding: "utf8" });
-  if (error) throw error;
-  if (status !== 0) throw new Error(`${command} failed\n${stdout}${stderr}`);
+function tool(cwd, name, args) {
+  command(name, args, { cwd, env: toolEnvironment() });
 }

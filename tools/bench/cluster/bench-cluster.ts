@@ -1,8 +1,7 @@
 import { join } from "node:path";
 import { findChronik } from "../../../packages/chaos-cli/src/chronik-command.ts";
 import { Cluster } from "../../../packages/chaos-cli/src/cluster.ts";
-import { cpuMsOf, memoryBytesOf, sumOf } from "./figures.ts";
-import { KafkaCluster, kafkaVersion } from "./kafka-cluster.ts";
+import { sumOf } from "./figures.ts";
 
 /** A system under load. */
 export interface Target {
@@ -51,18 +50,5 @@ export async function prepareChronik(
       const unclean = await cluster.stop();
       if (unclean.length > 0) console.error(`did not stop cleanly: ${unclean.join(", ")}`);
     },
-  };
-}
-
-/** @param libs Directory of Apache Kafka's jars. */
-export async function prepareKafka(libs: string, options: BenchClusterOptions): Promise<BenchCluster> {
-  const kafka = await KafkaCluster.prepare({ ...options, libs, directory: join(options.directory, "kafka") });
-  return {
-    name: `Apache Kafka ${kafkaVersion(libs)}`,
-    bootstrapServers: kafka.bootstrapServers,
-    cpuMs: () => cpuMsOf(kafka.pids),
-    memoryBytes: () => memoryBytesOf(kafka.pids),
-    start: () => kafka.start(),
-    stop: () => kafka.stop(),
   };
 }

@@ -3,12 +3,11 @@
 import { once } from "node:events";
 import { connect, type Socket } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
-import { parseArgs } from "node:util";
 import { findChronik } from "../../../packages/chaos-cli/src/chronik-command.ts";
 import { Cluster } from "../../../packages/chaos-cli/src/cluster.ts";
+import { inTempDir, parseFlags } from "../../command.mjs";
 import { OUTPUT_FLAGS } from "../shared/flags.ts";
 import type { Endpoint } from "./exchange.ts";
-import { inTempDir } from "./in-temp-dir.ts";
 import { prebuiltRequest, requireAccepted, sendPrebuilt } from "./kafka/prebuilt.ts";
 import { untilServing } from "./until-serving.ts";
 
@@ -34,7 +33,7 @@ const BUSY_CONFIGS = {
   "retention.bytes": 2 ** 26,
 };
 
-const { values } = parseArgs({
+const { values } = parseFlags(HELP, {
   options: {
     partitions: { type: "string", default: "10000" },
     connections: { type: "string", default: "10000" },
@@ -138,5 +137,4 @@ async function restarts(cluster: Cluster): Promise<Figures> {
   return { "start after kill -9, s": afterKill, "after a stop, s": await startS() };
 }
 
-if (values.help) console.log(HELP);
-else await inTempDir({ keep: values.keep }, run);
+await inTempDir({ name: "bench", keep: values.keep }, run);

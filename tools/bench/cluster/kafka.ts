@@ -9,10 +9,9 @@
 import { rmSync, writeFileSync } from "node:fs";
 import { cpus, loadavg } from "node:os";
 import { join } from "node:path";
-import { parseArgs } from "node:util";
 import { megabytes } from "../../../packages/chaos-cli/src/process-usage.ts";
-import { DIRECTORY_FLAGS, OUTPUT_FLAGS, positiveInteger } from "../shared/flags.ts";
-import { inTempDir } from "./in-temp-dir.ts";
+import { inTempDir, parseFlags, positiveInteger } from "../../command.mjs";
+import { DIRECTORY_FLAGS, OUTPUT_FLAGS } from "../shared/flags.ts";
 import { CASES, type Case, type Tools } from "./kafka/cases.ts";
 import { listCaveats } from "./kafka/caveats.ts";
 import { bareDisk } from "./kafka/ceilings.ts";
@@ -50,7 +49,7 @@ stderr.`;
 const TOOL_FLAGS = { libs: "--kafka-libs", rdkafka: "--rdkafka", python: "--python" } as const;
 const HEADLINE_DISK_S_MAX = 2;
 
-const { values } = parseArgs({
+const { values } = parseFlags(HELP, {
   options: {
     headline: { type: "boolean", default: false },
     "kafka-libs": { type: "string" },
@@ -80,17 +79,20 @@ async function run(): Promise<void> {
   };
   if (tools.libs === undefined) console.error("skipping Apache Kafka: --kafka-libs was not given");
   const chosen = chooseCases(tools);
-  await inTempDir({ parent: values.directory ?? values.folder, keep: values.keep }, async (directory, signal) => {
-    const diskS = values.headline ? Math.min(options.seconds, HEADLINE_DISK_S_MAX) : options.seconds;
-    const diskBytesPerS = await bareDisk(directory, diskS);
-    const groups: Measured[] = [];
-    for (const [index, cases] of byCluster(chosen).entries()) {
-      const groupDirectory = join(directory, `${index + 1}`);
-      groups.push(await measure(cases, groupDirectory, { ...options, signal }));
-      if (!values.keep) rmSync(groupDirectory, { recursive: true });
-    }
-    report(chosen, groups, diskBytesPerS);
-  });
+  await inTempDir(
+    { name: "bench", parent: values.directory ?? values.folder, keep: values.keep },
+    async (directory, signal) => {
+      const diskS = values.headline ? Math.min(options.seconds, HEADLINE_DISK_S_MAX) : options.seconds;
+      const diskBytesPerS = await bareDisk(directory, diskS);
+      const groups: Measured[] = [];
+      for (const [index, cases] of byCluster(chosen).entries()) {
+        const groupDirectory = join(directory, `${index + 1}`);
+        groups.push(await measure(cases, groupDirectory, { ...options, signal }));
+        if (!values.keep) rmSync(groupDirectory, { recursive: true });
+      }
+      report(chosen, groups, diskBytesPerS);
+    },
+  );
 }
 
 /** @throws Error if no case can run. */
@@ -139,5 +141,4 @@ function formatCluster({ name, nodes, partitions, readyMs, memoryBytes }: Starte
   );
 }
 
-if (values.help) console.log(HELP);
-else await run();
+await run();

@@ -8,14 +8,14 @@
 
 import { cpus, loadavg } from "node:os";
 import { resolve } from "node:path";
-import { parseArgs } from "node:util";
-import { OUTPUT_FLAGS, positiveInteger } from "../shared/flags.ts";
+import { exitWithUsageError, inTempDir, parseFlags, positiveInteger } from "../../command.mjs";
+import { OUTPUT_FLAGS } from "../shared/flags.ts";
 import { ENVIRONMENT, ENVIRONMENT_TEXT, formatInteger, formatRow } from "../shared/output.ts";
 import { median, type Spread, spreadOf } from "../shared/statistics.ts";
-import { type BenchCluster, prepareChronik, prepareKafka, type Target } from "./bench-cluster.ts";
+import { type BenchCluster, prepareChronik, type Target } from "./bench-cluster.ts";
 import { exitedChildrenCpuMs } from "./figures.ts";
-import { inTempDir } from "./in-temp-dir.ts";
 import { runPerfTool, runShareConsumerTool, startGroupAtEarliest } from "./kafka/perf-tool.ts";
+import { prepareKafka } from "./kafka-cluster.ts";
 import { untilServing } from "./until-serving.ts";
 
 const HELP = `npm run bench -- shares --kafka-libs <dir> [options]
@@ -34,7 +34,7 @@ Records and share group state have three replicas.
   --keep                 Keep data and logs (always kept after an error)
   --json                 Print one JSON document instead of the table`;
 
-const { values } = parseArgs({
+const { values } = parseFlags(HELP, {
   options: {
     "kafka-libs": { type: "string" },
     against: { type: "string" },
@@ -186,11 +186,5 @@ function formatTable(rows: readonly Row[]): string {
   return [heading, formatRow(["", "consumers", "records/s", "client CPU", "broker CPU"], 24, 13), ...lines].join("\n");
 }
 
-const libs = values["kafka-libs"];
-if (values.help) console.log(HELP);
-else if (libs !== undefined)
-  await inTempDir({ keep: values.keep }, (directory, signal) => run(libs, directory, signal));
-else {
-  console.error(`--kafka-libs is required\n\n${HELP}`);
-  process.exitCode = 1;
-}
+const libs = values["kafka-libs"] ?? exitWithUsageError("--kafka-libs is required");
+await inTempDir({ name: "bench", keep: values.keep }, (directory, signal) => run(libs, directory, signal));

@@ -34,7 +34,7 @@ export class BenchClient {
     this.#session.data(request);
   }
 
-  ask<Api extends AnyApi>(api: Api, version: number, body: RequestInputOf<Api>): Promise<ResponseOf<Api>> {
+  request<Api extends AnyApi>(api: Api, version: number, body: RequestInputOf<Api>): Promise<ResponseOf<Api>> {
     return new Promise((resolve) =>
       this.send(encoded(api, version, body), (chunks) => resolve(decoded(api, version, chunks))),
     );

@@ -11,8 +11,8 @@ import { once } from "node:events";
 import { mkdtempSync, readdirSync, rmSync, statSync } from "node:fs";
 import { cpus, loadavg, tmpdir } from "node:os";
 import { join } from "node:path";
-import { parseArgs } from "node:util";
 import { CHRONIK } from "../../built-server.ts";
+import { parseFlags } from "../../command.mjs";
 import { OUTPUT_FLAGS } from "../shared/flags.ts";
 import { median } from "../shared/statistics.ts";
 import type { EmbeddedStart } from "./embedded-start.ts";
@@ -24,7 +24,7 @@ Measure the median time until a node is ready, and its memory and disk usage whi
   --rounds <n>   Starts of each kind (default 20)
   --json         Print one JSON document instead of the table`;
 
-const { values } = parseArgs({
+const { values } = parseFlags(HELP, {
   options: {
     rounds: { type: "string", default: "20" },
     ...OUTPUT_FLAGS,
@@ -113,5 +113,4 @@ async function run(): Promise<void> {
   else for (const [name, value] of Object.entries(medians)) console.log(name.padEnd(70), String(value).padStart(8));
 }
 
-if (values.help) console.log(HELP);
-else await run();
+await run();

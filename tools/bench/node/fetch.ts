@@ -10,9 +10,9 @@
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { loadavg } from "node:os";
 import { join } from "node:path";
-import { parseArgs } from "node:util";
 import { createTopics, encodeBatch, fetch, metadata, produce, verifyBatchCrc } from "@chronik/kafka-protocol";
-import { DIRECTORY_FLAGS, OUTPUT_FLAGS, positiveInteger } from "../shared/flags.ts";
+import { parseFlags, positiveInteger } from "../../command.mjs";
+import { DIRECTORY_FLAGS, OUTPUT_FLAGS } from "../shared/flags.ts";
 import { ENVIRONMENT } from "../shared/output.ts";
 import { type BenchClient, decoded, encoded } from "./bench-client.ts";
 import { BenchNode, TOPIC } from "./bench-node.ts";
@@ -26,7 +26,7 @@ Measure the main thread time of fetching a small batch, a megabyte, and many idl
   --directory <path> Directory for about 50 MB of temporary data (default: the system's temporary directory)
   --json             Print one JSON document instead of the table`;
 
-const { values } = parseArgs({
+const { values } = parseFlags(HELP, {
   options: {
     partitions: { type: "string", default: "10000" },
     rounds: { type: "string", default: "10" },
@@ -115,7 +115,7 @@ class Session {
   static async open(client: BenchClient, offsets: readonly number[]): Promise<Session> {
     const topics = [{ topic: IDLE_TOPIC, partitions: wanted(offsets, 2 ** 20) }];
     const body = { maxWaitMs: 0, minBytes: 1, sessionEpoch: 0, topics };
-    return new Session(client, (await client.ask(fetch, VERSION, body)).sessionId);
+    return new Session(client, (await client.request(fetch, VERSION, body)).sessionId);
   }
 
   async fetch(count: number): Promise<void> {
@@ -178,14 +178,13 @@ async function fill(client: BenchClient): Promise<void> {
 
 async function createIdle(client: BenchClient, numPartitions: number): Promise<void> {
   const topics = [{ name: IDLE_TOPIC, numPartitions, replicationFactor: 1 }];
-  await client.ask(createTopics, 7, { timeoutMs: 120_000, topics });
+  await client.request(createTopics, 7, { timeoutMs: 120_000, topics });
   for (let ready = 0; ready < numPartitions; ) {
-    const response = await client.ask(metadata, 9, { topics: [{ name: IDLE_TOPIC }] });
+    const response = await client.request(metadata, 9, { topics: [{ name: IDLE_TOPIC }] });
     ready = response.topics[0]!.partitions.filter(({ leaderId }) => leaderId === 1).length;
   }
   // Partition directories are created a few at a time.
   await new Promise((resolve) => setTimeout(resolve, numPartitions));
 }
 
-if (values.help) console.log(HELP);
-else await run();
+await run();

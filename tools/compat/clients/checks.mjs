@@ -7,16 +7,14 @@ const SHOWN_LINES_MAX = 60;
 /** Runs checks sequentially, prints a line for each, and counts the results. */
 export class Checks {
   #signal;
-  #print;
   #allNeeded;
   #ok = 0;
   #notInstalled = 0;
   failed = 0;
 
   /** @param options.allNeeded Whether a missing client counts as a failure. */
-  constructor({ signal, print, allNeeded = false }) {
+  constructor({ signal, allNeeded }) {
     this.#signal = signal;
-    this.#print = print;
     this.#allNeeded = allNeeded;
   }
 
@@ -30,19 +28,19 @@ export class Checks {
     try {
       const remark = await body((command, options) => this.#run(runs, command, options));
       this.#ok++;
-      this.#print(`ok        ${client}: ${what}${remark === undefined ? "" : ` (${remark})`}`);
+      console.log(`ok        ${client}: ${what}${remark === undefined ? "" : ` (${remark})`}`);
     } catch (error) {
       this.#signal.throwIfAborted();
       this.failed++;
-      this.#print(`FAILED    ${client}: ${what}: ${error.message}`);
-      for (const each of runs) for (const line of transcript(each)) this.#print(`          ${line}`);
+      console.log(`FAILED    ${client}: ${what}: ${error.message}`);
+      for (const each of runs) for (const line of transcript(each)) console.log(`          ${line}`);
     }
   }
 
   notInstalled(client, howToInstall) {
     this.#notInstalled++;
     if (this.#allNeeded) this.failed++;
-    this.#print(`skipped   ${client}: ${howToInstall}`);
+    console.log(`skipped   ${client}: ${howToInstall}`);
   }
 
   summary() {
@@ -63,8 +61,7 @@ export class Checks {
 
 /** Whether a program runs and exits with code 0. */
 export async function works(command) {
-  const signal = new AbortController().signal;
-  const { code, error } = await runProgram(command, { input: "", timeoutMs: RUN_MS_MAX, signal });
+  const { code, error } = await runProgram(command, { input: "", timeoutMs: RUN_MS_MAX });
   return error === undefined && code === 0;
 }
 

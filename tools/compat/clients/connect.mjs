@@ -1,9 +1,9 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { root } from "../../../scripts/bootstrap.mjs";
-import { linesOf, same, works } from "./checks.mjs";
-import { javaWith } from "./java.mjs";
+import { linesOf, same } from "./checks.mjs";
+import { javaWith, missingJava } from "./java.mjs";
 
 const CLIENT = "Kafka Connect";
 const CONNECTORS = join(root, "tools/compat/clients/FileConnectors.java");
@@ -22,15 +22,8 @@ const PAUSE_MS = 200;
  * killed.
  */
 export async function checkConnect(checks, { bootstrap, directory, libs, cluster, signal }) {
-  if (libs === undefined || !(await works(["java", "-version"]))) {
-    return checks.notInstalled(CLIENT, "--kafka-libs, as for Apache Kafka's tools");
-  }
-  if (!existsSync(libs) || !readdirSync(libs).some((name) => /^connect-runtime-.*\.jar$/.test(name))) {
-    return checks.notInstalled(
-      CLIENT,
-      `no connect-runtime jar in ${libs}; docs/reference/clients.md explains how to get it`,
-    );
-  }
+  const advice = await missingJava(libs, "connect-runtime");
+  if (advice !== undefined) return checks.notInstalled(CLIENT, advice);
   const { findFreePorts, waitFor } = await import("../../../packages/chaos-cli/dist/index.js");
   await checks.check(CLIENT, "copies each line once, though a worker and a node are killed", async (run) => {
     const own = join(directory, "connect");

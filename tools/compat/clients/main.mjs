@@ -1,11 +1,9 @@
 // Starts a cluster on free loopback ports and tests the third-party Kafka clients installed on this host. Prints one
 // line per check (`ok`, `FAILED` with the client's output, or `skipped` with installation advice), and exits with code
 // 1 if any failed. Leaves no process running, even after Ctrl-C.
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { parseArgs } from "node:util";
 import { ensureInstalled, root, run } from "../../../scripts/bootstrap.mjs";
+import { exitWithUsageError, inTempDir, parseFlags } from "../../command.mjs";
 import { Checks } from "./checks.mjs";
 import { checkConnect } from "./connect.mjs";
 import { checkFranzGo } from "./franz-go.mjs";
@@ -55,58 +53,50 @@ Related checks, each with its own --help:
   npm run verify clients -- schemas     Schema registry clients
   npm run verify clients -- import      Migration from Apache Kafka`;
 
-const flags = parseFlags();
-const abort = new AbortController();
-for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) {
-  process.on(signal, () => abort.abort(new Error(`interrupted by ${signal}`)));
-}
-const { signal } = abort;
+const { values: flags } = parseFlags(HELP, {
+  options: {
+    only: { type: "string", multiple: true },
+    "kafka-libs": { type: "string" },
+    python: { type: "string", default: "python3" },
+    "bootstrap-server": { type: "string" },
+    keep: { type: "boolean", default: false },
+  },
+});
 const { python, "kafka-libs": libs, "bootstrap-server": existing } = flags;
-const checks = new Checks({ signal, print: (line) => console.log(line), allNeeded: flags.only !== undefined });
-process.exitCode = (await (existing === undefined ? checkNewCluster() : checkExistingCluster())) ? 0 : 1;
+const known = Object.keys(existing === undefined ? CLIENTS : SHARE_CLIENTS);
+const unknown = flags.only?.find((client) => !known.includes(client));
+if (unknown !== undefined) exitWithUsageError(`unknown client ${unknown}; use one of ${known.join(", ")}`);
+await inTempDir({ name: "clients", keep: flags.keep }, (directory, signal) =>
+  existing === undefined ? checkNewCluster(directory, signal) : checkClients({ bootstrap: existing, signal }),
+);
 
 /** Returns whether all checks passed. */
-async function checkExistingCluster() {
-  const target = { bootstrap: existing, python, libs };
-  for (const client of flags.only ?? Object.keys(SHARE_CLIENTS)) await SHARE_CLIENTS[client](checks, target);
+async function checkClients(target) {
+  const checks = new Checks({ signal: target.signal, allNeeded: flags.only !== undefined });
+  for (const client of flags.only ?? known) await CLIENTS[client](checks, { ...target, python, libs });
   console.log(checks.summary());
   return checks.failed === 0;
 }
 
-/** Returns whether all checks passed. */
-async function checkNewCluster() {
+async function checkNewCluster(directory, signal) {
   ensureInstalled();
-  run("turbo", [
-    "run",
-    "build",
-    "--filter=@chronik/server",
-    "--filter=@chronik/chaos-cli",
-    "--output-logs=errors-only",
-    "--log-order=grouped",
-  ]);
+  const filters = ["--filter=@chronik/server", "--filter=@chronik/chaos-cli"];
+  run("turbo", ["run", "build", ...filters, "--output-logs=errors-only", "--log-order=grouped"]);
   const { Cluster, findChronik } = await import("../../../packages/chaos-cli/dist/index.js");
-  const directory = mkdtempSync(join(tmpdir(), "chronik-clients-"));
   const chronik = findChronik(join(root, "apps/server/dist/chronik.js"));
   const cluster = await Cluster.prepare({ chronik, directory, basePort: undefined, overrides, signal });
-  let passed = false;
   try {
     await cluster.start();
     const { bootstrapServers: brokers } = cluster;
-    const target = { brokers, bootstrap: brokers.join(","), directory, cluster, python, libs, signal };
-    console.log(`three nodes: ${target.bootstrap}`);
-    for (const client of flags.only ?? Object.keys(CLIENTS)) await CLIENTS[client](checks, target);
+    const bootstrap = brokers.join(",");
+    console.log(`three nodes: ${bootstrap}`);
+    const passed = await checkClients({ brokers, bootstrap, directory, cluster, signal });
     const unclean = await cluster.stop();
     if (unclean.length > 0) console.error(`did not stop cleanly: ${unclean.join(", ")}`);
-    passed = checks.failed === 0 && unclean.length === 0;
-    console.log(checks.summary());
-  } catch (error) {
-    console.error(`clients: ${error.message}`);
+    return passed && unclean.length === 0;
   } finally {
     await cluster.killAll();
   }
-  if (passed && !flags.keep) rmSync(directory, { recursive: true });
-  else console.log(`data and logs are in ${directory}`);
-  return passed;
 }
 
 /**
@@ -122,27 +112,4 @@ function overrides(nodeId) {
     "group.share.min.heartbeat.interval.ms=1000",
     "group.share.min.record.lock.duration.ms=1000",
   ];
-}
-
-function parseFlags() {
-  const options = {
-    only: { type: "string", multiple: true },
-    "kafka-libs": { type: "string" },
-    python: { type: "string", default: "python3" },
-    "bootstrap-server": { type: "string" },
-    keep: { type: "boolean", default: false },
-    help: { type: "boolean", short: "h", default: false },
-  };
-  try {
-    const { values } = parseArgs({ options });
-    const known = Object.keys(values["bootstrap-server"] === undefined ? CLIENTS : SHARE_CLIENTS);
-    const unknown = values.only?.find((client) => !known.includes(client));
-    if (unknown !== undefined) throw new Error(`unknown client ${unknown}; use one of ${known.join(", ")}`);
-    if (!values.help) return values;
-    console.log(HELP);
-    process.exit(0);
-  } catch (error) {
-    console.error(`${error.message}\n\n${HELP}`);
-    process.exit(1);
-  }
 }

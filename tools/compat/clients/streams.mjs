@@ -1,8 +1,6 @@
-import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "../../../scripts/bootstrap.mjs";
-import { works } from "./checks.mjs";
-import { javaWith } from "./java.mjs";
+import { javaWith, missingJava } from "./java.mjs";
 
 const CLIENT = "Kafka Streams";
 const WORD_COUNT = join(root, "tools/compat/clients/WordCount.java");
@@ -11,15 +9,8 @@ const KILLED_NODE = 2;
 
 /** Word count with `exactly_once_v2`, while it and a node are killed. */
 export async function checkStreams(checks, { bootstrap, directory, libs, cluster }) {
-  if (libs === undefined || !(await works(["java", "-version"]))) {
-    return checks.notInstalled(CLIENT, "--kafka-libs, as for Apache Kafka's tools");
-  }
-  if (!existsSync(libs) || !readdirSync(libs).some((name) => /^kafka-streams-.*\.jar$/.test(name))) {
-    return checks.notInstalled(
-      CLIENT,
-      `no kafka-streams jar in ${libs}; docs/reference/clients.md explains how to get it`,
-    );
-  }
+  const advice = await missingJava(libs, "kafka-streams");
+  if (advice !== undefined) return checks.notInstalled(CLIENT, advice);
   const wordCount = (what) => javaWith(libs)(WORD_COUNT, bootstrap, join(directory, "streams"), what);
   await checks.check(CLIENT, "counts each word once, though it and a node are killed", async (run) => {
     await run(wordCount("write"), { timeoutMs: PROGRAM_MS_MAX });

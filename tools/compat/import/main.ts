@@ -5,17 +5,17 @@
  */
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { parseArgs, promisify } from "node:util";
+import { promisify } from "node:util";
 import { Kafka, logLevel } from "kafkajs";
 import { findChronik } from "../../../packages/chaos-cli/src/chronik-command.ts";
 import { findFreePorts } from "../../../packages/chaos-cli/src/free-ports.ts";
 import { waitFor } from "../../../packages/chaos-cli/src/wait-for.ts";
 import { startChronikNode } from "../../bench/cluster/chronik-node.ts";
 import { KafkaNode } from "../../bench/cluster/kafka-node.ts";
+import { exitWithUsageError, inTempDir, parseFlags } from "../../command.mjs";
 import { writeSample } from "./sample.ts";
 
 const HELP = `npm run verify clients -- import --kafka-libs <dir> [options]
@@ -31,30 +31,26 @@ const READY_MS_MAX = 300_000;
 const STOP_MS_MAX = 30_000;
 const RECORDS = { many: 2000, few: 12 };
 
-const { values: flags } = parseArgs({
+const { values: flags } = parseFlags(HELP, {
   options: {
     "kafka-libs": { type: "string" },
     crash: { type: "boolean", default: false },
     sample: { type: "string" },
     "share-groups": { type: "boolean", default: false },
     keep: { type: "boolean", default: false },
-    help: { type: "boolean", short: "h", default: false },
   },
 });
-const abort = new AbortController();
-const { signal } = abort;
-for (const name of ["SIGINT", "SIGTERM", "SIGHUP"])
-  process.on(name, () => abort.abort(new Error(`interrupted by ${name}`)));
+const libs = flags["kafka-libs"] ?? exitWithUsageError("--kafka-libs is required");
 
 interface Setup {
-  readonly libs: string;
   readonly directory: string;
   readonly kafkaData: string;
   readonly address: string;
   readonly properties: string;
+  readonly signal: AbortSignal;
 }
 
-async function createSetup(libs: string, directory: string): Promise<Setup> {
+async function createSetup(directory: string, signal: AbortSignal): Promise<Setup> {
   const port = await findFreePorts(2);
   const address = `${HOST}:${port}`;
   const kafkaData = join(directory, "kafka-data");
@@ -76,10 +72,10 @@ group.initial.rebalance.delay.ms=0
 log.cleaner.backoff.ms=200
 log.initial.task.delay.ms=500
 `;
-  return { libs, directory, kafkaData, address, properties };
+  return { directory, kafkaData, address, properties, signal };
 }
 
-async function startKafka({ libs, directory, kafkaData, address, properties }: Setup): Promise<KafkaNode> {
+async function startKafka({ directory, kafkaData, address, properties, signal }: Setup): Promise<KafkaNode> {
   const text = `${properties}log.dirs=${kafkaData}\n`;
   const node = await KafkaNode.start({ libs, directory, name: "kafka", properties: text, signal });
   const admin = new Kafka({ brokers: [address], logLevel: logLevel.NOTHING, retry: { retries: 0 } }).admin();
@@ -98,17 +94,17 @@ async function startKafka({ libs, directory, kafkaData, address, properties }: S
   }
 }
 
-function java(libs: string, program: string, ...args: readonly string[]): [string, string[]] {
+function java(program: string, ...args: readonly string[]): [string, string[]] {
   const source = fileURLToPath(new URL(program, import.meta.url));
   return ["java", ["-Xmx256m", "-XX:TieredStopAtLevel=1", "-cp", join(libs, "*"), source, ...args]];
 }
 
-async function contents({ libs, address }: Setup, ...args: readonly string[]): Promise<void> {
-  await promisify(execFile)(...java(libs, "KafkaContents.java", address, ...args), { signal });
+async function contents({ address, signal }: Setup, ...args: readonly string[]): Promise<void> {
+  await promisify(execFile)(...java("KafkaContents.java", address, ...args), { signal });
 }
 
-async function shareGroup({ libs, address }: Setup, step: "fill" | "check"): Promise<void> {
-  await promisify(execFile)(...java(libs, "ShareGroupContents.java", address, step), { signal });
+async function shareGroup({ address, signal }: Setup, step: "fill" | "check"): Promise<void> {
+  await promisify(execFile)(...java("ShareGroupContents.java", address, step), { signal });
 }
 
 async function makeSample(setup: Setup, file: string): Promise<void> {
@@ -122,14 +118,14 @@ async function makeSample(setup: Setup, file: string): Promise<void> {
 }
 
 /** Runs this checkout's `chronik import`. @throws Error if it exits with a nonzero code. */
-function runImport(kafkaData: string, data: string): Promise<{ readonly stdout: string }> {
+function runImport({ kafkaData, signal }: Setup, data: string): Promise<{ readonly stdout: string }> {
   const [program, ...args] = findChronik(undefined);
   return promisify(execFile)(program!, [...args, "import", kafkaData, "--data", data], { signal });
 }
 
 /** @throws Error if the import does not detect the running broker. */
-async function requireRejection({ kafkaData, directory }: Setup): Promise<void> {
-  const rejection = await runImport(kafkaData, join(directory, "refused")).then(
+async function requireRejection(setup: Setup): Promise<void> {
+  const rejection = await runImport(setup, join(setup.directory, "rejected")).then(
     () => "it was imported",
     (error: Error) => error.message,
   );
@@ -139,7 +135,7 @@ async function requireRejection({ kafkaData, directory }: Setup): Promise<void> 
 
 /** Migrates the broker. Returns whether all data is unchanged and the clients succeeded. */
 async function migrate(setup: Setup): Promise<boolean> {
-  const { directory, kafkaData, libs, address } = setup;
+  const { directory, address, signal } = setup;
   const kafka = await startKafka(setup);
   let clients: ChildProcess | undefined;
   try {
@@ -148,7 +144,7 @@ async function migrate(setup: Setup): Promise<boolean> {
     await contents(setup, "dump", join(directory, "kafka.txt"));
     await requireRejection(setup);
     console.log("Kafka is filled, and the import is rejected while it runs");
-    clients = spawn(...java(libs, "LiveClients.java", address), { stdio: ["pipe", "pipe", "inherit"], signal });
+    clients = spawn(...java("LiveClients.java", address), { stdio: ["pipe", "pipe", "inherit"], signal });
     clients.stdout!.setEncoding("utf8");
     const [line] = await once(clients.stdout!, "data", { signal });
     if (!String(line).startsWith("begun")) throw new Error(`the clients did not start: ${line}`);
@@ -157,7 +153,7 @@ async function migrate(setup: Setup): Promise<boolean> {
     await kafka.stop();
   }
   const data = join(directory, "chronik-data");
-  const imported = await runImport(kafkaData, data);
+  const imported = await runImport(setup, data);
   console.log(imported.stdout);
   const chronik = await startChronikNode(directory, `${setup.properties}log.dirs=${data}\n`);
   try {
@@ -189,29 +185,7 @@ function isSame(directory: string): boolean {
   return lost.length + others.length === 0;
 }
 
-async function main(): Promise<boolean> {
-  const libs = flags["kafka-libs"];
-  if (libs === undefined) throw new Error(`specify Apache Kafka's jars with --kafka-libs\n\n${HELP}`);
-  const directory = mkdtempSync(join(tmpdir(), "chronik-import-"));
-  let passed = false;
-  try {
-    const setup = await createSetup(libs, directory);
-    if (flags.sample !== undefined) await makeSample(setup, flags.sample);
-    passed = flags.sample !== undefined || (await migrate(setup));
-  } finally {
-    if (passed && !flags.keep) rmSync(directory, { recursive: true });
-    else console.log(`data and logs are in ${directory}`);
-  }
-  return passed;
-}
-
-if (flags.help) console.log(HELP);
-else {
-  main().then(
-    (passed) => process.exit(passed ? 0 : 1),
-    (error: Error) => {
-      console.error(`import: ${error.message}`);
-      process.exit(1);
-    },
-  );
-}
+await inTempDir({ name: "import", keep: flags.keep }, async (directory, signal) => {
+  const setup = await createSetup(directory, signal);
+  return flags.sample === undefined ? migrate(setup) : makeSample(setup, flags.sample);
+});

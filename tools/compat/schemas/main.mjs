@@ -1,11 +1,9 @@
 // Starts a node with its schema registry on free loopback ports, and tests third-party registry clients in each format.
 // Prints one line per check, and exits with code 1 if any failed.
 import { deepStrictEqual } from "node:assert";
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { parseArgs } from "node:util";
 import { root } from "../../../scripts/bootstrap.mjs";
+import { exitWithUsageError, inTempDir, parseFlags } from "../../command.mjs";
 import { Checks, linesOf, same } from "../clients/checks.mjs";
 import { FORMATS, makeCase } from "./cases.mjs";
 import { CLIENTS } from "./clients.mjs";
@@ -22,43 +20,23 @@ The npm and Go clients are downloaded on first use.
 
 const CHRONIK = [process.execPath, join(root, "apps/server/dist/chronik.js")];
 
-const abort = new AbortController();
-for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) {
-  process.on(signal, () => abort.abort(new Error(`interrupted by ${signal}`)));
-}
-try {
-  await main();
-} catch (error) {
-  console.error(`clients: ${error.message}`);
-  process.exitCode = 1;
-}
+const options = { only: { type: "string", multiple: true }, python: { type: "string", default: "python3" } };
+const { only, python } = parseFlags(HELP, { options }).values;
+const unknown = only?.find((name) => !Object.hasOwn(CLIENTS, name));
+if (unknown !== undefined) exitWithUsageError(`unknown client ${unknown}`);
 
-async function main() {
-  const { only, python, help } = parseArgs({
-    options: {
-      only: { type: "string", multiple: true },
-      python: { type: "string", default: "python3" },
-      help: { type: "boolean", short: "h", default: false },
-    },
-  }).values;
-  if (help) return console.log(HELP);
-  const names = Object.keys(CLIENTS);
-  const unknown = only?.find((name) => !names.includes(name));
-  if (unknown !== undefined) throw new Error(`unknown client ${unknown}; available clients: ${names.join(", ")}`);
-
-  const checks = new Checks({ signal: abort.signal, print: console.log, allNeeded: only !== undefined });
+await inTempDir({ name: "schemas" }, async (directory, signal) => {
+  const checks = new Checks({ signal, allNeeded: only !== undefined });
   const { startNode } = await import("../../../apps/server/dist/index.js");
   const node = await startNode({ schemaRegistry: true });
-  const directory = mkdtempSync(join(tmpdir(), "chronik-schemas-"));
   try {
-    for (const name of only ?? names) await checkClient(checks, name, { node, python, directory });
+    for (const name of only ?? Object.keys(CLIENTS)) await checkClient(checks, name, { node, python, directory });
   } finally {
-    rmSync(directory, { recursive: true });
     await node.close();
   }
   console.log(checks.summary());
-  if (checks.failed > 0) process.exitCode = 1;
-}
+  return checks.failed === 0;
+});
 
 async function checkClient(checks, name, target) {
   const advice = await CLIENTS[name].missing(target);

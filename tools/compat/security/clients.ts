@@ -23,7 +23,7 @@ export interface ClientEnvironment {
 /** The result of a case: a normalized outcome, and the client's own error message. */
 export interface Outcome {
   readonly outcome: string;
-  readonly words: string;
+  readonly detail: string;
 }
 
 /** Returns each client's command, or undefined if it is not installed. @throws Error if it cannot be compiled. */
@@ -74,21 +74,20 @@ export async function runClient(command: Command, { lines, logFile, signal }: Ru
   ended.catch(() => {});
   child.stdin!.on("error", () => {});
   // The first case runs twice and counts once, because it may time out while the client loads and compiles.
-  const asked = [...lines.slice(0, 1), ...lines];
-  child.stdin!.end(asked.map((line) => `${line}\n`).join(""));
-  let timer = setTimeout(() => child.kill("SIGKILL"), CASE_MS_MAX);
+  const inputs = [...lines.slice(0, 1), ...lines];
+  child.stdin!.end(inputs.map((line) => `${line}\n`).join(""));
+  const timer = setTimeout(() => child.kill("SIGKILL"), CASE_MS_MAX);
   const outcomes: Outcome[] = [];
   for await (const line of createInterface({ input: child.stdout! })) {
-    const [outcome = "", words = ""] = line.split("\t");
-    outcomes.push({ outcome, words });
-    clearTimeout(timer);
-    timer = setTimeout(() => child.kill("SIGKILL"), CASE_MS_MAX);
+    const [outcome = "", detail = ""] = line.split("\t");
+    outcomes.push({ outcome, detail });
+    timer.refresh();
   }
   clearTimeout(timer);
   const [code, killedBy] = (await ended) as [number | null, string | null];
-  if (outcomes.length === asked.length) return outcomes.slice(1);
+  if (outcomes.length === inputs.length) return outcomes.slice(1);
   const how = killedBy === null ? `exited with code ${code}` : `did not respond for ${CASE_MS_MAX / 1000} s`;
-  throw new Error(`a client ${how} after ${outcomes.length} of ${asked.length} cases; its log: ${logFile}`);
+  throw new Error(`a client ${how} after ${outcomes.length} of ${inputs.length} cases; its log: ${logFile}`);
 }
 
 async function works([program, ...args]: Command): Promise<boolean> {

@@ -11,11 +11,11 @@ type Fields = Readonly<Record<string, string>>;
 
 for await (const line of createInterface({ input: process.stdin })) {
   const fields = Object.fromEntries(line.split("\t").map((field) => field.split(/=(.*)/s, 2)));
-  const [outcome, words] = await within({ what: "KafkaJS", timeoutMs: 2 * MS_MAX }, roundTrip(fields)).then(
+  const [outcome, detail] = await within({ what: "KafkaJS", timeoutMs: 2 * MS_MAX }, roundTrip(fields)).then(
     () => ["ok", ""],
     (error: Error) => classify(error),
   );
-  console.log(`${outcome}\t${words!.replaceAll(/\s+/g, " ")}`);
+  console.log(`${outcome}\t${detail!.replaceAll(/\s+/g, " ")}`);
 }
 process.exit();
 
@@ -76,8 +76,8 @@ function saslOptions({ mechanism, user, password, token }: Fields): SASLOptions 
 }
 
 /** Classifies an error. KafkaJS passes on the TLS messages of Node.js and OpenSSL. */
-function classify(error: Error): [outcome: string, words: string] {
-  const words = `${error.name}: ${error.message}`;
+function classify(error: Error): [outcome: string, detail: string] {
+  const detail = `${error.name}: ${error.message}`;
   const outcomes: readonly [RegExp, string][] = [
     [/KafkaJSSASLAuthenticationError/, "authentication failed"],
     [/does not support the requested SASL mechanism/, "mechanism rejected"],
@@ -88,5 +88,5 @@ function classify(error: Error): [outcome: string, words: string] {
     [/Closed connection|socket disconnected/, "disconnected"],
     [/waited|timeout/, "no response"],
   ];
-  return [outcomes.find(([pattern]) => pattern.test(words))?.[1] ?? error.name, words];
+  return [outcomes.find(([pattern]) => pattern.test(detail))?.[1] ?? error.name, detail];
 }

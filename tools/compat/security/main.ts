@@ -3,11 +3,9 @@
  *
  * `npm run verify clients -- security --kafka-libs <directory>`
  */
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { parseArgs } from "node:util";
 import { kafkaVersion } from "../../bench/cluster/kafka-cluster.ts";
+import { exitWithUsageError, inTempDir, parseFlags } from "../../command.mjs";
 import { type Case, makeCases, toLine } from "./cases.ts";
 import { CLIENTS, type ClientName, HOW_TO_INSTALL, runClient } from "./clients.ts";
 import { makeMaterials } from "./materials.ts";
@@ -40,7 +38,7 @@ const NAMES = Object.keys(CLIENTS) as ClientName[];
 type Programs = ReadonlyMap<ClientName, readonly [string, ...string[]]>;
 type Results = ReadonlyMap<ClientName, ClientOutcomes>;
 
-const { values: flags } = parseArgs({
+const { values: flags } = parseFlags(HELP, {
   options: {
     only: { type: "string", multiple: true },
     "kafka-libs": { type: "string" },
@@ -48,42 +46,24 @@ const { values: flags } = parseArgs({
     python: { type: "string", default: "python3" },
     verbose: { type: "boolean", default: false },
     keep: { type: "boolean", default: false },
-    help: { type: "boolean", short: "h", default: false },
   },
 });
-const abort = new AbortController();
-for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) {
-  process.on(signal, () => abort.abort(new Error(`interrupted by ${signal}`)));
-}
+const libs = flags["kafka-libs"];
+if (flags.record && libs === undefined) exitWithUsageError("--record needs --kafka-libs");
+const unknown = flags.only?.find((name) => !Object.hasOwn(CLIENTS, name));
+if (unknown !== undefined) exitWithUsageError(`unknown client ${unknown}`);
+await inTempDir({ name: "security", keep: flags.keep }, main);
 
-async function main(): Promise<boolean> {
-  const libs = flags["kafka-libs"];
-  if (flags.record && libs === undefined)
-    throw new Error("--record needs Apache Kafka: pass its jars with --kafka-libs");
-  const directory = mkdtempSync(join(tmpdir(), "chronik-security-"));
-  let passed = false;
-  try {
-    passed = await runIn(directory, libs);
-  } finally {
-    if (passed && !flags.keep) rmSync(directory, { recursive: true });
-    else console.log(`data, logs and certificates are in ${directory}`);
-  }
-  return passed;
-}
-
-async function runIn(directory: string, libs: string | undefined): Promise<boolean> {
-  const programs = await findPrograms(directory, libs);
+async function main(directory: string, signal: AbortSignal): Promise<boolean> {
+  const programs = await findPrograms(directory);
   const materials = await makeMaterials(join(directory, "materials"));
   const cases = makeCases(materials);
-  const start = { materials, signal: abort.signal };
+  const start = { materials, signal };
   let expected = readRecording();
   if (libs !== undefined) {
     const server = `Apache Kafka ${kafkaVersion(libs)}`;
-    const results = await tryServer(
-      await startKafka(libs, { ...start, directory: join(directory, "kafka") }),
-      cases,
-      programs,
-    );
+    const kafka = await startKafka(libs, { ...start, directory: join(directory, "kafka") });
+    const results = await tryServer(kafka, cases, programs, signal);
     if (flags.record) {
       record(server, results);
       console.log(`recorded the outcomes of ${server}: ${cases.length} cases, ${programs.size} clients`);
@@ -92,13 +72,11 @@ async function runIn(directory: string, libs: string | undefined): Promise<boole
     expected = { server, outcomes: asTable(results) };
   }
   const chronik = await startChronik({ ...start, directory: join(directory, "chronik") });
-  return judge(await tryServer(chronik, cases, programs), expected);
+  return judge(await tryServer(chronik, cases, programs, signal), expected);
 }
 
 /** @throws Error if a requested client is not installed. */
-async function findPrograms(directory: string, libs: string | undefined): Promise<Programs> {
-  const unknown = flags.only?.find((name) => !Object.hasOwn(CLIENTS, name));
-  if (unknown !== undefined) throw new Error(`unknown client ${unknown}; available clients: ${NAMES.join(", ")}`);
+async function findPrograms(directory: string): Promise<Programs> {
   const programs = new Map<ClientName, readonly [string, ...string[]]>();
   for (const name of NAMES.filter((each) => flags.only?.includes(each) ?? true)) {
     const program = await CLIENTS[name]({ python: flags.python, libs, directory });
@@ -110,19 +88,21 @@ async function findPrograms(directory: string, libs: string | undefined): Promis
 }
 
 /** Runs all clients concurrently, since they mostly wait, and then stops the server. */
-async function tryServer(server: Server, cases: readonly Case[], programs: Programs): Promise<Results> {
+async function tryServer(
+  server: Server,
+  cases: readonly Case[],
+  programs: Programs,
+  signal: AbortSignal,
+): Promise<Results> {
   console.log(`${server.name}: ${cases.length} cases with ${[...programs.keys()].join(", ")}`);
   try {
     const lines = cases.map((each) => toLine(each, server.plan));
     const results = [...programs].map(async ([client, program]): Promise<[ClientName, ClientOutcomes]> => {
-      const outcomes = await runClient(program, {
-        lines,
-        logFile: join(server.plan.directory, `${client}.log`),
-        signal: abort.signal,
-      });
+      const logFile = join(server.plan.directory, `${client}.log`);
+      const outcomes = await runClient(program, { lines, logFile, signal });
       if (flags.verbose) {
-        for (const [index, { outcome, words }] of outcomes.entries()) {
-          console.log(`${server.name}, ${client}: ${cases[index]!.name}: ${outcome}${words && ` (${words})`}`);
+        for (const [index, { outcome, detail }] of outcomes.entries()) {
+          console.log(`${server.name}, ${client}: ${cases[index]!.name}: ${outcome}${detail && ` (${detail})`}`);
         }
       }
       return [client, new Map(cases.map(({ name }, index) => [name, outcomes[index]!]))];
@@ -142,17 +122,6 @@ function judge(results: Results, { server, outcomes }: { server: string; outcome
 }
 
 function format({ client, case: name, expected, actual }: Difference): string {
-  const words = actual.words === "" ? "" : ` (${actual.words.slice(0, 300)})`;
-  return `DIFFERENT ${client}: ${name}: ${actual.outcome}${words} instead of ${expected}`;
-}
-
-if (flags.help) console.log(HELP);
-else {
-  process.exitCode = await main().then(
-    (passed) => (passed ? 0 : 1),
-    (error: Error) => {
-      console.error(`clients: ${error.message}`);
-      return 1;
-    },
-  );
+  const detail = actual.detail === "" ? "" : ` (${actual.detail.slice(0, 300)})`;
+  return `DIFFERENT ${client}: ${name}: ${actual.outcome}${detail} instead of ${expected}`;
 }

@@ -22,7 +22,7 @@ test("an Apache Kafka outcome is recorded for every case and client", () => {
 
 test("a changed or unrecorded outcome is a difference", () => {
   const client: ClientName = "kafkajs";
-  const ok = { outcome: "ok", words: "" };
+  const ok = { outcome: "ok", detail: "" };
   const outcomes = new Map(["same", "other", "new"].map((name) => [name, ok]));
   const table = { same: { kafkajs: "ok" }, other: { kafkajs: "authentication failed", java: "ok" } };
   expect(compare(client, outcomes, table).map((difference) => difference.case)).toEqual(["other", "new"]);

@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { parseArgs } from "node:util";
+import { exitWithUsageError, parseFlags, positiveInteger } from "../../command.mjs";
 import { Steps } from "../../docs/examples/steps.mjs";
 import { installProject } from "./project.mjs";
 import { checkRepeatability } from "./repeatability.mjs";
@@ -17,7 +17,12 @@ const USAGE = `Usage: npm run verify simulation -- [options]
   --keep         Keep the temporary project`;
 const PARTS = { runners: checkRunners, repeatability: checkRepeatability };
 
-const { only, seeds, keep } = parseFlags();
+const { values } = parseFlags(USAGE, {
+  options: { only: { type: "string" }, seeds: { type: "string", default: "10" }, keep: { type: "boolean" } },
+});
+const { only, keep } = values;
+const seeds = positiveInteger("seeds", values.seeds);
+if (only !== undefined && !Object.hasOwn(PARTS, only)) exitWithUsageError(`unknown part ${only}`);
 const project = mkdtempSync(join(tmpdir(), "chronik-simulation-"));
 const steps = new Steps();
 try {
@@ -30,26 +35,3 @@ try {
 }
 console.log(steps.summary("simulation"));
 if (steps.failed > 0) process.exitCode = 1;
-
-function parseFlags() {
-  try {
-    const { values } = parseArgs({
-      options: {
-        only: { type: "string" },
-        seeds: { type: "string", default: "10" },
-        keep: { type: "boolean" },
-        help: { type: "boolean" },
-      },
-    });
-    if (values.help) {
-      console.log(USAGE);
-      process.exit(0);
-    }
-    if (values.only !== undefined && !Object.hasOwn(PARTS, values.only)) throw new Error(`unknown part ${values.only}`);
-    if (!/^[1-9]\d*$/.test(values.seeds)) throw new Error(`--seeds must be a positive integer, not ${values.seeds}`);
-    return { ...values, seeds: Number(values.seeds) };
-  } catch (error) {
-    console.error(`${error.message}\n\n${USAGE}`);
-    process.exit(1);
-  }
-}

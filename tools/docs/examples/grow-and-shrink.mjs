@@ -87,8 +87,8 @@ async function checkBalance(run, nodeCount) {
 
 /** Writes consecutive numbers as a user whom an ACL allows to. `stop` returns how many were acknowledged. */
 function startLoad(cwd, environment) {
-  const words = ["produce", "orders", "--command-config", "alice.properties"];
-  const child = spawn("chronik", words, { cwd, env: userEnvironment(environment), stdio: ["pipe", "ignore", "pipe"] });
+  const args = ["produce", "orders", "--command-config", "alice.properties"];
+  const child = spawn("chronik", args, { cwd, env: userEnvironment(environment), stdio: ["pipe", "ignore", "pipe"] });
   const ended = Promise.all([once(child, "close"), text(child.stderr)]);
   let count = 0;
   const timer = setInterval(() => {

@@ -14,9 +14,9 @@ const ANY_USER = "1000650000:0";
 export async function tryImage({ steps, directory, root }) {
   const dockerfile = join(root, "deploy/Dockerfile");
   await steps.try("image: deploy/Dockerfile is valid", () => {
-    const mistakes = validate(readFileSync(dockerfile, "utf8"));
-    if (mistakes.length > 0)
-      throw new Error(mistakes.map(({ message, range }) => `${range.start.line + 1}: ${message}`).join("\n"));
+    const problems = validate(readFileSync(dockerfile, "utf8"));
+    if (problems.length > 0)
+      throw new Error(problems.map(({ message, range }) => `${range.start.line + 1}: ${message}`).join("\n"));
   });
   const missing = whyNot();
   if (missing !== undefined) return steps.notTried("image: build it, run it", missing);

@@ -4,8 +4,8 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { parseArgs } from "node:util";
 import { ensureInstalled, root, run } from "../../../scripts/bootstrap.mjs";
+import { parseFlags } from "../../command.mjs";
 import { checkDeployFiles } from "./deploy.mjs";
 import { followFirstCluster } from "./first-cluster.mjs";
 import { installFromGit } from "./git.mjs";
@@ -28,17 +28,12 @@ const HELP = `npm run verify examples -- [--only <name>] [--confluent] [--keep]
                  it in a few minutes with npm_config_build_from_source=true and CKJS_LINKING=dynamic
   --keep         Keep the working directories`;
 
-const flags = parseFlags();
+const { values: flags } = parseFlags(HELP, {
+  options: { only: { type: "string" }, confluent: { type: "boolean" }, keep: { type: "boolean" } },
+});
 ensureInstalled();
-run("turbo", [
-  "run",
-  "build",
-  "--filter=@chronik/server",
-  "--filter=@chronik/queue",
-  "--filter=@chronik/simulator",
-  "--output-logs=errors-only",
-  "--log-order=grouped",
-]);
+const filters = ["server", "queue", "simulator"].map((name) => `--filter=@chronik/${name}`);
+run("turbo", ["run", "build", ...filters, "--output-logs=errors-only", "--log-order=grouped"]);
 
 const directory = mkdtempSync(join(tmpdir(), "chronik-examples-"));
 const steps = new Steps();
@@ -70,22 +65,4 @@ try {
 } finally {
   if (flags.keep) console.log(`the working directories are in ${directory}`);
   else rmSync(directory, { recursive: true, force: true });
-}
-
-function parseFlags() {
-  const options = {
-    only: { type: "string" },
-    confluent: { type: "boolean", default: false },
-    keep: { type: "boolean", default: false },
-    help: { type: "boolean", short: "h", default: false },
-  };
-  try {
-    const { values } = parseArgs({ options });
-    if (!values.help) return values;
-    console.log(HELP);
-    process.exit(0);
-  } catch (error) {
-    console.error(`${error.message}\n\n${HELP}`);
-    process.exit(1);
-  }
 }

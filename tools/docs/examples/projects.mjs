@@ -1,8 +1,9 @@
 // Installs each project in `examples/` with npm and runs its `npm test`, then tests each client under its test runner.
-import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "../../../scripts/bootstrap.mjs";
 import { codeBlocks } from "./markdown.mjs";
+import { installExample } from "./pack.mjs";
 import { runCommand } from "./steps.mjs";
 import { checkTypes } from "./types.mjs";
 
@@ -51,11 +52,12 @@ export function exampleSteps({ directory, tarball, confluent }) {
 }
 
 async function runExample({ name, runner, project, tarball, clients, steps }) {
-  const isInstalled = await steps.try(`${name}: npm install`, async () => {
-    cpSync(join(root, "examples", name), project, { recursive: true });
-    usePacked(project, tarball, clients);
-    await runCommand("npm install --no-audit --no-fund", project);
-  });
+  const isInstalled = await steps.try(`${name}: npm install`, () =>
+    installExample(name, project, {
+      dependencies: Object.fromEntries(clients.map((client) => [client, CLIENTS[client]])),
+      devDependencies: { "@chronik/server": `file:${tarball}` },
+    }),
+  );
   if (!isInstalled) return;
   await steps.try(`${name}: npm test`, () => runCommand(`npm test -- ${runner.timeoutFlags}`, project));
   if (name === "vitest") {
@@ -84,15 +86,6 @@ async function runPage(steps, project, { timeoutFlags }) {
   await steps.try("vitest: the globalSetup of docs/testing/nodejs.md", () =>
     runCommand(`npx vitest run --root shared ${timeoutFlags}`, project),
   );
-}
-
-/** Installs the server from the tarball, and adds the other clients. */
-function usePacked(project, tarball, clients) {
-  const file = join(project, "package.json");
-  const manifest = JSON.parse(readFileSync(file, "utf8"));
-  for (const client of clients) manifest.dependencies[client] = CLIENTS[client];
-  manifest.devDependencies["@chronik/server"] = `file:${tarball}`;
-  writeFileSync(file, JSON.stringify(manifest, null, 2));
 }
 
 /** One file per client, so that they run in parallel. */

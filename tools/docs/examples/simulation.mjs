@@ -1,8 +1,8 @@
 // Installs `examples/simulation` from the packed simulator, and runs all of its seeds, its demo and the guide.
-import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { codeBlocks } from "./markdown.mjs";
-import { pack } from "./pack.mjs";
+import { installExample, pack } from "./pack.mjs";
 import { runCommand } from "./steps.mjs";
 
 const GUIDE = "docs/testing/simulation.md";
@@ -10,14 +10,9 @@ const GUIDE = "docs/testing/simulation.md";
 export async function runSimulationExample({ steps, directory, root }) {
   const project = join(directory, "simulation");
   const tarball = join(directory, "chronik-simulator.tgz");
-  const isInstalled = await steps.try("simulation: npm install", async () => {
-    cpSync(join(root, "examples/simulation"), project, { recursive: true });
-    pack("packages/simulator", tarball);
-    const file = join(project, "package.json");
-    const manifest = JSON.parse(readFileSync(file, "utf8"));
-    manifest.devDependencies["@chronik/simulator"] = `file:${tarball}`;
-    writeFileSync(file, JSON.stringify(manifest, null, 2));
-    await runCommand("npm install --no-audit --no-fund", project);
+  const isInstalled = await steps.try("simulation: npm install", () => {
+    const devDependencies = { "@chronik/simulator": `file:${pack("packages/simulator", tarball)}` };
+    return installExample("simulation", project, { devDependencies });
   });
   if (!isInstalled) return;
   await steps.try(`simulation: ${GUIDE}`, () => followGuide(join(root, GUIDE), join(directory, "guide"), tarball));

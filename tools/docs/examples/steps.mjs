@@ -1,4 +1,5 @@
 import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { text } from "node:stream/consumers";
 
 /** Runs steps, prints each result, and counts them. */
@@ -35,25 +36,22 @@ export class Steps {
 /** Commands can take minutes on a busy machine. One that takes longer than this is hanging. */
 const COMMAND_MS_MAX = 15 * 60_000;
 
+/** Runs a shell command as a user would, without this repository's tools and settings. */
+export function runCommand(command, cwd, environment = {}) {
+  return runProgram(command, [], { cwd, shell: true, env: userEnvironment(environment) });
+}
+
 /**
- * Runs a command as a user would, without this repository's tools and settings.
- *
- * @returns Its standard output, followed by its standard error.
+ * @returns The program's standard output, followed by its standard error.
  * @throws Error with both if it fails.
  */
-export async function runCommand(command, cwd, environment = {}) {
-  const child = spawn(command, {
-    cwd,
-    shell: true,
-    env: userEnvironment(environment),
-    stdio: ["ignore", "pipe", "pipe"],
-  });
-  const timer = setTimeout(() => child.kill("SIGKILL"), COMMAND_MS_MAX);
-  const ended = new Promise((resolve) => child.once("close", (code, signal) => resolve(code ?? signal)));
-  const [stdout, stderr, code] = await Promise.all([text(child.stdout), text(child.stderr), ended]);
-  clearTimeout(timer);
-  if (code !== 0) throw new Error(`${command}\nexited with code ${code}\n${stdout}${stderr}`);
-  return stdout + stderr;
+export async function runProgram(program, args, options) {
+  const limit = { timeout: COMMAND_MS_MAX, killSignal: "SIGKILL" };
+  const child = spawn(program, args, { stdio: ["ignore", "pipe", "pipe"], ...limit, ...options });
+  const ended = once(child, "close");
+  const [stdout, stderr, [code, signal]] = await Promise.all([text(child.stdout), text(child.stderr), ended]);
+  if (code === 0) return stdout + stderr;
+  throw new Error(`${[program, ...args.slice(-3)].join(" ")}\nexited with code ${code ?? signal}\n${stdout}${stderr}`);
 }
 
 /** Removes the settings that npm passes to scripts, which would make it treat this repository as the user's project. */

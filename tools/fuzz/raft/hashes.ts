@@ -1,4 +1,4 @@
-import { spawn } from "node:child_process";
+import { execFileSync } from "node:child_process";
 import { bundle } from "@chronik/testkit/verification";
 import type { Arguments } from "./arguments.ts";
 import { seedOptionsOf, WORKER } from "./fuzz.ts";
@@ -7,25 +7,25 @@ import type { HashesJob } from "./worker.ts";
 /** Prints the hash of each seed's run, or compares the hashes across Node versions. Returns the exit code. */
 export async function hashes(wanted: Arguments): Promise<number> {
   const { file, remove } = await bundle(WORKER);
-  const order: HashesJob = { from: wanted.from, count: wanted.seeds!, options: seedOptionsOf(wanted) };
+  const job: HashesJob = { from: wanted.from, count: wanted.seeds!, options: seedOptionsOf(wanted) };
   try {
     if (wanted.acrossNodes === undefined) {
-      for (const line of await output(process.execPath, [file, JSON.stringify(order)])) console.log(line);
+      for (const line of output(process.execPath, [file, JSON.stringify(job)])) console.log(line);
       return 0;
     }
-    return await compare(wanted.acrossNodes, file, order);
+    return compare(wanted.acrossNodes, file, job);
   } finally {
     remove();
   }
 }
 
-async function compare(versions: readonly number[], file: string, order: HashesJob): Promise<number> {
+function compare(versions: readonly number[], file: string, job: HashesJob): number {
   const runs: { version: string; lines: readonly string[] }[] = [];
   for (const major of versions) {
     const node = ["-y", "-p", `node@${major}`, "node"];
-    const [version] = await output("npx", [...node, "--version"]);
-    runs.push({ version: version!, lines: await output("npx", [...node, file, JSON.stringify(order)]) });
-    console.log(`${version}: ${order.count} seeds from ${order.from}`);
+    const [version] = output("npx", [...node, "--version"]);
+    runs.push({ version: version!, lines: output("npx", [...node, file, JSON.stringify(job)]) });
+    console.log(`${version}: ${job.count} seeds from ${job.from}`);
   }
   const [first, ...others] = runs;
   let differences = 0;
@@ -41,17 +41,7 @@ async function compare(versions: readonly number[], file: string, order: HashesJ
 }
 
 /** The lines that a program prints. */
-function output(command: string, args: readonly string[]): Promise<readonly string[]> {
-  return new Promise((resolve, reject) => {
-    const child = spawn(command, args, { stdio: ["ignore", "pipe", "inherit"] });
-    let text = "";
-    child.stdout.setEncoding("utf8").on("data", (part: string) => {
-      text += part;
-    });
-    child.on("error", reject);
-    child.on("close", (code, signal) => {
-      if (code === 0) resolve(text.trimEnd().split("\n"));
-      else reject(new Error(`${command} ${args.slice(0, 4).join(" ")} exited with ${signal ?? code}`));
-    });
-  });
+function output(command: string, args: readonly string[]): readonly string[] {
+  const options = { encoding: "utf8", maxBuffer: Number.POSITIVE_INFINITY } as const;
+  return execFileSync(command, args, options).trimEnd().split("\n");
 }

@@ -19,7 +19,7 @@ export const INJECTED_BUGS: readonly InjectedBug[] = [
   ...READ_BUGS,
   ...WITNESS_BUGS,
   ...RECOVERY_BUGS,
-];
+].map((bug) => ({ ...bug, package: "raft-core" }));
 
 /** Known bugs of other implementations that this design rules out, each with the closest injected bug. */
 export const NOT_INJECTABLE: readonly { readonly name: string; readonly why: string }[] = [

@@ -2,7 +2,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { bundle } from "@chronik/testkit/verification";
 import { expect, test } from "vitest";
 import type { runSeed as RunSeed } from "../../../packages/raft-core/test/simulation/run-seed.ts";
-import { READ_BUGS } from "./injected-bugs/reads.ts";
+import { INJECTED_BUGS } from "./injected-bugs.ts";
 
 /*
  * With a read bug injected, some client history must be non-linearizable, even without comparing read indexes with the
@@ -12,7 +12,7 @@ import { READ_BUGS } from "./injected-bugs/reads.ts";
 const SEEDS_MAX = 300;
 const QUICK = "a read is served before its index is applied";
 
-test.each(READ_BUGS.filter(({ name }) => name === QUICK))(
+test.each(INJECTED_BUGS.filter(({ name }) => name === QUICK))(
   "detected by history alone: $name",
   { tags: "long" },
   async (bug) => {
@@ -32,5 +32,5 @@ test.each(READ_BUGS.filter(({ name }) => name === QUICK))(
 );
 
 test("the quick bug is in the list of injected bugs", () => {
-  expect(READ_BUGS.map(({ name }) => name)).toContain(QUICK);
+  expect(INJECTED_BUGS.map(({ name }) => name)).toContain(QUICK);
 });

@@ -14,8 +14,6 @@ export class WriterProcess {
   readonly ended: Promise<{ code: number | null; signal: string | null }>;
   acks = 0;
   rejections = 0;
-  /** Logs whose files could not be written. */
-  offline = 0;
   /** The reported failure, if any. */
   failure: string | null = null;
   errors = "";
@@ -23,13 +21,9 @@ export class WriterProcess {
   readonly #child: ChildProcess;
   readonly #waiting = new Set<() => void>();
 
-  /**
-   * @param environment Added to this process's environment.
-   * @param wrapper A command prefix to run the writer with.
-   */
-  constructor(directory: string, environment: NodeJS.ProcessEnv = {}, wrapper: readonly string[] = []) {
-    const [command = "", ...args] = [...wrapper, process.execPath, ...process.execArgv, WRITER, directory];
-    this.#child = spawn(command, args, {
+  /** @param environment Added to this process's environment. */
+  constructor(directory: string, environment: NodeJS.ProcessEnv = {}) {
+    this.#child = spawn(process.execPath, [...process.execArgv, WRITER, directory], {
       stdio: ["ignore", "pipe", "pipe"],
       env: { ...process.env, ...environment },
     });
@@ -69,7 +63,6 @@ export class WriterProcess {
     const [word, ...rest] = line.split(" ");
     if (word === "ready") this.#ready = true;
     else if (word === "full") this.rejections++;
-    else if (word === "offline") this.offline++;
     else if (word === "failed") this.failure = rest.join(" ");
     else if (word === "ack") {
       const [partition, endOffset] = rest.map(Number) as [number, number];

@@ -21,7 +21,7 @@ export class Connection {
   }
 
   /** Sends a frame. Resolves to the response, to null if the node closes the connection, or to "silent" on timeout. */
-  ask(frame: Uint8Array, waitMs: number): Promise<Buffer | null | "silent"> {
+  exchange(frame: Uint8Array, waitMs: number): Promise<Buffer | null | "silent"> {
     if (this.isClosed) return Promise.resolve(null);
     const response = this.#next(waitMs);
     const length = Buffer.alloc(4);

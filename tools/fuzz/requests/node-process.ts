@@ -68,8 +68,8 @@ function next<Kind extends NodeMessage["kind"]>(
     };
     const onExit = (code: number | null, signal: string | null) =>
       settle(() => reject(new Error(`the node exited with ${signal ?? `exit code ${code}`}`)));
-    const giveUp = () => settle(() => reject(new Error(`the node did not respond for ${waitMs / 1000} s`)));
-    const timer = setTimeout(giveUp, waitMs);
+    const onTimeout = () => settle(() => reject(new Error(`the node did not respond for ${waitMs / 1000} s`)));
+    const timer = setTimeout(onTimeout, waitMs);
     if (child.exitCode !== null || child.signalCode !== null) onExit(child.exitCode, child.signalCode);
     else child.on("message", onMessage).on("exit", onExit);
   });

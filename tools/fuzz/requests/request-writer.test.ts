@@ -1,6 +1,6 @@
 import { apis, decodeRequest, decodeRequestBody, ProtocolError } from "@chronik/kafka-protocol";
+import { SeededRandom } from "@chronik/testkit";
 import { describe, expect, it } from "vitest";
-import { SeededRandom } from "./random.ts";
 import { CORRELATION_ID, writeRequest } from "./request-writer.ts";
 import { KnownValues } from "./values.ts";
 

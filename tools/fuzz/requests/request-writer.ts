@@ -1,6 +1,6 @@
 import type { AnyApi, Fields } from "@chronik/kafka-protocol";
+import type { SeededRandom } from "@chronik/testkit";
 import { ByteSink } from "./byte-sink.ts";
-import type { SeededRandom } from "./random.ts";
 import {
   type KnownValues,
   oddInt64,
@@ -47,7 +47,7 @@ export function writeRequest(
   random: SeededRandom,
   rates: MutationRates = random.pick(MUTATION_PROFILES),
 ): Buffer {
-  const writer = new RequestWriter({ version, flexible: version >= api.flexibleFrom, mistakes: rates, known, random });
+  const writer = new RequestWriter({ version, flexible: version >= api.flexibleFrom, rates, known, random });
   writer.header(api.key);
   writer.struct(api.request.fields);
   const frame = writer.sink.copy();
@@ -67,13 +67,13 @@ class RequestWriter {
   constructor(request: {
     readonly version: number;
     readonly flexible: boolean;
-    readonly mistakes: MutationRates;
+    readonly rates: MutationRates;
     readonly known: KnownValues;
     readonly random: SeededRandom;
   }) {
     this.#version = request.version;
     this.#flexible = request.flexible;
-    this.#rates = request.mistakes;
+    this.#rates = request.rates;
     this.#known = request.known;
     this.#random = request.random;
   }
@@ -104,7 +104,7 @@ class RequestWriter {
     const writer = new RequestWriter({
       version: this.#version,
       flexible: this.#flexible,
-      mistakes: this.#rates,
+      rates: this.#rates,
       known: this.#known,
       random: this.#random,
     });
@@ -162,7 +162,7 @@ class RequestWriter {
     const writer = new RequestWriter({
       version: this.#version,
       flexible: this.#flexible,
-      mistakes: this.#rates,
+      rates: this.#rates,
       known: this.#known,
       random: this.#random,
     });

@@ -15,13 +15,14 @@ import {
   shareFetch,
   syncGroup,
 } from "@chronik/kafka-protocol";
+import { SeededRandom } from "@chronik/testkit";
 import { Connection } from "./connection.ts";
 import { NodeProcess } from "./node-process.ts";
-import { SeededRandom } from "./random.ts";
 import { CORRELATION_ID, writeRequest } from "./request-writer.ts";
-import { ShareMembers } from "./share-members.ts";
+import { SetupClient } from "./send-request.ts";
+import { prepareShareMember } from "./share-members.ts";
 import { SteadyClient } from "./steady-client.ts";
-import { Transactions } from "./transactions.ts";
+import { openTransactions } from "./transactions.ts";
 import { KnownValues } from "./values.ts";
 
 /** Requests per version of each API. */
@@ -125,14 +126,13 @@ class FuzzRun {
 
   async run(until: () => boolean): Promise<Omit<RunSummary, "grownBytes">> {
     const targets = await this.#targets();
-    const transactions = new Transactions(this.#node.port, this.#known);
-    const shareMembers = new ShareMembers(this.#node.port);
+    const setup = new SetupClient(this.#node.port);
     let requests = 0;
     const isOver = () => requests >= targets.length && until();
     for (; requests < ROUNDS * targets.length && !isOver(); requests++) {
-      if (requests % TRANSACTIONS_EVERY === 0) await transactions.open();
+      if (requests % TRANSACTIONS_EVERY === 0) await openTransactions(setup, this.#known);
       const target = targets[requests % targets.length]!;
-      this.#known.shareMember = await shareMembers.prepare(target.api, this.#openConnection());
+      this.#known.shareMember = await prepareShareMember(setup, target.api, this.#openConnection());
       const frame = writeRequest(target, this.#known, this.#random);
       const which =
         `request ${requests}, ${target.api.name} v${target.version}, ` + `${frame.length} bytes: ${shown(frame)}`;
@@ -145,8 +145,7 @@ class FuzzRun {
         if (!found.has(error.kind)) found.set(error.kind, `${error.message}\nafter ${which}`);
       }
     }
-    transactions.close();
-    shareMembers.close();
+    setup.close();
     this.#connection.close();
     await this.#awaitLate();
     return {
@@ -195,7 +194,7 @@ class FuzzRun {
   async #targets(): Promise<Target[]> {
     const body = { clientSoftwareName: "fuzz", clientSoftwareVersion: "1" };
     const request = encodeRequest({ api: apiVersions, version: 4, correlationId: 1, clientId: null, body });
-    const frame = await this.#connection.ask(Buffer.concat(request).subarray(4), 10_000);
+    const frame = await this.#connection.exchange(Buffer.concat(request).subarray(4), 10_000);
     if (!(frame instanceof Buffer)) throw new Error("the node did not respond to ApiVersions");
     const { apiKeys } = decodeResponse({ api: apiVersions, version: 4, frame }).body;
     return apiKeys.flatMap(({ apiKey }) => {
@@ -210,7 +209,7 @@ class FuzzRun {
 
   /** Returns the longest turn and the memory growth during the request. */
   async #send({ api, version }: Target, frame: Buffer, which: string): Promise<{ turnMs: number; takenBytes: number }> {
-    const response = await this.#openConnection().ask(frame, WAIT_MS);
+    const response = await this.#openConnection().exchange(frame, WAIT_MS);
     if (response === null) this.#closed++;
     else if (response === "silent") this.#leave(api, which);
     else this.#check(api, version, response);

@@ -1,5 +1,5 @@
 import { encodeBatch } from "@chronik/kafka-protocol";
-import type { SeededRandom } from "./random.ts";
+import type { SeededRandom } from "@chronik/testkit";
 
 const KNOWN_MAX = 8;
 /** Fuzzed requests must not modify this topic. */

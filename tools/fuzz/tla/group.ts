@@ -67,7 +67,7 @@ export class TracedGroup {
 
   /** Delivers a random message to this node, if there is one. Pre-votes, which are not traced, go first. */
   deliver(id: NodeId, keepProbability = 0): void {
-    const mine = this.#inFlight.filter((message) => message.to === id && !this.#isCut(message));
+    const mine = this.#inFlight.filter((message) => message.to === id && !this.#isPartitioned(message));
     if (mine.length === 0) return;
     const message = mine.find(({ kind }) => kind.startsWith("preVote")) ?? this.#options.random.pick(mine);
     if (!this.#options.random.chance(keepProbability)) this.#remove(message);
@@ -78,7 +78,7 @@ export class TracedGroup {
   settle(): void {
     for (let round = 0; round < 1_000; round++) {
       for (const id of this.ids) while (this.waitingWrites(id) > 0) this.flush(id);
-      const message = this.#inFlight.find((candidate) => !this.#isCut(candidate));
+      const message = this.#inFlight.find((candidate) => !this.#isPartitioned(candidate));
       if (message === undefined) return;
       this.#remove(message);
       this.#act(message.to, (node) => node.step(message));
@@ -134,7 +134,7 @@ export class TracedGroup {
     this.#apart = new Set(ids);
   }
 
-  #isCut({ from, to }: Message): boolean {
+  #isPartitioned({ from, to }: Message): boolean {
     return this.#apart.has(from) !== this.#apart.has(to);
   }
 

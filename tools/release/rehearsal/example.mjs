@@ -3,7 +3,7 @@ import { spawn } from "node:child_process";
 import { rmSync, writeFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { transformSync } from "esbuild";
-import { command } from "./command.mjs";
+import { command } from "../command.mjs";
 
 /** Uses free ports, so that the commands can run unchanged alongside other processes. */
 const FREE_PORTS = {

@@ -6,8 +6,8 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { root, toolEnvironment } from "../../../scripts/bootstrap.mjs";
+import { command } from "../command.mjs";
 import { publicPackages, readManifest } from "../public-packages.mjs";
-import { command } from "./command.mjs";
 import { runExample } from "./example.mjs";
 import { firstExample } from "./readme.mjs";
 import { installTools } from "./tools.mjs";

@@ -2,7 +2,7 @@
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "../../../scripts/bootstrap.mjs";
-import { command } from "./command.mjs";
+import { command } from "../command.mjs";
 
 const VERDACCIO = "6.8.0";
 const NODES = { 20: "20.19.0", 22: "22.23.3", 24: "24.9.0" };

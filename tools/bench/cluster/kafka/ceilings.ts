@@ -1,10 +1,13 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
+import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
-import type { Endpoint } from "../exchange.ts";
+import type { BenchCluster } from "../bench-cluster.ts";
+import { cpuMsOf, memoryBytesOf } from "../figures.ts";
 
+export const NULL_BROKER = "null broker";
 const PROGRAM = fileURLToPath(new URL("null-broker.ts", import.meta.url));
 
 function start(directory: string, ...args: readonly string[]): ChildProcess {
@@ -19,30 +22,21 @@ async function firstLine(child: ChildProcess): Promise<string> {
   throw new Error("the null broker exited without output");
 }
 
-/** A child process running `null-broker.ts`. */
-export class NullBroker {
-  readonly endpoint: Endpoint;
-  readonly #child: ChildProcess;
-
-  private constructor(child: ChildProcess, port: number) {
-    this.#child = child;
-    this.endpoint = { host: "127.0.0.1", port };
-  }
-
-  get pid(): number {
-    return this.#child.pid!;
-  }
-
-  static async start(directory: string): Promise<NullBroker> {
-    const child = start(directory, "serve");
-    return new NullBroker(child, Number(await firstLine(child)));
-  }
-
-  async stop(): Promise<void> {
-    const ended = once(this.#child, "exit");
-    this.#child.kill();
-    await ended;
-  }
+/** Runs `null-broker.ts` in a child process. */
+export async function startNullBroker(directory: string): Promise<Omit<BenchCluster, "start">> {
+  mkdirSync(directory, { recursive: true });
+  const child = start(directory, "serve");
+  const ended = once(child, "exit");
+  return {
+    name: NULL_BROKER,
+    bootstrapServers: [`127.0.0.1:${await firstLine(child)}`],
+    cpuMs: () => cpuMsOf([child.pid]),
+    memoryBytes: () => memoryBytesOf([child.pid]),
+    stop: () => {
+      child.kill();
+      return ended;
+    },
+  };
 }
 
 /** Measures the disk's write throughput in bytes per second, syncing every 8 MiB. */

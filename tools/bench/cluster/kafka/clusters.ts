@@ -1,11 +1,10 @@
 /* Starts the contenders for a group of cases, measures the cases and stops the contenders. */
-import { mkdirSync } from "node:fs";
 import type { ITopicConfig } from "kafkajs";
-import { type BenchCluster, type BenchClusterOptions, prepareChronik, prepareKafka } from "../bench-cluster.ts";
-import { cpuMsOf, memoryBytesOf } from "../figures.ts";
+import { type BenchCluster, type BenchClusterOptions, prepareChronik } from "../bench-cluster.ts";
+import { prepareKafka } from "../kafka-cluster.ts";
 import { untilServing } from "../until-serving.ts";
 import type { Case } from "./cases.ts";
-import { NullBroker } from "./ceilings.ts";
+import { NULL_BROKER, startNullBroker } from "./ceilings.ts";
 import type { Started, Turn, WarmUp } from "./summary.ts";
 import { type Contender, measureCase, type Schedule } from "./turns.ts";
 
@@ -15,7 +14,6 @@ const MANY_PARTITIONS = 1000;
 const PRODUCED = { "segment.bytes": 64 * 1024 * 1024, "retention.bytes": 64 * 1024 * 1024 } as const;
 /** Suffix of topics with `flush.messages=1`, which makes Apache Kafka sync each batch before responding. */
 const FLUSHED = "-flushed";
-const NULL_BROKER = "null broker";
 
 interface Server extends Contender {
   stop(): Promise<unknown>;
@@ -124,17 +122,4 @@ async function startWithTopics(
   }
   const broker = cluster.bootstrapServers[0]!;
   return untilServing(cluster, { broker, topics, directory, signal, timeoutMs: READY_MS_MAX });
-}
-
-async function startNullBroker(directory: string): Promise<Server> {
-  mkdirSync(directory, { recursive: true });
-  const broker = await NullBroker.start(directory);
-  const { host, port } = broker.endpoint;
-  return {
-    name: NULL_BROKER,
-    bootstrapServers: [`${host}:${port}`],
-    cpuMs: () => cpuMsOf([broker.pid]),
-    memoryBytes: () => memoryBytesOf([broker.pid]),
-    stop: () => broker.stop(),
-  };
 }

@@ -2,8 +2,9 @@
 import { cpSync, existsSync, mkdirSync, readFileSync, statSync } from "node:fs";
 import { basename, join, relative } from "node:path";
 import dockerignore from "@balena/dockerignore";
+import { runProgram } from "../steps.mjs";
 import { stagesOf } from "./dockerfile.mjs";
-import { makeRoot, runProgram, sandbox } from "./sandbox.mjs";
+import { makeRoot, sandbox } from "./sandbox.mjs";
 
 const PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 /** Variables that this host needs to reach the npm registry, which Docker would provide itself. */
@@ -19,13 +20,13 @@ export async function buildImage({ dockerfile, context, directory }) {
     makeRoot(root);
     image = { root, env: { PATH }, workdir: "/", user: "0:0", volumes: [], entrypoint: [], cmd: [], health: [] };
     if (built.has(stage.from)) throw new Error(`a stage that starts from another one (${stage.from}) is not supported`);
-    for (const instruction of stage.instructions) await carryOut(instruction, { image, context, built });
+    for (const instruction of stage.instructions) await execute(instruction, { image, context, built });
     built.set(stage.name, image);
   }
   return image;
 }
 
-async function carryOut({ keyword, text, words, list, flags, pairs }, { image, context, built }) {
+async function execute({ keyword, text, words, list, flags, pairs }, { image, context, built }) {
   switch (keyword) {
     case "WORKDIR":
       image.workdir = text;

@@ -2,7 +2,8 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";
-import { runProgram, sandbox } from "./sandbox.mjs";
+import { runProgram } from "../steps.mjs";
+import { sandbox } from "./sandbox.mjs";
 
 const HEALTHY_MS_MAX = 5 * 60_000;
 

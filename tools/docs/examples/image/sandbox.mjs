@@ -1,8 +1,6 @@
 // Runs programs with a directory as their root file system. The host's programs stand in for a base image.
-import { spawn } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, realpathSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { text } from "node:stream/consumers";
 
 const PROGRAMS = ["/usr", "/bin", "/sbin", "/lib", "/lib64"];
 /** Files in /etc that programs need to resolve users, hosts and certificates. */
@@ -45,16 +43,4 @@ export function sandbox(root, { env, workdir, isReadOnly = false, mounts = {}, m
   const kernel = ["--proc", "/proc", "--dev", "/dev", "--unshare-pid", "--as-pid-1", "--die-with-parent"];
   const fileSystem = [isReadOnly ? "--ro-bind" : "--bind", root, "/", ...programs, ...binds, ...kernel];
   return [...fileSystem, ...more, "--clearenv", ...variables, "--chdir", workdir];
-}
-
-/** Runs a command to completion. @throws Error with its output if it fails. */
-export async function runProgram(program, args) {
-  const child = spawn(program, args, { stdio: ["ignore", "pipe", "pipe"] });
-  const ended = new Promise((resolve, reject) => {
-    child.once("error", reject);
-    child.once("close", (code, signal) => resolve(code ?? signal));
-  });
-  const [stdout, stderr, code] = await Promise.all([text(child.stdout), text(child.stderr), ended]);
-  if (code !== 0) throw new Error(`${args.slice(-3).join(" ")}\nexited with code ${code}\n${stdout}${stderr}`);
-  return stdout + stderr;
 }

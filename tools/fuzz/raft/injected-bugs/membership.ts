@@ -1,64 +1,54 @@
 import type { InjectedBug } from "@chronik/testkit/verification";
 
 /** Membership change bugs. */
-export const MEMBERSHIP_BUGS: readonly InjectedBug[] = [
+export const MEMBERSHIP_BUGS: readonly Omit<InjectedBug, "package">[] = [
   {
     name: "pending config change and campaign: a configuration counts only when it is committed (etcd #12133)",
-    package: "raft-core",
     find: "return this.history.latest;",
     replace: "return this.history.at(this.commit);",
   },
   {
     name: "a removed leader never steps down (etcd #11038)",
-    package: "raft-core",
     find: "if (isVoter(configuration, core.id)) return;",
     replace: "if (isVoter(configuration, core.id) || core.id > 0) return;",
   },
   {
     name: "the leader of two voters leaves before its removal is committed (etcd #10563)",
-    package: "raft-core",
     find: "if (core.history.latestIndex > core.commit) return;",
     replace: "if (core.history.latestIndex > core.commit && isVoter(core.configuration, core.id)) return;",
   },
   {
     name: "a server that is being removed does not campaign, though it alone can win (thesis, section 4.2.2)",
-    package: "raft-core",
     find: "|| isVoter(this.history.at(this.commit), this.id);",
     replace: ";",
   },
   {
     name: "in a joint configuration one majority is enough (thesis, section 4.3)",
-    package: "raft-core",
     find: "majorityIndex(configuration.votersOutgoing, acknowledged),",
     replace: "",
   },
   {
     name: "several voters change at once (thesis, section 4.1)",
-    package: "raft-core",
     find: 'transition !== "auto" || differences(configuration.voters, simple.voters) > 1',
     replace: 'transition !== "auto"',
   },
   {
     name: "a second change before the first is committed (thesis, section 4.1)",
-    package: "raft-core",
     find: 'return core.history.latestIndex > core.commit ? "pending" : undefined;',
     replace: "return undefined;",
   },
   {
     name: "a joint configuration is never left",
-    package: "raft-core",
     find: "if (configuration.autoLeave && core.committedInTerm && leading.transferee === NO_NODE) {",
     replace: "if (configuration.voters.length > 99) {",
   },
   {
     name: "a truncated configuration stays in force",
-    package: "raft-core",
     find: "this.#items.at(-1)!.index >= index",
     replace: "this.#items.at(-1)!.index > index + 9",
   },
   {
     name: "a snapshot holds an uncommitted membership (openraft #1808)",
-    package: "raft-core",
     find: "core.history.encodedAt(index)",
     replace: "core.history.encodedAt(Number.MAX_SAFE_INTEGER)",
   },

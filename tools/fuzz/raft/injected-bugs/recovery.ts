@@ -1,16 +1,14 @@
 import type { InjectedBug } from "@chronik/testkit/verification";
 
 /** Bugs in the recovery of a group that permanently lost its quorum. */
-export const RECOVERY_BUGS: readonly InjectedBug[] = [
+export const RECOVERY_BUGS: readonly Omit<InjectedBug, "package">[] = [
   {
     name: "a recovery reuses a term that the lost voters may have reached",
-    package: "raft-core",
     find: "core.term + RECOVERY_TERM_GAP",
     replace: "core.term + 1",
   },
   {
     name: "a recovered group still counts the lost voters",
-    package: "raft-core",
     find: "configurationOf({ voters: [id] })",
     replace: "configurationOf({ voters: [id, ...excludedVoters] })",
   },
