@@ -14,17 +14,13 @@ export class AckedProducer {
   readonly #producer: Producer;
   readonly #topic: string;
   readonly #run: string;
-  readonly #acked: AckedRecord[] = [];
+  readonly acked: AckedRecord[] = [];
   #nextId = 0;
 
   constructor(producer: Producer, options: { topic: string; run: string }) {
     this.#producer = producer;
     this.#topic = options.topic;
     this.#run = options.run;
-  }
-
-  get acked(): readonly AckedRecord[] {
-    return this.#acked;
   }
 
   /** Sends the next `count` records in one request with acks=all. @throws Error if they are not acknowledged. */
@@ -36,6 +32,6 @@ export class AckedProducer {
     if (result === undefined || result.errorCode !== 0)
       throw new Error(`error ${result?.errorCode} for a produce request`);
     const ids = messages.map((_, index) => first + index);
-    for (const record of ackedRecords(ids, result)) this.#acked.push(record);
+    for (const record of ackedRecords(ids, result)) this.acked.push(record);
   }
 }

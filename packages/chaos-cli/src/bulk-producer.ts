@@ -23,18 +23,14 @@ export class BulkProducer {
   readonly #options: BulkProducerOptions;
   readonly #request: Buffer;
   readonly #done: Promise<void>;
-  #ackedBytes = 0;
+  /** Total size of the acknowledged record values. */
+  ackedBytes = 0;
   #stopping = false;
 
   constructor(options: BulkProducerOptions) {
     this.#options = options;
     this.#request = encodeProduceRequest(options.topic, options.valueBytes);
     this.#done = this.#run();
-  }
-
-  /** Total size of the acknowledged record values. */
-  get ackedBytes(): number {
-    return this.#ackedBytes;
   }
 
   /** Resolves when no request is in flight. */
@@ -72,7 +68,7 @@ export class BulkProducer {
           for (let frame = readFrame(received); frame !== undefined; frame = readFrame(received)) {
             received = received.subarray(4 + frame.length);
             readBaseOffset(frame);
-            this.#ackedBytes += this.#options.valueBytes;
+            this.ackedBytes += this.#options.valueBytes;
             inFlight--;
           }
           send();

@@ -5,5 +5,5 @@ import { Crowd, type CrowdOptions } from "./crowd/crowd.ts";
 const crowd = new Crowd();
 process.on("message", () => process.send?.(crowd.count()));
 process.on("disconnect", () => process.exit());
-await crowd.gather(JSON.parse(process.argv[2]!) as CrowdOptions);
+await crowd.connect(JSON.parse(process.argv[2]!) as CrowdOptions);
 process.send?.(crowd.count());

@@ -70,10 +70,10 @@ export function formatLocations(locations: readonly ProblemLocation[], problem: 
   return locations
     .filter((each) => each.problem === problem)
     .map(({ topic, partition, count, offsets, unknownOffsets }) => {
-      const words = [topic, `partition ${partition}`];
-      if (count > 0) words.push(count === 1 ? "offset" : "offsets", formatRanges(offsets, count));
-      if (unknownOffsets > 0) words.push(`(${unknownOffsets} without a known offset)`);
-      return words.filter((word) => word !== null).join(" ");
+      const parts = [topic, `partition ${partition}`];
+      if (count > 0) parts.push(count === 1 ? "offset" : "offsets", formatRanges(offsets, count));
+      if (unknownOffsets > 0) parts.push(`(${unknownOffsets} without a known offset)`);
+      return parts.filter((part) => part !== null).join(" ");
     })
     .join(" and ");
 }
@@ -90,8 +90,8 @@ export function formatIds(ids: readonly number[]): string {
 }
 
 function formatRanges(ranges: readonly Range[], count: number): string {
-  const words = ranges.slice(0, RANGES_SHOWN_MAX).map(([from, to]) => (from === to ? `${from}` : `${from}-${to}`));
-  return ranges.length > RANGES_SHOWN_MAX ? `${words.join(", ")}, … (${count} in all)` : words.join(", ");
+  const parts = ranges.slice(0, RANGES_SHOWN_MAX).map(([from, to]) => (from === to ? `${from}` : `${from}-${to}`));
+  return ranges.length > RANGES_SHOWN_MAX ? `${parts.join(", ")}, … (${count} in all)` : parts.join(", ");
 }
 
 function rangesOf(numbers: Iterable<number>): Range[] {

@@ -24,10 +24,12 @@ export interface PartitionProducerOptions {
 export class PartitionProducer {
   readonly #producer: Producer;
   readonly #options: PartitionProducerOptions;
-  readonly #done: Promise<void>;
+  /** Resolves after {@link stop} once the in-flight request is acknowledged. Rejects if a request fails permanently. */
+  readonly done: Promise<void>;
   #nextId: number;
   #stopping = false;
-  #ackCount = 0;
+  /** Number of acknowledged requests. */
+  ackCount = 0;
   #ackedMs = performance.now();
   #longestGapMs = 0;
 
@@ -35,19 +37,9 @@ export class PartitionProducer {
     this.#producer = producer;
     this.#options = options;
     this.#nextId = options.partition;
-    this.#done = this.#run();
+    this.done = this.#run();
     // Avoid an unhandled rejection. Callers that await `done` still get the error.
-    this.#done.catch(() => {});
-  }
-
-  /** Number of acknowledged requests. */
-  get ackCount(): number {
-    return this.#ackCount;
-  }
-
-  /** Resolves after {@link stop} once the in-flight request is acknowledged. Rejects if a request fails permanently. */
-  get done(): Promise<void> {
-    return this.#done;
+    this.done.catch(() => {});
   }
 
   /** Returns the longest gap between acknowledgments since the last call, including the current gap. */
@@ -80,6 +72,6 @@ export class PartitionProducer {
     const nowMs = performance.now();
     this.#longestGapMs = Math.max(this.#longestGapMs, nowMs - this.#ackedMs);
     this.#ackedMs = nowMs;
-    this.#ackCount++;
+    this.ackCount++;
   }
 }

@@ -13,6 +13,7 @@ import { formatReport, makeReport, type Report, type RunResult, Steps } from "./
 import type { Scenario } from "./scenario/scenario.ts";
 import { RunRecorder } from "./timeline/run-recorder.ts";
 import { VerdictError } from "./verdict.ts";
+import { abortable } from "./wait-for.ts";
 
 /** Default time limit of one run. */
 const MINUTES_MAX = 5;
@@ -82,25 +83,17 @@ interface OneRun extends Pick<RunnerOptions, "basePort" | "verbose" | "secure" |
 
 /** Runs the scenario once, and fails it if it exceeds its time limit. */
 async function runOnce(scenario: Scenario, options: OneRun): Promise<RunResult> {
-  const { minutesMax = MINUTES_MAX } = scenario;
+  const { chronik, directory, basePort, verbose, secure, run, print, recorder } = options;
+  const { nodeCount, overrides = [], minutesMax = MINUTES_MAX } = scenario;
   const limit = new AbortController();
-  const late = new Error(`timed out after ${minutesMax} minutes; --verbose shows what KafkaJS is waiting for`);
-  const timer = setTimeout(() => limit.abort(late), minutesMax * 60_000);
-  try {
-    return await runToEnd(scenario, { ...options, signal: AbortSignal.any([options.signal, limit.signal]) });
-  } finally {
-    clearTimeout(timer);
-  }
-}
-
-async function runToEnd(scenario: Scenario, options: OneRun): Promise<RunResult> {
-  const { signal, chronik, directory, basePort, verbose, secure, run, print, recorder } = options;
+  const signal = AbortSignal.any([options.signal, limit.signal]);
   const { onNodeAction, onAcked, onRead } = recorder ?? {};
-  const { nodeCount, overrides = [] } = scenario;
   const setup = { chronik, directory, basePort, nodeCount, overrides: () => overrides, secure, onNodeAction, signal };
   const cluster = await Cluster.prepare(setup);
   const { bootstrapServers, clientSecurity: security } = cluster;
   const client = new KafkaClient({ bootstrapServers, verbose, security, onAcked, onRead, signal });
+  const late = new Error(`timed out after ${minutesMax} minutes; --verbose shows what KafkaJS is waiting for`);
+  const timer = setTimeout(() => limit.abort(late), minutesMax * 60_000);
   try {
     const steps = new Steps({ count: scenario.stepCount, print });
     const result = await abortable(scenario.run({ cluster, client, steps, run, signal }), signal);
@@ -116,22 +109,13 @@ async function runToEnd(scenario: Scenario, options: OneRun): Promise<RunResult>
       details: error instanceof VerdictError ? { verdict: error.verdict } : {},
     };
   } finally {
+    clearTimeout(timer);
     await cluster.killAll();
   }
 }
 
 function notStopped(result: RunResult, unclean: readonly string[]): string {
   return `${result.summary}; did not stop cleanly at the end: ${unclean.join(", ")}`;
-}
-
-/** Rejects as soon as the signal aborts, because KafkaJS may wait forever. */
-function abortable<Value>(promise: Promise<Value>, signal: AbortSignal): Promise<Value> {
-  return new Promise((resolve, reject) => {
-    const abort = () => reject(signal.reason as Error);
-    if (signal.aborted) return abort();
-    signal.addEventListener("abort", abort, { once: true });
-    promise.then(resolve, reject).finally(() => signal.removeEventListener("abort", abort));
-  });
 }
 
 /** @throws {Error} If the scenario would fill the disk. */

@@ -17,29 +17,29 @@ export class Traffic {
   readonly #client: KafkaClient;
   readonly #options: TrafficOptions;
   readonly #acks: Acks;
-  readonly #lanes: readonly PartitionProducer[];
+  readonly #senders: readonly PartitionProducer[];
   readonly #audit = new Audit();
   #read: ReadonlyMap<number, number> = new Map();
 
   private constructor(
     client: KafkaClient,
     options: TrafficOptions,
-    parts: { acks: Acks; lanes: readonly PartitionProducer[] },
+    parts: { acks: Acks; senders: readonly PartitionProducer[] },
   ) {
     this.#client = client;
     this.#options = options;
     this.#acks = parts.acks;
-    this.#lanes = parts.lanes;
+    this.#senders = parts.senders;
   }
 
   static async start(client: KafkaClient, options: TrafficOptions): Promise<Traffic> {
     const acks = new Acks();
     const partitions = Array.from({ length: options.partitionCount }, (_, partition) => partition);
     const producers = await Promise.all(partitions.map(() => client.impatientProducer()));
-    const lanes = producers.map(
+    const senders = producers.map(
       (producer, partition) => new PartitionProducer(producer, { ...options, partition, acks }),
     );
-    return new Traffic(client, options, { acks, lanes });
+    return new Traffic(client, options, { acks, senders });
   }
 
   /** Number of acknowledged records. */
@@ -49,16 +49,16 @@ export class Traffic {
 
   /** Returns the longest gap in any partition's acknowledgments since the last call. */
   takeLongestGapMs(): number {
-    return Math.max(...this.#lanes.map((lane) => lane.takeLongestGapMs()));
+    return Math.max(...this.#senders.map((sender) => sender.takeLongestGapMs()));
   }
 
   /** Resolves when every partition has acknowledged a new request. @throws Error if a request failed permanently. */
   async flows(): Promise<void> {
-    const before = this.#lanes.map((lane) => lane.ackCount);
+    const before = this.#senders.map((sender) => sender.ackCount);
     const wait = new AbortController();
     const limits = { timeoutMs: ACK_MS_MAX, signal: AbortSignal.any([this.#options.signal, wait.signal]) };
     const flowing = waitFor({ what: "every partition to acknowledge something new", ...limits }, async () =>
-      this.#lanes.every((lane, index) => lane.ackCount > before[index]!) ? true : undefined,
+      this.#senders.every((sender, index) => sender.ackCount > before[index]!) ? true : undefined,
     );
     // Fail as soon as a producer does.
     await Promise.race([flowing, this.#done()]).finally(() => wait.abort());
@@ -84,10 +84,10 @@ export class Traffic {
 
   /** Stops sending new requests. */
   abandon(): void {
-    for (const lane of this.#lanes) lane.stop();
+    for (const sender of this.#senders) sender.stop();
   }
 
   async #done(): Promise<void> {
-    await Promise.all(this.#lanes.map((lane) => lane.done));
+    await Promise.all(this.#senders.map((sender) => sender.done));
   }
 }

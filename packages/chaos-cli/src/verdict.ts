@@ -187,12 +187,12 @@ export function formatVerdict(verdict: Verdict): string {
     .filter((category) => verdict[category].length > 0)
     .map((category) => {
       const where = formatLocations(verdict.locations ?? [], category);
-      return `; ${WORDS[category]}: ${formatIds(verdict[category])}${where === "" ? "" : ` at ${where}`}`;
+      return `; ${LABELS[category]}: ${formatIds(verdict[category])}${where === "" ? "" : ` at ${where}`}`;
     });
   return `${verdict.distinct} distinct of ${verdict.acked}${categories.join("")}`;
 }
 
-const WORDS = {
+const LABELS = {
   missing: "missing",
   duplicated: "duplicated",
   outOfOrder: "out of order",

@@ -32,18 +32,20 @@ export async function waitFor<Result>(options: Wait, poll: () => Promise<Result 
   throw new Error(`timed out after ${options.timeoutMs / 1000} s waiting for ${options.what}${why}`);
 }
 
+/** Rejects as soon as the signal aborts, for work that may wait forever. */
+export function abortable<Value>(promise: Promise<Value>, signal: AbortSignal): Promise<Value> {
+  return new Promise((resolve, reject) => {
+    const abort = () => reject(signal.reason as Error);
+    if (signal.aborted) abort();
+    signal.addEventListener("abort", abort, { once: true });
+    promise.then(resolve, reject).finally(() => signal.removeEventListener("abort", abort));
+  });
+}
+
 /** Adds a timeout and an abort signal to a promise. */
 export function within<Value>({ what, timeoutMs, signal }: Wait, promise: Promise<Value>): Promise<Value> {
-  return new Promise((resolve, reject) => {
-    const timer = setTimeout(
-      () => reject(new Error(`timed out after ${timeoutMs / 1000} s waiting for ${what}`)),
-      timeoutMs,
-    );
-    const giveUp = () => reject(signal?.reason as Error);
-    signal?.addEventListener("abort", giveUp, { once: true });
-    promise.then(resolve, reject).finally(() => {
-      clearTimeout(timer);
-      signal?.removeEventListener("abort", giveUp);
-    });
-  });
+  const timeout = new AbortController();
+  const late = new Error(`timed out after ${timeoutMs / 1000} s waiting for ${what}`);
+  const timer = setTimeout(() => timeout.abort(late), timeoutMs);
+  return abortable(signal ? abortable(promise, signal) : promise, timeout.signal).finally(() => clearTimeout(timer));
 }

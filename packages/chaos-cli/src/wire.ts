@@ -72,7 +72,7 @@ async function authenticate(socket: Socket, { user, password }: ClientSecurity, 
 }
 
 /** Sends a request and reads its response without the length prefix. */
-function exchange(socket: Socket, request: Buffer, timeoutMs: number): Promise<Buffer> {
+export function exchange(socket: Socket, request: Buffer, timeoutMs: number): Promise<Buffer> {
   return new Promise((resolve, reject) => {
     let received = Buffer.alloc(0);
     const done = (settle: () => void) => {
@@ -90,6 +90,7 @@ function exchange(socket: Socket, request: Buffer, timeoutMs: number): Promise<B
       const response = readFrame(received);
       if (response !== undefined) done(() => resolve(response));
     };
+    if (socket.destroyed) return onClose();
     socket.on("error", fail).on("close", onClose).on("data", onData);
     socket.write(request);
   });

@@ -35,13 +35,12 @@ const STEADY_BYTES = 32 * 1024;
 const STEADY_PAUSE_MS = 100;
 const STEADY_RESPONSE_BYTES = 1024 * 1024;
 
-/** Opens misbehaving connections that consume a broker's resources. */
+/** Opens misbehaving connections that consume a broker's resources until the process exits. */
 export class Crowd {
   readonly #sockets: Readonly<Record<keyof CrowdSizes, Socket[]>> = { idle: [], slow: [], deaf: [], steady: [] };
-  #timer: NodeJS.Timeout | undefined;
 
   /** Resolves when all connections are open and active. @throws Error if a connection is refused. */
-  async gather({ broker, topic, ...sizes }: CrowdOptions): Promise<void> {
+  async connect({ broker, topic, ...sizes }: CrowdOptions): Promise<void> {
     for (const kind of ["steady", "deaf", "slow", "idle"] as const) {
       const sockets = this.#sockets[kind];
       while (sockets.length < sizes[kind]) {
@@ -57,7 +56,7 @@ export class Crowd {
     }
     const request = encodeProduceRequest(topic, SLOW_REQUEST_BYTES);
     let tick = 0;
-    this.#timer = setInterval(() => {
+    setInterval(() => {
       const start = Math.floor(tick / SLOW_TURNS) * SLOW_BYTES;
       const turn = tick++ % SLOW_TURNS;
       const bytes = request.subarray(start, start + SLOW_BYTES);
@@ -71,11 +70,6 @@ export class Crowd {
   count(): CrowdSizes {
     const open = (kind: keyof CrowdSizes) => this.#sockets[kind].filter((socket) => !socket.destroyed).length;
     return { idle: open("idle"), slow: open("slow"), deaf: open("deaf"), steady: open("steady") };
-  }
-
-  disconnect(): void {
-    clearInterval(this.#timer);
-    for (const socket of Object.values(this.#sockets).flat()) socket.destroy();
   }
 }
 

@@ -18,7 +18,10 @@ export class RemoteCrowd {
   }
 
   /** Resolves when all connections are open. @throws Error on timeout. */
-  static async gather(options: CrowdOptions, limits: { timeoutMs: number; signal: AbortSignal }): Promise<RemoteCrowd> {
+  static async connect(
+    options: CrowdOptions,
+    limits: { timeoutMs: number; signal: AbortSignal },
+  ): Promise<RemoteCrowd> {
     const child = fork(PROGRAM, [JSON.stringify(options)], { stdio: ["ignore", "ignore", "inherit", "ipc"] });
     const crowd = new RemoteCrowd(child);
     const ended = once(child, "exit").then(() => {

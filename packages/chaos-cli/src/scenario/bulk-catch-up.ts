@@ -50,8 +50,7 @@ async function run({ cluster, client, steps, run: name, signal }: RunContext, gi
         timeoutMs: ISR_MS_MAX,
         is: (partition) => partition.leader > 0,
       });
-      const [host, port] = cluster.bootstrapServers[leader - 1]!.split(":");
-      return { host: host!, port: Number(port) };
+      return cluster.address(leader);
     },
   });
   /** Measures bytes per millisecond until `work` resolves. */

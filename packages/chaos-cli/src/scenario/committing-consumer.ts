@@ -3,9 +3,11 @@ import type { Consumer } from "kafkajs";
 /** A group member that commits after every record, one commit at a time. */
 export class CommittingConsumer {
   readonly #consumer: Consumer;
-  #acknowledged = -1;
-  #attempted = -1;
-  #count = 0;
+  /** The last offset whose commit was acknowledged, or −1. */
+  acknowledged = -1;
+  /** The last offset for which a commit was sent. */
+  attempted = -1;
+  count = 0;
   #frozen = false;
 
   private constructor(consumer: Consumer) {
@@ -23,20 +25,6 @@ export class CommittingConsumer {
     return committing;
   }
 
-  /** The last offset whose commit was acknowledged, or −1. */
-  get acknowledged(): number {
-    return this.#acknowledged;
-  }
-
-  /** The last offset for which a commit was sent. */
-  get attempted(): number {
-    return this.#attempted;
-  }
-
-  get count(): number {
-    return this.#count;
-  }
-
   /** Stops sending new commits. One in flight may still be retried. */
   freeze(): void {
     this.#frozen = true;
@@ -44,9 +32,9 @@ export class CommittingConsumer {
 
   async #commit(topic: string, partition: number, offset: number): Promise<void> {
     if (this.#frozen) return;
-    this.#attempted = offset;
+    this.attempted = offset;
     await this.#consumer.commitOffsets([{ topic, partition, offset: String(offset) }]);
-    this.#acknowledged = offset;
-    this.#count++;
+    this.acknowledged = offset;
+    this.count++;
   }
 }

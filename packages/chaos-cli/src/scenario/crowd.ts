@@ -17,7 +17,7 @@ const CROWDED_MS = 20_000;
  * the node to notice that they have closed.
  */
 const SETTLE_MS = 4000;
-const GATHER_MS_MAX = 60_000;
+const CONNECT_MS_MAX = 60_000;
 const RESPONSE_MS_MAX = 10_000;
 const RATIO_MAX = 2;
 /** Enough data for maximum-size fetch responses. */
@@ -76,7 +76,7 @@ async function measureAmong(
   measure: Measure,
   { cluster, steps, signal }: RunContext,
 ): Promise<number[]> {
-  const crowd = await RemoteCrowd.gather(options, { timeoutMs: GATHER_MS_MAX, signal });
+  const crowd = await RemoteCrowd.connect(options, { timeoutMs: CONNECT_MS_MAX, signal });
   try {
     steps.step(
       `added connections: ${options.idle} idle, ${options.slow} sending slowly, ${options.steady} reading ` +

@@ -34,12 +34,12 @@ async function run({ cluster, client, steps, run: name }: RunContext): Promise<R
   steps.step(`consumed them: ${formatVerdict(early)}`);
 
   const killedMs = performance.now();
-  const gone = cluster.kill([before.leader]);
+  const exited = cluster.kill([before.leader]);
   steps.step(`kill -9 of node ${before.leader}`);
   const acked = producer.send(1).then(() => performance.now() - killedMs);
   const [after, electedMs] = await awaitSuccessor(cluster, { topic, before, sinceMs: killedMs });
   const tookMs = await acked;
-  await gone;
+  await exited;
   const election =
     `node ${after.leader} is the new leader, leader epoch ${after.leaderEpoch}, ` + `seen after ${ms(electedMs)}`;
   steps.step(`${election}; first new ack after ${ms(tookMs)}`);

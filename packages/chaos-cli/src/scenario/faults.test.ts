@@ -73,7 +73,7 @@ describe("a fault", () => {
 it("every fault is chosen according to its weight, and deterministically for a seed", () => {
   const choose = (seed: number) => {
     const random = new SeededRandom(seed);
-    return Array.from({ length: 500 }, () => chooseFault(random).name);
+    return Array.from({ length: 500 }, () => chooseFault(random, FAULTS).name);
   };
   const chosen = choose(1);
   expect(new Set(chosen)).toEqual(new Set(FAULTS.map(({ name }) => name)));

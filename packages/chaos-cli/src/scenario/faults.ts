@@ -13,21 +13,24 @@ const LOOP_ALIVE_MS_MAX = 500;
 export interface FaultContext {
   readonly cluster: Cluster;
   readonly random: SeededRandom;
-  /** Leader of the targeted partition. */
-  readonly leader: number;
   /** Rejects if the run is aborted. */
   sleep(durationMs: number): Promise<void>;
 }
 
-export interface Fault {
+export interface PartitionFaultContext extends FaultContext {
+  /** Leader of the targeted partition. */
+  readonly leader: number;
+}
+
+export interface Fault<Context> {
   readonly name: string;
   /** Relative probability of being chosen. */
   readonly weight: number;
-  /** Injects the fault. Resolves to the number of killed processes once every node is running again. */
-  inject(context: FaultContext): Promise<number>;
+  /** Injects the fault. Resolves to the number of killed processes once every process is running again. */
+  inject(context: Context): Promise<number>;
 }
 
-export const FAULTS: readonly Fault[] = [
+export const FAULTS: readonly Fault<PartitionFaultContext>[] = [
   { name: "kill -9 of a leader", weight: 8, inject: (context) => kill(context, [context.leader]) },
   { name: "kill -9 of a follower", weight: 4, inject: (context) => kill(context, [aFollower(context)]) },
   { name: "kill -9 of both followers", weight: 2, inject: (context) => kill(context, followers(context)) },
@@ -37,15 +40,12 @@ export const FAULTS: readonly Fault[] = [
   { name: "graceful restart", weight: 2, inject: restart },
 ];
 
-export function chooseFault(random: SeededRandom): Fault {
-  return random.pick(FAULTS.flatMap((fault) => Array.from({ length: fault.weight }, () => fault)));
+export function chooseFault<Context>(random: SeededRandom, faults: readonly Fault<Context>[]): Fault<Context> {
+  return random.pick(faults.flatMap((fault) => Array.from({ length: fault.weight }, () => fault)));
 }
 
 /** Kills these nodes simultaneously and restarts them shortly after. */
-export async function kill(
-  { cluster, random, sleep }: Pick<FaultContext, "cluster" | "random" | "sleep">,
-  nodeIds: readonly number[],
-): Promise<number> {
+export async function kill({ cluster, random, sleep }: FaultContext, nodeIds: readonly number[]): Promise<number> {
   const deadMs = random.between(0, DEAD_MS_MAX);
   await cluster.kill(nodeIds);
   await sleep(deadMs);
@@ -78,7 +78,7 @@ async function pause({ cluster, random, sleep }: FaultContext): Promise<number> 
 }
 
 /** Gracefully restarts a random node. */
-export async function restart({ cluster, random }: Pick<FaultContext, "cluster" | "random">): Promise<number> {
+export async function restart({ cluster, random }: FaultContext): Promise<number> {
   const nodeId = random.pick(cluster.nodeIds);
   const unclean = await cluster.stop([nodeId]);
   if (unclean.length > 0) throw new Error(`did not stop cleanly: ${unclean.join()}`);
@@ -86,10 +86,10 @@ export async function restart({ cluster, random }: Pick<FaultContext, "cluster" 
   return 0;
 }
 
-function followers({ cluster, leader }: FaultContext): number[] {
+function followers({ cluster, leader }: PartitionFaultContext): number[] {
   return cluster.nodeIds.filter((nodeId) => nodeId !== leader);
 }
 
-function aFollower(context: FaultContext): number {
+function aFollower(context: PartitionFaultContext): number {
   return context.random.pick(followers(context));
 }

@@ -51,14 +51,14 @@ async function run(
   const [{ leader: victim }] = (await cluster.waitForSync(topic)) as [PartitionMetadata];
   const led = (await cluster.partitions(topic, victim)).filter(({ leader }) => leader === victim).length;
   const killedMs = performance.now();
-  const gone = cluster.kill([victim]);
+  const exited = cluster.kill([victim]);
   await cluster.waitForPartitions(topic, {
     what: `new leaders for the partitions of node ${victim}`,
     timeoutMs: LEADERS_MS_MAX,
     is: (partitions) => partitions.every(({ leader }) => leader > 0 && leader !== victim),
   });
   const tookMs = performance.now() - killedMs;
-  await gone;
+  await exited;
   steps.step(`kill -9 of node ${victim}: the ${led} partitions that it led have new leaders after ${ms(tookMs)}`);
 
   const startedMs = performance.now();

@@ -1,16 +1,17 @@
 import { describe, expect, it } from "vitest";
 import { requireFiles } from "../crowd/remote-crowd.ts";
 import { judge } from "./crowd.ts";
+import { FAULTS } from "./faults.ts";
+import { formatFaultResults } from "./random-faults.ts";
 import { formatErrors } from "./rolling.ts";
 import { formatIdle } from "./scale.ts";
 import { locateSubjects } from "./schemas.ts";
-import { formatFaultResults } from "./soak.ts";
-import { formatTransactionFaultResults } from "./transactions.ts";
+import { TRANSACTION_FAULTS } from "./transaction-faults.ts";
 
 describe("scenario summaries", () => {
   it("soak: one line per kind of fault, including those never injected", () => {
     const fault = "kill -9 of a leader";
-    const lines = formatFaultResults([
+    const lines = formatFaultResults(FAULTS, [
       { fault, killed: 1, gapMs: 300, syncMs: 1 },
       { fault, killed: 1, gapMs: 500, syncMs: 1 },
     ]);
@@ -19,12 +20,10 @@ describe("scenario summaries", () => {
     expect(lines).toHaveLength(7);
   });
 
-  it("transactions: one line per kind of fault that was injected", () => {
+  it("transactions: one line per kind of fault", () => {
     const fault = "kill -9 of a producer";
-    const strikes = [300, 500].map((gapMs) => ({ fault, killed: 1, gapMs }));
-    expect(formatTransactionFaultResults(strikes)).toEqual([
-      "kill -9 of a producer: 2 times, median 400 ms, worst 500 ms",
-    ]);
+    const results = [300, 500].map((gapMs) => ({ fault, killed: 1, gapMs }));
+    expect(formatFaultResults(TRANSACTION_FAULTS, results)).toContain(`${fault}: 2 times, median 400 ms, worst 500 ms`);
   });
 
   it("rolling: the errors that producers retried", () => {

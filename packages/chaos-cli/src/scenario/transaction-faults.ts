@@ -1,7 +1,5 @@
-import type { SeededRandom } from "@chronik/testkit";
-import type { Cluster } from "../cluster.ts";
 import type { CopyingProducer } from "../transactions/copying-producer.ts";
-import { kill, restart } from "./faults.ts";
+import { type Fault, type FaultContext, kill, restart } from "./faults.ts";
 
 const TRANSACTIONS_TOPIC = "__transaction_state";
 const OFFSETS_TOPIC = "__consumer_offsets";
@@ -15,26 +13,13 @@ const ZOMBIE_OVERLAP_MS_MAX = 1000;
 /** Maximum time from one node's restart to the next kill. Its replicas may or may not be back in sync. */
 const APART_MS_MAX = 300;
 
-/** The environment in which a fault is injected. */
-export interface TransactionFaultContext {
-  readonly cluster: Cluster;
-  readonly random: SeededRandom;
+export interface TransactionFaultContext extends FaultContext {
   readonly topic: string;
   /** The producer whose transaction is targeted. */
   readonly producer: CopyingProducer;
-  /** Rejects if the run is aborted. */
-  sleep(durationMs: number): Promise<void>;
 }
 
-export interface TransactionFault {
-  readonly name: string;
-  /** Relative probability of being chosen. */
-  readonly weight: number;
-  /** Injects the fault. Resolves to the number of killed processes once every node and producer is running again. */
-  inject(context: TransactionFaultContext): Promise<number>;
-}
-
-export const TRANSACTION_FAULTS: readonly TransactionFault[] = [
+export const TRANSACTION_FAULTS: readonly Fault<TransactionFaultContext>[] = [
   { name: "kill -9 of a partition's leader", weight: 6, inject: killLeader },
   {
     name: "kill -9 of a transaction's coordinator",

@@ -21,15 +21,12 @@ async function judge({ certificate, key }: KeyPair, ca: string): Promise<string>
 }
 
 test("a certificate is valid only for its hosts, until it expires, and if its CA is trusted", async () => {
-  const [authority, otherCa] = await Promise.all([
-    CertificateAuthority.create("one"),
-    CertificateAuthority.create("another"),
-  ]);
-  const good = await authority.issue({ name: "node", hosts: [HOST, "localhost"] });
-  expect(await judge(good, authority.certificate)).toBe("accepted");
+  const [ca, otherCa] = await Promise.all([CertificateAuthority.create("one"), CertificateAuthority.create("another")]);
+  const good = await ca.issue({ name: "node", hosts: [HOST, "localhost"] });
+  expect(await judge(good, ca.certificate)).toBe("accepted");
   expect(await judge(good, otherCa.certificate)).toBe("UNABLE_TO_VERIFY_LEAF_SIGNATURE");
-  const elsewhere = await authority.issue({ name: "node", hosts: ["kafka.example"] });
-  expect(await judge(elsewhere, authority.certificate)).toBe("ERR_TLS_CERT_ALTNAME_INVALID");
-  const old = await authority.issue({ name: "node", hosts: [HOST], days: -1 });
-  expect(await judge(old, authority.certificate)).toBe("CERT_HAS_EXPIRED");
+  const elsewhere = await ca.issue({ name: "node", hosts: ["kafka.example"] });
+  expect(await judge(elsewhere, ca.certificate)).toBe("ERR_TLS_CERT_ALTNAME_INVALID");
+  const old = await ca.issue({ name: "node", hosts: [HOST], days: -1 });
+  expect(await judge(old, ca.certificate)).toBe("CERT_HAS_EXPIRED");
 });

@@ -1,0 +1,88 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { SeededRandom } from "@chronik/testkit";
+import { median, ms } from "../report.ts";
+import { VerdictError } from "../verdict.ts";
+import { chooseFault, type Fault, type FaultContext } from "./faults.ts";
+import type { RunContext } from "./scenario.ts";
+
+/** New records are verified after this many kills. */
+const KILLS_PER_AUDIT = 50;
+const PROGRESS_MS = 10_000;
+/** Average time limit per kill. An idle machine needs 2 s. */
+export const MINUTES_PER_KILL_MAX = 0.25;
+
+export interface FaultOptions {
+  /** Number of SIGKILLs after which the run ends. Other faults do not count. */
+  readonly kills: number;
+  /** Seed for the choice of faults. */
+  readonly seed: number;
+}
+
+/** The result of one injected fault. */
+export interface FaultResult {
+  readonly fault: string;
+  /** Number of processes killed with SIGKILL. */
+  readonly killed: number;
+  /** The longest gap in the workload's progress. */
+  readonly gapMs: number;
+  /** Time from all nodes running again until all replicas are in sync, if the workload waits for that. */
+  readonly syncMs?: number;
+}
+
+/** A running load and the faults to inject under it. */
+export interface Workload<Context, Verdict> {
+  readonly faults: readonly Fault<Context>[];
+  /** A description of what `gapMs` measures. */
+  readonly measure: string;
+  /** Injects one fault, and resolves when the load makes progress again. */
+  inject(fault: Fault<Context>, context: FaultContext): Promise<Omit<FaultResult, "fault">>;
+  /** Verifies the new records. */
+  audit(): Promise<Verdict>;
+  formatVerdict(verdict: Verdict): string;
+  formatProgress(): string;
+}
+
+/** Injects random faults until enough processes have been killed, and prints the results as one step. */
+export async function injectFaults<Context, Verdict extends { readonly passed: boolean }>(
+  { cluster, steps, signal }: RunContext,
+  { kills, seed }: FaultOptions,
+  workload: Workload<Context, Verdict>,
+): Promise<{ results: FaultResult[]; killed: number; longestGapMs: number }> {
+  const random = new SeededRandom(seed);
+  const context = { cluster, random, sleep: (durationMs: number) => sleep(durationMs, undefined, { signal }) };
+  const results: FaultResult[] = [];
+  let killed = 0;
+  let audited = 0;
+  let printedMs = performance.now();
+  while (killed < kills) {
+    const fault = chooseFault(random, workload.faults);
+    const result = await workload.inject(fault, context).catch((error: Error) => {
+      throw new Error(`${killed} killed, then ${fault.name}: ${error.message}`, { cause: error });
+    });
+    results.push({ fault: fault.name, ...result });
+    killed += result.killed;
+    if (killed - audited >= KILLS_PER_AUDIT) {
+      const verdict = await workload.audit();
+      if (!verdict.passed) {
+        throw new VerdictError(`${killed} killed; read back: ${workload.formatVerdict(verdict)}`, verdict);
+      }
+      audited = killed;
+    }
+    if (performance.now() - printedMs < PROGRESS_MS) continue;
+    printedMs = performance.now();
+    steps.progress(`${killed} of ${kills} killed, ${workload.formatProgress()}`);
+  }
+  steps.step(`killed ${killed} processes; ${workload.measure}, by fault:`);
+  for (const line of formatFaultResults(workload.faults, results)) steps.progress(line);
+  return { results, killed, longestGapMs: Math.max(...results.map(({ gapMs }) => gapMs)) };
+}
+
+/** Returns one line per kind of fault. */
+export function formatFaultResults(faults: readonly Fault<never>[], results: readonly FaultResult[]): string[] {
+  return faults.map(({ name }) => {
+    const gaps = results.filter(({ fault }) => fault === name).map(({ gapMs }) => gapMs);
+    const middle = median(gaps);
+    if (middle === null) return `${name}: none`;
+    return `${name}: ${gaps.length} times, median ${ms(middle)}, worst ${ms(Math.max(...gaps))}`;
+  });
+}
