@@ -25,8 +25,8 @@ export interface AdminToken {
 }
 
 /**
- * `GET /api/session` reads the session, `POST` with {@link SignIn} signs in, and `DELETE` signs out. All three return
- * the session with the `csrfToken` to use from then on.
+ * `GET /api/session` reads the session, `POST` with {@link Credentials} signs in, and `DELETE` signs out. All three
+ * return the session with the `csrfToken` to use from then on.
  */
 export interface Session {
   readonly version: string;
@@ -39,7 +39,7 @@ export interface Session {
   /** Must be sent in the `x-chronik-console` header of every request other than `GET`. */
   readonly csrfToken: string;
   /** The SASL mechanisms available to viewers. */
-  readonly mechanisms: readonly SignIn["mechanism"][];
+  readonly mechanisms: readonly Credentials["mechanism"][];
   /** Why the console cannot query this node and what to change, or null. */
   readonly problem: string | null;
   /** Null if only ACLs limit what the viewer can change. */
@@ -48,7 +48,7 @@ export interface Session {
   readonly hasSchemaRegistry: boolean;
 }
 
-export interface SignIn {
+export interface Credentials {
   readonly mechanism: "PLAIN" | "SCRAM-SHA-256" | "SCRAM-SHA-512";
   readonly username: string;
   readonly password: string;

@@ -34,7 +34,7 @@ export function App() {
         {crash !== undefined ? (
           <Failure error={new RequestError(`This view failed: ${crash}`, 0)} retry={resetError} />
         ) : error?.needsToken ? (
-          <TokenForm give={state.giveToken} />
+          <TokenForm submit={state.submitToken} />
         ) : session === undefined ? (
           error && <Failure error={error} retry={state.reload} />
         ) : session.problem !== null ? (

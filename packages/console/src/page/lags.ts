@@ -1,7 +1,7 @@
 import { useEffect, useState } from "preact/hooks";
 import type { GroupDetails } from "../api.ts";
 import { repeat } from "./live.ts";
-import { ask } from "./request.ts";
+import { requestJson } from "./request.ts";
 
 const EVERY_MS = 10_000;
 const AT_ONCE = 4;
@@ -32,7 +32,7 @@ export function useLags(groupIds: readonly string[]): ReadonlyMap<string, string
 async function lagOf(groupId: string, signal: AbortSignal): Promise<string | null> {
   try {
     const path = `groups/${encodeURIComponent(groupId)}`;
-    return (await ask<GroupDetails>(path, { query: { limit: 1 }, signal })).totalLag;
+    return (await requestJson<GroupDetails>(path, { query: { limit: 1 }, signal })).totalLag;
   } catch {
     // The group was deleted or the viewer lacks permission. The group's own page shows which.
     return null;

@@ -1,5 +1,5 @@
 import { useCallback, useEffect, useState } from "preact/hooks";
-import { ask, asRequestError, RequestError } from "./request.ts";
+import { asRequestError, RequestError, requestJson } from "./request.ts";
 
 /** Recent responses, so that navigating back renders immediately. */
 const cache = new Map<string, unknown>();
@@ -32,7 +32,7 @@ interface Known<T> {
  *
  * Give the component a `key` if it must not show the data of a previous path.
  */
-export function useLive<T>(path: string, everyMs: number | null = null, read: Read<T> = ask): Live<T> {
+export function useLive<T>(path: string, everyMs: number | null = null, read: Read<T> = requestJson): Live<T> {
   const [known, setKnown] = useState<Known<T>>({ path });
   const [round, setRound] = useState(0);
   const reload = useCallback(() => setRound((before) => before + 1), []);

@@ -33,14 +33,14 @@ export interface RequestOptions {
 let csrfToken = "";
 
 /** @throws RequestError */
-export async function ask<T>(path: string, options: RequestOptions = {}): Promise<T> {
+export async function requestJson<T>(path: string, options: RequestOptions = {}): Promise<T> {
   const response = await send(path, options);
   return response.json().catch(onNetworkError);
 }
 
 /** Requests the session and stores its CSRF token. */
-export async function askSession(path: "session" | "token", options: RequestOptions = {}): Promise<Session> {
-  const session = await ask<Session>(path, options);
+export async function requestSession(path: "session" | "token", options: RequestOptions = {}): Promise<Session> {
+  const session = await requestJson<Session>(path, options);
   csrfToken = session.csrfToken;
   return session;
 }

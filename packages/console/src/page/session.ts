@@ -1,8 +1,8 @@
 import { createContext } from "preact";
 import { useCallback, useEffect, useState } from "preact/hooks";
-import type { Session, SignIn } from "../api.ts";
+import type { Credentials, Session } from "../api.ts";
 import { clearCache, SIGNED_OUT } from "./live.ts";
-import { askSession, RequestError } from "./request.ts";
+import { RequestError, requestSession } from "./request.ts";
 
 export interface SessionState {
   /** Undefined until the node has responded. */
@@ -10,22 +10,22 @@ export interface SessionState {
   readonly error: RequestError | undefined;
   readonly reload: () => Promise<void>;
   /** These throw a RequestError with a message for the form. */
-  readonly signIn: (who: SignIn) => Promise<void>;
-  readonly giveToken: (token: string) => Promise<void>;
+  readonly signIn: (credentials: Credentials) => Promise<void>;
+  readonly submitToken: (token: string) => Promise<void>;
   readonly signOut: () => Promise<void>;
 }
 
 /** Tracks the viewer's session. */
 export function useSession(): SessionState {
   const [state, setState] = useState<{ session?: Session; error?: RequestError }>({});
-  const become = useCallback(async (asked: Promise<Session>) => {
-    const session = await asked;
+  const become = useCallback(async (response: Promise<Session>) => {
+    const session = await response;
     clearCache();
     setState({ session });
   }, []);
   const reload = useCallback(async () => {
     try {
-      setState({ session: await askSession("session") });
+      setState({ session: await requestSession("session") });
     } catch (error) {
       if (!(error instanceof RequestError)) throw error;
       // Keep the page if the node is briefly unreachable.
@@ -43,9 +43,9 @@ export function useSession(): SessionState {
     session: state.session,
     error: state.error,
     reload,
-    signIn: (who) => become(askSession("session", { method: "POST", body: who })),
-    giveToken: (token) => become(askSession("token", { method: "POST", body: { token } })),
-    signOut: () => become(askSession("session", { method: "DELETE" })),
+    signIn: (credentials) => become(requestSession("session", { method: "POST", body: credentials })),
+    submitToken: (token) => become(requestSession("token", { method: "POST", body: { token } })),
+    signOut: () => become(requestSession("session", { method: "DELETE" })),
   };
 }
 

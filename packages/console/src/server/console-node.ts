@@ -2,7 +2,7 @@ import type { IncomingHttpHeaders, IncomingMessage } from "node:http";
 import type { Logger } from "@chronik/broker";
 import type { Address } from "@chronik/common";
 import type { ListenerSecurity } from "@chronik/security";
-import type { SignIn } from "../api.ts";
+import type { Credentials } from "../api.ts";
 import type { NodeFacts, ReadDeliveryCounts, ReadRegistry } from "./thread/messages.ts";
 
 /** What the console needs from the node that serves it. */
@@ -35,7 +35,7 @@ export interface ConsoleNode {
    * Returns a function that reports whether the user's credential has been changed or deleted since this call, even if
    * the user was created again.
    */
-  watchCredential(listener: Listener, signIn: SignIn): () => boolean;
+  watchCredential(listener: Listener, credentials: Credentials): () => boolean;
   /** Returns whether an ACL that applies to the principal names a host. */
   hasHostAcls(principal: string): boolean;
   facts(): NodeFacts;

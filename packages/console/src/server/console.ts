@@ -1,14 +1,14 @@
 import type { IncomingMessage, RequestListener, ServerResponse } from "node:http";
 import type { Socket } from "node:net";
 import { readBody } from "@chronik/common";
-import type { SignIn } from "../api.ts";
+import type { Credentials } from "../api.ts";
 import { SessionCookie } from "./access/cookie.ts";
 import { slotToReclaim } from "./access/fair-share.ts";
 import { ownerOf, Sessions } from "./access/sessions.ts";
 import type { Visit } from "./access/visit.ts";
 import { permits, writeLimitOf } from "./access/write-policy.ts";
 import type { ConsoleNode, Denial } from "./console-node.ts";
-import { ask, forward, type JobResult } from "./forward.ts";
+import { forward, type JobResult, runJob } from "./forward.ts";
 import { availableListener, chooseListener, type ListenerChoice, ownHost } from "./listener-choice.ts";
 import { sendError, sendJson } from "./responses.ts";
 import { SessionRoutes } from "./session-routes.ts";
@@ -46,7 +46,7 @@ const CSRF_HEADER = "x-chronik-console";
 /** Maximum number of concurrent requests, which leaves connections for health checks. */
 export const REQUESTS_MAX = 32;
 const BODY_BYTES_MAX = 8 * 1024 * 1024;
-const SIGN_IN_FIRST = { error: "Sign in first.", signIn: true };
+const UNAUTHENTICATED = { error: "Sign in first.", signIn: true };
 
 /**
  * Serves the console's page and its `/api/` routes. It handles tokens, sessions and CSRF checks itself, and forwards
@@ -79,7 +79,7 @@ export class Console {
       listenerChoice,
       sessions: this.#sessions,
       cookie: this.#cookie,
-      verifyCredentials: (signIn, choice) => this.#verifyCredentials(signIn, choice),
+      verifyCredentials: (credentials, choice) => this.#verifyCredentials(credentials, choice),
     });
     const cluster = this.#authorized(this.#limited((visit) => this.#forward(visit)));
     this.handlers = {
@@ -179,14 +179,15 @@ export class Console {
     };
     if (id === null) return send();
     if (typeof listenerChoice === "string") return send(new Set());
-    if (listenerChoice.mechanisms.length > 0 && session.signIn === null) return sendError(response, 401, SIGN_IN_FIRST);
+    if (listenerChoice.mechanisms.length > 0 && session.credentials === null)
+      return sendError(response, 401, UNAUTHENTICATED);
     if (!this.#node.hasAuthorizer) return send();
     // Node events are most useful when the cluster is unavailable, so they are sent even then.
     if (this.#node.notReadyReason() !== null) return send(new Set());
     const apiRequest = { method: "GET", url: "/topic-names", body: new Uint8Array(0) };
-    const { status, body } = await ask(this.#thread, await this.#jobOf(apiRequest, viewerOf(visit), listenerChoice));
+    const { status, body } = await runJob(this.#thread, await this.#jobOf(apiRequest, viewerOf(visit), listenerChoice));
     if (status === 401) return sendJson(response, status, body);
-    if (this.#hasEnded(visit)) return sendError(response, 401, SIGN_IN_FIRST);
+    if (this.#hasEnded(visit)) return sendError(response, 401, UNAUTHENTICATED);
     send(new Set(status === 200 ? (body as string[]) : []));
   }
 
@@ -195,10 +196,11 @@ export class Console {
     const { request, response, url, session } = visit;
     const listenerChoice = availableListener(this.#listenerChoice, this.#node);
     if (typeof listenerChoice === "string") return sendError(response, 503, { error: listenerChoice });
-    if (listenerChoice.mechanisms.length > 0 && session.signIn === null) return sendError(response, 401, SIGN_IN_FIRST);
+    if (listenerChoice.mechanisms.length > 0 && session.credentials === null)
+      return sendError(response, 401, UNAUTHENTICATED);
     const limit = isReading(request)
       ? null
-      : writeLimitOf(this.#node, request.headers, session.signIn?.username ?? null);
+      : writeLimitOf(this.#node, request.headers, session.credentials?.username ?? null);
     if (limit !== null && !permits(limit, request.method!, url))
       return sendError(response, 403, { error: limit.reason });
     const body = await readBody(request, BODY_BYTES_MAX);
@@ -214,14 +216,14 @@ export class Console {
 
   /** Whether the user's session has ended since the request arrived. */
   #hasEnded({ id, session }: Visit): boolean {
-    return session.signIn !== null && this.#sessions.find(id) !== session;
+    return session.credentials !== null && this.#sessions.find(id) !== session;
   }
 
-  async #verifyCredentials(signIn: SignIn, listenerChoice: ListenerChoice): Promise<JobResult | null> {
+  async #verifyCredentials(credentials: Credentials, listenerChoice: ListenerChoice): Promise<JobResult | null> {
     // Use a fresh id, because other sign-in attempts may be in progress.
-    const viewer = { id: Sessions.idOf(null), signIn };
+    const viewer = { id: Sessions.idOf(null), credentials };
     const apiRequest = { method: "POST", url: "/session", body: new Uint8Array(0) };
-    const result = await ask(this.#thread, await this.#jobOf(apiRequest, viewer, listenerChoice));
+    const result = await runJob(this.#thread, await this.#jobOf(apiRequest, viewer, listenerChoice));
     this.#thread.forget(viewer.id);
     return result.status === 200 ? null : result;
   }
@@ -232,7 +234,7 @@ export class Console {
     { listener }: ListenerChoice,
   ): Promise<Omit<Job, "id">> {
     const { port, certificate } = this.#node.bindingOf(listener);
-    const tls = certificate === null ? null : { certificate, authorities: await this.#trustedCas.get() };
+    const tls = certificate === null ? null : { certificate, caCertificates: await this.#trustedCas.get() };
     const endpoint = { nodeId: this.#node.nodeId, host: ownHost(listener), port, tls };
     return { ...apiRequest, viewer, endpoint, facts: this.#node.facts() };
   }
@@ -242,12 +244,12 @@ function isReading({ method }: IncomingMessage): boolean {
   return method === "GET" || method === "HEAD";
 }
 
-function viewerOf({ id, session: { signIn } }: Visit): Viewer {
-  return signIn === null ? { id: "", signIn: null } : { id: id!, signIn };
+function viewerOf({ id, session: { credentials } }: Visit): Viewer {
+  return credentials === null ? { id: "", credentials: null } : { id: id!, credentials };
 }
 
-function registryCallerOf({ address: host, session: { signIn } }: Visit): RegistryCaller {
-  return signIn === null ? { host } : { host, principal: `User:${signIn.username}` };
+function registryCallerOf({ address: host, session: { credentials } }: Visit): RegistryCaller {
+  return credentials === null ? { host } : { host, principal: `User:${credentials.username}` };
 }
 
 function deny({ response }: Visit, { status, description }: Denial): void {

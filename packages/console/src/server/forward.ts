@@ -47,7 +47,7 @@ export function forward(
 }
 
 /** Runs a job and returns its buffered JSON response. */
-export function ask(thread: ConsoleThread, job: Omit<Job, "id">): Promise<JobResult> {
+export function runJob(thread: ConsoleThread, job: Omit<Job, "id">): Promise<JobResult> {
   return new Promise((resolve) => {
     const chunks: Uint8Array[] = [];
     let status = 500;

@@ -1,15 +1,15 @@
 import { isWildcard, LOOPBACK } from "@chronik/common";
-import type { SignIn } from "../api.ts";
+import type { Credentials } from "../api.ts";
 import type { ConsoleNode, Listener } from "./console-node.ts";
 
 /** The listener through which the console queries the cluster, and the authentication that it requires. */
 export interface ListenerChoice {
   readonly listener: Listener;
   /** The available SASL mechanisms. Empty if no authentication is required. */
-  readonly mechanisms: readonly SignIn["mechanism"][];
+  readonly mechanisms: readonly Credentials["mechanism"][];
 }
 
-const BY_PASSWORD: readonly SignIn["mechanism"][] = ["SCRAM-SHA-512", "SCRAM-SHA-256", "PLAIN"];
+const BY_PASSWORD: readonly Credentials["mechanism"][] = ["SCRAM-SHA-512", "SCRAM-SHA-256", "PLAIN"];
 
 /**
  * Chooses the console's listener, or returns a message for the viewer if none is usable. If any listener uses SASL, the

@@ -1,7 +1,7 @@
 import type { IncomingMessage } from "node:http";
 import { readBody } from "@chronik/common";
 import { z } from "zod";
-import type { Session as SessionResponse, SignIn } from "../api.ts";
+import type { Credentials, Session as SessionResponse } from "../api.ts";
 import type { SessionCookie } from "./access/cookie.ts";
 import { Sessions } from "./access/sessions.ts";
 import type { Visit } from "./access/visit.ts";
@@ -19,7 +19,7 @@ export interface SessionRoutesParts {
   readonly sessions: Sessions;
   readonly cookie: SessionCookie;
   /** Returns null if the cluster accepts the credentials, or else the response for the viewer. */
-  readonly verifyCredentials: (signIn: SignIn, choice: ListenerChoice) => Promise<JobResult | null>;
+  readonly verifyCredentials: (credentials: Credentials, choice: ListenerChoice) => Promise<JobResult | null>;
 }
 
 const BODY_BYTES_MAX = 16 * 1024;
@@ -29,7 +29,7 @@ const BODY_BYTES_MAX = 16 * 1024;
  */
 const VERIFICATIONS_MAX = 8;
 
-const SIGN_IN = z.strictObject({
+const CREDENTIALS = z.strictObject({
   mechanism: z.enum(["PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"]),
   username: z.string().min(1),
   password: z.string().min(1),
@@ -48,11 +48,11 @@ export class SessionRoutes {
   async handle(visit: Visit): Promise<void> {
     const { request, response, session, id } = visit;
     if (request.method === "GET") return this.#sendSession(visit, Sessions.idOf(id));
-    if (request.method === "POST") return this.#signIn(visit);
+    if (request.method === "POST") return this.#authenticate(visit);
     if (request.method !== "DELETE") {
       return sendError(response, 405, { error: "Only GET, POST and DELETE are allowed here." });
     }
-    const left = { ...visit, session: { ...session, signIn: null } };
+    const left = { ...visit, session: { ...session, credentials: null } };
     if (session.hasToken) return this.#begin(left);
     if (id !== null) this.#parts.sessions.end(id);
     this.#sendSession(left, Sessions.idOf(null));
@@ -70,11 +70,11 @@ export class SessionRoutes {
     this.#begin({ ...visit, session: { ...this.#parts.sessions.find(id), hasToken: true } });
   }
 
-  async #signIn(visit: Visit): Promise<void> {
+  async #authenticate(visit: Visit): Promise<void> {
     const { request, response, session } = visit;
     const { node, verifyCredentials } = this.#parts;
     const listenerChoice = availableListener(this.#parts.listenerChoice, node);
-    const given = SIGN_IN.safeParse(await jsonOf(request));
+    const given = CREDENTIALS.safeParse(await jsonOf(request));
     if (!given.success) {
       const error = 'The body must be JSON: {"mechanism": "SCRAM-SHA-256", "username": "…", "password": "…"}.';
       return sendError(response, 400, { error });
@@ -95,7 +95,7 @@ export class SessionRoutes {
       const isRevoked = node.watchCredential(listenerChoice.listener, given.data);
       const rejection = await verifyCredentials(given.data, listenerChoice);
       if (rejection !== null) return sendJson(response, rejection.status, rejection.body);
-      this.#begin({ ...visit, session: { ...session, signIn: given.data, isRevoked } });
+      this.#begin({ ...visit, session: { ...session, credentials: given.data, isRevoked } });
     }, disconnected.signal);
   }
 
@@ -116,11 +116,11 @@ export class SessionRoutes {
       nodeId: node.nodeId,
       clusterId: node.clusterId,
       needsSignIn: mechanisms.length > 0,
-      principal: session.signIn === null ? anonymous : `User:${session.signIn.username}`,
+      principal: session.credentials === null ? anonymous : `User:${session.credentials.username}`,
       csrfToken: sessions.csrfTokenOf(id),
       mechanisms,
       problem: typeof listenerChoice === "string" ? listenerChoice : null,
-      writeLimit: writeLimitOf(node, request.headers, session.signIn?.username ?? null),
+      writeLimit: writeLimitOf(node, request.headers, session.credentials?.username ?? null),
       hasSchemaRegistry: node.readRegistry !== null,
     };
     response.setHeader("set-cookie", cookie.write(id));

@@ -20,7 +20,7 @@ beforeAll(async () => {
   writeFileSync(join(directory, "console", "console.js"), "let a;");
   writeFileSync(join(directory, "console", "app-5KQ2XW3A.css"), "a {}");
   const files = pathToFileURL(`${directory}/console/`);
-  server = createServer((asked, response) => void serveFile(asked, response, files));
+  server = createServer((incoming, response) => void serveFile(incoming, response, files));
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
   url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
 });

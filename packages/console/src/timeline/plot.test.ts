@@ -40,8 +40,8 @@ function draw(events: readonly TimelineEvent[], pointer: { x: number; y: number 
   const layout = layOut({ lanes: lanesOf(timeline, events), charts: chartsOf(timeline), widthPx });
   const palette = { of: () => "black" } as unknown as Palette;
   const { context, texts, calls } = canvas();
-  const look = { clock: new Clock(timeline), window: timeline, palette, font: "x", selected: null, pointer };
-  return { spots: paint(context, { layout, ...look }), texts, calls: calls(), layout };
+  const scene = { clock: new Clock(timeline), window: timeline, palette, font: "x", selected: null, pointer };
+  return { spots: paint(context, { layout, ...scene }), texts, calls: calls(), layout };
 }
 
 beforeEach(() => void vi.stubGlobal("Path2D", class {}));

@@ -7,14 +7,14 @@ export function listRecords(topic: MockTopic, written: readonly RecordView[], qu
   const all = recordsOf(topic, query.get("partition")).concat(written);
   const timestampMs = Number(query.get("timestamp") ?? 0);
   const from = Number(query.get("offset") ?? 0);
-  const [direction, place] = query.get("cursor")?.split("-") ?? [];
+  const [direction, position] = query.get("cursor")?.split("-") ?? [];
   const isForward = query.has("offset") || query.has("timestamp") || direction === "newer";
   const sorted = all
     .filter((record) => Number(record.offset) >= from && record.timestampMs! >= timestampMs)
     .filter((record) => record.transaction !== "aborted" || query.has("aborted"))
     .sort((one, other) => one.timestampMs! - other.timestampMs!);
-  const begin = isForward ? Number(place ?? 0) : Math.max(0, Number(place ?? sorted.length) - limit);
-  const end = isForward ? Math.min(sorted.length, begin + limit) : Number(place ?? sorted.length);
+  const begin = isForward ? Number(position ?? 0) : Math.max(0, Number(position ?? sorted.length) - limit);
+  const end = isForward ? Math.min(sorted.length, begin + limit) : Number(position ?? sorted.length);
   const part = sorted.slice(begin, end);
   const search = query.get("search");
   return {

@@ -6,7 +6,7 @@ import { Empty, Loaded } from "../parts/notice.tsx";
 import { Search } from "../parts/search.tsx";
 import { type Column, Table } from "../parts/table.tsx";
 import { Untrusted } from "../parts/text.tsx";
-import { ask } from "../request.ts";
+import { requestJson } from "../request.ts";
 import { aclWord, describeAcl, describeResource } from "./acl-text.ts";
 import { Action, ActionDialog } from "./dialog.tsx";
 import { useActionColumn } from "./permitted.ts";
@@ -98,7 +98,7 @@ function CreateDialog({ operations }: Pick<AclList, "operations">) {
     change({ resourceType, operation: own.includes(draft.operation) ? draft.operation : own[0]! });
   };
   const run = async () => {
-    await ask("acls", { method: "POST", body: { acls: [acl] } });
+    await requestJson("acls", { method: "POST", body: { acls: [acl] } });
     return { message: `Created an ACL that ${describeAcl(acl)}.` };
   };
   return (
@@ -160,7 +160,7 @@ function DeleteAcl({ acl }: { acl: AclEntry }) {
       ? "Clients gain this access immediately if another ACL allows it."
       : "Clients that rely on it lose this access immediately.";
   const run = async () => {
-    await ask("acls", { method: "DELETE", body: { acls: [acl] } });
+    await requestJson("acls", { method: "DELETE", body: { acls: [acl] } });
     return { message: `Deleted ${phrase}.` };
   };
   return (

@@ -2,7 +2,7 @@ import { useEffect, useState } from "preact/hooks";
 import type { GroupDetails, NewOffsets, ResetPreview } from "../../api.ts";
 import { count, counted, distance, sum } from "../format.ts";
 import { Untrusted } from "../parts/text.tsx";
-import { ask, asRequestError } from "../request.ts";
+import { asRequestError, requestJson } from "../request.ts";
 import { visible } from "../text.ts";
 import { Action, ActionDialog } from "./dialog.tsx";
 import { Select } from "./select.tsx";
@@ -32,7 +32,7 @@ export function GroupActions({ group }: { group: GroupDetails }) {
   const path = `groups/${encodeURIComponent(groupId)}`;
   const terms = termsOf(group);
   const remove = async () => {
-    await ask(path, { method: "DELETE" });
+    await requestJson(path, { method: "DELETE" });
     return { message: `Deleted group ${groupId}.`, path: ["groups"] };
   };
   return (
@@ -73,7 +73,7 @@ function ResetDialog({ group, path }: { group: GroupDetails; path: string }) {
   // Commits exactly what the viewer has seen, even if the log has grown since.
   const run = async () => {
     const body: NewOffsets = { offsets: preview.offsets!.map(({ committed: _, ...offset }) => offset) };
-    await ask(`${path}/offsets`, { method: "PATCH", body });
+    await requestJson(`${path}/offsets`, { method: "PATCH", body });
     return { message: `Reset ${counted(body.offsets.length, "offset")} of group ${groupId}.` };
   };
   const choose = (chosen: string) => {
@@ -148,7 +148,7 @@ function usePreview(path: string, topic: string, to: string | null, memberCount:
   useEffect(() => {
     if (to === null) return;
     const abort = new AbortController();
-    ask<ResetPreview>(`${path}/reset-preview`, { query: { topic, to }, signal: abort.signal }).then(
+    requestJson<ResetPreview>(`${path}/reset-preview`, { query: { topic, to }, signal: abort.signal }).then(
       (preview) => setKnown({ key, ...preview }),
       (error) => abort.signal.aborted || setKnown({ key, failure: asRequestError(error).message }),
     );

@@ -6,7 +6,7 @@ import { Bar } from "../parts/bar.tsx";
 import { Empty, Loaded } from "../parts/notice.tsx";
 import { type Column, Table } from "../parts/table.tsx";
 import { Untrusted } from "../parts/text.tsx";
-import { ask } from "../request.ts";
+import { requestJson } from "../request.ts";
 import { Action, ActionDialog } from "./dialog.tsx";
 import { LimitNote } from "./limit-note.tsx";
 import { useActionColumn } from "./permitted.ts";
@@ -85,7 +85,7 @@ function CancelDialog({ reassignments }: { reassignments: readonly Reassignment[
       : `The partition stays on ${only.from.length === 1 ? "node" : "nodes"} ${only.from.join(", ")}`;
   const run = async () => {
     const partitions = reassignments.map(({ topic, partition }) => ({ topic, partition }));
-    const done = await ask<Cancellation>("reassignments", { method: "DELETE", body: { partitions } });
+    const done = await requestJson<Cancellation>("reassignments", { method: "DELETE", body: { partitions } });
     const remark = done.throttleProblem === null ? "" : ` The throttle was not removed: ${done.throttleProblem}.`;
     return { message: `Canceled ${counted(done.canceled, "reassignment")}.${remark}` };
   };

@@ -2,7 +2,7 @@ import { useState } from "preact/hooks";
 import type { ConfigChanges, NewTopic, TopicDetails } from "../../api.ts";
 import { counted } from "../format.ts";
 import { Untrusted } from "../parts/text.tsx";
-import { ask } from "../request.ts";
+import { requestJson } from "../request.ts";
 import { Action, ActionDialog } from "./dialog.tsx";
 import { numberIn, pairsIn, textIn } from "./form.ts";
 import { Select } from "./select.tsx";
@@ -18,7 +18,7 @@ export function CreateTopic() {
       replicationFactor: numberIn(form, "replicationFactor"),
       configs: pairsIn(form, "configs", "Settings"),
     };
-    await ask("topics", { method: "POST", body });
+    await requestJson("topics", { method: "POST", body });
     return { message: `Created topic ${body.name}.`, path: ["topics", body.name] };
   };
   return (
@@ -57,11 +57,11 @@ export function TopicActions({ topic }: { topic: TopicDetails }) {
   const path = `topics/${encodeURIComponent(name)}`;
   const partitions = counted(partitionCount, "partition");
   const empty = async () => {
-    await ask(`${path}/records`, { method: "DELETE" });
+    await requestJson(`${path}/records`, { method: "DELETE" });
     return { message: `Emptied topic ${name}.` };
   };
   const remove = async () => {
-    await ask(path, { method: "DELETE" });
+    await requestJson(path, { method: "DELETE" });
     return { message: `Deleted topic ${name}.`, path: ["topics"] };
   };
   return (
@@ -111,7 +111,7 @@ function ConfigureDialog({ topic: { name: topic, configs }, path }: { topic: Top
   const current = entry.value ?? "";
   const run = async () => {
     const body: ConfigChanges = { changes: [{ name, value: edited ?? null }] };
-    await ask(`${path}/configs`, { method: "PATCH", body });
+    await requestJson(`${path}/configs`, { method: "PATCH", body });
     return { message: `Changed ${name} of topic ${topic}.` };
   };
   const choose = (chosen: string) => {

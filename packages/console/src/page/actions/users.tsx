@@ -6,7 +6,7 @@ import { Empty, Loaded } from "../parts/notice.tsx";
 import { Search } from "../parts/search.tsx";
 import { type Column, Table } from "../parts/table.tsx";
 import { Untrusted } from "../parts/text.tsx";
-import { ask } from "../request.ts";
+import { requestJson } from "../request.ts";
 import { Action, ActionDialog } from "./dialog.tsx";
 import { textIn } from "./form.ts";
 import { useActionColumn } from "./permitted.ts";
@@ -53,7 +53,7 @@ function CreateUser() {
   const run = async (form: FormData) => {
     const body: NewUser = { user: textIn(form, "user").trim(), password: textIn(form, "password") };
     if (body.password !== textIn(form, "repeated")) throw new Error("The passwords do not match.");
-    await ask("users", { method: "POST", body });
+    await requestJson("users", { method: "POST", body });
     return { message: `Created user ${body.user}.` };
   };
   return (
@@ -88,7 +88,7 @@ function CreateUser() {
 
 function DeleteUser({ user }: { user: string }) {
   const run = async () => {
-    await ask("users", { method: "DELETE", body: { user } });
+    await requestJson("users", { method: "DELETE", body: { user } });
     return { message: `Deleted user ${user}.` };
   };
   return (

@@ -51,8 +51,8 @@ export function Table<T>({ caption, columns, rows, rowKey, rowClass, class: name
             aria-rowindex={first + index + 2}
             class={[rowClass?.(row), hasTint(first + index - newRows) && "bar"].filter(Boolean).join(" ")}
           >
-            {columns.map((column, place) => (
-              <td key={column.head} class={classes[place]}>
+            {columns.map((column, columnIndex) => (
+              <td key={column.head} class={classes[columnIndex]}>
                 {column.cell(row)}
               </td>
             ))}

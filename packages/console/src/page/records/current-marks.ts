@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { RecordList, RecordView } from "../../api.ts";
 import { repeat } from "../live.ts";
-import { ask, RequestError } from "../request.ts";
+import { RequestError, requestJson } from "../request.ts";
 import { idOf } from "./list.tsx";
 import type { filtersOf } from "./start-position.ts";
 
@@ -37,7 +37,10 @@ export function useCurrentMarks(
         const offset = own.reduce((least, record) => Math.min(least, Number(record.offset)), Number.POSITIVE_INFINITY);
         const query = { ...filters, partition, offset, aborted: "true", limit: LIMIT };
         try {
-          const { records } = await ask<RecordList>(`topics/${encodeURIComponent(topic)}/records`, { query, signal });
+          const { records } = await requestJson<RecordList>(`topics/${encodeURIComponent(topic)}/records`, {
+            query,
+            signal,
+          });
           const byId = new Map(records.map((record) => [idOf(record), record]));
           for (const record of own) updates.set(record, byId.get(idOf(record)) ?? current(record));
           setVersion((before) => before + 1);

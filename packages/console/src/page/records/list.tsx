@@ -30,7 +30,7 @@ export function RecordTable({ topic, records, chosen, newRows, linkTo, choose }:
           {record.offset}
         </a>
       ),
-      class: "w-place",
+      class: "w-position",
     },
     { head: "Key", cell: (record) => <Preview content={record.key} />, isExtra: true, class: "w-key" },
     {

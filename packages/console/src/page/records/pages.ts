@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useRef, useState } from "preact/hooks";
 import type { RecordList, RecordView, Unreadable } from "../../api.ts";
 import { queryText } from "../address.ts";
-import { ask, asRequestError, type RequestError } from "../request.ts";
+import { asRequestError, type RequestError, requestJson } from "../request.ts";
 import { filtersOf } from "./start-position.ts";
 
 const PAGE = 100;
@@ -30,7 +30,7 @@ export interface Pages {
 
 interface State {
   /** The query that the pages belong to. They stay until those of a new query arrive. */
-  readonly asked: string;
+  readonly queryKey: string;
   readonly isBackwards: boolean;
   readonly pages: readonly RecordList[];
   readonly isLoading: boolean;
@@ -39,8 +39,8 @@ interface State {
 
 /** Reads a topic page by page. */
 export function usePages(topic: string, recordQuery: RecordQuery, isBackwards: boolean): Pages {
-  const asked = queryText(recordQuery);
-  const [state, setState] = useState<State>({ asked, isBackwards, pages: [], isLoading: true });
+  const queryKey = queryText(recordQuery);
+  const [state, setState] = useState<State>({ queryKey, isBackwards, pages: [], isLoading: true });
   const abort = useRef(new AbortController());
 
   const read = useCallback(
@@ -50,10 +50,10 @@ export function usePages(topic: string, recordQuery: RecordQuery, isBackwards: b
       const { signal } = abort.current;
       setState(({ error: _, ...old }) => ({ ...old, isLoading: true }));
       const query = cursor === null ? recordQuery : { ...filtersOf(recordQuery), cursor };
-      const done = { asked, isBackwards, isLoading: false };
+      const done = { queryKey, isBackwards, isLoading: false };
       try {
         const path = `topics/${encodeURIComponent(topic)}/records`;
-        const page = await ask<RecordList>(path, { query: { ...query, limit: PAGE }, signal });
+        const page = await requestJson<RecordList>(path, { query: { ...query, limit: PAGE }, signal });
         setState({ ...done, pages: [...before, page] });
       } catch (error) {
         if (signal.aborted) return;
@@ -61,7 +61,7 @@ export function usePages(topic: string, recordQuery: RecordQuery, isBackwards: b
         setState({ ...done, pages: before, error: failure });
       }
     },
-    [topic, asked, isBackwards],
+    [topic, queryKey, isBackwards],
   );
 
   useEffect(() => {
@@ -70,7 +70,7 @@ export function usePages(topic: string, recordQuery: RecordQuery, isBackwards: b
   }, [read]);
 
   const { pages } = state;
-  const isCurrent = state.asked === asked && state.isBackwards === isBackwards;
+  const isCurrent = state.queryKey === queryKey && state.isBackwards === isBackwards;
   const last = isCurrent ? pages.at(-1) : undefined;
   const cursor = last === undefined || last.isAtEnd ? null : isBackwards ? last.older : last.newer;
   return {

@@ -4,7 +4,7 @@ import { numberIn, pairsIn, textIn } from "../actions/form.ts";
 import { useCanProduce } from "../actions/permitted.ts";
 import { linkTo } from "../address.ts";
 import { Untrusted } from "../parts/text.tsx";
-import { ask } from "../request.ts";
+import { requestJson } from "../request.ts";
 
 interface Props {
   readonly topic: string;
@@ -40,7 +40,7 @@ export function ProduceDialog({ topic, partitionCount, close, onWritten }: Props
     setOutcome({ kind: "waiting" });
     try {
       const body = recordIn(new FormData(event.currentTarget as HTMLFormElement));
-      const at = await ask<Produced>(`topics/${encodeURIComponent(topic)}/records`, { method: "POST", body });
+      const at = await requestJson<Produced>(`topics/${encodeURIComponent(topic)}/records`, { method: "POST", body });
       setOutcome({ kind: "written", at });
       onWritten();
     } catch (error) {

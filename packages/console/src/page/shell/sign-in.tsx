@@ -1,9 +1,16 @@
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
-import type { Session, SignIn } from "../../api.ts";
+import type { Credentials, Session } from "../../api.ts";
+import { textIn } from "../actions/form.ts";
 
 /** Shown if the node's listeners require authentication. */
-export function SignInForm({ session, signIn }: { session: Session; signIn: (who: SignIn) => Promise<void> }) {
+export function SignInForm({
+  session,
+  signIn,
+}: {
+  session: Session;
+  signIn: (credentials: Credentials) => Promise<void>;
+}) {
   const { mechanisms } = session;
   return (
     <EntryForm
@@ -11,9 +18,9 @@ export function SignInForm({ session, signIn }: { session: Session; signIn: (who
       button="Sign in"
       submit={(form) =>
         signIn({
-          mechanism: text(form, "mechanism") as SignIn["mechanism"],
-          username: text(form, "username"),
-          password: text(form, "password"),
+          mechanism: textIn(form, "mechanism") as Credentials["mechanism"],
+          username: textIn(form, "username"),
+          password: textIn(form, "password"),
         })
       }
     >
@@ -43,9 +50,9 @@ export function SignInForm({ session, signIn }: { session: Session; signIn: (who
 }
 
 /** Shown first if the admin port requires a token. */
-export function TokenForm({ give }: { give: (token: string) => Promise<void> }) {
+export function TokenForm({ submit }: { submit: (token: string) => Promise<void> }) {
   return (
-    <EntryForm title="Access token" button="Continue" submit={(form) => give(text(form, "token").trim())}>
+    <EntryForm title="Access token" button="Continue" submit={(form) => submit(textIn(form, "token").trim())}>
       <p>
         Enter the token that the operator of this node gave you: <code>chronik.console.token</code> or{" "}
         <code>chronik.admin.token</code>.
@@ -90,8 +97,4 @@ function EntryForm({ title, button, submit, children }: EntryProps) {
       </button>
     </form>
   );
-}
-
-function text(form: FormData, name: string): string {
-  return String(form.get(name) ?? "");
 }

@@ -38,7 +38,7 @@ export function GroupsView({ query }: { query: Query }) {
               from={from}
               size={PAGE}
               noun="groups"
-              linkTo={(place) => linkTo(["groups"], { search, from: String(place || "") })}
+              linkTo={(offset) => linkTo(["groups"], { search, from: String(offset || "") })}
             />
           </>
         )}

@@ -6,7 +6,7 @@ import { useLive } from "../live.ts";
 import { replaceAddress } from "../navigation.ts";
 import { Failure } from "../parts/notice.tsx";
 import { Tabs } from "../parts/tabs.tsx";
-import { ask } from "../request.ts";
+import { requestJson } from "../request.ts";
 import { apiQueryFor, queryFor, rangeIn, SPANS, shownIn } from "./timeline-range.ts";
 
 const EVERY_MS = 5000;
@@ -17,7 +17,7 @@ export function TimelineView({ query }: { query: Query }) {
   const rangeKey = JSON.stringify(range);
   const read = useMemo(
     () => (path: string, options: { signal: AbortSignal }) =>
-      ask<ClusterTimeline>(path, { ...options, query: apiQueryFor(JSON.parse(rangeKey), Date.now()) }),
+      requestJson<ClusterTimeline>(path, { ...options, query: apiQueryFor(JSON.parse(rangeKey), Date.now()) }),
     [rangeKey],
   );
   const timeline = useLive("timeline", range.kind === "last" ? EVERY_MS : null, read);

@@ -39,7 +39,7 @@ export function TopicPartitions({ topic, from }: { topic: TopicDetails; from: nu
         from={from}
         size={PARTITIONS_PAGE}
         noun="partitions"
-        linkTo={(place) => linkTo(["topics", topic.name, "partitions"], { from: String(place || "") })}
+        linkTo={(offset) => linkTo(["topics", topic.name, "partitions"], { from: String(offset || "") })}
       />
     </>
   );

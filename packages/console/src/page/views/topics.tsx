@@ -83,7 +83,7 @@ export function TopicsView({ query }: { query: Query }) {
               from={from}
               size={PAGE}
               noun="topics"
-              linkTo={(place) => linkTo(["topics"], { search, internal, from: String(place || "") })}
+              linkTo={(offset) => linkTo(["topics"], { search, internal, from: String(offset || "") })}
             />
             {usage.data?.sizesDenied && <p class="more muted">Sizes are hidden: {usage.data.sizesDenied}.</p>}
           </>

@@ -1,14 +1,14 @@
 import { createHmac, randomBytes, timingSafeEqual } from "node:crypto";
 import { nodeClock } from "@chronik/common";
-import type { SignIn } from "../../api.ts";
+import type { Credentials } from "../../api.ts";
 import { slotToReclaim } from "./fair-share.ts";
 
 /** The credentials that a browser has presented. */
 export interface Session {
   /** Whether it presented the admin or console token. */
   readonly hasToken: boolean;
-  readonly signIn: SignIn | null;
-  /** Whether the credential of `signIn` has been changed or deleted, which ends the session. */
+  readonly credentials: Credentials | null;
+  /** Whether the user's stored credential has been changed or deleted, which ends the session. */
   readonly isRevoked?: () => boolean;
 }
 
@@ -39,7 +39,7 @@ const AGE_MS_MAX = 12 * 3_600_000;
 const EXPIRY_INTERVAL_MS = 1000;
 const ID_BYTES = 24;
 const ID = /^[\w-]{32}$/;
-const ANONYMOUS: Session = { hasToken: false, signIn: null };
+const ANONYMOUS: Session = { hasToken: false, credentials: null };
 
 /**
  * Browser sessions. Only sessions with credentials are stored. Anonymous ones are just an id in a cookie, so anonymous
@@ -105,9 +105,9 @@ export class Sessions {
     const previous = before === null ? undefined : this.#stored.get(before);
     const owner = ownerOf(session, address);
     const peers = [...this.#stored.values()].filter(
-      (other) => other !== previous && (other.signIn === null) === (session.signIn === null),
+      (other) => other !== previous && (other.credentials === null) === (session.credentials === null),
     );
-    if (peers.length >= (session.signIn === null ? TOKEN_SESSIONS_MAX : SESSIONS_MAX)) {
+    if (peers.length >= (session.credentials === null ? TOKEN_SESSIONS_MAX : SESSIONS_MAX)) {
       peers.sort((a, b) => Math.sign(a.openCount) - Math.sign(b.openCount) || a.usedMs - b.usedMs);
       const replaced = slotToReclaim(peers, owner) ?? peers.find((other) => other.owner === owner);
       if (replaced === undefined) return null;
@@ -117,7 +117,8 @@ export class Sessions {
     const id = newId();
     const nowMs = this.#nowMs();
     // Presenting the token again does not extend the time for which a password is kept.
-    const beganMs = session.signIn !== null && session.signIn === previous?.signIn ? previous.beganMs : nowMs;
+    const beganMs =
+      session.credentials !== null && session.credentials === previous?.credentials ? previous.beganMs : nowMs;
     this.#stored.set(id, { ...session, id, owner, beganMs, usedMs: nowMs, openCount: 0 });
     this.#expiryTimer ??= setInterval(() => this.#expire(), EXPIRY_INTERVAL_MS).unref();
     return id;
@@ -145,18 +146,18 @@ export class Sessions {
     this.#expiryTimer = undefined;
   }
 
-  #endIfExpired({ id, beganMs, usedMs, openCount, signIn, isRevoked }: StoredSession): boolean {
+  #endIfExpired({ id, beganMs, usedMs, openCount, credentials, isRevoked }: StoredSession): boolean {
     const nowMs = this.#nowMs();
     const isIdle = openCount === 0 && nowMs - usedMs > IDLE_MS_MAX;
-    const isExpired = isIdle || nowMs - beganMs > AGE_MS_MAX || (signIn !== null && isRevoked?.() === true);
+    const isExpired = isIdle || nowMs - beganMs > AGE_MS_MAX || (credentials !== null && isRevoked?.() === true);
     if (isExpired) this.end(id);
     return isExpired;
   }
 }
 
 /** Returns whose share of a limit a client uses: that of its user or, without one, that of its address. */
-export function ownerOf({ signIn }: Session, address: string): string {
-  return signIn === null ? address : `User:${signIn.username}`;
+export function ownerOf({ credentials }: Session, address: string): string {
+  return credentials === null ? address : `User:${credentials.username}`;
 }
 
 function newId(): string {

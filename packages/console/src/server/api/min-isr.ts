@@ -21,8 +21,8 @@ export class MinIsr {
       this.#sinceMs = nodeClock.monotonicMs();
     }
     const known = this.#known;
-    const asked = topics.filter((topic) => !known.has(topic));
-    for (const [topic, replicas] of await readMinInSync(cluster, asked)) known.set(topic, replicas);
+    const unknown = topics.filter((topic) => !known.has(topic));
+    for (const [topic, replicas] of await readMinInSync(cluster, unknown)) known.set(topic, replicas);
     return (topic) => known.get(topic) ?? byDefault;
   }
 }

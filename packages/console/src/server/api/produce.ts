@@ -37,8 +37,8 @@ export async function produceRecord({ cluster, body }: ApiRequest, [name]: reado
   const response = await cluster.request(chosen.leaderId, produce, request, { versionMax: 12 });
   const { errorCode, errorMessage, baseOffset } = response.responses[0]!.partitionResponses[0]!;
   if (errorCode !== errorCodes.NONE) {
-    const place = { topic: name!, partition: chosen.partitionIndex };
-    throw cluster.responseError(produce, place, errorCode, errorMessage);
+    const target = { topic: name!, partition: chosen.partitionIndex };
+    throw cluster.responseError(produce, target, errorCode, errorMessage);
   }
   return { partition: chosen.partitionIndex, offset: String(baseOffset) };
 }

@@ -1,7 +1,7 @@
 import { X509Certificate } from "node:crypto";
 import { checkServerIdentity, createSecureContext, rootCertificates } from "node:tls";
 import { type ClientSettings, plain, type SaslClient, scram, type TlsSettings } from "@chronik/client";
-import type { SignIn } from "../../api.ts";
+import type { Credentials } from "../../api.ts";
 import type { ConsoleEndpoint, Viewer } from "./messages.ts";
 
 /** The client id under which the console appears in quotas and logs. */
@@ -9,23 +9,23 @@ const CLIENT_ID = "chronik-console";
 /** A person viewing a page does not wait longer than this. */
 const RESPONSE_MS_MAX = 15_000;
 
-export function clientSettings({ tls }: ConsoleEndpoint, { signIn }: Viewer): ClientSettings {
+export function clientSettings({ tls }: ConsoleEndpoint, { credentials }: Viewer): ClientSettings {
   return {
     clientId: CLIENT_ID,
     requestTimeoutMs: RESPONSE_MS_MAX,
     tls: tls && tlsSettings(tls),
-    sasl: signIn && signInAs(signIn),
+    sasl: credentials && saslClientOf(credentials),
   };
 }
 
-function signInAs({ mechanism, ...password }: SignIn): SaslClient {
+function saslClientOf({ mechanism, ...password }: Credentials): SaslClient {
   return mechanism === "PLAIN" ? plain(password) : scram({ mechanism, ...password });
 }
 
 /** The node's own certificate is trusted under any host name. Other nodes must pass host name verification. */
-function tlsSettings({ certificate, authorities }: NonNullable<ConsoleEndpoint["tls"]>): TlsSettings {
+function tlsSettings({ certificate, caCertificates }: NonNullable<ConsoleEndpoint["tls"]>): TlsSettings {
   const own = new X509Certificate(certificate).fingerprint256;
-  const others = authorities.length > 0 ? authorities : rootCertificates;
+  const others = caCertificates.length > 0 ? caCertificates : rootCertificates;
   return {
     context: createSecureContext({ ca: [certificate, ...others], allowPartialTrustChain: true }),
     verifiesHost: true,

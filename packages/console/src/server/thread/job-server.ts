@@ -14,7 +14,7 @@ import { ViewerClusters } from "./viewer-clusters.ts";
 /** A job in progress. */
 interface Running {
   readonly viewer: string;
-  readonly gone: AbortController;
+  readonly cancellation: AbortController;
   /** Called when the node is ready for the next chunk. */
   next: () => void;
 }
@@ -49,18 +49,19 @@ class JobServer {
   onMessage(message: ToThread): void {
     if (message.kind === "job") void this.#run(message.job);
     else if (message.kind === "next") this.#running.get(message.id)?.next();
-    else if (message.kind === "cancel") this.#running.get(message.id)?.gone.abort();
+    else if (message.kind === "cancel") this.#running.get(message.id)?.cancellation.abort();
     else if ("call" in message) this.#calls.get(message.call)?.(message.response as never);
     else {
-      for (const { viewer, gone } of this.#running.values()) if (viewer === message.viewer) gone.abort();
+      for (const { viewer, cancellation } of this.#running.values())
+        if (viewer === message.viewer) cancellation.abort();
       this.#clusters.forget(message.viewer);
     }
   }
 
   async #run(job: Job): Promise<void> {
     const { id } = job;
-    const running: Running = { viewer: job.viewer.id, gone: new AbortController(), next: () => {} };
-    const { signal } = running.gone;
+    const running: Running = { viewer: job.viewer.id, cancellation: new AbortController(), next: () => {} };
+    const { signal } = running.cancellation;
     this.#running.set(id, running);
     const own: Cluster[] = [];
     let hasBegun = false;
@@ -91,7 +92,7 @@ class JobServer {
       },
       registry: job.registryCaller === undefined ? null : this.#registryTransport(job.registryCaller, signal),
       readDeliveryCounts: (groupId) => this.#callNode(signal, (call) => ({ kind: "deliveryCounts", call, groupId })),
-      username: job.viewer.signIn?.username ?? null,
+      username: job.viewer.credentials?.username ?? null,
       query: new URLSearchParams(job.url.split("?")[1]),
       body: job.body,
       facts: job.facts,
@@ -115,7 +116,7 @@ class JobServer {
 
   #fail(job: Job, error: unknown): void {
     const isChange = job.method !== "GET" && !job.url.startsWith("/session");
-    const failure = (isChange ? failureOfChange : failureOf)(error, job.viewer.signIn !== null);
+    const failure = (isChange ? failureOfChange : failureOf)(error, job.viewer.credentials !== null);
     if (failure !== null) return this.#respond(job, failure.status, failure.body);
     this.#post({ kind: "fault", request: `${job.method} ${job.url.split("?")[0]}`, error: error as Error });
     this.#respond(job, 500, { error: "Internal error. See the node's log for details." });
@@ -139,7 +140,7 @@ class JobServer {
       // Copy the chunk, because it may be a view of a much larger buffer.
       const bytes = new Uint8Array(chunk);
       this.#post({ kind: "chunk", id, bytes }, [bytes.buffer]);
-      await abortable(running.gone.signal, accepted);
+      await abortable(running.cancellation.signal, accepted);
     }
     this.#post({ kind: "end", id, isComplete: true });
   }

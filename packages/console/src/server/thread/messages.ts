@@ -1,13 +1,13 @@
 /** The messages between the node and the console's thread. Plain data only. */
 import type { RegistryResponse } from "@chronik/schema-registry/serde";
-import type { GroupDeliveries, Overview, SignIn } from "../../api.ts";
+import type { Credentials, GroupDeliveries, Overview } from "../../api.ts";
 
 /** The identity behind a request. */
 export interface Viewer {
   /** The browser's session id. Empty for all anonymous viewers. */
   readonly id: string;
   /** Null if the listener requires no authentication. */
-  readonly signIn: SignIn | null;
+  readonly credentials: Credentials | null;
 }
 
 /** The listener through which the console reaches the cluster. */
@@ -21,7 +21,7 @@ export interface ConsoleEndpoint {
     /** The listener's own certificate. */
     readonly certificate: string;
     /** The CAs that are trusted for other nodes. */
-    readonly authorities: readonly string[];
+    readonly caCertificates: readonly string[];
   } | null;
 }
 

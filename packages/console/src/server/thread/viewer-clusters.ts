@@ -19,7 +19,7 @@ export class ViewerClusters {
   readonly #known = new Map<string, ViewerCluster>();
 
   accessOf(viewer: Viewer, endpoint: ConsoleEndpoint): ViewerCluster {
-    const key = JSON.stringify([viewer.signIn, endpoint]);
+    const key = JSON.stringify([viewer.credentials, endpoint]);
     const known = this.#known.get(viewer.id);
     if (known?.key === key) {
       known.timer.refresh();

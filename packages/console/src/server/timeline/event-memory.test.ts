@@ -35,13 +35,13 @@ test("a range includes the events that start in it or overlap it", () => {
 
 test("keeps the first events of a burst of 20,000 and only counts the rest", () => {
   const rig = new Rig();
-  let asked = 0;
+  let calls = 0;
   const fields = () => {
-    asked++;
+    calls++;
     return {};
   };
   for (let count = 0; count < 20_000; count++) rig.memory.add({ kind: "isr", node: 1, message: "ISR shrunk", fields });
-  expect(asked).toBe(EVENTS_PER_BURST_MAX);
+  expect(calls).toBe(EVENTS_PER_BURST_MAX);
   expect(rig.texts()).toHaveLength(EVENTS_PER_BURST_MAX + 1);
   expect(rig.texts().at(-1)).toBe(`ISR shrunk: and ${20_000 - EVENTS_PER_BURST_MAX} more`);
   rig.nowMs += BURST_MS;

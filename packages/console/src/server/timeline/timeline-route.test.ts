@@ -17,20 +17,20 @@ beforeAll(async () => {
 });
 afterAll(() => void server.close());
 
-async function ask(query: string, method = "GET") {
+async function send(query: string, method = "GET") {
   const response = await fetch(url + query, { method });
   return [response.status, (await response.json()) as { readonly error?: string }] as const;
 }
 
 test("returns the last 15 minutes or the requested range", async () => {
-  expect(await ask("")).toEqual([200, { fromMs: nowMs + 1 - 900_000, toMs: nowMs + 1 }]);
-  expect(await ask("?from=1000&to=2000.5")).toEqual([200, { fromMs: 1000, toMs: 2000 }]);
+  expect(await send("")).toEqual([200, { fromMs: nowMs + 1 - 900_000, toMs: nowMs + 1 }]);
+  expect(await send("?from=1000&to=2000.5")).toEqual([200, { fromMs: 1000, toMs: 2000 }]);
   const iso = "?from=2026-12-24T15:00:00+01:00&to=2026-12-24T15:00:00Z";
-  expect(await ask(iso)).toEqual([200, { fromMs: nowMs - 3_600_000, toMs: nowMs }]);
+  expect(await send(iso)).toEqual([200, { fromMs: nowMs - 3_600_000, toMs: nowMs }]);
 });
 
 test("takes a time without a zone for UTC", async () => {
-  expect(await ask("?from=2026-12-24T14:00&to=2026-12-24T15:00:00")).toEqual([
+  expect(await send("?from=2026-12-24T14:00&to=2026-12-24T15:00:00")).toEqual([
     200,
     { fromMs: nowMs - 3_600_000, toMs: nowMs },
   ]);
@@ -39,7 +39,7 @@ test("takes a time without a zone for UTC", async () => {
 test.each(["?from=yesterday", "?from=2026-02-30T12:00", "?to=at 3", "?from=-1", "?to=1e99"])(
   "rejects %s and explains the time format",
   async (query) => {
-    const [status, { error }] = await ask(query);
+    const [status, { error }] = await send(query);
     expect([status, error]).toEqual([400, expect.stringContaining("such as 2026-12-24T15:00:00Z")]);
   },
 );
@@ -56,6 +56,6 @@ test("sends the same headers as other console responses", async () => {
 });
 
 test("rejects an inverted range and methods that modify state", async () => {
-  expect(await ask("?from=2000&to=1000")).toEqual([400, { error: "from must be before to" }]);
-  expect((await ask("", "POST"))[0]).toBe(405);
+  expect(await send("?from=2000&to=1000")).toEqual([400, { error: "from must be before to" }]);
+  expect((await send("", "POST"))[0]).toBe(405);
 });

@@ -108,8 +108,8 @@ export class Follower {
     const position = this.#positions.find(({ partition }) => partition === found.partitionIndex)!;
     const { cluster, topic, decode, matches } = this.#options;
     if (found.errorCode !== errorCodes.NONE) {
-      const place = { topic: topic.name!, partition: position.partition };
-      this.#failure = cluster.responseError(fetch, place, found.errorCode);
+      const target = { topic: topic.name!, partition: position.partition };
+      this.#failure = cluster.responseError(fetch, target, found.errorCode);
       return { records: [], skipped: 0 };
     }
     this.#lastResponseMs = nodeClock.monotonicMs();

@@ -10,25 +10,25 @@ function views(...texts: string[]): RecordView[] {
   });
 }
 
-function places(records: readonly RecordView[]): string {
+function positions(records: readonly RecordView[]): string {
   return records.map(({ partition, offset }) => `${partition}:${offset}`).join(" ");
 }
 
 it("picks the newest or oldest records across partitions by timestamp", () => {
   const lists = byPartition(views("0:1@10", "0:2@40", "1:5@20", "1:6@30", "2:9@5"));
-  expect(places(pick(lists, 3, "newest"))).toBe("1:5 1:6 0:2");
-  expect(places(pick(lists, 3, "oldest"))).toBe("2:9 0:1 1:5");
-  expect(places(pick(lists, 9, "newest"))).toBe("2:9 0:1 1:5 1:6 0:2");
+  expect(positions(pick(lists, 3, "newest"))).toBe("1:5 1:6 0:2");
+  expect(positions(pick(lists, 3, "oldest"))).toBe("2:9 0:1 1:5");
+  expect(positions(pick(lists, 9, "newest"))).toBe("2:9 0:1 1:5 1:6 0:2");
 });
 
 it("preserves partition order regardless of producer timestamps", () => {
   const lists = byPartition(views("0:1@90", "0:2@10", "1:1@50"));
-  expect(places(pick(lists, 2, "newest"))).toBe("0:2 1:1");
-  expect(places(pick(lists, 2, "oldest"))).toBe("1:1 0:1");
+  expect(positions(pick(lists, 2, "newest"))).toBe("0:2 1:1");
+  expect(positions(pick(lists, 2, "oldest"))).toBe("1:1 0:1");
 });
 
 it("alternates between partitions on equal timestamps", () => {
   const lists = byPartition(views("0:1@7", "0:2@7", "1:1@7", "1:2@7"));
-  expect(places(pick(lists, 2, "newest"))).toBe("1:2 0:2");
-  expect(places(pick(lists, 3, "oldest"))).toBe("0:1 1:1 0:2");
+  expect(positions(pick(lists, 2, "newest"))).toBe("1:2 0:2");
+  expect(positions(pick(lists, 3, "oldest"))).toBe("0:1 1:1 0:2");
 });

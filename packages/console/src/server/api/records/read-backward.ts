@@ -27,7 +27,7 @@ interface Tail {
 interface Found {
   records: RecordView[];
   /** If earlier matches were dropped to stay within the limit, the offset after the last dropped one. */
-  cutAt: number | null;
+  truncatedAt: number | null;
   /** The timestamp of the first record, whether or not it matches. */
   firstMs: number | null;
 }
@@ -121,12 +121,12 @@ class BackwardReader {
   ): Promise<{ readonly isWhole: boolean; readonly passed: number }> {
     const { cluster, topic, limit, decode, matches } = this.#options;
     const found = new Map<number, Found>();
-    const stretches = tails.map(({ partition, start, low }) => {
-      found.set(partition, { records: [], cutAt: null, firstMs: null });
+    const scanRanges = tails.map(({ partition, start, low }) => {
+      found.set(partition, { records: [], truncatedAt: null, firstMs: null });
       return { partition, offset: Math.max(start, low - span), end: low };
     });
-    const begins = stretches.map(({ offset }) => offset);
-    const scan = new Scan(stretches, {
+    const begins = scanRanges.map(({ offset }) => offset);
+    const scan = new Scan(scanRanges, {
       cluster,
       topic,
       untilMs,
@@ -135,7 +135,7 @@ class BackwardReader {
         const own = found.get(partition)!;
         own.firstMs ??= record.timestamp;
         if (matches(record)) own.records.push(viewOf(partition, record));
-        if (own.records.length > limit) own.cutAt = Number(own.records.shift()!.offset) + 1;
+        if (own.records.length > limit) own.truncatedAt = Number(own.records.shift()!.offset) + 1;
         return true;
       },
     });
@@ -144,13 +144,13 @@ class BackwardReader {
     this.#gaps.push(...scan.gaps);
     this.#leaderless.push(...scan.leaderless);
     for (const [at, tail] of tails.entries()) {
-      const { offset, end } = stretches[at]!;
+      const { offset, end } = scanRanges[at]!;
       if (offset >= end) keep(tail, begins[at]!, found.get(tail.partition)!);
     }
     this.#leaveOutOldest(found);
     return {
-      isWhole: stretches.every(({ offset, end }) => offset >= end),
-      passed: stretches.reduce((sum, { offset }, at) => sum + offset - begins[at]!, 0),
+      isWhole: scanRanges.every(({ offset, end }) => offset >= end),
+      passed: scanRanges.reduce((sum, { offset }, at) => sum + offset - begins[at]!, 0),
     };
   }
 
@@ -171,8 +171,8 @@ class BackwardReader {
   }
 }
 
-function keep(tail: Tail, begin: number, { records, cutAt }: Found): void {
+function keep(tail: Tail, begin: number, { records, truncatedAt }: Found): void {
   tail.kept = [...records, ...tail.kept];
-  tail.low = cutAt ?? begin;
-  tail.isDone = cutAt !== null || tail.low <= tail.start;
+  tail.low = truncatedAt ?? begin;
+  tail.isDone = truncatedAt !== null || tail.low <= tail.start;
 }

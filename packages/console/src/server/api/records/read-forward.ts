@@ -33,8 +33,8 @@ export async function readForward(
   { cluster, topic, limit, decode, matches, untilMs }: ReadOptions,
 ): Promise<ReadRecords> {
   const found = new Map<number, RecordView[]>(ranges.map(({ partition }) => [partition, []]));
-  const stretches = ranges.map((range) => ({ ...range }));
-  const scan = new Scan(stretches, {
+  const scanRanges = ranges.map((range) => ({ ...range }));
+  const scan = new Scan(scanRanges, {
     cluster,
     topic,
     untilMs,
@@ -49,7 +49,7 @@ export async function readForward(
   const records = pick(found, limit, "oldest");
   const shown = byPartition(records);
   const offsets = new Map(
-    stretches.map(({ partition, offset }) => {
+    scanRanges.map(({ partition, offset }) => {
       const leftOut = found.get(partition)![shown.get(partition)?.length ?? 0];
       return [partition, leftOut === undefined ? offset : Number(leftOut.offset)];
     }),

@@ -127,10 +127,10 @@ export class Scan {
   /** Handles records that retention deleted during the scan, or a recreated topic. */
   async #skipDeleted(range: OffsetRange, leaderId: number): Promise<void> {
     const { cluster, topic } = this.#options;
-    const place = { topic, partition: range.partition, leaderId };
-    const start = (await lookUpOffsets(cluster, [place], { timestamp: EARLIEST })).get(keyOf(place));
+    const target = { topic, partition: range.partition, leaderId };
+    const start = (await lookUpOffsets(cluster, [target], { timestamp: EARLIEST })).get(keyOf(target));
     if (start === undefined)
-      throw new ClientError("NOT_NOW", `cannot find the start offset of ${keyOf(place)}; try again`);
+      throw new ClientError("NOT_NOW", `cannot find the start offset of ${keyOf(target)}; try again`);
     range.offset = start.offset > range.offset ? start.offset : range.end;
     if (range.offset >= range.end) this.#open.delete(range);
   }
