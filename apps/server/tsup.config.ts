@@ -2,6 +2,8 @@ import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { build } from "esbuild";
 import { defineConfig } from "tsup";
+import { apis } from "../../packages/kafka-protocol/src/apis.ts";
+import { errorCodes } from "../../packages/kafka-protocol/src/errors.ts";
 import { baseOptions, tsc } from "../../tsup.base.ts";
 import { licenses } from "../../tsup.licenses.ts";
 import { withAsciiComments } from "./ascii-comments.ts";
@@ -10,10 +12,7 @@ import { lazySerde, writeSerde } from "./lazy-serde.ts";
 import { requiredBuiltins } from "./required-builtins.ts";
 
 /** The public type declarations. They import nothing else. */
-const DECLARATIONS = [
-  "index.d.ts",
-  ...["connect", "protocol-names", "start", "types"].map((name) => `embedded/${name}.d.ts`),
-];
+const DECLARATIONS = ["index.d.ts", ...["connect", "start", "types"].map((name) => `embedded/${name}.d.ts`)];
 
 export default defineConfig({
   ...baseOptions,
@@ -85,9 +84,17 @@ async function writeDeclarations(): Promise<void> {
     await tsc("-p", "tsconfig.build.json", "--outDir", scratch);
     for (const directory of ["dist", "dist/cjs"]) {
       for (const file of DECLARATIONS) cpSync(join(scratch, file), join(directory, file));
+      writeFileSync(join(directory, "embedded/protocol-names.d.ts"), protocolNames());
     }
     writeFileSync("dist/cjs/package.json", '{ "type": "commonjs" }\n');
   } finally {
     rmSync(scratch, { recursive: true });
   }
+}
+
+/** Returns the declarations of `src/embedded/protocol-names.ts`. */
+function protocolNames(): string {
+  const union = (type: string, names: string[]) => `export type ${type} = "${names.join('" | "')}";\n`;
+  const apiNames = Array.from(apis.values(), ({ name }) => name);
+  return union("KnownApiName", apiNames) + union("KnownErrorName", Object.keys(errorCodes));
 }

@@ -3,7 +3,9 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { expect, onTestFinished, test } from "vitest";
+import { apis, errorCodes } from "@chronik/kafka-protocol";
+import { expect, expectTypeOf, onTestFinished, test } from "vitest";
+import type { KafkaControls } from "../src/index.ts";
 import { ChronikProcess } from "./chronik-process.ts";
 
 const DIST = fileURLToPath(new URL("../dist", import.meta.url));
@@ -29,4 +31,12 @@ test.each(["chronik.js", "index.js"])("%s is ASCII, so that V8 stores one byte p
 
 test.each(filesEndingIn(".cjs"))("%s runs in strict mode, as its sources do", (name) => {
   expect(read(name).slice(0, 100)).toMatch(/^(#!.*\n)?"use strict";/);
+});
+
+test.each(["embedded", "cjs/embedded"])("the declarations in %s list the names of all APIs and errors", (directory) => {
+  const declarations = read(`${directory}/protocol-names.d.ts`);
+  const listed = (type: string) => new RegExp(`export type ${type} =([^;]*);`).exec(declarations)![1]!.match(/\w+/g);
+  expect(listed("KnownApiName")).toEqual(Array.from(apis.values(), ({ name }) => name));
+  expect(listed("KnownErrorName")).toEqual(Object.keys(errorCodes));
+  expectTypeOf<[string, string]>().toExtend<Parameters<KafkaControls["failNext"]>>();
 });
