@@ -36,7 +36,7 @@ export async function confirm(question: string, { yes }: ConfirmFlags, options: 
     if (proceedsInScripts) return;
     throw new UsageError(`${question} Add --yes to confirm, or --dry-run to preview the change.`);
   }
-  if (/^y(es)?$/i.test((await ask(`${escapeLine(question)} [y/N] `, terminal)).trim())) return;
+  if (await askYesOrNo(question, terminal)) return;
   throw Object.assign(new Error("canceled; nothing was changed"), { code: "CANCELED" });
 }
 
@@ -54,13 +54,16 @@ function leadsProcessGroup(): boolean {
   }
 }
 
-/** Resolves to the line that the user enters, which is empty at the end of the input. */
-async function ask(prompt: string, { input, output }: Terminal): Promise<string> {
-  output.write(prompt);
+/** Returns whether the user confirms. The end of the input counts as no. */
+export async function askYesOrNo(
+  question: string,
+  { input, output }: Terminal = terminalOfProcess(),
+): Promise<boolean> {
+  output.write(`${escapeLine(question)} [y/N] `);
   const lines = createInterface({ input, terminal: false });
   try {
-    for await (const line of lines) return line;
-    return "";
+    for await (const line of lines) return /^y(es)?$/i.test(line.trim());
+    return false;
   } finally {
     lines.close();
   }

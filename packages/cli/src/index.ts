@@ -5,8 +5,9 @@
 
 // Command definitions.
 export { addClientCommands } from "./add-client-commands.ts";
+// Output and prompts.
+export { askYesOrNo } from "./confirm.ts";
 export { applyConventions, findCommand } from "./conventions.ts";
-// Output.
 export { note } from "./note.ts";
 // Running a command and parsing its options.
 export { collecting } from "./options.ts";

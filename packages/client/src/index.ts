@@ -113,10 +113,8 @@ export {
 } from "./topics/offsets.ts";
 export {
   comparePartitions,
-  findLeaders,
   findPartitions,
   keyOf,
-  lookUpPartitions,
   selectPartitions,
   type TopicPartition,
   topicExists,

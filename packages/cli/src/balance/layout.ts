@@ -2,7 +2,6 @@ import type { PlannedNode, PlannedPartition } from "@chronik/broker/internal";
 import {
   ClientError,
   type Cluster,
-  comparePartitions,
   keyOf,
   listReassignments,
   type Reassignment,
@@ -13,6 +12,7 @@ import {
 import { errorCodes } from "@chronik/kafka-protocol";
 import { note } from "../note.ts";
 import { readLogDirs } from "../status/log-dirs.ts";
+import { partitionsOf } from "../status/replicas.ts";
 
 export interface NodeLayout extends PlannedNode {
   /** Null if unknown. */
@@ -91,19 +91,16 @@ export function readPartitions(cluster: Cluster, topics: readonly string[] | nul
     const moves = new Map((await listReassignments(cluster)).map((move) => [keyOf(move), move]));
     const described = await cluster.describe(topics);
     const allSizes = await readReplicaSizes(cluster);
-    const partitions = described.topics.flatMap(({ name, partitions: own }) =>
-      own.map(({ partitionIndex: partition, leaderId, replicaNodes, isrNodes: inSync }): PartitionLayout => {
-        const topic = name!;
-        const move = moves.get(keyOf({ topic, partition })) ?? null;
-        const sizes = allSizes.get(keyOf({ topic, partition })) ?? new Map<number, number>();
-        const replicas = move?.to ?? replicaNodes;
-        const bytes = sizes.get(leaderId) ?? Math.max(0, ...sizes.values());
-        const leader = leaderId < 0 ? null : leaderId;
-        const pinned = move !== null || leader === null || replicas.some((nodeId) => !inSync.includes(nodeId));
-        return { topic, partition, replicas, bytes, sizes, leader, inSync, move, pinned };
-      }),
-    );
-    return new Map(partitions.sort(comparePartitions).map((partition) => [keyOf(partition), partition]));
+    const partitions = partitionsOf(described).map((found): PartitionLayout => {
+      const { topic, partition, leader, inSync } = found;
+      const move = moves.get(keyOf(found)) ?? null;
+      const sizes = allSizes.get(keyOf(found)) ?? new Map<number, number>();
+      const replicas = move?.to ?? found.replicas;
+      const bytes = sizes.get(leader ?? -1) ?? Math.max(0, ...sizes.values());
+      const pinned = move !== null || leader === null || replicas.some((nodeId) => !inSync.includes(nodeId));
+      return { topic, partition, replicas, bytes, sizes, leader, inSync, move, pinned };
+    });
+    return new Map(partitions.map((partition) => [keyOf(partition), partition]));
   });
 }
 

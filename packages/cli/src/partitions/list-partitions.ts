@@ -1,15 +1,8 @@
-import {
-  ClientError,
-  type Cluster,
-  comparePartitions,
-  findPartitions,
-  keyOf,
-  type ReplicaSizes,
-  readReplicaSizes,
-} from "@chronik/client";
+import { ClientError, type Cluster, findPartitions, keyOf, type ReplicaSizes, readReplicaSizes } from "@chronik/client";
 import { errorCodes } from "@chronik/kafka-protocol";
 import { note } from "../note.ts";
 import type { Output } from "../output.ts";
+import { partitionsOf } from "../status/replicas.ts";
 import { formatBytes } from "../status/status-lines.ts";
 import { printTable } from "../table.ts";
 import { type CommandFlags, withCluster } from "../with-cluster.ts";
@@ -24,22 +17,17 @@ export interface ListPartitionsFlags extends CommandFlags {
 export function listPartitions(names: readonly string[], flags: ListPartitionsFlags, output: Output): Promise<number> {
   return withCluster(flags, async (cluster) => {
     for (const name of names) await findPartitions(cluster, name);
-    const { topics } = await cluster.describe(names.length > 0 ? [...new Set(names)] : null);
+    const described = await cluster.describe(names.length > 0 ? [...new Set(names)] : null);
     const sizes = await readSizesIfAllowed(cluster);
-    const partitions = topics
+    const partitions = partitionsOf(described)
       .filter(({ isInternal }) => !isInternal || flags.internal || names.length > 0)
-      .flatMap(({ name, partitions: own }) =>
-        own.map(({ partitionIndex: partition, leaderId, replicaNodes: replicas, isrNodes: inSync }) => {
-          const topic = name!;
-          const byNode = sizes.get(keyOf({ topic, partition })) ?? new Map<number, number>();
-          const bytes = byNode.get(leaderId) ?? (byNode.size > 0 ? Math.max(...byNode.values()) : null);
-          const leader = leaderId < 0 ? null : leaderId;
-          return { topic, partition, leader, replicas, inSync, bytes, replicaBytes: Object.fromEntries(byNode) };
-        }),
-      )
+      .map(({ topic, partition, leader, replicas, inSync }) => {
+        const byNode = sizes.get(keyOf({ topic, partition })) ?? new Map<number, number>();
+        const bytes = byNode.get(leader ?? -1) ?? (byNode.size > 0 ? Math.max(...byNode.values()) : null);
+        return { topic, partition, leader, replicas, inSync, bytes, replicaBytes: Object.fromEntries(byNode) };
+      })
       .filter(({ leader }) => !flags.offline || leader === null)
-      .filter(({ replicas, inSync }) => !flags.underReplicated || inSync.length < replicas.length)
-      .sort(comparePartitions);
+      .filter(({ replicas, inSync }) => !flags.underReplicated || inSync.length < replicas.length);
     printTable(output, flags, partitions, {
       TOPIC: ({ topic }) => topic,
       PARTITION: ({ partition }) => partition,

@@ -260,12 +260,9 @@ class TopicConsumer {
   }
 
   async #partitions(): Promise<readonly TopicPartition[]> {
-    return (await Promise.all(this.#parts.topics.map((topic) => this.#partitionsOf(topic)))).flat();
-  }
-
-  #partitionsOf(topic: string): Promise<readonly TopicPartition[]> {
-    const { cluster, flags } = this.#parts;
-    return selectPartitions(cluster, topic, flags.partition === undefined ? [] : [flags.partition]);
+    const { cluster, topics, flags } = this.#parts;
+    const numbers = flags.partition === undefined ? [] : [flags.partition];
+    return (await Promise.all(topics.map((topic) => selectPartitions(cluster, topic, numbers)))).flat();
   }
 
   /** Returns the offsets at which to stop. */

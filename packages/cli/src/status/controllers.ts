@@ -7,7 +7,7 @@ const BROKER = 4;
 /** Voters fetch from the leader several times per second. */
 const SILENCE_MS_MAX = 10_000;
 
-type Members = ReturnType<typeof membersOf>;
+export type Members = ReturnType<typeof membersOf>;
 
 /**
  * Sets the state of Apache Kafka's dedicated controllers, which never register as brokers: they are up if they recently

@@ -1,6 +1,7 @@
 import { type Cluster, isRetriableError, withRetries } from "@chronik/client";
 import { membersOf, readBrokers, readQuorum } from "../members/members.ts";
 import type { ClusterStatus, NodeStatus } from "./cluster-status.ts";
+import type { Members } from "./controllers.ts";
 import { markControllers } from "./controllers.ts";
 import { readFeaturesStatus } from "./features.ts";
 import { assessSafety } from "./findings.ts";
@@ -96,5 +97,3 @@ function nullIfLeaderless(error: unknown): null {
   if (isRetriableError(error)) return null;
   throw error;
 }
-
-type Members = ReturnType<typeof membersOf>;

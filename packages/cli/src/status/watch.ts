@@ -28,7 +28,7 @@ function watcherOfProcess(): Watcher {
 export async function watch(
   read: () => Promise<ClusterStatus>,
   { json }: { readonly json?: true },
-  output: Output & { flush?(): void },
+  output: Output,
   { interruption, terminal, intervalMs }: Watcher = watcherOfProcess(),
 ): Promise<ExitStatus> {
   const changes = new ChangePrinter(output, json === true);

@@ -3,13 +3,14 @@ import {
   awaitConfigs,
   ClientError,
   type Cluster,
+  changeConfigs,
   findPartitions,
   RETRY_TIMEOUT_MS,
   removeTopics,
   requireUnprotected,
 } from "@chronik/client";
 import { counted, UsageError } from "@chronik/common";
-import { createPartitions, errorCodes, incrementalAlterConfigs } from "@chronik/kafka-protocol";
+import { createPartitions, errorCodes } from "@chronik/kafka-protocol";
 import { DELETION_PROTECTION } from "@chronik/kafka-protocol/internal";
 import type { MoveFlags } from "../balance/execute.ts";
 import { changeReplicationFactor } from "../balance/replication-factor.ts";
@@ -43,10 +44,6 @@ export interface AlterFlags extends MoveFlags {
   readonly config: readonly Configuration[];
   readonly deleteConfig: readonly string[];
 }
-
-const TOPIC = 2;
-const SET = 0;
-const DELETE = 1;
 
 /** `chronik topics list`. */
 export function listTopics(flags: ListFlags, output: Output): Promise<number> {
@@ -156,10 +153,7 @@ async function previewDeletion(
 /** `chronik topics alter`. */
 export async function alterTopic(name: string, flags: AlterFlags, output: Output): Promise<number> {
   const { partitions, replicationFactor, config, deleteConfig } = flags;
-  const configs = [
-    ...config.map((each) => ({ ...each, configOperation: SET })),
-    ...deleteConfig.map((each) => ({ name: each, value: null, configOperation: DELETE })),
-  ];
+  const configs = [...config, ...deleteConfig.map((each) => ({ name: each, value: null }))];
   const movesOnly = partitions === undefined && configs.length === 0;
   if (movesOnly && replicationFactor === undefined) {
     throw new UsageError(
@@ -179,9 +173,7 @@ export async function alterTopic(name: string, flags: AlterFlags, output: Output
     if (replicationFactor !== undefined)
       await changeReplicationFactor({ cluster, flags, output }, name, replicationFactor);
     if (configs.length > 0) {
-      const resources = [{ resourceType: TOPIC, resourceName: name, configs }];
-      const { responses } = await cluster.request("any", incrementalAlterConfigs, { resources, validateOnly: false });
-      cluster.checkResponse(incrementalAlterConfigs, `topic ${name}`, responses[0]!);
+      await changeConfigs(cluster, { type: "topic", name }, configs);
       // Partition leaders check the protection themselves before they delete records.
       if (protection.length > 0) await awaitConfigs(cluster, { type: "topic", name }, protection);
       const names = configs.map((each) => each.name);

@@ -1,5 +1,7 @@
 import { type Cluster, EARLIEST, findOffsets, keyOf, LATEST } from "@chronik/client";
+import { groupBy } from "@chronik/common";
 import { describeConfigs } from "@chronik/kafka-protocol";
+import { partitionsOf } from "../status/replicas.ts";
 
 export interface TopicDescription {
   readonly topic: string;
@@ -20,26 +22,20 @@ const TOPIC = 2;
 const SET_FOR_TOPIC = 1;
 
 export async function describeTopics(cluster: Cluster, names: readonly string[]): Promise<TopicDescription[]> {
-  const { topics } = await cluster.describe(names);
-  const led = topics.flatMap(({ name, partitions }) =>
-    partitions
-      .filter(({ leaderId }) => leaderId >= 0)
-      .map(({ partitionIndex }) => ({ topic: name!, partition: partitionIndex })),
-  );
+  const described = await cluster.describe(names);
+  const all = partitionsOf(described);
+  const led = all.filter(({ leader }) => leader !== null);
   const starts = await findOffsets(cluster, led, EARLIEST);
   const ends = await findOffsets(cluster, led, LATEST);
   const configs = await readConfigs(cluster, names);
-  return topics.map(({ name, partitions }) => ({
+  const byTopic = groupBy(all, ({ topic }) => topic);
+  return described.topics.map(({ name }) => ({
     topic: name!,
     configs: configs.get(name!) ?? [],
-    partitions: partitions
-      .map(({ partitionIndex: partition, leaderId, replicaNodes, isrNodes }) => {
-        const key = keyOf({ topic: name!, partition });
-        const offsets = { start: starts.get(key) ?? null, end: ends.get(key) ?? null };
-        const leader = leaderId < 0 ? null : leaderId;
-        return { partition, leader, replicas: replicaNodes, inSync: isrNodes, ...offsets };
-      })
-      .sort((a, b) => a.partition - b.partition),
+    partitions: (byTopic.get(name!) ?? []).map(({ topic, partition, leader, replicas, inSync }) => {
+      const key = keyOf({ topic, partition });
+      return { partition, leader, replicas, inSync, start: starts.get(key) ?? null, end: ends.get(key) ?? null };
+    }),
   }));
 }
 

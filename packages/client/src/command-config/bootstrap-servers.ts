@@ -1,7 +1,7 @@
-import { type Address, parseServer } from "@chronik/common";
+import { type Address, parseServer, SECURITY_PROTOCOLS } from "@chronik/common";
 import type { ParsedConfig } from "@chronik/kafka-protocol/internal";
 
-export const PROTOCOLS: readonly string[] = ["PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"];
+export const PROTOCOLS: readonly string[] = SECURITY_PROTOCOLS;
 
 export interface BootstrapServer extends Address {
   /** One of {@link PROTOCOLS}, if the address starts with it, as in `SSL://host:9093`. */
