@@ -1,15 +1,17 @@
-import { describe, expect, it } from "vitest";
+import { nodeClock } from "@chronik/common";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { createLogger } from "./logging.ts";
-import { TextLogger } from "./text-logger.ts";
 
 function textLogger(level: "debug" | "info" | "warn" | "error" = "debug") {
   const lines: string[] = [];
   const sink = { write: (line: string) => void lines.push(line) };
-  return { lines, logger: new TextLogger({ sink, level, nowMs: () => 0 }) };
+  return { lines, logger: createLogger({ format: "text", level, sink }) };
 }
 
-describe("TextLogger", () => {
+describe("the text format", () => {
   it("writes one line per event, starting with time and level", () => {
+    const now = vi.spyOn(nodeClock, "nowMs").mockReturnValue(0);
+    onTestFinished(() => now.mockRestore());
     const { lines, logger } = textLogger();
     logger.info("node is ready", { nodeId: 1, path: "/a b", empty: null });
     logger.warn("slow");

@@ -6,8 +6,8 @@ import { nodeClock } from "@chronik/common";
 import { nodeTimers } from "@chronik/wal/node";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { ConnectionLimiter } from "./connection-limiter.ts";
+import { probeAddress } from "./held-port.ts";
 import { TcpClientListener, type TcpClientListenerOptions } from "./tcp-client-listener.ts";
-import { probeAddress } from "./tcp-servers.ts";
 import { UnauthenticatedConnections, type UnauthenticatedConnectionsOptions } from "./unauthenticated-connections.ts";
 
 interface Recorded extends ClientSession {

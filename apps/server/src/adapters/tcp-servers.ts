@@ -1,3 +1,5 @@
+import { once } from "node:events";
+import type { AddressInfo } from "node:net";
 import { createServer, type Server, type Socket } from "node:net";
 import { type Address, formatAddress, isWildcard, ServerError, systemErrorCode } from "@chronik/common";
 
@@ -35,7 +37,9 @@ export async function openServers(
   for (const host of hostsOf(address.host)) {
     const server = createServer({ noDelay: true, highWaterMark: SOCKET_BUFFER_BYTES, pauseOnConnect: true }, onSocket);
     try {
-      port = await listen(server, { host, port });
+      server.listen({ port, backlog: BACKLOG, exclusive: true, ...(host !== undefined && { host }) });
+      await once(server, "listening");
+      port = (server.address() as AddressInfo).port;
       servers.push(server);
     } catch (error) {
       if (servers.length > 0 && isMissingFamily(error)) continue;
@@ -48,13 +52,6 @@ export async function openServers(
 
 /** User-space buffer limit of a socket in each direction, in addition to the kernel's buffers. */
 const SOCKET_BUFFER_BYTES = 64 * 1024;
-
-/** Checks that an address can be bound, releases it, and returns its port. */
-export async function probeAddress(address: Address, purpose: AddressPurpose): Promise<number> {
-  const { servers, port } = await openServers(address, purpose, (socket) => socket.destroy());
-  await closeServers(servers);
-  return port;
-}
 
 /** Stops listening. Resolves when all connections of the servers are closed. */
 export async function closeServers(servers: readonly Server[]): Promise<void> {
@@ -92,15 +89,4 @@ function hostsOf(host: string): readonly (string | undefined)[] {
 /** Returns whether the error means that the machine has no IPv6 loopback. */
 function isMissingFamily(error: unknown): boolean {
   return ["EADDRNOTAVAIL", "EAFNOSUPPORT", "EINVAL"].includes(systemErrorCode(error) ?? "");
-}
-
-function listen(server: Server, { host, port }: { host: string | undefined; port: number }): Promise<number> {
-  return new Promise((resolve, reject) => {
-    server.once("error", reject);
-    server.listen({ port, backlog: BACKLOG, exclusive: true, ...(host === undefined ? {} : { host }) }, () => {
-      server.off("error", reject);
-      const bound = server.address();
-      resolve(bound !== null && typeof bound === "object" ? bound.port : port);
-    });
-  });
 }

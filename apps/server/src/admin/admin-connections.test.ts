@@ -5,7 +5,7 @@ import { connect, type Socket } from "node:net";
 import { connect as connectTls } from "node:tls";
 import { issue } from "@chronik/credentials/testing";
 import { afterEach, describe, expect, it, vi } from "vitest";
-import { AdminServer } from "./admin-server.ts";
+import { openAdminServer } from "./admin-server.ts";
 import type { Route } from "./router.ts";
 import { testRoutes } from "./testing/test-routes.ts";
 
@@ -27,7 +27,7 @@ describe.each(["http", "https"])("the admin port with %s", (scheme) => {
     const slow: ServerResponse[] = [];
     const route: Route = { method: "*", path: "/slow", access: "public", handle: (_, response) => slow.push(response) };
     const warn = vi.fn();
-    const server = await AdminServer.open(
+    const server = await openAdminServer(
       { host, port: 0 },
       {
         routes: [route, ...testRoutes()],

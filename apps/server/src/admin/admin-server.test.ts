@@ -3,17 +3,18 @@ import { type IncomingMessage, request } from "node:http";
 import { connect } from "node:tls";
 import { issue } from "@chronik/credentials/testing";
 import { afterEach, expect, it } from "vitest";
-import { AdminServer, type AdminServerOptions } from "./admin-server.ts";
+import { type AdminServerOptions, openAdminServer } from "./admin-server.ts";
+import type { HttpServer } from "./http-server.ts";
 import type { AdminFeatures } from "./routes.ts";
 import { named, testRoutes } from "./testing/test-routes.ts";
 
-let server: AdminServer | undefined;
+let server: HttpServer | undefined;
 afterEach(() => server?.close());
 
 async function open(options: Partial<AdminServerOptions & AdminFeatures> = {}) {
   const progress = { isReady: false, description: "startup 5/7: waiting for a leader", standing: null };
   const routes = testRoutes({ progress, status: () => ({ raft: { term: 3 } }), ...options });
-  server = await AdminServer.open({ host: "127.0.0.1", port: 0 }, { routes, ...options });
+  server = await openAdminServer({ host: "127.0.0.1", port: 0 }, { routes, ...options });
   const get = async (path: string, init?: RequestInit) => {
     const response = await fetch(`http://127.0.0.1:${server?.port}${path}`, init);
     return [response.status, await response.text()];
@@ -155,7 +156,7 @@ it("serves HTTPS with the current certificate", async () => {
 it("explains why it cannot listen", async () => {
   await open();
   const address = { host: "127.0.0.1", port: server!.port };
-  await expect(AdminServer.open(address, { routes: [] })).rejects.toThrow(
+  await expect(openAdminServer(address, { routes: [] })).rejects.toThrow(
     `admin listener: port ${address.port} is in use by another process (127.0.0.1:${address.port}); change ` +
       "chronik.admin.port (--admin-port), or free the address",
   );

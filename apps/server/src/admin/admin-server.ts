@@ -21,32 +21,21 @@ export interface AdminServerOptions {
 
 const REQUEST_TIMEOUT_MS = 5000;
 
-/** The admin HTTP listener, for operators and orchestrators. Its routes are listed in `routes.ts`. */
-export class AdminServer {
-  readonly port: number;
-  readonly #server: HttpServer;
-
-  private constructor(server: HttpServer) {
-    this.#server = server;
-    this.port = server.port;
-  }
-
-  /** @throws ServerError (ADDRESS_NOT_USABLE) if the address cannot be bound. */
-  static async open(address: Address, options: AdminServerOptions): Promise<AdminServer> {
-    const { routes, tls, token = null, connectionsMax = ADMIN_CONNECTIONS_MIN, logger } = options;
-    const listener = createRouter(routes, token);
-    const log = logger && new LimitedLog({ logger, clock: nodeClock, isShared: true });
-    const onEvicted = (address: string) =>
-      log?.warn(`admin connection closed: more than ${connectionsMax} connections are open`, { address });
-    const limits = { connectionsMax, onEvicted, requestTimeoutMs: REQUEST_TIMEOUT_MS };
-    try {
-      return new AdminServer(await HttpServer.open(address, { listener, tls, ...limits }));
-    } catch (error) {
-      throw listenError(error, address, { what: "admin listener", setting: "chronik.admin.port (--admin-port)" });
-    }
-  }
-
-  close(): void {
-    this.#server.close();
+/**
+ * Opens the admin HTTP listener, for operators and orchestrators. Its routes are listed in `routes.ts`.
+ *
+ * @throws ServerError (ADDRESS_NOT_USABLE) if the address cannot be bound.
+ */
+export async function openAdminServer(address: Address, options: AdminServerOptions): Promise<HttpServer> {
+  const { routes, tls, token = null, connectionsMax = ADMIN_CONNECTIONS_MIN, logger } = options;
+  const listener = createRouter(routes, token);
+  const log = logger && new LimitedLog({ logger, clock: nodeClock, isShared: true });
+  const onEvicted = (address: string) =>
+    log?.warn(`admin connection closed: more than ${connectionsMax} connections are open`, { address });
+  const limits = { connectionsMax, onEvicted, requestTimeoutMs: REQUEST_TIMEOUT_MS };
+  try {
+    return await HttpServer.open(address, { listener, tls, ...limits });
+  } catch (error) {
+    throw listenError(error, address, { what: "admin listener", setting: "chronik.admin.port (--admin-port)" });
   }
 }

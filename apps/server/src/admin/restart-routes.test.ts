@@ -2,7 +2,8 @@ import { once } from "node:events";
 import { get as httpGet, type IncomingMessage } from "node:http";
 import type { NodeStanding } from "@chronik/broker";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { AdminServer } from "./admin-server.ts";
+import { openAdminServer } from "./admin-server.ts";
+import type { HttpServer } from "./http-server.ts";
 import { testRoutes } from "./testing/test-routes.ts";
 
 const CALM: NodeStanding = {
@@ -16,7 +17,7 @@ const CALM: NodeStanding = {
   hasCorruptStartupFile: false,
 };
 
-let server: AdminServer;
+let server: HttpServer;
 const progress: { isReady: boolean; description: string; standing: NodeStanding | null } = {
   isReady: true,
   description: "ready",
@@ -31,7 +32,7 @@ beforeEach(async () => {
   const logger = { debug: info, info, warn: info, error: info };
   const routes = testRoutes({ progress, logger });
   const address = { host: "127.0.0.1", port: 0 };
-  server = await AdminServer.open(address, { routes, token: "token-that-no-client-sends" });
+  server = await openAdminServer(address, { routes, token: "token-that-no-client-sends" });
 });
 afterEach(() => server.close());
 

@@ -1,8 +1,8 @@
 import { resolve } from "node:path";
-import { DescriptorSink, nonBlocking, ServerError } from "@chronik/common";
+import { DescriptorSink, nonBlocking } from "@chronik/common";
 import { registryOverride } from "../config/schema-registry.ts";
 import type { CommonFlags } from "./flags.ts";
-import { EXIT_FLUSH_MS_MAX, exitCodeOf, exitWithError } from "./process-output.ts";
+import { EXIT_FLUSH_MS_MAX, exitOnServerError } from "./process-output.ts";
 import { chooseRegistry } from "./supervisor/cluster-registry.ts";
 import { type ClusterLayout, findClusterId, nodeOverrides } from "./supervisor/layout.ts";
 import { checkNode, checkNoListenerIsWeakened, startCommand } from "./supervisor/node-command.ts";
@@ -19,7 +19,7 @@ export async function cluster(flags: ClusterFlags): Promise<void> {
   const layout = { nodeIds: [1, 2, 3], basePort, dataDir: resolve(flags.data ?? ".chronik") };
   const output = new DescriptorSink({ fd: nonBlocking(process.stdout) });
   const print = (line: string) => output.write(`${line}\n`);
-  const overrides = await prepare(layout, flags, print);
+  const overrides = await prepare(layout, flags, print).catch(exitOnServerError);
   const supervisor = new Supervisor({
     commands: new Map([...overrides].map(([nodeId, own]) => [nodeId, startCommand(own, flags)])),
     readyLine: (bootstrapServers) => `bootstrap servers: ${bootstrapServers.join(",")}`,
@@ -32,29 +32,24 @@ export async function cluster(flags: ClusterFlags): Promise<void> {
 }
 
 /**
- * Returns each node's `name=value` overrides. Exits the process if the configuration is invalid or a port is in use.
+ * Returns each node's `name=value` overrides. Throws if the configuration is invalid or a port is in use.
  */
 async function prepare(
   layout: ClusterLayout,
   flags: ClusterFlags,
   print: (line: string) => void,
 ): Promise<ReadonlyMap<number, readonly string[]>> {
-  try {
-    checkNoListenerIsWeakened(flags.config, process.env);
-    const clusterId = findClusterId(layout);
-    // The user's overrides come last so that they take precedence.
-    const overrides = new Map(
-      layout.nodeIds.map((nodeId) => [nodeId, [...nodeOverrides(layout, nodeId, clusterId), ...flags.override]]),
-    );
-    const registry = chooseRegistry(layout, flags, overrides.get(layout.nodeIds[0]!)!);
-    for (const [nodeId, own] of overrides) {
-      own.push(registryOverride(registry.first, layout.nodeIds.indexOf(nodeId)));
-      await checkNode(nodeId, own, { ...flags, setting: "--base-port" });
-    }
-    registry.commit(print);
-    return overrides;
-  } catch (error) {
-    if (!(error instanceof ServerError)) throw error;
-    return exitWithError(error.message, exitCodeOf(error));
+  checkNoListenerIsWeakened(flags.config, process.env);
+  const clusterId = findClusterId(layout);
+  // The user's overrides come last so that they take precedence.
+  const overrides = new Map(
+    layout.nodeIds.map((nodeId) => [nodeId, [...nodeOverrides(layout, nodeId, clusterId), ...flags.override]]),
+  );
+  const registry = chooseRegistry(layout, flags, overrides.get(layout.nodeIds[0]!)!);
+  for (const [nodeId, own] of overrides) {
+    own.push(registryOverride(registry.first, layout.nodeIds.indexOf(nodeId)));
+    await checkNode(nodeId, own, { ...flags, setting: "--base-port" });
   }
+  registry.commit(print);
+  return overrides;
 }

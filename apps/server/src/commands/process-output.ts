@@ -21,6 +21,12 @@ export function exitCodeOf(error: unknown): number {
   return isInvalid && error.message.split("\n").every((problem) => problem.startsWith("--")) ? 2 : 1;
 }
 
+/** Exits with the message of a `ServerError`. Rethrows any other error. */
+export function exitOnServerError(error: unknown): never {
+  if (!(error instanceof ServerError)) throw error;
+  exitWithError(error.message, exitCodeOf(error));
+}
+
 /** Prints a message to standard error, prefixing each line, and exits. */
 export function exitWithError(message: string, exitCode = 1): never {
   const errors = new DescriptorSink({ fd: nonBlocking(process.stderr) });

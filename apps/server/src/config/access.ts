@@ -1,8 +1,6 @@
-import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import type { NodeConfigName, NodeConfigValues } from "@chronik/broker/internal";
 import type { Setting } from "@chronik/common";
-import { systemErrorCode } from "@chronik/common";
 import { placeholderProblem } from "@chronik/credentials";
 import { type ListenerSecurity, listenerSecurity } from "@chronik/security";
 import type { ListenerAddresses } from "./listener-addresses.ts";
@@ -72,7 +70,7 @@ function secretsOf(name: SecretName, values: NodeConfigValues, { parser, working
     parser.problem(fileName, `${name} is also set; remove one of them`);
     return [];
   }
-  const text = given ?? (file === null ? null : readSecret(fileName, resolve(workingDir, file), parser));
+  const text = given ?? (file === null ? null : parser.readFile(fileName, resolve(workingDir, file)));
   if (text === null) return [];
   const placeholder = placeholderProblem(name, text);
   if (placeholder !== undefined) {
@@ -88,14 +86,4 @@ function secretsOf(name: SecretName, values: NodeConfigValues, { parser, working
     `must have at least ${LENGTH_MIN} characters${each}; generate one with openssl rand -base64 32`,
   );
   return [];
-}
-
-function readSecret(name: NodeConfigName, path: string, parser: SettingsParser): string | null {
-  try {
-    return readFileSync(path, "utf8");
-  } catch (error) {
-    const why = systemErrorCode(error) === "ENOENT" ? "it does not exist" : (error as Error).message;
-    parser.problem(name, `cannot read ${path}: ${why}`);
-    return null;
-  }
 }

@@ -1,8 +1,8 @@
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import type { BootstrapUser, BrokerOptions } from "@chronik/broker";
 import type { NodeConfigValues } from "@chronik/broker/internal";
-import { systemErrorCode } from "@chronik/common";
+import { META_FILE } from "@chronik/broker/internal";
 import { parseBootstrapUsers } from "@chronik/security";
 import type { SettingsParser } from "./parse-settings.ts";
 
@@ -60,16 +60,6 @@ function bootstrapUsersOf(
 }
 
 /** A missing file is allowed once the data directory is formatted, so that operators can delete the passwords. */
-function readUsers(path: string, dataDir: string, parser: SettingsParser): string | undefined {
-  try {
-    return readFileSync(path, "utf8");
-  } catch (error) {
-    const isMissing = systemErrorCode(error) === "ENOENT";
-    if (isMissing && existsSync(join(dataDir, "meta.properties"))) return undefined;
-    parser.problem(
-      "chronik.bootstrap.users.file",
-      `cannot read ${path}: ${isMissing ? "it does not exist" : (error as Error).message}`,
-    );
-    return undefined;
-  }
+function readUsers(path: string, dataDir: string, parser: SettingsParser): string | null {
+  return parser.readFile("chronik.bootstrap.users.file", path, existsSync(join(dataDir, META_FILE)));
 }

@@ -63,13 +63,12 @@ export function readConfig(sources: ConfigSources): ReadConfig {
   });
   const image = imageSettings({ ...sources, explicit: [...below, ...flags], listeners });
   const merged = mergeSettings([image.settings, file.settings, variables, overrides.settings, flags], listeners);
-  const { kept, prefixed } = merged;
-  const resolved = resolveNodeConfig(merged.settings, { workingDir: sources.workingDir, kept, prefixed });
+  const resolved = resolveNodeConfig(merged, sources.workingDir);
   const sourceOf = (setting: Setting): SettingSource => {
     if (file.settings.includes(setting)) return "file";
     return variables.includes(setting) || image.settings.includes(setting) ? "variable" : "flag";
   };
-  const set = [...merged.settings, ...prefixed, ...kept].map(([name, setting]) => [name, sourceOf(setting)] as const);
+  const explicit = [...merged.settings, ...merged.prefixed, ...merged.kept];
   return {
     config: resolved.config,
     problems: [
@@ -82,7 +81,7 @@ export function readConfig(sources: ConfigSources): ReadConfig {
       ...resolved.problems,
     ],
     warnings: [...escapeWarnings, ...image.warnings, ...merged.warnings, ...resolved.warnings],
-    setIn: new Map(set),
+    setIn: new Map(explicit.map(([name, setting]) => [name, sourceOf(setting)])),
   };
 }
 

@@ -41,9 +41,6 @@ export function mergeSettings(layers: readonly (readonly Setting[])[], listeners
   return merged;
 }
 
-/** The treatment of a Kafka setting may depend on its value. */
-const treatmentOf: (name: string, value: string) => ReturnType<typeof foreignNodeConfig> = foreignNodeConfig;
-
 /** The security settings of Kafka clients that brokers do not have. */
 const CLIENT_NAMES: readonly string[] = ["security.protocol", "sasl.mechanism", "sasl.oauthbearer.header.urlencode"];
 
@@ -65,7 +62,7 @@ class Merged implements MergedSettings {
     const name = NODE_CONFIG_SYNONYMS.get(setting.name) ?? setting.name;
     if (isNodeConfigName(name)) this.settings.set(name, setting);
     else if (prefixedConfig(name) !== undefined && hasKnownPrefix(name)) this.prefixed.set(name, setting);
-    else if (treatmentOf(name, setting.value) === undefined) this.#unknown.push(setting);
+    else if (foreignNodeConfig(name, setting.value) === undefined) this.#unknown.push(setting);
     else this.#addForeign(setting);
   }
 
@@ -84,7 +81,7 @@ class Merged implements MergedSettings {
 
   #addForeign(setting: Setting): void {
     const { name, value, origin, isShared } = setting;
-    const { kind, reason }: { kind: string; reason: string } = treatmentOf(name, value)!;
+    const { kind, reason } = foreignNodeConfig(name, value)!;
     if (kind === "kept") this.kept.set(name, setting);
     else if (kind === "unsupported" && !isShared) {
       this.problems.push(`${origin}: ${name} is not supported: ${reason}; remove it`);

@@ -25,6 +25,7 @@ import { type Identities, resolveIdentities } from "./identities.ts";
 import { ignoredValueWarnings } from "./ignored-values.ts";
 import { type ClientListenerConfig, type ListenerAddresses, resolveListeners } from "./listener-addresses.ts";
 import { queuedBytesDefault } from "./memory-shares.ts";
+import type { MergedSettings } from "./merge.ts";
 import { isOwnAddress } from "./own-address.ts";
 import { SettingsParser } from "./parse-settings.ts";
 import { singleRoleProblem } from "./roles.ts";
@@ -74,21 +75,10 @@ const REPLICA_SELECTORS = ["RackAwareReplicaSelector", "org.apache.kafka.common.
 const MS_PER_MINUTE = 60_000;
 const MS_PER_HOUR = 3_600_000;
 
-/**
- * Resolves settings into a configuration. `config` is undefined if there are problems. `kept` holds settings that are
- * only described, and `prefixed` those for one listener or mechanism.
- */
+/** Resolves settings into a configuration. `config` is undefined if there are problems. */
 export function resolveNodeConfig(
-  settings: ReadonlyMap<NodeConfigName, Setting>,
-  {
-    workingDir,
-    kept,
-    prefixed,
-  }: {
-    readonly workingDir: string;
-    readonly kept: ReadonlyMap<string, Setting>;
-    readonly prefixed: ReadonlyMap<string, Setting>;
-  },
+  { settings, kept, prefixed }: MergedSettings,
+  workingDir: string,
 ): { config: NodeConfig | undefined; problems: readonly string[]; warnings: readonly string[] } {
   const singleRole = singleRoleProblem(settings);
   if (singleRole !== undefined) return { config: undefined, problems: [singleRole], warnings: [] };
@@ -116,8 +106,9 @@ export function resolveNodeConfig(
   const dataDir = resolvePath(workingDir, logDirOf(values));
   const clusterId = resolveClusterId(values, parser, { dataDir, hasOthers: joins || (voters?.length ?? 1) > 1 });
   checkDataDir(values, parser);
-  checkGroupTimeouts(values, parser);
-  checkCompactionLags(values, parser);
+  checkRange(values, parser, "group.min.session.timeout.ms", "group.max.session.timeout.ms");
+  checkHeartbeatInterval(values, parser);
+  checkRange(values, parser, "log.cleaner.min.compaction.lag.ms", "log.cleaner.max.compaction.lag.ms");
   checkReplicaSelector(values, parser);
   const access = resolveAccess(values, { parser, workingDir, listeners, settings: all });
   const schemaRegistry = listeners ? resolveSchemaRegistry(values, { parser, listeners, settings: all }) : null;
@@ -133,23 +124,9 @@ export function resolveNodeConfig(
   if (problems.length > 0 || !voters || !bootstrapServers || !listeners) {
     return { config: undefined, problems, warnings };
   }
-  const resolved = {
-    values,
-    settings,
-    kept,
-    prefixed,
-    voters,
-    bootstrapServers: others,
-    joins,
-    listeners,
-    access,
-    schemaRegistry,
-    workingDir,
-    dataDir,
-    clusterId,
-    identities,
-  };
-  return { config: assemble(resolved), problems, warnings };
+  const resolved = { values, settings, kept, prefixed, voters, joins, listeners, dataDir, identities };
+  const config = { clusterId, access, schemaRegistry, ...assemble({ ...resolved, bootstrapServers: others }) };
+  return { config, problems, warnings };
 }
 
 /** Returns every listener that a `listener.name.<name>.` prefix can refer to. */
@@ -223,25 +200,17 @@ function checkDataDir(values: NodeConfigValues, parser: SettingsParser): void {
   if (directories !== null && directories.length !== 1) parser.problem("log.dirs", "must name exactly one directory");
 }
 
-function checkGroupTimeouts(values: NodeConfigValues, parser: SettingsParser): void {
-  const [min, max] = [values["group.min.session.timeout.ms"], values["group.max.session.timeout.ms"]];
-  if (min > max) {
-    parser.problem("group.min.session.timeout.ms", `${min} is more than group.max.session.timeout.ms, which is ${max}`);
-  }
+function checkRange(values: NodeConfigValues, parser: SettingsParser, min: NodeConfigName, max: NodeConfigName): void {
+  if (values[min]! > values[max]!) parser.problem(min, `${values[min]} is more than ${max}, which is ${values[max]}`);
+}
+
+function checkHeartbeatInterval(values: NodeConfigValues, parser: SettingsParser): void {
   const { "group.consumer.session.timeout.ms": session, "group.consumer.heartbeat.interval.ms": heartbeat } = values;
   if (heartbeat >= session) {
     parser.warnings.push(
       `group.consumer.heartbeat.interval.ms (${heartbeat}) is not less than group.consumer.session.timeout.ms ` +
         `(${session}), so members expire between their heartbeats`,
     );
-  }
-}
-
-function checkCompactionLags(values: NodeConfigValues, parser: SettingsParser): void {
-  const [min, max] = [values["log.cleaner.min.compaction.lag.ms"], values["log.cleaner.max.compaction.lag.ms"]];
-  if (min > max) {
-    const message = `${min} is more than log.cleaner.max.compaction.lag.ms, which is ${max}`;
-    parser.problem("log.cleaner.min.compaction.lag.ms", message);
   }
 }
 
@@ -252,24 +221,17 @@ function checkReplicaSelector(values: NodeConfigValues, parser: SettingsParser):
   parser.warning("replica.selector.class", "has no effect: the only class supported is RackAwareReplicaSelector");
 }
 
-interface Resolved {
+interface Resolved extends Pick<MergedSettings, "settings" | "kept" | "prefixed"> {
   readonly values: NodeConfigValues;
-  readonly settings: ReadonlyMap<NodeConfigName, Setting>;
-  readonly kept: ReadonlyMap<string, Setting>;
-  readonly prefixed: ReadonlyMap<string, Setting>;
   readonly voters: readonly Voter[];
   readonly bootstrapServers: readonly Address[];
   readonly joins: boolean;
   readonly listeners: ListenerAddresses;
-  readonly access: Access;
-  readonly schemaRegistry: SchemaRegistryConfig | null;
-  readonly workingDir: string;
   readonly dataDir: string;
-  readonly clusterId: string | null;
   readonly identities: Identities;
 }
 
-function assemble(resolved: Resolved): NodeConfig {
+function assemble(resolved: Resolved): Omit<NodeConfig, "clusterId" | "access" | "schemaRegistry"> {
   const { values, settings, kept, prefixed, bootstrapServers, listeners, dataDir, identities } = resolved;
   const nodeId = values["node.id"];
   const initialVoters = initialVotersOf(resolved);
@@ -290,16 +252,13 @@ function assemble(resolved: Resolved): NodeConfig {
   const voters = new Map(initialVoters.map(({ nodeId: id, host, port }) => [id, { host, port }]));
   return {
     nodeId,
-    clusterId: resolved.clusterId,
     dataDir,
     voters,
     raftListener: listeners.raft,
     raftSecurity: listeners.raftSecurity,
-    access: resolved.access,
     raftIsPrivate: listeners.raftIsPrivate,
     clientListeners: listeners.clientListeners,
     adminListener: adminPort === 0 ? null : { host: values["chronik.admin.host"], port: adminPort ?? 0 },
-    schemaRegistry: resolved.schemaRegistry,
     nodeCount: values["chronik.nodes"],
     testControls: values["chronik.test.controls"],
     connectionsMax: values["max.connections"],

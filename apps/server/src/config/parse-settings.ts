@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import {
   type ConfigDefinition,
   NODE_CONFIGS,
@@ -6,7 +7,7 @@ import {
   prefixedConfig,
 } from "@chronik/broker/internal";
 import type { Setting } from "@chronik/common";
-import { visible } from "@chronik/common";
+import { systemErrorCode, visible } from "@chronik/common";
 import { placeholderProblem } from "@chronik/credentials";
 import type { ParsedConfig } from "@chronik/kafka-protocol/internal";
 
@@ -59,6 +60,18 @@ export class SettingsParser {
     const stray = strayText(this.#settings.get(name)?.value ?? "");
     for (const issue of stray === undefined ? issues : [stray.message]) this.problem(name, visible(issue));
     return undefined;
+  }
+
+  /** Reads a setting's file. Returns null on failure, and records it unless an optional file is missing. */
+  readFile(name: NodeConfigName, path: string, isOptional = false): string | null {
+    try {
+      return readFileSync(path, "utf8");
+    } catch (error) {
+      const isMissing = systemErrorCode(error) === "ENOENT";
+      const why = isMissing ? "it does not exist" : (error as Error).message;
+      if (!isMissing || !isOptional) this.problem(name, `cannot read ${path}: ${why}`);
+      return null;
+    }
   }
 
   /** Records an error. `message` follows the setting's name. */

@@ -33,15 +33,19 @@ export function ownIdentity(): ProcessIdentity {
  */
 export function livenessOf(other: ProcessIdentity, own: ProcessIdentity): "alive" | "dead" | "unsure" {
   if (other.kernel !== own.kernel || other.pidSpace !== own.pidSpace) return "unsure";
-  try {
-    process.kill(other.pid, 0);
-  } catch (error) {
-    // Any other error means that the process exists and belongs to another user.
-    if (systemErrorCode(error) === "ESRCH") return "dead";
-  }
+  if (!processExists(other.pid)) return "dead";
   const { startedAt, hasEnded } = statusOf(other.pid);
   if (startedAt === "" || other.startedAt === "") return "unsure";
   return hasEnded || startedAt !== other.startedAt ? "dead" : "alive";
+}
+
+export function processExists(pid: number): boolean {
+  try {
+    return process.kill(pid, 0);
+  } catch (error) {
+    // Any other error means that the process exists and belongs to another user.
+    return systemErrorCode(error) !== "ESRCH";
+  }
 }
 
 /** Reads /proc on Linux and returns empty values elsewhere. `hasEnded` is true for a zombie process. */

@@ -1,8 +1,7 @@
-import type { PeerConnectionEvent } from "@chronik/broker";
+import type { BrokerNode, PeerConnectionEvent } from "@chronik/broker";
 import type { TcpPeerNetwork } from "@chronik/transport-tcp";
 import { afterEach, expect, test, vi } from "vitest";
 import { loadConfig } from "../config/load.ts";
-import type { Broker } from "../node/broker.ts";
 import { createPeerNetwork } from "../node/peer-network.ts";
 import { ClusterNetwork, virtualAddressOf } from "./cluster-network.ts";
 import { memberConfigs } from "./configs.ts";
@@ -25,7 +24,7 @@ async function join(nodeId: number, wires: ClusterNetwork) {
     ...{ config: loadConfig(sources).config, raftPort: 0, clusterId: "orders", directoryId: "", wires },
     incarnation: `${nodeId}`.repeat(13),
     logger: { debug: log, info: log, warn: log, error: log },
-    broker: () => broker as unknown as Broker,
+    broker: () => broker as unknown as BrokerNode,
   });
   networks.push(network);
   const { port } = await network.listen();

@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
+import type { BrokerNode } from "@chronik/broker";
 import type { Address } from "@chronik/common";
 import { nodeSockets } from "@chronik/transport-tcp";
-import type { Broker } from "../node/broker.ts";
 import type { PrivateNetwork } from "../node/machine.ts";
 import { HOST } from "./configs.ts";
 import { FirstElection } from "./first-election.ts";
@@ -32,7 +32,7 @@ export class ClusterNetwork implements PrivateNetwork {
     this.#ports.set(virtualAddressOf(nodeId).host, port);
   }
 
-  awaitsLeader(nodeId: number, broker: Broker): void {
+  awaitsLeader(nodeId: number, broker: BrokerNode): void {
     this.#election.join(nodeId, broker, this.#ports.size);
   }
 }

@@ -1,10 +1,10 @@
-import type { Broker } from "../node/broker.ts";
+import type { BrokerNode } from "@chronik/broker";
 
 const INTERVAL_MS = 50;
 /** By then, the normal election timeout has produced a leader, or no election is possible. */
 const TRIES_MAX = 20;
 
-type Candidate = Pick<Broker, "status" | "campaign">;
+type Candidate = Pick<BrokerNode, "status" | "campaign">;
 
 /**
  * Skips the initial election timeout for nodes that start together. Once all are up and there is no leader, the node

@@ -1,9 +1,8 @@
-import { BrokerNode } from "@chronik/broker";
+import type { BrokerNode } from "@chronik/broker";
 import { ServerError } from "@chronik/common";
+import type { HeldPorts } from "../adapters/held-port.ts";
 import { loadConfig } from "../config/load.ts";
-import type { Broker } from "../node/broker.ts";
 import { ChronikNode } from "../node/chronik-node.ts";
-import type { HeldPort } from "../node/held-port.ts";
 import type { Machine } from "../node/machine.ts";
 import type { NodePorts } from "../node/ready-message.ts";
 import { controlRoutes } from "./controls/http/control-routes.ts";
@@ -28,7 +27,6 @@ export interface MemberOptions {
 export class Member {
   readonly #options: MemberOptions;
   #node: ChronikNode | null = null;
-  #broker: Broker | null = null;
   #failure: Error | null = null;
 
   constructor(options: MemberOptions) {
@@ -38,26 +36,18 @@ export class Member {
   /**
    * Starts the node and resolves with its ports once it serves clients.
    *
-   * @param raftPort A port that is already reserved for the Raft listener.
-   * @param clientPort A port that is already reserved for the first client listener.
-   * @param registryPort A port that is already reserved for the schema registry.
    * @throws ServerError if the node cannot start.
    */
-  async start(raftPort?: HeldPort, clientPort?: HeldPort, registryPort?: HeldPort): Promise<NodePorts> {
+  async start(heldPorts: HeldPorts = {}): Promise<NodePorts> {
     const { logger, machine, testbed } = this.#options;
     const config = this.#config();
     const node = new ChronikNode({
       config,
       logger,
-      createBroker: (init) => {
-        this.#broker = testbed?.nodes.createBroker(init) ?? new BrokerNode(init);
-        return this.#broker;
-      },
+      createBroker: testbed?.nodes.createBroker,
       onFatal: (error) => this.#fail(node, error),
       ...(machine && { machine }),
-      ...(raftPort && { raftPort }),
-      ...(clientPort && { clientPort }),
-      ...(registryPort && { registryPort }),
+      heldPorts,
       ...(testbed && config.testControls && { testControls: controlRoutes(testbed, config.nodeId) }),
     });
     this.#node = node;
@@ -78,21 +68,20 @@ export class Member {
     const node = this.#node;
     const failure = this.#failure;
     this.#node = null;
-    this.#broker = null;
     this.#failure = null;
     await node?.stop();
     if (failure !== null) throw failure;
   }
 
   /** Returns null if the node is not running. */
-  status(): ReturnType<Broker["status"]> {
-    return this.#broker?.status() ?? null;
+  status(): ReturnType<BrokerNode["status"]> {
+    return this.#node?.broker?.status() ?? null;
   }
 
   /** Resolves when all acknowledged data is in the data directory, so that it can be copied. */
   checkpoint(): Promise<void> {
-    const broker = this.#broker;
-    if (broker === null) return Promise.resolve();
+    const broker = this.#node?.broker;
+    if (broker === undefined) return Promise.resolve();
     return new Promise((resolve, reject) => {
       broker.checkpoint((error) => (error === null ? resolve() : reject(error)));
     });

@@ -1,7 +1,7 @@
-import type { HeldPort } from "../node/held-port.ts";
+import type { HeldPort } from "../adapters/held-port.ts";
+import { type HeldPorts, keepPort } from "../adapters/held-port.ts";
 import { HOST } from "./configs.ts";
 import type { Testbed } from "./controls/testbed.ts";
-import { keepPort } from "./kept-port.ts";
 import type { Member } from "./member.ts";
 import type { KafkaNode } from "./types.ts";
 
@@ -13,21 +13,14 @@ export interface RestartableNodeOptions {
   readonly raftPort?: HeldPort | undefined;
 }
 
-/** The ports reserved for a stopped node. */
-interface KeptPorts {
-  readonly client?: HeldPort;
-  readonly raft?: HeldPort | undefined;
-  readonly registry?: HeldPort | undefined;
-}
-
 /** A node that can be stopped and restarted on the same ports. */
 export class RestartableNode implements KafkaNode {
   readonly nodeId: number;
   port = 0;
   schemaRegistryUrl = "";
   readonly #options: RestartableNodeOptions;
-  /** Null while the node is running. */
-  #kept: KeptPorts | null;
+  /** The ports reserved for the stopped node. Null while it is running. */
+  #kept: HeldPorts | null;
   /** Serializes starts and stops. */
   #last: Promise<void> = Promise.resolve();
 
@@ -41,7 +34,7 @@ export class RestartableNode implements KafkaNode {
     return this.#enqueue(async () => {
       const { member, testbed } = this.#options;
       if (testbed.signal.aborted || this.#kept === null) return;
-      const ports = await member.start(this.#kept.raft, this.#kept.client, this.#kept.registry);
+      const ports = await member.start(this.#kept);
       this.schemaRegistryUrl = ports.schemaRegistryUrl ?? "";
       this.port = Object.values(ports.listeners)[0]!;
       this.#kept = null;

@@ -1,6 +1,8 @@
 import { pbkdf2Sync, randomBytes } from "node:crypto";
-import { isScram, SCRAM_HASHES, SCRAM_ITERATIONS_MIN } from "@chronik/credentials";
+import { SECURITY_PROTOCOLS } from "@chronik/common";
+import { formatJaas, isScram, SCRAM_HASHES, SCRAM_ITERATIONS_MIN } from "@chronik/credentials";
 import { alterUserScramCredentials } from "@chronik/kafka-protocol";
+import { LOGIN_MODULES } from "../config/images/jaas-file.ts";
 import { generateCertificate } from "./certificate.ts";
 import type { SaslUser, Security } from "./client-settings.ts";
 import { formatValue, invalid } from "./controls/control-error.ts";
@@ -10,7 +12,6 @@ import type { Testbed } from "./controls/testbed.ts";
 import type { ConfigValues } from "./member.ts";
 import type { KafkaOptions, SecurityOptions } from "./types.ts";
 
-const PROTOCOLS = ["PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"] as const;
 const MECHANISMS = ["PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"] as const;
 /** The mechanism numbers of AlterUserScramCredentials. */
 const SCRAM_TYPES = { "SCRAM-SHA-256": 1, "SCRAM-SHA-512": 2 } as const;
@@ -28,7 +29,7 @@ export async function resolveSecurity({ security, configs = {} }: KafkaOptions):
   expectOptions("security", options);
   const conflict = CONFLICTING.find((name) => name in configs);
   if (conflict !== undefined) throw invalid(`security cannot be combined with ${conflict} in configs; remove one`);
-  const protocol = oneOf("protocol", options.protocol, PROTOCOLS);
+  const protocol = oneOf("protocol", options.protocol, SECURITY_PROTOCOLS);
   const hasSasl = protocol.startsWith("SASL_");
   if (!hasSasl && (options.mechanism ?? options.username ?? options.password) !== undefined)
     throw invalid(`security has SASL options, but ${protocol} does not use SASL; use SASL_${protocol}`);
@@ -82,8 +83,7 @@ function keyStoreConfigs(prefix: string, tls: NonNullable<Security["tls"]>): Con
 }
 
 function plainLoginOf({ username, password }: SaslUser): string {
-  const option = [`user_${username}`, password].map((text) => `"${text.replace(/["\\]/g, "\\$&")}"`).join("=");
-  return `org.apache.kafka.common.security.plain.PlainLoginModule required ${option};`;
+  return formatJaas({ className: LOGIN_MODULES.PLAIN, options: new Map([[`user_${username}`, password]]) });
 }
 
 /** Stores the credential of a SCRAM user. `chronik.bootstrap.users` would not apply to an existing data directory. */

@@ -1,6 +1,6 @@
 import { drawKafkaUuid } from "@chronik/broker/node";
 import { ServerError } from "@chronik/common";
-import { type HeldPort, holdPort } from "../node/held-port.ts";
+import { type HeldPort, holdPort } from "../adapters/held-port.ts";
 import type { Lifetime } from "../node/lifetime.ts";
 import type { Machine } from "../node/machine.ts";
 import { RAFT_LISTENER } from "../node/peer-network.ts";
@@ -11,10 +11,11 @@ import { formatValue } from "./controls/control-error.ts";
 import type { Controls } from "./controls/controls.ts";
 import { serveControls } from "./controls/http/control-server.ts";
 import { Testbed } from "./controls/testbed.ts";
-import { Forks, type ForksOptions, withLifetime } from "./forks.ts";
+import { Forks, withLifetime } from "./forks.ts";
 import { type ConfigValues, Member } from "./member.ts";
 import { openStorage } from "./open-storage.ts";
 import { RestartableNode } from "./restartable-node.ts";
+import type { RunningParts } from "./running.ts";
 import { EmbeddedCluster, EmbeddedNode } from "./running.ts";
 import { registryConfigs, resolveSecurity, securityConfigs, storeScramUser } from "./security.ts";
 import { silentLogger } from "./silent-logger.ts";
@@ -37,11 +38,7 @@ const NODES_DEFAULT = 3;
  */
 export async function startNode(options: NodeOptions = {}): Promise<RunningNode> {
   expectStartOptions("startNode()", options);
-  const testbed = new Testbed(await resolveSecurity(options));
-  return withLifetime(async (lifetime) => {
-    const environment = { storage: await openStorage(options, lifetime), lifetime, testbed };
-    return withTopics(await runNode(options, environment), options);
-  });
+  return launch(options, (environment) => runNode(options, environment));
 }
 
 /**
@@ -60,11 +57,7 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Runnin
   if (!Number.isInteger(count) || count < 1)
     throw new ServerError("INVALID_CONFIGURATION", `nodes must be an integer of at least 1, not ${formatValue(count)}`);
   const nodeIds = Array.from({ length: count }, (_, at) => at + 1);
-  const testbed = new Testbed(await resolveSecurity(options));
-  return withLifetime(async (lifetime) => {
-    const environment = { storage: await openStorage(options, lifetime, nodeIds), lifetime, testbed };
-    return withTopics(await runCluster(nodeIds, options, environment), options);
-  });
+  return launch(options, (environment) => runCluster(nodeIds, options, environment), nodeIds);
 }
 
 /** The resources on which nodes are started. */
@@ -75,31 +68,28 @@ interface Environment {
   readonly testbed: Testbed;
 }
 
-async function withTopics<Kafka extends RunningNode | RunningCluster>(
-  kafka: Kafka & Pick<Controls, "createMissingTopics">,
-  { topics = [] }: KafkaOptions,
+/** Opens the storage, runs nodes on it and creates the topics. */
+async function launch<Kafka extends Controls>(
+  options: NodeOptions | ClusterOptions,
+  run: (environment: Environment) => Promise<Kafka>,
+  nodeIds?: readonly number[],
 ): Promise<Kafka> {
-  await kafka.createMissingTopics(topics);
-  return kafka;
+  const testbed = new Testbed(await resolveSecurity(options));
+  return withLifetime(async (lifetime) => {
+    const kafka = await run({ storage: await openStorage(options, lifetime, nodeIds), lifetime, testbed });
+    const { topics = [] } = options;
+    await kafka.createMissingTopics(topics);
+    return kafka;
+  });
 }
 
 async function runNode(options: NodeOptions, environment: Environment): Promise<EmbeddedNode> {
-  const { storage, lifetime, testbed } = environment;
-  const { machine, dataDir } = storage.locationOf(1);
-  const configs = nodeConfigs({
-    nodeId: 1,
-    port: options.port ?? 0,
-    raftPort: 0,
-    dataDir,
-    protocol: testbed.security?.protocol,
-  });
+  const { machine, dataDir } = environment.storage.locationOf(1);
+  const protocol = environment.testbed.security?.protocol;
+  const configs = nodeConfigs({ nodeId: 1, port: options.port ?? 0, raftPort: 0, dataDir, protocol });
   const { member, node } = await startMember(environment, configs, { options, machine });
-  await storeScramUser(testbed);
-  const start = (copy: Storage, forkLifetime: Lifetime) =>
-    copied(testbed, (own) => runNode({ ...options, port: 0 }, { storage: copy, lifetime: forkLifetime, testbed: own }));
-  const controlUrl = options.httpControls ? await serveControls(lifetime, testbed, node.nodeId) : null;
-  const forks = await forksOf(lifetime, { members: [member], storage, start });
-  return new EmbeddedNode([node], { lifetime, forks, testbed, controlUrl });
+  const runFork = (fork: Environment) => runNode({ ...options, port: 0 }, fork);
+  return new EmbeddedNode([node], await finishStartup(environment, [member], options, runFork));
 }
 
 async function runCluster(
@@ -131,29 +121,33 @@ async function runCluster(
     }),
   );
   const members = started.map(({ member }) => member);
+  const nodes = started.map(({ node }) => node);
+  const runFork = (fork: Environment) => runCluster(nodeIds, options, fork);
+  return new EmbeddedCluster(nodes, await finishStartup(environment, members, options, runFork));
+}
+
+/** Prepares the started nodes for clients, and starts the parts that they share. */
+async function finishStartup<Kafka>(
+  { storage, lifetime, testbed }: Environment,
+  members: readonly Member[],
+  { httpControls }: KafkaOptions,
+  runFork: (environment: Environment) => Promise<Kafka>,
+): Promise<RunningParts<Kafka>> {
   await storeScramUser(testbed);
   await untilAllKnow(members);
-  const start = (copy: Storage, forkLifetime: Lifetime) =>
-    copied(testbed, (own) => runCluster(nodeIds, options, { storage: copy, lifetime: forkLifetime, testbed: own }));
-  const nodes = started.map(({ node }) => node);
-  const controlUrl = options.httpControls ? await serveControls(lifetime, testbed, nodes[0]!.nodeId) : null;
-  const forks = await forksOf(lifetime, { members, storage, start });
-  return new EmbeddedCluster(nodes, { lifetime, forks, testbed, controlUrl });
-}
-
-async function copied<Kafka>(testbed: Testbed, run: (own: Testbed) => Promise<Kafka>): Promise<Kafka> {
-  const own = testbed.fork();
-  const kafka = await run(own);
-  await removeAbsentMembers(own);
-  return kafka;
-}
-
-/** Call after everything else has started, so that pending forks finish before the nodes stop. */
-function forksOf<Kafka>(lifetime: Lifetime, options: ForksOptions<Kafka>): Promise<Forks<Kafka>> {
-  return lifetime.start(
-    () => new Forks(options),
-    (forks) => forks.end(),
+  const controlUrl = httpControls ? await serveControls(lifetime, testbed) : null;
+  const start = async (copy: Storage, forkLifetime: Lifetime) => {
+    const own = testbed.fork();
+    const kafka = await runFork({ storage: copy, lifetime: forkLifetime, testbed: own });
+    await removeAbsentMembers(own);
+    return kafka;
+  };
+  // Started last, so that pending forks finish before the nodes stop.
+  const forks = await lifetime.start(
+    () => new Forks({ members, storage, start }),
+    (started) => started.end(),
   );
+  return { lifetime, forks, testbed, controlUrl };
 }
 
 async function startMember(

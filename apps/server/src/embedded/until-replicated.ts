@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Broker } from "../node/broker.ts";
+import type { BrokerNode } from "@chronik/broker";
 
-type Member = Pick<Broker, "status">;
+type Member = Pick<BrokerNode, "status">;
 
 const POLL_MS = 5;
 /** By then, the other nodes have continued without an unresponsive one. */

@@ -1,6 +1,7 @@
 import type { RequestListener } from "node:http";
 import { gzipSync } from "node:zlib";
 import type { ForgottenError, Logger } from "@chronik/broker";
+import { BrokerNode, type BrokerNodeInit } from "@chronik/broker";
 import { nodeHashing } from "@chronik/broker/node";
 import { type Address, formatAddress } from "@chronik/common";
 import { nodeDecompression } from "@chronik/common/compression";
@@ -8,8 +9,10 @@ import type { TcpPeerNetwork } from "@chronik/transport-tcp";
 import { onViolation } from "@chronik/wal/internal";
 import { nodeAllocate } from "@chronik/wal/node";
 import { openFilesLimit } from "../adapters/file-limit.ts";
+import type { HeldPorts } from "../adapters/held-port.ts";
+import { type HeldPort, holdPort } from "../adapters/held-port.ts";
 import { compactionThread, recompressionThread, recordsThreads } from "../adapters/threads/threads.ts";
-import type { AdminServer } from "../admin/admin-server.ts";
+import type { HttpServer } from "../admin/http-server.ts";
 import { pageCacheBytes } from "../config/memory-shares.ts";
 import type { NodeConfig } from "../config/node-config.ts";
 import { openToOthers } from "../config/open-to-others.ts";
@@ -19,9 +22,7 @@ import { withDeprecatedFields } from "../deprecated.ts";
 import { NodeRegistry } from "../schema-registry/node-registry.ts";
 import { metricsRoute } from "../telemetry/metrics-route.ts";
 import type { NodeTelemetry } from "../telemetry/node-telemetry.ts";
-import type { Broker, BrokerFactory } from "./broker.ts";
 import { ClientListeners } from "./client-listeners.ts";
-import { type HeldPort, holdPort } from "./held-port.ts";
 import { Lifetime } from "./lifetime.ts";
 import { type Machine, realMachine } from "./machine.ts";
 import { Observers } from "./observers.ts";
@@ -36,17 +37,14 @@ import { hasStoredPeers, isOnlyNode } from "./stored-peers.ts";
 export interface ChronikNodeOptions {
   readonly config: NodeConfig;
   readonly logger: Logger;
-  readonly createBroker: BrokerFactory;
+  /** Default: a plain `BrokerNode`. */
+  readonly createBroker?: ((init: BrokerNodeInit) => BrokerNode) | undefined;
   /** Called on a fatal error. The node must exit immediately. */
   readonly onFatal: (error: Error) => void;
   /** Default: the real machine. */
   readonly machine?: Machine;
-  /** A port that is already reserved for the Raft listener. */
-  readonly raftPort?: HeldPort;
-  /** A port that is already reserved for the first client listener. */
-  readonly clientPort?: HeldPort;
-  /** A port that is already reserved for the schema registry. */
-  readonly registryPort?: HeldPort;
+  /** Default: none. */
+  readonly heldPorts?: HeldPorts;
   /** Serves `/test/` on the admin listener. */
   readonly testControls?: RequestListener | undefined;
 }
@@ -87,10 +85,10 @@ export class Assembly {
   readonly #membership = new Lifetime();
 
   #directory: DataDir | undefined;
-  #admin: AdminServer | undefined;
+  #admin: HttpServer | undefined;
   #network: TcpPeerNetwork | undefined;
   /** Set after recovery. */
-  #broker: Broker | undefined;
+  #broker: BrokerNode | undefined;
   #listeners: ClientListeners | undefined;
   #registry: NodeRegistry | undefined;
 
@@ -122,6 +120,11 @@ export class Assembly {
 
   get telemetry(): NodeTelemetry {
     return this.#observers.telemetry;
+  }
+
+  /** Undefined until the storage is recovered. */
+  get broker(): BrokerNode | undefined {
+    return this.#broker;
   }
 
   /** Undefined if the schema registry is off, and before the first startup step. */
@@ -167,7 +170,7 @@ export class Assembly {
       (opened) => opened.release(),
     );
     this.#directory = directory;
-    const { config: given, testControls } = this.#options;
+    const { config: given, testControls, heldPorts } = this.#options;
     await this.#observers.start(this.#running, given, this.progress);
     this.#admin = await startAdmin(this.#running, {
       config: given,
@@ -185,14 +188,14 @@ export class Assembly {
     });
     const config = given.raftIsPrivate && this.#hasPeers(directory) ? openToOthers(given) : given;
     const raftPort = await this.#running.start(
-      () => this.#options.raftPort ?? holdPort(config.raftListener, RAFT_LISTENER),
+      () => heldPorts?.raft ?? holdPort(config.raftListener, RAFT_LISTENER),
       (port) => port.release(),
     );
-    const accept: Broker["accept"] = (connection) => this.#broker!.accept(connection);
-    const connectionRate = (address: string) => this.#broker?.connectionRate?.(address);
+    const accept: BrokerNode["accept"] = (connection) => this.#broker!.accept(connection);
+    const connectionRate = (address: string) => this.#broker?.connectionRate(address);
     const limits = { openMax: this.files.connections, connectionRate };
     const listeners = await this.#running.start(
-      () => ClientListeners.plan({ config, logger, accept, ...limits, firstPort: this.#options.clientPort }),
+      () => ClientListeners.plan({ config, logger, accept, ...limits, firstPort: heldPorts?.client }),
       (planned) => planned.close(),
     );
     this.#listeners = listeners;
@@ -204,8 +207,8 @@ export class Assembly {
   async createBroker(
     { directory, config, listeners, raftPort: { port: raftPort } }: Opened,
     onForgotten: (error: ForgottenError) => void,
-  ): Promise<{ broker: Broker; network: TcpPeerNetwork }> {
-    const { logger, createBroker, onFatal } = this.#options;
+  ): Promise<{ broker: BrokerNode; network: TcpPeerNetwork }> {
+    const { logger, createBroker = (init) => new BrokerNode(init), onFatal } = this.#options;
     const { clock, timers, random, storage, wires } = this.machine;
     const { clusterId, directoryId, earlierDirectoryIds = [] } = directory;
     const { peering } = config.broker;
@@ -247,7 +250,7 @@ export class Assembly {
   }
 
   /** Recovers the broker's storage. From then on, the broker is shut down with the node. */
-  async recover(broker: Broker, directory: DataDir): Promise<void> {
+  async recover(broker: BrokerNode, directory: DataDir): Promise<void> {
     await this.#membership.start(
       () => withDirectoryErrors(directory.path, () => broker.recover()),
       () => shutDown(broker, this.#listeners),
@@ -272,7 +275,7 @@ export class Assembly {
   }
 
   async #planRegistry({ gates }: ClientListeners): Promise<NodeRegistry | undefined> {
-    const { config, logger, registryPort } = this.#options;
+    const { config, logger, heldPorts } = this.#options;
     if (config.schemaRegistry === null) return undefined;
     const options = {
       config: config.schemaRegistry,
@@ -281,7 +284,7 @@ export class Assembly {
       guards: gates,
       hasAcls: config.broker.acls !== undefined,
       connectionsMax: this.files.adminConnections,
-      port: registryPort,
+      port: heldPorts?.registry,
     };
     return this.#running.start(
       () => NodeRegistry.plan(options),

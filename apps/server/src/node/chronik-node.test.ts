@@ -3,12 +3,11 @@ import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { connect, createServer, type Server } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { Endpoint, Logger } from "@chronik/broker";
+import type { BrokerNode, Endpoint, Logger } from "@chronik/broker";
 import { clusterKey, secureSockets, TcpPeerNetwork } from "@chronik/transport-tcp";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { probeAddress } from "../adapters/tcp-servers.ts";
+import { probeAddress } from "../adapters/held-port.ts";
 import { loadConfig } from "../config/load.ts";
-import type { Broker } from "./broker.ts";
 import { ChronikNode } from "./chronik-node.ts";
 
 let directory: string;
@@ -25,7 +24,7 @@ afterEach(async () => {
 });
 
 /** A broker that only records its calls. */
-class FakeBroker implements Broker {
+class FakeBroker implements Partial<BrokerNode> {
   readonly calls: string[] = [];
   endpoints: readonly Endpoint[] = [];
   hasLeader = true;
@@ -53,11 +52,11 @@ class FakeBroker implements Broker {
     this.endpoints = endpoints;
     if (this.registers) setImmediate(done);
   }
-  accept: Broker["accept"] = (connection) => {
+  accept: BrokerNode["accept"] = (connection) => {
     connection.write([Buffer.from("hello")]);
     return { data: () => {}, drained: () => {}, closed: () => {} };
   };
-  campaign(): void {}
+  connectionRate = () => undefined;
   checkpoint(done: (error: Error | null) => void): void {
     done(null);
   }
@@ -79,7 +78,7 @@ function build(options: { broker?: FakeBroker; overrides?: string[] } = {}) {
   const listeners = "listeners=PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0";
   const overrides = [listeners, "chronik.admin.port=0", ...(options.overrides ?? [])];
   const { config } = loadConfig({ file: undefined, environment: {}, overrides, flags: [], workingDir: directory });
-  node = new ChronikNode({ config, logger, createBroker: () => broker, onFatal: () => {} });
+  node = new ChronikNode({ config, logger, createBroker: () => broker as unknown as BrokerNode, onFatal: () => {} });
   return { node, broker, lines };
 }
 

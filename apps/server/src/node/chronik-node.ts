@@ -1,3 +1,4 @@
+import type { BrokerNode } from "@chronik/broker";
 import type { ListenerGuard } from "@chronik/security";
 import type { NodeRegistry } from "../schema-registry/node-registry.ts";
 import type { NodeTelemetry } from "../telemetry/node-telemetry.ts";
@@ -18,6 +19,11 @@ export class ChronikNode {
 
   constructor(options: ChronikNodeOptions) {
     this.#assembly = new Assembly(options);
+  }
+
+  /** Undefined until the storage is recovered. It is replaced only during startup. */
+  get broker(): BrokerNode | undefined {
+    return this.#assembly.broker;
   }
 
   /** The node's metrics and traces. */

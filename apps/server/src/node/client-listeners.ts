@@ -4,12 +4,12 @@ import { formatAddress, nodeClock } from "@chronik/common";
 import { dynamicListenerSettings, type ListenerGuard, openListenerGuard } from "@chronik/security";
 import { nodeTimers } from "@chronik/wal/node";
 import { ConnectionLimiter } from "../adapters/connection-limiter.ts";
+import { type HeldPort, holdPort } from "../adapters/held-port.ts";
 import { TcpClientListener } from "../adapters/tcp-client-listener.ts";
 import type { AddressPurpose } from "../adapters/tcp-servers.ts";
 import { UnauthenticatedConnections } from "../adapters/unauthenticated-connections.ts";
 import type { ClientListenerConfig } from "../config/listener-addresses.ts";
 import type { NodeConfig } from "../config/node-config.ts";
-import { type HeldPort, holdPort } from "./held-port.ts";
 
 export interface ClientListenersOptions {
   readonly config: NodeConfig;

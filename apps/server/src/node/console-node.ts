@@ -1,4 +1,4 @@
-import type { Logger } from "@chronik/broker";
+import type { BrokerNode, Logger } from "@chronik/broker";
 import { isLoopback } from "@chronik/common";
 import type { ConsoleNode, NodeTimeline } from "@chronik/console/server";
 import { denialOf, isToken } from "../admin/admin-access.ts";
@@ -6,7 +6,6 @@ import { findCrossSiteProblem } from "../admin/cross-site.ts";
 import type { NodeConfig } from "../config/node-config.ts";
 import type { NodeRegistry } from "../schema-registry/node-registry.ts";
 import { readVersion } from "../version.ts";
-import type { Broker } from "./broker.ts";
 import type { ClientListeners } from "./client-listeners.ts";
 import type { StartupProgress } from "./startup-progress.ts";
 
@@ -16,12 +15,8 @@ export interface ConsoleNodeOptions {
   readonly logger: Logger;
   readonly progress: Pick<StartupProgress, "isReady" | "description">;
   /** Return the current instance, or undefined before it has started. */
-  readonly broker: () =>
-    | Pick<Broker, "credentials" | "credentialVersion" | "fullNodes" | "hasHostAcls" | "metrics">
-    | undefined;
-  readonly listeners: () =>
-    | (Pick<ClientListeners, "ports" | "certificateOf"> & Partial<Pick<ClientListeners, "gates">>)
-    | undefined;
+  readonly broker: () => BrokerNode | undefined;
+  readonly listeners: () => Pick<ClientListeners, "ports" | "certificateOf" | "gates"> | undefined;
   readonly registry: () => Pick<NodeRegistry, "request"> | undefined;
   readonly throughput: Pick<NodeTimeline, "rates" | "clusterThroughput">;
 }
@@ -71,13 +66,13 @@ export function createConsoleNode(options: ConsoleNodeOptions): ConsoleNode {
       certificate: listeners()?.certificateOf(name) ?? null,
     }),
     watchCredential({ name }, { mechanism, username }) {
-      const gate = listeners()?.gates?.find(({ listener }) => listener.name === name);
+      const gate = listeners()?.gates.find(({ listener }) => listener.name === name);
       const currentVersion = () =>
         mechanism === "PLAIN" ? gate?.sasl?.plainVersion(username) : scramVersion(broker(), mechanism, username);
       const firstVersion = currentVersion();
       return () => firstVersion === undefined || currentVersion() !== firstVersion;
     },
-    hasHostAcls: (principal) => broker()?.hasHostAcls?.(principal) ?? true,
+    hasHostAcls: (principal) => broker()?.hasHostAcls(principal) ?? true,
     facts: () => ({
       rates: throughput.rates,
       clusterThroughput: throughput.clusterThroughput,
@@ -88,12 +83,8 @@ export function createConsoleNode(options: ConsoleNodeOptions): ConsoleNode {
 }
 
 /** Returns a value that changes when the credential is replaced or deleted. Undefined if it does not exist. */
-function scramVersion(
-  broker: ReturnType<ConsoleNodeOptions["broker"]>,
-  mechanism: string,
-  user: string,
-): string | undefined {
-  const deletions = broker?.credentialVersion?.(mechanism, user);
-  const credential = deletions === undefined ? undefined : broker?.credentials?.().scram(mechanism, user);
+function scramVersion(broker: BrokerNode | undefined, mechanism: string, user: string): string | undefined {
+  const deletions = broker?.credentialVersion(mechanism, user);
+  const credential = deletions === undefined ? undefined : broker?.credentials().scram(mechanism, user);
   return credential && `${deletions} ${Buffer.from(credential.storedKey).toString("base64")}`;
 }

@@ -1,11 +1,10 @@
-import type { Logger, Timers } from "@chronik/broker";
-import type { Broker } from "./broker.ts";
+import type { BrokerNode, Logger, Timers } from "@chronik/broker";
 
 /** How long a node waits for a leader before it logs a diagnosis. */
 export const LEADER_WAIT_MS_MAX = 30_000;
 
 export interface LeaderWaitOptions {
-  readonly broker: Pick<Broker, "whenLeaderKnown">;
+  readonly broker: Pick<BrokerNode, "whenLeaderKnown">;
   /** Returns one message per unreachable peer, with its id, address and error. */
   readonly unreachablePeers: () => readonly string[];
   /** Whether the node joins a cluster instead of bootstrapping one. */

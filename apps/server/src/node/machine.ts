@@ -1,11 +1,10 @@
-import type { BrokerNodeInit, Clock, Random, Timers } from "@chronik/broker";
+import type { BrokerNode, BrokerNodeInit, Clock, Random, Timers } from "@chronik/broker";
 import { nodeRandom } from "@chronik/broker/node";
 import { nodeClock } from "@chronik/common";
 import type { Sockets } from "@chronik/transport-tcp";
 import type { Disk } from "@chronik/wal";
 import { makeNodeDisk, nodeTimers } from "@chronik/wal/node";
 import { type DataDir, type DataDirOptions, openDataDir, renewDirectoryId } from "../data-dir/data-dir.ts";
-import type { Broker } from "./broker.ts";
 
 /** The environment that a node runs in: the real machine or a test substitute. */
 export interface Machine {
@@ -34,7 +33,7 @@ export interface PrivateNetwork {
   readonly id: string;
   readonly sockets: Sockets;
   /** Called when a node can vote and starts waiting for a leader. */
-  awaitsLeader(nodeId: number, broker: Broker): void;
+  awaitsLeader(nodeId: number, broker: BrokerNode): void;
 }
 
 export const realMachine: Machine = {

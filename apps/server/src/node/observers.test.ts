@@ -1,11 +1,10 @@
-import type { NodeStatus } from "@chronik/broker";
+import type { BrokerNode, NodeStatus } from "@chronik/broker";
 import { DurationHistogram } from "@chronik/broker/internal";
 import { EVENTS_MAX } from "@chronik/console/server/testing";
 import { produce } from "@chronik/kafka-protocol";
 import { expect, test } from "vitest";
 import { silentLogger } from "../embedded/silent-logger.ts";
 import { ManualTimers } from "../telemetry/testing/manual-timers.ts";
-import type { Broker } from "./broker.ts";
 import { Lifetime } from "./lifetime.ts";
 import { Observers } from "./observers.ts";
 import { STARTUP_STEPS, StartupProgress } from "./startup-progress.ts";
@@ -24,7 +23,7 @@ async function rig(adminListener: { host: string; port: number } | null = { host
         [3, null],
       ]),
     );
-  const broker = { stats, status: () => status, metrics: { requests, requestPeerTraffic } } as unknown as Broker;
+  const broker = { stats, status: () => status, metrics: { requests, requestPeerTraffic } } as unknown as BrokerNode;
   const progress = new StartupProgress(silentLogger, () => false);
   const lifetime = new Lifetime();
   const config = { nodeId: 2, adminListener };

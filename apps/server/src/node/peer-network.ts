@@ -1,4 +1,4 @@
-import type { Logger } from "@chronik/broker";
+import type { BrokerNode, Logger } from "@chronik/broker";
 import { connectionIncarnation, FEATURE_LEVEL } from "@chronik/broker/internal";
 import { isWildcard } from "@chronik/common";
 import type { ListenerGuard } from "@chronik/security";
@@ -6,7 +6,6 @@ import { openPeerSecurity, type PeerSecurity } from "@chronik/security";
 import { type LogRecord, TcpPeerNetwork, TransportError } from "@chronik/transport-tcp";
 import { listenError } from "../adapters/tcp-servers.ts";
 import type { NodeConfig } from "../config/node-config.ts";
-import type { Broker } from "./broker.ts";
 import type { Lifetime } from "./lifetime.ts";
 import type { PrivateNetwork } from "./machine.ts";
 
@@ -24,7 +23,7 @@ export interface PeerNetworkOptions {
   readonly incarnation: string;
   readonly logger: Logger;
   /** Returns the receiver of messages. Called only once the network is listening. */
-  readonly broker: () => Broker;
+  readonly broker: () => BrokerNode;
   readonly wires?: PrivateNetwork | undefined;
 }
 

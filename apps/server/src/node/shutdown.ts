@@ -1,5 +1,5 @@
+import type { BrokerNode } from "@chronik/broker";
 import { nodeTimers } from "@chronik/wal/node";
-import type { Broker } from "./broker.ts";
 import type { ClientListeners } from "./client-listeners.ts";
 
 /** How long the broker may take to hand off its leaderships and to flush. */
@@ -12,7 +12,7 @@ const DRAIN_MS_MAX = 2_000;
  *
  * @throws Error if the broker did not shut down cleanly or in time.
  */
-export function shutDown(broker: Broker, clients: ClientListeners | undefined): Promise<void> {
+export function shutDown(broker: BrokerNode, clients: ClientListeners | undefined): Promise<void> {
   return new Promise((resolve, reject) => {
     const deadline = nodeTimers.set(SHUTDOWN_MS_MAX, () => {
       reject(new Error(`the broker did not finish within ${SHUTDOWN_MS_MAX / 1000} s`));

@@ -1,6 +1,7 @@
 import { Console, type NodeTimeline } from "@chronik/console/server";
 import { ListenerTls } from "@chronik/security";
-import { AdminServer } from "../admin/admin-server.ts";
+import { openAdminServer } from "../admin/admin-server.ts";
+import type { HttpServer } from "../admin/http-server.ts";
 import { type AdminFeatures, adminRoutes } from "../admin/routes.ts";
 import { ADMIN_LISTENER } from "../config/access.ts";
 import { type ConsoleNodeOptions, createConsoleNode } from "./console-node.ts";
@@ -18,7 +19,7 @@ export type AdminOptions = Omit<ConsoleNodeOptions, "throughput"> &
  *
  * @throws ServerError if it cannot be opened.
  */
-export async function startAdmin(lifetime: Lifetime, options: AdminOptions): Promise<AdminServer | undefined> {
+export async function startAdmin(lifetime: Lifetime, options: AdminOptions): Promise<HttpServer | undefined> {
   const { config, logger, timeline, connectionsMax } = options;
   const { adminListener, access } = config;
   if (adminListener === null || timeline === undefined) return undefined;
@@ -45,7 +46,7 @@ export async function startAdmin(lifetime: Lifetime, options: AdminOptions): Pro
     logger,
   };
   return lifetime.start(
-    () => AdminServer.open(adminListener, serverOptions),
+    () => openAdminServer(adminListener, serverOptions),
     (admin) => admin.close(),
   );
 }

@@ -2,14 +2,14 @@ import type { BrokerNode, SchemaLogPage } from "@chronik/broker";
 import type { SchemaLog } from "@chronik/schema-registry";
 
 /** Adapts the broker's `_schemas` log to the registry's port. */
-export function brokerLog(broker: () => Partial<Pick<BrokerNode, "schemaLog">>): SchemaLog {
+export function brokerLog(broker: () => Pick<BrokerNode, "schemaLog">): SchemaLog {
   return {
     async read(offset) {
-      const page = await settled<SchemaLogPage>((done) => broker().schemaLog!.read(offset, done));
+      const page = await settled<SchemaLogPage>((done) => broker().schemaLog.read(offset, done));
       const records = page.records.map(({ offset, key, value }) => ({ offset, key: copy(key), value: copy(value) }));
       return { ...page, records };
     },
-    append: (records, expected) => settled<boolean>((done) => broker().schemaLog!.append(records, expected, done)),
+    append: (records, expected) => settled<boolean>((done) => broker().schemaLog.append(records, expected, done)),
   };
 }
 

@@ -1,7 +1,7 @@
 import { Worker } from "node:worker_threads";
 import { expect, it, onTestFinished, vi } from "vitest";
+import { holdPort } from "../adapters/held-port.ts";
 import { silentLogger } from "../embedded/silent-logger.ts";
-import { holdPort } from "../node/held-port.ts";
 import { NodeRegistry, REGISTRY_PURPOSE } from "./node-registry.ts";
 import { onWorker, type StartThread } from "./registry-thread.ts";
 

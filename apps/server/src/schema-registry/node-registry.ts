@@ -1,9 +1,12 @@
 import type { SecureContextOptions } from "node:tls";
 import type { BrokerNode, Logger, SubjectDirectory } from "@chronik/broker";
 import { LimitedLog } from "@chronik/broker/internal";
+import { within } from "@chronik/client";
 import { formatAddress, isLoopback, isWildcard, LOOPBACK, nodeClock } from "@chronik/common";
 import { HttpAuthenticator, type ListenerGuard, ListenerTls } from "@chronik/security";
-import { listenError, probeAddress } from "../adapters/tcp-servers.ts";
+import type { HeldPort } from "../adapters/held-port.ts";
+import { probeAddress } from "../adapters/held-port.ts";
+import { listenError } from "../adapters/tcp-servers.ts";
 import { REGISTRY_LISTENER, REGISTRY_SETTING, type SchemaRegistryConfig } from "../config/schema-registry.ts";
 import type { RegistryCounts } from "../telemetry/registry-metrics.ts";
 import { brokerLog } from "./broker-log.ts";
@@ -18,7 +21,7 @@ const RESTART_DELAY_MS = 1000;
 /** Interval at which a reloaded certificate is passed to the registry's thread. */
 const TLS_CHECK_INTERVAL_MS = 1000;
 
-type Broker = Partial<Pick<BrokerNode, "allowsSubject" | "credentials" | "schemaLog">>;
+type Broker = Pick<BrokerNode, "allowsSubject" | "credentials" | "schemaLog">;
 
 export interface NodeRegistryOptions {
   readonly config: SchemaRegistryConfig;
@@ -29,7 +32,7 @@ export interface NodeRegistryOptions {
   readonly hasAcls: boolean;
   readonly connectionsMax: number;
   /** A port that is already reserved for the listener. */
-  readonly port?: { readonly port: number; release(): Promise<void> } | undefined;
+  readonly port?: HeldPort | undefined;
   readonly startThread?: StartThread;
 }
 
@@ -59,7 +62,7 @@ export class NodeRegistry implements SubjectDirectory {
     this.#limitedLog = new LimitedLog({ logger, clock: nodeClock });
     this.#authenticator = new HttpAuthenticator({
       sasl: guards.find(({ listener }) => listener.name === config.saslListener)?.sasl,
-      credentials: () => this.#broker().credentials!(),
+      credentials: () => this.#broker().credentials(),
       tls,
       allowsAnonymous: config.allowsAnonymous,
     });
@@ -130,12 +133,9 @@ export class NodeRegistry implements SubjectDirectory {
   async drain(): Promise<void> {
     this.#isStopping = true;
     clearTimeout(this.#restartTimer);
-    await new Promise<void>((resolve) => {
-      const deadline = setTimeout(resolve, DRAIN_MS_MAX);
-      const done = () => resolve(clearTimeout(deadline));
-      // A thread that has failed has nothing to drain.
-      this.#thread.then(({ channel }) => channel.call("drain")).then(done, done);
-    });
+    const draining = this.#thread.then(({ channel }) => channel.call("drain"));
+    // A thread that has failed has nothing to drain.
+    await within(DRAIN_MS_MAX, draining).catch(() => {});
   }
 
   async close(): Promise<void> {
@@ -207,7 +207,7 @@ export class NodeRegistry implements SubjectDirectory {
       authenticate: (credentials) => this.#authenticate(credentials),
       filter: ({ principal, host }, operation, subjects) => {
         const broker = this.#broker();
-        return subjects.filter((subject) => broker.allowsSubject!({ principal, clientHost: host }, operation, subject));
+        return subjects.filter((subject) => broker.allowsSubject({ principal, clientHost: host }, operation, subject));
       },
       log: (level, message, fields, isLimited) => {
         if (isLimited) this.#limitedLog.log(level, message, () => fields);

@@ -1,11 +1,12 @@
 import { connect } from "node:net";
 import type { Metric, MetricSource } from "@chronik/broker";
 import { afterEach, expect, it } from "vitest";
-import { AdminServer } from "../admin/admin-server.ts";
+import { openAdminServer } from "../admin/admin-server.ts";
+import type { HttpServer } from "../admin/http-server.ts";
 import { testRoutes } from "../admin/testing/test-routes.ts";
 import { metricsRoute } from "./metrics-route.ts";
 
-let server: AdminServer | undefined;
+let server: HttpServer | undefined;
 afterEach(() => server?.close());
 
 function sourceOf(samples: Metric["samples"], more: Partial<MetricSource> = {}): MetricSource {
@@ -14,7 +15,7 @@ function sourceOf(samples: Metric["samples"], more: Partial<MetricSource> = {}):
 
 async function open(source: MetricSource, token: string | null = null): Promise<string> {
   const routes = testRoutes({ metrics: metricsRoute(() => [source]) });
-  server = await AdminServer.open({ host: "127.0.0.1", port: 0 }, { routes, token });
+  server = await openAdminServer({ host: "127.0.0.1", port: 0 }, { routes, token });
   return `http://127.0.0.1:${server.port}/metrics`;
 }
 

@@ -3,19 +3,15 @@ import type { TcpPeerNetwork } from "@chronik/transport-tcp";
 
 type Peer = ReturnType<TcpPeerNetwork["status"]>[number];
 
-export interface ConnectionCounter {
-  /** Returns the number of connections of each client listener, by name. */
-  connectionCounts(): ReadonlyMap<string, number>;
-}
-
-export interface NetworkSource {
-  /** The nodes that this one should be connected to. */
-  peers(): readonly Peer[];
-  listeners(): ConnectionCounter | undefined;
+export interface NetworkParts {
+  readonly network: TcpPeerNetwork | undefined;
+  /** Counts the connections of each client listener, by name. */
+  readonly listeners: { connectionCounts(): ReadonlyMap<string, number> } | undefined;
 }
 
 /** Metrics for client and peer connections. */
-export function networkMetrics({ peers, listeners }: NetworkSource): readonly Metric[] {
+export function networkMetrics(parts: () => NetworkParts): readonly Metric[] {
+  const peers = () => parts().network?.status() ?? [];
   const replicated = (way: "in" | "out", help: string, read: (peer: Peer) => number): Metric => ({
     name: `kafka_server_brokertopicmetrics_replicationbytes${way}_total`,
     type: "counter",
@@ -32,7 +28,8 @@ export function networkMetrics({ peers, listeners }: NetworkSource): readonly Me
       help: "Number of client connections",
       labels: ["listener"],
       *samples(): Iterable<Sample> {
-        for (const [listener, value] of listeners()?.connectionCounts() ?? []) yield { labels: { listener }, value };
+        for (const [listener, value] of parts().listeners?.connectionCounts() ?? [])
+          yield { labels: { listener }, value };
       },
     },
     replicated("in", "Replication bytes received from other nodes", (peer) => peer.channels.replication.bytesReceived),

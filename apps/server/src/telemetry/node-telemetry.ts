@@ -1,20 +1,17 @@
 import type { BrokerNode, MetricSource } from "@chronik/broker";
 import { DurationHistogram } from "@chronik/broker/internal";
 import { nodeClock } from "@chronik/common";
-import type { TcpPeerNetwork } from "@chronik/transport-tcp";
 import { EventLoop } from "./event-loop.ts";
 import type { LoopWatch } from "./loop-watch.ts";
-import { type ConnectionCounter, networkMetrics } from "./network-metrics.ts";
+import { type NetworkParts, networkMetrics } from "./network-metrics.ts";
 import { OpenFiles, processMetrics } from "./process-metrics.ts";
 import { ProduceTraces } from "./produce-traces.ts";
 import { type RegistryMetricsSource, registryMetrics } from "./registry-metrics.ts";
 import { syncMetrics } from "./sync-metrics.ts";
 
 /** The current parts of a node. Each is undefined until it has started. */
-export interface NodeParts {
-  readonly broker: (Pick<BrokerNode, "status"> & Partial<Pick<BrokerNode, "metrics" | "stats">>) | undefined;
-  readonly network: TcpPeerNetwork | undefined;
-  readonly listeners: ConnectionCounter | undefined;
+export interface NodeParts extends NetworkParts {
+  readonly broker: BrokerNode | undefined;
   readonly registry?: RegistryMetricsSource | undefined;
 }
 
@@ -31,12 +28,11 @@ export class NodeTelemetry {
     this.parts = parts;
     this.#loop = new EventLoop(watch);
     const files = new OpenFiles();
-    const peers = () => parts().network?.status() ?? [];
     const registry = registryMetrics(() => parts().registry);
     this.#own = {
       metrics: [
         ...syncMetrics(this.#syncs),
-        ...networkMetrics({ peers, listeners: () => parts().listeners }),
+        ...networkMetrics(parts),
         ...registry.metrics,
         ...this.#loop.metrics,
         ...processMetrics(files),
@@ -54,7 +50,7 @@ export class NodeTelemetry {
 
   sources(): readonly MetricSource[] {
     const { broker } = this.parts();
-    return broker?.metrics === undefined ? [this.#own] : [broker.metrics, this.#own];
+    return broker === undefined ? [this.#own] : [broker.metrics, this.#own];
   }
 
   stop(): void {

@@ -1,4 +1,6 @@
 import type { MetricSource } from "@chronik/broker";
+import { counter, gauge } from "@chronik/broker/internal";
+import { within } from "@chronik/client";
 
 export interface RegistryCounts {
   readonly connections: number;
@@ -20,7 +22,6 @@ export function registryMetrics(
   registry: () => RegistryMetricsSource | undefined,
 ): Required<Pick<MetricSource, "metrics" | "ask">> {
   let latest: RegistryCounts | undefined;
-  const single = (value: number | undefined) => (value === undefined ? [] : [{ labels: {}, value }]);
   return {
     metrics: [
       {
@@ -30,31 +31,29 @@ export function registryMetrics(
         labels: ["status"],
         samples: () => latest?.responses.map(([status, value]) => ({ labels: { status }, value })) ?? [],
       },
-      {
-        name: "chronik_schema_registry_connections",
-        type: "gauge",
-        help: "Number of connections to the schema registry",
-        samples: () => single(latest?.connections),
-      },
-      {
-        name: "chronik_schema_registry_restarts_total",
-        type: "counter",
-        help: "Number of times that the schema registry's thread failed and was restarted",
-        samples: () => single(registry()?.restarts),
-      },
+      gauge(
+        "chronik_schema_registry_connections",
+        "Number of connections to the schema registry",
+        () => latest?.connections,
+      ),
+      counter(
+        "chronik_schema_registry_restarts_total",
+        "Number of times that the schema registry's thread failed and was restarted",
+        () => registry()?.restarts,
+      ),
     ],
     ask(done) {
-      const counting = registry()?.counts();
+      const counting = registry()
+        ?.counts()
+        .catch(() => undefined);
       if (counting === undefined) return done();
-      let timer: NodeJS.Timeout | undefined;
-      const timeout = new Promise<typeof latest>((resolve) => {
-        timer = setTimeout(() => resolve(latest), WAIT_MS_MAX);
-      });
-      void Promise.race([counting.catch(() => undefined), timeout]).then((counts) => {
-        clearTimeout(timer);
-        latest = counts;
-        done();
-      });
+      void within(WAIT_MS_MAX, counting).then(
+        (counts) => {
+          latest = counts;
+          done();
+        },
+        () => done(),
+      );
     },
   };
 }

@@ -1,5 +1,6 @@
 import type { Metric, Sample } from "@chronik/broker";
 import type { DurationHistogram } from "@chronik/broker/internal";
+import { counter } from "@chronik/broker/internal";
 
 const QUANTILES: readonly (readonly [label: string, share: number])[] = [
   ["0.50", 0.5],
@@ -24,12 +25,7 @@ export function syncMetrics(times: DurationHistogram): readonly Metric[] {
         }
       },
     },
-    {
-      name: `${name}_count`,
-      type: "counter",
-      help: "Number of disk syncs",
-      samples: () => [{ labels: {}, value: times.count }],
-    },
+    counter(`${name}_count`, "Number of disk syncs", () => times.count),
     {
       name: "chronik_fsync_duration_seconds",
       type: "histogram",

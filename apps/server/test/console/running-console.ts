@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { BrokerNode } from "@chronik/broker";
+import type { BrokerNode } from "@chronik/broker";
 import { type ClientSettings, Cluster, PLAINTEXT } from "@chronik/client";
 import type { ConsoleOptions } from "@chronik/console/server/testing";
 import { silentLogger } from "../../src/embedded/silent-logger.ts";
@@ -55,20 +55,15 @@ export class TestConsole {
       ...configs,
     };
     const config = configOf(settings);
-    let broker: BrokerNode | undefined;
     const node = new ChronikNode({
       config,
       logger: silentLogger,
-      createBroker(init) {
-        broker = new BrokerNode(init);
-        return broker;
-      },
       onFatal(error) {
         throw error;
       },
     });
     const ports = (await node.start())!;
-    const registry = node.schemaRegistry;
+    const { broker, schemaRegistry: registry } = node;
     const served = await serveConsole({
       config,
       ports: ports.listeners,

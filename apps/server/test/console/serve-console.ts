@@ -2,7 +2,7 @@ import { pathToFileURL } from "node:url";
 import { Console } from "@chronik/console/server";
 import { type ConsoleOptions, NO_RATES, threadHere } from "@chronik/console/server/testing";
 import type { ListenerGuard } from "@chronik/security";
-import { AdminServer } from "../../src/admin/admin-server.ts";
+import { openAdminServer } from "../../src/admin/admin-server.ts";
 import { testRoutes } from "../../src/admin/testing/test-routes.ts";
 import { loadConfig } from "../../src/config/load.ts";
 import type { NodeConfig } from "../../src/config/node-config.ts";
@@ -56,7 +56,7 @@ export async function serveConsole(options: ServedConsoleOptions): Promise<Serve
   });
   const served = new Console({ node, files: pathToFileURL("/no-page/"), startThread: threadHere, timeline });
   const routes = testRoutes({ console: served.handlers });
-  const admin = await AdminServer.open({ host: "127.0.0.1", port: 0 }, { routes, token: config.access.adminToken });
+  const admin = await openAdminServer({ host: "127.0.0.1", port: 0 }, { routes, token: config.access.adminToken });
   return {
     url: `http://127.0.0.1:${admin.port}`,
     async close() {

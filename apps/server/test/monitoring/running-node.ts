@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { BrokerNode, type Logger, type Metric } from "@chronik/broker";
+import type { Logger, Metric } from "@chronik/broker";
 import { loadConfig } from "../../src/config/load.ts";
 import { ChronikNode } from "../../src/node/chronik-node.ts";
 
@@ -18,7 +18,6 @@ export async function metricsOfRunningNode(): Promise<readonly Metric[]> {
   const node = new ChronikNode({
     config,
     logger: SILENT,
-    createBroker: (init) => new BrokerNode(init),
     onFatal: fail,
   });
   try {

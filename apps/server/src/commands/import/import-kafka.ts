@@ -3,9 +3,8 @@
  * that an interrupted import never looks complete. Kafka's files are never modified.
  */
 import { resolve } from "node:path";
-import { createInterface } from "node:readline/promises";
 import { drawKafkaUuid, nodeRandom } from "@chronik/broker/node";
-import { note, type Output } from "@chronik/cli";
+import { askYesOrNo, note, type Output } from "@chronik/cli";
 import { systemErrorCode } from "@chronik/common";
 import {
   type ImportOptions,
@@ -28,9 +27,6 @@ export interface ImportFlags extends ImportOptions {
   readonly yes?: true;
 }
 
-/** An output that can be flushed before the confirmation prompt. */
-type PlanOutput = Output & { flush?(): void };
-
 /**
  * Imports the log directories of a stopped Apache Kafka broker into a new data directory. Returns the exit code.
  *
@@ -40,7 +36,7 @@ type PlanOutput = Output & { flush?(): void };
 export async function importKafka(
   paths: readonly string[],
   flags: ImportFlags,
-  output: PlanOutput,
+  output: Output,
   watch: () => Promise<void> = watchForActivity,
 ): Promise<number> {
   const directories = openKafkaLogDirs(paths);
@@ -76,13 +72,7 @@ function watchForActivity(): Promise<void> {
 }
 
 async function confirm({ yes }: ImportFlags): Promise<boolean> {
-  if (yes || !process.stdin.isTTY) return true;
-  const terminal = createInterface({ input: process.stdin, output: process.stderr });
-  try {
-    return /^y(es)?$/i.test((await terminal.question("Start the import? [y/N] ")).trim());
-  } finally {
-    terminal.close();
-  }
+  return yes || !process.stdin.isTTY || askYesOrNo("Start the import?");
 }
 
 function withAdvice(error: unknown, path: string): unknown {

@@ -1,4 +1,5 @@
 import { resolve } from "node:path";
+import { promisify } from "node:util";
 import type { MetaProperties } from "@chronik/broker/internal";
 import { nodeRandom } from "@chronik/broker/node";
 import { planRecovery, type RecoveryPlan, recoverQuorum } from "@chronik/broker/recovery";
@@ -184,14 +185,6 @@ async function compare(
 }
 
 function execute(directory: string, nodeId: number): Promise<void> {
-  const { defer } = nodeTimers;
-  const context = {
-    disk: nodeDisk,
-    dataFolder: directory,
-    nodeId,
-    incarnation: nodeRandom.uuid(),
-    defer,
-    timers: nodeTimers,
-  };
-  return new Promise((done, reject) => recoverQuorum(context, (error) => (error ? reject(error) : done())));
+  const target = { disk: nodeDisk, dataFolder: directory, nodeId, incarnation: nodeRandom.uuid() };
+  return promisify(recoverQuorum)({ ...target, defer: nodeTimers.defer, timers: nodeTimers });
 }

@@ -12,17 +12,13 @@ export interface SurvivorRecord {
   readonly sameMachine?: readonly Survivor[] | undefined;
 }
 
-async function parseSurvivor(text: string): Promise<SurvivorRecord> {
-  // Loaded lazily, because a running node never needs it.
-  const { survivorSchema } = await import("./survivor-schema.ts");
-  return survivorSchema.parse(JSON.parse(text));
-}
-
 /** @throws UsageError if the file is not `--json` output, or the file system's error. */
 export async function readSurvivor(file: string): Promise<SurvivorRecord> {
   const text = readFileSync(file, "utf8");
+  // Loaded lazily, because a running node never needs it.
+  const { survivorSchema } = await import("./survivor-schema.ts");
   try {
-    return await parseSurvivor(text);
+    return survivorSchema.parse(JSON.parse(text));
   } catch (cause) {
     throw new UsageError(`${file} is not the output of chronik member recover --json`, { cause });
   }

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Logger } from "@chronik/broker";
+import type { BrokerNode, Logger } from "@chronik/broker";
 import { ServerError } from "@chronik/common";
 import {
   type AnyApi,
@@ -8,29 +8,20 @@ import {
   errorInfo,
   metadata,
   type RequestInputOf,
-  type ResponseOf,
 } from "@chronik/kafka-protocol";
+import type { NodeConfig } from "../../config/node-config.ts";
 import { sendLocalRequest } from "../../embedded/controls/local-request.ts";
-import type { Broker } from "../../node/broker.ts";
 import type { TopicAtStart } from "./topics-at-start.ts";
 
-/**
- * Sends a request to the local node.
- *
- * @throws Error if it does not respond.
- */
-export type LocalRequest = <Api extends AnyApi>(api: Api, body: RequestInputOf<Api>) => Promise<ResponseOf<Api>>;
-
-export interface CreateTopicsOptions {
-  readonly topics: readonly TopicAtStart[];
-  readonly request: LocalRequest;
-  /** Whether this is a single-node cluster, in which waiting for more nodes is pointless. */
-  readonly isAlone: boolean;
+interface Context {
+  readonly broker: BrokerNode;
+  readonly config: NodeConfig;
   readonly logger: Logger;
   /** Aborted when the node stops. */
   readonly signal: AbortSignal;
 }
 
+const POLL_MS = 100;
 const RETRY_MS = 200;
 const TIMEOUT_MS = 20_000;
 const RESPONSE_MS_MAX = 30_000;
@@ -38,37 +29,24 @@ const RESPONSE_MS_MAX = 30_000;
 const DEFAULT = -1;
 
 /**
- * Sends requests in-process, because the node's listeners may require authentication.
- *
- * @param broker Returns the current broker, which may be recreated during startup.
- */
-export function localRequester(
-  broker: () => Pick<Broker, "accept">,
-  listener: string,
-  signal: AbortSignal,
-): LocalRequest {
-  return (api, body) => {
-    const timeout = AbortSignal.any([signal, AbortSignal.timeout(RESPONSE_MS_MAX)]);
-    return sendLocalRequest(broker(), listener, { api, version: api.versionMax, body, signal: timeout });
-  };
-}
-
-/**
  * Creates the missing topics and resolves when all exist. Existing topics are not changed. Waits if too few nodes have
  * joined.
  *
  * @throws ServerError if the cluster rejects a topic.
  */
-export async function createStartupTopics({
-  topics,
-  request,
-  isAlone,
-  logger,
-  signal,
-}: CreateTopicsOptions): Promise<void> {
+export async function createStartupTopics(topics: readonly TopicAtStart[], context: Context): Promise<void> {
+  const { broker, config, logger, signal } = context;
+  const nodeIds = nodesOnHost(config);
+  // With several nodes on a host, the last one creates the topics.
+  if (topics.length === 0 || config.nodeId !== nodeIds.at(-1)) return;
+  // Partitions are assigned only to nodes that are registered and unfenced.
+  const isRegistered = (id: number) => broker.status()?.nodes.some(({ nodeId, fenced }) => nodeId === id && !fenced);
+  while (!signal.aborted && !nodeIds.every(isRegistered)) await sleep(POLL_MS, undefined, { signal }).catch(() => {});
+  // In a single-node cluster, waiting for more nodes is pointless.
+  const isAlone = config.voters.size === 1;
   for (const topic of topics) {
     for (let lastReason = ""; !signal.aborted; ) {
-      const rejection = await createTopic(request, topic, logger);
+      const rejection = await createTopic(context, topic);
       if (rejection === null || signal.aborted) break;
       if (!rejection.isRetriable || (isAlone && rejection.needsNodes)) {
         throw new ServerError("INVALID_CONFIGURATION", `cannot create topic ${topic.name}: ${rejection.message}`);
@@ -80,6 +58,18 @@ export async function createStartupTopics({
   }
 }
 
+/** Returns the ids of all nodes on this host, including this one. */
+function nodesOnHost({ nodeId, nodeCount, broker: { machine = nodeId } }: NodeConfig): number[] {
+  return Array.from({ length: nodeCount }, (_, index) => machine + index);
+}
+
+/** Sends a request in-process, because the node's listeners may require authentication. */
+function request<Api extends AnyApi>({ broker, config, signal }: Context, api: Api, body: RequestInputOf<Api>) {
+  const timeout = AbortSignal.any([signal, AbortSignal.timeout(RESPONSE_MS_MAX)]);
+  const listener = config.clientListeners[0]!.name;
+  return sendLocalRequest(broker, listener, { api, version: api.versionMax, body, signal: timeout });
+}
+
 interface Rejection {
   readonly message: string;
   readonly isRetriable: boolean;
@@ -87,19 +77,19 @@ interface Rejection {
 }
 
 /** Returns null if the topic now exists. */
-async function createTopic(request: LocalRequest, topic: TopicAtStart, logger: Logger): Promise<Rejection | null> {
+async function createTopic(context: Context, topic: TopicAtStart): Promise<Rejection | null> {
   const { name, partitions, replicas, configs } = topic;
   const spec = { name, numPartitions: partitions ?? DEFAULT, replicationFactor: replicas ?? DEFAULT };
   const topics = [{ ...spec, assignments: [], configs }];
   try {
-    const response = await request(createTopics, { topics, timeoutMs: TIMEOUT_MS, validateOnly: false });
+    const response = await request(context, createTopics, { topics, timeoutMs: TIMEOUT_MS, validateOnly: false });
     const { errorCode, errorMessage, numPartitions } = response.topics[0]!;
     if (errorCode === errorCodes.NONE) {
-      logger.info(`created topic ${name}`, { partitions: numPartitions });
+      context.logger.info(`created topic ${name}`, { partitions: numPartitions });
       return null;
     }
     if (errorCode === errorCodes.TOPIC_ALREADY_EXISTS) {
-      await compare(request, topic, logger);
+      await compare(context, topic);
       return null;
     }
     const info = errorInfo(errorCode);
@@ -112,13 +102,13 @@ async function createTopic(request: LocalRequest, topic: TopicAtStart, logger: L
 }
 
 /** Warns if an existing topic has a different partition count. A topic in use is never altered. */
-async function compare(request: LocalRequest, { name, partitions }: TopicAtStart, logger: Logger): Promise<void> {
-  const response = await request(metadata, { topics: [{ name }], allowAutoTopicCreation: false });
+async function compare(context: Context, { name, partitions }: TopicAtStart): Promise<void> {
+  const response = await request(context, metadata, { topics: [{ name }], allowAutoTopicCreation: false });
   const found = response.topics[0]?.partitions.length ?? 0;
   if (partitions === null || found === partitions || found === 0) return;
   const hint =
     found < partitions ? `; add partitions with chronik topics alter ${name} --partitions ${partitions}` : "";
-  logger.warn(
+  context.logger.warn(
     `topic ${name} already exists with ${found} partitions instead of ${partitions} and was not changed${hint}`,
   );
 }

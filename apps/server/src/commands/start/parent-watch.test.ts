@@ -7,7 +7,7 @@ afterEach(() => void vi.useRealTimers());
 it("reports a change of parent process once", () => {
   let parent = 17;
   const onGone = vi.fn();
-  watchParent(onGone, { parentId: () => parent });
+  watchParent(onGone, () => parent);
   vi.advanceTimersByTime(5000);
   expect(onGone).not.toHaveBeenCalled();
   parent = 1;

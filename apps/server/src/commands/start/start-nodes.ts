@@ -4,7 +4,7 @@ import { DescriptorSink, nonBlocking, ServerError } from "@chronik/common";
 import type { LoadedConfig } from "../../config/load.ts";
 import { openDataDir } from "../../data-dir/data-dir.ts";
 import { type StartFlags, settingsOf } from "../flags.ts";
-import { EXIT_FLUSH_MS_MAX, exitCodeOf, exitWithError, loggerFor } from "../process-output.ts";
+import { EXIT_FLUSH_MS_MAX, exitOnServerError, exitWithError, loggerFor } from "../process-output.ts";
 import {
   checkMachine,
   dataDirOf,
@@ -25,7 +25,7 @@ export async function startNodes(flags: StartFlags, loaded: LoadedConfig): Promi
   const output = new DescriptorSink({ fd: nonBlocking(process.stdout) });
   const logger = loggerFor(flags, output);
   const print = (line: string) => logger.info(line);
-  const commands = await prepare(flags, loaded, logger);
+  const commands = await prepare(flags, loaded, logger).catch(exitOnServerError);
   const [first] = commands.keys();
   const supervisor = new Supervisor({
     commands,
@@ -47,38 +47,33 @@ export async function startNodes(flags: StartFlags, loaded: LoadedConfig): Promi
   process.exit(clean ? 0 : 1);
 }
 
-/** Returns each node's command. Exits the process if the configuration, a directory or a port is unusable. */
+/** Returns each node's command. Throws if the configuration, a directory or a port is unusable. */
 async function prepare(flags: StartFlags, { config: first, setIn }: LoadedConfig, logger: Logger): Promise<Commands> {
-  try {
-    if (flags.print !== undefined) {
-      throw new ServerError(
-        "INVALID_CONFIGURATION",
-        "--print works only with a single node; remove either it or --nodes (chronik.nodes)",
-      );
-    }
-    if (flags.config !== undefined && !statSync(flags.config).isFile()) {
-      throw new ServerError(
-        "INVALID_CONFIGURATION",
-        `${flags.config} must be a regular file, because each node reads it separately`,
-      );
-    }
-    const layout = { first, isLogDirSet: setIn.has("log.dirs") };
-    checkMachine(layout);
-    const clusterId = await claimDataDirs(layout, logger);
-    const given = [...flags.override, ...settingsOf(flags).map(({ name, value }) => `${name}=${value}`)];
-    const topics = (flags.topic ?? []).flatMap((topic) => ["--topic", topic]);
-    const more = ["--machine", String(first.nodeId), ...topics];
-    const commands = new Map<number, [string, ...string[]]>();
-    for (const nodeId of nodeIdsOf(layout)) {
-      const overrides = [...given, ...machineNodeOverrides(layout, nodeId, clusterId)];
-      await checkNode(nodeId, overrides, flags);
-      commands.set(nodeId, startCommand(overrides, flags, more));
-    }
-    return commands;
-  } catch (error) {
-    if (!(error instanceof ServerError)) throw error;
-    return exitWithError(error.message, exitCodeOf(error));
+  if (flags.print !== undefined) {
+    throw new ServerError(
+      "INVALID_CONFIGURATION",
+      "--print works only with a single node; remove either it or --nodes (chronik.nodes)",
+    );
   }
+  if (flags.config !== undefined && !statSync(flags.config).isFile()) {
+    throw new ServerError(
+      "INVALID_CONFIGURATION",
+      `${flags.config} must be a regular file, because each node reads it separately`,
+    );
+  }
+  const layout = { first, isLogDirSet: setIn.has("log.dirs") };
+  checkMachine(layout);
+  const clusterId = await claimDataDirs(layout, logger);
+  const given = [...flags.override, ...settingsOf(flags).map(({ name, value }) => `${name}=${value}`)];
+  const topics = (flags.topic ?? []).flatMap((topic) => ["--topic", topic]);
+  const more = ["--machine", String(first.nodeId), ...topics];
+  const commands = new Map<number, [string, ...string[]]>();
+  for (const nodeId of nodeIdsOf(layout)) {
+    const overrides = [...given, ...machineNodeOverrides(layout, nodeId, clusterId)];
+    await checkNode(nodeId, overrides, flags);
+    commands.set(nodeId, startCommand(overrides, flags, more));
+  }
+  return commands;
 }
 
 /**

@@ -2,13 +2,13 @@
  * `chronik start`: the process around a node. Loads the configuration, sets up logging and signal handling, starts the
  * node, creates the startup topics and reports readiness. Every exit path flushes the log first.
  */
-import { BrokerNode, type BrokerNodeInit, type Logger } from "@chronik/broker";
+import type { Logger } from "@chronik/broker";
 import { DescriptorSink, nodeClock, nonBlocking, ServerError, type ServerErrorCode } from "@chronik/common";
 import { type LoadedConfig, loadConfig } from "../../config/load.ts";
 import type { NodeConfig } from "../../config/node-config.ts";
+import { withDeprecatedFields } from "../../deprecated.ts";
 import { controlled } from "../../embedded/controls/http/controlled.ts";
 import { adminUrlOf } from "../../node/admin-url.ts";
-import type { Broker } from "../../node/broker.ts";
 import { ChronikNode } from "../../node/chronik-node.ts";
 import { reduceGcFrequency } from "../../node/gc-tuning.ts";
 import type { ReadyMessage } from "../../node/ready-message.ts";
@@ -17,15 +17,11 @@ import { configSourcesOf, type StartFlags } from "../flags.ts";
 import { EXIT_FLUSH_MS_MAX, exitCodeOf, exitWithError, loggerFor } from "../process-output.ts";
 import { onStopSignals, STOP_MESSAGE } from "../stop-signals.ts";
 import { EXIT_CODES } from "../supervisor/exit-codes.ts";
-import { createStartupTopics, localRequester } from "./create-topics.ts";
+import { createStartupTopics } from "./create-topics.ts";
 import { createEphemeralDir } from "./ephemeral-dir.ts";
 import { watchParent } from "./parent-watch.ts";
-import { readyLine } from "./ready-line.ts";
 import { startNodes } from "./start-nodes.ts";
 import { type TopicAtStart, topicsAtStart } from "./topics-at-start.ts";
-import { untilRegistered } from "./until-registered.ts";
-
-const ORDINARY = { createBroker: (init: BrokerNodeInit) => new BrokerNode(init) };
 
 /** Startup errors that may be transient, such as a full disk or a predecessor that is still shutting down. */
 const TRANSIENT_ERRORS: readonly ServerErrorCode[] = ["FOLDER_NOT_USABLE", "FOLDER_IN_USE", "NODE_FAILED"];
@@ -44,7 +40,16 @@ export async function start(flags: StartFlags): Promise<void> {
     process.exit(code);
   };
   const logger = loggerFor(flags, output);
-  const { node, config, topics, broker } = configure(flags, loaded, { logger, exit });
+  for (const warning of loaded.warnings) logger.warn(warning);
+  const config = onMachine(loaded.config, flags);
+  const onFatal = (error: Error & { readonly code?: unknown }) => {
+    // Removal was requested by an operator, so it is not an error.
+    if (error.code === "removed") logger.warn(`shutting down: ${error.message}`);
+    else logger.error(`fatal error, shutting down: ${error.message}`, { error });
+    exit(error.code === "removed" && flags.machine !== undefined ? EXIT_CODES.removed : 1);
+  };
+  const controls = config.testControls && controlled(config, () => node.schemaRegistry);
+  const node: ChronikNode = new ChronikNode({ config, logger, onFatal, ...controls });
   exitOnBugs(logger, exit);
   // Node.js writes its own warnings to standard error. A closed pipe there must not crash the node.
   process.stderr.on("error", () => {});
@@ -56,7 +61,8 @@ export async function start(flags: StartFlags): Promise<void> {
     stopping.abort();
     logger.info(`stopping: ${why}`);
     const telemetryFlushed = endTelemetry();
-    void shutDown({ stop: () => node.stop().finally(() => telemetryFlushed) }, logger, exit);
+    const stopped = node.stop().finally(() => telemetryFlushed);
+    void exitAfter(stopped, logger, exit);
   };
   onStopSignals({
     source: process,
@@ -80,22 +86,16 @@ export async function start(flags: StartFlags): Promise<void> {
   try {
     const ports = await node.start();
     if (ports === null) return;
-    const isAlone = config.voters.size === 1;
     const { signal } = stopping;
-    if (topics.length > 0) await untilRegistered(nodesOnHost(config), { broker, signal });
-    await createStartupTopics({
-      topics,
-      request: localRequester(broker, config.clientListeners[0]!.name, signal),
-      isAlone,
-      logger,
-      signal,
-    });
+    await createStartupTopics(loaded.topics, { broker: node.broker!, config, logger, signal });
     if (signal.aborted) return;
     const sending = startOtlp({ environment: process.env, telemetry: node.telemetry, config, logger });
     endTelemetry = () => sending.then((endSending) => endSending());
-    notifyParent({ kind: "ready", ...ports, adminUrl: adminUrlOf(config, ports.admin) });
+    const ready = { ...ports, adminUrl: adminUrlOf(config, ports.admin) };
+    notifyParent({ kind: "ready", ...ready });
     if (flags.print !== undefined) {
-      new DescriptorSink({ fd: nonBlocking(process.stdout) }).write(readyLine(ports, config, process.pid));
+      const line = JSON.stringify(withDeprecatedFields({ ...ready, dataDir: config.dataDir, pid: process.pid }));
+      new DescriptorSink({ fd: nonBlocking(process.stdout) }).write(`${line}\n`);
     }
   } catch (error) {
     await node.stop().catch(() => {});
@@ -124,54 +124,15 @@ function load(flags: StartFlags): Loaded {
   }
 }
 
-interface Configured {
-  readonly node: ChronikNode;
-  readonly config: NodeConfig;
-  readonly topics: readonly TopicAtStart[];
-  /** Returns the node's current broker. */
-  readonly broker: () => Broker;
-}
-
-function configure(flags: StartFlags, loaded: Loaded, { logger, exit }: { logger: Logger; exit: Exit }): Configured {
-  try {
-    const { warnings } = loaded;
-    const config = onMachine(loaded.config, flags);
-    // With several nodes on a host, the last one creates the topics.
-    const topics = config.nodeId === nodesOnHost(config).at(-1) ? loaded.topics : [];
-    for (const warning of warnings) logger.warn(warning);
-    const onFatal = (error: Error & { readonly code?: unknown }) => {
-      // Removal was requested by an operator, so it is not an error.
-      if (error.code === "removed") logger.warn(`shutting down: ${error.message}`);
-      else logger.error(`fatal error, shutting down: ${error.message}`, { error });
-      exit(error.code === "removed" && flags.machine !== undefined ? EXIT_CODES.removed : 1);
-    };
-    const { createBroker, ...more } = config.testControls ? controlled(config, () => node.schemaRegistry) : ORDINARY;
-    let broker: Broker;
-    const keepBroker = (init: BrokerNodeInit) => {
-      broker = createBroker(init);
-      return broker;
-    };
-    const node: ChronikNode = new ChronikNode({ config, logger, createBroker: keepBroker, ...more, onFatal });
-    return { node, config, topics, broker: () => broker };
-  } catch (error) {
-    return fail(error, flags);
-  }
-}
-
 /** Applies `--machine`, which identifies the nodes that share this host. */
 function onMachine(config: NodeConfig, { machine }: StartFlags): NodeConfig {
   if (machine === undefined) return { ...config, nodeCount: 1 };
   return { ...config, broker: { ...config.broker, machine: Number(machine) } };
 }
 
-/** Returns the ids of all nodes on this host, including this one. */
-function nodesOnHost({ nodeId, nodeCount, broker: { machine = nodeId } }: NodeConfig): number[] {
-  return Array.from({ length: nodeCount }, (_, index) => machine + index);
-}
-
-async function shutDown(node: Pick<ChronikNode, "stop">, logger: Logger, exit: Exit): Promise<void> {
+async function exitAfter(stopped: Promise<void>, logger: Logger, exit: Exit): Promise<void> {
   try {
-    await node.stop();
+    await stopped;
     logger.info("stopped");
     exit(0);
   } catch (error) {

@@ -16,22 +16,19 @@ function addJournalCommands(program: Command): void {
   const journal = program
     .command("journal")
     .description("Inspect the journals of a data directory (the node may be running)");
-  const directoryHelp = "A data directory or a journal directory";
-  journal
-    .command("dump")
+  const command = (name: string) =>
+    journal
+      .command(name)
+      .argument("<directory>", "A data directory or a journal directory")
+      .option("--raft", "Read only the Raft journal")
+      .option("--partitions", "Read only the partition journal");
+  command("dump")
     .description("Print every group and frame")
-    .argument("<directory>", directoryHelp)
-    .option("--raft", "Read only the Raft journal")
-    .option("--partitions", "Read only the partition journal")
     .option("--from <sequence>", "Start at this sequence number", parseNumber)
     .option("--json", "Print one JSON object per line")
     .action((directory: string, flags: JournalDumpFlags) => run((output) => dumpJournals(directory, flags, output)));
-  journal
-    .command("verify")
+  command("verify")
     .description("Check journals for corruption (exit code 1 if any is found)")
-    .argument("<directory>", directoryHelp)
-    .option("--raft", "Read only the Raft journal")
-    .option("--partitions", "Read only the partition journal")
     .option("--json", "Print one JSON object per line")
     .action((directory: string, flags: JournalVerifyFlags) =>
       run((output) => verifyJournals(directory, flags, output)),

@@ -1,18 +1,11 @@
 import { basename } from "node:path";
 import { kafkaBatchFraming } from "@chronik/broker";
-import type { Output } from "@chronik/cli";
-import {
-  inspectJournal,
-  inspectWal,
-  type JournalFrameReport,
-  type JournalReport,
-  type StoredWal,
-} from "@chronik/wal/inspect";
+import { type Output, printOutcome } from "@chronik/cli";
+import { inspectJournal, inspectWal, type JournalReport, type StoredWal } from "@chronik/wal/inspect";
 import { nodeDisk } from "@chronik/wal/node";
 import { withDeprecatedFields } from "../../deprecated.ts";
 import { findJournals, type JournalLocation, type JournalRole } from "./directories.ts";
-import { endText } from "./journal-end.ts";
-import { frameMeanings } from "./journal-text.ts";
+import { endText, frameMeanings } from "./journal-text.ts";
 import { unlessRemoved } from "./unless-removed.ts";
 
 export interface JournalDumpFlags {
@@ -32,69 +25,55 @@ export function roleOf(flags: Pick<JournalDumpFlags, "raft" | "partitions">): Jo
 export function dumpJournals(directory: string, flags: JournalDumpFlags, output: Output): number {
   let isCorrupt = false;
   for (const journal of findJournals(directory, roleOf(flags))) {
-    const dump = flags.json ? dumpJson : dumpText;
-    const report = unlessRemoved(() => dump(journal, flags, output), flags, output);
+    const report = unlessRemoved(() => dumpJournal(journal, flags, output), flags, output);
     isCorrupt ||= report !== null && report.damage !== null;
   }
   return isCorrupt ? 1 : 0;
 }
 
-function dumpText(journal: JournalLocation, { from = 0 }: JournalDumpFlags, output: Output): JournalReport {
+function dumpJournal(journal: JournalLocation, flags: JournalDumpFlags, output: Output): JournalReport {
   const { directory, role } = journal;
+  const { from = 0 } = flags;
   const wal = storedWal(journal);
   const meaningOf = frameMeanings(role, wal);
-  output.line(`Dumping ${directory} (${role})`);
-  if (wal) output.line(`Recovery starts at sequence ${wal.replayFrom}`);
-  const report = inspectJournal(
-    { disk: nodeDisk, directory },
-    {
-      group({ file, position, sizeBytes, firstSequence, frameCount, durableSequence, incarnation }) {
-        if (firstSequence + frameCount <= from) return;
-        output.line(
-          `group sequence: ${firstSequence} frames: ${frameCount} durable: ${durableSequence} incarnation: ` +
-            `${incarnation} size: ${sizeBytes} file: ${basename(file)} position: ${position}`,
-        );
-      },
-      frame(frame: JournalFrameReport) {
-        const { sequence, position, payload } = frame;
-        const { text } = meaningOf(frame);
-        if (sequence >= from)
-          output.line(`| sequence: ${sequence} position: ${position} size: ${payload.length} ${text}`);
-      },
-    },
+  const print = (text: string | string[], value: object) => printOutcome(output, flags, text, value);
+  print(
+    [`Dumping ${directory} (${role})`, ...(wal ? [`Recovery starts at sequence ${wal.replayFrom}`] : [])],
+    withDeprecatedFields({ kind: "journal", directory, role, replayFrom: wal?.replayFrom ?? null }),
   );
-  for (const { file, role: use, sizeBytes, firstSequence } of report.files) {
-    const first = firstSequence === null ? "" : ` first sequence: ${firstSequence}`;
-    output.line(`file ${basename(file)} size: ${sizeBytes} ${use}${first}`);
-  }
-  output.line(endText(report));
-  return report;
-}
-
-function dumpJson(journal: JournalLocation, { from = 0 }: JournalDumpFlags, output: Output): JournalReport {
-  const { directory, role } = journal;
-  const wal = storedWal(journal);
-  const meaningOf = frameMeanings(role, wal);
-  output.json(withDeprecatedFields({ kind: "journal", directory, role, replayFrom: wal?.replayFrom ?? null }));
   const report = inspectJournal(
     { disk: nodeDisk, directory },
     {
       group(group) {
-        if (group.firstSequence + group.frameCount > from) output.json({ kind: "group", ...group });
+        const { file, position, sizeBytes, firstSequence, frameCount, durableSequence, incarnation } = group;
+        if (firstSequence + frameCount <= from) return;
+        const text =
+          `group sequence: ${firstSequence} frames: ${frameCount} durable: ${durableSequence} incarnation: ` +
+          `${incarnation} size: ${sizeBytes} file: ${basename(file)} position: ${position}`;
+        print(text, { kind: "group", ...group });
       },
       frame(frame) {
-        const { data } = meaningOf(frame);
+        const { text, data } = meaningOf(frame);
         const { sequence, file, position, payload } = frame;
         if (sequence < from) return;
-        output.json({ kind: "frame", sequence, file, position, sizeBytes: payload.length, meaning: data });
+        const value = { kind: "frame", sequence, file, position, sizeBytes: payload.length, meaning: data };
+        print(`| sequence: ${sequence} position: ${position} size: ${payload.length} ${text}`, value);
       },
     },
   );
-  for (const file of report.files) output.json({ kind: "file", ...file });
+  for (const each of report.files) {
+    const first = each.firstSequence === null ? "" : ` first sequence: ${each.firstSequence}`;
+    print(`file ${basename(each.file)} size: ${each.sizeBytes} ${each.role}${first}`, { kind: "file", ...each });
+  }
   const { end, damage, groups, frames, lastSequence } = report;
-  const corruption = damage && { file: damage.file, position: damage.position, reason: damage.reason };
-  output.json(withDeprecatedFields({ kind: "end", directory, groups, frames, lastSequence, end, corruption }));
+  const summary = { kind: "end", directory, groups, frames, lastSequence, end, corruption: corruptionData(damage) };
+  print(endText(report), withDeprecatedFields(summary));
   return report;
+}
+
+/** Returns the JSON form of a journal's corruption. */
+export function corruptionData(corruption: JournalReport["damage"]): object | null {
+  return corruption && { file: corruption.file, position: corruption.position, reason: corruption.reason };
 }
 
 /** Reads the checkpoint, if any, which maps frames to partition logs. */

@@ -1,11 +1,10 @@
-import type { Output } from "@chronik/cli";
+import { type Output, printOutcome } from "@chronik/cli";
 import { inspectJournal, type JournalReport } from "@chronik/wal/inspect";
 import { nodeDisk } from "@chronik/wal/node";
 import { withDeprecatedFields } from "../../deprecated.ts";
 import { findJournals, type JournalLocation } from "./directories.ts";
-import { type JournalDumpFlags, roleOf, storedWal } from "./journal-dump.ts";
-import { endText } from "./journal-end.ts";
-import { frameMeanings } from "./journal-text.ts";
+import { corruptionData, type JournalDumpFlags, roleOf, storedWal } from "./journal-dump.ts";
+import { endText, frameMeanings } from "./journal-text.ts";
 import { scanUntilStable } from "./scan-until-stable.ts";
 
 export type JournalVerifyFlags = Pick<JournalDumpFlags, "raft" | "partitions" | "json">;
@@ -40,8 +39,7 @@ export async function verifyJournals(
       return { result, wrong: [...(report.damage ? [report.damage.message] : []), ...unreadable] };
     }, pause);
     isCorrupt ||= verification.report.damage !== null || verification.unreadable.length > 0;
-    if (flags.json) printJson(journal, verification, output);
-    else printText(journal, verification, output);
+    printOutcome(output, flags, linesOf(journal, verification), dataOf(journal, verification));
   }
   return isCorrupt ? 1 : 0;
 }
@@ -70,28 +68,24 @@ function verify(journal: JournalLocation): Verification {
   return needed.report.damage ? all : { ...needed, obsoleteCorruption: all.report.damage };
 }
 
-function printText(
-  { directory, role }: JournalLocation,
-  { report, obsoleteCorruption, unreadable }: Verification,
-  output: Output,
-): void {
+function linesOf({ directory, role }: JournalLocation, verification: Verification): string[] {
+  const { report, obsoleteCorruption, unreadable } = verification;
   const { groups, frames, files } = report;
-  output.line(`${directory} (${role}): ${files.length} files, ${groups} groups, ${frames} frames; ${endText(report)}`);
-  for (const what of unreadable) output.line(`CORRUPT: ${what}`);
-  if (obsoleteCorruption) {
-    const { file, position, reason } = obsoleteCorruption;
-    output.line(`note: byte ${position} of ${file} is corrupt, in a part that recovery no longer reads: ${reason}`);
-  }
+  const lines = [
+    `${directory} (${role}): ${files.length} files, ${groups} groups, ${frames} frames; ${endText(report)}`,
+    ...unreadable.map((what) => `CORRUPT: ${what}`),
+  ];
+  if (obsoleteCorruption === null) return lines;
+  const { file, position, reason } = obsoleteCorruption;
+  return [...lines, `note: byte ${position} of ${file} is corrupt, in a part that recovery no longer reads: ${reason}`];
 }
 
-function printJson(
+function dataOf(
   { directory, role }: JournalLocation,
   { report, obsoleteCorruption, unreadable }: Verification,
-  output: Output,
-): void {
+): object {
   const { groups, frames, lastSequence, end, damage } = report;
-  const location = (of: JournalReport["damage"]) => of && { file: of.file, position: of.position, reason: of.reason };
   const counts = { groups, frames, lastSequence, end };
-  const findings = { corruption: location(damage), obsoleteCorruption: location(obsoleteCorruption), unreadable };
-  output.json(withDeprecatedFields({ kind: "journal", directory, role, ...counts, ...findings }));
+  const corruption = { corruption: corruptionData(damage), obsoleteCorruption: corruptionData(obsoleteCorruption) };
+  return withDeprecatedFields({ kind: "journal", directory, role, ...counts, ...corruption, unreadable });
 }

@@ -1,5 +1,6 @@
 import { kafkaBatchFraming } from "@chronik/broker";
-import type { Output } from "@chronik/cli";
+import { type Output, printOutcome } from "@chronik/cli";
+import type { LogFinding, SegmentReport } from "@chronik/wal/inspect";
 import { type BatchReport, inspectLog, type LogReport, type LogVisitor, type StoredWal } from "@chronik/wal/inspect";
 import { nodeDisk } from "@chronik/wal/node";
 import { withDeprecatedFields } from "../../deprecated.ts";
@@ -28,73 +29,51 @@ export async function dumpLogs(directory: string, flags: LogDumpFlags, output: O
     return { result, wrong: result.wal?.damage ? [result.wal.damage.message] : [] };
   });
   if (wal?.damage) printCorruption(wal, flags, output);
-  let damaged = wal?.damage != null;
+  let isCorrupt = wal?.damage != null;
   for (const log of logs) {
     const report = unlessRemoved(() => dumpLog(log, flags, output), flags, output);
-    damaged ||= (report?.damages ?? 0) > 0;
+    isCorrupt ||= (report?.damages ?? 0) > 0;
   }
-  return damaged ? 1 : 0;
+  return isCorrupt ? 1 : 0;
 }
 
 function dumpLog(log: LogLocation, flags: LogDumpFlags, output: Output): LogReport {
-  const { directory, stored } = log;
   printLogHeader(log, flags, output);
-  const isSelected = (batch: BatchReport) => {
-    const { from, to } = flags.offsets ?? { from: 0, to: Number.POSITIVE_INFINITY };
-    return batch.frame.lastOffset >= from && batch.frame.baseOffset <= to;
-  };
-  const printer = flags.json ? jsonPrinter(flags, output) : textPrinter(flags, output);
-  const visitor: LogVisitor = {
-    ...printer,
-    batch: (batch) => {
-      if (isSelected(batch)) printer.batch(batch);
+  const { from, to } = flags.offsets ?? { from: 0, to: Number.POSITIVE_INFINITY };
+  const report = scanLog(log, {
+    segment: (segment) => printOutcome(output, flags, segmentLines(segment), { kind: "segment", ...segment }),
+    batch(batch) {
+      if (batch.frame.lastOffset >= from && batch.frame.baseOffset <= to) printBatch(batch, flags, output);
     },
-  };
-  const report = inspectLog(
-    { disk: nodeDisk, framing: kafkaBatchFraming, directory, ...(stored && { stored }) },
-    visitor,
-  );
+    finding: (finding) => printOutcome(output, flags, findingLine(finding), { kind: "finding", ...finding }),
+  });
   if (flags.json) output.json({ kind: "end", partition: log.name, ...report });
   return report;
 }
 
-type LogPrinter = Required<LogVisitor>;
-
-function textPrinter(flags: LogDumpFlags, output: Output): LogPrinter {
-  return {
-    segment({ file, baseOffset, sizeBytes, offsetIndexEntries, timeIndexEntries }) {
-      output.line(`Dumping ${file}`);
-      output.line(`Log starting offset: ${baseOffset}`);
-      const entries = (count: number | null) => (count === null ? "no file" : `${count} entries`);
-      output.line(`size: ${sizeBytes} index: ${entries(offsetIndexEntries)} timeindex: ${entries(timeIndexEntries)}`);
-    },
-    batch(batch) {
-      const header = headerOf(batch);
-      output.line(batchLine(batch, header));
-      if (!flags.records || !batch.intact) return;
-      const records = recordsOf(batch);
-      if (typeof records === "string") output.line(`| ${records}`);
-      else for (const record of records) output.line(recordLine(record, header));
-    },
-    finding({ severity, file, position, reason }) {
-      output.line(`${severity === "damage" ? "CORRUPT" : "note"}: byte ${position} of ${file}: ${reason}`);
-    },
-  };
+export function scanLog({ directory, stored }: LogLocation, visitor: LogVisitor): LogReport {
+  return inspectLog({ disk: nodeDisk, framing: kafkaBatchFraming, directory, ...(stored && { stored }) }, visitor);
 }
 
-function jsonPrinter(flags: LogDumpFlags, output: Output): LogPrinter {
-  return {
-    segment: (segment) => output.json({ kind: "segment", ...segment }),
-    batch(batch) {
-      const header = headerOf(batch);
-      output.json(batchData(batch, header));
-      if (!flags.records || !batch.intact) return;
-      const records = recordsOf(batch);
-      if (typeof records === "string") output.json({ kind: "undecodable", reason: records });
-      else for (const record of records) output.json(recordData(record, header));
-    },
-    finding: (finding) => output.json({ kind: "finding", ...finding }),
-  };
+function segmentLines({ file, baseOffset, sizeBytes, offsetIndexEntries, timeIndexEntries }: SegmentReport): string[] {
+  const entries = (count: number | null) => (count === null ? "no file" : `${count} entries`);
+  const sizes = `size: ${sizeBytes} index: ${entries(offsetIndexEntries)} timeindex: ${entries(timeIndexEntries)}`;
+  return [`Dumping ${file}`, `Log starting offset: ${baseOffset}`, sizes];
+}
+
+function printBatch(batch: BatchReport, flags: LogDumpFlags, output: Output): void {
+  const header = headerOf(batch);
+  printOutcome(output, flags, batchLine(batch, header), batchData(batch, header));
+  if (!flags.records || !batch.intact) return;
+  const records = recordsOf(batch);
+  if (typeof records === "string")
+    printOutcome(output, flags, `| ${records}`, { kind: "undecodable", reason: records });
+  else if (flags.json) for (const record of records) output.json(recordData(record, header));
+  else for (const record of records) output.line(recordLine(record, header));
+}
+
+export function findingLine({ severity, file, position, reason }: LogFinding): string {
+  return `${severity === "damage" ? "CORRUPT" : "note"}: byte ${position} of ${file}: ${reason}`;
 }
 
 function printLogHeader({ name, directory, stored }: LogLocation, { json }: LogDumpFlags, output: Output): void {

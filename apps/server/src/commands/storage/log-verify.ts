@@ -1,10 +1,8 @@
-import { kafkaBatchFraming } from "@chronik/broker";
 import type { Output } from "@chronik/cli";
-import { inspectLog, type LogFinding, type LogReport } from "@chronik/wal/inspect";
-import { nodeDisk } from "@chronik/wal/node";
+import type { LogFinding, LogReport } from "@chronik/wal/inspect";
 import { withDeprecatedFields } from "../../deprecated.ts";
 import { findLogs, type LogLocation, type LogLocations } from "./directories.ts";
-import { printCorruption } from "./log-dump.ts";
+import { findingLine, printCorruption, scanLog } from "./log-dump.ts";
 import { scanUntilStable } from "./scan-until-stable.ts";
 
 export interface LogVerifyFlags {
@@ -32,36 +30,32 @@ export async function verifyLogs(
   output: Output,
   pause?: () => Promise<void>,
 ): Promise<number> {
-  const { places, logs } = await scanUntilStable(() => {
+  const { locations, logs } = await scanUntilStable(() => {
     const found = findLogs(directory, flags.partition ?? null);
     const verified = found.logs.map(verify);
-    const damage = verified.flatMap(({ findings }) => findings.filter(({ severity }) => severity === "damage"));
-    const wrong = damage.map(({ file, position }) => `${file} ${position}`);
+    const corrupt = verified.flatMap(({ findings }) => findings.filter(({ severity }) => severity === "damage"));
+    const wrong = corrupt.map(({ file, position }) => `${file} ${position}`);
     if (found.wal?.damage) wrong.push(found.wal.damage.message);
-    return { result: { places: found, logs: verified }, wrong };
+    return { result: { locations: found, logs: verified }, wrong };
   }, pause);
-  if (places.wal) printCorruption(places.wal, flags, output);
+  if (locations.wal) printCorruption(locations.wal, flags, output);
   for (const verified of logs) {
     if (flags.json) printJson(verified, output);
     else printText(verified, output);
   }
-  if (!flags.json) output.line(summary(places, logs));
+  if (!flags.json) output.line(summary(locations, logs));
   const bad = logs.some(({ log, report }) => report.damages > 0 || log.stored?.fault);
-  return bad || places.wal?.damage ? 1 : 0;
+  return bad || locations.wal?.damage ? 1 : 0;
 }
 
 function verify(log: LogLocation): Verified {
-  const { directory, stored } = log;
   const findings: LogFinding[] = [];
   const left = { damage: FINDINGS_MAX, note: FINDINGS_MAX };
-  const report = inspectLog(
-    { disk: nodeDisk, framing: kafkaBatchFraming, directory, ...(stored && { stored }) },
-    {
-      finding: (finding) => {
-        if (left[finding.severity]-- > 0) findings.push(finding);
-      },
+  const report = scanLog(log, {
+    finding(finding) {
+      if (left[finding.severity]-- > 0) findings.push(finding);
     },
-  );
+  });
   return { log, report, findings };
 }
 
@@ -74,9 +68,7 @@ function printText({ log, report, findings }: Verified, output: Output): void {
     const { place, reason } = stored.fault;
     output.line(`  quarantined because of corruption at byte ${place.position} of ${place.file}: ${reason}`);
   }
-  for (const { severity, file, position, reason } of findings) {
-    output.line(`  ${severity === "damage" ? "CORRUPT" : "note"}: byte ${position} of ${file}: ${reason}`);
-  }
+  for (const finding of findings) output.line(`  ${findingLine(finding)}`);
   const hidden = damages + notes - findings.length;
   if (hidden > 0) output.line(`  and ${hidden} more`);
   if (firstDamage) output.line(`  intact up to offset ${firstDamage.offset}`);

@@ -1,11 +1,10 @@
 /** Access to the log that `chronik log repair` changes. */
 import { kafkaBatchFraming } from "@chronik/broker";
 import type { Output } from "@chronik/cli";
-import { nodeClock } from "@chronik/common";
-import { Wal, type WalError } from "@chronik/wal";
+import { Wal } from "@chronik/wal";
 import type { StoredLog } from "@chronik/wal/inspect";
 import type { Scan } from "@chronik/wal/internal";
-import { nodeDisk, nodeTimers } from "@chronik/wal/node";
+import { nodePorts } from "@chronik/wal/node";
 import { findLogs } from "./directories.ts";
 
 /** The partition cannot be repaired. The message explains what to do instead. */
@@ -34,15 +33,7 @@ export function openAndClose(
   whileOpen: (wal: Wal) => void | Promise<void> = () => {},
 ): Promise<void> {
   return new Promise((resolve, reject) => {
-    const wal = Wal.open({
-      disk: nodeDisk,
-      directory,
-      framing: kafkaBatchFraming,
-      timers: nodeTimers,
-      wallClock: nodeClock,
-      defer: (callback) => nodeTimers.defer(callback),
-      onFailure: (error: WalError) => reject(error),
-    });
+    const wal = Wal.open({ ...nodePorts, directory, framing: kafkaBatchFraming, onFailure: reject });
     const close = (settle: () => void) => wal.close((error) => (error ? reject(error) : settle()));
     Promise.resolve(whileOpen(wal)).then(
       () => close(resolve),

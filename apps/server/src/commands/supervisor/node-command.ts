@@ -1,17 +1,13 @@
-import { type Address, type LogLevel, readPropertiesFile, ServerError } from "@chronik/common";
-import type { LogFormat } from "../../adapters/logging.ts";
-import { probeAddress } from "../../adapters/tcp-servers.ts";
+import { type Address, readPropertiesFile, ServerError } from "@chronik/common";
+import { probeAddress } from "../../adapters/held-port.ts";
 import { declaredListeners } from "../../config/declared-listeners.ts";
 import { readEnvironment } from "../../config/environment.ts";
 import { loadConfig } from "../../config/load.ts";
 import { REGISTRY_PURPOSE } from "../../schema-registry/node-registry.ts";
+import type { CommonFlags } from "../flags.ts";
 
 /** Flags that apply to all nodes of one command. */
-export interface SharedFlags {
-  readonly config?: string;
-  readonly logFormat: LogFormat;
-  readonly logLevel: LogLevel;
-}
+type SharedFlags = Pick<CommonFlags, "config" | "logFormat" | "logLevel">;
 
 /**
  * Validates a node's configuration and checks that its ports are free. Otherwise another process would receive the

@@ -13,17 +13,13 @@ export interface NodeExit {
   readonly stderrTail: readonly string[];
 }
 
-export interface NodeAddresses extends Pick<ReadyMessage, "bootstrapServers" | "adminUrl"> {
-  readonly schemaRegistryUrl: string | undefined;
-}
-
 export interface NodeProcessOptions {
   readonly nodeId: number;
   /** The program and its arguments. */
   readonly command: readonly [string, ...string[]];
   readonly onLine: (line: string) => void;
   /** Called when the node is ready, with its addresses. */
-  readonly onReady: (addresses: NodeAddresses) => void;
+  readonly onReady: (addresses: ReadyMessage) => void;
 }
 
 const STDERR_LINES_MAX = 20;
@@ -35,7 +31,8 @@ const STDERR_LINES_MAX = 20;
 export class NodeProcess {
   readonly nodeId: number;
   readonly #child: ChildProcess;
-  readonly #ended: Promise<NodeExit>;
+  /** Resolves when the process has exited. */
+  readonly ended: Promise<NodeExit>;
   readonly #stderrTail: string[] = [];
   #isRunning = true;
 
@@ -49,12 +46,10 @@ export class NodeProcess {
     };
     createInterface({ input: this.#child.stdout! }).on("line", onLine);
     createInterface({ input: this.#child.stderr! }).on("line", onError);
-    this.#child.on("message", (message) => {
-      const { kind, bootstrapServers, adminUrl, schemaRegistryUrl } = (message ?? {}) as Partial<ReadyMessage>;
-      if (kind !== "ready") return;
-      onReady({ bootstrapServers: bootstrapServers ?? "", adminUrl: adminUrl ?? null, schemaRegistryUrl });
+    this.#child.on("message", (message: ReadyMessage | null) => {
+      if (message?.kind === "ready") onReady(message);
     });
-    this.#ended = new Promise((resolve) => {
+    this.ended = new Promise((resolve) => {
       const end = (description: string, code: number | null) => {
         this.#isRunning = false;
         resolve({ description, code, stderrTail: this.#stderrTail });
@@ -79,10 +74,5 @@ export class NodeProcess {
 
   kill(): void {
     if (this.#isRunning) this.#child.kill("SIGKILL");
-  }
-
-  /** Resolves when the process has exited. */
-  ended(): Promise<NodeExit> {
-    return this.#ended;
   }
 }

@@ -1,7 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { nodeClock } from "@chronik/common";
+import type { ReadyMessage } from "../../node/ready-message.ts";
 import { EXIT_CODES } from "./exit-codes.ts";
-import { type NodeAddresses, type NodeExit, NodeProcess } from "./node-process.ts";
+import { type NodeExit, NodeProcess } from "./node-process.ts";
 import { RestartPause, type RestartPauseOptions } from "./restart-pause.ts";
 
 type Command = readonly [string, ...string[]];
@@ -38,7 +39,7 @@ export class Supervisor {
   /** The most recent process of each node. */
   readonly #nodes = new Map<number, NodeProcess>();
   /** The addresses of each node that has been ready. */
-  readonly #ready = new Map<number, NodeAddresses>();
+  readonly #ready = new Map<number, ReadyMessage>();
   readonly #stopping = new AbortController();
   #allClean = true;
   #hasReportedReady = false;
@@ -89,7 +90,7 @@ export class Supervisor {
         node.kill();
       }
     }, stopMsMax);
-    await Promise.all(nodes.map((node) => node.ended()));
+    await Promise.all(nodes.map((node) => node.ended));
     clearTimeout(deadline);
   }
 
@@ -113,13 +114,13 @@ export class Supervisor {
   async #runOnce(nodeId: number, command: Command): Promise<NodeExit> {
     const { print, printNodeLine = (id, line) => print(`[${id}] ${line}`) } = this.#options;
     const onLine = (line: string) => printNodeLine(nodeId, line);
-    const onReady = (addresses: NodeAddresses) => {
+    const onReady = (addresses: ReadyMessage) => {
       this.#ready.set(nodeId, addresses);
       this.#reportReady();
     };
     const node = new NodeProcess({ nodeId, command, onLine, onReady });
     this.#nodes.set(nodeId, node);
-    return node.ended();
+    return node.ended;
   }
 
   /** Returns the restart delay, or null if the node must not be restarted. */
@@ -150,7 +151,7 @@ export class Supervisor {
     const ready = awaited.map((nodeId) => this.#ready.get(nodeId)!);
     // Every node's console shows the whole cluster.
     const url = ready[0]!.adminUrl;
-    if (url !== null) print(`console: ${url}`);
+    if (url) print(`console: ${url}`);
     const registries = ready.flatMap(({ schemaRegistryUrl }) => schemaRegistryUrl ?? []);
     const others = registries.length > 1 ? ` (also ${registries.slice(1).join(", ")})` : "";
     if (registries.length > 0) print(`schema registry: ${registries[0]}${others}`);

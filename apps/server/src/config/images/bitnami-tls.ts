@@ -1,7 +1,6 @@
 /** Bitnami's image reads its stores from files with fixed names, and has its own variables for TLS. */
 import { existsSync } from "node:fs";
 import type { DeclaredListener } from "../declared-listeners.ts";
-import { unescapeVariable } from "../variable-escapes.ts";
 import { type ImageContext, prefixed } from "./image-context.ts";
 
 const CLIENT_AUTH = "KAFKA_TLS_CLIENT_AUTH";
@@ -94,11 +93,7 @@ function addLocation(context: ImageContext, name: string, path: string, origin: 
 }
 
 function addPassword(context: ImageContext, name: string): void {
-  const text = context.take(PASSWORD);
-  if (text === undefined) return;
-  const { value, warning } = unescapeVariable(name, text);
-  if (warning !== undefined) context.warnings.push(`${PASSWORD}: ${warning}`);
-  context.set(name, value, PASSWORD);
+  context.setEscaped(name, context.take(PASSWORD), PASSWORD);
 }
 
 function storeType(context: ImageContext): string {

@@ -3,6 +3,7 @@ import { resolve } from "node:path";
 import { NODE_CONFIG_SYNONYMS } from "@chronik/broker/internal";
 import { decodeText, type Setting, systemErrorCode } from "@chronik/common";
 import type { DeclaredListener, DeclaredListeners } from "../declared-listeners.ts";
+import { unescapeVariable } from "../variable-escapes.ts";
 
 export interface ImageSources {
   readonly environment: Readonly<Record<string, string | undefined>>;
@@ -106,6 +107,14 @@ export class ImageContext {
     const other = this.find(name);
     if (other === undefined) this.settings.push({ name, value, origin, isVariable: true });
     else if (other.value.trim() !== value) this.overridden(origin, other);
+  }
+
+  /** Like {@link set}, for a value that the images would copy into a properties file. */
+  setEscaped(name: string, text: string | undefined, origin: string): void {
+    if (text === undefined) return;
+    const { value, warning } = unescapeVariable(name, text);
+    if (warning !== undefined) this.warnings.push(`${origin}: ${warning}`);
+    this.set(name, value, origin);
   }
 
   overridden(variable: string, { name, origin }: Setting): void {

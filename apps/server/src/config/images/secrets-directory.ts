@@ -1,7 +1,6 @@
 /** The images of Apache Kafka and Confluent take the names of stores and password files in `/etc/kafka/secrets`. */
 import { existsSync } from "node:fs";
 import { posix } from "node:path";
-import { unescapeVariable } from "../variable-escapes.ts";
 import type { ImageContext } from "./image-context.ts";
 
 const DIRECTORY = "/etc/kafka/secrets";
@@ -33,9 +32,5 @@ function addPassword(context: ImageContext, variable: string, name: string): voi
   if (file === undefined) return;
   const failure = `${variable} must name a file in ${DIRECTORY} that contains the password, but it cannot be read`;
   const report = context.find(name) === undefined ? context.problems : context.warnings;
-  const text = context.read(posix.join(DIRECTORY, file), failure, report);
-  if (text === undefined) return;
-  const { value, warning } = unescapeVariable(name, text.trim());
-  if (warning !== undefined) context.warnings.push(`${variable}: ${warning}`);
-  context.set(name, value, variable);
+  context.setEscaped(name, context.read(posix.join(DIRECTORY, file), failure, report)?.trim(), variable);
 }

@@ -1,7 +1,6 @@
-import { BrokerNode, type BrokerNodeInit, type InterceptRequest } from "@chronik/broker";
+import type { BrokerNode, BrokerNodeInit, InterceptRequest } from "@chronik/broker";
 import { formatAddress } from "@chronik/common";
 import type { AnyApi, RequestInputOf, ResponseOf } from "@chronik/kafka-protocol";
-import type { Broker } from "../../node/broker.ts";
 import type { NodeRegistry } from "../../schema-registry/node-registry.ts";
 import { untilAllKnow } from "../until-replicated.ts";
 import { ControlError } from "./control-error.ts";
@@ -34,7 +33,7 @@ export class LocalNodes {
   }
 
   /** Called by `ChronikNode` each time a node starts. */
-  readonly createBroker = (init: BrokerNodeInit): Broker => {
+  readonly createBroker = (init: BrokerNodeInit): BrokerNode => {
     const { time, interceptOf } = this.#options;
     const { nodeId } = init.options;
     const gate = new Gate();
@@ -51,7 +50,7 @@ export class LocalNodes {
       abortRequests(node, `node ${nodeId} was stopped before it responded`);
       if (this.#running.get(nodeId) === node) this.#running.delete(nodeId);
     };
-    const broker = new ControlledBroker({ node: new BrokerNode({ ...init, ports }), gate, onShutdown });
+    const broker = new ControlledBroker({ ...init, ports }, gate, onShutdown);
     const node: LocalNode = { broker, gate, requests: new AbortController() };
     this.#running.set(nodeId, node);
     return broker;
@@ -104,15 +103,13 @@ export class LocalNodes {
    * @throws ControlError NOT_NOW if the node is unavailable and another may take over, or NOT_RUNNING if it stops while
    * the request is in flight.
    */
-  ask<Api extends AnyApi>(
+  async ask<Api extends AnyApi>(
     nodeId: number,
     api: Api,
     body: RequestInputOf<Api>,
     version: number = api.versionMax,
   ): Promise<ResponseOf<Api>> {
-    const node = this.#running.get(nodeId);
-    if (node === undefined || node.gate.isClosed) return Promise.reject(unavailable(nodeId, node));
-    const { broker, requests } = node;
+    const { broker, requests } = this.#requireResponsive(nodeId);
     const listener = broker.endpoints[0]?.listener ?? "";
     return sendLocalRequest(broker, listener, { api, version, body, signal: requests.signal });
   }
@@ -131,10 +128,9 @@ export class LocalNodes {
    */
   async call<Result>(
     nodeId: number,
-    operation: (broker: ControlledBroker, done: (result: Result) => void) => void,
+    operation: (broker: BrokerNode, done: (result: Result) => void) => void,
   ): Promise<Result> {
-    const node = this.#running.get(nodeId);
-    if (node === undefined || node.gate.isClosed) throw unavailable(nodeId, node);
+    const node = this.#requireResponsive(nodeId);
     const { signal } = node.requests;
     let abort = () => {};
     return new Promise<Result>((resolve, reject) => {
@@ -149,11 +145,13 @@ export class LocalNodes {
     if (node === undefined) throw new ControlError("NOT_RUNNING", `node ${nodeId} is not running`);
     return node;
   }
-}
 
-function unavailable(nodeId: number, node: LocalNode | undefined): ControlError {
-  const why = node === undefined ? "is not running in this process" : "is paused";
-  return new ControlError("NOT_NOW", `the responsible node ${nodeId} ${why}`);
+  #requireResponsive(nodeId: number): LocalNode {
+    const node = this.#running.get(nodeId);
+    if (node !== undefined && !node.gate.isClosed) return node;
+    const why = node === undefined ? "is not running in this process" : "is paused";
+    throw new ControlError("NOT_NOW", `the responsible node ${nodeId} ${why}`);
+  }
 }
 
 function abortRequests(node: LocalNode, why: string): void {

@@ -1,4 +1,4 @@
-import type { ClientConnection } from "@chronik/broker";
+import type { BrokerNode, ClientConnection } from "@chronik/broker";
 import {
   type AnyApi,
   decodeResponse,
@@ -6,7 +6,6 @@ import {
   type RequestInputOf,
   type ResponseOf,
 } from "@chronik/kafka-protocol";
-import type { Broker } from "../../node/broker.ts";
 import { ControlError } from "./control-error.ts";
 
 /** Identifies in-process requests. Network clients always have an address. */
@@ -27,7 +26,7 @@ export interface LocalRequest<Api extends AnyApi> {
  * respond synchronously or later.
  */
 export function sendLocalRequest<Api extends AnyApi>(
-  broker: Pick<Broker, "accept">,
+  broker: Pick<BrokerNode, "accept">,
   listener: string,
   { api, version, body, signal }: LocalRequest<Api>,
 ): Promise<ResponseOf<Api>> {

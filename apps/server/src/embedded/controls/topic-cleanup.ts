@@ -1,5 +1,6 @@
 /** The controls that remove data from a topic: deleting, emptying and compacting it. */
 import type { LocalReplica } from "@chronik/broker/internal";
+import { localReplicas } from "@chronik/broker/internal";
 import { nodeClock } from "@chronik/common";
 import { deleteTopics, errorCodes, metadata } from "@chronik/kafka-protocol";
 import { howToUnprotect } from "@chronik/kafka-protocol/internal";
@@ -37,7 +38,7 @@ export async function emptyTopic({ nodes, signal }: Context, topic: string): Pro
   await withRetries(signal, async () => {
     for (const { partition, leader } of await partitionsOf(nodes, topic)) {
       const errorCode = await nodes.call<number>(leader, (broker, done) => {
-        const replica = broker.replicasOf(topic).find((each) => each.partition === partition);
+        const replica = localReplicas(broker, topic).find((each) => each.partition === partition);
         if (replica === undefined) done(errorCodes.NOT_LEADER_OR_FOLLOWER);
         else replica.deleteRecords(nodeClock.monotonicMs() + TIMEOUT_MS, done);
       });
@@ -61,7 +62,7 @@ export async function compactTopic(context: Context, topic: string): Promise<voi
 }
 
 async function compactOnNode({ nodes, signal }: Context, nodeId: number, topic: string): Promise<void> {
-  const replicas = await nodes.call<LocalReplica[]>(nodeId, (broker, done) => done(broker.replicasOf(topic)));
+  const replicas = await nodes.call<LocalReplica[]>(nodeId, (broker, done) => done(localReplicas(broker, topic)));
   if (replicas.some(({ isCompactable }) => !isCompactable)) {
     const advice = 'it needs "cleanup.policy": "compact", and log.cleaner.enable must not be false';
     throw new ControlError("REFUSED", `topic ${topic} cannot be compacted: ${advice}`);

@@ -1,11 +1,11 @@
 import { type Logger, observeBroker } from "@chronik/broker";
 import { LimitedLog } from "@chronik/broker/internal";
+import { within } from "@chronik/client";
 import { nodeClock } from "@chronik/common";
 import { observePeerNetwork } from "@chronik/transport-tcp";
 import type { NodeConfig } from "../../config/node-config.ts";
 import { readVersion } from "../../version.ts";
 import type { NodeTelemetry } from "../node-telemetry.ts";
-import { loadSdk } from "./load-sdk.ts";
 import { observeMetrics } from "./observe-metrics.ts";
 import { type Signals, wantedSignals } from "./wanted.ts";
 
@@ -28,8 +28,7 @@ export async function startOtlp(options: OtlpOptions): Promise<EndOtlp> {
   if (!signals.metrics && !signals.traces) return async () => {};
   try {
     const shutdown = await start(signals, options);
-    const timeout = () => new Promise<void>((resolve) => void setTimeout(resolve, FLUSH_MS_MAX));
-    return () => Promise.race([shutdown().catch(() => {}), timeout()]);
+    return () => within(FLUSH_MS_MAX, shutdown()).catch(() => {});
   } catch (error) {
     options.logger.warn(
       "OpenTelemetry cannot start, so no metrics or traces are exported; check the OTEL_* variables",
@@ -42,7 +41,8 @@ export async function startOtlp(options: OtlpOptions): Promise<EndOtlp> {
 }
 
 async function start(signals: Signals, { telemetry, config, logger }: OtlpOptions): Promise<EndOtlp> {
-  const { startSdk } = await loadSdk();
+  // The SDK has its own bundle next to this one, so that it is loaded only on demand.
+  const { startSdk }: typeof import("./sdk.ts") = await import(new URL("./opentelemetry.cjs", import.meta.url).href);
   const budget = new LimitedLog({ logger, clock: nodeClock, isShared: true });
   const { meter, sendTrace, shutdown } = startSdk({
     signals,
@@ -54,7 +54,7 @@ async function start(signals: Signals, { telemetry, config, logger }: OtlpOption
     warn: (reason) => budget.warn("OpenTelemetry reported a problem; check the OTEL_* variables", { reason }),
   });
   const { broker, network } = telemetry.parts();
-  if (broker?.stats !== undefined) observeBroker({ stats: broker.stats, status: () => broker.status() }, meter);
+  if (broker !== undefined) observeBroker(broker, meter);
   if (network !== undefined) observePeerNetwork(network, meter);
   for (const source of telemetry.sources()) observeMetrics(source, meter);
   if (signals.traces) telemetry.traces.start(sendTrace);

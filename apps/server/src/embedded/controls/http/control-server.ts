@@ -1,4 +1,4 @@
-import { AdminServer } from "../../../admin/admin-server.ts";
+import { openAdminServer } from "../../../admin/admin-server.ts";
 import type { Lifetime } from "../../../node/lifetime.ts";
 import { HOST } from "../../configs.ts";
 import type { Testbed } from "../testbed.ts";
@@ -6,16 +6,17 @@ import { controlRoutes } from "./control-routes.ts";
 
 /** Each waiting call of each test worker holds one connection. */
 const CONNECTIONS_MAX = 1024;
+const FIRST_NODE_ID = 1;
 
 /**
  * Serves the control routes of embedded nodes on loopback, and returns the URL. It is independent of the nodes, so the
  * URL survives their restarts. The admin router rejects cross-site requests, as it does on an admin port.
  */
-export async function serveControls(lifetime: Lifetime, testbed: Testbed, firstNodeId: number): Promise<string> {
-  const handle = controlRoutes(testbed, firstNodeId);
+export async function serveControls(lifetime: Lifetime, testbed: Testbed): Promise<string> {
+  const handle = controlRoutes(testbed, FIRST_NODE_ID);
   const routes = [{ method: "*", path: "/test/*", access: "admin", handle }] as const;
   const { port } = await lifetime.start(
-    () => AdminServer.open({ host: HOST, port: 0 }, { routes, connectionsMax: CONNECTIONS_MAX }),
+    () => openAdminServer({ host: HOST, port: 0 }, { routes, connectionsMax: CONNECTIONS_MAX }),
     (server) => server.close(),
   );
   return `http://${HOST}:${port}`;

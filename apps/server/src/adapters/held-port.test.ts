@@ -1,6 +1,5 @@
 import { expect, it } from "vitest";
-import { probeAddress } from "../adapters/tcp-servers.ts";
-import { holdPort } from "./held-port.ts";
+import { holdPort, probeAddress } from "./held-port.ts";
 
 const PURPOSE = { what: "a listener", setting: "a setting" };
 
