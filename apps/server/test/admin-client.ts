@@ -1,6 +1,6 @@
 import type { Address } from "@chronik/common";
 import { type AnyApi, errorInfo, type RequestInputOf, type ResponseOf } from "@chronik/kafka-protocol";
-import { askNode } from "./ask-node.ts";
+import { sendRequest } from "./send-request.ts";
 
 /** Sends requests at the newest version to the first reachable node. */
 export class AdminClient {
@@ -14,7 +14,7 @@ export class AdminClient {
     let failure: unknown;
     for (const server of this.#servers) {
       try {
-        return await askNode(server, api, body);
+        return await sendRequest(server, api, body);
       } catch (error) {
         if ((error as { code?: unknown }).code !== "ECONNREFUSED") throw error;
         failure = error;

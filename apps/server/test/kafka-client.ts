@@ -9,7 +9,7 @@ import {
   type ResponseOf,
   readBatches,
 } from "@chronik/kafka-protocol";
-import { askNode } from "./ask-node.ts";
+import { sendRequest } from "./send-request.ts";
 
 export interface KeyedRecord {
   readonly key: string | null;
@@ -92,7 +92,7 @@ export class KafkaClient {
   }
 
   #ask<Api extends AnyApi>(api: Api, body: RequestInputOf<Api>, version: number): Promise<ResponseOf<Api>> {
-    return askNode({ host: "127.0.0.1", port: this.#port }, api, body, version);
+    return sendRequest({ host: "127.0.0.1", port: this.#port }, api, body, version);
   }
 }
 

@@ -8,9 +8,9 @@ import { TcpPeerNetwork } from "@chronik/transport-tcp";
 import { afterEach, expect, test, vi } from "vitest";
 import { loadConfig } from "../src/config/load.ts";
 
-const authority = issue({ subject: ["CN=authority"], isAuthority: true });
+const trustedCa = issue({ subject: ["CN=authority"], isAuthority: true });
 const untrustedCa = issue({ subject: ["CN=elsewhere"], isAuthority: true });
-const [node, client] = ["CN=node", "CN=client"].map((name) => issue({ subject: [name], issuer: authority })) as [
+const [node, client] = ["CN=node", "CN=client"].map((name) => issue({ subject: [name], issuer: trustedCa })) as [
   Holder,
   Holder,
 ];
@@ -28,7 +28,7 @@ interface Given {
   readonly more?: readonly string[];
 }
 
-function configOf({ holder, trusts = authority, superUsers, more = [] }: Given) {
+function configOf({ holder, trusts = trustedCa, superUsers, more = [] }: Given) {
   const isPlaintext = more.some((setting) => /CONTROLLER:(SASL_)?PLAINTEXT/.test(setting));
   // A PLAINTEXT listener must not have TLS settings of its own.
   const ssl = isPlaintext ? "ssl." : "listener.name.controller.ssl.";
@@ -142,14 +142,14 @@ test.each<[string, Omit<Given, "holder">]>([
   ["a SASL super user", { superUsers: "User:admin" }],
   ["a SASL super user and a separate client CA", { superUsers: "User:admin", more: clientListener(untrustedCa) }],
   ["a certificate super user and User:*", { superUsers: "User:CN=ops", more: [`${NODES}=User:*`] }],
-  ["a shared CA and nodes in super.users", { superUsers: "User:admin;User:CN=node", more: clientListener(authority) }],
+  ["a shared CA and nodes in super.users", { superUsers: "User:admin;User:CN=node", more: clientListener(trustedCa) }],
 ])("nodes connect with %s", async (_, given) => {
   const [a] = await dial({ holder: node, ...given }, { holder: node, ...given });
   await logged(a.lines, /connected to node 2/);
 });
 
 test("a super user's client certificate from a shared CA is not accepted as a node", async () => {
-  const more = [...clientListener(authority), `${NODES}=User:CN=node`];
+  const more = [...clientListener(trustedCa), `${NODES}=User:CN=node`];
   const given = { holder: node, superUsers: "User:CN=client", more };
   const [, b] = await dial({ holder: client }, given);
   await logged(b.lines, /refused a connection from .*User:CN=client is not in chronik.cluster.node.principals/);
@@ -157,16 +157,16 @@ test("a super user's client certificate from a shared CA is not accepted as a no
   await logged(c.lines, /connected to node 2/);
 });
 
-const intermediate = issue({ subject: ["CN=intermediate"], issuer: authority, isAuthority: true });
+const intermediate = issue({ subject: ["CN=intermediate"], issuer: trustedCa, isAuthority: true });
 const MAPPING = "listener.name.controller.ssl.principal.mapping.rules=RULE:^CN=(.*)$/$1/";
 
 test.each<[string, Omit<Given, "holder">]>([
-  ["a shared CA", { more: clientListener(authority) }],
-  ["a shared CA and optional client certificates", { more: clientListener(authority, "requested") }],
-  ["a shared CA and User:*", { more: [...clientListener(authority), `${NODES}=User:*`] }],
-  ["a shared truststore and super users", { superUsers: "User:admin", more: clientListener(authority, "none") }],
+  ["a shared CA", { more: clientListener(trustedCa) }],
+  ["a shared CA and optional client certificates", { more: clientListener(trustedCa, "requested") }],
+  ["a shared CA and User:*", { more: [...clientListener(trustedCa), `${NODES}=User:*`] }],
+  ["a shared truststore and super users", { superUsers: "User:admin", more: clientListener(trustedCa, "none") }],
   ["a client CA that the node CA has signed", { more: clientListener(intermediate) }],
-  ["a shared CA and mixed super users", { superUsers: "User:CN=node;User:CN=ops", more: clientListener(authority) }],
+  ["a shared CA and mixed super users", { superUsers: "User:CN=node;User:CN=ops", more: clientListener(trustedCa) }],
   ["certificates in super.users, but not its own", { superUsers: "User:CN=other" }],
   ["mapping rules and a super user that could be a node", { superUsers: "User:other", more: [MAPPING] }],
   ["a list of nodes that omits it", { more: [`${NODES}=User:CN=other`] }],
@@ -180,12 +180,12 @@ test("a client listener rejects a new truststore that shares the CA of the nodes
   const { listener, tls } = (await start(1, { holder: node, more: clientListener(untrustedCa) })).gates[0]!;
   const { settings } = listener.security;
   expect(await tls!.check(settings)).toBeNull();
-  const shared = new Map([...settings, ["ssl.truststore.certificates", authority.certificate]]);
+  const shared = new Map([...settings, ["ssl.truststore.certificates", trustedCa.certificate]]);
   expect(await tls!.check(shared)).toMatch(/client certificates could be accepted as nodes/);
 });
 
 test("a node warns about a shared truststore without client certificates, and requires a truststore", async () => {
-  const more = clientListener(authority, "none");
+  const more = clientListener(trustedCa, "none");
   const { lines } = await start(1, { holder: node, more });
   expect(lines.join()).toMatch(/^client certificates could be accepted as nodes.*set chronik.cluster.node.principals/);
   expect((await start(1, { holder: node, more, superUsers: "User:CN=node" })).lines).toEqual([]);
@@ -193,7 +193,7 @@ test("a node warns about a shared truststore without client certificates, and re
   await expect(start(1, trustless)).rejects.toThrow("listener CONTROLLER: ssl.truststore.location: must be set");
 });
 
-const serverOnly = issue({ subject: ["CN=node"], issuer: authority, isServerOnly: true });
+const serverOnly = issue({ subject: ["CN=node"], issuer: trustedCa, isServerOnly: true });
 const SECRET = "chronik.cluster.secret=the-secret-of-this-test";
 const LONG = "a-password-of-the-nodes";
 

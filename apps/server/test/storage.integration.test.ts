@@ -71,8 +71,8 @@ it("detects, reports and repairs corruption", async () => {
   const [, position] = /baseOffset: 6 .*position: (\d+)/.exec(dump)!;
   bytes[Number(position) + 70]! ^= 1;
   writeFileSync(segment, bytes);
-  const place = `byte ${position} of ${segment}`;
-  expect(await ends("log", "verify", "data")).toEqual([1, expect.stringContaining(`CORRUPT: ${place}`)]);
+  const location = `byte ${position} of ${segment}`;
+  expect(await ends("log", "verify", "data")).toEqual([1, expect.stringContaining(`CORRUPT: ${location}`)]);
 
   node = await startNode();
   const left = [0, 1, 2, 3, 4, 5].map((number) => `value ${number}`);

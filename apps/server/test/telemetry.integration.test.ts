@@ -5,8 +5,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { deleteTopics, encodeBatch, produce } from "@chronik/kafka-protocol";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { askNode } from "./ask-node.ts";
 import { ChronikProcess, eventually, findBasePort } from "./chronik-process.ts";
+import { sendRequest } from "./send-request.ts";
 
 interface Span {
   readonly name: string;
@@ -84,7 +84,7 @@ it("exports metrics and traces to the endpoint in the OTEL_* variables", async (
   const records = encodeBatch({ records: [{ timestamp: 1, key: null, value: Buffer.from("tea") }] });
   const topicData = [{ name: "orders", partitionData: [{ index: 0, records }] }];
   const address = { host: "127.0.0.1", port: base };
-  const response = await askNode(address, produce, { acks: -1, timeoutMs: 30_000, topicData }, 9);
+  const response = await sendRequest(address, produce, { acks: -1, timeoutMs: 30_000, topicData }, 9);
   expect(response.responses[0]?.partitionResponses[0]?.errorCode).toBe(0);
   const names = [
     "chronik.broker.records.in",
@@ -94,7 +94,7 @@ it("exports metrics and traces to the endpoint in the OTEL_* variables", async (
   await eventually("metrics", async () => names.every((name) => receiver.metrics.has(name)));
   await eventually("spans", async () => receiver.spans.length >= 4);
   await eventually("the topic's series", async () => receiver.lastMetrics.includes('"orders"'));
-  await askNode(address, deleteTopics, { topicNames: ["orders"], timeoutMs: 30_000 }, 5);
+  await sendRequest(address, deleteTopics, { topicNames: ["orders"], timeoutMs: 30_000 }, 5);
   await eventually("an export without the deleted topic", async () => !receiver.lastMetrics.includes('"orders"'));
   chronik.signal("SIGTERM");
   expect(await chronik.exited()).toBe(0);

@@ -5,11 +5,11 @@ export class Interruption {
   /** The received signal. The process must exit by it, so that the shell sees the interruption. */
   signal: NodeJS.Signals | null = null;
   /** Resolves when the signal arrives. */
-  readonly asked: Promise<void>;
+  readonly received: Promise<void>;
   readonly #waiters = new Set<(result: undefined) => void>();
 
   constructor(source: NodeJS.EventEmitter = process) {
-    this.asked = new Promise((resolve) => {
+    this.received = new Promise((resolve) => {
       const onSignal = (signal: NodeJS.Signals) => {
         this.signal = signal;
         // Restore the default action for the next signal.
@@ -22,7 +22,7 @@ export class Interruption {
   }
 
   /**
-   * Returns the result of `work`, or undefined if the signal arrives first. Use it in loops: racing against `asked`
+   * Returns the result of `work`, or undefined if the signal arrives first. Use it in loops: racing against `received`
    * keeps every result in memory until the signal arrives.
    */
   race<Result>(work: Promise<Result>): Promise<Result | undefined> {

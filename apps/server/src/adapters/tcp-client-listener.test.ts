@@ -196,8 +196,8 @@ describe("the listener", () => {
     const second = await open({ limiter });
     const kept = await dial(first.port);
     await vi.waitFor(() => expect(limiter.taken).toBe(1));
-    const patient = await dial(second.port);
-    patient.write("hello");
+    const waiter = await dial(second.port);
+    waiter.write("hello");
     await vi.waitFor(() => expect(limiter.waiting).toBe(1));
     const impatient = await dial(first.port);
     await vi.waitFor(() => expect(limiter.waiting).toBe(2));
@@ -207,7 +207,7 @@ describe("the listener", () => {
     await vi.waitFor(() => expect(text(second.sessions[0])).toBe("hello"));
     expect([limiter.taken, limiter.waiting, first.sessions.length]).toEqual([1, 1, 1]);
     impatient.destroy();
-    patient.destroy();
+    waiter.destroy();
     await vi.waitFor(() => expect([limiter.taken, limiter.waiting]).toEqual([0, 0]));
   });
 

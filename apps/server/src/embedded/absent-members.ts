@@ -15,12 +15,12 @@ export function removeAbsentMembers({ nodes, signal }: Pick<Testbed, "nodes" | "
       const { type, members } = await viewOf(nodes, groupId, coordinator);
       if (type === "share") {
         for (const { member: memberId } of members) {
-          await nodes.ask(coordinator, shareGroupHeartbeat, { groupId, memberId, memberEpoch: LEAVE_EPOCH });
+          await nodes.request(coordinator, shareGroupHeartbeat, { groupId, memberId, memberEpoch: LEAVE_EPOCH });
         }
         continue;
       }
       const leaving = members.map(({ member, instance }) => ({ memberId: member, groupInstanceId: instance }));
-      if (leaving.length > 0) await nodes.ask(coordinator, leaveGroup, { groupId, members: leaving });
+      if (leaving.length > 0) await nodes.request(coordinator, leaveGroup, { groupId, members: leaving });
     }
   });
 }

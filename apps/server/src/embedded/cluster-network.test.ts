@@ -12,7 +12,7 @@ afterEach(async () => {
 });
 
 /** Starts the peer network of one of two nodes. `seen` collects its events. */
-async function join(nodeId: number, wires: ClusterNetwork) {
+async function join(nodeId: number, privateNetwork: ClusterNetwork) {
   const initialVoters = [1, 2].map((id) => ({ nodeId: id, address: virtualAddressOf(id) }));
   const configs = memberConfigs({ nodeId, port: 0, raftPort: 0, dataDir: "/none" }, initialVoters, "orders");
   const flags = Object.entries(configs).map(([name, value]) => ({ name, value: String(value), origin: "test" }));
@@ -21,7 +21,7 @@ async function join(nodeId: number, wires: ClusterNetwork) {
   const log = (message: string) => seen.push(message);
   const broker = { onPeerConnection: ({ state, node }: PeerConnectionEvent) => seen.push(`${node} is ${state}`) };
   const network = createPeerNetwork({
-    ...{ config: loadConfig(sources).config, raftPort: 0, clusterId: "orders", directoryId: "", wires },
+    ...{ config: loadConfig(sources).config, raftPort: 0, clusterId: "orders", directoryId: "", privateNetwork },
     incarnation: `${nodeId}`.repeat(13),
     logger: { debug: log, info: log, warn: log, error: log },
     broker: () => broker as unknown as BrokerNode,
@@ -33,18 +33,18 @@ async function join(nodeId: number, wires: ClusterNetwork) {
 }
 
 test("nodes find each other by name", async () => {
-  const wires = new ClusterNetwork();
-  const one = await join(1, wires);
-  wires.add(1, one.port);
-  await join(2, wires);
+  const privateNetwork = new ClusterNetwork();
+  const one = await join(1, privateNetwork);
+  privateNetwork.add(1, one.port);
+  await join(2, privateNetwork);
   await vi.waitFor(() => expect(one.seen).toContain("2 is up"), { timeout: 30_000 });
 });
 
 test("rejects nodes of a fork, even if one of their ports is reused by a node of the original cluster", async () => {
   const one = await join(1, new ClusterNetwork());
-  const wires = new ClusterNetwork();
-  wires.add(1, one.port);
-  const other = await join(2, wires);
+  const privateNetwork = new ClusterNetwork();
+  privateNetwork.add(1, one.port);
+  const other = await join(2, privateNetwork);
   await vi.waitFor(() => expect(other.seen).toContainEqual(expect.stringContaining("it belongs to another cluster")), {
     timeout: 30_000,
   });

@@ -98,7 +98,7 @@ export async function storeScramUser({ nodes, signal, security }: Testbed): Prom
     { name: user.username, mechanism: SCRAM_TYPES[user.mechanism], iterations, salt, saltedPassword },
   ];
   await withRetries(signal, async () => {
-    const { results } = await nodes.askAny(alterUserScramCredentials, { deletions: [], upsertions });
+    const { results } = await nodes.requestAny(alterUserScramCredentials, { deletions: [], upsertions });
     expectNoError(`user ${user.username} cannot be created`, results[0]!);
   });
 }

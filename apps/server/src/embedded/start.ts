@@ -100,7 +100,7 @@ async function runCluster(
   const { storage, lifetime, testbed } = environment;
   const clusterId = storage.clusterId ?? drawKafkaUuid();
   const initialVoters = nodeIds.map((nodeId) => ({ nodeId, address: virtualAddressOf(nodeId) }));
-  const wires = new ClusterNetwork();
+  const privateNetwork = new ClusterNetwork();
   const held = new Map<number, HeldPort>();
   for (const nodeId of nodeIds) {
     const raftPort = await lifetime.start(
@@ -108,7 +108,7 @@ async function runCluster(
       (port) => port.release(),
     );
     held.set(nodeId, raftPort);
-    wires.add(nodeId, raftPort.port);
+    privateNetwork.add(nodeId, raftPort.port);
   }
   // Start concurrently, because the nodes wait for each other.
   const started = await allOf(
@@ -117,7 +117,7 @@ async function runCluster(
       const raftPort = held.get(nodeId)!;
       const location = { nodeId, port: 0, raftPort: raftPort.port, dataDir, protocol: testbed.security?.protocol };
       const configs = memberConfigs(location, initialVoters, clusterId);
-      return startMember(environment, configs, { options, machine: { ...machine, wires }, raftPort });
+      return startMember(environment, configs, { options, machine: { ...machine, privateNetwork }, raftPort });
     }),
   );
   const members = started.map(({ member }) => member);

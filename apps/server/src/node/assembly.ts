@@ -132,8 +132,8 @@ export class Assembly {
     return this.#registry;
   }
 
-  get listenerGuards(): ClientListeners["gates"] {
-    return this.#listeners?.gates ?? [];
+  get listenerGuards(): ClientListeners["guards"] {
+    return this.#listeners?.guards ?? [];
   }
 
   ports({ listeners, raftPort }: Opened): NodePorts {
@@ -209,7 +209,7 @@ export class Assembly {
     onForgotten: (error: ForgottenError) => void,
   ): Promise<{ broker: BrokerNode; network: TcpPeerNetwork }> {
     const { logger, createBroker = (init) => new BrokerNode(init), onFatal } = this.#options;
-    const { clock, timers, random, storage, wires } = this.machine;
+    const { clock, timers, random, storage, privateNetwork } = this.machine;
     const { clusterId, directoryId, earlierDirectoryIds = [] } = directory;
     const { peering } = config.broker;
     const own = { clusterId, directoryId, incarnation: random.uuid() };
@@ -220,9 +220,9 @@ export class Assembly {
       recompressor: await membership.start(() => recompressionThread({ logger }), close),
       compactionThread: await membership.start(() => compactionThread({ logger }), close),
     };
-    const toBroker = { config, raftPort, ...own, logger, wires, broker: () => broker };
+    const toBroker = { config, raftPort, ...own, logger, privateNetwork, broker: () => broker };
     const isAlone = () => isOnlyNode(config, this.machine.diskOf(directory));
-    const network = await startPeerNetwork(membership, { ...toBroker, gates: listeners.gates, isAlone });
+    const network = await startPeerNetwork(membership, { ...toBroker, guards: listeners.guards, isAlone });
     this.#network = network;
     const disk = this.machine.diskOf(directory, this.#observers.onSynced);
     const settings = { listenerSettings: listeners.settings, subjects: this.#registry, ...this.#observers.ports };
@@ -274,14 +274,14 @@ export class Assembly {
     }
   }
 
-  async #planRegistry({ gates }: ClientListeners): Promise<NodeRegistry | undefined> {
+  async #planRegistry({ guards }: ClientListeners): Promise<NodeRegistry | undefined> {
     const { config, logger, heldPorts } = this.#options;
     if (config.schemaRegistry === null) return undefined;
     const options = {
       config: config.schemaRegistry,
       logger,
       broker: () => this.#broker,
-      guards: gates,
+      guards,
       hasAcls: config.broker.acls !== undefined,
       connectionsMax: this.files.adminConnections,
       port: heldPorts?.registry,

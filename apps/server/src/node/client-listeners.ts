@@ -36,23 +36,23 @@ export class ClientListeners {
   /** Lets the broker change listener settings dynamically. */
   readonly settings: ReturnType<typeof dynamicListenerSettings>;
   /** The TLS and SASL state of each listener. */
-  readonly gates: readonly ListenerGuard[];
+  readonly guards: readonly ListenerGuard[];
   readonly #held: readonly HeldPort[];
   readonly #listeners: readonly TcpClientListener[];
 
-  private constructor(options: ClientListenersOptions, held: readonly HeldPort[], gates: readonly ListenerGuard[]) {
+  private constructor(options: ClientListenersOptions, held: readonly HeldPort[], guards: readonly ListenerGuard[]) {
     const { config, logger, accept } = options;
     const limits = { ...connectionLimiters(options), idleMsMax: config.connectionIdleMsMax };
     const named = config.clientListeners.map((listener, at) => ({ ...listener, port: held[at]!.port }));
     this.#held = held;
-    this.gates = gates;
-    this.settings = dynamicListenerSettings(gates, logger);
+    this.guards = guards;
+    this.settings = dynamicListenerSettings(guards, logger);
     this.ports = new Map(named.map(({ name, port }) => [name, port]));
     this.endpoints = named.map(({ name, advertised, port }) => {
       return { listener: name, host: advertised.host, port: advertised.port || port };
     });
     this.#listeners = named.map(({ name, bind, port }, at) => {
-      const { tls, sasl } = gates[at]!;
+      const { tls, sasl } = guards[at]!;
       const served = { name, bind: { host: bind.host, port }, handshakes: tls?.handshakes, sasl, accept };
       return new TcpClientListener({ ...served, clock: nodeClock, logger, ...limits });
     });
@@ -64,25 +64,25 @@ export class ClientListeners {
    * @throws ServerError (ADDRESS_NOT_USABLE or INVALID_CONFIGURATION).
    */
   static async plan(options: ClientListenersOptions): Promise<ClientListeners> {
-    const gates: ListenerGuard[] = [];
+    const guards: ListenerGuard[] = [];
     const held: HeldPort[] = options.firstPort === undefined ? [] : [options.firstPort];
     try {
       const tools = { clock: nodeClock, logger: options.logger };
-      for (const listener of options.config.clientListeners) gates.push(await openListenerGuard(listener, tools));
+      for (const listener of options.config.clientListeners) guards.push(await openListenerGuard(listener, tools));
       for (const listener of options.config.clientListeners.slice(held.length)) {
         held.push(await holdPort(listener.bind, purposeOf(listener)));
       }
     } catch (error) {
-      for (const { tls } of gates) tls?.close();
+      for (const { tls } of guards) tls?.close();
       for (const port of held) await port.release();
       throw error;
     }
-    return new ClientListeners(options, held, gates);
+    return new ClientListeners(options, held, guards);
   }
 
   /** Returns a listener's current certificate as PEM, or null if it does not use TLS. */
   certificateOf(name: string): string | null {
-    const { cert } = this.gates.find(({ listener }) => listener.name === name)?.tls?.rules.context ?? {};
+    const { cert } = this.guards.find(({ listener }) => listener.name === name)?.tls?.rules.context ?? {};
     return typeof cert === "string" ? cert : null;
   }
 
@@ -118,7 +118,7 @@ export class ClientListeners {
   close(): void {
     for (const port of this.#held) void port.release();
     for (const listener of this.#listeners) listener.close();
-    for (const { tls } of this.gates) tls?.close();
+    for (const { tls } of this.guards) tls?.close();
   }
 
   /** `PLAINTEXT://localhost:9092, …` */

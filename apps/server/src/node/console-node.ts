@@ -16,7 +16,7 @@ export interface ConsoleNodeOptions {
   readonly progress: Pick<StartupProgress, "isReady" | "description">;
   /** Return the current instance, or undefined before it has started. */
   readonly broker: () => BrokerNode | undefined;
-  readonly listeners: () => Pick<ClientListeners, "ports" | "certificateOf" | "gates"> | undefined;
+  readonly listeners: () => Pick<ClientListeners, "ports" | "certificateOf" | "guards"> | undefined;
   readonly registry: () => Pick<NodeRegistry, "request"> | undefined;
   readonly throughput: Pick<NodeTimeline, "rates" | "clusterThroughput">;
 }
@@ -66,9 +66,9 @@ export function createConsoleNode(options: ConsoleNodeOptions): ConsoleNode {
       certificate: listeners()?.certificateOf(name) ?? null,
     }),
     watchCredential({ name }, { mechanism, username }) {
-      const gate = listeners()?.gates.find(({ listener }) => listener.name === name);
+      const guard = listeners()?.guards.find(({ listener }) => listener.name === name);
       const currentVersion = () =>
-        mechanism === "PLAIN" ? gate?.sasl?.plainVersion(username) : scramVersion(broker(), mechanism, username);
+        mechanism === "PLAIN" ? guard?.sasl?.plainVersion(username) : scramVersion(broker(), mechanism, username);
       const firstVersion = currentVersion();
       return () => firstVersion === undefined || currentVersion() !== firstVersion;
     },

@@ -24,7 +24,7 @@ export interface Machine {
   /** Storage options for disks that need other than the defaults. */
   readonly storage?: BrokerNodeInit["storage"];
   /** The network to the other nodes. Default: TCP, to any node with the same cluster id. */
-  readonly wires?: PrivateNetwork;
+  readonly privateNetwork?: PrivateNetwork;
 }
 
 /** A private network that connects one set of nodes. */

@@ -93,10 +93,10 @@ test("limits the response size and reports where to continue", async () => {
 });
 
 test("records nothing without an admin listener, and sets no timer after stopping", async () => {
-  const asked = await rig();
-  expect(asked.time.isSet).toBe(true);
-  await asked.lifetime.stop();
-  expect(asked.time.isSet).toBe(false);
+  const observed = await rig();
+  expect(observed.time.isSet).toBe(true);
+  await observed.lifetime.stop();
+  expect(observed.time.isSet).toBe(false);
   const silent = await rig(null);
   expect([silent.timeline, silent.time.isSet]).toEqual([undefined, false]);
 });

@@ -24,7 +24,7 @@ export interface PeerNetworkOptions {
   readonly logger: Logger;
   /** Returns the receiver of messages. Called only once the network is listening. */
   readonly broker: () => BrokerNode;
-  readonly wires?: PrivateNetwork | undefined;
+  readonly privateNetwork?: PrivateNetwork | undefined;
 }
 
 /**
@@ -34,14 +34,14 @@ export interface PeerNetworkOptions {
  */
 export async function startPeerNetwork(
   lifetime: Lifetime,
-  options: PeerNetworkOptions & { readonly gates: readonly ListenerGuard[]; readonly isAlone: () => boolean },
+  options: PeerNetworkOptions & { readonly guards: readonly ListenerGuard[]; readonly isAlone: () => boolean },
 ): Promise<TcpPeerNetwork> {
-  const { config, gates, clusterId, logger, isAlone, wires } = options;
+  const { config, guards, clusterId, logger, isAlone, privateNetwork } = options;
   const { sockets } = await lifetime.start(
     () =>
-      wires === undefined
-        ? openPeerSecurity({ config, gates, clusterId, logger, isAlone })
-        : { sockets: wires.sockets },
+      privateNetwork === undefined
+        ? openPeerSecurity({ config, gates: guards, clusterId, logger, isAlone })
+        : { sockets: privateNetwork.sockets },
     (security: PeerSecurity) => security.close?.(),
   );
   return lifetime.start(
@@ -50,12 +50,15 @@ export async function startPeerNetwork(
   );
 }
 
-export function createPeerNetwork(options: PeerNetworkOptions, sockets = options.wires?.sockets): TcpPeerNetwork {
-  const { config, raftPort, clusterId, directoryId, incarnation, logger, broker, wires } = options;
+export function createPeerNetwork(
+  options: PeerNetworkOptions,
+  sockets = options.privateNetwork?.sockets,
+): TcpPeerNetwork {
+  const { config, raftPort, clusterId, directoryId, incarnation, logger, broker, privateNetwork } = options;
   const { host } = config.raftListener;
   const peers = new Map([...config.voters].filter(([nodeId]) => nodeId !== config.nodeId));
   return new TcpPeerNetwork({
-    clusterId: wires === undefined ? clusterId : `${clusterId} ${wires.id}`,
+    clusterId: privateNetwork === undefined ? clusterId : `${clusterId} ${privateNetwork.id}`,
     ...(sockets && { sockets }),
     nodeId: config.nodeId,
     incarnation: connectionIncarnation(incarnation),

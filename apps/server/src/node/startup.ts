@@ -29,7 +29,7 @@ export async function startUp(node: Assembly): Promise<NodePorts | null> {
 /** @throws ForgottenError if the data directory lacks state that the cluster expects it to have. */
 async function joinAndServe(node: Assembly, opened: Opened): Promise<NodePorts | null> {
   const { progress, logger, files, stopping } = node;
-  const { clock, timers, wires } = node.machine;
+  const { clock, timers, privateNetwork } = node.machine;
   const { config, directory, listeners, raftPort } = opened;
   const forgotten = new AbortController();
   const signal = AbortSignal.any([stopping, forgotten.signal]);
@@ -56,10 +56,10 @@ async function joinAndServe(node: Assembly, opened: Opened): Promise<NodePorts |
   network.start();
   const address = formatAddress({ host: config.raftListener.host || "0.0.0.0", port: raftPort.port });
   progress.completed(`peer receiver listens on ${address}`);
-  logStartupWarnings({ config, peerPort: wires === undefined ? raftPort.port : null, files }, logger);
+  logStartupWarnings({ config, peerPort: privateNetwork === undefined ? raftPort.port : null, files }, logger);
 
   // 5. Wait until the metadata quorum has a leader.
-  wires?.awaitsLeader(config.nodeId, broker);
+  privateNetwork?.awaitsLeader(config.nodeId, broker);
   await waitForLeader({ broker, unreachablePeers: () => unreachablePeers(network), joins, timers, logger, signal });
   forgotten.signal.throwIfAborted();
   if (stopping.aborted) return null;

@@ -123,13 +123,13 @@ describe("the security of the schema registry", () => {
       const salt = randomBytes(16);
       const saltedPassword = pbkdf2Sync(password, salt, 4096, 64, "sha512");
       const upsertions = [{ ...user, iterations: 4096, salt, saltedPassword }];
-      return nodes.askAny(alterUserScramCredentials, { deletions: [], upsertions });
+      return nodes.requestAny(alterUserScramCredentials, { deletions: [], upsertions });
     };
     const register = async (auth: string) => (await send(url + VERSIONS, { auth, body: STRING })).status;
     await setPassword("secret-1");
     expect(await register("alice:secret-1")).toBe(403);
     const write = { resourceType: 2, resourcePatternType: 3, host: "127.0.0.1", operation: 4, permissionType: 3 };
-    await nodes.askAny(createAcls, { creations: [{ ...write, resourceName: "orders", principal: "User:alice" }] });
+    await nodes.requestAny(createAcls, { creations: [{ ...write, resourceName: "orders", principal: "User:alice" }] });
     expect(await register("alice:secret-1")).toBe(200);
 
     const list = { method: "GET", path: "/subjects" };
@@ -141,7 +141,7 @@ describe("the security of the schema registry", () => {
 
     await setPassword("secret-2");
     expect([await register("alice:secret-1"), await register("alice:secret-2")]).toEqual([401, 200]);
-    await nodes.askAny(alterUserScramCredentials, { deletions: [user], upsertions: [] });
+    await nodes.requestAny(alterUserScramCredentials, { deletions: [user], upsertions: [] });
     expect(await register("alice:secret-2")).toBe(401);
     const log = lines.join("\n");
     expect(log).toMatch(/permission denied .*User:alice.*orders-value/);

@@ -37,14 +37,14 @@ it("sends all metrics, spread over several event loop turns", async () => {
 });
 
 it("waits for values from other nodes", async () => {
-  let heard = 0;
+  let fetched = 0;
   const ask = (done: () => void) => {
     setTimeout(() => {
-      heard = 7;
+      fetched = 7;
       done();
     }, 20);
   };
-  const url = await open(sourceOf(() => [{ labels: {}, value: heard }], { ask }));
+  const url = await open(sourceOf(() => [{ labels: {}, value: fetched }], { ask }));
   expect(await (await fetch(url)).text()).toContain("\nm 7\n");
 });
 

@@ -22,16 +22,16 @@ export function metricsRoute(sources: () => readonly MetricSource[]): RequestLis
 
 /** Writes one chunk per event loop turn, with backpressure. */
 async function send(response: ServerResponse, sources: readonly MetricSource[]): Promise<void> {
-  const gone = new AbortController();
-  response.once("close", () => gone.abort());
+  const closed = new AbortController();
+  response.once("close", () => closed.abort());
   response.setTimeout(IDLE_TIMEOUT_MS, () => response.destroy());
   try {
     await Promise.all(sources.map(refreshSource));
     for (const piece of pieces(prometheusText(sources))) {
       if (!response.headersSent) response.writeHead(200, { "content-type": PROMETHEUS_TEXT });
-      if (!response.write(piece)) await once(response, "drain", { signal: gone.signal });
+      if (!response.write(piece)) await once(response, "drain", { signal: closed.signal });
       else await new Promise((resolve) => setImmediate(resolve));
-      if (gone.signal.aborted) return;
+      if (closed.signal.aborted) return;
     }
     response.end();
   } catch (error) {

@@ -12,8 +12,12 @@ const NAMES = {
 };
 
 /** Returns the completion output for a line. A trailing space produces an empty last word. */
-async function complete(line: string, shell: ShellName = "fish", askNames: FetchNames = async (which) => NAMES[which]) {
-  return completionLines(createProgram("0.0.0"), shell, line.split(" "), askNames);
+async function complete(
+  line: string,
+  shell: ShellName = "fish",
+  fetchNames: FetchNames = async (which) => NAMES[which],
+) {
+  return completionLines(createProgram("0.0.0"), shell, line.split(" "), fetchNames);
 }
 
 /** The words alone, without descriptions. */
@@ -97,11 +101,11 @@ describe("completion suggests", () => {
 
 it("completion queries the cluster given on the command line", async () => {
   const asked: unknown[] = [];
-  const askNames: FetchNames = async (which, options) => {
+  const fetchNames: FetchNames = async (which, options) => {
     asked.push(which, ...Array.from(options, ([option, value]) => `${option.attributeName()}=${value}`));
     return [];
   };
-  await complete("topics describe -b host1:9092 --command-config=client.properties ", "fish", askNames);
+  await complete("topics describe -b host1:9092 --command-config=client.properties ", "fish", fetchNames);
   expect(asked).toEqual(["topics", "bootstrapServer=host1:9092", "commandConfig=client.properties"]);
 });
 

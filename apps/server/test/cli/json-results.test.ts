@@ -75,7 +75,7 @@ it("chronik topics prints each result as JSON", async () => {
 it.each(["classic", "share"])("chronik groups creates a %s group and deletes its offsets", async (type) => {
   const topic = `jobs-${type}`;
   await cluster.createTopic({ name: topic, records: ["a", "b"] });
-  const place = { topic, partition: 0 };
+  const location = { topic, partition: 0 };
   const reset = { ...flags, to: { kind: "offset", offset: 1 }, topic: [topic], yes: true } as const;
   const asShare = { ...reset, share: true } as const;
   await printed((output) => resetGroup(type, type === "share" ? asShare : reset, output));
@@ -83,12 +83,12 @@ it.each(["classic", "share"])("chronik groups creates a %s group and deletes its
     await expect(printed((output) => resetGroup(type, asShare, output))).rejects.toThrow("is a consumer group");
   await printed((output) => resetGroup(type, { ...reset, to: { kind: "start" }, topic: [] }, output));
   const described = () => printed((output) => describeGroupsCommand([type], flags, output));
-  const partitions = [{ ...place, committed: 0, end: 2, lag: 2, member: null }];
+  const partitions = [{ ...location, committed: 0, end: 2, lag: 2, member: null }];
   expect(await described()).toEqual([{ group: type, type, state: "Empty", members: [], partitions }]);
   const deleteOffsets = (name: string) =>
     printed((output) => deleteOffsetsCommand(type, [name], { ...flags, yes: true }, output));
   await expect(deleteOffsets("other")).rejects.toThrow(`group ${type} has no offsets for topic other`);
-  expect(await deleteOffsets(topic)).toEqual([{ group: type, ...place, offset: 0, result: "deleted" }]);
+  expect(await deleteOffsets(topic)).toEqual([{ group: type, ...location, offset: 0, result: "deleted" }]);
   // A consumer group without members ends with its last offset.
   if (type !== "share") return expect(described()).rejects.toThrow("does not exist");
   expect(await described()).toMatchObject([{ partitions: [] }]);
@@ -97,13 +97,15 @@ it.each(["classic", "share"])("chronik groups creates a %s group and deletes its
 
 it("chronik groups prints each result as JSON", async () => {
   await cluster.createTopic({ name: "read", records: ["a", "b"] });
-  const place = { topic: "read", partition: 0 };
-  await withCluster(flags, (client) => commitOffsets(client, { group: "billing", offsets: [{ ...place, offset: 2 }] }));
+  const location = { topic: "read", partition: 0 };
+  await withCluster(flags, (client) =>
+    commitOffsets(client, { group: "billing", offsets: [{ ...location, offset: 2 }] }),
+  );
   expect(await printed((output) => listGroupsCommand(flags, output))).toEqual([
     { group: "billing", state: "Empty", type: "classic" },
   ]);
   const reset = { ...flags, to: { kind: "start" }, topic: [] } as const;
-  const change = { group: "billing", ...place, from: 2, to: 0 };
+  const change = { group: "billing", ...location, from: 2, to: 0 };
   expect(await printed((output) => resetGroup("billing", reset, output))).toEqual([{ ...change, isChanged: false }]);
   const done = { ...reset, yes: true } as const;
   expect(await printed((output) => resetGroup("billing", done, output))).toEqual([{ ...change, isChanged: true }]);
@@ -113,7 +115,7 @@ it("chronik groups prints each result as JSON", async () => {
       type: "classic",
       state: "Empty",
       members: [],
-      partitions: [{ ...place, committed: 0, end: 2, lag: 2, member: null }],
+      partitions: [{ ...location, committed: 0, end: 2, lag: 2, member: null }],
     },
   ]);
   expect(await printed((output) => deleteGroupsCommand(["billing"], { ...flags, dryRun: true }, output))).toEqual([

@@ -279,9 +279,9 @@ test("serves readiness probes while the maximum number of browsers is connected"
   const running = await start();
   const topics = [{ name: "orders", numPartitions: 1, replicationFactor: 1 }];
   await running.client().request("any", createTopics, { topics, timeoutMs: 30_000 });
-  const gone = new AbortController();
+  const closed = new AbortController();
   const browser = running.browser();
-  const follow = () => browser.fetch("/api/topics/orders/follow", { signal: gone.signal });
+  const follow = () => browser.fetch("/api/topics/orders/follow", { signal: closed.signal });
   const followers: Response[] = [];
   for (let count = 0; count < REQUESTS_MAX; count++) followers.push(await follow());
   expect(followers.map(({ status }) => status)).toEqual(followers.map(() => 200));
@@ -291,7 +291,7 @@ test("serves readiness probes while the maximum number of browsers is connected"
     await body?.cancel();
   }
   expect((await browser.get("/readyz")).status).toBe(200);
-  gone.abort();
+  closed.abort();
   await vi.waitFor(async () => expect((await browser.get("/api/overview")).status).toBe(200), { timeout: 60_000 });
 });
 

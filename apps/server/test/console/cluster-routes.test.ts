@@ -109,7 +109,7 @@ test("shows consumer group lag", async () => {
     groups: [{ groupId: "billing/eu", type: "classic", state: "Empty" }],
   });
   expect((await browser.get("/api/groups?search=x")).body).toEqual({ total: 0, groups: [] });
-  const place = { topic: "orders", partition: 0, committed: "0", end: "1", lag: "1", memberId: null };
+  const location = { topic: "orders", partition: 0, committed: "0", end: "1", lag: "1", memberId: null };
   expect((await browser.get("/api/groups/billing%2Feu?limit=1")).body).toEqual({
     groupId: "billing/eu",
     type: "classic",
@@ -118,7 +118,7 @@ test("shows consumer group lag", async () => {
     offsetCount: 3,
     totalLag: "1",
     members: [],
-    offsets: [place],
+    offsets: [location],
   });
   const uncommitted = { topic: "payments", partition: 0, committed: null, end: "0", lag: "0", memberId: null };
   expect((await browser.get("/api/groups/billing%2Feu")).body).toHaveProperty("offsets.1", uncommitted);

@@ -173,10 +173,10 @@ test("follows and downloads after an open transaction, and finds distant markers
   await createTopic("distant");
   const begin = async (value: string) => (await transactionalProducer("distant", value))(`value ${value}`);
   const [, near, far] = [await begin("1"), await begin("2"), await begin("3")];
-  const gone = new AbortController();
-  const events = follow("/api/topics/distant/follow?cursor=n.0.0", gone.signal);
+  const closed = new AbortController();
+  const events = follow("/api/topics/distant/follow?cursor=n.0.0", closed.signal);
   expect((await events.next()).value).toMatchObject({ data: { offset: "0", transaction: "open" } });
-  gone.abort();
+  closed.abort();
 
   const producer = await Producer.open(cluster, { topic: "distant", compression: "none" });
   const fill = async (megabytes: number) => {
@@ -240,8 +240,8 @@ test("streams new records to a follower and reports topic deletion", async () =>
   const { newer } = await list("followed");
   // Between the list and the first event.
   await write("followed", 2, { from: 2 });
-  const gone = new AbortController();
-  const events = follow(`/api/topics/followed/follow?cursor=${newer}`, gone.signal);
+  const closed = new AbortController();
+  const events = follow(`/api/topics/followed/follow?cursor=${newer}`, closed.signal);
   const next = async () => (await events.next()).value!;
   const first = [await next(), await next()].map(({ data }) => (data as RecordView).value!.text);
   expect(first).toEqual(["value 2", "value 3"]);
@@ -255,12 +255,12 @@ test("streams new records to a follower and reports topic deletion", async () =>
 
 test("stops fetching when the viewer disconnects", async () => {
   await createTopic("left");
-  const gone = new AbortController();
-  const events = follow("/api/topics/left/follow?partition=0", gone.signal);
+  const closed = new AbortController();
+  const events = follow("/api/topics/left/follow?partition=0", closed.signal);
   const first = events.next();
   await write("left", 1);
   expect((await first).value).toMatchObject({ event: "message" });
-  gone.abort();
+  closed.abort();
   await expect(events.next()).rejects.toThrow();
   await vi.waitFor(async () => {
     const before = node.stats.fetchRequests;

@@ -68,7 +68,7 @@ export class TestConsole {
       config,
       ports: ports.listeners,
       broker: () => broker,
-      gates: node.listenerGuards,
+      guards: node.listenerGuards,
       registry: () => registry,
       certificate,
       timeline,

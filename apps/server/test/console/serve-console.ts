@@ -14,7 +14,7 @@ export interface ServedConsoleOptions {
   /** By listener. */
   readonly ports: Readonly<Record<string, number>>;
   readonly broker: ConsoleNodeOptions["broker"];
-  readonly gates?: readonly ListenerGuard[];
+  readonly guards?: readonly ListenerGuard[];
   readonly registry?: ConsoleNodeOptions["registry"] | undefined;
   /** The certificate of the client listeners, if they use TLS. */
   readonly certificate?: string | undefined;
@@ -38,7 +38,7 @@ export async function serveConsole(options: ServedConsoleOptions): Promise<Serve
     config,
     ports,
     broker,
-    gates = [],
+    guards = [],
     registry = () => undefined,
     certificate,
     timeline = NO_TIMELINE,
@@ -52,7 +52,7 @@ export async function serveConsole(options: ServedConsoleOptions): Promise<Serve
     broker,
     registry,
     throughput: { rates: NO_RATES, clusterThroughput: { rates: NO_RATES, missingNodes: [] } },
-    listeners: () => ({ ports: new Map(Object.entries(ports)), certificateOf: () => certificate ?? null, gates }),
+    listeners: () => ({ ports: new Map(Object.entries(ports)), certificateOf: () => certificate ?? null, guards }),
   });
   const served = new Console({ node, files: pathToFileURL("/no-page/"), startThread: threadHere, timeline });
   const routes = testRoutes({ console: served.handlers });

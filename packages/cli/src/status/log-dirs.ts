@@ -29,8 +29,8 @@ export async function readLogDirs(
   partitions: readonly ReplicatedPartition[],
   { includeHealth = false }: { readonly includeHealth?: boolean } = {},
 ): Promise<LogDirs | null> {
-  const asked = partitions.filter((each) => isUnderReplicated(each) && each.replicas.includes(nodeId));
-  const topics = [...groupBy(asked, ({ topic }) => topic)].map(([topic, own]) => {
+  const requested = partitions.filter((each) => isUnderReplicated(each) && each.replicas.includes(nodeId));
+  const topics = [...groupBy(requested, ({ topic }) => topic)].map(([topic, own]) => {
     return { topic, partitions: own.map(({ partition }) => partition) };
   });
   try {

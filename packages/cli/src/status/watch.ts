@@ -51,7 +51,7 @@ export async function watch(
   };
   try {
     // An unresponsive node must not delay the exit.
-    await Promise.race([poll(), interruption.asked]);
+    await Promise.race([poll(), interruption.received]);
   } finally {
     ended.abort();
     screen?.close();

@@ -43,7 +43,7 @@ type PartitionResponse = FetchResponse["responses"][number]["partitions"][number
 
 /** The outcome of one fetch: a response or an error. */
 interface FetchOutcome {
-  readonly asked: readonly Position[];
+  readonly requested: readonly Position[];
   readonly found?: FetchResponse;
   readonly error?: unknown;
 }
@@ -81,11 +81,11 @@ export class PartitionReader {
       await this.#sendFetches();
       if (this.#inFlight.size === 0) return [];
       const [leader, response] = await Promise.race(
-        [...this.#inFlight].map(async ([id, asked]) => [id, await asked] as const),
+        [...this.#inFlight].map(async ([id, outcome]) => [id, await outcome] as const),
       );
       this.#inFlight.delete(leader);
       if (response.found === undefined) throw response.error;
-      const records = await this.#handleResponse(response.asked, response.found);
+      const records = await this.#handleResponse(response.requested, response.found);
       this.#failingSinceMs = null;
       return records;
     } catch (error) {
@@ -97,16 +97,16 @@ export class PartitionReader {
   async #sendFetches(): Promise<void> {
     this.#leaders ??= await findLeaders(this.#cluster, this.#positions);
     const busy = new Set<Position>();
-    for (const asked of this.#inFlight.keys())
-      for (const position of this.#leaders.get(asked) ?? []) busy.add(position);
+    for (const leader of this.#inFlight.keys())
+      for (const position of this.#leaders.get(leader) ?? []) busy.add(position);
     for (const [leader, led] of this.#leaders) {
       const wanted = led.filter((position) => !isRead(position) && !busy.has(position));
       if (wanted.length > 0 && !this.#inFlight.has(leader)) this.#inFlight.set(leader, this.#fetch(leader, wanted));
     }
   }
 
-  async #fetch(leader: number, asked: readonly Position[]): Promise<FetchOutcome> {
-    const topics = [...groupBy(asked, ({ topic }) => topic)].map(([topic, own]) => ({
+  async #fetch(leader: number, requested: readonly Position[]): Promise<FetchOutcome> {
+    const topics = [...groupBy(requested, ({ topic }) => topic)].map(([topic, own]) => ({
       topic,
       partitions: own.map(({ partition, offset }) => {
         return { partition, fetchOffset: offset, partitionMaxBytes: PARTITION_BYTES_MAX };
@@ -116,16 +116,16 @@ export class PartitionReader {
     const body = { maxWaitMs: WAIT_MS_MAX, minBytes: 1, maxBytes: RESPONSE_BYTES_MAX, isolationLevel, topics };
     try {
       // Version 13 and later use topic ids instead of names.
-      return { asked, found: await this.#cluster.request(leader, fetch, body, { versionMax: 12 }) };
+      return { requested, found: await this.#cluster.request(leader, fetch, body, { versionMax: 12 }) };
     } catch (error) {
-      return { asked, error };
+      return { requested, error };
     }
   }
 
-  async #handleResponse(asked: readonly Position[], response: FetchResponse): Promise<ConsumedRecord[]> {
+  async #handleResponse(requested: readonly Position[], response: FetchResponse): Promise<ConsumedRecord[]> {
     const { errorCode, responses } = response;
     if (errorCode !== errorCodes.NONE) throw this.#cluster.responseError(fetch, "fetch", errorCode);
-    const positions = new Map(asked.map((position) => [keyOf(position), position]));
+    const positions = new Map(requested.map((position) => [keyOf(position), position]));
     const records: ConsumedRecord[] = [];
     this.#emptyResponses = isEmpty(response) ? this.#emptyResponses + 1 : 0;
     const results = responses.flatMap(({ topic, partitions }) =>

@@ -8,7 +8,7 @@ it.each([
   ["17", { kind: "offset", offset: 17 }],
   ["2026-01-31T12:00:00Z", { kind: "time", timestamp: Date.UTC(2026, 0, 31, 12) }],
   ["2026-01-31", { kind: "time", timestamp: Date.UTC(2026, 0, 31) }],
-])("understands %s", (text, place) => expect(parseOffsetSpec(text)).toEqual(place));
+])("understands %s", (text, position) => expect(parseOffsetSpec(text)).toEqual(position));
 
 it.each([
   ["250ms", 250],

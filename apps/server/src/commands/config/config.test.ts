@@ -67,8 +67,10 @@ describe("chronik config check", () => {
 
   it("loads the certificates and users of every listener, like chronik start", async () => {
     const listeners = "listeners=SSL://localhost:0,SASL_PLAINTEXT://localhost:0,CONTROLLER://localhost:0";
-    const gone = "listener.name.ssl.ssl.keystore.location=/not/there.p12";
-    const broken = await check({ config: file(`${listeners}\n${gone}\nchronik.admin.ssl=true\nzookeeper.connect=a`) });
+    const missing = "listener.name.ssl.ssl.keystore.location=/not/there.p12";
+    const broken = await check({
+      config: file(`${listeners}\n${missing}\nchronik.admin.ssl=true\nzookeeper.connect=a`),
+    });
     expect(broken).toMatchObject({
       code: 1,
       problems: [

@@ -72,17 +72,19 @@ async function validateSecurity(config: NodeConfig): Promise<Findings> {
     }
   };
   const tools = { clock: nodeClock, logger, fetchesKeys: false };
-  const gates: ListenerGuard[] = [];
+  const guards: ListenerGuard[] = [];
   for (const listener of config.clientListeners) {
     await attempt(async () => {
-      const gate = await openListenerGuard(listener, tools);
-      gates.push(gate);
-      return gate.tls;
+      const guard = await openListenerGuard(listener, tools);
+      guards.push(guard);
+      return guard.tls;
     });
   }
   if (config.raftSecurity.protocol !== "PLAINTEXT") {
     const isAlone = () => isOnlyNode(config, makeNodeDisk(rejectWrites));
-    await attempt(() => openPeerSecurity({ config, gates, clusterId: config.clusterId ?? "", logger, isAlone }));
+    await attempt(() =>
+      openPeerSecurity({ config, gates: guards, clusterId: config.clusterId ?? "", logger, isAlone }),
+    );
   }
   const { adminSecurity: security } = config.access;
   if (config.adminListener !== null && security !== null) {

@@ -6,11 +6,11 @@ afterEach(() => void vi.useRealTimers());
 
 it("reports a change of parent process once", () => {
   let parent = 17;
-  const onGone = vi.fn();
-  watchParent(onGone, () => parent);
+  const onExit = vi.fn();
+  watchParent(onExit, () => parent);
   vi.advanceTimersByTime(5000);
-  expect(onGone).not.toHaveBeenCalled();
+  expect(onExit).not.toHaveBeenCalled();
   parent = 1;
   vi.advanceTimersByTime(5000);
-  expect(onGone).toHaveBeenCalledTimes(1);
+  expect(onExit).toHaveBeenCalledTimes(1);
 });

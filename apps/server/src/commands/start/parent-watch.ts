@@ -3,14 +3,14 @@ import { processExists } from "../../data-dir/process-identity.ts";
 const POLL_MS = 500;
 
 /**
- * Calls `onGone` once when the parent process exits for any reason, which is detected by a change of the parent pid.
+ * Calls `onExit` once when the parent process exits for any reason, which is detected by a change of the parent pid.
  */
-export function watchParent(onGone: () => void, parentId = currentParentId): void {
+export function watchParent(onExit: () => void, parentId = currentParentId): void {
   const parent = parentId();
   const timer = setInterval(() => {
     if (parentId() === parent) return;
     clearInterval(timer);
-    onGone();
+    onExit();
   }, POLL_MS);
   // It must not keep the process alive.
   timer.unref();

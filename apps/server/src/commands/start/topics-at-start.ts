@@ -45,7 +45,7 @@ export function topicsAtStart(
 }
 
 /** A topic to which more settings may be appended. */
-interface TopicBegun extends TopicAtStart {
+interface PartialTopic extends TopicAtStart {
   readonly configs: { readonly name: string; value: string }[];
 }
 
@@ -55,7 +55,7 @@ interface TopicBegun extends TopicAtStart {
  * @throws Error if one is invalid.
  */
 export function parseTopics(text: string): TopicAtStart[] {
-  const topics: TopicBegun[] = [];
+  const topics: PartialTopic[] = [];
   for (const part of text.split(/[\s,]+/).filter((each) => each !== "")) {
     const configs = topics.at(-1)?.configs;
     const last = configs?.at(-1);
@@ -69,7 +69,7 @@ export function parseTopics(text: string): TopicAtStart[] {
 }
 
 /** `name[:partitions[:replicas[:cleanup.policy]]]` */
-function parseTopic(text: string): TopicBegun {
+function parseTopic(text: string): PartialTopic {
   const [name = "", partitions, replicas, policy, ...rest] = text.split(":");
   if (!NAME.test(name) || rest.length > 0) throw new Error(`"${text}" must be ${FORM}`);
   const configs = policy ? [{ name: POLICY, value: policy }] : [];

@@ -36,7 +36,7 @@ export async function verifyJournals(
     const verification = await scanUntilStable(() => {
       const result = verify(journal);
       const { report, unreadable } = result;
-      return { result, wrong: [...(report.damage ? [report.damage.message] : []), ...unreadable] };
+      return { result, problems: [...(report.damage ? [report.damage.message] : []), ...unreadable] };
     }, pause);
     isCorrupt ||= verification.report.damage !== null || verification.unreadable.length > 0;
     printOutcome(output, flags, linesOf(journal, verification), dataOf(journal, verification));

@@ -26,7 +26,7 @@ export interface LogDumpFlags {
 export async function dumpLogs(directory: string, flags: LogDumpFlags, output: Output): Promise<number> {
   const { logs, wal } = await scanUntilStable(() => {
     const result = findLogs(directory, flags.partition ?? null);
-    return { result, wrong: result.wal?.damage ? [result.wal.damage.message] : [] };
+    return { result, problems: result.wal?.damage ? [result.wal.damage.message] : [] };
   });
   if (wal?.damage) printCorruption(wal, flags, output);
   let isCorrupt = wal?.damage != null;

@@ -34,9 +34,9 @@ export async function verifyLogs(
     const found = findLogs(directory, flags.partition ?? null);
     const verified = found.logs.map(verify);
     const corrupt = verified.flatMap(({ findings }) => findings.filter(({ severity }) => severity === "damage"));
-    const wrong = corrupt.map(({ file, position }) => `${file} ${position}`);
-    if (found.wal?.damage) wrong.push(found.wal.damage.message);
-    return { result: { locations: found, logs: verified }, wrong };
+    const problems = corrupt.map(({ file, position }) => `${file} ${position}`);
+    if (found.wal?.damage) problems.push(found.wal.damage.message);
+    return { result: { locations: found, logs: verified }, problems };
   }, pause);
   if (locations.wal) printCorruption(locations.wal, flags, output);
   for (const verified of logs) {

@@ -8,7 +8,7 @@ function scans(...found: (readonly string[] | Error)[]) {
   const scan = () => {
     const now = found[Math.min(count++, found.length - 1)]!;
     if (now instanceof Error) throw now;
-    return { result: now.join(), wrong: now };
+    return { result: now.join(), problems: now };
   };
   const pause = () => {
     pauses++;
@@ -17,7 +17,7 @@ function scans(...found: (readonly string[] | Error)[]) {
   return { run: () => scanUntilStable(scan, pause), counts: () => ({ count, pauses }) };
 }
 
-const gone = Object.assign(new Error("gone"), { code: "ENOENT" });
+const missing = Object.assign(new Error("gone"), { code: "ENOENT" });
 
 describe("scanUntilStable", () => {
   it("accepts a clean result immediately", async () => {
@@ -44,9 +44,9 @@ describe("scanUntilStable", () => {
   });
 
   it("rescans if a file was renamed, up to a limit", async () => {
-    expect(await scans(gone, []).run()).toBe("");
-    expect(await scans(gone, ["a"], ["a"]).run()).toBe("a");
-    await expect(scans(gone).run()).rejects.toBe(gone);
+    expect(await scans(missing, []).run()).toBe("");
+    expect(await scans(missing, ["a"], ["a"]).run()).toBe("a");
+    await expect(scans(missing).run()).rejects.toBe(missing);
   });
 
   it("rethrows any other error immediately", async () => {

@@ -15,16 +15,16 @@ const shortPause = () => sleep(PAUSE_MS);
  * @returns The first result that is clean or confirms the previous one, or else the last attempt's.
  */
 export async function scanUntilStable<Result>(
-  scan: () => { readonly result: Result; readonly wrong: readonly string[] },
+  scan: () => { readonly result: Result; readonly problems: readonly string[] },
   pause: () => Promise<void> = shortPause,
 ): Promise<Result> {
   let before: ReadonlySet<string> | null = null;
   for (let attempt = 1; ; attempt++) {
     try {
-      const { result, wrong } = scan();
-      const same = before !== null && wrong.every((what) => before!.has(what));
-      if (wrong.length === 0 || same || attempt === ATTEMPTS_MAX) return result;
-      before = new Set(wrong);
+      const { result, problems } = scan();
+      const same = before !== null && problems.every((what) => before!.has(what));
+      if (problems.length === 0 || same || attempt === ATTEMPTS_MAX) return result;
+      before = new Set(problems);
     } catch (error) {
       if (!isMissing(error) || attempt === ATTEMPTS_MAX) throw error;
     }

@@ -28,7 +28,7 @@ export async function configureGroup(
     configOperation: SET,
   }));
   const resources = [{ resourceType: GROUP_RESOURCE, resourceName: group, configs: changes }];
-  const { responses } = await nodes.askAny(incrementalAlterConfigs, { resources });
+  const { responses } = await nodes.requestAny(incrementalAlterConfigs, { resources });
   expectNoError(`group ${group} cannot be configured`, responses[0]!);
   await nodes.untilMetadataApplied();
 }

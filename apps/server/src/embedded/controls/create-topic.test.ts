@@ -7,8 +7,8 @@ test("createTopic waits for a node that has not applied the creation yet", async
   const errors: number[] = [errorCodes.UNKNOWN_TOPIC_OR_PARTITION, errorCodes.UNKNOWN_TOPIC_OR_PARTITION];
   const nodes = {
     responsive: [1],
-    askAny: async () => ({ topics: [{ errorCode: 0 }] }),
-    ask: async (_nodeId: number, api: unknown) => {
+    requestAny: async () => ({ topics: [{ errorCode: 0 }] }),
+    request: async (_nodeId: number, api: unknown) => {
       expect(api).toBe(metadata);
       return { topics: [{ errorCode: errors.shift() ?? 0, partitions: [] }] };
     },

@@ -22,7 +22,7 @@ export async function createTopic(nodes: LocalNodes, topic: TopicOptions, signal
     replicationFactor: countOf("replicationFactor", replicationFactor),
     configs: Object.entries(configs).map(([config, value]) => ({ name: config, value: String(value) })),
   };
-  const response = await nodes.askAny(createTopics, { topics: [wanted], timeoutMs: TIMEOUT_MS });
+  const response = await nodes.requestAny(createTopics, { topics: [wanted], timeoutMs: TIMEOUT_MS });
   for (const each of response.topics) expectNoError(`topic ${name} cannot be created`, each);
   for (const nodeId of nodes.responsive) {
     await withRetries(signal, () => partitionsOf(nodes, name, { nodeId, isNew: true }));

@@ -126,7 +126,7 @@ async function topicsOf(
   committed: readonly string[],
 ): Promise<readonly string[]> {
   const named = new Set([...members.flatMap(({ topics }) => topics), ...committed]);
-  const { topics } = await nodes.askAny(metadata, { topics: null });
+  const { topics } = await nodes.requestAny(metadata, { topics: null });
   const existing = topics.flatMap(({ name }) => (name !== null && named.has(name) ? [name] : []));
   if (existing.length > 0) return existing;
   if (members.length === 0) throw new ControlError("NOT_NOW", "it has no members and no committed offsets");

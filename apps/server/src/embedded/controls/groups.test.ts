@@ -7,7 +7,7 @@ import {
   offsetCommit,
 } from "@chronik/kafka-protocol";
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
-import { askNode } from "../../../test/ask-node.ts";
+import { sendRequest } from "../../../test/send-request.ts";
 import { startNode } from "../start.ts";
 import type { RunningNode } from "../types.ts";
 
@@ -38,14 +38,14 @@ async function join(
   const body = { groupId, memberId, memberEpoch: 0, rebalanceTimeoutMs: 60_000, topicPartitions: [] };
   const { memberEpoch } = await vi.waitFor(async () => {
     const request = { ...body, subscribedTopicNames: [], ...subscription };
-    const response = await askNode(addressOf(kafka), consumerGroupHeartbeat, request);
+    const response = await sendRequest(addressOf(kafka), consumerGroupHeartbeat, request);
     expect(response.errorCode).toBe(errorCodes.NONE);
     return response;
   }, 30_000);
   return async (committedOffset) => {
     const topics = [{ name: "orders", partitions: [{ partitionIndex: 0, committedOffset }] }];
     const commit = { groupId, memberId, generationIdOrMemberEpoch: memberEpoch, topics };
-    const response = await askNode(addressOf(kafka), offsetCommit, commit, 9);
+    const response = await sendRequest(addressOf(kafka), offsetCommit, commit, 9);
     expect(response.topics[0]!.partitions[0]!.errorCode).toBe(errorCodes.NONE);
   };
 }
@@ -123,7 +123,7 @@ test("the controls see the classic members of a consumer protocol group", async 
   const protocols = [{ name: "range", metadata: consumerProtocolSubscription.encode({ topics: ["payments"] }, 3) }];
   const timeouts = { sessionTimeoutMs: 120_000, rebalanceTimeoutMs: 60_000 };
   const body = { groupId: "shop", memberId: "", protocolType: "consumer", protocols, ...timeouts };
-  expect(await askNode(addressOf(kafka), joinGroup, body, 3)).toMatchObject({ errorCode: errorCodes.NONE });
+  expect(await sendRequest(addressOf(kafka), joinGroup, body, 3)).toMatchObject({ errorCode: errorCodes.NONE });
   const client = clientOf(kafka);
   expect((await describeGroup(client, "shop")).members).toMatchObject([
     { protocol: "consumer", topics: ["orders"] },

@@ -21,7 +21,7 @@ export type LocalGroup = ResponseOf<typeof listGroups>["groups"][number] & { rea
  */
 export async function listLocalGroups(nodes: LocalNodes): Promise<LocalGroup[]> {
   const lists = nodes.responsive.map(async (coordinator) => {
-    const response = await nodes.ask(coordinator, listGroups, {});
+    const response = await nodes.request(coordinator, listGroups, {});
     expectNoError(`cannot list the groups of node ${coordinator}`, response);
     return response.groups.map((group) => ({ ...group, coordinator }));
   });
@@ -38,7 +38,7 @@ export function shareOffsetsOf(nodes: LocalNodes, group: string, coordinator: nu
 
 function linkTo(nodes: LocalNodes, group: string, coordinator: number): GroupCoordinatorLink {
   return {
-    request: (api, body, version) => nodes.ask(coordinator, api, body, version),
+    request: (api, body, version) => nodes.request(coordinator, api, body, version),
     check: (_api, result) => expectNoError(`cannot describe group ${group}`, result),
   };
 }
@@ -47,7 +47,7 @@ function linkTo(nodes: LocalNodes, group: string, coordinator: number): GroupCoo
 export async function untilGroupsSettled(nodes: LocalNodes): Promise<void> {
   for (const nodeId of nodes.responsive) {
     // A loading node lists no groups. Do not wait for it: loading may depend on a node that the test has stopped.
-    const { groups } = await nodes.ask(nodeId, listGroups, {});
+    const { groups } = await nodes.request(nodeId, listGroups, {});
     for (const { groupId, groupType } of groups) {
       await (groupType === "share" ? viewOf : committedBy)(nodes, groupId, nodeId);
     }
@@ -60,7 +60,7 @@ export async function untilCoordinated(nodes: LocalNodes, group: string): Promis
 }
 
 export async function coordinatorOf(nodes: LocalNodes, group: string): Promise<number> {
-  const response = await nodes.askAny(findCoordinator, { keyType: 0, coordinatorKeys: [group] });
+  const response = await nodes.requestAny(findCoordinator, { keyType: 0, coordinatorKeys: [group] });
   const found = response.coordinators[0]!;
   expectNoError(`group ${group} has no coordinator`, found);
   return found.nodeId;
@@ -73,7 +73,7 @@ export async function committedBy(
   coordinator: number,
 ): Promise<ReadonlyMap<string, ReadonlyMap<number, number>>> {
   const body = { groups: [{ groupId, topics: null }], requireStable: true };
-  const response = await nodes.ask(coordinator, offsetFetch, body, OFFSET_FETCH_VERSION);
+  const response = await nodes.request(coordinator, offsetFetch, body, OFFSET_FETCH_VERSION);
   const found = response.groups[0]!;
   if (found.errorCode === errorCodes.GROUP_ID_NOT_FOUND) return new Map();
   expectNoError(`cannot fetch the offsets of group ${groupId}`, found);

@@ -103,7 +103,7 @@ export class LocalNodes {
    * @throws ControlError NOT_NOW if the node is unavailable and another may take over, or NOT_RUNNING if it stops while
    * the request is in flight.
    */
-  async ask<Api extends AnyApi>(
+  async request<Api extends AnyApi>(
     nodeId: number,
     api: Api,
     body: RequestInputOf<Api>,
@@ -115,16 +115,16 @@ export class LocalNodes {
   }
 
   /** Sends the request to any responsive node. */
-  askAny<Api extends AnyApi>(api: Api, body: RequestInputOf<Api>, version?: number): Promise<ResponseOf<Api>> {
+  requestAny<Api extends AnyApi>(api: Api, body: RequestInputOf<Api>, version?: number): Promise<ResponseOf<Api>> {
     const [nodeId] = this.responsive;
-    if (nodeId !== undefined) return this.ask(nodeId, api, body, version);
+    if (nodeId !== undefined) return this.request(nodeId, api, body, version);
     return Promise.reject(new ControlError("NOT_RUNNING", "no node is running: all are stopped or paused"));
   }
 
   /**
    * Runs an operation directly on a node's broker, and resolves with the value that it passes to `done`.
    *
-   * @throws ControlError as {@link ask} does.
+   * @throws ControlError as {@link request} does.
    */
   async call<Result>(
     nodeId: number,

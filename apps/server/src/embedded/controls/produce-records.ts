@@ -49,7 +49,7 @@ export async function produceRecords(
 }
 
 async function identify(nodes: LocalNodes): Promise<{ readonly producerId: number; readonly producerEpoch: number }> {
-  const response = await nodes.askAny(initProducerId, { transactionalId: null, transactionTimeoutMs: TIMEOUT_MS });
+  const response = await nodes.requestAny(initProducerId, { transactionalId: null, transactionTimeoutMs: TIMEOUT_MS });
   expectNoError("cannot obtain a producer id", response);
   return response;
 }
@@ -65,7 +65,7 @@ async function append(nodes: LocalNodes, { topic, partition, bytes }: Append): P
   // Copy the batch, because the node writes the offsets into it.
   const partitionData = [{ index: partition, records: bytes.slice() }];
   const body = { acks: -1, timeoutMs: TIMEOUT_MS, topicData: [{ name: topic, partitionData }] };
-  const response = await nodes.ask(leader, produce, body, VERSION);
+  const response = await nodes.request(leader, produce, body, VERSION);
   expectNoError(`cannot produce to ${topic}-${partition}`, response.responses[0]!.partitionResponses[0]!);
 }
 

@@ -77,7 +77,12 @@ async function fetchBatches(
   }: { readonly offset: number; readonly isolation: IsolationLevel } & typeof READ_LIMITS,
 ): Promise<{ bytes: Uint8Array; positions: readonly number[]; nextOffset: number }> {
   const topics = [{ topic, partitions: [{ partition, fetchOffset: offset, partitionMaxBytes: limits.maxBytes }] }];
-  const response = await nodes.ask(leader, fetch, { ...limits, isolationLevel: ISOLATION[isolation], topics }, VERSION);
+  const response = await nodes.request(
+    leader,
+    fetch,
+    { ...limits, isolationLevel: ISOLATION[isolation], topics },
+    VERSION,
+  );
   const found = response.responses[0]!.partitions[0]!;
   expectNoError(`partition ${topic}-${partition} cannot be read`, found);
   const bytes = found.records ?? new Uint8Array();

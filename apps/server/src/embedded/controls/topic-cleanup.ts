@@ -21,11 +21,14 @@ interface Context {
 /** Resolves when no responsive node knows the topic. */
 export async function deleteTopic({ nodes, signal }: Context, name: string): Promise<void> {
   const { topicId } = await describeTopic(nodes, name);
-  const { responses } = await nodes.askAny(deleteTopics, { topics: [{ name: null, topicId }], timeoutMs: TIMEOUT_MS });
+  const { responses } = await nodes.requestAny(deleteTopics, {
+    topics: [{ name: null, topicId }],
+    timeoutMs: TIMEOUT_MS,
+  });
   expectNoError(`topic ${name} cannot be deleted`, responses[0]!);
   for (const nodeId of nodes.responsive) {
     await withRetries(signal, async () => {
-      const { topics } = await nodes.ask(nodeId, metadata, { topics: [{ name }], allowAutoTopicCreation: false });
+      const { topics } = await nodes.request(nodeId, metadata, { topics: [{ name }], allowAutoTopicCreation: false });
       // Compare the id, because a client may already have created the topic again.
       if (topics[0]?.topicId === topicId) throw new ControlError("NOT_NOW", `node ${nodeId} still has topic ${name}`);
     });
@@ -99,7 +102,7 @@ async function compactOnNode({ nodes, signal }: Context, nodeId: number, topic: 
 /** @throws ControlError if the topic does not exist or is internal. */
 async function describeTopic(nodes: LocalNodes, name: string): Promise<{ readonly topicId: string }> {
   if (typeof name !== "string") throw invalid(`topic must be a topic name, not ${formatValue(name)}`);
-  const [found] = (await nodes.askAny(metadata, { topics: [{ name }], allowAutoTopicCreation: false })).topics;
+  const [found] = (await nodes.requestAny(metadata, { topics: [{ name }], allowAutoTopicCreation: false })).topics;
   if (found === undefined || found.errorCode === errorCodes.UNKNOWN_TOPIC_OR_PARTITION)
     throw new ControlError("REFUSED", `there is no topic ${name}`);
   expectNoError(`topic ${name}`, found);

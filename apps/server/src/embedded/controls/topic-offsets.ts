@@ -30,7 +30,7 @@ async function lookUp(
   for (const leader of new Set(locations.map((location) => location.leader))) {
     const led = locations.filter((location) => location.leader === leader);
     const partitions = led.map(({ partition }) => ({ partitionIndex: partition, timestamp }));
-    const response = await nodes.ask(leader, listOffsets, {
+    const response = await nodes.request(leader, listOffsets, {
       replicaId: -1,
       isolationLevel: ISOLATION[isolation],
       topics: [{ name: led[0]!.topic, partitions }],

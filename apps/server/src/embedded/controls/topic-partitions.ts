@@ -22,7 +22,9 @@ export async function partitionsOf(
   { nodeId, isNew = false }: { readonly nodeId?: number; readonly isNew?: boolean } = {},
 ): Promise<PartitionLocation[]> {
   const body = { topics: [{ name: topic }], allowAutoTopicCreation: false };
-  const response = await (nodeId === undefined ? nodes.askAny(metadata, body) : nodes.ask(nodeId, metadata, body));
+  const response = await (nodeId === undefined
+    ? nodes.requestAny(metadata, body)
+    : nodes.request(nodeId, metadata, body));
   const [found] = response.topics;
   // A client would retry, but in a test setup a missing topic is a typo.
   if (found === undefined || found.errorCode === errorCodes.UNKNOWN_TOPIC_OR_PARTITION)

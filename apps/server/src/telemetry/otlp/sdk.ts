@@ -69,9 +69,9 @@ function attach(meter: CurrentSeries, reader: metrics.IMetricReader): void {
 }
 
 function loggerOf(warn: (reason: string) => void) {
-  const say = (message: string) => warn(reasonIn(message));
+  const report = (message: string) => warn(reasonIn(message));
   const nothing = () => {};
-  return { error: say, warn: say, info: nothing, debug: nothing, verbose: nothing };
+  return { error: report, warn: report, info: nothing, debug: nothing, verbose: nothing };
 }
 
 /** Errors arrive as JSON with a stack trace. */

@@ -11,7 +11,7 @@ import {
 const RESPONSE_MS_MAX = 30_000;
 
 /** Sends one request on a new connection. */
-export function askNode<Api extends AnyApi>(
+export function sendRequest<Api extends AnyApi>(
   { host, port }: Address,
   api: Api,
   body: RequestInputOf<Api>,
