@@ -1,8 +1,10 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { alterClientQuotas, apiVersions } from "@chronik/kafka-protocol";
 import { Kafka, type KafkaConfig, logLevel } from "kafkajs";
 import { expect, onTestFinished, test } from "vitest";
+import { sendRequest } from "../../test/send-request.ts";
 import { startCluster, startNode } from "./start.ts";
 import type { NodeOptions } from "./types.ts";
 
@@ -83,4 +85,15 @@ test.each([
   [{ security: "SSL", configs: { listeners: "PLAINTEXT://localhost:0" } }, "cannot be combined with listeners"],
 ])("rejects %j", async (options, message) => {
   await expect(startNode(options as NodeOptions)).rejects.toThrow(message);
+});
+
+test("a node enforces the connection rate quota of an address", async () => {
+  const node = { host: "127.0.0.1", port: closed(await startNode({ memory: true })).port };
+  const connect = () => Promise.allSettled(Array.from({ length: 40 }, () => sendRequest(node, apiVersions, {}, 0)));
+  expect(await connect()).not.toContainEqual(expect.objectContaining({ status: "rejected" }));
+  const entity = [{ entityType: "ip", entityName: null }];
+  const ops = [{ key: "connection_creation_rate", value: 1, remove: false }];
+  const { entries } = await sendRequest(node, alterClientQuotas, { entries: [{ entity, ops }] });
+  expect(entries).toMatchObject([{ errorCode: 0 }]);
+  expect(await connect()).toContainEqual(expect.objectContaining({ status: "rejected" }));
 });
