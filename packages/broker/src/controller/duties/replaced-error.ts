@@ -10,7 +10,7 @@ export class ReplacedError extends Error {
 
   constructor(details: { readonly nodeId: NodeId; readonly incarnation: string; readonly replacedBy: string }) {
     const { nodeId, incarnation, replacedBy } = details;
-    super(`another process (${replacedBy}) has registered as node ${nodeId} in location of this one (${incarnation})`);
+    super(`another process (${replacedBy}) has registered as node ${nodeId} in place of this one (${incarnation})`);
     this.replacedBy = replacedBy;
   }
 }
