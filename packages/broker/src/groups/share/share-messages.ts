@@ -45,7 +45,7 @@ export class GroupFailure {
   }
 }
 
-/** An id may be as long as a protocol string, so a message has room for only a part of it. */
+/** An id may be as long as a protocol string, so only a part of it fits in a message. */
 const QUOTED_ID_LENGTH_MAX = 255;
 
 /** Returns Kafka's message for a request that names a group of another type. */
