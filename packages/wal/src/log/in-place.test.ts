@@ -3,8 +3,11 @@ import { findingsOf } from "../../test/inspection.ts";
 import { framing } from "../../test/kafka-batch.ts";
 import { segmentFile, WalFixture } from "../../test/wal-fixture.ts";
 import { SMALL, WAL_DIRECTORY } from "../../test/wal-rig.ts";
+import { CorruptionError } from "../errors.ts";
 import { inspectWal } from "../inspect/wal-directory.ts";
+import { isEndLost } from "../repair/plan-truncation.ts";
 import type { OpenWalOptions } from "../wal.ts";
+import type { JournaledLog } from "./journaled-log.ts";
 
 const OPTIONS = { ...SMALL, checkpointBytes: 1e9, checkpointIntervalMs: 1e9, inPlaceBytesMin: 300 };
 const LARGE = { records: 2, payloadBytes: 400 };
@@ -134,4 +137,22 @@ test("a corrupt large append quarantines its log, and all later segments are kep
   const kept = [...fixture.disk.files()].filter(([file]) => file.includes("-stray/"));
   expect(kept).toEqual([[expect.stringMatching(/topic-0\.\d+-stray\/0+3\.log$/), bytes]]);
   expect(fixture.events).toContainEqual(expect.stringMatching(/^error: a log has corrupt records/));
+});
+
+test.each(["index", "log"])("an earlier fault in the %s file does not hide that the end of a log is lost", (kind) => {
+  const fixture = started();
+  fixture.append(fixture.log(), LARGE);
+  fixture.settle();
+  const place = { file: fixture.file(segmentFile(0, kind)), position: 0 };
+  (fixture.log() as JournaledLog).fail(new CorruptionError("partitionQuarantined", place, "a bit has flipped"));
+  fixture.settle();
+  const path = fixture.file(segmentFile(3));
+  const bytes = fixture.disk.contents(path).slice();
+  bytes[200]! ^= 1;
+  fixture.scheduler.clear();
+  fixture.disk.restartProcess();
+  fixture.disk.place(path, bytes);
+  fixture.open();
+  fixture.close();
+  expect(isEndLost(inspectWal(fixture.disk, WAL_DIRECTORY, framing).logs[0]!)).toBe(true);
 });

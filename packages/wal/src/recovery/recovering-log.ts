@@ -49,6 +49,8 @@ export class RecoveringLog {
   /** Set if there was no space to copy the batches that only the segments have. */
   #adoption: { readonly segments: SegmentAdoption; readonly cause: unknown } | null = null;
   #fault: WalError | null = null;
+  /** Set if acknowledged batches at the end of the log could not be recovered. */
+  #lostEnd: CorruptionError | null = null;
   /** Batches were skipped because a later truncation removes them. */
   #awaitsTruncation = false;
   /** Copies of the batches that only the segments have. */
@@ -143,14 +145,13 @@ export class RecoveringLog {
   finish(owner: LogOwner): JournaledLog {
     const { identity, stream, logStartOffset, stableOffset, entry, wipe } = this.plan;
     this.#guard(() => this.#beginWhereDeleted());
-    if (this.#awaitsTruncation && !this.#fault) {
+    if (this.#awaitsTruncation) {
       const location = { file: this.#home.directory, position: 0 };
-      this.#fault = new CorruptionError(
-        "partitionQuarantined",
-        location,
-        "the journal does not continue from the end of the segments",
-      );
+      const reason = "the journal does not continue from the end of the segments";
+      this.#lostEnd ??= new CorruptionError("partitionQuarantined", location, reason);
     }
+    // A log records one fault. A repair finds corrupt segments by reading them, but only the fault shows a lost end.
+    if (this.#fault?.code !== "partitionOffline") this.#fault = this.#lostEnd ?? this.#fault;
     const target = this.#target;
     const logEndOffset = target?.endOffset ?? entry?.logEndOffset ?? stableOffset;
     // The previous checkpoint applies until the next one. A new or reset log has none.
@@ -254,7 +255,7 @@ export class RecoveringLog {
     const payload = baseOffset < endOffset ? this.#kept!.read(stored) : null;
     if (payload instanceof Uint8Array) return this.#append(target, payload);
     // The batches were truncated later, or are corrupt.
-    if (payload !== null) this.#fault ??= payload;
+    if (payload !== null) this.#lostEnd ??= payload;
     this.#awaitsTruncation = true;
   }
 
