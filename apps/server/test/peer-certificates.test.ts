@@ -50,11 +50,11 @@ async function start(nodeId: number, given: Given) {
   const note = (message: string) => void lines.push(message);
   const logger: Logger = { debug: note, info: note, warn: note, error: note };
   const config = configOf(given);
-  const gates = await Promise.all(
+  const guards = await Promise.all(
     config.clientListeners.map((each) => openListenerGuard(each, { clock: nodeClock, logger })),
   );
   closing.push(
-    ...gates.map(
+    ...guards.map(
       ({ tls }) =>
         () =>
           tls?.close(),
@@ -62,7 +62,7 @@ async function start(nodeId: number, given: Given) {
   );
   const { sockets, close } = await openPeerSecurity({
     config,
-    gates,
+    guards,
     clusterId: "orders",
     logger,
     isAlone: () => given.isAlone ?? false,
@@ -79,7 +79,7 @@ async function start(nodeId: number, given: Given) {
     () => close?.(),
     () => network.close(),
   );
-  return { network, gates, lines, port: (await network.listen()).port };
+  return { network, guards, lines, port: (await network.listen()).port };
 }
 
 /** Node 1 connects to node 2, which has a node certificate. */
@@ -177,7 +177,7 @@ test.each<[string, Omit<Given, "holder">]>([
 });
 
 test("a client listener rejects a new truststore that shares the CA of the nodes", async () => {
-  const { listener, tls } = (await start(1, { holder: node, more: clientListener(untrustedCa) })).gates[0]!;
+  const { listener, tls } = (await start(1, { holder: node, more: clientListener(untrustedCa) })).guards[0]!;
   const { settings } = listener.security;
   expect(await tls!.check(settings)).toBeNull();
   const shared = new Map([...settings, ["ssl.truststore.certificates", trustedCa.certificate]]);

@@ -49,7 +49,7 @@ export function parseServer(text: string): ParsedConfig<Address> {
 }
 
 const NODE_ID_MAX = 2_147_483_647;
-const PORT_MAX = 65_535;
+export const PORT_MAX = 65_535;
 
 function isPort(digits: string | undefined, min: number): boolean {
   const port = Number(digits);

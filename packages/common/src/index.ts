@@ -8,6 +8,7 @@ export {
   type ListenerProtocol,
   LOOPBACK,
   type NamedAddress,
+  PORT_MAX,
   parseClusterId,
   parseListenerProtocol,
   parseNamedAddress,

@@ -1,6 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Address } from "@chronik/common";
-import { systemErrorCode } from "@chronik/common";
+import { type Address, systemErrorCode } from "@chronik/common";
 import { type AddressPurpose, closeServers, openServers } from "./tcp-servers.ts";
 
 /**

@@ -1,6 +1,5 @@
 import { once } from "node:events";
-import type { AddressInfo } from "node:net";
-import { createServer, type Server, type Socket } from "node:net";
+import { type AddressInfo, createServer, type Server, type Socket } from "node:net";
 import { type Address, formatAddress, isWildcard, ServerError, systemErrorCode } from "@chronik/common";
 
 /** The listen backlog. Node's default of 511 drops connections during bursts. */

@@ -1,5 +1,4 @@
-import type { SecurityProtocol, Setting } from "@chronik/common";
-import { parseListenerProtocol, SECURITY_PROTOCOLS } from "@chronik/common";
+import { parseListenerProtocol, SECURITY_PROTOCOLS, type SecurityProtocol, type Setting } from "@chronik/common";
 
 /** One item of `listeners`, before validation. */
 export interface DeclaredListener {

@@ -1,8 +1,7 @@
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import type { BootstrapUser, BrokerOptions } from "@chronik/broker";
-import type { NodeConfigValues } from "@chronik/broker/internal";
-import { META_FILE } from "@chronik/broker/internal";
+import { META_FILE, type NodeConfigValues } from "@chronik/broker/internal";
 import { parseBootstrapUsers } from "@chronik/security";
 import type { SettingsParser } from "./parse-settings.ts";
 
@@ -51,15 +50,12 @@ function bootstrapUsersOf(
     );
     return [];
   }
-  const text = given || (file && readUsers(resolve(directories.workingDir, file), directories.dataDir, parser));
+  // A missing file is allowed once the data directory is formatted, so that operators can delete the passwords.
+  const isOptional = existsSync(join(directories.dataDir, META_FILE));
+  const text = given || (file && parser.readFile(name, resolve(directories.workingDir, file), isOptional));
   if (!text) return [];
   const parsed = parseBootstrapUsers(text);
   if (parsed.ok) return parsed.value;
   parser.problem(name, parsed.problem);
   return [];
-}
-
-/** A missing file is allowed once the data directory is formatted, so that operators can delete the passwords. */
-function readUsers(path: string, dataDir: string, parser: SettingsParser): string | null {
-  return parser.readFile("chronik.bootstrap.users.file", path, existsSync(join(dataDir, META_FILE)));
 }

@@ -1,7 +1,6 @@
 import { isIP } from "node:net";
 import { hostname } from "node:os";
 import type { NodeConfigValues } from "@chronik/broker/internal";
-import type { SecurityProtocol, Setting } from "@chronik/common";
 import {
   type Address,
   formatAddress,
@@ -13,6 +12,8 @@ import {
   parseListenerProtocol,
   parseNamedAddress,
   SECURITY_PROTOCOLS,
+  type SecurityProtocol,
+  type Setting,
   type Voter,
 } from "@chronik/common";
 import { nearestName } from "@chronik/kafka-protocol/internal";

@@ -1,5 +1,4 @@
-import type { Setting, Settings } from "@chronik/common";
-import { readPropertiesFile, ServerError } from "@chronik/common";
+import { readPropertiesFile, ServerError, type Setting, type Settings } from "@chronik/common";
 import { declaredListeners } from "./declared-listeners.ts";
 import { isSharedName, readEnvironment, unprefixedVariables } from "./environment.ts";
 import { imageSettings } from "./images/image-settings.ts";

@@ -9,8 +9,7 @@ import {
   prefixedConfig,
   securityNearMiss,
 } from "@chronik/broker/internal";
-import type { Setting } from "@chronik/common";
-import { visible } from "@chronik/common";
+import { type Setting, visible } from "@chronik/common";
 import { nearestName } from "@chronik/kafka-protocol/internal";
 import { hasKnownPrefix } from "@chronik/security";
 import type { DeclaredListeners } from "./declared-listeners.ts";

@@ -14,8 +14,7 @@ import {
 } from "@chronik/broker/internal";
 import type { Setting } from "@chronik/common";
 import { type Address, formatAddress, parseClusterId, parseServer, parseVoter, type Voter } from "@chronik/common";
-import type { ListenerSecurity } from "@chronik/security";
-import { checkPrefixedSettings, type NamedListener } from "@chronik/security";
+import { checkPrefixedSettings, type ListenerSecurity, type NamedListener } from "@chronik/security";
 import { readMetaProperties } from "../data-dir/meta-properties.ts";
 import { type Access, ADMIN_LISTENER, resolveAccess } from "./access.ts";
 import { aclOptions, checkAcls } from "./acl-options.ts";

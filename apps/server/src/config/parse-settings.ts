@@ -6,8 +6,7 @@ import {
   type NodeConfigValues,
   prefixedConfig,
 } from "@chronik/broker/internal";
-import type { Setting } from "@chronik/common";
-import { systemErrorCode, visible } from "@chronik/common";
+import { type Setting, systemErrorCode, visible } from "@chronik/common";
 import { placeholderProblem } from "@chronik/credentials";
 import type { ParsedConfig } from "@chronik/kafka-protocol/internal";
 

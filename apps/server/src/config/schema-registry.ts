@@ -1,5 +1,5 @@
 import type { NodeConfigValues } from "@chronik/broker/internal";
-import { type Address, formatAddress, isLoopback, LOOPBACK, type Setting } from "@chronik/common";
+import { type Address, formatAddress, isLoopback, LOOPBACK, PORT_MAX, type Setting } from "@chronik/common";
 import type { ParsedConfig } from "@chronik/kafka-protocol/internal";
 import { type ListenerSecurity, listenerSecurity } from "@chronik/security";
 import type { ListenerAddresses } from "./listener-addresses.ts";
@@ -10,7 +10,6 @@ export const REGISTRY_SETTING = "chronik.schema.registry.listener";
 export const REGISTRY_LISTENER = "REGISTRY";
 /** The port at which clients of Confluent's registry expect it. */
 const USUAL_PORT = 8081;
-const PORT_MAX = 65_535;
 
 export interface SchemaRegistryConfig {
   /** Port 0 selects an ephemeral port. */

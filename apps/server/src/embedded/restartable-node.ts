@@ -1,5 +1,4 @@
-import type { HeldPort } from "../adapters/held-port.ts";
-import { type HeldPorts, keepPort } from "../adapters/held-port.ts";
+import { type HeldPort, type HeldPorts, keepPort } from "../adapters/held-port.ts";
 import { HOST } from "./configs.ts";
 import type { Testbed } from "./controls/testbed.ts";
 import type { Member } from "./member.ts";

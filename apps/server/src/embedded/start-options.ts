@@ -1,10 +1,8 @@
+import { LOG_LEVELS, PORT_MAX } from "@chronik/common";
 import { formatValue, invalid } from "./controls/control-error.ts";
 import { expectOptions } from "./controls/known-options.ts";
 import { dataDirOf } from "./deprecated.ts";
 import type { ClusterOptions, NodeOptions } from "./types.ts";
-
-const PORT_MAX = 65_535;
-const LEVELS = ["debug", "info", "warn", "error"] as const;
 
 /**
  * Validates the options for untyped callers.
@@ -18,8 +16,8 @@ export function expectStartOptions(
   expectOptions(caller, options);
   const { logger, configs, httpControls = false, schemaRegistry = false } = options;
   const dataDir = dataDirOf(options);
-  if (logger !== undefined && LEVELS.some((level) => typeof logger?.[level] !== "function"))
-    throw invalid(`logger must have the methods ${LEVELS.join(", ")}, like console; got ${formatValue(logger)}`);
+  if (logger !== undefined && LOG_LEVELS.some((level) => typeof logger?.[level] !== "function"))
+    throw invalid(`logger must have the methods ${LOG_LEVELS.join(", ")}, like console; got ${formatValue(logger)}`);
   if (dataDir !== undefined && (typeof dataDir !== "string" || dataDir === ""))
     throw invalid(`dataDir must be the path of a directory, not ${formatValue(dataDir)}`);
   if (typeof httpControls !== "boolean")

@@ -1,7 +1,6 @@
 import type { RequestListener } from "node:http";
 import { gzipSync } from "node:zlib";
-import type { ForgottenError, Logger } from "@chronik/broker";
-import { BrokerNode, type BrokerNodeInit } from "@chronik/broker";
+import { BrokerNode, type BrokerNodeInit, type ForgottenError, type Logger } from "@chronik/broker";
 import { nodeHashing } from "@chronik/broker/node";
 import { type Address, formatAddress } from "@chronik/common";
 import { nodeDecompression } from "@chronik/common/compression";
@@ -9,8 +8,7 @@ import type { TcpPeerNetwork } from "@chronik/transport-tcp";
 import { onViolation } from "@chronik/wal/internal";
 import { nodeAllocate } from "@chronik/wal/node";
 import { openFilesLimit } from "../adapters/file-limit.ts";
-import type { HeldPorts } from "../adapters/held-port.ts";
-import { type HeldPort, holdPort } from "../adapters/held-port.ts";
+import { type HeldPort, type HeldPorts, holdPort } from "../adapters/held-port.ts";
 import { compactionThread, recompressionThread, recordsThreads } from "../adapters/threads/threads.ts";
 import type { HttpServer } from "../admin/http-server.ts";
 import { pageCacheBytes } from "../config/memory-shares.ts";

@@ -1,8 +1,7 @@
 import type { BrokerNode, Logger } from "@chronik/broker";
 import { connectionIncarnation, FEATURE_LEVEL } from "@chronik/broker/internal";
 import { isWildcard } from "@chronik/common";
-import type { ListenerGuard } from "@chronik/security";
-import { openPeerSecurity, type PeerSecurity } from "@chronik/security";
+import { type ListenerGuard, openPeerSecurity, type PeerSecurity } from "@chronik/security";
 import { type LogRecord, TcpPeerNetwork, TransportError } from "@chronik/transport-tcp";
 import { listenError } from "../adapters/tcp-servers.ts";
 import type { NodeConfig } from "../config/node-config.ts";
@@ -40,7 +39,7 @@ export async function startPeerNetwork(
   const { sockets } = await lifetime.start(
     () =>
       privateNetwork === undefined
-        ? openPeerSecurity({ config, gates: guards, clusterId, logger, isAlone })
+        ? openPeerSecurity({ config, guards, clusterId, logger, isAlone })
         : { sockets: privateNetwork.sockets },
     (security: PeerSecurity) => security.close?.(),
   );
@@ -81,13 +80,13 @@ export function createPeerNetwork(
 }
 
 /**
- * Opens the Raft listener and returns its port.
+ * Opens the Raft listener.
  *
  * @throws ServerError (ADDRESS_NOT_USABLE) if the address cannot be bound.
  */
-export async function listenForPeers(network: TcpPeerNetwork, config: NodeConfig): Promise<number> {
+export async function listenForPeers(network: TcpPeerNetwork, config: NodeConfig): Promise<void> {
   try {
-    return (await network.listen()).port;
+    await network.listen();
   } catch (error) {
     const cause = error instanceof TransportError ? error.cause : error;
     throw listenError(cause, config.raftListener, RAFT_LISTENER);

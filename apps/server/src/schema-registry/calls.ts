@@ -1,8 +1,10 @@
 /** The calls between a node's thread and its schema registry's thread. */
+
 import type { SecureContextOptions } from "node:tls";
 import type { LogFields } from "@chronik/broker";
 import type { Address } from "@chronik/common";
 import type { Operation, SchemaLog } from "@chronik/schema-registry";
+import type { RegistryRequest, RegistryResponse } from "@chronik/schema-registry/serde";
 import type { RegistryCounts } from "../telemetry/registry-metrics.ts";
 
 export interface RegistrySettings {
@@ -37,20 +39,6 @@ export interface Client {
 /** For whom a request from inside the process is made. `node` is not subject to ACLs. */
 export type Caller = ClientCredentials | Client | "node";
 
-/** A request to the REST API from inside the process. */
-export interface LocalRequest {
-  readonly method: string;
-  /** With the query string. */
-  readonly path: string;
-  /** JSON text. */
-  readonly body?: string | undefined;
-}
-
-export interface LocalResponse {
-  readonly status: number;
-  readonly body: string;
-}
-
 export type SchemaIdentifier = { readonly id: number } | { readonly guid: string };
 
 /** Served by the registry's thread. `open` comes first. */
@@ -61,7 +49,7 @@ export interface RegistryCalls {
   listen(port: number): Promise<number>;
   changeTls(tls: SecureContextOptions): void;
   subjectsOf(schema: SchemaIdentifier): Promise<readonly string[]>;
-  request(request: LocalRequest, caller: Caller): Promise<LocalResponse>;
+  request(request: RegistryRequest, caller: Caller): Promise<RegistryResponse>;
   counts(): RegistryCounts;
   /** Closes the listener. Resolves after the responses to the requests in flight. */
   drain(): Promise<void>;

@@ -3,14 +3,14 @@ import type { BrokerNode, Logger, SubjectDirectory } from "@chronik/broker";
 import { LimitedLog } from "@chronik/broker/internal";
 import { within } from "@chronik/client";
 import { formatAddress, isLoopback, isWildcard, LOOPBACK, nodeClock } from "@chronik/common";
+import type { RegistryRequest, RegistryResponse } from "@chronik/schema-registry/serde";
 import { HttpAuthenticator, type ListenerGuard, ListenerTls } from "@chronik/security";
-import type { HeldPort } from "../adapters/held-port.ts";
-import { probeAddress } from "../adapters/held-port.ts";
+import { type HeldPort, probeAddress } from "../adapters/held-port.ts";
 import { listenError } from "../adapters/tcp-servers.ts";
 import { REGISTRY_LISTENER, REGISTRY_SETTING, type SchemaRegistryConfig } from "../config/schema-registry.ts";
 import type { RegistryCounts } from "../telemetry/registry-metrics.ts";
 import { brokerLog } from "./broker-log.ts";
-import type { Caller, ClientCredentials, LocalRequest, LocalResponse, NodeCalls, SchemaIdentifier } from "./calls.ts";
+import type { Caller, ClientCredentials, NodeCalls, SchemaIdentifier } from "./calls.ts";
 import { type RegistryThread, type StartThread, startThread } from "./registry-thread.ts";
 
 export const REGISTRY_PURPOSE = { what: "schema registry", setting: `${REGISTRY_SETTING} (--schema-registry)` };
@@ -121,7 +121,7 @@ export class NodeRegistry implements SubjectDirectory {
   }
 
   /** Sends a request to the REST API without the network. Rejects if the registry's thread is not running. */
-  async request(request: LocalRequest, caller: Caller): Promise<LocalResponse> {
+  async request(request: RegistryRequest, caller: Caller): Promise<RegistryResponse> {
     return (await this.#thread).channel.call("request", request, caller);
   }
 

@@ -132,7 +132,7 @@ describe("the security of the schema registry", () => {
     await nodes.requestAny(createAcls, { creations: [{ ...write, resourceName: "orders", principal: "User:alice" }] });
     expect(await register("alice:secret-1")).toBe(200);
 
-    const list = { method: "GET", path: "/subjects" };
+    const list = { method: "GET", path: "/subjects" } as const;
     const registry = nodes.registry!;
     expect((await registry.request(list, "node")).body).toBe('["orders-value"]');
     expect((await registry.request(list, { principal: "User:bob", host: "127.0.0.1" })).body).toBe("[]");

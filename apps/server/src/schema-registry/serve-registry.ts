@@ -1,4 +1,5 @@
 /** The schema registry and its HTTP listener, as they run on the registry's thread. */
+
 import { createServer, request as httpRequest, type IncomingMessage, type ServerResponse } from "node:http";
 import type { Socket } from "node:net";
 import { duplexPair } from "node:stream";
@@ -6,17 +7,10 @@ import { text } from "node:stream/consumers";
 import type { SecureContextOptions, TLSSocket } from "node:tls";
 import type { LogFields } from "@chronik/broker";
 import { type Permissions, SchemaRegistry } from "@chronik/schema-registry";
+import type { RegistryRequest, RegistryResponse } from "@chronik/schema-registry/serde";
 import { findHostProblem } from "../admin/cross-site.ts";
 import { HttpServer } from "../admin/http-server.ts";
-import type {
-  Caller,
-  ClientCredentials,
-  LocalRequest,
-  LocalResponse,
-  NodeCalls,
-  RegistryCalls,
-  RegistrySettings,
-} from "./calls.ts";
+import type { Caller, ClientCredentials, NodeCalls, RegistryCalls, RegistrySettings } from "./calls.ts";
 import { Channel, type Port } from "./channel.ts";
 
 /** Time limit for receiving a whole request, which may contain a large schema. */
@@ -105,7 +99,7 @@ class RegistryServer {
     this.#tls = tls;
   }
 
-  async request({ method, path, body }: LocalRequest, caller: Caller): Promise<LocalResponse> {
+  async request({ method, path, body }: RegistryRequest, caller: Caller): Promise<RegistryResponse> {
     const [near, far] = duplexPair();
     this.#localCallers.set(far, caller);
     this.#localServer.emit("connection", far);

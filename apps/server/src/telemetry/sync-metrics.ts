@@ -1,6 +1,5 @@
 import type { Metric, Sample } from "@chronik/broker";
-import type { DurationHistogram } from "@chronik/broker/internal";
-import { counter } from "@chronik/broker/internal";
+import { counter, type DurationHistogram } from "@chronik/broker/internal";
 
 const QUANTILES: readonly (readonly [label: string, share: number])[] = [
   ["0.50", 0.5],

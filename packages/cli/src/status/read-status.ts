@@ -1,8 +1,7 @@
 import { type Cluster, isRetriableError, withRetries } from "@chronik/client";
 import { membersOf, readBrokers, readQuorum } from "../members/members.ts";
 import type { ClusterStatus, NodeStatus } from "./cluster-status.ts";
-import type { Members } from "./controllers.ts";
-import { markControllers } from "./controllers.ts";
+import { type Members, markControllers } from "./controllers.ts";
 import { readFeaturesStatus } from "./features.ts";
 import { assessSafety } from "./findings.ts";
 import { readGroupLags } from "./group-lags.ts";

@@ -26,7 +26,7 @@ export interface PeerSecurity {
 export interface PeerSecurityOptions {
   readonly config: PeerConfig;
   /** The client listeners. */
-  readonly gates: readonly ListenerGuard[];
+  readonly guards: readonly ListenerGuard[];
   readonly clusterId: string;
   readonly logger: Logger;
   /** Returns whether the node is the only one in its cluster. Default: it is not. */
@@ -79,9 +79,9 @@ export async function openPeerSecurity(options: PeerSecurityOptions): Promise<Pe
 async function openListenerCredentials(
   options: PeerSecurityOptions,
 ): Promise<ListenerCredentials | { readonly problem: string }> {
-  const { config, gates, clusterId, logger } = options;
+  const { config, guards, clusterId, logger } = options;
   if (config.raftSecurity.protocol === "SSL") {
-    const opened = await openPeerCertificates(config, gates, logger);
+    const opened = await openPeerCertificates(config, guards, logger);
     return "problem" in opened ? opened : { name: CERTIFICATE, keys: [], ...opened };
   }
   const found = saslCredentials(controllerListenerName(config), config.raftSecurity);

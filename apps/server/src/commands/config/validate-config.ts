@@ -82,9 +82,7 @@ async function validateSecurity(config: NodeConfig): Promise<Findings> {
   }
   if (config.raftSecurity.protocol !== "PLAINTEXT") {
     const isAlone = () => isOnlyNode(config, makeNodeDisk(rejectWrites));
-    await attempt(() =>
-      openPeerSecurity({ config, gates: guards, clusterId: config.clusterId ?? "", logger, isAlone }),
-    );
+    await attempt(() => openPeerSecurity({ config, guards, clusterId: config.clusterId ?? "", logger, isAlone }));
   }
   const { adminSecurity: security } = config.access;
   if (config.adminListener !== null && security !== null) {

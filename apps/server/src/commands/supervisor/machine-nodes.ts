@@ -1,11 +1,10 @@
 import { dirname, join } from "node:path";
-import { type Address, formatAddress, ServerError } from "@chronik/common";
+import { type Address, formatAddress, PORT_MAX, ServerError } from "@chronik/common";
 import type { NodeConfig } from "../../config/node-config.ts";
 import { registryOverride } from "../../config/schema-registry.ts";
 
 /** The port offset between consecutive nodes. */
 export const PORT_STEP = 10;
-const PORT_MAX = 65_535;
 
 /** The nodes that one `chronik start` runs on a machine. */
 export interface MachineLayout {

@@ -20,7 +20,7 @@ import { expectOptions } from "./known-options.ts";
 import { untilGroupsSettled } from "./local-groups.ts";
 import { expectInteger } from "./named.ts";
 import { produceRecords } from "./produce-records.ts";
-import { readRecords, readRecordsOnce } from "./read-records.ts";
+import { readRecords } from "./read-records.ts";
 import { pause, transientReason, withRetries } from "./retry.ts";
 import type { Testbed } from "./testbed.ts";
 import { compactTopic, deleteTopic, emptyTopic } from "./topic-cleanup.ts";
@@ -87,8 +87,10 @@ export class Controls extends DeprecatedControls implements KafkaControls {
   records(topic: string, options?: ReadOptions): Promise<StoredRecord[]>;
   async records(topic: string, options: Partial<DecodeOptions> = {}): Promise<DecodedRecord[]> {
     expectOptions("records()", options);
-    const decode = decoderOf(this.#testbed.nodes, options.decode);
-    return decode(topic, await readRecords(this.#testbed, topic, isolationOf(options)));
+    const { nodes } = this.#testbed;
+    const decode = decoderOf(nodes, options.decode);
+    const isolation = isolationOf(options);
+    return decode(topic, await withRetries(this.#testbed.signal, () => readRecords(nodes, topic, isolation)));
   }
 
   untilRecords<Value, Key>(
@@ -112,7 +114,7 @@ export class Controls extends DeprecatedControls implements KafkaControls {
     const endMs = performance.now() + expectInteger("timeoutMs", timeoutMs, 0);
     for (;;) {
       const found = (await this.#hasTopic(topic).catch(transientReason))
-        ? await readRecordsOnce(nodes, topic, isolation).catch(transientReason)
+        ? await readRecords(nodes, topic, isolation).catch(transientReason)
         : "the topic does not exist";
       if (typeof found !== "string" && found.length >= count) return decode(topic, found);
       if (performance.now() >= endMs) {

@@ -3,7 +3,7 @@ import { nodeDecompression } from "@chronik/common/compression";
 import { decodeRecords, fetch, isControlBatch, readBatches } from "@chronik/kafka-protocol";
 import type { StoredRecord } from "../types.ts";
 import type { LocalNodes } from "./local-nodes.ts";
-import { expectNoError, withRetries } from "./retry.ts";
+import { expectNoError } from "./retry.ts";
 import { storedRecord } from "./stored-record.ts";
 import { type ReadablePart, readableParts } from "./topic-offsets.ts";
 import { type PartitionLocation, partitionsOf } from "./topic-partitions.ts";
@@ -15,16 +15,7 @@ const READ_LIMITS = { maxWaitMs: 500, minBytes: 1, maxBytes: 8 * 1024 * 1024 };
 const PROBE_LIMITS = { maxWaitMs: 0, minBytes: 0, maxBytes: 64 * 1024 };
 
 /** Reads all records that are visible at this isolation level, ordered by partition and offset. */
-export function readRecords(
-  { nodes, signal }: { readonly nodes: LocalNodes; readonly signal: AbortSignal },
-  topic: string,
-  isolation: IsolationLevel,
-): Promise<StoredRecord[]> {
-  return withRetries(signal, () => readRecordsOnce(nodes, topic, isolation));
-}
-
-/** Like {@link readRecords}, but throws a transient error instead of retrying. */
-export async function readRecordsOnce(
+export async function readRecords(
   nodes: LocalNodes,
   topic: string,
   isolation: IsolationLevel,

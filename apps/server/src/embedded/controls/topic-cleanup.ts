@@ -1,22 +1,20 @@
 /** The controls that remove data from a topic: deleting, emptying and compacting it. */
-import type { LocalReplica } from "@chronik/broker/internal";
-import { localReplicas } from "@chronik/broker/internal";
+
+import { type LocalReplica, localReplicas } from "@chronik/broker/internal";
 import { nodeClock } from "@chronik/common";
 import { deleteTopics, errorCodes, metadata } from "@chronik/kafka-protocol";
 import { howToUnprotect } from "@chronik/kafka-protocol/internal";
 import { ControlError, formatValue, invalid } from "./control-error.ts";
 import type { LocalNodes } from "./local-nodes.ts";
 import { expectNoError, pause, withRetries } from "./retry.ts";
+import type { Testbed } from "./testbed.ts";
 import { partitionsOf } from "./topic-partitions.ts";
 
 const TIMEOUT_MS = 30_000;
 /** The markers of a transaction are written shortly after its producer gets the response to the commit. */
 const MARKERS_WAIT_MS = 2000;
 
-interface Context {
-  readonly nodes: LocalNodes;
-  readonly signal: AbortSignal;
-}
+type Context = Pick<Testbed, "nodes" | "signal">;
 
 /** Resolves when no responsive node knows the topic. */
 export async function deleteTopic({ nodes, signal }: Context, name: string): Promise<void> {
