@@ -1,5 +1,5 @@
 /** Former option names that still work. New code should use the replacements that the tags name. */
-import type { ClientConnection, ClientTime, SaslProvider, Timers } from "./ports.ts";
+import type { BrokerPorts, ClientConnection, SaslProvider, Timers } from "./ports.ts";
 
 /** The former name of `startBroker`'s `dataDir`. */
 export interface DeprecatedStartBrokerOptions {
@@ -45,6 +45,7 @@ export function saslOf(connection: ClientConnection): SaslProvider | undefined {
 }
 
 /** Returns the timers for expiration checks under their current or former name, or else `fallback`. */
-export function expirationTimersOf(time: ClientTime | undefined, fallback: Timers): Timers {
-  return time?.expirationTimers ?? time?.looks ?? fallback;
+export function expirationTimersOf(time: BrokerPorts["clientTime"], fallback: Timers): Timers {
+  if (time === undefined) return fallback;
+  return "expirationTimers" in time ? time.expirationTimers : time.looks;
 }

@@ -7,7 +7,7 @@ import { expect, it, onTestFinished, vi } from "vitest";
 import { numericInstanceId } from "./controller/quorum/other-cluster.ts";
 import { planRecovery } from "./inspect/index.ts";
 import { hasHadUsers } from "./metadata/scram-credentials.ts";
-import { TOPIC_ID } from "./metadata/testing/cluster.ts";
+import { TestCluster, TOPIC_ID } from "./metadata/testing/cluster.ts";
 import { nodePorts, oneNodeOptions, startBroker } from "./nodejs/index.ts";
 import { fixture } from "./partitions/replica/testing/partition-fixture.ts";
 import { ReplicasRig } from "./partitions/replica/testing/replicas-rig.ts";
@@ -141,4 +141,11 @@ it("BrokerNode keeps onQuestion and hearsMajority", () => {
   node.onQuestion(request, respond);
   expect(onPeerRequest).toHaveBeenCalledWith(request, respond);
   expect(node.standing()).toMatchObject({ reachesMajority: true, hearsMajority: true });
+});
+
+it("TestCluster keeps the former fields of the image, and accepts seatNode", () => {
+  const cluster = new TestCluster().register(1);
+  cluster.do({ kind: "seatNode", nodeId: 1, directoryId: "disk-1", role: "voter" });
+  expect(cluster.image.seats.get(1)?.role).toBe("voter");
+  expect(cluster.image.birth).toBe("1-first");
 });

@@ -460,17 +460,20 @@ export interface ListenerSettings {
 }
 
 /** Simulated time that passes for clients and their data, but not for the node itself. */
-export interface ClientTime {
+export interface SkippingTime {
   /** Total skipped time in whole milliseconds. Never decreases. */
   readonly skippedMs: number;
   /** Timers for group member sessions, which include skipped time. */
   readonly timers: Timers;
-  /** Timers for periodic expiration checks, which may fire early. Default: the node's own timers. */
-  readonly expirationTimers?: Timers;
-  /** @deprecated Use `expirationTimers`. */
-  readonly looks?: Timers;
+  /** Timers for periodic expiration checks, which may fire early. */
+  readonly expirationTimers: Timers;
   /** Returns the time that determines the age of records retained for `ageMs`, given the node's own time `nowMs`. */
   recordsNowMs(nowMs: number, ageMs: number): number;
+}
+
+/** @deprecated Use `SkippingTime`, in which `looks` is `expirationTimers`. */
+export interface ClientTime extends Omit<SkippingTime, "expirationTimers"> {
+  readonly looks: Timers;
 }
 
 /** All of a node's external dependencies. */
@@ -516,5 +519,5 @@ export interface BrokerPorts {
   /** Default: dynamic listener settings have no effect. */
   readonly listenerSettings?: ListenerSettings;
   /** Default: {@link clock} and {@link timers}. */
-  readonly clientTime?: ClientTime;
+  readonly clientTime?: SkippingTime | ClientTime;
 }

@@ -2,6 +2,7 @@ import type { NodeId } from "@chronik/raft-core";
 import type { Address } from "../ports.ts";
 import { type AccessImage, NO_ACCESS } from "./access.ts";
 import { TOPIC_NAME_LENGTH_MAX } from "./apply/topic-name.ts";
+import { type DeprecatedImageFields, withDeprecatedFields } from "./deprecated.ts";
 import { IMPLICIT_LEVEL } from "./feature-level.ts";
 import { PersistentMap } from "./persistent-map.ts";
 
@@ -18,7 +19,7 @@ export const NO_LEADER = -1;
  * The cluster metadata at one Raft log index. Immutable: applying a command creates a new image that shares the
  * unchanged parts, so images can be compared part by part with `===`.
  */
-export interface MetadataImage {
+export interface MetadataImage extends DeprecatedImageFields {
   /** Index of the last Raft entry that went into this image; 0 in the empty one. */
   readonly appliedIndex: number;
   readonly nodes: ReadonlyMap<NodeId, NodeRegistration>;
@@ -225,7 +226,7 @@ export interface ReplicaOffer {
   readonly endOffset: number;
 }
 
-export const EMPTY_IMAGE: MetadataImage = {
+export const EMPTY_IMAGE: MetadataImage = withDeprecatedFields({
   appliedIndex: 0,
   nodes: new Map(),
   topics: PersistentMap.of(),
@@ -237,7 +238,7 @@ export const EMPTY_IMAGE: MetadataImage = {
   nodeConfigs: new Map(),
   groupConfigs: PersistentMap.of(),
   access: NO_ACCESS,
-};
+});
 
 export function topicNamed(image: MetadataImage, name: string): TopicImage | undefined {
   // A request can repeat a 32 KB name thousands of times, and hashing costs time per character.

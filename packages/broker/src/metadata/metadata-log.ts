@@ -19,7 +19,7 @@ import { applyCommand } from "./apply/apply-command.ts";
 import type { MetadataRules } from "./apply/rules.ts";
 import type { CommandResult, MetadataCommand } from "./command.ts";
 import { levelOf } from "./command-table.ts";
-import { withDeprecatedFields } from "./deprecated.ts";
+import { type DeprecatedCommand, withCurrentKind, withDeprecatedFields } from "./deprecated.ts";
 import { EMPTY_IMAGE, type MetadataImage } from "./image.ts";
 import { MetadataError } from "./metadata-error.ts";
 import { PendingProposals, type ProposalLimits } from "./pending-proposals.ts";
@@ -52,7 +52,7 @@ export class MetadataLog implements StateMachine, Metadata {
   readonly #listeners = new Set<ImageListener>();
   #applied: MetadataImage = EMPTY_IMAGE;
   #window = new RequestWindow();
-  #published: MetadataImage = withDeprecatedFields(EMPTY_IMAGE);
+  #published: MetadataImage = EMPTY_IMAGE;
   /** Callbacks whose entries are in `#applied`, in log order. */
   #completions: { readonly done: ProposalDone; readonly result: CommandResult }[] = [];
   /** Pre-encoded parts of the next snapshot. */
@@ -85,7 +85,12 @@ export class MetadataLog implements StateMachine, Metadata {
     return () => this.#listeners.delete(listener);
   }
 
-  propose(command: MetadataCommand, { timeoutMs }: { readonly timeoutMs: number }, done: ProposalDone): void {
+  propose(
+    proposed: MetadataCommand | DeprecatedCommand,
+    { timeoutMs }: { readonly timeoutMs: number },
+    done: ProposalDone,
+  ): void {
+    const command = withCurrentKind(proposed);
     const rejection = checkFeatureLevel(command, this.#applied);
     if (rejection === null)
       this.#proposals.submit(command, { basisIndex: this.#applied.appliedIndex, timeoutMs }, done);

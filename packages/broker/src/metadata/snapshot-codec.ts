@@ -1,6 +1,7 @@
 import { readAccess, writeAccess } from "./access-codec.ts";
 import { metricNameOf } from "./apply/topic-name.ts";
 import { readConfiguredNode, writeConfiguredNode } from "./config-change-codec.ts";
+import { withDeprecatedFields } from "./deprecated.ts";
 import { IMPLICIT_LEVEL, LEVELS } from "./feature-level.ts";
 import type { chronik } from "./generated/metadata.js";
 import {
@@ -112,7 +113,7 @@ export function decodeSnapshot(bytes: Uint8Array): MetadataSnapshot {
     (message) => {
       const topics = message.topics.map(readTopic);
       return {
-        image: {
+        image: withDeprecatedFields({
           appliedIndex: readInteger(message.appliedIndex),
           nodes: new Map(message.nodes.map(readNode).map((node) => [node.nodeId, node])),
           topics: PersistentMap.of(topics.map((topic) => [topic.topicId, topic])),
@@ -135,7 +136,7 @@ export function decodeSnapshot(bytes: Uint8Array): MetadataSnapshot {
               hasStarted: message.pendingRebalance.hasStarted ?? false,
             },
           }),
-        },
+        }),
         appliedRequests: message.appliedProposals.map(readAppliedRequest),
       };
     },

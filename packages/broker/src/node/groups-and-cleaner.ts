@@ -10,7 +10,7 @@ import { GroupCoordinator, ImageTopicNames } from "../groups/index.ts";
 import { LEVELS, OFFSETS_TOPIC } from "../metadata/index.ts";
 import type { AddPartitions } from "../partitions/index.ts";
 import { LogCleaner } from "../partitions/index.ts";
-import type { ClientTime, Timers } from "../ports.ts";
+import type { BrokerPorts, Timers } from "../ports.ts";
 import { hasAuthorizer } from "../security/index.ts";
 import type { ShareStateStore } from "../share/index.ts";
 import { internalTopicLog } from "./internal-topic-log.ts";
@@ -34,7 +34,7 @@ export function makeGroups(
     SIMULATION: globalThis.chronikSometimes?.("groups that are loaded wait for the disk");
   });
   /** Skipped time ages members and offsets, but does not affect the node's own timeouts. */
-  const skipping = (time: ClientTime) => ({
+  const skipping = (time: NonNullable<BrokerPorts["clientTime"]>) => ({
     clock: skippingClock(clock, time),
     retentionTime: { nowMs: () => retentionTime.nowMs() + time.skippedMs },
     timers: time.timers,

@@ -3,7 +3,7 @@ import { skippingClock } from "../controller/index.ts";
 import type { CoordinatorDirectory } from "../coordinator/index.ts";
 import { expirationTimersOf } from "../deprecated-options.ts";
 import { TRANSACTION_VERSION, TRANSACTIONS_TOPIC, topicNamed } from "../metadata/index.ts";
-import type { ClientTime } from "../ports.ts";
+import type { BrokerPorts } from "../ports.ts";
 import type { MarkerDelivery } from "../transactions/index.ts";
 import { TransactionCoordinator } from "../transactions/index.ts";
 import { internalTopicLog } from "./internal-topic-log.ts";
@@ -23,7 +23,7 @@ export function makeTransactions(
   const { clock, timers, random, logger, clientTime } = ports;
   const log = internalTopicLog(services, TRANSACTIONS_TOPIC);
   /** Skipped time ages transactions and ids, but does not affect the node's own timeouts. */
-  const skipping = (time: ClientTime) => ({
+  const skipping = (time: NonNullable<BrokerPorts["clientTime"]>) => ({
     clock: skippingClock(clock, time),
     retentionTime: { nowMs: () => retentionTime.nowMs() + time.skippedMs },
     expirationTimers: expirationTimersOf(time, timers),

@@ -1,14 +1,17 @@
 /** Released names that remain available as aliases. */
-import type { DeprecatedImageFields } from "../metadata/deprecated.ts";
+import type { MetadataCommand as CurrentCommand } from "../metadata/command.ts";
+import type { DeprecatedCommand } from "../metadata/deprecated.ts";
 import type { NodeAssembly as CurrentAssembly } from "../node/assembly.ts";
 
 export {
   /** @deprecated Use `INITIAL_VOTERS_WAIT_MS`. */ INITIAL_VOTERS_WAIT_MS as FOUNDERS_WAIT_MS,
 } from "../controller/quorum/cluster-bootstrap.ts";
 
+/** A command of the metadata log, also under its former kind. */
+export type MetadataCommand = CurrentCommand | DeprecatedCommand;
+
 /** The parts of a node, with their former names too. */
 export type NodeAssembly = CurrentAssembly & {
-  readonly metadata: { readonly image: DeprecatedImageFields };
   /** @deprecated Use `bootstrapUsers`. */
   readonly foundingUsers: CurrentAssembly["bootstrapUsers"];
   /** @deprecated Use `peerTransactions`. */
@@ -17,6 +20,5 @@ export type NodeAssembly = CurrentAssembly & {
 
 export function withDeprecatedParts(assembly: CurrentAssembly): NodeAssembly {
   const parts = { foundingUsers: assembly.bootstrapUsers, transactionAnswers: assembly.peerTransactions };
-  // The metadata log adds the image's former fields itself.
-  return Object.assign(assembly, parts) as NodeAssembly;
+  return Object.assign(assembly, parts);
 }

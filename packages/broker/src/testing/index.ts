@@ -2,10 +2,10 @@ import { assemblyOf, type BrokerNode } from "../node/broker-node.ts";
 import { type NodeAssembly, withDeprecatedParts } from "./deprecated.ts";
 
 export { INITIAL_VOTERS_WAIT_MS } from "../controller/quorum/cluster-bootstrap.ts";
-export type { MetadataCommand } from "../metadata/command.ts";
 export type { MetadataImage, PartitionImage, TopicImage } from "../metadata/image.ts";
 export type { StorageTuning } from "../node/storage.ts";
 export type { Partition } from "../partitions/replica/partition.ts";
+export type { MetadataCommand } from "./deprecated.ts";
 export { type MemoryBatch, type MemoryLogKey, MemoryPartitionLog } from "./memory-partition-log.ts";
 export { readMetrics } from "./read-metrics.ts";
 export * from "./replicas.ts";

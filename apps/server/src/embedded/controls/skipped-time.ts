@@ -1,4 +1,4 @@
-import type { ClientTime, Clock, Timers } from "@chronik/broker";
+import type { Clock, SkippingTime, Timers } from "@chronik/broker";
 import type { TimerHandle } from "@chronik/wal";
 
 /** A pending timer. */
@@ -25,7 +25,7 @@ const TICK_WAIT_MS_MAX = 100;
  * Records keep the timestamps of their producers, whose clocks do not move. A skip therefore ages only the records that
  * existed before it.
  */
-export class SkippedTime implements ClientTime {
+export class SkippedTime implements SkippingTime {
   skippedMs = 0;
   readonly timers: Timers;
   readonly expirationTimers: Timers;

@@ -39,10 +39,10 @@ export function describeQuorumHandler(services: QuorumServices): Handler<typeof 
 
 function partitionOf(services: QuorumServices, state: QuorumState | null, version: number): Partition {
   if (state === null) return { partitionIndex: 0, errorCode: errorCodes.NOT_LEADER_OR_FOLLOWER };
-  const replicaOf = ({ nodeId, logEndOffset, lastContactMs, lastCaughtUpMs }: MemberState) => ({
+  const replicaOf = ({ nodeId, logEndOffset, lastHeardMs, lastCaughtUpMs }: MemberState) => ({
     replicaId: nodeId,
     logEndOffset,
-    lastFetchTimestamp: lastContactMs,
+    lastFetchTimestamp: lastHeardMs,
     lastCaughtUpTimestamp: lastCaughtUpMs,
     ...(version >= 2 && { replicaDirectoryId: directoryUuidOf(services, nodeId) }),
   });

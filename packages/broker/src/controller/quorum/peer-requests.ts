@@ -149,7 +149,7 @@ const quorumResponse = new Codec({
     leader: int32(),
     term: int64(),
     highWatermark: int64(),
-    members: array({ of: { nodeId: int32(), logEndOffset: int64(), lastContactMs: int64(), lastCaughtUpMs: int64() } }),
+    members: array({ of: { nodeId: int32(), logEndOffset: int64(), lastHeardMs: int64(), lastCaughtUpMs: int64() } }),
   },
 });
 

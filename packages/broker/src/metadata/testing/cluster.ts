@@ -2,6 +2,7 @@ import type { NodeId } from "@chronik/raft-core";
 import { applyCommand } from "../apply/apply-command.ts";
 import type { MetadataRules } from "../apply/rules.ts";
 import type { CommandResult, CreateTopic, MetadataCommand, RegisterNode, TopicPartitions } from "../command.ts";
+import { type DeprecatedCommand, withCurrentKind, withDeprecatedFields } from "../deprecated.ts";
 import { FEATURE_LEVEL } from "../feature-level.ts";
 import { EMPTY_IMAGE, type MetadataImage, type PartitionImage, type TopicImage } from "../image.ts";
 import { assertImage, assertSuccession } from "./assert-image.ts";
@@ -47,19 +48,19 @@ export function createTopic(overrides: Partial<CreateTopic> = {}): CreateTopic {
 
 /** Applies commands to an image and checks its invariants after each. Starts at the highest feature level. */
 export class TestCluster {
-  image: MetadataImage = { ...EMPTY_IMAGE, featureLevel: FEATURE_LEVEL };
+  image: MetadataImage = withDeprecatedFields({ ...EMPTY_IMAGE, featureLevel: FEATURE_LEVEL });
 
-  apply(command: MetadataCommand): CommandResult {
+  apply(command: MetadataCommand | DeprecatedCommand): CommandResult {
     const before = this.image;
-    const { image, result } = applyCommand(before, command, before.appliedIndex + 1, TEST_RULES);
+    const { image, result } = applyCommand(before, withCurrentKind(command), before.appliedIndex + 1, TEST_RULES);
     assertImage(image);
     assertSuccession(before, image);
-    this.image = image;
+    this.image = withDeprecatedFields(image);
     return result;
   }
 
   /** Applies a command that must succeed. */
-  do(command: MetadataCommand): void {
+  do(command: MetadataCommand | DeprecatedCommand): void {
     const { error, message } = this.apply(command);
     if (error !== 0) throw new Error(`${command.kind}: error ${error}: ${message}`);
   }

@@ -361,6 +361,11 @@ export class Partition {
     this.#leadership?.inSync.forget(node);
   }
 
+  /** @deprecated Use `followerDisconnected`. */
+  followerGone(node: NodeId): void {
+    this.followerDisconnected(node);
+  }
+
   /** As follower: adopts the leader's high watermark and log start offset, once the logs agree. */
   leaderProgress({ highWatermark, logStartOffset }: { highWatermark: number; logStartOffset: number }): void {
     if (this.#leadership !== null || this.#fault !== null) return;
