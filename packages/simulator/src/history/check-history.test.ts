@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { HistoryBuilder, parse } from "./testing/history-builder.ts";
+import { HistoryBuilder } from "./testing/history-builder.ts";
 
 const NEVER = { mayLoseUnreplicated: () => false };
 const ALWAYS = { mayLoseUnreplicated: () => true };
@@ -169,15 +169,6 @@ describe("reads", () => {
       .poll("d", 0, "p-0@0")
       .poll("c", 2, "p-2@2");
     expect(builder.names()).toEqual([]);
-  });
-
-  it("are the same in every replica", () => {
-    const replicas = (records: string) => ({ replicas: [{ node: 2, records: parse(records) }] });
-    const builder = (records: string) =>
-      new HistoryBuilder().send("p-0", 0).send("p-1", 1).log("p-0@0 p-1@1", replicas(records));
-    expect(builder("p-0@0 p-1@1").names()).toEqual([]);
-    expect(builder("p-0@0").names()).toEqual(["diverged-replica"]);
-    expect(builder("p-0@0 q-1@1").names()).toEqual(["diverged-replica"]);
   });
 
   it("of a deleted topic are not checked", () => {

@@ -1,7 +1,7 @@
 import type { Anomaly, Evidence } from "./evidence.ts";
 import { committedOffsets, fencedCommits, twoOwners, unseenRecords } from "./group-checks.ts";
 import { partitionFacts } from "./partition-facts.ts";
-import { divergedReplicas, inconsistentOffsets, pollOrder, unsentReads, vanishedReads } from "./read-checks.ts";
+import { inconsistentOffsets, pollOrder, unsentReads, vanishedReads } from "./read-checks.ts";
 import { shareGroup } from "./share-checks.ts";
 import { topicConfigs, topics } from "./topic-checks.ts";
 import { transactionOffsets, transactions, zombieWrites } from "./transaction-checks.ts";
@@ -15,7 +15,6 @@ const PARTITION_CHECKS = [
   vanishedReads,
   unsentReads,
   pollOrder,
-  divergedReplicas,
 ] as const;
 
 const RUN_CHECKS = [

@@ -12,8 +12,6 @@ export interface FinalLog {
   readonly endOffset: number;
   /** All records below the high watermark, by offset. */
   readonly records: readonly PolledRecord[];
-  /** Each replica's records below the high watermark, if they were inspected. */
-  readonly replicas?: readonly { readonly node: number; readonly records: readonly PolledRecord[] }[];
 }
 
 /** A record of a dead-letter topic. */

@@ -147,24 +147,6 @@ function readingOf({ topic, partition }: PartitionFacts, { history }: Evidence) 
   ) as Extract<Operation, { f: "poll" | "seek" }>[];
 }
 
-/** diverged-replica: a replica differs from the leader below the high watermark. */
-export function divergedReplicas(facts: PartitionFacts): Anomaly[] {
-  const { log } = facts;
-  return (log?.replicas ?? []).flatMap(({ node, records }) => {
-    const differs = (at: number) => {
-      const [mine, leaders] = [records[at], log!.records[at]];
-      return mine?.offset !== leaders?.offset || mine?.value !== leaders?.value;
-    };
-    const count = Math.max(records.length, log!.records.length);
-    const at = Array.from({ length: count }, (_, index) => index).find(differs);
-    if (at === undefined) return [];
-    const [mine, leaders] = [records[at], log!.records[at]];
-    const text = (record: typeof mine) => (record === undefined ? "nothing" : `${record.value} at ${record.offset}`);
-    const detail = `${facts.name}: node ${node} has ${text(mine)} where the leader has ${text(leaders)}`;
-    return [{ name: "diverged-replica", detail, operations: [] }];
-  });
-}
-
 function present(...operations: (Operation | null)[]): Operation[] {
   return operations.filter((operation) => operation !== null);
 }

@@ -133,7 +133,7 @@ export class HistoryBuilder {
 }
 
 /** Parses `p-0@0 p-1@1` into records without keys. */
-export function parse(records: string) {
+function parse(records: string) {
   return records
     .split(" ")
     .filter((record) => record !== "")
