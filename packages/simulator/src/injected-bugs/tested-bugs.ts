@@ -341,7 +341,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
     name: "a read of several batches advances by only one",
     package: "wal",
     find: "    this.#hint({ offset, segment, position: position + end });",
-    replace: "    this.#hint({ offset, segment, position: position + first.sizeBytes });",
+    replace: "    this.#hint({ offset, segment, position: position + framing.frame(target, 0)!.sizeBytes });",
     test: {
       file: "packages/wal/src/log/partition-log.property.test.ts",
       name: "behaves like an array of batches under any sequence of operations",
