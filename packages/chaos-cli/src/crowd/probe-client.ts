@@ -2,6 +2,7 @@ import { connect, type Socket } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { encodeProduceRequest, readBaseOffset } from "../produce.ts";
 import { decodeCommittedFetch, encodeCommittedFetch } from "../transactions/committed-fetch.ts";
+import { within } from "../wait-for.ts";
 import { type Address, exchange } from "../wire.ts";
 
 const VALUE_BYTES = 1000;
@@ -28,7 +29,7 @@ export class ProbeClient {
     const times: number[] = [];
     const endMs = performance.now() + forMs;
     for (let startMs = performance.now(); startMs < endMs; startMs = performance.now()) {
-      await this.#roundTrip();
+      await within({ what: "a record to be produced and fetched", timeoutMs: TIMEOUT_MS }, this.#roundTrip());
       times.push(performance.now() - startMs);
       await sleep(PAUSE_MS);
       signal.throwIfAborted();
