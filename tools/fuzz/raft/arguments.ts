@@ -61,6 +61,7 @@ export const BUGS_HELP = `Inject bugs into Raft one at a time, and check that th
   --ms T, --walks W, --recoveries R, --history-alone   See raft:fuzz
   --help             Show this help
 
+A seed that times out is reported as TIMEOUT, and catches only a bug that is declared to hang.
 Exit code: 0 if every bug was caught, 1 if one was missed, 2 for invalid arguments.`;
 
 /** @throws {UsageError} */

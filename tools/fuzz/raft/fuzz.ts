@@ -1,6 +1,7 @@
 import { fileURLToPath } from "node:url";
 import { bundle, checkBugs, detectBug, WorkerPool } from "@chronik/testkit/verification";
 import type { SeedOptions, SeedResult } from "../../../packages/raft-core/test/simulation/run-seed.ts";
+import { judgeTimeout } from "../../../packages/simulator/src/injected-bugs/timeouts.ts";
 import type { Arguments } from "./arguments.ts";
 import { INJECTED_BUGS, NOT_INJECTABLE } from "./injected-bugs.ts";
 import { Tally } from "./tally.ts";
@@ -26,14 +27,15 @@ export async function fuzz(args: Arguments): Promise<number> {
 /** Injects each bug and prints whether it was caught. Returns the exit code. */
 export async function injectBugs(args: Arguments): Promise<number> {
   const options = seedOptionsOf(args);
-  const code = await checkBugs(INJECTED_BUGS, args, (bug) =>
-    detectBug<SeedJob, SeedReply>(bug, {
+  const code = await checkBugs(INJECTED_BUGS, args, async (bug) => {
+    const outcome = await detectBug<SeedJob, SeedReply>(bug, {
       worker: WORKER,
       tasks: Array.from({ length: args.seeds! }, (_, at) => ({ seed: args.from + at, options })),
       taskMsMax: SEED_MS_MAX,
       failureOf: ({ result: { seed, failure } }) => failure && `seed ${seed}, ${failure.part}: ${failure.message}`,
-    }),
-  );
+    });
+    return judgeTimeout(bug, outcome);
+  });
   if (args.only === "")
     for (const { name, why } of NOT_INJECTABLE) console.log(`not injectable  ${name}\n          ${why}`);
   return code;

@@ -1,4 +1,5 @@
 import type { InjectedBug } from "@chronik/testkit/verification";
+import type { MayHang } from "../../../packages/simulator/src/injected-bugs/timeouts.ts";
 import { DURABILITY_BUGS } from "./injected-bugs/durability.ts";
 import { ELECTION_BUGS } from "./injected-bugs/elections.ts";
 import { MEMBERSHIP_BUGS } from "./injected-bugs/membership.ts";
@@ -11,7 +12,7 @@ import { WITNESS_BUGS } from "./injected-bugs/witnesses.ts";
  * One row per way to get Raft wrong. The simulation must catch each of them with some seed; otherwise a passing run
  * would prove little. The bugs are text edits applied to a copy of the source, so the package has no test switches.
  */
-export const INJECTED_BUGS: readonly InjectedBug[] = [
+export const INJECTED_BUGS: readonly (InjectedBug & MayHang)[] = [
   ...ELECTION_BUGS,
   ...DURABILITY_BUGS,
   ...REPLICATION_BUGS,

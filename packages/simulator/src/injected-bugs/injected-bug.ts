@@ -1,8 +1,9 @@
 import type { InjectedBug as SourceBug } from "@chronik/testkit/verification";
 import type { FaultKind } from "../scenario/fault-plan.ts";
+import type { MayHang } from "./timeouts.ts";
 
 /** A source mutation that removes one safeguard, and how to detect it. */
-export interface InjectedBug extends SourceBug {
+export interface InjectedBug extends SourceBug, MayHang {
   /** The only fault kind that exposes the bug. The seeds then use only this kind. */
   readonly fault?: FaultKind;
   /** Whether only the seeds with a share group are tried. Default false. */

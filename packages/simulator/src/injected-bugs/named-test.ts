@@ -6,8 +6,13 @@ const ROOT = fileURLToPath(new URL("../../../..", import.meta.url));
 const CONFIG = fileURLToPath(new URL("vitest.injected-bug.ts", import.meta.url));
 const VITEST = fileURLToPath(new URL("../../../../node_modules/vitest/vitest.mjs", import.meta.url));
 
+/** Vitest's JSON report has only the stack of a timeout error, in which a placeholder replaces the message. */
+const VITEST_TIMEOUT = /^Error: (STACK_TRACE_ERROR$|(Test|Hook) timed out in )/;
+export const TEST_TIMEOUT = "the test timed out";
+
 /**
- * Injects a bug and runs the test that it names. Returns the failure message, or null if the test passes.
+ * Injects a bug and runs the test that it names. Returns the failure message, {@link TEST_TIMEOUT}, or null if the test
+ * passes.
  *
  * @throws {Error} if the test does not exist or cannot run.
  */
@@ -25,7 +30,9 @@ export function failureOf(bug: InjectedBug & Required<Pick<InjectedBug, "test">>
   if (report === null) throw new Error(`the test for "${bug.name}" could not run: ${stderr.slice(-2000)}`);
   if (report.numPassedTests + report.numFailedTests === 0) throw new Error(`${file} has no test "${name}"`);
   const failed = report.testResults.flatMap(({ assertionResults }) => assertionResults).find(isFailed);
-  return failed === undefined ? null : (failed.failureMessages[0]?.split("\n")[0] ?? "it failed");
+  if (failed === undefined) return null;
+  const message = failed.failureMessages[0]?.split("\n")[0] ?? "it failed";
+  return VITEST_TIMEOUT.test(message) ? TEST_TIMEOUT : message;
 }
 
 interface Assertion {

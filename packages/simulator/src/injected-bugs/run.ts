@@ -2,7 +2,8 @@ import { type BugCheckOptions, checkBugs, detectBug, type Outcome } from "@chron
 import { SEED_MS_MAX, type SeedResult, type SeedTask, seedsFrom, WORKER } from "../command/seeds.ts";
 import type { InjectedBug } from "./injected-bug.ts";
 import { INJECTED_BUGS } from "./injected-bugs.ts";
-import { failureOf } from "./named-test.ts";
+import { failureOf, TEST_TIMEOUT } from "./named-test.ts";
+import { judgeTimeout, timedOut } from "./timeouts.ts";
 
 /** Default number of seeds per bug. */
 export const SEEDS_MAX = 400;
@@ -24,10 +25,11 @@ async function tryBug(bug: InjectedBug, seeds: number, jobs: number): Promise<Ou
   const { test, fault } = bug;
   if (test !== undefined) {
     const failure = failureOf({ ...bug, test });
+    if (failure === TEST_TIMEOUT) return timedOut(bug, test.name);
     return { isCaught: failure !== null, end: `${test.name}: ${failure ?? "passes"}` };
   }
   const onlyFaults = fault === undefined ? undefined : [fault];
-  return detectBug<SeedTask, SeedResult>(bug, {
+  const outcome = await detectBug<SeedTask, SeedResult>(bug, {
     worker: WORKER,
     openFields: true,
     tasks: Array.from(seedsFrom(1, seeds, bug.needsShareGroup), (seed) => ({ seed, times: 1, onlyFaults })),
@@ -35,4 +37,5 @@ async function tryBug(bug: InjectedBug, seeds: number, jobs: number): Promise<Ou
     taskMsMax: SEED_MS_MAX,
     failureOf: ({ outcome: { seed, violation } }) => violation && `seed ${seed}: ${violation.name}`,
   });
+  return judgeTimeout(bug, outcome);
 }

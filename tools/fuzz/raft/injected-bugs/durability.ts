@@ -1,7 +1,7 @@
-import type { InjectedBug } from "@chronik/testkit/verification";
+import type { RaftBug } from "./raft-bug.ts";
 
 /** Bugs that send a promise before it is on stable storage, or lose it afterwards. */
-export const DURABILITY_BUGS: readonly Omit<InjectedBug, "package">[] = [
+export const DURABILITY_BUGS: readonly RaftBug[] = [
   {
     name: "term and vote are sent before they are durable",
     find: "this.#sendAfter(this.log.pipeline.hardStateSeq, message);",

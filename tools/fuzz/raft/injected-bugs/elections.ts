@@ -1,7 +1,7 @@
-import type { InjectedBug } from "@chronik/testkit/verification";
+import type { RaftBug } from "./raft-bug.ts";
 
 /** Election bugs. */
-export const ELECTION_BUGS: readonly Omit<InjectedBug, "package">[] = [
+export const ELECTION_BUGS: readonly RaftBug[] = [
   {
     name: "two votes in one term",
     find: "const free = core.vote === message.from || (core.vote === NO_NODE && core.leader === NO_NODE);",

@@ -1,7 +1,7 @@
-import type { InjectedBug } from "@chronik/testkit/verification";
+import type { RaftBug } from "./raft-bug.ts";
 
 /** Membership change bugs. */
-export const MEMBERSHIP_BUGS: readonly Omit<InjectedBug, "package">[] = [
+export const MEMBERSHIP_BUGS: readonly RaftBug[] = [
   {
     name: "pending config change and campaign: a configuration counts only when it is committed (etcd #12133)",
     find: "return this.history.latest;",

@@ -1,7 +1,7 @@
-import type { InjectedBug } from "@chronik/testkit/verification";
+import type { RaftBug } from "./raft-bug.ts";
 
 /** Bugs in linearizable reads (thesis, section 6.4). The client history alone must also reveal each of them. */
-export const READ_BUGS: readonly Omit<InjectedBug, "package">[] = [
+export const READ_BUGS: readonly RaftBug[] = [
   {
     name: "ReadIndex before a commit in the current term (etcd #7331)",
     find: "return this.leading !== undefined && this.commit >= this.leading.noopIndex;",

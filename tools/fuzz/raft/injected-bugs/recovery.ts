@@ -1,7 +1,7 @@
-import type { InjectedBug } from "@chronik/testkit/verification";
+import type { RaftBug } from "./raft-bug.ts";
 
 /** Bugs in the recovery of a group that permanently lost its quorum. */
-export const RECOVERY_BUGS: readonly Omit<InjectedBug, "package">[] = [
+export const RECOVERY_BUGS: readonly RaftBug[] = [
   {
     name: "a recovery reuses a term that the lost voters may have reached",
     find: "core.term + RECOVERY_TERM_GAP",

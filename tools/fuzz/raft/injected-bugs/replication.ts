@@ -1,7 +1,7 @@
-import type { InjectedBug } from "@chronik/testkit/verification";
+import type { RaftBug } from "./raft-bug.ts";
 
 /** Log replication bugs. */
-export const REPLICATION_BUGS: readonly Omit<InjectedBug, "package">[] = [
+export const REPLICATION_BUGS: readonly RaftBug[] = [
   {
     name: "entries of earlier terms are committed by counting (figure 8)",
     find: "if (index <= core.commit || core.log.term(index) !== core.term) return;",

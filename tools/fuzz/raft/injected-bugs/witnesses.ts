@@ -1,7 +1,7 @@
-import type { InjectedBug } from "@chronik/testkit/verification";
+import type { RaftBug } from "./raft-bug.ts";
 
 /** Witness bugs. */
-export const WITNESS_BUGS: readonly Omit<InjectedBug, "package">[] = [
+export const WITNESS_BUGS: readonly RaftBug[] = [
   {
     name: "a witness campaigns although it cannot replicate commands",
     find: "if (this.options.witness || isWitness(this.configuration, this.id)) return false;",
