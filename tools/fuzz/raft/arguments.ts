@@ -25,7 +25,8 @@ export interface Arguments {
 export class UsageError extends Error {}
 
 const FUZZ_SEEDS = 100;
-const BUGS_SEEDS = 1_000;
+/** The rarest bug needs about 1,100 seeds. The others stop at their first failure. */
+const BUGS_SEEDS = 3_000;
 const HASHES_SEEDS = 20;
 
 export const FUZZ_HELP = `Run simulated Raft groups over a range of seeds, and check every invariant after every step.

@@ -9,8 +9,8 @@ import { timeline } from "./timeline.ts";
 describe("the command line", () => {
   test("has a default for everything", () => {
     expect(parseArguments([])).toMatchObject({ mode: "fuzz", from: 1, seeds: 100, chaosMs: 3_000, walks: 25 });
-    expect(parseArguments(["--bugs"])).toMatchObject({ mode: "bugs", seeds: 1_000, only: "" });
-    expect(parseArguments(["--planted"])).toMatchObject({ mode: "bugs", seeds: 1_000, only: "" });
+    expect(parseArguments(["--bugs"])).toMatchObject({ mode: "bugs", seeds: 3_000, only: "" });
+    expect(parseArguments(["--planted"])).toMatchObject({ mode: "bugs", seeds: 3_000, only: "" });
     expect(parseArguments(["--seed", "42"])).toMatchObject({ mode: "fuzz", from: 42, seeds: 1, seed: 42 });
     expect(parseArguments(["--minutes", "0.5"])).toMatchObject({ seeds: undefined, minutes: 0.5 });
     expect(parseArguments(["--across-nodes", "20,22"])).toMatchObject({
