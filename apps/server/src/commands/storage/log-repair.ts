@@ -100,6 +100,7 @@ async function runRepair(
     output.line(`${flags.partition} is intact and in service: there is nothing to repair`);
     return "sound";
   }
+  rejectDeletedCorruption(plan, flags);
   printPlan(plan, flags, output);
   if (!flags.yes) printTransactions(await findTruncatedTransactions(directory, plan), output);
   const leaders = possibleLeaders(directory, nodeId, plan, output);
@@ -120,6 +121,18 @@ function isIntact({ log, lost, lostOffsets, findings }: TruncationPlan, { to }: 
   // After a kill, the journal has records that the segments lack. Recovery writes them at the next start.
   if (log.journaled && to === undefined) return true;
   return lostOffsets === 0 && (lost.length === 0 || log.journaled);
+}
+
+/** @throws RepairRejectedError if corruption among deleted records would empty a log that is in service. */
+function rejectDeletedCorruption({ log, place }: TruncationPlan, flags: LogRepairFlags): void {
+  const hasRecords = log.logEndOffset > log.logStartOffset;
+  if (log.fault !== null || place.offset >= log.logStartOffset || !hasRecords) return;
+  if (flags.to !== undefined || flags.acceptLoss) return;
+  throw new RepairRejectedError(
+    `the first corruption of ${flags.partition} is at offset ${place.offset}, which was already deleted, so ` +
+      `truncating there would remove all of offsets ${log.logStartOffset} to ${log.logEndOffset - 1}. To remove ` +
+      "only the corrupt batches, add --drop-corrupt; to truncate anyway, add --accept-loss",
+  );
 }
 
 /**
