@@ -5,6 +5,8 @@ import { join } from "node:path";
 import { createTopics, metadata } from "@chronik/kafka-protocol";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { AdminClient, expectSuccess } from "../../test/admin-client.ts";
+import { holdPort } from "../adapters/held-port.ts";
+import { RAFT_LISTENER } from "../node/peer-network.ts";
 import { startCluster, startNode } from "./start.ts";
 import type { RunningKafka } from "./types.ts";
 
@@ -82,6 +84,16 @@ test("reports a port in use and invalid options", async () => {
   await expect(startNode({ port: 99_999 })).rejects.toThrow("port must be an integer from 0 to 65535, not 99999");
   await expect(startNode(null as never)).rejects.toThrow("startNode() takes an object");
   await expect(startCluster({ nodes: 0 })).rejects.toThrow("nodes must be an integer of at least 1, not 0");
+});
+
+test("a node that cannot start rejects startCluster() with its error, and the others are closed", async () => {
+  const held = await holdPort({ host: "127.0.0.1", port: 0 }, RAFT_LISTENER);
+  await held.release();
+  const options = { dataDir: join(directory, "conflict"), configs: { "chronik.admin.port": held.port } };
+  await expect(startCluster(options)).rejects.toThrow(`admin listener: port ${held.port} is in use`);
+  await expect(fetch(`http://127.0.0.1:${held.port}/healthz`)).rejects.toThrow();
+  await using cluster = await startCluster({ dataDir: options.dataDir });
+  expect(cluster.nodes).toHaveLength(3);
 });
 
 test("the deprecated names dataFolder and loseNextAnswer still work", async () => {

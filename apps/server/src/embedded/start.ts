@@ -20,7 +20,7 @@ import { registryConfigs, resolveSecurity, securityConfigs, storeScramUser } fro
 import { silentLogger } from "./silent-logger.ts";
 import { expectStartOptions, warnOnce } from "./start-options.ts";
 import type { Storage } from "./storage.ts";
-import type { ClusterOptions, KafkaNode, KafkaOptions, NodeOptions, RunningCluster, RunningNode } from "./types.ts";
+import type { ClusterOptions, KafkaOptions, NodeOptions, RunningCluster, RunningNode } from "./types.ts";
 import { untilAllKnow } from "./until-replicated.ts";
 
 const NODES_DEFAULT = 3;
@@ -43,7 +43,7 @@ export async function startNode(options: NodeOptions = {}): Promise<RunningNode>
 /**
  * Starts a cluster of Kafka nodes in this process. Resolves when all of them serve clients.
  *
- * @throws Error if an option or setting is invalid, or the data directory is in use.
+ * @throws Error if an option or setting is invalid, or a node cannot start. The other nodes are then closed.
  * @example
  * ```ts
  * await using cluster = await startCluster({ nodes: 3, topics: ["orders"] });
@@ -86,7 +86,8 @@ async function runNode(options: NodeOptions, environment: Environment): Promise<
   const { machine, dataDir } = environment.storage.locationOf(1);
   const protocol = environment.testbed.security?.protocol;
   const configs = nodeConfigs({ nodeId: 1, port: options.port ?? 0, raftPort: 0, dataDir, protocol });
-  const { member, node } = await startMember(environment, configs, { options, machine });
+  const { member, node } = createMember(environment, configs, { options, machine });
+  await startAll(environment.lifetime, [{ member, node }]);
   const runFork = (fork: Environment) => runNode({ ...options, port: 0 }, fork);
   return new EmbeddedNode([node], await finishStartup(environment, [member], options, runFork));
 }
@@ -109,18 +110,16 @@ async function runCluster(
     held.set(nodeId, raftPort);
     privateNetwork.add(nodeId, raftPort.port);
   }
-  // Start concurrently, because the nodes wait for each other.
-  const started = await allOf(
-    nodeIds.map((nodeId) => {
-      const { machine, dataDir } = storage.locationOf(nodeId);
-      const raftPort = held.get(nodeId)!;
-      const location = { nodeId, port: 0, raftPort: raftPort.port, dataDir, protocol: testbed.security?.protocol };
-      const configs = memberConfigs(location, initialVoters, clusterId);
-      return startMember(environment, configs, { options, machine: { ...machine, privateNetwork }, raftPort });
-    }),
-  );
-  const members = started.map(({ member }) => member);
-  const nodes = started.map(({ node }) => node);
+  const created = nodeIds.map((nodeId) => {
+    const { machine, dataDir } = storage.locationOf(nodeId);
+    const raftPort = held.get(nodeId)!;
+    const location = { nodeId, port: 0, raftPort: raftPort.port, dataDir, protocol: testbed.security?.protocol };
+    const configs = memberConfigs(location, initialVoters, clusterId);
+    return createMember(environment, configs, { options, machine: { ...machine, privateNetwork }, raftPort });
+  });
+  await startAll(lifetime, created);
+  const members = created.map(({ member }) => member);
+  const nodes = created.map(({ node }) => node);
   const runFork = (fork: Environment) => runCluster(nodeIds, options, fork);
   return new EmbeddedCluster(nodes, await finishStartup(environment, members, options, runFork));
 }
@@ -149,11 +148,16 @@ async function finishStartup<Kafka>(
   return { lifetime, forks, testbed, controlUrl };
 }
 
-async function startMember(
-  { lifetime, testbed }: Environment,
+interface CreatedMember {
+  readonly member: Member;
+  readonly node: RestartableNode;
+}
+
+function createMember(
+  { testbed }: Environment,
   configs: ConfigValues,
   how: { readonly options: KafkaOptions; readonly machine: Machine; readonly raftPort?: HeldPort },
-): Promise<{ member: Member; node: KafkaNode }> {
+): CreatedMember {
   const { options, machine, raftPort } = how;
   const { logger = silentLogger } = options;
   const warn = options.logger === undefined ? warnOnce : undefined;
@@ -164,18 +168,24 @@ async function startMember(
   };
   const member = new Member({ configs: withOverrides(defaults, options.configs), logger, warn, machine, testbed });
   const node = new RestartableNode({ nodeId: Number(configs["node.id"]), member, testbed, raftPort });
-  await lifetime.start(
-    () => node.start(),
-    () => node.close(),
-  );
   return { member, node };
 }
 
-/** Like `Promise.all`, but waits for every promise to settle before it throws the first error. */
-async function allOf<Result>(promises: readonly Promise<Result>[]): Promise<Result[]> {
-  const outcomes = await Promise.allSettled(promises);
-  return outcomes.map((outcome) => {
-    if (outcome.status === "rejected") throw outcome.reason;
-    return outcome.value;
-  });
+/**
+ * Starts the nodes concurrently, because they wait for each other. If one fails, stops the others, which might wait for
+ * it forever, and throws its error.
+ */
+async function startAll(lifetime: Lifetime, created: readonly CreatedMember[]): Promise<void> {
+  const starts = created.map(({ node }) =>
+    lifetime.start(
+      () => node.start(),
+      () => node.close(),
+    ),
+  );
+  try {
+    await Promise.all(starts);
+  } catch (error) {
+    await Promise.allSettled([...created.map(({ member }) => member.stop()), ...starts]);
+    throw error;
+  }
 }
