@@ -5,6 +5,15 @@ import type { DescribeLogDirsResponse } from "@chronik/kafka-protocol";
 /** One node's report, from DescribeLogDirs with `includeHealth`. */
 export type HealthReport = NonNullable<DescribeLogDirsResponse["health"]>;
 
+export interface DiskUsage {
+  readonly totalBytes: number;
+  readonly freeBytes: number;
+  readonly isFull: boolean;
+}
+
+/** The size of a journal file. With less free space a node cannot create the next one, and rejects writes. */
+const NEEDED_BYTES = 64 * 1024 * 1024;
+
 export interface HealthFinding {
   readonly kind: string;
   /** Whether it makes the cluster unhealthy. Otherwise it is a note. */
@@ -35,6 +44,25 @@ export function findingsOf(reports: readonly HealthReport[], connectionArgs: rea
   // The findings about hidden topics are identical.
   const distinct = new Map(findings.map((finding) => [`${finding.isProblem} ${finding.message}`, finding]));
   return [...distinct.values()].sort((a, b) => Number(b.isProblem) - Number(a.isProblem));
+}
+
+/**
+ * Returns the disk with the least free space, since Kafka brokers can have several. Null if the API version does not
+ * report it.
+ */
+export function diskOf(logDirs: DescribeLogDirsResponse["results"]): DiskUsage | null {
+  const known = logDirs.filter(({ totalBytes }) => totalBytes >= 0);
+  const [least] = known.sort((a, b) => a.usableBytes - b.usableBytes);
+  if (least === undefined) return null;
+  const { totalBytes, usableBytes: freeBytes } = least;
+  return { totalBytes, freeBytes, isFull: freeBytes < NEEDED_BYTES };
+}
+
+/** Describes a node whose disk {@link diskOf} reports as full. */
+export function fullDisk(nodeId: number): HealthFinding {
+  const message = `the disk of node ${nodeId} is full`;
+  const advice = `free disk space or enlarge the disk; a node needs at least ${NEEDED_BYTES / 2 ** 20} MiB free`;
+  return { kind: "fullDisk", isProblem: true, message, advice, commands: [] };
 }
 
 /** Describes a node whose DescribeLogDirs response has an error for a directory. */

@@ -55,9 +55,11 @@ export {
 export { findGroups, groupsOn, type ListedGroup } from "./groups/groups.ts";
 // Cluster health.
 export {
+  diskOf,
   failedDirectory,
   findingsOf,
   formatFinding,
+  fullDisk,
   type HealthFinding,
   type HealthReport,
   newestReport,

@@ -1,4 +1,4 @@
-import { ClientError, type Cluster, type HealthReport, isRetriableError, keyOf, within } from "@chronik/client";
+import { ClientError, type Cluster, diskOf, type HealthReport, isRetriableError, keyOf, within } from "@chronik/client";
 import { groupBy } from "@chronik/common";
 import { describeLogDirs, errorCodes, type ResponseOf } from "@chronik/kafka-protocol";
 import type { DiskStatus } from "./cluster-status.ts";
@@ -19,8 +19,6 @@ export interface LogDirs {
 
 /** How long a live node may take to respond. */
 const TIMEOUT_MS = 5000;
-/** The size of a journal file. With less free space a node cannot create the next one, and rejects writes. */
-const NEEDED_BYTES = 64 * 1024 * 1024;
 
 /** @returns Null if the node does not respond. */
 export async function readLogDirs(
@@ -56,18 +54,6 @@ export async function readLogDirs(
 }
 
 type LogDir = ResponseOf<typeof describeLogDirs>["results"][number];
-
-/**
- * Returns the disk with the least free space, since Kafka brokers can have several. Null if the API version does not
- * report it.
- */
-function diskOf(logDirs: readonly LogDir[]): DiskStatus | null {
-  const known = logDirs.filter(({ totalBytes }) => totalBytes >= 0);
-  const [least] = known.sort((a, b) => a.usableBytes - b.usableBytes);
-  if (least === undefined) return null;
-  const { totalBytes, usableBytes: freeBytes } = least;
-  return { totalBytes, freeBytes, isFull: freeBytes < NEEDED_BYTES };
-}
 
 function sizesOf(logDirs: readonly LogDir[]): ReadonlyMap<string, number> {
   const replicas = logDirs.flatMap(({ topics }) =>

@@ -16,3 +16,18 @@ it("reports a failed data directory as chronik status does, and keeps the other 
     findings: [{ kind: "failedReplica" }, { kind: "failedDirectory", isProblem: true }],
   });
 });
+
+it("reports a disk as full when chronik status does, before a write has failed", async () => {
+  const health = { metadataIndex: 1, voters: [1], toleratedFailures: 0, findings: [] };
+  const cluster = {
+    brokers: async () => [1, 2],
+    async request(nodeId: number) {
+      const usableBytes = nodeId === 1 ? 2 ** 26 : 2 ** 26 - 1;
+      return { results: [{ errorCode: errorCodes.NONE, totalBytes: 400e6, usableBytes }], health };
+    },
+    checkResponse() {},
+  };
+  expect((await readHealth({ cluster } as unknown as ApiRequest)).findings).toMatchObject([
+    { kind: "fullDisk", isProblem: true, message: "the disk of node 2 is full" },
+  ]);
+});

@@ -1,8 +1,10 @@
 import {
   ClientError,
   type Cluster,
+  diskOf,
   failedDirectory,
   findingsOf,
+  fullDisk,
   type HealthFinding,
   type HealthReport,
   newestReport,
@@ -31,7 +33,7 @@ export async function readHealth({ cluster }: ApiRequest): Promise<Health> {
   };
 }
 
-/** Returns the node's report or why there is none, and a finding if its data directory has failed. */
+/** Returns the node's report or why there is none, and findings if its data directory has failed or is full. */
 async function readReport(cluster: Cluster, nodeId: number): Promise<(HealthReport | HealthFinding)[]> {
   const unknown = (message: string, advice: string) => ({
     kind: "unknown",
@@ -47,7 +49,8 @@ async function readReport(cluster: Cluster, nodeId: number): Promise<(HealthRepo
     const hasFailed = response.results.some(({ errorCode }) => errorCode !== errorCodes.NONE);
     const older = unknown(`node ${nodeId} runs a version that does not report corruption`, "upgrade it");
     const report = response.health ?? { ...older, kind: "notChecked", isProblem: false };
-    return hasFailed ? [report, failedDirectory(nodeId)] : [report];
+    const isFull = diskOf(response.results)?.isFull;
+    return [report, ...(hasFailed ? [failedDirectory(nodeId)] : []), ...(isFull ? [fullDisk(nodeId)] : [])];
   } catch (error) {
     if (!(error instanceof ClientError)) throw error;
     return error.kafkaCode === errorCodes.CLUSTER_AUTHORIZATION_FAILED
