@@ -9,6 +9,8 @@ import { createRouter, type Route } from "./router.ts";
 
 export interface AdminServerOptions {
   readonly routes: readonly Route[];
+  /** The advice in a 404 response. Default: the main paths of the admin port. */
+  readonly pathsHint?: string;
   /** Enables HTTPS. Called for each connection; returning a new object reloads the certificates. */
   readonly tls?: (() => SecureContextOptions) | undefined;
   /** The bearer token for all protected routes. Without one, only loopback clients have access. */
@@ -28,7 +30,7 @@ const REQUEST_TIMEOUT_MS = 5000;
  */
 export async function openAdminServer(address: Address, options: AdminServerOptions): Promise<HttpServer> {
   const { routes, tls, token = null, connectionsMax = ADMIN_CONNECTIONS_MIN, logger } = options;
-  const listener = createRouter(routes, token);
+  const listener = createRouter(routes, token, options.pathsHint);
   const log = logger && new LimitedLog({ logger, clock: nodeClock, isShared: true });
   const onEvicted = (address: string) =>
     log?.warn(`admin connection closed: more than ${connectionsMax} connections are open`, { address });

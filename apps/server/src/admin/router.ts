@@ -22,11 +22,13 @@ export interface Route {
   readonly handle: RequestListener;
 }
 
+const ADMIN_PATHS = "the paths are /readyz, /healthz, /status and /metrics";
+
 /**
  * Returns a listener that passes each authorized request to the first matching route. A request that matches no route
  * needs `admin` access before it gets a 404 or 405.
  */
-export function createRouter(routes: readonly Route[], token: string | null): RequestListener {
+export function createRouter(routes: readonly Route[], token: string | null, pathsHint = ADMIN_PATHS): RequestListener {
   return (request, response) => {
     // Checked before routing, so that it covers every route that can change state.
     const crossSiteProblem = isReading(request) ? null : findCrossSiteProblem(request.headers, token !== null);
@@ -39,7 +41,7 @@ export function createRouter(routes: readonly Route[], token: string | null): Re
     if (denial !== null) return send(response, denial.status, denial.description);
     if (route !== undefined) return route.handle(request, response);
     if (!isReading(request)) return send(response, 405, "only GET is allowed here");
-    send(response, 404, "not found; the paths are /readyz, /healthz, /status and /metrics");
+    send(response, 404, `not found; ${pathsHint}`);
   };
 }
 

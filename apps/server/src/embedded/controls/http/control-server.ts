@@ -15,8 +15,9 @@ const FIRST_NODE_ID = 1;
 export async function serveControls(lifetime: Lifetime, testbed: Testbed): Promise<string> {
   const handle = controlRoutes(testbed, FIRST_NODE_ID);
   const routes = [{ method: "*", path: "/test/*", access: "admin", handle }] as const;
+  const pathsHint = "this port serves only the test controls, at POST /test/<function>";
   const { port } = await lifetime.start(
-    () => openAdminServer({ host: HOST, port: 0 }, { routes, connectionsMax: CONNECTIONS_MAX }),
+    () => openAdminServer({ host: HOST, port: 0 }, { routes, pathsHint, connectionsMax: CONNECTIONS_MAX }),
     (server) => server.close(),
   );
   return `http://${HOST}:${port}`;
