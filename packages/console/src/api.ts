@@ -72,6 +72,8 @@ export interface Overview {
   readonly internalTopicCount: number;
   readonly partitions: {
     readonly total: number;
+    /** Neither under-replicated nor offline. The other counts can overlap. */
+    readonly inSync: number;
     readonly underReplicated: number;
     readonly underMinIsr: number;
     readonly offline: number;
@@ -457,6 +459,6 @@ export interface ReassignmentList {
 export interface Cancellation {
   /** Excludes reassignments that had already completed. */
   readonly canceled: number;
-  /** Why the replication throttle could not be removed, or null. */
+  /** Why the replication throttle could not be removed or checked, or null. */
   readonly throttleProblem: string | null;
 }

@@ -14,7 +14,7 @@ test("shows the cluster's health first and keeps it up to date", async () => {
   await heading(page, "The cluster has 1 problem").waitFor();
   await page.getByRole("region", { name: "Findings" }).getByText(MARKUP).waitFor();
   const { overview } = mock.state;
-  mock.state.overview = { ...overview, partitions: { ...overview.partitions, offline: 2 } };
+  mock.state.overview = { ...overview, partitions: { ...overview.partitions, inSync: 10_006, offline: 2 } };
   await heading(page, "2 partitions are offline").waitFor();
 });
 

@@ -37,7 +37,7 @@ test("shows the cluster without sign-in if the node requires no authentication",
     controller: 1,
     nodes: [{ nodeId: 1, port: node.port, state: "online", leaderCount: 6, replicaCount: 6 }],
     topicCount: 3,
-    partitions: { total: 6, underReplicated: 0, underMinIsr: 0, offline: 0 },
+    partitions: { total: 6, inSync: 6, underReplicated: 0, underMinIsr: 0, offline: 0 },
     rates: { recordsInPerS: 0, bytesInPerS: 0, bytesOutPerS: 0 },
   });
 });

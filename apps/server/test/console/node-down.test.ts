@@ -36,7 +36,7 @@ test("lists an offline node and its unavailable partitions, and still reads the 
   await vi.waitFor(async () => {
     expect(await overview()).toMatchObject({
       nodes: [{ state: "online" }, { state: "online" }, { nodeId: 3, state: "fenced", leaderCount: 0 }],
-      partitions: { total: 8, underReplicated: 5, underMinIsr: 2, offline: 1 },
+      partitions: { total: 8, inSync: 2, underReplicated: 5, underMinIsr: 2, offline: 1 },
     });
   }, WAIT);
   const { body } = await browser.get("/api/topics?search=alone");

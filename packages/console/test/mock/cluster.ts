@@ -29,7 +29,7 @@ export const OVERVIEW: Overview = {
   })),
   topicCount: TOPICS.length,
   internalTopicCount: 1,
-  partitions: { total: 10_008, underReplicated: 0, underMinIsr: 0, offline: 0 },
+  partitions: { total: 10_008, inSync: 10_008, underReplicated: 0, underMinIsr: 0, offline: 0 },
   rates: { recordsInPerS: 401, bytesInPerS: 103_000, bytesOutPerS: 209_000 },
   clusterThroughput: { rates: { recordsInPerS: 1204, bytesInPerS: 310_000, bytesOutPerS: 628_000 }, missingNodes: [] },
 };

@@ -10,7 +10,7 @@ const HEALTHY: Overview = {
   }),
   topicCount: 1,
   internalTopicCount: 0,
-  partitions: { total: 3, underReplicated: 0, underMinIsr: 0, offline: 0 },
+  partitions: { total: 3, inSync: 3, underReplicated: 0, underMinIsr: 0, offline: 0 },
   rates: { recordsInPerS: 0, bytesInPerS: 0, bytesOutPerS: 0 },
   clusterThroughput: { rates: { recordsInPerS: 0, bytesInPerS: 0, bytesOutPerS: 0 }, missingNodes: [] },
 };

@@ -122,7 +122,7 @@ function NodeState({ node, isCurrent }: { node: ClusterNode; isCurrent: boolean 
 }
 
 function Partitions({ of }: { of: Overview["partitions"] }) {
-  const inSync = of.total - Math.max(of.underReplicated, of.offline);
+  const { inSync } = of;
   const stopped = Math.max(of.underMinIsr, of.offline);
   const rows = [
     { name: "in sync", number: inSync, tone: "good" },

@@ -37,6 +37,7 @@ export async function readOverview({ cluster, facts, minIsr }: ApiRequest): Prom
     internalTopicCount: seen.filter(({ isInternal }) => isInternal).length,
     partitions: {
       total: partitions.length,
+      inSync: partitions.filter((each) => !isUnderReplicated(each) && !isOffline(each)).length,
       underReplicated: partitions.filter(isUnderReplicated).length,
       underMinIsr: await countUnderMinIsr({ cluster, facts, minIsr }, seen),
       offline: partitions.filter(isOffline).length,
