@@ -1,4 +1,11 @@
-import { cancelReassignments, keyOf, listReassignments } from "@chronik/client";
+import {
+  type Cluster,
+  cancelReassignments,
+  keyOf,
+  listReassignments,
+  MoveThrottle,
+  type ReassignmentOutcome,
+} from "@chronik/client";
 import { counted } from "@chronik/common";
 import type { ConfirmFlags } from "../confirm.ts";
 import { confirm } from "../confirm.ts";
@@ -60,11 +67,19 @@ export function cancelMoves(
       await confirm(`Cancel ${counted(moves.length, "move")} and discard the partial copies?`, flags);
     const failures = new Failures();
     // Without a selection, this includes the moves that a running command has started in the meantime.
-    for (const { error, ...move } of await cancelReassignments(cluster, topic === undefined ? undefined : moves)) {
+    const outcomes = await cancelReassignments(cluster, topic === undefined ? undefined : moves);
+    for (const { error, ...move } of outcomes) {
       if (error !== null) failures.add(error);
       else printOutcome(output, flags, `canceled the move of ${keyOf(move)}`, { ...move, result: "canceled" });
     }
+    await noteUncheckedThrottle(cluster, outcomes);
     failures.end();
     return 0;
   });
+}
+
+/** Warns if the caller may not see, and so has not removed, a throttle of the canceled moves. */
+export async function noteUncheckedThrottle(cluster: Cluster, outcomes: readonly ReassignmentOutcome[]): Promise<void> {
+  const reason = await new MoveThrottle(cluster).uncheckedReason(outcomes.filter(({ error }) => error === null));
+  if (reason !== null) note(reason);
 }

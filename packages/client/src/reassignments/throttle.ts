@@ -127,6 +127,18 @@ export class MoveThrottle {
     });
   }
 
+  /**
+   * Returns why a throttle of these moves may remain after {@link release}, or null. That method skips the topics whose
+   * configuration the client may not describe.
+   */
+  async uncheckedReason(moves: readonly Reassignment[]): Promise<string | null> {
+    const results = await withRetries(() => this.#describeLists([...new Set(moves.map(({ topic }) => topic))]));
+    const denied = results.find(({ errorCode }) => errorCode === errorCodes.TOPIC_AUTHORIZATION_FAILED);
+    if (denied === undefined) return null;
+    const { message } = this.#cluster.responseError(describeConfigs, `topic ${denied.resourceName}`, denied.errorCode);
+    return `cannot check whether a throttle is set: ${message}`;
+  }
+
   /** Returns the rates of these nodes that are marked or unset. Skips nodes that are down. */
   async #availableRates(nodes: ReadonlySet<number>): Promise<NodeRate[]> {
     const rates: NodeRate[] = [];
@@ -190,16 +202,10 @@ export class MoveThrottle {
   /** Omits deleted topics and those whose configuration the client may not describe. */
   async #readLists(topics: readonly string[]): Promise<ReplicaList[]> {
     const lists: ReplicaList[] = [];
-    for (let at = 0; at < topics.length; at += TOPICS_AT_ONCE) {
-      const resources = topics.slice(at, at + TOPICS_AT_ONCE).map((resourceName) => {
-        return { resourceType: TOPIC, resourceName, configurationKeys: SIDES.map(listName) };
-      });
-      const { results } = await this.#cluster.request("any", describeConfigs, { resources, includeSynonyms: false });
-      for (const { resourceName: topic, configs } of results) {
-        for (const side of SIDES) {
-          const config = configs.find(({ name }) => name === listName(side));
-          if (config !== undefined) lists.push({ topic, side, entries: config.value?.match(/[^\s,]+/g) ?? [] });
-        }
+    for (const { resourceName: topic, configs } of await this.#describeLists(topics)) {
+      for (const side of SIDES) {
+        const config = configs.find(({ name }) => name === listName(side));
+        if (config !== undefined) lists.push({ topic, side, entries: config.value?.match(/[^\s,]+/g) ?? [] });
       }
     }
     for (const { side, entries } of lists) {
@@ -208,6 +214,18 @@ export class MoveThrottle {
       }
     }
     return lists;
+  }
+
+  async #describeLists(topics: readonly string[]) {
+    const results = [];
+    for (let at = 0; at < topics.length; at += TOPICS_AT_ONCE) {
+      const resources = topics.slice(at, at + TOPICS_AT_ONCE).map((resourceName) => {
+        return { resourceType: TOPIC, resourceName, configurationKeys: SIDES.map(listName) };
+      });
+      const response = await this.#cluster.request("any", describeConfigs, { resources, includeSynonyms: false });
+      results.push(...response.results);
+    }
+    return results;
   }
 
   /** Appends and subtracts entries, so that concurrent changes to the same list are kept. */

@@ -4,20 +4,25 @@ import {
   cancelReassignments,
   keyOf,
   listReassignments,
+  MoveThrottle,
   readReplicaSizes,
 } from "@chronik/client";
 import * as z from "zod/mini";
 import type { Cancellation, ReassignmentList } from "../../../api.ts";
 import type { ApiRequest } from "../api-request.ts";
 import { parseBody } from "../request-body.ts";
+import { listTopicNames } from "../topics.ts";
 import { PARTITION } from "./fields.ts";
 
 const PARTITIONS = z.strictObject({ partitions: z.array(z.strictObject(PARTITION)).check(z.minLength(1)) });
 
-/** `GET reassignments` */
-export async function readMoves({ cluster }: ApiRequest): Promise<ReassignmentList> {
-  const moves = await listReassignments(cluster);
-  if (moves.length === 0) return { reassignments: [] };
+/** `GET reassignments`, limited to the topics that the viewer may describe. Kafka's API lists those of all topics. */
+export async function readMoves(request: ApiRequest): Promise<ReassignmentList> {
+  const { cluster } = request;
+  const all = await listReassignments(cluster);
+  if (all.length === 0) return { reassignments: [] };
+  const visible = new Set(await listTopicNames(request));
+  const moves = all.filter(({ topic }) => visible.has(topic));
   const sizes = await readReplicaSizes(cluster);
   const reassignments = moves.map((move) => {
     const sizeOn = (nodeId: number) => sizes.get(keyOf(move))?.get(nodeId);
@@ -35,7 +40,7 @@ export async function cancelMoves({ cluster, body }: ApiRequest): Promise<Cancel
   try {
     const outcomes = await cancelReassignments(cluster, partitions);
     for (const { error } of outcomes) if (error !== null) throw error;
-    return { canceled: outcomes.length, throttleProblem: null };
+    return { canceled: outcomes.length, throttleProblem: await new MoveThrottle(cluster).uncheckedReason(outcomes) };
   } catch (error) {
     if (!(error instanceof ClientError)) throw error;
     // Removing the throttle comes last and needs AlterConfigs, so it can fail although the reassignments have ended.
