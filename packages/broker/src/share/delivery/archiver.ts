@@ -27,12 +27,13 @@ export class Archiver {
     this.#pause = new RetryPause(context);
   }
 
-  get isWriting(): boolean {
-    return this.#writeCount > 0;
+  /** Whether dead letters are being written, or wait for a retry. */
+  get isBusy(): boolean {
+    return this.#writeCount > 0 || this.#pause.isActive;
   }
 
   resume(): void {
-    if (this.isWriting || this.#pause.isActive) return;
+    if (this.isBusy) return;
     const { ports, key } = this.#context;
     const { deadLetters, deliveryCountLimit } = ports.settings(key.groupId);
     const due = this.#records.ranges.all

@@ -228,6 +228,20 @@ describe("a share partition", () => {
     expect([finish().startOffset, share.counters.deadLettered]).toEqual([2, 2]);
   });
 
+  it("retries a dead letter after its last session has ended, and then closes", () => {
+    const { open, finish, letters, run } = setUp(DEAD_LETTERS);
+    const { share, take, acknowledge } = open();
+    take(1);
+    acknowledge(0, 0, reject);
+    finish();
+    share.detach();
+    letters[0]!.done(errorCodes.UNKNOWN_TOPIC_OR_PARTITION);
+    run(1000);
+    letters[1]!.done(NONE);
+    run();
+    expect([finish().startOffset, share.isClosed]).toEqual([1, true]);
+  });
+
   it("resumes the dead letters of the previous leader, and does not deliver their records", () => {
     const { open, letters } = setUp(DEAD_LETTERS, { batches: [batch(0, 0, archiving, 5)] });
     expect(open().take(1)).toBe(1);

@@ -46,8 +46,8 @@ interface Loaded {
  * share coordinator, timers and waiting fetches.
  *
  * It closes when this node's leadership ends, when the share coordinator fences it, or when it has no sessions, locks,
- * backoffs or writes in flight. A closed instance is never used again. If the leader epoch is bumped under the same
- * leader, no other node can have used the state, so it continues in the new epoch.
+ * backoffs, pending dead letters or writes in flight. A closed instance is never used again. If the leader epoch is
+ * bumped under the same leader, no other node can have used the state, so it continues in the new epoch.
  */
 export class SharePartition implements PartitionContext, SharePartitionView {
   readonly ports: DeliveryPorts;
@@ -251,7 +251,7 @@ export class SharePartition implements PartitionContext, SharePartitionView {
   get #isBusy(): boolean {
     if (this.#loaded === null) return false;
     const { records, writer, archiver } = this.#loaded;
-    return writer.isWriting || archiver.isWriting || records.nextDeadlineMs < Infinity;
+    return writer.isWriting || archiver.isBusy || records.nextDeadlineMs < Infinity;
   }
 
   /** A timer that is too early is left running, so acknowledgements do not cancel and set timers. */
