@@ -294,4 +294,15 @@ describe("share sessions", { tags: "long" }, () => {
     expect(errorsIn(a.fetch({ topics: [] }))).toEqual([errorCodes.TOPIC_AUTHORIZATION_FAILED]);
     expect(a.acknowledge([[0, 0, accept]])).toBe(errorCodes.TOPIC_AUTHORIZATION_FAILED);
   });
+
+  it("deliver nothing to a waiting fetch that has lost READ on the group", () => {
+    let mayRead = true;
+    const authorizer: Authorizer = { allows: (_, __, type) => mayRead || type !== "group", allowsAny: () => true };
+    const { rig, a } = setUp([], { ports: { authorizer } });
+    const waiting = a.startFetch(LONG);
+    rig.sim.advance(100);
+    mayRead = false;
+    rig.produce([1]);
+    expect(errorsIn(a.await(waiting))).toEqual([errorCodes.TOPIC_AUTHORIZATION_FAILED]);
+  });
 });
