@@ -17,7 +17,7 @@ import type { ResourceChanges } from "./resource-changes.ts";
 
 const SYNC_RETRY_MS = 1000;
 
-export const EMPTY_GROUP_ID = "the group id is empty; the defaults of groups are the node settings group.consumer.*";
+export const EMPTY_GROUP_ID = "the group id is empty; the defaults of groups are the node settings group.*";
 
 /** These requests carry no timeout, so use Kafka's default `request.timeout.ms`. */
 const TIMEOUT_MS = 30_000;
