@@ -1,7 +1,7 @@
 import { assert, isOutOfDescriptors, isShortage, WalError } from "../errors.ts";
 import { sizeOf } from "../file-io.ts";
 import type { Defer, Disk, DiskFile, TimerHandle, Timers } from "../ports.ts";
-import { makeDurableDirectory, syncDirectory } from "../sync-directory.ts";
+import { syncDirectory } from "../sync-directory.ts";
 import { type DiskSpace, diskSpaceOf, nextFileBytes, totalBytes } from "./file-size.ts";
 import { journalFileName, SECTOR_BYTES, UNFINISHED_FILE_NAME } from "./layout.ts";
 import type { JournalOptions } from "./options.ts";
@@ -223,16 +223,10 @@ export class JournalFiles {
   prepare(): void {
     if (this.#creating || this.#closed) return;
     this.#guard(() => {
-      this.restoreDirectory();
       this.#releaseSmallFiles();
       if (this.#recycle()) return;
       if (this.#ready.length === 0 || this.#scarce) this.#create();
     });
-  }
-
-  /** Creates the directory again if it was deleted, so that a checkpoint can supersede the deleted files. */
-  restoreDirectory(): void {
-    if (!this.#disk.exists(this.#directory)) makeDurableDirectory(this.#disk, this.#directory);
   }
 
   /**

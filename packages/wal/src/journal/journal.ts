@@ -225,7 +225,9 @@ export class Journal {
     const unusable = () => (this.#state === "open" ? null : new WalError("closed", "the journal is closed"));
     if (unusable() !== null) return done(unusable());
     try {
-      this.#files.restoreDirectory();
+      // The file may be missing because its whole directory was deleted.
+      const directory = directoryOf(this.#init);
+      if (!this.#init.disk.exists(directory)) makeDurableDirectory(this.#init.disk, directory);
     } catch (error) {
       return done(error as Error);
     }
