@@ -104,7 +104,7 @@ async function runRepair(
   printPlan(plan, flags, output);
   if (!flags.yes) printTransactions(await findTruncatedTransactions(directory, plan), output);
   const leaders = possibleLeaders(directory, nodeId, plan, output);
-  if (leaders.includes(nodeId) && !(flags.yes && flags.acceptLoss)) {
+  if (leaders.includes(nodeId) && !flags.acceptLoss) {
     return quarantineInstead(directory, { nodeId, leaders, plan }, flags, output);
   }
   if (!flags.yes) {
@@ -124,10 +124,11 @@ function isIntact({ log, lost, lostOffsets, findings }: TruncationPlan, { to }: 
 }
 
 /** @throws RepairRejectedError if corruption among deleted records would empty a log that is in service. */
-function rejectDeletedCorruption({ log, place }: TruncationPlan, flags: LogRepairFlags): void {
+function rejectDeletedCorruption({ log, place, findings }: TruncationPlan, flags: LogRepairFlags): void {
   const hasRecords = log.logEndOffset > log.logStartOffset;
-  if (log.fault !== null || place.offset >= log.logStartOffset || !hasRecords) return;
-  if (flags.to !== undefined || flags.acceptLoss) return;
+  const isCorrupt = findings.some(({ severity }) => severity === "damage");
+  if (log.fault !== null || !isCorrupt || place.offset >= log.logStartOffset || !hasRecords) return;
+  if (flags.acceptLoss || (flags.to !== undefined && flags.to <= log.logStartOffset)) return;
   throw new RepairRejectedError(
     `the first corruption of ${flags.partition} is at offset ${place.offset}, which was already deleted, so ` +
       `truncating there would remove all of offsets ${log.logStartOffset} to ${log.logEndOffset - 1}. To remove ` +

@@ -310,6 +310,7 @@ describe("log repair", () => {
     await data.withWal((wal) => [...wal.partitions()][0]!.deleteBefore(5, () => {}));
     data.rot(data.segment(0), 350);
     await expect(repair({ yes: true })).rejects.toThrow(/offset 3, which was already deleted.*--drop-corrupt/);
+    await expect(repair({ yes: true, to: 8 })).rejects.toThrow(/already deleted/);
     expect(await repair({ yes: true, dropCorrupt: true })).toBe(0);
     expect(await served()).toBe("5..10");
   });
@@ -464,6 +465,8 @@ describe("log repair", () => {
     await expect(repair({ yes: true })).rejects.toThrow(/node 1 may be in the ISR of orders-0/);
     expect(output.lines.at(-1)).toMatch(/^ {2}Nodes 2, 3 also have replicas/);
     expect(await served()).toBe("quarantined");
+    await repair({ acceptLoss: true });
+    expect(output.lines.at(-1)).toBe("Dry run: nothing was changed. Add --yes to truncate the log.");
     expect(await repair({ yes: true, acceptLoss: true })).toBe(0);
     expect(await served()).toBe("0..3");
   });
