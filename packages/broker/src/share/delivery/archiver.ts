@@ -18,13 +18,15 @@ export class Archiver {
   readonly #records: InFlightRecords;
   readonly #counters: DeliveryCounters;
   readonly #pause: RetryPause;
+  readonly #onFailure: () => void;
   #writeCount = 0;
 
-  constructor(context: PartitionContext, records: InFlightRecords, counters: DeliveryCounters) {
+  constructor(context: PartitionContext, records: InFlightRecords, counters: DeliveryCounters, onFailure: () => void) {
     this.#context = context;
     this.#records = records;
     this.#counters = counters;
     this.#pause = new RetryPause(context);
+    this.#onFailure = onFailure;
   }
 
   /** Whether dead letters are being written, or wait for a retry. */
@@ -52,7 +54,10 @@ export class Archiver {
     this.#context.ports.deadLetters.write(letters, (error) => {
       this.#writeCount--;
       this.#context.changed();
-      if (error !== errorCodes.NONE) return this.#pause.start();
+      if (error !== errorCodes.NONE) {
+        if (!this.#pause.isActive) this.#onFailure();
+        return this.#pause.start();
+      }
       this.#counters.deadLettered += sizeOf(letters);
       this.#archive(letters);
     });

@@ -242,6 +242,19 @@ describe("a share partition", () => {
     expect([finish().startOffset, share.isClosed]).toEqual([1, true]);
   });
 
+  it("stops retrying a dead letter when its group has been reset", () => {
+    const { open, finish, letters, run, state } = setUp(DEAD_LETTERS);
+    const { share, take, acknowledge } = open();
+    take(1);
+    acknowledge(0, 0, reject);
+    finish();
+    share.detach();
+    state.stored = { ...STORED, stateEpoch: 2 };
+    letters[0]!.done(errorCodes.UNKNOWN_TOPIC_OR_PARTITION);
+    run(1000);
+    expect([letters.length, share.closeError]).toEqual([1, FENCED_STATE_EPOCH]);
+  });
+
   it("resumes the dead letters of the previous leader, and does not deliver their records", () => {
     const { open, letters } = setUp(DEAD_LETTERS, { batches: [batch(0, 0, archiving, 5)] });
     expect(open().take(1)).toBe(1);

@@ -226,7 +226,11 @@ export class SharePartition implements PartitionContext, SharePartitionView {
     const nowMs = () => ports.clientClock.monotonicMs();
     const records = new InFlightRecords(state, { counters, nowMs, settings: () => this.#settings() });
     const writer = new StateWriter(this, records, state.stateEpoch);
-    this.#loaded = { records, writer, archiver: new Archiver(this, records, counters) };
+    // A group without members can be reset or deleted, which must end the retries.
+    const archiver = new Archiver(this, records, counters, () => {
+      if (this.#sessionCount === 0 && !this.isClosed) this.#epochCheck.takeTicket();
+    });
+    this.#loaded = { records, writer, archiver };
     this.#epochCheck.loaded(state.stateEpoch);
     this.changed();
   }
