@@ -2,7 +2,6 @@ import type { NodeId } from "@chronik/raft-core";
 import type { Address } from "../ports.ts";
 import { type AccessImage, NO_ACCESS } from "./access.ts";
 import { TOPIC_NAME_LENGTH_MAX } from "./apply/topic-name.ts";
-import { type DeprecatedImageFields, withDeprecatedFields } from "./deprecated.ts";
 import { IMPLICIT_LEVEL } from "./feature-level.ts";
 import { PersistentMap } from "./persistent-map.ts";
 
@@ -224,6 +223,22 @@ export interface ReplicaOffer {
   /** The leader epoch of the last batch; −1 in an empty log. */
   readonly lastEpoch: number;
   readonly endOffset: number;
+}
+
+/** Present only on images that leave the package. */
+interface DeprecatedImageFields {
+  /** @deprecated Use `desiredRoles`. */
+  readonly seats: ReadonlyMap<NodeId, DesiredRole>;
+  /** @deprecated Use `clusterInstanceId`. */
+  readonly birth?: string;
+}
+
+/** Adds the former field names. They are not enumerable, so that images derived from this one do not copy them. */
+export function withDeprecatedFields(image: Omit<MetadataImage, keyof DeprecatedImageFields>): MetadataImage {
+  return Object.defineProperties(image as MetadataImage, {
+    seats: { value: image.desiredRoles },
+    birth: { value: image.clusterInstanceId },
+  });
 }
 
 export const EMPTY_IMAGE: MetadataImage = withDeprecatedFields({

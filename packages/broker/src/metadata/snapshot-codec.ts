@@ -1,7 +1,6 @@
 import { readAccess, writeAccess } from "./access-codec.ts";
 import { metricNameOf } from "./apply/topic-name.ts";
 import { readConfiguredNode, writeConfiguredNode } from "./config-change-codec.ts";
-import { withDeprecatedFields } from "./deprecated.ts";
 import { IMPLICIT_LEVEL, LEVELS } from "./feature-level.ts";
 import type { chronik } from "./generated/metadata.js";
 import {
@@ -13,6 +12,7 @@ import {
   type PartitionImage,
   type TopicImage,
   type UncleanElections,
+  withDeprecatedFields,
 } from "./image.ts";
 import { readDesiredRole, readRegistration, writeDesiredRole, writeRegistration } from "./node-codec.ts";
 import { PersistentMap } from "./persistent-map.ts";

@@ -2,9 +2,15 @@ import type { NodeId } from "@chronik/raft-core";
 import { applyCommand } from "../apply/apply-command.ts";
 import type { MetadataRules } from "../apply/rules.ts";
 import type { CommandResult, CreateTopic, MetadataCommand, RegisterNode, TopicPartitions } from "../command.ts";
-import { type DeprecatedCommand, withCurrentKind, withDeprecatedFields } from "../deprecated.ts";
+import { type DeprecatedCommand, withCurrentKind } from "../deprecated.ts";
 import { FEATURE_LEVEL } from "../feature-level.ts";
-import { EMPTY_IMAGE, type MetadataImage, type PartitionImage, type TopicImage } from "../image.ts";
+import {
+  EMPTY_IMAGE,
+  type MetadataImage,
+  type PartitionImage,
+  type TopicImage,
+  withDeprecatedFields,
+} from "../image.ts";
 import { assertImage, assertSuccession } from "./assert-image.ts";
 
 /** Accepts any configuration except "bad", and treats "list" as a list. */
