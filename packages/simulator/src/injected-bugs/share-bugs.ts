@@ -129,8 +129,8 @@ const BUGS: readonly Omit<InjectedBug, "package">[] = [
   {
     name: "a record is archived although its dead letter was not written",
     file: "share/delivery/archiver.ts",
-    find: "if (error !== errorCodes.NONE) return",
-    replace: "if (error === Infinity) return",
+    find: "if (error !== errorCodes.NONE) {",
+    replace: "if (error === Infinity) {",
   },
   {
     name: "a batch from which compaction removed some records is skipped entirely",
