@@ -116,18 +116,23 @@ async function runRepair(
   return "cut";
 }
 
-function isIntact({ log, lost, lostOffsets, findings }: TruncationPlan, { to }: LogRepairFlags): boolean {
-  if (log.fault !== null || findings.some(({ severity }) => severity === "damage")) return false;
+function isCorrupt({ findings }: TruncationPlan): boolean {
+  return findings.some(({ severity }) => severity === "damage");
+}
+
+function isIntact(plan: TruncationPlan, { to }: LogRepairFlags): boolean {
+  const { log, lost, lostOffsets } = plan;
+  if (log.fault !== null || isCorrupt(plan)) return false;
   // After a kill, the journal has records that the segments lack. Recovery writes them at the next start.
   if (log.journaled && to === undefined) return true;
   return lostOffsets === 0 && (lost.length === 0 || log.journaled);
 }
 
-/** @throws RepairRejectedError if corruption among deleted records would empty a log that is in service. */
-function rejectDeletedCorruption({ log, place, findings }: TruncationPlan, flags: LogRepairFlags): void {
+/** @throws RepairRejectedError if corruption among deleted records would empty the log. */
+function rejectDeletedCorruption(plan: TruncationPlan, flags: LogRepairFlags): void {
+  const { log, place } = plan;
   const hasRecords = log.logEndOffset > log.logStartOffset;
-  const isCorrupt = findings.some(({ severity }) => severity === "damage");
-  if (log.fault !== null || !isCorrupt || place.offset >= log.logStartOffset || !hasRecords) return;
+  if (!isCorrupt(plan) || place.offset >= log.logStartOffset || !hasRecords) return;
   if (flags.acceptLoss || (flags.to !== undefined && flags.to <= log.logStartOffset)) return;
   throw new RepairRejectedError(
     `the first corruption of ${flags.partition} is at offset ${place.offset}, which was already deleted, so ` +

@@ -315,6 +315,18 @@ describe("log repair", () => {
     expect(await served()).toBe("5..10");
   });
 
+  it("does not empty a quarantined log whose first corrupt batch was already deleted", async () => {
+    await data.withWal((wal) => [...wal.partitions()][0]!.deleteBefore(5, () => {}));
+    data.rot(data.segment(0), 350);
+    data.rot(data.segment(7), 150);
+    await data.withWal((wal) => {
+      expect(() => [...wal.partitions()][0]!.read({ offset: 8, bytesMax: 1 })).toThrow();
+    });
+    await expect(repair({ yes: true })).rejects.toThrow(/offset 3, which was already deleted.*--drop-corrupt/);
+    expect(await repair({ yes: true, dropCorrupt: true })).toBe(0);
+    expect(await served()).toBe("5..10");
+  });
+
   it("does nothing for an intact log", async () => {
     expect(await repair({ yes: true })).toBe(0);
     expect(output.lines).toEqual(["orders-0 is intact and in service: there is nothing to repair"]);
