@@ -9,6 +9,7 @@ import {
   fetch,
   listOffsets,
   offsetForLeaderEpoch,
+  type RequestOf,
 } from "@chronik/kafka-protocol";
 import type { NamedTopic, Rights } from "./rights.ts";
 import { failure, perItem, type Rule, sinceVersion } from "./rule.ts";
@@ -73,14 +74,22 @@ export const TOPIC_RULES = [
   ),
 ] as const;
 
-/** Lets the handler authorize topics itself, because a session includes topics that the request does not name. */
-export function readableTopics<Api extends AnyApi>(api: Api): Rule<Api> {
+/**
+ * Lets the handler authorize topics itself, because a session includes topics that the request does not name.
+ *
+ * @param isAllowed A further condition, evaluated with every topic.
+ */
+export function readableTopics<Api extends AnyApi>(
+  api: Api,
+  isAllowed: (rights: Rights, request: RequestOf<Api>) => boolean = () => true,
+): Rule<Api> {
   return {
     api,
     authorize(request, rights) {
       const { context } = rights;
       // The context belongs to this request, and copying it would cost more than all the checks.
-      context.mayRead = (topic) => rights.error("read", "topic", topic) === errorCodes.NONE;
+      context.mayRead = (topic) =>
+        isAllowed(rights, request) && rights.error("read", "topic", topic) === errorCodes.NONE;
       return { request };
     },
   };
