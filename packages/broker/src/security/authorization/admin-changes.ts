@@ -24,10 +24,10 @@ import {
   unregisterBroker,
   updateFeatures,
 } from "@chronik/kafka-protocol";
-import { CONFIG_RESOURCE } from "../../config/index.ts";
+import { CONFIG_RESOURCE, THROTTLED_RATE_CONFIGS } from "../../config/index.ts";
 import { describeAcl } from "./acls.ts";
 
-/** Lists what a request changed, without secrets. Node configurations can be passwords, so their values are omitted. */
+/** Lists what a request changed, without secrets. */
 type Describe<Api extends AnyApi = AnyApi> = (
   request: RequestOf<Api>,
   response: ResponseInputOf<Api>,
@@ -57,13 +57,7 @@ export const ADMIN_CHANGES: ReadonlyMap<number, Describe> = new Map<number, Desc
   entry(deleteAcls, (_request, { filterResults }) =>
     done(filterResults).flatMap(({ matchingAcls = [] }) => matchingAcls.map((acl) => describeAcl(acl as never))),
   ),
-  entry(alterPartitionReassignments, (_request, response) =>
-    done([response]).flatMap(({ responses = [] }) =>
-      responses.flatMap(({ name, partitions }) =>
-        done(partitions).map(({ partitionIndex }) => `${name}-${partitionIndex}`),
-      ),
-    ),
-  ),
+  entry(alterPartitionReassignments, describeMoves),
   entry(electLeaders, (_request, { replicaElectionResults = [] }) =>
     replicaElectionResults.flatMap(({ topic, partitionResult }) =>
       done(partitionResult).map(({ partitionId }) => `${topic}-${partitionId}`),
@@ -82,11 +76,7 @@ export const ADMIN_CHANGES: ReadonlyMap<number, Describe> = new Map<number, Desc
       done(partitions).map(({ partitionIndex }) => `${groupId}: ${name}-${partitionIndex}`),
     ),
   ),
-  entry(alterShareGroupOffsets, ({ groupId }, { responses = [] }) =>
-    responses.flatMap(({ topicName, partitions }) =>
-      done(partitions).map(({ partitionIndex }) => `${groupId}: ${topicName}-${partitionIndex}`),
-    ),
-  ),
+  entry(alterShareGroupOffsets, describeShareResets),
   entry(deleteShareGroupOffsets, ({ groupId }, { responses }) =>
     done(responses).map(({ topicName }) => `${groupId}: ${topicName}`),
   ),
@@ -98,13 +88,7 @@ export const ADMIN_CHANGES: ReadonlyMap<number, Describe> = new Map<number, Desc
       ? []
       : done([response]).flatMap(() => featureUpdates.map((one) => `${one.feature} to ${one.maxVersionLevel}`)),
   ),
-  entry(alterClientQuotas, ({ validateOnly }, { entries }) =>
-    validateOnly
-      ? []
-      : done(entries).map(({ entity = [] }) =>
-          entity.map(({ entityType, entityName }) => `${entityType} ${entityName ?? "(default)"}`).join(", "),
-        ),
-  ),
+  entry(alterClientQuotas, describeQuotas),
   // A token's HMAC is its password.
   entry(createDelegationToken, (_request, response) =>
     done([response]).map(({ tokenId, principalType, principalName }) => {
@@ -130,9 +114,54 @@ function describeConfigs(
     .filter((resource) => changed.has(idOf(resource)))
     .map(({ resourceType, resourceName, configs }) => {
       const isNode = resourceType === CONFIG_RESOURCE.broker;
-      const settings = configs.map(({ name, value }) => (isNode ? name : `${name}=${value ?? ""}`)).join(" ");
+      // Node configurations can be passwords, even under a mistyped name.
+      const isShown = (name: string) => !isNode || Object.hasOwn(THROTTLED_RATE_CONFIGS, name);
+      const settings = configs.map(({ name, value }) => (isShown(name) ? `${name}=${value ?? ""}` : name)).join(" ");
       const kind = resourceType === CONFIG_RESOURCE.group ? "group" : "topic";
       return `${isNode ? "node" : kind} ${resourceName || "(default)"}: ${settings}`;
+    });
+}
+
+function describeMoves(
+  { topics }: RequestOf<typeof alterPartitionReassignments>,
+  response: ResponseInputOf<typeof alterPartitionReassignments>,
+): readonly string[] {
+  const targets = new Map(
+    topics.flatMap(({ name, partitions }) => partitions.map((one) => [`${name}-${one.partitionIndex}`, one.replicas])),
+  );
+  return done([response])
+    .flatMap(({ responses = [] }) => responses)
+    .flatMap(({ name, partitions }) => done(partitions).map(({ partitionIndex }) => `${name}-${partitionIndex}`))
+    .map((partition) => {
+      const replicas = targets.get(partition);
+      return replicas ? `${partition} to nodes ${replicas.join(",")}` : `${partition} (move canceled)`;
+    });
+}
+
+function describeShareResets(
+  { groupId, topics }: RequestOf<typeof alterShareGroupOffsets>,
+  { responses = [] }: ResponseInputOf<typeof alterShareGroupOffsets>,
+): readonly string[] {
+  const offsets = new Map(
+    topics.flatMap(({ topicName, partitions }) =>
+      partitions.map((one) => [`${topicName}-${one.partitionIndex}`, one.startOffset]),
+    ),
+  );
+  return responses
+    .flatMap(({ topicName, partitions }) => done(partitions).map((one) => `${topicName}-${one.partitionIndex}`))
+    .map((partition) => `${groupId}: ${partition} to offset ${offsets.get(partition)}`);
+}
+
+function describeQuotas(
+  { validateOnly, entries }: RequestOf<typeof alterClientQuotas>,
+  response: ResponseInputOf<typeof alterClientQuotas>,
+): readonly string[] {
+  if (validateOnly) return [];
+  return entries
+    .filter((_entry, index) => isDone(response.entries?.[index]))
+    .map(({ entity, ops }) => {
+      const names = entity.map(({ entityType, entityName }) => `${entityType} ${entityName ?? "(default)"}`);
+      return `${names.join(", ")}: ${ops.map(({ key, value, remove }) => `${key}=${remove ? "" : value}`).join(" ")}`;
     });
 }
 
