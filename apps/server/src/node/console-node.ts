@@ -1,5 +1,6 @@
 import type { BrokerNode, Logger } from "@chronik/broker";
-import { isLoopback } from "@chronik/common";
+import { LimitedLog } from "@chronik/broker/internal";
+import { isLoopback, nodeClock } from "@chronik/common";
 import type { ConsoleNode, NodeTimeline } from "@chronik/console/server";
 import { denialOf, isToken } from "../admin/admin-access.ts";
 import { findCrossSiteProblem } from "../admin/cross-site.ts";
@@ -32,14 +33,19 @@ export function createConsoleNode(options: ConsoleNodeOptions): ConsoleNode {
     if (running === undefined) throw new Error("it has not started yet");
     return running.request({ method: "GET", path }, caller);
   };
+  const limitedLog = new LimitedLog({ logger, clock: nodeClock });
   return {
     nodeId: config.nodeId,
     clusterId,
     logger,
     access: {
       requiresToken,
-      acceptsToken: (given) =>
-        [consoleToken, adminToken].some((own) => own !== null && isToken(`Bearer ${given}`, own)),
+      acceptsToken(given, host) {
+        const isValid = [consoleToken, adminToken].some((own) => own !== null && isToken(`Bearer ${given}`, own));
+        if (!isValid)
+          limitedLog.log("info", "console authentication failed", () => ({ host, reason: "invalid token" }));
+        return isValid;
+      },
       denialOf: (request) => denialOf(request, adminToken),
       crossSiteProblemOf: (headers) => findCrossSiteProblem(headers, requiresToken),
     },

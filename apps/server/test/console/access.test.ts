@@ -17,6 +17,7 @@ import {
   syncGroup,
 } from "@chronik/kafka-protocol";
 import { afterEach, expect, test, vi } from "vitest";
+import { silentLogger } from "../../src/embedded/silent-logger.ts";
 import type { Reply } from "./browser.ts";
 import { TestConsole, type TestConsoleOptions } from "./running-console.ts";
 
@@ -105,10 +106,13 @@ test("asks for the admin token once if one is configured", async () => {
     expect(await browser.get(path)).toMatchObject({ status: 401, body: { needsToken: true } });
   }
   expect(await browser.send("POST", "/api/topics/x/records", {})).toMatchObject({ status: 401 });
+  const info = vi.spyOn(silentLogger, "info");
   expect(await browser.send("POST", "/api/token", { token: "another-token-of-this-test" })).toMatchObject({
     status: 401,
     body: { error: "This is not a valid access token for this node.", needsToken: true },
   });
+  expect(info).toHaveBeenCalledWith("console authentication failed", { host: "127.0.0.1", reason: "invalid token" });
+  info.mockRestore();
   expect(await browser.send("POST", "/api/token", "no JSON")).toMatchObject({ status: 400 });
   const foreign = { origin: "http://pages.example" };
   expect(await browser.send("POST", "/api/token", { token: TOKEN }, foreign)).toMatchObject({ status: 403 });

@@ -50,8 +50,8 @@ export interface Listener {
 /** The access decisions of the admin port. The console never sees the configured tokens. */
 export interface ConsoleAccess {
   readonly requiresToken: boolean;
-  /** Returns whether a token that a viewer has entered opens the console. */
-  acceptsToken(token: string): boolean;
+  /** Returns whether a token that a viewer has entered opens the console. Logs a rejection with the host. */
+  acceptsToken(token: string, host: string): boolean;
   /** Returns why a request may not use the protected routes of the admin port, or null if it may. */
   denialOf(request: IncomingMessage): Denial | null;
   /** Returns why a request appears to come from another site, or null. */

@@ -63,7 +63,7 @@ export class SessionRoutes {
     const { request, response, id } = visit;
     const given = TOKEN.safeParse(await jsonOf(request));
     if (!given.success) return sendError(response, 400, { error: 'The body must be JSON: {"token": "…"}.' });
-    if (!this.#parts.node.access.acceptsToken(given.data.token)) {
+    if (!this.#parts.node.access.acceptsToken(given.data.token, visit.address)) {
       return sendError(response, 401, { error: "This is not a valid access token for this node.", needsToken: true });
     }
     // The session may have ended while the body was being read.
