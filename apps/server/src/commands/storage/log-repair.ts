@@ -137,7 +137,7 @@ function rejectDeletedCorruption(plan: TruncationPlan, flags: LogRepairFlags): v
   throw new RepairRejectedError(
     `the first corruption of ${flags.partition} is at offset ${place.offset}, which was already deleted, so ` +
       `truncating there would remove all of offsets ${log.logStartOffset} to ${log.logEndOffset - 1}. To remove ` +
-      "only the corrupt batches, add --drop-corrupt; to truncate anyway, add --accept-loss",
+      `only the corrupt batches, add --drop-corrupt; to empty the log, add --to ${log.logStartOffset}`,
   );
 }
 

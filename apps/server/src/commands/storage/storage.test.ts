@@ -322,7 +322,10 @@ describe("log repair", () => {
     await data.withWal((wal) => {
       expect(() => [...wal.partitions()][0]!.read({ offset: 8, bytesMax: 1 })).toThrow();
     });
-    await expect(repair({ yes: true })).rejects.toThrow(/offset 3, which was already deleted.*--drop-corrupt/);
+    // Unlike --accept-loss, --to does not bypass the protection of other replicas.
+    await expect(repair({ yes: true })).rejects.toThrow(/offset 3, .* --drop-corrupt; to empty the log, add --to 5$/);
+    expect(await repair({ to: 5 })).toBe(0);
+    expect(output.text).toContain("nothing would remain");
     expect(await repair({ yes: true, dropCorrupt: true })).toBe(0);
     expect(await served()).toBe("5..10");
   });
