@@ -10,7 +10,7 @@ const CORRUPT = { kind: "corruptReplica", topic: "t", message: "the replica of t
 const REJECTION = /t-0: .*node 1.*only intact copy.*chronik status/;
 
 /** Four nodes and the partition t-0 on nodes 1 to 3. Node 1 reports the finding. */
-function scene(finding: object, { adding = [] as number[], isrNodes = [1, 2, 3] } = {}) {
+function scene(finding: object, { adding = [] as number[], isrNodes = [1, 2, 3], isHidden = false } = {}) {
   const altered: unknown[] = [];
   const replicas = [1, 2, 3];
   const partitions = [{ partitionIndex: 0, leaderId: 1, replicaNodes: replicas, isrNodes }];
@@ -20,7 +20,7 @@ function scene(finding: object, { adding = [] as number[], isrNodes = [1, 2, 3] 
     brokers: async () => [],
     describe: async () => ({
       brokers: [1, 2, 3, 4].map((nodeId) => ({ nodeId, rack: null })),
-      topics: [{ name: "t", errorCode: 0, partitions }],
+      topics: [isHidden ? { name: "t", errorCode: 29, partitions: [] } : { name: "t", errorCode: 0, partitions }],
     }),
     async request(nodeId: unknown, api: unknown, body: { includeHealth?: boolean }) {
       if (api === alterPartitionReassignments) altered.push(body);
@@ -74,4 +74,11 @@ it("cancels a move from a corrupt replica only while no new replica is in sync",
   const stalled = scene(CORRUPT, { adding: [2, 3], isrNodes: [1] });
   expect(await cancelReassignments(stalled.cluster)).toMatchObject([{ error: null }]);
   expect(stalled.altered).toHaveLength(1);
+});
+
+it("does not cancel such a move for a user who may not describe the topic", async () => {
+  const hidden = { ...CORRUPT, topic: null, message: "a replica on node 1 is corrupt" };
+  const { cluster, altered } = scene(hidden, { adding: [2, 3], isHidden: true });
+  expect((await cancelReassignments(cluster))[0]?.error?.message).toMatch(REJECTION);
+  expect(altered).toEqual([]);
 });

@@ -45,7 +45,8 @@ async function reversalsOf(cluster: Cluster, moves: readonly Reassignment[]): Pr
     for (const each of partitions) inSync.set(keyOf({ topic: name!, partition: each.partitionIndex }), each.isrNodes);
   }
   return moves.map((move) => {
-    const copied = addedReplicas(move).filter((nodeId) => inSync.get(keyOf(move))?.includes(nodeId));
+    // If the caller may not describe the topic, any new replica may be in sync.
+    const copied = addedReplicas(move).filter((nodeId) => inSync.get(keyOf(move))?.includes(nodeId) ?? true);
     return { ...move, from: [...move.from, ...copied], to: move.from };
   });
 }
