@@ -5,7 +5,7 @@ import type { RecordList } from "@chronik/console/api";
 import { expect, onTestFinished, test } from "vitest";
 import { TestConsole } from "./running-console.ts";
 
-test("lists the records around a corrupt batch, and names its offsets", async () => {
+test("lists and follows the records around a corrupt batch, and names its offsets", async () => {
   const node = await TestConsole.start();
   onTestFinished(() => node.close());
   const producer = await Producer.open(node.client(), { topic: "orders", compression: "none" });
@@ -38,4 +38,12 @@ test("lists the records around a corrupt batch, and names its offsets", async ()
       isAtEnd: true,
     });
   }
+
+  const { body } = await browser.fetch("/api/topics/orders/follow?cursor=n.0.0");
+  let events = "";
+  for await (const chunk of body!.pipeThrough(new TextDecoderStream())) {
+    events += chunk;
+    if (events.includes('"text":"c"')) break;
+  }
+  expect(events).toMatch(/"text":"b".*event: skipped\ndata: \{"count":11\}.*"text":"c"/s);
 });

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Cluster, Producer } from "@chronik/client";
 import type { RecordList, RecordView } from "@chronik/console/api";
-import { type CompressionCodec, createTopics, deleteTopics } from "@chronik/kafka-protocol";
+import { type CompressionCodec, createPartitions, createTopics, deleteTopics } from "@chronik/kafka-protocol";
 import { Kafka, logLevel } from "kafkajs";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import type { Browser } from "./browser.ts";
@@ -251,6 +251,21 @@ test("streams new records to a follower and reports topic deletion", async () =>
   expect(await next()).toEqual({ event: "end", data: { error: "topic followed was deleted." } });
   expect((await events.next()).done).toBe(true);
   expect(await browser.get("/api/topics/followed/follow")).toMatchObject({ status: 404 });
+});
+
+test("ends the stream of a whole topic when a partition is added, but not that of one partition", async () => {
+  await createTopic("grown", 2);
+  const closed = new AbortController();
+  const [whole, one] = ["n.0.0.1.0", "n.0.0"].map((cursor) =>
+    follow(`/api/topics/grown/follow?cursor=${cursor}`, closed.signal).next(),
+  );
+  const topics = [{ name: "grown", count: 3, assignments: null }];
+  await cluster.request("any", createPartitions, { topics, timeoutMs: 30_000 });
+  const error = "partition 2 of grown is now available too; follow the topic again.";
+  expect((await whole!).value).toEqual({ event: "end", data: { error } });
+  await write("grown", 1);
+  expect((await one!).value).toMatchObject({ event: "message" });
+  closed.abort();
 });
 
 test("stops fetching when the viewer disconnects", async () => {

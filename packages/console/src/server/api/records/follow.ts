@@ -1,5 +1,5 @@
 import { type ApiRequest, RequestError, StreamedResponse } from "../api-request.ts";
-import { describeTopic } from "../described-topic.ts";
+import { describeTopic, isOffline } from "../described-topic.ts";
 import { failureOf } from "../failure.ts";
 import { cursorIn, partitionsIn } from "./cursor.ts";
 import { decoderOf } from "./decoder.ts";
@@ -21,7 +21,18 @@ export async function followTopic(request: ApiRequest, [name]: readonly string[]
   const { ranges } = await logRanges(cluster, topic, partitionsIn(query, cursor));
   const positions = ranges.map(({ partition, end }) => ({ partition, offset: cursor?.offsets.get(partition) ?? end }));
   const decode = await decoderOf(request);
-  const follower = new Follower({ cluster: request.ownCluster(), topic, positions, decode, matches });
+  // The cursor of one partition selects that partition, unless no other could be read.
+  const isOne =
+    query.get("partition") ||
+    (cursor?.offsets.size === 1 && topic.partitions.filter((each) => !isOffline(each)).length > 1);
+  const follower = new Follower({
+    cluster: request.ownCluster(),
+    topic,
+    isWholeTopic: !isOne,
+    positions,
+    decode,
+    matches,
+  });
   return new StreamedResponse(HEADERS, eventsOf(follower, signal));
 }
 

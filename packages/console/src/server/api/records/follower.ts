@@ -1,19 +1,24 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { ClientError, type Cluster, isRetriableError, RETRY_TIMEOUT_MS } from "@chronik/client";
+import { ClientError, type Cluster, isRetriableError, keyOf, LATEST, RETRY_TIMEOUT_MS } from "@chronik/client";
 import { groupBy, nodeClock } from "@chronik/common";
 import { errorCodes, fetch } from "@chronik/kafka-protocol";
 import type { RecordView } from "../../../api.ts";
 import { RequestError } from "../api-request.ts";
 import { type DescribedTopic, describeTopic, leadersOf } from "../described-topic.ts";
+import { lookUpOffsets } from "../offsets.ts";
 import { viewOf } from "./content.ts";
 import type { Decode } from "./decoder.ts";
 import type { FetchedPartition, OffsetRange } from "./fetching.ts";
+import { PARTITIONS_MAX } from "./log-range.ts";
 import { batchesIn, fetchMarked, type MarkedPartition } from "./marked-batches.ts";
 import type { Matches } from "./search.ts";
+import { findGap, isUnreadable } from "./unreadable.ts";
 
 export interface FollowerOptions {
   readonly cluster: Cluster;
   readonly topic: DescribedTopic;
+  /** Whether the viewer expects the records of all partitions. */
+  readonly isWholeTopic: boolean;
   readonly positions: readonly Pick<OffsetRange, "partition" | "offset">[];
   readonly decode: Decode;
   readonly matches: Matches;
@@ -36,6 +41,8 @@ const BEHIND_MAX = 10_000;
 /** How long to wait for a transaction to end, so that the records of short ones are sent with their result. */
 const TRANSACTION_WAIT_MS = 1000;
 const RETRY_MS = 250;
+/** How often to look for partitions that were added or have come back. */
+const REFRESH_MS = 2000;
 /** A topic that is unknown for this long was deleted. A node that just started may briefly not know it. */
 const MISSING_MS_MAX = 1000;
 
@@ -49,6 +56,7 @@ export class Follower {
   /** The error that kept a partition from being read in the last round. */
   #failure: unknown = null;
   #lastResponseMs = nodeClock.monotonicMs();
+  #refreshedAtMs = nodeClock.monotonicMs();
   #missingSinceMs: number | null = null;
   #hadUpdate = false;
 
@@ -66,6 +74,7 @@ export class Follower {
   async next(): Promise<FollowUpdate> {
     if (this.#failure !== null) await this.#recoverFrom(this.#failure);
     else if (this.#hadUpdate) await sleep(PAUSE_MS);
+    if (nodeClock.monotonicMs() - this.#refreshedAtMs >= REFRESH_MS) await this.#refreshLeaders();
     this.#failure = null;
     const update = await this.#read();
     this.#hadUpdate = update.records.length > 0 || update.skipped > 0;
@@ -107,6 +116,8 @@ export class Follower {
   async #take(found: MarkedPartition): Promise<FollowUpdate> {
     const position = this.#positions.find(({ partition }) => partition === found.partitionIndex)!;
     const { cluster, topic, decode, matches } = this.#options;
+    const unreadable = isUnreadable(found.errorCode) ? await this.#skipUnreadable(position) : 0;
+    if (unreadable > 0) return { records: [], skipped: unreadable };
     if (found.errorCode !== errorCodes.NONE) {
       const target = { topic: topic.name!, partition: position.partition };
       this.#failure = cluster.responseError(fetch, target, found.errorCode);
@@ -131,6 +142,17 @@ export class Follower {
     return { records, skipped };
   }
 
+  /** Moves the position past a corrupt batch, and returns the number of offsets that it skipped. */
+  async #skipUnreadable(position: { readonly partition: number; offset: number }): Promise<number> {
+    const { cluster, topic } = this.#options;
+    const { partition, offset } = position;
+    const target = { topic: topic.name!, partition, leaderId: this.#leaders.get(partition)! };
+    const end = (await lookUpOffsets(cluster, [target], { timestamp: LATEST })).get(keyOf(target))?.offset ?? offset;
+    if (end <= offset) return 0;
+    position.offset = (await findGap(cluster, target.leaderId, target.topic, { partition, offset, end })).to;
+    return position.offset - offset;
+  }
+
   /**
    * Backs off and refreshes the leaders.
    *
@@ -148,6 +170,7 @@ export class Follower {
 
   async #refreshLeaders(): Promise<void> {
     const { cluster, topic } = this.#options;
+    this.#refreshedAtMs = nodeClock.monotonicMs();
     try {
       const found = await describeTopic(cluster, topic.name!);
       if (found.topicId !== topic.topicId) {
@@ -155,6 +178,7 @@ export class Follower {
       }
       this.#leaders = leadersOf(found);
       this.#missingSinceMs = null;
+      this.#checkComplete();
     } catch (error) {
       const isMissing = error instanceof RequestError && error.status === 404;
       if (!isMissing && !isRetriableError(error)) throw error;
@@ -162,6 +186,19 @@ export class Follower {
       this.#missingSinceMs ??= nodeClock.monotonicMs();
       const missingMs = nodeClock.monotonicMs() - this.#missingSinceMs;
       if (missingMs > MISSING_MS_MAX) throw new RequestError(410, `topic ${topic.name} was deleted`);
+    }
+  }
+
+  /** @throws RequestError if a partition can be read that the viewer has no position for. */
+  #checkComplete(): void {
+    const { topic, isWholeTopic } = this.#options;
+    if (!isWholeTopic || this.#leaders.size > PARTITIONS_MAX) return;
+    for (const [partition, leader] of this.#leaders) {
+      if (leader < 0 || this.#positions.some((position) => position.partition === partition)) continue;
+      throw new RequestError(
+        410,
+        `partition ${partition} of ${topic.name} is now available too; follow the topic again`,
+      );
     }
   }
 }

@@ -10,7 +10,7 @@ export interface LogRange extends LedPartition {
 }
 
 /** Maximum number of partitions read together. */
-const PARTITIONS_MAX = 100;
+export const PARTITIONS_MAX = 100;
 
 /**
  * Returns the ranges of the partitions to read, and separately the partitions whose leader is missing or failed.
