@@ -8,6 +8,7 @@ import {
   findGroups,
   type GroupDescription,
   keyOf,
+  OFFSETS_TOPIC,
   type OffsetSpec,
   offsetsToDelete,
   planOffsetReset,
@@ -48,6 +49,10 @@ export function listGroupsCommand(flags: CommandFlags, output: Output): Promise<
       STATE: ({ state }) => state,
       TYPE: ({ type }) => type,
     });
+    const [stored] = (await cluster.describe([OFFSETS_TOPIC])).topics;
+    if (stored?.partitions.some(({ leaderId }) => leaderId < 0)) {
+      note(`groups may be missing, because a partition of ${OFFSETS_TOPIC} is offline; run chronik status`);
+    }
     return 0;
   });
 }
@@ -65,8 +70,10 @@ export function describeGroupsCommand(names: readonly string[], flags: DescribeF
   });
 }
 
-function totalLag({ partitions }: GroupDescription): number {
-  return partitions.reduce((sum, each) => sum + (each.lag ?? 0), 0);
+function totalLag({ partitions }: GroupDescription): string {
+  const total = partitions.reduce((sum, each) => sum + (each.lag ?? 0), 0);
+  const isPartial = partitions.some(({ lag, end }) => lag === null && end === null);
+  return isPartial ? `${total} without the offline or deleted partitions` : String(total);
 }
 
 function shareLinesOf(description: GroupDescription): string[] {

@@ -1,10 +1,12 @@
 import {
   ClientError,
   type Cluster,
+  consumedTopics,
   type GroupPositions,
   groupsOn,
   type ListedGroup,
   linkTo,
+  OFFSETS_TOPIC,
   offsetsOnLeader,
   readGroupView,
   readLags,
@@ -23,16 +25,19 @@ interface Group extends GroupPositions {
 const TIMEOUT_MS = 5000;
 
 /**
- * Returns each group's lag, largest first. Returns null if a request fails, for example during a leader change; health
- * does not depend on lag.
+ * Returns each group's lag, largest first. Returns null if a request fails, for example during a leader change, or if
+ * an offline partition hides groups or lag. Health does not depend on lag.
  */
 export async function readGroupLags(
   cluster: Cluster,
   nodes: readonly number[],
   partitions: readonly ReplicatedPartition[],
 ): Promise<readonly GroupLag[] | null> {
+  const offline = new Set(partitions.filter(({ leader }) => leader === null).map(({ topic }) => topic));
+  if (offline.has(OFFSETS_TOPIC)) return null;
   try {
     const groups = (await within(TIMEOUT_MS, Promise.all(nodes.map((node) => readGroupsOn(cluster, node))))).flat();
+    if (groups.some((group) => consumedTopics(group).some((topic) => offline.has(topic)))) return null;
     const found = await within(
       TIMEOUT_MS,
       readLags(groups, partitions, (wanted, timestamp) => readOffsets(cluster, wanted, timestamp)),
@@ -80,15 +85,13 @@ async function readConsumerGroups(cluster: Cluster, node: number, listed: readon
   );
 }
 
-/** Omits offline partitions. */
 async function readOffsets(
   cluster: Cluster,
   partitions: readonly ReplicatedPartition[],
   timestamp: number,
 ): Promise<ReadonlyMap<string, number>> {
   const query = { timestamp, isolation: "read_uncommitted" } as const;
-  const led = partitions.filter(({ leader }) => leader !== null);
-  const leaders = groupBy(led, ({ leader }) => leader!);
+  const leaders = groupBy(partitions, ({ leader }) => leader!);
   const found = await Promise.all([...leaders].map(([leader, own]) => offsetsOnLeader(cluster, leader, own, query)));
   return new Map(found.flat());
 }

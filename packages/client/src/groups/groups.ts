@@ -3,6 +3,9 @@ import { type Cluster, withRetries } from "../cluster.ts";
 
 export type ListedGroup = ResponseOf<typeof listGroups>["groups"][number];
 
+/** The topic that stores the groups. Those in an offline partition are not listed. */
+export const OFFSETS_TOPIC = "__consumer_offsets";
+
 /**
  * Lists all groups, sorted by name. Waits for coordinators that are loading.
  *
