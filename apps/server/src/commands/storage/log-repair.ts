@@ -58,7 +58,10 @@ export async function repairLog(argument: string, flags: LogRepairFlags, output:
       return 0;
     }
     const log = findLog(directory, flags.partition);
-    const plan = planTruncation({ disk: nodeDisk, framing: kafkaBatchFraming }, log, flags.to);
+    const planUpTo = (to?: number) => planTruncation({ disk: nodeDisk, framing: kafkaBatchFraming }, log, to);
+    const atCorruption = planUpTo();
+    rejectDeletedCorruption(atCorruption, flags);
+    const plan = flags.to === undefined ? atCorruption : planUpTo(flags.to);
     const result = await runRepair(directory, { nodeId: meta.nodeId, plan }, flags, flags.json ? SILENT : output);
     if (flags.json) output.json(withDeprecatedFields(repairObject(flags.partition, result, plan)));
     return 0;
@@ -68,7 +71,9 @@ export async function repairLog(argument: string, flags: LogRepairFlags, output:
 }
 
 function repairObject(partition: string, result: Result, plan: TruncationPlan): object {
-  const { log, place, lost, lostOffsets, isEndLost } = plan;
+  // The plan counts records that only the journal has as lost, although recovery restores them.
+  const intact = { place: { offset: plan.log.logEndOffset }, lost: [], lostOffsets: 0 };
+  const { log, place, lost, lostOffsets, isEndLost } = result === "sound" ? { ...plan, ...intact } : plan;
   const lostBytes = lost.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
   const { logStartOffset, logEndOffset } = log;
   return {
@@ -100,7 +105,6 @@ async function runRepair(
     output.line(`${flags.partition} is intact and in service: there is nothing to repair`);
     return "sound";
   }
-  rejectDeletedCorruption(plan, flags);
   printPlan(plan, flags, output);
   if (!flags.yes) printTransactions(await findTruncatedTransactions(directory, plan), output);
   const leaders = possibleLeaders(directory, nodeId, plan, output);

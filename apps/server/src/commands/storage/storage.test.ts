@@ -10,8 +10,9 @@ import {
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { UsageError } from "@chronik/common";
+import { encodeBatch } from "@chronik/kafka-protocol";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { append, RecordedOutput, StorageDirectory, TOPIC_ID } from "../../../test/storage-directory.ts";
 import { DirectoryLock } from "../../data-dir/directory-lock.ts";
@@ -330,6 +331,22 @@ describe("log repair", () => {
     expect(await served()).toBe("5..10");
   });
 
+  it("does not take a --to inside a partly deleted batch for corruption", async () => {
+    await data.withWal((wal) => {
+      const log = [...wal.partitions()][0]!;
+      const records = [1, 2, 3].map(() => ({ timestamp: 1, key: null, value: Buffer.from("x") }));
+      const bytes = encodeBatch({ baseOffset: 10, partitionLeaderEpoch: 0, records });
+      log.appendAsLeader([{ bytes, baseOffset: 10, lastOffset: 12, leaderEpoch: 0, maxTimestamp: 1 }], () => {});
+      append(log, 13);
+    });
+    await data.withWal((wal) => [...wal.partitions()][0]!.deleteBefore(11, () => {}));
+    const file = readdirSync(dirname(data.segment(0))).findLast((name) => name.endsWith(".log"))!;
+    const segment = join(dirname(data.segment(0)), file);
+    data.rot(segment, readFileSync(segment).indexOf("value 13"));
+    expect(await repair({ to: 12 })).toBe(0);
+    expect(output.text).toContain("corrupt: byte");
+  });
+
   it("does nothing for an intact log", async () => {
     expect(await repair({ yes: true })).toBe(0);
     expect(output.lines).toEqual(["orders-0 is intact and in service: there is nothing to repair"]);
@@ -342,6 +359,8 @@ describe("log repair", () => {
     await new Promise<void>((resolve) => log.truncateTo(11, () => resolve()));
     expect(await repair()).toBe(0);
     expect(output.lines).toEqual(["orders-0 is intact and in service: there is nothing to repair"]);
+    await repair({ json: true });
+    expect(JSON.parse(output.lines[1]!)).toMatchObject({ result: "sound", truncateOffset: 11, lostOffsets: 0 });
     expect(await served()).toBe("0..11");
   });
 
