@@ -196,7 +196,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
   const { network } = ports;
   const clocks = new ClockExchange({ clock, others, addressOf, network, timers: ports.timers });
   formerProducers.connect(producerSearch({ self: options.nodeId, image: () => metadata.image, addressOf, network }));
-  const replicas = makeReplicas(init, { config, wal, metadata, formerProducers });
+  const replicas = makeReplicas(init, { config, wal, metadata, formerProducers, scrubber: () => scrubber });
   const health: NodeHealth = new NodeHealth({
     ...ports,
     self: options.nodeId,
@@ -242,7 +242,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
   const groups = makeGroups(services, directories.groups, retentionTime, shareGroups.store, links.coordinators);
   const transactions = makeTransactions(services, { directories, retentionTime, delivery: links.markers });
   const changeLog = new ChangeLog({ ...options, ...ports, isController: () => loop.basicStatus().role === "leader" });
-  const scrubber = new Scrubber({
+  const scrubber: Scrubber = new Scrubber({
     ...{ ports, wal, raftLog, format, metadata, replicas, addressOf },
     self: options.nodeId,
     incarnation: options.incarnation,
@@ -407,9 +407,15 @@ function makeLoop(
 
 function makeReplicas(
   { ports, options, storage, stats }: AssemblyInit,
-  parts: { config: LiveConfig; wal: Wal; metadata: MetadataLog; formerProducers: FormerProducers },
+  parts: {
+    config: LiveConfig;
+    wal: Wal;
+    metadata: MetadataLog;
+    formerProducers: FormerProducers;
+    scrubber: () => Scrubber;
+  },
 ): ReplicaManager {
-  const { config, wal, metadata, formerProducers } = parts;
+  const { config, wal, metadata, formerProducers, scrubber } = parts;
   const isrProposals = new IsrProposals({
     self: options.nodeId,
     timers: ports.timers,
@@ -427,6 +433,7 @@ function makeReplicas(
     sourceLimits: { highWatermarkDelayMs: HIGH_WATERMARK_DELAY_MS, ...storage.replication },
     rebalanceBytesPerS: () => config.autoRebalance.bytesPerS,
     volume: () => volumeOf(ports, options.dataFolder),
+    awaitsRepair: (partition) => scrubber().awaitsRepair(partition),
     partitionConfig: (topic) => partitionConfig(config, topic),
     proposeIsr: (change, done) => isrProposals.propose(change, done),
     proposeFailed: ({ nodeEpoch, failed }, done) =>

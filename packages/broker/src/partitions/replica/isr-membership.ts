@@ -113,3 +113,8 @@ export class IsrMembership {
 export function isUnproven({ unproven }: PartitionImage, node: NodeId): boolean {
   return unproven?.includes(node) === true;
 }
+
+/** Whether the node is a target of a move that is not in sync yet. */
+export function isIncoming({ isr, reassignment }: PartitionImage, node: NodeId): boolean {
+  return reassignment?.adding.includes(node) === true && !isr.includes(node);
+}

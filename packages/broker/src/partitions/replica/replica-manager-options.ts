@@ -5,6 +5,7 @@ import type { TopicTraffics } from "../../metrics/index.ts";
 import type { BrokerPorts } from "../../ports.ts";
 import type { FormerProducers } from "./former-producers.ts";
 import type { IsrCounts } from "./isr-counts.ts";
+import type { Partition } from "./partition.ts";
 import type { IsrChange, PartitionConfig } from "./partition-host.ts";
 import type { ThrottleMeters } from "./throttle/replication-throttle.ts";
 
@@ -32,6 +33,8 @@ export interface ReplicaManagerOptions {
   readonly rebalanceBytesPerS?: () => number;
   /** Returns the size of the disk. Default: unknown. */
   readonly volume?: () => DiskVolume | undefined;
+  /** Whether the replica has known or suspected corruption that another replica may repair. Default: never. */
+  readonly awaitsRepair?: (partition: Partition) => boolean;
   /** Returns a topic's effective configuration. */
   readonly partitionConfig: (topic: TopicImage) => PartitionConfig;
   readonly proposeIsr: (change: IsrChange, done: (result: CommandResult) => void) => void;

@@ -31,6 +31,7 @@ import { CatchUpSpace } from "./catch-up-space.ts";
 import { FailedReplicas } from "./failed-replicas.ts";
 import { FormerProducers } from "./former-producers.ts";
 import { countIsrChange } from "./isr-counts.ts";
+import { isIncoming } from "./isr-membership.ts";
 import { LargeArrivals } from "./large-arrivals.ts";
 import { endsWithNode } from "./log-failure.ts";
 import { Partition } from "./partition.ts";
@@ -237,6 +238,12 @@ export class ReplicaManager {
     return this.#space.fitsRefill(partition, this.all());
   }
 
+  /** Called when the result of the `awaitsRepair` option may have changed. */
+  repairChanged(key: PartitionKey): void {
+    const partition = this.#partitions.get(key);
+    if (partition?.fault === null && isIncoming(partition.image, this.#options.self)) this.#follow(partition);
+  }
+
   onMessage(node: NodeId, message: ReplicationMessage): void {
     switch (message.kind) {
       case "subscribe":
@@ -416,7 +423,14 @@ export class ReplicaManager {
       for (const listener of this.#listeners) listener.becameLeader(topic, key.partition, image.leaderEpoch);
     }
     if (leads) return this.#source.resumeThrottled(key);
-    if (image.leader === NO_LEADER) return this.#sink?.unfollow(key);
+    this.#follow(partition);
+  }
+
+  /** A corrupt target of a move must not catch up, because the move would complete and delete the intact replica. */
+  #follow(partition: Partition): void {
+    const { key, image } = partition;
+    const isHeldBack = isIncoming(image, this.#options.self) && this.#options.awaitsRepair?.(partition) === true;
+    if (image.leader === NO_LEADER || isHeldBack) return this.#sink?.unfollow(key);
     partition.replica.follows(image.leader);
     this.#sink?.follow(key, { leader: image.leader, leaderEpoch: image.leaderEpoch, log: partition.replica });
   }

@@ -41,7 +41,7 @@ test.each(["a replica", "the journal"])("a repair keeps trying to write the copy
     logger: { warn() {}, error() {} },
     copies,
     wal: { journaledCopy },
-    replicas: { partition: () => partition },
+    replicas: { partition: () => partition, repairChanged() {} },
     verify() {},
     onRepair: () => repaired++,
   } as unknown as RepairsOptions);

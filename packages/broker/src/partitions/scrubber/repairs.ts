@@ -5,7 +5,7 @@ import { type LogCorruption, rethrowViolation } from "@chronik/wal/internal";
 import type { Metadata } from "../../metadata/index.ts";
 import { LEVELS, NO_LEADER, neededInSync, type PartitionImage } from "../../metadata/index.ts";
 import type { Address, Logger, PeerNetwork, Timers } from "../../ports.ts";
-import { isUnproven } from "../replica/isr-membership.ts";
+import { isIncoming, isUnproven } from "../replica/isr-membership.ts";
 import { OrderedWork } from "../replica/ordered-work.ts";
 import { fieldsOf, type Partition } from "../replica/partition.ts";
 import type { ReplicaManager } from "../replica/replica-manager.ts";
@@ -31,7 +31,7 @@ export interface RepairsOptions {
   readonly addressOf: (node: NodeId) => Address | undefined;
   readonly copies: Pick<BatchCopies, "fetch">;
   readonly wal: Pick<Wal, "journaledCopy">;
-  readonly replicas: Pick<ReplicaManager, "partition">;
+  readonly replicas: Pick<ReplicaManager, "partition" | "repairChanged">;
   /** Whether the disk has the space that a refill of the log needs. */
   readonly fitsRefill: (partition: Partition) => boolean;
   /** Scans a range that was overwritten. If it is intact, the corruption stops being current. */
@@ -71,6 +71,7 @@ interface Repair {
  *
  * Invariants:
  * - A repair never waits for a reassignment, for catch-up or for compaction. They may wait for a repair.
+ * - The target of a move does not catch up while it has corruption that another replica may repair.
  * - The last in-sync replica is never taken out of service.
  * - A log is quarantined only after another in-sync replica has just verified its whole log, and the metadata has made
  *   that replica the leader and removed this one from an ISR that stays at or above `min.insync.replicas`.
@@ -132,6 +133,7 @@ export class Repairs {
     };
     const repair: Repair = { partition, corruption, blocksReads: isRead, isLost, ...progress };
     this.#repairs.add(repair);
+    this.#options.replicas.repairChanged(partition.key);
     this.#after(repair, 0, (image) => this.#attempt(repair, image));
     return true;
   }
@@ -239,7 +241,9 @@ export class Repairs {
     if (metadata.image.featureLevel < LEVELS.balancing) return "not all nodes have been upgraded";
     if (image.leader === NO_LEADER) return "the partition has no leader";
     const others = image.isr.filter((node) => node !== self);
-    if (others.length < neededInSync(image, partition.config.minInsyncReplicas)) {
+    // The target of a move joins the ISR only after its repair, so it must not wait for the ISR to grow.
+    const isNeeded = !isIncoming(image, self) || image.elr?.includes(self) === true;
+    if (isNeeded && others.length < neededInSync(image, partition.config.minInsyncReplicas)) {
       return "the ISR would be smaller than min.insync.replicas without this replica";
     }
     if (metadata.image.nodes.get(self)?.diskFull || !fitsRefill(partition)) {
@@ -332,8 +336,10 @@ export class Repairs {
 
   /** Takes the next step with the current image, or ends the repair if it is no longer needed. */
   #continue(repair: Repair, step: (image: PartitionImage) => void): void {
-    if (this.#repairs.has(repair) && this.#isCurrent(repair)) step(this.#imageOf(repair.partition)!);
+    if (!this.#repairs.has(repair)) return;
+    if (this.#isCurrent(repair)) step(this.#imageOf(repair.partition)!);
     else this.#repairs.delete(repair);
+    this.#options.replicas.repairChanged(repair.partition.key);
   }
 
   #isCurrent(repair: Repair): boolean {

@@ -43,7 +43,7 @@ export interface ScrubberInit {
   /** `meta.properties`. */
   readonly format: RewritableFile;
   readonly metadata: Metadata;
-  readonly replicas: Pick<ReplicaManager, "all" | "partition" | "fitsRefill">;
+  readonly replicas: Pick<ReplicaManager, "all" | "partition" | "fitsRefill" | "repairChanged">;
   readonly addressOf: (node: NodeId) => Address | undefined;
 }
 
@@ -90,7 +90,10 @@ export class Scrubber {
       runner: new ScanRunner(urgent),
       onOutcome: ({ partition, isRead }, outcome) => {
         if (outcome instanceof Error) this.#skipped(outcome, fieldsOf(partition));
-        else if (this.#repairs.add(partition, outcome, { isRead })) this.#reportLog(partition, outcome);
+        else if (typeof outcome !== "string" && this.#repairs.add(partition, outcome, { isRead })) {
+          this.#reportLog(partition, outcome);
+        }
+        init.replicas.repairChanged(partition.key);
       },
     });
     this.#repairs = new Repairs({
@@ -124,6 +127,12 @@ export class Scrubber {
     return this.findings.length;
   }
 
+  /** Whether the replica has known or suspected corruption that another replica may repair. */
+  awaitsRepair(partition: Partition): boolean {
+    const repairable = this.#repairs.pending.filter(({ isLost }) => !isLost);
+    return [...repairable, ...this.#suspects.pending].some((each) => each.partition === partition);
+  }
+
   /** Call it once the replicas are open. */
   start(): void {
     const { ports, dataDir, replicas } = this.#init;
@@ -133,7 +142,9 @@ export class Scrubber {
     const partitions = new Map(replicas.all().map((partition) => [partitionId(partition.key), partition]));
     for (const { log, ...location } of unrepaired) {
       const partition = partitions.get(log);
-      if (partition !== undefined) this.#suspects.add({ ...location, partition, isRead: false });
+      if (partition === undefined) continue;
+      this.#suspects.add({ ...location, partition, isRead: false });
+      replicas.repairChanged(partition.key);
     }
     this.#restart(Math.min(this.#init.options.intervalMs, START_DELAY_MS_MAX));
   }

@@ -1,5 +1,5 @@
 import type { Wal } from "@chronik/wal";
-import type { LogCorruption, ScanPosition } from "@chronik/wal/internal";
+import type { LogVerdict, ScanPosition } from "@chronik/wal/internal";
 import type { Partition } from "../replica/partition.ts";
 import type { ScanRunner } from "./scan-runner.ts";
 
@@ -17,7 +17,7 @@ export class Suspects {
   readonly #wal: Pick<Wal, "scrubSuspect">;
   readonly #runner: ScanRunner;
   readonly #stepBytes: number;
-  readonly #onOutcome: (suspect: Suspect, outcome: LogCorruption | Error) => void;
+  readonly #onOutcome: (suspect: Suspect, outcome: LogVerdict | Error) => void;
   /** The first is being verified. */
   #queue: Suspect[] = [];
 
@@ -25,8 +25,8 @@ export class Suspects {
     readonly wal: Pick<Wal, "scrubSuspect">;
     readonly runner: ScanRunner;
     readonly stepBytes: number;
-    /** Called for corruption, and for an error that has prevented the check. */
-    readonly onOutcome: (suspect: Suspect, outcome: LogCorruption | Error) => void;
+    /** Called with the result of each check, or the error that has prevented it. */
+    readonly onOutcome: (suspect: Suspect, outcome: LogVerdict | Error) => void;
   }) {
     this.#wal = init.wal;
     this.#runner = init.runner;
@@ -57,7 +57,7 @@ export class Suspects {
     this.#runner.run(this.#wal.scrubSuspect(suspect.partition.key, suspect, options), 0, (outcome) => {
       this.#queue.shift();
       this.#verifyFirst();
-      if (typeof outcome !== "string") this.#onOutcome(suspect, outcome);
+      this.#onOutcome(suspect, outcome);
       suspect.done?.();
     });
   }
