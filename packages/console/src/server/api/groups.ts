@@ -9,6 +9,7 @@ import {
   type GroupPositions,
   type GroupState,
   keyOf,
+  OFFSETS_TOPIC,
   ownersOf,
   type PartitionLag,
   readConfigs,
@@ -24,7 +25,6 @@ import { lookUpOffsets } from "./offsets.ts";
 const GROUPS_MAX = 100;
 const OFFSETS_MAX = 1000;
 const DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
-const OFFSETS_TOPIC = "__consumer_offsets";
 
 /** `GET groups` */
 export async function listAllGroups({ cluster, query }: ApiRequest): Promise<GroupList> {

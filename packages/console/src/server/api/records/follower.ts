@@ -40,6 +40,8 @@ const RECORDS_MAX = 50;
 const BEHIND_MAX = 10_000;
 /** How long to wait for a transaction to end, so that the records of short ones are sent with their result. */
 const TRANSACTION_WAIT_MS = 1000;
+/** How long to wait for the repair that a failed read has started. */
+const REPAIR_WAIT_MS = 1000;
 const RETRY_MS = 250;
 /** How often to look for partitions that were added or have come back. */
 const REFRESH_MS = 2000;
@@ -52,6 +54,8 @@ export class Follower {
   readonly #positions: { readonly partition: number; offset: number }[];
   /** By partition: the last stable offset that blocked it most recently, and since when. */
   readonly #blocked = new Map<number, { readonly offset: number; readonly sinceMs: number }>();
+  /** By partition: the offset that could not be read most recently, and since when. */
+  readonly #unreadable = new Map<number, { readonly offset: number; readonly sinceMs: number }>();
   #leaders: ReadonlyMap<number, number>;
   /** The error that kept a partition from being read in the last round. */
   #failure: unknown = null;
@@ -146,6 +150,9 @@ export class Follower {
   async #skipUnreadable(position: { readonly partition: number; offset: number }): Promise<number> {
     const { cluster, topic } = this.#options;
     const { partition, offset } = position;
+    const nowMs = nodeClock.monotonicMs();
+    if (this.#unreadable.get(partition)?.offset !== offset) this.#unreadable.set(partition, { offset, sinceMs: nowMs });
+    if (nowMs - this.#unreadable.get(partition)!.sinceMs < REPAIR_WAIT_MS) return 0;
     const target = { topic: topic.name!, partition, leaderId: this.#leaders.get(partition)! };
     const end = (await lookUpOffsets(cluster, [target], { timestamp: LATEST })).get(keyOf(target))?.offset ?? offset;
     if (end <= offset) return 0;
