@@ -55,35 +55,6 @@ describe("corruption that a read finds, without the scrubber", () => {
     expect(client.leader(TOPIC, 0)).toBe(2);
   });
 
-  it.each([
-    ["corrupt", 1, false],
-    ["lose", 1, true],
-    ["lose", 1, false],
-    ["lose", 2, false],
-  ] as const)(
-    "in a move's target delays the move (%s, min. ISR %i, restart %s)",
-    (harm, minInsyncReplicas, restarts) => {
-      const cluster = corruptibleCluster([1], { minInsyncReplicas });
-      const { world, machine, move, untilRepaired, scrubberOf } = cluster;
-      move([2]);
-      world.until(() => (world.replica(2, TOPIC)?.logEndOffset ?? 0) >= 12);
-      machine(1).kill();
-      world.queue.runFor(1000);
-      expect(world.isr(TOPIC, 2)).toEqual([1]);
-      cluster[harm](2, 2);
-      world.until(() => scrubberOf(2).findings.length > 0);
-      world.queue.runFor(10_000);
-      if (restarts) {
-        machine(2).terminate();
-        world.until(() => !machine(2).isUp);
-        machine(2).start();
-      }
-      machine(1).start();
-      world.until(() => `${world.isr(TOPIC, 2)}` === "2");
-      untilRepaired([2]);
-    },
-  );
-
   it("leaves the only copy in service when replicas are added, and is reported across a restart", () => {
     const { world, client, machine, corrupt, move, scrubberOf } = corruptibleCluster([1], PAUSED);
     const lost = [{ kind: "replica", topic: TOPIC, partition: 0, offset: 2, isOnlyCopy: true }];

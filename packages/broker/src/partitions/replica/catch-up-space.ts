@@ -1,7 +1,6 @@
 import { type DiskVolume, WalError } from "@chronik/wal";
 import { NO_LEADER } from "../../metadata/index.ts";
 import type { Logger } from "../../ports.ts";
-import { isIncoming } from "./isr-membership.ts";
 import type { Partition } from "./partition.ts";
 
 /** The free space that is kept for the partitions in service: this share of the disk, up to the maximum. */
@@ -55,9 +54,9 @@ export class CatchUpSpace {
   /** Includes a log that is being restored from its retained copies for an unclean election. */
   #isCopy(partition: Partition): boolean {
     const { self } = this.#init;
-    const { isr, leader } = partition.image;
+    const { isr, leader, reassignment } = partition.image;
     if (isRefilling(partition) && leader === NO_LEADER) return true;
-    return isIncoming(partition.image, self) || (!isr.includes(self) && isRefilling(partition));
+    return !isr.includes(self) && (reassignment?.adding.includes(self) === true || isRefilling(partition));
   }
 
   #spareBytes(): number {

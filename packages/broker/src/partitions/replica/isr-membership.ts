@@ -114,7 +114,7 @@ export function isUnproven({ unproven }: PartitionImage, node: NodeId): boolean 
   return unproven?.includes(node) === true;
 }
 
-/** Whether the node is a target of a move that is not in sync yet. */
-export function isIncoming({ isr, reassignment }: PartitionImage, node: NodeId): boolean {
-  return reassignment?.adding.includes(node) === true && !isr.includes(node);
+/** Whether the node is a target of a move on which no committed record depends, as it is in neither ISR nor ELR. */
+export function isIncoming({ isr, elr, reassignment }: PartitionImage, node: NodeId): boolean {
+  return reassignment?.adding.includes(node) === true && !isr.includes(node) && elr?.includes(node) !== true;
 }

@@ -33,7 +33,7 @@ export interface ReplicaManagerOptions {
   readonly rebalanceBytesPerS?: () => number;
   /** Returns the size of the disk. Default: unknown. */
   readonly volume?: () => DiskVolume | undefined;
-  /** Whether the replica has known or suspected corruption that another replica may repair. Default: never. */
+  /** Whether the replica has known or suspected corruption. Default: never. */
   readonly awaitsRepair?: (partition: Partition) => boolean;
   /** Returns a topic's effective configuration. */
   readonly partitionConfig: (topic: TopicImage) => PartitionConfig;

@@ -71,7 +71,8 @@ interface Repair {
  *
  * Invariants:
  * - A repair never waits for a reassignment, for catch-up or for compaction. They may wait for a repair.
- * - The target of a move does not catch up while it has corruption that another replica may repair.
+ * - The target of a move does not catch up while it is corrupt, unless it is in the ISR or the ELR. Its refill
+ *   does not shrink the ISR, so it needs only a verified source.
  * - The last in-sync replica is never taken out of service.
  * - A log is quarantined only after another in-sync replica has just verified its whole log, and the metadata has made
  *   that replica the leader and removed this one from an ISR that stays at or above `min.insync.replicas`.
@@ -237,12 +238,12 @@ export class Repairs {
   /** Returns why this replica must stay in service, whatever the other logs hold. */
   #obstacle({ partition, isLost }: Repair, image: PartitionImage): string | null {
     const { self, metadata, fitsRefill } = this.#options;
-    if (isLost) return "no other replica has these records";
+    // The target of a move follows only after its repair, so it can wait neither for a truncation nor for the ISR to grow.
+    const isNeeded = !isIncoming(image, self);
+    if (isLost && isNeeded) return "no other replica has these records";
     if (metadata.image.featureLevel < LEVELS.balancing) return "not all nodes have been upgraded";
     if (image.leader === NO_LEADER) return "the partition has no leader";
     const others = image.isr.filter((node) => node !== self);
-    // The target of a move joins the ISR only after its repair, so it must not wait for the ISR to grow.
-    const isNeeded = !isIncoming(image, self) || image.elr?.includes(self) === true;
     if (isNeeded && others.length < neededInSync(image, partition.config.minInsyncReplicas)) {
       return "the ISR would be smaller than min.insync.replicas without this replica";
     }

@@ -127,10 +127,10 @@ export class Scrubber {
     return this.findings.length;
   }
 
-  /** Whether the replica has known or suspected corruption that another replica may repair. */
+  /** Whether the replica has known or suspected corruption. Before the start, any replica may have. */
   awaitsRepair(partition: Partition): boolean {
-    const repairable = this.#repairs.pending.filter(({ isLost }) => !isLost);
-    return [...repairable, ...this.#suspects.pending].some((each) => each.partition === partition);
+    if (!this.#isStarted || this.#repairs.has(partition)) return true;
+    return this.#suspects.pending.some((suspect) => suspect.partition === partition);
   }
 
   /** Call it once the replicas are open. */
@@ -142,10 +142,9 @@ export class Scrubber {
     const partitions = new Map(replicas.all().map((partition) => [partitionId(partition.key), partition]));
     for (const { log, ...location } of unrepaired) {
       const partition = partitions.get(log);
-      if (partition === undefined) continue;
-      this.#suspects.add({ ...location, partition, isRead: false });
-      replicas.repairChanged(partition.key);
+      if (partition !== undefined) this.#suspects.add({ ...location, partition, isRead: false });
     }
+    for (const { key } of partitions.values()) replicas.repairChanged(key);
     this.#restart(Math.min(this.#init.options.intervalMs, START_DELAY_MS_MAX));
   }
 

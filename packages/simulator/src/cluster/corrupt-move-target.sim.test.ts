@@ -1,0 +1,96 @@
+import { createTopics } from "@chronik/kafka-protocol";
+import { describe, expect, it } from "vitest";
+import { corruptibleCluster, TOPIC, VALUES } from "./testing/corruptible-cluster.ts";
+
+type Cluster = ReturnType<typeof corruptibleCluster>;
+
+/** Moves the only replica from node 1 to node 2, and kills node 1 when node 2 has copied this many records. */
+function interruptMove({ world, machine, move }: Cluster, copied: number): void {
+  move([2]);
+  world.until(() => (world.replica(2, TOPIC)?.logEndOffset ?? 0) >= copied);
+  machine(1).kill();
+  world.queue.runFor(3000);
+  expect(world.isr(TOPIC, 2)).toEqual([1]);
+}
+
+/** Waits until the target's retries have reached their longest delay. */
+function untilReported({ world, scrubberOf }: Cluster): void {
+  world.until(() => scrubberOf(2).findings.length > 0);
+  world.queue.runFor(10_000);
+}
+
+function untilMoved({ world, untilRepaired }: Cluster): void {
+  world.until(() => `${world.isr(TOPIC, 2)}` === "2");
+  untilRepaired([2]);
+}
+
+describe("the corrupt target of a move", () => {
+  it.each([
+    ["corrupt", 1],
+    ["lose", 1],
+    ["lose", 2],
+  ] as const)("is repaired before the source is deleted (%s, min.insync.replicas=%i)", (harm, minInsyncReplicas) => {
+    const cluster = corruptibleCluster([1], { minInsyncReplicas });
+    interruptMove(cluster, 12);
+    cluster[harm](2, 2);
+    untilReported(cluster);
+    cluster.machine(1).start();
+    untilMoved(cluster);
+  });
+
+  it("does not follow while its node is still opening other replicas after a restart", () => {
+    const cluster = corruptibleCluster([1], { minInsyncReplicas: 1 });
+    const { world, client, machine } = cluster;
+    const assignments = Array.from({ length: 600 }, (_, partitionIndex) => ({ partitionIndex, brokerIds: [2] }));
+    const topics = [{ name: "other", numPartitions: -1, replicationFactor: -1, assignments, configs: [] }];
+    client.request(1, createTopics, { topics, timeoutMs: 5000 });
+    interruptMove(cluster, VALUES.length);
+    cluster.corrupt(2, 2);
+    world.until(() => cluster.scrubberOf(2).findings.length > 0);
+    machine(2).terminate();
+    world.until(() => !machine(2).isUp);
+    machine(1).start();
+    world.queue.runFor(8000);
+    machine(2).start();
+    untilMoved(cluster);
+  });
+
+  it("stalls the move if the source has only a part of the corrupt range", () => {
+    const cluster = corruptibleCluster([1], { minInsyncReplicas: 1 });
+    const { world, machine } = cluster;
+    interruptMove(cluster, 12);
+    // After a clean shutdown, neither journal has a copy of the records.
+    for (const [stopped, started] of [
+      [2, 1],
+      [1, 2],
+    ] as const) {
+      machine(stopped).terminate();
+      world.until(() => !machine(stopped).isUp);
+      machine(started).start();
+      world.queue.runFor(5000);
+    }
+    cluster.lose(2, 2);
+    cluster.corrupt(1, 1);
+    untilReported(cluster);
+    machine(1).start();
+    world.queue.runFor(30_000);
+    expect([world.isr(TOPIC, 2), world.replica(1, TOPIC)?.logEndOffset]).toEqual([[1], VALUES.length]);
+  });
+
+  it("rejoins from the ELR, because producers and its own refill wait for that", () => {
+    const cluster = corruptibleCluster([1, 3], { minInsyncReplicas: 2, nodeCount: 5 });
+    const { world, client, machine } = cluster;
+    machine(3).kill();
+    world.until(() => `${world.isr(TOPIC, 1)}` === "1");
+    cluster.move([2, 3]);
+    world.until(() => world.isr(TOPIC, 1).includes(2));
+    world.queue.runFor(1000);
+    cluster.lose(2, 2);
+    untilReported(cluster);
+    machine(2).pause();
+    world.queue.runFor(20_000);
+    expect(world.isr(TOPIC, 1)).toEqual([1]);
+    machine(2).resume();
+    client.produceAcked(TOPIC, ["new"]);
+  });
+});
