@@ -151,7 +151,10 @@ export class Follower {
     const { cluster, topic } = this.#options;
     const { partition, offset } = position;
     const nowMs = nodeClock.monotonicMs();
-    if (this.#unreadable.get(partition)?.offset !== offset) this.#unreadable.set(partition, { offset, sinceMs: nowMs });
+    if (this.#unreadable.get(partition)?.offset !== offset) {
+      this.#unreadable.set(partition, { offset, sinceMs: nowMs });
+      this.#lastResponseMs = nowMs;
+    }
     if (nowMs - this.#unreadable.get(partition)!.sinceMs < REPAIR_WAIT_MS) return 0;
     const target = { topic: topic.name!, partition, leaderId: this.#leaders.get(partition)! };
     const end = (await lookUpOffsets(cluster, [target], { timestamp: LATEST })).get(keyOf(target))?.offset ?? offset;
