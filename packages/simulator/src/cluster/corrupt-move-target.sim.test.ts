@@ -77,6 +77,21 @@ describe("the corrupt target of a move", () => {
     expect([world.isr(TOPIC, 2), world.replica(1, TOPIC)?.logEndOffset]).toEqual([[1], VALUES.length]);
   });
 
+  it("catches up if the move removes no replica", () => {
+    const cluster = corruptibleCluster([1], { minInsyncReplicas: 2 });
+    const { world, machine } = cluster;
+    cluster.move([1, 2]);
+    world.until(() => (world.replica(2, TOPIC)?.logEndOffset ?? 0) >= 12);
+    machine(1).kill();
+    world.queue.runFor(3000);
+    machine(2).disk.plant({ on: "write", path: "t-0/00000000000000000000.log", code: "EIO", times: 1_000_000 });
+    cluster.corrupt(2, 2);
+    untilReported(cluster);
+    machine(1).start();
+    world.until(() => world.isr(TOPIC, 2).includes(2));
+    expect(cluster.scrubberOf(2).findings).toHaveLength(1);
+  });
+
   it("rejoins from the ELR, because producers and its own refill wait for that", () => {
     const cluster = corruptibleCluster([1, 3], { minInsyncReplicas: 2, nodeCount: 5 });
     const { world, client, machine } = cluster;

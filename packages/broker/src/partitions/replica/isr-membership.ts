@@ -114,7 +114,8 @@ export function isUnproven({ unproven }: PartitionImage, node: NodeId): boolean 
   return unproven?.includes(node) === true;
 }
 
-/** Whether the node is a target of a move on which no committed record depends, as it is in neither ISR nor ELR. */
+/** Whether the node is to replace another replica, and no committed record depends on it yet. */
 export function isIncoming({ isr, elr, reassignment }: PartitionImage, node: NodeId): boolean {
-  return reassignment?.adding.includes(node) === true && !isr.includes(node) && elr?.includes(node) !== true;
+  if (reassignment === undefined || reassignment.removing.length === 0) return false;
+  return reassignment.adding.includes(node) && !isr.includes(node) && elr?.includes(node) !== true;
 }

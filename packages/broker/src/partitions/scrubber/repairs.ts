@@ -71,12 +71,12 @@ interface Repair {
  *
  * Invariants:
  * - A repair never waits for a reassignment, for catch-up or for compaction. They may wait for a repair.
- * - The target of a move does not catch up while it is corrupt, unless it is in the ISR or the ELR. Its refill
- *   does not shrink the ISR, so it needs only a verified source.
  * - The last in-sync replica is never taken out of service.
  * - A log is quarantined only after another in-sync replica has just verified its whole log, and the metadata has made
  *   that replica the leader and removed this one from an ISR that stays at or above `min.insync.replicas`.
  *   Below feature level 15, which has no such command, a leader quarantines its log to hand the partition over.
+ * - An incoming replica (see `isIncoming`) does not follow while it is corrupt. Its refill needs a verified source, but
+ *   no minimum size of the ISR, which it does not shrink.
  */
 export class Repairs {
   readonly #options: RepairsOptions;
@@ -238,7 +238,7 @@ export class Repairs {
   /** Returns why this replica must stay in service, whatever the other logs hold. */
   #obstacle({ partition, isLost }: Repair, image: PartitionImage): string | null {
     const { self, metadata, fitsRefill } = this.#options;
-    // The target of a move follows only after its repair, so it can wait neither for a truncation nor for the ISR to grow.
+    // A move's target follows only after its repair, so it cannot wait for a truncation or for a larger ISR.
     const isNeeded = !isIncoming(image, self);
     if (isLost && isNeeded) return "no other replica has these records";
     if (metadata.image.featureLevel < LEVELS.balancing) return "not all nodes have been upgraded";

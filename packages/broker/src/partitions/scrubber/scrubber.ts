@@ -6,6 +6,7 @@ import type { ScrubberOptions } from "../../config/index.ts";
 import type { Metadata } from "../../metadata/index.ts";
 import { partitionId } from "../../metadata/index.ts";
 import type { Address, BrokerPorts, LogFields } from "../../ports.ts";
+import { isIncoming } from "../replica/isr-membership.ts";
 import { fieldsOf, type Partition } from "../replica/partition.ts";
 import type { ReplicaManager } from "../replica/replica-manager.ts";
 import { BatchCopies } from "./batch-copies.ts";
@@ -130,7 +131,7 @@ export class Scrubber {
   /** Whether the replica has known or suspected corruption. Before the start, any replica may have. */
   awaitsRepair(partition: Partition): boolean {
     if (!this.#isStarted || this.#repairs.has(partition)) return true;
-    return this.#suspects.pending.some((suspect) => suspect.partition === partition);
+    return this.#suspects.pending.some((suspect) => partitionId(suspect.partition.key) === partitionId(partition.key));
   }
 
   /** Call it once the replicas are open. */
@@ -287,10 +288,14 @@ export class Scrubber {
 
   #save(): void {
     const { ports, dataDir } = this.#init;
+    // The file has a size limit, and a move relies on the entries of its target.
+    const isFirst = ({ partition }: { partition: Partition }) => Number(isIncoming(partition.image, this.#init.self));
     const unrepaired = [
       ...this.#repairs.pending.map(({ partition, corruption }) => ({ ...corruption, partition })),
       ...this.#suspects.pending,
-    ].map(({ partition, offset, position }) => ({ log: partitionId(partition.key), offset, position }));
+    ]
+      .sort((left, right) => isFirst(right) - isFirst(left))
+      .map(({ partition, offset, position }) => ({ log: partitionId(partition.key), offset, position }));
     if (this.#position === null && unrepaired.length === 0) return;
     this.#position ??= this.#randomPosition();
     this.#savedMs = ports.clock.monotonicMs();
