@@ -12,20 +12,24 @@ export interface Gap {
   readonly to: number;
 }
 
+const SINGLE_STEPS = 32;
+
 export function isUnreadable(errorCode: number | undefined): boolean {
   return errorCode === errorCodes.KAFKA_STORAGE_ERROR || errorCode === errorCodes.CORRUPT_MESSAGE;
 }
 
 /**
  * Returns the gap that starts at the unreadable offset of a range. The error does not include the size of a corrupt
- * batch, so this probes in growing steps and then bisects.
+ * batch, so this probes the first offsets one by one. It then takes growing steps and bisects, which can include intact
+ * batches between two corrupt ones.
  */
 export async function findGap(cluster: Cluster, leader: number, topic: string, range: OffsetRange): Promise<Gap> {
   const { partition, offset: from } = range;
   const options = { topic, isolation: "read_uncommitted", waitMs: 0, partitionBytes: 1 } as const;
   let lastUnreadable = from;
   let to = range.end;
-  for (let step = 1; to - lastUnreadable > 1; step *= 2) {
+  while (to - lastUnreadable > 1) {
+    const step = Math.max(1, lastUnreadable - from - SINGLE_STEPS);
     const offset = lastUnreadable + Math.min(step, Math.floor((to - lastUnreadable) / 2));
     const { partitions } = await fetchFrom(cluster, leader, [{ partition, offset }], options);
     if (isUnreadable(partitions[0]?.errorCode)) lastUnreadable = offset;
