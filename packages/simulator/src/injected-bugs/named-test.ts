@@ -1,4 +1,4 @@
-import { spawnSync } from "node:child_process";
+import { execFile } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import type { InjectedBug } from "./injected-bug.ts";
 
@@ -16,15 +16,14 @@ export const TEST_TIMEOUT = "the test timed out";
  *
  * @throws {Error} if the test does not exist or cannot run.
  */
-export function failureOf(bug: InjectedBug & Required<Pick<InjectedBug, "test">>): string | null {
+export async function failureOf(bug: InjectedBug & Required<Pick<InjectedBug, "test">>): Promise<string | null> {
   const { file, name } = bug.test;
   const pattern = name.replace(/[.*+?^${}()|[\]\\]/g, "\\$&");
   const args = [VITEST, "run", file, "-t", pattern, "--config", CONFIG, "--root", ROOT, "--reporter", "json"];
-  const { stdout, stderr } = spawnSync(process.execPath, args, {
-    cwd: ROOT,
-    encoding: "utf8",
-    env: { ...process.env, CHRONIK_INJECTED_BUG: bug.name },
-    maxBuffer: 64 * 1024 * 1024,
+  const options = { cwd: ROOT, env: { ...process.env, CHRONIK_INJECTED_BUG: bug.name }, maxBuffer: 64 * 1024 * 1024 };
+  // Blocking would time out the seeds of other bugs. A failing test is an expected error, so the report decides.
+  const [stdout, stderr] = await new Promise<[string, string]>((resolve) => {
+    execFile(process.execPath, args, options, (_error, ...output) => resolve(output));
   });
   const report = readReport(stdout);
   if (report === null) throw new Error(`the test for "${bug.name}" could not run: ${stderr.slice(-2000)}`);

@@ -24,7 +24,7 @@ export function runInjectedBugs(order: BugCheckOptions & { readonly seeds: numbe
 async function tryBug(bug: InjectedBug, seeds: number, jobs: number): Promise<Outcome> {
   const { test, fault } = bug;
   if (test !== undefined) {
-    const failure = failureOf({ ...bug, test });
+    const failure = await failureOf({ ...bug, test });
     if (failure === TEST_TIMEOUT) return timedOut(bug, test.name);
     return { isCaught: failure !== null, end: `${test.name}: ${failure ?? "passes"}` };
   }
