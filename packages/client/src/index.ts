@@ -52,7 +52,7 @@ export {
   ownersOf,
   readGroupView,
 } from "./groups/group-view.ts";
-export { findGroups, groupsOn, type ListedGroup, OFFSETS_TOPIC } from "./groups/groups.ts";
+export { findGroups, groupsOn, hasOfflineGroups, type ListedGroup, OFFSETS_TOPIC } from "./groups/groups.ts";
 // Cluster health.
 export {
   diskOf,

@@ -313,6 +313,8 @@ export interface Produced {
 export interface GroupList {
   readonly total: number;
   readonly groups: readonly { readonly groupId: string; readonly type: string; readonly state: string }[];
+  /** Set while an offline partition of `__consumer_offsets` may hide groups. */
+  readonly isIncomplete?: true;
 }
 
 /**

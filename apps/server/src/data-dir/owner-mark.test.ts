@@ -70,9 +70,7 @@ describe("a contender", () => {
     expect(() => owner.requireHeld()).not.toThrow();
     await owner.release();
     held.length = 0;
-    const startMs = performance.now();
-    await acquire({ identity: ELSEWHERE });
-    expect(performance.now() - startMs).toBeLessThan(1000);
+    await acquire({ identity: ELSEWHERE, onWait: expect.unreachable });
   });
 
   it("on another machine takes over from a stalled owner, which notices before its next write", {
@@ -100,9 +98,7 @@ describe("a contender", () => {
     await expect(acquire()).rejects.toThrow(`is in use by process ${owner.pid};`);
     owner.kill("SIGKILL");
     await once(owner, "exit");
-    const startMs = performance.now();
-    await acquire();
-    expect(performance.now() - startMs).toBeLessThan(1000);
+    await acquire({ onWait: expect.unreachable });
     expect(marks()).toEqual([".owner.2"]);
   });
 

@@ -3,6 +3,8 @@ import { Cluster, commitOffsets } from "@chronik/client";
 import { createTopics } from "@chronik/kafka-protocol";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { startCluster } from "../../src/embedded/start.ts";
+import { Browser } from "../console/browser.ts";
+import { configOf, serveConsole } from "../console/serve-console.ts";
 import { RecordedOutput } from "../storage-directory.ts";
 
 const WAIT = { timeout: 30_000, interval: 100 };
@@ -46,4 +48,12 @@ test("does not report a group as absent or caught up because a partition is offl
     expect(stderr).toHaveBeenCalledWith(expect.stringContaining("groups may be missing"));
     expect(await status()).toMatch(/offline \(__consumer_offsets-0\).*groups: +unavailable/s);
   }, WAIT);
+
+  const { port } = kafka.nodes[leader - 1]!;
+  const config = configOf({ listeners: `PLAINTEXT://127.0.0.1:${port},CONTROLLER://127.0.0.1:0` });
+  const served = await serveConsole({ config, ports: { PLAINTEXT: port }, broker: () => undefined });
+  onTestFinished(() => served.close());
+  const browser = new Browser(served.url);
+  await browser.open();
+  expect((await browser.get("/api/groups")).body).toEqual({ total: 0, groups: [], isIncomplete: true });
 });

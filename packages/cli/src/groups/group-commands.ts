@@ -7,6 +7,7 @@ import {
   findGroup,
   findGroups,
   type GroupDescription,
+  hasOfflineGroups,
   keyOf,
   OFFSETS_TOPIC,
   type OffsetSpec,
@@ -49,8 +50,7 @@ export function listGroupsCommand(flags: CommandFlags, output: Output): Promise<
       STATE: ({ state }) => state,
       TYPE: ({ type }) => type,
     });
-    const [stored] = (await cluster.describe([OFFSETS_TOPIC])).topics;
-    if (stored?.partitions.some(({ leaderId }) => leaderId < 0)) {
+    if (await hasOfflineGroups(cluster)) {
       note(`groups may be missing, because a partition of ${OFFSETS_TOPIC} is offline; run chronik status`);
     }
     return 0;

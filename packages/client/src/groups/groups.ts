@@ -18,6 +18,16 @@ export async function findGroups(cluster: Cluster): Promise<ListedGroup[]> {
 }
 
 /**
+ * Returns whether `findGroups` may omit groups. False if the caller may not describe the topic that stores them.
+ *
+ * @throws ClientError
+ */
+export async function hasOfflineGroups(cluster: Cluster): Promise<boolean> {
+  const { topics } = await cluster.describe([OFFSETS_TOPIC]);
+  return topics.some(({ partitions }) => partitions.some(({ leaderId }) => leaderId < 0));
+}
+
+/**
  * Lists the groups that one broker coordinates.
  *
  * @throws ClientError

@@ -174,17 +174,27 @@ describe("planMoves", () => {
   });
 
   it.for([
-    { topics: 1, from: 3, to: 5, racks: 1 },
-    { topics: 2000, from: 3, to: 5, racks: 1 },
-    { topics: 200, from: 30, to: 40, racks: 3 },
-  ])("plans 20,000 partitions: %o", { tags: ["long"] }, ({ topics, from, to, racks }) => {
-    const nodes = upNodes(to).map((node) => ({ ...node, rack: `r${node.nodeId % racks}` }));
+    { topics: 1, from: 3, to: 5, racks: 1, readsMax: 6e6 },
+    { topics: 2000, from: 3, to: 5, racks: 1, readsMax: 4e6 },
+    { topics: 200, from: 30, to: 40, racks: 3, readsMax: 30e6 },
+  ])("plans 20,000 partitions with bounded work: %o", { tags: ["long"] }, ({ topics, from, to, racks, readsMax }) => {
+    // The planner compares racks for every replica move that it considers, so the reads count its work.
+    let reads = 0;
+    const nodes = upNodes(to).map((node) => {
+      const rack = `r${node.nodeId % racks}`;
+      return {
+        ...node,
+        get rack() {
+          reads++;
+          return rack;
+        },
+      };
+    });
     const partitions = roundRobin(Array(topics).fill(20_000 / topics), 3, from).map((each, index) => {
       return { ...each, bytes: ((index * 7919) % 1000) ** 3 };
     });
-    const before = process.cpuUsage();
     const after = applied({ nodes, partitions });
-    expect(process.cpuUsage(before).user / 1e6).toBeLessThan(10);
+    expect(reads).toBeLessThan(readsMax);
     expect(spread(perNode(nodes, after, leads))).toBeLessThanOrEqual(1);
   });
 });

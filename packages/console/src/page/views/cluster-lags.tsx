@@ -4,7 +4,7 @@ import { useLags } from "../lags.ts";
 import { useLive } from "../live.ts";
 import { Loaded } from "../parts/notice.tsx";
 import { GroupTable } from "./group-table.tsx";
-import { NoGroups } from "./groups.tsx";
+import { GroupsNotice } from "./groups.tsx";
 
 /** Each group costs a request, so show only a few and link to the rest. */
 const SHOWN = 10;
@@ -16,12 +16,13 @@ export function GroupLags() {
     <section aria-labelledby="lags">
       <h2 id="lags">Groups</h2>
       <Loaded of={groups}>
-        {({ total, groups: some }) => (
+        {(list) => (
           <>
-            {total === 0 ? <NoGroups /> : <GroupTable groups={some} lags={lags} />}
-            {total > some.length && (
+            <GroupsNotice of={list} />
+            {list.total > 0 && <GroupTable groups={list.groups} lags={lags} />}
+            {list.total > list.groups.length && (
               <p>
-                <a href="#/groups">All {counted(total, "group")}</a>
+                <a href="#/groups">All {counted(list.total, "group")}</a>
               </p>
             )}
           </>

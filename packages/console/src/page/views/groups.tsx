@@ -32,7 +32,8 @@ export function GroupsView({ query }: { query: Query }) {
             <p class="unseen" role="status">
               {search !== "" && `${counted(data.total, "group")} found`}
             </p>
-            {data.total === 0 ? <NoGroups search={search} /> : <GroupTable groups={data.groups} lags={lags} />}
+            <GroupsNotice of={data} search={search} />
+            {data.total > 0 && <GroupTable groups={data.groups} lags={lags} />}
             <Pager
               total={data.total}
               from={from}
@@ -47,7 +48,16 @@ export function GroupsView({ query }: { query: Query }) {
   );
 }
 
-export function NoGroups({ search = "" }: { search?: string }) {
+/** Says why a list of groups is empty or incomplete. */
+export function GroupsNotice({ of, search = "" }: { of: GroupList; search?: string }) {
+  if (of.isIncomplete) {
+    return (
+      <div class="failure" role="alert">
+        Groups may be missing, because a partition of __consumer_offsets is offline.
+      </div>
+    );
+  }
+  if (of.total > 0) return null;
   if (search !== "") {
     return (
       <Empty title="No matching groups">

@@ -8,6 +8,7 @@ import {
   type GroupMemberView,
   type GroupPositions,
   type GroupState,
+  hasOfflineGroups,
   keyOf,
   OFFSETS_TOPIC,
   ownersOf,
@@ -34,7 +35,7 @@ export async function listAllGroups({ cluster, query }: ApiRequest): Promise<Gro
   const shown = paginate(groups, page).map(({ groupId, groupType, groupState }) => {
     return { groupId, type: groupType, state: groupState };
   });
-  return { total: groups.length, groups: shown };
+  return { total: groups.length, groups: shown, ...((await hasOfflineGroups(cluster)) && { isIncomplete: true }) };
 }
 
 /** `GET groups/<id>` */
