@@ -89,7 +89,7 @@ export class MoveWatch {
     const stalled = new Map(stalledCopies(image, copies).map(({ partition, node }) => [partition, node]));
     return Array.from(stalled, ([partition, node]) => {
       const reason = `node ${node} has copied nothing for over ${STALL_MS / 1000} s`;
-      const remedy = `check the throttles, and the logs of nodes ${partition.image.leader} and ${node}`;
+      const remedy = `check the other findings, the logs of nodes ${partition.image.leader} and ${node}, and any throttles`;
       return { ...stalledMove(partition.topic, partition.image, { reason, remedy }), isLocal: true };
     });
   }

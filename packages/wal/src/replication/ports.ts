@@ -92,6 +92,8 @@ export interface SourceHost {
   followerDurable(node: number, key: PartitionKey, durableEndOffset: number): void;
   /** Reports the follower's durable log start offset: 0 when a subscription starts, then each known increase. */
   followerStart(node: number, key: PartitionKey, logStartOffset: number): void;
+  /** Reports that a follower no longer follows the partition, so its earlier reports may be outdated. */
+  followerUnsubscribed?(node: number, key: PartitionKey): void;
   /** Reports that a led partition's log cannot be read. Its followers were rejected and will retry. */
   readFailed(key: PartitionKey, error: Error): void;
 }

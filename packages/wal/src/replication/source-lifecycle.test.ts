@@ -124,7 +124,9 @@ describe("a follower", () => {
     bench.loop.turn(() => bench.source.receive(2, unsubscribe(1)));
     append(bench, { count: 1 });
     expect(bench.network.takeOne("batches", 2).session).toBe(2);
+    expect(bench.unsubscribed).toEqual([]);
     bench.loop.turn(() => bench.source.receive(2, unsubscribe(2)));
+    expect(bench.unsubscribed).toEqual([2]);
     append(bench, { count: 1 });
     expect(bench.network.take()).toEqual([]);
   });

@@ -272,6 +272,7 @@ export class ReplicationSource {
     const subscription = stream?.subscriptions.get(message);
     if (subscription?.session === message.session) this.#remove(subscription);
     if (stream?.ended.get(message)?.session === message.session) stream.forgetReplies(message);
+    if (stream?.subscriptions.get(message) === undefined) this.#host.followerUnsubscribed?.(node, message);
   }
 
   #acknowledge(node: number, message: Acknowledge): void {

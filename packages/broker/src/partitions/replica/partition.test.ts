@@ -96,6 +96,16 @@ describe("Partition as leader", () => {
     expect(proposals.map(({ change }) => change.isr)).toEqual([[1, 3]]);
   });
 
+  it("does not add a follower on its progress from before it unsubscribed", () => {
+    const { partition, proposals, fullDisks } = fixture(image({ isr: [1] }));
+    fullDisks.add(3);
+    partition.followerDurable(3, 0);
+    partition.followerUnsubscribed(3);
+    fullDisks.clear();
+    partition.nodesChanged();
+    expect(proposals).toEqual([]);
+  });
+
   it("with a full disk, hands over only to a follower that has its whole log", () => {
     const { partition, log, proposals, fullDisks, append } = fixture(image({ isr: [1] }));
     append("leader");

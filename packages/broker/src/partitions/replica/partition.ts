@@ -361,6 +361,11 @@ export class Partition {
     this.#leadership?.inSync.forget(node);
   }
 
+  /** A follower that has stopped, for example because it is corrupt, must not join the ISR on its earlier progress. */
+  followerUnsubscribed(node: NodeId): void {
+    if (!this.image.isr.includes(node)) this.followerDisconnected(node);
+  }
+
   /** @deprecated Use `followerDisconnected`. */
   followerGone(node: NodeId): void {
     this.followerDisconnected(node);

@@ -530,6 +530,7 @@ export class ReplicaManager {
         this.#partitions.get(key)?.followerDurable(node, durableEndOffset),
       followerStart: (node, key, logStartOffset) =>
         this.#partitions.get(key)?.logStart.followerStart(node, logStartOffset),
+      followerUnsubscribed: (node, key) => this.#partitions.get(key)?.followerUnsubscribed(node),
       readFailed: (key, error) => {
         const partition = this.#partitions.get(key);
         // The repair reports it.

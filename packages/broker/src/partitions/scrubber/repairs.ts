@@ -245,6 +245,8 @@ export class Repairs {
     if (image.leader === NO_LEADER) return "the partition has no leader";
     const others = image.isr.filter((node) => node !== self);
     if (isNeeded && others.length < neededInSync(image, partition.config.minInsyncReplicas)) {
+      const down = image.replicas.find((node) => node !== self && metadata.image.nodes.get(node)?.fenced !== false);
+      if (down !== undefined) return `node ${down}, which may have an intact copy, is down`;
       return "the ISR would be smaller than min.insync.replicas without this replica";
     }
     if (metadata.image.nodes.get(self)?.diskFull || !fitsRefill(partition)) {

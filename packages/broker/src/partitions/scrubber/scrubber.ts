@@ -89,9 +89,10 @@ export class Scrubber {
     this.#suspects = new Suspects({
       ...{ wal, stepBytes },
       runner: new ScanRunner(urgent),
-      onOutcome: ({ partition, isRead }, outcome) => {
-        if (outcome instanceof Error) this.#skipped(outcome, fieldsOf(partition));
-        else if (typeof outcome !== "string" && this.#repairs.add(partition, outcome, { isRead })) {
+      onOutcome: ({ partition, isRead, isRetry }, outcome) => {
+        if (outcome instanceof Error) {
+          if (!isRetry) this.#skipped(outcome, fieldsOf(partition));
+        } else if (typeof outcome !== "string" && this.#repairs.add(partition, outcome, { isRead })) {
           this.#reportLog(partition, outcome);
         }
         init.replicas.repairChanged(partition.key);

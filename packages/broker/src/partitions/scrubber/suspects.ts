@@ -3,6 +3,9 @@ import type { LogVerdict, ScanPosition } from "@chronik/wal/internal";
 import type { Partition } from "../replica/partition.ts";
 import type { ScanRunner } from "./scan-runner.ts";
 
+/** Delay before a check that has failed is repeated. */
+const RETRY_MS = 1000;
+
 /** A place in a log that may be corrupt. */
 export interface Suspect extends ScanPosition {
   readonly partition: Partition;
@@ -10,9 +13,11 @@ export interface Suspect extends ScanPosition {
   readonly isRead: boolean;
   /** Called after its own check. Without it, a check of the same place that is already queued is enough. */
   readonly done?: () => void;
+  /** Whether an error, such as a lack of file descriptors, has prevented an earlier check. */
+  readonly isRetry?: true;
 }
 
-/** Verifies suspect places one at a time, and determines how far their corruption extends. */
+/** Verifies suspect places one at a time, and determines how far their corruption extends. Repeats failed checks. */
 export class Suspects {
   readonly #wal: Pick<Wal, "scrubSuspect">;
   readonly #runner: ScanRunner;
@@ -54,11 +59,15 @@ export class Suspects {
     const [suspect] = this.#queue;
     if (suspect === undefined) return;
     const options = { stepBytes: this.#stepBytes, isCached: suspect.isRead };
-    this.#runner.run(this.#wal.scrubSuspect(suspect.partition.key, suspect, options), 0, (outcome) => {
+    const scan = this.#wal.scrubSuspect(suspect.partition.key, suspect, options);
+    this.#runner.run(scan, suspect.isRetry ? RETRY_MS : 0, (outcome) => {
       this.#queue.shift();
       this.#verifyFirst();
+      const { done, ...place } = suspect;
+      // A move relies on the suspects of its target, so only a verdict clears one.
+      if (outcome instanceof Error) this.add({ ...place, isRetry: true });
       this.#onOutcome(suspect, outcome);
-      suspect.done?.();
+      done?.();
     });
   }
 }

@@ -32,6 +32,15 @@ it("shows the offset that a share group was reset to", () => {
   ]);
 });
 
+it("does not show the rejected repetition of a share group's offset", () => {
+  const topicsOf = (...partitions: object[]) => [{ topicName: "jobs", partitions }];
+  const topics = topicsOf({ partitionIndex: 1, startOffset: 40 }, { partitionIndex: 1, startOffset: -5 });
+  const responses = topicsOf({ partitionIndex: 1 }, { partitionIndex: 1, errorCode: 42 });
+  expect(changes(alterShareGroupOffsets, { groupId: "workers", topics }, { responses })).toEqual([
+    "workers: jobs-1 to offset 40",
+  ]);
+});
+
 it("shows the quotas that were set or removed, and not those of a rejected repetition", () => {
   const entity = [{ entityType: "user", entityName: "bob" }];
   const ops = [

@@ -144,7 +144,10 @@ function describeShareResets(
 ): readonly string[] {
   const offsets = new Map(
     topics.flatMap(({ topicName, partitions }) =>
-      partitions.map((one) => [`${topicName}-${one.partitionIndex}`, one.startOffset]),
+      partitions
+        // If a partition is listed twice, its last valid offset applies.
+        .filter(({ startOffset }) => Number.isSafeInteger(startOffset) && startOffset >= -1)
+        .map((one) => [`${topicName}-${one.partitionIndex}`, one.startOffset]),
     ),
   );
   return responses

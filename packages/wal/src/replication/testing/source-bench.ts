@@ -22,6 +22,7 @@ export class SourceBench {
   readonly durable: [node: number, partition: number, offset: number][] = [];
   /** The reported `followerStart` calls. */
   readonly starts: [node: number, partition: number, offset: number][] = [];
+  readonly unsubscribed: number[] = [];
   readonly readFailures: [partition: number, message: string][] = [];
   readonly source: ReplicationSource;
   #value = 0;
@@ -31,6 +32,7 @@ export class SourceBench {
       leading: (key) => this.led.get(key) ?? "unknown",
       followerDurable: (node, { partition }, offset) => this.durable.push([node, partition, offset]),
       followerStart: (node, { partition }, offset) => this.starts.push([node, partition, offset]),
+      followerUnsubscribed: (node) => this.unsubscribed.push(node),
       readFailed: ({ partition }, error) => this.readFailures.push([partition, error.message]),
     };
     this.source = new ReplicationSource({
