@@ -116,10 +116,6 @@ export async function unsafeRemovals(
   moves: readonly Reassignment[],
   partitions: Partitions,
 ): Promise<string[]> {
-  const changes = moves.map((move) => {
-    // A new target replaces the move in progress, whose new replicas count once they are in sync.
-    const { move: running, inSync = [] } = partitions.get(keyOf(move)) ?? {};
-    return running ? { ...move, from: [...new Set([...running.from, ...inSync])] } : move;
-  });
-  return [...(await findUnsafeRemovals(cluster, changes)).values()].map(({ message }) => message);
+  const running = moves.flatMap((move) => partitions.get(keyOf(move))?.move ?? []);
+  return [...(await findUnsafeRemovals(cluster, moves, running)).values()].map(({ message }) => message);
 }

@@ -10,7 +10,10 @@ const CORRUPT = { kind: "corruptReplica", topic: "t", message: "the replica of t
 const REJECTION = /t-0: .*node 1.*only intact copy.*chronik status/;
 
 /** Four nodes and the partition t-0 on nodes 1 to 3. Node 1 reports the finding. */
-function scene(finding: object, { adding = [] as number[], isrNodes = [1, 2, 3], isHidden = false } = {}) {
+function scene(
+  finding: object,
+  { adding = [] as number[], isrNodes = [1, 2, 3], isHidden = false, up = [1, 2, 3, 4] } = {},
+) {
   const altered: unknown[] = [];
   const replicas = [1, 2, 3];
   const partitions = [{ partitionIndex: 0, leaderId: 1, replicaNodes: replicas, isrNodes }];
@@ -19,7 +22,7 @@ function scene(finding: object, { adding = [] as number[], isrNodes = [1, 2, 3],
     checkResponse() {},
     brokers: async () => [],
     describe: async () => ({
-      brokers: [1, 2, 3, 4].map((nodeId) => ({ nodeId, rack: null })),
+      brokers: up.map((nodeId) => ({ nodeId, rack: null })),
       topics: [isHidden ? { name: "t", errorCode: 29, partitions: [] } : { name: "t", errorCode: 0, partitions }],
     }),
     async request(nodeId: unknown, api: unknown, body: { includeHealth?: boolean }) {
@@ -74,6 +77,15 @@ it("cancels a move from a corrupt replica only while no new replica is in sync",
   const stalled = scene(CORRUPT, { adding: [2, 3], isrNodes: [1] });
   expect(await cancelReassignments(stalled.cluster)).toMatchObject([{ error: null }]);
   expect(stalled.altered).toHaveLength(1);
+});
+
+it("keeps a new replica that is down while the original one is corrupt", async () => {
+  const { cluster, altered, plan } = scene(CORRUPT, { adding: [2, 3], isrNodes: [1], up: [1, 2, 4] });
+  expect((await cancelReassignments(cluster))[0]?.error?.message).toMatch(REJECTION);
+  expect(altered).toEqual([]);
+  await expect(plan([1])).rejects.toThrow(REJECTION);
+  await expect(plan([4])).rejects.toThrow(REJECTION);
+  expect(await plan([3, 4])).toBe(true);
 });
 
 it("does not cancel such a move for a user who may not describe the topic", async () => {

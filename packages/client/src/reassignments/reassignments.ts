@@ -4,7 +4,7 @@ import type { ClientError } from "../client-error.ts";
 import { type Cluster, RETRY_TIMEOUT_MS, withRetries } from "../cluster.ts";
 import { keyOf, type TopicPartition } from "../topics/partitions.ts";
 import { findUnsafeRemovals } from "./kept-replicas.ts";
-import { addedReplicas, listReassignments, type Reassignment } from "./list.ts";
+import { listReassignments, type Reassignment } from "./list.ts";
 import { MoveThrottle } from "./throttle.ts";
 
 export interface ReassignmentOutcome extends Reassignment {
@@ -20,7 +20,7 @@ export function startReassignments(cluster: Cluster, moves: readonly Reassignmen
 /**
  * Cancels the reassignments of these partitions (default: all), and removes the throttles that were set for them.
  * Omits partitions that are not being reassigned. A cancellation fails if it would delete a new replica that is in sync
- * while an original one is corrupt.
+ * or down while an original one is corrupt.
  */
 export async function cancelReassignments(
   cluster: Cluster,
@@ -28,27 +28,13 @@ export async function cancelReassignments(
 ): Promise<ReassignmentOutcome[]> {
   const keys = partitions && new Set(partitions.map(keyOf));
   const moves = (await listReassignments(cluster)).filter((move) => keys?.has(keyOf(move)) ?? true);
-  const unsafe = await findUnsafeRemovals(cluster, await reversalsOf(cluster, moves));
+  const reversals = moves.map((move) => ({ ...move, to: move.from }));
+  const unsafe = await findUnsafeRemovals(cluster, reversals, moves);
   const allowed = moves.filter((move) => !unsafe.has(keyOf(move)));
   const altered = new Map((await alter(cluster, allowed, () => null)).map((outcome) => [keyOf(outcome), outcome]));
   const outcomes = moves.map((move) => altered.get(keyOf(move)) ?? { ...move, error: unsafe.get(keyOf(move))! });
   await new MoveThrottle(cluster).release();
   return outcomes.filter(({ error }) => error?.kafkaCode !== errorCodes.NO_REASSIGNMENT_IN_PROGRESS);
-}
-
-/** Describes how canceling the moves affects their in-sync replicas. A move that corruption stalls stays cancelable. */
-async function reversalsOf(cluster: Cluster, moves: readonly Reassignment[]): Promise<Reassignment[]> {
-  if (moves.length === 0) return [];
-  const { topics } = await withRetries(() => cluster.describe([...new Set(moves.map(({ topic }) => topic))]));
-  const inSync = new Map<string, readonly number[]>();
-  for (const { name, partitions } of topics) {
-    for (const each of partitions) inSync.set(keyOf({ topic: name!, partition: each.partitionIndex }), each.isrNodes);
-  }
-  return moves.map((move) => {
-    // If the caller may not describe the topic, any new replica may be in sync.
-    const copied = addedReplicas(move).filter((nodeId) => inSync.get(keyOf(move))?.includes(nodeId) ?? true);
-    return { ...move, from: [...move.from, ...copied], to: move.from };
-  });
 }
 
 async function alter(
