@@ -158,10 +158,12 @@ function possibleLeaders(
   const known = storedReplicas(nodeDisk, directory, log);
   const others = known?.replicas.filter((replica) => replica !== nodeId) ?? [];
   if (others.length === 0 || !known) return [];
-  output.line(
-    `  Nodes ${others.join(", ")} also have replicas: this node fetches the missing records from ` +
-      "the leader when it starts.",
-  );
+  if (known.mayLead.some((replica) => replica !== nodeId)) {
+    output.line(
+      `  Nodes ${others.join(", ")} also have replicas: this node fetches the missing records from ` +
+        "the leader when it starts.",
+    );
+  }
   return known.mayLead;
 }
 
@@ -199,6 +201,14 @@ async function quarantineInstead(
         `start this node, and run chronik partitions elect ${topic} ${partition} --unclean`,
     );
   }
+  const corrupt = planTruncation({ disk: nodeDisk, framing: kafkaBatchFraming }, plan.log);
+  if (flags.to !== undefined && (!isCorrupt(corrupt) || corrupt.place.offset < plan.log.logStartOffset)) {
+    throw new RepairRejectedError(
+      `according to this data directory, node ${nodeId} may be in the ISR of ${name} or in its ELR: if it became ` +
+        "leader with a truncated log, the other replicas would lose the same records. To truncate anyway, add " +
+        "--accept-loss",
+    );
+  }
   if (!flags.yes) {
     output.line(
       "Dry run: nothing was changed. Add --yes to quarantine the log; it is not truncated because other " +
@@ -206,7 +216,7 @@ async function quarantineInstead(
     );
     return "wouldQuarantine";
   }
-  await openAndClose(directory, (wal) => triggerQuarantine(wal, plan));
+  await openAndClose(directory, (wal) => triggerQuarantine(wal, corrupt));
   if (findLog(directory, flags.partition).fault === null) throw new Error(`could not quarantine ${name}`);
   output.line(
     `${name} is now quarantined. Nothing was truncated, and node ${nodeId} has recorded the corruption: ${advice}.`,

@@ -541,6 +541,15 @@ describe("log repair", () => {
     expect(await served()).toBe("quarantined");
   });
 
+  it("explains why --to does not truncate an intact replica that may lead", async () => {
+    data.remove();
+    data = await StorageDirectory.make({ replicas: [1, 2, 3] });
+    await expect(repair({ yes: true, to: 1 })).rejects.toThrow(/may be in the ISR .* add --accept-loss/);
+    data.rot(data.segment(0), 350);
+    expect(await repair({ yes: true, to: 0 })).toBe(0);
+    expect(await served()).toBe("quarantined");
+  });
+
   it("explains the options if the only in-sync replica is corrupt", async () => {
     data.remove();
     data = await StorageDirectory.make({ replicas: [1, 2], fenced: [2] });
