@@ -188,7 +188,8 @@ export interface ConfigEntry {
  *
  * `GET /api/topics/<name>/follow?partition=&cursor=`, with the same filters, streams new records as server-sent events,
  * one {@link RecordView} each. The event `skipped` carries {@link Skipped}. The final event `end` carries an
- * {@link ApiError}, for example if the topic was deleted. Close the `EventSource` then, or it reconnects.
+ * {@link ApiError}, for example if the topic was deleted. Close the `EventSource` then, or it reconnects. A cursor
+ * of one partition selects that partition; with `all=1`, the stream ends instead if another one can be read.
  */
 export interface RecordList {
   /** Ordered by timestamp. */

@@ -265,6 +265,10 @@ test("ends the stream of a whole topic when a partition is added, but not that o
   expect((await whole!).value).toEqual({ event: "end", data: { error } });
   await write("grown", 1);
   expect((await one!).value).toMatchObject({ event: "message" });
+  const incomplete = follow("/api/topics/grown/follow?cursor=n.1.0&all=1", closed.signal);
+  const events = [];
+  for await (const { event } of incomplete) events.push(event);
+  expect(events.at(-1)).toBe("end");
   closed.abort();
 });
 

@@ -28,7 +28,8 @@ export function useFollowing({ topic, partition, filters, cursor, isHeld }: Want
   const [status, setStatus] = useState<Pick<Following, "state" | "error">>({ state: "off", error: "" });
   const held = useRef(isHeld);
   held.current = isHeld;
-  const query = cursor === undefined ? undefined : queryText({ partition, ...filters, cursor });
+  const selection = partition === undefined ? { all: "1" } : { partition };
+  const query = cursor === undefined ? undefined : queryText({ ...selection, ...filters, cursor });
 
   useEffect(() => {
     setArrivals(NO_ARRIVALS);

@@ -40,6 +40,11 @@ export function RecordsView({ topic, partitionCount, query }: Props) {
   const path = ["topics", topic];
   const change = (changes: Readonly<Record<string, string | undefined>>) =>
     replaceAddress(path, { ...query, record: undefined, ...changes });
+  const toggleFollowing = () => {
+    // The old cursor may point to deleted records, or lack a partition.
+    if (!isLive) pages.reload();
+    change({ live: isLive ? undefined : "1", from: undefined, offset: undefined, time: undefined });
+  };
   const linkToRecord = (record: string | undefined) => linkTo(path, { ...query, record });
   const records = useCurrentMarks(topic, [...following.shown, ...pages.records], filters);
   const availableCount = partitionCount - unavailablePartitions(pages.unreadable).length;
@@ -55,13 +60,7 @@ export function RecordsView({ topic, partitionCount, query }: Props) {
       <div class="record-tools">
         <Toolbar query={query} partitionCount={partitionCount} change={change} />
         <div class="actions">
-          <button
-            type="button"
-            aria-pressed={isLive}
-            onClick={() =>
-              change({ live: isLive ? undefined : "1", from: undefined, offset: undefined, time: undefined })
-            }
-          >
+          <button type="button" aria-pressed={isLive} onClick={toggleFollowing}>
             Follow
           </button>
           <ProduceButton onClick={() => setIsProducing(true)} />

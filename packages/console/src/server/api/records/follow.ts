@@ -21,10 +21,9 @@ export async function followTopic(request: ApiRequest, [name]: readonly string[]
   const { ranges } = await logRanges(cluster, topic, partitionsIn(query, cursor));
   const positions = ranges.map(({ partition, end }) => ({ partition, offset: cursor?.offsets.get(partition) ?? end }));
   const decode = await decoderOf(request);
-  // The cursor of one partition selects that partition, unless no other could be read.
-  const isOne =
-    query.get("partition") ||
-    (cursor?.offsets.size === 1 && topic.partitions.filter((each) => !isOffline(each)).length > 1);
+  // Without `all`, the cursor of one partition selects that partition, unless no other could be read.
+  const hasOthers = topic.partitions.filter((each) => !isOffline(each)).length > 1;
+  const isOne = query.get("partition") || (!query.has("all") && cursor?.offsets.size === 1 && hasOthers);
   const follower = new Follower({
     cluster: request.ownCluster(),
     topic,

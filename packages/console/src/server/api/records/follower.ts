@@ -157,9 +157,14 @@ export class Follower {
     }
     if (nowMs - this.#unreadable.get(partition)!.sinceMs < REPAIR_WAIT_MS) return 0;
     const target = { topic: topic.name!, partition, leaderId: this.#leaders.get(partition)! };
-    const end = (await lookUpOffsets(cluster, [target], { timestamp: LATEST })).get(keyOf(target))?.offset ?? offset;
-    if (end <= offset) return 0;
-    position.offset = (await findGap(cluster, target.leaderId, target.topic, { partition, offset, end })).to;
+    try {
+      const end = (await lookUpOffsets(cluster, [target], { timestamp: LATEST })).get(keyOf(target))?.offset ?? offset;
+      if (end <= offset) return 0;
+      position.offset = (await findGap(cluster, target.leaderId, target.topic, { partition, offset, end })).to;
+    } catch (error) {
+      // The failed fetch is retried, with the current leader.
+      if (!isRetriableError(error)) throw error;
+    }
     return position.offset - offset;
   }
 
