@@ -10,10 +10,7 @@ const CORRUPT = { kind: "corruptReplica", topic: "t", message: "the replica of t
 const REJECTION = /t-0: .*node 1.*only intact copy.*chronik status/;
 
 /** Four nodes and the partition t-0 on nodes 1 to 3. Node 1 reports the finding. */
-function scene(
-  finding: object,
-  { adding = [] as number[], isrNodes = [1, 2, 3], isHidden = false, up = [1, 2, 3, 4] } = {},
-) {
+function scene(finding: object, { adding = [] as number[], isrNodes = [1, 2, 3], isHidden = false } = {}) {
   const altered: unknown[] = [];
   const replicas = [1, 2, 3];
   const partitions = [{ partitionIndex: 0, leaderId: 1, replicaNodes: replicas, isrNodes }];
@@ -22,14 +19,17 @@ function scene(
     checkResponse() {},
     brokers: async () => [],
     describe: async () => ({
-      brokers: up.map((nodeId) => ({ nodeId, rack: null })),
+      brokers: [1, 2, 3, 4].map((nodeId) => ({ nodeId, rack: null })),
       topics: [isHidden ? { name: "t", errorCode: 29, partitions: [] } : { name: "t", errorCode: 0, partitions }],
     }),
     async request(nodeId: unknown, api: unknown, body: { includeHealth?: boolean }) {
       if (api === alterPartitionReassignments) altered.push(body);
       const isMoving = api === listPartitionReassignments && adding.length > 0;
       if (api === describeLogDirs) {
-        return { results: [], ...(body.includeHealth && { health: { findings: nodeId === 1 ? [finding] : [] } }) };
+        return {
+          results: [],
+          ...(body.includeHealth && { health: { findings: nodeId === 1 ? [{ commands: [], ...finding }] : [] } }),
+        };
       }
       return { topics: isMoving ? [{ name: "t", partitions: moving }] : [], responses: [], results: [{ configs: [] }] };
     },
@@ -74,18 +74,27 @@ it("cancels a move from a corrupt replica only while no new replica is in sync",
   const copied = scene(CORRUPT, { adding: [2, 3], isrNodes: [1, 2] });
   expect((await cancelReassignments(copied.cluster))[0]?.error?.message).toMatch(REJECTION);
   expect(copied.altered).toEqual([]);
-  const stalled = scene(CORRUPT, { adding: [2, 3], isrNodes: [1] });
+  const lost = { ...CORRUPT, commands: [{ args: ["log", "repair", "/data", "--drop-corrupt"] }] };
+  const stalled = scene(lost, { adding: [2, 3], isrNodes: [1] });
   expect(await cancelReassignments(stalled.cluster)).toMatchObject([{ error: null }]);
   expect(stalled.altered).toHaveLength(1);
 });
 
-it("keeps a new replica that is down while the original one is corrupt", async () => {
-  const { cluster, altered, plan } = scene(CORRUPT, { adding: [2, 3], isrNodes: [1], up: [1, 2, 4] });
+it("keeps a partial copy until the repair of the only in-sync replica has asked for its batches", async () => {
+  const { cluster, altered, plan } = scene(CORRUPT, { adding: [2, 3], isrNodes: [1] });
   expect((await cancelReassignments(cluster))[0]?.error?.message).toMatch(REJECTION);
   expect(altered).toEqual([]);
   await expect(plan([1])).rejects.toThrow(REJECTION);
   await expect(plan([4])).rejects.toThrow(REJECTION);
-  expect(await plan([3, 4])).toBe(true);
+  expect(await plan([2, 3, 4])).toBe(true);
+});
+
+it("drops a new replica only if an intact in-sync replica remains", async () => {
+  const copied = scene(CORRUPT, { adding: [2, 3], isrNodes: [1, 2] });
+  await expect(copied.plan([4])).rejects.toThrow(REJECTION);
+  expect(await copied.plan([2, 4])).toBe(true);
+  expect(await scene(CORRUPT, { adding: [3], isrNodes: [1, 2] }).plan([2, 4])).toBe(true);
+  await expect(scene(CORRUPT, { adding: [1, 3], isrNodes: [1, 2] }).plan([1])).rejects.toThrow(REJECTION);
 });
 
 it("does not cancel such a move for a user who may not describe the topic", async () => {

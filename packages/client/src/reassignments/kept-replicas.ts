@@ -28,16 +28,18 @@ export async function findUnsafeRemovals(
 ): Promise<ReadonlyMap<string, ClientError>> {
   const errors = new Map<string, ClientError>();
   const keys = new Set(moves.map(keyOf));
-  const replaced = await readNewReplicas(
+  const replaced = await withInSync(
     cluster,
     running.filter((move) => keys.has(keyOf(move))),
   );
-  const removals = moves.map((move) => ({ move, needed: neededReplicas(move, replaced.get(keyOf(move))) }));
-  const nodeIds = new Set(removals.flatMap(({ needed }) => needed));
+  const removals = moves.map((move) => ({ move, ...neededReplicas(move, replaced.get(keyOf(move))) }));
+  const nodeIds = new Set(removals.flatMap(({ all, oneOf }) => [...all, ...oneOf]));
   if (nodeIds.size === 0) return errors;
   const findings = await readFindings(cluster, nodeIds);
-  for (const { move, needed } of removals) {
-    const finding = needed.flatMap((nodeId) => findings.get(nodeId) ?? []).find((each) => mayConcern(each, move));
+  for (const { move, all, oneOf } of removals) {
+    const findingsOf = (nodeId: number) => findings.get(nodeId)?.filter((each) => mayConcern(each, move)) ?? [];
+    const waiting = oneOf.map((nodeId) => findingsOf(nodeId).find((each) => !isBeyondRepair(each)));
+    const finding = all.flatMap(findingsOf)[0] ?? (waiting.includes(undefined) ? undefined : waiting[0]);
     if (finding === undefined) continue;
     const cause = finding.topic ? finding.message : `a replica that it keeps may be corrupt (${finding.message})`;
     errors.set(keyOf(move), new ClientError("REFUSED", `${keyOf(move)}: ${cause}; ${ADVICE}`));
@@ -45,40 +47,41 @@ export async function findUnsafeRemovals(
   return errors;
 }
 
-/**
- * A move in progress, with the new replicas that may have the only intact copy of a batch. One that is up and not in
- * sync has none, because a repair has already asked it. So a move that corruption stalls stays cancelable.
- */
-interface RunningMove {
-  readonly from: readonly number[];
-  readonly inSync: readonly number[];
-  readonly down: readonly number[];
+interface RunningMove extends Reassignment {
+  /** Undefined if the caller may not describe the topic. */
+  readonly inSync: readonly number[] | undefined;
 }
 
-/** Returns the replicas that must be intact. A move that adds a replica removes others only after a verified copy. */
-function neededReplicas(move: Reassignment, running: RunningMove | undefined): readonly number[] {
-  if (running?.down.some((nodeId) => !move.to.includes(nodeId))) return running.from;
-  const from = running ? [...running.from, ...running.inSync] : move.from;
-  return addedReplicas({ ...move, from }).length === 0 && move.to.length < from.length ? move.to : [];
+/** The replicas that must all be intact, and those of which one must be. */
+interface Needed {
+  readonly all: readonly number[];
+  readonly oneOf: readonly number[];
 }
 
-async function readNewReplicas(cluster: Cluster, moves: readonly Reassignment[]): Promise<Map<string, RunningMove>> {
+/** A move that adds a replica removes the original ones only after a verified copy, so it needs none for that. */
+function neededReplicas(move: Reassignment, running: RunningMove | undefined): Needed {
+  const added = running ? addedReplicas(running) : [];
+  const from = running ? [...running.from, ...added.filter((id) => running.inSync?.includes(id) ?? true)] : move.from;
+  const all = addedReplicas({ ...move, from }).length === 0 && move.to.length < from.length ? move.to : [];
+  if (running === undefined || added.every((id) => move.to.includes(id))) return { all, oneOf: [] };
+  // Even a partial copy can have the batches that the in-sync replicas have lost.
+  const oneOf = running.inSync?.filter((id) => running.from.includes(id) || move.to.includes(id)) ?? running.from;
+  return { all, oneOf };
+}
+
+/** Whether the repair has asked every other replica in vain. A move that such corruption stalls stays cancelable. */
+function isBeyondRepair({ kind, commands }: Finding): boolean {
+  return kind === "corruptReplica" && commands.some(({ args }) => args.includes("--drop-corrupt"));
+}
+
+async function withInSync(cluster: Cluster, moves: readonly Reassignment[]): Promise<Map<string, RunningMove>> {
   if (moves.length === 0) return new Map();
-  const names = [...new Set(moves.map(({ topic }) => topic))];
-  const { brokers, topics } = await withRetries(() => cluster.describe(names));
-  const isrs = new Map<string, readonly number[]>();
+  const { topics } = await withRetries(() => cluster.describe([...new Set(moves.map(({ topic }) => topic))]));
+  const inSync = new Map<string, readonly number[]>();
   for (const { name, partitions } of topics) {
-    for (const each of partitions) isrs.set(keyOf({ topic: name!, partition: each.partitionIndex }), each.isrNodes);
+    for (const each of partitions) inSync.set(keyOf({ topic: name!, partition: each.partitionIndex }), each.isrNodes);
   }
-  return new Map(
-    moves.map((move) => {
-      const added = addedReplicas(move);
-      // If the caller may not describe the topic, any new replica may be in sync.
-      const inSync = added.filter((nodeId) => isrs.get(keyOf(move))?.includes(nodeId) ?? true);
-      const down = added.filter((nodeId) => !brokers.some((broker) => broker.nodeId === nodeId));
-      return [keyOf(move), { from: move.from, inSync, down }];
-    }),
-  );
+  return new Map(moves.map((move) => [keyOf(move), { ...move, inSync: inSync.get(keyOf(move)) }]));
 }
 
 /** Returns the replica findings of those nodes that are up. Apache Kafka and older versions report none. */

@@ -19,8 +19,8 @@ export function startReassignments(cluster: Cluster, moves: readonly Reassignmen
 
 /**
  * Cancels the reassignments of these partitions (default: all), and removes the throttles that were set for them.
- * Omits partitions that are not being reassigned. A cancellation fails if it would delete a new replica that is in sync
- * or down while an original one is corrupt.
+ * Omits partitions that are not being reassigned. A cancellation fails if a new replica may have the only intact copy
+ * of a batch.
  */
 export async function cancelReassignments(
   cluster: Cluster,

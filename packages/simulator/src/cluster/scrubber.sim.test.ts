@@ -85,9 +85,7 @@ describe("the scrubber", () => {
     world.until(() => world.isr(TOPIC, 1).length === 2);
     lose(2, 2);
     world.until(() =>
-      scrubberOf(2).findings.some(
-        (finding) => finding.kind === "replica" && /node 3.*down/.test(`${finding.obstacle}`),
-      ),
+      scrubberOf(2).findings.some((finding) => finding.kind === "replica" && /ISR/.test(`${finding.obstacle}`)),
     );
     expect(client.consume(TOPIC)).toEqual(VALUES);
     machine(3).start();

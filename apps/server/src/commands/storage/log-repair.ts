@@ -62,7 +62,12 @@ export async function repairLog(argument: string, flags: LogRepairFlags, output:
     const atCorruption = planUpTo();
     rejectDeletedCorruption(atCorruption, flags);
     const plan = flags.to === undefined ? atCorruption : planUpTo(flags.to);
-    const result = await runRepair(directory, { nodeId: meta.nodeId, plan }, flags, flags.json ? SILENT : output);
+    const result = await runRepair(
+      directory,
+      { nodeId: meta.nodeId, plan, atCorruption },
+      flags,
+      flags.json ? SILENT : output,
+    );
     if (flags.json) output.json(withDeprecatedFields(repairObject(flags.partition, result, plan)));
     return 0;
   } finally {
@@ -90,7 +95,7 @@ function repairObject(partition: string, result: Result, plan: TruncationPlan): 
 
 async function runRepair(
   directory: string,
-  { nodeId, plan }: { nodeId: number; plan: TruncationPlan },
+  { nodeId, plan, atCorruption }: { nodeId: number; plan: TruncationPlan; atCorruption: TruncationPlan },
   flags: LogRepairFlags,
   output: Output,
 ): Promise<Result> {
@@ -109,7 +114,7 @@ async function runRepair(
   if (!flags.yes) printTransactions(await findTruncatedTransactions(directory, plan), output);
   const leaders = possibleLeaders(directory, nodeId, plan, output);
   if (leaders.includes(nodeId) && !flags.acceptLoss) {
-    return quarantineInstead(directory, { nodeId, leaders, plan }, flags, output);
+    return quarantineInstead(directory, { nodeId, leaders, plan: atCorruption }, flags, output);
   }
   if (!flags.yes) {
     output.line("Dry run: nothing was changed. Add --yes to truncate the log.");
@@ -201,8 +206,7 @@ async function quarantineInstead(
         `start this node, and run chronik partitions elect ${topic} ${partition} --unclean`,
     );
   }
-  const corrupt = planTruncation({ disk: nodeDisk, framing: kafkaBatchFraming }, plan.log);
-  if (flags.to !== undefined && (!isCorrupt(corrupt) || corrupt.place.offset < plan.log.logStartOffset)) {
+  if (flags.to !== undefined && (!isCorrupt(plan) || plan.place.offset < plan.log.logStartOffset)) {
     throw new RepairRejectedError(
       `according to this data directory, node ${nodeId} may be in the ISR of ${name} or in its ELR: if it became ` +
         "leader with a truncated log, the other replicas would lose the same records. To truncate anyway, add " +
@@ -216,7 +220,7 @@ async function quarantineInstead(
     );
     return "wouldQuarantine";
   }
-  await openAndClose(directory, (wal) => triggerQuarantine(wal, corrupt));
+  await openAndClose(directory, (wal) => triggerQuarantine(wal, plan));
   if (findLog(directory, flags.partition).fault === null) throw new Error(`could not quarantine ${name}`);
   output.line(
     `${name} is now quarantined. Nothing was truncated, and node ${nodeId} has recorded the corruption: ${advice}.`,

@@ -246,7 +246,7 @@ export class Repairs {
     const others = image.isr.filter((node) => node !== self);
     if (isNeeded && others.length < neededInSync(image, partition.config.minInsyncReplicas)) {
       const down = image.replicas.find((node) => node !== self && metadata.image.nodes.get(node)?.fenced !== false);
-      if (down !== undefined) return `node ${down}, which may have an intact copy, is down`;
+      if (others.length === 0 && down !== undefined) return `node ${down}, which may have an intact copy, is down`;
       return "the ISR would be smaller than min.insync.replicas without this replica";
     }
     if (metadata.image.nodes.get(self)?.diskFull || !fitsRefill(partition)) {
