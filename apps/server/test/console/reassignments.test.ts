@@ -1,4 +1,4 @@
-import { cancelMoves } from "@chronik/cli/client-commands";
+import { cancelMoves, drainMembers } from "@chronik/cli/client-commands";
 import { Cluster, MoveThrottle, startReassignments } from "@chronik/client";
 import { createAcls, createTopics } from "@chronik/kafka-protocol";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
@@ -69,6 +69,11 @@ test("chronik partitions cancel warns of a throttle that the user may not see", 
   expect(await cancelMoves("unreadable", [], { bootstrapServer, yes: true }, new RecordedOutput())).toBe(0);
   expect(stderr).toHaveBeenCalledWith(expect.stringContaining("cannot check whether a throttle is set"));
   await startReassignments(client, [moveOf("unreadable")]);
+});
+
+test("chronik member drain does not report success while the node has a topic that the user may not see", async () => {
+  const drained = drainMembers([1], { bootstrapServer, yes: true }, new RecordedOutput());
+  await expect(drained).rejects.toThrow("cannot move the replicas of 1 topic that you may not describe");
 });
 
 test.each([

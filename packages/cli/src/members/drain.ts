@@ -7,6 +7,7 @@ import {
   listReassignments,
   type Reassignment,
   readConfigs,
+  readReplicaSizes,
   withRetries,
 } from "@chronik/client";
 import { counted } from "@chronik/common";
@@ -51,6 +52,7 @@ export async function drain(
   options?: ConfirmOptions,
 ): Promise<boolean> {
   const { cluster } = context;
+  await checkVisible(cluster, nodeIds);
   let plan = await planDrain(cluster, nodeIds);
   if (!(await approve(context, plan, question, options))) return false;
   await setCordons(cluster, nodeIds, "*");
@@ -63,6 +65,18 @@ export async function drain(
   if (plan.offline.length === 0) return true;
   const advice = "start a node that has their records, run chronik partitions elect --unclean, or delete their topics";
   throw listError(`cannot move ${counted(plan.offline.length, "partition")} without a leader; ${advice}`, plan.offline);
+}
+
+/** A plan omits the topics that the user may not describe, but the log directories of a live node list them. */
+async function checkVisible(cluster: Cluster, nodeIds: readonly number[]): Promise<void> {
+  const stored = [...(await withRetries(() => readReplicaSizes(cluster)))]
+    .filter(([, sizes]) => nodeIds.some((nodeId) => sizes.has(nodeId)))
+    .map(([key]) => key.slice(0, key.lastIndexOf("-")));
+  const { topics } = await withRetries(() => cluster.describe([...new Set(stored)]));
+  const hidden = topics.filter(({ errorCode }) => errorCode === errorCodes.TOPIC_AUTHORIZATION_FAILED);
+  if (hidden.length === 0) return;
+  const problem = `cannot move the replicas of ${counted(hidden.length, "topic")} that you may not describe`;
+  throw new ClientError("REFUSED", `${problem}; run this as a user who may describe all topics`);
 }
 
 async function planDrain(cluster: Cluster, nodeIds: readonly number[]): Promise<Plan & { offline: string[] }> {
