@@ -137,8 +137,8 @@ function awaitedReplicas(partition: PartitionImage): NodeId[] {
 function stalledMove(topic: string, image: PartitionImage, { reason, remedy }: Obstacle): Finding {
   const { adding, removing } = image.reassignment!;
   const cost = adding.length > removing.length ? ", which keeps the lower replication factor" : "";
-  // A cancellation is rejected if it would remove every in-sync replica.
-  const canCancel = image.isr.some((node) => !adding.includes(node));
+  // A cancellation is rejected if it would remove every in-sync replica, or what may be the last copy.
+  const canCancel = image.leader !== NO_LEADER && image.isr.some((node) => !adding.includes(node));
   return problem("stalledMove", {
     topic,
     message: `the move of ${topic}-${image.partition} is stalled: ${reason}`,

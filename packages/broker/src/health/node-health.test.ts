@@ -201,6 +201,15 @@ describe("a move", () => {
     expect(scene.problems).toEqual(STALLED);
   });
 
+  it("is not to be canceled while it has no leader, because the target may have the last copy", () => {
+    const scene = moving();
+    scene.cluster.fence(2);
+    scene.cluster.fence(1);
+    expect(scene.problems.filter((each) => each.startsWith("stalledMove"))).toEqual([
+      expect.not.stringContaining("cancel"),
+    ]);
+  });
+
   it("is not stalled while it copies slowly, but after a minute without new records", () => {
     const scene = moving();
     for (scene.copiedOffset = 1; scene.copiedOffset < 5; scene.copiedOffset++) scene.advance(50_000);

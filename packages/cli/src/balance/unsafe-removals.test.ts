@@ -10,10 +10,13 @@ const CORRUPT = { kind: "corruptReplica", topic: "t", message: "the replica of t
 const REJECTION = /t-0: .*node 1.*only intact copy.*chronik status/;
 
 /** Four nodes and the partition t-0 on nodes 1 to 3. Node 1 reports the finding. */
-function scene(finding: object, { adding = [] as number[], isrNodes = [1, 2, 3], isHidden = false } = {}) {
+function scene(
+  finding: object,
+  { adding = [] as number[], isrNodes = [1, 2, 3], isHidden = false, leaderId = 1 } = {},
+) {
   const altered: unknown[] = [];
   const replicas = [1, 2, 3];
-  const partitions = [{ partitionIndex: 0, leaderId: 1, replicaNodes: replicas, isrNodes }];
+  const partitions = [{ partitionIndex: 0, leaderId, replicaNodes: replicas, isrNodes }];
   const moving = [{ partitionIndex: 0, replicas, addingReplicas: adding, removingReplicas: [] }];
   const cluster = {
     checkResponse() {},
@@ -95,6 +98,12 @@ it("drops a new replica only if an intact in-sync replica remains", async () => 
   expect(await copied.plan([2, 4])).toBe(true);
   expect(await scene(CORRUPT, { adding: [3], isrNodes: [1, 2] }).plan([2, 4])).toBe(true);
   await expect(scene(CORRUPT, { adding: [1, 3], isrNodes: [1, 2] }).plan([1])).rejects.toThrow(REJECTION);
+});
+
+it("keeps a partial copy while the partition has no leader", async () => {
+  const { cluster, altered } = scene({ kind: "throttle" }, { adding: [2, 3], isrNodes: [1], leaderId: -1 });
+  expect((await cancelReassignments(cluster))[0]?.error?.message).toMatch(/no leader.*only intact copy.*--unclean/);
+  expect(altered).toEqual([]);
 });
 
 it("does not cancel such a move for a user who may not describe the topic", async () => {

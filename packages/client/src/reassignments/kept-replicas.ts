@@ -14,10 +14,13 @@ const KINDS = ["corruptReplica", "failedReplica"];
 const ADVICE =
   "the replicas to be removed may have the only intact copy. Wait until chronik status no longer reports it, follow " +
   "the advice there, or keep other replicas";
+const NO_LEADER =
+  "it has no leader, so its new replica may have the only intact copy. First bring an in-sync replica back, or run " +
+  "chronik partitions elect --unclean while the new replica is up";
 
 /**
  * Returns an error, by partition key, for each move that deletes replicas without waiting for a verified copy, while a
- * replica that it relies on is corrupt or failed.
+ * replica that it relies on is corrupt, failed or offline.
  *
  * @param running The moves in progress. A move of the same partition replaces one, and drops its new replicas at once.
  */
@@ -32,6 +35,11 @@ export async function findUnsafeRemovals(
     cluster,
     running.filter((move) => keys.has(keyOf(move))),
   );
+  for (const move of moves) {
+    const before = replaced.get(keyOf(move));
+    if (before?.hasLeader !== false || !dropsCopy(move, before)) continue;
+    errors.set(keyOf(move), new ClientError("REFUSED", `${keyOf(move)}: ${NO_LEADER}`));
+  }
   const removals = moves.map((move) => ({ move, ...neededReplicas(move, replaced.get(keyOf(move))) }));
   const nodeIds = new Set(removals.flatMap(({ all, oneOf }) => [...all, ...oneOf]));
   if (nodeIds.size === 0) return errors;
@@ -50,6 +58,11 @@ export async function findUnsafeRemovals(
 interface RunningMove extends Reassignment {
   /** Undefined if the caller may not describe the topic. */
   readonly inSync: readonly number[] | undefined;
+  readonly hasLeader: boolean;
+}
+
+function dropsCopy({ to }: Reassignment, running: Reassignment): boolean {
+  return addedReplicas(running).some((id) => !to.includes(id));
 }
 
 /** The replicas that must all be intact, and those of which one must be. */
@@ -63,7 +76,7 @@ function neededReplicas(move: Reassignment, running: RunningMove | undefined): N
   const added = running ? addedReplicas(running) : [];
   const from = running ? [...running.from, ...added.filter((id) => running.inSync?.includes(id) ?? true)] : move.from;
   const all = addedReplicas({ ...move, from }).length === 0 && move.to.length < from.length ? move.to : [];
-  if (running === undefined || added.every((id) => move.to.includes(id))) return { all, oneOf: [] };
+  if (running === undefined || !dropsCopy(move, running)) return { all, oneOf: [] };
   // Even a partial copy can have the batches that the in-sync replicas have lost.
   const oneOf = running.inSync?.filter((id) => running.from.includes(id) || move.to.includes(id)) ?? running.from;
   return { all, oneOf };
@@ -76,12 +89,19 @@ function isBeyondRepair({ kind, commands }: Finding): boolean {
 
 async function withInSync(cluster: Cluster, moves: readonly Reassignment[]): Promise<Map<string, RunningMove>> {
   if (moves.length === 0) return new Map();
-  const { topics } = await withRetries(() => cluster.describe([...new Set(moves.map(({ topic }) => topic))]));
-  const inSync = new Map<string, readonly number[]>();
-  for (const { name, partitions } of topics) {
-    for (const each of partitions) inSync.set(keyOf({ topic: name!, partition: each.partitionIndex }), each.isrNodes);
-  }
-  return new Map(moves.map((move) => [keyOf(move), { ...move, inSync: inSync.get(keyOf(move)) }]));
+  const { brokers, topics } = await withRetries(() => cluster.describe([...new Set(moves.map(({ topic }) => topic))]));
+  const described = new Map(
+    topics.flatMap(({ name, partitions }) =>
+      partitions.map((each) => [keyOf({ topic: name!, partition: each.partitionIndex }), each] as const),
+    ),
+  );
+  return new Map(
+    moves.map((move) => {
+      const found = described.get(keyOf(move));
+      const hasLeader = found ? found.leaderId >= 0 : brokers.some(({ nodeId }) => move.from.includes(nodeId));
+      return [keyOf(move), { ...move, inSync: found?.isrNodes, hasLeader }];
+    }),
+  );
 }
 
 /** Returns the replica findings of those nodes that are up. Apache Kafka and older versions report none. */

@@ -191,8 +191,9 @@ async function quarantineInstead(
   if (others === "") {
     throw new RepairRejectedError(
       `according to this data directory, node ${nodeId} is the only member of the ISR of ${name} and will ` +
-        "remain so: the other replicas may lack records, and would truncate their logs to match this one. To " +
-        "lose only the corrupt batches, add --drop-corrupt. To continue with the longest intact log, start this " +
+        "remain so: the other replicas may lack records, and would truncate their logs to match this one. " +
+        (isCorrupt(plan) && !plan.isEndLost ? "To lose only the corrupt batches, add --drop-corrupt. " : "") +
+        "To continue with the longest intact log, start this " +
         `node as it is and run chronik partitions elect ${topic} ${partition} --unclean; ` +
         "to continue with what is left here, truncate with --yes --accept-loss",
     );
