@@ -192,6 +192,8 @@ export interface ConfigEntry {
  * of one partition selects that partition; with `all=1`, the stream ends instead if another one can be read.
  */
 export interface RecordList {
+  /** If it differs between two pages, the topic was recreated. */
+  readonly topicId: string;
   /** Ordered by timestamp. */
   readonly records: readonly RecordView[];
   /** The next offset of each partition. Offsets are decimal strings, because they can exceed a JavaScript number. */

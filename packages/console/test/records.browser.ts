@@ -50,7 +50,7 @@ test("the filters apply to further pages and to following", async () => {
   await page.getByRole("button", { name: "More" }).click();
   await expect.poll(requests).toContain(`records?${filters}&cursor=older`);
   await page.getByRole("button", { name: "Follow" }).click();
-  await expect.poll(requests).toContain(`follow?${filters}&cursor=newer`);
+  await expect.poll(requests).toContain(`follow?all=1&${filters}&cursor=newer`);
 });
 
 test("marks the records of transactions, and updates a mark when its transaction ends", async () => {
@@ -144,6 +144,8 @@ test("following shows new records, and buffers them while the viewer is reading"
   await page.getByText("1,200 skipped because they arrived too fast.").waitFor();
   mock.emit("end", { error: "The topic was deleted." });
   await page.getByText("The topic was deleted.").waitFor();
+  await page.getByRole("button", { name: "Follow", pressed: false }).click();
+  await page.getByText("Following new records.").waitFor();
   await page.getByRole("button", { name: "Follow" }).click();
   await expect.poll(() => mock.followerCount).toBe(0);
 });

@@ -18,6 +18,7 @@ export function listRecords(topic: MockTopic, written: readonly RecordView[], qu
   const part = sorted.slice(begin, end);
   const search = query.get("search");
   return {
+    topicId: "AAAAAAAAAAAAAAAAAAAAAQ",
     records: search === null ? part : part.filter((record) => JSON.stringify(record).includes(search)),
     next: {},
     scanned: part.length,

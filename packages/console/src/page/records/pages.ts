@@ -44,7 +44,7 @@ export function usePages(topic: string, recordQuery: RecordQuery, isBackwards: b
   const abort = useRef(new AbortController());
 
   const read = useCallback(
-    async (cursor: string | null, before: readonly RecordList[]) => {
+    async (cursor: string | null, before: readonly RecordList[]): Promise<void> => {
       abort.current.abort();
       abort.current = new AbortController();
       const { signal } = abort.current;
@@ -54,6 +54,7 @@ export function usePages(topic: string, recordQuery: RecordQuery, isBackwards: b
       try {
         const path = `topics/${encodeURIComponent(topic)}/records`;
         const page = await requestJson<RecordList>(path, { query: { ...query, limit: PAGE }, signal });
+        if (before.some(({ topicId }) => topicId !== page.topicId)) return await read(null, []);
         setState({ ...done, pages: [...before, page] });
       } catch (error) {
         if (signal.aborted) return;

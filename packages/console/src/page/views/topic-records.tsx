@@ -41,6 +41,8 @@ export function RecordsView({ topic, partitionCount, query }: Props) {
   const change = (changes: Readonly<Record<string, string | undefined>>) =>
     replaceAddress(path, { ...query, record: undefined, ...changes });
   const toggleFollowing = () => {
+    // The topic has changed, so nothing on the page is current.
+    if (following.state === "ended") return location.reload();
     // The old cursor may point to deleted records, or lack a partition.
     if (!isLive) pages.reload();
     change({ live: isLive ? undefined : "1", from: undefined, offset: undefined, time: undefined });
@@ -60,7 +62,7 @@ export function RecordsView({ topic, partitionCount, query }: Props) {
       <div class="record-tools">
         <Toolbar query={query} partitionCount={partitionCount} change={change} />
         <div class="actions">
-          <button type="button" aria-pressed={isLive} onClick={toggleFollowing}>
+          <button type="button" aria-pressed={isLive && following.state !== "ended"} onClick={toggleFollowing}>
             Follow
           </button>
           <ProduceButton onClick={() => setIsProducing(true)} />
@@ -154,7 +156,7 @@ function StatusLine({ pages, following, isSearching, children }: StatusLineProps
       <span role="status">
         {state === "on" && "Following new records."}
         {state === "broken" && "The node is not responding. Reconnecting…"}
-        {state === "ended" && (following.error || "The node closed the stream.")}
+        {state === "ended" && (following.error || "The node closed the stream. Press Follow to continue.")}
         {state === "off" && isSearching && !pages.isLoading && searchSummary(pages)}
         {state === "off" && pages.isLoading && isSearching && "Searching…"}
       </span>

@@ -10,6 +10,13 @@ export interface OffsetRange {
   readonly end: number;
 }
 
+/** Where a fetch starts. With the leader epoch of the previous batch, the broker reports a truncation. */
+export interface FetchPosition {
+  readonly partition: number;
+  offset: number;
+  epoch?: number | undefined;
+}
+
 export type FetchedPartition = FetchResponse["responses"][number]["partitions"][number];
 
 export interface FetchOptions {
@@ -28,11 +35,11 @@ const RESPONSE_BYTES = 8 * 1024 * 1024;
 export async function fetchFrom(
   cluster: Cluster,
   leader: number,
-  ranges: readonly Pick<OffsetRange, "partition" | "offset">[],
+  ranges: readonly FetchPosition[],
   { topic, isolation, waitMs, partitionBytes = PARTITION_BYTES }: FetchOptions,
 ): Promise<{ readonly partitions: readonly FetchedPartition[]; readonly isThrottled: boolean }> {
-  const partitions = ranges.map(({ partition, offset }) => {
-    return { partition, fetchOffset: offset, partitionMaxBytes: partitionBytes };
+  const partitions = ranges.map(({ partition, offset, epoch = -1 }) => {
+    return { partition, fetchOffset: offset, lastFetchedEpoch: epoch, partitionMaxBytes: partitionBytes };
   });
   const limits = { maxWaitMs: waitMs, minBytes: 1, maxBytes: RESPONSE_BYTES };
   const body = { ...limits, isolationLevel: ISOLATION[isolation], topics: [{ topic, partitions }] };

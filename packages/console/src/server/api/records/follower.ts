@@ -8,7 +8,7 @@ import { type DescribedTopic, describeTopic, leadersOf } from "../described-topi
 import { lookUpOffsets } from "../offsets.ts";
 import { viewOf } from "./content.ts";
 import type { Decode } from "./decoder.ts";
-import type { FetchedPartition, OffsetRange } from "./fetching.ts";
+import type { FetchedPartition, FetchPosition } from "./fetching.ts";
 import { PARTITIONS_MAX } from "./log-range.ts";
 import { batchesIn, fetchMarked, type MarkedPartition } from "./marked-batches.ts";
 import type { Matches } from "./search.ts";
@@ -19,7 +19,7 @@ export interface FollowerOptions {
   readonly topic: DescribedTopic;
   /** Whether the viewer expects the records of all partitions. */
   readonly isWholeTopic: boolean;
-  readonly positions: readonly Pick<OffsetRange, "partition" | "offset">[];
+  readonly positions: readonly FetchPosition[];
   readonly decode: Decode;
   readonly matches: Matches;
 }
@@ -51,7 +51,7 @@ const MISSING_MS_MAX = 1000;
 /** Tails a topic at a rate that a person can read. A failure of one leader does not block the others. */
 export class Follower {
   readonly #options: FollowerOptions;
-  readonly #positions: { readonly partition: number; offset: number }[];
+  readonly #positions: FetchPosition[];
   /** By partition: the last stable offset that blocked it most recently, and since when. */
   readonly #blocked = new Map<number, { readonly offset: number; readonly sinceMs: number }>();
   /** By partition: the offset that could not be read most recently, and since when. */
@@ -127,6 +127,11 @@ export class Follower {
       this.#failure = cluster.responseError(fetch, target, found.errorCode);
       return { records: [], skipped: 0 };
     }
+    if (found.divergingEpoch.endOffset >= 0) {
+      await this.#refreshLeaders();
+      const what = `partition ${position.partition} of ${topic.name}`;
+      throw new RequestError(410, `${what} has lost records that were shown; follow the topic again`);
+    }
     this.#lastResponseMs = nodeClock.monotonicMs();
     const records: RecordView[] = [];
     let skipped = 0;
@@ -136,18 +141,20 @@ export class Follower {
         if (matches(record)) records.push(viewOf(position.partition, record));
       }
       position.offset = Math.max(position.offset, batch.nextOffset);
+      position.epoch = batch.leaderEpoch;
       if (records.length > RECORDS_MAX) skipped += records.splice(0, records.length - RECORDS_MAX).length;
     }
     const end = found.marks === undefined ? found.lastStableOffset : found.highWatermark;
     if (end - position.offset > BEHIND_MAX) {
       skipped += end - RECORDS_MAX - position.offset;
       position.offset = end - RECORDS_MAX;
+      position.epoch = undefined;
     }
     return { records, skipped };
   }
 
   /** Moves the position past a corrupt batch, and returns the number of offsets that it skipped. */
-  async #skipUnreadable(position: { readonly partition: number; offset: number }): Promise<number> {
+  async #skipUnreadable(position: FetchPosition): Promise<number> {
     const { cluster, topic } = this.#options;
     const { partition, offset } = position;
     const nowMs = nodeClock.monotonicMs();
@@ -161,6 +168,7 @@ export class Follower {
       const end = (await lookUpOffsets(cluster, [target], { timestamp: LATEST })).get(keyOf(target))?.offset ?? offset;
       if (end <= offset) return 0;
       position.offset = (await findGap(cluster, target.leaderId, target.topic, { partition, offset, end })).to;
+      position.epoch = undefined;
     } catch (error) {
       // The failed fetch is retried, with the current leader.
       if (!isRetriableError(error)) throw error;

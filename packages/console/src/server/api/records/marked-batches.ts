@@ -15,7 +15,7 @@ import {
   readBatches,
 } from "@chronik/kafka-protocol";
 import type { TransactionMark } from "../../../api.ts";
-import { type FetchedPartition, type FetchOptions, fetchFrom, type OffsetRange } from "./fetching.ts";
+import { type FetchedPartition, type FetchOptions, type FetchPosition, fetchFrom } from "./fetching.ts";
 import { findTransactionMarks } from "./transaction-marks.ts";
 
 export interface MarkedRecord extends DecodedRecord {
@@ -27,6 +27,12 @@ export interface MarkedPartition extends FetchedPartition {
   readonly marks?: ReadonlyMap<number, TransactionMark>;
 }
 
+interface MarkedBatch {
+  readonly records: readonly MarkedRecord[];
+  readonly nextOffset: number;
+  readonly leaderEpoch: number;
+}
+
 interface MarkedFetchOptions extends Omit<FetchOptions, "isolation"> {
   /** Decides whether to read a partition beyond its last stable offset. Default: always. */
   readonly mayReadUnstable?: (found: FetchedPartition) => boolean;
@@ -35,7 +41,7 @@ interface MarkedFetchOptions extends Omit<FetchOptions, "isolation"> {
 export async function fetchMarked(
   cluster: Cluster,
   leader: number,
-  ranges: readonly Pick<OffsetRange, "partition" | "offset">[],
+  ranges: readonly FetchPosition[],
   { mayReadUnstable = () => true, ...options }: MarkedFetchOptions,
 ): Promise<{ readonly partitions: readonly MarkedPartition[]; readonly isThrottled: boolean }> {
   const stable = await fetchFrom(cluster, leader, ranges, { ...options, isolation: "read_committed" });
@@ -58,7 +64,7 @@ export async function fetchMarked(
 export function* batchesIn(
   { records, abortedTransactions, marks }: MarkedPartition,
   from: number,
-): Generator<{ readonly records: readonly MarkedRecord[]; readonly nextOffset: number }, void, undefined> {
+): Generator<MarkedBatch, void, undefined> {
   const bytes = records ?? new Uint8Array(0);
   const aborted = new AbortedTransactions(abortedTransactions ?? []);
   for (const { header, position } of readBatches(bytes)) {
@@ -68,6 +74,7 @@ export function* batchesIn(
     yield {
       records: transaction === undefined ? wanted : wanted.map((record) => ({ ...record, transaction })),
       nextOffset: header.baseOffset + header.lastOffsetDelta + 1,
+      leaderEpoch: header.partitionLeaderEpoch,
     };
   }
 }

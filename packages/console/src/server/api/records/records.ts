@@ -32,7 +32,8 @@ export async function readRecords(request: ApiRequest, [name]: readonly string[]
   const cursor = cursorIn(query);
   const matches = filtersIn(query);
   const partitions = partitionsIn(query, cursor);
-  const { ranges, unavailable } = await logRanges(cluster, await describeTopic(cluster, name!), partitions);
+  const topic = await describeTopic(cluster, name!);
+  const { ranges, unavailable } = await logRanges(cluster, topic, partitions);
   const { direction, offsetOf, failed = [] } = await positionIn(request, cursor, ranges);
   const isBackward = direction === "older";
   const bounds = ranges.map((range) => {
@@ -52,6 +53,7 @@ export async function readRecords(request: ApiRequest, [name]: readonly string[]
   const older = new Map(low);
   for (const { partition, start } of bounds) if (low.get(partition)! <= start) older.delete(partition);
   return {
+    topicId: topic.topicId,
     records,
     next: Object.fromEntries([...high].map(([partition, offset]) => [partition, String(offset)])),
     scanned,

@@ -1,0 +1,41 @@
+import { Cluster } from "@chronik/client";
+import { createTopics } from "@chronik/kafka-protocol";
+import { expect, onTestFinished, test } from "vitest";
+import { startCluster } from "../../src/embedded/start.ts";
+import { Browser } from "./browser.ts";
+import { configOf, serveConsole } from "./serve-console.ts";
+
+test("following ends when an unclean election loses records that were shown", { timeout: 90_000 }, async () => {
+  const kafka = await startCluster({ memory: true });
+  onTestFinished(() => kafka.close());
+  const { port } = kafka.nodes[0]!;
+  const client = new Cluster([{ host: "127.0.0.1", port }]);
+  onTestFinished(() => client.close());
+  const assignments = [{ partitionIndex: 0, brokerIds: [3, 2] }];
+  const configs = [
+    { name: "unclean.leader.election.enable", value: "true" },
+    { name: "min.insync.replicas", value: "1" },
+  ];
+  const topics = [{ name: "t", numPartitions: -1, replicationFactor: -1, assignments, configs }];
+  await client.request("any", createTopics, { topics, timeoutMs: 30_000 });
+  await kafka.produce("t", ["kept"]);
+  await kafka.nodes[1]!.stop();
+  await kafka.produce("t", ["lost"]);
+
+  const config = configOf({ listeners: `PLAINTEXT://127.0.0.1:${port},CONTROLLER://127.0.0.1:0` });
+  const served = await serveConsole({ config, ports: { PLAINTEXT: port }, broker: () => undefined });
+  onTestFinished(() => served.close());
+  const browser = new Browser(served.url);
+  await browser.open();
+  const { body } = await browser.fetch("/api/topics/t/follow?cursor=n.0.0");
+  let text = "";
+  let hasFailed = false;
+  for await (const chunk of body!.pipeThrough(new TextDecoderStream())) {
+    text += chunk;
+    if (hasFailed || !text.includes('"lost"')) continue;
+    hasFailed = true;
+    await kafka.nodes[2]!.stop();
+    await kafka.nodes[1]!.start();
+  }
+  expect(text).toContain("partition 0 of t has lost records that were shown");
+});
