@@ -71,8 +71,8 @@ test("chronik partitions cancel warns of a throttle that the user may not see", 
   await startReassignments(client, [moveOf("unreadable")]);
 });
 
-test("chronik member drain does not report success while the node has a topic that the user may not see", async () => {
-  const drained = drainMembers([1], { bootstrapServer, yes: true }, new RecordedOutput());
+test.each([1, 3])("chronik member drain %i fails if the node, up or down, may have a hidden topic", async (nodeId) => {
+  const drained = drainMembers([nodeId], { bootstrapServer, yes: true }, new RecordedOutput());
   await expect(drained).rejects.toThrow("cannot move the replicas of 1 topic that you may not describe");
 });
 

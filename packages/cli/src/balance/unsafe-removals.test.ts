@@ -12,7 +12,7 @@ const REJECTION = /t-0: .*node 1.*only intact copy.*chronik status/;
 /** Four nodes and the partition t-0 on nodes 1 to 3. Node 1 reports the finding. */
 function scene(
   finding: object,
-  { adding = [] as number[], isrNodes = [1, 2, 3], isHidden = false, leaderId = 1 } = {},
+  { adding = [] as number[], isrNodes = [1, 2, 3], isHidden = false, leaderId = 1, up = [1, 2, 3, 4] } = {},
 ) {
   const altered: unknown[] = [];
   const replicas = [1, 2, 3];
@@ -22,7 +22,7 @@ function scene(
     checkResponse() {},
     brokers: async () => [],
     describe: async () => ({
-      brokers: [1, 2, 3, 4].map((nodeId) => ({ nodeId, rack: null })),
+      brokers: up.map((nodeId) => ({ nodeId, rack: null })),
       topics: [isHidden ? { name: "t", errorCode: 29, partitions: [] } : { name: "t", errorCode: 0, partitions }],
     }),
     async request(nodeId: unknown, api: unknown, body: { includeHealth?: boolean }) {
@@ -102,7 +102,13 @@ it("drops a new replica only if an intact in-sync replica remains", async () => 
 
 it("keeps a partial copy while the partition has no leader", async () => {
   const { cluster, altered } = scene({ kind: "throttle" }, { adding: [2, 3], isrNodes: [1], leaderId: -1 });
-  expect((await cancelReassignments(cluster))[0]?.error?.message).toMatch(/no leader.*only intact copy.*--unclean/);
+  expect((await cancelReassignments(cluster))[0]?.error?.message).toMatch(/offline.*only intact copy.*--unclean/);
+  expect(altered).toEqual([]);
+});
+
+it("keeps a partial copy of a hidden topic while any original replica is down", async () => {
+  const { cluster, altered } = scene({ kind: "throttle" }, { adding: [3], isHidden: true, up: [2, 3] });
+  expect((await cancelReassignments(cluster))[0]?.error?.message).toMatch(/offline.*only intact copy/);
   expect(altered).toEqual([]);
 });
 

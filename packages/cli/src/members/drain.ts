@@ -69,8 +69,11 @@ export async function drain(
 
 /** A plan omits the topics that the user may not describe, but the log directories of a live node list them. */
 async function checkVisible(cluster: Cluster, nodeIds: readonly number[]): Promise<void> {
-  const stored = [...(await withRetries(() => readReplicaSizes(cluster)))]
-    .filter(([, sizes]) => nodeIds.some((nodeId) => sizes.has(nodeId)))
+  const all = [...(await withRetries(() => readReplicaSizes(cluster)))];
+  // A node that lists nothing may be down, and have a replica of any topic.
+  const areListed = nodeIds.every((nodeId) => all.some(([, sizes]) => sizes.has(nodeId)));
+  const stored = all
+    .filter(([, sizes]) => !areListed || nodeIds.some((nodeId) => sizes.has(nodeId)))
     .map(([key]) => key.slice(0, key.lastIndexOf("-")));
   const { topics } = await withRetries(() => cluster.describe([...new Set(stored)]));
   const hidden = topics.filter(({ errorCode }) => errorCode === errorCodes.TOPIC_AUTHORIZATION_FAILED);

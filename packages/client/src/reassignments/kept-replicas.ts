@@ -15,8 +15,8 @@ const ADVICE =
   "the replicas to be removed may have the only intact copy. Wait until chronik status no longer reports it, follow " +
   "the advice there, or keep other replicas";
 const NO_LEADER =
-  "it has no leader, so its new replica may have the only intact copy. First bring an in-sync replica back, or run " +
-  "chronik partitions elect --unclean while the new replica is up";
+  "while its original replicas are offline, a new one may have the only intact copy. First start them, or run " +
+  "chronik partitions elect --unclean while the new one is up";
 
 /**
  * Returns an error, by partition key, for each move that deletes replicas without waiting for a verified copy, while a
@@ -98,7 +98,10 @@ async function withInSync(cluster: Cluster, moves: readonly Reassignment[]): Pro
   return new Map(
     moves.map((move) => {
       const found = described.get(keyOf(move));
-      const hasLeader = found ? found.leaderId >= 0 : brokers.some(({ nodeId }) => move.from.includes(nodeId));
+      // In a topic that the caller may not describe, any replica that is down may be the last one in sync.
+      const hasLeader = found
+        ? found.leaderId >= 0
+        : move.from.every((id) => brokers.some(({ nodeId }) => nodeId === id));
       return [keyOf(move), { ...move, inSync: found?.isrNodes, hasLeader }];
     }),
   );

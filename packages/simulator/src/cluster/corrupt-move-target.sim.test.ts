@@ -24,6 +24,17 @@ function untilMoved({ world, untilRepaired }: Cluster): void {
   untilRepaired([2]);
 }
 
+it("the corrupt source of a move names the target that is down as what its repair waits for", () => {
+  const cluster = corruptibleCluster([1], { minInsyncReplicas: 1 });
+  const { world, machine, scrubberOf } = cluster;
+  machine(2).kill();
+  world.queue.runFor(10_000);
+  cluster.move([2]);
+  cluster.lose(1, 2);
+  world.queue.runFor(10_000);
+  expect(scrubberOf(1).findings).toMatchObject([{ obstacle: "node 2, which may have an intact copy, is down" }]);
+});
+
 describe("the corrupt target of a move", () => {
   it.each([
     ["corrupt", 1],
