@@ -13,7 +13,8 @@ const TIMEOUT_MS = 5000;
 const KINDS = ["corruptReplica", "failedReplica"];
 const ADVICE =
   "the replicas to be removed may have the only intact copy. Wait until chronik status no longer reports it, follow " +
-  "the advice there, or keep other replicas";
+  "the advice there, or keep other replicas. If their nodes are permanently lost, first drop the corrupt batches " +
+  "with chronik log repair";
 const NO_LEADER =
   "while its original replicas are offline, a new one may have the only intact copy. First start them, or run " +
   "chronik partitions elect --unclean while the new one is up";
