@@ -112,8 +112,8 @@ it("keeps a partial copy of a hidden topic while any original replica is down", 
   expect(altered).toEqual([]);
 });
 
-it("does not cancel such a move for a user who may not describe the topic", async () => {
-  const hidden = { ...CORRUPT, topic: null, message: "a replica on node 1 is corrupt" };
+it.each(["corruptReplica", "lostReplica"])("does not cancel the move of a hidden topic after a %s", async (kind) => {
+  const hidden = { kind, topic: null, message: `node 1 has a finding of kind ${kind}` };
   const { cluster, altered } = scene(hidden, { adding: [2, 3], isHidden: true });
   expect((await cancelReassignments(cluster))[0]?.error?.message).toMatch(REJECTION);
   expect(altered).toEqual([]);

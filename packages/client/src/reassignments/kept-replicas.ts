@@ -14,10 +14,10 @@ const KINDS = ["corruptReplica", "failedReplica"];
 const ADVICE =
   "the replicas to be removed may have the only intact copy. Wait until chronik status no longer reports it, follow " +
   "the advice there, or keep other replicas. If their nodes are permanently lost, first drop the corrupt batches " +
-  "with chronik log repair";
+  "with chronik log repair --drop-corrupt";
 const NO_LEADER =
-  "while its original replicas are offline, a new one may have the only intact copy. First start them, or run " +
-  "chronik partitions elect --unclean while the new one is up";
+  "while an original replica is offline, a new one may have the only intact copy. First bring it back; if it is " +
+  "permanently lost, chronik partitions elect --unclean continues with the longest live log and discards the rest";
 
 /**
  * Returns an error, by partition key, for each move that deletes replicas without waiting for a verified copy, while a
@@ -108,6 +108,11 @@ async function withInSync(cluster: Cluster, moves: readonly Reassignment[]): Pro
   );
 }
 
+/** A lost replica makes its partition offline, which only this finding reveals if the topic is hidden. */
+function isReplicaFinding({ kind, topic }: Finding): boolean {
+  return KINDS.includes(kind) || (kind === "lostReplica" && !topic);
+}
+
 /** Returns the replica findings of those nodes that are up. Apache Kafka and older versions report none. */
 function readFindings(cluster: Cluster, nodeIds: ReadonlySet<number>): Promise<Map<number, Finding[]>> {
   const read = async (nodeId: number): Promise<Finding[]> => {
@@ -115,7 +120,7 @@ function readFindings(cluster: Cluster, nodeIds: ReadonlySet<number>): Promise<M
       const request = cluster.request(nodeId, describeLogDirs, { topics: [], includeHealth: true });
       const response = await within(TIMEOUT_MS, request);
       cluster.checkResponse(describeLogDirs, `node ${nodeId}`, response);
-      return response.health?.findings.filter(({ kind }) => KINDS.includes(kind)) ?? [];
+      return response.health?.findings.filter(isReplicaFinding) ?? [];
     } catch (error) {
       if (error instanceof ClientError && error.kafkaCode === errorCodes.UNSUPPORTED_VERSION) return [];
       throw error;
