@@ -59,6 +59,7 @@ it.each([
   ["only reorders", CORRUPT, [3, 2, 1]],
   ["concerns another partition", { ...CORRUPT, message: CORRUPT.message.replace("t-0", "t-10") }, [1]],
   ["concerns another topic", { ...CORRUPT, topic: "u", message: CORRUPT.message.replace("t-0", "u-0") }, [1]],
+  ["meets a lost replica of a hidden topic", { kind: "lostReplica", topic: null, message: "" }, [1]],
   ["meets another kind of finding", { ...CORRUPT, kind: "throttle" }, [1]],
 ])("approves a plan that %s", async (_, finding, to) => {
   expect(await scene(finding).plan(to)).toBe(true);
@@ -115,6 +116,6 @@ it("keeps a partial copy of a hidden topic while any original replica is down", 
 it.each(["corruptReplica", "lostReplica"])("does not cancel the move of a hidden topic after a %s", async (kind) => {
   const hidden = { kind, topic: null, message: `node 1 has a finding of kind ${kind}` };
   const { cluster, altered } = scene(hidden, { adding: [2, 3], isHidden: true });
-  expect((await cancelReassignments(cluster))[0]?.error?.message).toMatch(REJECTION);
+  expect((await cancelReassignments(cluster))[0]?.error?.message).toMatch(/t-0: .*only intact copy/);
   expect(altered).toEqual([]);
 });

@@ -10,14 +10,15 @@ import { addedReplicas, type Reassignment } from "./list.ts";
 type Finding = HealthReport["findings"][number];
 
 const TIMEOUT_MS = 5000;
-const KINDS = ["corruptReplica", "failedReplica"];
+const KINDS = ["corruptReplica", "failedReplica", "lostReplica"];
 const ADVICE =
   "the replicas to be removed may have the only intact copy. Wait until chronik status no longer reports it, follow " +
   "the advice there, or keep other replicas. If their nodes are permanently lost, first drop the corrupt batches " +
   "with chronik log repair --drop-corrupt";
 const NO_LEADER =
   "while an original replica is offline, a new one may have the only intact copy. First bring it back; if it is " +
-  "permanently lost, chronik partitions elect --unclean continues with the longest live log and discards the rest";
+  "permanently lost, start all other replicas and run chronik partitions elect <topic> <partition> --unclean, which " +
+  "continues with the longest live log and discards the rest";
 
 /**
  * Returns an error, by partition key, for each move that deletes replicas without waiting for a verified copy, while a
@@ -46,12 +47,17 @@ export async function findUnsafeRemovals(
   if (nodeIds.size === 0) return errors;
   const findings = await readFindings(cluster, nodeIds);
   for (const { move, all, oneOf } of removals) {
-    const findingsOf = (nodeId: number) => findings.get(nodeId)?.filter((each) => mayConcern(each, move)) ?? [];
+    const before = replaced.get(keyOf(move));
+    const isHidden = before !== undefined && before.inSync === undefined;
+    // Every node reports a lost replica. It matters only where the missing leader cannot be seen.
+    const counts = (each: Finding) => mayConcern(each, move) && (each.kind !== "lostReplica" || isHidden);
+    const findingsOf = (nodeId: number) => findings.get(nodeId)?.filter(counts) ?? [];
     const waiting = oneOf.map((nodeId) => findingsOf(nodeId).find((each) => !isBeyondRepair(each)));
     const finding = all.flatMap(findingsOf)[0] ?? (waiting.includes(undefined) ? undefined : waiting[0]);
     if (finding === undefined) continue;
     const cause = finding.topic ? finding.message : `a replica that it keeps may be corrupt (${finding.message})`;
-    errors.set(keyOf(move), new ClientError("REFUSED", `${keyOf(move)}: ${cause}; ${ADVICE}`));
+    const reason = finding.kind === "lostReplica" ? NO_LEADER : `${cause}; ${ADVICE}`;
+    errors.set(keyOf(move), new ClientError("REFUSED", `${keyOf(move)}: ${reason}`));
   }
   return errors;
 }
@@ -108,11 +114,6 @@ async function withInSync(cluster: Cluster, moves: readonly Reassignment[]): Pro
   );
 }
 
-/** A lost replica makes its partition offline, which only this finding reveals if the topic is hidden. */
-function isReplicaFinding({ kind, topic }: Finding): boolean {
-  return KINDS.includes(kind) || (kind === "lostReplica" && !topic);
-}
-
 /** Returns the replica findings of those nodes that are up. Apache Kafka and older versions report none. */
 function readFindings(cluster: Cluster, nodeIds: ReadonlySet<number>): Promise<Map<number, Finding[]>> {
   const read = async (nodeId: number): Promise<Finding[]> => {
@@ -120,7 +121,7 @@ function readFindings(cluster: Cluster, nodeIds: ReadonlySet<number>): Promise<M
       const request = cluster.request(nodeId, describeLogDirs, { topics: [], includeHealth: true });
       const response = await within(TIMEOUT_MS, request);
       cluster.checkResponse(describeLogDirs, `node ${nodeId}`, response);
-      return response.health?.findings.filter(isReplicaFinding) ?? [];
+      return response.health?.findings.filter(({ kind }) => KINDS.includes(kind)) ?? [];
     } catch (error) {
       if (error instanceof ClientError && error.kafkaCode === errorCodes.UNSUPPORTED_VERSION) return [];
       throw error;
