@@ -41,7 +41,7 @@ function scene(
   const context = { cluster, flags: {}, output: { line() {}, json() {} } } as Parameters<typeof approve>[0];
   const plan = async (to: number[]) =>
     approve(context, { layout: await readLayout(cluster), moves: movesTo(to), adopted: [] }, null);
-  return { cluster, altered, movesTo, plan };
+  return { cluster, altered, movesTo, plan, partitions };
 }
 
 it.each([
@@ -104,6 +104,17 @@ it("drops a new replica only if an intact in-sync replica remains", async () => 
 it("keeps a partial copy while the partition has no leader", async () => {
   const { cluster, altered } = scene({ kind: "throttle" }, { adding: [2, 3], isrNodes: [1], leaderId: -1 });
   expect((await cancelReassignments(cluster))[0]?.error?.message).toMatch(/offline.*only intact copy.*--unclean/);
+  expect(altered).toEqual([]);
+});
+
+it("keeps a partial copy if the leader fails while its findings are read", async () => {
+  const { cluster, altered, partitions } = scene({ kind: "throttle" }, { adding: [2, 3], isrNodes: [1] });
+  const request = cluster.request;
+  cluster.request = ((...args: Parameters<typeof request>) => {
+    if (args[1] === describeLogDirs) partitions[0]!.leaderId = -1;
+    return request(...args);
+  }) as typeof request;
+  expect((await cancelReassignments(cluster))[0]?.error?.message).toMatch(/offline.*only intact copy/);
   expect(altered).toEqual([]);
 });
 

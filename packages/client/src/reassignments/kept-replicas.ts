@@ -33,19 +33,18 @@ export async function findUnsafeRemovals(
 ): Promise<ReadonlyMap<string, ClientError>> {
   const errors = new Map<string, ClientError>();
   const keys = new Set(moves.map(keyOf));
-  const replaced = await withInSync(
-    cluster,
-    running.filter((move) => keys.has(keyOf(move))),
-  );
-  for (const move of moves) {
-    const before = replaced.get(keyOf(move));
-    if (before?.hasLeader !== false || !dropsCopy(move, before)) continue;
-    errors.set(keyOf(move), new ClientError("REFUSED", `${keyOf(move)}: ${NO_LEADER}`));
-  }
+  const affected = running.filter((move) => keys.has(keyOf(move)));
+  const replaced = await withInSync(cluster, affected);
   const removals = moves.map((move) => ({ move, ...neededReplicas(move, replaced.get(keyOf(move))) }));
   const nodeIds = new Set(removals.flatMap(({ all, oneOf }) => [...all, ...oneOf]));
-  if (nodeIds.size === 0) return errors;
   const findings = await readFindings(cluster, nodeIds);
+  // A node that fails meanwhile reports no findings, so the leaders are read afterward.
+  const current = await withInSync(cluster, affected);
+  for (const move of moves) {
+    const now = current.get(keyOf(move));
+    if (now?.hasLeader !== false || !dropsCopy(move, now)) continue;
+    errors.set(keyOf(move), new ClientError("REFUSED", `${keyOf(move)}: ${NO_LEADER}`));
+  }
   for (const { move, all, oneOf } of removals) {
     const before = replaced.get(keyOf(move));
     const isHidden = before !== undefined && before.inSync === undefined;
@@ -115,7 +114,8 @@ async function withInSync(cluster: Cluster, moves: readonly Reassignment[]): Pro
 }
 
 /** Returns the replica findings of those nodes that are up. Apache Kafka and older versions report none. */
-function readFindings(cluster: Cluster, nodeIds: ReadonlySet<number>): Promise<Map<number, Finding[]>> {
+async function readFindings(cluster: Cluster, nodeIds: ReadonlySet<number>): Promise<Map<number, Finding[]>> {
+  if (nodeIds.size === 0) return new Map();
   const read = async (nodeId: number): Promise<Finding[]> => {
     try {
       const request = cluster.request(nodeId, describeLogDirs, { topics: [], includeHealth: true });
