@@ -103,7 +103,13 @@ export async function resetOffsets(
   const isShare = (exists ? type : creates) === "share";
   await withRetries(() =>
     isShare ? alterShareOffsets(cluster, group, offsets) : commitOffsets(cluster, { group, offsets }),
-  ).catch(rethrowUncertain);
+  ).catch((error: unknown) => {
+    const isDenied = error instanceof ClientError && error.kafkaCode === errorCodes.TOPIC_AUTHORIZATION_FAILED;
+    // The coordinator authorizes each topic separately.
+    if (!isDenied || offsets.every(({ topic }) => topic === offsets[0]!.topic)) rethrowUncertain(error);
+    const message = `${error.message}; the offsets of any topics that you may read were reset`;
+    throw new ClientError(error.code, message, { kafkaCode: error.kafkaCode, cause: error });
+  });
 }
 
 /**

@@ -9,6 +9,8 @@ export interface JobResult {
 }
 
 const FAILED = "The console's worker thread failed. Try again.";
+/** A browser that reads nothing for this long is disconnected, so that it does not hold a download slot. */
+const STALL_MS_MAX = 60_000;
 const SESSION_ENDED = { error: "Your session has ended. Sign in again.", signIn: true };
 
 /**
@@ -23,6 +25,7 @@ export function forward(
   hasSessionEnded: () => boolean,
 ): void {
   if (hasSessionEnded()) return sendError(response, 401, SESSION_ENDED);
+  let stall: NodeJS.Timeout | undefined;
   const cancel = thread.run(job, {
     head(status, headers) {
       if (!hasSessionEnded()) return beginResponse(response, status, headers).flushHeaders();
@@ -32,7 +35,13 @@ export function forward(
     chunk(bytes, next) {
       if (hasSessionEnded()) response.destroy();
       else if (response.write(bytes)) next();
-      else response.once("drain", next);
+      else {
+        stall = setTimeout(() => response.destroy(), STALL_MS_MAX);
+        response.once("drain", () => {
+          clearTimeout(stall);
+          next();
+        });
+      }
     },
     end(isComplete) {
       if (isComplete) response.end();
@@ -43,7 +52,10 @@ export function forward(
       else sendError(response, 503, { error: FAILED });
     },
   });
-  response.once("close", cancel);
+  response.once("close", () => {
+    clearTimeout(stall);
+    cancel();
+  });
 }
 
 /** Runs a job and returns its buffered JSON response. */
