@@ -124,9 +124,12 @@ it("keeps a partial copy of a hidden topic while any original replica is down", 
   expect(altered).toEqual([]);
 });
 
-it.each(["corruptReplica", "lostReplica"])("does not cancel the move of a hidden topic after a %s", async (kind) => {
+it.each([
+  ["corruptReplica", REJECTION],
+  ["lostReplica", /t-0: .*offline.*only intact copy.*--unclean/],
+])("does not cancel the move of a hidden topic after a %s", async (kind, rejection) => {
   const hidden = { kind, topic: null, message: `node 1 has a finding of kind ${kind}` };
   const { cluster, altered } = scene(hidden, { adding: [2, 3], isHidden: true });
-  expect((await cancelReassignments(cluster))[0]?.error?.message).toMatch(/t-0: .*only intact copy/);
+  expect((await cancelReassignments(cluster))[0]?.error?.message).toMatch(rejection);
   expect(altered).toEqual([]);
 });
