@@ -192,7 +192,7 @@ export interface ConfigEntry {
  * of one partition selects that partition; with `all=1`, the stream ends instead if another one can be read.
  */
 export interface RecordList {
-  /** If it differs between two pages, the topic was recreated. */
+  /** Changes when the topic is deleted and created again. */
   readonly topicId: string;
   /** Ordered by timestamp. */
   readonly records: readonly RecordView[];

@@ -67,7 +67,7 @@ export async function drain(
   throw listError(`cannot move ${counted(plan.offline.length, "partition")} without a leader; ${advice}`, plan.offline);
 }
 
-/** A plan omits the topics that the user may not describe, but the log directories of a live node list them. */
+/** Fails if the drain would skip topics that the user may not describe. DescribeLogDirs lists those too. */
 async function checkVisible(cluster: Cluster, nodeIds: readonly number[]): Promise<void> {
   const all = [...(await withRetries(() => readReplicaSizes(cluster)))];
   // A node that lists nothing may be down, and have a replica of any topic.

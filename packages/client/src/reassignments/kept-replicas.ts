@@ -24,7 +24,7 @@ const NO_LEADER =
  * Returns an error, by partition key, for each move that deletes replicas without waiting for a verified copy, while a
  * replica that it relies on is corrupt, failed or offline.
  *
- * @param running The moves in progress. A move of the same partition replaces one, and drops its new replicas at once.
+ * @param running The moves in progress that `moves` replace. Their new replicas are deleted at once unless kept.
  */
 export async function findUnsafeRemovals(
   cluster: Cluster,
@@ -32,14 +32,12 @@ export async function findUnsafeRemovals(
   running: readonly Reassignment[] = [],
 ): Promise<ReadonlyMap<string, ClientError>> {
   const errors = new Map<string, ClientError>();
-  const keys = new Set(moves.map(keyOf));
-  const affected = running.filter((move) => keys.has(keyOf(move)));
-  const replaced = await withInSync(cluster, affected);
+  const replaced = await withInSync(cluster, running);
   const removals = moves.map((move) => ({ move, ...neededReplicas(move, replaced.get(keyOf(move))) }));
   const nodeIds = new Set(removals.flatMap(({ all, oneOf }) => [...all, ...oneOf]));
   const findings = await readFindings(cluster, nodeIds);
   // A node that fails meanwhile reports no findings, so the leaders are read afterward.
-  const current = await withInSync(cluster, affected);
+  const current = await withInSync(cluster, running);
   for (const move of moves) {
     const now = current.get(keyOf(move));
     if (now?.hasLeader !== false || !dropsCopy(move, now)) continue;
@@ -71,13 +69,15 @@ function dropsCopy({ to }: Reassignment, running: Reassignment): boolean {
   return addedReplicas(running).some((id) => !to.includes(id));
 }
 
-/** The replicas that must all be intact, and those of which one must be. */
+/** The replicas that a change relies on. */
 interface Needed {
+  /** Each of these must be intact. */
   readonly all: readonly number[];
+  /** Unless the list is empty, at least one of these must be intact. */
   readonly oneOf: readonly number[];
 }
 
-/** A move that adds a replica removes the original ones only after a verified copy, so it needs none for that. */
+/** If a move adds a replica, `all` is empty: the original replicas remain until the new one has a verified copy. */
 function neededReplicas(move: Reassignment, running: RunningMove | undefined): Needed {
   const added = running ? addedReplicas(running) : [];
   const from = running ? [...running.from, ...added.filter((id) => running.inSync?.includes(id) ?? true)] : move.from;
@@ -88,7 +88,7 @@ function neededReplicas(move: Reassignment, running: RunningMove | undefined): N
   return { all, oneOf };
 }
 
-/** Whether the repair has asked every other replica in vain. A move that such corruption stalls stays cancelable. */
+/** Whether no other replica has the corrupt records, so that canceling the move cannot delete a copy of them. */
 function isBeyondRepair({ kind, commands }: Finding): boolean {
   return kind === "corruptReplica" && commands.some(({ args }) => args.includes("--drop-corrupt"));
 }

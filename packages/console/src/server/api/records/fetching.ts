@@ -10,10 +10,11 @@ export interface OffsetRange {
   readonly end: number;
 }
 
-/** Where a fetch starts. With the leader epoch of the previous batch, the broker reports a truncation. */
+/** Where a fetch starts. */
 export interface FetchPosition {
   readonly partition: number;
   offset: number;
+  /** The leader epoch of the last batch that was read, which lets the broker detect a truncation. */
   epoch?: number | undefined;
 }
 
