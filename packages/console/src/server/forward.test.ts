@@ -25,3 +25,17 @@ test("disconnects a browser that stops reading, but not one that reads slowly", 
   vi.advanceTimersByTime(60_000);
   expect(cancel).toHaveBeenCalledOnce();
 });
+
+test("lets a slow browser finish reading a response that has ended", () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const response = Object.assign(new EventEmitter(), { write: () => false, end: vi.fn(), destroy: vi.fn() });
+  const run = (_job: unknown, receiver: { chunk(bytes: Uint8Array): void; end(isComplete: boolean): void }) => {
+    receiver.chunk(new Uint8Array(1));
+    receiver.end(true);
+  };
+  forward({ run } as never, {} as never, response as never, () => false);
+  vi.advanceTimersByTime(120_000);
+  expect(response.end).toHaveBeenCalledOnce();
+  expect(response.destroy).not.toHaveBeenCalled();
+});

@@ -44,6 +44,8 @@ export function forward(
       }
     },
     end(isComplete) {
+      // No drain event follows the end, and the job no longer holds a slot.
+      clearTimeout(stall);
       if (isComplete) response.end();
       else response.destroy();
     },
