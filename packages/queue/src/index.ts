@@ -4,13 +4,10 @@ export type {
   AddedJob,
   Compression,
   ConnectionOptions,
-  Handler,
-  Job,
   JobOptions,
   QueueOptions,
   SaslOptions,
   SetupOptions,
-  WorkerEvents,
-  WorkerOptions,
 } from "./types.ts";
 export { Worker } from "./worker.ts";
+export type { Handler, Job, WorkerEvents, WorkerOptions } from "./worker-types.ts";

@@ -1,17 +1,15 @@
-/** Converts between jobs and records. */
-import type { Delivery, RecordPosition, SentRecord } from "@chronik/client";
-import type { AddedJob, Job, JobOptions } from "./types.ts";
-
-export function toAddedJob({ partition, offset }: RecordPosition): AddedJob {
-  return { id: `${partition}:${offset}`, partition, offset };
-}
+/** Converts a delivered record to a job. */
+import type { Delivery } from "@chronik/client";
+import type { Job } from "./worker-types.ts";
 
 /** Returns the job of a delivery, before its data is parsed. */
 export function toJob({ record, deliveryCount }: Delivery, signal: AbortSignal): Job<undefined> {
-  const { topic, key, value, headers, timestamp } = record;
+  const { topic, partition, offset, key, value, headers, timestamp } = record;
   return {
-    ...toAddedJob(record),
+    id: `${partition}:${offset}`,
     topic,
+    partition,
+    offset,
     data: undefined,
     // A copy, because a view would keep the whole response in memory.
     value: value && Buffer.from(value),
@@ -23,21 +21,6 @@ export function toJob({ record, deliveryCount }: Delivery, signal: AbortSignal):
   };
 }
 
-/** @throws TypeError */
-export function toRecord(value: string | Uint8Array, { key, headers = {} }: JobOptions): SentRecord {
-  return {
-    key: key === undefined ? null : toBytes("the key", key),
-    value: toBytes("the serialized data", value),
-    headers: Object.entries(headers).map(([name, text]) => ({ key: name, value: toBytes(`header ${name}`, text) })),
-  };
-}
-
 function toText(bytes: Uint8Array | null): string | null {
   return bytes && Buffer.from(bytes).toString();
-}
-
-/** Copies bytes, so that the caller can reuse them while the job waits to be sent. */
-function toBytes(what: string, value: string | Uint8Array): Uint8Array {
-  if (typeof value === "string" || ArrayBuffer.isView(value)) return Buffer.from(value);
-  throw new TypeError(`${what} must be a string or a Uint8Array, but is ${value === null ? "null" : typeof value}`);
 }

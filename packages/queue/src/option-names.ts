@@ -1,5 +1,6 @@
 /** Rejects unknown options, because ignoring a misspelled one, or one of BullMQ, would silently change how jobs run. */
-import type { JobOptions, QueueOptions, SetupOptions, WorkerOptions } from "./types.ts";
+import type { JobOptions, QueueOptions, SetupOptions } from "./types.ts";
+import type { WorkerOptions } from "./worker-types.ts";
 
 /** One object can be passed to both constructors. */
 export const CLIENT_OPTIONS: readonly (keyof QueueOptions | keyof WorkerOptions)[] = [

@@ -1,7 +1,7 @@
 import { type Cluster, RecordSender, withRetries } from "@chronik/client";
 import { checkName, connect, publicError } from "./connect.ts";
 import { QueueError } from "./errors.ts";
-import { toAddedJob, toRecord } from "./job.ts";
+import { toAddedJob, toRecord } from "./job-record.ts";
 import { checkOptionNames, JOB_OPTIONS } from "./option-names.ts";
 import { setUp } from "./setup.ts";
 import type { AddedJob, Compression, JobOptions, QueueOptions, SetupOptions } from "./types.ts";

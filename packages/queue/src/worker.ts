@@ -16,7 +16,7 @@ import { checkName, connect, publicError } from "./connect.ts";
 import { QueueError, UnrecoverableError } from "./errors.ts";
 import { toJob } from "./job.ts";
 import { startFromBeginning } from "./setup.ts";
-import type { Handler, Job, WorkerEvents, WorkerOptions } from "./types.ts";
+import type { Handler, Job, WorkerEvents, WorkerOptions } from "./worker-types.ts";
 
 /** An error that keeps occurring is reported at most this often. */
 const REPEAT_INTERVAL_MS = 30_000;

@@ -1,0 +1,16 @@
+/** The record headers that only the queue uses. Values are UTF-8 text. */
+export const QUEUE_HEADERS = {
+  name: "chronik-job-name",
+  /** The job's own maximum number of attempts. */
+  attempts: "chronik-attempts",
+  /** The job's own backoff, as the JSON object `{ type, delay, maxDelay? }`. */
+  backoff: "chronik-backoff",
+  /** Number of attempts that earlier copies of a retried job have used. */
+  attemptsMade: "chronik-attempts-made",
+  /** The only group that runs the record. The workers of other groups accept it without running it. */
+  group: "chronik-group",
+  /** The id of the first copy of a retried job. */
+  originalId: "chronik-original-id",
+  /** On a dead letter, the stack trace of the last error. */
+  errorStack: "chronik-error-stack",
+} as const;

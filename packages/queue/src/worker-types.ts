@@ -1,0 +1,56 @@
+import type { ConnectionOptions } from "./types.ts";
+
+export interface Job<Data = unknown> {
+  /** `<partition>:<offset>`, which is unique in the topic and the same for all deliveries. */
+  readonly id: string;
+  readonly topic: string;
+  readonly partition: number;
+  readonly offset: number;
+  readonly data: Data;
+  /** The record's value before parsing. */
+  readonly value: Buffer | null;
+  readonly key: string | null;
+  /** If a name is repeated, its last value. */
+  readonly headers: Readonly<Record<string, string>>;
+  /** When the job was added, in milliseconds since the Unix epoch. */
+  readonly timestamp: number;
+  /** 1 for the first attempt. */
+  readonly deliveryCount: number;
+  /** Aborted if the worker loses the job's lock or is closed by force. Another worker may then run the job. */
+  readonly signal: AbortSignal;
+}
+
+/** Processes a job. Returning completes the job, and throwing fails this attempt. */
+export type Handler<Data = unknown, Result = unknown> = (job: Job<Data>) => Result | PromiseLike<Result>;
+
+export interface WorkerOptions<Data = unknown> extends ConnectionOptions {
+  /** The share group. Each group receives every job. Defaults to the name of the topic. */
+  readonly group?: string | undefined;
+  /** Maximum number of jobs in progress. Default 1. */
+  readonly concurrency?: number | undefined;
+  /** Decodes and validates a job's data. If it throws, the job fails without further attempts. Defaults to JSON. */
+  readonly parse?: ((value: Buffer) => Data) | undefined;
+  /**
+   * Whether to set the group's `share.auto.offset.reset` to `earliest` if it is not set, so that a new group also
+   * receives the jobs that were added before its first worker started. Default true.
+   */
+  readonly fromBeginning?: boolean | undefined;
+  /** Closes the worker gracefully when it is aborted. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+export interface WorkerEvents<Data = unknown, Result = unknown> {
+  /** The worker has joined its group. */
+  ready: [];
+  /** The handler is about to be called. */
+  active: [job: Job<Data>];
+  /** The handler has returned and the broker has confirmed it, so the job is not delivered again. */
+  completed: [job: Job<Data>, result: Result];
+  /** The handler has thrown, or the job could not be parsed, in which case its `data` is undefined. */
+  failed: [job: Job<Data | undefined>, error: Error];
+  /** The job's lock was lost or its outcome was not confirmed, so it may be delivered again. */
+  lockLost: [job: Job<Data | undefined>, error: Error];
+  /** A problem that is not specific to a job, or an exception from another listener. */
+  error: [error: Error];
+  closed: [];
+}
