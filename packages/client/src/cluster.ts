@@ -57,7 +57,7 @@ export class Cluster {
     body: RequestInputOf<Api>,
     options?: RequestOptions,
   ): Promise<ResponseOf<Api>> {
-    return (await this.#connect(destination)).request(api, body, options);
+    return (await this.connectionTo(destination)).request(api, body, options);
   }
 
   /**
@@ -128,14 +128,15 @@ export class Cluster {
     this.#connections.clear();
   }
 
-  async #connect(destination: Destination): Promise<Connection> {
+  /** Returns the shared connection to a destination, which the caller must not close. */
+  async connectionTo(destination: Destination): Promise<Connection> {
     const opening = this.#connections.get(destination);
     if (opening === undefined) return this.#open(destination);
     const known = await opening.catch(() => undefined);
     if (known?.isOpen) return known;
     known?.retire();
     // A concurrent request may already have reconnected.
-    return this.#connections.get(destination) === opening ? this.#open(destination) : this.#connect(destination);
+    return this.#connections.get(destination) === opening ? this.#open(destination) : this.connectionTo(destination);
   }
 
   #open(destination: Destination): Promise<Connection> {

@@ -81,7 +81,8 @@ export {
 export { partitionOf } from "./records/partitioner.ts";
 export type { ProducedRecord } from "./records/produced-batch.ts";
 export { Producer } from "./records/producer.ts";
-export { type RecordPosition, RecordSender, type SentRecord } from "./records/record-sender.ts";
+export { RecordSender, type RecordSenderOptions, type SentRecord } from "./records/record-sender.ts";
+export { isBufferFull, type RecordPosition } from "./records/send-buffer.ts";
 export type { HttpCredentials, SaslClient } from "./sasl/exchange.ts";
 export { oauthBearer } from "./sasl/oauth-bearer.ts";
 export { plain } from "./sasl/plain.ts";

@@ -1,6 +1,6 @@
 import type { CompressionCodec } from "@chronik/kafka-protocol";
 import { ClientError } from "../client-error.ts";
-import type { Cluster } from "../cluster.ts";
+import { type Cluster, withRetries } from "../cluster.ts";
 import { findPartitions, type TopicPartition } from "../topics/partitions.ts";
 import { partitionOf } from "./partitioner.ts";
 import {
@@ -11,7 +11,7 @@ import {
   sizeOf,
   takeBatch,
 } from "./produced-batch.ts";
-import { isTooLarge, newProducerId, type ProducerId, type WriteTarget, writeBatch } from "./write-batch.ts";
+import { isTooLarge, type ProducerId, requestProducerId, type WriteTarget, writeBatch } from "./write-batch.ts";
 
 export interface ProducerOptions {
   readonly topic: string;
@@ -74,7 +74,7 @@ export class Producer {
   static async open(cluster: Cluster, options: ProducerOptions): Promise<Producer> {
     const { topic, compression, compressesOversized = false } = options;
     const partitions = await findPartitions(cluster, topic, true);
-    const producer = await newProducerId(cluster);
+    const producer = await withRetries(() => requestProducerId(cluster));
     const encoder = await batchEncoder(compression);
     return new Producer(cluster, { partitions, producer, encoder, compressesOversized });
   }

@@ -1,5 +1,6 @@
 /** The requests of an idempotent producer. */
 import { errorCodes, initProducerId, produce } from "@chronik/kafka-protocol";
+import { IGNORED_RECORD } from "@chronik/kafka-protocol/internal";
 import { ClientError } from "../client-error.ts";
 import { type Cluster, isRetriableError, withRetries } from "../cluster.ts";
 import { findLeaders, type TopicPartition } from "../topics/partitions.ts";
@@ -15,50 +16,112 @@ export interface WriteTarget extends TopicPartition {
   leader: number | null;
 }
 
-const REQUEST_TIMEOUT_MS = 30_000;
-const DELIVERY_MS_MAX = 60_000;
-const TOO_LARGE: ReadonlySet<number> = new Set([errorCodes.MESSAGE_TOO_LARGE, errorCodes.RECORD_LIST_TOO_LARGE]);
-
-export function newProducerId(cluster: Cluster): Promise<ProducerId> {
-  return withRetries(async () => {
-    const response = await cluster.request("any", initProducerId, {
-      transactionalId: null,
-      transactionTimeoutMs: REQUEST_TIMEOUT_MS,
-    });
-    cluster.checkResponse(initProducerId, "cannot get a producer id", response);
-    return response;
-  });
+export interface WrittenBatch {
+  /** -1 if the broker confirmed a retry without repeating the offset. */
+  readonly baseOffset: number;
+  /** The indexes of the records that had no effect. */
+  readonly ignored: ReadonlySet<number>;
 }
 
-/** Retries the same batch until it is acknowledged, and returns its base offset. The broker deduplicates retries. */
-export function writeBatch(cluster: Cluster, target: WriteTarget, encoded: Uint8Array): Promise<number> {
-  const body = {
-    acks: -1,
-    timeoutMs: REQUEST_TIMEOUT_MS,
-    topicData: [{ name: target.topic, partitionData: [{ index: target.partition, records: encoded }] }],
-  };
-  const attempt = async () => {
+/** Default deadline of a write, including all retries. */
+export const DELIVERY_MS_MAX = 60_000;
+/** How long the leader may wait for its followers. A fraction of the deadline, which leaves time for retries. */
+const REPLICATION_MS_MAX = 15_000;
+const RESPONSE_MS_MAX = REPLICATION_MS_MAX + 5000;
+const TRANSACTION_TIMEOUT_MS = 30_000;
+const TOO_LARGE: ReadonlySet<number> = new Set([errorCodes.MESSAGE_TOO_LARGE, errorCodes.RECORD_LIST_TOO_LARGE]);
+const NO_RECORDS: ReadonlySet<number> = new Set();
+
+/** Requests a new producer id, without retries. */
+export async function requestProducerId(cluster: Cluster): Promise<ProducerId> {
+  const body = { transactionalId: null, transactionTimeoutMs: TRANSACTION_TIMEOUT_MS };
+  const response = await cluster.request("any", initProducerId, body);
+  cluster.checkResponse(initProducerId, "cannot get a producer id", response);
+  return { producerId: response.producerId, producerEpoch: response.producerEpoch };
+}
+
+/** The attempts to write one encoded batch. The broker deduplicates them. */
+export class BatchWrite {
+  /** Whether an attempt has failed in a way that leaves open whether the broker has stored the batch. */
+  mayBeWritten = false;
+  /** The errors of the records for which the broker has rejected the batch, by index. */
+  recordErrors: readonly (readonly [number, ClientError])[] = [];
+  readonly #cluster: Cluster;
+  readonly #target: WriteTarget;
+  readonly #encoded: Uint8Array;
+
+  constructor(cluster: Cluster, target: WriteTarget, encoded: Uint8Array) {
+    this.#cluster = cluster;
+    this.#target = target;
+    this.#encoded = encoded;
+  }
+
+  /** Sends the batch to the partition's leader once. @throws ClientError */
+  async attempt(): Promise<WrittenBatch> {
+    const [cluster, target, wasUncertain] = [this.#cluster, this.#target, this.mayBeWritten];
     const leader = target.leader ?? [...(await findLeaders(cluster, [target])).keys()][0]!;
     target.leader = null;
+    const connection = await cluster.connectionTo(leader);
+    const body = {
+      acks: -1,
+      timeoutMs: REPLICATION_MS_MAX,
+      topicData: [{ name: target.topic, partitionData: [{ index: target.partition, records: this.#encoded }] }],
+    };
+    this.mayBeWritten = true;
     // Version 13 and later use topic ids instead of names.
-    const response = await cluster.request(leader, produce, body, {
-      versionMax: 12,
-      timeoutMs: 2 * REQUEST_TIMEOUT_MS,
-    });
-    const { errorCode, errorMessage, baseOffset } = response.responses[0]!.partitionResponses[0]!;
+    const response = await connection.request(produce, body, { versionMax: 12, timeoutMs: RESPONSE_MS_MAX });
+    const { errorCode, errorMessage, baseOffset, recordErrors } = response.responses[0]!.partitionResponses[0]!;
     if (errorCode === errorCodes.NONE || errorCode === errorCodes.DUPLICATE_SEQUENCE_NUMBER) {
       target.leader = leader;
-      return baseOffset;
+      if (recordErrors.length === 0) return { baseOffset, ignored: NO_RECORDS };
+      const ignored = recordErrors.filter(({ batchIndexErrorMessage }) => batchIndexErrorMessage === IGNORED_RECORD);
+      return { baseOffset, ignored: new Set(ignored.map(({ batchIndex }) => batchIndex)) };
     }
-    throw cluster.responseError(produce, target, errorCode, errorMessage);
-  };
-  const isRetriable = (error: unknown) => {
-    const isDisconnect = error instanceof ClientError && error.code === "UNREACHABLE";
-    if (!isDisconnect || encoded.length <= REQUEST_BYTES_USUAL_MAX) return isRetriableError(error);
-    const message = `the connection failed, probably because ${encoded.length} bytes exceed socket.request.max.bytes`;
-    throw new ClientError(error.code, message, { cause: error });
-  };
-  return withRetries(attempt, { timeoutMs: DELIVERY_MS_MAX, isRetriable });
+    const errorOf = (message: string | null) => cluster.responseError(produce, target, errorCode, message);
+    const error = errorOf(errorMessage);
+    if (precedesAppend(error)) this.mayBeWritten = wasUncertain;
+    if (error.code === "REFUSED") target.leader = leader;
+    this.recordErrors = recordErrors.map((own) => [
+      own.batchIndex,
+      errorOf(own.batchIndexErrorMessage ?? errorMessage),
+    ]);
+    throw error;
+  }
+
+  /** Whether the broker has probably closed the connection because of the batch's size, so that no retry can help. */
+  isOversized(error: unknown): boolean {
+    const isDisconnect = error instanceof ClientError && error.code === "UNREACHABLE" && this.mayBeWritten;
+    return isDisconnect && this.#encoded.length > REQUEST_BYTES_USUAL_MAX;
+  }
+
+  /** Returns the error to report if `error` ends the attempts. */
+  explain(error: ClientError): ClientError {
+    if (this.isOversized(error)) {
+      const bytes = this.#encoded.length;
+      const message = `the connection failed, probably because ${bytes} bytes exceed socket.request.max.bytes`;
+      return new ClientError(error.code, message, { cause: error });
+    }
+    if (!this.mayBeWritten || error.code !== "REFUSED" || error.kafkaCode === null || isTooLarge(error)) return error;
+    const message = `${error.message}; the records may have been written`;
+    return new ClientError("NOT_NOW", message, { cause: error, kafkaCode: error.kafkaCode });
+  }
+}
+
+/** Whether a broker returns this error only for a batch that it has not appended. */
+function precedesAppend({ code, kafkaCode }: ClientError): boolean {
+  if (code === "REFUSED") return kafkaCode !== errorCodes.UNKNOWN_SERVER_ERROR;
+  return kafkaCode === errorCodes.NOT_ENOUGH_REPLICAS;
+}
+
+/** Retries the same batch until it is acknowledged, and returns its base offset. */
+export async function writeBatch(cluster: Cluster, target: WriteTarget, encoded: Uint8Array): Promise<number> {
+  const write = new BatchWrite(cluster, target, encoded);
+  const isRetriable = (error: unknown) => isRetriableError(error) && !write.isOversized(error);
+  try {
+    return (await withRetries(() => write.attempt(), { timeoutMs: DELIVERY_MS_MAX, isRetriable })).baseOffset;
+  } catch (error) {
+    throw error instanceof ClientError ? write.explain(error) : error;
+  }
 }
 
 export function isTooLarge(error: unknown): boolean {

@@ -30,10 +30,13 @@ export function comparePartitions(a: TopicPartition, b: TopicPartition): number 
  * @param creating See {@link Cluster.describe}.
  * @throws ClientError if the topic does not exist.
  */
-export async function findPartitions(cluster: Cluster, topic: string, creating = false): Promise<TopicPartition[]> {
-  // An unknown topic gets a shorter timeout than other retriable errors.
-  const lookUp = () =>
-    withRetries(() => lookUpPartitions(cluster, topic, creating), { isRetriable: isRetriableExceptUnknownTopic });
+export function findPartitions(cluster: Cluster, topic: string, creating = false): Promise<TopicPartition[]> {
+  return withRetries(() => awaitPartitions(cluster, topic, creating));
+}
+
+/** Like {@link findPartitions}, but retries only an unknown topic, and only briefly. */
+export async function awaitPartitions(cluster: Cluster, topic: string, creating: boolean): Promise<TopicPartition[]> {
+  const lookUp = () => lookUpPartitions(cluster, topic, creating);
   const timeoutMs = creating ? CREATION_MS : NEW_TOPIC_MS;
   try {
     const found = await withRetries(lookUp, { timeoutMs, isRetriable: isUnknownTopic });

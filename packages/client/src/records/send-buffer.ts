@@ -1,0 +1,100 @@
+import { nodeClock } from "@chronik/common";
+import { ClientError } from "../client-error.ts";
+import { type ProducedRecord, sizeOf } from "./produced-batch.ts";
+
+export interface RecordPosition {
+  readonly partition: number;
+  /** -1 if the broker confirmed a retry without repeating the offset. */
+  readonly offset: number;
+  /** Whether the broker reported that the record had no effect, such as a duplicate of a scheduled job. */
+  readonly isIgnored: boolean;
+}
+
+/** A record whose caller waits for the outcome. */
+export interface BufferedRecord {
+  readonly record: ProducedRecord;
+  readonly bytes: number;
+  /** On the monotonic clock. */
+  readonly expiresAtMs: number;
+  /** The partition queue or lookup that holds the record. Its last failure explains a timeout. */
+  holder: { readonly lastFailure: ClientError | null };
+  readonly resolve: (position: RecordPosition) => void;
+  readonly reject: (error: unknown) => void;
+}
+
+class BufferFullError extends ClientError {}
+
+/** Whether a record was rejected because too many others were waiting. It has not been written. */
+export function isBufferFull(error: unknown): boolean {
+  return error instanceof BufferFullError;
+}
+
+/** Limits the size of the records that a sender holds, and how long it holds each. One timer serves all records. */
+export class SendBuffer {
+  readonly #topic: string;
+  readonly #bytesMax: number;
+  readonly #deadlineMs: number;
+  /** In the order of their deadlines. */
+  readonly #entries = new Set<BufferedRecord>();
+  #bytes = 0;
+  #timer: NodeJS.Timeout | undefined;
+
+  constructor(topic: string, bytesMax: number, deadlineMs: number) {
+    this.#topic = topic;
+    this.#bytesMax = bytesMax;
+    this.#deadlineMs = deadlineMs;
+  }
+
+  /**
+   * Adds a record. An empty buffer accepts a record of any size.
+   *
+   * @throws ClientError if the buffer is full.
+   */
+  add(record: ProducedRecord, caller: Pick<BufferedRecord, "holder" | "resolve" | "reject">): BufferedRecord {
+    const bytes = sizeOf(record);
+    if (this.#entries.size === 0) this.#timer = setTimeout(() => this.#expire(), this.#deadlineMs);
+    else if (this.#bytes + bytes > this.#bytesMax) {
+      const waiting = `${this.#bytes} of ${this.#bytesMax} bytes are waiting for the cluster`;
+      throw new BufferFullError("NOT_NOW", `the send buffer for topic ${this.#topic} is full: ${waiting}`);
+    }
+    const { holder, resolve, reject } = caller;
+    const entry = { record, bytes, expiresAtMs: nodeClock.monotonicMs() + this.#deadlineMs, holder, resolve, reject };
+    this.#entries.add(entry);
+    this.#bytes += bytes;
+    return entry;
+  }
+
+  /** Whether the caller still waits for the record. */
+  has(entry: BufferedRecord): boolean {
+    return this.#entries.has(entry);
+  }
+
+  resolve(entry: BufferedRecord, position: RecordPosition): void {
+    if (this.#remove(entry)) entry.resolve(position);
+  }
+
+  reject(entry: BufferedRecord, error: unknown): void {
+    if (this.#remove(entry)) entry.reject(error);
+  }
+
+  #remove(entry: BufferedRecord): boolean {
+    if (!this.#entries.delete(entry)) return false;
+    this.#bytes -= entry.bytes;
+    if (this.#entries.size === 0) clearTimeout(this.#timer);
+    return true;
+  }
+
+  #expire(): void {
+    const nowMs = nodeClock.monotonicMs();
+    for (const entry of this.#entries) {
+      if (entry.expiresAtMs > nowMs) {
+        this.#timer = setTimeout(() => this.#expire(), Math.ceil(entry.expiresAtMs - nowMs));
+        return;
+      }
+      const cause = entry.holder.lastFailure;
+      const what = `a write to topic ${this.#topic} was not acknowledged within ${this.#deadlineMs / 1000} s`;
+      const options = { cause, ...(cause?.kafkaCode && { kafkaCode: cause.kafkaCode }) };
+      this.reject(entry, new ClientError("TIMED_OUT", cause === null ? what : `${what}: ${cause.message}`, options));
+    }
+  }
+}
