@@ -9,6 +9,7 @@ import {
 } from "./describe-configs.ts";
 import { FORMER_TOPIC_CONFIGS } from "./kept-topic-configs.ts";
 import { NODE_CONFIGS } from "./node-configs.ts";
+import { SCHEDULE_CONFIGS } from "./schedule-configs.ts";
 import { SCHEMA_VALIDATION_CONFIGS } from "./schema-validation-configs.ts";
 import { TOPIC_CONFIGS } from "./topic-configs.ts";
 
@@ -20,10 +21,12 @@ const nodeConfigs: NodeConfigMap = new Map([
 
 it("lists each topic configuration once, sorted by name, and those that Kafka lacks only if they are set", () => {
   const own = new Map(
-    Object.keys({ ...FORMER_TOPIC_CONFIGS, ...SCHEMA_VALIDATION_CONFIGS, [DELETION_PROTECTION]: null }).map((name) => [
-      name,
-      "1",
-    ]),
+    Object.keys({
+      ...FORMER_TOPIC_CONFIGS,
+      ...SCHEMA_VALIDATION_CONFIGS,
+      ...SCHEDULE_CONFIGS,
+      [DELETION_PROTECTION]: null,
+    }).map((name) => [name, "1"]),
   );
   const names = describeTopicConfigs(own, nodeConfigs).map((config) => config.name);
   expect(names).toEqual(Object.keys(TOPIC_CONFIGS).sort());

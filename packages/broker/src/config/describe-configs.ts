@@ -5,6 +5,7 @@ import { GROUP_CONFIGS, INTERNAL_GROUP_CONFIGS, isReleaseBackoffConfig } from ".
 import { isFormerTopicConfig } from "./kept-topic-configs.ts";
 import { prefixedConfig } from "./listener-configs.ts";
 import { isNodeConfigName, NODE_CONFIGS } from "./node-configs.ts";
+import { isScheduleConfig } from "./schedule-configs.ts";
 import { isSchemaValidationConfig } from "./schema-validation-configs.ts";
 import { NODE_SYNONYMS, TOPIC_CONFIGS, type TopicConfigName } from "./topic-configs.ts";
 
@@ -81,7 +82,10 @@ export function describeTopicConfigs(
   dynamic: DynamicConfigs = NOTHING_SET,
 ): DescribedConfig[] {
   const isInKafka = (name: string) =>
-    !isFormerTopicConfig(name) && !isSchemaValidationConfig(name) && name !== DELETION_PROTECTION;
+    !isFormerTopicConfig(name) &&
+    !isSchemaValidationConfig(name) &&
+    !isScheduleConfig(name) &&
+    name !== DELETION_PROTECTION;
   const shown = Object.keys(TOPIC_CONFIGS).filter((name) => isInKafka(name) || overrides.has(name));
   return (shown as TopicConfigName[]).sort().map((name) => {
     const own = overrides.get(name);

@@ -39,6 +39,7 @@ export { canonicalAddress } from "./ip-address.ts";
 export { isDynamicListenerConfig, LISTENER_PREFIX, listenerSettings } from "./listener-configs.ts";
 export { NODE_CONFIGS, type NodeConfigName, type NodeConfigValues } from "./node-configs.ts";
 export { CONFIG_RESOURCE } from "./resource-types.ts";
+export { isScheduleConfig, SCHEDULE_CONFIGS, SCHEDULE_JOBS_MAX } from "./schedule-configs.ts";
 export { isSchemaValidationConfig } from "./schema-validation-configs.ts";
 export { isSecurityConfig, securityNearMiss } from "./security-names.ts";
 export { shareGroupOptions } from "./share-group-options.ts";

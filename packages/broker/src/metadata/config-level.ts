@@ -1,5 +1,12 @@
 import { DELETION_PROTECTION } from "@chronik/kafka-protocol/internal";
-import { isLargeLong, isSchemaValidationConfig, isTopicConfigName, LONG_MAX, splitList } from "../config/index.ts";
+import {
+  isLargeLong,
+  isScheduleConfig,
+  isSchemaValidationConfig,
+  isTopicConfigName,
+  LONG_MAX,
+  splitList,
+} from "../config/index.ts";
 import { LEVELS } from "./feature-level.ts";
 
 /** The topic configurations allowed below feature level `operations`, with their only allowed value (null for any). */
@@ -49,6 +56,7 @@ export function levelOfConfigs(configs: Iterable<{ readonly name: string; readon
 }
 
 function levelOfConfig(name: string, value: string): number {
+  if (isScheduleConfig(name)) return LEVELS.scheduling;
   if (name === DELETION_PROTECTION) return LEVELS.safeOperations;
   if (isSchemaValidationConfig(name)) return LEVELS.schemaRegistry;
   if (isNewValue(name, value)) return LEVELS.kafkaConfigs;

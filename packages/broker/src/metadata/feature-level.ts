@@ -39,10 +39,12 @@ export const LEVELS = {
   shareGroups: 17,
   /** Deletion protection, the record of lost offsets, and the peer requests that repair a batch and report health. */
   safeOperations: 18,
+  /** Schedule topics, and the share group settings for job queues. */
+  scheduling: 19,
 } as const;
 
 /** The highest feature level that this version supports. Sent in every peer connection handshake. */
-export const FEATURE_LEVEL: number = LEVELS.safeOperations;
+export const FEATURE_LEVEL: number = LEVELS.scheduling;
 
 /** Assumed for clusters that have never set a level and for nodes that send none. */
 export const IMPLICIT_LEVEL: number = LEVELS.failedReplicas;

@@ -116,6 +116,7 @@ export type { Metadata, ProposalSink } from "./ports.ts";
 export { ProducerIds } from "./producer-ids.ts";
 export { decodeProposal, encodeProposal } from "./proposal-codec.ts";
 export { NO_NODE, nodeIdOf, raftIdOf } from "./raft-id.ts";
+export { scheduleSource, scheduleTarget } from "./schedule-topics.ts";
 export {
   credentialVersion,
   hasHadUsers,

@@ -6,6 +6,7 @@ import type { AlterTopicConfigs } from "../command.ts";
 import { checkRetention, isEnforcedByLog, retentionToPin } from "../deletion-protection.ts";
 import { LEVELS } from "../feature-level.ts";
 import type { MetadataImage } from "../image.ts";
+import { scheduleChangeProblem } from "../schedule-topics.ts";
 import { changeConfig, isSameConfigs } from "./change-config.ts";
 import { withConfigs } from "./election.ts";
 import { accept, type Outcome, reject } from "./outcome.ts";
@@ -33,7 +34,8 @@ export function applyAlterTopicConfigs(
   const { inherited = [] } = command;
   for (const { name, value } of retentionToPin({ ...topic, configs }, inherited)) configs.set(name, value);
   const wanted = Array.from(configs, ([name, value]) => ({ name, value }));
-  const invalid = rules.validateTopicConfigs(wanted, image.featureLevel);
+  const invalid =
+    rules.validateTopicConfigs(wanted, image.featureLevel) ?? scheduleChangeProblem(topic.configs, configs);
   if (invalid !== null) return reject(image, errorCodes.INVALID_CONFIG, invalid);
   const denied = isEnforcedByLog(image) ? checkRetention(image, topic, configs, inherited) : null;
   if (denied !== null) return { image, result: denied };

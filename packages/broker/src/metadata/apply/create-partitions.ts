@@ -2,6 +2,7 @@ import { errorCodes } from "@chronik/kafka-protocol";
 import type { CreatePartitions } from "../command.ts";
 import { checkProtection, isEnforcedByLog } from "../deletion-protection.ts";
 import type { MetadataImage, TopicImage } from "../image.ts";
+import { checkSchedulePartitions } from "../schedule-topics.ts";
 import { checkAssignments, newPartition, PARTITION_COUNT_MAX, type Placement, placeOnNodes } from "./assignments.ts";
 import { accept, type Outcome, reject } from "./outcome.ts";
 import { targetReplicas } from "./reassignment.ts";
@@ -14,7 +15,8 @@ export function applyCreatePartitions(image: MetadataImage, command: CreateParti
   if (topic === undefined) return reject(image, errorCodes.UNKNOWN_TOPIC_ID, `no topic with id ${command.topicId}`);
   const denied = isEnforcedByLog(image) ? checkProtection(image, topic, "grow") : null;
   if (denied !== null) return { image, result: denied };
-  const placement = placeReplicas(image, topic, command);
+  const placement =
+    checkSchedulePartitions(topic.configs, command.partitionCount) ?? placeReplicas(image, topic, command);
   if ("error" in placement) return reject(image, placement.error, placement.message);
   const first = topic.partitions.length;
   const { replicasWanted } = topic.partitions[0]!;

@@ -2,6 +2,7 @@ import { errorCodes } from "@chronik/kafka-protocol";
 import { rememberEarlyAcks } from "../acknowledged-early.ts";
 import type { CreateTopic } from "../command.ts";
 import type { MetadataImage, PartitionImage, TopicImage } from "../image.ts";
+import { checkSchedulePartitions } from "../schedule-topics.ts";
 import {
   checkAssignments,
   newPartition,
@@ -56,7 +57,9 @@ function validateCommand(image: MetadataImage, command: CreateTopic, rules: Meta
     return { error: errorCodes.INVALID_REQUEST, message: `topic id ${command.topicId} is malformed or taken` };
   }
   const invalidConfig = rules.validateTopicConfigs(command.configs, image.featureLevel);
-  return invalidConfig === null ? null : { error: errorCodes.INVALID_CONFIG, message: invalidConfig };
+  if (invalidConfig !== null) return { error: errorCodes.INVALID_CONFIG, message: invalidConfig };
+  const configs = new Map(command.configs.map(({ name, value }) => [name, value ?? ""]));
+  return checkSchedulePartitions(configs, command.assignments?.length ?? command.partitionCount);
 }
 
 function placeReplicas(image: MetadataImage, command: CreateTopic): Placement {
