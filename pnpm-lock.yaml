@@ -462,9 +462,6 @@ importers:
 
   packages/queue:
     dependencies:
-      '@hpcc-js/wasm-zstd':
-        specifier: 1.12.5
-        version: 1.12.5
       fzstd:
         specifier: 0.1.1
         version: 0.1.1

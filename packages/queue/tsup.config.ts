@@ -1,16 +1,32 @@
+import { join, resolve } from "node:path";
 import type { Plugin } from "esbuild";
 import { defineConfig } from "tsup";
 import { libraryOptions } from "../../tsup.base.ts";
+import { licenses } from "../../tsup.licenses.ts";
 
 /** The only files that may be bundled. Tree shaking must remove the readers of TLS stores and their libraries. */
-const BUNDLED = /^(src|\.\.\/(client|common|crc32c|kafka-protocol))\/|\/(sasl-name|scram-crypto)\.ts$/;
+const BUNDLED = [
+  /^(src|\.\.\/(client|common|crc32c|kafka-protocol))\//,
+  /\/(sasl-name|scram-crypto)\.ts$/,
+  /^static-codecs\.ts$|\/@hpcc-js\/wasm-zstd\//,
+];
+
+const staticCodecs: Plugin = {
+  name: "static-codecs",
+  setup(build) {
+    build.onResolve({ filter: /\/libraries\.ts$/ }, ({ importer }) => {
+      return importer.includes(join("common", "src", "compression")) ? { path: resolve("static-codecs.ts") } : null;
+    });
+  },
+};
 
 const checkContents: Plugin = {
   name: "check-contents",
   setup(build) {
     build.onEnd(({ metafile }) => {
       const inputs = Object.values(metafile?.outputs ?? {}).flatMap((output) => Object.entries(output.inputs));
-      const unwanted = inputs.filter(([file, { bytesInOutput }]) => bytesInOutput > 0 && !BUNDLED.test(file));
+      const isAllowed = (file: string) => BUNDLED.some((pattern) => pattern.test(file));
+      const unwanted = inputs.filter(([file, { bytesInOutput }]) => bytesInOutput > 0 && !isAllowed(file));
       return { errors: unwanted.map(([file]) => ({ text: `${file} must not be bundled` })) };
     });
   },
@@ -21,11 +37,12 @@ export default defineConfig({
   platform: "node",
   splitting: false,
   removeNodeProtocol: false,
-  noExternal: [/^@chronik\//],
+  // The Zstandard compressor is published only as an ES module, which Jest cannot load.
+  noExternal: [/^@chronik\//, "@hpcc-js/wasm-zstd"],
   esbuildOptions(options, context) {
     libraryOptions.esbuildOptions?.(options, context);
     options.conditions = ["source"];
     options.sourcesContent = false;
   },
-  esbuildPlugins: [checkContents],
+  esbuildPlugins: [staticCodecs, checkContents, licenses],
 });

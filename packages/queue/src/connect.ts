@@ -1,6 +1,7 @@
 /** Translates between the package's options and errors and those of the client. */
 import { setMaxListeners } from "node:events";
 import { createSecureContext } from "node:tls";
+import { types } from "node:util";
 import {
   type Advice,
   ClientError,
@@ -68,7 +69,8 @@ export function publicError(error: unknown): Error {
     const code = error.kafkaCode === null ? null : (errorInfo(error.kafkaCode)?.name ?? null);
     return new QueueError(error.message, { retriable: isRetriableError(error), code, cause: error.cause });
   }
-  if (error instanceof Error) return error;
+  // Under Jest, the errors of Node.js belong to another realm and are not instances of this `Error`.
+  if (error instanceof Error || types.isNativeError(error)) return error;
   return new Error(typeof error === "string" ? error : "a value that is not an Error was thrown", { cause: error });
 }
 

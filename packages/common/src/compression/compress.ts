@@ -1,5 +1,7 @@
-import * as zlib from "node:zlib";
+// Bundlers turn a namespace import into named imports, and Node.js before 22.15 has no zstd exports.
+import zlib from "node:zlib";
 import type { CompressionTarget } from "@chronik/kafka-protocol/internal";
+import { snappyJs } from "./libraries.ts";
 import { loadCodec } from "./load-codec.ts";
 
 /** Compresses with one codec at one level. */
@@ -47,7 +49,7 @@ function snappyBlocks(): Compress {
     const { compressSync } = loadCodec("snappy") as typeof import("snappy");
     return (bytes) => compressSync(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length));
   } catch {
-    return (loadCodec("snappyjs") as { compress: Compress }).compress;
+    return snappyJs().compress;
   }
 }
 

@@ -1,5 +1,6 @@
 import { gunzipSync } from "node:zlib";
 import type { CompressionCodec, Decompression } from "@chronik/kafka-protocol";
+import { snappyJs } from "./libraries.ts";
 import { loadCodec } from "./load-codec.ts";
 import { decompressLz4, lz4ContentBytesMax } from "./lz4/decompress-lz4.ts";
 import { decompressZstd } from "./zstd/decompress-zstd.ts";
@@ -65,8 +66,7 @@ function uncompressSnappy(): (bytes: Uint8Array) => Uint8Array {
     const { uncompressSync } = loadCodec("snappy") as typeof import("snappy");
     snappy = (bytes) => uncompressSync(bytes, { asBuffer: true }) as Buffer;
   } catch {
-    const { uncompress } = loadCodec("snappyjs") as { uncompress(bytes: Uint8Array): Uint8Array };
-    snappy = uncompress;
+    snappy = snappyJs().uncompress;
   }
   return snappy;
 }

@@ -1,11 +1,10 @@
-import { createRequire } from "node:module";
-import * as zlib from "node:zlib";
+// Bundlers turn a namespace import into named imports, and Node.js before 22.15 has no zstd exports.
+import zlib from "node:zlib";
+import { fzstd } from "../libraries.ts";
 import { windowDescriptor, ZSTD_BLOCK_BYTES_MAX, zstdFrames } from "./frames.ts";
 
 /** libzstd, and therefore every Kafka client, rejects frames with a larger window. */
 const WINDOW_BYTES_MAX = 128 * 1024 * 1024;
-
-const load = createRequire(import.meta.url);
 
 /** Built into Node.js since 22.15. */
 const { zstdDecompressSync } = zlib as {
@@ -26,7 +25,7 @@ export function decompressZstd(bytes: Uint8Array, bytesMax: number): Uint8Array 
 }
 
 function decompressSlowly(bytes: Uint8Array, bytesMax: number): Uint8Array {
-  const { Decompress } = load("fzstd") as typeof import("fzstd");
+  const { Decompress } = fzstd();
   const chunks: Uint8Array[] = [];
   let total = 0;
   const stream = new Decompress((chunk) => {

@@ -1,0 +1,42 @@
+import { execFile } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { build } from "esbuild";
+import { expect, it, onTestFinished } from "vitest";
+import { openNode } from "./fixture.ts";
+
+const PACKAGE_DIRECTORY = join(import.meta.dirname, "..");
+const APPLICATION = `
+  import { once } from "node:events";
+  import { Queue, Worker } from "@chronik/queue";
+  const brokers = process.argv[2];
+  for (const compression of ["gzip", "snappy", "lz4", "zstd"]) {
+    const queue = new Queue(compression, { brokers, compression });
+    queue.add(compression).then(async () => {
+      const worker = new Worker(compression, ({ data }) => console.log(data), { brokers });
+      await once(worker, "completed");
+      await Promise.all([worker.close(), queue.close()]);
+    });
+  }`;
+
+it.for(["cjs", "esm"] as const)("runs every codec from a %s bundle without node_modules", async (format) => {
+  const directory = mkdtempSync(join(tmpdir(), "chronik-queue-"));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const outfile = join(directory, format === "cjs" ? "main.cjs" : "main.mjs");
+  const stdin = { contents: APPLICATION, resolveDir: PACKAGE_DIRECTORY };
+  await build({ stdin, outfile, format, bundle: true, platform: "node", logLevel: "error" });
+  const { brokers } = await openNode();
+  const options = { env: { ...process.env, NODE_PATH: "" }, timeout: 60_000 };
+  const { stdout } = await promisify(execFile)(process.execPath, [outfile, brokers.join()], options);
+  expect(stdout.trim().split("\n").sort()).toEqual(["gzip", "lz4", "snappy", "zstd"]);
+});
+
+it("has a CommonJS build without import(), which Jest rejects", () => {
+  expect(readFileSync(join(PACKAGE_DIRECTORY, "dist/cjs/index.js"), "utf8")).not.toMatch(/\bimport\(/);
+});
+
+it("has no namespace import of Node.js modules, whose missing members break webpack's ESM output", () => {
+  expect(readFileSync(join(PACKAGE_DIRECTORY, "dist/index.js"), "utf8")).not.toMatch(/import \* as \w+ from "node:/);
+});
