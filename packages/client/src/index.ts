@@ -64,6 +64,14 @@ export {
   type HealthReport,
   newestReport,
 } from "./health.ts";
+// Job queues.
+export type { QueueName } from "./queues/dead-letter-log.ts";
+export { countDeadLetters, type DeadLetter, findDeadLetter, listDeadLetters } from "./queues/dead-letters.ts";
+export { findQueues } from "./queues/find-queues.ts";
+export { hasNoOffsetsTopic } from "./queues/offsets-topic.ts";
+export { type QueueCounts, queueCounts } from "./queues/queue-counts.ts";
+export { type RedriveOptions, type RedriveResult, redrive } from "./queues/redrive.ts";
+export { listSchedules, type Schedule } from "./queues/schedules.ts";
 // Reassignments and leader elections.
 export { type Election, electPartitionLeaders } from "./reassignments/elections.ts";
 export { findUnsafeRemovals } from "./reassignments/kept-replicas.ts";

@@ -3,6 +3,7 @@
 export { DELETION_PROTECTION, howToUnprotect } from "./config/deletion-protection.ts";
 export { levenshtein, nearestName } from "./config/nearest-name.ts";
 export type { ConfigProblem, ParsedConfig } from "./config/parsed-config.ts";
+export * from "./config/redrive-progress.ts";
 export * from "./config/scheduling.ts";
 export { THROTTLE_MARKER } from "./config/throttle-marker.ts";
 export { crcOfWholeBatch, OFFSET_ATTRIBUTES, OFFSET_CRC, stampExactTimestamp } from "./records/batch-header.ts";

@@ -1,3 +1,4 @@
+import { listOffsets } from "@chronik/kafka-protocol";
 import { addControllerHandlers } from "../controller/index.ts";
 import type { GroupCoordinator, ShareOffsetSources } from "../groups/index.ts";
 import { addGroupHandlers } from "../groups/index.ts";
@@ -15,6 +16,7 @@ import type { EndTransaction, TransactionCoordinator } from "../transactions/ind
 import { addTransactionHandlers, TransactionsOffered } from "../transactions/index.ts";
 import type { CoordinatorDirectories } from "./find-coordinator.ts";
 import { findCoordinatorHandler } from "./find-coordinator.ts";
+import { withQueueState } from "./queue-state.ts";
 import type { NodeServices } from "./services.ts";
 
 /** The coordinators of this node. */
@@ -54,6 +56,8 @@ export function handlerTable(
   addSecurityHandlers(add, services);
   addControllerHandlers(add, services);
   addPartitionHandlers(add, services, { coordinators: links.coordinators, disk });
+  const offsets = table.get(listOffsets.key) as Handler<typeof listOffsets>;
+  add(withQueueState(offsets, { image, delivery: shareGroups.delivery }));
   add(describeLogDirsHandler(services));
   addTransactionHandlers(add, services, { transactions, offered, partitions: links.partitions });
   addShareHandlers(add, services, { delivery: shareGroups.delivery, disk });

@@ -1,8 +1,6 @@
 import { defineApi, type RequestInputOf, type RequestOf, type ResponseInputOf, type ResponseOf } from "../api.ts";
 import { array, bool, int16, int32, int64, string, struct } from "../schema/field.ts";
-
-/** Far above the tags that Apache Kafka assigns. Brokers and clients ignore a tag that they do not know. */
-const CHRONIK_TAG = 10_000;
+import { CHRONIK_TAG } from "./chronik-tag.ts";
 
 /**
  * Describes the size and lag of the replicas in a broker's log directories. `includeHealth` and `health` are Chronik's

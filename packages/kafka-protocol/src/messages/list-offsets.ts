@@ -1,10 +1,13 @@
 import { defineApi, type RequestInputOf, type RequestOf, type ResponseInputOf, type ResponseOf } from "../api.ts";
-import { array, int8, int16, int32, int64, string } from "../schema/field.ts";
+import { array, bool, int8, int16, int32, int64, string, struct } from "../schema/field.ts";
+import { CHRONIK_TAG } from "./chronik-tag.ts";
+
+const EXTENSION = { versions: "6+", tag: CHRONIK_TAG, ignorable: true, nullable: true, default: null } as const;
 
 /**
  * Looks an offset up by timestamp, or by one of the special values: −1 the end, −2 the start, −3 the largest timestamp
  * (version 7), −4 the start of the local log (8), −5 the end of the tiered part (9), −6 the earliest offset that
- * is not yet uploaded (11).
+ * is not yet uploaded (11). `queueQuery` and `queueState` are Chronik's extension for inspecting a job queue.
  */
 export const listOffsets = defineApi({
   key: 2,
@@ -27,6 +30,15 @@ export const listOffsets = defineApi({
       },
     }),
     timeoutMs: int32({ versions: "10+", ignorable: true }),
+    queueQuery: struct({
+      ...EXTENSION,
+      of: {
+        /** The group whose acquired records are counted. */
+        shareGroupId: string({ nullable: true, default: null }),
+        /** Requests the schedules whose ids follow this one, for the first schedule topic of the request. */
+        schedulesAfter: string({ nullable: true, default: null }),
+      },
+    }),
   },
   response: {
     throttleTimeMs: int32({ versions: "2+", ignorable: true }),
@@ -40,6 +52,32 @@ export const listOffsets = defineApi({
             timestamp: int64({ default: -1 }),
             offset: int64({ default: -1 }),
             leaderEpoch: int32({ versions: "4+", default: -1 }),
+            queueState: struct({
+              ...EXTENSION,
+              of: {
+                /** -1 without a group that the client may describe. */
+                acquiredRecords: int64({ default: -1 }),
+                /** Null unless this is a schedule topic. */
+                scheduler: struct({
+                  nullable: true,
+                  default: null,
+                  of: {
+                    isLoaded: bool(),
+                    delayedCount: int64(),
+                    schedules: array({
+                      of: {
+                        id: string(),
+                        cron: string({ nullable: true }),
+                        timezone: string({ nullable: true }),
+                        everyMs: int64({ default: -1 }),
+                        nextAtMs: int64({ default: -1 }),
+                      },
+                    }),
+                    hasMoreSchedules: bool(),
+                  },
+                }),
+              },
+            }),
           },
         }),
       },

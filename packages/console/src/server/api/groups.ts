@@ -8,9 +8,9 @@ import {
   type GroupMemberView,
   type GroupPositions,
   type GroupState,
+  hasNoOffsetsTopic,
   hasOfflineGroups,
   keyOf,
-  OFFSETS_TOPIC,
   ownersOf,
   type PartitionLag,
   readConfigs,
@@ -18,6 +18,7 @@ import {
 } from "@chronik/client";
 import { groupBy } from "@chronik/common";
 import { errorCodes } from "@chronik/kafka-protocol";
+import { DEAD_LETTER_TOPIC } from "@chronik/kafka-protocol/internal";
 import type { GroupDeliveries, GroupDetails, GroupList } from "../../api.ts";
 import { type ApiRequest, pageIn, paginate, RequestError } from "./api-request.ts";
 import { isDenial } from "./failure.ts";
@@ -25,7 +26,6 @@ import { lookUpOffsets } from "./offsets.ts";
 
 const GROUPS_MAX = 100;
 const OFFSETS_MAX = 1000;
-const DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
 
 /** `GET groups` */
 export async function listAllGroups({ cluster, query }: ApiRequest): Promise<GroupList> {
@@ -109,12 +109,6 @@ async function findExistingGroup(cluster: Cluster, groupId: string): Promise<Gro
   const group = (await hasNoOffsetsTopic(cluster)) ? null : await findGroup(cluster, groupId);
   if (group?.exists) return group;
   throw new RequestError(404, `there is no group ${groupId.slice(0, 200)}`);
-}
-
-/** Looking up a coordinator creates the offsets topic, and viewing a page must not have that side effect. */
-async function hasNoOffsetsTopic(cluster: Cluster): Promise<boolean> {
-  const { topics } = await cluster.describe([OFFSETS_TOPIC]);
-  return topics[0]?.errorCode === errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
 }
 
 /** Returns the assigned topics that the viewer may not describe. DescribeGroups does not filter assignments. */

@@ -1,0 +1,52 @@
+import { addAcls, findQueues, hasNoOffsetsTopic, listSchedules, queueCounts, RecordSender } from "@chronik/client";
+import { listOffsets } from "@chronik/kafka-protocol";
+import { expect, test, vi } from "vitest";
+import { ShareMember } from "../share-member.ts";
+import { addLetters, openQueueNode, recordOf } from "./queue-node.ts";
+
+test("counts the jobs of a queue before and after its group has started", async () => {
+  const { client } = await openQueueNode();
+  const sender = new RecordSender(client, "jobs", "none");
+  await Promise.all(["a", "b", "c", "d", "e"].map((value) => sender.send(recordOf({ value }))));
+  expect(await queueCounts(client, "jobs", "jobs")).toEqual({ waiting: 5, active: 0, delayed: 0, dead: 0 });
+  expect(await findQueues(client)).toEqual([{ topic: "jobs", group: "jobs" }]);
+  expect(await listSchedules(client, "jobs")).toEqual([]);
+  expect(await hasNoOffsetsTopic(client)).toBe(true);
+
+  const member = await ShareMember.join(client, "audit", "jobs");
+  await member.acquire(3);
+  await member.acknowledge(1, "reject");
+  await expect.poll(() => queueCounts(client, "jobs", "audit")).toEqual({ waiting: 2, active: 2, delayed: 0, dead: 1 });
+  expect(await queueCounts(client, "jobs", "jobs")).toEqual({ waiting: 5, active: 0, delayed: 0, dead: 0 });
+  expect((await findQueues(client)).map(({ group }) => group)).toEqual(["audit", "jobs"]);
+});
+
+test("a broker that ignores the tagged field gives null counts, and no schedules", async () => {
+  const { client } = await openQueueNode();
+  await addLetters(client, ["a"]);
+  const request = client.request.bind(client);
+  vi.spyOn(client, "request").mockImplementation((node, api, body, options) =>
+    request(node, api, api === listOffsets ? { ...(body as object), queueQuery: null } : body, options),
+  );
+  expect(await queueCounts(client, "jobs", "jobs")).toEqual({ waiting: 0, active: null, delayed: null, dead: 1 });
+  await expect(listSchedules(client, "jobs")).rejects.toThrow("the cluster is Apache Kafka");
+});
+
+test("hides what the client may not describe or read", async () => {
+  const { client } = await openQueueNode({
+    "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+    "allow.everyone.if.no.acl.found": true,
+  });
+  const acl = { principal: "User:other", host: "*", permission: "ALLOW", operation: "ALL" } as const;
+  await addAcls(client, [
+    { ...acl, patternType: "LITERAL", resourceType: "GROUP", resourceName: "audit" },
+    { ...acl, patternType: "LITERAL", resourceType: "TOPIC", resourceName: "dlq.jobs" },
+    { ...acl, patternType: "LITERAL", resourceType: "TOPIC", resourceName: "jobs.scheduled" },
+  ]);
+  expect(await queueCounts(client, "jobs", "jobs")).toEqual({ waiting: 0, active: 0, delayed: null, dead: null });
+  await expect(listSchedules(client, "jobs")).rejects.toThrow("may not describe topic jobs.scheduled");
+  const topics = [{ name: "jobs", partitions: [{ partitionIndex: 0, timestamp: -1 }] }];
+  const body = { replicaId: -1, topics, queueQuery: { shareGroupId: "audit" } };
+  const response = await client.request("any", listOffsets, body);
+  expect(response.topics[0]!.partitions[0]!.queueState).toEqual({ acquiredRecords: -1, scheduler: null });
+});

@@ -1,0 +1,157 @@
+import {
+  addAcls,
+  type Cluster,
+  type ConsumedRecord,
+  changeConfigs,
+  countDeadLetters,
+  findOffsets,
+  LATEST,
+  listDeadLetters,
+  PartitionReader,
+  redrive,
+  trimPartitions,
+} from "@chronik/client";
+import { initProducerId } from "@chronik/kafka-protocol";
+import { expect, test, vi } from "vitest";
+import { addLetters, openQueueNode } from "./queue-node.ts";
+
+const text = (bytes: Uint8Array | null) => bytes && Buffer.from(bytes).toString();
+const numbers = (length: number) => Array.from({ length }, (_, index) => String(index));
+
+async function remaining(client: Cluster, group = "jobs"): Promise<(string | null)[]> {
+  const letters = await listDeadLetters(client, "jobs", group);
+  expect(await countDeadLetters(client, "jobs", group)).toBe(letters.length);
+  return letters.map(({ value }) => text(value));
+}
+
+async function readJobs(client: Cluster): Promise<ConsumedRecord[]> {
+  const partition = { topic: "jobs", partition: 0 };
+  const end = (await findOffsets(client, [partition], LATEST)).get("jobs-0")!;
+  const options = { isolation: "read_committed", onNote() {} } as const;
+  const reader = new PartitionReader(client, [{ ...partition, offset: 0, end }], options);
+  const records: ConsumedRecord[] = [];
+  while (!reader.isDone) records.push(...(await reader.next()));
+  return records;
+}
+
+const jobValues = async (client: Cluster) => (await readJobs(client)).map(({ value }) => text(value));
+
+test("lists a dead letter with its failure, and sends it back without it", async () => {
+  const { client } = await openQueueNode();
+  const headers = {
+    tenant: "acme",
+    "chronik-attempts-made": "2",
+    "chronik-group": "jobs",
+    "chronik-error-stack": "at",
+  };
+  await addLetters(client, [{ key: "k", value: "v", headers }]);
+  expect(await listDeadLetters(client, "jobs", "jobs")).toEqual([
+    {
+      id: "0:0",
+      key: Buffer.from("k"),
+      value: Buffer.from("v"),
+      headers: [{ key: "tenant", value: Buffer.from("acme") }],
+      error: "mailbox is full",
+      stack: "at",
+      attempts: 5,
+      time: expect.any(Number),
+    },
+  ]);
+  expect(await redrive(client, "jobs", "jobs")).toEqual({ sent: 1, skipped: 0 });
+  const [job] = await readJobs(client);
+  expect([text(job!.key), text(job!.value)]).toEqual(["k", "v"]);
+  expect(job!.headers.map(({ key, value }) => `${key}=${text(value)}`)).toEqual(["tenant=acme", "chronik-group=jobs"]);
+});
+
+test("sends each dead letter once, alone or with others, and leaves those of other queues", async () => {
+  const { client } = await openQueueNode();
+  await addLetters(client, ["a", { value: "x", group: "audit" }, "b", { value: "y", topic: "other" }, "c", "d"]);
+  await redrive(client, "jobs", "jobs", { id: "0:4" });
+  expect(await remaining(client)).toEqual(["a", "b", "d"]);
+  for (const id of ["0:4", "0:1", "0:3", "0:6", "1:0"]) {
+    await expect(redrive(client, "jobs", "jobs", { id })).rejects.toThrow(`the queue has no dead letter ${id}`);
+  }
+  await redrive(client, "jobs", "jobs", { limit: 1 });
+  expect(await remaining(client)).toEqual(["b", "d"]);
+  expect(await redrive(client, "jobs", "jobs")).toEqual({ sent: 2, skipped: 0 });
+  expect(await redrive(client, "jobs", "jobs")).toEqual({ sent: 0, skipped: 0 });
+  expect([await remaining(client), await remaining(client, "audit")]).toEqual([[], ["x"]]);
+  expect(await jobValues(client)).toEqual(["c", "a", "b", "d"]);
+});
+
+test("concurrent calls neither repeat nor undo each other", async () => {
+  const { client } = await openQueueNode();
+  await addLetters(client, numbers(6));
+  await Promise.all(["0:5", "0:1", "0:3"].map((id) => redrive(client, "jobs", "jobs", { id })));
+  expect(await remaining(client)).toEqual(["0", "2", "4"]);
+  await Promise.all([redrive(client, "jobs", "jobs"), redrive(client, "jobs", "jobs")]);
+  expect((await jobValues(client)).sort()).toEqual(numbers(6));
+});
+
+test("covers all partitions, and stops at the end that they had at the start", async () => {
+  const { client } = await openQueueNode({}, 2);
+  await addLetters(client, numbers(1200));
+  expect(await listDeadLetters(client, "jobs", "jobs", { limit: 700 })).toHaveLength(700);
+  const operator = client.clone();
+  const request = operator.request.bind(operator);
+  vi.spyOn(operator, "request").mockImplementation(async (...args) => {
+    if (args[1] === initProducerId) await addLetters(client, ["failed again"]);
+    return request(...args);
+  });
+  expect(await redrive(operator, "jobs", "jobs").finally(() => operator.close())).toEqual({ sent: 1200, skipped: 0 });
+  expect(new Set(await remaining(client))).toEqual(new Set(["failed again"]));
+});
+
+test("counts a large topic from a sample, and a shared one exactly", async () => {
+  const { client } = await openQueueNode();
+  await addLetters(client, Array(12).fill("x".repeat(600_000)));
+  await redrive(client, "jobs", "jobs", { id: "0:10" });
+  expect(await countDeadLetters(client, "jobs", "jobs")).toBe(11);
+  expect(await countDeadLetters(client, "jobs", "audit")).toBe(0);
+});
+
+test("skips dead letters that hold no job or that retention has deleted", async () => {
+  const { client } = await openQueueNode();
+  await addLetters(client, ["expired", { value: null }, { key: "k", value: null }]);
+  await trimPartitions(client, [{ topic: "dlq.jobs", partition: 0, offset: 1 }]);
+  expect(await redrive(client, "jobs", "jobs")).toEqual({ sent: 1, skipped: 1 });
+  expect(await remaining(client)).toEqual([]);
+});
+
+test("a dead letter that the queue rejects remains, and does not block the others", async () => {
+  const { client } = await openQueueNode();
+  await changeConfigs(client, { type: "topic", name: "jobs" }, [{ name: "max.message.bytes", value: "1000" }]);
+  const random = Buffer.from(crypto.getRandomValues(new Uint8Array(3000))).toString("hex");
+  await addLetters(client, ["a", random, "compressible".repeat(500), "b"]);
+  await expect(redrive(client, "jobs", "jobs")).rejects.toThrow(/rejected dead letter 0:1: .*; 3 of the dead letters/);
+  expect(await remaining(client)).toEqual([random]);
+  expect(await readJobs(client)).toHaveLength(3);
+});
+
+test("remembers what was sent back for longer than offsets are retained", async () => {
+  const { kafka, client } = await openQueueNode({ "offsets.retention.minutes": 1 });
+  await addLetters(client, ["a", "b"]);
+  await redrive(client, "jobs", "jobs", { id: "0:1" });
+  await kafka.advanceTime(3_600_000);
+  expect(await remaining(client)).toEqual(["a"]);
+});
+
+test("a client that may not record its progress sends nothing", async () => {
+  const { client } = await openQueueNode({
+    "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+    "allow.everyone.if.no.acl.found": true,
+  });
+  await addLetters(client, ["a"]);
+  const acl = { principal: "User:ANONYMOUS", host: "*", permission: "ALLOW", operation: "DESCRIBE" } as const;
+  await addAcls(client, [{ ...acl, resourceType: "GROUP", resourceName: "jobs:", patternType: "PREFIXED" }]);
+  await expect(redrive(client, "jobs", "jobs")).rejects.toThrow("may not read group jobs:redrive:jobs");
+  expect([await remaining(client), await jobValues(client)]).toEqual([["a"], []]);
+});
+
+test("rejects an invalid id, limit or topic", async () => {
+  const { client } = await openQueueNode();
+  await expect(redrive(client, "jobs", "jobs", { id: "" })).rejects.toThrow('is a string like "0:12"');
+  await expect(redrive(client, "jobs", "jobs", { limit: 0 })).rejects.toThrow("limit must be a positive integer");
+  await expect(listDeadLetters(client, "jobs", "jobs", { limit: 1.5 })).rejects.toThrow("limit must be");
+  await expect(redrive(client, "missing", "jobs")).rejects.toThrow("topic missing does not exist");
+});

@@ -1,0 +1,52 @@
+/** The headers of a dead letter: Kafka's (KIP-1191), and those that a queue's worker adds. */
+import type { RecordHeader } from "@chronik/kafka-protocol";
+
+const ERROR_PREFIX = "__dlq.errors.";
+const ERROR_STACK = "chronik-error-stack";
+const ATTEMPTS_MADE = "chronik-attempts-made";
+const GROUP = "chronik-group";
+
+/** Why and how often a job failed. A field is null if the dead letter lacks its header. */
+export interface Failure {
+  readonly error: string | null;
+  /** Only a dead letter that a worker wrote has a stack trace. */
+  readonly stack: string | null;
+  readonly attempts: number | null;
+}
+
+/** Returns whether a record of a dead-letter topic is a job of this topic that failed in this group. */
+export function isFailureOf(headers: readonly RecordHeader[], topic: string, group: string): boolean {
+  return textOf(headers, `${ERROR_PREFIX}topic`) === topic && textOf(headers, `${ERROR_PREFIX}group`) === group;
+}
+
+export function failureIn(headers: readonly RecordHeader[]): Failure {
+  const deliveries = countOf(headers, `${ERROR_PREFIX}delivery.count`);
+  return {
+    error: textOf(headers, `${ERROR_PREFIX}message`),
+    stack: textOf(headers, ERROR_STACK),
+    attempts: deliveries === null ? null : deliveries + (countOf(headers, ATTEMPTS_MADE) ?? 0),
+  };
+}
+
+/** Returns the headers of the job itself, without those about its failure and its past attempts. */
+export function jobHeadersIn(headers: readonly RecordHeader[]): RecordHeader[] {
+  return headers.filter(
+    ({ key }) => !key.startsWith(ERROR_PREFIX) && ![ERROR_STACK, ATTEMPTS_MADE, GROUP].includes(key),
+  );
+}
+
+/** Returns the headers with which only one group runs a job again, with all its attempts. */
+export function redriveHeaders(headers: readonly RecordHeader[], group: string): RecordHeader[] {
+  return [...jobHeadersIn(headers), { key: GROUP, value: Buffer.from(group) }];
+}
+
+/** The last header of a name counts, because the job's own headers come first. */
+function textOf(headers: readonly RecordHeader[], name: string): string | null {
+  const value = headers.findLast(({ key }) => key === name)?.value;
+  return value ? Buffer.from(value.buffer, value.byteOffset, value.length).toString() : null;
+}
+
+function countOf(headers: readonly RecordHeader[], name: string): number | null {
+  const text = textOf(headers, name) ?? "";
+  return /^\d{1,9}$/.test(text) ? Number(text) : null;
+}

@@ -1,0 +1,193 @@
+/** Sends dead letters back to their queue. Each batch is written first and recorded afterwards: at least once. */
+import { errorCodes } from "@chronik/kafka-protocol";
+import { mergeRanges, type OffsetRange, type RedriveProgress, redriveGroupId } from "@chronik/kafka-protocol/internal";
+import { ClientError } from "../client-error.ts";
+import { type Cluster, withRetries } from "../cluster.ts";
+import type { ConsumedRecord } from "../records/partition-reader.ts";
+import { RecordSender } from "../records/record-sender.ts";
+import { isTooLarge } from "../records/write-batch.ts";
+import { findPartitions } from "../topics/partitions.ts";
+import { redriveHeaders } from "./dead-letter-headers.ts";
+import {
+  checkLimit,
+  type DeadLetterLog,
+  idOf,
+  isRemaining,
+  openDeadLetterLogs,
+  type QueueName,
+  readPages,
+} from "./dead-letter-log.ts";
+import { findInLogs, unknownDeadLetter } from "./dead-letters.ts";
+import { addProgress, checkProgressSize, commitProgress, readProgress } from "./redrive-progress.ts";
+
+export interface RedriveOptions {
+  /** Sends back only this dead letter. */
+  readonly id?: string | undefined;
+  /** Maximum number of dead letters, oldest first in each partition. Default: all. */
+  readonly limit?: number | undefined;
+}
+
+export interface RedriveResult {
+  readonly sent: number;
+  /** Dead letters with neither a key nor a value. They hold no job to send, and are no longer counted or listed. */
+  readonly skipped: number;
+}
+
+/** Bounds the duplicates after an interruption. */
+const BATCH_LETTERS = 500;
+/** Each dead letter that the queue rejects takes space in the progress. */
+const REJECTIONS_MAX = 100;
+
+/** The latest call for each queue. Calls of one process take turns, so that they neither repeat nor undo each other. */
+const turns = new Map<string, Promise<unknown>>();
+
+/**
+ * Sends dead letters back to a queue, where only `group` runs them. A job that fails again meanwhile is not sent twice.
+ *
+ * @throws ClientError. The dead letters that were not sent remain.
+ */
+export async function redrive(
+  cluster: Cluster,
+  topic: string,
+  group: string,
+  { id, limit = Number.POSITIVE_INFINITY }: RedriveOptions = {},
+): Promise<RedriveResult> {
+  checkLimit(limit);
+  await findPartitions(cluster, topic);
+  const logs = await openDeadLetterLogs(cluster, { topic, group });
+  const run = new Redrive(cluster, { topic, group });
+  const start = () => (id === undefined ? run.sendAll(logs, limit) : run.sendOne(logs, id));
+  const key = redriveGroupId(topic, group);
+  const turn = (turns.get(key) ?? Promise.resolve()).then(start, start);
+  turns.set(key, turn);
+  try {
+    await turn;
+    return run.result();
+  } catch (error) {
+    const { sent } = run;
+    if (!(error instanceof ClientError) || sent === 0) throw error;
+    const message = `${error.message}; ${sent} of the dead letters had been sent back`;
+    throw new ClientError(error.code, message, {
+      cause: error,
+      ...(error.kafkaCode && { kafkaCode: error.kafkaCode }),
+    });
+  } finally {
+    if (turns.get(key) === turn) turns.delete(key);
+  }
+}
+
+class Redrive {
+  sent = 0;
+  #skipped = 0;
+  readonly #cluster: Cluster;
+  readonly #group: string;
+  readonly #plain: RecordSender;
+  readonly #compressed: RecordSender;
+  /** The dead letters that the queue's topic does not accept. They must not block the others. */
+  readonly #rejections: { readonly id: string; readonly error: ClientError }[] = [];
+  #mayCommit = false;
+
+  constructor(cluster: Cluster, { topic, group }: QueueName) {
+    this.#cluster = cluster;
+    this.#group = group;
+    this.#plain = new RecordSender(cluster, topic, "none", { createsTopic: false });
+    this.#compressed = new RecordSender(cluster, topic, "gzip", { createsTopic: false });
+  }
+
+  /** @throws ClientError if the queue rejected a dead letter. */
+  result(): RedriveResult {
+    const [first, ...others] = this.#rejections;
+    if (first === undefined) return { sent: this.sent, skipped: this.#skipped };
+    const more = others.length === 0 ? "" : ` and ${others.length} more`;
+    const message = `the queue rejected dead letter ${first.id}${more}: ${first.error.message}`;
+    throw new ClientError("REFUSED", message, { cause: first.error, kafkaCode: first.error.kafkaCode! });
+  }
+
+  async sendOne(logs: readonly DeadLetterLog[], id: string): Promise<void> {
+    const { log, record } = await findInLogs(this.#cluster, logs, id);
+    const progress = await this.#refresh(log);
+    if (!isRemaining(progress, record.offset)) throw unknownDeadLetter(id);
+    // Passing the records of other queues keeps the progress small if dead letters are sent back in order.
+    let oldest = record.offset;
+    for await (const { letters } of readPages(this.#cluster, { ...log, progress, end: record.offset })) {
+      if (letters[0] === undefined) continue;
+      oldest = letters[0].offset;
+      break;
+    }
+    const ranges = mergeRanges([
+      [0, oldest],
+      [record.offset, record.offset + 1],
+    ]);
+    checkProgressSize(mergeRanges([...progress, ...ranges]));
+    await this.#sendBatch(log, [record], ranges);
+  }
+
+  async sendAll(logs: readonly DeadLetterLog[], limit: number): Promise<void> {
+    for (const log of logs) {
+      let from = 0;
+      for await (const { letters, nextOffset } of readPages(this.#cluster, log)) {
+        for (let index = 0; index < letters.length; ) {
+          const batch = letters.slice(index, index + Math.min(BATCH_LETTERS, limit - this.sent - this.#skipped));
+          index += batch.length;
+          const to = letters[index]?.offset ?? nextOffset;
+          const progress = await this.#refresh(log);
+          const remaining = batch.filter(({ offset }) => isRemaining(progress, offset));
+          await this.#sendBatch(log, remaining, [[from, to]]);
+          from = to;
+          if (this.sent + this.#skipped === limit || this.#rejections.length >= REJECTIONS_MAX) return;
+        }
+      }
+    }
+  }
+
+  /** Returns the current progress, which another operator may have advanced. */
+  async #refresh(log: DeadLetterLog): Promise<RedriveProgress> {
+    const read = async () => mergeRanges([...log.progress, ...(await readProgress(this.#cluster, [log]))[0]!]);
+    if (this.#mayCommit) return read();
+    // A client that may not commit must fail before it sends anything, or each of its calls would repeat the jobs.
+    return withRetries(async () => {
+      const progress = await read();
+      await commitProgress(this.#cluster, log, progress);
+      this.#mayCommit = true;
+      return progress;
+    });
+  }
+
+  /** Sends dead letters, and adds `ranges` to the progress, except for the dead letters that were not sent. */
+  async #sendBatch(log: DeadLetterLog, letters: readonly ConsumedRecord[], ranges: RedriveProgress): Promise<void> {
+    const results = await Promise.allSettled(letters.map((letter) => this.#send(letter)));
+    const failures = results.flatMap((result, index) =>
+      result.status === "rejected" ? [{ letter: letters[index]!, error: result.reason as unknown }] : [],
+    );
+    const unsent = failures.map(({ letter }) => letter.offset);
+    await addProgress(this.#cluster, log, mergeRanges(ranges.flatMap((range) => without(range, unsent))));
+    for (const { letter, error } of failures) {
+      if (!isRejection(error)) throw error;
+      this.#rejections.push({ id: idOf(letter), error });
+    }
+  }
+
+  async #send({ key, value, headers }: ConsumedRecord): Promise<void> {
+    if (key === null && value === null) {
+      this.#skipped++;
+      return;
+    }
+    const record = { key, value, headers: redriveHeaders(headers, this.#group) };
+    await this.#plain.send(record).catch((error: unknown) => {
+      // The size limit applies after compression, so the job may have been compressed when it was added.
+      if (isTooLarge(error)) return this.#compressed.send(record);
+      throw error;
+    });
+    this.sent++;
+  }
+}
+
+function isRejection(error: unknown): error is ClientError {
+  return isTooLarge(error) || (error instanceof ClientError && error.kafkaCode === errorCodes.INVALID_RECORD);
+}
+
+/** Splits a range at sorted offsets, which the parts exclude. Parts may be empty. */
+function without([start, end]: OffsetRange, offsets: readonly number[]): OffsetRange[] {
+  const inside = offsets.filter((offset) => offset >= start && offset < end);
+  return [...inside, end].map((to, index) => [index === 0 ? start : inside[index - 1]! + 1, to]);
+}

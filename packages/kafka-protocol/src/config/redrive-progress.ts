@@ -1,0 +1,68 @@
+/**
+ * Records which dead letters of a queue were sent back. The state of each partition of the dead-letter topic is a
+ * committed offset of a consumer group: the offset is the first dead letter that remains, and its metadata lists the
+ * later ones that were sent back. Clients write it, and brokers read it for a metric.
+ */
+
+/** The end is exclusive. */
+export type OffsetRange = readonly [start: number, end: number];
+/** The offsets that hold no remaining dead letter of the queue. Ranges are sorted and do not touch. */
+export type RedriveProgress = readonly OffsetRange[];
+
+export interface StoredProgress {
+  readonly offset: number;
+  readonly metadata: string;
+}
+
+/** The group setting that names the dead-letter topic. */
+export const DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
+
+/** Starts with the queue's group, so that a prefixed ACL covers both. A topic name cannot contain a colon. */
+export function redriveGroupId(topic: string, group: string): string {
+  return `${group}:redrive:${topic}`;
+}
+
+/** Returns null for any other group. */
+export function parseRedriveGroupId(groupId: string): { readonly topic: string; readonly group: string } | null {
+  const match = /^(.+):redrive:([^:]+)$/s.exec(groupId);
+  return match && { topic: match[2]!, group: match[1]! };
+}
+
+export function mergeRanges(ranges: readonly OffsetRange[]): RedriveProgress {
+  const merged: [number, number][] = [];
+  for (const [start, end] of ranges.filter((range) => range[0] < range[1]).sort((a, b) => a[0] - b[0])) {
+    const last = merged.at(-1);
+    if (last !== undefined && start <= last[1]) last[1] = Math.max(last[1], end);
+    else merged.push([start, end]);
+  }
+  return merged;
+}
+
+/** Returns the number of offsets in a range that the progress does not cover. */
+export function countRemaining(progress: RedriveProgress, [start, end]: OffsetRange): number {
+  let count = Math.max(0, end - start);
+  for (const range of progress) count -= Math.max(0, Math.min(end, range[1]) - Math.max(start, range[0]));
+  return count;
+}
+
+/** The metadata repeats the offset, followed by `gap+length` for each later range: `12 3+1 5+2`. */
+export function encodeProgress(progress: RedriveProgress): StoredProgress {
+  const offset = progress[0]?.[0] === 0 ? progress[0][1] : 0;
+  const later = offset === 0 ? progress : progress.slice(1);
+  const words = later.map(([start, end], index) => `${start - (later[index - 1]?.[1] ?? offset)}+${end - start}`);
+  return { offset, metadata: [offset, ...words].join(" ") };
+}
+
+/** Ignores metadata that was written for another offset, as after a reset or a rewind. */
+export function decodeProgress({ offset, metadata }: StoredProgress): RedriveProgress {
+  const ranges: OffsetRange[] = [[0, offset]];
+  const [base, ...words] = metadata.split(" ");
+  if (base === String(offset) && words.every((word) => /^\d{1,15}\+\d{1,15}$/.test(word))) {
+    for (const word of words) {
+      const [gap, length] = word.split("+").map(Number) as [number, number];
+      const start = ranges.at(-1)![1] + gap;
+      ranges.push([start, start + length]);
+    }
+  }
+  return mergeRanges(ranges);
+}
