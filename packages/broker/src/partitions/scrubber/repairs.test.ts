@@ -50,3 +50,38 @@ test.each(["a replica", "the journal"])("a repair keeps trying to write the copy
   for (let turn = 0; turn < 10; turn++) timers.shift()?.();
   expect([repaired, repairs.pending]).toEqual([1, []]);
 });
+
+test("a lost range does not hide another one of which a copy may exist", () => {
+  const image = { leader: 1, isr: [1], replicas: [1, 2] };
+  const config = { minInsyncReplicas: 1 };
+  const partition = { topic: "orders", key: { topicId: "id", partition: 0 }, image, config } as unknown as Partition;
+  const timers: (() => void)[] = [];
+  const copies: RepairsOptions["copies"] = {
+    fetch: (_key, { offset }, _nodes, done) => done({ batches: null, holders: [], isLost: offset >= 100 }),
+  };
+  const repairs = new Repairs({
+    self: 1,
+    metadata: {
+      image: {
+        featureLevel: LEVELS.safeOperations,
+        nodes: new Map([[2, { fenced: false }]]),
+        topics: new Map([["id", { partitions: [image] }]]),
+      },
+    },
+    timers: { set: (_: number, work: () => void) => void timers.push(work) },
+    logger: { error() {} },
+    copies,
+    wal: { journaledCopy: () => null },
+    replicas: { partition: () => partition, repairChanged() {} },
+  } as unknown as RepairsOptions);
+  for (const offset of [120, 100, 20, 10]) {
+    repairs.add(partition, { offset, endOffset: offset + 1, isCurrent: () => true } as LogCorruption, {
+      isRead: false,
+    });
+  }
+  for (const attempt of timers.splice(0)) attempt();
+  expect(repairs.findings).toMatchObject([
+    { offset: 100, isOnlyCopy: true },
+    { offset: 10, isOnlyCopy: false },
+  ]);
+});

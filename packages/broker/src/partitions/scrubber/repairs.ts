@@ -3,7 +3,7 @@ import type { NodeId } from "@chronik/raft-core";
 import { CorruptionError, type TimerHandle, type Wal } from "@chronik/wal";
 import { type LogCorruption, rethrowViolation } from "@chronik/wal/internal";
 import type { Metadata } from "../../metadata/index.ts";
-import { LEVELS, NO_LEADER, neededInSync, type PartitionImage } from "../../metadata/index.ts";
+import { LEVELS, NO_LEADER, neededInSync, type PartitionImage, partitionId } from "../../metadata/index.ts";
 import type { Address, Logger, PeerNetwork, Timers } from "../../ports.ts";
 import { isIncoming, isUnproven } from "../replica/isr-membership.ts";
 import { OrderedWork } from "../replica/ordered-work.ts";
@@ -93,13 +93,18 @@ export class Repairs {
     return [...this.#repairs].filter((repair) => this.#isCurrent(repair));
   }
 
-  /** One finding per replica: its first range that is lost, or else its first range. */
+  /**
+   * Each replica's first lost range, and its first range of which a copy may exist. Clients rely on the second to keep
+   * the replicas that may have that copy.
+   */
   get findings(): readonly CorruptReplica[] {
-    const first = new Map<Partition, Readonly<Repair>>();
+    const first = new Map<string, Readonly<Repair>>();
     const order = (left: Repair, right: Repair) =>
       Number(right.isLost) - Number(left.isLost) || left.corruption.offset - right.corruption.offset;
-    for (const repair of this.pending.toSorted(order))
-      if (!first.has(repair.partition)) first.set(repair.partition, repair);
+    for (const repair of this.pending.toSorted(order)) {
+      const key = `${partitionId(repair.partition.key)} ${repair.isLost}`;
+      if (!first.has(key)) first.set(key, repair);
+    }
     return Array.from(first.values(), ({ partition, corruption: { offset, file }, obstacle, isLost }) => {
       const { replicas } = partition.image;
       return { kind: "replica", ...fieldsOf(partition), offset, file, obstacle, isOnlyCopy: isLost, replicas };

@@ -126,7 +126,8 @@ export class Scrubber {
   }
 
   get unrepaired(): number {
-    return this.findings.length;
+    const logs = new Set(this.#repairs.pending.map(({ partition }) => partition));
+    return logs.size + this.startupFiles.findings.length;
   }
 
   /** Whether the replica has known or suspected corruption. Before the start, any replica may have. */
