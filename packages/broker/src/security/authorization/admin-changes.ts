@@ -37,6 +37,8 @@ interface ItemResult {
   readonly errorCode?: number | undefined;
 }
 
+const UNCLEAN_ELECTION = 1;
+
 const entry = <Api extends AnyApi>(api: Api, describe: Describe<Api>) => [api.key, describe as Describe] as const;
 
 /** The admin requests that change a cluster, by API key. */
@@ -58,11 +60,12 @@ export const ADMIN_CHANGES: ReadonlyMap<number, Describe> = new Map<number, Desc
     done(filterResults).flatMap(({ matchingAcls = [] }) => matchingAcls.map((acl) => describeAcl(acl as never))),
   ),
   entry(alterPartitionReassignments, describeMoves),
-  entry(electLeaders, (_request, { replicaElectionResults = [] }) =>
-    replicaElectionResults.flatMap(({ topic, partitionResult }) =>
-      done(partitionResult).map(({ partitionId }) => `${topic}-${partitionId}`),
-    ),
-  ),
+  entry(electLeaders, ({ electionType }, { replicaElectionResults = [] }) => {
+    const mark = electionType === UNCLEAN_ELECTION ? " (unclean election)" : "";
+    return replicaElectionResults.flatMap(({ topic, partitionResult }) =>
+      done(partitionResult).map(({ partitionId }) => `${topic}-${partitionId}${mark}`),
+    );
+  }),
   entry(deleteRecords, (_request, { topics = [] }) =>
     topics.flatMap(({ name, partitions }) =>
       done(partitions).map(

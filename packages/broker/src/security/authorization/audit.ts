@@ -16,7 +16,8 @@ const REPEAT_INTERVAL_MS = 60_000;
 /** Maximum number of distinct denials logged per interval. Clients choose the resource names. */
 const LOGGED_MAX = 1000;
 const TEXT_LENGTH_MAX = 300;
-const CHANGES_MAX = 20;
+/** Keeps a line below the size at which log collectors split or truncate it. */
+const CHANGES_PER_LINE = 20;
 
 interface LoggedDenial {
   readonly fields: LogFields;
@@ -63,13 +64,15 @@ export class Audit {
     }
   }
 
-  /** Logs nothing if the request did not change the cluster. */
+  /** Logs every change of a request, in numbered parts if there are many. */
   changed(api: AnyApi, context: RequestContext, request: unknown, response: unknown): void {
     const changes = [...new Set(ADMIN_CHANGES.get(api.key)?.(request as never, response as never))];
-    if (changes.length === 0) return;
-    const more = changes.length - CHANGES_MAX;
-    const changed = changes.slice(0, CHANGES_MAX).map(short).join("; ") + (more > 0 ? `; and ${more} more` : "");
-    this.#logger.info("admin change", { ...requestFields(api, context), changed });
+    const parts = Math.ceil(changes.length / CHANGES_PER_LINE);
+    for (let at = 0; at < parts; at++) {
+      const own = changes.slice(at * CHANGES_PER_LINE, (at + 1) * CHANGES_PER_LINE);
+      const fields = { ...requestFields(api, context), ...(parts > 1 && { part: `${at + 1}/${parts}` }) };
+      this.#logger.info("admin change", { ...fields, changed: own.map(short).join("; ") });
+    }
   }
 
   #rollInterval(): void {
