@@ -1,6 +1,7 @@
 /** Reads and combines the health reports of Chronik nodes. The rules are in `broker/src/health`. */
 import { shellWord } from "@chronik/common";
 import type { DescribeLogDirsResponse } from "@chronik/kafka-protocol";
+import { withCheckedCancellation } from "./reassignments/replica-findings.ts";
 
 /** One node's report, from DescribeLogDirs with `includeHealth`. */
 export type HealthReport = NonNullable<DescribeLogDirsResponse["health"]>;
@@ -36,11 +37,11 @@ export function newestReport(reports: readonly HealthReport[]): HealthReport | u
  */
 export function findingsOf(reports: readonly HealthReport[], connectionArgs: readonly string[] = []): HealthFinding[] {
   const newest = newestReport(reports);
-  const findings = reports
-    .flatMap((report) => report.findings.filter(({ isLocal }) => isLocal || report === newest))
+  const current = reports.flatMap((report) => report.findings.filter(({ isLocal }) => isLocal || report === newest));
+  const findings = current
     // The caller sees the partitions of the topics that it may describe in their metadata.
     .filter(({ kind, topic }) => kind !== "outOfSync" || topic === null)
-    .map((finding) => formatFinding(finding, connectionArgs));
+    .map((finding) => formatFinding(withCheckedCancellation(finding, current), connectionArgs));
   // The findings about hidden topics are identical.
   const distinct = new Map(findings.map((finding) => [`${finding.isProblem} ${finding.message}`, finding]));
   return [...distinct.values()].sort((a, b) => Number(b.isProblem) - Number(a.isProblem));

@@ -74,9 +74,15 @@ export { type RedriveOptions, type RedriveResult, redrive } from "./queues/redri
 export { listSchedules, type Schedule } from "./queues/schedules.ts";
 // Reassignments and leader elections.
 export { type Election, electPartitionLeaders } from "./reassignments/elections.ts";
-export { findUnsafeRemovals } from "./reassignments/kept-replicas.ts";
+export { findUnsafeCancellations, findUnsafeRemovals } from "./reassignments/kept-replicas.ts";
 export { addedReplicas, listReassignments, type Reassignment } from "./reassignments/list.ts";
 export { cancelReassignments, type ReassignmentOutcome, startReassignments } from "./reassignments/reassignments.ts";
+export {
+  isBeyondRepair,
+  isReplicaFault,
+  partitionOfFinding,
+  type ReportedFinding,
+} from "./reassignments/replica-findings.ts";
 export { MoveThrottle } from "./reassignments/throttle.ts";
 // Producing and consuming.
 export { AbortedTransactions } from "./records/aborted-transactions.ts";

@@ -1,6 +1,6 @@
 import { cancelMoves, drainMembers } from "@chronik/cli/client-commands";
-import { Cluster, MoveThrottle, startReassignments } from "@chronik/client";
-import { createAcls, createTopics } from "@chronik/kafka-protocol";
+import { Cluster, MoveThrottle, readReplicaSizes, startReassignments } from "@chronik/client";
+import { createAcls, createTopics, deleteTopics } from "@chronik/kafka-protocol";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { startCluster } from "../../src/embedded/start.ts";
 import type { RunningCluster } from "../../src/embedded/types.ts";
@@ -71,9 +71,15 @@ test("chronik partitions cancel warns of a throttle that the user may not see", 
   await startReassignments(client, [moveOf("unreadable")]);
 });
 
-test.each([1, 3])("chronik member drain %i fails if the node, up or down, may have a hidden topic", async (nodeId) => {
-  const drained = drainMembers([nodeId], { bootstrapServer, yes: true }, new RecordedOutput());
-  await expect(drained).rejects.toThrow("cannot move the replicas of 1 topic that you may not describe");
+test.each([
+  [1, "cannot move the replicas of 1 topic that you may not describe"],
+  [3, "a topic that you may not describe is out of sync, and may have a replica on node 3"],
+])("chronik member drain %i fails if the node, up or down, may have a hidden topic", async (nodeId, message) => {
+  await expect(drainMembers([nodeId], { bootstrapServer, yes: true }, new RecordedOutput())).rejects.toThrow(message);
+});
+
+test("chronik member drain accepts an empty node although a topic is hidden", async () => {
+  expect(await drainMembers([2], { bootstrapServer, dryRun: true }, new RecordedOutput())).toBe(0);
 });
 
 test.each([
@@ -83,4 +89,32 @@ test.each([
 ])("a cancellation reports whether the throttle of topic %s may remain", async (topic, throttleProblem) => {
   const { body } = await browser.send("DELETE", "/api/reassignments", { partitions: [{ topic, partition: 0 }] });
   expect(body).toEqual({ canceled: 1, throttleProblem });
+});
+
+test.each([{ dryRun: true }, { yes: true }] as const)(
+  "canceling all moves names no hidden topic: %j",
+  async (flags) => {
+    const stderr = vi.spyOn(process.stderr, "write").mockReturnValue(true);
+    onTestFinished(() => stderr.mockRestore());
+    // Its throttle cannot be removed.
+    await client.request("any", deleteTopics, { topics: [{ name: "unalterable" }], timeoutMs: 30_000 });
+    const output = new RecordedOutput();
+    expect(await cancelMoves(undefined, [], { bootstrapServer, ...flags }, output)).toBe(0);
+    const printed = output.text + stderr.mock.calls.join();
+    expect(printed).toMatch(/cancel(ed)? 1 move of topics that you may not describe/);
+    expect(printed).not.toContain("hidden");
+  },
+);
+
+test("chronik member drain fails for a down node that has the only replica of a hidden topic", async () => {
+  await kafka.nodes[2]!.start();
+  await vi.waitFor(async () => expect(await client.brokers()).toEqual([1, 2, 3]), { timeout: 30_000 });
+  await startReassignments(client, [moveOf("hidden")]);
+  await vi.waitFor(async () => expect([...(await readReplicaSizes(client)).get("hidden-0")!.keys()]).toEqual([3]), {
+    timeout: 30_000,
+  });
+  await kafka.nodes[2]!.stop();
+  await vi.waitFor(async () => expect(await client.brokers()).toEqual([1, 2]), { timeout: 30_000 });
+  const drained = drainMembers([3], { bootstrapServer, yes: true }, new RecordedOutput());
+  await expect(drained).rejects.toThrow("may have a replica on node 3");
 });

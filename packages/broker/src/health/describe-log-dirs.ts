@@ -1,6 +1,7 @@
 import { describeLogDirs, errorCodes, type RequestOf, type ResponseInputOf } from "@chronik/kafka-protocol";
 import { isCordoned } from "../metadata/index.ts";
 import type { Partition, PartitionServices } from "../partitions/index.ts";
+import type { Authorizer } from "../ports.ts";
 import { type ElementOf, type Handler, handler } from "../requests/index.ts";
 import type { NodeHealth } from "./node-health.ts";
 
@@ -24,13 +25,17 @@ export interface HealthServices extends PartitionServices {
  *
  * Version notes: v4 adds the total and usable size of the volume. v5 reports whether the node is cordoned.
  */
-export function describeLogDirsHandler(services: HealthServices): Handler<typeof describeLogDirs> {
+export function describeLogDirsHandler(
+  services: HealthServices,
+  authorizer: Authorizer,
+): Handler<typeof describeLogDirs> {
   return handler(describeLogDirs, (request, context, respond) => {
     const results = [describeDirectory(services, request, context.apiVersion)];
+    const mayDescribe = (topic: string) => authorizer.allows(context, "describe", "topic", topic);
     respond({
       errorCode: errorCodes.NONE,
       results,
-      ...(request.includeHealth && { health: services.health.report() }),
+      ...(request.includeHealth && { health: services.health.report(mayDescribe) }),
     });
   });
 }

@@ -137,8 +137,10 @@ function awaitedReplicas(partition: PartitionImage): NodeId[] {
 function stalledMove(topic: string, image: PartitionImage, { reason, remedy }: Obstacle): Finding {
   const { adding, removing } = image.reassignment!;
   const cost = adding.length > removing.length ? ", which keeps the lower replication factor" : "";
-  // A cancellation is rejected if it would remove every in-sync replica, or what may be the last copy.
-  const canCancel = image.leader !== NO_LEADER && image.isr.some((node) => !adding.includes(node));
+  // A cancellation can be rejected if it removes the last copy, or a complete one while an original is out of sync.
+  const removesComplete = [...image.isr, ...(image.elr ?? [])].some((node) => adding.includes(node));
+  const areOriginalsInSync = image.replicas.every((node) => adding.includes(node) || image.isr.includes(node));
+  const canCancel = image.leader !== NO_LEADER && (!removesComplete || areOriginalsInSync);
   return problem("stalledMove", {
     topic,
     message: `the move of ${topic}-${image.partition} is stalled: ${reason}`,

@@ -186,6 +186,20 @@ describe("storage", () => {
   });
 });
 
+it("reports a hidden topic that is out of sync, however many visible ones are", () => {
+  const scene = new Scene(1, 2, 3);
+  scene.cluster.topicOn(1, 2).fence(2);
+  const { image } = scene.cluster;
+  const topic = image.topics.get(TOPIC_ID)!;
+  const names = Array.from({ length: 30 }, (_, at) => `t${at}`);
+  const topics = names.reduce((all, name) => all.with(name, { ...topic, name }), image.topics);
+  scene.cluster.image = { ...image, topics };
+  for (const hidden of names) {
+    const { findings } = scene.health.report((name) => name !== hidden);
+    expect(findings).toContainEqual(expect.objectContaining({ kind: "outOfSync", topic: hidden }));
+  }
+});
+
 describe("a move", () => {
   const STALLED = ["stalledMove: partitions cancel orders 0"];
   const moving = () => {
@@ -208,6 +222,16 @@ describe("a move", () => {
     expect(scene.problems.filter((each) => each.startsWith("stalledMove"))).toEqual([
       expect.not.stringContaining("cancel"),
     ]);
+  });
+
+  it("is not to be canceled if a new replica stands in for an original one that is down", () => {
+    const scene = new Scene(1, 2, 3, 4);
+    scene.cluster.topicOn(1, 2).reassign(3, 4);
+    scene.cluster.changeIsr(1, 2, 3);
+    scene.cluster.fence(4);
+    expect(scene.problems).toContain(STALLED[0]);
+    scene.cluster.fence(2);
+    expect(scene.problems).toContain("stalledMove: ");
   });
 
   it("is not stalled while it copies slowly, but after a minute without new records", () => {

@@ -109,14 +109,19 @@ export class NodeHealth {
     }
   }
 
-  /** Returns the first findings of each kind, and a count of the others. */
-  report(): HealthReport {
+  /**
+   * Returns the first findings of each kind, and a count of the others.
+   *
+   * @param mayDescribe Whether the client may describe a topic.
+   */
+  report(mayDescribe: (topic: string) => boolean = () => true): HealthReport {
     const findings: Finding[] = [];
     const groups = new Map<string, { readonly first: Finding; count: number }>();
     for (const finding of this.findings()) {
       if (finding === null) continue;
-      // Notes must not displace problems.
-      const key = `${finding.kind} ${finding.isProblem} ${finding.isLocal}`;
+      // Notes must not displace problems. Visible topics must not displace hidden ones in a kind that has no count.
+      const isHidden = finding.kind === "outOfSync" && !mayDescribe(finding.topic!);
+      const key = `${finding.kind} ${finding.isProblem} ${finding.isLocal} ${isHidden}`;
       if (!groups.has(key)) groups.set(key, { first: finding, count: 0 });
       if (++groups.get(key)!.count <= FINDINGS_PER_KIND_MAX) findings.push(finding);
     }

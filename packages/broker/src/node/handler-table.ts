@@ -9,7 +9,7 @@ import { addPartitionHandlers, DiskFetches } from "../partitions/index.ts";
 import type { Handler } from "../requests/index.ts";
 import { apiVersionsHandler, inParts, saslAuthenticateHandler, saslHandshakeHandler } from "../requests/index.ts";
 import type { AddHandlers } from "../security/index.ts";
-import { addSecurityHandlers, authorized, bypassForOwnRequests } from "../security/index.ts";
+import { addSecurityHandlers, authorized, authorizerOf, bypassForOwnRequests } from "../security/index.ts";
 import type { ShareDelivery } from "../share/index.ts";
 import { addShareHandlers } from "../share/index.ts";
 import type { EndTransaction, TransactionCoordinator } from "../transactions/index.ts";
@@ -58,7 +58,7 @@ export function handlerTable(
   addPartitionHandlers(add, services, { coordinators: links.coordinators, disk });
   const offsets = table.get(listOffsets.key) as Handler<typeof listOffsets>;
   add(withQueueState(offsets, { image, delivery: shareGroups.delivery }));
-  add(describeLogDirsHandler(services));
+  add(describeLogDirsHandler(services, authorizerOf(services)));
   addTransactionHandlers(add, services, { transactions, offered, partitions: links.partitions });
   addShareHandlers(add, services, { delivery: shareGroups.delivery, disk });
   addGroupHandlers(add, services, { groups, shareOffsets: shareGroups });

@@ -2,7 +2,7 @@
 
 export { aclProblem } from "./authorization/acl-problems.ts";
 export { type Acl, writeAcl } from "./authorization/acls.ts";
-export { authorized, hasAuthorizer } from "./authorization/authorized.ts";
+export { authorized, authorizerOf, hasAuthorizer } from "./authorization/authorized.ts";
 export {
   CLUSTER_OPERATIONS,
   GROUP_OPERATIONS,

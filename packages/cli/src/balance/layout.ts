@@ -5,6 +5,7 @@ import {
   keyOf,
   listReassignments,
   type Reassignment,
+  type ReplicaSizes,
   readConfigs,
   readReplicaSizes,
   withRetries,
@@ -38,17 +39,26 @@ export interface Layout {
   readonly partitions: Partitions;
 }
 
-export async function readLayout(cluster: Cluster): Promise<Layout> {
-  const partitions = await readPartitions(cluster, null);
+export interface ObservedLayout extends Layout {
+  /** The replicas on live nodes that the metadata omits: their topics are new, deleted, or hidden from the user. */
+  readonly unlisted: ReplicaSizes;
+}
+
+export async function readLayout(cluster: Cluster): Promise<ObservedLayout> {
+  const { partitions, unlisted } = await readReplicas(cluster, null);
   const live = await withMachines(cluster, await readNodes(cluster));
   const down = new Set([...partitions.values()].flatMap(({ replicas, move }) => [...replicas, ...(move?.from ?? [])]));
   for (const { nodeId } of live) down.delete(nodeId);
   const nodes = [...live, ...[...down].map(downNode)];
-  return { nodes: nodes.sort((a, b) => a.nodeId - b.nodeId), partitions };
+  return { nodes: nodes.sort((a, b) => a.nodeId - b.nodeId), partitions, unlisted };
 }
 
 export function downNode(nodeId: number): NodeLayout {
   return { nodeId, rack: null, state: "down", freeBytes: null };
+}
+
+export function isLive(id: number, nodes: readonly NodeLayout[]): boolean {
+  return nodes.some(({ nodeId, state }) => nodeId === id && state !== "down");
 }
 
 /** Reads the nodes that the cluster considers live. A node whose disk is full counts as cordoned. */
@@ -85,7 +95,11 @@ async function withMachines(cluster: Cluster, nodes: readonly NodeLayout[]): Pro
 }
 
 /** Reads the partitions of these topics (all if null). Omits deleted topics. */
-export function readPartitions(cluster: Cluster, topics: readonly string[] | null): Promise<Partitions> {
+export async function readPartitions(cluster: Cluster, topics: readonly string[] | null): Promise<Partitions> {
+  return (await readReplicas(cluster, topics)).partitions;
+}
+
+function readReplicas(cluster: Cluster, topics: readonly string[] | null): Promise<Omit<ObservedLayout, "nodes">> {
   return withRetries(async () => {
     // In this order, a move that ends in between is still listed, with the target that the metadata shows.
     const moves = new Map((await listReassignments(cluster)).map((move) => [keyOf(move), move]));
@@ -100,7 +114,8 @@ export function readPartitions(cluster: Cluster, topics: readonly string[] | nul
       const pinned = move !== null || leader === null || replicas.some((nodeId) => !inSync.includes(nodeId));
       return { topic, partition, replicas, bytes, sizes, leader, inSync, move, pinned };
     });
-    return new Map(partitions.map((partition) => [keyOf(partition), partition]));
+    const byKey = new Map(partitions.map((partition) => [keyOf(partition), partition]));
+    return { partitions: byKey, unlisted: new Map([...allSizes].filter(([key]) => !byKey.has(key))) };
   });
 }
 

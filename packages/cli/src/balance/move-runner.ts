@@ -13,7 +13,8 @@ import { counted, nodeClock } from "@chronik/common";
 import { errorCodes } from "@chronik/kafka-protocol";
 import { note } from "../note.ts";
 import { isSameOrder, type NodeLayout, type Partitions, readNodes, readPartitions } from "./layout.ts";
-import { obstacleOf, progressOf, sum } from "./move-progress.ts";
+import { obstacleOf, progressOf, reportedFault, reportedStall, sum } from "./move-progress.ts";
+import { readFindings } from "./node-findings.ts";
 import { unsafeRemovals } from "./plan.ts";
 import type { ProgressBar } from "./progress-bar.ts";
 
@@ -85,11 +86,11 @@ export class MoveRunner {
         [progressMs, leastLeft, reports] = [nodeClock.monotonicMs(), left, 0];
       }
       const stalledMs = nodeClock.monotonicMs() - progressMs;
-      if (stalledMs > stallTimeoutMs) throw new ClientError("TIMED_OUT", this.#describeStall(stalledMs, outage));
+      if (stalledMs > stallTimeoutMs) throw new ClientError("TIMED_OUT", await this.#describeStall(stalledMs, outage));
       if (stalledMs > STALL_REPORT_MS * 2 ** reports) {
         reports++;
         bar.clear();
-        note(this.#describeStall(stalledMs, outage));
+        note(await this.#describeStall(stalledMs, outage));
       }
       await sleep(pollMs);
     }
@@ -198,14 +199,19 @@ export class MoveRunner {
     return sum(running.map(({ bytes, copiedBytes }) => bytes - copiedBytes));
   }
 
-  #describeStall(stalledMs: number, outage: ClientError | null): string {
+  async #describeStall(stalledMs: number, outage: ClientError | null): Promise<string> {
     const summary = `no progress for ${Math.round(stalledMs / 1000)} s`;
     if (outage !== null) return `${summary}: ${outage.message}`;
-    const slow = "the new replicas are not catching up; is the throttle below the rate of the producers?";
+    const findings = (await readFindings(this.#cluster, this.#nodes)) ?? [];
+    const hint =
+      this.#options.rate === null ? "see chronik status" : "is the throttle below the rate of the producers?";
+    const causeOf = (move: Reassignment) =>
+      obstacleOf(move, this.#partitions, this.#nodes) ??
+      reportedStall(move, findings) ??
+      reportedFault(move, findings) ??
+      `the new replicas are not catching up; ${hint}`;
     const stalled = this.#running.size > 0 ? [...this.#running.keys()] : [...this.#pending];
-    const lines = stalled
-      .slice(0, NAMED_MAX)
-      .map((move) => `${keyOf(move)}: ${obstacleOf(move, this.#partitions, this.#nodes) ?? slow}`);
+    const lines = stalled.slice(0, NAMED_MAX).map((move) => `${keyOf(move)}: ${causeOf(move)}`);
     const advice = "started moves continue until you run chronik partitions cancel";
     return [`${summary} in ${counted(stalled.length, "move")}; ${advice}:`, ...lines].join("\n  ");
   }

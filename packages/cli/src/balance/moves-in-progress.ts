@@ -1,37 +1,54 @@
-import {
-  type Cluster,
-  cancelReassignments,
-  keyOf,
-  listReassignments,
-  MoveThrottle,
-  type ReassignmentOutcome,
-} from "@chronik/client";
+import { addedReplicas, type Cluster, keyOf, listReassignments } from "@chronik/client";
 import { counted } from "@chronik/common";
 import type { ConfirmFlags } from "../confirm.ts";
 import { confirm } from "../confirm.ts";
-import { Failures } from "../failures.ts";
 import { note } from "../note.ts";
 import { type Output, printOutcome } from "../output.ts";
 import { formatBytes } from "../status/status-lines.ts";
 import { type Columns, printTable, table } from "../table.ts";
 import { type CommandFlags, withCluster } from "../with-cluster.ts";
-import { movesInProgress, type NodeLayout, type Partitions, readNodes, readPartitions } from "./layout.ts";
-import { type MoveProgress, obstacleOf, progressOf } from "./move-progress.ts";
+import { cancel, countHiddenMoves, previewCancellation } from "./cancellation.ts";
+import { isLive, movesInProgress, type NodeLayout, type Partitions, readNodes, readPartitions } from "./layout.ts";
+import { type MoveProgress, obstacleOf, progressOf, reportedStall } from "./move-progress.ts";
+import { readFindings } from "./node-findings.ts";
 import { selectPartitions } from "./selection.ts";
 
-type DescribedMove = MoveProgress & { readonly stalled: string | null };
+interface DescribedMove extends MoveProgress {
+  readonly stalled: string | null;
+  /** False if the leader has not reported its size, so that `bytes` may be too low. */
+  readonly isSizeKnown: boolean;
+  /** False if a new replica is on a down node, so that `copiedBytes` may be too low. */
+  readonly isCopiedKnown: boolean;
+}
 
 const COLUMNS: Columns<DescribedMove> = {
   PARTITION: keyOf,
   FROM: ({ from }) => from.join(),
   TO: ({ to }) => to.join(),
-  COPIED: ({ copiedBytes, bytes }) => `${formatBytes(copiedBytes)} of ${formatBytes(bytes)}`,
+  COPIED: ({ copiedBytes, bytes, isSizeKnown, isCopiedKnown }) =>
+    `${isCopiedKnown ? formatBytes(copiedBytes) : "?"} of ${isSizeKnown ? formatBytes(bytes) : "?"}`,
   STATE: ({ stalled }) => (stalled === null ? "copying" : `stalled: ${stalled}`),
 };
 
-export function describeMoves(partitions: Partitions, nodes: readonly NodeLayout[]): DescribedMove[] {
-  return movesInProgress(partitions).map((move) => {
-    return { ...progressOf(move, partitions), stalled: obstacleOf(move, partitions, nodes) };
+export async function describeMoves(
+  cluster: Cluster,
+  partitions: Partitions,
+  nodes: readonly NodeLayout[],
+): Promise<DescribedMove[]> {
+  const moves = movesInProgress(partitions);
+  if (moves.length === 0) return [];
+  const findings = (await readFindings(cluster, nodes)) ?? [];
+  if (findings.some(({ kind, isLocal, topic }) => kind === "stalledMove" && isLocal && topic === null)) {
+    note("more moves are stalled than shown: a node names at most ten, and only in topics that you may describe");
+  }
+  return moves.map((move) => {
+    const { leader, sizes } = partitions.get(keyOf(move))!;
+    return {
+      ...progressOf(move, partitions),
+      stalled: obstacleOf(move, partitions, nodes) ?? reportedStall(move, findings),
+      isSizeKnown: leader !== null && sizes.has(leader),
+      isCopiedKnown: addedReplicas(move).every((id) => isLive(id, nodes)),
+    };
   });
 }
 
@@ -42,7 +59,8 @@ export function moveTable(moves: readonly DescribedMove[]): string[] {
 /** `chronik partitions moves`. */
 export function listMoves(flags: CommandFlags, output: Output): Promise<number> {
   return withCluster(flags, async (cluster) => {
-    printTable(output, flags, describeMoves(await readPartitions(cluster, null), await readNodes(cluster)), COLUMNS);
+    const moves = await describeMoves(cluster, await readPartitions(cluster, null), await readNodes(cluster));
+    printTable(output, flags, moves, COLUMNS);
     return 0;
   });
 }
@@ -57,29 +75,16 @@ export function cancelMoves(
   return withCluster(flags, async (cluster) => {
     const moves = (await listReassignments(cluster)).filter(await selectPartitions(cluster, topic, numbers));
     if (moves.length === 0) note("no moves are in progress");
-    if (flags.dryRun) {
-      for (const move of moves) {
-        printOutcome(output, flags, `would cancel the move of ${keyOf(move)}`, { ...move, result: "wouldCancel" });
-      }
-      return 0;
-    }
-    if (moves.length > 0)
+    if (moves.length > 0 && !flags.dryRun)
       await confirm(`Cancel ${counted(moves.length, "move")} and discard the partial copies?`, flags);
-    const failures = new Failures();
     // Without a selection, this includes the moves that a running command has started in the meantime.
-    const outcomes = await cancelReassignments(cluster, topic === undefined ? undefined : moves);
-    for (const { error, ...move } of outcomes) {
-      if (error !== null) failures.add(error);
-      else printOutcome(output, flags, `canceled the move of ${keyOf(move)}`, { ...move, result: "canceled" });
-    }
-    await noteUncheckedThrottle(cluster, outcomes);
-    failures.end();
+    const selected = topic === undefined ? undefined : moves;
+    const done = await (flags.dryRun ? previewCancellation(cluster, moves) : cancel(cluster, selected));
+    const [verb, result] = flags.dryRun ? ["would cancel", "wouldCancel"] : ["canceled", "canceled"];
+    for (const move of done.moves)
+      printOutcome(output, flags, `${verb} the move of ${keyOf(move)}`, { ...move, result });
+    if (done.hiddenMoves > 0) note(`${verb} ${countHiddenMoves(done.hiddenMoves)}`);
+    done.failures.end();
     return 0;
   });
-}
-
-/** Warns if the caller may not see, and so has not removed, a throttle of the canceled moves. */
-export async function noteUncheckedThrottle(cluster: Cluster, outcomes: readonly ReassignmentOutcome[]): Promise<void> {
-  const reason = await new MoveThrottle(cluster).uncheckedReason(outcomes.filter(({ error }) => error === null));
-  if (reason !== null) note(reason);
 }

@@ -19,7 +19,7 @@ export function rebalance(flags: RebalanceFlags, output: Output): Promise<number
     const layout = await readLayout(cluster);
     const pinned = [...layout.partitions.values()].filter(({ pinned, move }) => pinned && move === null).length;
     if (pinned > 0) note(`skipping ${counted(pinned, "partition")} with a replica that is down or out of sync`);
-    if (flags.status) showStatus({ cluster, flags, output }, layout);
+    if (flags.status) await showStatus({ cluster, flags, output }, layout);
     else await run({ cluster, flags, output }, layout, pinned > 0);
     return 0;
   });
@@ -42,9 +42,9 @@ async function run(context: MoveContext, layout: Layout, isPartial: boolean): Pr
   await printResult(context, line, { result: moves > 0 ? "rebalanced" : "unchanged", moves });
 }
 
-function showStatus({ flags, output }: MoveContext, layout: Layout): void {
+async function showStatus({ cluster, flags, output }: MoveContext, layout: Layout): Promise<void> {
   const nodes = nodeTotals(layout);
-  const inProgress = describeMoves(layout.partitions, layout.nodes);
+  const inProgress = await describeMoves(cluster, layout.partitions, layout.nodes);
   const needed = plannedMoves(layout, "all").length;
   const balanced = needed + inProgress.length === 0;
   const summary = balanced

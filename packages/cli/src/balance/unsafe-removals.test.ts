@@ -1,17 +1,26 @@
-import { type Cluster, cancelReassignments, type MoveThrottle } from "@chronik/client";
+import {
+  type Cluster,
+  cancelReassignments,
+  findUnsafeRemovals,
+  listReassignments,
+  type MoveThrottle,
+} from "@chronik/client";
 import { alterPartitionReassignments, describeLogDirs, listPartitionReassignments } from "@chronik/kafka-protocol";
 import { expect, it } from "vitest";
+import { previewCancellation } from "./cancellation.ts";
 import { approve } from "./execute.ts";
 import { readLayout } from "./layout.ts";
 import { MoveRunner } from "./move-runner.ts";
+import { describeMoves, moveTable } from "./moves-in-progress.ts";
 import type { ProgressBar } from "./progress-bar.ts";
 
 const CORRUPT = { kind: "corruptReplica", topic: "t", message: "the replica of t-0 on node 1 is corrupt at offset 2" };
+const LOST = { ...CORRUPT, commands: [{ args: ["log", "repair", "/data", "--drop-corrupt"] }] };
 const REJECTION = /t-0: .*node 1.*only intact copy.*chronik status/;
 
-/** Four nodes and the partition t-0 on nodes 1 to 3. Node 1 reports the finding. */
+/** Four nodes and the partition t-0 on nodes 1 to 3. Node 1 reports the findings. */
 function scene(
-  finding: object,
+  finding: object | object[],
   { adding = [] as number[], isrNodes = [1, 2, 3], isHidden = false, leaderId = 1, up = [1, 2, 3, 4] } = {},
 ) {
   const altered: unknown[] = [];
@@ -31,7 +40,9 @@ function scene(
       if (api === describeLogDirs) {
         return {
           results: [],
-          ...(body.includeHealth && { health: { findings: nodeId === 1 ? [{ commands: [], ...finding }] : [] } }),
+          ...(body.includeHealth && {
+            health: { findings: nodeId === 1 ? [finding].flat().map((each) => ({ commands: [], ...each })) : [] },
+          }),
         };
       }
       return { topics: isMoving ? [{ name: "t", partitions: moving }] : [], responses: [], results: [{ configs: [] }] };
@@ -78,8 +89,7 @@ it("cancels a move from a corrupt replica only while no new replica is in sync",
   const copied = scene(CORRUPT, { adding: [2, 3], isrNodes: [1, 2] });
   expect((await cancelReassignments(copied.cluster))[0]?.error?.message).toMatch(REJECTION);
   expect(copied.altered).toEqual([]);
-  const lost = { ...CORRUPT, commands: [{ args: ["log", "repair", "/data", "--drop-corrupt"] }] };
-  const stalled = scene(lost, { adding: [2, 3], isrNodes: [1] });
+  const stalled = scene(LOST, { adding: [2, 3], isrNodes: [1] });
   expect(await cancelReassignments(stalled.cluster)).toMatchObject([{ error: null }]);
   expect(stalled.altered).toHaveLength(1);
 });
@@ -126,10 +136,78 @@ it("keeps a partial copy of a hidden topic while any original replica is down", 
 
 it.each([
   ["corruptReplica", REJECTION],
-  ["lostReplica", /t-0: .*offline.*only intact copy.*--unclean/],
+  ["lostReplica", /t-0: a topic that you may not describe has lost .* If it is this one/],
 ])("does not cancel the move of a hidden topic after a %s", async (kind, rejection) => {
   const hidden = { kind, topic: null, message: `node 1 has a finding of kind ${kind}` };
   const { cluster, altered } = scene(hidden, { adding: [2, 3], isHidden: true });
   expect((await cancelReassignments(cluster))[0]?.error?.message).toMatch(rejection);
   expect(altered).toEqual([]);
+});
+
+it("keeps a partial copy for a second corrupt range although the first is beyond repair", async () => {
+  const { cluster, altered } = scene([LOST, CORRUPT], { adding: [2, 3], isrNodes: [1] });
+  expect((await cancelReassignments(cluster))[0]?.error?.message).toMatch(REJECTION);
+  expect(altered).toEqual([]);
+});
+
+it("does not rely on an original replica of a hidden topic, which may be out of sync", async () => {
+  const { cluster, movesTo } = scene({ ...CORRUPT, topic: null }, { adding: [3], isHidden: true });
+  const running = movesTo([1, 2, 3]).map((move) => ({ ...move, from: [1, 2] }));
+  const errors = await findUnsafeRemovals(cluster, movesTo([1, 2, 4]), running);
+  expect(errors.get("t-0")?.message).toMatch(REJECTION);
+});
+
+it.each([
+  [CORRUPT, [1], REJECTION],
+  [{ kind: "throttle" }, [2], /t-0: only new replicas are in sync/],
+])("a dry run fails if the cancellation would: %j", async (finding, isrNodes, rejection) => {
+  const { cluster } = scene(finding, { adding: [2, 3], isrNodes });
+  const { moves, failures } = await previewCancellation(cluster, await listReassignments(cluster));
+  expect(moves).toEqual([]);
+  expect(() => failures.end()).toThrow(rejection);
+});
+
+it("does not name a hidden topic whose move cannot be canceled", async () => {
+  const { cluster } = scene({ ...CORRUPT, topic: null }, { adding: [2, 3], isHidden: true });
+  const { failures } = await previewCancellation(cluster, await listReassignments(cluster));
+  expect(() => failures.end()).toThrow(/^cannot cancel 1 move of topics that you may not describe; run this as/);
+});
+
+const IDLE = { kind: "stalledMove", topic: "t", message: "the move of t-0 is stalled: node 2 has copied nothing" };
+const PAUSED = { kind: "pausedCopy", topic: "t", message: "the replica of t-0 on node 2 has stopped copying" };
+
+it.each([
+  [[LOST], LOST.message],
+  [[PAUSED], PAUSED.message],
+  [[IDLE], "node 2 has copied nothing"],
+  [[IDLE, CORRUPT], CORRUPT.message],
+  [[CORRUPT], null],
+  [[{ ...IDLE, message: IDLE.message.replace("t-0", "t-10") }], null],
+])("lists a move with the cause of its stall: %j", async (findings, stalled) => {
+  const { cluster } = scene(findings, { adding: [2, 3], isrNodes: [1] });
+  const { partitions, nodes } = await readLayout(cluster);
+  expect(await describeMoves(cluster, partitions, nodes)).toMatchObject([{ stalled }]);
+});
+
+it("lists no size that a down node would have to report", async () => {
+  const { cluster } = scene([], { adding: [2, 3], isrNodes: [1], leaderId: -1, up: [3, 4] });
+  const { partitions, nodes } = await readLayout(cluster);
+  expect(moveTable(await describeMoves(cluster, partitions, nodes))[1]).toMatch(/ \? of \? +stalled/);
+});
+
+it.each([
+  [[CORRUPT], `t-0: ${CORRUPT.message}`],
+  [[], "t-0: the new replicas are not catching up; see chronik status"],
+])("does not blame a throttle that is not set: %j", async (findings, cause) => {
+  const { cluster } = scene(findings, { adding: [2, 3], isrNodes: [1] });
+  const { partitions } = await readLayout(cluster);
+  const unused = {
+    throttle: {} as MoveThrottle,
+    bar: { show() {} } as unknown as ProgressBar,
+    rate: null,
+    batchSize: 1,
+  };
+  const adopted = await listReassignments(cluster);
+  const runner = new MoveRunner(cluster, { planned: [], adopted, partitions, stallTimeoutMs: 1, ...unused });
+  await expect(runner.run()).rejects.toThrow(cause);
 });

@@ -1,23 +1,21 @@
 import {
   ClientError,
   type Cluster,
-  cancelReassignments,
   changeConfigs,
   keyOf,
   listReassignments,
   type Reassignment,
   readConfigs,
-  readReplicaSizes,
   withRetries,
 } from "@chronik/client";
 import { counted } from "@chronik/common";
 import { errorCodes } from "@chronik/kafka-protocol";
+import { cancel, previewCancellation } from "../balance/cancellation.ts";
 import { approve, electPreferred, execute, type MoveContext, type MoveFlags, printResult } from "../balance/execute.ts";
+import { checkVisible } from "../balance/hidden-topics.ts";
 import { downNode, movesInProgress, type NodeLayout, readLayout, readNodes } from "../balance/layout.ts";
-import { noteUncheckedThrottle } from "../balance/moves-in-progress.ts";
 import { listError, type Plan, plannedMoves } from "../balance/plan.ts";
 import { type ConfirmOptions, confirm } from "../confirm.ts";
-import { Failures } from "../failures.ts";
 import { note } from "../note.ts";
 import { type Output, printOutcome } from "../output.ts";
 import { withCluster } from "../with-cluster.ts";
@@ -52,7 +50,6 @@ export async function drain(
   options?: ConfirmOptions,
 ): Promise<boolean> {
   const { cluster } = context;
-  await checkVisible(cluster, nodeIds);
   let plan = await planDrain(cluster, nodeIds);
   if (!(await approve(context, plan, question, options))) return false;
   await setCordons(cluster, nodeIds, "*");
@@ -67,25 +64,12 @@ export async function drain(
   throw listError(`cannot move ${counted(plan.offline.length, "partition")} without a leader; ${advice}`, plan.offline);
 }
 
-/** Fails if the drain would skip topics that the user may not describe. DescribeLogDirs lists those too. */
-async function checkVisible(cluster: Cluster, nodeIds: readonly number[]): Promise<void> {
-  const all = [...(await withRetries(() => readReplicaSizes(cluster)))];
-  // A node that lists nothing may be down, and have a replica of any topic.
-  const areListed = nodeIds.every((nodeId) => all.some(([, sizes]) => sizes.has(nodeId)));
-  const stored = all
-    .filter(([, sizes]) => !areListed || nodeIds.some((nodeId) => sizes.has(nodeId)))
-    .map(([key]) => key.slice(0, key.lastIndexOf("-")));
-  const { topics } = await withRetries(() => cluster.describe([...new Set(stored)]));
-  const hidden = topics.filter(({ errorCode }) => errorCode === errorCodes.TOPIC_AUTHORIZATION_FAILED);
-  if (hidden.length === 0) return;
-  const problem = `cannot move the replicas of ${counted(hidden.length, "topic")} that you may not describe`;
-  throw new ClientError("REFUSED", `${problem}; run this as a user who may describe all topics`);
-}
-
 async function planDrain(cluster: Cluster, nodeIds: readonly number[]): Promise<Plan & { offline: string[] }> {
-  const { nodes: known, partitions } = await readLayout(cluster);
+  const current = await readLayout(cluster);
+  const { nodes: known, partitions } = current;
   const others = nodeIds.filter((id) => !known.some(({ nodeId }) => nodeId === id));
   await checkRegistered(cluster, others);
+  await checkVisible(cluster, current, nodeIds);
   const nodes = [...known, ...others.map(downNode)].map(
     (node): NodeLayout => (nodeIds.includes(node.nodeId) ? { ...node, state: "draining" } : node),
   );
@@ -103,18 +87,18 @@ async function cancelDrain({ cluster, flags, output }: MoveContext, nodeIds: rea
   await checkRegistered(cluster, down);
   const moves = (await listReassignments(cluster)).filter((move) => leaves(move, nodeIds));
   const what = `${counted(moves.length, "move")} and let ${nodes} receive replicas again`;
-  if (flags.dryRun)
-    return printOutcome(output, flags, `would cancel ${what}`, { result: "wouldCancel", nodeIds, moves });
+  if (flags.dryRun) {
+    const { failures, ...preview } = await previewCancellation(cluster, moves);
+    failures.end();
+    return printOutcome(output, flags, `would cancel ${what}`, { result: "wouldCancel", nodeIds, ...preview });
+  }
   await confirm(`Cancel ${what}?`, flags);
-  const failures = new Failures();
-  const outcomes = await cancelReassignments(cluster, moves);
-  for (const { error } of outcomes) if (error !== null) failures.add(error);
+  const { failures, ...canceled } = await cancel(cluster, moves);
   await setCordons(cluster, nodeIds, null);
-  await noteUncheckedThrottle(cluster, outcomes);
   for (const nodeId of down) note(`node ${nodeId} is down; if it is cordoned, repeat this command when it is up`);
   failures.end();
   const line = `canceled the drain of ${nodes}; chronik rebalance moves replicas back`;
-  printOutcome(output, flags, line, { result: "canceled", nodeIds, moves });
+  printOutcome(output, flags, line, { result: "canceled", nodeIds, ...canceled });
 }
 
 function leaves({ from, to }: Reassignment, nodeIds: readonly number[]): boolean {

@@ -71,3 +71,22 @@ test("a data directory that a node cannot read is a problem", () => {
   const { findings } = assess([1, 2, 3], { ...reporting(1), hasFailed: true });
   expect(findings).toMatchObject([{ kind: "failedDirectory", isProblem: true }]);
 });
+
+test.each([
+  ["t-0", [], "chronik partitions cancel --dry-run t 0 -b a:1"],
+  ["t-1", [], "chronik partitions cancel t 0 -b a:1"],
+  ["t-0", [{ args: ["log", "repair", "--drop-corrupt"] }], "chronik partitions cancel t 0 -b a:1"],
+])("suggests a cancellation only if no repair may need the copy: %s %j", (name, commands, expected) => {
+  const corrupt = { kind: "corruptReplica", topic: "t", isLocal: true, commands };
+  const stalled = {
+    kind: "stalledMove",
+    topic: "t",
+    message: "the move of t-0 is stalled: node 3 is down",
+    advice: "start node 3, or cancel the move",
+    commands: [{ args: ["partitions", "cancel", "t", "0"] }],
+  };
+  const reports = [reporting(2, stalled), reporting(1, { ...corrupt, message: `the replica of ${name} on node 2` })];
+  const { advice, commands: suggested } = assess([1, 2, 3], ...reports).findings[0]!;
+  expect(suggested).toEqual([expected]);
+  expect(advice === stalled.advice).toBe(!expected.includes("--dry-run"));
+});

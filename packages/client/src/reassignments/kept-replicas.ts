@@ -2,15 +2,12 @@
 import { describeLogDirs, errorCodes } from "@chronik/kafka-protocol";
 import { ClientError } from "../client-error.ts";
 import { type Cluster, withRetries } from "../cluster.ts";
-import type { HealthReport } from "../health.ts";
-import { keyOf, type TopicPartition } from "../topics/partitions.ts";
+import { keyOf } from "../topics/partitions.ts";
 import { within } from "../within.ts";
 import { addedReplicas, type Reassignment } from "./list.ts";
-
-type Finding = HealthReport["findings"][number];
+import { type ReportedFinding as Finding, isBeyondRepair, isReplicaFault, mayConcern } from "./replica-findings.ts";
 
 const TIMEOUT_MS = 5000;
-const KINDS = ["corruptReplica", "failedReplica", "lostReplica"];
 const ADVICE =
   "the replicas to be removed may have the only intact copy. Wait until chronik status no longer reports it, follow " +
   "the advice there, or keep other replicas. If their nodes are permanently lost, first drop the corrupt batches " +
@@ -19,6 +16,10 @@ const NO_LEADER =
   "while an original replica is offline, a new one may have the only intact copy. First bring it back; if it is " +
   "permanently lost, start all other replicas and run chronik partitions elect <topic> <partition> --unclean, which " +
   "continues with the longest live log and discards the rest";
+const MAYBE_LOST =
+  "a topic that you may not describe has lost its only in-sync replica. If it is this one, a new replica may have the " +
+  "only intact copy; run this as a user who may describe all topics";
+const NONE_IN_SYNC = "only new replicas are in sync, and canceling would delete them; wait for an original to catch up";
 
 /**
  * Returns an error, by partition key, for each move that deletes replicas without waiting for a verified copy, while a
@@ -53,8 +54,22 @@ export async function findUnsafeRemovals(
     const finding = all.flatMap(findingsOf)[0] ?? (waiting.includes(undefined) ? undefined : waiting[0]);
     if (finding === undefined) continue;
     const cause = finding.topic ? finding.message : `a replica that it keeps may be corrupt (${finding.message})`;
-    const reason = finding.kind === "lostReplica" ? NO_LEADER : `${cause}; ${ADVICE}`;
+    const reason = finding.kind === "lostReplica" ? MAYBE_LOST : `${cause}; ${ADVICE}`;
     errors.set(keyOf(move), new ClientError("REFUSED", `${keyOf(move)}: ${reason}`));
+  }
+  return errors;
+}
+
+/** Returns an error, by partition key, for each of these moves in progress that must not be canceled now. */
+export async function findUnsafeCancellations(
+  cluster: Cluster,
+  moves: readonly Reassignment[],
+): Promise<ReadonlyMap<string, ClientError>> {
+  const reversals = moves.map((move) => ({ ...move, to: move.from }));
+  const errors = new Map(await findUnsafeRemovals(cluster, reversals, moves));
+  for (const [key, { from, inSync }] of await withInSync(cluster, moves)) {
+    if (errors.has(key) || inSync === undefined || from.some((id) => inSync.includes(id))) continue;
+    errors.set(key, new ClientError("REFUSED", `${key}: ${NONE_IN_SYNC}`));
   }
   return errors;
 }
@@ -83,14 +98,10 @@ function neededReplicas(move: Reassignment, running: RunningMove | undefined): N
   const from = running ? [...running.from, ...added.filter((id) => running.inSync?.includes(id) ?? true)] : move.from;
   const all = addedReplicas({ ...move, from }).length === 0 && move.to.length < from.length ? move.to : [];
   if (running === undefined || !dropsCopy(move, running)) return { all, oneOf: [] };
+  // In a topic that the caller may not describe, any original replica may be the only one in sync.
+  if (running.inSync === undefined) return { all: [...all, ...running.from], oneOf: [] };
   // Even a partial copy can have the batches that the in-sync replicas have lost.
-  const oneOf = running.inSync?.filter((id) => running.from.includes(id) || move.to.includes(id)) ?? running.from;
-  return { all, oneOf };
-}
-
-/** Whether no other replica has the corrupt records, so that canceling the move cannot delete a copy of them. */
-function isBeyondRepair({ kind, commands }: Finding): boolean {
-  return kind === "corruptReplica" && commands.some(({ args }) => args.includes("--drop-corrupt"));
+  return { all, oneOf: running.inSync.filter((id) => running.from.includes(id) || move.to.includes(id)) };
 }
 
 async function withInSync(cluster: Cluster, moves: readonly Reassignment[]): Promise<Map<string, RunningMove>> {
@@ -121,7 +132,7 @@ async function readFindings(cluster: Cluster, nodeIds: ReadonlySet<number>): Pro
       const request = cluster.request(nodeId, describeLogDirs, { topics: [], includeHealth: true });
       const response = await within(TIMEOUT_MS, request);
       cluster.checkResponse(describeLogDirs, `node ${nodeId}`, response);
-      return response.health?.findings.filter(({ kind }) => KINDS.includes(kind)) ?? [];
+      return response.health?.findings.filter((each) => isReplicaFault(each) || each.kind === "lostReplica") ?? [];
     } catch (error) {
       if (error instanceof ClientError && error.kafkaCode === errorCodes.UNSUPPORTED_VERSION) return [];
       throw error;
@@ -131,11 +142,4 @@ async function readFindings(cluster: Cluster, nodeIds: ReadonlySet<number>): Pro
     const live = (await cluster.describe([])).brokers.filter(({ nodeId }) => nodeIds.has(nodeId));
     return new Map(await Promise.all(live.map(async ({ nodeId }) => [nodeId, await read(nodeId)] as const)));
   });
-}
-
-/** A finding counts unless it names another partition. The one that sums up a long report names none. */
-function mayConcern(finding: Finding, { topic, partition }: TopicPartition): boolean {
-  if (finding.topic && finding.topic !== topic) return false;
-  const named = /^the replica of \S+-(\d+) on /.exec(finding.message)?.[1];
-  return named === undefined || Number(named) === partition;
 }

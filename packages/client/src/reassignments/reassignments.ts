@@ -3,7 +3,7 @@ import { alterPartitionReassignments, errorCodes } from "@chronik/kafka-protocol
 import type { ClientError } from "../client-error.ts";
 import { type Cluster, RETRY_TIMEOUT_MS, withRetries } from "../cluster.ts";
 import { keyOf, type TopicPartition } from "../topics/partitions.ts";
-import { findUnsafeRemovals } from "./kept-replicas.ts";
+import { findUnsafeCancellations } from "./kept-replicas.ts";
 import { listReassignments, type Reassignment } from "./list.ts";
 import { MoveThrottle } from "./throttle.ts";
 
@@ -28,8 +28,7 @@ export async function cancelReassignments(
 ): Promise<ReassignmentOutcome[]> {
   const keys = partitions && new Set(partitions.map(keyOf));
   const moves = (await listReassignments(cluster)).filter((move) => keys?.has(keyOf(move)) ?? true);
-  const reversals = moves.map((move) => ({ ...move, to: move.from }));
-  const unsafe = await findUnsafeRemovals(cluster, reversals, moves);
+  const unsafe = await findUnsafeCancellations(cluster, moves);
   const allowed = moves.filter((move) => !unsafe.has(keyOf(move)));
   const altered = new Map((await alter(cluster, allowed, () => null)).map((outcome) => [keyOf(outcome), outcome]));
   const outcomes = moves.map((move) => altered.get(keyOf(move)) ?? { ...move, error: unsafe.get(keyOf(move))! });

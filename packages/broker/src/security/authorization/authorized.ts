@@ -26,7 +26,8 @@ export function hasAuthorizer(services: Pick<Services, "ports" | "image" | "opti
   return authorizerOf(services) !== ALLOWS_ALL;
 }
 
-function authorizerOf({ ports, options, image }: Pick<Services, "ports" | "image" | "options">): Authorizer {
+/** Returns the configured authorizer, or {@link ALLOWS_ALL}. */
+export function authorizerOf({ ports, options, image }: Pick<Services, "ports" | "image" | "options">): Authorizer {
   if (ports.authorizer !== undefined) return ports.authorizer;
   return options.acls === undefined ? ALLOWS_ALL : new AclAuthorizer(options.acls, () => image().access.acls);
 }
