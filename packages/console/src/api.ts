@@ -184,12 +184,13 @@ export interface ConfigEntry {
  *
  * The filters `search`, `key`, `header` (`name` or `name=value`) and `field` (`path` or `path=value`, in a JSON value)
  * ignore case, and a record must pass all of them. They also match decoded keys and values. `aborted=true` includes
- * the records of aborted transactions.
+ * the records of aborted transactions. The status is 410 if a partition has lost records of the cursor's earlier pages.
  *
  * `GET /api/topics/<name>/follow?partition=&cursor=`, with the same filters, streams new records as server-sent events,
- * one {@link RecordView} each. The event `skipped` carries {@link Skipped}. The final event `end` carries an
- * {@link ApiError}, for example if the topic was deleted. Close the `EventSource` then, or it reconnects. A cursor
- * of one partition selects that partition; with `all=1`, the stream ends instead if another one can be read.
+ * one {@link RecordView} each. The event `skipped` carries {@link Skipped}. `offline` carries {@link Offline}.
+ * The final event `end` carries an {@link ApiError}, for example if the topic was deleted. Close the `EventSource`
+ * then, or it reconnects. A cursor of one partition selects that partition; with `all=1`, the stream ends instead if
+ * another one can be read.
  */
 export interface RecordList {
   /** Changes when the topic is deleted and created again. */
@@ -221,6 +222,11 @@ export interface Unreadable {
 /** Records arrived faster than they can be shown, and `count` were omitted. */
 export interface Skipped {
   readonly count: number;
+}
+
+/** The followed partitions that have no leader. It is sent whenever they change. */
+export interface Offline {
+  readonly partitions: readonly number[];
 }
 
 export interface RecordView {

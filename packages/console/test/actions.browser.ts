@@ -5,6 +5,7 @@ import {
   addAcls,
   addTopics,
   type Cluster,
+  cancelReassignments,
   commitOffsets,
   type Delivery,
   EARLIEST,
@@ -323,7 +324,7 @@ test("shows and cancels reassignments", async () => {
   const one = "Cancel the reassignment of archive-1";
   await expectDenied(await open(await visit("bob", "#/reassignments"), one), "Alter on the cluster");
   await page.getByText("4 partitions moving").waitFor();
-  await page.getByRole("row", { name: /archive-0 1 2 \d+ B 0%/ }).waitFor();
+  await page.getByRole("row", { name: /archive-0 1 2 \d+ B unknown/ }).waitFor();
   await inspect(page, "reassignments");
   const dialog = await open(page, one);
   await inspect(page, "cancel-reassignment");
@@ -340,8 +341,18 @@ test("shows and cancels reassignments", async () => {
   await page.getByText("2 partitions moving").waitFor();
   await confirm(await open(page, "Cancel all"));
   await page.getByText(/^Canceled 2 reassignments\. The throttle was not removed: .*User:ada may not/).waitFor();
-  // Leaves a row for the next test, which shares the node.
+
+  // The dialog keeps its error when only one reassignment remains. That also leaves a row for the next test.
   await move("archive");
+  await page.getByText("2 partitions moving").waitFor();
+  const error = "Canceled 1 of 2 reassignments.";
+  await page.route("**/api/reassignments", (route) =>
+    route.request().method() === "DELETE" ? route.fulfill({ status: 409, json: { error } }) : route.fallback(),
+  );
+  await confirm(await open(page, "Cancel all"));
+  await cancelReassignments(root, [{ topic: "archive", partition: 1 }]);
+  await page.getByText("1 partition moving").waitFor();
+  expect(await page.getByRole("dialog").getByRole("alert").textContent()).toBe(error);
 });
 
 test("a read-only console shows no actions, and rejects those of a page that was already open", async () => {

@@ -142,6 +142,8 @@ test("following shows new records, and buffers them while the viewer is reading"
 
   mock.emit("skipped", { count: 1200 });
   await page.getByText("1,200 skipped because they arrived too fast.").waitFor();
+  mock.emit("offline", { partitions: [3] });
+  await page.getByText("Partition 3 is offline; a node may be down.").waitFor();
   mock.emit("end", { error: "The topic was deleted." });
   await page.getByText("The topic was deleted.").waitFor();
   await page.getByRole("button", { name: "Follow", pressed: false }).click();

@@ -153,3 +153,8 @@ test("rejects an invalid record", async () => {
   expect(await write("orders", "x".repeat(9 * 1024 * 1024))).toMatchObject({ status: 413 });
   expect((await browser.get("/api/topics/orders")).body.partitions[0].endOffset).toBe("1");
 });
+
+test.each([".", ".."])("opens the group %s", async (group) => {
+  await commitOffsets(node.client(), { group, offsets: [{ topic: "orders", partition: 0, offset: 0 }] });
+  expect((await browser.get(`/api/groups/$${group}`)).body).toMatchObject({ groupId: group });
+});

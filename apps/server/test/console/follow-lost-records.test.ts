@@ -5,7 +5,9 @@ import { startCluster } from "../../src/embedded/start.ts";
 import { Browser } from "./browser.ts";
 import { configOf, serveConsole } from "./serve-console.ts";
 
-test("following ends when an unclean election loses records that were shown", { timeout: 90_000 }, async () => {
+test("following and paging end when an unclean election loses records that were shown", {
+  timeout: 90_000,
+}, async () => {
   const kafka = await startCluster({ memory: true });
   onTestFinished(() => kafka.close());
   const { port } = kafka.nodes[0]!;
@@ -27,6 +29,8 @@ test("following ends when an unclean election loses records that were shown", { 
   onTestFinished(() => served.close());
   const browser = new Browser(served.url);
   await browser.open();
+  const page = (query: string) => browser.get(`/api/topics/t/records?limit=1&${query}`);
+  const [oldest, newest] = [(await page("offset=0")).body, (await page("")).body];
   const { body } = await browser.fetch("/api/topics/t/follow?cursor=n.0.0");
   let text = "";
   let hasFailed = false;
@@ -38,4 +42,11 @@ test("following ends when an unclean election loses records that were shown", { 
     await kafka.nodes[1]!.start();
   }
   expect(text).toContain("partition 0 of t has lost records that were shown");
+
+  await kafka.produce("t", ["other", "history"]);
+  const lost = { status: 410, body: { error: expect.stringContaining("has lost records that were shown") } };
+  expect([await page(`cursor=${newest.older}`), await page(`cursor=${newest.newer}`)]).toMatchObject([lost, lost]);
+  expect(await page(`cursor=${oldest.newer}`)).toMatchObject({ status: 200, body: { records: [{ offset: "1" }] } });
+  const resumed = await browser.fetch(`/api/topics/t/follow?cursor=${newest.newer}`);
+  expect(await resumed.text()).toContain("has lost records that were shown");
 });

@@ -60,6 +60,16 @@ test("lists an offline node and its unavailable partitions, and still reads the 
   expect((await browser.send("POST", "/api/topics/alone/records", { key: null, value: "x" })).status).toBe(200);
 });
 
+test("following reports an offline partition", async () => {
+  const { body } = await browser.fetch("/api/topics/alone/follow?all=1");
+  let text = "";
+  for await (const chunk of body!.pipeThrough(new TextDecoderStream())) {
+    text += chunk;
+    if (text.split("\n\n").length > 2) break;
+  }
+  expect(text).toMatch(/event: offline\ndata: \{"partitions":\[\d\]\}/);
+});
+
 test("reports a lost quorum, although the metadata still lists a majority as online", async () => {
   expect((await browser.get("/api/health")).body.isQuorumLost).toBe(false);
   await kafka.nodes[1]!.stop();

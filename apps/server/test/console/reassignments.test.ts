@@ -118,3 +118,14 @@ test("chronik member drain fails for a down node that has the only replica of a 
   const drained = drainMembers([3], { bootstrapServer, yes: true }, new RecordedOutput());
   await expect(drained).rejects.toThrow("may have a replica on node 3");
 });
+
+test("a cancellation that fails in part reports both parts", async () => {
+  // The hidden topic has no leader now.
+  const moves = [moveOf("open"), { topic: "hidden", partition: 0, from: [3], to: [1] }];
+  expect(await startReassignments(client, moves)).toMatchObject([{ error: null }, { error: null }]);
+  const partitions = moves.map(({ topic, partition }) => ({ topic, partition }));
+  expect(await browser.send("DELETE", "/api/reassignments", { partitions })).toMatchObject({
+    status: 409,
+    body: { error: expect.stringMatching(/^Canceled 1 of 2 reassignments\. Still moving: hidden-0\. .*is offline/) },
+  });
+});

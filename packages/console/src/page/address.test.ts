@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { linkTo, parseAddress, queryText } from "./address.ts";
+import { linkTo, parseAddress, pathSegment, queryText } from "./address.ts";
 
 test("links round-trip for names with any characters", () => {
   const path = ["groups", "a/b?c#d %2f <é>"];
@@ -16,4 +16,10 @@ test("parses a truncated address as far as possible", () => {
   expect(parseAddress("")).toEqual({ path: [], query: {} });
   expect(parseAddress("#/topics/100%")).toEqual({ path: ["topics", "100%"], query: {} });
   expect(parseAddress("#/topics/orders?search=a?b")).toEqual({ path: ["topics", "orders"], query: { search: "a?b" } });
+});
+
+test("every name has its own path segment, which a browser leaves unchanged", () => {
+  const paths = [".", "..", "...", "$.", "%2e", "a/.."].map((name) => `/api/groups/${pathSegment(name)}/offsets`);
+  expect(paths.map((path) => new URL(path, "http://localhost").pathname)).toEqual(paths);
+  expect(new Set(paths).size).toBe(paths.length);
 });

@@ -20,6 +20,11 @@ export function linkTo(path: readonly string[], query: Readonly<Record<string, s
   return `#/${path.map(encodeURIComponent).join("/")}${queryText(query)}`;
 }
 
+/** Encodes a name for an API path. Browsers resolve the segments `.` and `..` even if escaped, so those get a `$`. */
+export function pathSegment(name: string): string {
+  return name === "." || name === ".." ? `$${name}` : encodeURIComponent(name);
+}
+
 /** Returns the query string including its `?`, or an empty string. */
 export function queryText(query: Readonly<Record<string, string | number | undefined>>): string {
   const given = Object.entries(query).filter(([, value]) => value !== undefined && value !== "");

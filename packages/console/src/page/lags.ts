@@ -1,5 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
 import type { GroupDetails } from "../api.ts";
+import { pathSegment } from "./address.ts";
 import { repeat } from "./live.ts";
 import { requestJson } from "./request.ts";
 
@@ -31,7 +32,7 @@ export function useLags(groupIds: readonly string[]): ReadonlyMap<string, string
 
 async function lagOf(groupId: string, signal: AbortSignal): Promise<string | null> {
   try {
-    const path = `groups/${encodeURIComponent(groupId)}`;
+    const path = `groups/${pathSegment(groupId)}`;
     return (await requestJson<GroupDetails>(path, { query: { limit: 1 }, signal })).totalLag;
   } catch {
     // The group was deleted or the viewer lacks permission. The group's own page shows which.

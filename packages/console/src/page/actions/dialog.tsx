@@ -14,14 +14,16 @@ interface ActionProps {
   /** Completes the accessible name of a button that is repeated in each row. */
   readonly subject?: string;
   readonly class?: string;
+  /** Hides the button. An open dialog stays, so that its error can be read. */
+  readonly isHidden?: boolean;
   /** An {@link ActionDialog}, which is mounted only while it is open. */
   readonly children: ComponentChildren;
 }
 
 /** A button that opens the dialog of an action. Renders nothing if the console does not allow actions. */
-export function Action({ label, subject, class: name, children }: ActionProps) {
+export function Action({ label, subject, class: name, isHidden = false, children }: ActionProps) {
   const [isOpen, setIsOpen] = useState(false);
-  if (!useCanAdminister()) return null;
+  if (!useCanAdminister() || (isHidden && !isOpen)) return null;
   return (
     <>
       <button

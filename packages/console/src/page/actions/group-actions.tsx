@@ -1,5 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
 import type { GroupDetails, NewOffsets, ResetPreview } from "../../api.ts";
+import { pathSegment } from "../address.ts";
 import { count, counted, distance, sum } from "../format.ts";
 import { Untrusted } from "../parts/text.tsx";
 import { asRequestError, requestJson } from "../request.ts";
@@ -29,7 +30,7 @@ function termsOf({ type }: GroupDetails): typeof CONSUMER_TERMS {
 
 export function GroupActions({ group }: { group: GroupDetails }) {
   const { groupId, members } = group;
-  const path = `groups/${encodeURIComponent(groupId)}`;
+  const path = `groups/${pathSegment(groupId)}`;
   const terms = termsOf(group);
   const remove = async () => {
     await requestJson(path, { method: "DELETE" });

@@ -48,8 +48,8 @@ export function ReassignmentsView() {
       <div class="title">
         <h1>Reassignments</h1>
         <p class="muted">{all.length > 0 && `${counted(all.length, "partition")} moving`}</p>
-        {all.length > 1 && (
-          <Action label="Cancel all">
+        {all.length > 0 && (
+          <Action label="Cancel all" isHidden={all.length === 1}>
             <CancelDialog reassignments={all} />
           </Action>
         )}

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from "preact/hooks";
-import type { ApiError, RecordView, Skipped } from "../../api.ts";
+import type { ApiError, Offline, RecordView, Skipped } from "../../api.ts";
 import { queryText } from "../address.ts";
 import { type Arrivals, arrive, DuplicateFilter, NO_ARRIVALS, showWaiting } from "./arrivals.ts";
 
@@ -10,6 +10,8 @@ export interface Following extends Arrivals {
   readonly state: "off" | "on" | "broken" | "ended";
   /** Why the stream ended. */
   readonly error: string;
+  /** The followed partitions that have no leader. */
+  readonly offline: readonly number[];
   readonly show: () => void;
 }
 
@@ -26,6 +28,7 @@ interface Wanted {
 export function useFollowing({ topic, partition, filters, cursor, isHeld }: Wanted): Following {
   const [arrivals, setArrivals] = useState(NO_ARRIVALS);
   const [status, setStatus] = useState<Pick<Following, "state" | "error">>({ state: "off", error: "" });
+  const [offline, setOffline] = useState<readonly number[]>([]);
   const held = useRef(isHeld);
   held.current = isHeld;
   const selection = partition === undefined ? { all: "1" } : { partition };
@@ -42,7 +45,10 @@ export function useFollowing({ topic, partition, filters, cursor, isHeld }: Want
     const duplicates = new DuplicateFilter();
     let received: RecordView[] = [];
     let skipped = 0;
-    source.onopen = () => setStatus({ state: "on", error: "" });
+    source.onopen = () => {
+      setStatus({ state: "on", error: "" });
+      setOffline([]);
+    };
     // The browser reconnects automatically.
     source.onerror = () =>
       setStatus({ state: source.readyState === EventSource.CLOSED ? "ended" : "broken", error: "" });
@@ -53,6 +59,7 @@ export function useFollowing({ topic, partition, filters, cursor, isHeld }: Want
     source.addEventListener("skipped", ({ data }) => {
       skipped += (JSON.parse(data) as Skipped).count;
     });
+    source.addEventListener("offline", ({ data }) => setOffline((JSON.parse(data) as Offline).partitions));
     source.addEventListener("end", ({ data }) => {
       source.close();
       setStatus({ state: "ended", error: (JSON.parse(data) as ApiError).error });
@@ -73,5 +80,5 @@ export function useFollowing({ topic, partition, filters, cursor, isHeld }: Want
     };
   }, [topic, query]);
 
-  return { ...arrivals, ...status, show: () => setArrivals(showWaiting) };
+  return { ...arrivals, ...status, offline, show: () => setArrivals(showWaiting) };
 }

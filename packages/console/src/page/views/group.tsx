@@ -1,6 +1,7 @@
 import type { GroupDetails } from "../../api.ts";
 import { GroupActions } from "../actions/group-actions.tsx";
 import type { Query } from "../address.ts";
+import { pathSegment } from "../address.ts";
 import { count, sum } from "../format.ts";
 import { readGroup } from "../group-reader.ts";
 import { useLive } from "../live.ts";
@@ -12,7 +13,7 @@ import { formatState, LagBar } from "./group-table.tsx";
 import { ShareGroup } from "./share-group.tsx";
 
 export function GroupView({ groupId, query }: { groupId: string; query: Query }) {
-  const group = useLive<GroupDetails>(`groups/${encodeURIComponent(groupId)}`, 3000, readGroup);
+  const group = useLive<GroupDetails>(`groups/${pathSegment(groupId)}`, 3000, readGroup);
   return (
     <>
       <div class="title">

@@ -1,5 +1,5 @@
 import type { GroupDeliveries, GroupDetails } from "../../api.ts";
-import { linkTo } from "../address.ts";
+import { linkTo, pathSegment } from "../address.ts";
 import { count, counted } from "../format.ts";
 import { useLive } from "../live.ts";
 import { Empty, Loaded } from "../parts/notice.tsx";
@@ -30,7 +30,7 @@ interface Props {
 }
 
 export function ShareGroup({ group, chosen }: Props) {
-  const deliveries = useLive<GroupDeliveries>(`groups/${encodeURIComponent(group.groupId)}/deliveries`, 3000);
+  const deliveries = useLive<GroupDeliveries>(`groups/${pathSegment(group.groupId)}/deliveries`, 3000);
   return (
     <>
       <section aria-labelledby="deliveries">

@@ -1,6 +1,6 @@
 import type { SubjectDetails } from "../../api.ts";
 import { Select } from "../actions/select.tsx";
-import { linkTo, type Query, queryText } from "../address.ts";
+import { linkTo, pathSegment, type Query, queryText } from "../address.ts";
 import { counted } from "../format.ts";
 import { useLive } from "../live.ts";
 import { goTo } from "../navigation.ts";
@@ -11,7 +11,7 @@ import { visibleLines } from "../text.ts";
 
 export function SubjectView({ subject, query }: { subject: string; query: Query }) {
   const { version, compare = "" } = query;
-  const details = useLive<SubjectDetails>(`subjects/${encodeURIComponent(subject)}${queryText({ version, compare })}`);
+  const details = useLive<SubjectDetails>(`subjects/${pathSegment(subject)}${queryText({ version, compare })}`);
   return (
     <>
       <div class="title">

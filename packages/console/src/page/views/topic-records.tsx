@@ -146,7 +146,7 @@ interface StatusLineProps {
 
 /** A sticky status line above the list, with a constant height. */
 function StatusLine({ pages, following, isSearching, children }: StatusLineProps) {
-  const { state, waiting, skipped } = following;
+  const { state, waiting, skipped, offline } = following;
   const show = () => {
     following.show();
     scrollTo({ top: 0 });
@@ -154,7 +154,7 @@ function StatusLine({ pages, following, isSearching, children }: StatusLineProps
   return (
     <div class="records-status">
       <span role="status">
-        {state === "on" && "Following new records."}
+        {state === "on" && followingText(offline)}
         {state === "broken" && "The node is not responding. Reconnecting…"}
         {state === "ended" && (following.error || "The node closed the stream. Press Follow to continue.")}
         {state === "off" && isSearching && !pages.isLoading && searchSummary(pages)}
@@ -169,6 +169,12 @@ function StatusLine({ pages, following, isSearching, children }: StatusLineProps
       {skipped > 0 && <span class="muted">{count(skipped)} skipped because they arrived too fast.</span>}
     </div>
   );
+}
+
+function followingText(offline: readonly number[]): string {
+  if (offline.length === 0) return "Following new records.";
+  const which = offline.length === 1 ? `Partition ${offline[0]} is` : `${count(offline.length)} partitions are`;
+  return `Following new records. ${which} offline; a node may be down.`;
 }
 
 function searchSummary({ records, scanned }: Pages): string {
@@ -190,6 +196,8 @@ function End({
   linkToAborted: string | null;
 }) {
   const { isLoading, error, more } = pages;
+  // The pages that are shown cannot be continued.
+  if (error?.status === 410) return <Failure error={error} retry={pages.reload} />;
   if (error !== undefined) return <Failure error={error} {...(more === null ? {} : { retry: more })} />;
   if (isEmpty && isLoading) return <p class="loading">Loading…</p>;
   if (more !== null || isLoading) {

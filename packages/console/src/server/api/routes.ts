@@ -71,6 +71,8 @@ function fits({ path }: Route, parts: readonly string[]): boolean {
 }
 
 function decode(part: string): string {
+  // The page's escape for the segments that a browser would resolve.
+  if (part === "$." || part === "$..") return part.slice(1);
   try {
     return decodeURIComponent(part);
   } catch {

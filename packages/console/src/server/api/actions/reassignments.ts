@@ -5,7 +5,9 @@ import {
   keyOf,
   listReassignments,
   MoveThrottle,
+  type ReassignmentOutcome,
   readReplicaSizes,
+  type TopicPartition,
 } from "@chronik/client";
 import * as z from "zod/mini";
 import type { Cancellation, ReassignmentList } from "../../../api.ts";
@@ -14,6 +16,8 @@ import { parseBody } from "../request-body.ts";
 import { listTopicNames } from "../topics.ts";
 import { PARTITION } from "./fields.ts";
 
+/** Maximum number of partitions in an error. */
+const NAMED_MAX = 10;
 const PARTITIONS = z.strictObject({ partitions: z.array(z.strictObject(PARTITION)).check(z.minLength(1)) });
 
 /** `GET reassignments`, limited to the topics that the viewer may describe. Kafka's API lists those of all topics. */
@@ -24,12 +28,14 @@ export async function readMoves(request: ApiRequest): Promise<ReassignmentList> 
   const visible = new Set(await listTopicNames(request));
   const moves = all.filter(({ topic }) => visible.has(topic));
   const sizes = await readReplicaSizes(cluster);
+  const live = await cluster.brokers();
   const reassignments = moves.map((move) => {
     const sizeOn = (nodeId: number) => sizes.get(keyOf(move))?.get(nodeId);
     const sources = move.from.map(sizeOn).filter((size) => size !== undefined);
     const sizeBytes = sources.length === 0 ? null : Math.max(...sources);
     const copies = addedReplicas(move).map((nodeId) => sizeOn(nodeId) ?? 0);
-    return { ...move, sizeBytes, copiedBytes: sizeBytes === null ? null : Math.min(sizeBytes, ...copies) };
+    const isKnown = sizeBytes !== null && addedReplicas(move).every((nodeId) => live.includes(nodeId));
+    return { ...move, sizeBytes, copiedBytes: isKnown ? Math.min(sizeBytes, ...copies) : null };
   });
   return { reassignments };
 }
@@ -37,15 +43,30 @@ export async function readMoves(request: ApiRequest): Promise<ReassignmentList> 
 /** `DELETE reassignments` */
 export async function cancelMoves({ cluster, body }: ApiRequest): Promise<Cancellation> {
   const { partitions } = parseBody(body, PARTITIONS, '{"partitions": [{"topic": "…", "partition": 0}]}');
+  let outcomes: ReassignmentOutcome[];
   try {
-    const outcomes = await cancelReassignments(cluster, partitions);
-    for (const { error } of outcomes) if (error !== null) throw error;
-    return { canceled: outcomes.length, throttleProblem: await new MoveThrottle(cluster).uncheckedReason(outcomes) };
+    outcomes = await cancelReassignments(cluster, partitions);
   } catch (error) {
     if (!(error instanceof ClientError)) throw error;
-    // Removing the throttle comes last and needs AlterConfigs, so it can fail although the reassignments have ended.
+    // Removing the throttle comes last and needs AlterConfigs, so it can fail although reassignments have ended.
     const moving = new Set((await listReassignments(cluster)).map(keyOf));
-    if (partitions.some((each) => moving.has(keyOf(each)))) throw error;
-    return { canceled: partitions.length, throttleProblem: error.message };
+    const left = partitions.filter((each) => moving.has(keyOf(each)));
+    if (left.length === 0) return { canceled: partitions.length, throttleProblem: error.message };
+    if (left.length === partitions.length) throw error;
+    throw partialFailure(partitions.length, left, `The throttle was not removed: ${error.message}`);
   }
+  const rejected = outcomes.filter(({ error }) => error !== null);
+  const canceled = outcomes.filter(({ error }) => error === null);
+  const throttleProblem = await new MoveThrottle(cluster).uncheckedReason(canceled);
+  if (rejected.length === 0) return { canceled: canceled.length, throttleProblem };
+  const reason = rejected[0]!.error!;
+  if (outcomes.length === 1) throw reason;
+  const remark = throttleProblem === null ? "" : `The throttle was not removed: ${throttleProblem}. `;
+  throw partialFailure(outcomes.length, rejected, `${remark}The first rejection is for ${reason.message}`);
+}
+
+function partialFailure(total: number, left: readonly TopicPartition[], detail: string): ClientError {
+  const names = [...left.slice(0, NAMED_MAX).map(keyOf), ...(left.length > NAMED_MAX ? ["…"] : [])].join(", ");
+  const summary = `Canceled ${total - left.length} of ${total} reassignments. Still moving: ${names}.`;
+  return new ClientError("REFUSED", `${summary} ${detail}`);
 }

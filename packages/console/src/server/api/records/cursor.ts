@@ -1,16 +1,23 @@
 import { numberIn, RequestError } from "../api-request.ts";
+import type { History } from "./history.ts";
 
 /** A position in each partition. `newer` reads from these offsets on, and `older` reads below them. */
 export interface Cursor {
   readonly direction: "newer" | "older";
   readonly offsets: ReadonlyMap<number, number>;
+  /** What the pages before this position have read. */
+  readonly history: History;
 }
 
-const CURSOR = /^([no])((?:\.\d{1,10}\.\d{1,16})+)$/;
+const CURSOR = /^([no])((?:\.\d{1,10}\.\d{1,16})+)((?:-\d{1,10}\.\d{1,16}\.\d{1,10})*)$/;
 
 /** Encodes a cursor for use in a URL. */
-export function cursorText(direction: Cursor["direction"], offsets: Cursor["offsets"]): string {
-  return direction[0] + [...offsets].map(([partition, offset]) => `.${partition}.${offset}`).join("");
+export function cursorText(direction: Cursor["direction"], offsets: Cursor["offsets"], history: History): string {
+  const positions = [...offsets].map(([partition, offset]) => `.${partition}.${offset}`);
+  const ends = [...history]
+    .filter(([partition]) => offsets.has(partition))
+    .map(([partition, { offset, epoch }]) => `-${partition}.${offset}.${epoch}`);
+  return [direction[0], ...positions, ...ends].join("");
 }
 
 /**
@@ -21,14 +28,21 @@ export function cursorText(direction: Cursor["direction"], offsets: Cursor["offs
 export function cursorIn(query: URLSearchParams): Cursor | null {
   const text = query.get("cursor");
   if (!text) return null;
-  const [, direction, numbers] = CURSOR.exec(text) ?? [];
+  const [, direction, numbers, ends = ""] = CURSOR.exec(text) ?? [];
   if (numbers === undefined) {
     throw new RequestError(400, "invalid cursor; pass the value of older or newer from a previous response unchanged");
   }
   const parts = numbers.slice(1).split(".").map(Number);
   const offsets = new Map<number, number>();
   for (let at = 0; at < parts.length; at += 2) offsets.set(parts[at]!, parts[at + 1]!);
-  return { direction: direction === "n" ? "newer" : "older", offsets };
+  const entries = ends
+    .split("-")
+    .slice(1)
+    .map((entry) => entry.split(".").map(Number));
+  const history = new Map(
+    entries.map(([partition, offset, epoch]) => [partition!, { offset: offset!, epoch: epoch! }]),
+  );
+  return { direction: direction === "n" ? "newer" : "older", offsets, history };
 }
 
 /** Returns the partitions that the cursor or the `partition` parameter selects, or null for all partitions. */

@@ -19,7 +19,11 @@ export async function followTopic(request: ApiRequest, [name]: readonly string[]
   const matches = filtersIn(query);
   const topic = await describeTopic(cluster, name!);
   const { ranges } = await logRanges(cluster, topic, partitionsIn(query, cursor));
-  const positions = ranges.map(({ partition, end }) => ({ partition, offset: cursor?.offsets.get(partition) ?? end }));
+  const positions = ranges.map(({ partition, end }) => {
+    const offset = cursor?.offsets.get(partition) ?? end;
+    const last = cursor?.history.get(partition);
+    return { partition, offset, epoch: last?.offset === offset ? last.epoch : undefined };
+  });
   const decode = await decoderOf(request);
   // Without `all`, the cursor of one partition selects that partition, unless no other could be read.
   const hasOthers = topic.partitions.filter((each) => !isOffline(each)).length > 1;
@@ -39,11 +43,15 @@ export async function followTopic(request: ApiRequest, [name]: readonly string[]
 async function* eventsOf(follower: Follower, signal: AbortSignal): AsyncGenerator<Uint8Array, void, undefined> {
   // Notifies the browser immediately that it is connected.
   yield Buffer.from(": following\n\n");
+  let reported = "";
   try {
     while (!signal.aborted) {
       const { records, skipped } = await follower.next();
       const events = records.map((record) => event(null, record));
       if (skipped > 0) events.unshift(event("skipped", { count: skipped }));
+      const partitions = follower.offline;
+      if (partitions.join() !== reported) events.unshift(event("offline", { partitions }));
+      reported = partitions.join();
       // Without new records, send a comment, so that a disconnect is detected.
       yield Buffer.from(events.length === 0 ? ":\n\n" : events.join(""));
     }

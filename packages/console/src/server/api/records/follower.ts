@@ -70,6 +70,13 @@ export class Follower {
     this.#leaders = leadersOf(options.topic);
   }
 
+  /** The partitions that the viewer expects records of, but that have no leader. */
+  get offline(): number[] {
+    const isWanted = (number: number) =>
+      this.#options.isWholeTopic || this.#positions.some(({ partition }) => partition === number);
+    return [...this.#leaders].filter(([number, leader]) => leader < 0 && isWanted(number)).map(([number]) => number);
+  }
+
   /**
    * Returns new records, or none if the fetch timed out.
    *

@@ -119,7 +119,7 @@ class BackwardReader {
     tails: readonly Tail[],
     { span, untilMs }: { readonly span: number; readonly untilMs: number },
   ): Promise<{ readonly isWhole: boolean; readonly passed: number }> {
-    const { cluster, topic, limit, decode, matches } = this.#options;
+    const { cluster, topic, limit, decode, matches, history } = this.#options;
     const found = new Map<number, Found>();
     const scanRanges = tails.map(({ partition, start, low }) => {
       found.set(partition, { records: [], truncatedAt: null, firstMs: null });
@@ -131,6 +131,7 @@ class BackwardReader {
       topic,
       untilMs,
       decode,
+      history,
       visit({ partition }, record) {
         const own = found.get(partition)!;
         own.firstMs ??= record.timestamp;

@@ -3,6 +3,7 @@ import type { RecordView } from "../../../api.ts";
 import { viewOf } from "./content.ts";
 import type { Decode } from "./decoder.ts";
 import type { OffsetRange } from "./fetching.ts";
+import type { ReadEnd } from "./history.ts";
 import { byPartition, pick } from "./merge.ts";
 import { Scan } from "./scan.ts";
 import type { Matches } from "./search.ts";
@@ -14,6 +15,8 @@ export interface ReadOptions {
   readonly limit: number;
   readonly decode: Decode;
   readonly matches: Matches;
+  /** By partition. The read advances the entries. */
+  readonly history: Map<number, ReadEnd>;
   /** The deadline, on the monotonic clock. */
   readonly untilMs: number;
 }
@@ -30,7 +33,7 @@ export interface ReadRecords {
 /** Returns the oldest records from the given offsets on. */
 export async function readForward(
   ranges: readonly OffsetRange[],
-  { cluster, topic, limit, decode, matches, untilMs }: ReadOptions,
+  { cluster, topic, limit, decode, matches, history, untilMs }: ReadOptions,
 ): Promise<ReadRecords> {
   const found = new Map<number, RecordView[]>(ranges.map(({ partition }) => [partition, []]));
   const scanRanges = ranges.map((range) => ({ ...range }));
@@ -39,6 +42,7 @@ export async function readForward(
     topic,
     untilMs,
     decode,
+    history,
     visit({ partition }, record) {
       const own = found.get(partition)!;
       if (matches(record)) own.push(viewOf(partition, record));

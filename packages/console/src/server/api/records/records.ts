@@ -6,6 +6,7 @@ import { describeTopic } from "../described-topic.ts";
 import { lookUpOffsets } from "../offsets.ts";
 import { type Cursor, cursorIn, cursorText, partitionsIn } from "./cursor.ts";
 import { decoderOf } from "./decoder.ts";
+import { checkHistory } from "./history.ts";
 import { type LogRange, logRanges } from "./log-range.ts";
 import { readBackward } from "./read-backward.ts";
 import { readForward } from "./read-forward.ts";
@@ -42,11 +43,15 @@ export async function readRecords(request: ApiRequest, [name]: readonly string[]
     return { partition, start, end, offset: Math.min(Math.max(offset, start), end) };
   });
   const decode = await decoderOf(request);
+  const history = new Map(cursor?.history);
   const { records, scanned, offsets, gaps, leaderless } = await request.limits.lists.during(() => {
     const untilMs = nodeClock.monotonicMs() + READING_MS_MAX;
-    const options = { cluster: request.ownCluster(), topic: name!, limit, decode, matches, untilMs };
+    const options = { cluster: request.ownCluster(), topic: name!, limit, decode, matches, history, untilMs };
     return isBackward ? readBackward(bounds, options) : readForward(bounds, options);
   });
+  // Checked after the read, which an election can precede at any moment.
+  const read = ranges.filter(({ partition }) => !leaderless.includes(partition));
+  if (cursor !== null) await checkHistory(cluster, read, cursor.history);
   // The page covers the offsets between where the read began and where it stopped.
   const began = new Map(bounds.map(({ partition, offset }) => [partition, offset]));
   const [low, high] = isBackward ? [offsets, began] : [began, offsets];
@@ -58,8 +63,8 @@ export async function readRecords(request: ApiRequest, [name]: readonly string[]
     next: Object.fromEntries([...high].map(([partition, offset]) => [partition, String(offset)])),
     scanned,
     isAtEnd: isBackward ? older.size === 0 : bounds.every(({ partition, end }) => high.get(partition)! >= end),
-    older: older.size === 0 ? null : cursorText("older", older),
-    newer: cursorText("newer", high),
+    older: older.size === 0 ? null : cursorText("older", older, history),
+    newer: cursorText("newer", high, history),
     partitionsRead: ranges.length,
     unreadable: listUnreadable([...unavailable, ...failed, ...leaderless], gaps),
   };

@@ -6,6 +6,7 @@ import { describeTopic, leadersOf } from "../described-topic.ts";
 import { lookUpOffsets } from "../offsets.ts";
 import type { Decode, ReadableRecord } from "./decoder.ts";
 import type { OffsetRange } from "./fetching.ts";
+import type { ReadEnd } from "./history.ts";
 import { batchesIn, fetchMarked, type MarkedPartition } from "./marked-batches.ts";
 import { findGap, type Gap, isUnreadable } from "./unreadable.ts";
 
@@ -15,6 +16,8 @@ export interface ScanOptions {
   /** The deadline, on the monotonic clock. No batch is started after it. */
   readonly untilMs: number;
   readonly decode: Decode;
+  /** By partition. The scan advances the entries. */
+  readonly history: Map<number, ReadEnd>;
   /** Called for each record. Returning false stops reading that partition. */
   readonly visit: (range: OffsetRange, record: ReadableRecord) => boolean;
 }
@@ -99,8 +102,12 @@ export class Scan {
   }
 
   async #take(range: OffsetRange, found: MarkedPartition): Promise<void> {
+    const { history } = this.#options;
     if (this.#emptyResponses >= EMPTY_RESPONSES_MAX && found.highWatermark >= range.end) range.offset = range.end;
-    for (const { records, nextOffset } of batchesIn(found, range.offset)) {
+    for (const { records, nextOffset, leaderEpoch: epoch } of batchesIn(found, range.offset)) {
+      const offset = Math.min(nextOffset, range.end);
+      if (epoch >= 0 && offset > (history.get(range.partition)?.offset ?? 0))
+        history.set(range.partition, { offset, epoch });
       for (const record of records) {
         if (record.offset >= range.end) break;
         this.count++;
@@ -109,7 +116,7 @@ export class Scan {
         this.#open.delete(range);
         return;
       }
-      range.offset = Math.max(range.offset, Math.min(nextOffset, range.end));
+      range.offset = Math.max(range.offset, offset);
       if (range.offset >= range.end || this.#isLate) break;
     }
     if (range.offset >= range.end) this.#open.delete(range);
