@@ -8,7 +8,7 @@ export class QueueError extends Error {
   override name = "QueueError";
   /** Whether the failure is expected to be temporary. */
   readonly retriable: boolean;
-  /** The name of the Kafka error code, such as `MESSAGE_TOO_LARGE`, or null if the error has none. */
+  /** `QUEUE_FULL`, `SCHEDULING_UNAVAILABLE`, the name of a Kafka error such as `MESSAGE_TOO_LARGE`, or null. */
   readonly code: string | null;
 
   constructor(message: string, options: { retriable: boolean; code?: string | null; cause?: unknown }) {

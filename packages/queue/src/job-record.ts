@@ -1,22 +1,142 @@
-/** Converts a job that is being added to a record. */
-import type { RecordPosition, SentRecord } from "@chronik/client";
-import type { AddedJob, JobOptions } from "./types.ts";
+/** Converts the arguments of a call to a record. Every function throws a `TypeError` for an invalid one. */
+import { randomUUID } from "node:crypto";
+import { types } from "node:util";
+import type { SentRecord } from "@chronik/client";
+import { nodeClock } from "@chronik/common";
+import type { RecordHeader } from "@chronik/kafka-protocol";
+import { SCHEDULE_HEADERS, SCHEDULE_LIMITS } from "@chronik/kafka-protocol/internal";
+import { checkDuration, checkId, checkInteger, checkText, invalid, isRecord } from "./arguments.ts";
+import { parseBackoff } from "./backoff-option.ts";
+import { QUEUE_HEADERS } from "./headers.ts";
+import { checkOptionNames } from "./option-names.ts";
+import type { DefaultJobOptions, JobOptions, ScheduleRule } from "./types.ts";
 
-export function toAddedJob({ partition, offset }: RecordPosition): AddedJob {
-  return { id: `${partition}:${offset}`, partition, offset };
+/** A record to write. */
+export interface JobRecord extends SentRecord {
+  /** The id of the job or schedule if the record goes to the schedule topic, and otherwise null. */
+  readonly scheduledId: string | null;
+  /** The option or method for which the schedule topic must exist, if any. */
+  readonly schedulingFeature: string | null;
 }
 
-/** @throws TypeError */
-export function toRecord(value: string | Uint8Array, { key, headers = {} }: JobOptions): SentRecord {
-  return {
-    key: key === undefined ? null : toBytes("the key", key),
-    value: toBytes("the serialized data", value),
-    headers: Object.entries(headers).map(([name, text]) => ({ key: name, value: toBytes(`header ${name}`, text) })),
-  };
+const RESERVED_HEADERS: ReadonlySet<string> = new Set([
+  ...Object.values(SCHEDULE_HEADERS),
+  ...Object.values(QUEUE_HEADERS),
+]);
+/** A smaller `runAt`, which would be before 1974, is a delay or a time in seconds. */
+const RUN_AT_MS_MIN = 1e11;
+const REPORT_IGNORED = header(SCHEDULE_HEADERS.report, "true");
+/** Approximate size of a record's fixed fields. */
+const RECORD_OVERHEAD_BYTES = 32;
+
+/** Applies the defaults to the options that are undefined. Headers are merged. */
+export function withDefaults(options: JobOptions, defaults: DefaultJobOptions | undefined): JobOptions {
+  if (defaults === undefined) return options;
+  const { jobId, runAt, name = defaults.name, key = defaults.key, headers = {} } = options;
+  const { attempts = defaults.attempts, backoff = defaults.backoff } = options;
+  const { delay = runAt === undefined ? defaults.delay : undefined } = options;
+  const merged = isRecord(headers) ? { ...defaults.headers, ...headers } : headers;
+  return { jobId, runAt, name, key, attempts, backoff, delay, headers: merged };
+}
+
+/** @param dedupMs How long a `jobId` stays taken after its job is due. */
+export function jobRecord(value: string | Uint8Array, options: JobOptions, dedupMs: number): JobRecord {
+  const { jobId, delay, runAt, backoff } = options;
+  const { key, headers, bytes } = contentOf(value, options);
+  const due = dueHeader(options);
+  if (jobId === undefined && (due === null || delay === 0)) {
+    // The worker writes each retry to the schedule topic.
+    const schedulingFeature = backoff === undefined ? null : "the backoff of a job";
+    return { key, value: bytes, headers, scheduledId: null, schedulingFeature };
+  }
+  const scheduledId = jobId === undefined ? randomUUID() : checkId("jobId", jobId);
+  headers.push(due ?? header(SCHEDULE_HEADERS.delayMs, 0), header(SCHEDULE_HEADERS.jobId, scheduledId));
+  if (jobId !== undefined) headers.push(header(SCHEDULE_HEADERS.dedupMs, dedupMs), REPORT_IGNORED);
+  const schedulingFeature = runAt !== undefined ? "runAt" : delay ? "delay" : "jobId";
+  return { key, value: bytes, headers, scheduledId, schedulingFeature };
+}
+
+export function scheduleRecord(
+  id: string,
+  rule: ScheduleRule,
+  value: string | Uint8Array,
+  options: JobOptions,
+): JobRecord {
+  const scheduledId = checkId("the id of a schedule", id);
+  const repetition = ruleHeaders(rule);
+  const { key, headers, bytes } = contentOf(value, options);
+  const start = dueHeader(options);
+  headers.push(header(SCHEDULE_HEADERS.scheduleId, scheduledId), ...repetition, ...(start === null ? [] : [start]));
+  return { key, value: bytes, headers, scheduledId, schedulingFeature: "upsertSchedule()" };
+}
+
+/** Returns the record that removes a waiting job or a schedule. */
+export function cancelRecord(kind: "jobId" | "scheduleId", id: string): JobRecord {
+  const scheduledId = checkId(kind === "jobId" ? "the id of a job" : "the id of a schedule", id);
+  const headers = [
+    header(SCHEDULE_HEADERS[kind], scheduledId),
+    header(SCHEDULE_HEADERS.cancel, "true"),
+    REPORT_IGNORED,
+  ];
+  const schedulingFeature = kind === "jobId" ? "cancel()" : "removeSchedule()";
+  return { key: null, value: null, headers, scheduledId, schedulingFeature };
+}
+
+export function sizeOf({ key, value, headers }: JobRecord): number {
+  let bytes = (key?.length ?? 0) + (value?.length ?? 0) + RECORD_OVERHEAD_BYTES;
+  for (const each of headers) bytes += each.key.length + (each.value?.length ?? 0);
+  return bytes;
+}
+
+/** Returns the parts of a record that reach the worker. */
+function contentOf(value: string | Uint8Array, { key, headers: own, name, attempts, backoff }: JobOptions) {
+  const headers = own === undefined ? [] : ownHeaders(own);
+  if (name !== undefined) headers.push(header(QUEUE_HEADERS.name, checkText("name", name)));
+  if (attempts !== undefined) headers.push(header(QUEUE_HEADERS.attempts, checkInteger("attempts", attempts, 1)));
+  if (backoff !== undefined) headers.push(header(QUEUE_HEADERS.backoff, JSON.stringify(parseBackoff(backoff))));
+  const bytes = toBytes("the serialized data", value);
+  return { key: key === undefined ? null : toBytes("the key", key), headers, bytes };
+}
+
+function ownHeaders(headers: NonNullable<JobOptions["headers"]>): RecordHeader[] {
+  if (!isRecord(headers)) throw invalid("headers", 'an object such as { "trace-id": "1" }', headers);
+  return Object.entries(headers).map(([key, value]) => {
+    if (!RESERVED_HEADERS.has(key)) return { key, value: toBytes(`header ${key}`, value) };
+    throw new TypeError(`header ${key} is reserved; use an option such as delay, jobId, name or attempts instead`);
+  });
+}
+
+function dueHeader({ delay, runAt }: JobOptions): RecordHeader | null {
+  if (delay !== undefined && runAt !== undefined) throw new TypeError("pass either delay or runAt, not both");
+  if (delay !== undefined) return header(SCHEDULE_HEADERS.delayMs, checkDuration("delay", delay));
+  if (runAt === undefined) return null;
+  const ms = types.isDate(runAt) ? runAt.getTime() : runAt;
+  if (typeof ms === "number" && ms >= RUN_AT_MS_MIN && ms <= nodeClock.nowMs() + SCHEDULE_LIMITS.durationMsMax) {
+    return header(SCHEDULE_HEADERS.deliverAt, Math.ceil(ms));
+  }
+  throw invalid("runAt", "a Date or milliseconds since the Unix epoch, from 1974 to ten years from now", runAt);
+}
+
+/** The broker checks the syntax of the expression and the time zone. */
+function ruleHeaders(rule: ScheduleRule): RecordHeader[] {
+  const forms = '{ cron: "0 9 * * *", tz? } or { every: milliseconds }';
+  if (!isRecord(rule)) throw invalid("the rule of a schedule", forms, rule);
+  checkOptionNames("the rule of a schedule", rule, ["cron", "tz", "every"]);
+  const { cron, tz, every } = rule;
+  if (every !== undefined && cron === undefined && tz === undefined) {
+    return [header(SCHEDULE_HEADERS.everyMs, checkDuration("every", every, SCHEDULE_LIMITS.everyMsMin))];
+  }
+  if (cron === undefined || every !== undefined) throw new TypeError(`the rule of a schedule must be either ${forms}`);
+  const zone = tz === undefined ? [] : [header(SCHEDULE_HEADERS.timezone, checkText("tz", tz))];
+  return [header(SCHEDULE_HEADERS.cron, checkText("cron", cron)), ...zone];
+}
+
+function header(key: string, value: string | number): RecordHeader {
+  return { key, value: Buffer.from(String(value)) };
 }
 
 /** Copies bytes, so that the caller can reuse them while the job waits to be sent. */
 function toBytes(what: string, value: string | Uint8Array): Uint8Array {
-  if (typeof value === "string" || ArrayBuffer.isView(value)) return Buffer.from(value);
-  throw new TypeError(`${what} must be a string or a Uint8Array, but is ${value === null ? "null" : typeof value}`);
+  if (typeof value === "string" || types.isUint8Array(value)) return Buffer.from(value);
+  throw invalid(what, "a string or a Uint8Array", value);
 }

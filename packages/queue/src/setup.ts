@@ -10,20 +10,69 @@ import {
   readConfigs,
 } from "@chronik/client";
 import { errorCodes } from "@chronik/kafka-protocol";
+import { SCHEDULE_SOURCE, SCHEDULE_TARGET } from "@chronik/kafka-protocol/internal";
+import { checkInteger, checkText } from "./arguments.ts";
+import { parseBackoff } from "./backoff-option.ts";
 import { checkOptionNames, SETUP_OPTIONS } from "./option-names.ts";
-import type { SetupOptions } from "./types.ts";
+import { readScheduleLink, scheduleTopicOf } from "./schedule-topic.ts";
+import type { BackoffOptions, SetupOptions } from "./types.ts";
 
 const OFFSET_RESET = "share.auto.offset.reset";
 const ACCEPTS_DEAD_LETTERS = "errors.deadletterqueue.group.enable";
 const DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
 const DEAD_LETTER_PREFIX = "errors.deadletterqueue.topic.name.prefix";
 const BACKOFF_MODE = "share.release.backoff.mode";
+/** Kafka rejects the name, as does an older Chronik. */
+const COPY_HEADERS = "errors.deadletterqueue.copy.headers.enable";
+/** Selects the cluster's default for `partitions` and `replicationFactor`. */
+const CLUSTER_DEFAULT = -1;
+/** Small segments and early compaction keep the topic short, so that a new leader loads it quickly. */
+const SCHEDULE_TOPIC_CONFIGS = [
+  { name: "cleanup.policy", value: "compact" },
+  { name: "segment.bytes", value: String(32 * 1024 * 1024) },
+  { name: "delete.retention.ms", value: "3600000" },
+  { name: "min.cleanable.dirty.ratio", value: "0.3" },
+];
 
-/** Can be repeated, and can run concurrently in several processes. */
-export async function setUp(cluster: Cluster, topic: string, options: SetupOptions): Promise<void> {
+const LIMIT_ADVICE: readonly (readonly [brokerMessage: RegExp, advice: string])[] = [
+  [/unknown.*backoff/i, "Apache Kafka and older versions of Chronik do not support backoff"],
+  [
+    /backoff\.(max\.)?ms=\d+ must be/,
+    "for a longer backoff, use new Queue(topic, { brokers, defaultJobOptions: { backoff } })",
+  ],
+  [/delivery\.count\.limit/, "for other limits, use new Queue(topic, { brokers, defaultJobOptions: { attempts } })"],
+];
+
+export interface CheckedSetupOptions extends SetupOptions {
+  readonly group: string;
+  readonly backoff: BackoffOptions | false | undefined;
+}
+
+/** @throws TypeError */
+export function checkSetupOptions(options: SetupOptions, defaultGroup: string): CheckedSetupOptions {
   checkOptionNames("setup(options)", options, SETUP_OPTIONS);
-  const { group = topic, partitions, replicationFactor, attempts, lockDuration } = options;
-  const backoff = parseBackoff(options.backoff);
+  const { group = defaultGroup, partitions, replicationFactor, attempts, lockDuration, deadLetterTopic } = options;
+  if (partitions !== undefined && partitions !== CLUSTER_DEFAULT) checkInteger("partitions", partitions, 1);
+  if (replicationFactor !== undefined && replicationFactor !== CLUSTER_DEFAULT) {
+    checkInteger("replicationFactor", replicationFactor, 1, 2 ** 15 - 1);
+  }
+  if (attempts !== undefined) checkInteger("attempts", attempts, 1);
+  if (lockDuration !== undefined) checkInteger("lockDuration", lockDuration, 1);
+  if (deadLetterTopic !== undefined && deadLetterTopic !== false) checkText("deadLetterTopic", deadLetterTopic);
+  const given = options.backoff;
+  const backoff = given === undefined || given === false ? given : parseBackoff(given);
+  checkText("group", group);
+  return { group, partitions, replicationFactor, attempts, lockDuration, deadLetterTopic, backoff };
+}
+
+/**
+ * Can be repeated, and can run concurrently in several processes.
+ *
+ * @returns Why the queue cannot schedule jobs, or null. This is no error, because the queue works without scheduling.
+ */
+export async function setUp(cluster: Cluster, topic: string, options: CheckedSetupOptions): Promise<string | null> {
+  const { group, partitions, replicationFactor, attempts, lockDuration } = options;
+  const backoff = options.backoff || undefined;
   // First, because a worker that is already waiting for the topic fixes the group's start offsets when it appears.
   const current = await startFromBeginning(cluster, group);
   // Only an existing value is deleted, because a broker without the feature rejects the name.
@@ -31,26 +80,79 @@ export async function setUp(cluster: Cluster, topic: string, options: SetupOptio
   const deadLetterTopic = (options.deadLetterTopic ?? (current.get(DEAD_LETTER_TOPIC) || `dlq.${topic}`)) || undefined;
   if (deadLetterTopic && deadLetterTopic !== current.get(DEAD_LETTER_TOPIC))
     await checkPrefix(cluster, deadLetterTopic);
-  const topics = [{ name: topic, partitions, replicationFactor, configs: [] }];
+  const scheduleProblem = await rejectionOf(addScheduleTopic(cluster, topic, replicationFactor));
+  // A new topic opts in when it is created, which needs no permission to alter it.
+  const configs = scheduleProblem === null ? [{ name: SCHEDULE_SOURCE, value: scheduleTopicOf(topic) }] : [];
+  const topics = [{ name: topic, partitions, replicationFactor, configs }];
   if (deadLetterTopic) topics.unshift({ name: deadLetterTopic, partitions: 1, replicationFactor, configs: [] });
   for (const { error } of await addTopics(cluster, topics)) {
     if (error !== null && error.kafkaCode !== errorCodes.TOPIC_ALREADY_EXISTS) throw error;
   }
   if (deadLetterTopic)
     await configure(cluster, { type: "topic", name: deadLetterTopic }, { [ACCEPTS_DEAD_LETTERS]: true });
-  await configure(
-    cluster,
-    { type: "group", name: group },
-    {
-      "share.delivery.count.limit": attempts,
-      "share.record.lock.duration.ms": lockDuration,
-      [BACKOFF_MODE]: options.backoff === false ? unset(BACKOFF_MODE) : backoff?.type,
-      "share.release.backoff.ms": backoff?.delay,
-      "share.release.backoff.max.ms": backoff?.maxDelay,
-      [DEAD_LETTER_TOPIC]: deadLetterTopic ?? unset(DEAD_LETTER_TOPIC),
-      "errors.deadletterqueue.copy.record.enable": deadLetterTopic && true,
-    },
-  );
+  const resource = { type: "group", name: group } as const;
+  await configure(cluster, resource, {
+    "share.delivery.count.limit": attempts,
+    "share.record.lock.duration.ms": lockDuration,
+    [BACKOFF_MODE]: options.backoff === false ? unset(BACKOFF_MODE) : backoff?.type,
+    "share.release.backoff.ms": backoff?.delay,
+    "share.release.backoff.max.ms": backoff?.maxDelay,
+    [DEAD_LETTER_TOPIC]: deadLetterTopic ?? unset(DEAD_LETTER_TOPIC),
+    "errors.deadletterqueue.copy.record.enable": deadLetterTopic && true,
+  }).catch((error) => Promise.reject(withAdvice(error)));
+  if (deadLetterTopic && !current.has(COPY_HEADERS)) {
+    await configure(cluster, resource, { [COPY_HEADERS]: true }).catch((error) => {
+      if (!isInvalidConfig(error)) throw error;
+    });
+  }
+  return scheduleProblem ?? rejectionOf(enableScheduling(cluster, topic));
+}
+
+async function addScheduleTopic(cluster: Cluster, topic: string, replicationFactor: number | undefined): Promise<void> {
+  const name = scheduleTopicOf(topic);
+  const configs = [...SCHEDULE_TOPIC_CONFIGS, { name: SCHEDULE_TARGET, value: topic }];
+  const { error } = (await addTopics(cluster, [{ name, partitions: 1, replicationFactor, configs }]))[0]!;
+  if (error === null) return;
+  if (error.kafkaCode === errorCodes.INVALID_CONFIG) {
+    const message = `the cluster is Apache Kafka, or has a node with an older version of Chronik (${error.message})`;
+    throw new ClientError("REFUSED", message);
+  }
+  if (error.kafkaCode !== errorCodes.TOPIC_ALREADY_EXISTS) throw error;
+  const { target } = await readScheduleLink(cluster, topic);
+  if (target === undefined) throw new ClientError("NOT_NOW", `topic ${name} is not visible on every broker yet`);
+  if (target !== topic) throw new ClientError("REFUSED", `${name} already exists as another kind of topic`);
+}
+
+async function enableScheduling(cluster: Cluster, topic: string): Promise<void> {
+  const resource = { type: "topic", name: topic } as const;
+  const change = { name: SCHEDULE_SOURCE, value: scheduleTopicOf(topic) };
+  const { source } = await readScheduleLink(cluster, topic);
+  if (source === undefined) throw new ClientError("NOT_NOW", `topic ${topic} is not visible on every broker yet`);
+  if (source !== change.value) await changeConfigs(cluster, resource, [change]);
+  await awaitConfigs(cluster, resource, [change]);
+}
+
+/** Returns the message if the cluster rejects a step permanently, or null if the step succeeds. */
+async function rejectionOf(step: Promise<void>): Promise<string | null> {
+  try {
+    await step;
+    return null;
+  } catch (error) {
+    if (error instanceof ClientError && error.code === "REFUSED") return error.message;
+    throw error;
+  }
+}
+
+function isInvalidConfig(error: unknown): error is ClientError {
+  return error instanceof ClientError && error.kafkaCode === errorCodes.INVALID_CONFIG;
+}
+
+/** Names the alternative to a group setting that the broker has rejected. */
+function withAdvice(error: unknown): unknown {
+  if (!isInvalidConfig(error)) return error;
+  const advice = LIMIT_ADVICE.find(([pattern]) => pattern.test(error.message))?.[1];
+  if (advice === undefined) return error;
+  return new ClientError("REFUSED", `${error.message}; ${advice}`, { kafkaCode: errorCodes.INVALID_CONFIG });
 }
 
 /**
@@ -65,15 +167,6 @@ export async function startFromBeginning(cluster: Cluster, group: string): Promi
   const current = new Map(own.map(({ name, value }) => [name, value]));
   if (!current.has(OFFSET_RESET)) await configure(cluster, resource, { [OFFSET_RESET]: "earliest" });
   return current;
-}
-
-/** @throws TypeError */
-function parseBackoff(backoff: SetupOptions["backoff"]): Exclude<SetupOptions["backoff"], number | false> {
-  if (backoff === undefined || backoff === false) return undefined;
-  if (typeof backoff === "number") return { type: "fixed", delay: backoff };
-  checkOptionNames("backoff", backoff, ["type", "delay", "maxDelay"]);
-  if (backoff.type === undefined) throw new TypeError('backoff.type must be "fixed" or "exponential"');
-  return backoff;
 }
 
 /** Brokers accept a dead-letter topic without their prefix, but never write to it. */

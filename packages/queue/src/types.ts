@@ -30,11 +30,35 @@ export interface QueueOptions<Data = unknown> extends ConnectionOptions {
   readonly compression?: Compression | undefined;
   /** Encodes a job's data. Default `JSON.stringify`. */
   readonly serialize?: ((data: Data) => string | Uint8Array) | undefined;
+  /** Decodes the data of a dead letter. Defaults to JSON. */
+  readonly parse?: ((value: Buffer) => Data) | undefined;
+  /** The workers' share group, for `setup` and for inspecting the queue. Defaults to the name of the topic. */
+  readonly group?: string | undefined;
+  /** Applies to every job and schedule that does not set the option itself. */
+  readonly defaultJobOptions?: DefaultJobOptions | undefined;
+  /** Milliseconds for which a `jobId` stays taken after its job is due. Default five minutes. */
+  readonly deduplicationWindow?: number | undefined;
+  /**
+   * Maximum size of the jobs that wait for the cluster, beyond which `add` fails with the code `QUEUE_FULL`. Immediate
+   * and scheduled jobs are counted separately. Default 32 MiB.
+   */
+  readonly bufferBytes?: number | undefined;
+  /** Milliseconds after which a call fails, including all its retries. Default 60000. */
+  readonly callTimeout?: number | undefined;
+  /** Closes the queue gracefully when it is aborted. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** The delay in milliseconds before a failed job runs again. An exponential one doubles with each attempt. */
+export interface BackoffOptions {
+  readonly type: "fixed" | "exponential";
+  readonly delay: number;
+  readonly maxDelay?: number | undefined;
 }
 
 /** Omitted settings keep their current values, which at first are the cluster's defaults. */
 export interface SetupOptions {
-  /** The share group of the workers. Defaults to the name of the topic. */
+  /** The share group of the workers. Defaults to the queue's `group`. */
   readonly group?: string | undefined;
   /** Applies only if the topic is created. */
   readonly partitions?: number | undefined;
@@ -44,28 +68,50 @@ export interface SetupOptions {
   readonly attempts?: number | undefined;
   /**
    * Delay in milliseconds before a failed job is delivered again, or false to remove it. A number is a fixed delay.
-   * Apache Kafka 4.4 does not support it.
+   * Brokers allow up to a minute by default; the `backoff` of a job can be longer. Apache Kafka does not support it.
    */
-  readonly backoff?:
-    | number
-    | false
-    | { readonly type: "fixed" | "exponential"; readonly delay: number; readonly maxDelay?: number | undefined }
-    | undefined;
+  readonly backoff?: number | false | BackoffOptions | undefined;
   /** Milliseconds after which the job of an unresponsive worker is delivered again. */
   readonly lockDuration?: number | undefined;
   /** The topic for copies of jobs that failed permanently, or false for none. `dlq.<topic>` if the group has none. */
   readonly deadLetterTopic?: string | false | undefined;
 }
 
-export interface JobOptions {
+export interface DefaultJobOptions {
+  /** A label for the handler, as `job.name`. */
+  readonly name?: string | undefined;
+  /** Maximum number of attempts, instead of the group's. */
+  readonly attempts?: number | undefined;
+  /** The delay before a retry, instead of the group's. A number is a fixed delay. Needs scheduling. */
+  readonly backoff?: number | BackoffOptions | undefined;
   /** Selects the partition. It does not order or deduplicate jobs. */
   readonly key?: string | Uint8Array | undefined;
   readonly headers?: Readonly<Record<string, string | Uint8Array>> | undefined;
+  /** Milliseconds until the job is due, or until a schedule starts. Needs scheduling, unless it is 0. */
+  readonly delay?: number | undefined;
 }
 
+export interface ScheduleOptions extends DefaultJobOptions {
+  /** Instead of `delay`, a time by the cluster's clock. A number is in milliseconds since the Unix epoch. */
+  readonly runAt?: Date | number | undefined;
+}
+
+export interface JobOptions extends ScheduleOptions {
+  /** While a job with this id waits, and for `deduplicationWindow` after it is due, adding another does nothing. */
+  readonly jobId?: string | undefined;
+}
+
+/** A cron expression of five fields, or six with seconds, in an IANA time zone (default UTC); or milliseconds. */
+export type ScheduleRule =
+  | { readonly cron: string; readonly tz?: string | undefined; readonly every?: undefined }
+  | { readonly every: number; readonly cron?: undefined; readonly tz?: undefined };
+
 export interface AddedJob {
-  /** `<partition>:<offset>`, which is unique in the topic and the same for all deliveries. */
+  /** The `jobId`, a random id if the job is delayed, and otherwise `<partition>:<offset>`. The worker sees the same. */
   readonly id: string;
+  /** -1 for a job with `delay`, `runAt` or `jobId`, which reaches the topic later. So is its `offset`. */
   readonly partition: number;
   readonly offset: number;
+  /** Whether the job was not added because its `jobId` is taken. */
+  readonly deduplicated: boolean;
 }

@@ -1,7 +1,8 @@
 import { Cluster, readConfigs } from "@chronik/client";
+import { UnrecoverableError } from "@chronik/queue";
 import { readmeExample } from "@chronik/testkit/readme-example";
-import { expect, it, onTestFinished } from "vitest";
-import { numberedJobs, openNode, openQueue, roundTrip } from "./fixture.ts";
+import { expect, it, onTestFinished, vi } from "vitest";
+import { numberedJobs, openNode, openQueue, openWorker, roundTrip, until } from "./fixture.ts";
 
 it.for(["none", "gzip", "snappy", "lz4", "zstd"] as const)("sends and receives jobs with %s", async (compression) => {
   const { brokers } = await openNode();
@@ -36,14 +37,58 @@ it("spreads jobs over the partitions, and sends them before it closes", async ()
   await expect(queue.add(1)).rejects.toThrow("queue jobs is closed");
 });
 
-it("rejects misspelled options and those of BullMQ", async () => {
-  const queue = openQueue("jobs", { brokers: "127.0.0.1:1" });
-  await expect(queue.add("welcome", { to: "ada" } as never)).rejects.toThrow('add(data, options) has no option "to"');
-  await expect(queue.add("welcome", 1 as never)).rejects.toThrow("the options must be an object");
-  await expect(queue.add(1, { delay: 5000 } as never)).rejects.toThrow('no option "delay"; use key, headers');
-  await expect(queue.addBulk([{ data: 1, opts: {} } as never])).rejects.toThrow('no option "opts"');
-  await expect(queue.setup({ attemps: 3 } as never)).rejects.toThrow('no option "attemps"');
-  await expect(queue.setup({ backoff: { delay: 1 } } as never)).rejects.toThrow("backoff.type must be");
+it("rejects jobs while its buffer is full, but not a larger addBulk", async () => {
+  const kafka = await openNode({ topics: ["jobs"] });
+  const queue = openQueue("jobs", { brokers: kafka.brokers, bufferBytes: 1000 });
+  expect(await Promise.allSettled([queue.add("x".repeat(600)), queue.add("y".repeat(600))])).toMatchObject([
+    { value: { offset: 0 } },
+    { reason: { name: "QueueError", code: "QUEUE_FULL", retriable: true } },
+  ]);
+  const added = await queue.addBulk(numberedJobs(100));
+  expect(added.map(({ offset }) => offset)).toEqual(Array.from({ length: 100 }, (_, index) => index + 1));
+});
+
+it("ends every call at its timeout, with the last failure", async () => {
+  const kafka = await openNode();
+  const queue = openQueue("jobs", { brokers: kafka.brokers, callTimeout: 200, bufferBytes: 200 });
+  await kafka.close();
+  const calls = [queue.add(1), queue.add(1, { delay: 1 }), queue.setup(), queue.getJobCounts(), queue.getDeadLetters()];
+  const results = Promise.allSettled(calls);
+  await expect(queue.add("x".repeat(200), { delay: 1 })).rejects.toMatchObject({ code: "QUEUE_FULL" });
+  const reason = { name: "QueueError", retriable: true, message: expect.stringContaining("cannot connect") };
+  expect(await results).toMatchObject(calls.map(() => ({ reason })));
+});
+
+it("closes when its signal is aborted", async () => {
+  const controller = new AbortController();
+  const queue = openQueue("jobs", { brokers: (await openNode()).brokers, signal: controller.signal });
+  const added = queue.add(1);
+  controller.abort();
+  await expect(queue.add(2)).rejects.toThrow("queue jobs is closed");
+  expect(await added).toEqual({ id: "0:0", partition: 0, offset: 0, deduplicated: false });
+});
+
+it("names defaultJobOptions for a setting beyond the broker's limits", async () => {
+  const queue = openQueue("jobs", { brokers: (await openNode()).brokers });
+  await expect(queue.setup({ backoff: 3_600_000 })).rejects.toThrow("defaultJobOptions: { backoff }");
+  await expect(queue.setup({ attempts: 1 })).rejects.toThrow("defaultJobOptions: { attempts }");
+});
+
+it("counts, lists and sends back the dead letters of its group", async () => {
+  const options = { brokers: (await openNode()).brokers, group: "mailers" };
+  const queue = openQueue("jobs", options);
+  await queue.setup();
+  await queue.add({ to: "ada" }, { key: "k" });
+  expect(await queue.getJobCounts()).toMatchObject({ waiting: 1, active: 0, dead: 0 });
+  const handler = vi.fn().mockRejectedValueOnce(new UnrecoverableError("invalid address"));
+  const { completed } = openWorker("jobs", handler, options);
+  await until(async () => (await queue.getJobCounts()).dead === 1);
+  const letters = await queue.getDeadLetters();
+  expect(letters).toMatchObject([{ data: { to: "ada" }, key: "k", attempts: 1 }]);
+  expect(await queue.getDeadLetters({ group: "other" })).toEqual([]);
+  expect(await queue.redrive({ id: letters[0]!.id })).toEqual({ sent: 1, skipped: 0 });
+  await until(() => completed.length === 1);
+  expect(await queue.getDeadLetters()).toEqual([]);
 });
 
 it("keeps the settings that setup omits, and removes those that are false", async () => {

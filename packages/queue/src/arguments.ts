@@ -1,0 +1,45 @@
+/** Checks of arguments and options. Each throws a `TypeError` that names the value and shows what it was. */
+import { inspect } from "node:util";
+import { SCHEDULE_LIMITS } from "@chronik/kafka-protocol/internal";
+
+export const INT32_MAX = 2 ** 31 - 1;
+
+export function invalid(what: string, expected: string, value: unknown): TypeError {
+  const shown = inspect(value, { depth: -1, maxStringLength: 60, breakLength: Number.POSITIVE_INFINITY });
+  return new TypeError(`${what} must be ${expected}, but is ${shown}`);
+}
+
+/** Whether a value is an object with properties, as opposed to an array, a `Map`, a `Date` or a promise. */
+export function isRecord(value: unknown): value is object {
+  const tag = Object.prototype.toString.call(value);
+  return tag === "[object Object]" || tag === "[object Module]";
+}
+
+/** @param extra The arguments after the last one that `call` has. */
+export function checkNoMoreArguments(call: string, extra: readonly unknown[]): void {
+  if (extra.some((value) => value !== undefined)) throw new TypeError(`too many arguments; the call is ${call}`);
+}
+
+export function checkInteger(what: string, value: unknown, min: number, max = INT32_MAX): number {
+  if (typeof value === "number" && Number.isInteger(value) && value >= min && value <= max) return value;
+  throw invalid(what, `an integer from ${min} to ${max}`, value);
+}
+
+/** Returns whole milliseconds. A fraction, as random jitter has, is rounded up. */
+export function checkDuration(what: string, value: unknown, min = 0): number {
+  if (typeof value === "number" && value >= min && value <= SCHEDULE_LIMITS.durationMsMax) return Math.ceil(value);
+  throw invalid(what, `a number of milliseconds from ${min} to ten years`, value);
+}
+
+export function checkText(what: string, value: unknown): string {
+  // UTF-8 cannot encode an unpaired surrogate, so different strings would be stored as the same one.
+  if (typeof value === "string" && value !== "" && !/\p{Surrogate}/u.test(value)) return value;
+  throw invalid(what, "a non-empty, well-formed string", value);
+}
+
+/** Checks the id of a job or a schedule. */
+export function checkId(what: string, value: unknown): string {
+  const id = checkText(what, value);
+  if (Buffer.byteLength(id) <= SCHEDULE_LIMITS.idBytesMax) return id;
+  throw invalid(what, `at most ${SCHEDULE_LIMITS.idBytesMax} bytes long`, value);
+}

@@ -1,0 +1,86 @@
+import { createSecureContext } from "node:tls";
+import { Queue } from "@chronik/queue";
+import { expect, it } from "vitest";
+
+/** Every call fails before it connects. */
+const brokers = "127.0.0.1:1";
+const RIGHT_ADD = "call add(data, { name, ...options })";
+
+it.for<[method: string, args: unknown[], message: string]>([
+  ["add", ["cleanup", {}, { delay: 1 }], RIGHT_ADD],
+  ["add", ["report", undefined, {}], RIGHT_ADD],
+  ["add", ["welcome", { to: "ada" }], RIGHT_ADD],
+  ["add", ["welcome", [1]], RIGHT_ADD],
+  ["add", ["greet", { name: "Ada" }], RIGHT_ADD],
+  ["add", [1, new Date()], "the options must be an object"],
+  ["add", [1, { priority: 1 }], "use a separate queue"],
+  ["add", [1, { repeat: { every: 1 } }], "use upsertSchedule"],
+  ["add", [1, { removeOnComplete: true }], "retention.ms"],
+  ["add", [1, { delay: "5000" }], "delay must be a number of milliseconds from 0 to ten years, but is '5000'"],
+  ["add", [1, { delay: Number.NaN }], "delay must be"],
+  ["add", [1, { delay: -1 }], "delay must be"],
+  ["add", [1, { delay: Date.now() }], "delay must be"],
+  ["add", [1, { delay: 1, runAt: new Date() }], "either delay or runAt"],
+  ["add", [1, { runAt: new Date("tomorrow") }], "but is Invalid Date"],
+  ["add", [1, { runAt: Date.now() / 1000 }], "runAt must be"],
+  ["add", [1, { runAt: "2030-01-01" }], "runAt must be"],
+  ["add", [1, { jobId: 7 }], "jobId must be"],
+  ["add", [1, { jobId: "\ud800" }], "well-formed"],
+  ["add", [1, { jobId: "é".repeat(129) }], "at most 256 bytes"],
+  ["add", [1, { name: "" }], "name must be"],
+  ["add", [1, { attempts: 0 }], "attempts must be"],
+  ["add", [1, { backoff: { type: "linear", delay: 1 } }], "backoff.type must be"],
+  ["add", [1, { backoff: { type: "fixed" } }], "backoff.delay must be"],
+  ["add", [1, { backoff: { type: "exponential", delay: 2, maxDelay: 1 } }], "backoff.maxDelay must be"],
+  ["add", [1, { key: new Uint16Array(1) }], "the key must be"],
+  ["add", [1, { headers: new Map([["a", "b"]]) }], "headers must be"],
+  ["add", [1, { headers: { "chronik-delay-ms": "1" } }], "is reserved"],
+  ["add", [1, { headers: { "chronik-group": "a" } }], "is reserved"],
+  ["addBulk", [[{ name: "a", data: 1, opts: {} }]], "as in { name, data, delay }"],
+  ["addBulk", [[1]], "each job of addBulk must be"],
+  ["addBulk", [new Set([{ data: 1 }])], "must be an array"],
+  ["addBulk", [[{ data: 1 }], { delay: 1 }], "too many arguments"],
+  ["cancel", [{ id: "a" }], "the id of a job must be"],
+  ["cancel", ["a", "b"], "too many arguments"],
+  ["upsertSchedule", ["a", "* * * * *", 1], "the rule of a schedule must be"],
+  ["upsertSchedule", ["a", { pattern: "* * * * *" }, 1], "{ cron, tz }"],
+  ["upsertSchedule", ["a", { every: 1000, tz: "UTC" }, 1], "must be either"],
+  ["upsertSchedule", ["a", { every: 1 }, 1], "every must be"],
+  ["upsertSchedule", ["a", { every: 1000 }, { name: "n", data: 1 }], "instead of a template"],
+  ["upsertSchedule", ["a", { every: 1000 }, 1, { jobId: "b" }], 'no option "jobId"'],
+  ["removeSchedule", [], "the id of a schedule must be"],
+  ["getSchedules", [0, 10], "too many arguments"],
+  ["getJobCounts", ["waiting"], "getJobCounts({ group })"],
+  ["getDeadLetters", [{ limit: "5" }], "limit must be"],
+  ["redrive", ["0:1"], "redrive({ id, limit, group })"],
+  ["redrive", [{ id: undefined }], "id must be"],
+  ["setup", [{ attemps: 3 }], 'no option "attemps"'],
+  ["setup", [{ partitions: 1.5 }], "partitions must be"],
+  ["setup", [{ lockDuration: null }], "lockDuration must be"],
+  ["setup", [{ deadLetterTopic: "" }], "deadLetterTopic must be"],
+  ["setup", [{ backoff: { delay: 1 } }], "backoff.type must be"],
+  ["close", [{ force: false }], "must be a boolean"],
+])("rejects %s(%j)", async ([method, args, message]) => {
+  const queue = new Queue("jobs", { brokers });
+  const call = Reflect.apply(Reflect.get(queue, method), queue, args);
+  await expect(call).rejects.toMatchObject({ name: "TypeError", message: expect.stringContaining(message) });
+});
+
+it.for<[options: object, message: string]>([
+  [{ brokers: undefined, connection: {} }, "there is no Redis"],
+  [{ clientId: 1 }, "clientId must be"],
+  [{ ssl: "false" }, "ssl must be"],
+  [{ ssl: { CA: "" } }, 'no option "CA"'],
+  [{ ssl: { rejectUnauthorized: "false" } }, "ssl.rejectUnauthorized must be"],
+  [{ ssl: { secureContext: createSecureContext(), ca: "" } }, 'with a secureContext has no option "ca"'],
+  [{ sasl: { mechanism: "plain", username: "a", password: "b", authorizationIdentity: "c" } }, "sasl has no option"],
+  [{ serialize: "json" }, "serialize must be"],
+  [{ bufferBytes: "1" }, "bufferBytes must be"],
+  [{ callTimeout: Number.POSITIVE_INFINITY }, "callTimeout must be"],
+  [{ deduplicationWindow: -1 }, "deduplicationWindow must be"],
+  [{ defaultJobOptions: { jobId: "a" } }, 'defaultJobOptions has no option "jobId"'],
+  [{ defaultJobOptions: { attempts: "3" } }, "attempts must be"],
+  [{ signal: new AbortController() }, "signal must be"],
+])("rejects the constructor's options %j", ([options, message]) => {
+  expect(() => new Queue("jobs", { brokers, ...options })).toThrow(message);
+});

@@ -1,0 +1,83 @@
+import { addTopics, Cluster, changeConfigs, removeTopics } from "@chronik/client";
+import type { RunningNode } from "@chronik/server";
+import { expect, it, onTestFinished } from "vitest";
+import { openNode, openQueue, until } from "./fixture.ts";
+
+const UNAVAILABLE = { name: "QueueError", code: "SCHEDULING_UNAVAILABLE", retriable: false };
+
+function adminOf({ port }: RunningNode): Cluster {
+  const cluster = new Cluster([{ host: "127.0.0.1", port }]);
+  onTestFinished(() => cluster.close());
+  return cluster;
+}
+
+function unavailable(text: string): object {
+  return { ...UNAVAILABLE, message: expect.stringContaining(text) };
+}
+
+it("writes and creates nothing for a call that needs scheduling before setup", async () => {
+  const kafka = await openNode();
+  const queue = openQueue("jobs", { brokers: kafka.brokers });
+  const calls = [
+    queue.add(1, { delay: 1 }),
+    queue.add(1, { runAt: new Date() }),
+    queue.add(1, { jobId: "a" }),
+    queue.add(1, { backoff: 1 }),
+    queue.addBulk([{ data: 1 }, { data: 2, delay: 1 }]),
+    queue.cancel("a"),
+    queue.upsertSchedule("a", { every: 1000 }, 1),
+    queue.removeSchedule("a"),
+  ];
+  const reason = unavailable("jobs.scheduled does not exist; call setup() first");
+  expect(await Promise.allSettled(calls)).toMatchObject(calls.map(() => ({ reason })));
+  expect((await adminOf(kafka).describe(null)).topics).toEqual([]);
+  expect(await queue.add(1, { delay: 0 })).toMatchObject({ offset: 0 });
+});
+
+it.for([
+  ["INVALID_CONFIG", "the cluster is Apache Kafka"],
+  ["TOPIC_AUTHORIZATION_FAILED", "may not create topic jobs.scheduled"],
+] as const)("sets up a queue without scheduling after %s, and says why", async ([error, text]) => {
+  const kafka = await openNode();
+  const queue = openQueue("jobs", { brokers: kafka.brokers });
+  kafka.failNext("CreateTopics", error);
+  await queue.setup({ partitions: 2 });
+  await queue.add(1);
+  await expect(queue.add(1, { delay: 1 })).rejects.toMatchObject(unavailable(text));
+});
+
+it("enables scheduling for an existing topic, and notices when it is disabled", async () => {
+  const kafka = await openNode({ topics: ["jobs"] });
+  const queue = openQueue("jobs", { brokers: kafka.brokers });
+  await queue.setup();
+  await queue.add(1, { delay: 60_000, key: "k" });
+  const change = { name: "chronik.schedule.source", value: null };
+  await changeConfigs(adminOf(kafka), { type: "topic", name: "jobs" }, [change]);
+  await expect(queue.add(1, { delay: 1 })).rejects.toMatchObject(unavailable("does not have chronik.schedule.source"));
+});
+
+it("does not write to an ordinary topic that has replaced the schedule topic", async () => {
+  const kafka = await openNode();
+  const [queue, admin] = [openQueue("jobs", { brokers: kafka.brokers }), adminOf(kafka)];
+  await queue.setup();
+  await queue.add(1, { delay: 60_000, key: "k" });
+  await removeTopics(admin, ["jobs.scheduled"]);
+  await expect(queue.add(1, { delay: 1 })).rejects.toMatchObject(unavailable("does not exist"));
+  await addTopics(admin, [{ name: "jobs.scheduled", configs: [] }]);
+  await queue.setup();
+  await expect(queue.add(1, { delay: 1 })).rejects.toMatchObject(unavailable("is not the schedule topic of jobs"));
+  expect(await kafka.records("jobs.scheduled")).toEqual([]);
+});
+
+it("fails a write during which the schedule topic was replaced", async () => {
+  const kafka = await openNode();
+  const [queue, admin] = [openQueue("jobs", { brokers: kafka.brokers }), adminOf(kafka)];
+  await queue.setup();
+  kafka.failNext("Produce", "NOT_ENOUGH_REPLICAS", { times: Number.POSITIVE_INFINITY });
+  const added = Promise.allSettled([queue.add(1, { delay: 60_000, key: "k" })]);
+  await until(() => kafka.requests({ api: "Produce" }).length > 0);
+  await removeTopics(admin, ["jobs.scheduled"]);
+  await addTopics(admin, [{ name: "jobs.scheduled", configs: [] }]);
+  kafka.resetFaults();
+  expect(await added).toMatchObject([{ reason: UNAVAILABLE }]);
+});
