@@ -17,10 +17,21 @@ afterAll(() => kafka.close());
 const LONG = { tags: "long" };
 
 it("runs a job that was added before the first worker started", async () => {
-  const added = await openQueue("first", { brokers }).add({ to: "ada" }, { key: "k", headers: { trace: "é" } });
+  const { id, partition, offset } = await openQueue("first", { brokers }).add(
+    { to: "ada" },
+    { key: "k", headers: { trace: "é" } },
+  );
   const { worker } = openWorker("first", () => "sent", { brokers });
   const [job, result] = await once(worker, "completed");
-  expect(job).toMatchObject({ ...added, data: { to: "ada" }, key: "k", headers: { trace: "é" }, deliveryCount: 1 });
+  expect(job).toMatchObject({
+    id,
+    partition,
+    offset,
+    data: { to: "ada" },
+    key: "k",
+    headers: { trace: "é" },
+    deliveryCount: 1,
+  });
   expect(result).toBe("sent");
 });
 
