@@ -25,7 +25,7 @@ export function redriveGroupId(topic: string, group: string): string {
 /** Returns null for any other group. */
 export function parseRedriveGroupId(groupId: string): { readonly topic: string; readonly group: string } | null {
   const match = /^(.+):redrive:([^:]+)$/s.exec(groupId);
-  return match && { topic: match[2]!, group: match[1]! };
+  return match && { group: match[1]!, topic: match[2]! };
 }
 
 export function mergeRanges(ranges: readonly OffsetRange[]): RedriveProgress {

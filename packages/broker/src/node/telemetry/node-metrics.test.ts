@@ -4,6 +4,7 @@ import {
   deleteTopics,
   fetch,
   findCoordinator,
+  incrementalAlterConfigs,
   offsetCommit,
   produce,
 } from "@chronik/kafka-protocol";
@@ -80,6 +81,28 @@ it("reports consumer lag", () => {
   expect(lag()).toEqual([2, 2, 1]);
   commit(3);
   expect(lag()).toEqual([0, 0, 3]);
+});
+
+it("counts a queue's dead letters before and after some are sent back", () => {
+  const { sim, client } = started();
+  for (const topic of ["t", "dlq.t"]) client.createTopic(topic);
+  client.produceAcked("dlq.t", ["a", "b", "c", "d"]);
+  const configs = [{ name: "errors.deadletterqueue.topic.name", value: "dlq.t", configOperation: 0 }];
+  client.ask(
+    incrementalAlterConfigs,
+    { resources: [{ resourceType: 32, resourceName: "g", configs }] },
+    { version: 1 },
+  );
+  client.ask(findCoordinator, { keyType: 0, coordinatorKeys: ["g"] }, { version: 4 });
+  const dead = () => readMetrics(sim.node.metrics).get('chronik_share_dead_letters{group="g",topic="t"}');
+  sim.eventually(() => dead() !== undefined);
+  expect(dead()).toBe(4);
+  const topics = [
+    { name: "dlq.t", partitions: [{ partitionIndex: 0, committedOffset: 1, committedMetadata: "1 1+1" }] },
+  ];
+  const response = client.ask(offsetCommit, { groupId: "g:redrive:t", topics }, { version: 4 });
+  expect(response?.topics[0]?.partitions[0]?.errorCode).toBe(0);
+  expect(dead()).toBe(2);
 });
 
 it("counts the members of a consumer protocol group", () => {

@@ -9,6 +9,7 @@ import type { BrokerStats } from "../broker-stats.ts";
 import { volumeOf } from "../disk-space-warning.ts";
 import { ClusterTally } from "./cluster-tally.ts";
 import { controllerMetrics } from "./controller-metrics.ts";
+import { deadLetterMetric } from "./dead-letter-metric.ts";
 import {
   type GroupDeliveryCounts,
   handleDeliveryCountsRequest,
@@ -78,6 +79,7 @@ export class NodeMetrics implements MetricSource {
         shareGroups: () => opened()?.shareGroups,
         deliveries: () => this.#shareDeliveries.topics(),
       }),
+      deadLetterMetric(groups),
       ...raftMetrics(() => opened()?.loop.status()),
       ...storageMetrics({
         wal: () => opened()?.wal,
