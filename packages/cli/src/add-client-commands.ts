@@ -7,6 +7,7 @@ import { addFeatureCommands } from "./features/commands.ts";
 import { addGroupCommands } from "./groups/commands.ts";
 import { addMemberCommands } from "./members/commands.ts";
 import { addPartitionCommands } from "./partitions/commands.ts";
+import { addQueueCommands } from "./queues/commands.ts";
 import { addQuotaCommands } from "./quotas/commands.ts";
 import { addRecordCommands } from "./records/commands.ts";
 import { addSchemaCommands } from "./schemas/commands.ts";
@@ -24,6 +25,7 @@ export function addClientCommands(program: Command): { readonly member: Command 
   addPartitionCommands(program);
   addSchemaCommands(program);
   addGroupCommands(program);
+  addQueueCommands(program);
   addTransactionCommands(program);
   addConfigCommands(program);
   addUserCommands(program);

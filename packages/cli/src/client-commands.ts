@@ -18,6 +18,8 @@ export {
 export { drainMembers } from "./members/drain.ts";
 export { demoteMember, listMembers, promoteMember, removeMember } from "./members/member-commands.ts";
 export { listPartitions } from "./partitions/list-partitions.ts";
+export { redriveCommand, showDeadLetters } from "./queues/dead-letter-commands.ts";
+export { describeQueue, listQueues } from "./queues/queue-commands.ts";
 export * from "./quotas/quota-commands.ts";
 export { consume } from "./records/consume.ts";
 export { produce } from "./records/produce.ts";

@@ -379,6 +379,64 @@ export interface GroupDeliveries {
   }[];
 }
 
+/** A topic and the share group that works on it. */
+export interface QueueName {
+  readonly topic: string;
+  readonly group: string;
+}
+
+/** `GET queues?search=&offset=&limit=` */
+export interface QueueList {
+  readonly total: number;
+  readonly queues: readonly QueueName[];
+}
+
+/** `GET queues/<topic>/<group>`. A count is null if the viewer lacks a permission for it. */
+export interface QueueCounts {
+  readonly waiting: number;
+  readonly active: number | null;
+  readonly delayed: number | null;
+  readonly dead: number | null;
+}
+
+/** `GET topics/<topic>/schedules?offset=&limit=` */
+export interface ScheduleList {
+  readonly total: number;
+  /** Each has either `cron` and `timezone`, or `everyMs`. */
+  readonly schedules: readonly {
+    readonly id: string;
+    readonly cron: string | null;
+    readonly timezone: string | null;
+    readonly everyMs: number | null;
+    /** Null if there is no further occurrence. */
+    readonly nextAtMs: number | null;
+  }[];
+}
+
+/** `GET queues/<topic>/<group>/dead-letters` */
+export interface DeadLetterList {
+  readonly total: number;
+  /** The oldest ones. */
+  readonly deadLetters: readonly DeadLetterView[];
+}
+
+export interface DeadLetterView extends Pick<RecordView, "key" | "value" | "headers"> {
+  readonly id: string;
+  readonly timeMs: number;
+  readonly attempts: number | null;
+  readonly error: string | null;
+  readonly stack: string | null;
+}
+
+/** The body of `POST queues/<topic>/<group>/redrive`: one dead letter, or at most this many. */
+export type Redrive = { readonly id: string } | { readonly limit: number };
+
+export interface RedriveResult {
+  readonly sent: number;
+  /** Dead letters that held no copy of their job. They are no longer listed. */
+  readonly skipped: number;
+}
+
 /** `GET /api/timeline?from=&to=`, in milliseconds since the Unix epoch. Default: the last 15 minutes. */
 export type ClusterTimeline = Timeline;
 

@@ -6,6 +6,7 @@ import {
   addTopics,
   type Cluster,
   cancelReassignments,
+  changeConfigs,
   commitOffsets,
   type Delivery,
   EARLIEST,
@@ -18,6 +19,8 @@ import {
   listReassignments,
   listUsers,
   MoveThrottle,
+  queueCounts,
+  RecordSender,
   readCommitted,
   readConfigs,
   resetOffsets,
@@ -105,6 +108,48 @@ test("changes a topic's setting and removes the override", async () => {
   await inspect(page, "configure-topic");
   await confirm(dialog);
   await expect.poll(() => retentionOf("metrics")).toMatchObject({ source: "default" });
+});
+
+test("sends one dead letter back, and then all", async () => {
+  const configs = [{ name: "errors.deadletterqueue.group.enable", value: "true" }];
+  await addTopics(
+    root,
+    ["emails", "dlq.emails"].map((name) => ({ name, partitions: 1, replicationFactor: 1, configs })),
+  );
+  await changeConfigs(root, { type: "group", name: "emails" }, [
+    { name: "share.auto.offset.reset", value: "earliest" },
+    { name: "errors.deadletterqueue.topic.name", value: "dlq.emails" },
+  ]);
+  await addAcls(root, [...allow("ada", "GROUP", ["DESCRIBE_CONFIGS"]), ...allow("bob", "GROUP", ["DESCRIBE_CONFIGS"])]);
+  const headers = Object.entries({
+    tenant: "acme",
+    "__dlq.errors.topic": "emails",
+    "__dlq.errors.group": "emails",
+    "__dlq.errors.delivery.count": "5",
+    "__dlq.errors.message": "550 <b>mailbox</b> is full",
+    "chronik-error-stack": "Error: 550 mailbox is full\n    at sendEmail (file:///app/mail.js:12:9)",
+  }).map(([key, text]) => ({ key, value: Buffer.from(text) }));
+  const sender = new RecordSender(root, "dlq.emails", "none");
+  for (const name of ["ada", "bob", "eve"]) {
+    await sender.send({ key: null, value: Buffer.from(`{"to":"${name}@example.com"}`), headers });
+  }
+  const denied = await open(await visit("bob", "#/queues/emails"), "Send all back");
+  await expectDenied(denied, "Write on the topic, .+ and on the redrive group");
+
+  const page = await visit("ada", "#/queues");
+  await page.getByRole("cell", { name: "3", exact: true }).waitFor();
+  await inspect(page, "queues");
+  await page.getByRole("link", { name: "emails" }).click();
+  await page.getByText("550 <b>mailbox</b> is full").first().waitFor();
+  await inspect(page, "queue");
+  await page.getByRole("link", { name: "0:1" }).click();
+  await page.getByText("at sendEmail").waitFor();
+  await inspect(page, "dead-letter");
+  await complete(await open(page, "Send back dead letter 0:1"), "Sent 1 dead letter back.");
+  await expect.poll(() => page.getByRole("link", { name: /^0:/ }).allTextContents()).toEqual(["0:0", "0:2"]);
+  await complete(await open(page, "Send all back"), "Sent 2 dead letters back.");
+  await page.getByText("This queue has no dead letters.").waitFor();
+  expect(await queueCounts(root, "emails", "emails")).toMatchObject({ waiting: 3, dead: 0 });
 });
 
 test("empties a topic after its name is typed", async () => {

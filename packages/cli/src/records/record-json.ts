@@ -20,11 +20,11 @@ const utf8 = new TextDecoder("utf-8", { ignoreBOM: true });
 export function recordToJson(record: PrintedRecord): string {
   const { topic, partition, offset, timestamp, exactTimestamp, key, value } = record;
   const headers = record.headers.map((header) => ({
-    ...(header.keyBytes ? field("key", header.keyBytes) : { key: header.key }),
-    ...field("value", header.value),
+    ...(header.keyBytes ? jsonField("key", header.keyBytes) : { key: header.key }),
+    ...jsonField("value", header.value),
   }));
   const position = JSON.stringify({ topic, partition, offset }).slice(0, -1);
-  const contents = JSON.stringify({ ...field("key", key), ...field("value", value), headers }).slice(1, -1);
+  const contents = JSON.stringify({ ...jsonField("key", key), ...jsonField("value", value), headers }).slice(1, -1);
   const decoded = decodedFields("key", record.decoded?.key) + decodedFields("value", record.decoded?.value);
   return `${position},"timestamp":${exactTimestamp ?? timestamp},${contents}${decoded}}`;
 }
@@ -38,7 +38,8 @@ function decodedFields(name: "key" | "value", decoding: Decoding | undefined): s
   return `${schema},"${name}Decoded":${decoding.json}`;
 }
 
-function field(name: "key" | "value", bytes: Uint8Array | null): object {
+/** Returns bytes as the JSON member `name` if they are text, and otherwise as Base64 under another name. */
+export function jsonField(name: "key" | "value", bytes: Uint8Array | null): object {
   if (bytes === null) return { [name]: null };
   if (bytes.length <= TEXT_BYTES_MAX && isUtf8(bytes)) return { [name]: utf8.decode(bytes) };
   return { [`${name}Base64`]: Buffer.from(bytes).toString("base64") };

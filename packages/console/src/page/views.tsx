@@ -2,6 +2,8 @@ import type { ComponentChild } from "preact";
 import { AccessView } from "./actions/access-view.tsx";
 import { ReassignmentsView } from "./actions/reassignments-view.tsx";
 import type { Address } from "./address.ts";
+import { QueueView } from "./queues/queue-view.tsx";
+import { QueuesView } from "./queues/queues-view.tsx";
 import { ClusterView } from "./views/cluster.tsx";
 import { GroupView } from "./views/group.tsx";
 import { GroupsView } from "./views/groups.tsx";
@@ -29,6 +31,11 @@ export function viewOf({ path, query }: Address): View {
   if (section === "groups") {
     if (name === undefined) return { title: "Groups", content: <GroupsView query={query} /> };
     return { title: name, content: <GroupView key={name} groupId={name} query={query} /> };
+  }
+  if (section === "queues") {
+    if (name === undefined) return { title: "Queues", content: <QueuesView query={query} /> };
+    const queue = { topic: name, group: part ?? name };
+    return { title: name, content: <QueueView key={`${name} ${queue.group}`} queue={queue} query={query} /> };
   }
   if (section === "schemas") {
     if (name === undefined) return { title: "Schemas", content: <SubjectsView query={query} /> };

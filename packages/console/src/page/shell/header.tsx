@@ -6,6 +6,7 @@ const SECTIONS = [
   { section: "cluster", path: [], name: "Cluster" },
   { section: "topics", path: ["topics"], name: "Topics" },
   { section: "groups", path: ["groups"], name: "Groups" },
+  { section: "queues", path: ["queues"], name: "Queues" },
   { section: "schemas", path: ["schemas"], name: "Schemas" },
   { section: "access", path: ["access"], name: "Access" },
   { section: "reassignments", path: ["reassignments"], name: "Reassignments" },

@@ -6,6 +6,7 @@ import { listAllGroups, readDeliveries, readGroup } from "./groups.ts";
 import { readHealth } from "./health.ts";
 import { readOverview } from "./overview.ts";
 import { produceRecord } from "./produce.ts";
+import { listQueues, readDeadLetters, readQueueCounts, readSchedules } from "./queues.ts";
 import { downloadContent, downloadDecoded } from "./records/download.ts";
 import { followTopic } from "./records/follow.ts";
 import { readRecords } from "./records/records.ts";
@@ -34,10 +35,14 @@ const ROUTES: readonly Route[] = [
   route("GET topics/*/records/*/*/*", downloadContent),
   route("GET topics/*/records/*/*/*/decoded", downloadDecoded),
   route("GET topics/*/follow", followTopic),
+  route("GET topics/*/schedules", readSchedules),
   route("GET configs/broker/*", readBrokerConfigs),
   route("GET groups", listAllGroups),
   route("GET groups/*", readGroup),
   route("GET groups/*/deliveries", readDeliveries),
+  route("GET queues", listQueues),
+  route("GET queues/*/*", readQueueCounts),
+  route("GET queues/*/*/dead-letters", readDeadLetters),
   route("GET subjects", listSubjects),
   route("GET subjects/*", readSubject),
   ...Object.entries(ACTION_ROUTES).map(([definition, handler]) => route(definition, handler)),

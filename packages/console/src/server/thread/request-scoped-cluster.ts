@@ -38,8 +38,11 @@ export class RequestScopedCluster extends Cluster {
     body: RequestInputOf<Api>,
     options?: RequestOptions,
   ): Promise<ResponseOf<Api>> {
-    const destination = target === this.#options.ownNode ? "any" : target;
-    return this.#limited(() => this.#shared.request(destination, api, body, options));
+    return this.#limited(() => this.#shared.request(this.#destinationOf(target), api, body, options));
+  }
+
+  override connectionTo(target: Destination): ReturnType<Cluster["connectionTo"]> {
+    return this.#limited(() => this.#shared.connectionTo(this.#destinationOf(target)));
   }
 
   override describe(topics: readonly string[] | null, creating?: boolean): Promise<MetadataResponse> {
@@ -54,6 +57,10 @@ export class RequestScopedCluster extends Cluster {
     const failure = super.responseError(...what);
     this.#lastFailure = failure;
     return failure;
+  }
+
+  #destinationOf(target: Destination): Destination {
+    return target === this.#options.ownNode ? "any" : target;
   }
 
   async #limited<Result>(send: () => Promise<Result>): Promise<Result> {

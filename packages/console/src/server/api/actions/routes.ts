@@ -3,11 +3,14 @@ import type { Handler } from "../api-request.ts";
 import { isDenial } from "../failure.ts";
 import { createAcls, deleteAcls, readAcls } from "./acls.ts";
 import { applyReset, deleteGroup, previewReset } from "./groups.ts";
+import { sendBack } from "./queues.ts";
 import { cancelMoves, readMoves } from "./reassignments.ts";
 import { configureTopic, createTopic, deleteTopic, emptyTopic } from "./topics.ts";
 import { createUser, readUsers, removeUser } from "./users.ts";
 
 const RESET = "Read on the group and on its topics";
+const REDRIVE =
+  "Write on the topic, DescribeConfigs on the group, and Read on the dead-letter topic and on the redrive group";
 
 /** The administrative actions and the lists that they work on, each with the ACL permission that it requires. */
 export const ACTION_ROUTES: Readonly<Record<string, Handler>> = {
@@ -18,6 +21,7 @@ export const ACTION_ROUTES: Readonly<Record<string, Handler>> = {
   "GET groups/*/reset-preview": requiring(RESET, previewReset),
   "PATCH groups/*/offsets": requiring(RESET, applyReset),
   "DELETE groups/*": requiring("Delete on the group", deleteGroup),
+  "POST queues/*/*/redrive": requiring(REDRIVE, sendBack),
   "GET users": requiring("Describe on the cluster", readUsers),
   "POST users": requiring("Alter on the cluster", createUser),
   "DELETE users": requiring("Alter on the cluster", removeUser),

@@ -1,0 +1,50 @@
+import { addAcls } from "@chronik/client";
+import { expect, onTestFinished, test } from "vitest";
+import { addLetters, setUpQueue } from "../queues/queue-node.ts";
+import { TestConsole } from "./running-console.ts";
+
+const REDRIVE = "/api/queues/jobs/jobs/redrive";
+
+async function openConsole(configs: Readonly<Record<string, string>> = {}) {
+  const node = await TestConsole.start({ configs });
+  onTestFinished(() => node.close());
+  const client = node.client();
+  await setUpQueue(client);
+  await addLetters(client, ["a", "b", "c"]);
+  const browser = node.browser();
+  await browser.open();
+  return { client, browser };
+}
+
+test("shows a queue, and sends its dead letters back within the viewer's ACLs", async () => {
+  const { client, browser } = await openConsole({
+    "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+    "allow.everyone.if.no.acl.found": "true",
+  });
+  expect((await browser.get("/api/queues")).body).toEqual({ total: 1, queues: [{ topic: "jobs", group: "jobs" }] });
+  expect((await browser.get("/api/topics/jobs/schedules")).body).toEqual({ total: 0, schedules: [] });
+  for (const body of [{}, { id: "0:0", limit: 1 }, { limit: 0 }]) {
+    expect((await browser.send("POST", REDRIVE, body)).status).toBe(400);
+  }
+  expect((await browser.send("POST", REDRIVE, { id: "0:1" })).body).toEqual({ sent: 1, skipped: 0 });
+  expect((await browser.send("POST", REDRIVE, { id: "0:1" })).status).toBe(409);
+  expect((await browser.send("POST", REDRIVE, { limit: 1 })).body).toEqual({ sent: 1, skipped: 0 });
+
+  const acl = { principal: "User:ANONYMOUS", host: "*", permission: "ALLOW", operation: "READ" } as const;
+  await addAcls(client, [{ ...acl, resourceType: "TOPIC", resourceName: "jobs", patternType: "LITERAL" }]);
+  expect(await browser.send("POST", REDRIVE, { limit: 1 })).toMatchObject({
+    status: 403,
+    body: { error: expect.stringContaining("may not write to topic jobs. Required permission") },
+  });
+  expect((await browser.get("/api/queues/jobs/jobs")).body).toEqual({ waiting: 2, active: 0, delayed: 0, dead: 1 });
+  expect((await browser.get("/api/queues/jobs/jobs/dead-letters")).body).toMatchObject({
+    total: 1,
+    deadLetters: [{ id: "0:2", error: "mailbox is full", attempts: 3, value: { text: "c" } }],
+  });
+});
+
+test("a read-only console sends nothing back", async () => {
+  const { browser } = await openConsole({ "chronik.console.mode": "read-only" });
+  expect((await browser.send("POST", REDRIVE, { limit: 3 })).status).toBe(403);
+  expect((await browser.get("/api/queues/jobs/jobs")).body).toMatchObject({ waiting: 0, dead: 3 });
+});

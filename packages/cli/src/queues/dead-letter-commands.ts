@@ -1,0 +1,107 @@
+import { isUtf8 } from "node:buffer";
+import { countDeadLetters, type DeadLetter, findDeadLetter, listDeadLetters, redrive } from "@chronik/client";
+import { counted } from "@chronik/common";
+import { type ConfirmFlags, confirm } from "../confirm.ts";
+import { DRY_RUN } from "../destructive-change.ts";
+import { note } from "../note.ts";
+import { type Output, printOutcome } from "../output.ts";
+import { jsonField } from "../records/record-json.ts";
+import { type Columns, formatTime, table } from "../table.ts";
+import { withCluster } from "../with-cluster.ts";
+import { chooseQueue, nameOf, type QueueFlags } from "./choose-queue.ts";
+
+export interface DeadLetterFlags extends QueueFlags {
+  readonly id?: string;
+  readonly limit?: number;
+}
+
+const LISTED_DEFAULT = 100;
+const CELL_LENGTH_MAX = 60;
+
+const COLUMNS: Columns<DeadLetter> = {
+  ID: ({ id }) => id,
+  TIME: ({ time }) => formatTime(time),
+  ATTEMPTS: ({ attempts }) => attempts ?? "-",
+  KEY: ({ key }) => shorten(textOf(key)),
+  ERROR: ({ error }) => shorten(error ?? "-"),
+  VALUE: ({ value }) => shorten(textOf(value)),
+};
+
+/** `chronik queues dead-letters`. */
+export function showDeadLetters(topic: string, flags: DeadLetterFlags, output: Output): Promise<number> {
+  return withCluster(flags, async (cluster) => {
+    const { id, limit = LISTED_DEFAULT } = flags;
+    const { group } = await chooseQueue(cluster, topic, flags);
+    if (id !== undefined) {
+      const letter = await findDeadLetter(cluster, topic, group, id);
+      printOutcome(output, flags, detailsOf(letter), jsonOf(letter));
+      return 0;
+    }
+    const found = await listDeadLetters(cluster, topic, group, { limit: limit + 1 });
+    const letters = found.slice(0, limit);
+    if (flags.json) for (const letter of letters) output.json(jsonOf(letter));
+    else for (const line of table(letters, COLUMNS)) output.line(line);
+    output.flush?.();
+    if (found.length > limit) note(`there are more dead letters than these ${limit}; raise --limit to list them`);
+    return 0;
+  });
+}
+
+/** `chronik queues redrive`. */
+export function redriveCommand(topic: string, flags: DeadLetterFlags & ConfirmFlags, output: Output): Promise<number> {
+  return withCluster(flags, async (cluster) => {
+    const { id, limit = Number.POSITIVE_INFINITY } = flags;
+    const queue = await chooseQueue(cluster, topic, flags);
+    const { group } = queue;
+    const only = id === undefined ? null : await findDeadLetter(cluster, topic, group, id);
+    const count = only === null ? Math.min(limit, await countDeadLetters(cluster, topic, group)) : 1;
+    const what = `${only === null ? counted(count, "dead letter") : `dead letter ${only.id}`} back to ${nameOf(queue)}`;
+    if (only !== null && !flags.json) for (const line of table([only], COLUMNS)) output.line(line);
+    if (flags.dryRun) {
+      printOutcome(output, flags, [`would send ${what}`, DRY_RUN], { ...queue, count, result: "wouldRedrive" });
+      return 0;
+    }
+    output.flush?.();
+    if (count > 0) await confirm(`Send ${what}?`, flags);
+    // Jobs may have failed while the question was open. The user has confirmed only this many.
+    const { sent, skipped } =
+      count === 0 ? { sent: 0, skipped: 0 } : await redrive(cluster, topic, group, { id, limit: count });
+    const lines = [`sent ${counted(sent, "dead letter")} back to ${nameOf(queue)}`];
+    if (skipped > 0) lines.push(`dismissed ${counted(skipped, "dead letter")} without a copy of the job`);
+    printOutcome(output, flags, lines, { ...queue, count, sent, skipped, result: "redriven" });
+    return 0;
+  });
+}
+
+function detailsOf({ id, time, attempts, error, stack, key, value, headers }: DeadLetter): string[] {
+  return [
+    `id: ${id}`,
+    `time: ${formatTime(time)}`,
+    `attempts: ${attempts ?? "-"}`,
+    `error: ${error ?? "-"}`,
+    `key: ${textOf(key)}`,
+    `value: ${textOf(value)}`,
+    ...headers.map((header) => `header ${header.key}: ${textOf(header.value)}`),
+    // Indented, so that no line of it can pass for one of the fields.
+    ...(stack === null ? [] : ["stack:", ...stack.split("\n").map((line) => `  ${line}`)]),
+  ];
+}
+
+function jsonOf({ key, value, headers, ...others }: DeadLetter): object {
+  return {
+    ...others,
+    ...jsonField("key", key),
+    ...jsonField("value", value),
+    headers: headers.map((header) => ({ key: header.key, ...jsonField("value", header.value) })),
+  };
+}
+
+function textOf(bytes: Uint8Array | null): string {
+  if (bytes === null) return "-";
+  return isUtf8(bytes) ? Buffer.from(bytes).toString() : `(${counted(bytes.length, "byte")} of binary data)`;
+}
+
+function shorten(text: string): string {
+  const characters = [...text.slice(0, 2 * CELL_LENGTH_MAX + 1)];
+  return characters.length <= CELL_LENGTH_MAX ? text : `${characters.slice(0, CELL_LENGTH_MAX - 3).join("")}...`;
+}

@@ -1,0 +1,35 @@
+import type { QueueName, Redrive, RedriveResult } from "../../api.ts";
+import { counted } from "../format.ts";
+import { Untrusted } from "../parts/text.tsx";
+import { requestJson } from "../request.ts";
+import { ActionDialog } from "./dialog.tsx";
+
+interface Props {
+  readonly queue: QueueName;
+  /** The API path of the queue. */
+  readonly path: string;
+  readonly which: Redrive;
+}
+
+export function RedriveDialog({ queue, path, which }: Props) {
+  const what = "id" in which ? `dead letter ${which.id}` : counted(which.limit, "dead letter");
+  const run = async () => {
+    const { sent, skipped } = await requestJson<RedriveResult>(`${path}/redrive`, { method: "POST", body: which });
+    const remark = skipped === 0 ? "" : ` Dismissed ${counted(skipped, "dead letter")} without a copy of the job.`;
+    return { message: `Sent ${counted(sent, "dead letter")} back.${remark}` };
+  };
+  return (
+    <ActionDialog
+      title={`Send ${what} back to`}
+      subject={queue.topic}
+      consequence={
+        <>
+          The workers of group <Untrusted text={queue.group} /> run {"id" in which ? "the job" : "each job"} again, with
+          all its attempts. A dead letter without a key and a value is dismissed instead.
+        </>
+      }
+      confirmLabel="Send back"
+      run={run}
+    />
+  );
+}

@@ -1,0 +1,93 @@
+import type { QueueCounts, QueueList, QueueName } from "../../api.ts";
+import { linkTo, type Query, queryText } from "../address.ts";
+import { count, counted } from "../format.ts";
+import { useLive } from "../live.ts";
+import { useLiveEach } from "../live-each.ts";
+import { replaceAddress } from "../navigation.ts";
+import { Empty, Loaded } from "../parts/notice.tsx";
+import { Pager, pageOffsetIn } from "../parts/pager.tsx";
+import { Search } from "../parts/search.tsx";
+import { type Column, Table } from "../parts/table.tsx";
+import { Untrusted } from "../parts/text.tsx";
+import { requestJson } from "../request.ts";
+import { COUNTS, pathOf } from "./counts.ts";
+
+const PAGE = 25;
+
+export function QueuesView({ query }: { query: Query }) {
+  const { search = "" } = query;
+  const from = pageOffsetIn(query.from);
+  const list = useLive<QueueList>(`queues${queryText({ search, offset: from, limit: PAGE })}`, 10_000);
+  return (
+    <>
+      <div class="title">
+        <h1>Queues</h1>
+        <Search
+          label="Search queues"
+          value={search}
+          onSearch={(text) => replaceAddress(["queues"], { search: text })}
+        />
+      </div>
+      <Loaded of={list}>
+        {({ total, queues }) => (
+          <>
+            <p class="unseen" role="status">
+              {search !== "" && `${counted(total, "queue")} found`}
+            </p>
+            {total > 0 ? <QueueTable queues={queues} /> : <NoQueues isSearch={search !== ""} />}
+            <Pager
+              total={total}
+              from={from}
+              size={PAGE}
+              noun="queues"
+              linkTo={(offset) => linkTo(["queues"], { search, from: String(offset || "") })}
+            />
+          </>
+        )}
+      </Loaded>
+    </>
+  );
+}
+
+function QueueTable({ queues }: { queues: readonly QueueName[] }) {
+  const counts = useLiveEach(queues.map(pathOf), readCounts);
+  const columns: readonly Column<QueueName>[] = [
+    {
+      head: "Topic",
+      cell: ({ topic, group }) => (
+        <a href={linkTo(["queues", topic, group])}>
+          <Untrusted text={topic} />
+        </a>
+      ),
+    },
+    { head: "Group", cell: ({ group }) => <Untrusted text={group} /> },
+    ...COUNTS.map(([head, name]): Column<QueueName> => {
+      const cell = (queue: QueueName) => {
+        if (!counts.has(pathOf(queue))) return "";
+        const value = counts.get(pathOf(queue))?.[name] ?? null;
+        return value === null ? <span class="muted">unknown</span> : count(value);
+      };
+      return { head, cell, isNumber: true, isExtra: name === "active" || name === "delayed", class: "w-number" };
+    }),
+  ];
+  return <Table caption="Queues" columns={columns} rows={queues} rowKey={pathOf} />;
+}
+
+function NoQueues({ isSearch }: { isSearch: boolean }) {
+  if (isSearch) {
+    return (
+      <Empty title="No matching queues">
+        <a href="#/queues">Show all queues</a>
+      </Empty>
+    );
+  }
+  return (
+    <Empty title="No queues yet" command="npm install @chronik/queue">
+      A queue is a topic and a share group that works on it. To create one from Node.js, start with:
+    </Empty>
+  );
+}
+
+function readCounts(path: string, signal: AbortSignal): Promise<QueueCounts> {
+  return requestJson(path, { signal });
+}

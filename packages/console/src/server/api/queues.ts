@@ -1,0 +1,63 @@
+import {
+  countDeadLetters,
+  type DeadLetter,
+  findQueues,
+  listDeadLetters,
+  listSchedules,
+  queueCounts,
+} from "@chronik/client";
+import type { DeadLetterList, DeadLetterView, QueueCounts, QueueList, ScheduleList } from "../../api.ts";
+import { type ApiRequest, pageIn, paginate } from "./api-request.ts";
+import { contentOf } from "./records/content.ts";
+
+const QUEUES_MAX = 100;
+const SCHEDULES_MAX = 1000;
+const DEAD_LETTERS_MAX = 50;
+const HEADERS_MAX = 100;
+const TEXT_LENGTH_MAX = 4096;
+
+/** `GET queues` */
+export async function listQueues({ cluster, query }: ApiRequest): Promise<QueueList> {
+  const page = pageIn(query, QUEUES_MAX);
+  const search = (query.get("search") ?? "").toLowerCase();
+  const queues = (await findQueues(cluster)).filter(({ topic, group }) =>
+    [topic, group].some((name) => name.toLowerCase().includes(search)),
+  );
+  return { total: queues.length, queues: paginate(queues, page) };
+}
+
+/** `GET queues/<topic>/<group>` */
+export function readQueueCounts({ cluster }: ApiRequest, [topic, group]: readonly string[]): Promise<QueueCounts> {
+  return queueCounts(cluster, topic!, group!);
+}
+
+/** `GET topics/<topic>/schedules` */
+export async function readSchedules({ cluster, query }: ApiRequest, [topic]: readonly string[]): Promise<ScheduleList> {
+  const page = pageIn(query, SCHEDULES_MAX);
+  const schedules = await listSchedules(cluster, topic!);
+  return { total: schedules.length, schedules: paginate(schedules, page) };
+}
+
+/** `GET queues/<topic>/<group>/dead-letters` */
+export function readDeadLetters(request: ApiRequest, [topic, group]: readonly string[]): Promise<DeadLetterList> {
+  const { cluster, limits, signal } = request;
+  return limits.lists.during(async () => {
+    const letters = await listDeadLetters(cluster, topic!, group!, { limit: DEAD_LETTERS_MAX });
+    const isComplete = letters.length < DEAD_LETTERS_MAX;
+    const total = isComplete ? letters.length : await countDeadLetters(cluster, topic!, group!);
+    return { total, deadLetters: letters.map(viewOf) };
+  }, signal);
+}
+
+function viewOf({ id, time, attempts, error, stack, key, value, headers }: DeadLetter): DeadLetterView {
+  return {
+    id,
+    timeMs: time,
+    attempts,
+    error: error?.slice(0, TEXT_LENGTH_MAX) ?? null,
+    stack: stack?.slice(0, TEXT_LENGTH_MAX) ?? null,
+    key: contentOf(key),
+    value: contentOf(value),
+    headers: headers.slice(0, HEADERS_MAX).map((header) => ({ name: header.key, value: contentOf(header.value) })),
+  };
+}
