@@ -33,6 +33,7 @@ const brokerLayers = [
   "inspect",
   "node",
   "schema-log",
+  "schedule",
   "groups",
   "share",
   "transactions",

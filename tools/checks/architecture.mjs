@@ -11,8 +11,9 @@ const MODULES_MIN = 50;
 const coreDirectories = ["kafka-protocol", "raft-core", "wal", "broker"].map((name) =>
   join(root, "packages", name, "src"),
 );
+/** `new Date(atMs)` only converts a time that the caller already has. */
 const impure =
-  /\bDate\b(?!\w)|\bMath\.random\b|\b(?:setTimeout|setInterval|setImmediate|queueMicrotask|structuredClone)\s*\(|\bprocess\.|\bperformance\.|\bcrypto\.|\bglobalThis\./;
+  /\bDate\b(?!(?<=new Date)\(\w+Ms\))|\bMath\.random\b|\b(?:setTimeout|setInterval|setImmediate|queueMicrotask|structuredClone)\s*\(|\bprocess\.|\bperformance\.|\bcrypto\.|\bglobalThis\./;
 /** A simulator coverage mark, which builds strip. No other use of a global is allowed. */
 const mark = /^\s*SIMULATION: globalThis\.chronikSometimes\?\.\(""\);$/;
 
@@ -37,7 +38,11 @@ for (const rule of [
   if (!selfTest.names.has(rule))
     failures.push(`self-test failed: the deliberate violation of "${rule}" was not detected`);
 }
-for (const line of ["const now = Date.now();", "SIMULATION: globalThis.chronikSometimes = null;"]) {
+for (const line of [
+  "const now = Date.now();",
+  "const now = new Date();",
+  "SIMULATION: globalThis.chronikSometimes = null;",
+]) {
   if (!isImpure(line)) failures.push(`self-test failed: the purity check missed: ${line}`);
 }
 

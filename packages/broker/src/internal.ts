@@ -53,7 +53,7 @@ export { type GivenTopicConfig, validateTopicConfigs } from "./metadata/validate
 export { DurationHistogram } from "./metrics/duration-histogram.ts";
 export { counter, gauge } from "./metrics/metric.ts";
 export { DirectoryFormat } from "./node/directory-format.ts";
-export { type LocalReplica, localReplicas } from "./node/local-replicas.ts";
+export { type LocalReplica, localReplicas, schedulerOf } from "./node/local-replicas.ts";
 export {
   decodeMetaProperties,
   FORMAT_NAME,

@@ -3,6 +3,7 @@
  * a `Cluster` and add discovery, retries and error messages.
  */
 
+export { partitionOf } from "@chronik/kafka-protocol/internal";
 // ACLs, quotas, delegation tokens and users.
 export * from "./access/acl.ts";
 export { addAcls, listAcls, removeAcls } from "./access/acls.ts";
@@ -92,7 +93,6 @@ export {
   type PartitionReaderOptions,
   type Position,
 } from "./records/partition-reader.ts";
-export { partitionOf } from "./records/partitioner.ts";
 export type { ProducedRecord } from "./records/produced-batch.ts";
 export { Producer } from "./records/producer.ts";
 export { RecordSender, type RecordSenderOptions, type SentRecord } from "./records/record-sender.ts";

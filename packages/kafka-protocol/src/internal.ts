@@ -9,6 +9,7 @@ export { THROTTLE_MARKER } from "./config/throttle-marker.ts";
 export { crcOfWholeBatch, OFFSET_ATTRIBUTES, OFFSET_CRC, stampExactTimestamp } from "./records/batch-header.ts";
 export { RecordsCheck } from "./records/check-records.ts";
 export type { CompressionTarget } from "./records/compression.ts";
+export { partitionOf } from "./records/partitioner.ts";
 export { decompressPayload } from "./records/record.ts";
 export { producerSnapshotSize } from "./storage/producer-snapshot.ts";
 export * from "./storage/transaction-snapshot.ts";

@@ -53,7 +53,7 @@ import {
   TRANSACTIONS_TOPIC,
   topicNamed,
 } from "../metadata/index.ts";
-import type { LogCleaner } from "../partitions/index.ts";
+import type { LogCleaner, RoutedAppender } from "../partitions/index.ts";
 import {
   FormerProducers,
   IsrProposals,
@@ -64,6 +64,7 @@ import {
   ReplicaManager,
   RetentionSchedule,
   readLostMarkers,
+  routedAppender,
   SCRUB_INTERVAL_MS,
   Scrubber,
   TruncatedReplicas,
@@ -72,6 +73,7 @@ import {
 import type { BrokerPorts } from "../ports.ts";
 import type { Handler } from "../requests/index.ts";
 import { intercepted } from "../requests/index.ts";
+import { Scheduler } from "../schedule/index.ts";
 import { SchemaLogService } from "../schema-log/index.ts";
 import type { PeerTransactionHandler, TransactionCoordinator } from "../transactions/index.ts";
 import type { BrokerStats } from "./broker-stats.ts";
@@ -139,7 +141,9 @@ export interface NodeAssembly {
   readonly transactions: TransactionCoordinator;
   /** Handles transaction requests from other nodes. */
   readonly peerTransactions: PeerTransactionHandler;
+  readonly appender: RoutedAppender;
   readonly shareGroups: ShareGroups;
+  readonly scheduler: Scheduler;
   readonly schemaLog: SchemaLogService;
   /** Null if log compaction is disabled. */
   readonly cleaner: LogCleaner | null;
@@ -237,7 +241,10 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
     transactions: directoryOf(TRANSACTIONS_TOPIC),
     shareState: directoryOf(SHARE_STATE_TOPIC),
   };
-  const shareGroups = makeShareGroups(services, { directory: directories.shareState, addressOf });
+  const appender = routedAppender(services, addressOf);
+  const shareGroups = makeShareGroups(services, { directory: directories.shareState, addressOf, appender });
+  const scheduler = new Scheduler({ ...services, appender });
+  replicas.addLeadershipListener(scheduler);
   const links = linkTransactions(services, addressOf, () => ({ groups, transactions }));
   const groups = makeGroups(services, directories.groups, retentionTime, shareGroups.store, links.coordinators);
   const transactions = makeTransactions(services, { directories, retentionTime, delivery: links.markers });
@@ -312,7 +319,9 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
     groups,
     transactions,
     peerTransactions: links.peerHandler,
+    appender,
     shareGroups,
+    scheduler,
     schemaLog: new SchemaLogService({ ...services, addressOf }),
     cleaner: makeCleaner(services, { retentionTime, wal }),
     scrubber,
@@ -367,7 +376,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
     quorum,
     clocks,
     handlers: intercepted(
-      handlerTable(services, { groups, transactions, links, shareGroups }, directories),
+      handlerTable(services, { groups, transactions, links, shareGroups, scheduler }, directories),
       ports.intercept,
       services.image,
     ),

@@ -136,10 +136,11 @@ export class BrokerNode {
     const respond = (bytes: Uint8Array) => {
       if (!this.#isHalted) send(bytes);
     };
-    const { quorum, peerTransactions, shareGroups, schemaLog, scrubber } = this.#opened;
+    const { quorum, peerTransactions, shareGroups, appender, schemaLog, scrubber } = this.#opened;
     const isHandled =
       peerTransactions.asked(request, respond) ||
       shareGroups.asked(request, respond) ||
+      appender.asked(request, respond) ||
       this.metrics.asked(request, respond) ||
       schemaLog.asked(request, respond) ||
       scrubber.asked(request, respond);
@@ -436,6 +437,8 @@ export class BrokerNode {
     groups.close();
     transactions.close();
     opened.shareGroups.close();
+    opened.scheduler.stop();
+    opened.appender.stop();
     opened.schemaLog.stop();
     opened.cleaner?.stop();
     opened.scrubber.stop();

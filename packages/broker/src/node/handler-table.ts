@@ -4,7 +4,7 @@ import type { GroupCoordinator, ShareOffsetSources } from "../groups/index.ts";
 import { addGroupHandlers } from "../groups/index.ts";
 import { describeLogDirsHandler } from "../health/index.ts";
 import { brokerOn, LEVELS } from "../metadata/index.ts";
-import type { AddPartitions } from "../partitions/index.ts";
+import type { AddPartitions, ScheduleIntake } from "../partitions/index.ts";
 import { addPartitionHandlers, DiskFetches } from "../partitions/index.ts";
 import type { Handler } from "../requests/index.ts";
 import { apiVersionsHandler, inParts, saslAuthenticateHandler, saslHandshakeHandler } from "../requests/index.ts";
@@ -24,6 +24,7 @@ export interface Coordinators {
   readonly groups: GroupCoordinator;
   readonly transactions: TransactionCoordinator;
   readonly links: TransactionPaths;
+  readonly scheduler: ScheduleIntake;
   readonly shareGroups: ShareOffsetSources & { readonly delivery: ShareDelivery };
 }
 
@@ -41,7 +42,7 @@ export interface TransactionPaths {
  */
 export function handlerTable(
   services: NodeServices,
-  { groups, transactions, links, shareGroups }: Coordinators,
+  { groups, transactions, links, shareGroups, scheduler }: Coordinators,
   directories: Omit<CoordinatorDirectories, "offered" | "self" | "hasShareGroups">,
 ): ReadonlyMap<number, Handler> {
   const { image, options, ports } = services;
@@ -55,7 +56,7 @@ export function handlerTable(
   add(apiVersionsHandler(table, services), saslHandshakeHandler, saslAuthenticateHandler);
   addSecurityHandlers(add, services);
   addControllerHandlers(add, services);
-  addPartitionHandlers(add, services, { coordinators: links.coordinators, disk });
+  addPartitionHandlers(add, services, { coordinators: links.coordinators, disk, schedules: scheduler });
   const offsets = table.get(listOffsets.key) as Handler<typeof listOffsets>;
   add(withQueueState(offsets, { image, delivery: shareGroups.delivery }));
   add(describeLogDirsHandler(services, authorizerOf(services)));

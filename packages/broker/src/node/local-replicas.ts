@@ -1,6 +1,7 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import { isProtected, topicNamed } from "../metadata/index.ts";
 import type { LogCleaner, Partition } from "../partitions/index.ts";
+import type { Scheduler } from "../schedule/index.ts";
 import { assemblyOf, type BrokerNode } from "./broker-node.ts";
 
 type Done = (error: Error | null) => void;
@@ -59,6 +60,11 @@ export class LocalReplica {
     if (this.#isProtected) return done(errorCodes.POLICY_VIOLATION);
     this.#partition.logStart.deleteRecords({ offset: this.#partition.highWatermark, deadlineMs, done });
   }
+}
+
+/** Returns the node's scheduler, once its storage is open. */
+export function schedulerOf(node: BrokerNode): Pick<Scheduler, "wake" | "earliestMs"> | undefined {
+  return assemblyOf(node)?.scheduler;
 }
 
 /** Returns the replicas of a topic that a node hosts. */

@@ -3,17 +3,10 @@ import { shareGroupOptions } from "../config/index.ts";
 import type { CoordinatorDirectory } from "../coordinator/index.ts";
 import type { ShareOffsetSources } from "../groups/index.ts";
 import { SHARE_STATE_TOPIC, topicNamed } from "../metadata/index.ts";
-import type { AddPartitions } from "../partitions/index.ts";
-import { produceHandler } from "../partitions/index.ts";
+import type { RoutedAppender } from "../partitions/index.ts";
 import type { Address } from "../ports.ts";
 import type { ShareDelivery, ShareStateStore } from "../share/index.ts";
-import {
-  DeadLetterService,
-  deadLetterSizeLimits,
-  PeerStateHandler,
-  RoutedStateStore,
-  ShareCoordinator,
-} from "../share/index.ts";
+import { DeadLetterService, PeerStateHandler, RoutedStateStore, ShareCoordinator } from "../share/index.ts";
 import { endOffsetsReader } from "./end-offsets.ts";
 import { internalTopicLog } from "./internal-topic-log.ts";
 import type { NodeServices } from "./services.ts";
@@ -35,17 +28,11 @@ export interface ShareGroupsParts {
   /** Locates the leaders of `__share_group_state`. */
   readonly directory: CoordinatorDirectory;
   readonly addressOf: (node: NodeId) => Address | undefined;
+  readonly appender: RoutedAppender;
 }
 
-/** Dead letters have no transactional id, so the produce handler never calls this. */
-const NO_TRANSACTIONS: AddPartitions = {
-  addPartitions: () => {
-    throw new Error("dead letters are not transactional");
-  },
-};
-
 export function makeShareGroups(services: NodeServices, parts: ShareGroupsParts): ShareGroups {
-  const { directory, addressOf } = parts;
+  const { directory, addressOf, appender } = parts;
   const { syncMetadata } = services;
   const { options, ports, image } = services;
   const { clock, timers, logger, network } = ports;
@@ -60,15 +47,14 @@ export function makeShareGroups(services: NodeServices, parts: ShareGroupsParts)
     local: coordinator,
     ensureTopic: () => directory.ensureInternalTopic(),
   });
-  const produce = produceHandler(services, NO_TRANSACTIONS, deadLetterSizeLimits);
-  const deadLetters = new DeadLetterService({ ...services, addressOf, produce });
+  const deadLetters = new DeadLetterService({ ...services, appender });
   return {
     coordinator,
     store,
     endOffsets: endOffsetsReader(services, addressOf),
     deadLetters,
     delivery: makeShareDelivery(services, { store, deadLetters, syncMetadata }),
-    asked: (request, respond) => stateHandler.asked(request, respond) || deadLetters.asked(request, respond),
+    asked: (request, respond) => stateHandler.asked(request, respond),
     close: () => {
       deadLetters.stop();
       store.close();

@@ -1,5 +1,6 @@
 /** This node's replicas: produce, fetch, replication, retention, compaction and repair. */
 
+export { KeyHash } from "./compaction/key-hash.ts";
 export { LogCleaner } from "./compaction/log-cleaner.ts";
 export { DiskFetches } from "./fetch/disk-fetches.ts";
 export { FetchBudget } from "./fetch/fetch-budget.ts";
@@ -7,8 +8,14 @@ export { FetchedPartition, type FetchRules, READ_COMMITTED } from "./fetch/fetch
 export { addPartitionHandlers } from "./handlers/add-handlers.ts";
 export { LeaderHints } from "./leader-hint.ts";
 export { findLed, findReadable, type PartitionLookup } from "./partition-lookup.ts";
-export type { AddPartitions, AddPartitionsRequest, TopicPartition } from "./produce/ports.ts";
-export { produceHandler } from "./produce/produce.ts";
+export type {
+  AddPartitions,
+  AddPartitionsRequest,
+  ConvertedBatch,
+  ScheduleIntake,
+  TopicPartition,
+} from "./produce/ports.ts";
+export { type AppendResult, type RoutedAppender, routedAppender } from "./produce/routed-appender.ts";
 export { emptyBatch, kafkaBatchFraming } from "./replica/batch-framing.ts";
 export { logEarlyAcks, logPossibleLoss, unsyncedReplicas } from "./replica/early-acks.ts";
 export { FormerProducers } from "./replica/former-producers.ts";
@@ -26,7 +33,13 @@ export { OrderedWork } from "./replica/ordered-work.ts";
 export type { Partition } from "./replica/partition.ts";
 export { partitionConfig } from "./replica/partition-config.ts";
 export type { PartitionConfig } from "./replica/partition-host.ts";
-export { checkProducedBatch, type SizeLimitsOf } from "./replica/produced-batch.ts";
+export {
+  checkProducedBatch,
+  type FramedBatch,
+  type RejectedBatch,
+  rejected,
+  type SizeLimitsOf,
+} from "./replica/produced-batch.ts";
 export { ProducerExpiration } from "./replica/producer-expiration.ts";
 export { producerSearch } from "./replica/producer-search.ts";
 export { ProducerStates } from "./replica/producer-state.ts";

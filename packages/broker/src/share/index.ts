@@ -1,6 +1,5 @@
 /** Record delivery to share groups: locks, stored delivery state and dead letters. */
 
-export { deadLetterSizeLimits } from "./dead-letters/dead-letter-appender.ts";
 export { DeadLetterService } from "./dead-letters/dead-letter-service.ts";
 export type { DeliveryPorts } from "./delivery/context.ts";
 export { ShareDelivery } from "./delivery/share-delivery.ts";

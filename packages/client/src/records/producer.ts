@@ -1,8 +1,8 @@
 import type { CompressionCodec } from "@chronik/kafka-protocol";
+import { partitionOf } from "@chronik/kafka-protocol/internal";
 import { ClientError } from "../client-error.ts";
 import { type Cluster, withRetries } from "../cluster.ts";
 import { findPartitions, type TopicPartition } from "../topics/partitions.ts";
-import { partitionOf } from "./partitioner.ts";
 import {
   type BatchEncoder,
   batchEncoder,

@@ -1,10 +1,10 @@
 import { nodeClock } from "@chronik/common";
 import type { CompressionCodec } from "@chronik/kafka-protocol";
+import { partitionOf } from "@chronik/kafka-protocol/internal";
 import type { ClientError } from "../client-error.ts";
 import { type Cluster, isRetriableError } from "../cluster.ts";
 import { awaitPartitions } from "../topics/partitions.ts";
 import { PartitionSender, type SenderContext } from "./partition-sender.ts";
-import { partitionOf } from "./partitioner.ts";
 import { batchEncoder, type ProducedRecord } from "./produced-batch.ts";
 import { type BufferedRecord, type RecordPosition, SendBuffer } from "./send-buffer.ts";
 import { DELIVERY_MS_MAX, type ProducerId, requestProducerId } from "./write-batch.ts";

@@ -23,12 +23,14 @@ export interface RecordRules {
   readonly keysNeeded: boolean;
   /** Requires schema ids and reports them, for the caller to verify. Default: keys and values are not read. */
   readonly schemaIds?: SchemaIdRules | undefined;
+  /** The ASCII names of headers that no record may have, and what to do instead. Default: none. */
+  readonly rejectedHeaders?: { readonly names: readonly string[]; readonly advice: string } | undefined;
 }
 
 /** A record that violates a rule, identified by its index in the batch. */
 export interface RecordFault {
   readonly index: number;
-  readonly kind: "timestamp" | "key" | "schemaId";
+  readonly kind: "timestamp" | "key" | "schemaId" | "header";
   readonly message: string;
 }
 
@@ -210,7 +212,7 @@ function checkFrom(
       slowPathBits |= (coded & 1) << 7;
     }
     if (slowPathBits >= 0x80 || !isInOrder || payload[at++] !== 0 || at !== recordEnd) {
-      const problem = readRecord(payload, start, index);
+      const problem = readRecord(payload, start, index, rules.rejectedHeaders?.names);
       if (problem !== null) return broken(index, problem);
       at = next;
       timestamp = baseTimestamp + read.timestampDelta;
@@ -220,6 +222,11 @@ function checkFrom(
       if (message !== null) {
         faults ??= [];
         if (faultCount++ < FAULTS_MAX) faults.push({ index, kind: "schemaId", message });
+        continue;
+      }
+      if (read.rejectedHeader !== null) {
+        faults ??= [];
+        if (faultCount++ < FAULTS_MAX) faults.push(headerFault(index, read.rejectedHeader, rules));
         continue;
       }
     }
@@ -241,10 +248,10 @@ function checkFrom(
 }
 
 /** Output of {@link readRecord}. One shared object suffices, because the caller consumes it immediately. */
-const read = { timestampDelta: 0, hasKey: false, headerCount: 0 };
+const read = { timestampDelta: 0, hasKey: false, headerCount: 0, rejectedHeader: null as string | null };
 
 /** Parses any record and leaves `next` at its end. Returns a description of the problem, or null if it is valid. */
-function readRecord(payload: Uint8Array, at: number, index: number): string | null {
+function readRecord(payload: Uint8Array, at: number, index: number, rejectedNames?: readonly string[]): string | null {
   const recordBytes = varint(payload, at);
   const recordEnd = next + recordBytes;
   if (recordBytes <= 0 || recordEnd > payload.length) return "its length exceeds the batch";
@@ -253,7 +260,7 @@ function readRecord(payload: Uint8Array, at: number, index: number): string | nu
   const keyBytes = varint(payload, next);
   const valueBytes = varint(payload, keyBytes > 0 ? next + keyBytes : next);
   if (valueBytes > 0) next += valueBytes;
-  skipHeaders(payload, recordEnd);
+  skipHeaders(payload, recordEnd, rejectedNames);
   if (read.headerCount > HEADERS_MAX) return `it has ${read.headerCount} headers, but the limit is ${HEADERS_MAX}`;
   if (next !== recordEnd || keyBytes < -1 || valueBytes < -1) return "its fields do not add up to its length";
   read.hasKey = keyBytes !== -1;
@@ -262,6 +269,14 @@ function readRecord(payload: Uint8Array, at: number, index: number): string | nu
 
 function keyFault(index: number): RecordFault {
   return { index, kind: "key", message: "a compacted topic cannot accept a record without a key" };
+}
+
+function headerFault(index: number, name: string, { rejectedHeaders }: RecordRules): RecordFault {
+  return {
+    index,
+    kind: "header",
+    message: `this topic does not accept the header ${name}; ${rejectedHeaders!.advice}`,
+  };
 }
 
 function timestampFault(index: number, timestamp: number, { timestampMin, timestampMax }: RecordRules): RecordFault {
@@ -280,9 +295,10 @@ const INVALID_POSITION = 2 ** 30;
 let next = 0;
 
 /** Advances `next` past the headers of a record. */
-function skipHeaders(bytes: Uint8Array, recordEnd: number): void {
+function skipHeaders(bytes: Uint8Array, recordEnd: number, rejectedNames: readonly string[] | undefined): void {
   const count = varint(bytes, next);
   read.headerCount = 0;
+  read.rejectedHeader = null;
   // Each header takes at least two bytes.
   if (count === 0 || !(count > 0 && count * 2 <= recordEnd - next)) {
     if (count !== 0) next = INVALID_POSITION;
@@ -292,10 +308,22 @@ function skipHeaders(bytes: Uint8Array, recordEnd: number): void {
   if (count > HEADERS_MAX) return;
   for (let left = count; left > 0; left--) {
     const keyBytes = varint(bytes, next);
+    if (rejectedNames !== undefined) read.rejectedHeader ??= findName(rejectedNames, bytes, next, keyBytes);
     const valueBytes = varint(bytes, next + keyBytes);
     next = keyBytes < 0 || valueBytes < -1 ? INVALID_POSITION : next + Math.max(0, valueBytes);
     if (!(next <= recordEnd)) return;
   }
+}
+
+/** Returns the name that equals the `length` bytes at `start`, or null. */
+function findName(names: readonly string[], bytes: Uint8Array, start: number, length: number): string | null {
+  for (const name of names) {
+    if (name.length !== length) continue;
+    let at = 0;
+    while (at < length && bytes[start + at] === name.charCodeAt(at)) at++;
+    if (at === length) return name;
+  }
+  return null;
 }
 
 /** Reads a signed varint of up to 32 bits, such as a length in a record. */

@@ -89,7 +89,7 @@ const BUGS: readonly Omit<InjectedBug, "package">[] = [
   },
   {
     name: "a dead letter must fit the size limit of its topic",
-    find: "produceHandler(services, NO_TRANSACTIONS, deadLetterSizeLimits)",
+    find: "produceHandler(services, NO_TRANSACTIONS, { limitsOf: routedSizeLimits })",
     replace: "produceHandler(services, NO_TRANSACTIONS)",
   },
   {

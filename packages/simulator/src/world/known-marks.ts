@@ -92,6 +92,7 @@ export const KNOWN_MARKS: readonly string[] = [
   "a transaction takes too long",
   "a waiting fetch times out",
   "a write of dead letters fails",
+  "a scheduled job changes while it is read",
   "a write waits until another file is synced",
   "acquisition locks outlast a leader epoch",
   "an ISR change is rejected",

@@ -22,6 +22,7 @@ import { expectInteger } from "./named.ts";
 import { produceRecords } from "./produce-records.ts";
 import { readRecords } from "./read-records.ts";
 import { pause, transientReason, withRetries } from "./retry.ts";
+import { deliverDueRecords } from "./scheduled-records.ts";
 import type { Testbed } from "./testbed.ts";
 import { compactTopic, deleteTopic, emptyTopic } from "./topic-cleanup.ts";
 import { partitionsOf } from "./topic-partitions.ts";
@@ -150,6 +151,7 @@ export class Controls extends DeprecatedControls implements KafkaControls {
     const { nodes, signal, time } = this.#testbed;
     signal.throwIfAborted();
     await time.skip(expectInteger("ms", ms, 0));
+    await deliverDueRecords(this.#testbed);
     await withRetries(signal, () => untilGroupsSettled(nodes));
   }
 

@@ -1,7 +1,7 @@
 import type { AddHandlers } from "../../security/index.ts";
 import type { DiskFetches } from "../fetch/disk-fetches.ts";
 import { fetchHandler } from "../fetch/fetch.ts";
-import type { AddPartitions } from "../produce/ports.ts";
+import type { AddPartitions, ScheduleIntake } from "../produce/ports.ts";
 import { produceHandler } from "../produce/produce.ts";
 import type { PartitionServices } from "../services.ts";
 import { alterReplicaLogDirsHandler } from "./alter-replica-log-dirs.ts";
@@ -18,9 +18,13 @@ import { offsetForLeaderEpochHandler } from "./offset-for-leader-epoch.ts";
 export function addPartitionHandlers(
   add: AddHandlers,
   services: PartitionServices,
-  { coordinators, disk }: { readonly coordinators: AddPartitions; readonly disk: DiskFetches },
+  {
+    coordinators,
+    disk,
+    schedules,
+  }: { readonly coordinators: AddPartitions; readonly disk: DiskFetches; readonly schedules: ScheduleIntake },
 ): void {
-  add(produceHandler(services, coordinators), fetchHandler(services, disk));
+  add(produceHandler(services, coordinators, { schedules }), fetchHandler(services, disk));
   add(listOffsetsHandler(services), offsetForLeaderEpochHandler(services), deleteRecordsHandler(services));
   add(describeProducersHandler(services), alterReplicaLogDirsHandler(services));
 }

@@ -1,4 +1,18 @@
-/** What the produce path needs from the transaction coordinators. */
+/** What the produce path needs from the transaction coordinators and the scheduler. */
+
+import type { AppendOutcome, Partition } from "../replica/partition.ts";
+import type { FramedBatch, RejectedBatch } from "../replica/produced-batch.ts";
+
+/** A batch in the stored format of a schedule topic. It has the producer, sequence and record count of the original. */
+export interface ConvertedBatch extends FramedBatch {
+  /** Must be called directly after the append. Returns the indexes of the records to report as ignored. */
+  readonly onAppend: (outcome: Exclude<AppendOutcome, { kind: "refused" }>) => readonly number[];
+}
+
+export interface ScheduleIntake {
+  /** Converts a validated batch. The result depends on the log, so it must be appended at once or not at all. */
+  convert(partition: Partition, batch: FramedBatch): ConvertedBatch | RejectedBatch;
+}
 
 export interface TopicPartition {
   readonly topic: string;

@@ -7,6 +7,7 @@ import {
   type RequestOf,
   type ResponseInputOf,
 } from "@chronik/kafka-protocol";
+import { IGNORED_RECORD, SCHEDULE_HEADERS } from "@chronik/kafka-protocol/internal";
 import { isCoordinatorTopic } from "../../metadata/index.ts";
 import type { RequestContext } from "../../ports.ts";
 import { type ElementOf, type Handler, handler, type Mutable, type Respond } from "../../requests/index.ts";
@@ -20,12 +21,13 @@ import {
   frameProducedBatch,
   type IntakeReport,
   type RejectedBatch,
+  rejected,
   type SizeLimitsOf,
 } from "../replica/produced-batch.ts";
 import { TurnQueue } from "../replica/turn-queue.ts";
 import type { Verification } from "../replica/verifications.ts";
 import type { PartitionServices } from "../services.ts";
-import type { AddPartitions } from "./ports.ts";
+import type { AddPartitions, ConvertedBatch, ScheduleIntake } from "./ports.ts";
 import { ProducedTransactions } from "./produced-transactions.ts";
 import { RecordedProduce } from "./recorded-produce.ts";
 
@@ -45,12 +47,18 @@ const ZSTD_VERSION = 7;
 /** Bytes accepted per event loop turn across all requests. Validating and appending them takes about 5 ms. */
 const BYTES_PER_TURN = 4 * 1024 * 1024;
 
+/** The headers of a record that must not be delivered at once. */
+const SCHEDULING_HEADERS = (["delayMs", "deliverAt", "cron", "everyMs", "cancel"] as const).map(
+  (name) => SCHEDULE_HEADERS[name],
+);
+
 /** A request and the services that process it. */
 interface ProduceContext {
   readonly services: PartitionServices;
   readonly intake: BatchIntake;
   readonly turns: TurnQueue;
   readonly transactions: ProducedTransactions;
+  readonly schedules: ScheduleIntake | undefined;
   readonly request: Request;
   readonly context: RequestContext;
   /** Null unless the request is sampled for tracing. */
@@ -82,6 +90,7 @@ interface ReadBatch {
   readonly report: IntakeReport;
   /** Set for a batch that opens a transaction in its partition. */
   readonly verification: Verification | null;
+  readonly onAppend?: ConvertedBatch["onAppend"];
 }
 
 /**
@@ -156,8 +165,9 @@ class ProduceRequest {
     const zstd = this.#job.context.apiVersion >= ZSTD_VERSION;
     const framed = frameProducedBatch(write.records, { bytesMax, segmentBytesMax, zstd, logAppendTime, isIntact });
     if (framed.kind === "refused") this.#reject(write, framed);
-    else if (isTransactionalBatch(framed.header.attributes)) this.#admit(write, partition, framed);
-    else this.#compress(write, partition, framed, null);
+    else if (!isTransactionalBatch(framed.header.attributes)) this.#compress(write, partition, framed, null);
+    else if (partition.config.scheduleTarget === undefined) this.#admit(write, partition, framed);
+    else this.#fail(write, errorCodes.INVALID_RECORD, "records cannot be scheduled in a transaction");
   }
 
   /** Admits a transactional batch, which may need verification by its coordinator. */
@@ -187,12 +197,27 @@ class ProduceRequest {
   }
 
   #read(write: Write, partition: Partition, framed: FramedBatch, verification: Verification | null): void {
-    const { services, intake } = this.#job;
-    const rules = recordRules(partition, services.ports.clock.nowMs());
-    intake.read(partition, framed, rules, (report) => this.#append(write, partition, { framed, report, verification }));
+    const { services, intake, schedules } = this.#job;
+    const rules = recordRules(partition, services.ports.clock.nowMs(), schedules !== undefined);
+    intake.read(partition, framed, rules, (report) => {
+      if (partition.config.scheduleTarget !== undefined && report.ok) this.#schedule(write, partition, framed);
+      else this.#append(write, partition, { framed, report, verification });
+    });
   }
 
-  #append(write: Write, partition: Partition, { framed, report, verification }: ReadBatch): void {
+  #schedule(write: Write, partition: Partition, original: FramedBatch): void {
+    const converted =
+      this.#job.schedules?.convert(partition, original) ??
+      rejected(errorCodes.INVALID_TOPIC_EXCEPTION, "only clients can write to a schedule topic");
+    if (converted.kind === "refused") {
+      const report = { ...converted, ok: false } as const;
+      return this.#append(write, partition, { framed: original, report, verification: null });
+    }
+    const report = { ok: true, maxTimestamp: converted.header.maxTimestamp } as const;
+    this.#append(write, partition, { framed: converted, report, verification: null, onAppend: converted.onAppend });
+  }
+
+  #append(write: Write, partition: Partition, { framed, report, verification, onAppend }: ReadBatch): void {
     const { services, request, trace } = this.#job;
     const { clock } = services.ports;
     const checked = acceptBatch(framed, report, partition.config.logAppendTime ? clock.nowMs() : null);
@@ -219,6 +244,12 @@ class ProduceRequest {
     if (outcome.kind === "refused") {
       partition.traffic.produceFailures++;
       return this.#fail(write, outcome.error);
+    }
+    if (onAppend !== undefined) {
+      response.recordErrors = onAppend(outcome).map((batchIndex) => ({
+        batchIndex,
+        batchIndexErrorMessage: IGNORED_RECORD,
+      }));
     }
     response.baseOffset = outcome.baseOffset;
     response.logAppendTimeMs = checked.appendTimeMs;
@@ -277,12 +308,12 @@ class ProduceRequest {
  * them (KAFKA-18659). zstd needs v7. From v10 on NOT_LEADER_OR_FOLLOWER names the new leader (KIP-951). From v12 on the
  * leader adds partitions to the transaction for the client. v13 uses topic ids.
  *
- * @param limitsOf Default: the topic's own limits.
+ * @param options `limitsOf` defaults to the topic's own limits. `schedules` is set for the requests of clients.
  */
 export function produceHandler(
   services: PartitionServices,
   coordinators: AddPartitions,
-  limitsOf?: SizeLimitsOf,
+  { limitsOf, schedules }: { readonly limitsOf?: SizeLimitsOf; readonly schedules?: ScheduleIntake | undefined } = {},
 ): Handler<typeof produce> {
   const intake = new BatchIntake(services.ports, limitsOf);
   const turns = new TurnQueue(services.ports.timers, BYTES_PER_TURN);
@@ -291,7 +322,7 @@ export function produceHandler(
   return handler(produce, (request, context, respond) => {
     services.stats.produceRequests++;
     const trace = tracer?.wants() === true ? new RecordedProduce(tracer, services.ports.clock, request, context) : null;
-    const produceContext = { services, intake, turns, transactions, request, context, trace };
+    const produceContext = { services, intake, turns, transactions, schedules, request, context, trace };
     const send = trace === null ? respond : trace.noting(respond);
     if (request.acks === 0) return produceWithoutResponse(produceContext, send);
     new ProduceRequest(produceContext, { respond: send }).run();
@@ -312,13 +343,17 @@ function produceWithoutResponse(produceContext: ProduceContext, respond: Respond
 }
 
 /** Returns the topic's validation rules for records that arrive now. */
-function recordRules({ config }: Partition, nowMs: number): RecordRules {
+function recordRules({ config }: Partition, nowMs: number, isFromClient: boolean): RecordRules {
   const { logAppendTime, timestampAfterMaxMs = Infinity, timestampBeforeMaxMs = Infinity, compaction } = config;
   return {
     timestampMin: logAppendTime ? -Infinity : Math.max(nowMs - timestampBeforeMaxMs, -TIMESTAMP_LIMIT),
     timestampMax: logAppendTime ? Infinity : Math.min(nowMs + timestampAfterMaxMs, TIMESTAMP_LIMIT),
-    keysNeeded: compaction !== null,
+    keysNeeded: compaction !== null && config.scheduleTarget === undefined,
     schemaIds: config.schemaIds,
+    rejectedHeaders:
+      isFromClient && config.scheduleSource !== undefined
+        ? { names: SCHEDULING_HEADERS, advice: `to schedule a record, write it to topic ${config.scheduleSource}` }
+        : undefined,
   };
 }
 

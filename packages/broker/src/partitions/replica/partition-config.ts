@@ -10,6 +10,8 @@ import {
   isInternalTopic,
   isPrunedTopic,
   isStrict,
+  scheduleSource,
+  scheduleTarget,
   topicDefaults,
 } from "../../metadata/index.ts";
 import type { PartitionConfig } from "./partition-host.ts";
@@ -45,6 +47,8 @@ export function partitionConfig(options: InternalTopicOptions, topic: TopicImage
         : { ageMs: limit(config.retentionMs), sizeBytes: limit(config.retentionBytes) },
     compression: config.compression ?? STANDARD.compression,
     schemaIds: key || value ? { key, value } : undefined,
+    scheduleTarget: scheduleTarget(topic.configs),
+    scheduleSource: scheduleSource(topic.configs),
   };
 }
 

@@ -29,6 +29,10 @@ export interface PartitionConfig {
   readonly compression?: StoredCompression;
   /** The parts of a record whose schema id is validated. Default: none. */
   readonly schemaIds?: SchemaIdRules | undefined;
+  /** Set for a schedule topic. */
+  readonly scheduleTarget?: string | undefined;
+  /** Set for a topic to which a schedule topic delivers. */
+  readonly scheduleSource?: string | undefined;
 }
 
 /** The node services that a partition uses. */

@@ -213,6 +213,12 @@ export class Partition {
     return outcome;
   }
 
+  /** Whether the log already has this batch of an idempotent producer. */
+  isDuplicate(header: BatchSequence & { readonly recordsCount: number }): boolean {
+    const batch = { ...header, bytes: new Uint8Array(), recordCount: header.recordsCount, maxTimestamp: 0 };
+    return this.#read(() => this.replica.checkSequence(batch))?.kind === "duplicate";
+  }
+
   /** Records that a batch failed with a retriable error before {@link append}, so that later ones cannot overtake it. */
   expectRetry(batch: BatchSequence): void {
     if (this.#leadership !== null) this.#read(() => this.#unknownProducers.decided(batch, "refused"));

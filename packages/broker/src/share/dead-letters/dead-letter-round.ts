@@ -6,9 +6,9 @@ import {
   type RecordHeader,
   type RecordInput,
 } from "@chronik/kafka-protocol";
+import type { AppendResult } from "../../partitions/index.ts";
 import type { BatchRecompressor } from "../../ports.ts";
 import type { DeadLetters } from "../ports.ts";
-import type { AppendResult } from "./dead-letter-appender.ts";
 import type { SourcePage, SourceRecord, SourceRecords } from "./source-records.ts";
 
 /** Kafka's texts. */

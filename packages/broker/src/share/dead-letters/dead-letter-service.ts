@@ -1,5 +1,5 @@
 /**
- * Implements {@link DeadLetterWriter} (KIP-1191), and appends the dead letters that other nodes send.
+ * Implements {@link DeadLetterWriter} (KIP-1191).
  *
  * Ranges queue per share partition. A round writes everything that one partition has queued, and partitions take turns.
  */
@@ -7,9 +7,8 @@ import { errorCodes, errorInfo } from "@chronik/kafka-protocol";
 import { shareGroupSettings } from "../../config/index.ts";
 import type { StalledDeadLetters } from "../../health/index.ts";
 import type { PartitionServices } from "../../partitions/index.ts";
-import { partitionConfig } from "../../partitions/index.ts";
+import { type AppendResult, partitionConfig, type RoutedAppender } from "../../partitions/index.ts";
 import type { DeadLetters, DeadLetterWriter } from "../ports.ts";
-import { type AppendResult, DeadLetterAppender, type DeadLetterAppenderOptions } from "./dead-letter-appender.ts";
 import { DeadLetterRound, type PendingLetters } from "./dead-letter-round.ts";
 import { findDeadLetterTopic } from "./dead-letter-topic.ts";
 import { SourceRecords } from "./source-records.ts";
@@ -24,8 +23,10 @@ const STALL_MS = 10_000;
 /** Without a retry in this time, the share partition was closed. It is longer than one attempt can take. */
 const RETRY_GAP_MS_MAX = 20_000;
 
-export type DeadLetterServiceOptions = DeadLetterAppenderOptions &
-  Pick<PartitionServices, "config" | "replicas" | "topics" | "propose">;
+export interface DeadLetterServiceOptions
+  extends Pick<PartitionServices, "options" | "ports" | "image" | "config" | "replicas" | "topics" | "propose"> {
+  readonly appender: Pick<RoutedAppender, "append">;
+}
 
 export class DeadLetterService implements DeadLetterWriter {
   /** Number of failed attempts to write dead letters. */
@@ -33,7 +34,6 @@ export class DeadLetterService implements DeadLetterWriter {
   /** Number of records that were too large to copy. */
   omittedCopyCount = 0;
   readonly #options: DeadLetterServiceOptions;
-  readonly #appender: DeadLetterAppender;
   /** By share partition, in the order of their turns. */
   readonly #queued = new Map<string, PendingLetters[]>();
   readonly #running = new Set<string>();
@@ -46,7 +46,6 @@ export class DeadLetterService implements DeadLetterWriter {
 
   constructor(options: DeadLetterServiceOptions) {
     this.#options = options;
-    this.#appender = new DeadLetterAppender(options);
   }
 
   write(letters: DeadLetters, done: (error: number) => void): void {
@@ -65,15 +64,9 @@ export class DeadLetterService implements DeadLetterWriter {
     return [...new Map(stalled.map((each) => [each.group, each])).values()];
   }
 
-  /** Handles a peer request, or returns false if it is of another kind. */
-  asked(request: Uint8Array, respond: (bytes: Uint8Array) => void): boolean {
-    return this.#appender.asked(request, respond);
-  }
-
   stop(): void {
     this.#isStopped = true;
     this.#queued.clear();
-    this.#appender.stop();
   }
 
   #schedule(): void {
@@ -132,7 +125,7 @@ export class DeadLetterService implements DeadLetterWriter {
         bytesMax: Math.min(maxMessageBytes, segmentBytes),
         recompressor: ports.recompressor,
         append: (batch, appended) => {
-          if (!this.#isStopped) this.#appender.append({ ...target, batch }, appended);
+          if (!this.#isStopped) this.#options.appender.append({ ...target, batch }, appended);
         },
         onCopyOmitted: () => {
           this.omittedCopyCount++;

@@ -1,8 +1,8 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import { ownTopicConfig, shareGroupOptions } from "../../config/index.ts";
 import { type TopicImage, topicNamed } from "../../metadata/index.ts";
+import type { AppendResult } from "../../partitions/index.ts";
 import type { Services } from "../../requests/index.ts";
-import type { AppendResult } from "./dead-letter-appender.ts";
 
 const ENABLE = "errors.deadletterqueue.group.enable";
 const CREATE_TIMEOUT_MS = 5000;

@@ -1,4 +1,7 @@
-/** Appends batches to a dead-letter topic on whichever node leads the partition, like a producer with acks=all. */
+/**
+ * Appends a batch that this node created to whichever node leads the partition, like a producer with acks=all. Used for
+ * dead letters and for scheduled records.
+ */
 import {
   BATCH_HEADER_BYTES,
   bytes,
@@ -15,9 +18,13 @@ import { stampExactTimestamp } from "@chronik/kafka-protocol/internal";
 import type { NodeId } from "@chronik/raft-core";
 import { decoded, KINDS, sendTransfer, TransferReceiver } from "../../controller/index.ts";
 import { NO_LEADER } from "../../metadata/index.ts";
-import type { SizeLimitsOf } from "../../partitions/index.ts";
 import type { Address, RequestContext } from "../../ports.ts";
 import type { Handler, Services } from "../../requests/index.ts";
+import type { SizeLimitsOf } from "../replica/produced-batch.ts";
+
+import type { PartitionServices } from "../services.ts";
+import type { AddPartitions } from "./ports.ts";
+import { produceHandler } from "./produce.ts";
 
 const VERSION = 0;
 const ONLY = { versions: "0", flexible: "0+" } as const;
@@ -32,16 +39,16 @@ export type AppendResult = Infer<typeof responseFields>;
 /** Shorter than the timeout of a peer request. */
 const COMMIT_TIMEOUT_MS = 3000;
 
-/** The largest dead letter. It equals the default limit of a Produce request, plus 1 MiB for the headers. */
-const LETTER_BYTES_MAX = 101 * 1024 * 1024;
+/** The largest batch. It equals the default limit of a Produce request, plus 1 MiB for the headers. */
+const BATCH_BYTES_MAX = 101 * 1024 * 1024;
 
 /**
- * The topic's own limits do not apply to dead letters: its source topic has accepted the record, and the headers or
+ * The topic's own limits do not apply: another topic has accepted the record, and the headers or
  * another compression level can make the copy larger than the original.
  */
-export const deadLetterSizeLimits: SizeLimitsOf = () => ({
-  maxMessageBytes: LETTER_BYTES_MAX,
-  segmentBytes: LETTER_BYTES_MAX,
+const routedSizeLimits: SizeLimitsOf = () => ({
+  maxMessageBytes: BATCH_BYTES_MAX,
+  segmentBytes: BATCH_BYTES_MAX,
 });
 
 /** Version 13 names topics by id. */
@@ -54,17 +61,32 @@ const PRODUCE_CONTEXT: RequestContext = {
   close: () => {},
 };
 
-export interface DeadLetterAppenderOptions extends Pick<Services, "options" | "ports" | "image"> {
+/** These batches have no transactional id, so the produce handler never calls this. */
+const NO_TRANSACTIONS: AddPartitions = {
+  addPartitions: () => {
+    throw new Error("routed batches are not transactional");
+  },
+};
+
+export function routedAppender(
+  services: PartitionServices,
+  addressOf: RoutedAppenderOptions["addressOf"],
+): RoutedAppender {
+  const produce = produceHandler(services, NO_TRANSACTIONS, { limitsOf: routedSizeLimits });
+  return new RoutedAppender({ ...services, addressOf, produce });
+}
+
+export interface RoutedAppenderOptions extends Pick<Services, "options" | "ports" | "image"> {
   readonly addressOf: (node: NodeId) => Address | undefined;
-  /** The handler of Produce requests, without authorization and with {@link deadLetterSizeLimits}. */
+  /** The handler of Produce requests, without authorization and with {@link routedSizeLimits}. */
   readonly produce: Handler<typeof produce>;
 }
 
-export class DeadLetterAppender {
-  readonly #options: DeadLetterAppenderOptions;
+export class RoutedAppender {
+  readonly #options: RoutedAppenderOptions;
   readonly #receiver: TransferReceiver;
 
-  constructor(options: DeadLetterAppenderOptions) {
+  constructor(options: RoutedAppenderOptions) {
     this.#options = options;
     this.#receiver = new TransferReceiver(KINDS.deadLetters, options.ports.timers, (body, respond) => {
       const request = decoded(() => requestCodec.decode(body, VERSION));
@@ -76,7 +98,7 @@ export class DeadLetterAppender {
   append(request: AppendRequest, done: (result: AppendResult) => void): void {
     const { options, ports, image, addressOf } = this.#options;
     // The leader would drop a transfer of this size instead of responding.
-    if (request.batch.length > LETTER_BYTES_MAX) return done({ error: errorCodes.MESSAGE_TOO_LARGE, message: null });
+    if (request.batch.length > BATCH_BYTES_MAX) return done({ error: errorCodes.MESSAGE_TOO_LARGE, message: null });
     const leader = image().topics.get(request.topicId)?.partitions[request.partition]?.leader ?? NO_LEADER;
     if (leader === options.nodeId) return this.#produce(request, done);
     const address = leader === NO_LEADER ? undefined : addressOf(leader);

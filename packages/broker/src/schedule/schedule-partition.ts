@@ -1,0 +1,227 @@
+import { errorCodes, readBatches } from "@chronik/kafka-protocol";
+import { SCHEDULE_SOURCE } from "@chronik/kafka-protocol/internal";
+import type { TimerHandle } from "@chronik/wal";
+import { ownTopicConfig, SCHEDULE_CONFIGS, SCHEDULE_JOBS_MAX } from "../config/index.ts";
+import { scheduleSource, type TopicImage, topicNamed } from "../metadata/index.ts";
+import {
+  type ConvertedBatch,
+  type FramedBatch,
+  KeyHash,
+  type Partition,
+  partitionConfig,
+  type RejectedBatch,
+  rejected,
+} from "../partitions/index.ts";
+import { convertBatch } from "./convert-batch.ts";
+import { Dispatcher } from "./dispatcher.ts";
+import { type Done, ScheduleLog } from "./schedule-log.ts";
+import { type RepeatingJob, ScheduleState } from "./schedule-state.ts";
+import { nowMsOf, type ScheduleServices } from "./services.ts";
+import { KEYS, TYPES, visitRecords } from "./stored-records.ts";
+
+/** The wall clock can jump, so a timer is not trusted for longer than this. */
+const SLEEP_MS_MAX = 1000;
+const RETRY_MS_MIN = 20;
+const RETRY_MS_MAX = 1000;
+/** Shorter failures are normal during a failover, and are not reported. */
+const STALL_MS = 10_000;
+
+const decoder = new TextDecoder();
+
+export interface ScheduleSummary {
+  readonly topic: string;
+  readonly target: string;
+  /** Until it is true, the counts are incomplete. */
+  readonly isLoaded: boolean;
+  readonly delayedCount: number;
+  readonly scheduleCount: number;
+  /** Records taken for delivery since this node began to lead the topic. */
+  readonly deliveredCount: number;
+  /** How long the oldest record that is not delivered has been due. */
+  readonly lateMs: number;
+  /** Why nothing has been delivered for several seconds, if so. */
+  readonly problem: string | null;
+}
+
+/** One uninterrupted leadership of a schedule topic: loads it, accepts records, and runs its dispatcher. */
+export class SchedulePartition {
+  readonly partition: Partition;
+  readonly #services: ScheduleServices;
+  readonly #state: ScheduleState;
+  readonly #log: ScheduleLog;
+  readonly #dispatcher: Dispatcher;
+  /** Null while a step is in flight. */
+  #timer: { readonly handle: TimerHandle; readonly atMs: number } | null = null;
+  #failure: { readonly problem: string; readonly sinceMs: number; readonly isReported: boolean } | null = null;
+
+  constructor(services: ScheduleServices, partition: Partition) {
+    const word = () => services.ports.random.below(2 ** 32) | 0;
+    const state = new ScheduleState(new KeyHash([word(), word(), word(), word()]), partition.replica.logStartOffset);
+    const log = new ScheduleLog(partition, state, services.ports);
+    this.partition = partition;
+    this.#services = services;
+    this.#state = state;
+    this.#log = log;
+    this.#dispatcher = new Dispatcher({ services, topic: partition.topic, state, log, target: () => this.#target() });
+    this.#sleep(0);
+  }
+
+  get isLed(): boolean {
+    return this.#log.isLed;
+  }
+
+  get repeatingJobs(): RepeatingJob[] {
+    return this.#isLoaded() ? this.#state.repeatingJobs : [];
+  }
+
+  /** The earliest due time of a record that is not delivered. Null if the last attempt has failed. */
+  get earliestMs(): number | null {
+    if (this.#failure !== null && this.#timer !== null) return null;
+    return this.#log.isLoaded ? this.#dispatcher.earliestMs : Number.NEGATIVE_INFINITY;
+  }
+
+  summary(): ScheduleSummary {
+    const { topic, config } = this.partition;
+    const isLoaded = this.#isLoaded();
+    const { index } = this.#state;
+    return {
+      topic,
+      target: config.scheduleTarget!,
+      isLoaded,
+      delayedCount: index.count(TYPES.job),
+      scheduleCount: index.count(TYPES.repeating),
+      deliveredCount: this.#dispatcher.deliveredCount,
+      lateMs: isLoaded ? Math.max(0, nowMsOf(this.#services) - this.#dispatcher.earliestMs) : 0,
+      problem: this.#failure?.isReported ? this.#failure.problem : null,
+    };
+  }
+
+  /** See `ScheduleIntake`. */
+  convert(batch: FramedBatch): ConvertedBatch | RejectedBatch {
+    const { partition } = this;
+    // Every client retries this error without looking for another leader.
+    if (!this.#isLoaded()) return rejected(errorCodes.NOT_ENOUGH_REPLICAS, `${partition.topic} is being loaded`);
+    const { ports, config, image } = this.#services;
+    const target = this.#target();
+    const targetBytesMax = typeof target === "string" ? Infinity : partitionConfig(config, target).maxMessageBytes;
+    const configs = image().topics.get(partition.key.topicId)?.configs ?? new Map();
+    const conversion = convertBatch(batch, {
+      state: this.#state,
+      decompression: ports.decompression,
+      nowMs: Math.ceil(nowMsOf(this.#services)),
+      timestampMs: Math.floor(ports.clock.nowMs()),
+      bytesMax: Math.min(partition.config.maxMessageBytes, targetBytesMax),
+      jobsMax: ownTopicConfig(SCHEDULE_JOBS_MAX, configs) ?? Number(SCHEDULE_CONFIGS[SCHEDULE_JOBS_MAX].default),
+      targetProblem: typeof target === "string" ? target : null,
+    });
+    // The limits may have been reached since the first attempt, which must still be acknowledged.
+    if (conversion.kind === "refused")
+      return partition.isDuplicate(batch.header) ? { ...batch, onAppend: () => [] } : conversion;
+    const onAppend: ConvertedBatch["onAppend"] = ({ kind, baseOffset }) => {
+      if (kind === "appended") this.#state.apply(conversion.bytes);
+      this.#wake(this.#state.index.earliestMs);
+      if (!conversion.reportsIgnored.includes(true)) return [];
+      const ignored = ignoredIn(kind === "appended" ? conversion.bytes : this.#storedBatch(baseOffset), baseOffset);
+      return ignored.filter((index) => conversion.reportsIgnored[index]);
+    };
+    return { ...conversion, onAppend };
+  }
+
+  /** Makes sure that the next step is not later than the given time. */
+  #wake(atMs: number): void {
+    if (this.#timer === null || this.#timer.atMs <= atMs || this.#failure !== null) return;
+    this.#sleep(atMs - nowMsOf(this.#services));
+  }
+
+  /** Starts the next step now, unless one is in flight. */
+  retryNow(): void {
+    if (this.#timer === null) return;
+    this.#timer.handle.cancel();
+    this.#step();
+  }
+
+  close(): void {
+    this.#log.close();
+    this.#timer?.handle.cancel();
+  }
+
+  /** A transaction marker is appended without this class, and must be loaded like the records of an earlier leader. */
+  #isLoaded(): boolean {
+    if (!this.#log.isLoaded) this.#wake(Number.NEGATIVE_INFINITY);
+    return this.#log.isLoaded;
+  }
+
+  #target(): TopicImage | string {
+    const { topic, config } = this.partition;
+    const name = config.scheduleTarget!;
+    const target = topicNamed(this.#services.image(), name);
+    if (target === undefined) return `topic ${name} does not exist; create it with ${SCHEDULE_SOURCE}=${topic}`;
+    if (scheduleSource(target.configs) === topic) return target;
+    return `topic ${name} does not accept scheduled records; set its ${SCHEDULE_SOURCE}=${topic}`;
+  }
+
+  /** Returns no bytes if the batch cannot be read. */
+  #storedBatch(offset: number): Uint8Array {
+    try {
+      return this.partition.replica.read({ offset, bytesMax: 1 });
+    } catch (error) {
+      this.partition.fail(error as Error);
+      return new Uint8Array();
+    }
+  }
+
+  #sleep(wantedMs: number): void {
+    const { timers } = this.#services.ports;
+    const delayMs = Math.min(Math.max(0, Math.ceil(wantedMs)), SLEEP_MS_MAX);
+    const run = () => {
+      if (this.#timer === timer) this.#step();
+    };
+    this.#timer?.handle.cancel();
+    const handle = delayMs === 0 ? { cancel() {} } : timers.set(delayMs, run);
+    const timer = { handle, atMs: nowMsOf(this.#services) + delayMs };
+    this.#timer = timer;
+    if (delayMs === 0) timers.defer(run);
+  }
+
+  #step(): void {
+    this.#timer = null;
+    if (!this.isLed) return;
+    if (!this.#log.isLoaded) return this.#log.load(this.#onStep);
+    if (this.#dispatcher.step(this.#onStep)) return;
+    this.#failure = null;
+    const { earliestMs } = this.#dispatcher;
+    if (Number.isFinite(earliestMs)) this.#sleep(earliestMs - nowMsOf(this.#services));
+    else this.#timer = { handle: { cancel() {} }, atMs: Number.POSITIVE_INFINITY };
+  }
+
+  readonly #onStep: Done = (problem) => {
+    if (!this.isLed) return;
+    if (problem === null) {
+      this.#failure = null;
+      return this.#step();
+    }
+    const { clock, logger } = this.#services.ports;
+    const sinceMs = this.#failure?.sinceMs ?? clock.monotonicMs();
+    const failingMs = clock.monotonicMs() - sinceMs;
+    const isReported = failingMs >= STALL_MS;
+    if (isReported && this.#failure?.isReported !== true) {
+      logger.warn("cannot deliver scheduled records; they are kept, and the delivery is retried", {
+        topic: this.partition.topic,
+        reason: problem,
+      });
+    }
+    this.#failure = { problem, sinceMs, isReported };
+    this.#sleep(Math.min(Math.max(failingMs, RETRY_MS_MIN), RETRY_MS_MAX));
+  };
+}
+
+/** Returns the indexes of the ignored records in a stored batch. Compaction keeps them for delete.retention.ms. */
+function ignoredIn(bytes: Uint8Array, baseOffset: number): number[] {
+  const indexes: number[] = [];
+  for (const batch of readBatches(bytes)) {
+    visitRecords(bytes, batch, (offset, key, value) => {
+      if (value === null && decoder.decode(key) === KEYS.ignored(offset)) indexes.push(offset - baseOffset);
+    });
+  }
+  return indexes;
+}

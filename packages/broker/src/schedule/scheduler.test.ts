@@ -1,0 +1,276 @@
+import {
+  type BatchInput,
+  createPartitions,
+  createTopics,
+  decodeRecords,
+  deleteRecords,
+  deleteTopics,
+  encodeBatch,
+  errorCodes,
+  fetch,
+  incrementalAlterConfigs,
+  produce,
+  type RecordHeader,
+  readBatches,
+} from "@chronik/kafka-protocol";
+import { partitionOf } from "@chronik/kafka-protocol/internal";
+import { expect, test } from "vitest";
+import { assemblyOf } from "../node/broker-node.ts";
+import { SimClient } from "../testing/sim-client.ts";
+import { SimNode } from "../testing/sim-node.ts";
+
+const SCHEDULE = { "chronik.schedule.target": "jobs", "cleanup.policy": "compact" };
+const SOURCE = { "chronik.schedule.source": "jobs.scheduled" };
+type Fields = Record<string, unknown> & { key?: string; value?: string | null; own?: RecordHeader[] };
+type Batch = Partial<BatchInput> & { topic?: string };
+
+const bytes = (text: string | null) => (text === null ? null : new TextEncoder().encode(text));
+const text = (data: Uint8Array | null) => data && new TextDecoder().decode(data);
+
+function start({ schedule = {}, target = {}, partitions = 1 } = {}) {
+  const sim = new SimNode({ seed: 1 });
+  sim.start();
+  const client = new SimClient(sim);
+  const create = (name: string, configs: Record<string, string>, numPartitions = 1) => {
+    const list = Object.entries(configs).map(([name, value]) => ({ name, value }));
+    const topics = [{ name, numPartitions, replicationFactor: 1, configs: list }];
+    const [result] = client.ask(createTopics, { topics, timeoutMs: 5000 })!.topics;
+    sim.advance(20);
+    return result!;
+  };
+  create("jobs", { ...SOURCE, ...target }, partitions);
+  create("jobs.scheduled", { ...SCHEDULE, ...schedule });
+  /** The other fields of a record are headers, without their prefix. */
+  const send = (list: Fields[], { topic = "jobs.scheduled", ...batch }: Batch = {}) => {
+    const records = list.map(({ key = null, value = null, own = [], ...fields }) => {
+      const headers = Object.entries(fields).map(([name, each]) => ({
+        key: `chronik-${name}`,
+        value: bytes(`${each}`),
+      }));
+      return { timestamp: 1000, key: bytes(key), value: bytes(value), headers: [...own, ...headers] };
+    });
+    const topicData = [{ name: topic, partitionData: [{ index: 0, records: encodeBatch({ records, ...batch }) }] }];
+    const response = client.ask(produce, { acks: -1, timeoutMs: 5000, topicData }, { version: 9 });
+    return response!.responses[0]!.partitionResponses[0]!;
+  };
+  const delivered = (partition = 0) => {
+    const topics = [{ topic: "jobs", partitions: [{ partition, fetchOffset: 0, partitionMaxBytes: 1e7 }] }];
+    const { responses } = client.ask(fetch, { maxWaitMs: 0, minBytes: 1, maxBytes: 1e7, topics }, { version: 11 })!;
+    const data = responses[0]!.partitions[0]!.records ?? new Uint8Array();
+    return [...readBatches(data)]
+      .flatMap(({ position }) => decodeRecords(data, position))
+      .map(({ key, value, timestamp, headers }) => {
+        const named = Object.fromEntries(headers.map((header) => [header.key, text(header.value)]));
+        return { key: text(key), value: text(value), timestamp, headers: named };
+      });
+  };
+  const alter = (resourceName: string, name: string, value: string | null) => {
+    const resources = [{ resourceType: 2, resourceName, configs: [{ name, configOperation: value ? 0 : 1, value }] }];
+    return client.ask(incrementalAlterConfigs, { resources })!.responses[0]!;
+  };
+  return {
+    ...{ sim, client, create, send, delivered, alter },
+    values: () => delivered().map(({ value }) => value),
+    ignored: (list: Fields[], batch?: Batch) =>
+      send(
+        list.map((each) => ({ ...each, "report-ignored": true })),
+        batch,
+      ).recordErrors.map(({ batchIndex }) => batchIndex),
+    summary: () => assemblyOf(sim.node)!.scheduler.summaries()[0]!,
+    nowMs: () => 1_700_000_000_000 + sim.scheduler.nowMs(),
+  };
+}
+
+test("delivers a record when it is due, with its key, value and headers", () => {
+  const { sim, send, delivered, values, summary, nowMs } = start();
+  const dueMs = Math.ceil(nowMs()) + 5000;
+  const own = [{ key: "tenant", value: bytes("acme") }];
+  send([
+    { key: "k", value: "later", own, "deliver-at": dueMs, "job-id": "a" },
+    { key: "k", value: "sooner", "delay-ms": 1000 },
+    { key: "k", value: null, "delay-ms": 2000 },
+  ]);
+  expect(summary().delayedCount).toBe(3);
+  sim.advance(4900);
+  expect(values()).toEqual(["sooner", null]);
+  sim.advance(200);
+  const { timestamp, ...record } = delivered()[2]!;
+  const headers = { tenant: "acme", "chronik-job-id": "a", "chronik-due-at": `${dueMs}` };
+  expect(record).toEqual({ key: "k", value: "later", headers });
+  expect(timestamp).toBeGreaterThanOrEqual(dueMs);
+  expect(summary()).toMatchObject({ delayedCount: 0, deliveredCount: 3, lateMs: 0, problem: null });
+});
+
+test("replaces and cancels only a waiting job", () => {
+  const { sim, send, ignored, values } = start();
+  const job = (id: string, value: string) => ({ "job-id": id, value, "delay-ms": 1000 });
+  const cancel = (id: string) => ({ "job-id": id, cancel: true });
+  send([job("a", "old"), job("b", "canceled")]);
+  expect(ignored([job("a", "new"), cancel("b"), cancel("b"), cancel("c"), job("d", "x"), cancel("d")])).toEqual([2, 3]);
+  sim.advance(1100);
+  expect(ignored([cancel("a")])).toEqual([0]);
+  expect(values()).toEqual(["new"]);
+});
+
+test("ignores a known id until its window has ended, also after a restart", () => {
+  const { sim, send, ignored, values } = start();
+  const job = (value: string) => ({ "job-id": "a", "dedup-ms": 20_000, "delay-ms": 1000, value });
+  expect(ignored([job("first"), job("in the batch")])).toEqual([1]);
+  // Other clients must not see record errors in a successful response.
+  expect(send([job("waiting")])).toMatchObject({ errorCode: 0, recordErrors: [] });
+  sim.advance(2000);
+  sim.cutPower();
+  sim.start();
+  sim.advance(100);
+  expect(ignored([{ "job-id": "a", cancel: true }, job("delivered")])).toEqual([0, 1]);
+  sim.advance(20_000);
+  expect(ignored([job("second")])).toEqual([]);
+  sim.advance(1100);
+  expect(values()).toEqual(["first", "second"]);
+});
+
+test("a retried batch gets the result of its first attempt", () => {
+  const { sim, send, ignored, values } = start({ schedule: { "chronik.schedule.max.jobs": "2" } });
+  const job = { "job-id": "a", "dedup-ms": 1000, "delay-ms": 500, value: "a" };
+  const producer = { producerId: 7, producerEpoch: 0, baseSequence: 0 };
+  expect([ignored([job, job], producer), ignored([job, job], producer)]).toEqual([[1], [1]]);
+  const last = () => send([{ "delay-ms": 500, value: "b" }], { ...producer, baseSequence: 2 }).errorCode;
+  expect([last(), last()]).toEqual([0, 0]);
+  expect(send([{ "delay-ms": 1 }])).toMatchObject({
+    errorCode: errorCodes.POLICY_VIOLATION,
+    errorMessage: expect.stringContaining("raise its chronik.schedule.max.jobs"),
+  });
+  sim.advance(1000);
+  expect(values()).toEqual(["a", "b"]);
+});
+
+test("a repeating job keeps its phase when it is stored again, until it is canceled", () => {
+  const { sim, send, ignored, delivered } = start();
+  const schedule = (value: string) => ({ "schedule-id": "s", "every-ms": 1000, value });
+  send([schedule("one"), { "job-id": "s", cancel: true }]);
+  sim.advance(1600);
+  send([schedule("two")]);
+  sim.advance(1600);
+  expect(ignored([{ "schedule-id": "s", cancel: true }])).toEqual([]);
+  sim.advance(3000);
+  const records = delivered();
+  const firstMs = Number(records[0]!.headers["chronik-due-at"]);
+  expect(records.map(({ value, headers }) => [value, headers["chronik-job-id"]])).toEqual(
+    ["one", "two", "two"].map((value, index) => [value, `s:${firstMs + index * 1000}`]),
+  );
+});
+
+test("after an outage, the occurrences of the last minute are delivered, and earlier ones as one", () => {
+  const { sim, send, delivered, nowMs } = start();
+  send([{ "schedule-id": "s", cron: "*/20 * * * * *", timezone: "Asia/Kolkata" }]);
+  sim.cutPower();
+  sim.advance(3_600_000 + 5000);
+  sim.start();
+  sim.advance(100);
+  const ages = delivered().map(({ headers }) => Math.floor((nowMs() - Number(headers["chronik-due-at"])) / 20_000));
+  expect(ages).toEqual([179, 2, 1, 0]);
+});
+
+test.each([
+  [{}, "needs the header chronik-delay-ms"],
+  [{ "delay-ms": "1e3" }, "whole number of milliseconds"],
+  [{ "delay-ms": -1 }, "whole number of milliseconds"],
+  [{ "deliver-at": 1_700_000_000 }, "milliseconds since 1970"],
+  [{ "delay-ms": 1, "deliver-at": 1_700_000_000_000 }, "cannot be combined"],
+  [{ "delay-ms": 1, "dedup-ms": 1 }, "requires chronik-job-id"],
+  [{ "delay-ms": 1, "job-id": "x".repeat(257) }, "1 to 256 bytes"],
+  [{ "delay-ms": 1, "schedule-id": "s" }, "cannot be combined"],
+  [{ "delay-ms": 1, own: [{ key: "chronik-delay-ms", value: bytes("2") }] }, "given twice"],
+  [{ cancel: false, "job-id": "a" }, "must be true or absent"],
+  [{ cancel: true }, "requires chronik-job-id"],
+  [{ cron: "* * * * *" }, "requires chronik-schedule-id"],
+  [{ "schedule-id": "s", cron: "2030-01-01T00:00:00" }, "must have five fields"],
+  [{ "schedule-id": "s", cron: "61 * * * *" }, "is invalid"],
+  [{ "schedule-id": "s", cron: "0 0 30 2 *" }, "matches no date"],
+  [{ "schedule-id": "s", cron: "* * * * *", timezone: "Mars/Olympus" }, "time zone"],
+  [{ "schedule-id": "s", "every-ms": 99 }, "from 100"],
+])("rejects the batch of %j", (record, message) => {
+  const { send, summary } = start();
+  expect(send([{ "delay-ms": 1000 }, record])).toMatchObject({
+    errorCode: errorCodes.INVALID_RECORD,
+    recordErrors: [{ batchIndex: 1, batchIndexErrorMessage: expect.stringContaining(message) }],
+  });
+  expect(summary().delayedCount).toBe(0);
+});
+
+test("rejects what would run at once, or could not be delivered", () => {
+  const { send } = start({ target: { "max.message.bytes": "1000" } });
+  expect(send([{ "delay-ms": 1000 }], { topic: "jobs" }).errorMessage).toContain("write it to topic jobs.scheduled");
+  expect(send([{ "job-id": "a" }], { topic: "jobs" }).errorCode).toBe(0);
+  expect(send([{ "delay-ms": 1, value: "x".repeat(1000) }]).errorCode).toBe(errorCodes.MESSAGE_TOO_LARGE);
+  const transactional = { producerId: 1, producerEpoch: 0, baseSequence: 0, transactional: true };
+  expect(send([{ "delay-ms": 1 }], transactional).errorMessage).toContain("in a transaction");
+});
+
+test("no change of a schedule topic can delete its jobs", () => {
+  const { client, create, alter } = start();
+  expect(create("a", { "chronik.schedule.target": "jobs" }).errorMessage).toContain("cleanup.policy=compact");
+  expect(create("a", SCHEDULE, 2).errorCode).toBe(errorCodes.INVALID_PARTITIONS);
+  expect(alter("jobs.scheduled", "cleanup.policy", "compact,delete").errorCode).toBe(errorCodes.INVALID_CONFIG);
+  expect(alter("jobs.scheduled", "chronik.schedule.target", null).errorMessage).toContain("cannot be changed");
+  create("b", { "cleanup.policy": "compact" });
+  expect(alter("b", "chronik.schedule.target", "jobs").errorMessage).toContain("only when a topic is created");
+  expect(alter("jobs", "confluent.value.schema.validation", "true").errorCode).toBe(errorCodes.INVALID_CONFIG);
+  const grow = { topics: [{ name: "jobs.scheduled", count: 2, assignments: null }], timeoutMs: 5000 };
+  expect(client.ask(createPartitions, grow)!.results[0]!.errorCode).toBe(errorCodes.INVALID_PARTITIONS);
+  const trim = {
+    topics: [{ name: "jobs.scheduled", partitions: [{ partitionIndex: 0, offset: -1 }] }],
+    timeoutMs: 5000,
+  };
+  expect(client.ask(deleteRecords, trim)!.topics[0]!.partitions[0]!.errorCode).toBe(errorCodes.POLICY_VIOLATION);
+});
+
+test("jobs wait, and the reason is reported, while the target is missing or has not opted in", () => {
+  const { sim, client, create, alter, send, values, summary } = start();
+  send([
+    { "delay-ms": 0, value: "before" },
+    { "delay-ms": 1000, value: "after" },
+  ]);
+  sim.advance(100);
+  client.ask(deleteTopics, { topics: [{ name: "jobs" }], timeoutMs: 5000 });
+  sim.advance(15_000);
+  expect(summary()).toMatchObject({ delayedCount: 1, problem: expect.stringContaining("does not exist") });
+  expect(summary().lateMs).toBeGreaterThan(14_000);
+  create("jobs", {});
+  expect(send([{ "delay-ms": 0 }]).errorMessage).toContain("set its chronik.schedule.source=jobs.scheduled");
+  sim.advance(2000);
+  expect(values()).toEqual([]);
+  alter("jobs", "chronik.schedule.source", "jobs.scheduled");
+  sim.advance(2000);
+  expect([values(), summary().problem]).toEqual([["after"], null]);
+});
+
+test("partitions by key, and gives a key to each record of a compacted target", () => {
+  const { sim, send, delivered } = start({ partitions: 3, target: { "cleanup.policy": "compact" } });
+  send([
+    { "delay-ms": 0, key: "kafka" },
+    { "delay-ms": 0, "job-id": "a" },
+  ]);
+  sim.advance(100);
+  const found = [0, 1, 2].flatMap((partition) => delivered(partition).map(({ key }) => [key, partition]));
+  expect(Object.fromEntries(found)).toEqual(
+    Object.fromEntries(["kafka", "job:a"].map((key) => [key, partitionOf(bytes(key)!, 3)])),
+  );
+});
+
+test("a power loss at any moment of a delivery neither loses nor repeats a job", () => {
+  const expected = Array.from({ length: 4 }, (_, index) => `${index}`.padEnd(20_000));
+  let steps = 0;
+  for (let isOver = false; !isOver; steps++) {
+    const { sim, send, values, summary } = start();
+    send(expected.map((value) => ({ "delay-ms": 500, value })));
+    sim.until(() => summary().deliveredCount > 0);
+    let left = steps;
+    sim.until(() => left-- === 0);
+    isOver = summary().delayedCount === 0 && summary().lateMs === 0 && steps > 10;
+    sim.cutPower();
+    sim.start();
+    sim.advance(2000);
+    expect(values()).toEqual(expected);
+  }
+});

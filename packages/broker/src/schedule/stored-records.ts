@@ -1,0 +1,194 @@
+/**
+ * The stored format of a schedule topic. The key names one job, one repeating job or the outbox, so that compaction
+ * keeps only its current state. A value starts with its type and the time at which it is due.
+ */
+import {
+  BATCH_HEADER_BYTES,
+  type BatchHeader,
+  isControlBatch,
+  Reader,
+  type RecordHeader,
+  Writer,
+} from "@chronik/kafka-protocol";
+import type { Repeat } from "./repeat.ts";
+
+export const TYPES = {
+  /** A job that is waiting. */
+  job: 1,
+  repeating: 2,
+  /** The id of a delivered job. It is due when its deduplication window ends. */
+  takenId: 3,
+  /** Batches for the target topic that may not have been appended yet. */
+  outbox: 4,
+} as const;
+
+export type StoredType = (typeof TYPES)[keyof typeof TYPES];
+
+/** What the target topic receives. */
+export interface Payload {
+  readonly key: Uint8Array | null;
+  readonly value: Uint8Array | null;
+  readonly headers: readonly RecordHeader[];
+}
+
+export interface OutboxBatch {
+  readonly partition: number;
+  /** Complete, with its producer id and sequence number. */
+  readonly bytes: Uint8Array;
+}
+
+export interface StoredJob {
+  readonly type: typeof TYPES.job;
+  readonly dueMs: number;
+  /** How long the id stays taken after the delivery. */
+  readonly dedupMs: number;
+  readonly payload: Payload;
+}
+
+export interface StoredRepeating {
+  readonly type: typeof TYPES.repeating;
+  readonly dueMs: number;
+  readonly id: string;
+  readonly repeat: Repeat;
+  readonly payload: Payload;
+}
+
+export interface StoredOutbox {
+  readonly type: typeof TYPES.outbox;
+  /** The earliest due time of its records. */
+  readonly dueMs: number;
+  readonly batches: readonly OutboxBatch[];
+}
+
+export type Stored =
+  | StoredJob
+  | StoredRepeating
+  | StoredOutbox
+  | { readonly type: typeof TYPES.takenId; readonly dueMs: number };
+
+export interface StoredRecord {
+  readonly key: Uint8Array;
+  /** Null for a tombstone. */
+  readonly value: Uint8Array | null;
+}
+
+const encoder = new TextEncoder();
+const writer = new Writer();
+
+export const KEYS = {
+  job: (id: string): string => `job:${id}`,
+  /** A job without an id. */
+  anonymous: (offset: number): string => `offset:${offset}`,
+  repeating: (id: string): string => `schedule:${id}`,
+  outbox: "outbox",
+  /** A tombstone that takes the offset and sequence number of a record that had no effect. */
+  ignored: (offset: number): string => `ignored:${offset}`,
+} as const;
+
+export function encodeKey(key: string): Uint8Array {
+  return encoder.encode(key);
+}
+
+export function encodeValue(stored: Stored): Uint8Array {
+  writer.int8(stored.type);
+  writer.int64(stored.dueMs);
+  if (stored.type === TYPES.job) {
+    writer.int64(stored.dedupMs);
+    writePayload(stored.payload);
+  } else if (stored.type === TYPES.repeating) {
+    writer.compactString(stored.id);
+    writer.compactNullableString(stored.repeat.cron);
+    writer.compactNullableString(stored.repeat.timezone);
+    writer.int64(stored.repeat.everyMs ?? 0);
+    writePayload(stored.payload);
+  } else if (stored.type === TYPES.outbox) {
+    writer.uvarint(stored.batches.length);
+    for (const { partition, bytes } of stored.batches) {
+      writer.int32(partition);
+      writer.compactBytes(bytes);
+    }
+  }
+  return writer.takeCopy();
+}
+
+/** Returns a copy, because the log may reuse the memory of a read. Throws if the value is malformed. */
+export function decodeValue(value: Uint8Array): Stored {
+  const reader = new Reader(new Uint8Array(value));
+  const type = reader.int8();
+  const dueMs = reader.int64();
+  switch (type) {
+    case TYPES.job:
+      return { type, dueMs, dedupMs: reader.int64(), payload: readPayload(reader) };
+    case TYPES.repeating: {
+      const id = reader.compactString();
+      const [cron, timezone] = [reader.compactNullableString(), reader.compactNullableString()];
+      return {
+        type,
+        dueMs,
+        id,
+        repeat: { cron, timezone, everyMs: reader.int64() || null },
+        payload: readPayload(reader),
+      };
+    }
+    case TYPES.takenId:
+      return { type, dueMs };
+    case TYPES.outbox: {
+      const readBatch = () => ({ partition: reader.int32(), bytes: reader.compactBytes() });
+      return { type, dueMs, batches: Array.from({ length: reader.uvarint() }, readBatch) };
+    }
+    default:
+      throw new Error(`a schedule topic has a record of the unknown type ${type}`);
+  }
+}
+
+/** Reads the due time of a value without decoding the rest. */
+export function dueMsOf(value: Uint8Array): number {
+  let dueMs = 0;
+  for (let at = 1; at <= 8; at++) dueMs = dueMs * 256 + value[at]!;
+  return dueMs;
+}
+
+/**
+ * Visits the records of the stored batch at `position` whose offsets are wanted. Keys and values are views. Stored
+ * batches are never compressed.
+ */
+export function visitRecords(
+  bytes: Uint8Array,
+  { header, position }: { readonly header: BatchHeader; readonly position: number },
+  visit: (offset: number, key: Uint8Array, value: Uint8Array | null) => void,
+  wanted?: { has(offset: number): boolean },
+): void {
+  // A client can add the partition to a transaction, which writes a marker.
+  if (isControlBatch(header.attributes)) return;
+  const reader = new Reader(bytes, position + BATCH_HEADER_BYTES);
+  for (let left = header.recordsCount; left > 0; left--) {
+    const length = reader.varint();
+    const end = reader.position + length;
+    reader.int8(); // Attributes.
+    reader.varlong(); // Timestamp delta.
+    const offset = header.baseOffset + reader.varint();
+    if (wanted === undefined || wanted.has(offset)) {
+      const key = reader.view(reader.varint());
+      const valueLength = reader.varint();
+      visit(offset, key, valueLength < 0 ? null : reader.view(valueLength));
+    }
+    reader.position = end;
+  }
+}
+
+function writePayload({ key, value, headers }: Payload): void {
+  writer.compactNullableBytes(key);
+  writer.compactNullableBytes(value);
+  writer.uvarint(headers.length);
+  for (const header of headers) {
+    writer.compactBytes(header.keyBytes ?? encoder.encode(header.key));
+    writer.compactNullableBytes(header.value);
+  }
+}
+
+/** Header names stay bytes, because they need not be UTF-8. */
+function readPayload(reader: Reader): Payload {
+  const [key, value] = [reader.compactNullableBytes(), reader.compactNullableBytes()];
+  const readHeader = () => ({ key: "", keyBytes: reader.compactBytes(), value: reader.compactNullableBytes() });
+  return { key, value, headers: Array.from({ length: reader.uvarint() }, readHeader) };
+}
