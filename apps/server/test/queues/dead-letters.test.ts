@@ -40,6 +40,8 @@ test("lists a dead letter with its failure, and sends it back without it", async
   const { client } = await openQueueNode();
   const headers = {
     tenant: "acme",
+    "__dlq.errors.partition": "0",
+    "__dlq.errors.offset": "7",
     "chronik-attempts-made": "2",
     "chronik-group": "jobs",
     "chronik-error-stack": "at",
@@ -48,6 +50,7 @@ test("lists a dead letter with its failure, and sends it back without it", async
   expect(await listDeadLetters(client, "jobs", "jobs")).toEqual([
     {
       id: "0:0",
+      jobId: "0:7",
       key: Buffer.from("k"),
       value: Buffer.from("v"),
       headers: [{ key: "tenant", value: Buffer.from("acme") }],
@@ -60,7 +63,11 @@ test("lists a dead letter with its failure, and sends it back without it", async
   expect(await redrive(client, "jobs", "jobs")).toEqual({ sent: 1, skipped: 0 });
   const [job] = await readJobs(client);
   expect([text(job!.key), text(job!.value)]).toEqual(["k", "v"]);
-  expect(job!.headers.map(({ key, value }) => `${key}=${text(value)}`)).toEqual(["tenant=acme", "chronik-group=jobs"]);
+  expect(job!.headers.map(({ key, value }) => `${key}=${text(value)}`)).toEqual([
+    "tenant=acme",
+    "chronik-original-id=0:7",
+    "chronik-group=jobs",
+  ]);
 });
 
 test("sends each dead letter once, alone or with others, and leaves those of other queues", async () => {

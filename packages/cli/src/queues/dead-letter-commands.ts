@@ -73,9 +73,10 @@ export function redriveCommand(topic: string, flags: DeadLetterFlags & ConfirmFl
   });
 }
 
-function detailsOf({ id, time, attempts, error, stack, key, value, headers }: DeadLetter): string[] {
+function detailsOf({ id, jobId, time, attempts, error, stack, key, value, headers }: DeadLetter): string[] {
   return [
     `id: ${id}`,
+    `job id: ${jobId ?? "-"}`,
     `time: ${formatTime(time)}`,
     `attempts: ${attempts ?? "-"}`,
     `error: ${error ?? "-"}`,

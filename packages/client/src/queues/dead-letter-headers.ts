@@ -1,13 +1,17 @@
 /** The headers of a dead letter: Kafka's (KIP-1191), and those that a queue's worker adds. */
 import type { RecordHeader } from "@chronik/kafka-protocol";
+import { SCHEDULE_HEADERS } from "@chronik/kafka-protocol/internal";
 
 const ERROR_PREFIX = "__dlq.errors.";
 const ERROR_STACK = "chronik-error-stack";
 const ATTEMPTS_MADE = "chronik-attempts-made";
 const GROUP = "chronik-group";
+const ORIGINAL_ID = "chronik-original-id";
 
-/** Why and how often a job failed. A field is null if the dead letter lacks its header. */
+/** Which job failed, why and how often. A field is null if the dead letter lacks its header. */
 export interface Failure {
+  /** The id under which workers ran the job. */
+  readonly jobId: string | null;
   readonly error: string | null;
   /** Only a dead letter that a worker wrote has a stack trace. */
   readonly stack: string | null;
@@ -22,6 +26,7 @@ export function isFailureOf(headers: readonly RecordHeader[], topic: string, gro
 export function failureIn(headers: readonly RecordHeader[]): Failure {
   const deliveries = countOf(headers, `${ERROR_PREFIX}delivery.count`);
   return {
+    jobId: assignedIdIn(headers) ?? positionIn(headers),
     error: textOf(headers, `${ERROR_PREFIX}message`),
     stack: textOf(headers, ERROR_STACK),
     attempts: deliveries === null ? null : deliveries + (countOf(headers, ATTEMPTS_MADE) ?? 0),
@@ -35,9 +40,21 @@ export function jobHeadersIn(headers: readonly RecordHeader[]): RecordHeader[] {
   );
 }
 
-/** Returns the headers with which only one group runs a job again, with all its attempts. */
+/** Returns the headers with which only one group runs a job again, with its id and all its attempts. */
 export function redriveHeaders(headers: readonly RecordHeader[], group: string): RecordHeader[] {
-  return [...jobHeadersIn(headers), { key: GROUP, value: Buffer.from(group) }];
+  const position = assignedIdIn(headers) === null ? positionIn(headers) : null;
+  const id = position === null ? [] : [{ key: ORIGINAL_ID, value: Buffer.from(position) }];
+  return [...jobHeadersIn(headers), ...id, { key: GROUP, value: Buffer.from(group) }];
+}
+
+function assignedIdIn(headers: readonly RecordHeader[]): string | null {
+  return textOf(headers, ORIGINAL_ID) ?? textOf(headers, SCHEDULE_HEADERS.jobId);
+}
+
+/** Returns the position of the failed record, which is the id of a job that has no other. */
+function positionIn(headers: readonly RecordHeader[]): string | null {
+  const [partition, offset] = ["partition", "offset"].map((name) => textOf(headers, ERROR_PREFIX + name));
+  return partition === null || offset === null ? null : `${partition}:${offset}`;
 }
 
 /** The last header of a name counts, because the job's own headers come first. */
