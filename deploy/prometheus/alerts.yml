@@ -139,6 +139,13 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} cannot write dead letters, which stalls their share group"
+      - alert: ChronikScheduleLate
+        expr: chronik_schedule_lateness_seconds > 30
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Scheduled jobs of {{ $labels.topic }} are {{ $value | humanizeDuration }} late; run chronik status"
       - alert: ChronikProducersFail
         expr: >-
           sum by (job, instance) (rate(kafka_network_requestmetrics_errors_total{request="Produce",error!="NONE"}[5m]))

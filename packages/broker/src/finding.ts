@@ -4,6 +4,7 @@ export const FINDING_KINDS = [
   "corruptReplica",
   "failedReplica",
   "hangingTransaction",
+  "lateSchedule",
   "lostReplica",
   "missingNodes",
   "noQuorum",
@@ -25,7 +26,10 @@ export interface Finding {
   readonly isProblem: boolean;
   /** Whether only the reporting node knows it. Other findings follow from the metadata, so all nodes report them. */
   readonly isLocal: boolean;
-  /** The only topic that the other fields may name. Clients that may not describe it do not receive them. */
+  /**
+   * The only topic that the other fields may name, apart from its schedule topic. Clients that may not describe it do
+   * not receive them.
+   */
   readonly topic: string | null;
   readonly message: string;
   readonly advice: string;

@@ -408,8 +408,7 @@ export interface ScheduleList {
     readonly cron: string | null;
     readonly timezone: string | null;
     readonly everyMs: number | null;
-    /** Null if there is no further occurrence. */
-    readonly nextAtMs: number | null;
+    readonly nextAtMs: number;
   }[];
 }
 

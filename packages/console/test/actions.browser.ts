@@ -110,7 +110,7 @@ test("changes a topic's setting and removes the override", async () => {
   await expect.poll(() => retentionOf("metrics")).toMatchObject({ source: "default" });
 });
 
-test("sends one dead letter back, and then all", async () => {
+test("shows a queue, and sends one dead letter back and then all", async () => {
   const configs = [{ name: "errors.deadletterqueue.group.enable", value: "true" }];
   await addTopics(
     root,
@@ -121,14 +121,26 @@ test("sends one dead letter back, and then all", async () => {
     { name: "errors.deadletterqueue.topic.name", value: "dlq.emails" },
   ]);
   await addAcls(root, [...allow("ada", "GROUP", ["DESCRIBE_CONFIGS"]), ...allow("bob", "GROUP", ["DESCRIBE_CONFIGS"])]);
-  const headers = Object.entries({
+  await changeConfigs(root, { type: "topic", name: "emails" }, [
+    { name: "chronik.schedule.source", value: "emails.scheduled" },
+  ]);
+  const scheduling = [
+    { name: "cleanup.policy", value: "compact" },
+    { name: "chronik.schedule.target", value: "emails" },
+  ];
+  await addTopics(root, [{ name: "emails.scheduled", partitions: 1, replicationFactor: 1, configs: scheduling }]);
+  const headersOf = (texts: Record<string, string>) =>
+    Object.entries(texts).map(([key, text]) => ({ key, value: Buffer.from(text) }));
+  const rule = headersOf({ "chronik-schedule-id": "digest", "chronik-cron": "0 9 29 2 *" });
+  await new RecordSender(root, "emails.scheduled", "none").send({ key: null, value: null, headers: rule });
+  const headers = headersOf({
     tenant: "acme",
     "__dlq.errors.topic": "emails",
     "__dlq.errors.group": "emails",
     "__dlq.errors.delivery.count": "5",
     "__dlq.errors.message": "550 <b>mailbox</b> is full",
     "chronik-error-stack": "Error: 550 mailbox is full\n    at sendEmail (file:///app/mail.js:12:9)",
-  }).map(([key, text]) => ({ key, value: Buffer.from(text) }));
+  });
   const sender = new RecordSender(root, "dlq.emails", "none");
   for (const name of ["ada", "bob", "eve"]) {
     await sender.send({ key: null, value: Buffer.from(`{"to":"${name}@example.com"}`), headers });
@@ -141,6 +153,7 @@ test("sends one dead letter back, and then all", async () => {
   await inspect(page, "queues");
   await page.getByRole("link", { name: "emails" }).click();
   await page.getByText("550 <b>mailbox</b> is full").first().waitFor();
+  await page.getByText("0 9 29 2 * (UTC)").waitFor();
   await inspect(page, "queue");
   await page.getByRole("link", { name: "0:1" }).click();
   await page.getByText("at sendEmail").waitFor();

@@ -5,6 +5,7 @@ import { createTopic, registerNode, TestCluster, TOPIC_ID } from "../metadata/te
 import type { Partition } from "../partitions/replica/partition.ts";
 import type { StorageFinding } from "../partitions/scrubber/findings.ts";
 import { NodeHealth } from "./node-health.ts";
+import type { ScheduleHealth } from "./schedule-rules.ts";
 
 /** The health of node 1. */
 class Scene {
@@ -16,6 +17,7 @@ class Scene {
   lastWriteMs = Number.POSITIVE_INFINITY;
   corruption: StorageFinding[] = [];
   fault: Error | null = null;
+  schedules: ScheduleHealth[] = [];
   /** The progress of partition 0. The others copy nothing. */
   copiedOffset = 0;
   nowMs = 0;
@@ -30,6 +32,7 @@ class Scene {
     corruption: () => this.corruption,
     lostMarkers: () => [],
     stalledDeadLetters: () => [],
+    schedules: () => this.schedules,
     isPaused: () => this.isPaused,
     transactionTimeoutMsMax: 900_000,
     clock: { monotonicMs: () => this.nowMs, nowMs: () => this.nowMs },
@@ -315,4 +318,15 @@ it("reports an idle transaction only once the node has run for longer than any t
   expect(scene.problems).toEqual([
     "hangingTransaction: transactions abort --topic orders --partition 0 --start-offset 3",
   ]);
+});
+
+it("reports a schedule topic that is more than 30 s late, or cannot deliver", () => {
+  const scene = new Scene(1);
+  const schedule = { topic: "t.scheduled", target: "t", lateMs: 30_000, problem: null };
+  scene.schedules = [schedule];
+  expect(scene.problems).toEqual([]);
+  for (const change of [{ lateMs: 30_001 }, { problem: "topic t does not exist" }]) {
+    scene.schedules = [{ ...schedule, ...change }];
+    expect(scene.problems).toEqual(["lateSchedule: topics create --config chronik.schedule.source=t.scheduled t"]);
+  }
 });

@@ -9,6 +9,7 @@ import type { Partition, StorageFinding } from "../partitions/index.ts";
 import type { Clock } from "../ports.ts";
 import { checkMoves, MoveWatch, type MoveWatchOptions } from "./move-watch.ts";
 import { checkSize, checkVoters, noQuorum, toleratedFailures } from "./quorum-rules.ts";
+import { checkSchedule, type ScheduleHealth } from "./schedule-rules.ts";
 import { describeDeadLetters, type StalledDeadLetters } from "./share-rules.ts";
 import { describeCorruption, describeFault, describePause, type LocalNode } from "./storage-rules.ts";
 import { topicRules } from "./topic-rules.ts";
@@ -28,6 +29,7 @@ export interface NodeHealthOptions extends LocalNode, MoveWatchOptions {
   readonly transactionTimeoutMsMax: number;
   readonly clock: Clock;
   readonly stalledDeadLetters: () => readonly StalledDeadLetters[];
+  readonly schedules: () => readonly ScheduleHealth[];
   /** Whether the replica waits for disk space. */
   readonly isPaused: (partition: Partition) => boolean;
   readonly corruption: () => readonly StorageFinding[];
@@ -90,6 +92,7 @@ export class NodeHealth {
       if (partition.fault !== null) yield describeFault(partition, partition.fault, options);
     }
     yield* options.stalledDeadLetters().map(describeDeadLetters);
+    for (const schedule of options.schedules()) yield* checkSchedule(schedule, image);
     yield* this.#moves.check();
     yield* checkSize(image);
     // The first node of a machine has its lowest id, and is the one that should vote.

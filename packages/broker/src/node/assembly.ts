@@ -214,6 +214,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
     lostMarkers: () => readLostMarkers(ports.disk, options.dataFolder),
     isPaused: (partition) => replicas.isPaused(partition),
     stalledDeadLetters: () => shareGroups.deadLetters.stalled(),
+    schedules: () => scheduler.summaries(),
   });
   const services = makeServices(
     { ...init, ports: { ...ports, clock } },

@@ -4,10 +4,11 @@ import type { GroupCoordinator, ShareOffsetSources } from "../groups/index.ts";
 import { addGroupHandlers } from "../groups/index.ts";
 import { describeLogDirsHandler } from "../health/index.ts";
 import { brokerOn, LEVELS } from "../metadata/index.ts";
-import type { AddPartitions, ScheduleIntake } from "../partitions/index.ts";
+import type { AddPartitions } from "../partitions/index.ts";
 import { addPartitionHandlers, DiskFetches } from "../partitions/index.ts";
 import type { Handler } from "../requests/index.ts";
 import { apiVersionsHandler, inParts, saslAuthenticateHandler, saslHandshakeHandler } from "../requests/index.ts";
+import type { Scheduler } from "../schedule/index.ts";
 import type { AddHandlers } from "../security/index.ts";
 import { addSecurityHandlers, authorized, authorizerOf, bypassForOwnRequests } from "../security/index.ts";
 import type { ShareDelivery } from "../share/index.ts";
@@ -24,7 +25,7 @@ export interface Coordinators {
   readonly groups: GroupCoordinator;
   readonly transactions: TransactionCoordinator;
   readonly links: TransactionPaths;
-  readonly scheduler: ScheduleIntake;
+  readonly scheduler: Scheduler;
   readonly shareGroups: ShareOffsetSources & { readonly delivery: ShareDelivery };
 }
 
@@ -58,7 +59,7 @@ export function handlerTable(
   addControllerHandlers(add, services);
   addPartitionHandlers(add, services, { coordinators: links.coordinators, disk, schedules: scheduler });
   const offsets = table.get(listOffsets.key) as Handler<typeof listOffsets>;
-  add(withQueueState(offsets, { image, delivery: shareGroups.delivery }));
+  add(withQueueState(offsets, { image, scheduler, delivery: shareGroups.delivery }));
   add(describeLogDirsHandler(services, authorizerOf(services)));
   addTransactionHandlers(add, services, { transactions, offered, partitions: links.partitions });
   addShareHandlers(add, services, { delivery: shareGroups.delivery, disk });

@@ -10,8 +10,8 @@ export interface Schedule {
   readonly cron: string | null;
   readonly timezone: string | null;
   readonly everyMs: number | null;
-  /** When the next job is due. Null if there is no further occurrence. */
-  readonly nextAtMs: number | null;
+  /** When the next job is due. */
+  readonly nextAtMs: number;
 }
 
 type SchedulerState = NonNullable<QueueState["scheduler"]>;
@@ -32,15 +32,7 @@ export async function listSchedules(cluster: Cluster, topic: string): Promise<Sc
   let page = await readScheduler(cluster, topic, "");
   if (page === null) await checkSchedulingSupport(cluster, topic);
   while (page !== null) {
-    for (const { id, cron, timezone, everyMs, nextAtMs } of page.schedules) {
-      schedules.push({
-        id,
-        cron,
-        timezone,
-        everyMs: everyMs < 0 ? null : everyMs,
-        nextAtMs: nextAtMs < 0 ? null : nextAtMs,
-      });
-    }
+    for (const each of page.schedules) schedules.push({ ...each, everyMs: each.everyMs < 0 ? null : each.everyMs });
     page = page.hasMoreSchedules ? await readScheduler(cluster, topic, schedules.at(-1)!.id) : null;
   }
   return schedules;

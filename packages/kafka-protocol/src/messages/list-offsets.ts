@@ -70,7 +70,7 @@ export const listOffsets = defineApi({
                         cron: string({ nullable: true }),
                         timezone: string({ nullable: true }),
                         everyMs: int64({ default: -1 }),
-                        nextAtMs: int64({ default: -1 }),
+                        nextAtMs: int64(),
                       },
                     }),
                     hasMoreSchedules: bool(),

@@ -2,6 +2,7 @@ import {
   consumerGroupHeartbeat,
   createTopics,
   deleteTopics,
+  encodeBatch,
   fetch,
   findCoordinator,
   incrementalAlterConfigs,
@@ -103,6 +104,27 @@ it("counts a queue's dead letters before and after some are sent back", () => {
   const response = client.ask(offsetCommit, { groupId: "g:redrive:t", topics }, { version: 4 });
   expect(response?.topics[0]?.partitions[0]?.errorCode).toBe(0);
   expect(dead()).toBe(2);
+});
+
+it("reports the delayed jobs of a queue, and how late they are", () => {
+  const { sim, client } = started();
+  const create = (name: string, settings: Record<string, string>) => {
+    const configs = Object.entries(settings).map(([setting, value]) => ({ name: setting, value }));
+    client.ask(createTopics, { topics: [{ name, numPartitions: 1, replicationFactor: 1, configs }], timeoutMs: 5000 });
+  };
+  create("t", { "chronik.schedule.source": "s" });
+  create("s", { "chronik.schedule.target": "t", "cleanup.policy": "compact" });
+  const read = (name: string) =>
+    readMetrics(sim.node.metrics).get(`chronik_schedule_${name}{topic="t",schedule_topic="s"}`);
+  sim.eventually(() => read("delayed_jobs") === 0);
+  const headers = [{ key: "chronik-delay-ms", value: new TextEncoder().encode("1000") }];
+  const records = encodeBatch({ records: [{ timestamp: 0, key: null, value: null, headers }] });
+  const topicData = [{ name: "s", partitionData: [{ index: 0, records }] }];
+  client.ask(produce, { acks: -1, timeoutMs: 5000, topicData }, { version: 9 });
+  expect([read("delayed_jobs"), read("lateness_seconds")]).toEqual([1, 0]);
+  client.ask(deleteTopics, { topics: [{ name: "t", topicId: "0".repeat(32) }], timeoutMs: 5000 }, { version: 6 });
+  sim.advance(6000);
+  expect(read("lateness_seconds")).toBeCloseTo(5, 0);
 });
 
 it("counts the members of a consumer protocol group", () => {

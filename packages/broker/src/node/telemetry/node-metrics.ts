@@ -23,6 +23,7 @@ import { type OtherNodes, RemotePartitions } from "./remote-partitions.ts";
 import { replicaMetrics } from "./replica-metrics.ts";
 import { ReplicaTally } from "./replica-tally.ts";
 import { requestMetrics } from "./request-metrics.ts";
+import { scheduleMetrics } from "./schedule-metrics.ts";
 import { scrubberMetrics } from "./scrubber-metrics.ts";
 import { ShareDeliveryTally } from "./share-delivery-tally.ts";
 import { shareMetrics } from "./share-metrics.ts";
@@ -80,6 +81,7 @@ export class NodeMetrics implements MetricSource {
         deliveries: () => this.#shareDeliveries.topics(),
       }),
       deadLetterMetric(groups),
+      ...scheduleMetrics(() => opened()?.scheduler.summaries() ?? []),
       ...raftMetrics(() => opened()?.loop.status()),
       ...storageMetrics({
         wal: () => opened()?.wal,

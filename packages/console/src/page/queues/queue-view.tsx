@@ -15,12 +15,7 @@ const SCHEDULE_COLUMNS: readonly Column<ScheduleList["schedules"][number]>[] = [
     cell: ({ cron, timezone, everyMs }) =>
       cron === null ? `every ${count(everyMs!)} ms` : <Untrusted text={`${cron} (${timezone})`} />,
   },
-  {
-    head: "Next job",
-    cell: ({ nextAtMs }) => (nextAtMs === null ? "never" : time(nextAtMs)),
-    isExtra: true,
-    class: "w-time",
-  },
+  { head: "Next job", cell: ({ nextAtMs }) => time(nextAtMs), isExtra: true, class: "w-time" },
 ];
 
 export function QueueView({ queue, query }: { queue: QueueName; query: Query }) {

@@ -1,0 +1,38 @@
+/** The rule for schedule topics that do not deliver their jobs in time. */
+import { SCHEDULE_SOURCE } from "@chronik/kafka-protocol/internal";
+import { command, type Finding, problem, topicArgument } from "../finding.ts";
+import { type MetadataImage, scheduleSource, topicNamed } from "../metadata/index.ts";
+
+/** The state of a schedule topic that this node leads. */
+export interface ScheduleHealth {
+  readonly topic: string;
+  readonly target: string;
+  readonly lateMs: number;
+  readonly problem: string | null;
+}
+
+const LATE_MS_MAX = 30_000;
+
+export function* checkSchedule(schedule: ScheduleHealth, image: MetadataImage): Iterable<Finding> {
+  const { topic, target, lateMs, problem: reason } = schedule;
+  if (reason === null && lateMs <= LATE_MS_MAX) return;
+  const late = `the scheduled jobs of ${target} are up to ${Math.round(lateMs / 1000)} s late`;
+  yield problem("lateSchedule", {
+    isLocal: true,
+    topic: target,
+    message: reason === null ? late : `${topic} cannot deliver its jobs: ${reason}`,
+    advice:
+      reason === null
+        ? "this is normal after many jobs were due at once; if the delay does not shrink, check the node's disk and CPU"
+        : "resolve that, and the jobs are delivered. Deleting the schedule topic would discard them",
+    commands: commandsFor(schedule, image),
+  });
+}
+
+function commandsFor({ topic, target }: ScheduleHealth, image: MetadataImage): Finding["commands"] {
+  const setting = `${SCHEDULE_SOURCE}=${topic}`;
+  const configs = topicNamed(image, target)?.configs;
+  if (configs === undefined) return [command("topics", "create", "--config", setting, ...topicArgument(target))];
+  // Replacing another source would stall that one.
+  return scheduleSource(configs) === undefined ? [command("configs", "set", "--topic", target, setting)] : [];
+}
