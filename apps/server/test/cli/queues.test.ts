@@ -37,6 +37,7 @@ test("lists and describes queues, and chooses the topic's only group", async () 
   ]);
   await start("archivers");
   await expect(run(describeQueue, {}, "mail")).rejects.toThrow("choose one with --group: archivers, senders");
+  expect((await run(describeQueue, { group: "archivers" }, "mail")).lines[0]).toBe("queue mail (group archivers)");
 });
 
 test("shows dead letters with their errors, as text", async () => {
