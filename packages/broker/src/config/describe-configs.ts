@@ -1,7 +1,7 @@
 import { DELETION_PROTECTION } from "@chronik/kafka-protocol/internal";
 import type { ConfigDefinition, ConfigType } from "./config-definition.ts";
 import { dynamicNodeConfig, isUnknownConfig, SHOWN_NODE_CONFIGS } from "./dynamic-node-configs.ts";
-import { GROUP_CONFIGS, INTERNAL_GROUP_CONFIGS, isReleaseBackoffConfig } from "./group-configs.ts";
+import { COPY_HEADERS_CONFIG, GROUP_CONFIGS, INTERNAL_GROUP_CONFIGS, isReleaseBackoffConfig } from "./group-configs.ts";
 import { isFormerTopicConfig } from "./kept-topic-configs.ts";
 import { prefixedConfig } from "./listener-configs.ts";
 import { isNodeConfigName, NODE_CONFIGS } from "./node-configs.ts";
@@ -111,7 +111,8 @@ export function describeGroupConfigs(
   nodeConfigs: NodeConfigMap,
   dynamic: DynamicConfigs = NOTHING_SET,
 ): DescribedConfig[] {
-  const isInKafka = (name: string) => !INTERNAL_GROUP_CONFIGS.has(name) && !isReleaseBackoffConfig(name);
+  const isInKafka = (name: string) =>
+    !INTERNAL_GROUP_CONFIGS.has(name) && !isReleaseBackoffConfig(name) && name !== COPY_HEADERS_CONFIG;
   const shown = Object.entries(GROUP_CONFIGS).filter(([name]) => isInKafka(name) || overrides.has(name));
   return shown.map(([name, definition]) => {
     const synonyms = nodeSynonyms(`group.${name}`, nodeConfigs, dynamic);

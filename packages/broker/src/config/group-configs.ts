@@ -67,6 +67,10 @@ export const GROUP_CONFIGS = {
     min: 1,
     doc: "The session timeout for members that use the consumer group protocol, in milliseconds.",
   }),
+  "errors.deadletterqueue.copy.headers.enable": booleanConfig({
+    default: false,
+    doc: "Whether a dead letter that contains the key and value of the record that failed also contains its headers.",
+  }),
   "errors.deadletterqueue.copy.record.enable": booleanConfig({
     default: false,
     doc: "Whether a dead letter contains the key and value of the record that failed.",
@@ -127,6 +131,9 @@ export function isGroupConfigName(name: string): name is GroupConfigName {
 export function isReleaseBackoffConfig(name: string): boolean {
   return name.startsWith("share.release.backoff.");
 }
+
+/** Kafka and nodes below `LEVELS.scheduling` reject this name. */
+export const COPY_HEADERS_CONFIG: GroupConfigName = "errors.deadletterqueue.copy.headers.enable";
 
 /** The configurations that Kafka marks as internal. They are described only if a group sets them. */
 export const INTERNAL_GROUP_CONFIGS: ReadonlySet<string> = new Set<GroupConfigName>([

@@ -32,7 +32,7 @@ export { dynamicNodeConfig, isSecretConfig, isUnknownConfig, SHOWN_NODE_CONFIGS 
 export { effectiveGroupTimeouts, validateGroupConfig, validateGroupConfigs } from "./effective-group-config.ts";
 export { effectiveTopicConfig, ownTopicConfig, STANDARD_TOPIC_CONFIG } from "./effective-topic-config.ts";
 export { foreignNodeConfig } from "./foreign-node-configs.ts";
-export { GROUP_CONFIGS, isGroupConfigName, isReleaseBackoffConfig } from "./group-configs.ts";
+export { COPY_HEADERS_CONFIG, GROUP_CONFIGS, isGroupConfigName, isReleaseBackoffConfig } from "./group-configs.ts";
 export { FEATURE_LEVEL_HOLD } from "./hold-config.ts";
 export { whyValueIgnored } from "./ignored-values.ts";
 export { canonicalAddress } from "./ip-address.ts";

@@ -22,7 +22,11 @@ export interface ShareGroupSettings {
     readonly msMax: number;
   };
   /** Null if failed records are only archived. */
-  readonly deadLetters: { readonly topic: string; readonly copiesRecord: boolean } | null;
+  readonly deadLetters: {
+    readonly topic: string;
+    readonly copiesRecord: boolean;
+    readonly copiesHeaders: boolean;
+  } | null;
 }
 
 type Configs = ReadonlyMap<string, string>;
@@ -55,6 +59,7 @@ function resolve(configs: Configs, node: NodeOptions): ShareGroupSettings {
     Math.min(ownGroupConfig(name, configs) ?? Number(GROUP_CONFIGS[name].default), defaults.releaseBackoffMsMax);
   const topic = ownGroupConfig("errors.deadletterqueue.topic.name", configs);
   const copiesRecord = ownGroupConfig("errors.deadletterqueue.copy.record.enable", configs) ?? false;
+  const copiesHeaders = ownGroupConfig("errors.deadletterqueue.copy.headers.enable", configs) ?? false;
   return {
     ...withTimelyHeartbeats(clampedTimeouts("share", configs, node, defaults)),
     recordLockDurationMs:
@@ -69,6 +74,6 @@ function resolve(configs: Configs, node: NodeOptions): ShareGroupSettings {
       ms: backoff("share.release.backoff.ms"),
       msMax: backoff("share.release.backoff.max.ms"),
     },
-    deadLetters: topic ? { topic, copiesRecord } : null,
+    deadLetters: topic ? { topic, copiesRecord, copiesHeaders } : null,
   };
 }

@@ -1,7 +1,11 @@
 import { defineApi, type RequestInputOf, type RequestOf, type ResponseInputOf, type ResponseOf } from "../api.ts";
 import { array, bool, int8, int16, int32, int64, records, string, struct, uuid } from "../schema/field.ts";
+import { CHRONIK_TAG } from "./chronik-tag.ts";
 
-/** Acquires records for a share group member, and acknowledges earlier ones. */
+/**
+ * Acquires records for a share group member, and acknowledges earlier ones. `wereReleased` is Chronik's extension for
+ * the `recordLimit` mode: some of the records are redelivered, and none of them may have crashed a consumer.
+ */
 export const shareFetch = defineApi({
   key: 78,
   name: "ShareFetch",
@@ -71,6 +75,7 @@ export const shareFetch = defineApi({
                 deliveryCount: int16(),
               },
             }),
+            wereReleased: bool({ versions: "2+", tag: CHRONIK_TAG, ignorable: true }),
           },
         }),
       },

@@ -3,10 +3,10 @@ import type { InjectedBug } from "./injected-bug.ts";
 const BUGS: readonly Omit<InjectedBug, "package">[] = [
   {
     name: "delivery resumes at the beginning of the batch that contains the start offset (apache/kafka#21051)",
-    find: "const firstDeliveriesEnd =",
+    find: "const remaining =",
     replace:
       "if (offset === records.ranges.startOffset && offset < batchEnd) offset = header.baseOffset;\n" +
-      "const firstDeliveriesEnd =",
+      "const remaining =",
   },
   {
     name: "a gap in the stored state is taken for finished records (apache/kafka#18696)",
@@ -20,7 +20,8 @@ const BUGS: readonly Omit<InjectedBug, "package">[] = [
     name: "with a full window, a redelivery covers the rest of its batch (apache/kafka#20738)",
     find: "let end = Math.min(batchEnd, next.lastOffset + 1);",
     replace:
-      "let end = records.ranges.endOffset >= windowEndOffset ? batchEnd : Math.min(batchEnd, next.lastOffset + 1);",
+      "let end = records.ranges.endOffset >= records.windowEndOffset ? batchEnd : " +
+      "Math.min(batchEnd, next.lastOffset + 1);",
   },
   {
     name: "offsets that compaction has removed stay available (apache/kafka#19010)",

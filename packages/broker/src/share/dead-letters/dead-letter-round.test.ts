@@ -36,6 +36,7 @@ interface Case {
   readonly log: readonly Uint8Array[];
   readonly ranges: readonly (readonly [number, number])[];
   readonly copies?: boolean;
+  readonly copiesHeaders?: boolean;
   readonly logStartOffset?: number;
   readonly bytesMax?: number;
   readonly unreadableOffset?: number;
@@ -46,6 +47,7 @@ function write({
   log,
   ranges,
   copies = true,
+  copiesHeaders = false,
   logStartOffset = 0,
   bytesMax = 1_000_000,
   leaderError,
@@ -80,7 +82,9 @@ function write({
     },
   }));
   new DeadLetterRound(pending, {
-    source: copies ? new SourceRecords({ timers, decompression: gzip }, partition as unknown as Partition) : null,
+    source: copies
+      ? new SourceRecords({ timers, decompression: gzip }, partition as unknown as Partition, copiesHeaders)
+      : null,
     sourceTopic: "jobs",
     bytesMax,
     recompressor,
@@ -114,6 +118,23 @@ it("writes the key, the value and Kafka's headers", () => {
     "__dlq.errors.delivery.count=2",
     "__dlq.errors.message=Offset rejected by client.",
   ]);
+});
+
+it("copies the record's headers, except those of an earlier failure, and omits them with an oversized copy", () => {
+  const headers = [
+    { key: "tenant", value: Buffer.from("acme") },
+    { key: "__dlq.errors.offset", value: Buffer.from("9") },
+    { key: "empty", value: null },
+  ];
+  const log = [encodeBatch({ records: [{ timestamp: 1, key: null, value: null, headers }] })];
+  const headersOf = (more: Partial<Case>) => {
+    const [letter] = write({ log, ranges: [[0, 0]], copiesHeaders: true, ...more }).letters;
+    return letter!.headers.map(({ key, value }) => `${key}=${text(value)}`);
+  };
+  const plain = headersOf({ copiesHeaders: false });
+  expect(headersOf({})).toEqual(["tenant=acme", "empty=null", ...plain]);
+  const leaderError = (batch: Uint8Array) => (text(batch)!.includes("acme") ? MESSAGE_TOO_LARGE : NONE);
+  expect(headersOf({ leaderError })).toEqual(plain);
 });
 
 it.each([true, false])("writes letters for records that were deleted or compacted (copies: %s)", (copies) => {

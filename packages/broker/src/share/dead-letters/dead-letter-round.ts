@@ -29,6 +29,8 @@ const ZSTD_LEVEL = 3;
 
 const TOO_LARGE: readonly number[] = [errorCodes.MESSAGE_TOO_LARGE, errorCodes.RECORD_LIST_TOO_LARGE];
 
+const HEADER_PREFIX = "__dlq.errors.";
+
 const encoder = new TextEncoder();
 
 export interface PendingLetters {
@@ -54,7 +56,11 @@ export interface RoundOptions {
   readonly onEnd: (failure: AppendResult | null, unwritten: readonly PendingLetters[]) => void;
 }
 
-type Letter = Omit<RecordInput, "timestamp"> & { readonly codec: CompressionCodec };
+type Letter = Omit<RecordInput, "timestamp"> & {
+  readonly codec: CompressionCodec;
+  /** The headers that describe the failure, which follow the record's own. */
+  readonly errorHeaders: readonly RecordHeader[];
+};
 
 /** Writes the dead letters of several ranges of one share partition in offset order, one batch at a time. */
 export class DeadLetterRound {
@@ -104,25 +110,35 @@ export class DeadLetterRound {
   #take({ records, nextOffset }: SourcePage, lastOffset: number): void {
     const found = new Map(records.map((record) => [record.offset, record]));
     for (let offset = Math.min(nextOffset - 1, lastOffset); offset >= this.#nextOffset; offset--) {
-      this.#unbatched.push(found.get(offset) ?? { offset, key: null, value: null, codec: "none" });
+      this.#unbatched.push(found.get(offset) ?? { offset, key: null, value: null, headers: [], codec: "none" });
     }
     this.#nextOffset = nextOffset;
     this.run();
   }
 
   /** Returns false if the batch is full. */
-  #add({ offset, key, value, codec }: SourceRecord, letters: DeadLetters): boolean {
+  #add({ offset, key, value, headers, codec }: SourceRecord, letters: DeadLetters): boolean {
     const { bytesMax, sourceTopic } = this.#options;
-    const headers = headersOf(sourceTopic, offset, letters);
+    // The record may itself have been a dead letter.
+    const own = headers.filter((header) => !header.key.startsWith(HEADER_PREFIX));
+    const errorHeaders = headersOf(sourceTopic, offset, letters);
     const copiedBytes = (key?.length ?? 0) + (value?.length ?? 0);
-    const bytes = headers.reduce(
-      (sum, header) => sum + header.key.length + header.value!.length + HEADER_OVERHEAD_BYTES,
+    const bytes = [...own, ...errorHeaders].reduce(
+      (sum, header) =>
+        sum + (header.keyBytes ?? header.key).length + (header.value?.length ?? 0) + HEADER_OVERHEAD_BYTES,
       RECORD_OVERHEAD_BYTES + copiedBytes,
     );
     if (this.#batch.length > 0 && this.#batchBytes + bytes > Math.min(bytesMax, BATCH_BYTES)) return false;
     // A view would keep the whole source batch in memory. A large record is sent alone, so it is not worth copying.
     const copy = (field: Uint8Array | null) => (field !== null && bytes < BATCH_BYTES ? new Uint8Array(field) : field);
-    this.#batch.push({ key: copy(key), value: copy(value), headers, codec });
+    const copied = own.map((header) => ({ ...header, keyBytes: copy(header.keyBytes!)!, value: copy(header.value) }));
+    this.#batch.push({
+      key: copy(key),
+      value: copy(value),
+      headers: [...copied, ...errorHeaders],
+      errorHeaders,
+      codec,
+    });
     this.#batchBytes += bytes;
     return true;
   }
@@ -148,9 +164,10 @@ export class DeadLetterRound {
       const half = batch.length >> 1;
       if (half > 0) return this.#send(batch.slice(0, half), () => this.#send(batch.slice(half), next));
       const letter = batch[0]!;
-      if (letter.key === null && letter.value === null) return this.#fail(result);
+      const { key, value, headers, errorHeaders } = letter;
+      if (key === null && value === null && headers?.length === errorHeaders.length) return this.#fail(result);
       this.#options.onCopyOmitted();
-      this.#send([{ ...letter, key: null, value: null }], next);
+      this.#send([{ ...letter, key: null, value: null, headers: errorHeaders }], next);
     });
   }
 
@@ -175,6 +192,6 @@ function headersOf(topic: string, offset: number, letters: DeadLetters): RecordH
   const { partition, groupId: group, deliveryCount, cause } = letters;
   const fields = { topic, partition, offset, group, "delivery.count": deliveryCount, message: MESSAGES[cause] };
   return Object.entries(fields).map(([name, value]) => {
-    return { key: `__dlq.errors.${name}`, value: encoder.encode(String(value)) };
+    return { key: HEADER_PREFIX + name, value: encoder.encode(String(value)) };
   });
 }

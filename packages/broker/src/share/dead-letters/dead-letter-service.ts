@@ -120,7 +120,7 @@ export class DeadLetterService implements DeadLetterWriter {
       const { maxMessageBytes, segmentBytes } = partitionConfig(config, topic);
       const target = { topicId: topic.topicId, partition: partition % topic.partitions.length };
       new DeadLetterRound(ranges, {
-        source: deadLetters.copiesRecord ? new SourceRecords(ports, source) : null,
+        source: deadLetters.copiesRecord ? new SourceRecords(ports, source, deadLetters.copiesHeaders) : null,
         sourceTopic: source.topic,
         bytesMax: Math.min(maxMessageBytes, segmentBytes),
         recompressor: ports.recompressor,

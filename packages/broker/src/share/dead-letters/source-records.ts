@@ -7,6 +7,7 @@ import {
   isControlBatch,
   ProtocolError,
   Reader,
+  type RecordHeader,
   readBatchHeader,
 } from "@chronik/kafka-protocol";
 import { decompressPayload } from "@chronik/kafka-protocol/internal";
@@ -14,17 +15,18 @@ import type { LoadedPart } from "@chronik/wal";
 import type { Partition } from "../../partitions/index.ts";
 import type { BrokerPorts } from "../../ports.ts";
 
-/** A record that failed. Its key and value are null if they are not copied. */
+/** A record that failed. Its key and value are null, and its headers empty, if they are not copied. */
 export interface SourceRecord {
   readonly offset: number;
   readonly key: Uint8Array | null;
   readonly value: Uint8Array | null;
+  readonly headers: readonly RecordHeader[];
   /** The codec of its batch. */
   readonly codec: CompressionCodec;
 }
 
 export interface SourcePage {
-  /** Keys and values are views of a whole batch. */
+  /** Keys, values and headers are views of a whole batch. */
   readonly records: readonly SourceRecord[];
   readonly nextOffset: number;
 }
@@ -32,6 +34,10 @@ export interface SourcePage {
 const PAGE_RECORDS_MAX = 500;
 /** Maximum number of records that are skipped in one event loop turn. */
 const SKIPPED_RECORDS_MAX = 50_000;
+/** A record with more headers loses them. It bounds the work and the memory of a page. */
+const HEADERS_MAX = 10_000;
+
+const decoder = new TextDecoder();
 
 interface OpenBatch {
   readonly header: BatchHeader;
@@ -51,9 +57,11 @@ export class SourceRecords {
   readonly #ports: SourcePorts;
   readonly #partition: Partition;
   readonly #leadingSinceEpoch: number | undefined;
+  readonly #copiesHeaders: boolean;
   #batch: OpenBatch | null = null;
 
-  constructor(ports: SourcePorts, partition: Partition) {
+  constructor(ports: SourcePorts, partition: Partition, copiesHeaders: boolean) {
+    this.#copiesHeaders = copiesHeaders;
     this.#ports = ports;
     this.#partition = partition;
     this.#leadingSinceEpoch = partition.leadingSinceEpoch;
@@ -144,9 +152,22 @@ export class SourceRecords {
         return { records, nextOffset: lastOffset + 1 };
       }
       batch.nextOffset = offset + 1;
-      if (offset >= firstOffset) records.push({ offset, key: this.#field(record), value: this.#field(record), codec });
+      if (offset < firstOffset) continue;
+      const key = this.#field(record);
+      const value = this.#field(record);
+      const headers = this.#copiesHeaders ? this.#headers(record) : [];
+      records.push({ offset, key, value, headers, codec });
+      count += headers.length;
     }
     return { records, nextOffset: Math.max(firstOffset, batch.nextOffset) };
+  }
+
+  #headers(record: Reader): RecordHeader[] {
+    const count = record.varint();
+    return Array.from({ length: count > HEADERS_MAX ? 0 : count }, () => {
+      const keyBytes = record.view(record.varint());
+      return { key: decoder.decode(keyBytes), keyBytes, value: this.#field(record) };
+    });
   }
 
   #field(record: Reader): Uint8Array | null {

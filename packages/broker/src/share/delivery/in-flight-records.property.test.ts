@@ -84,7 +84,7 @@ const scenario = fc.record({
   steps: fc.array(step, { maxLength: 60, size: "max" }),
   deliveryCountLimit: fc.integer({ min: 2, max: 5 }),
   recordLocksMax: fc.integer({ min: 2, max: 20 }),
-  deadLetters: fc.constantFrom(null, { topic: "dlq.a", copiesRecord: false }),
+  deadLetters: fc.constantFrom(null, { topic: "dlq.a", copiesRecord: false, copiesHeaders: false }),
 });
 
 it("agrees with a per-offset model, and finally completes every record", () => {

@@ -33,10 +33,14 @@ export class InFlightRecords {
   readonly ranges: RecordRanges;
   /** Whether a change has been made that must be stored. The state writer resets it. */
   isDirty = false;
+  /** No record from this offset on has lost a lock through expiry or the end of a session. */
+  abandonedEndOffset: number;
   readonly #context: InFlightContext;
 
   constructor(state: { startOffset: number; batches: readonly StateBatch[] }, context: InFlightContext) {
     this.ranges = new RecordRanges(state.startOffset, state.batches);
+    // The stored state does not say how deliveries ended.
+    this.abandonedEndOffset = this.ranges.endOffset;
     this.#context = context;
   }
 
@@ -98,7 +102,7 @@ export class InFlightRecords {
     this.ranges.updateAll((range) => {
       if (range.owner !== owner) return;
       this.#context.counters.released += sizeOf(range);
-      this.#release(range, 0);
+      this.#abandon(range);
     });
   }
 
@@ -111,7 +115,7 @@ export class InFlightRecords {
       if (range.deliveryState !== acquired) return;
       SIMULATION: globalThis.chronikSometimes?.("an acquisition lock expires");
       this.#context.counters.lockExpired += sizeOf(range);
-      this.#release(range, 0);
+      this.#abandon(range);
     });
   }
 
@@ -165,6 +169,11 @@ export class InFlightRecords {
       default:
         return this.#change(range, archived);
     }
+  }
+
+  #abandon(range: RecordRange): void {
+    this.abandonedEndOffset = Math.max(this.abandonedEndOffset, range.lastOffset + 1);
+    this.#release(range, 0);
   }
 
   #release(range: RecordRange, untilMs: number): void {

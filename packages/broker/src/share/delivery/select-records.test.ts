@@ -2,6 +2,7 @@ import { acknowledgeTypes, readBatches } from "@chronik/kafka-protocol";
 import { describe, expect, it } from "vitest";
 import type { ShareGroupSettings } from "../../config/share-group-settings.ts";
 import { DELIVERY_STATES, type StateBatch } from "../ports.ts";
+import { CompactedOffsets } from "./compacted-offsets.ts";
 import { InFlightRecords } from "./in-flight-records.ts";
 import { type SelectionLimits, selectRecords } from "./select-records.ts";
 import { type Span, SpanLog } from "./testing/batches.ts";
@@ -95,6 +96,20 @@ describe("selecting records", () => {
     expect(records.ranges.all).toHaveLength(1);
   });
 
+  it("does not count the offsets that compaction has removed from a batch against a strict limit", () => {
+    const { take, acknowledge, records } = setUp([["data", 50_000, [40_000, 40_001, 40_005, 45_000]], ...data(1)]);
+    const compacted = new CompactedOffsets({ decompress: () => expect.unreachable() });
+    const limits = { isStrict: true, recordsMax: 3, compacted };
+    expect(take(limits)).toEqual(["40000-40001#1", "40005-40005#1"]);
+    acknowledge(40_000, 40_001, accept);
+    acknowledge(40_005, 40_005, release);
+    expect(take(limits)).toEqual(["40005-40005#2"]);
+    acknowledge(40_005, 40_005, accept);
+    expect(take(limits)).toEqual(["45000-45000#1"]);
+    acknowledge(45_000, 45_000, accept);
+    expect([records.ranges.startOffset, take(limits)]).toEqual([50_000, ["50000-50000#1"]]);
+  });
+
   it("archives markers and aborted batches without dead letters", () => {
     const spans: Span[] = [
       ["aborted", 2],
@@ -102,7 +117,9 @@ describe("selecting records", () => {
       ["committed", 2],
       ["marker", 1],
     ];
-    const { take, acknowledge, records } = setUp(spans, { deadLetters: { topic: "dlq.a", copiesRecord: false } });
+    const { take, acknowledge, records } = setUp(spans, {
+      deadLetters: { topic: "dlq.a", copiesRecord: false, copiesHeaders: false },
+    });
     expect(take()).toEqual(["3-4#1"]);
     acknowledge(3, 4, accept);
     expect(records.ranges.startOffset).toBe(6);
@@ -122,6 +139,11 @@ describe("selecting records", () => {
     }
     expect(processed).toEqual([0, 1, 2, 3, 4, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15]);
     expect(records.ranges.startOffset).toBe(16);
+  });
+
+  it("sends the second of two deliveries alone only if the limit is strict", () => {
+    const { take } = setUp(data(4), { deliveryCountLimit: 2, batches: [stored(0, 3, available)] });
+    expect([take({ isStrict: true }), take()]).toEqual([["0-0#2"], ["1-3#2"]]);
   });
 
   it("does not mix suspect records with others", () => {

@@ -1,5 +1,6 @@
 import { type BatchHeader, isControlBatch, isTransactionalBatch, readBatches } from "@chronik/kafka-protocol";
 import type { AbortedTransaction } from "../../partitions/index.ts";
+import type { CompactedOffsets } from "./compacted-offsets.ts";
 import type { CountedRange, InFlightRecords } from "./in-flight-records.ts";
 import { sizeOf } from "./record-ranges.ts";
 
@@ -24,6 +25,8 @@ export interface SelectionLimits {
   readonly deliveryCountLimit: number;
   /** Whether the response has no other records. */
   readonly isFirst: boolean;
+  /** Keeps the offsets that compaction has removed from a batch from counting against a strict limit. */
+  readonly compacted?: CompactedOffsets;
 }
 
 export interface Selection {
@@ -56,7 +59,7 @@ function isolatedCount(range: CountedRange, deliveryCountLimit: number): number 
 
 /**
  * Chooses the records to deliver, without acquiring them. It archives the offsets on its way that have nothing to
- * deliver: transaction markers, aborted batches, and batches that compaction has emptied or removed.
+ * deliver: transaction markers, aborted batches, and what compaction has removed.
  */
 export function selectRecords(records: InFlightRecords, read: ReadBatches, limits: SelectionLimits): Selection {
   const { isStrict, deliveryCountLimit } = limits;
@@ -84,18 +87,30 @@ export function selectRecords(records: InFlightRecords, read: ReadBatches, limit
       records.skip(offset, skipEnd - 1);
       advanceTo(skipEnd);
     }
-    const { windowEndOffset } = records;
-    if (count >= recordsMax || isBeyond(windowEndOffset)) break;
-    const firstDeliveriesEnd = windowEndOffset + (isStrict ? 0 : OVERSHOOT_MAX);
+    if (count >= recordsMax || isBeyond(records.windowEndOffset)) break;
+    const remaining = isStrict && offset < batchEnd ? limits.compacted?.of(read.bytes, position, header) : null;
+    let index = 0;
     while (offset < batchEnd) {
-      if (!isIsolated && isSuspect(next.deliveryCount, deliveryCountLimit)) {
+      if (remaining) {
+        while (index < remaining.length && remaining[index]! < offset) index++;
+        const recordOffset = remaining[index] ?? batchEnd;
+        if (offset < recordOffset) {
+          records.skip(offset, recordOffset - 1);
+          advanceTo(recordOffset);
+          continue;
+        }
+      }
+      // Matters only for a limit of 2, at which Kafka isolates nothing.
+      const isLast = isStrict && next.deliveryCount === deliveryCountLimit - 1;
+      if (!isIsolated && (isLast || isSuspect(next.deliveryCount, deliveryCountLimit))) {
         if (count > 0 || !limits.isFirst) break batches;
         isIsolated = true;
         recordsMax = Math.min(recordsMax, isolatedCount(next, deliveryCountLimit));
       }
       let end = Math.min(batchEnd, next.lastOffset + 1);
+      if (remaining) end = offset + 1;
       if (isStrict || isIsolated) end = Math.min(end, offset + recordsMax - count);
-      if (next.deliveryCount === 0) end = Math.min(end, firstDeliveriesEnd);
+      if (next.deliveryCount === 0) end = Math.min(end, records.windowEndOffset + (isStrict ? 0 : OVERSHOOT_MAX));
       if (end <= offset) break batches;
       if (count === 0) fromPosition = position;
       toPosition = position + header.sizeBytes;

@@ -13,7 +13,7 @@ const { accept, release, reject } = acknowledgeTypes;
 const { available, acknowledged, archiving } = DELIVERY_STATES;
 const { NONE, COORDINATOR_NOT_AVAILABLE, NOT_LEADER_OR_FOLLOWER, FENCED_STATE_EPOCH } = errorCodes;
 const STORED: ShareState = { stateEpoch: 1, leaderEpoch: 5, startOffset: 0, deliveryCompleteCount: 0, batches: [] };
-const DEAD_LETTERS = { deadLetters: { topic: "dlq.a", copiesRecord: false } };
+const DEAD_LETTERS = { deadLetters: { topic: "dlq.a", copiesRecord: false, copiesHeaders: false } };
 const ALONE = { replicas: [1], isr: [1] };
 
 function batch(firstOffset: number, lastOffset: number, deliveryState: 0 | 2 | 3, deliveryCount = 1) {

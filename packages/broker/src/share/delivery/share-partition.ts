@@ -5,6 +5,7 @@ import type { Partition } from "../../partitions/index.ts";
 import type { SharePartitionKey, ShareState } from "../ports.ts";
 import type { Acknowledgement } from "./acknowledgements.ts";
 import { Archiver } from "./archiver.ts";
+import { CompactedOffsets } from "./compacted-offsets.ts";
 import type { DeliveryPorts, PartitionContext } from "./context.ts";
 import { EpochCheck } from "./epoch-check.ts";
 import { clientError, invalidRecordState, type ShareError } from "./errors.ts";
@@ -63,6 +64,7 @@ export class SharePartition implements PartitionContext, SharePartitionView {
   readonly waiters = new Set<{ wake(): void }>();
   readonly #onClosed: () => void;
   readonly #epochCheck = new EpochCheck(this);
+  readonly #compacted: CompactedOffsets;
   #loaded: Loaded | null = null;
   #closeError: number | null = null;
   #sessionCount = 0;
@@ -78,6 +80,7 @@ export class SharePartition implements PartitionContext, SharePartitionView {
     this.leadingSinceEpoch = partition.leadingSinceEpoch!;
     this.counters = counters;
     this.#onClosed = onClosed;
+    this.#compacted = new CompactedOffsets(ports.decompression);
     partition.addFetchWaiter(this);
     loadState(this, (state) => this.#onLoaded(state));
   }
@@ -163,7 +166,13 @@ export class SharePartition implements PartitionContext, SharePartitionView {
     const { deliveryCountLimit } = this.#settings();
     this.readSize.observe(read.bytes);
     this.changed();
-    return selectRecords(this.#loaded!.records, read, { ...limits, deliveryCountLimit });
+    return selectRecords(this.#loaded!.records, read, { ...limits, deliveryCountLimit, compacted: this.#compacted });
+  }
+
+  /** Whether the selection has redelivered records, all of whose earlier deliveries ended with a release. */
+  wereReleased({ ranges }: Selection): boolean {
+    const first = ranges.find(({ deliveryCount }) => deliveryCount > 1);
+    return first !== undefined && first.firstOffset >= this.#loaded!.records.abandonedEndOffset;
   }
 
   acquire(owner: string, { ranges }: Selection): void {

@@ -187,7 +187,7 @@ export class PendingShareFetch {
     if (this.#isAbandoned) return this.#send();
     const selections = this.#select(parts);
     if (selections.size === 0) return this.#retry(parts[0]!);
-    const { context, session, response } = this.#received;
+    const { request, context, session, response } = this.#received;
     let bytes = 0;
     for (const selection of selections.values()) bytes += selection.bytes.length;
     if (!this.#budget.allows(bytes)) return this.#budget.awaitMemory(() => this.attempt());
@@ -195,7 +195,8 @@ export class PendingShareFetch {
     for (const [{ source, share }, selection] of selections) {
       share.acquire(session.owner, selection);
       session.moveToEnd(source);
-      response.set(source.key, { records: selection.bytes, acquiredRecords: selection.ranges });
+      const wereReleased = request.shareAcquireMode === shareAcquireModes.recordLimit && share.wereReleased(selection);
+      response.set(source.key, { records: selection.bytes, acquiredRecords: selection.ranges, wereReleased });
       share.partition.traffic.bytesOut += selection.bytes.length;
       share.partition.traffic.fetched++;
     }

@@ -40,6 +40,16 @@ describe("delivery", () => {
     expect([a.acknowledge([[1, 1, accept]]), a.acknowledge([[0, 0, accept]])]).toEqual([INVALID_RECORD_STATE, NONE]);
   });
 
+  it("reports whether redelivered records were released, or may have crashed their consumer", () => {
+    const { a, b } = setUp([1]);
+    const strict = { shareAcquireMode: kafka.shareAcquireModes.recordLimit };
+    const responses = [a.fetch(strict), a.fetch(strict, [[0, 0, release]])];
+    a.disconnect();
+    responses.push(b.fetch(strict));
+    expect(responses.flatMap(acquiredIn)).toEqual(["0-0#1", "0-0#2", "0-0#3"]);
+    expect(responses.map((each) => each.responses[0]!.partitions[0]!.wereReleased)).toEqual([false, true, false]);
+  });
+
   it("delays released records by the group's backoff, until the delivery limit", () => {
     const { rig, a } = setUp([1]);
     const backoff = { "share.release.backoff.ms": 400, "share.release.backoff.max.ms": 1000 };

@@ -146,11 +146,14 @@ it("proposes nothing while a node runs an older version", () => {
   expect(results.map(({ error }) => error)).toEqual([INVALID_CONFIG, NONE]);
 });
 
-it("rejects the release backoff while a node does not know it", () => {
+it.for([
+  ["share.release.backoff.mode", "fixed", LEVELS.shareGroups],
+  ["errors.deadletterqueue.copy.headers.enable", "true", LEVELS.scheduling],
+] as const)("rejects %s while a node does not know it", ([name, value, level]) => {
   const options = { nodeConfigs: new Map() };
-  const image = () => ({ ...EMPTY_IMAGE, featureLevel: LEVELS.shareGroups - 1 });
+  const image = () => ({ ...EMPTY_IMAGE, featureLevel: level - 1 });
   const services = { options, image, metadataRules: METADATA_RULES } as unknown as Services;
-  const changes = [{ name: "share.release.backoff.mode", operation: "set" as const, value: "fixed" }];
+  const changes = [{ name, operation: "set" as const, value }];
   const resource = { resourceType: GROUP, resourceName: "g", replace: false, changes };
   const results: CommandResult[] = [];
   alterGroup(services, resource, { validateOnly: false, propose: () => expect.unreachable() }, (result) =>

@@ -1,5 +1,6 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import {
+  COPY_HEADERS_CONFIG,
   GROUP_CONFIGS,
   isGroupConfigName,
   isReleaseBackoffConfig,
@@ -49,12 +50,17 @@ function validate(services: Services, command: AlterGroupConfigs): CommandResult
     const value = configs.get(name);
     const problem = value === undefined ? null : validateGroupConfig(name, value, services.options);
     if (problem !== null) return invalid(problem);
-    if (value !== undefined && isReleaseBackoffConfig(name) && image.featureLevel < LEVELS.shareGroups) {
+    if (value !== undefined && image.featureLevel < levelOf(name)) {
       return invalid(`${name} can be set once every node is up and runs this version`);
     }
   }
   const problem = validateGroupConfigs(configs, changed, services.options);
   return problem === null ? result : invalid(problem);
+}
+
+function levelOf(name: string): number {
+  if (name === COPY_HEADERS_CONFIG) return LEVELS.scheduling;
+  return isReleaseBackoffConfig(name) ? LEVELS.shareGroups : LEVELS.mixedGroups;
 }
 
 function invalid(message: string): CommandResult {
