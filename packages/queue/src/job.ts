@@ -1,12 +1,30 @@
 /** Converts a delivered record to a job. */
-import type { Delivery } from "@chronik/client";
+import type { ConsumedRecord, Delivery } from "@chronik/client";
+import { SCHEDULE_HEADERS } from "@chronik/kafka-protocol/internal";
+import { QUEUE_HEADERS } from "./headers.ts";
 import type { Job } from "./worker-types.ts";
 
-/** Returns the job of a delivery, before its data is parsed. */
-export function toJob({ record, deliveryCount }: Delivery, signal: AbortSignal): Job<undefined> {
+/** The prefix of the headers with which Kafka describes a dead letter. */
+export const ERROR_HEADER_PREFIX = "__dlq.errors.";
+
+/** The headers that a job does not show. The stack trace stays visible for workers of a dead-letter topic. */
+const INTERNAL: ReadonlySet<string> = new Set(
+  [...Object.values(QUEUE_HEADERS), ...Object.values(SCHEDULE_HEADERS)].filter(
+    (name) => name !== QUEUE_HEADERS.errorStack,
+  ),
+);
+
+/** Returns the job of a delivery, before its data is parsed. `signal` is called when the job's signal is read. */
+export function toJob({ record, deliveryCount }: Delivery, signal: () => AbortSignal): Job<undefined> {
   const { topic, partition, offset, key, value, headers, timestamp } = record;
+  const visible = headers.filter((header) => !INTERNAL.has(header.key));
+  const attemptsOfCopies = Number(retryHeader(record, QUEUE_HEADERS.attemptsMade));
   return {
-    id: `${partition}:${offset}`,
+    id:
+      lastHeader(record, QUEUE_HEADERS.originalId) ??
+      lastHeader(record, SCHEDULE_HEADERS.jobId) ??
+      `${partition}:${offset}`,
+    name: lastHeader(record, QUEUE_HEADERS.name),
     topic,
     partition,
     offset,
@@ -14,11 +32,28 @@ export function toJob({ record, deliveryCount }: Delivery, signal: AbortSignal):
     // A copy, because a view would keep the whole response in memory.
     value: value && Buffer.from(value),
     key: toText(key),
-    headers: Object.fromEntries(headers.map((header) => [header.key, toText(header.value) ?? ""])),
+    headers: Object.fromEntries(visible.map((header) => [header.key, toText(header.value) ?? ""])),
     timestamp,
     deliveryCount,
-    signal,
+    attemptsMade: (Number.isSafeInteger(attemptsOfCopies) ? Math.max(0, attemptsOfCopies) : 0) + deliveryCount - 1,
+    get signal() {
+      return signal();
+    },
   };
+}
+
+/**
+ * Returns a header that controls which group runs the job, or how it is retried. On a dead letter, such a header
+ * describes the queue that the job failed in, and does not apply.
+ */
+export function retryHeader(record: ConsumedRecord, name: string): string | null {
+  const value = lastHeader(record, name);
+  if (value === null) return null;
+  return (lastHeader(record, `${ERROR_HEADER_PREFIX}topic`) ?? record.topic) === record.topic ? value : null;
+}
+
+function lastHeader({ headers }: ConsumedRecord, name: string): string | null {
+  return toText(headers.findLast(({ key }) => key === name)?.value ?? null);
 }
 
 function toText(bytes: Uint8Array | null): string | null {

@@ -18,6 +18,7 @@ export const CLIENT_OPTIONS: readonly (keyof QueueOptions | keyof WorkerOptions)
   "deduplicationWindow",
   "group",
   "concurrency",
+  "timeout",
   "parse",
   "fromBeginning",
   "signal",

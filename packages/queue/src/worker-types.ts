@@ -1,8 +1,10 @@
 import type { ConnectionOptions } from "./types.ts";
 
 export interface Job<Data = unknown> {
-  /** `<partition>:<offset>`, which is unique in the topic and the same for all deliveries. */
+  /** The id that the job was added with, or `<partition>:<offset>` of its first record. The same for all attempts. */
   readonly id: string;
+  /** Null if the job was added without a name. */
+  readonly name: string | null;
   readonly topic: string;
   readonly partition: number;
   readonly offset: number;
@@ -10,13 +12,15 @@ export interface Job<Data = unknown> {
   /** The record's value before parsing. */
   readonly value: Buffer | null;
   readonly key: string | null;
-  /** If a name is repeated, its last value. */
+  /** Without the headers that the queue itself uses. If a name is repeated, its last value. */
   readonly headers: Readonly<Record<string, string>>;
-  /** When the job was added, in milliseconds since the Unix epoch. */
+  /** When the record was appended to the topic, in milliseconds since the Unix epoch. */
   readonly timestamp: number;
-  /** 1 for the first attempt. */
+  /** Number of deliveries of this record. It starts again at 1 if the job is retried as a copy. */
   readonly deliveryCount: number;
-  /** Aborted if the worker loses the job's lock or is closed by force. Another worker may then run the job. */
+  /** Number of attempts before this one, including those that a crash or a lost lock interrupted. */
+  readonly attemptsMade: number;
+  /** Aborted if the handler times out, or the worker loses the job's lock or is closed by force. */
   readonly signal: AbortSignal;
 }
 
@@ -28,6 +32,11 @@ export interface WorkerOptions<Data = unknown> extends ConnectionOptions {
   readonly group?: string | undefined;
   /** Maximum number of jobs in progress. Default 1. */
   readonly concurrency?: number | undefined;
+  /**
+   * Milliseconds after which an attempt fails with an error named `TimeoutError`, and the job's signal is aborted. A
+   * handler that ignores the signal keeps running, but no longer counts against the concurrency. Default none.
+   */
+  readonly timeout?: number | undefined;
   /** Decodes and validates a job's data. If it throws, the job fails without further attempts. Defaults to JSON. */
   readonly parse?: ((value: Buffer) => Data) | undefined;
   /**
@@ -46,7 +55,7 @@ export interface WorkerEvents<Data = unknown, Result = unknown> {
   active: [job: Job<Data>];
   /** The handler has returned and the broker has confirmed it, so the job is not delivered again. */
   completed: [job: Job<Data>, result: Result];
-  /** The handler has thrown, or the job could not be parsed, in which case its `data` is undefined. */
+  /** The handler has thrown or timed out, or the job could not be parsed, in which case its `data` is undefined. */
   failed: [job: Job<Data | undefined>, error: Error];
   /** The job's lock was lost or its outcome was not confirmed, so it may be delivered again. */
   lockLost: [job: Job<Data | undefined>, error: Error];

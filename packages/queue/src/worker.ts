@@ -1,3 +1,4 @@
+import { AsyncLocalStorage } from "node:async_hooks";
 import { EventEmitter } from "node:events";
 import { inspect } from "node:util";
 import {
@@ -12,10 +13,17 @@ import {
 } from "@chronik/client";
 import { nodeClock } from "@chronik/common";
 import { errorCodes } from "@chronik/kafka-protocol";
+import { checkNoMoreArguments, invalid } from "./arguments.ts";
+import { Attempt } from "./attempt.ts";
 import { checkName, connect, publicError } from "./connect.ts";
 import { QueueError, UnrecoverableError } from "./errors.ts";
-import { toJob } from "./job.ts";
+import { FailedJobs } from "./failed-jobs.ts";
+import { DEFAULT_DELIVERY_LIMIT, GroupSettingsCache } from "./group-settings.ts";
+import { QUEUE_HEADERS } from "./headers.ts";
+import { retryHeader } from "./job.ts";
+import { GROUP_POLICY, type RetryPolicy, readRetryPolicy } from "./retry-policy.ts";
 import { startFromBeginning } from "./setup.ts";
+import { checkWorkerArguments, MISSING_EVENTS } from "./worker-arguments.ts";
 import type { Handler, Job, WorkerEvents, WorkerOptions } from "./worker-types.ts";
 
 /** An error that keeps occurring is reported at most this often. */
@@ -28,20 +36,25 @@ const CANNOT_CONFIGURE: ReadonlySet<number | null> = new Set([
   errorCodes.POLICY_VIOLATION,
 ]);
 
-type Outcome<Result> =
-  | { readonly type: "accept"; readonly result: Result }
-  | { readonly type: Exclude<Acknowledgement, "accept">; readonly error: Error };
-
 /** Runs a handler for the jobs of a topic. It starts at once, and keeps the process alive until closed. */
 export class Worker<Data = unknown, Result = unknown> extends EventEmitter<WorkerEvents<Data, Result>> {
   readonly topic: string;
   readonly group: string;
   readonly #handler: Handler<Data, Result>;
   readonly #parse: (value: Buffer) => Data;
+  readonly #timeoutMs: number | undefined;
+  readonly #settings: GroupSettingsCache;
+  readonly #failedJobs: FailedJobs;
+  /** The attempt whose handler the current code runs in. */
+  readonly #context = new AsyncLocalStorage<Attempt | undefined>();
+  /** The attempts whose handlers have called `close` or `pause`, which therefore cannot wait for them. */
+  readonly #callers = new Set<Attempt>();
   readonly #signal: AbortSignal | undefined;
   readonly #onAbort = (): void => void this.close();
   /** Aborted when the worker starts to close. */
   readonly #stopping = new AbortController();
+  /** Aborted when the last job has been acknowledged. */
+  readonly #disconnected = new AbortController();
   /** When each recent error message was reported. */
   readonly #reported = new Map<string, number>();
   readonly #readyWaiters: { resolve(): void; reject(error: Error): void }[] = [];
@@ -55,17 +68,22 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
   #closing: Promise<void> | null = null;
 
   /** @throws TypeError if an option is invalid. */
-  constructor(topic: string, handler: Handler<Data, Result>, options: WorkerOptions<Data>) {
+  constructor(topic: string, handler: Handler<Data, Result>, options: WorkerOptions<Data>);
+  constructor(topic: string, handler: Handler<Data, Result>, options: WorkerOptions<Data>, ...extra: unknown[]) {
     super();
     this.topic = checkName("topic", topic);
-    if (typeof handler !== "function") throw new TypeError("the handler must be a function");
-    const cluster = connect(options, this.#stopping.signal);
+    checkWorkerArguments(handler, options, extra);
+    const cluster = connect(options, this.#disconnected.signal);
     const { group = topic, concurrency = 1, parse = parseJson, fromBeginning = true, signal } = options;
     this.group = checkName("group", group);
     this.concurrency = concurrency;
     this.#handler = handler;
     this.#parse = parse;
+    this.#timeoutMs = options.timeout;
+    this.#settings = new GroupSettingsCache(cluster, group, (error) => this.#onSettingsError(error));
+    this.#failedJobs = new FailedJobs(cluster, this.#settings, (error) => this.#reportOnce(error));
     this.#signal = signal;
+    (this as EventEmitter).on("newListener", warnOfMissingEvent);
     signal?.addEventListener("abort", this.#onAbort);
     if (signal?.aborted) void this.close();
     else this.#start(cluster, fromBeginning).catch((error) => this.#onError(error));
@@ -89,23 +107,32 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
    *
    * @throws QueueError if the cluster rejects the worker, or the worker is closed first.
    */
-  waitUntilReady(): Promise<void> {
+  waitUntilReady(): Promise<void>;
+  waitUntilReady(...extra: unknown[]): Promise<void> {
+    checkNoMoreArguments("waitUntilReady(), which has no timeout", extra);
     if (this.#isReady) return Promise.resolve();
     if (this.#startFailure !== null) return Promise.reject(this.#startFailure);
     return new Promise((resolve, reject) => this.#readyWaiters.push({ resolve, reject }));
   }
 
-  /** Stops acquiring jobs. Resolves when the jobs in progress have finished, or when the worker is resumed. */
-  pause(): Promise<void> {
+  /**
+   * Stops acquiring jobs. Resolves when the jobs in progress have finished, or when the worker is resumed. In a
+   * handler, it does not wait for that handler's job.
+   */
+  pause(): Promise<void>;
+  pause(...extra: unknown[]): Promise<void> {
+    checkNoMoreArguments("pause(); omit await to continue while jobs are in progress", extra);
     this.#isPaused = true;
     this.#updateCapacity();
     return new Promise((resolve) => {
       this.#pauseWaiters.push(resolve);
-      void Promise.resolve(this.#consumer?.drained()).then(resolve);
+      void this.#exceptCaller(Promise.resolve(this.#consumer?.drained())).then(resolve);
     });
   }
 
-  resume(): void {
+  resume(): void;
+  resume(...extra: unknown[]): void {
+    checkNoMoreArguments("resume()", extra);
     this.#isPaused = false;
     this.#updateCapacity();
     for (const resolve of this.#pauseWaiters.splice(0)) resolve();
@@ -114,14 +141,28 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
   /**
    * Stops acquiring jobs, waits for those in progress, and disconnects. With `force`, which may follow a graceful call,
    * it aborts their signals and disconnects at once, and the broker delivers them again.
+   *
+   * In a handler, it resolves when the other jobs have finished, and the worker closes after the handler has returned.
    */
-  close(force = false): Promise<void> {
+  close(force?: boolean): Promise<void>;
+  close(force: boolean = false, ...extra: unknown[]): Promise<void> {
+    if (typeof force !== "boolean") throw invalid("the argument of close(force)", "true or false", force);
+    checkNoMoreArguments("close(force)", extra);
     this.#closing ??= this.#close();
-    if (force) {
-      this.#isForced = true;
-      this.#consumer?.destroy();
-    }
+    if (!force) return this.#exceptCaller(this.#closing);
+    this.#isForced = true;
+    this.#consumer?.destroy();
     return this.#closing;
+  }
+
+  /** Returns `all`, which waits for every job, or in a handler a promise that waits only for the other jobs. */
+  #exceptCaller(all: Promise<void>): Promise<void> {
+    const caller = this.#context.getStore();
+    if (!caller?.isRunning || this.#consumer === null) return all;
+    this.#callers.add(caller);
+    const runningCount = () => [...this.#callers].filter(({ isRunning }) => isRunning).length;
+    // A handler that has returned did not await the call.
+    return this.#consumer.drained(runningCount).then(() => (caller.isRunning ? undefined : all));
   }
 
   async #close(): Promise<void> {
@@ -130,17 +171,22 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
     this.#startFailure ??= new QueueError("the worker was closed before it was ready", { retriable: false });
     for (const { reject } of this.#readyWaiters.splice(0)) reject(this.#startFailure);
     await this.#consumer?.close();
+    this.#disconnected.abort();
+    this.#context.disable();
     this.#notify(() => this.emit("closed"));
   }
 
   async #start(cluster: Cluster, fromBeginning: boolean): Promise<void> {
     if (fromBeginning) await this.#configureGroup(cluster);
+    await this.#settings.refresh();
     cluster.close();
     if (this.#stopping.signal.aborted) return;
     this.#consumer = new ShareConsumer(cluster, {
       group: this.group,
       topics: [this.topic],
       capacity: 0,
+      fetchesUnassigned: true,
+      isNearLimit: (deliveryCount) => this.#isNearLimit(deliveryCount),
       onDelivery: (delivery) => void this.#process(delivery),
       onError: (error) => this.#onError(error),
       onAssignment: () => this.#onJoined(),
@@ -180,61 +226,72 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
     this.#notify(() => this.emit("ready"));
   }
 
-  async #process(delivery: Delivery): Promise<void> {
-    const lost = new AbortController();
-    const job: Job<Data | undefined> = toJob(delivery, lost.signal);
-    delivery.signal.addEventListener("abort", () => this.#onLockLost(job, lost, delivery.signal.reason));
-    const outcome = await this.#run(job);
-    // An acknowledgement fails only together with the lock, which the listener above reports.
-    const isConfirmed = await delivery.acknowledge(outcome.type).then(
-      () => true,
-      () => false,
-    );
-    if (outcome.type === "accept") {
-      if (isConfirmed) this.#notify(() => this.emit("completed", job as Job<Data>, outcome.result));
-    } else if (!isCausedBy(outcome.error, lost.signal)) {
-      const { error } = outcome;
-      this.#notify(() => this.emit("failed", job, error) || warn(`job ${job.id} of ${job.topic} failed`, error));
-    }
+  /** Matches the broker, which sends a record apart from others once it has used half of its deliveries. */
+  #isNearLimit(deliveryCount: number): boolean {
+    void this.#settings.refresh();
+    return deliveryCount > Math.ceil((this.#settings.latest?.deliveryLimit ?? DEFAULT_DELIVERY_LIMIT) / 2);
   }
 
-  #onLockLost(job: Job<Data | undefined>, lost: AbortController, why: Error): void {
+  async #process(delivery: Delivery): Promise<void> {
+    const { record, deliveryCount } = delivery;
+    const { group } = this;
+    if ((retryHeader(record, QUEUE_HEADERS.group) ?? group) !== group) return void acknowledge(delivery, "accept");
+    const attempt = new Attempt(delivery);
+    const job = attempt.job as Job<Data>;
+    const { id: jobId, attemptsMade } = job;
+    delivery.onLost = (why) => this.#onLockLost(attempt, why);
+    let policy = GROUP_POLICY;
+    let result: Result;
+    try {
+      policy = this.#parseJob(job, record);
+      this.#notify(() => this.emit("active", job));
+      result = await attempt.run(() => this.#context.run(attempt, this.#handler, job), this.#timeoutMs);
+    } catch (thrown) {
+      const error = publicError(thrown);
+      const isLost = () => attempt.loss !== null;
+      const failure = { record, group, jobId, attemptCount: attemptsMade + 1, deliveryCount, policy, error, isLost };
+      await acknowledge(delivery, isLost() ? "release" : await this.#failedJobs.settle(failure));
+      // The handler may merely have stopped because its signal was aborted.
+      if (isLost() && (error === attempt.loss || error.cause === attempt.loss)) return;
+      return this.#notify(() => this.emit("failed", job, error) || warn(`job ${jobId} of ${job.topic} failed`, error));
+    } finally {
+      this.#callers.delete(attempt);
+    }
+    if (await acknowledge(delivery, "accept")) this.#notify(() => this.emit("completed", job, result));
+  }
+
+  #onLockLost(attempt: Attempt, why: Error): void {
+    const job = attempt.job as Job<Data | undefined>;
     const { message, cause, code = null } = publicError(why) as QueueError;
     const text = `lost the lock of job ${job.id} of ${job.topic}: ${message}`;
     const error = new QueueError(text, { retriable: true, code, cause });
-    lost.abort(error);
+    attempt.lose(error);
     if (!this.#isForced) this.#notify(() => this.emit("lockLost", job, error) || warn(text));
   }
 
-  async #run(job: Job<Data | undefined>): Promise<Outcome<Result>> {
+  /** Sets the job's data, and returns its retry policy. */
+  #parseJob(job: Job, record: Delivery["record"]): RetryPolicy {
     try {
-      Object.assign(job, { data: this.#parseValue(job) });
-      this.#notify(() => this.emit("active", job as Job<Data>));
-      return { type: "accept", result: await this.#handler(job as Job<Data>) };
-    } catch (thrown) {
-      const error = publicError(thrown);
-      // The name also matches the class of another copy of this package, and that of BullMQ.
-      const isUnrecoverable = error instanceof UnrecoverableError || error.name === "UnrecoverableError";
-      return { type: isUnrecoverable ? "reject" : "release", error };
+      if (job.value === null) throw new Error("the record has no value");
+      const policy = readRetryPolicy(record);
+      Object.assign(job, { data: this.#parse(job.value) });
+      return policy;
+    } catch (cause) {
+      throw new UnrecoverableError(`cannot parse the job: ${publicError(cause).message}`, { cause });
     }
   }
 
-  #parseValue({ value }: Job): Data {
-    try {
-      if (value === null) throw new Error("the record has no value");
-      return this.#parse(value);
-    } catch (cause) {
-      throw new UnrecoverableError(`cannot parse the job: ${publicError(cause).message}`, { cause });
+  /** The permission to read the settings is optional, and the consumer reports what keeps the worker from starting. */
+  #onSettingsError(failure: unknown): void {
+    if (this.#isReady && !(failure instanceof ClientError && CANNOT_CONFIGURE.has(failure.kafkaCode))) {
+      this.#reportOnce(publicError(failure));
     }
   }
 
   /** A permanent error at startup is a misconfiguration and closes the worker. All other errors are retried. */
   #onError(failure: unknown): void {
     const error = publicError(failure);
-    if (this.#isReady || isRetriableError(failure)) {
-      if (!this.#isRepeated(error.message)) this.#report(error);
-      return;
-    }
+    if (this.#isReady || isRetriableError(failure)) return this.#reportOnce(error);
     if (this.#stopping.signal.aborted) return;
     const isAwaited = this.#readyWaiters.length > 0;
     this.#startFailure = error;
@@ -243,12 +300,12 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
     if (!isAwaited || this.listenerCount("error") > 0) queueMicrotask(() => this.emit("error", error));
   }
 
-  #isRepeated(message: string): boolean {
+  #reportOnce(error: Error): void {
     const nowMs = nodeClock.monotonicMs();
     for (const [known, atMs] of this.#reported) if (nowMs - atMs > REPEAT_INTERVAL_MS) this.#reported.delete(known);
-    if (this.#reported.has(message)) return true;
-    this.#reported.set(message, nowMs);
-    return false;
+    if (this.#reported.has(error.message) || this.#disconnected.signal.aborted) return;
+    this.#reported.set(error.message, nowMs);
+    this.#report(error);
   }
 
   /** Emits in a microtask, so that an exception from the listener cannot interrupt the consumer. */
@@ -274,9 +331,16 @@ function parseJson<Data>(value: Buffer): Data {
   return JSON.parse(value.toString());
 }
 
-/** Whether the handler merely stopped because its signal was aborted. */
-function isCausedBy(error: Error, signal: AbortSignal): boolean {
-  return signal.aborted && (error === signal.reason || error.cause === signal.reason);
+/** Resolves with whether the broker has confirmed it. It fails only together with the lock, which `onLost` reports. */
+function acknowledge(delivery: Delivery, type: Acknowledgement): Promise<boolean> {
+  return delivery.acknowledge(type).then(
+    () => true,
+    () => false,
+  );
+}
+
+function warnOfMissingEvent(name: unknown): void {
+  if (MISSING_EVENTS.has(name)) warn(`a worker never emits "${name}": ${MISSING_EVENTS.get(name)}`);
 }
 
 /** Reports what no listener handles. */

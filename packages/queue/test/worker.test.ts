@@ -211,6 +211,25 @@ it("rejects invalid options", () => {
   expect(start({ brokers: "localhost" })).toThrow('"localhost" is not host:port');
   expect(start({ brokers: "user:secret@localhost:1" })).toThrow(/^brokers cannot contain credentials/);
   expect(start({ sasl: { mechanism: "gssapi" } })).toThrow("sasl.mechanism must be");
+  expect(start({ timeout: "5s" })).toThrow("timeout, in milliseconds, must be an integer from 1");
+  expect(start({ fromBeginning: "false" })).toThrow("fromBeginning must be true or false");
+  expect(start({ parse: "json" })).toThrow("parse must be a function");
+  expect(start({ signal: new AbortController() })).toThrow("signal must be an AbortSignal");
+  expect(start({ lockDuration: 1000 })).toThrow("use queue.setup({ lockDuration })");
+  expect(start({ connection: {} })).toThrow("brokers:");
+  expect(() => Reflect.construct(Worker, ["topic", "./handler.js", { brokers }])).toThrow("must be a function");
+  expect(() => Reflect.construct(Worker, ["topic", () => {}, { brokers }, {}])).toThrow("too many arguments");
+});
+
+it("rejects the arguments that its methods do not have, and warns of an event that it never emits", () => {
+  const warning = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
+  const { worker } = openWorker("topic", () => {}, { brokers });
+  for (const method of [worker.pause, worker.resume, worker.waitUntilReady]) {
+    expect(() => Reflect.apply(method, worker, [true])).toThrow(`too many arguments; the call is ${method.name}()`);
+  }
+  expect(() => Reflect.apply(worker.close, worker, ["SIGTERM"])).toThrow("must be true or false, but is 'SIGTERM'");
+  Reflect.apply(worker.on, worker, ["stalled", () => {}]);
+  expect(warning).toHaveBeenCalledWith('a worker never emits "stalled": listen to "lockLost"', expect.anything());
 });
 
 it("reports a missing topic, and a group id that a consumer group has", LONG, async () => {

@@ -10,13 +10,13 @@ export interface Delivery {
   readonly record: ConsumedRecord;
   /** 1 for the first delivery. */
   readonly deliveryCount: number;
-  /** Aborted if the lock is lost, after which another member may receive the record. */
-  readonly signal: AbortSignal;
+  /** Set by the receiver. Called once if the lock is lost, after which another member may receive the record. */
+  onLost: ((why: Error) => void) | null;
   /**
    * Resolves when the broker has confirmed the acknowledgement. Must be called exactly once, even after the lock is
    * lost, because the delivery counts against the consumer's capacity until then.
    *
-   * @throws The signal's reason if the acknowledgement was not confirmed. It may still have taken effect.
+   * @throws The reason for the loss if the acknowledgement was not confirmed. It may still have taken effect.
    */
   acknowledge(type: Acknowledgement): Promise<void>;
 }
@@ -37,36 +37,35 @@ const RENEWAL_SHARE = 1 / 3;
 export class RecordLock {
   readonly partition: SharePartition;
   readonly range: OffsetRange;
+  readonly key: string;
   /** Null while the record is being processed. */
   acknowledgement: Acknowledgement | "gap" | null = null;
   /** Whether to send it without the partition's other locks, because the broker rejects all if one is invalid. */
   isSentAlone = false;
+  /** Whether its acknowledgement is in flight. */
+  isBeingAcknowledged = false;
   renewAtMs = 0;
   expiresAtMs = 0;
-  readonly #lost = new AbortController();
+  /** Why the lock was lost; null while it is held. */
+  loss: Error | null = null;
+  /** Null if the offsets are not delivered. */
+  delivery: Delivery | null = null;
   #waiter: { resolve(): void; reject(why: Error): void } | null = null;
 
   constructor(partition: SharePartition, range: OffsetRange) {
     this.partition = partition;
     this.range = range;
-  }
-
-  get key(): string {
-    return `${idOf(this.partition.topicId, this.partition.partition)}:${this.range.firstOffset}`;
-  }
-
-  get signal(): AbortSignal {
-    return this.#lost.signal;
+    this.key = `${idOf(partition.topicId, partition.partition)}:${range.firstOffset}`;
   }
 
   /** @param sentAtMs When the request was sent, which is no later than the broker started the lock's timer. */
   extend(sentAtMs: number, durationMs: number): void {
-    this.renewAtMs = sentAtMs + durationMs * RENEWAL_SHARE;
-    this.expiresAtMs = sentAtMs + durationMs;
+    this.renewAtMs = Math.max(this.renewAtMs, sentAtMs + durationMs * RENEWAL_SHARE);
+    this.expiresAtMs = Math.max(this.expiresAtMs, sentAtMs + durationMs);
   }
 
   acknowledge(type: Acknowledgement): Promise<void> {
-    if (this.signal.aborted) return Promise.reject(this.signal.reason);
+    if (this.loss !== null) return Promise.reject(this.loss);
     this.acknowledgement = type;
     return new Promise((resolve, reject) => {
       this.#waiter = { resolve, reject };
@@ -78,7 +77,8 @@ export class RecordLock {
   }
 
   lose(why: Error): void {
-    this.#lost.abort(why);
+    this.loss = why;
+    this.delivery?.onLost?.(why);
     this.#waiter?.reject(why);
   }
 }

@@ -4,6 +4,7 @@ import { ClientError } from "../client-error.ts";
 import type { Cluster } from "../cluster.ts";
 import type { ConsumedRecord } from "../records/partition-reader.ts";
 import { within } from "../within.ts";
+import { DeliveryDispatcher } from "./delivery-dispatcher.ts";
 import { LeaderTracker } from "./leader-tracker.ts";
 import type { Acknowledgement, Delivery, RecordLock } from "./record-lock.ts";
 import { ShareMember } from "./share-member.ts";
@@ -15,6 +16,18 @@ export interface ShareConsumerOptions {
   readonly topics: readonly string[];
   /** The initial {@link ShareConsumer.capacity}. */
   readonly capacity: number;
+  /**
+   * Whether to fetch every partition of the topics as soon as any is assigned, so that no record waits for a member
+   * that is busy, paused or dead. Leaders do not check assignments, in Chronik or in Kafka. It costs one session per
+   * leader.
+   */
+  readonly fetchesUnassigned?: boolean;
+  /**
+   * Whether a record has so few deliveries left that it must not share a crash with similar records. Unless its earlier
+   * deliveries are known to have ended with a release, it is a suspect: suspects are delivered one at a time, and
+   * nothing is fetched meanwhile.
+   */
+  readonly isNearLimit?: (deliveryCount: number) => boolean;
   readonly onDelivery: (delivery: Delivery) => void;
   /**
    * Receives failures, but not those of a brief election. The consumer retries every failure until it is closed, so the
@@ -31,6 +44,9 @@ const BUSY_WAIT_MS = 100;
 /** For heartbeats and metadata. Short, because another node can usually take over from one that does not respond. */
 const CONTROL_TIMEOUT_MS = 5000;
 const LEAVE_TIMEOUT_MS = 2000;
+/** A step that is this late means that the event loop is blocked. */
+const BLOCKED_MS = 50;
+const REMEMBERED_RELEASES_MAX = 10_000;
 
 /**
  * A member of a share group (KIP-932) that acquires records up to its capacity, and renews their locks until they are
@@ -43,13 +59,18 @@ export class ShareConsumer {
   readonly #leaders: LeaderTracker;
   readonly #host: SessionHost;
   readonly #sessions = new Map<number, ShareSession>();
+  readonly #dispatcher = new DeliveryDispatcher((lock, nowMs) => this.#start(lock, nowMs));
+  /** The keys of the locks that this consumer has released, oldest first. */
+  readonly #released = new Set<string>();
   #assigned: ReadonlySet<string> = new Set();
   #capacity: number;
   /** Number of deliveries whose acknowledgement has no outcome yet. */
   #outstanding = 0;
   #closing: Promise<void> | null = null;
-  #drainWaiters: (() => void)[] = [];
+  #drainWaiters: { readonly exemptCount: () => number; readonly resolve: () => void }[] = [];
   #isStepScheduled = false;
+  /** When the next step should run. */
+  #stepAtMs = Number.POSITIVE_INFINITY;
   #timer: NodeJS.Timeout | undefined;
 
   constructor(base: Cluster, options: ShareConsumerOptions) {
@@ -69,7 +90,7 @@ export class ShareConsumer {
       cluster,
       groupId: group,
       memberId: this.#member.id,
-      onRecord: (lock, record, deliveryCount) => this.#deliver(lock, record, deliveryCount),
+      onRecord: (lock, record, deliveryCount, wasReleased) => this.#receive(lock, record, deliveryCount, wasReleased),
       onChange: () => this.#scheduleStep(),
       onStaleLeader: () => this.#leaders.refresh(),
       onError,
@@ -91,11 +112,15 @@ export class ShareConsumer {
     this.#scheduleStep();
   }
 
-  /** Resolves when no fetch is in flight and every delivery is acknowledged, or when the consumer is destroyed. */
-  drained(): Promise<void> {
+  /**
+   * Resolves when no fetch is in flight and every delivery is acknowledged, or when the consumer is destroyed.
+   *
+   * @param exemptCount Returns the number of deliveries not to wait for, because they wait for the caller.
+   */
+  drained(exemptCount: () => number = () => 0): Promise<void> {
     if (this.#closed.signal.aborted) return Promise.resolve();
     this.#scheduleStep();
-    return new Promise((resolve) => this.#drainWaiters.push(resolve));
+    return new Promise((resolve) => this.#drainWaiters.push({ exemptCount, resolve }));
   }
 
   /**
@@ -114,7 +139,7 @@ export class ShareConsumer {
     clearTimeout(this.#timer);
     for (const session of this.#sessions.values()) session.close(new ClientError("REFUSED", "the consumer was closed"));
     this.#sessions.clear();
-    for (const resolve of this.#drainWaiters.splice(0)) resolve();
+    for (const { resolve } of this.#drainWaiters.splice(0)) resolve();
   }
 
   async #leave(): Promise<void> {
@@ -133,12 +158,16 @@ export class ShareConsumer {
     this.#options.onAssignment?.(ids.size);
   }
 
-  /** Gives each assigned partition to the session of its leader. */
+  /** Gives each partition to fetch to the session of its leader. */
   #distribute(): void {
     if (this.#closed.signal.aborted) return;
     const { partitions } = this.#leaders;
     if ([...this.#assigned].some((id) => !partitions.has(id))) this.#leaders.refresh();
-    const wanted = [...partitions].filter(([id, { leaderId }]) => leaderId >= 0 && this.#assigned.has(id));
+    // The first assignment shows that the coordinator has initialized the partitions' state.
+    const wantsAll = this.#options.fetchesUnassigned === true && this.#assigned.size > 0;
+    const wanted = [...partitions].filter(
+      ([id, { leaderId }]) => leaderId >= 0 && (wantsAll || this.#assigned.has(id)),
+    );
     const byLeader = groupBy(wanted, ([, { leaderId }]) => leaderId);
     for (const nodeId of byLeader.keys()) {
       if (!this.#sessions.has(nodeId)) this.#sessions.set(nodeId, new ShareSession(nodeId, this.#host));
@@ -146,6 +175,7 @@ export class ShareConsumer {
     const moved = new ClientError("NOT_NOW", "the partition has a new leader");
     for (const [nodeId, session] of this.#sessions) {
       session.partitions = new Map(byLeader.get(nodeId));
+      session.isAssigned = [...session.partitions.keys()].some((id) => this.#assigned.has(id));
       // The locks of a partition that is merely no longer assigned stay valid.
       session.losePartitions((id) => ![nodeId, -1, undefined].includes(partitions.get(id)?.leaderId), moved);
       // A node that leads nothing may be down, and its fetch must not hold capacity until it times out.
@@ -159,24 +189,52 @@ export class ShareConsumer {
     this.#sessions.delete(nodeId);
   }
 
-  #deliver(lock: RecordLock, record: ConsumedRecord, deliveryCount: number): void {
+  /** Returns whether the record is a suspect. */
+  #receive(lock: RecordLock, record: ConsumedRecord, deliveryCount: number, wasReleased: boolean): boolean {
     let outcome: Promise<void> | undefined;
     const acknowledge = (type: Acknowledgement) => {
-      this.#scheduleStep();
-      outcome ??= lock.acknowledge(type).finally(() => {
-        this.#outstanding--;
-        this.#scheduleStep();
-      });
+      outcome ??= this.#acknowledge(lock, type);
       return outcome;
     };
+    lock.delivery = { record, deliveryCount, onLost: null, acknowledge };
+    const isNearLimit = deliveryCount > 1 && this.#options.isNearLimit?.(deliveryCount) === true;
+    const isSuspect = isNearLimit && !wasReleased && !this.#released.has(lock.key);
     this.#outstanding++;
-    this.#options.onDelivery({ record, deliveryCount, signal: lock.signal, acknowledge });
+    this.#dispatcher.add(lock, isSuspect);
+    return isSuspect;
+  }
+
+  /** A record whose lock ended while it waited is not delivered, because another member may have it by now. */
+  #start(lock: RecordLock, nowMs: number): void {
+    if (lock.loss === null && lock.expiresAtMs > nowMs) this.#options.onDelivery(lock.delivery!);
+    else this.#finish(lock);
+  }
+
+  #acknowledge(lock: RecordLock, type: Acknowledgement): Promise<void> {
+    if (type === "release" && this.#released.add(lock.key).size > REMEMBERED_RELEASES_MAX) {
+      this.#released.delete(this.#released.values().next().value!);
+    }
+    const outcome = lock.acknowledge(type).finally(() => this.#finish(lock));
+    const nowMs = nodeClock.monotonicMs();
+    if (nowMs - this.#stepAtMs > BLOCKED_MS) {
+      this.#stepAtMs = nowMs;
+      for (const session of this.#sessions.values()) session.keepAlive(nowMs);
+    }
+    this.#scheduleStep();
+    return outcome;
+  }
+
+  #finish(lock: RecordLock): void {
+    this.#outstanding--;
+    this.#dispatcher.finish(lock);
+    this.#scheduleStep();
   }
 
   /** Defers the step, so that the acknowledgements of one turn of the event loop share a request. */
   #scheduleStep(): void {
     if (this.#isStepScheduled) return;
     this.#isStepScheduled = true;
+    this.#stepAtMs = Math.min(this.#stepAtMs, nodeClock.monotonicMs());
     setImmediate(() => {
       this.#isStepScheduled = false;
       if (!this.#closed.signal.aborted) this.#step();
@@ -191,19 +249,32 @@ export class ShareConsumer {
       else session.maintain(nowMs);
     }
     const sessions = [...this.#sessions.values()];
-    if (this.#closing === null) this.#startFetches(sessions, nowMs);
+    if (this.#closing === null && !this.#dispatcher.hasSuspects) this.#startFetches(sessions, nowMs);
     for (const session of sessions) session.flush(nowMs);
-    if (this.#outstanding === 0 && sessions.every(({ reserved, hasLocks }) => reserved === 0 && !hasLocks)) {
-      for (const resolve of this.#drainWaiters.splice(0)) resolve();
-    }
+    if (this.#drainWaiters.length > 0 && sessions.every(({ reserved }) => reserved === 0))
+      this.#resolveDrained(sessions);
     clearTimeout(this.#timer);
     const nextMs = Math.min(...sessions.map((session) => session.nextDeadline(nowMs)));
     if (Number.isFinite(nextMs)) this.#timer = setTimeout(() => this.#scheduleStep(), Math.ceil(nextMs - nowMs));
+    this.#stepAtMs = this.#isStepScheduled ? nowMs : nextMs;
+  }
+
+  #resolveDrained(sessions: readonly ShareSession[]): void {
+    const isEmpty = this.#outstanding === 0 && !sessions.some(({ hasLocks }) => hasLocks);
+    const unblockedCount = this.#outstanding - this.#dispatcher.blockedCount;
+    this.#drainWaiters = this.#drainWaiters.filter(({ exemptCount, resolve }) => {
+      const isDrained = isEmpty || (unblockedCount > 0 && unblockedCount <= exemptCount());
+      if (isDrained) resolve();
+      return !isDrained;
+    });
   }
 
   /**
    * Divides the free capacity among the leaders, starting with the one that has waited longest. While one leader has
    * records, fetches from the others do not wait, so that they return their share at once.
+   *
+   * Leaders that may have suspects are probed in turn for a single record, because a crash also uses up a delivery of
+   * the records that are still waiting to start.
    */
   #startFetches(sessions: readonly ShareSession[], nowMs: number): void {
     let free = sessions.reduce((rest, { reserved }) => rest - reserved, this.#capacity - this.#outstanding);
@@ -212,11 +283,23 @@ export class ShareConsumer {
     // While all are idle, a share is kept for each, so that all can wait for records at the same time.
     let shares = withRecords.length > 0 ? ready.length : sessions.filter(({ reserved }) => reserved === 0).length;
     const isIdle = this.#outstanding === 0 && this.#capacity >= sessions.length;
+    const needsProbe = (session: ShareSession) => session.mayHaveSuspects && this.#options.isNearLimit !== undefined;
+    const isProbing = (session: ShareSession) =>
+      needsProbe(session) && session.reserved > 0 && !session.isOverdue(nowMs);
     for (const session of ready) {
       if (free <= 0) return;
+      if (needsProbe(session)) {
+        if (sessions.some(isProbing)) continue;
+        free--;
+        // The leader may first have to load the state of its partitions.
+        session.fetch(1, BUSY_WAIT_MS);
+        continue;
+      }
       const share = Math.ceil(free / shares--);
       free -= share;
-      const mayWait = withRecords.every((other) => other === session) && !session.hasAcknowledgements;
+      // With too few slots for all leaders, each member waits at its own, so that the group waits at all of them.
+      const isPolled = !session.isAssigned && this.#capacity - this.#outstanding < sessions.length;
+      const mayWait = !isPolled && withRecords.every((other) => other === session) && !session.hasAcknowledgements;
       const waitMs = isIdle && (withRecords.length === 0 || sessions.length === 1) ? IDLE_WAIT_MS : BUSY_WAIT_MS;
       session.fetch(share, mayWait ? waitMs : 0);
     }

@@ -25,7 +25,11 @@ export interface SessionHost {
   readonly cluster: Cluster;
   readonly groupId: string;
   readonly memberId: string;
-  onRecord(lock: RecordLock, record: ConsumedRecord, deliveryCount: number): void;
+  /**
+   * @param wasReleased Whether the broker reports that earlier deliveries ended with a release, and not with a crash.
+   * @returns Whether the record is a suspect.
+   */
+  onRecord(lock: RecordLock, record: ConsumedRecord, deliveryCount: number, wasReleased: boolean): boolean;
   /** Called when the session can send its next request. */
   onChange(): void;
   /** Called when the node may no longer lead one of the partitions. */
@@ -38,8 +42,15 @@ type FetchedPartition = ShareFetchResponse["responses"][number]["partitions"][nu
 const RESPONSE_BYTES_MAX = 16 * 1024 * 1024;
 /** Minimum interval between fetches from a node that has no records. */
 const IDLE_FETCH_INTERVAL_MS = 100;
-/** Long, because a timeout costs all of the session's locks. */
-const REQUEST_TIMEOUT_MS = 30_000;
+/** A fetch that has taken this long suggests that the node is frozen or cut off. */
+const OVERDUE_FETCH_MS = 1500;
+/**
+ * Counts from the latest request, because earlier responses may be unread while the event loop is blocked. It is long,
+ * because a timeout costs all of the session's locks.
+ */
+const SILENCE_TIMEOUT_MS = 30_000;
+/** Bounds how long requests can be pipelined without a response. */
+const REQUEST_TIMEOUT_MS = 3_600_000;
 const EPOCH_MAX = 2 ** 31 - 1;
 /** Errors after which the node has none of the partition's locks. */
 const PARTITION_LOST: ReadonlySet<number | null> = new Set([
@@ -52,13 +63,18 @@ const PARTITION_LOST: ReadonlySet<number | null> = new Set([
 
 /**
  * The share session with one leader, and the locks acquired through it. The broker ends a session and releases its
- * locks when the connection closes, so a session has its own connection. Session epochs allow one request at a time.
+ * locks when the connection closes, so a session has its own connection. It sends one request at a time, except
+ * while the event loop is blocked.
  */
 export class ShareSession {
   /** The partitions to fetch, by id. */
   partitions: ReadonlyMap<string, SharePartition> = new Map();
+  /** Whether any of them is assigned to this member. */
+  isAssigned = false;
   /** Whether the last fetch acquired anything. */
   hasRecords = false;
+  /** Whether the last fetch acquired a suspect, or there has been no fetch yet. */
+  mayHaveSuspects = true;
   /** Number of records that the fetch in flight may acquire. */
   reserved = 0;
   fetchedAtMs = 0;
@@ -71,18 +87,25 @@ export class ShareSession {
   #epoch: number = shareSessionEpochs.open;
   /** The partitions in the broker's session. */
   #registered: ReadonlyMap<string, SharePartition> = new Map();
-  #isBusy = false;
+  #requestCount = 0;
+  #requestedAtMs = 0;
   #isClosed = false;
   /** Fetches and acknowledgements take turns, so that neither starves the other. */
   #hasFetchedLast = false;
   #fetchAtMs = 0;
   #acknowledgeAtMs = 0;
+  /** The lock duration in the latest fetch response. */
+  #lockMs = 0;
 
   constructor(nodeId: number, host: SessionHost) {
     this.#nodeId = nodeId;
     this.#host = host;
     this.#fetchFailures = new Backoff(host.onError);
     this.#acknowledgeFailures = new Backoff(host.onError);
+  }
+
+  get #isBusy(): boolean {
+    return this.#requestCount > 0;
   }
 
   get hasLocks(): boolean {
@@ -102,7 +125,9 @@ export class ShareSession {
       if (atMs > nowMs && atMs < next) next = atMs;
     };
     consider(this.#fetchAtMs);
+    if (this.reserved > 0) consider((this.isOverdue(nowMs) ? nowMs : this.fetchedAtMs) + OVERDUE_FETCH_MS);
     consider(this.#acknowledgeAtMs);
+    if (this.#isBusy) consider(this.#requestedAtMs + SILENCE_TIMEOUT_MS);
     for (const { renewAtMs, expiresAtMs } of this.#locks.values()) {
       consider(renewAtMs);
       consider(expiresAtMs);
@@ -115,6 +140,11 @@ export class ShareSession {
     // If an acknowledgement is late, the broker decides whether it is too late.
     const expired = this.#locksWith((lock) => lock.acknowledgement === null && lock.expiresAtMs <= nowMs);
     if (expired.length > 0) this.#lose(expired, new ClientError("TIMED_OUT", "the lock expired before it was renewed"));
+    if (this.#isBusy && this.#connection !== null && nowMs >= this.#requestedAtMs + SILENCE_TIMEOUT_MS) {
+      const message = `node ${this.#nodeId} did not respond within ${SILENCE_TIMEOUT_MS / 1000} s`;
+      this.#fail(new ClientError("TIMED_OUT", message));
+    }
+    if (this.isOverdue(nowMs)) this.#host.onStaleLeader();
     if (this.#isBusy) return;
     if (this.#connection === null) {
       if (this.partitions.size > 0 && nowMs >= this.#fetchAtMs) this.#run(() => this.#connect());
@@ -134,6 +164,24 @@ export class ShareSession {
     this.#run(() => this.#acknowledge(waiting, false));
   }
 
+  /**
+   * Renews locks and sends acknowledgements while the event loop is blocked, which keeps responses from being read. The
+   * requests are pipelined, and a renewal counts as successful until its response says otherwise.
+   */
+  keepAlive(nowMs: number): void {
+    if (!this.#connection?.isOpen) return;
+    const held = this.#locksWith((lock) => lock.acknowledgement === null && lock.expiresAtMs > nowMs);
+    if (!held.some(({ renewAtMs }) => renewAtMs <= nowMs)) return;
+    for (const lock of held) lock.extend(nowMs, this.#lockMs);
+    this.#run(() => this.#acknowledge(held, true));
+    const waiting = this.#locksWith((lock) => lock.acknowledgement !== null && !lock.isBeingAcknowledged);
+    if (waiting.length > 0) this.#run(() => this.#acknowledge(waiting, false));
+  }
+
+  isOverdue(nowMs: number): boolean {
+    return this.reserved > 0 && nowMs >= this.fetchedAtMs + OVERDUE_FETCH_MS;
+  }
+
   canFetch(nowMs: number): boolean {
     return !this.#isBusy && this.#connection !== null && this.partitions.size > 0 && nowMs >= this.#fetchAtMs;
   }
@@ -141,7 +189,11 @@ export class ShareSession {
   fetch(maxRecords: number, maxWaitMs: number): void {
     this.reserved = maxRecords;
     this.#hasFetchedLast = true;
-    this.#run(() => this.#fetch(maxRecords, maxWaitMs));
+    this.#run(() =>
+      this.#fetch(maxRecords, maxWaitMs).finally(() => {
+        this.reserved = 0;
+      }),
+    );
   }
 
   /** Gives up the locks of the matching partitions. */
@@ -158,14 +210,18 @@ export class ShareSession {
     this.#reset(why);
   }
 
-  /** Runs the session's only request. After a failure the session's state is unknown, so it starts over. */
+  /** Runs a request. After a failure the session's state is unknown, so it starts over. */
   #run(request: () => Promise<void>): void {
-    this.#isBusy = true;
+    const connection = this.#connection;
+    this.#requestCount++;
+    this.#requestedAtMs = nodeClock.monotonicMs();
     void request()
-      .catch((error) => this.#fail(error))
+      .catch((error) => {
+        // Requests that fail because the session was reset add nothing to the first error.
+        if (this.#connection === connection) this.#fail(error);
+      })
       .finally(() => {
-        this.#isBusy = false;
-        this.reserved = 0;
+        this.#requestCount--;
         this.#host.onChange();
       });
   }
@@ -205,11 +261,11 @@ export class ShareSession {
     const connection = this.#connection!;
     await connection.reauthenticateIfDue();
     const request = { ...body, groupId, memberId, shareSessionEpoch: this.#epoch } as RequestInputOf<Api>;
+    this.#epoch = (this.#epoch % EPOCH_MAX) + 1;
     // Version 2 added lock renewal and the record limit.
     const response = await connection.request<Api>(api, request, { versionMin: 2, timeoutMs: REQUEST_TIMEOUT_MS });
     if (this.#isClosed) throw new ClientError("REFUSED", "the session is closed");
     cluster.checkResponse(api, `group ${groupId}`, response as ShareFetchResponse);
-    this.#epoch = (this.#epoch % EPOCH_MAX) + 1;
     return response;
   }
 
@@ -231,6 +287,8 @@ export class ShareSession {
     });
     if (!this.hasRecords) this.#fetchAtMs = this.fetchedAtMs + IDLE_FETCH_INTERVAL_MS;
     this.hasRecords = false;
+    this.mayHaveSuspects = false;
+    this.#lockMs = response.acquisitionLockTimeoutMs;
     let failure: ClientError | null = null;
     for (const { topicId, partitions: results } of response.responses) {
       for (const result of results) {
@@ -238,7 +296,7 @@ export class ShareSession {
         const partition = partitions.get(id);
         if (partition === undefined) continue;
         if (result.errorCode === errorCodes.NONE) {
-          this.#receive(partition, result, response.acquisitionLockTimeoutMs);
+          this.#receive(partition, result);
           continue;
         }
         failure = this.#host.cluster.responseError(shareFetch, partition, result.errorCode, result.errorMessage);
@@ -251,19 +309,19 @@ export class ShareSession {
     if (this.hasRecords) this.#fetchAtMs = 0;
   }
 
-  #receive(partition: SharePartition, { records, acquiredRecords }: FetchedPartition, lockMs: number): void {
+  #receive(partition: SharePartition, { records, acquiredRecords, wereReleased }: FetchedPartition): void {
     for (const part of splitAcquired(records ?? new Uint8Array(0), acquiredRecords)) {
       if (this.#isClosed) return;
       this.hasRecords = true;
       const { firstOffset, lastOffset } = part;
       const lock = new RecordLock(partition, { firstOffset, lastOffset });
-      lock.extend(this.fetchedAtMs, lockMs);
+      lock.extend(this.fetchedAtMs, this.#lockMs);
       // The broker would apply the acknowledgement of an earlier delivery to this one.
       this.#locks.get(lock.key)?.lose(new ClientError("TIMED_OUT", "the record was delivered again"));
       this.#locks.set(lock.key, lock);
       if (part.kind === "record") {
         const record = { topic: partition.topic, partition: partition.partition, ...part.record };
-        this.#host.onRecord(lock, record, part.deliveryCount);
+        if (this.#host.onRecord(lock, record, part.deliveryCount, wereReleased)) this.mayHaveSuspects = true;
       } else if (part.kind === "gap") {
         lock.acknowledgement = "gap";
       } else {
@@ -290,6 +348,7 @@ export class ShareSession {
         return { ...range, acknowledgeTypes: [acknowledgeTypes[acknowledgement ?? "renew"]] };
       }),
     }));
+    if (!isRenewAck) for (const { own } of sent) for (const lock of own) lock.isBeingAcknowledged = true;
     const sentAtMs = nodeClock.monotonicMs();
     const { responses, acquisitionLockTimeoutMs } = await this.#request(shareAcknowledge, { isRenewAck, topics });
     const results = new Map(
@@ -298,6 +357,7 @@ export class ShareSession {
       ),
     );
     for (const { id, own, ...partition } of sent) {
+      if (!isRenewAck) for (const lock of own) lock.isBeingAcknowledged = false;
       // Kafka omits the id of a topic that it does not know.
       const { errorCode, errorMessage } = results.get(id) ?? {
         errorCode: errorCodes.UNKNOWN_TOPIC_ID,

@@ -1,0 +1,57 @@
+import type { Delivery } from "@chronik/client";
+import { toJob } from "./job.ts";
+import type { Job } from "./worker-types.ts";
+
+/** One run of a job. Its signal is created on first use, because that is costly and many handlers do not read it. */
+export class Attempt {
+  readonly job: Job<unknown>;
+  /** The loss of the job's lock; null while it is held. */
+  loss: Error | null = null;
+  /** Whether the worker is waiting for the handler. */
+  isRunning = false;
+  #abortReason: Error | null = null;
+  #controller: AbortController | null = null;
+
+  constructor(delivery: Delivery) {
+    this.job = toJob(delivery, () => this.#signal());
+  }
+
+  lose(why: Error): void {
+    this.loss = why;
+    this.#abort(why);
+  }
+
+  /** Settles like the handler, unless the timeout passes first. What the handler does after that is ignored. */
+  async run<Result>(handler: () => Result | PromiseLike<Result>, timeoutMs: number | undefined): Promise<Result> {
+    let timer: NodeJS.Timeout | undefined;
+    this.isRunning = true;
+    try {
+      if (timeoutMs === undefined) return await handler();
+      return await new Promise<Result>((resolve, reject) => {
+        timer = setTimeout(() => reject(this.#timeOut(timeoutMs)), timeoutMs).unref();
+        Promise.resolve(handler()).then(resolve, reject);
+      });
+    } finally {
+      clearTimeout(timer);
+      this.isRunning = false;
+    }
+  }
+
+  #timeOut(timeoutMs: number): Error {
+    const error = new Error(`the handler did not finish within ${timeoutMs} ms`);
+    error.name = "TimeoutError";
+    this.#abort(error);
+    return error;
+  }
+
+  #abort(reason: Error): void {
+    this.#abortReason ??= reason;
+    this.#controller?.abort(reason);
+  }
+
+  #signal(): AbortSignal {
+    this.#controller ??= new AbortController();
+    if (this.#abortReason !== null) this.#controller.abort(this.#abortReason);
+    return this.#controller.signal;
+  }
+}

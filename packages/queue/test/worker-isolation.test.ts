@@ -1,0 +1,105 @@
+/** Tests that a job or a worker does not hold up or harm the other jobs. */
+import { once } from "node:events";
+import { setTimeout as sleep } from "node:timers/promises";
+import type { Job } from "@chronik/queue";
+import { type RunningNode, startNode } from "@chronik/server";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { FAST, manualHandler, numberedJobs, openQueue, openWorker, until } from "./fixture.ts";
+
+let kafka: RunningNode;
+let brokers: string[];
+beforeAll(async () => {
+  kafka = await startNode({ configs: FAST });
+  brokers = kafka.brokers;
+});
+afterAll(() => kafka.close());
+
+it("runs the jobs of every partition while other workers are busy or paused", async () => {
+  const queue = openQueue("shared", { brokers });
+  await queue.setup({ partitions: 3 });
+  const { handler, calls } = manualHandler();
+  openWorker("shared", handler, { brokers });
+  await queue.add("long");
+  await until(() => calls.length === 1);
+  const paused = openWorker("shared", () => {}, { brokers });
+  await paused.worker.pause();
+  await paused.worker.waitUntilReady();
+  const idle = openWorker("shared", () => {}, { brokers });
+  await queue.addBulk(numberedJobs(9));
+  await until(() => idle.completed.length === 9);
+  expect(new Set(idle.completed.map(({ partition }) => partition)).size).toBe(3);
+});
+
+it.for([2, 5])("dead-letters only the job that crashes its worker, with %i attempts", async (attempts) => {
+  const topic = `crashing-${attempts}`;
+  const queue = openQueue(topic, { brokers });
+  await queue.setup({ attempts, partitions: 2 });
+  await queue.addBulk(numberedJobs(8).map((job) => ({ ...job, headers: { tenant: "acme" } })));
+  for (let crashes = 0; crashes <= attempts; crashes++) {
+    const handler = async ({ data }: Job): Promise<void> => {
+      await sleep(data === 3 ? 5 : 20);
+      if (data === 3) await worker.close(true);
+    };
+    const { worker } = openWorker(topic, handler, { brokers, concurrency: 8 });
+    if (crashes < attempts) await once(worker, "closed");
+  }
+  await kafka.untilConsumed(topic);
+  expect(await kafka.records(`dlq.${topic}`)).toMatchObject([{ value: "3", headers: { tenant: "acme" } }]);
+});
+
+it("runs other jobs during the last attempt of a job that has failed in another worker", async () => {
+  const queue = openQueue("released", { brokers });
+  await queue.setup({ attempts: 2, partitions: 1 });
+  await queue.add("failing");
+  const fail = (): never => {
+    void first.worker.pause();
+    throw new Error("failed");
+  };
+  const first = openWorker("released", fail, { brokers });
+  await until(() => first.failed.length === 1);
+  const { handler, calls } = manualHandler();
+  openWorker("released", handler, { brokers, concurrency: 2 });
+  await until(() => calls.length === 1);
+  await queue.add("other");
+  await until(() => calls.length === 2);
+  expect(calls.map(({ job }) => job.deliveryCount)).toEqual([2, 1]);
+});
+
+it.for(["close", "pause"] as const)("resolves %s() in handlers when the other jobs have finished", async (method) => {
+  await openQueue(method, { brokers }).addBulk(numberedJobs(3));
+  const events: string[] = [];
+  const handler = async ({ data }: Job): Promise<void> => {
+    await until(() => active === 3);
+    await (data === 0 ? sleep(30) : worker[method]());
+    events.push(data === 0 ? "other" : "caller");
+  };
+  const { worker, completed } = openWorker(method, handler, { brokers, concurrency: 3 });
+  let active = 0;
+  worker.on("active", () => active++);
+  await until(() => completed.length === 3);
+  await worker.close();
+  expect(events).toEqual(["other", "caller", "caller"]);
+});
+
+it("resolves a close() that a handler does not await when the worker has closed", async () => {
+  await openQueue("unawaited", { brokers }).add(1);
+  let completedAtClose: number | undefined;
+  const handler = (): void => {
+    void worker.close().then(() => {
+      completedAtClose = completed.length;
+    });
+  };
+  const { worker, completed } = openWorker("unawaited", handler, { brokers });
+  await until(() => completedAtClose !== undefined);
+  expect(completedAtClose).toBe(1);
+});
+
+it("fails an attempt that times out, and frees its slot even if the handler continues", async () => {
+  await openQueue("hanging", { brokers }).add(1);
+  const handler = ({ attemptsMade }: Job) => (attemptsMade === 0 ? new Promise(() => {}) : "done");
+  const { completed, failed } = openWorker("hanging", handler, { brokers, timeout: 20 });
+  await until(() => completed.length === 1);
+  const [job, error] = failed[0]!;
+  expect(error).toMatchObject({ name: "TimeoutError", message: "the handler did not finish within 20 ms" });
+  expect([job.signal.reason, completed[0]!.signal.aborted]).toEqual([error, false]);
+});
