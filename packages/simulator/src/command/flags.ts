@@ -32,6 +32,8 @@ export interface SeedWork {
   readonly onlyFaults?: readonly FaultKind[];
   /** Skips the seeds that have no share group. They do not count towards `seeds`. */
   readonly onlyShare?: true;
+  /** Likewise for a schedule topic. */
+  readonly onlySchedule?: true;
 }
 
 export type PlanSource =
@@ -48,6 +50,7 @@ export const HELP = `Run simulated clusters with injected faults.
       --until-violation                  Stop at the first violation
       --only-faults <kind,kind>          Inject only these kinds of fault, in every run
       --only-share                       Count and run only the seeds that have a share group
+      --only-schedule                    Count and run only the seeds that have a schedule topic
   npm run sim -- --seed 17               Replay one seed (repeat any --only-faults of the original run)
   npm run sim -- --plan plan.json        Run a saved plan
       --trace                            Print a timeline of each node's last events
@@ -69,6 +72,7 @@ const OPTIONS = {
   "until-violation": SWITCH,
   "only-faults": TEXT,
   "only-share": SWITCH,
+  "only-schedule": SWITCH,
   seed: TEXT,
   plan: TEXT,
   trace: SWITCH,
@@ -90,6 +94,7 @@ const SEEDS_FLAGS: readonly Name[] = [
   "until-violation",
   "only-faults",
   "only-share",
+  "only-schedule",
 ];
 const SINGLE_RUN_FLAGS: readonly Name[] = ["seed", "plan", "trace", "report", "shrink", "only-faults"];
 const BUGS_FLAGS: readonly Name[] = ["bugs", "only", "seeds", "jobs"];
@@ -139,6 +144,7 @@ export function parseFlags(args: readonly string[]): Command {
       untilViolation: values["until-violation"] ?? false,
       ...faults,
       ...(values["only-share"] && { onlyShare: true }),
+      ...(values["only-schedule"] && { onlySchedule: true }),
     },
   };
 }

@@ -70,10 +70,10 @@ async function runSeeds(work: SeedWork): Promise<number> {
 }
 
 function* seedTasks(
-  { from, seeds, twice, onlyFaults, onlyShare }: SeedWork,
+  { from, seeds, twice, onlyFaults, ...required }: SeedWork,
   endMs: number,
 ): Generator<SeedTask, undefined> {
-  for (const seed of seedsFrom(from, seeds, onlyShare)) {
+  for (const seed of seedsFrom(from, seeds, { ...required, onlyFaults })) {
     if (performance.now() >= endMs) return;
     yield { seed, times: twice ? 2 : 1, onlyFaults };
   }

@@ -1,6 +1,8 @@
 import { fileURLToPath } from "node:url";
 import type { FaultKind } from "../scenario/fault-plan.ts";
+import { generate } from "../scenario/generate.ts";
 import type { Outcome } from "../scenario/outcome.ts";
+import { schedulePlanOf } from "../scenario/schedule-plan.ts";
 import { hasShareGroup } from "../scenario/share-plan.ts";
 
 /** The worker program that runs {@link SeedTask}s. */
@@ -8,10 +10,20 @@ export const WORKER = fileURLToPath(new URL("worker.ts", import.meta.url));
 /** Far longer than any normal run. A run that exceeds it is looping without advancing simulated time. */
 export const SEED_MS_MAX = 900_000;
 
-/** Yields `count` consecutive seeds. With `onlyShare`, it skips those that have no share group. */
-export function* seedsFrom(first: number, count: number, onlyShare = false): Generator<number> {
+export interface SeedFilter extends Pick<SeedTask, "onlyFaults"> {
+  readonly onlyShare?: boolean | undefined;
+  readonly onlySchedule?: boolean | undefined;
+}
+
+/** Yields `count` consecutive seeds. It skips those that lack a required share group or schedule topic. */
+export function* seedsFrom(
+  first: number,
+  count: number,
+  { onlyShare, onlySchedule, onlyFaults }: SeedFilter,
+): Generator<number> {
   for (let seed = first, left = count; left > 0; seed++) {
     if (onlyShare && !hasShareGroup(seed)) continue;
+    if (onlySchedule && schedulePlanOf(generate(seed, onlyFaults)) === undefined) continue;
     left--;
     yield seed;
   }

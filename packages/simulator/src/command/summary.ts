@@ -21,6 +21,7 @@ export class Summary {
   readonly #marks = new Marks();
   readonly #violations: { readonly seed: number; readonly violation: ViolationReport }[] = [];
   readonly #share = { seeds: 0, deliveries: 0, acknowledged: 0, deadLetters: 0 };
+  readonly #schedule = { seeds: 0, jobs: 0 };
   #seeds = 0;
   #simulatedMs = 0;
   #cpuMs = 0;
@@ -48,7 +49,11 @@ export class Summary {
     this.#recordsAcked += outcome.stats.recordsAcked;
     this.#recordsConsumed += outcome.stats.recordsConsumed;
     this.#faultsBegun += outcome.stats.faultsBegun;
-    const { share } = outcome.stats;
+    const { share, scheduledJobs } = outcome.stats;
+    if (scheduledJobs !== undefined) {
+      this.#schedule.seeds++;
+      this.#schedule.jobs += scheduledJobs;
+    }
     if (share !== undefined) {
       this.#share.seeds++;
       for (const name of ["deliveries", "acknowledged", "deadLetters"] as const) this.#share[name] += share[name];
@@ -95,6 +100,7 @@ export class Summary {
       `${this.#seeds} seeds, ${this.violations} violations; ${this.#faultsBegun} faults, ` +
         `${this.#recordsAcked} records acknowledged, ${this.#recordsConsumed} consumed`,
       `${this.#share.seeds} seeds with a share group: ${describeShareStats(this.#share)}`,
+      `${this.#schedule.seeds} seeds with a schedule topic: ${this.#schedule.jobs} jobs delivered`,
       `${simulatedS.toFixed(0)} simulated seconds in ${wallS.toFixed(1)} s: ${rate.toFixed(0)} per second ` +
         `(${(rate / jobs).toFixed(0)} for each of ${jobs} processes), ` +
         `${(this.#simulatedMs / this.#cpuMs).toFixed(0)} per CPU second`,

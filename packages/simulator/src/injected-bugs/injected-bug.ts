@@ -8,6 +8,8 @@ export interface InjectedBug extends SourceBug, MayHang {
   readonly fault?: FaultKind;
   /** Whether only the seeds with a share group are tried. Default false. */
   readonly needsShareGroup?: boolean;
+  /** Likewise for a schedule topic. */
+  readonly needsSchedule?: boolean;
   /**
    * Number of seeds to try for a bug that needs several rare events, unless the command line overrides it. Default:
    * `SEEDS_MAX`.

@@ -1,6 +1,7 @@
 import { BROKER_BUGS } from "./broker-bugs.ts";
 import type { InjectedBug } from "./injected-bug.ts";
 import { LOST_RECORD_BUGS } from "./lost-record-bugs.ts";
+import { SCHEDULE_BUGS } from "./schedule-bugs.ts";
 import { SHARE_BUGS } from "./share-bugs.ts";
 import { STORAGE_BUGS } from "./storage-bugs.ts";
 import { TESTED_BUGS } from "./tested-bugs.ts";
@@ -14,6 +15,7 @@ export const INJECTED_BUGS: readonly InjectedBug[] = [
   ...STORAGE_BUGS,
   ...BROKER_BUGS,
   ...SHARE_BUGS,
+  ...SCHEDULE_BUGS,
   ...LOST_RECORD_BUGS,
   ...TESTED_BUGS,
 ];

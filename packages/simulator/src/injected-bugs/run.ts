@@ -32,7 +32,10 @@ async function tryBug(bug: InjectedBug, seeds: number, jobs: number): Promise<Ou
   const outcome = await detectBug<SeedTask, SeedResult>(bug, {
     worker: WORKER,
     openFields: true,
-    tasks: Array.from(seedsFrom(1, seeds, bug.needsShareGroup), (seed) => ({ seed, times: 1, onlyFaults })),
+    tasks: Array.from(
+      seedsFrom(1, seeds, { onlyShare: bug.needsShareGroup, onlySchedule: bug.needsSchedule, onlyFaults }),
+      (seed) => ({ seed, times: 1, onlyFaults }),
+    ),
     jobs,
     taskMsMax: SEED_MS_MAX,
     failureOf: ({ outcome: { seed, violation } }) => violation && `seed ${seed}: ${violation.name}`,

@@ -5,6 +5,7 @@ import { DAY_MS, generateFaults, makeFault } from "./generate-faults.ts";
 import { withinGuarantees } from "./guarantees.ts";
 import { withLostTail } from "./lost-tail-plan.ts";
 import { type AdminPlan, type ClientPlan, type Knobs, mayLoseRecords, type Plan } from "./plan.ts";
+import { withSchedule } from "./schedule-plan.ts";
 import { withShareGroup } from "./share-plan.ts";
 import { TargetPicker } from "./target-picker.ts";
 
@@ -44,7 +45,7 @@ export function generate(seed: number, only?: readonly FaultKind[]): Plan {
   const dated = hasWrongClock ? { ...knobs, compacted: false, retention: keepDays(random, knobs.retention) } : knobs;
   const plan = withBalancing({ seed, knobs: dated, clients, faults, safetyMs, healMs: HEAL_MS });
   const faulty = withLostTail(withBatchRot(withSnapshots(withScrubber(plan, only), only), only), only);
-  return withinGuarantees(withShareGroup(faulty));
+  return withinGuarantees(withSchedule(withShareGroup(faulty)));
 }
 
 /**

@@ -19,6 +19,8 @@ export interface RunStats {
   readonly recordsConsumed: number;
   /** Set only if the run has a share group. */
   readonly share?: ShareStats;
+  /** Number of scheduled jobs that were delivered. Set only if the run has a schedule topic. */
+  readonly scheduledJobs?: number;
 }
 
 /** Counts of records. */

@@ -118,7 +118,28 @@ export interface DiskKnobs {
 }
 
 /** The behavior of one client process. */
-export type ClientPlan = ProducerPlan | ConsumerPlan | GroupPlan | AdminPlan | MoverPlan | TransactionsPlan | SharePlan;
+export type ClientPlan =
+  | ProducerPlan
+  | ConsumerPlan
+  | GroupPlan
+  | AdminPlan
+  | MoverPlan
+  | TransactionsPlan
+  | SharePlan
+  | SchedulePlan;
+
+/** A producer of delayed and repeating jobs, with topics of its own. A plan has at most one. */
+export interface SchedulePlan {
+  readonly kind: "schedule";
+  /** The pause between two batches. */
+  readonly intervalMs: number;
+  /** The interval of the repeating job. */
+  readonly everyMs: number;
+  /** Number of partitions of the target topic. */
+  readonly partitions: number;
+  /** Whether compaction keeps tombstones for the whole run. */
+  readonly keepsTombstones: boolean;
+}
 
 export interface ProducerPlan {
   readonly kind: "producer";

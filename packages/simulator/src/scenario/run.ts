@@ -8,6 +8,8 @@ import { recoverFrom } from "./operator.ts";
 import type { RunStats } from "./outcome.ts";
 import type { Plan } from "./plan.ts";
 import { rollBack } from "./rollback.ts";
+import { schedulePlanOf } from "./schedule-plan.ts";
+import { ScheduledJobs } from "./scheduled-jobs.ts";
 import { LATE_BYTES_MS, ShareGroup } from "./share-group.ts";
 import { sharePlanOf } from "./share-plan.ts";
 import { SimWorld } from "./sim-world.ts";
@@ -43,6 +45,7 @@ export class Run {
   readonly #workload: Workload;
   readonly #injector: FaultInjector;
   readonly #shareGroup: ShareGroup | undefined;
+  readonly #scheduledJobs: ScheduledJobs | undefined;
   /** Id of the clients' topic; null until it exists. */
   #topicId: string | null = null;
   #checkedAtMs = -1;
@@ -68,12 +71,27 @@ export class Run {
     const share = sharePlanOf(plan);
     const clientOptions = (id: string) => this.#workload.clientOptions(id);
     this.#shareGroup = share && new ShareGroup({ plan, share, world, history, clientOptions });
+    const schedule = schedulePlanOf(plan);
+    this.#scheduledJobs =
+      schedule &&
+      new ScheduledJobs({
+        ...{ plan, schedule, world, client: clientOptions("scheduler") },
+        until: (rule, missing) => this.#until(rule, missing),
+        read: (...what) => this.#readUnrecorded(...what),
+      });
   }
 
   get stats(): RunStats {
     const { recordsAcked, recordsConsumed } = this.history;
     const { begun: faultsBegun, skipped: faultsSkipped } = this.#injector;
-    const stats = { events: this.world.queue.executed, faultsBegun, faultsSkipped, recordsAcked, recordsConsumed };
+    const stats = {
+      events: this.world.queue.executed,
+      faultsBegun,
+      faultsSkipped,
+      recordsAcked,
+      recordsConsumed,
+      ...(this.#scheduledJobs && { scheduledJobs: this.#scheduledJobs.deliveredCount }),
+    };
     if (this.#shareGroup === undefined) return stats;
     const { shareDeliveries: deliveries, shareAcknowledged: acknowledged } = this.history;
     return { ...stats, share: { deliveries, acknowledged, deadLetters: this.#shareGroup.deadLetterCount } };
@@ -107,6 +125,7 @@ export class Run {
     this.#untilStarted("the cluster does not start", () => (this.#view.allServing ? null : this.#view.whyUnhealthy()));
     this.#createTopic(this.#clientsTopic(), "setup");
     if (this.#shareGroup !== undefined) this.#setUp(this.#shareGroup);
+    for (const topic of this.#scheduledJobs?.topics ?? []) this.#createTopic(topic, `setup of ${topic.name}`);
     this.#untilStarted("the cluster does not start", () => this.#view.whyUnhealthy());
     // Cache the id, because no node may be up later when a client receives a response.
     this.#topicId = this.#view.image!.topicIdByName.get(TOPIC)!;
@@ -161,6 +180,7 @@ export class Run {
     if (throttle !== undefined) throttleUntil(this.world, throttle, startMs + this.#plan.safetyMs);
     this.#workload.start();
     this.#shareGroup?.start();
+    this.#scheduledJobs?.start();
     queue.runUntil(() => this.#checkProgress(), this.#plan.safetyMs);
     this.#until("an accident does not end", () => (this.#injector.accidents.isInProgress ? "nodes are down" : null));
   }
@@ -200,6 +220,7 @@ export class Run {
         return pending === undefined ? this.#view.whyUnhealthy() : `it is pending for nodes ${pending.joined}`;
       });
     }
+    this.#scheduledJobs?.finish();
     this.#until("a transaction stays open", () => this.#view.openTransaction());
     this.#keepAll();
     this.world.queue.runUntil(() => this.#checkProgress(), LATE_BYTES_MS);
@@ -309,9 +330,9 @@ export class Run {
   }
 
   /** Reads a topic whose writes are not in the history. Its reads must not be either, or they would be anomalies. */
-  #readUnrecorded(topic: string, partitions: number): readonly FinalLog[] {
+  #readUnrecorded(topic: string, partitions: number, name = `reader of ${topic}`): readonly FinalLog[] {
     const history = new History(this.world.queue);
-    const logs = this.#read(`reader of ${topic}`, { topic, partitions, history });
+    const logs = this.#read(name, { topic, partitions, history });
     for (const { process, name, detail } of history.of("report")) this.history.report(process, name, detail);
     return logs;
   }

@@ -196,6 +196,8 @@ function simplerClient(client: ClientPlan): Partial<ClientPlan>[] {
           { slowPercent: 0 },
           { poisonOffset: null },
         ];
+      case "schedule":
+        return [{ intervalMs: 150 }, { partitions: 1 }];
       case "admin":
         return [{ deletesRecords: false }];
       case "transactions":

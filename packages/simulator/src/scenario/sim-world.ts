@@ -11,6 +11,7 @@ import { EventQueue, RandomStreams, Trace } from "../world/index.ts";
 import { autoRebalanceConfigs } from "./balancing.ts";
 import type { Knobs, Plan, SharePlan } from "./plan.ts";
 import { RunRecorder } from "./run-recorder.ts";
+import { SCHEDULE_TOPIC } from "./schedule-plan.ts";
 import { shareNodeOptions, sharePlanOf } from "./share-plan.ts";
 
 const TRACE_LINES_PER_NODE_MAX = 400;
@@ -76,7 +77,7 @@ export class SimWorld {
     const lines = { linesPerNodeMax: TRACE_LINES_PER_NODE_MAX, noise: TRACE_NOISE };
     this.trace = new Trace({ clock: queue, keep: options.trace, ...lines });
     const isCompacted = (topic: string) =>
-      topic !== SHARE_STATE_TOPIC && (knobs.compacted || INTERNAL_TOPICS.includes(topic));
+      topic === SCHEDULE_TOPIC || (topic !== SHARE_STATE_TOPIC && (knobs.compacted || INTERNAL_TOPICS.includes(topic)));
     const isRelaxed = (topic: string) => knobs.flushMessages > 1 && !INTERNAL_TOPICS.includes(topic);
     this.invariants = new Invariants(knobs, (node) => this.cluster.machine(node).disk, isCompacted, isRelaxed, queue);
     this.network = new SimNetwork({

@@ -19,6 +19,7 @@ import type { FaultKind } from "./fault-plan.ts";
 import type { ClientPlan, GroupPlan, Plan } from "./plan.ts";
 import { type ClientContext, ProducerSlot } from "./producer-slot.ts";
 import { RecordClock } from "./record-clock.ts";
+import { SCHEDULE_TARGET_TOPIC, SCHEDULE_TOPIC, schedulePlanOf } from "./schedule-plan.ts";
 import { sharePlanOf } from "./share-plan.ts";
 import type { SimWorld } from "./sim-world.ts";
 import { TransactionSlot } from "./transaction-slot.ts";
@@ -145,6 +146,7 @@ export class Workload {
         this.#transactions.push(new TransactionSlot(`x${index}`, plan, this.#context));
         return;
       case "share":
+      case "schedule":
         // The run manages it, because it has its own setup and final phase.
         return;
       case "mover": {
@@ -153,6 +155,10 @@ export class Workload {
           { name: TOPIC, partitions },
           { name: OFFSETS_TOPIC, partitions: offsetsTopicPartitionCount },
           ...(sharePlanOf(this.#plan) ? [{ name: SHARE_STATE_TOPIC, partitions: 1 }] : []),
+          ...(schedulePlanOf(this.#plan) ? [SCHEDULE_TOPIC, SCHEDULE_TARGET_TOPIC] : []).map((name) => ({
+            name,
+            partitions: 1,
+          })),
         ];
         const own = { intervalMs: plan.intervalMs, topics, nodeCount, replicaCountMin };
         this.movers.push(new Mover({ ...this.clientOptions(`m${index}`), ...own }));
