@@ -451,6 +451,8 @@ export interface KafkaControls {
    * In share groups, record locks and retry delays expire as well. Those records are then delivered again, or are
    * dead-lettered, which may finish after this call: wait for it with `untilConsumed`.
    *
+   * Delayed jobs that become due are appended to their topics, and so is every occurrence of a repeating job.
+   *
    * Existing records keep their timestamps, and records written afterwards are not aged. Compaction still follows the
    * real clock.
    *

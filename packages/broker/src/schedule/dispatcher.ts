@@ -56,6 +56,8 @@ export class Dispatcher {
     const entries = state.index.due(nowMsOf(services), ROUND_RECORDS_MAX);
     if (entries.length === 0 && state.outbox === null) return false;
     if (entries.length === 0) this.#write([], null, done);
+    // A clock that is far ahead would deliver every job at once.
+    else if (!services.isTimeAgreed()) done("no majority of the nodes agrees on the time; synchronize their clocks");
     else {
       this.#withProducer(done, (target, producer) =>
         log.readDue(entries, (read) =>

@@ -3,6 +3,8 @@ import type { PartitionServices, RoutedAppender } from "../partitions/index.ts";
 
 export interface ScheduleServices extends Pick<PartitionServices, "ports" | "config" | "image" | "replicas"> {
   readonly producerIds: Pick<ProducerIds, "allocate">;
+  /** Whether a majority of the nodes has agreed on the time. */
+  readonly isTimeAgreed: () => boolean;
   readonly appender: Pick<RoutedAppender, "append">;
 }
 

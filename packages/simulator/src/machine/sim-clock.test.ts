@@ -42,7 +42,7 @@ describe("SimClock", () => {
     const clock = machine.ofProcess();
     world.nowMs = 1100;
     machine.jumpWall(-5000);
-    expect([clock.monotonicMs(), clock.nowMs() - WALL_START_MS]).toEqual([1000, -4000]);
+    expect([clock.monotonicMs(), clock.nowMs() - WALL_START_MS]).toEqual([1000, -3900]);
     machine.skewPpm = -500_000;
     expect([clock.monotonicMs(), machine.skewPpm]).toEqual([1000, -500_000]);
     world.nowMs = 1200;

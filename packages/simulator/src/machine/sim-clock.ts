@@ -17,7 +17,7 @@ export class SimClock {
   /** Local milliseconds per simulated millisecond since `#baseWorldMs`. */
   #rate: number;
   #baseWorldMs: number;
-  #baseLocalMs = 0;
+  #baseLocalMs: number;
   #wallOffsetMs = WALL_START_MS;
   /** The offset when the last process started. */
   #processWallOffsetMs = WALL_START_MS;
@@ -30,6 +30,8 @@ export class SimClock {
   constructor(world: { readonly nowMs: number }, skewPpm = 0) {
     this.#world = world;
     this.#baseWorldMs = world.nowMs;
+    // A machine that joins later shows the same time as the others.
+    this.#baseLocalMs = world.nowMs;
     this.#rate = 1 + skewPpm / PPM;
   }
 

@@ -87,7 +87,9 @@ export class ScheduledJobs {
   #whyLate(): string | null {
     const { cluster } = this.#options.world;
     const summaries = cluster.ids.flatMap((id) => cluster.inspect(id)?.scheduler.summaries() ?? []);
-    const isPunctual = summaries.length === 1 && summaries[0]!.isLoaded && summaries[0]!.lateMs === 0;
+    // A leader holds its jobs while the clocks disagree. The final cancellations then show that none is lost.
+    const isHeld = this.#hasClockFaults && summaries[0]?.problem?.includes("agrees on the time") === true;
+    const isPunctual = summaries.length === 1 && summaries[0]!.isLoaded && (summaries[0]!.lateMs === 0 || isHeld);
     return isPunctual ? null : JSON.stringify(summaries);
   }
 }

@@ -73,6 +73,11 @@ export class ClusterClock implements VerifiedClock {
     return this.#isAgreed && Math.abs(this.#aheadMs(this.#leadMs)) <= this.#differenceMsMax;
   }
 
+  /** Whether {@link nowMs} follows a time on which a majority has agreed, even if the local clock is wrong. */
+  get isAgreed(): boolean {
+    return this.#isAgreed || this.isTrusted;
+  }
+
   /** Called when this is the only node, so that there is no clock to compare with. */
   alone(): void {
     this.#leadMs = null;
