@@ -1,21 +1,20 @@
 /** Converts the client's dead letters to the public type. */
 import type { DeadLetter as StoredDeadLetter } from "@chronik/client";
-import { SCHEDULE_HEADERS } from "@chronik/kafka-protocol/internal";
-import { QUEUE_HEADERS } from "./headers.ts";
+import { QUEUE_HEADERS, RESERVED_HEADERS } from "./headers.ts";
 import type { DeadLetter } from "./inspection-types.ts";
 
 export function toDeadLetter<Data>(letter: StoredDeadLetter, parse: (value: Buffer) => Data): DeadLetter<Data> {
-  const { id, error, stack, attempts, time: timestamp } = letter;
-  const headers = Object.fromEntries(letter.headers.map(({ key, value }) => [key, toText(value) ?? ""]));
+  const { id, jobId, error, stack, attempts, time: timestamp } = letter;
+  const headers = letter.headers.map(({ key, value }) => [key, toText(value) ?? ""] as const);
   const value = letter.value && Buffer.from(letter.value);
   return {
     id,
-    jobId: headers[QUEUE_HEADERS.originalId] ?? headers[SCHEDULE_HEADERS.jobId] ?? null,
-    name: headers[QUEUE_HEADERS.name] ?? null,
+    jobId,
+    name: headers.findLast(([key]) => key === QUEUE_HEADERS.name)?.[1] ?? null,
     data: value === null ? undefined : parseIfValid(value, parse),
     value,
     key: toText(letter.key),
-    headers,
+    headers: Object.fromEntries(headers.filter(([key]) => !RESERVED_HEADERS.has(key))),
     error,
     stack,
     attempts,

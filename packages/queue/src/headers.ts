@@ -1,3 +1,5 @@
+import { SCHEDULE_HEADERS } from "@chronik/kafka-protocol/internal";
+
 /** The record headers that only the queue uses. Values are UTF-8 text. */
 export const QUEUE_HEADERS = {
   name: "chronik-job-name",
@@ -14,3 +16,10 @@ export const QUEUE_HEADERS = {
   /** On a dead letter, the stack trace of the last error. */
   errorStack: "chronik-error-stack",
 } as const;
+
+/** The headers that callers neither see nor set. The stack trace is for the workers of a dead-letter topic. */
+export const RESERVED_HEADERS: ReadonlySet<string> = new Set(
+  [...Object.values(QUEUE_HEADERS), ...Object.values(SCHEDULE_HEADERS)].filter(
+    (name) => name !== QUEUE_HEADERS.errorStack,
+  ),
+);

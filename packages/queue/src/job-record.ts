@@ -7,7 +7,7 @@ import type { RecordHeader } from "@chronik/kafka-protocol";
 import { SCHEDULE_HEADERS, SCHEDULE_LIMITS } from "@chronik/kafka-protocol/internal";
 import { checkDuration, checkId, checkInteger, checkText, invalid, isRecord } from "./arguments.ts";
 import { parseBackoff } from "./backoff-option.ts";
-import { QUEUE_HEADERS } from "./headers.ts";
+import { QUEUE_HEADERS, RESERVED_HEADERS } from "./headers.ts";
 import { checkOptionNames } from "./option-names.ts";
 import type { DefaultJobOptions, JobOptions, ScheduleRule } from "./types.ts";
 
@@ -19,10 +19,6 @@ export interface JobRecord extends SentRecord {
   readonly schedulingFeature: string | null;
 }
 
-const RESERVED_HEADERS: ReadonlySet<string> = new Set([
-  ...Object.values(SCHEDULE_HEADERS),
-  ...Object.values(QUEUE_HEADERS),
-]);
 /** A smaller `runAt`, which would be before 1974, is a delay or a time in seconds. */
 const RUN_AT_MS_MIN = 1e11;
 const REPORT_IGNORED = header(SCHEDULE_HEADERS.report, "true");

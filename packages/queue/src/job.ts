@@ -1,23 +1,16 @@
 /** Converts a delivered record to a job. */
 import type { ConsumedRecord, Delivery } from "@chronik/client";
 import { SCHEDULE_HEADERS } from "@chronik/kafka-protocol/internal";
-import { QUEUE_HEADERS } from "./headers.ts";
+import { QUEUE_HEADERS, RESERVED_HEADERS } from "./headers.ts";
 import type { Job } from "./worker-types.ts";
 
 /** The prefix of the headers with which Kafka describes a dead letter. */
 export const ERROR_HEADER_PREFIX = "__dlq.errors.";
 
-/** The headers that a job does not show. The stack trace stays visible for workers of a dead-letter topic. */
-const INTERNAL: ReadonlySet<string> = new Set(
-  [...Object.values(QUEUE_HEADERS), ...Object.values(SCHEDULE_HEADERS)].filter(
-    (name) => name !== QUEUE_HEADERS.errorStack,
-  ),
-);
-
 /** Returns the job of a delivery, before its data is parsed. `signal` is called when the job's signal is read. */
 export function toJob({ record, deliveryCount }: Delivery, signal: () => AbortSignal): Job<undefined> {
   const { topic, partition, offset, key, value, headers, timestamp } = record;
-  const visible = headers.filter((header) => !INTERNAL.has(header.key));
+  const visible = headers.filter((header) => !RESERVED_HEADERS.has(header.key));
   const attemptsOfCopies = Number(retryHeader(record, QUEUE_HEADERS.attemptsMade));
   return {
     id:

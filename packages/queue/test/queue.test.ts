@@ -78,13 +78,15 @@ it("counts, lists and sends back the dead letters of its group", async () => {
   const options = { brokers: (await openNode()).brokers, group: "mailers" };
   const queue = openQueue("jobs", options);
   await queue.setup();
-  await queue.add({ to: "ada" }, { key: "k" });
+  await queue.add({ to: "ada" }, { key: "k", name: "welcome", headers: { trace: "1" } });
   expect(await queue.getJobCounts()).toMatchObject({ waiting: 1, active: 0, dead: 0 });
   const handler = vi.fn().mockRejectedValueOnce(new UnrecoverableError("invalid address"));
   const { completed } = openWorker("jobs", handler, options);
   await until(async () => (await queue.getJobCounts()).dead === 1);
   const letters = await queue.getDeadLetters();
-  expect(letters).toMatchObject([{ data: { to: "ada" }, key: "k", attempts: 1 }]);
+  expect(letters).toMatchObject([{ jobId: "0:0", name: "welcome", data: { to: "ada" }, key: "k", attempts: 1 }]);
+  expect(letters[0]).toMatchObject({ error: "invalid address", stack: expect.stringContaining("queue.test.ts") });
+  expect(letters[0]!.headers).toEqual({ trace: "1" });
   expect(await queue.getDeadLetters({ group: "other" })).toEqual([]);
   expect(await queue.redrive({ id: letters[0]!.id })).toEqual({ sent: 1, skipped: 0 });
   await until(() => completed.length === 1);

@@ -1,4 +1,4 @@
-import { addTopics, Cluster, changeConfigs, removeTopics } from "@chronik/client";
+import { type AclOperation, addAcls, addTopics, Cluster, changeConfigs, removeTopics } from "@chronik/client";
 import type { RunningNode } from "@chronik/server";
 import { expect, it, onTestFinished } from "vitest";
 import { openNode, openQueue, until } from "./fixture.ts";
@@ -34,23 +34,53 @@ it("writes and creates nothing for a call that needs scheduling before setup", a
   expect(await queue.add(1, { delay: 0 })).toMatchObject({ offset: 0 });
 });
 
-it.for([
-  ["INVALID_CONFIG", "the cluster is Apache Kafka"],
-  ["TOPIC_AUTHORIZATION_FAILED", "may not create topic jobs.scheduled"],
-] as const)("sets up a queue without scheduling after %s, and says why", async ([error, text]) => {
+it("sets up a queue on a cluster that rejects schedule topics, and says why it cannot schedule", async () => {
   const kafka = await openNode();
   const queue = openQueue("jobs", { brokers: kafka.brokers });
-  kafka.failNext("CreateTopics", error);
+  kafka.failNext("CreateTopics", "INVALID_CONFIG");
   await queue.setup({ partitions: 2 });
   await queue.add(1);
-  await expect(queue.add(1, { delay: 1 })).rejects.toMatchObject(unavailable(text));
+  await expect(queue.add(1, { delay: 1 })).rejects.toMatchObject(unavailable("the cluster is Apache Kafka"));
+});
+
+it("needs only the documented permissions, with and without scheduling", async () => {
+  const kafka = await openNode({
+    configs: {
+      "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+      "allow.everyone.if.no.acl.found": true,
+    },
+  });
+  const [queue, admin] = [openQueue("jobs", { brokers: kafka.brokers }), adminOf(kafka)];
+  const acls = (resourceType: "TOPIC" | "GROUP" | "CLUSTER", resourceName: string, ...operations: AclOperation[]) => {
+    const common = { principal: "User:ANONYMOUS", permission: "ALLOW", patternType: "LITERAL", host: "*" } as const;
+    return operations.map((operation) => ({ ...common, resourceType, resourceName, operation }));
+  };
+  await addAcls(admin, [
+    // Any ACL ends the default access to a resource. These two allow nothing that the queue does.
+    ...acls("CLUSTER", "kafka-cluster", "ALTER"),
+    ...acls("TOPIC", "*", "DELETE"),
+    ...acls("TOPIC", "jobs", "CREATE", "WRITE"),
+    ...acls("TOPIC", "dlq.jobs", "CREATE", "DESCRIBE_CONFIGS", "ALTER_CONFIGS"),
+    ...acls("GROUP", "jobs", "DESCRIBE_CONFIGS", "ALTER_CONFIGS"),
+  ]);
+  await queue.setup();
+  await queue.add(1, { name: "a", attempts: 1 });
+  await expect(queue.add(1, { delay: 1 })).rejects.toThrow(
+    "may not describe the configurations of topic jobs.scheduled",
+  );
+  await addAcls(admin, [
+    ...acls("TOPIC", "jobs", "DESCRIBE_CONFIGS", "ALTER_CONFIGS"),
+    ...acls("TOPIC", "jobs.scheduled", "CREATE", "DESCRIBE_CONFIGS", "WRITE"),
+  ]);
+  await queue.setup();
+  expect(await queue.add(1, { jobId: "a" })).toMatchObject({ deduplicated: false });
 });
 
 it("enables scheduling for an existing topic, and notices when it is disabled", async () => {
   const kafka = await openNode({ topics: ["jobs"] });
   const queue = openQueue("jobs", { brokers: kafka.brokers });
   await queue.setup();
-  await queue.add(1, { delay: 60_000, key: "k" });
+  await queue.add(1, { delay: 60_000 });
   const change = { name: "chronik.schedule.source", value: null };
   await changeConfigs(adminOf(kafka), { type: "topic", name: "jobs" }, [change]);
   await expect(queue.add(1, { delay: 1 })).rejects.toMatchObject(unavailable("does not have chronik.schedule.source"));
@@ -60,7 +90,7 @@ it("does not write to an ordinary topic that has replaced the schedule topic", a
   const kafka = await openNode();
   const [queue, admin] = [openQueue("jobs", { brokers: kafka.brokers }), adminOf(kafka)];
   await queue.setup();
-  await queue.add(1, { delay: 60_000, key: "k" });
+  await queue.add(1, { delay: 60_000 });
   await removeTopics(admin, ["jobs.scheduled"]);
   await expect(queue.add(1, { delay: 1 })).rejects.toMatchObject(unavailable("does not exist"));
   await addTopics(admin, [{ name: "jobs.scheduled", configs: [] }]);
@@ -74,7 +104,7 @@ it("fails a write during which the schedule topic was replaced", async () => {
   const [queue, admin] = [openQueue("jobs", { brokers: kafka.brokers }), adminOf(kafka)];
   await queue.setup();
   kafka.failNext("Produce", "NOT_ENOUGH_REPLICAS", { times: Number.POSITIVE_INFINITY });
-  const added = Promise.allSettled([queue.add(1, { delay: 60_000, key: "k" })]);
+  const added = Promise.allSettled([queue.add(1, { delay: 60_000 })]);
   await until(() => kafka.requests({ api: "Produce" }).length > 0);
   await removeTopics(admin, ["jobs.scheduled"]);
   await addTopics(admin, [{ name: "jobs.scheduled", configs: [] }]);
