@@ -2,7 +2,7 @@
 // argument, and closes gracefully when its parent sends a message.
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Job, UnrecoverableError, Worker } from "@chronik/queue";
-import { kindOf, LONG_JOB_MS } from "./queue/jobs.ts";
+import { kindOf, LONG_JOB_MS, REPEATING_JOB } from "./queue/jobs.ts";
 import { machineTimeMs, openJournal } from "./queue/journal.ts";
 import type { WorkerMessage, WorkerProcessOptions } from "./queue/worker-pool.ts";
 
@@ -24,8 +24,12 @@ setInterval(() => {
   lastTickMs = machineTimeMs();
 }, TICK_MS).unref();
 
-async function handle({ data: job, id, deliveryCount }: Job<number>): Promise<void> {
-  record({ event: "started", job, id, atMs: previousTickMs });
+async function handle({ data: job, id: jobId, partition, offset, deliveryCount }: Job<number>): Promise<void> {
+  const id = `${partition}:${offset}`;
+  const start = { job, id, atMs: previousTickMs, wallMs: Date.now() };
+  // The id of an occurrence is `<schedule id>:<due time>`.
+  if (job === REPEATING_JOB) return record({ event: "repeated", ...start, dueMs: Number(jobId.split(":")[1]) });
+  record({ event: "started", ...start });
   const kind = kindOf(job);
   await sleep(kind === "slow" ? LONG_JOB_MS : JOB_MS);
   if (kind === "rejected") throw new UnrecoverableError("rejected on purpose");
@@ -37,8 +41,9 @@ async function handle({ data: job, id, deliveryCount }: Job<number>): Promise<vo
 
 const worker = new Worker(topic, handle, { brokers, concurrency: CONCURRENCY });
 worker.on("ready", () => send({ kind: "ready" }));
-worker.on("completed", ({ data: job, id, partition }) => {
-  record({ event: "confirmed", job, id, atMs: machineTimeMs() });
+worker.on("completed", ({ data: job, partition, offset }) => {
+  if (job === REPEATING_JOB) return;
+  record({ event: "confirmed", job, id: `${partition}:${offset}`, atMs: machineTimeMs() });
   send({ kind: "completed", partition });
 });
 worker.on("failed", (_job, { message }) => send({ kind: "error", message }));

@@ -2,6 +2,8 @@
 
 export type JobKind = "succeeds" | "failsOnce" | "alwaysFails" | "rejected" | "slow" | "blocks";
 
+/** The data of every occurrence of the repeating job. */
+export const REPEATING_JOB = -1;
 export const LOCK_MS = 2000;
 /** Duration of a `slow` job, whose lock the worker renews, and of a `blocks` job, whose lock expires. */
 export const LONG_JOB_MS = 1.25 * LOCK_MS;

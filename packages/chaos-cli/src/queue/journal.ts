@@ -5,13 +5,20 @@
 import { appendFileSync, openSync, readFileSync } from "node:fs";
 
 export interface JournalEntry {
-  /** `succeeded` precedes the acknowledgment, and `confirmed` follows the broker's response to it. */
-  readonly event: "started" | "succeeded" | "confirmed";
+  /**
+   * `succeeded` precedes the acknowledgment, and `confirmed` follows the broker's response to it. An occurrence of the
+   * repeating job has only `repeated`.
+   */
+  readonly event: "started" | "succeeded" | "confirmed" | "repeated";
   readonly job: number;
   /** The job's partition and offset. */
   readonly id: string;
   /** From {@link machineTimeMs}. For `started`, the earliest time at which the delivery can have reached the worker. */
   readonly atMs: number;
+  /** For `started` and `repeated`, when the handler was called, by `Date.now()`. */
+  readonly wallMs?: number;
+  /** For `repeated`, when the occurrence was due. */
+  readonly dueMs?: number;
 }
 
 /** Reads the monotonic clock that all processes of a machine share. */

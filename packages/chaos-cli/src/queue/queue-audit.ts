@@ -5,8 +5,9 @@ import {
   type ProblemLocation,
   type RecordPosition,
 } from "../locations.ts";
-import { mustBeDeadLettered } from "./jobs.ts";
+import { mustBeDeadLettered, REPEATING_JOB } from "./jobs.ts";
 import type { JournalEntry } from "./journal.ts";
+import { auditSchedules, type ScheduleCounts, type ScheduleHistory } from "./schedule-audit.ts";
 
 const EXAMPLES_MAX = 5;
 
@@ -15,7 +16,7 @@ export interface QueueHistory {
   readonly topic?: string;
   /** Jobs are numbered from 0 to below this count. */
   readonly sentCount: number;
-  /** The id of each acknowledged job. */
+  /** The id of each acknowledged job that was not delayed. */
   readonly acked: ReadonlyMap<number, string>;
   /** The entries of all workers, in any order. */
   readonly journal: readonly JournalEntry[];
@@ -26,6 +27,7 @@ export interface QueueHistory {
   /** The group's final lag, or undefined if it was unavailable. */
   readonly lag: number | undefined;
   readonly unexpectedExits: readonly string[];
+  readonly scheduling?: ScheduleHistory;
 }
 
 export interface QueueVerdict {
@@ -49,6 +51,7 @@ export interface QueueVerdict {
   readonly exhausted: number;
   /** Dead letters of a job after its first, which a failover can cause. */
   readonly duplicateDeadLetters: number;
+  readonly scheduling?: ScheduleCounts;
 }
 
 /** Checks the guarantees of a queue. A missing `confirmed` entry never causes a violation. */
@@ -61,6 +64,10 @@ export function auditQueue(history: QueueHistory): QueueVerdict {
   const isJob = (value: string) => /^\d+$/.test(value) && Number(value) < sentCount;
   const letters = deadLetters.filter(isJob).map(Number);
   const dead = new Set(letters);
+  // An occurrence of the repeating job can use up its attempts in faults too.
+  const isCorrupt = (value: string) => !isJob(value) && value !== String(REPEATING_JOB);
+  const scheduling = history.scheduling && auditSchedules(history.scheduling, journal, new Set([...started, ...dead]));
+  const ackedCount = acked.size + (scheduling?.counts.delayed ?? 0);
   // A job that a worker has received is in the topic, even if the sender got no acknowledgment.
   const stored = [...new Set([...acked.keys(), ...started])];
   const findings = Object.entries({
@@ -68,21 +75,23 @@ export function auditQueue(history: QueueHistory): QueueVerdict {
     "jobs started after their completion was confirmed": findRestarted(journal),
     "failing jobs without a dead letter": stored.filter((job) => mustBeDeadLettered(job) && !dead.has(job)),
     "jobs stored at more than one offset": findMoved(acked, starts),
+    ...scheduling?.jobs,
   });
   const locations = locateJobs(history, [...findings, ["duplicate completions", findRepeated(successes)]]);
   const seen = new Set<string>();
   for (const [index, position] of (history.deadLetterPositions ?? []).entries()) {
     const value = deadLetters[index]!;
-    if (!isJob(value)) locations.add("corrupt dead letters", position);
-    else if (seen.has(value)) locations.add("duplicate dead letters", position);
+    if (isCorrupt(value)) locations.add("corrupt dead letters", position);
+    else if (isJob(value) && seen.has(value)) locations.add("duplicate dead letters", position);
     seen.add(value);
   }
   const violations = [
     ...findings.flatMap(([what, jobs]) => describe(what, jobs)),
     ...describe(
       "corrupt dead letters",
-      deadLetters.filter((value) => !isJob(value)).map((value) => JSON.stringify(value)),
+      deadLetters.filter(isCorrupt).map((value) => JSON.stringify(value)),
     ),
+    ...Object.entries(scheduling?.repeating ?? {}).flatMap(([what, cases]) => describe(what, cases)),
     ...describe("workers that exited on their own", unexpectedExits),
     ...(lag === 0 ? [] : [`the group did not drain: its lag is ${lag ?? "unknown"}`]),
     ...(completed.size > 0 ? [] : ["no job was completed"]),
@@ -91,14 +100,15 @@ export function auditQueue(history: QueueHistory): QueueVerdict {
     passed: violations.length === 0,
     violations,
     ...locationsMember(locations),
-    jobs: acked.size,
-    unacknowledged: sentCount - acked.size,
+    jobs: ackedCount,
+    unacknowledged: sentCount - ackedCount,
     completed: completed.size,
     redeliveries: starts.length - started.size,
     duplicates: successes.length - completed.size,
     deadLetters: dead.size,
     exhausted: [...dead].filter((job) => !mustBeDeadLettered(job)).length,
     duplicateDeadLetters: letters.length - dead.size,
+    ...(scheduling && { scheduling: scheduling.counts }),
   };
 }
 
@@ -154,10 +164,18 @@ function describe(what: string, cases: readonly (number | string)[]): string[] {
 
 export function formatQueueVerdict(verdict: QueueVerdict): string {
   const { jobs, unacknowledged, completed, redeliveries, duplicates } = verdict;
-  const { deadLetters, exhausted, duplicateDeadLetters, violations } = verdict;
+  const { deadLetters, exhausted, duplicateDeadLetters, violations, scheduling } = verdict;
+  const scheduled = scheduling && [
+    `${scheduling.delayed} jobs were delayed and ${scheduling.canceled} of them canceled, ${scheduling.repetitions} repetitions`,
+  ];
   const counts =
     `${jobs} jobs acknowledged, ${unacknowledged} unacknowledged, ${completed} completed, ` +
     `${deadLetters} dead letters (${exhausted} caused by faults), ${redeliveries} redeliveries, ` +
     `${duplicates} duplicate completions, ${duplicateDeadLetters} duplicate dead letters`;
-  return [...violations, ...(verdict.passed ? [] : describeLocations(verdict.locations)), counts].join("; ");
+  return [
+    ...violations,
+    ...(verdict.passed ? [] : describeLocations(verdict.locations)),
+    counts,
+    ...(scheduled ?? []),
+  ].join("; ");
 }

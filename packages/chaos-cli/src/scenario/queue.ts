@@ -6,6 +6,7 @@ import { JobSender } from "../queue/job-sender.ts";
 import { LOCK_MS } from "../queue/jobs.ts";
 import { Progress } from "../queue/progress.ts";
 import { auditQueue, formatQueueVerdict } from "../queue/queue-audit.ts";
+import { REPEAT_MS, ScheduleSender } from "../queue/schedule-sender.ts";
 import { fetchShareLag } from "../queue/share-lag.ts";
 import { WorkerPool } from "../queue/worker-pool.ts";
 import { ms, type RunResult } from "../report.ts";
@@ -37,12 +38,14 @@ export interface QueueOptions {
 
 interface Load {
   readonly topic: string;
+  readonly jobs: Queue<number>;
   readonly sender: JobSender;
+  readonly scheduler: ScheduleSender;
   readonly workers: WorkerPool;
   readonly progress: Progress;
 }
 
-/** Kills nodes and workers while jobs flow through a share group, and verifies that no job is lost or revived. */
+/** Kills nodes and workers while jobs flow through a share group, and verifies that none is lost, revived or early. */
 export function queue(options: QueueOptions): Scenario {
   return {
     name: "queue",
@@ -78,22 +81,27 @@ async function run(context: RunContext, options: QueueOptions): Promise<RunResul
     const setup = jobs.setup({ partitions: PARTITION_COUNT, attempts: ATTEMPTS, lockDuration: LOCK_MS });
     await within({ what: "the queue to be set up", timeoutMs: TIMEOUT_MS, signal }, setup);
     await Promise.all(Array.from({ length: WORKER_COUNT }, () => workers.start()));
-    return await runUnderLoad(context, { topic, sender: new JobSender(jobs), workers, progress }, options);
+    const sender = new JobSender(jobs);
+    const scheduler = new ScheduleSender(jobs, () => sender.sentCount++);
+    return await runUnderLoad(context, { topic, jobs, sender, scheduler, workers, progress }, options);
   } finally {
-    // Closing the queue also ends the sender.
+    // Closing the queue also ends the senders.
     await Promise.all([jobs.close(true), workers.killAll()]);
   }
 }
 
 async function runUnderLoad(context: RunContext, load: Load, options: QueueOptions): Promise<RunResult> {
   const { cluster, steps, signal } = context;
-  const { topic, sender, workers, progress } = load;
+  const { topic, sender, scheduler, workers, progress } = load;
   steps.step(`${WORKER_COUNT} workers process jobs; ${options.kills} kills, chosen by --seed ${options.seed}`);
   const killed = await injectFaults(context, load, options);
   const tookMs = progress.longestStallMs;
   const kills = `${killed.nodes} kills of nodes and ${killed.workers} of workers`;
   steps.step(`${kills}; stop adding jobs and drain the group`);
-  await sender.stop();
+  const faultsEndedMs = Date.now();
+  await Promise.all([sender.stop(), scheduler.stop()]);
+  await awaitDueJobs(context, load);
+  const hasKeptSchedule = await scheduler.stopRepeating();
   const lag = await drain(context, topic);
   const journal = await workers.close();
   const deadLetters: string[] = [];
@@ -114,6 +122,7 @@ async function runUnderLoad(context: RunContext, load: Load, options: QueueOptio
     deadLetterPositions,
     lag,
     unexpectedExits,
+    scheduling: { delayed: scheduler.jobs, hasKeptSchedule, faultsEndedMs },
   });
   steps.step(`read the journals of the workers and the dead-letter topic; workers reported ${lostLocks} lost locks`);
   return {
@@ -172,6 +181,16 @@ async function awaitFlow({ cluster, signal }: RunContext, { topic, sender, progr
     if (!signal.aborted) await sender.stop();
     throw error;
   });
+}
+
+/** Waits until every delayed job has been delivered, and the repeating job has run again. */
+async function awaitDueJobs({ signal }: RunContext, { jobs, scheduler }: Load): Promise<void> {
+  const until = (what: string, holds: () => Promise<boolean>) =>
+    waitFor({ what, timeoutMs: TIMEOUT_MS, signal }, async () => (await holds()) || sleep(LAG_POLL_MS, undefined));
+  await until("the delayed jobs to become due", async () => (await jobs.getJobCounts()).delayed === 0);
+  // A job is no longer counted while it is being delivered. Deliveries are in order, so a later occurrence follows it.
+  const laterMs = Date.now() + 3 * REPEAT_MS;
+  await until("the repeating job to run", async () => ((await scheduler.nextRepetitionMs()) ?? laterMs) >= laterMs);
 }
 
 /** Waits for a lag of 0 until the timeout, and returns the last lag. */
