@@ -60,6 +60,12 @@ const benchmarks = {
     package: "@chronik/server",
     file: "tools/bench/cluster/shares.ts",
   },
+  queue: {
+    what: "Compare the job queue with BullMQ on Redis, with and without a million delayed jobs",
+    // Its build follows that of the server, on which it depends.
+    package: "@chronik/queue",
+    file: "tools/bench/queue/main.ts",
+  },
 };
 
 const commands = {
