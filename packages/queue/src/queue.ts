@@ -72,6 +72,9 @@ export class Queue<Data = unknown> {
     checkNoMoreArguments("new Queue(topic, options)", extra);
     this.topic = checkName("topic", topic);
     this.#cluster = connect(options, this.#disconnected.signal);
+    if (Reflect.get(options, "timeout") !== undefined) {
+      throw new TypeError('a queue has no option "timeout"; use callTimeout, or pass timeout to the worker');
+    }
     const { group = topic, compression = "none", serialize = JSON.stringify, parse = parseJson, signal } = options;
     const { bufferBytes = BUFFER_BYTES, callTimeout = CALL_TIMEOUT_MS } = options;
     const { defaultJobOptions, deduplicationWindow = DEDUPLICATION_MS } = options;

@@ -75,6 +75,7 @@ it.for<[options: object, message: string]>([
   [{ ssl: { secureContext: createSecureContext(), ca: "" } }, 'with a secureContext has no option "ca"'],
   [{ sasl: { mechanism: "plain", username: "a", password: "b", authorizationIdentity: "c" } }, "sasl has no option"],
   [{ serialize: "json" }, "serialize must be"],
+  [{ timeout: 1000 }, "use callTimeout"],
   [{ bufferBytes: "1" }, "bufferBytes must be"],
   [{ callTimeout: Number.POSITIVE_INFINITY }, "callTimeout must be"],
   [{ deduplicationWindow: -1 }, "deduplicationWindow must be"],
