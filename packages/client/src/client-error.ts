@@ -22,6 +22,9 @@ export class ClientError extends Error {
   }
 }
 
+/** The server at an address is not a Kafka broker, or belongs to another cluster. */
+export class ForeignServerError extends ClientError {}
+
 /**
  * Builds the error for a response's error code.
  *
@@ -34,4 +37,13 @@ export function responseError(what: string, errorCode: number, message?: string 
   const words = message || `${general[0]!.toLowerCase()}${general.slice(1)}`;
   const sentence = `${what}: ${words.replace(/\.$/, "")} (${info?.name ?? errorCode})`;
   return new ClientError(info?.retriable ? "NOT_NOW" : "REFUSED", sentence, { kafkaCode: errorCode });
+}
+
+/** Builds the error for a call that has reached its deadline. It keeps the Kafka error code of the last failure. */
+export function timedOut(what: string, deadlineMs: number, lastFailure: unknown): ClientError {
+  const message = `${what} within ${deadlineMs / 1000} s`;
+  if (!(lastFailure instanceof ClientError)) return new ClientError("TIMED_OUT", message);
+  const { kafkaCode } = lastFailure;
+  const options = { cause: lastFailure, ...(kafkaCode !== null && { kafkaCode }) };
+  return new ClientError("TIMED_OUT", `${message}: ${lastFailure.message}`, options);
 }

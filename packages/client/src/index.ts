@@ -14,7 +14,7 @@ export * from "./access/users.ts";
 export { ClientError } from "./client-error.ts";
 // TLS and SASL settings.
 export { type ClientSettings, PLAINTEXT, type TlsSettings } from "./client-settings.ts";
-export { Cluster, type Destination, isRetriableError, RETRY_TIMEOUT_MS, withRetries } from "./cluster.ts";
+export { Cluster, type Destination, isRetriableError, RETRY_TIMEOUT_MS, withDeadline, withRetries } from "./cluster.ts";
 export { type BootstrapServer, parseBootstrapServers } from "./command-config/bootstrap-servers.ts";
 export {
   type CommandConfig,

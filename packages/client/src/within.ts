@@ -5,10 +5,14 @@ import { ClientError } from "./client-error.ts";
  *
  * @throws ClientError TIMED_OUT
  */
-export async function within<Result>(msMax: number, result: Promise<Result>): Promise<Result> {
+export async function within<Result>(
+  msMax: number,
+  result: Promise<Result>,
+  timeoutError: () => ClientError = () => new ClientError("TIMED_OUT", `no response within ${msMax / 1000} s`),
+): Promise<Result> {
   let timer: NodeJS.Timeout | undefined;
   const timeout = new Promise<never>((_, reject) => {
-    timer = setTimeout(() => reject(new ClientError("TIMED_OUT", `no response within ${msMax / 1000} s`)), msMax);
+    timer = setTimeout(() => reject(timeoutError()), msMax);
   });
   try {
     return await Promise.race([result, timeout]);

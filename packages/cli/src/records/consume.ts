@@ -9,6 +9,7 @@ import {
   findTargets,
   GroupMember,
   type IsolationLevel,
+  isRetriableError,
   keyOf,
   LATEST,
   type OffsetSpec,
@@ -162,23 +163,18 @@ class TopicConsumer {
 
   /** Consumes the partitions assigned to this member and commits the offsets of printed records. */
   async readInGroup(group: string): Promise<void> {
-    const { topics, interruption, printer } = this.#parts;
+    const { topics, flags, interruption, printer } = this.#parts;
     await this.#partitions();
     // Use separate connections so that a long fetch cannot delay a heartbeat.
     const cluster = this.#parts.cluster.clone();
     const member = new GroupMember(cluster, { group, topics });
     try {
       for (let isDone = false; !isDone && interruption.signal === null; ) {
-        const assigned = await interruption.race(member.join());
-        if (!assigned) return;
-        if (assigned.length === 0) note(`group ${group} assigned no partition of ${topics.join(", ")} to this member`);
-        const committed = new Map(
-          (await readCommitted(cluster, group, assigned)).map((each) => [keyOf(each), each.offset]),
-        );
-        const starts = await this.#starts(assigned, committed);
-        const positions = this.#positions(assigned, starts, await this.#ends(assigned));
-        printer.printed.clear();
-        isDone = await this.#readAsMember(member, positions, committed);
+        isDone = await this.#readAssignment(cluster, group, member).catch((error) => {
+          if (!flags.follow || !isRetriableError(error) || printer.isFull || interruption.signal !== null) throw error;
+          note(`${error.message}; retrying`);
+          return false;
+        });
       }
     } catch (error) {
       const isOtherType = error instanceof ClientError && OTHER_GROUP_TYPE.includes(error.kafkaCode);
@@ -188,6 +184,19 @@ class TopicConsumer {
       await member.leave();
       cluster.close();
     }
+  }
+
+  /** Joins the group and reads until the next rebalance. Returns true if consumption is finished. */
+  async #readAssignment(cluster: Cluster, group: string, member: GroupMember): Promise<boolean> {
+    const { topics, interruption, printer } = this.#parts;
+    const assigned = await interruption.race(member.join());
+    if (!assigned) return true;
+    if (assigned.length === 0) note(`group ${group} assigned no partition of ${topics.join(", ")} to this member`);
+    const committed = new Map((await readCommitted(cluster, group, assigned)).map((each) => [keyOf(each), each.offset]));
+    const starts = await this.#starts(assigned, committed);
+    const positions = this.#positions(assigned, starts, await this.#ends(assigned));
+    printer.printed.clear();
+    return this.#readAsMember(member, positions, committed);
   }
 
   /**

@@ -10,7 +10,7 @@ import {
   type RequestInputOf,
   type ResponseOf,
 } from "@chronik/kafka-protocol";
-import { ClientError } from "../client-error.ts";
+import { ClientError, ForeignServerError } from "../client-error.ts";
 import type { ClientSettings } from "../client-settings.ts";
 import { authenticate } from "../sasl/authenticate.ts";
 import { type Advice, COMMAND_LINE_ADVICE } from "./advice.ts";
@@ -18,11 +18,12 @@ import { FrameReader } from "./frame-reader.ts";
 import { openSocket } from "./open-socket.ts";
 import { isTlsRecord, tlsFailure } from "./tls-failure.ts";
 
-const CONNECT_MS_MAX = 10_000;
+export const CONNECT_MS_MAX = 10_000;
 /** Fraction of the SASL session lifetime after which a connection accepts no new requests. */
 const LIFETIME_SHARE = 0.85;
 
 interface PendingRequest {
+  readonly sentAtMs: number;
   readonly onResponse: (frame: Uint8Array) => void;
   readonly fail: (error: ClientError) => void;
 }
@@ -68,7 +69,7 @@ export class Connection {
     socket.on("error", (error) => {
       failure = error;
     });
-    socket.on("close", () => this.#stop(this.#closeError(failure)));
+    socket.on("close", () => this.fail(this.#closeError(failure)));
   }
 
   /**
@@ -113,7 +114,17 @@ export class Connection {
 
   /** Whether the connection accepts new requests. */
   get isOpen(): boolean {
-    return this.#end === null && nodeClock.monotonicMs() < this.#endsAtMs;
+    return this.#end === null && !this.#isRetired && nodeClock.monotonicMs() < this.#endsAtMs;
+  }
+
+  get isClosed(): boolean {
+    return this.#end !== null;
+  }
+
+  /** How long the oldest request has waited for its response, or 0 if there is none. */
+  get waitingMs(): number {
+    const [oldest] = this.#waiting.values();
+    return oldest === undefined ? 0 : nodeClock.monotonicMs() - oldest.sentAtMs;
   }
 
   /** @throws ClientError if no response arrives or the broker does not support the API. */
@@ -135,7 +146,7 @@ export class Connection {
     this.#socket.destroy();
   }
 
-  /** Closes the connection once all in-flight requests have completed. */
+  /** Accepts no new requests, and closes the connection once all in-flight requests have completed. */
   retire(): void {
     this.#isRetired = true;
     if (this.#waiting.size === 0) this.close();
@@ -154,7 +165,7 @@ export class Connection {
         const message = `${this.#address} did not respond to ${api.name} within ${timeoutMs / 1000} s`;
         const error = new ClientError("TIMED_OUT", message);
         reject(error);
-        this.#stop(error);
+        this.fail(error);
       }, timeoutMs);
       const settle = () => {
         clearTimeout(timer);
@@ -162,6 +173,7 @@ export class Connection {
         if (this.#isRetired && this.#waiting.size === 0) this.close();
       };
       this.#waiting.set(correlationId, {
+        sentAtMs: nodeClock.monotonicMs(),
         onResponse: (frame) => {
           // Decode before settling, so that a decoding error fails this request along with the others.
           const { body: response } = decodeResponse({ api, version, frame });
@@ -188,13 +200,13 @@ export class Connection {
   #receive(bytes: Uint8Array): void {
     if (this.#versions.size === 0 && isTlsRecord(bytes)) {
       const message = `${this.#address} requires TLS: ${this.#advice.enableTls}`;
-      return this.#stop(new ClientError("REFUSED", message));
+      return this.fail(new ClientError("REFUSED", message));
     }
     try {
       for (const frame of this.#frames.push(bytes)) this.#waiting.get(decodeCorrelationId(frame))?.onResponse(frame);
     } catch (error) {
       const message = `${this.#address} sent an invalid Kafka response: ${(error as Error).message}`;
-      this.#stop(new ClientError("REFUSED", message, { cause: error }));
+      this.fail(new ForeignServerError("REFUSED", message, { cause: error }));
     }
   }
 
@@ -214,7 +226,8 @@ export class Connection {
     return new ClientError("UNREACHABLE", `${this.#address} closed the connection${hint}`, { cause: failure });
   }
 
-  #stop(why: ClientError): void {
+  /** Closes the connection, and fails its requests with this error. */
+  fail(why: ClientError): void {
     if (this.#end !== null) return;
     this.#end = why;
     this.#socket.destroy();

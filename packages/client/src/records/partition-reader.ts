@@ -10,7 +10,7 @@ import {
   isControlBatch,
   readBatches,
 } from "@chronik/kafka-protocol";
-import { type Cluster, isRetriableError, RETRY_TIMEOUT_MS } from "../cluster.ts";
+import { type Cluster, isRetriableError, RETRY_TIMEOUT_MS, retryDelayMs } from "../cluster.ts";
 import { ISOLATION, type IsolationLevel } from "../topics/isolation.ts";
 import { EARLIEST, findOffsets } from "../topics/offsets.ts";
 import { findLeaders, keyOf, type TopicPartition } from "../topics/partitions.ts";
@@ -33,7 +33,10 @@ export interface PartitionReaderOptions {
 }
 
 const WAIT_MS_MAX = 500;
-const RETRY_MS = 100;
+/** An isolated leader keeps responding, without new records, so only the metadata shows that it was replaced. */
+const LEADERS_AGE_MS_MAX = 5000;
+/** Shorter failures, such as elections, are not reported. */
+const ROUTINE_FAILURE_MS = 5000;
 /** After this many empty responses, assume that compaction removed all remaining records below the end offset. */
 const EMPTY_RESPONSES_MAX = 3;
 const PARTITION_BYTES_MAX = 1024 * 1024;
@@ -54,9 +57,14 @@ export class PartitionReader {
   readonly #positions: readonly Position[];
   readonly #options: PartitionReaderOptions;
   /** In-flight fetches by broker. A partition is in at most one of them. */
-  readonly #inFlight = new Map<number, Promise<FetchOutcome>>();
+  readonly #inFlight = new Map<
+    number,
+    { readonly requested: readonly Position[]; readonly outcome: Promise<FetchOutcome> }
+  >();
   #leaders: ReadonlyMap<number, readonly Position[]> | null = null;
+  #leadersFoundAtMs = 0;
   #failingSinceMs: number | null = null;
+  #hasReportedFailure = false;
   /** Number of consecutive empty responses. */
   #emptyResponses = 0;
 
@@ -74,19 +82,20 @@ export class PartitionReader {
   /**
    * Returns the next records, or none after half a second.
    *
-   * @throws ClientError if retrying cannot help.
+   * @throws ClientError if retrying cannot help, or has not helped for 30 s. A reader without an end retries forever.
    */
   async next(): Promise<ConsumedRecord[]> {
     try {
       await this.#sendFetches();
       if (this.#inFlight.size === 0) return [];
       const [leader, response] = await Promise.race(
-        [...this.#inFlight].map(async ([id, outcome]) => [id, await outcome] as const),
+        [...this.#inFlight].map(async ([id, { outcome }]) => [id, await outcome] as const),
       );
       this.#inFlight.delete(leader);
       if (response.found === undefined) throw response.error;
       const records = await this.#handleResponse(response.requested, response.found);
       this.#failingSinceMs = null;
+      this.#hasReportedFailure = false;
       return records;
     } catch (error) {
       return this.#backOff(error);
@@ -95,13 +104,17 @@ export class PartitionReader {
 
   /** Sends a fetch to every leader that has none in flight. */
   async #sendFetches(): Promise<void> {
-    this.#leaders ??= await findLeaders(this.#cluster, this.#positions);
-    const busy = new Set<Position>();
-    for (const leader of this.#inFlight.keys())
-      for (const position of this.#leaders.get(leader) ?? []) busy.add(position);
+    if (this.#leaders === null || nodeClock.monotonicMs() - this.#leadersFoundAtMs >= LEADERS_AGE_MS_MAX) {
+      const unread = this.#positions.filter((position) => !isRead(position));
+      this.#leaders = await findLeaders(this.#cluster, unread);
+      this.#leadersFoundAtMs = nodeClock.monotonicMs();
+    }
+    const busy = new Set([...this.#inFlight.values()].flatMap(({ requested }) => requested));
     for (const [leader, led] of this.#leaders) {
       const wanted = led.filter((position) => !isRead(position) && !busy.has(position));
-      if (wanted.length > 0 && !this.#inFlight.has(leader)) this.#inFlight.set(leader, this.#fetch(leader, wanted));
+      if (wanted.length > 0 && !this.#inFlight.has(leader)) {
+        this.#inFlight.set(leader, { requested: wanted, outcome: this.#fetch(leader, wanted) });
+      }
     }
   }
 
@@ -161,11 +174,17 @@ export class PartitionReader {
   async #backOff(error: unknown): Promise<ConsumedRecord[]> {
     if (!isRetriableError(error)) throw error;
     this.#failingSinceMs ??= nodeClock.monotonicMs();
-    if (nodeClock.monotonicMs() - this.#failingSinceMs > RETRY_TIMEOUT_MS) throw error;
-    await Promise.all(this.#inFlight.values());
+    const failingMs = nodeClock.monotonicMs() - this.#failingSinceMs;
+    const follows = this.#positions.some(({ end }) => end === Number.POSITIVE_INFINITY);
+    if (!follows && failingMs > RETRY_TIMEOUT_MS) throw error;
+    if (follows && failingMs > ROUTINE_FAILURE_MS && !this.#hasReportedFailure) {
+      this.#hasReportedFailure = true;
+      this.#options.onNote(`${(error as Error).message}; retrying`);
+    }
+    await Promise.all([...this.#inFlight.values()].map(({ outcome }) => outcome));
     this.#inFlight.clear();
     this.#leaders = null;
-    await sleep(RETRY_MS);
+    await sleep(retryDelayMs(failingMs));
     return [];
   }
 }

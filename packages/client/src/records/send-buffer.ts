@@ -1,5 +1,5 @@
 import { nodeClock } from "@chronik/common";
-import { ClientError } from "../client-error.ts";
+import { ClientError, timedOut } from "../client-error.ts";
 import { type ProducedRecord, sizeOf } from "./produced-batch.ts";
 
 export interface RecordPosition {
@@ -91,10 +91,8 @@ export class SendBuffer {
         this.#timer = setTimeout(() => this.#expire(), Math.ceil(entry.expiresAtMs - nowMs));
         return;
       }
-      const cause = entry.holder.lastFailure;
-      const what = `a write to topic ${this.#topic} was not acknowledged within ${this.#deadlineMs / 1000} s`;
-      const options = { cause, ...(cause?.kafkaCode && { kafkaCode: cause.kafkaCode }) };
-      this.reject(entry, new ClientError("TIMED_OUT", cause === null ? what : `${what}: ${cause.message}`, options));
+      const what = `a write to topic ${this.#topic} was not acknowledged`;
+      this.reject(entry, timedOut(what, this.#deadlineMs, entry.holder.lastFailure));
     }
   }
 }

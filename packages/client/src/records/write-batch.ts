@@ -2,7 +2,7 @@
 import { errorCodes, initProducerId, produce } from "@chronik/kafka-protocol";
 import { IGNORED_RECORD } from "@chronik/kafka-protocol/internal";
 import { ClientError } from "../client-error.ts";
-import { type Cluster, isRetriableError, withRetries } from "../cluster.ts";
+import { type Cluster, isRetriableError, withDeadline } from "../cluster.ts";
 import { findLeaders, type TopicPartition } from "../topics/partitions.ts";
 import { REQUEST_BYTES_USUAL_MAX } from "./produced-batch.ts";
 
@@ -101,9 +101,12 @@ export class BatchWrite {
       const message = `the connection failed, probably because ${bytes} bytes exceed socket.request.max.bytes`;
       return new ClientError(error.code, message, { cause: error });
     }
-    if (!this.mayBeWritten || error.code !== "REFUSED" || error.kafkaCode === null || isTooLarge(error)) return error;
+    if (!this.mayBeWritten || error.code !== "REFUSED" || this.#cluster.isAborted || isTooLarge(error)) return error;
     const message = `${error.message}; the records may have been written`;
-    return new ClientError("NOT_NOW", message, { cause: error, kafkaCode: error.kafkaCode });
+    return new ClientError("NOT_NOW", message, {
+      cause: error,
+      ...(error.kafkaCode !== null && { kafkaCode: error.kafkaCode }),
+    });
   }
 }
 
@@ -118,7 +121,7 @@ export async function writeBatch(cluster: Cluster, target: WriteTarget, encoded:
   const write = new BatchWrite(cluster, target, encoded);
   const isRetriable = (error: unknown) => isRetriableError(error) && !write.isOversized(error);
   try {
-    return (await withRetries(() => write.attempt(), { timeoutMs: DELIVERY_MS_MAX, isRetriable })).baseOffset;
+    return (await withDeadline(DELIVERY_MS_MAX, () => write.attempt(), isRetriable)).baseOffset;
   } catch (error) {
     throw error instanceof ClientError ? write.explain(error) : error;
   }

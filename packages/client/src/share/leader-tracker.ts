@@ -1,6 +1,6 @@
 import { errorCodes, metadata } from "@chronik/kafka-protocol";
 import { ClientError } from "../client-error.ts";
-import type { Cluster, Destination } from "../cluster.ts";
+import type { Cluster } from "../cluster.ts";
 import { keyOf } from "../topics/partitions.ts";
 import { Backoff, pause } from "./backoff.ts";
 import { idOf, type SharePartition } from "./record-lock.ts";
@@ -18,7 +18,8 @@ export interface LeaderTrackerOptions {
   readonly onError: (error: Error) => void;
 }
 
-const REFRESH_MS = 10_000;
+const REFRESH_MS = 5000;
+const UNRELIABLE_REFRESH_MS = 1000;
 const REFRESH_MS_MIN = 100;
 
 /** Keeps the topic ids and partition leaders of the subscribed topics up to date. */
@@ -28,8 +29,6 @@ export class LeaderTracker {
   readonly #cluster: Cluster;
   readonly #options: LeaderTrackerOptions;
   #stale = new AbortController();
-  #brokers: readonly number[] = [];
-  #source: Destination = "any";
 
   constructor(cluster: Cluster, options: LeaderTrackerOptions) {
     this.#cluster = cluster;
@@ -44,18 +43,16 @@ export class LeaderTracker {
     while (!signal.aborted) {
       this.#stale = new AbortController();
       try {
-        await this.#load();
+        const isReliable = await this.#load();
         failures.reset();
         await pause(REFRESH_MS_MIN, signal);
-        await pause(REFRESH_MS, this.#stale.signal);
+        await pause(isReliable ? REFRESH_MS : UNRELIABLE_REFRESH_MS, this.#stale.signal);
       } catch (error) {
         if (signal.aborted) return;
         this.refresh();
         await pause(failures.fail(error), signal);
       }
-      // Once per attempt, so that no broker is skipped.
-      if (this.#stale.signal.aborted)
-        this.#source = this.#brokers[this.#brokers.indexOf(this.#source as number) + 1] ?? "any";
+      if (this.#stale.signal.aborted && !signal.aborted) this.#cluster.suspectMetadata();
     }
   }
 
@@ -64,16 +61,13 @@ export class LeaderTracker {
     this.#stale.abort();
   }
 
-  async #load(): Promise<void> {
-    const { brokers, topics } = await this.#cluster.describe(this.#options.topics, false, this.#source);
-    this.#brokers = brokers.map(({ nodeId }) => nodeId);
+  /** Returns false if the node that responded may be isolated. */
+  async #load(): Promise<boolean> {
+    const { topics, isInDoubt } = await this.#cluster.describeLeaders(this.#options.topics);
     const partitions = new Map<string, LedPartition>();
     for (const { name, topicId, partitions: own } of topics) {
       for (const { partitionIndex: partition, leaderId, leaderEpoch } of own) {
-        const id = idOf(topicId, partition);
-        const known = this.partitions.get(id);
-        const isOutdated = known !== undefined && known.leaderEpoch > leaderEpoch;
-        partitions.set(id, isOutdated ? known : { topic: name!, topicId, partition, leaderId, leaderEpoch });
+        partitions.set(idOf(topicId, partition), { topic: name!, topicId, partition, leaderId, leaderEpoch });
       }
     }
     this.partitions = partitions;
@@ -86,5 +80,6 @@ export class LeaderTracker {
     }
     const offline = [...partitions.values()].find(({ leaderId }) => leaderId < 0);
     if (offline !== undefined) throw new ClientError("NOT_NOW", `${keyOf(offline)} has no leader: is a node down?`);
+    return !isInDoubt;
   }
 }

@@ -120,7 +120,7 @@ export async function findLeaders<Partition extends TopicPartition>(
   cluster: Cluster,
   partitions: readonly Partition[],
 ): Promise<Map<number, Partition[]>> {
-  const { topics } = await cluster.describe([...new Set(partitions.map(({ topic }) => topic))]);
+  const { topics } = await cluster.describeLeaders([...new Set(partitions.map(({ topic }) => topic))]);
   const leaders = new Map(
     topics.flatMap(({ name, partitions: own }) =>
       own.map(({ partitionIndex, leaderId }) => [keyOf({ topic: name!, partition: partitionIndex }), leaderId]),
@@ -129,6 +129,7 @@ export async function findLeaders<Partition extends TopicPartition>(
   return groupBy(partitions, (partition) => {
     const leader = leaders.get(keyOf(partition)) ?? -1;
     if (leader >= 0) return leader;
+    cluster.suspectMetadata();
     throw new ClientError("NOT_NOW", `${keyOf(partition)} has no leader: is a node down?`);
   });
 }

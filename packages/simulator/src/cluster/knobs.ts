@@ -14,6 +14,8 @@ export interface ClusterKnobs {
   readonly rackCount?: number;
   /** Number of nodes per machine, for replica placement only. Default 1. */
   readonly nodesPerMachine?: number;
+  /** Returns the host name that a starting node advertises to clients. Default: that of its machine. */
+  readonly advertisedHostOf?: (node: number) => string;
   /** Overrides of {@link defaultOptions} for all nodes. */
   readonly broker?: Partial<BrokerOptions>;
   /** Default {@link SMALL_STORAGE}. */

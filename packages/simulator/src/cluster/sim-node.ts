@@ -226,7 +226,8 @@ export class SimNode implements Program {
 
   #register(): void {
     this.#step = "registering";
-    const endpoints = [{ listener: LISTENER, host: hostOf(this.id), port: KAFKA_PORT }];
+    const { advertisedHostOf = hostOf } = this.#init.knobs;
+    const endpoints = [{ listener: LISTENER, host: advertisedHostOf(this.id), port: KAFKA_PORT }];
     this.broker.register(endpoints, () => this.#open());
   }
 

@@ -13,6 +13,8 @@ export function clientSettings({ tls }: ConsoleEndpoint, { credentials }: Viewer
   return {
     clientId: CLIENT_ID,
     requestTimeoutMs: RESPONSE_MS_MAX,
+    // Requests for this node are sent as requests for any node.
+    staysOnBootstrap: true,
     tls: tls && tlsSettings(tls),
     sasl: credentials && saslClientOf(credentials),
   };

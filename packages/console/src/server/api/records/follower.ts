@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { ClientError, type Cluster, isRetriableError, keyOf, LATEST, RETRY_TIMEOUT_MS } from "@chronik/client";
+import { ClientError, type Cluster, isRetriableError, keyOf, LATEST } from "@chronik/client";
 import { groupBy, nodeClock } from "@chronik/common";
 import { errorCodes, fetch } from "@chronik/kafka-protocol";
 import type { RecordView } from "../../../api.ts";
@@ -59,7 +59,6 @@ export class Follower {
   #leaders: ReadonlyMap<number, number>;
   /** The error that kept a partition from being read in the last round. */
   #failure: unknown = null;
-  #lastResponseMs = nodeClock.monotonicMs();
   #refreshedAtMs = nodeClock.monotonicMs();
   #missingSinceMs: number | null = null;
   #hadUpdate = false;
@@ -139,7 +138,6 @@ export class Follower {
       const what = `partition ${position.partition} of ${topic.name}`;
       throw new RequestError(410, `${what} has lost records that were shown; follow the topic again`);
     }
-    this.#lastResponseMs = nodeClock.monotonicMs();
     const records: RecordView[] = [];
     let skipped = 0;
     for (const batch of batchesIn(found, position.offset)) {
@@ -167,7 +165,6 @@ export class Follower {
     const nowMs = nodeClock.monotonicMs();
     if (this.#unreadable.get(partition)?.offset !== offset) {
       this.#unreadable.set(partition, { offset, sinceMs: nowMs });
-      this.#lastResponseMs = nowMs;
     }
     if (nowMs - this.#unreadable.get(partition)!.sinceMs < REPAIR_WAIT_MS) return 0;
     const target = { topic: topic.name!, partition, leaderId: this.#leaders.get(partition)! };
@@ -186,12 +183,11 @@ export class Follower {
   /**
    * Backs off and refreshes the leaders.
    *
-   * @throws The failure, if it is not retriable or no leader has responded for too long.
+   * @throws The failure, if it is not retriable. An outage of any length is waited out.
    */
   async #recoverFrom(failure: unknown): Promise<void> {
     const isOutOfRange = failure instanceof ClientError && failure.kafkaCode === errorCodes.OFFSET_OUT_OF_RANGE;
-    const isLong = nodeClock.monotonicMs() - this.#lastResponseMs > RETRY_TIMEOUT_MS;
-    if (!isOutOfRange && (isLong || !isRetriableError(failure))) throw failure;
+    if (!isOutOfRange && !isRetriableError(failure)) throw failure;
     await sleep(RETRY_MS);
     await this.#refreshLeaders();
     if (isOutOfRange)

@@ -1,0 +1,92 @@
+/** Finds a node that responds, without waiting for those that do not. */
+import { setMaxListeners } from "node:events";
+import { type Address, formatAddress } from "@chronik/common";
+import { errorCodes } from "@chronik/kafka-protocol";
+import { ClientError, ForeignServerError } from "../client-error.ts";
+import type { Connector, VerifiedConnection } from "./connector.ts";
+
+export interface NodeSearch {
+  readonly connector: Connector;
+  /** In order of preference. */
+  readonly candidates: readonly Address[];
+  /** Whether the client has reached its cluster before. */
+  readonly isDiscovered: boolean;
+  /** The remedy if nothing listens. */
+  readonly advice: string;
+  readonly signal: AbortSignal;
+}
+
+/** The head start of each address. A failure starts the next one at once. */
+const STAGGER_MS = 500;
+
+/**
+ * Returns a connection to the first node that responds.
+ *
+ * @throws ClientError
+ */
+export function findNode(search: NodeSearch): Promise<VerifiedConnection> {
+  const { connector, isDiscovered, signal } = search;
+  // A bootstrap server is usually also a known broker.
+  const addresses = [...new Map(search.candidates.map((each) => [formatAddress(each), each])).values()];
+  const failures: ClientError[] = [];
+  const ended = new AbortController();
+  setMaxListeners(0, ended.signal);
+  let [started, failed] = [0, 0];
+  let timer: NodeJS.Timeout | undefined;
+
+  return new Promise((resolve, reject) => {
+    const end = () => {
+      clearTimeout(timer);
+      signal.removeEventListener("abort", cancel);
+      ended.abort();
+    };
+    const fail = (error: unknown) => {
+      end();
+      reject(error);
+    };
+    const cancel = () => fail(signal.reason);
+    const succeed = (found: VerifiedConnection) => {
+      if (ended.signal.aborted) return found.connection.close();
+      end();
+      resolve(found);
+    };
+    const startNext = () => {
+      if (ended.signal.aborted) return;
+      if (failed === addresses.length) return fail(summarize(failures, search));
+      if (started === addresses.length) return;
+      const index = started++;
+      clearTimeout(timer);
+      timer = setTimeout(startNext, STAGGER_MS);
+      connector.open(addresses[index]!, null, ended.signal).then(succeed, (error) => {
+        if (!(error instanceof ClientError)) return fail(error);
+        // The other bootstrap servers would reject the same credentials too.
+        if (!isDiscovered && error.kafkaCode === errorCodes.SASL_AUTHENTICATION_FAILED) return fail(error);
+        failures[index] = error;
+        failed++;
+        startNext();
+      });
+    };
+    signal.addEventListener("abort", cancel);
+    startNext();
+  });
+}
+
+/** Whether a server has rejected the client's credentials or TLS settings, or the client has rejected its certificate. */
+export function isRejection(error: ClientError): boolean {
+  return error.code === "REFUSED" && !(error instanceof ForeignServerError);
+}
+
+/**
+ * Returns the error for a search in which every address has failed. Once the client has found its cluster, whatever
+ * takes over an address during an outage must not make the error permanent, unless no address is left to return.
+ */
+function summarize(failures: readonly ClientError[], { isDiscovered, advice }: NodeSearch): ClientError {
+  const isFinal = (error: ClientError) =>
+    isRejection(error) || (error.code === "REFUSED" && (!isDiscovered || error.kafkaCode !== null));
+  const final = failures.every(isFinal) ? failures[0] : isDiscovered ? undefined : failures.find(isRejection);
+  if (final !== undefined) return final;
+  const message = `cannot connect to a Kafka broker at ${failures.map((error) => error.message).join(", ")}`;
+  // If a server did accept the connection, its failure has a more specific hint.
+  const hasHint = failures.some((error) => error.code === "REFUSED" || /\?\)$|: if it requires/.test(error.message));
+  return new ClientError("UNREACHABLE", hasHint ? message : `${message}; ${advice}`);
+}
