@@ -99,6 +99,25 @@ describe("register", () => {
     expect(command?.kind === "registerNode" ? command.unsynced : null).toEqual(unsynced);
   });
 
+  it("releases its earlier address if another node still holds its new one", () => {
+    const { time, metadata, registration, events } = setup();
+    metadata.cluster.register(1);
+    metadata.cluster.register(2);
+    registration.register(metadata.cluster.node(2).endpoints, () => events.push("registered"));
+    const attempt = () => {
+      time.advance(retryDelayMsMax);
+      time.endTurn();
+      metadata.commit();
+    };
+    attempt();
+    attempt();
+    expect([metadata.cluster.node(1).fenced, metadata.cluster.node(2).fenced, events]).toEqual([true, false, []]);
+    metadata.cluster.fence(2);
+    attempt();
+    time.endTurn();
+    expect([metadata.cluster.node(1).fenced, events]).toEqual([false, ["registered"]]);
+  });
+
   it("lists an unsynced replica after a clean shutdown if its log had failed", () => {
     const { time, metadata, registration } = setup({ stopped: "1-first" });
     metadata.cluster.register(1);

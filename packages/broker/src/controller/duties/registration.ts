@@ -3,6 +3,7 @@
  * and proposes one command at a time until they match:
  *
  * - in, but not registered, or registered by an earlier incarnation: register
+ * - in, but the registration was rejected: fence the earlier incarnation, which may hold an address that another needs
  * - in, and no node is registered: raise the new cluster to this version's feature level
  * - in, but registered at a lower feature level: register again with the newer fields
  * - in, but fenced: unfence, since a node that can read the image is alive
@@ -104,6 +105,7 @@ export class Registration {
   /** Called when the image matches the desired state. */
   #fulfilled: (() => void) | null = null;
   #seenOwn = false;
+  #wasRejected = false;
   #shouldLogWait = true;
   #proposing = false;
   #retry: TimerHandle | null = null;
@@ -207,6 +209,10 @@ export class Registration {
       return { kind: "setFeatureLevel", level: FEATURE_LEVEL };
     }
     const { nodeId, incarnation, directoryId, rack, machine, minInsyncReplicas } = this.#options;
+    // Two nodes that restart with each other's address both respond to the controller, so neither would be fenced.
+    if (this.#wasRejected && !own && node?.fenced === false && node.directoryId === directoryId) {
+      return { kind: "fenceNode", nodeId, nodeEpoch: node.nodeEpoch };
+    }
     const supportsAllFields = featureLevel >= LEVELS.operations;
     if (this.#desired.kind === "in" && (!own || this.#lacksNewerFields(node))) {
       const { endpoints } = this.#desired;
@@ -278,6 +284,7 @@ export class Registration {
     }
     this.#options.metadata.propose(command, { timeoutMs: this.#settings.proposalTimeoutMs }, (result) => {
       this.#proposing = false;
+      this.#wasRejected = command.kind === "registerNode" && result.error === errorCodes.INVALID_REQUEST;
       if (this.#desired.kind !== "none") this.#report(command, result);
       this.#reconcile();
     });

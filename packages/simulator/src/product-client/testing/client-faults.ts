@@ -100,18 +100,13 @@ export class ClientFaults {
     };
   }
 
-  /** In steps, because a node cannot register with the address of a node that the cluster still counts as live. */
+  /** Both nodes are down together, so that the cluster cannot fence either before they return. */
   #swapAddresses(first: number, second: number): void {
-    const { cluster } = this;
-    const { queue } = this.#loop;
-    cluster.machine(first).terminate();
-    queue.after(1500, () => {
-      cluster.machine(second).kill();
-      const name = this.#names.get(first)!;
-      this.#names.set(first, this.#names.get(second)!).set(second, name);
-      cluster.machine(second).start();
-    });
-    queue.after(4000, () => cluster.machine(first).start());
+    const machines = [first, second].map((node) => this.cluster.machine(node));
+    for (const machine of machines) machine.kill();
+    const name = this.#names.get(first)!;
+    this.#names.set(first, this.#names.get(second)!).set(second, name);
+    for (const machine of machines) this.#loop.queue.after(500, () => machine.start());
   }
 
   /** Starts a cluster on a network of its own. */
