@@ -1,5 +1,4 @@
-import { type Cluster, isBufferFull, type RecordPosition, RecordSender, within } from "@chronik/client";
-import { withDeadline } from "./deadline.ts";
+import { type Cluster, isBufferFull, type RecordPosition, RecordSender, withDeadline, within } from "@chronik/client";
 import { QueueError } from "./errors.ts";
 import { type JobRecord, sizeOf } from "./job-record.ts";
 import { linkProblem, readScheduleLink, scheduleTopicOf } from "./schedule-topic.ts";

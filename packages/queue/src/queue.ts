@@ -5,6 +5,7 @@ import {
   queueCounts,
   type RecordPosition,
   redrive,
+  withDeadline,
 } from "@chronik/client";
 import {
   checkDuration,
@@ -17,7 +18,6 @@ import {
 } from "./arguments.ts";
 import { checkName, connect, publicError } from "./connect.ts";
 import { toDeadLetter } from "./dead-letter.ts";
-import { withDeadline } from "./deadline.ts";
 import { QueueError } from "./errors.ts";
 import type {
   DeadLetter,

@@ -31,7 +31,8 @@ test.for([
   },
   {
     client: "the job queue",
-    options: queueService("gzip"),
+    // With a dead-letter topic, the worker writes the dead letter and accepts the job.
+    options: queueService("gzip", false),
     lines: [/^fetches jobs-\d@0/, /^accepts jobs-\d@\d/, /^releases jobs-\d@\d/, /^rejects jobs-\d@0$/],
   },
 ])("decodes the traffic of $client", { tags: "long" }, async ({ options, lines }) => {

@@ -155,12 +155,22 @@ export function platformaticService(compression: Compression): SimulationOptions
 }
 
 /** Every third job succeeds on a retry, and the first one is a dead letter. */
-export function queueService(compression: Compression): SimulationOptions {
+export function queueService(
+  compression: Compression,
+  deadLetterTopic: "dlq.jobs" | false = "dlq.jobs",
+): SimulationOptions {
   return {
     processes: {
       async shop(context) {
         const queue = new Queue<string>("jobs", { brokers: context.brokers, compression });
-        await queue.setup({ group: "workers", partitions: 2, attempts: 10, backoff: 100, lockDuration: 15_000 });
+        await queue.setup({
+          group: "workers",
+          partitions: 2,
+          attempts: 10,
+          backoff: 100,
+          lockDuration: 15_000,
+          deadLetterTopic,
+        });
         await context.store.set("ready", true);
         await sendInput(context, ({ key, value }) => queue.add(value, { key }));
         await queue.close();
@@ -190,7 +200,7 @@ export function queueService(compression: Compression): SimulationOptions {
     check(result) {
       receivedInput(result);
       const hopeless = result.records("jobs").find(({ key }) => key === KEYS[0])!;
-      atLeastOnce([hopeless], result.records("dlq.jobs"));
+      if (deadLetterTopic) atLeastOnce([hopeless], result.records(deadLetterTopic));
     },
   };
 }
