@@ -1,7 +1,7 @@
 import { addTopics, Cluster, changeConfigs, RecordSender, type SentRecord } from "@chronik/client";
 import { onTestFinished } from "vitest";
-import type { NodeOptions, RunningNode } from "../../src/embedded/types.ts";
 import { startNode } from "../../src/embedded/start.ts";
+import type { NodeOptions, RunningNode } from "../../src/embedded/types.ts";
 
 export interface QueueNode {
   readonly kafka: RunningNode;

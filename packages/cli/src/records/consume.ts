@@ -192,7 +192,9 @@ class TopicConsumer {
     const assigned = await interruption.race(member.join());
     if (!assigned) return true;
     if (assigned.length === 0) note(`group ${group} assigned no partition of ${topics.join(", ")} to this member`);
-    const committed = new Map((await readCommitted(cluster, group, assigned)).map((each) => [keyOf(each), each.offset]));
+    const committed = new Map(
+      (await readCommitted(cluster, group, assigned)).map((each) => [keyOf(each), each.offset]),
+    );
     const starts = await this.#starts(assigned, committed);
     const positions = this.#positions(assigned, starts, await this.#ends(assigned));
     printer.printed.clear();
