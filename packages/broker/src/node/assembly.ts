@@ -244,7 +244,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
   };
   const appender = routedAppender(services, addressOf);
   const shareGroups = makeShareGroups(services, { directory: directories.shareState, addressOf, appender });
-  const scheduler = new Scheduler({ ...services, appender, isTimeAgreed: () => clock.isAgreed });
+  const scheduler = new Scheduler({ ...services, appender, time: clock });
   replicas.addLeadershipListener(scheduler);
   const links = linkTransactions(services, addressOf, () => ({ groups, transactions }));
   const groups = makeGroups(services, directories.groups, retentionTime, shareGroups.store, links.coordinators);

@@ -19,10 +19,10 @@ import { InvalidRequest, parseRequest, type ScheduleRequest } from "./schedule-r
 import type { ScheduleState } from "./schedule-state.ts";
 import { encodeKey, encodeValue, KEYS, type Stored, TYPES } from "./stored-records.ts";
 
-/** These limits bound how long one batch holds the event loop. A cron expression takes about 0.3 ms. */
+/** These limits bound how long one batch holds the event loop. A cron expression takes up to a millisecond. */
 const BATCH_BYTES_MAX = 16 * 1024 * 1024;
 const RECORDS_MAX = 20_000;
-const CRON_RECORDS_MAX = 250;
+export const CRON_RECORDS_MAX = 250;
 /** Repeating jobs are kept in memory as objects. */
 const REPEATING_MAX = 10_000;
 
@@ -37,6 +37,8 @@ export interface ConvertContext {
   readonly jobsMax: number;
   /** Why the target topic cannot receive records, if so. */
   readonly targetProblem: string | null;
+  /** Returns false if this many more cron expressions must wait for a later event loop turn. */
+  readonly admitsCron: (count: number) => boolean;
 }
 
 export interface Conversion extends FramedBatch {
@@ -91,7 +93,9 @@ function decode({ bytes, header }: FramedBatch, context: ConvertContext): Decode
     throw error;
   }
   const withCron = records.filter(({ headers }) => headers.some(({ key }) => key === SCHEDULE_HEADERS.cron));
-  return withCron.length > CRON_RECORDS_MAX ? tooLarge(`${CRON_RECORDS_MAX} cron expressions`) : records;
+  if (withCron.length > CRON_RECORDS_MAX) return tooLarge(`${CRON_RECORDS_MAX} cron expressions`);
+  if (withCron.length === 0 || context.admitsCron(withCron.length)) return records;
+  return rejected(errorCodes.NOT_ENOUGH_REPLICAS, "too many cron expressions have arrived at once");
 }
 
 interface Decision {
@@ -152,8 +156,8 @@ class Decisions {
     const key = KEYS.repeating(id);
     const earlier = this.#earlier.get(key);
     const entry = earlier === undefined ? state.find(encodeKey(key)) : undefined;
-    const current =
-      entry === undefined ? (earlier ?? null) : { dueMs: entry.dueMs, repeat: state.repeatingJobOf(entry)! };
+    const job = entry && state.repeatingJobOf(entry);
+    const current = job === undefined ? (earlier ?? null) : { dueMs: job.nextAtMs, repeat: job };
     if (current === null && state.index.count(TYPES.repeating) + this.#addedRepeating++ >= REPEATING_MAX) {
       return `a schedule topic holds at most ${REPEATING_MAX} repeating jobs; remove one first`;
     }

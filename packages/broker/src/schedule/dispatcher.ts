@@ -57,7 +57,7 @@ export class Dispatcher {
     if (entries.length === 0 && state.outbox === null) return false;
     if (entries.length === 0) this.#write([], null, done);
     // A clock that is far ahead would deliver every job at once.
-    else if (!services.isTimeAgreed()) done("no majority of the nodes agrees on the time; synchronize their clocks");
+    else if (!services.time.isAgreed) done("no majority of the nodes agrees on the time; synchronize their clocks");
     else {
       this.#withProducer(done, (target, producer) =>
         log.readDue(entries, (read) =>

@@ -4,6 +4,8 @@ import { nextOccurrence } from "./repeat.ts";
 test.each([
   ["a skipped local time fires after the gap", "30 2 * * *", "2027-03-27T02:00Z", ["03-28T01:00", "03-29T00:30"]],
   ["a repeated local time fires once", "30 2 * * *", "2027-10-30T02:00Z", ["10-31T00:30", "11-01T01:30"]],
+  ["so do several", "0,30 2 * * *", "2027-10-30T02:00Z", ["10-31T00:00", "10-31T00:30", "11-01T01:00"]],
+  ["the hour after it is kept", "*/30 2,3 * * *", "2027-10-31T00:10Z", ["10-31T00:30", "10-31T02:00"]],
   ["an hourly job also fires in the repeated hour", "0 * * * *", "2027-10-30T23:30Z", ["10-31T00:00", "10-31T01:00"]],
 ])("%s", (_name, cron, start, expected) => {
   let atMs = Date.parse(start);

@@ -1,16 +1,20 @@
 import { encodeBatch, errorCodes, errorInfo, readBatches } from "@chronik/kafka-protocol";
 import type { LoadedPart } from "@chronik/wal";
-import { assert } from "@chronik/wal/internal";
+import { assert, isCorruptBatch } from "@chronik/wal/internal";
 import { checkProducedBatch, type Partition } from "../partitions/index.ts";
 import type { BrokerPorts } from "../ports.ts";
 import type { IndexEntry } from "./due-index.ts";
 import type { ScheduleState } from "./schedule-state.ts";
+import { nowMsOf } from "./services.ts";
 import { decodeValue, type Stored, type StoredRecord, visitRecords } from "./stored-records.ts";
 
 /** Bytes that are loaded per event loop turn: about 3 ms. */
 const LOAD_BYTES = 256 * 1024;
-/** A round delivers the jobs that it has found after reading this much. */
-const ROUND_READ_BYTES = 2 * 1024 * 1024;
+/** A round reads one batch per event loop turn, until it has read or kept this much. */
+const ROUND_READ_BYTES = 32 * 1024 * 1024;
+const ROUND_KEPT_BYTES = 512 * 1024;
+/** A job in a corrupt batch is tried again after this time. Status reports the corruption. */
+const REPAIR_WAIT_MS = 5000;
 
 /** An entry that is due, with its record. The record is null if it is no longer in the log. */
 export interface DueRecord {
@@ -26,10 +30,10 @@ export class ScheduleLog {
   readonly #partition: Partition;
   readonly #sinceEpoch: number | undefined;
   readonly #state: ScheduleState;
-  readonly #ports: Pick<BrokerPorts, "clock" | "timers">;
+  readonly #ports: BrokerPorts;
   #isClosed = false;
 
-  constructor(partition: Partition, state: ScheduleState, ports: Pick<BrokerPorts, "clock" | "timers">) {
+  constructor(partition: Partition, state: ScheduleState, ports: BrokerPorts) {
     this.#partition = partition;
     this.#sinceEpoch = partition.leadingSinceEpoch;
     this.#state = state;
@@ -57,29 +61,37 @@ export class ScheduleLog {
     this.#read(this.#state.endOffset, LOAD_BYTES, (bytes) => this.#state.apply(bytes), done);
   }
 
-  /** Reads the records of the first entries, in their order. It always reads at least one. */
+  /**
+   * Reads the records of the first entries, and of the others that are in the same batches. Returns them in their
+   * order. An entry that cannot be read is postponed, so that it does not delay the others.
+   */
   readDue(entries: readonly IndexEntry[], done: (result: DueRecord[] | string) => void): void {
     const wanted = new Set(entries.map(({ offset }) => offset));
     const records = new Map<number, DueRecord["record"]>();
-    let readBytes = 0;
-    let count = 0;
-    const keep = (offset: number, key: Uint8Array, value: Uint8Array | null) =>
-      void records.set(offset, { key: key.slice(), stored: decodeValue(value!) });
-    const step: Done = (problem) => {
-      if (problem !== null) return done(problem);
+    let [readBytes, keptBytes, count] = [0, 0, 0];
+    const keep = (offset: number, key: Uint8Array, value: Uint8Array | null) => {
+      keptBytes += value!.length;
+      records.set(offset, { key: key.slice(), stored: decodeValue(value!) });
+    };
+    const step = () => {
       while (count < entries.length && records.has(entries[count]!.offset)) count++;
-      if (count === entries.length || readBytes >= ROUND_READ_BYTES) {
-        return done(entries.slice(0, count).map((entry) => ({ entry, record: records.get(entry.offset)! })));
+      if (count === entries.length || readBytes >= ROUND_READ_BYTES || keptBytes >= ROUND_KEPT_BYTES) {
+        const found = entries.filter(({ offset }) => records.has(offset));
+        return done(found.map((entry) => ({ entry, record: records.get(entry.offset)! })));
       }
-      const { offset } = entries[count]!;
+      const entry = entries[count++]!;
       const use = (bytes: Uint8Array) => {
         readBytes += bytes.length;
-        records.set(offset, null);
+        records.set(entry.offset, null);
         for (const batch of readBatches(bytes)) visitRecords(bytes, batch, keep, wanted);
       };
-      this.#read(offset, 1, use, step);
+      this.#read(entry.offset, 1, use, (problem, isCorrupt) => {
+        if (problem !== null && !isCorrupt) return done(problem);
+        if (isCorrupt) this.#state.postpone(entry, Math.ceil(nowMsOf({ ports: this.#ports })) + REPAIR_WAIT_MS);
+        step();
+      });
     };
-    step(null);
+    step();
   }
 
   /** Appends the records as one batch, and applies them to the state. Returns what failed, or null. */
@@ -107,7 +119,12 @@ export class ScheduleLog {
   }
 
   /** Passes the batches from an offset to `use`, which must not keep them. Both callbacks run in a later turn. */
-  #read(offset: number, bytesMax: number, use: (bytes: Uint8Array) => void, done: Done): void {
+  #read(
+    offset: number,
+    bytesMax: number,
+    use: (bytes: Uint8Array) => void,
+    done: (problem: string | null, isCorrupt?: boolean) => void,
+  ): void {
     const { replica, topic } = this.#partition;
     const read = (loaded: LoadedPart | null) => {
       if (!this.isLed) return;
@@ -117,7 +134,7 @@ export class ScheduleLog {
         else return this.#ports.timers.defer(() => done(`offset ${offset} of ${topic} is not readable yet`));
       } catch (error) {
         this.#partition.fail(error as Error);
-        return done(`cannot read ${topic} at offset ${offset}: ${(error as Error).message}`);
+        return done(`cannot read ${topic} at offset ${offset}: ${(error as Error).message}`, isCorruptBatch(error));
       }
       done(null);
     };

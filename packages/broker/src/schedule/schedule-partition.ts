@@ -12,7 +12,7 @@ import {
   type RejectedBatch,
   rejected,
 } from "../partitions/index.ts";
-import { convertBatch } from "./convert-batch.ts";
+import { CRON_RECORDS_MAX, convertBatch } from "./convert-batch.ts";
 import { Dispatcher } from "./dispatcher.ts";
 import { type Done, ScheduleLog } from "./schedule-log.ts";
 import { type RepeatingJob, ScheduleState } from "./schedule-state.ts";
@@ -52,6 +52,9 @@ export class SchedulePartition {
   readonly #dispatcher: Dispatcher;
   /** Null while a step is in flight. */
   #timer: { readonly handle: TimerHandle; readonly atMs: number } | null = null;
+  #stepSinceMs = 0;
+  /** Cron expressions that producers have sent in this event loop turn. */
+  #cronCount = 0;
   #failure: { readonly problem: string; readonly sinceMs: number; readonly isReported: boolean } | null = null;
 
   constructor(services: ScheduleServices, partition: Partition) {
@@ -92,7 +95,7 @@ export class SchedulePartition {
       scheduleCount: index.count(TYPES.repeating),
       deliveredCount: this.#dispatcher.deliveredCount,
       lateMs: isLoaded ? Math.max(0, nowMsOf(this.#services) - this.#dispatcher.earliestMs) : 0,
-      problem: this.#failure?.isReported ? this.#failure.problem : null,
+      problem: this.#problem(),
     };
   }
 
@@ -100,7 +103,10 @@ export class SchedulePartition {
   convert(batch: FramedBatch): ConvertedBatch | RejectedBatch {
     const { partition } = this;
     // Every client retries this error without looking for another leader.
-    if (!this.#isLoaded()) return rejected(errorCodes.NOT_ENOUGH_REPLICAS, `${partition.topic} is being loaded`);
+    const notYet = (why: string) => rejected(errorCodes.NOT_ENOUGH_REPLICAS, why);
+    if (!this.#isLoaded()) return notYet(this.#problem() ?? `${partition.topic} is being loaded`);
+    // By a clock that is behind, the job would be due early.
+    if (!this.#services.time.isCompared) return notYet("the leader has not compared its clock with the others yet");
     const { ports, config, image } = this.#services;
     const target = this.#target();
     const targetBytesMax = typeof target === "string" ? Infinity : partitionConfig(config, target).maxMessageBytes;
@@ -113,10 +119,9 @@ export class SchedulePartition {
       bytesMax: Math.min(partition.config.maxMessageBytes, targetBytesMax),
       jobsMax: ownTopicConfig(SCHEDULE_JOBS_MAX, configs) ?? Number(SCHEDULE_CONFIGS[SCHEDULE_JOBS_MAX].default),
       targetProblem: typeof target === "string" ? target : null,
+      admitsCron: (count) => this.#admitsCron(count),
     });
-    // The limits may have been reached since the first attempt, which must still be acknowledged.
-    if (conversion.kind === "refused")
-      return partition.isDuplicate(batch.header) ? { ...batch, onAppend: () => [] } : conversion;
+    if (conversion.kind === "refused") return conversion;
     const onAppend: ConvertedBatch["onAppend"] = ({ kind, baseOffset }) => {
       if (kind === "appended") this.#state.apply(conversion.bytes);
       this.#wake(this.#state.index.earliestMs);
@@ -149,6 +154,24 @@ export class SchedulePartition {
   #isLoaded(): boolean {
     if (!this.#log.isLoaded) this.#wake(Number.NEGATIVE_INFINITY);
     return this.#log.isLoaded;
+  }
+
+  #admitsCron(count: number): boolean {
+    if (this.#cronCount + count > CRON_RECORDS_MAX) return false;
+    if (this.#cronCount === 0) {
+      this.#services.ports.timers.defer(() => {
+        this.#cronCount = 0;
+      });
+    }
+    this.#cronCount += count;
+    return true;
+  }
+
+  #problem(): string | null {
+    if (this.#failure?.isReported) return this.#failure.problem;
+    const { topic, highWatermark, replica } = this.partition;
+    const isSlow = this.#timer === null && this.#services.ports.clock.monotonicMs() - this.#stepSinceMs >= STALL_MS;
+    return isSlow && highWatermark < replica.logEndOffset ? `${topic} has too few in-sync replicas to commit` : null;
   }
 
   #target(): TopicImage | string {
@@ -185,6 +208,7 @@ export class SchedulePartition {
 
   #step(): void {
     this.#timer = null;
+    this.#stepSinceMs = this.#services.ports.clock.monotonicMs();
     if (!this.isLed) return;
     if (!this.#log.isLoaded) return this.#log.load(this.#onStep);
     if (this.#dispatcher.step(this.#onStep)) return;

@@ -38,15 +38,29 @@ const ALLOWED = {
 } as const satisfies Record<ScheduleRequest["kind"], readonly Field[]>;
 /** An absolute time before September 2001 is almost certainly in seconds. */
 const DELIVER_AT_MS_MIN = 1e12;
-/** The library would also take a date, and a seventh field for the year. */
-const CRON_SHAPE = /^(@[a-z]+|[^\s:]+(\s+[^\s:]+){4,5})$/;
+/** The library would also take a date, a field for the year, and `+`, with which it can search for a long time. */
+const CRON_SHAPE = /^(@[a-z]+|[^\s:+]+(\s+[^\s:+]+){4,5})$/;
+/** Far below the limit of any topic, because the delivery adds headers. */
+const HEADERS_MAX = 10_000;
+/** Ignoring one of these would silently change what the record does. */
+const MISSPELLINGS = new Map<string, string>([
+  ["chronik-tz", HEADERS.timezone],
+  ["chronik-time-zone", HEADERS.timezone],
+  ["chronik-delay", HEADERS.delayMs],
+  ["chronik-dedup", HEADERS.dedupMs],
+  ["chronik-jobid", HEADERS.jobId],
+  ["chronik-id", HEADERS.jobId],
+]);
 
 const decoder = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
 /** @throws InvalidRequest */
 export function parseRequest({ key, value, headers }: DecodedRecord, nowMs: number): ScheduleRequest {
   const fields: Fields = new Map();
+  if (headers.length > HEADERS_MAX) throw new InvalidRequest(`a scheduled record has at most ${HEADERS_MAX} headers`);
   for (const header of headers) {
+    const meant = MISSPELLINGS.get(header.key);
+    if (meant !== undefined) throw new InvalidRequest(`unknown header ${header.key}; did you mean ${meant}?`);
     const field = FIELDS.get(header.key);
     // A delivered record that is scheduled again still has its old due time.
     if (field === undefined || field === "dueAt") continue;
@@ -71,7 +85,8 @@ export function parseRequest({ key, value, headers }: DecodedRecord, nowMs: numb
   }
   const dedupMs = fields.has("dedupMs") ? integer(fields, "dedupMs", 0, LIMITS.durationMsMax) : null;
   const id = dedupMs === null ? (fields.get("jobId") ?? null) : required(fields, "jobId", "dedupMs");
-  return { kind, reportsIgnored, id, dueMs: startMs!, dedupMs, payload };
+  // A job that was due before it arrived is not late.
+  return { kind, reportsIgnored, id, dueMs: Math.max(nowMs, startMs!), dedupMs, payload };
 }
 
 function kindOf(fields: Fields): ScheduleRequest["kind"] {
@@ -95,8 +110,7 @@ function startOf(fields: Fields, nowMs: number): number | null {
   if (fields.has("delayMs") && fields.has("deliverAt")) throw conflict("delayMs", "deliverAt");
   if (fields.has("delayMs")) return nowMs + integer(fields, "delayMs", 0, LIMITS.durationMsMax);
   if (!fields.has("deliverAt")) return null;
-  // A job that was due before it arrived is not late.
-  return Math.max(nowMs, integer(fields, "deliverAt", DELIVER_AT_MS_MIN, nowMs + LIMITS.durationMsMax));
+  return integer(fields, "deliverAt", DELIVER_AT_MS_MIN, nowMs + LIMITS.durationMsMax);
 }
 
 function repeatOf(fields: Fields): Repeat {
@@ -108,13 +122,15 @@ function repeatOf(fields: Fields): Repeat {
 }
 
 function firstOccurrence(repeat: Repeat, startMs: number | null, nowMs: number): number {
-  if (repeat.everyMs !== null) return startMs ?? nowMs + repeat.everyMs;
+  const afterMs = startMs === null ? nowMs : Math.max(startMs, nowMs) - 1;
+  // A start in the past still sets the phase of an interval.
+  if (repeat.everyMs !== null) return nextOccurrence(repeat, afterMs, startMs ?? nowMs)!;
   const what = `the cron expression ${JSON.stringify(repeat.cron)}`;
   if (!CRON_SHAPE.test(repeat.cron!))
-    throw new InvalidRequest(`${what} must have five fields, or six with seconds first`);
+    throw new InvalidRequest(`${what} must have five fields, or six with seconds first, and no + or :`);
   let dueMs: number | null;
   try {
-    dueMs = nextOccurrence(repeat, startMs === null ? nowMs : startMs - 1, nowMs);
+    dueMs = nextOccurrence(repeat, afterMs, nowMs);
   } catch (error) {
     const { message } = error as Error;
     if (message.startsWith("CronPattern: "))

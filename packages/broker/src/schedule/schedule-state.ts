@@ -58,6 +58,11 @@ export class ScheduleState {
     }
   }
 
+  /** Makes an entry due later, without changing its record. */
+  postpone(entry: IndexEntry, untilMs: number): void {
+    if (this.isCurrent(entry)) this.index.set(entry.words, entry.type, untilMs, entry.offset);
+  }
+
   /** Forgets an entry whose record is no longer in the log. */
   forget({ words, offset }: IndexEntry): void {
     this.index.delete(words);

@@ -14,10 +14,12 @@ import {
   readBatches,
 } from "@chronik/kafka-protocol";
 import { partitionOf } from "@chronik/kafka-protocol/internal";
-import { expect, test } from "vitest";
+import { WalError } from "@chronik/wal";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { assemblyOf } from "../node/broker-node.ts";
 import { SimClient } from "../testing/sim-client.ts";
 import { SimNode } from "../testing/sim-node.ts";
+import { ScheduleLog } from "./schedule-log.ts";
 
 const SCHEDULE = { "chronik.schedule.target": "jobs", "cleanup.policy": "compact" };
 const SOURCE = { "chronik.schedule.source": "jobs.scheduled" };
@@ -188,6 +190,8 @@ test.each([
   [{ "schedule-id": "s", cron: "61 * * * *" }, "is invalid"],
   [{ "schedule-id": "s", cron: "0 0 30 2 *" }, "matches no date"],
   [{ "schedule-id": "s", cron: "* * * * *", timezone: "Mars/Olympus" }, "time zone"],
+  [{ "schedule-id": "s", cron: "0 0 1 * +1#5" }, "no + or :"],
+  [{ "schedule-id": "s", cron: "0 9 * * *", tz: "Europe/Paris" }, "did you mean chronik-timezone"],
   [{ "schedule-id": "s", "every-ms": 99 }, "from 100"],
 ])("rejects the batch of %j", (record, message) => {
   const { send, summary } = start();
@@ -199,10 +203,12 @@ test.each([
 });
 
 test("rejects what would run at once, or could not be delivered", () => {
-  const { send } = start({ target: { "max.message.bytes": "1000" } });
+  const { send } = start({ target: { "max.message.bytes": "30000" } });
   expect(send([{ "delay-ms": 1000 }], { topic: "jobs" }).errorMessage).toContain("write it to topic jobs.scheduled");
   expect(send([{ "job-id": "a" }], { topic: "jobs" }).errorCode).toBe(0);
-  expect(send([{ "delay-ms": 1, value: "x".repeat(1000) }]).errorCode).toBe(errorCodes.MESSAGE_TOO_LARGE);
+  expect(send([{ "delay-ms": 1, value: "x".repeat(30_000) }]).errorCode).toBe(errorCodes.MESSAGE_TOO_LARGE);
+  const own = Array(10_000).fill({ key: "", value: null });
+  expect(send([{ "delay-ms": 1, own }]).errorMessage).toContain("10000 headers");
   const transactional = { producerId: 1, producerEpoch: 0, baseSequence: 0, transactional: true };
   expect(send([{ "delay-ms": 1 }], transactional).errorMessage).toContain("in a transaction");
 });
@@ -245,17 +251,73 @@ test("jobs wait, and the reason is reported, while the target is missing or has 
   expect([values(), summary().problem]).toEqual([["after"], null]);
 });
 
-test("partitions by key, and gives a key to each record of a compacted target", () => {
+test("partitions by key, and gives each record of a compacted target a key of its own", () => {
   const { sim, send, delivered } = start({ partitions: 3, target: { "cleanup.policy": "compact" } });
   send([
     { "delay-ms": 0, key: "kafka" },
-    { "delay-ms": 0, "job-id": "a" },
+    { "schedule-id": "s", "every-ms": 100 },
   ]);
-  sim.advance(100);
-  const found = [0, 1, 2].flatMap((partition) => delivered(partition).map(({ key }) => [key, partition]));
-  expect(Object.fromEntries(found)).toEqual(
-    Object.fromEntries(["kafka", "job:a"].map((key) => [key, partitionOf(bytes(key)!, 3)])),
-  );
+  sim.advance(350);
+  const found = [0, 1, 2].flatMap((partition) => delivered(partition).map(({ key }) => ({ key, partition })));
+  expect(new Set(found.map(({ key }) => key)).size).toBe(4);
+  for (const { key, partition } of found) expect(partition).toBe(partitionOf(bytes(key)!, 3));
+});
+
+test("an interval that started in the past keeps its phase", () => {
+  const { sim, send, nowMs } = start();
+  const startMs = Math.floor(nowMs()) - 2500;
+  send([{ "schedule-id": "s", "every-ms": 1000, "deliver-at": startMs }]);
+  expect(assemblyOf(sim.node)!.scheduler.schedules("jobs.scheduled")[0]!.nextAtMs).toBe(startMs + 3000);
+});
+
+test("the target acknowledges a retry that its new configuration would reject", () => {
+  const { sim, alter, values } = start();
+  const { appender, metadata } = assemblyOf(sim.node)!;
+  const append = (baseSequence: number) => {
+    const records = [{ timestamp: 0, key: null, value: bytes("once") }];
+    const batch = encodeBatch({ producerId: 7, producerEpoch: 0, baseSequence, records });
+    const errors: number[] = [];
+    const request = { topicId: metadata.image.topicIdByName.get("jobs")!, partition: 0, batch };
+    appender.append(request, ({ error }) => errors.push(error));
+    sim.until(() => errors.length > 0);
+    return errors[0];
+  };
+  append(0);
+  alter("jobs", "cleanup.policy", "compact");
+  expect([append(0), append(1), values()]).toEqual([0, errorCodes.INVALID_RECORD, ["once"]]);
+});
+
+test("a job in a corrupt batch waits for the repair without delaying the others", () => {
+  const { sim, send, values } = start();
+  const { baseOffset } = send([{ "delay-ms": 100, value: "corrupt" }]);
+  send([{ "delay-ms": 100, value: "intact" }]);
+  const { replica } = [...assemblyOf(sim.node)!.replicas.all()].find(({ topic }) => topic === "jobs.scheduled")!;
+  const read = replica.read.bind(replica);
+  const spy = vi.spyOn(replica, "read").mockImplementation((range) => {
+    if (range.offset === baseOffset) throw new WalError("corruptBatch", "the checksum does not match");
+    return read(range);
+  });
+  sim.advance(200);
+  expect(values()).toEqual(["intact"]);
+  spy.mockRestore();
+  sim.advance(5000);
+  expect(values()).toEqual(["intact", "corrupt"]);
+});
+
+test("due times that alternate between large batches do not multiply the reads", () => {
+  const { sim, send, summary } = start();
+  const dueMs = 1_700_000_010_000;
+  for (let batch = 0; batch < 25; batch++) {
+    const jobs = Array.from({ length: 20 }, (_, index) => ({ "deliver-at": dueMs + index * 25 + batch }));
+    send([...jobs, { "delay-ms": 1e9, value: "x".repeat(120_000) }]);
+  }
+  sim.cutPower();
+  sim.advance(20_000);
+  const read = vi.spyOn(ScheduleLog.prototype, "readDue");
+  onTestFinished(() => read.mockRestore());
+  sim.start();
+  sim.advance(1000);
+  expect([summary().deliveredCount, read.mock.calls.length]).toEqual([500, 1]);
 });
 
 test("a power loss at any moment of a delivery neither loses nor repeats a job", () => {

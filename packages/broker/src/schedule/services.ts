@@ -1,10 +1,10 @@
+import type { ClusterClock } from "../controller/index.ts";
 import type { ProducerIds } from "../metadata/index.ts";
 import type { PartitionServices, RoutedAppender } from "../partitions/index.ts";
 
 export interface ScheduleServices extends Pick<PartitionServices, "ports" | "config" | "image" | "replicas"> {
   readonly producerIds: Pick<ProducerIds, "allocate">;
-  /** Whether a majority of the nodes has agreed on the time. */
-  readonly isTimeAgreed: () => boolean;
+  readonly time: Pick<ClusterClock, "isCompared" | "isAgreed">;
   readonly appender: Pick<RoutedAppender, "append">;
 }
 

@@ -47,7 +47,9 @@ export function takeDue(dueRecords: readonly DueRecord[], context: TakeContext):
   const isFull = () => batches.isFull || cronCount >= CRON_EVALUATIONS_MAX;
   const deliver = (storedKey: Uint8Array, { key, value, headers }: Payload, dueMs: number, added: RecordHeader[]) => {
     const all = [...headers, ...added, header(SCHEDULE_HEADERS.dueAt, String(dueMs))];
-    batches.add({ key: key ?? (needsKeys ? storedKey : null), value, headers: all });
+    // The due time keeps one occurrence from superseding another.
+    const ownKey = key ?? (needsKeys ? Uint8Array.from([...storedKey, ...encoder.encode(`:${dueMs}`)]) : null);
+    batches.add({ key: ownKey, value, headers: all });
     taken.deliveredCount++;
     taken.dueMs = Math.min(taken.dueMs, dueMs);
   };

@@ -73,6 +73,11 @@ export class ClusterClock implements VerifiedClock {
     return this.#isAgreed && Math.abs(this.#aheadMs(this.#leadMs)) <= this.#differenceMsMax;
   }
 
+  /** Whether {@link nowMs} cannot be far behind a majority: without an agreement, it follows the latest clock. */
+  get isCompared(): boolean {
+    return this.#leadMs !== null || this.isTrusted;
+  }
+
   /** Whether {@link nowMs} follows a time on which a majority has agreed, even if the local clock is wrong. */
   get isAgreed(): boolean {
     return this.#isAgreed || this.isTrusted;

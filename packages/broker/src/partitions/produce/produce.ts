@@ -220,7 +220,9 @@ class ProduceRequest {
   #append(write: Write, partition: Partition, { framed, report, verification, onAppend }: ReadBatch): void {
     const { services, request, trace } = this.#job;
     const { clock } = services.ports;
-    const checked = acceptBatch(framed, report, partition.config.logAppendTime ? clock.nowMs() : null);
+    const isRetry = !report.ok && this.#isAcceptedRetry(partition, framed, report);
+    const verdict = isRetry ? ({ ok: true, maxTimestamp: framed.header.maxTimestamp } as const) : report;
+    const checked = acceptBatch(framed, verdict, partition.config.logAppendTime ? clock.nowMs() : null);
     if (checked.kind === "refused") {
       if (errorInfo(checked.error)?.retriable) partition.expectRetry(framed.header);
       return this.#reject(write, checked);
@@ -262,6 +264,16 @@ class ProduceRequest {
     }
     write.isTaken = true;
     this.#advance();
+  }
+
+  /**
+   * Whether a batch that breaks a rule is already in the log, because the rules have changed since its first attempt.
+   * In scheduling, a rejection must prove that nothing was appended. Other topics validate first, as in Kafka.
+   */
+  #isAcceptedRetry(partition: Partition, { header }: FramedBatch, report: IntakeReport & { ok: false }): boolean {
+    if (this.#job.schedules !== undefined && partition.config.scheduleTarget === undefined) return false;
+    const isFinal = report.kind !== "refused" || errorInfo(report.error)?.retriable !== true;
+    return isFinal && partition.isDuplicate(header);
   }
 
   #reject(write: Write, { error, message, records }: RejectedBatch): void {
