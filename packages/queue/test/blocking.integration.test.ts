@@ -18,15 +18,62 @@ const APPLICATION = `
   worker.on("completed", () => ++counts.completed === 20 && worker.close());
   worker.on("closed", () => console.log(JSON.stringify(counts)));`;
 
+/** The first job blocks while a renewal is in flight, until the locks of the waiting jobs appear to have expired. */
+const BLOCKS_DURING_RENEWAL = `
+  import { setImmediate as tick } from "node:timers/promises";
+  import { Queue, Worker } from "@chronik/queue";
+  const [topic, brokers] = process.argv.slice(1);
+  const block = (ms) => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms);
+  const queue = new Queue(topic, { brokers });
+  const completed = new Set();
+  const worker = new Worker(topic, async ({ data, attemptsMade }) => {
+    if (data !== 1 || attemptsMade > 0) return;
+    block(400);
+    await tick();
+    block(700);
+  }, { brokers, concurrency: 4 });
+  worker.on("completed", ({ data }) => {
+    if (data === 0) void queue.addBulk([1, 2, 3].map((data) => ({ data })));
+    if (completed.add(data).size === 4) void Promise.all([worker.close(), queue.close()]);
+  });
+  worker.on("closed", () => console.log(completed.size));`;
+
+const BLOCKS_ON_LAST_DELIVERY = `
+  import { Worker } from "@chronik/queue";
+  const [topic, brokers] = process.argv.slice(1);
+  const worker = new Worker(topic, ({ attemptsMade }) => {
+    if (attemptsMade === 0) throw new Error("failed");
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 2000);
+  }, { brokers });
+  for (const event of ["completed", "lockLost"]) {
+    worker.on(event, () => worker.close().then(() => console.log(JSON.stringify(event))));
+  }`;
+
+async function runApplication(source: string, topic: string, brokers: string[]): Promise<unknown> {
+  const args = ["--input-type=module", "--eval", source, topic, brokers.join()];
+  const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: import.meta.dirname, timeout: 60_000 });
+  return JSON.parse(stdout);
+}
+
+it("neither strands waiting jobs nor reports a dead one as completed if a handler outlasts the locks", async () => {
+  const { brokers } = await openNode();
+  const run = async (source: string, topic: string, attempts: number) => {
+    const queue = openQueue(topic, { brokers });
+    await queue.setup({ lockDuration: 1000, partitions: 1, attempts });
+    await queue.add(0);
+    return runApplication(source, topic, brokers);
+  };
+  const runs = [run(BLOCKS_DURING_RENEWAL, "waiting", 5), run(BLOCKS_ON_LAST_DELIVERY, "last", 2)];
+  expect(await Promise.all(runs)).toEqual([4, "lockLost"]);
+});
+
 it("does not repeat short jobs that block the event loop, at once or after a timer", async () => {
   const { brokers } = await openNode();
   const run = async (topic: string) => {
     const queue = openQueue(topic, { brokers });
     await queue.setup({ lockDuration: 2000, partitions: 1 });
     await queue.addBulk(numberedJobs(20));
-    const args = ["--input-type=module", "--eval", APPLICATION, topic, brokers.join()];
-    const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: import.meta.dirname, timeout: 60_000 });
-    return JSON.parse(stdout);
+    return runApplication(APPLICATION, topic, brokers);
   };
   const once = { runs: 20, completed: 20, lockLost: 0 };
   expect(await Promise.all([run("immediate"), run("awaiting")])).toEqual([once, once]);

@@ -12,6 +12,8 @@ export interface Delivery {
   readonly deliveryCount: number;
   /** Set by the receiver. Called once if the lock is lost, after which another member may receive the record. */
   onLost: ((why: Error) => void) | null;
+  /** Returns whether the lock is held. Unlike `onLost`, it is accurate right after the process was blocked or frozen. */
+  isHeld(): boolean;
   /**
    * Resolves when the broker has confirmed the acknowledgement. Must be called exactly once, even after the lock is
    * lost, because the delivery counts against the consumer's capacity until then.

@@ -196,7 +196,8 @@ export class ShareConsumer {
       outcome ??= this.#acknowledge(lock, type);
       return outcome;
     };
-    lock.delivery = { record, deliveryCount, onLost: null, acknowledge };
+    const isHeld = () => this.#isHeld(lock, nodeClock.monotonicMs());
+    lock.delivery = { record, deliveryCount, onLost: null, isHeld, acknowledge };
     const isNearLimit = deliveryCount > 1 && this.#options.isNearLimit?.(deliveryCount) === true;
     const isSuspect = isNearLimit && !wasReleased && !this.#released.has(lock.key);
     this.#outstanding++;
@@ -206,8 +207,14 @@ export class ShareConsumer {
 
   /** A record whose lock ended while it waited is not delivered, because another member may have it by now. */
   #start(lock: RecordLock, nowMs: number): void {
-    if (lock.loss === null && lock.expiresAtMs > nowMs) this.#options.onDelivery(lock.delivery!);
+    if (this.#isHeld(lock, nowMs)) this.#options.onDelivery(lock.delivery!);
     else this.#finish(lock);
+  }
+
+  /** Gives up an expired lock at once, or the response to a renewal in flight would revive it. */
+  #isHeld(lock: RecordLock, nowMs: number): boolean {
+    for (const session of this.#sessions.values()) session.expire(lock, nowMs);
+    return lock.loss === null;
   }
 
   #acknowledge(lock: RecordLock, type: Acknowledgement): Promise<void> {

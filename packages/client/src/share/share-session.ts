@@ -137,9 +137,7 @@ export class ShareSession {
 
   /** Does what takes precedence over fetching: expires and renews locks, connects, and acknowledges in its turn. */
   maintain(nowMs: number): void {
-    // If an acknowledgement is late, the broker decides whether it is too late.
-    const expired = this.#locksWith((lock) => lock.acknowledgement === null && lock.expiresAtMs <= nowMs);
-    if (expired.length > 0) this.#lose(expired, new ClientError("TIMED_OUT", "the lock expired before it was renewed"));
+    for (const lock of this.#locks.values()) this.expire(lock, nowMs);
     if (this.#isBusy && this.#connection !== null && nowMs >= this.#requestedAtMs + SILENCE_TIMEOUT_MS) {
       const message = `node ${this.#nodeId} did not respond within ${SILENCE_TIMEOUT_MS / 1000} s`;
       this.#fail(new ClientError("TIMED_OUT", message));
@@ -153,6 +151,11 @@ export class ShareSession {
       if (due.length > 0) this.#run(() => this.#acknowledge(due, true));
       else if (this.#hasFetchedLast) this.flush(nowMs);
     }
+  }
+
+  /** Gives up a lock if it is this session's and has expired. A late acknowledgement is still sent, as it may succeed. */
+  expire(lock: RecordLock, nowMs: number): void {
+    if (lock.acknowledgement === null && lock.expiresAtMs <= nowMs) this.#lose([lock], expiryError());
   }
 
   /** Sends the waiting acknowledgements, unless a request is in flight. */
@@ -375,6 +378,8 @@ export class ShareSession {
       for (const lock of own) {
         lock.isSentAlone = false;
         if (isRenewAck) lock.extend(sentAtMs, acquisitionLockTimeoutMs);
+        // Brokers also report success for a record that was completed or dead-lettered after its lock expired.
+        else if (lock.expiresAtMs <= sentAtMs) this.#lose([lock], expiryError());
         else if (this.#forget(lock)) lock.confirm();
       }
     }
@@ -417,6 +422,10 @@ export class ShareSession {
   #locksWith(matches: (lock: RecordLock) => boolean): RecordLock[] {
     return [...this.#locks.values()].filter(matches);
   }
+}
+
+function expiryError(): ClientError {
+  return new ClientError("TIMED_OUT", "the lock expired before it was renewed");
 }
 
 function byTopic<Partition extends SharePartition, Encoded>(
