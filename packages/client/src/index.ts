@@ -97,6 +97,7 @@ export type { ProducedRecord } from "./records/produced-batch.ts";
 export { Producer } from "./records/producer.ts";
 export { RecordSender, type RecordSenderOptions, type SentRecord } from "./records/record-sender.ts";
 export { isBufferFull, type RecordPosition } from "./records/send-buffer.ts";
+export { isTooLarge } from "./records/write-batch.ts";
 export type { HttpCredentials, SaslClient } from "./sasl/exchange.ts";
 export { oauthBearer } from "./sasl/oauth-bearer.ts";
 export { plain } from "./sasl/plain.ts";

@@ -2,14 +2,16 @@ import {
   type Acknowledgement,
   ClientError,
   type Cluster,
-  RecordSender,
+  readConfigs,
   type SentRecord,
   within,
   withRetries,
 } from "@chronik/client";
+import { nodeClock } from "@chronik/common";
 import { publicError } from "./connect.ts";
 import { QueueError, UnrecoverableError } from "./errors.ts";
 import { type Failure, toCopy, toDeadLetter, toScheduledCopy } from "./failure-records.ts";
+import { FailureWriter, WRITE_TIMEOUT_MS } from "./failure-writer.ts";
 import { DEFAULT_DELIVERY_LIMIT, type GroupSettings, type GroupSettingsCache } from "./group-settings.ts";
 import { type RetryPolicy, retryDelayMs } from "./retry-policy.ts";
 import { linkProblem, readScheduleLink, scheduleTopicOf } from "./schedule-topic.ts";
@@ -20,8 +22,8 @@ export interface FailedAttempt extends Failure {
   isLost(): boolean;
 }
 
-/** Outlasts a failover. The job holds its slot during a write, and each write has a fallback. */
-const WRITE_TIMEOUT_MS = 15_000;
+const CLEANUP_POLICY_AGE_MS_MAX = 10_000;
+const CLEANUP_POLICY_TIMEOUT_MS = 2000;
 
 /**
  * Decides what becomes of a job whose attempt has failed. A job is accepted only after its dead letter or its copy has
@@ -31,9 +33,10 @@ export class FailedJobs {
   readonly #cluster: Cluster;
   readonly #settings: GroupSettingsCache;
   readonly #onError: (error: Error) => void;
-  readonly #senders = new Map<string, RecordSender>();
+  readonly #writers = new Map<string, FailureWriter>();
   /** Null before the first scheduled copy, and after a failure. */
   #scheduleCheck: Promise<void> | null = null;
+  #compaction: { readonly isPossible: Promise<boolean>; readonly expiresAtMs: number } | null = null;
 
   constructor(cluster: Cluster, settings: GroupSettingsCache, onError: (error: Error) => void) {
     this.#cluster = cluster;
@@ -43,7 +46,7 @@ export class FailedJobs {
 
   /** Returns the acknowledgement for the job's record. Never rejects. */
   async settle(attempt: FailedAttempt): Promise<Acknowledgement> {
-    await this.#settings.refresh();
+    await this.#settings.reload();
     const settings = this.#settings.latest;
     const { error, policy, attemptCount, deliveryCount } = attempt;
     // The name also matches the class of another copy of this package, and that of BullMQ.
@@ -52,15 +55,36 @@ export class FailedJobs {
     // Only the broker knows the limit.
     if (settings === null && policy.attempts === null && policy.backoff === null) return "release";
     const deliveryLimit = settings?.deliveryLimit ?? DEFAULT_DELIVERY_LIMIT;
-    if (attemptCount >= (policy.attempts ?? deliveryLimit)) return this.#giveUp(attempt, settings);
+    const attemptsLeft = (policy.attempts ?? deliveryLimit) - attemptCount;
+    if (attemptsLeft <= 0) return this.#giveUp(attempt, settings);
     const canRelease = settings !== null && deliveryCount < deliveryLimit;
-    if (canRelease && policy.backoff === null) return "release";
+    // Otherwise a crash on the record's last delivery would end a job that has attempts left. A copy starts from zero.
+    const hasEnoughDeliveries = canRelease && attemptsLeft <= deliveryLimit - deliveryCount;
+    if (hasEnoughDeliveries && policy.backoff === null) return "release";
+    const { topic, key } = attempt.record;
+    const copy = toCopy(attempt, key !== null && (await this.#mayBeCompacted(topic)));
     const backoff = policy.backoff ?? settings?.backoff;
-    if (await this.#schedule(attempt, backoff ? retryDelayMs(backoff, attemptCount) : 0)) return "accept";
-    // The remaining ways to retry lose the delay.
-    if (canRelease) return "release";
-    if (await this.#write(attempt, attempt.record.topic, toCopy(attempt))) return "accept";
-    return settings === null ? "release" : this.#giveUp(attempt, settings);
+    if (await this.#schedule(attempt, copy, backoff ? retryDelayMs(backoff, attemptCount) : 0)) return "accept";
+    // The remaining ways to retry lose the job's own backoff, and an immediate copy also loses the group's.
+    if (hasEnoughDeliveries || (canRelease && settings.backoff !== null)) return "release";
+    if (await this.#write(attempt, topic, copy)) return "accept";
+    return canRelease || settings === null ? "release" : this.#giveUp(attempt, settings);
+  }
+
+  /** Also true if the policy cannot be read, because a unique key is safe in every topic. */
+  #mayBeCompacted(topic: string): Promise<boolean> {
+    const nowMs = nodeClock.monotonicMs();
+    if (this.#compaction === null || nowMs >= this.#compaction.expiresAtMs) {
+      const isPossible = within(
+        CLEANUP_POLICY_TIMEOUT_MS,
+        readConfigs(this.#cluster, { type: "topic", name: topic }),
+      ).then(
+        (configs) => configs.find(({ name }) => name === "cleanup.policy")?.value !== "delete",
+        () => true,
+      );
+      this.#compaction = { isPossible, expiresAtMs: nowMs + CLEANUP_POLICY_AGE_MS_MAX };
+    }
+    return this.#compaction.isPossible;
   }
 
   /** After a rejection, the broker writes a dead letter without the error. */
@@ -69,12 +93,12 @@ export class FailedJobs {
     return topic && (await this.#write(attempt, topic, toDeadLetter(attempt))) ? "accept" : "reject";
   }
 
-  async #schedule(attempt: FailedAttempt, delayMs: number): Promise<boolean> {
+  async #schedule(attempt: FailedAttempt, copy: SentRecord, delayMs: number): Promise<boolean> {
     const { topic } = attempt.record;
     try {
       this.#scheduleCheck ??= within(WRITE_TIMEOUT_MS, this.#checkScheduleTopic(topic));
       await this.#scheduleCheck;
-      if (await this.#write(attempt, scheduleTopicOf(topic), toScheduledCopy(attempt, delayMs))) return true;
+      if (await this.#write(attempt, scheduleTopicOf(topic), toScheduledCopy(attempt, copy, delayMs))) return true;
     } catch (error) {
       if (delayMs > 0) this.#report(`cannot apply the backoff of a job of ${topic}`, error);
     }
@@ -91,11 +115,10 @@ export class FailedJobs {
   /** Returns whether the write was confirmed. */
   async #write(attempt: FailedAttempt, topic: string, record: SentRecord): Promise<boolean> {
     if (attempt.isLost()) return false;
-    const options = { deadlineMs: WRITE_TIMEOUT_MS, createsTopic: false };
-    const sender = this.#senders.get(topic) ?? new RecordSender(this.#cluster, topic, "none", options);
-    this.#senders.set(topic, sender);
+    const writer = this.#writers.get(topic) ?? new FailureWriter(this.#cluster, topic);
+    this.#writers.set(topic, writer);
     try {
-      await sender.send(record);
+      await writer.write(record);
       return true;
     } catch (error) {
       this.#report(`cannot write a failed job to ${topic}`, error);

@@ -3,8 +3,9 @@ import { createHash } from "node:crypto";
 import type { ConsumedRecord, SentRecord } from "@chronik/client";
 import type { RecordHeader } from "@chronik/kafka-protocol";
 import { SCHEDULE_HEADERS } from "@chronik/kafka-protocol/internal";
+import { publicError } from "./connect.ts";
 import { QUEUE_HEADERS } from "./headers.ts";
-import { ERROR_HEADER_PREFIX } from "./job.ts";
+import { ERROR_HEADER_PREFIX, jobKeyOf } from "./job.ts";
 
 export interface Failure {
   readonly record: ConsumedRecord;
@@ -23,40 +24,60 @@ const DEDUP_MS = 600_000;
 const OF_SCHEDULE: ReadonlySet<string> = new Set(Object.values(SCHEDULE_HEADERS));
 
 export function toDeadLetter({ record, group, deliveryCount, error }: Failure): SentRecord {
-  const { topic, partition, offset, key, value } = record;
-  const message = String(error.message).slice(0, MESSAGE_LENGTH_MAX);
+  const { topic, partition, offset, value } = record;
+  const message = messageOf(error).slice(0, MESSAGE_LENGTH_MAX);
   const fields = { topic, partition, offset, group, "delivery.count": deliveryCount, message };
-  const own = record.headers.filter(({ key }) => !key.startsWith(ERROR_HEADER_PREFIX));
+  const own = record.headers.filter(
+    ({ key }) => !key.startsWith(ERROR_HEADER_PREFIX) && key !== QUEUE_HEADERS.originalKey,
+  );
   const headers = withHeaders(own, {
     ...Object.fromEntries(Object.entries(fields).map(([name, text]) => [ERROR_HEADER_PREFIX + name, text])),
     [QUEUE_HEADERS.errorStack]: String(error.stack ?? message).slice(0, STACK_LENGTH_MAX),
   });
-  return { key, value, headers };
+  return { key: jobKeyOf(record), value, headers };
 }
 
-/** Returns a copy that only the failed group runs. */
-export function toCopy({ record, group, jobId, attemptCount }: Failure): SentRecord {
-  const own = record.headers.filter(({ key }) => !OF_SCHEDULE.has(key));
+/**
+ * Returns a copy that only the failed group runs.
+ *
+ * @param isCompacted Whether the topic may be compacted. With the job's key, the copy would then supersede newer jobs.
+ */
+export function toCopy(failure: Failure, isCompacted: boolean): SentRecord {
+  const { record, group, jobId, attemptCount } = failure;
+  const own = record.headers.filter(({ key }) => !OF_SCHEDULE.has(key) && key !== QUEUE_HEADERS.originalKey);
   const headers = withHeaders(own, {
     [QUEUE_HEADERS.originalId]: jobId,
     [QUEUE_HEADERS.attemptsMade]: attemptCount,
     [QUEUE_HEADERS.group]: group,
   });
-  return { key: record.key, value: record.value, headers };
+  const key = jobKeyOf(record);
+  if (key === null || !isCompacted) return { key, value: record.value, headers };
+  headers.push({ key: QUEUE_HEADERS.originalKey, value: key });
+  return { key: Buffer.from(copyIdOf(failure)), value: record.value, headers };
 }
 
-/** Returns the copy for the schedule topic. Every delivery of one record to one group yields the same id. */
-export function toScheduledCopy(failure: Failure, delayMs: number): SentRecord {
-  const { partition, offset, timestamp } = failure.record;
-  // The timestamp tells apart the records of a topic that was created again. A group id may be too long for a job id.
-  const digest = createHash("sha256").update(`${partition}:${offset}:${timestamp}:${failure.group}`).digest("hex");
-  const copy = toCopy(failure);
+/** Adds to a copy the headers that the schedule topic requires. */
+export function toScheduledCopy(failure: Failure, copy: SentRecord, delayMs: number): SentRecord {
   const headers = withHeaders(copy.headers, {
-    [SCHEDULE_HEADERS.jobId]: `retry:${digest.slice(0, 32)}`,
+    [SCHEDULE_HEADERS.jobId]: copyIdOf(failure),
     [SCHEDULE_HEADERS.dedupMs]: DEDUP_MS,
     [SCHEDULE_HEADERS.delayMs]: delayMs,
   });
   return { ...copy, headers };
+}
+
+/** Every delivery of one record to one group yields the same id. */
+function copyIdOf({ record: { partition, offset, timestamp }, group }: Failure): string {
+  // The timestamp tells apart the records of a topic that was created again. A group id may be too long for a job id.
+  const digest = createHash("sha256").update(`${partition}:${offset}:${timestamp}:${group}`).digest("hex");
+  return `retry:${digest.slice(0, 32)}`;
+}
+
+/** An `AggregateError`, which Node.js throws if no address of a host accepts a connection, often has no message. */
+function messageOf(error: Error): string {
+  const { errors } = error as Partial<AggregateError>;
+  const parts = Array.isArray(errors) ? errors.map((each) => String(publicError(each).message)) : [];
+  return String(error.message) || parts.filter((part) => part !== "").join("; ") || String(error.name);
 }
 
 /** Appends headers, and removes earlier ones with their names. */

@@ -26,7 +26,9 @@ export class GroupSettingsCache {
   readonly #group: string;
   readonly #onError: (error: unknown) => void;
   #reading: Promise<void> = Promise.resolve();
+  /** Infinite while a read is in flight. */
   #expiresAtMs = Number.NEGATIVE_INFINITY;
+  #hasFailed = false;
 
   constructor(cluster: Cluster, group: string, onError: (error: unknown) => void) {
     this.#cluster = cluster;
@@ -40,13 +42,23 @@ export class GroupSettingsCache {
     return this.#reading;
   }
 
+  /** Like {@link refresh}, but sees every change made before the call, unless reads are failing. */
+  async reload(): Promise<void> {
+    // The read in flight may have preceded a change. The callers that wait for it share the next one.
+    if (!this.#hasFailed) await this.#reading;
+    if (!this.#hasFailed && this.#expiresAtMs < Number.POSITIVE_INFINITY) this.#reading = this.#read();
+    return this.refresh();
+  }
+
   async #read(): Promise<void> {
     this.#expiresAtMs = Number.POSITIVE_INFINITY;
     let ageMsMax = AGE_MS_MAX;
     try {
       const configs = await within(READ_TIMEOUT_MS, readConfigs(this.#cluster, { type: "group", name: this.#group }));
       this.latest = toSettings(new Map(configs.map(({ name, value }) => [name, value?.trim()])));
+      this.#hasFailed = false;
     } catch (error) {
+      this.#hasFailed = true;
       if (!isRetriableError(error)) ageMsMax = REJECTED_AGE_MS_MAX;
       this.#onError(error);
     }

@@ -6,10 +6,11 @@ import type { Job } from "./worker-types.ts";
 
 /** The prefix of the headers with which Kafka describes a dead letter. */
 export const ERROR_HEADER_PREFIX = "__dlq.errors.";
+const FAILED_TOPIC = `${ERROR_HEADER_PREFIX}topic`;
 
 /** Returns the job of a delivery, before its data is parsed. `signal` is called when the job's signal is read. */
 export function toJob({ record, deliveryCount }: Delivery, signal: () => AbortSignal): Job<undefined> {
-  const { topic, partition, offset, key, value, headers, timestamp } = record;
+  const { topic, partition, offset, value, headers, timestamp } = record;
   const visible = headers.filter((header) => !RESERVED_HEADERS.has(header.key));
   const attemptsOfCopies = Number(retryHeader(record, QUEUE_HEADERS.attemptsMade));
   return {
@@ -24,7 +25,7 @@ export function toJob({ record, deliveryCount }: Delivery, signal: () => AbortSi
     data: undefined,
     // A copy, because a view would keep the whole response in memory.
     value: value && Buffer.from(value),
-    key: toText(key),
+    key: toText(jobKeyOf(record)),
     headers: Object.fromEntries(visible.map((header) => [header.key, toText(header.value) ?? ""])),
     timestamp,
     deliveryCount,
@@ -35,14 +36,21 @@ export function toJob({ record, deliveryCount }: Delivery, signal: () => AbortSi
   };
 }
 
+/** Returns the key that a job was added with, which differs from that of its copy in a compacted topic. */
+export function jobKeyOf({ key, headers }: Pick<ConsumedRecord, "key" | "headers">): Uint8Array | null {
+  return headers.findLast((header) => header.key === QUEUE_HEADERS.originalKey)?.value ?? key;
+}
+
 /**
  * Returns a header that controls which group runs the job, or how it is retried. On a dead letter, such a header
- * describes the queue that the job failed in, and does not apply.
+ * describes the queue that the job failed in, and does not apply. It precedes the error headers there, whereas it
+ * follows them in a new job that was added with the headers of a dead letter.
  */
 export function retryHeader(record: ConsumedRecord, name: string): string | null {
   const value = lastHeader(record, name);
   if (value === null) return null;
-  return (lastHeader(record, `${ERROR_HEADER_PREFIX}topic`) ?? record.topic) === record.topic ? value : null;
+  const last = record.headers.findLast(({ key }) => key === name || key === FAILED_TOPIC)!;
+  return last.key === name || lastHeader(record, FAILED_TOPIC) === record.topic ? value : null;
 }
 
 function lastHeader({ headers }: ConsumedRecord, name: string): string | null {

@@ -14,7 +14,10 @@ export interface Job<Data = unknown> {
   readonly key: string | null;
   /** Without the headers that the queue itself uses. If a name is repeated, its last value. */
   readonly headers: Readonly<Record<string, string>>;
-  /** When the record was appended to the topic, in milliseconds since the Unix epoch. */
+  /**
+   * The record's timestamp, in milliseconds since the Unix epoch. By default, it is the producer's time when the job was
+   * added, or the broker's time when it delivered a scheduled job.
+   */
   readonly timestamp: number;
   /** Number of deliveries of this record. It starts again at 1 if the job is retried as a copy. */
   readonly deliveryCount: number;

@@ -11,7 +11,7 @@ import {
   pause,
   ShareConsumer,
 } from "@chronik/client";
-import { nodeClock } from "@chronik/common";
+import { escapeLine, escapeLines, nodeClock } from "@chronik/common";
 import { errorCodes } from "@chronik/kafka-protocol";
 import { checkNoMoreArguments, invalid } from "./arguments.ts";
 import { Attempt } from "./attempt.ts";
@@ -248,11 +248,11 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
       result = await attempt.run(() => this.#context.run(attempt, this.#handler, job), this.#timeoutMs);
     } catch (thrown) {
       const error = publicError(thrown);
-      const isLost = () => attempt.loss !== null;
+      const isLost = () => !delivery.isHeld();
       const failure = { record, group, jobId, attemptCount: attemptsMade + 1, deliveryCount, policy, error, isLost };
       await acknowledge(delivery, isLost() ? "release" : await this.#failedJobs.settle(failure));
       // The handler may merely have stopped because its signal was aborted.
-      if (isLost() && (error === attempt.loss || error.cause === attempt.loss)) return;
+      if (attempt.loss !== null && (error === attempt.loss || error.cause === attempt.loss)) return;
       return this.#notify(() => this.emit("failed", job, error) || warn(`job ${jobId} of ${job.topic} failed`, error));
     } finally {
       this.#callers.delete(attempt);
@@ -345,5 +345,7 @@ function warnOfMissingEvent(name: unknown): void {
 
 /** Reports what no listener handles. */
 function warn(message: string, error?: Error): void {
-  process.emitWarning(message, { type: "QueueWarning", ...(error && { detail: error.stack ?? error.message }) });
+  // Job ids and errors may contain text from producers, which must not control the terminal.
+  const detail = error && escapeLines(String(error.stack ?? error.message));
+  process.emitWarning(escapeLine(message), { type: "QueueWarning", ...(detail && { detail }) });
 }

@@ -1,8 +1,9 @@
 /** Tests the dead letters and the retried copies that workers write. */
+import { once } from "node:events";
 import { runInNewContext } from "node:vm";
 import { type Job, UnrecoverableError } from "@chronik/queue";
 import { type RunningNode, startNode } from "@chronik/server";
-import { afterAll, afterEach, beforeAll, expect, it } from "vitest";
+import { afterAll, afterEach, beforeAll, expect, it, vi } from "vitest";
 import { FAST, openQueue, openWorker, until } from "./fixture.ts";
 
 let kafka: RunningNode;
@@ -125,4 +126,81 @@ it.for([
   openWorker(name, () => {}, { brokers });
   const [letter] = await kafka.untilRecords(`dlq.${name}`, 1);
   expect(letter!.headers["__dlq.errors.message"]).toContain(`cannot parse the job: header ${name} is invalid`);
+});
+
+it.for([true, false])("keeps a job's own attempts after failures and a crash (scheduling: %s)", async (schedules) => {
+  const topic = `mixed-${schedules}`;
+  const queue = openQueue(topic, { brokers });
+  await queue.setup({ attempts: 2 });
+  if (!schedules) await kafka.deleteTopic(`${topic}.scheduled`);
+  await queue.add(1, { attempts: 12 });
+  const { worker } = openWorker(topic, (job): unknown => (job.attemptsMade === 1 ? worker.close(true) : fail(job)), {
+    brokers,
+  });
+  await once(worker, "closed");
+  const { completed } = openWorker(topic, () => {}, { brokers });
+  await kafka.untilConsumed(topic);
+  expect(await kafka.records(`dlq.${topic}`)).toEqual([]);
+  await until(() => completed[0]?.attemptsMade === 2);
+});
+
+it("keeps the attempts and the error of a job that fits only if it is compressed", async () => {
+  const queue = openQueue("large", { brokers, compression: "gzip" });
+  await queue.setup({ attempts: 2 });
+  await queue.add("x".repeat(1_100_000), { attempts: 3 });
+  openWorker("large", fail, { brokers });
+  const [letter] = await kafka.untilRecords("dlq.large", 1);
+  expect(letter!.headers["__dlq.errors.message"]).toBe("failure 3");
+});
+
+it.for(["compact", "delete"])("gives copies unique keys only if needed (cleanup.policy=%s)", async (policy) => {
+  await kafka.createTopic({ name: policy, partitions: 1, configs: { "cleanup.policy": policy } });
+  const queue = openQueue(policy, { brokers });
+  await queue.setup();
+  await queue.add(1, { key: "k", attempts: 3, backoff: 1 });
+  const { failed } = openWorker(policy, fail, { brokers });
+  await until(() => failed.length === 3);
+  expect(failed.map(([{ key, headers }]) => [key, headers])).toEqual(Array(3).fill(["k", {}]));
+  expect(new Set((await kafka.records(policy)).map(({ key }) => key)).size).toBe(policy === "compact" ? 3 : 1);
+  expect(await kafka.records(`dlq.${policy}`)).toMatchObject([{ key: "k" }]);
+});
+
+it("applies the attempts of a job that was added with the headers of a dead letter", async () => {
+  const queue = openQueue("forwarded", { brokers });
+  await queue.setup();
+  await queue.add(1, { attempts: 1, headers: { "__dlq.errors.topic": "other" } });
+  openWorker("forwarded", fail, { brokers });
+  const [letter] = await kafka.untilRecords("dlq.forwarded", 1);
+  expect(letter!.headers).toMatchObject({ "__dlq.errors.topic": "forwarded", "__dlq.errors.message": "failure 1" });
+});
+
+it("uses the settings of a setup() that has just resolved", async () => {
+  const queue = openQueue("changed", { brokers });
+  await queue.setup({ attempts: 2 });
+  await openWorker("changed", fail, { brokers }).worker.waitUntilReady();
+  await queue.setup({ attempts: 3 });
+  await queue.add(1);
+  const [letter] = await kafka.untilRecords("dlq.changed", 1);
+  expect(letter!.headers["__dlq.errors.message"]).toBe("failure 3");
+});
+
+it("describes an error without a message by its parts or its name", async () => {
+  const errors = [new AggregateError([new Error("a"), "b"]), new RangeError()];
+  const queue = openQueue<number>("silent", { brokers });
+  await queue.setup({ partitions: 1 });
+  await queue.addBulk([0, 1].map((data) => ({ data, attempts: 1 })));
+  openWorker<number>("silent", ({ data }) => Promise.reject(errors[data]), { brokers });
+  const letters = await kafka.untilRecords("dlq.silent", 2);
+  expect(letters.map(({ headers }) => headers["__dlq.errors.message"])).toEqual(["a; b", "RangeError"]);
+});
+
+it("escapes control characters in its warnings", async () => {
+  const warning = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
+  await kafka.createTopic("escaped");
+  await kafka.produce("escaped", [{ value: "1", headers: { "chronik-original-id": "\x1b[2J" } }]);
+  const { worker } = openWorker("escaped", () => Promise.reject(new UnrecoverableError("\x07")), { brokers });
+  worker.removeAllListeners("failed");
+  await until(() => warning.mock.calls.length > 0);
+  const options = { type: "QueueWarning", detail: expect.stringContaining("\\u0007\n") };
+  expect(warning).toHaveBeenCalledWith("job \\u001b[2J of escaped failed", options);
 });

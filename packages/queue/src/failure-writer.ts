@@ -1,0 +1,63 @@
+import {
+  type Cluster,
+  isBufferFull,
+  isRetriableError,
+  isTooLarge,
+  RecordSender,
+  type SentRecord,
+} from "@chronik/client";
+import { nodeClock } from "@chronik/common";
+
+/** Outlasts a failover. The job holds its slot during a write, and each write has a fallback. */
+export const WRITE_TIMEOUT_MS = 15_000;
+/** The timeout of a write that tests whether an unavailable topic has recovered. */
+const PROBE_TIMEOUT_MS = 2000;
+const PROBE_INTERVAL_MS = 10_000;
+
+/**
+ * Writes dead letters or copies to one topic. After a write has timed out, the following ones fail at once, except for
+ * an occasional probe, so that failed jobs do not hold the slots that other jobs need.
+ */
+export class FailureWriter {
+  readonly #cluster: Cluster;
+  readonly #topic: string;
+  /** By compression and timeout. */
+  readonly #senders = new Map<string, RecordSender>();
+  /** Null while the topic is available. */
+  #outage: { readonly error: unknown; probeAtMs: number } | null = null;
+
+  constructor(cluster: Cluster, topic: string) {
+    this.#cluster = cluster;
+    this.#topic = topic;
+  }
+
+  /** @throws ClientError */
+  async write(record: SentRecord): Promise<void> {
+    const outage = this.#outage;
+    if (outage !== null) {
+      if (nodeClock.monotonicMs() < outage.probeAtMs) throw outage.error;
+      outage.probeAtMs = Number.POSITIVE_INFINITY;
+    }
+    const timeoutMs = outage === null ? WRITE_TIMEOUT_MS : PROBE_TIMEOUT_MS;
+    try {
+      await this.#send(record, "none", timeoutMs).catch((error: unknown) => {
+        // The size limit applies after compression, so the job may have been compressed when it was added.
+        if (isTooLarge(error)) return this.#send(record, "gzip", timeoutMs);
+        throw error;
+      });
+      this.#outage = null;
+    } catch (error) {
+      const isUnavailable = isRetriableError(error) && !isBufferFull(error);
+      this.#outage = isUnavailable ? { error, probeAtMs: nodeClock.monotonicMs() + PROBE_INTERVAL_MS } : null;
+      throw error;
+    }
+  }
+
+  async #send(record: SentRecord, compression: "none" | "gzip", deadlineMs: number): Promise<void> {
+    const id = `${compression}:${deadlineMs}`;
+    const options = { deadlineMs, createsTopic: false };
+    const sender = this.#senders.get(id) ?? new RecordSender(this.#cluster, this.#topic, compression, options);
+    this.#senders.set(id, sender);
+    await sender.send(record);
+  }
+}
