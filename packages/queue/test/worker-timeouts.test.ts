@@ -1,4 +1,5 @@
 /** Tests what a worker writes for a failed job after a write or a lock has timed out. */
+import { setTimeout as sleep } from "node:timers/promises";
 import { ClientError, RecordSender } from "@chronik/client";
 import { nodeClock } from "@chronik/common";
 import { UnrecoverableError } from "@chronik/queue";
@@ -35,7 +36,9 @@ it("writes no dead letter if the lock has expired before its timer could fire", 
   const queue = openQueue("frozen", { brokers });
   await queue.setup({ lockDuration: 5000 });
   await queue.add(1);
-  const handler = (): never => {
+  const handler = async (): Promise<never> => {
+    // Until the next renewal, the consumer then has no reason to look at the clock.
+    await sleep(50);
     skipTime(5000);
     throw new UnrecoverableError("late");
   };
