@@ -67,10 +67,16 @@ export {
 } from "./health.ts";
 // Job queues.
 export type { QueueName } from "./queues/dead-letter-log.ts";
-export { countDeadLetters, type DeadLetter, findDeadLetter, listDeadLetters } from "./queues/dead-letters.ts";
+export {
+  countDeadLetters,
+  type DeadLetter,
+  findDeadLetter,
+  listDeadLetters,
+  readOldestDeadLetters,
+} from "./queues/dead-letters.ts";
 export { findQueues } from "./queues/find-queues.ts";
 export { hasNoOffsetsTopic } from "./queues/offsets-topic.ts";
-export { type QueueCounts, queueCounts } from "./queues/queue-counts.ts";
+export { groupWarning, type QueueCounts, queueCounts } from "./queues/queue-counts.ts";
 export { type RedriveOptions, type RedriveResult, redrive } from "./queues/redrive.ts";
 export { listSchedules, type Schedule } from "./queues/schedules.ts";
 // Reassignments and leader elections.

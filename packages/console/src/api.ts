@@ -391,12 +391,14 @@ export interface QueueList {
   readonly queues: readonly QueueName[];
 }
 
-/** `GET queues/<topic>/<group>`. A count is null if the viewer lacks a permission for it. */
+/** `GET queues/<topic>/<group>`. A count is null if it cannot be read. */
 export interface QueueCounts {
-  readonly waiting: number;
+  readonly waiting: number | null;
   readonly active: number | null;
   readonly delayed: number | null;
   readonly dead: number | null;
+  /** Why a count is null, or why the group may be the wrong one. */
+  readonly warnings?: readonly string[];
 }
 
 /** `GET topics/<topic>/schedules?offset=&limit=` */

@@ -155,11 +155,13 @@ test("shows a queue, and sends one dead letter back and then all", async () => {
   await page.getByText("550 <b>mailbox</b> is full").first().waitFor();
   await page.getByText("0 9 29 2 * (UTC)").waitFor();
   await inspect(page, "queue");
-  await page.getByRole("link", { name: "0:1" }).click();
+  await page.getByRole("link", { name: "dead-0-1" }).click();
   await page.getByText("at sendEmail").waitFor();
   await inspect(page, "dead-letter");
-  await complete(await open(page, "Send back dead letter 0:1"), "Sent 1 dead letter back.");
-  await expect.poll(() => page.getByRole("link", { name: /^0:/ }).allTextContents()).toEqual(["0:0", "0:2"]);
+  await complete(await open(page, "Send back dead letter dead-0-1"), "Sent 1 dead letter back.");
+  await expect
+    .poll(() => page.getByRole("link", { name: /^dead-/ }).allTextContents())
+    .toEqual(["dead-0-0", "dead-0-2"]);
   await complete(await open(page, "Send all back"), "Sent 2 dead letters back.");
   await page.getByText("This queue has no dead letters.").waitFor();
   expect(await queueCounts(root, "emails", "emails")).toMatchObject({ waiting: 3, dead: 0 });

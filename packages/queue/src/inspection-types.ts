@@ -5,15 +5,17 @@ export interface GroupOptions {
   readonly group?: string | undefined;
 }
 
-/** A count is null if the cluster does not report it, or if the client lacks a permission for it. */
+/** A count is null if the cluster does not report it, or if it cannot be read, for example without a permission. */
 export interface JobCounts {
   /** Jobs that are due and that no worker holds. Includes the active ones if `active` is null. */
-  readonly waiting: number;
+  readonly waiting: number | null;
   readonly active: number | null;
   /** Jobs that are not due yet, for all groups. */
   readonly delayed: number | null;
   /** Dead letters that have not been sent back. */
   readonly dead: number | null;
+  /** Why a count could not be read, or why the group may be the wrong one. Absent if there are none. */
+  readonly warnings?: readonly string[];
 }
 
 /** A repeating job. It has either `cron` and `tz`, or `every`. */
@@ -33,7 +35,7 @@ export interface DeadLetterOptions extends GroupOptions {
 
 /** A job that has failed for the last time. */
 export interface DeadLetter<Data = unknown> {
-  /** The position in the dead-letter topic, which `redrive({ id })` takes. */
+  /** The id that `redrive({ id })` takes, such as `dead-0-12`. */
   readonly id: string;
   /** The id of the job, if the dead letter records it. */
   readonly jobId: string | null;
@@ -53,7 +55,7 @@ export interface DeadLetter<Data = unknown> {
 }
 
 export interface RedriveOptions extends GroupOptions {
-  /** Sends back only the dead letter with this id. */
+  /** Sends back only the dead letter with this id, which is not the id of its job. */
   readonly id?: string;
   /** Maximum number of dead letters, oldest first. Defaults to all. */
   readonly limit?: number | undefined;

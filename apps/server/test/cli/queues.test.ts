@@ -49,26 +49,31 @@ test("shows dead letters with their errors, as text", async () => {
   const { lines } = await run(showDeadLetters, { limit: 1 });
   expect(lines).toEqual([
     expect.any(String),
-    expect.stringMatching(/^0:0 .* 3 +- +\\u001b\[2Jfull\S+ 9 +x{57}\.\.\.$/),
+    expect.stringMatching(/^dead-0-0 .* 3 +- +\\u001b\[2Jfull\S+ 9 +x{57}\.\.\.$/),
   ]);
   expect(stderr).toHaveBeenCalledWith(expect.stringContaining("raise --limit"));
-  expect((await run(showDeadLetters, { id: "0:0" })).lines.slice(-4)).toEqual([
+  expect((await run(showDeadLetters, { id: "dead-0-0" })).lines.slice(-4)).toEqual([
     "header a: b",
     "stack:",
     "  Error",
     "   at f",
   ]);
-  expect((await run(showDeadLetters, { json: true })).objects[1]).toMatchObject({ id: "0:1", key: null, value: "b" });
+  expect((await run(showDeadLetters, { json: true })).objects[1]).toMatchObject({
+    id: "dead-0-1",
+    key: null,
+    value: "b",
+  });
 });
 
 test("sends dead letters back only after a confirmation", async () => {
   const { client, run } = await openCommands();
   await addLetters(client, ["a", "b", { value: null }]);
+  await expect(run(redriveCommand, { group: "typo", yes: true })).rejects.toThrow("no share group typo has read");
   await expect(run(redriveCommand, {})).rejects.toThrow("Send 3 dead letters back to queue jobs? Add --yes");
   expect((await run(redriveCommand, { dryRun: true, json: true })).objects).toEqual([
     { topic: "jobs", group: "jobs", count: 3, result: "wouldRedrive" },
   ]);
-  expect((await run(redriveCommand, { id: "0:1", yes: true })).lines.at(-1)).toBe(
+  expect((await run(redriveCommand, { id: "dead-0-1", yes: true })).lines.at(-1)).toBe(
     "sent 1 dead letter back to queue jobs",
   );
   expect((await run(redriveCommand, { yes: true })).lines).toEqual([

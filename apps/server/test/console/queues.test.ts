@@ -23,11 +23,11 @@ test("shows a queue, and sends its dead letters back within the viewer's ACLs", 
   });
   expect((await browser.get("/api/queues")).body).toEqual({ total: 1, queues: [{ topic: "jobs", group: "jobs" }] });
   expect((await browser.get("/api/topics/jobs/schedules")).body).toEqual({ total: 0, schedules: [] });
-  for (const body of [{}, { id: "0:0", limit: 1 }, { limit: 0 }]) {
+  for (const body of [{}, { id: "dead-0-0", limit: 1 }, { limit: 0 }]) {
     expect((await browser.send("POST", REDRIVE, body)).status).toBe(400);
   }
-  expect((await browser.send("POST", REDRIVE, { id: "0:1" })).body).toEqual({ sent: 1, skipped: 0 });
-  expect((await browser.send("POST", REDRIVE, { id: "0:1" })).status).toBe(409);
+  expect((await browser.send("POST", REDRIVE, { id: "dead-0-1" })).body).toEqual({ sent: 1, skipped: 0 });
+  expect((await browser.send("POST", REDRIVE, { id: "dead-0-1" })).status).toBe(409);
   expect((await browser.send("POST", REDRIVE, { limit: 1 })).body).toEqual({ sent: 1, skipped: 0 });
 
   const acl = { principal: "User:ANONYMOUS", host: "*", permission: "ALLOW", operation: "READ" } as const;
@@ -39,7 +39,7 @@ test("shows a queue, and sends its dead letters back within the viewer's ACLs", 
   expect((await browser.get("/api/queues/jobs/jobs")).body).toEqual({ waiting: 2, active: 0, delayed: 0, dead: 1 });
   expect((await browser.get("/api/queues/jobs/jobs/dead-letters")).body).toMatchObject({
     total: 1,
-    deadLetters: [{ id: "0:2", error: "mailbox is full", attempts: 3, value: { text: "c" } }],
+    deadLetters: [{ id: "dead-0-2", error: "mailbox is full", attempts: 3, value: { text: "c" } }],
   });
 });
 

@@ -1,5 +1,14 @@
-import { addAcls, findQueues, hasNoOffsetsTopic, listSchedules, queueCounts, RecordSender } from "@chronik/client";
-import { listOffsets } from "@chronik/kafka-protocol";
+import {
+  addAcls,
+  findQueues,
+  groupWarning,
+  hasNoOffsetsTopic,
+  listDeadLetters,
+  listSchedules,
+  queueCounts,
+  RecordSender,
+} from "@chronik/client";
+import { errorCodes, fetch, listOffsets } from "@chronik/kafka-protocol";
 import { expect, test, vi } from "vitest";
 import { ShareMember } from "../share-member.ts";
 import { addLetters, openQueueNode, recordOf } from "./queue-node.ts";
@@ -32,6 +41,26 @@ test("a broker that ignores the tagged field gives null counts, and no schedules
   await expect(listSchedules(client, "jobs")).rejects.toThrow("the cluster is Apache Kafka");
 });
 
+test("warns about a group that has not read the topic", async () => {
+  const { client } = await openQueueNode();
+  const { warnings } = await queueCounts(client, "jobs", "typo");
+  expect(warnings).toEqual([expect.stringContaining("no share group typo has read topic jobs")]);
+});
+
+test("a partition that cannot be read affects only its count, and is named", { tags: ["long"] }, async () => {
+  const { client } = await openQueueNode();
+  await addLetters(client, ["a"]);
+  const request = client.request.bind(client);
+  const failure = { errorCode: 0, responses: [{ partitions: [{ errorCode: errorCodes.KAFKA_STORAGE_ERROR }] }] };
+  vi.spyOn(client, "request").mockImplementation(async (...args) => (args[1] === fetch ? failure : request(...args)));
+  const cause = "dlq.jobs-0: the disk failed";
+  const [counts] = await Promise.all([
+    queueCounts(client, "jobs", "jobs"),
+    expect(listDeadLetters(client, "jobs", "jobs")).rejects.toThrow(cause),
+  ]);
+  expect(counts).toEqual({ waiting: 0, active: 0, delayed: 0, dead: null, warnings: [expect.stringContaining(cause)] });
+});
+
 test("hides what the client may not describe or read", async () => {
   const { client } = await openQueueNode({
     "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
@@ -43,7 +72,18 @@ test("hides what the client may not describe or read", async () => {
     { ...acl, patternType: "LITERAL", resourceType: "TOPIC", resourceName: "dlq.jobs" },
     { ...acl, patternType: "LITERAL", resourceType: "TOPIC", resourceName: "jobs.scheduled" },
   ]);
-  expect(await queueCounts(client, "jobs", "jobs")).toEqual({ waiting: 0, active: 0, delayed: null, dead: null });
+  expect(await queueCounts(client, "jobs", "jobs")).toEqual({
+    waiting: 0,
+    active: 0,
+    delayed: null,
+    dead: null,
+    warnings: [expect.stringContaining("topic jobs.scheduled"), expect.stringContaining("topic dlq.jobs")],
+  });
+  expect(await queueCounts(client, "dlq.jobs", "jobs")).toMatchObject({ waiting: null, active: null });
+  await ShareMember.join(client, "started", "jobs");
+  const { waiting, warnings } = await queueCounts(client, "jobs", "audit");
+  expect([waiting, warnings![0]]).toEqual([null, expect.stringContaining("may not describe group audit")]);
+  expect(await groupWarning(client, { topic: "jobs", group: "audit" })).toBeNull();
   await expect(listSchedules(client, "jobs")).rejects.toThrow("may not describe topic jobs.scheduled");
   const topics = [{ name: "jobs", partitions: [{ partitionIndex: 0, timestamp: -1 }] }];
   const body = { replicaId: -1, topics, queueQuery: { shareGroupId: "audit" } };

@@ -34,5 +34,5 @@ function queueCommand(parent: Command, name: string): Command {
 }
 
 function idOption(description: string): Option {
-  return new Option("--id <partition:offset>", description).argParser(parseName).conflicts("limit");
+  return new Option("--id <id>", description).argParser(parseName).conflicts("limit");
 }

@@ -1,5 +1,13 @@
 import { isUtf8 } from "node:buffer";
-import { countDeadLetters, type DeadLetter, findDeadLetter, listDeadLetters, redrive } from "@chronik/client";
+import {
+  ClientError,
+  countDeadLetters,
+  type DeadLetter,
+  findDeadLetter,
+  groupWarning,
+  listDeadLetters,
+  redrive,
+} from "@chronik/client";
 import { counted } from "@chronik/common";
 import { type ConfirmFlags, confirm } from "../confirm.ts";
 import { DRY_RUN } from "../destructive-change.ts";
@@ -43,6 +51,8 @@ export function showDeadLetters(topic: string, flags: DeadLetterFlags, output: O
     else for (const line of table(letters, COLUMNS)) output.line(line);
     output.flush?.();
     if (found.length > limit) note(`there are more dead letters than these ${limit}; raise --limit to list them`);
+    const warning = found.length === 0 ? await groupWarning(cluster, { topic, group }) : null;
+    if (warning !== null) note(warning);
     return 0;
   });
 }
@@ -55,6 +65,8 @@ export function redriveCommand(topic: string, flags: DeadLetterFlags & ConfirmFl
     const { group } = queue;
     const only = id === undefined ? null : await findDeadLetter(cluster, topic, group, id);
     const count = only === null ? Math.min(limit, await countDeadLetters(cluster, topic, group)) : 1;
+    const warning = count === 0 ? await groupWarning(cluster, queue) : null;
+    if (warning !== null) throw new ClientError("REFUSED", warning);
     const what = `${only === null ? counted(count, "dead letter") : `dead letter ${only.id}`} back to ${nameOf(queue)}`;
     if (only !== null && !flags.json) for (const line of table([only], COLUMNS)) output.line(line);
     if (flags.dryRun) {

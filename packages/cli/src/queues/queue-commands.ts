@@ -8,13 +8,17 @@ import {
   type Schedule,
 } from "@chronik/client";
 import { Failures } from "../failures.ts";
+import { note } from "../note.ts";
 import { type Output, printOutcome } from "../output.ts";
 import { type Columns, formatTime, printTable, table } from "../table.ts";
 import { type CommandFlags, withCluster } from "../with-cluster.ts";
 import { chooseQueue, nameOf, type QueueFlags } from "./choose-queue.ts";
 
+/** A queue with an unavailable partition takes seconds, and should not delay the others. */
+const CONCURRENT_QUEUES = 25;
+
 const COUNT_COLUMNS: Columns<QueueCounts> = {
-  WAITING: ({ waiting }) => waiting,
+  WAITING: ({ waiting }) => waiting ?? "-",
   ACTIVE: ({ active }) => active ?? "-",
   DELAYED: ({ delayed }) => delayed ?? "-",
   DEAD: ({ dead }) => dead ?? "-",
@@ -31,15 +35,20 @@ export function listQueues(flags: CommandFlags, output: Output): Promise<number>
   return withCluster(flags, async (cluster) => {
     const rows: (QueueName & QueueCounts)[] = [];
     const failures = new Failures();
-    for (const queue of await findQueues(cluster)) {
-      try {
-        rows.push({ ...queue, ...(await queueCounts(cluster, queue.topic, queue.group)) });
-      } catch (error) {
-        if (!(error instanceof ClientError)) throw error;
-        failures.add(error);
+    const queues = await findQueues(cluster);
+    while (queues.length > 0) {
+      const counting = queues.splice(0, CONCURRENT_QUEUES).map(async (queue) => {
+        return { ...queue, ...(await queueCounts(cluster, queue.topic, queue.group)) };
+      });
+      for (const result of await Promise.allSettled(counting)) {
+        if (result.status === "fulfilled") rows.push(result.value);
+        else if (result.reason instanceof ClientError) failures.add(result.reason);
+        else throw result.reason;
       }
     }
     printTable(output, flags, rows, { TOPIC: ({ topic }) => topic, GROUP: ({ group }) => group, ...COUNT_COLUMNS });
+    output.flush?.();
+    for (const row of rows) for (const warning of row.warnings ?? []) note(`${nameOf(row)}: ${warning}`);
     failures.end();
     return 0;
   });
@@ -54,10 +63,12 @@ export function describeQueue(topic: string, flags: QueueFlags, output: Output):
     const schedules = counts.delayed === null ? null : await listSchedules(cluster, topic);
     const lines = [nameOf(queue), ...table([counts], COUNT_COLUMNS)];
     if (schedules?.length) lines.push("", ...table(schedules, SCHEDULE_COLUMNS));
-    if (Object.values(counts).includes(null)) {
-      lines.push("", "A count is - if the cluster does not report it, or if you lack a permission for it.");
+    if (counts.warnings === undefined && Object.values(counts).includes(null)) {
+      lines.push("", "A count is - if the cluster does not report it.");
     }
     printOutcome(output, flags, lines, { ...queue, ...counts, schedules });
+    output.flush?.();
+    for (const warning of counts.warnings ?? []) note(warning);
     return 0;
   });
 }

@@ -1,12 +1,15 @@
 /** The headers of a dead letter: Kafka's (KIP-1191), and those that a queue's worker adds. */
-import type { RecordHeader } from "@chronik/kafka-protocol";
+import { randomUUID } from "node:crypto";
+import type { DecodedRecord, RecordHeader } from "@chronik/kafka-protocol";
 import { SCHEDULE_HEADERS } from "@chronik/kafka-protocol/internal";
+import type { SentRecord } from "../records/record-sender.ts";
 
 const ERROR_PREFIX = "__dlq.errors.";
 const ERROR_STACK = "chronik-error-stack";
 const ATTEMPTS_MADE = "chronik-attempts-made";
 const GROUP = "chronik-group";
 const ORIGINAL_ID = "chronik-original-id";
+const ORIGINAL_KEY = "chronik-original-key";
 
 /** Which job failed, why and how often. A field is null if the dead letter lacks its header. */
 export interface Failure {
@@ -36,15 +39,26 @@ export function failureIn(headers: readonly RecordHeader[]): Failure {
 /** Returns the headers of the job itself, without those about its failure and its past attempts. */
 export function jobHeadersIn(headers: readonly RecordHeader[]): RecordHeader[] {
   return headers.filter(
-    ({ key }) => !key.startsWith(ERROR_PREFIX) && ![ERROR_STACK, ATTEMPTS_MADE, GROUP].includes(key),
+    ({ key }) => !key.startsWith(ERROR_PREFIX) && ![ERROR_STACK, ATTEMPTS_MADE, GROUP, ORIGINAL_KEY].includes(key),
   );
 }
 
-/** Returns the headers with which only one group runs a job again, with its id and all its attempts. */
-export function redriveHeaders(headers: readonly RecordHeader[], group: string): RecordHeader[] {
-  const position = assignedIdIn(headers) === null ? positionIn(headers) : null;
+/** Returns the job's own key. A copy of a job in a compacted topic has another. */
+export function jobKeyOf({ key, headers }: DecodedRecord): Uint8Array | null {
+  const original = headers.findLast((header) => header.key === ORIGINAL_KEY);
+  return original === undefined ? key : original.value;
+}
+
+/** Returns the record with which only one group runs a job again, with its id and all its attempts. */
+export function redriveRecord(letter: DecodedRecord, group: string, isCompacted: boolean): SentRecord {
+  const { value } = letter;
+  const position = assignedIdIn(letter.headers) === null ? positionIn(letter.headers) : null;
   const id = position === null ? [] : [{ key: ORIGINAL_ID, value: Buffer.from(position) }];
-  return [...jobHeadersIn(headers), ...id, { key: GROUP, value: Buffer.from(group) }];
+  const headers = [...jobHeadersIn(letter.headers), ...id, { key: GROUP, value: Buffer.from(group) }];
+  const key = jobKeyOf(letter);
+  if (!isCompacted || key === null) return { key, value, headers };
+  // With its own key, the record would supersede a newer job.
+  return { key: Buffer.from(randomUUID()), value, headers: [...headers, { key: ORIGINAL_KEY, value: key }] };
 }
 
 function assignedIdIn(headers: readonly RecordHeader[]): string | null {

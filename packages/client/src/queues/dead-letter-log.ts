@@ -1,4 +1,5 @@
 /** Finds the remaining dead letters of a queue in a topic that other queues may share. */
+import type { DecodedRecord } from "@chronik/kafka-protocol";
 import {
   countRemaining,
   DEAD_LETTER_TOPIC,
@@ -7,13 +8,16 @@ import {
   redriveGroupId,
 } from "@chronik/kafka-protocol/internal";
 import { ClientError } from "../client-error.ts";
-import { type Cluster, withRetries } from "../cluster.ts";
+import type { Cluster } from "../cluster.ts";
 import { readConfigs } from "../configs/configs.ts";
-import { type ConsumedRecord, PartitionReader } from "../records/partition-reader.ts";
-import { EARLIEST, findOffsets, LATEST } from "../topics/offsets.ts";
+import { EARLIEST, LATEST } from "../topics/offsets.ts";
 import { findPartitions, keyOf, topicExists } from "../topics/partitions.ts";
 import { isFailureOf } from "./dead-letter-headers.ts";
+import { INSPECTION_TIMEOUT_MS, readSoon } from "./inspection.ts";
+import { readHistories } from "./log-history.ts";
 import { hasNoOffsetsTopic } from "./offsets-topic.ts";
+import { readOffsets } from "./queue-state.ts";
+import { type PageSource, readRecordPages } from "./record-pages.ts";
 import { type ProgressKey, readProgress } from "./redrive-progress.ts";
 
 /** A queue is a topic and the share group that works on it. */
@@ -23,42 +27,53 @@ export interface QueueName {
 }
 
 /** One partition of a queue's dead-letter topic, as it was when it was opened. */
-export interface DeadLetterLog extends ProgressKey {
+export interface DeadLetterLog extends ProgressKey, PageSource {
   readonly queue: QueueName;
-  readonly end: number;
   /** Includes the offsets that retention has deleted. */
   readonly progress: RedriveProgress;
 }
 
-/** The result of one fetch. */
+/** A few megabytes of the log, or one larger batch. */
 export interface DeadLetterPage {
   /** The queue's remaining dead letters. */
-  readonly letters: readonly ConsumedRecord[];
+  readonly letters: readonly DecodedRecord[];
   /** Whether there were also records that do not belong to the queue. */
   readonly isShared: boolean;
   readonly nextOffset: number;
 }
 
 /**
- * Returns no partitions if the group has no dead-letter topic, or if that topic does not exist.
+ * Returns null if the group has no dead-letter topic, and no partitions if that topic does not exist.
  *
+ * @param timeoutMs How long a failing read is retried, now and later.
  * @throws ClientError
  */
-export async function openDeadLetterLogs(cluster: Cluster, queue: QueueName): Promise<DeadLetterLog[]> {
-  const configs = await withRetries(() => readConfigs(cluster, { type: "group", name: queue.group }));
+export async function openDeadLetterLogs(
+  cluster: Cluster,
+  queue: QueueName,
+  timeoutMs: number = INSPECTION_TIMEOUT_MS,
+): Promise<DeadLetterLog[] | null> {
+  const readGroup = () => readConfigs(cluster, { type: "group", name: queue.group });
+  const configs = await readSoon(`the configuration of group ${queue.group}`, readGroup, timeoutMs);
   const topic = configs.find(({ name }) => name === DEAD_LETTER_TOPIC)?.value;
-  if (!topic || !(await topicExists(cluster, topic))) return [];
+  if (!topic) return null;
+  if (!(await topicExists(cluster, topic))) return [];
   const groupId = redriveGroupId(queue.topic, queue.group);
-  const keys = (await findPartitions(cluster, topic)).map((partition) => ({ ...partition, groupId }));
-  const [starts, ends, stored] = await Promise.all([
-    findOffsets(cluster, keys, EARLIEST),
-    findOffsets(cluster, keys, LATEST, "read_committed"),
-    withRetries(() => hasNoOffsetsTopic(cluster)).then((isEmpty) => (isEmpty ? [] : readProgress(cluster, keys))),
-  ]);
-  return keys.map((key, index) => {
-    const progress = mergeRanges([[0, starts.get(keyOf(key))!], ...(stored[index] ?? [])]);
-    return { ...key, queue, end: ends.get(keyOf(key))!, progress };
-  });
+  const partitions = await findPartitions(cluster, topic);
+  const open = async () => {
+    // The history comes first, so that a loss during the other reads counts as a later one.
+    const histories = await readHistories(cluster, partitions);
+    const [starts, ends, stored] = await Promise.all([
+      readOffsets(cluster, partitions, { timestamp: EARLIEST, isolation: "read_uncommitted" }),
+      readOffsets(cluster, partitions, { timestamp: LATEST, isolation: "read_committed" }),
+      hasNoOffsetsTopic(cluster).then((isEmpty) => (isEmpty ? [] : readProgress(cluster, groupId, histories))),
+    ]);
+    return partitions.map((key, index) => {
+      const progress = mergeRanges([[0, starts.get(keyOf(key))!], ...(stored[index] ?? [])]);
+      return { ...key, groupId, history: histories[index]!, queue, end: ends.get(keyOf(key))!, progress, timeoutMs };
+    });
+  };
+  return readSoon(`topic ${topic} and group ${groupId}`, open, timeoutMs);
 }
 
 /**
@@ -67,18 +82,12 @@ export async function openDeadLetterLogs(cluster: Cluster, queue: QueueName): Pr
  * @throws ClientError
  */
 export async function* readPages(cluster: Cluster, log: DeadLetterLog, from = 0): AsyncGenerator<DeadLetterPage> {
-  const { topic, partition, end, queue, progress } = log;
-  const position = { topic, partition, offset: from, end };
-  // Dead letters that retention deletes meanwhile are skipped, which needs no note.
-  const reader = new PartitionReader(cluster, [position], { isolation: "read_committed", onNote: () => {} });
-  for (;;) {
-    const { offset } = position;
-    position.offset = progress.find((range) => range[0] <= offset && offset < range[1])?.[1] ?? offset;
-    if (reader.isDone) return;
-    const records = await reader.next();
+  const { queue, progress } = log;
+  const skip = (offset: number) => progress.find((range) => range[0] <= offset && offset < range[1])?.[1] ?? offset;
+  for await (const { records, nextOffset } of readRecordPages(cluster, log, from, skip)) {
     const own = records.filter(({ headers }) => isFailureOf(headers, queue.topic, queue.group));
     const letters = own.filter((record) => isRemaining(progress, record.offset));
-    yield { letters, isShared: own.length < records.length, nextOffset: position.offset };
+    yield { letters, isShared: own.length < records.length, nextOffset };
   }
 }
 
@@ -86,8 +95,18 @@ export function isRemaining(progress: RedriveProgress, offset: number): boolean 
   return countRemaining(progress, [offset, offset + 1]) === 1;
 }
 
-export function idOf({ partition, offset }: ConsumedRecord): string {
-  return `${partition}:${offset}`;
+/** The form differs from `partition:offset`, which is the id of a job that has no other. */
+export function idOf({ partition }: DeadLetterLog, { offset }: DecodedRecord): string {
+  return `dead-${partition}-${offset}`;
+}
+
+/** @throws ClientError if the value does not have the form of a dead letter's id. */
+export function parseId(id: string): { readonly partition: number; readonly offset: number } {
+  const match = typeof id === "string" ? /^dead-(\d{1,9})-(\d{1,15})$/.exec(id) : null;
+  if (match !== null) return { partition: Number(match[1]), offset: Number(match[2]) };
+  const form = `${JSON.stringify(id)} is not the id of a dead letter, which looks like "dead-0-12"`;
+  const advice = "get it from getDeadLetters() or chronik queues dead-letters";
+  throw new ClientError("REFUSED", `${form} and differs from the id of its job; ${advice}`);
 }
 
 /** @throws ClientError */

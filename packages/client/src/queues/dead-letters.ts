@@ -1,15 +1,23 @@
-import type { RecordHeader } from "@chronik/kafka-protocol";
+import type { DecodedRecord, RecordHeader } from "@chronik/kafka-protocol";
 import { countRemaining } from "@chronik/kafka-protocol/internal";
 import { ClientError } from "../client-error.ts";
 import type { Cluster } from "../cluster.ts";
-import type { ConsumedRecord } from "../records/partition-reader.ts";
 import { findPartitions } from "../topics/partitions.ts";
-import { type Failure, failureIn, jobHeadersIn } from "./dead-letter-headers.ts";
-import { checkLimit, type DeadLetterLog, idOf, openDeadLetterLogs, readPages } from "./dead-letter-log.ts";
+import { type Failure, failureIn, jobHeadersIn, jobKeyOf } from "./dead-letter-headers.ts";
+import {
+  checkLimit,
+  type DeadLetterLog,
+  idOf,
+  openDeadLetterLogs,
+  parseId,
+  type QueueName,
+  readPages,
+} from "./dead-letter-log.ts";
+import { memoryOf } from "./record-pages.ts";
 
 /** A job that failed for the last time and has not been sent back. */
 export interface DeadLetter extends Failure {
-  /** The position in the dead-letter topic, as `partition:offset`. */
+  /** The position in the dead-letter topic, as `dead-<partition>-<offset>`. */
   readonly id: string;
   readonly key: Uint8Array | null;
   /** If the key is null too, the job was not copied and cannot be sent back. */
@@ -20,8 +28,14 @@ export interface DeadLetter extends Failure {
   readonly time: number;
 }
 
-/** A partition is assumed to belong to one queue if this many fetches, of up to 1 MiB each, return nothing else. */
+/** A partition is assumed to belong to one queue if this many pages hold nothing else. */
 const SAMPLE_PAGES = 4;
+
+export interface OldestDeadLetters {
+  readonly letters: DeadLetter[];
+  /** False if one of the limits was reached. */
+  readonly isComplete: boolean;
+}
 
 /**
  * Returns the oldest dead letters of a queue, oldest first. `limit` is 100 by default.
@@ -34,18 +48,55 @@ export async function listDeadLetters(
   group: string,
   { limit = 100 }: { readonly limit?: number | undefined } = {},
 ): Promise<DeadLetter[]> {
+  return (await readOldestDeadLetters(cluster, { topic, group }, limit, Number.POSITIVE_INFINITY)).letters;
+}
+
+/**
+ * Like {@link listDeadLetters}, but ends with the dead letter that takes the list to `bytesMax`.
+ *
+ * @throws ClientError
+ */
+export async function readOldestDeadLetters(
+  cluster: Cluster,
+  queue: QueueName,
+  limit: number,
+  bytesMax: number,
+): Promise<OldestDeadLetters> {
   checkLimit(limit);
-  await findPartitions(cluster, topic);
-  let oldest: DeadLetter[] = [];
-  for (const log of await openDeadLetterLogs(cluster, { topic, group })) {
-    const own: DeadLetter[] = [];
+  await findPartitions(cluster, queue.topic);
+  let oldest = new BoundedList(limit, bytesMax);
+  for (const log of (await openDeadLetterLogs(cluster, queue)) ?? []) {
+    const own = new BoundedList(limit, bytesMax);
     for await (const { letters } of readPages(cluster, log)) {
-      for (const record of letters.slice(0, limit - own.length)) own.push(toDeadLetter(record));
-      if (own.length === limit) break;
+      for (const record of letters) if (!own.isFull) own.add(toDeadLetter(log, record));
+      if (own.isFull) break;
     }
-    oldest = [...oldest, ...own].sort((a, b) => a.time - b.time).slice(0, limit);
+    const sorted = [...oldest.letters, ...own.letters].sort((a, b) => a.time - b.time);
+    oldest = new BoundedList(limit, bytesMax);
+    for (const letter of sorted) if (!oldest.isFull) oldest.add(letter);
   }
-  return oldest;
+  return { letters: oldest.letters, isComplete: !oldest.isFull };
+}
+
+class BoundedList {
+  readonly letters: DeadLetter[] = [];
+  readonly #limit: number;
+  #bytesLeft: number;
+
+  constructor(limit: number, bytesMax: number) {
+    this.#limit = limit;
+    this.#bytesLeft = bytesMax;
+  }
+
+  get isFull(): boolean {
+    return this.letters.length >= this.#limit || this.#bytesLeft <= 0;
+  }
+
+  add(letter: DeadLetter): void {
+    this.letters.push(letter);
+    const { jobId, error, stack } = letter;
+    this.#bytesLeft -= memoryOf(letter) + (jobId?.length ?? 0) + (error?.length ?? 0) + (stack?.length ?? 0);
+  }
 }
 
 /**
@@ -56,7 +107,8 @@ export async function listDeadLetters(
  */
 export async function countDeadLetters(cluster: Cluster, topic: string, group: string): Promise<number> {
   let count = 0;
-  for (const log of await openDeadLetterLogs(cluster, { topic, group })) count += await countIn(cluster, log);
+  const logs = await openDeadLetterLogs(cluster, { topic, group });
+  for (const log of logs ?? []) count += await countIn(cluster, log);
   return count;
 }
 
@@ -81,12 +133,9 @@ export async function findInLogs(
   cluster: Cluster,
   logs: readonly DeadLetterLog[],
   id: string,
-): Promise<{ readonly log: DeadLetterLog; readonly record: ConsumedRecord }> {
-  const match = typeof id === "string" ? /^(\d{1,9}):(\d{1,15})$/.exec(id) : null;
-  if (match === null) {
-    throw new ClientError("REFUSED", `the id of a dead letter is a string like "0:12", but is ${JSON.stringify(id)}`);
-  }
-  const [log, offset] = [logs[Number(match[1])], Number(match[2])];
+): Promise<{ readonly log: DeadLetterLog; readonly record: DecodedRecord }> {
+  const { partition, offset } = parseId(id);
+  const log = logs[partition];
   if (log !== undefined) {
     for await (const { letters } of readPages(cluster, { ...log, end: Math.min(log.end, offset + 1) }, offset)) {
       if (letters[0] !== undefined) return { log, record: letters[0] };
@@ -99,7 +148,8 @@ export async function findInLogs(
 export async function findDeadLetter(cluster: Cluster, topic: string, group: string, id: string): Promise<DeadLetter> {
   await findPartitions(cluster, topic);
   const logs = await openDeadLetterLogs(cluster, { topic, group });
-  return toDeadLetter((await findInLogs(cluster, logs, id)).record);
+  const { log, record } = await findInLogs(cluster, logs ?? [], id);
+  return toDeadLetter(log, record);
 }
 
 export function unknownDeadLetter(id: string): ClientError {
@@ -107,10 +157,11 @@ export function unknownDeadLetter(id: string): ClientError {
 }
 
 /** Copies the bytes, because a view would keep the whole response in memory. */
-function toDeadLetter(record: ConsumedRecord): DeadLetter {
-  const { key, value, headers, timestamp: time } = record;
+function toDeadLetter(log: DeadLetterLog, record: DecodedRecord): DeadLetter {
+  const { value, headers, timestamp: time } = record;
+  const key = jobKeyOf(record);
   return {
-    id: idOf(record),
+    id: idOf(log, record),
     key: key && Buffer.from(key),
     value: value && Buffer.from(value),
     headers: jobHeadersIn(headers).map((each) => ({ key: each.key, value: each.value && Buffer.from(each.value) })),

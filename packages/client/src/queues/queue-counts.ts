@@ -1,25 +1,36 @@
-import { type Cluster, withRetries } from "../cluster.ts";
-import { readConfigs } from "../configs/configs.ts";
+import { ClientError } from "../client-error.ts";
+import type { Cluster } from "../cluster.ts";
+import { type Config, readConfigs } from "../configs/configs.ts";
 import { linkTo } from "../groups/group-description.ts";
 import type { GroupOffset } from "../groups/group-offsets.ts";
 import { readShareOffsets } from "../share/admin-offsets.ts";
-import { findOffsets, LATEST } from "../topics/offsets.ts";
+import { LATEST } from "../topics/offsets.ts";
 import { findPartitions, keyOf } from "../topics/partitions.ts";
+import type { QueueName } from "./dead-letter-log.ts";
 import { countDeadLetters } from "./dead-letters.ts";
+import { readSoon, unlessDenied } from "./inspection.ts";
 import { hasNoOffsetsTopic } from "./offsets-topic.ts";
-import { type LedPartition, readQueueState, unlessDenied } from "./queue-state.ts";
+import { type LedPartition, readOffsets, readQueueState } from "./queue-state.ts";
 import { readScheduler } from "./schedules.ts";
 
-/** Numbers of jobs. A count is null if the cluster does not report it, or if the client lacks a permission for it. */
+/** Numbers of jobs. A count is null if the cluster does not report it, or if it cannot be read. */
 export interface QueueCounts {
   /** Jobs that the group has not finished and that no worker holds. Includes the active ones if `active` is null. */
-  readonly waiting: number;
+  readonly waiting: number | null;
   /** Jobs that workers have acquired. */
   readonly active: number | null;
   /** Jobs that wait in the schedule topic, for all groups. */
   readonly delayed: number | null;
   /** Dead letters that have not been sent back. */
   readonly dead: number | null;
+  /** Why a count could not be read, or why the group may be the wrong one. Absent if there are none. */
+  readonly warnings?: readonly string[];
+}
+
+interface UnfinishedJobs extends Pick<QueueCounts, "waiting" | "active"> {
+  /** False if the cluster is Apache Kafka or an older Chronik. */
+  readonly reportsState: boolean;
+  readonly warning: string | null;
 }
 
 export const OFFSET_RESET = "share.auto.offset.reset";
@@ -28,19 +39,59 @@ export const OFFSET_RESET = "share.auto.offset.reset";
  * Counts the jobs of a queue. The counts are read one by one, so a job that changes its state meanwhile can be counted
  * twice or not at all.
  *
- * @throws ClientError if the topic does not exist, or if the client may not describe it or the group.
+ * @throws ClientError if the topic does not exist.
  */
 export async function queueCounts(cluster: Cluster, topic: string, group: string): Promise<QueueCounts> {
+  await unlessDenied(findPartitions(cluster, topic));
+  const [[jobs, jobsFailure], [delayed, delayedFailure], [dead, deadFailure]] = await Promise.all([
+    settle("waiting and active jobs", countUnfinished(cluster, { topic, group })),
+    settle(
+      "delayed jobs",
+      readScheduler(cluster, topic).then((scheduler) => scheduler?.delayedCount ?? 0),
+    ),
+    settle("dead letters", countDeadLetters(cluster, topic, group)),
+  ]);
+  const { waiting = null, active = null, reportsState = true, warning = null } = jobs ?? {};
+  const warnings = [warning, jobsFailure, delayedFailure, deadFailure].filter((text) => text !== null);
+  return { waiting, active, delayed: reportsState ? delayed : null, dead, ...(warnings.length > 0 && { warnings }) };
+}
+
+/**
+ * Returns a warning if the group may be mistyped. Returns null if the client may not describe the group.
+ *
+ * @throws ClientError
+ */
+export async function groupWarning(cluster: Cluster, queue: QueueName): Promise<string | null> {
+  const offsets = await unlessDenied(readStartOffsets(cluster, queue));
+  if (offsets === null || offsets.size > 0) return null;
+  return unstartedWarning(queue, await readOwnConfigs(cluster, queue.group));
+}
+
+async function settle<Count>(what: string, counting: Promise<Count>): Promise<[Count, null] | [null, string]> {
+  try {
+    return [await counting, null];
+  } catch (error) {
+    if (!(error instanceof ClientError)) throw error;
+    return [null, `${what} are not counted: ${error.message}`];
+  }
+}
+
+async function countUnfinished(cluster: Cluster, queue: QueueName): Promise<UnfinishedJobs> {
+  const { topic, group } = queue;
   const partitions = await findPartitions(cluster, topic);
-  const [led, ends, offsets, delayed, dead] = await Promise.all([
-    withRetries(() => readQueueState(cluster, partitions, { shareGroupId: group })),
-    findOffsets(cluster, partitions, LATEST),
-    withRetries(() => readStartOffsets(cluster, group)),
-    unlessDenied(readScheduler(cluster, topic).then((scheduler) => scheduler?.delayedCount ?? 0)),
-    unlessDenied(countDeadLetters(cluster, topic, group)),
+  const [[led, ends], offsets] = await Promise.all([
+    readSoon(`topic ${topic}`, () =>
+      Promise.all([
+        readQueueState(cluster, partitions, { shareGroupId: group }),
+        readOffsets(cluster, partitions, { timestamp: LATEST, isolation: "read_uncommitted" }),
+      ]),
+    ),
+    readStartOffsets(cluster, queue),
   ]);
   const isStarted = (partition: LedPartition) => offsets.has(keyOf(partition));
-  const skipsExisting = !led.every(isStarted) && (await startsAtLatest(cluster, group));
+  const configs = led.every(isStarted) ? null : await readOwnConfigs(cluster, group);
+  // Kafka's default is `latest` too, but a queue's worker replaces it unless it is the group's own choice.
+  const skipsExisting = configs?.some(({ name, value }) => name === OFFSET_RESET && value === "latest");
   let [unfinished, acquired] = [0, 0];
   for (const partition of led) {
     const end = ends.get(keyOf(partition))!;
@@ -49,22 +100,31 @@ export async function queueCounts(cluster: Cluster, topic: string, group: string
     unfinished += Math.max(0, Math.min(lag ?? end - offset!, end - partition.logStartOffset));
     acquired += partition.state?.acquiredRecords ?? 0;
   }
-  if (led.some(({ state }) => state === null)) return { waiting: unfinished, active: null, delayed: null, dead };
-  const active = led.some(({ state }) => state!.acquiredRecords < 0) ? null : acquired;
-  return { waiting: Math.max(0, unfinished - (active ?? 0)), active, delayed, dead };
+  const reportsState = led.every(({ state }) => state !== null);
+  const active = reportsState && led.every(({ state }) => state!.acquiredRecords >= 0) ? acquired : null;
+  const warning = offsets.size > 0 ? null : unstartedWarning(queue, configs);
+  return { waiting: Math.max(0, unfinished - (active ?? 0)), active, reportsState, warning };
 }
 
-/** Returns the partitions in which the group has a start offset, by {@link keyOf}. */
-async function readStartOffsets(cluster: Cluster, group: string): Promise<Map<string, GroupOffset>> {
-  if (await hasNoOffsetsTopic(cluster)) return new Map();
-  const offsets = await readShareOffsets(linkTo(cluster, await cluster.coordinatorOf(group), group), group);
-  return new Map(offsets.filter(({ offset }) => offset !== null).map((each) => [keyOf(each), each]));
+/** A group that is named after its topic and has been set up only lacks a worker. */
+function unstartedWarning({ topic, group }: QueueName, configs: readonly Config[] | null): string | null {
+  if (group === topic && configs?.length !== 0) return null;
+  return `no share group ${group} has read topic ${topic} yet; list the queues with chronik queues list`;
 }
 
-/** Kafka's default is `latest` too, but a queue's worker replaces it unless it is the group's own choice. */
-async function startsAtLatest(cluster: Cluster, group: string): Promise<boolean> {
-  const configs = await unlessDenied(withRetries(() => readConfigs(cluster, { type: "group", name: group })));
-  return (configs ?? []).some(({ name, value, source }) => {
-    return name === OFFSET_RESET && source === "group" && value === "latest";
+/** Returns the partitions of the topic in which the group has a start offset, by {@link keyOf}. */
+function readStartOffsets(cluster: Cluster, { topic, group }: QueueName): Promise<Map<string, GroupOffset>> {
+  return readSoon(`group ${group}`, async () => {
+    if (await hasNoOffsetsTopic(cluster)) return new Map();
+    const offsets = await readShareOffsets(linkTo(cluster, await cluster.coordinatorOf(group), group), group);
+    const started = offsets.filter((each) => each.topic === topic && each.offset !== null);
+    return new Map(started.map((each) => [keyOf(each), each]));
   });
+}
+
+/** Returns the settings that are set on the group itself, or null if the client may not read them. */
+async function readOwnConfigs(cluster: Cluster, group: string): Promise<Config[] | null> {
+  const read = () => readConfigs(cluster, { type: "group", name: group });
+  const configs = await unlessDenied(readSoon(`the configuration of group ${group}`, read));
+  return configs?.filter(({ source }) => source === "group") ?? null;
 }

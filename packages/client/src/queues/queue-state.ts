@@ -1,8 +1,7 @@
 /** Reads the state of a queue that only partition leaders know, through Chronik's tagged fields of ListOffsets. */
-import { errorCodes, type ListOffsetsRequest, type ListOffsetsResponse, listOffsets } from "@chronik/kafka-protocol";
-import { ClientError } from "../client-error.ts";
+import { type ListOffsetsRequest, type ListOffsetsResponse, listOffsets } from "@chronik/kafka-protocol";
 import type { Cluster } from "../cluster.ts";
-import { EARLIEST } from "../topics/offsets.ts";
+import { EARLIEST, type OffsetQuery, offsetsOnLeader } from "../topics/offsets.ts";
 import { findLeaders, type TopicPartition } from "../topics/partitions.ts";
 
 type PartitionResponse = ListOffsetsResponse["topics"][number]["partitions"][number];
@@ -38,13 +37,17 @@ export async function readQueueState(
   });
 }
 
-/** Resolves to null if the client lacks a permission for the topics or groups that `reading` needs. */
-export async function unlessDenied<Result>(reading: Promise<Result>): Promise<Result | null> {
-  try {
-    return await reading;
-  } catch (error) {
-    const code = error instanceof ClientError ? error.kafkaCode : null;
-    if (code === errorCodes.TOPIC_AUTHORIZATION_FAILED || code === errorCodes.GROUP_AUTHORIZATION_FAILED) return null;
-    throw error;
-  }
+/**
+ * Like `findOffsets`, but does not retry.
+ *
+ * @throws ClientError
+ */
+export async function readOffsets(
+  cluster: Cluster,
+  partitions: readonly TopicPartition[],
+  query: OffsetQuery,
+): Promise<Map<string, number>> {
+  const leaders = await findLeaders(cluster, partitions);
+  const found = await Promise.all(Array.from(leaders, ([id, led]) => offsetsOnLeader(cluster, id, led, query)));
+  return new Map(found.flat());
 }

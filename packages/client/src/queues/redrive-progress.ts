@@ -4,79 +4,97 @@ import {
   countRemaining,
   decodeProgress,
   encodeProgress,
+  type LogHistory,
   mergeRanges,
   type RedriveProgress,
+  truncateProgress,
 } from "@chronik/kafka-protocol/internal";
 import { ClientError } from "../client-error.ts";
 import { type Cluster, withRetries } from "../cluster.ts";
 import type { TopicPartition } from "../topics/partitions.ts";
+import { type CurrentHistory, findDivergence, readHistories } from "./log-history.ts";
 
 /** A partition of a dead-letter topic, and the group that stores a queue's progress in it. */
 export interface ProgressKey extends TopicPartition {
   readonly groupId: string;
+  /** The history to which the caller's offsets refer. */
+  readonly history: LogHistory;
 }
 
 /** The default of `offset.metadata.max.bytes`. */
 const METADATA_LENGTH_MAX = 4096;
+/** Space for the digits that later epochs and offsets add. */
+const HISTORY_GROWTH_MAX = 32;
 /** A century. By default an offset expires after a week, and the dead letters that it hides would return. */
 const RETENTION_MS = 100 * 365 * 86_400_000;
 
 /**
- * Returns the progress in each of the partitions, which must belong to one topic and one group.
+ * Returns a group's progress in partitions of one topic, without the offsets whose records have been lost since.
  *
  * @throws ClientError
  */
-export function readProgress(cluster: Cluster, keys: readonly ProgressKey[]): Promise<RedriveProgress[]> {
-  const { groupId, topic } = keys[0]!;
-  const body = { groupId, topics: [{ name: topic, partitionIndexes: keys.map(({ partition }) => partition) }] };
-  return withRetries(async () => {
-    // Version 8 and later batch several groups.
-    const response = await cluster.request(await cluster.coordinatorOf(groupId), offsetFetch, body, { versionMax: 7 });
-    cluster.checkResponse(offsetFetch, `group ${groupId}`, response);
-    const results = new Map(response.topics[0]!.partitions.map((each) => [each.partitionIndex, each]));
-    return keys.map((key) => {
-      const { committedOffset: offset, metadata, errorCode } = results.get(key.partition)!;
-      cluster.checkResponse(offsetFetch, key, { errorCode });
-      return decodeProgress({ offset, metadata: metadata ?? "" });
-    });
-  });
+export async function readProgress(
+  cluster: Cluster,
+  groupId: string,
+  logs: readonly CurrentHistory[],
+): Promise<RedriveProgress[]> {
+  const topics = [{ name: logs[0]!.topic, partitionIndexes: logs.map(({ partition }) => partition) }];
+  const coordinator = await cluster.coordinatorOf(groupId);
+  // Version 8 and later batch several groups.
+  const response = await cluster.request(coordinator, offsetFetch, { groupId, topics }, { versionMax: 7 });
+  cluster.checkResponse(offsetFetch, `group ${groupId}`, response);
+  const results = new Map(response.topics[0]!.partitions.map((each) => [each.partitionIndex, each]));
+  return Promise.all(
+    logs.map(async (log) => {
+      const { committedOffset: offset, metadata, errorCode } = results.get(log.partition)!;
+      cluster.checkResponse(offsetFetch, log, { errorCode });
+      const { progress, history } = decodeProgress({ offset, metadata: metadata ?? "" });
+      return history === null ? progress : truncateProgress(progress, await findDivergence(cluster, log, history));
+    }),
+  );
 }
 
 /**
- * Adds ranges to the stored progress. A commit cannot be conditional, so this repeats until it reads back what it
- * added. The ranges can still be lost to a concurrent commit, in which case their dead letters remain.
+ * Returns the stored progress together with `ranges`, and commits it if that adds something or `mustCommit` is true.
+ * Ranges whose records have been lost meanwhile are left out.
+ *
+ * A commit cannot be conditional, so this repeats until it reads back what it added. The ranges can still be lost to a
+ * concurrent commit, in which case their dead letters remain.
  *
  * @throws ClientError
  */
-export async function addProgress(cluster: Cluster, key: ProgressKey, ranges: RedriveProgress): Promise<void> {
-  const readMissing = async (): Promise<RedriveProgress | null> => {
-    const [stored] = await readProgress(cluster, [key]);
-    return ranges.some((range) => countRemaining(stored!, range) > 0) ? mergeRanges([...stored!, ...ranges]) : null;
+export function addProgress(
+  cluster: Cluster,
+  key: ProgressKey,
+  ranges: RedriveProgress,
+  mustCommit = false,
+): Promise<RedriveProgress> {
+  const read = async () => {
+    const history = (await readHistories(cluster, [key]))[0]!;
+    const stored = (await readProgress(cluster, key.groupId, [history]))[0]!;
+    const added = truncateProgress(ranges, await findDivergence(cluster, history, key.history));
+    const isStored = added.every((range) => countRemaining(stored, range) === 0);
+    return { history, merged: mergeRanges([...stored, ...added]), isStored };
   };
-  await withRetries(async () => {
-    const merged = await readMissing();
-    if (merged === null) return;
-    await commitProgress(cluster, key, merged);
-    if ((await readMissing()) === null) return;
+  return withRetries(async () => {
+    const { history, merged, isStored } = await read();
+    if (isStored && !mustCommit) return merged;
+    await commitProgress(cluster, { ...key, history }, merged);
+    if ((await read()).isStored) return merged;
     throw new ClientError("NOT_NOW", `another client keeps overwriting the offsets of group ${key.groupId}`);
   });
 }
 
 /** @throws ClientError if the progress has too many ranges to be stored. */
-export function checkProgressSize(progress: RedriveProgress): void {
-  if (encodeProgress(progress).metadata.length <= METADATA_LENGTH_MAX) return;
+export function checkProgressSize(progress: RedriveProgress, history: LogHistory): void {
+  if (encodeProgress(progress, history).metadata.length <= METADATA_LENGTH_MAX - HISTORY_GROWTH_MAX) return;
   const message = "too many dead letters were sent back out of order; send back the oldest ones, or all of them";
   throw new ClientError("REFUSED", message);
 }
 
-/**
- * Replaces the stored progress.
- *
- * @throws ClientError
- */
-export async function commitProgress(cluster: Cluster, key: ProgressKey, progress: RedriveProgress): Promise<void> {
+async function commitProgress(cluster: Cluster, key: ProgressKey, progress: RedriveProgress): Promise<void> {
   const { groupId, topic, partition: partitionIndex } = key;
-  const { offset: committedOffset, metadata: committedMetadata } = encodeProgress(progress);
+  const { offset: committedOffset, metadata: committedMetadata } = encodeProgress(progress, key.history);
   const topics = [{ name: topic, partitions: [{ partitionIndex, committedOffset, committedMetadata }] }];
   const body = { groupId, memberId: "", generationIdOrMemberEpoch: -1, retentionTimeMs: RETENTION_MS, topics };
   // Version 5 and later have no retention time.

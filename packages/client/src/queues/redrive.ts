@@ -1,13 +1,13 @@
 /** Sends dead letters back to their queue. Each batch is written first and recorded afterwards: at least once. */
-import { errorCodes } from "@chronik/kafka-protocol";
+import { type DecodedRecord, errorCodes } from "@chronik/kafka-protocol";
 import { mergeRanges, type OffsetRange, type RedriveProgress, redriveGroupId } from "@chronik/kafka-protocol/internal";
 import { ClientError } from "../client-error.ts";
-import { type Cluster, withRetries } from "../cluster.ts";
-import type { ConsumedRecord } from "../records/partition-reader.ts";
+import { type Cluster, RETRY_TIMEOUT_MS, withRetries } from "../cluster.ts";
+import { readConfigs } from "../configs/configs.ts";
 import { RecordSender } from "../records/record-sender.ts";
 import { isTooLarge } from "../records/write-batch.ts";
 import { findPartitions } from "../topics/partitions.ts";
-import { redriveHeaders } from "./dead-letter-headers.ts";
+import { redriveRecord } from "./dead-letter-headers.ts";
 import {
   checkLimit,
   type DeadLetterLog,
@@ -18,7 +18,9 @@ import {
   readPages,
 } from "./dead-letter-log.ts";
 import { findInLogs, unknownDeadLetter } from "./dead-letters.ts";
-import { addProgress, checkProgressSize, commitProgress, readProgress } from "./redrive-progress.ts";
+import { unlessDenied } from "./inspection.ts";
+import { memoryOf } from "./record-pages.ts";
+import { addProgress, checkProgressSize } from "./redrive-progress.ts";
 
 export interface RedriveOptions {
   /** Sends back only this dead letter. */
@@ -35,6 +37,8 @@ export interface RedriveResult {
 
 /** Bounds the duplicates after an interruption. */
 const BATCH_LETTERS = 500;
+/** Half of a send buffer. A batch is sent when the buffers are empty, so it fits, as does one record of any size. */
+const BATCH_BYTES = 16 * 1024 * 1024;
 /** Each dead letter that the queue rejects takes space in the progress. */
 const REJECTIONS_MAX = 100;
 
@@ -54,8 +58,11 @@ export async function redrive(
 ): Promise<RedriveResult> {
   checkLimit(limit);
   await findPartitions(cluster, topic);
-  const logs = await openDeadLetterLogs(cluster, { topic, group });
-  const run = new Redrive(cluster, { topic, group });
+  const logs = await openDeadLetterLogs(cluster, { topic, group }, RETRY_TIMEOUT_MS);
+  if (logs === null) {
+    throw new ClientError("REFUSED", `group ${group} has no dead-letter topic; check the name of the group`);
+  }
+  const run = new Redrive(cluster, { topic, group }, await mayBeCompacted(cluster, topic));
   const start = () => (id === undefined ? run.sendAll(logs, limit) : run.sendOne(logs, id));
   const key = redriveGroupId(topic, group);
   const turn = (turns.get(key) ?? Promise.resolve()).then(start, start);
@@ -76,20 +83,27 @@ export async function redrive(
   }
 }
 
+async function mayBeCompacted(cluster: Cluster, topic: string): Promise<boolean> {
+  const configs = await unlessDenied(withRetries(() => readConfigs(cluster, { type: "topic", name: topic })));
+  return configs?.some(({ name, value }) => name === "cleanup.policy" && value?.includes("compact")) ?? true;
+}
+
 class Redrive {
   sent = 0;
   #skipped = 0;
   readonly #cluster: Cluster;
   readonly #group: string;
+  readonly #isCompacted: boolean;
   readonly #plain: RecordSender;
   readonly #compressed: RecordSender;
   /** The dead letters that the queue's topic does not accept. They must not block the others. */
   readonly #rejections: { readonly id: string; readonly error: ClientError }[] = [];
   #mayCommit = false;
 
-  constructor(cluster: Cluster, { topic, group }: QueueName) {
+  constructor(cluster: Cluster, { topic, group }: QueueName, isCompacted: boolean) {
     this.#cluster = cluster;
     this.#group = group;
+    this.#isCompacted = isCompacted;
     this.#plain = new RecordSender(cluster, topic, "none", { createsTopic: false });
     this.#compressed = new RecordSender(cluster, topic, "gzip", { createsTopic: false });
   }
@@ -118,7 +132,7 @@ class Redrive {
       [0, oldest],
       [record.offset, record.offset + 1],
     ]);
-    checkProgressSize(mergeRanges([...progress, ...ranges]));
+    checkProgressSize(mergeRanges([...progress, ...ranges]), log.history);
     await this.#sendBatch(log, [record], ranges);
   }
 
@@ -127,7 +141,7 @@ class Redrive {
       let from = 0;
       for await (const { letters, nextOffset } of readPages(this.#cluster, log)) {
         for (let index = 0; index < letters.length; ) {
-          const batch = letters.slice(index, index + Math.min(BATCH_LETTERS, limit - this.sent - this.#skipped));
+          const batch = takeBatch(letters, index, Math.min(BATCH_LETTERS, limit - this.sent - this.#skipped));
           index += batch.length;
           const to = letters[index]?.offset ?? nextOffset;
           const progress = await this.#refresh(log);
@@ -142,19 +156,14 @@ class Redrive {
 
   /** Returns the current progress, which another operator may have advanced. */
   async #refresh(log: DeadLetterLog): Promise<RedriveProgress> {
-    const read = async () => mergeRanges([...log.progress, ...(await readProgress(this.#cluster, [log]))[0]!]);
-    if (this.#mayCommit) return read();
     // A client that may not commit must fail before it sends anything, or each of its calls would repeat the jobs.
-    return withRetries(async () => {
-      const progress = await read();
-      await commitProgress(this.#cluster, log, progress);
-      this.#mayCommit = true;
-      return progress;
-    });
+    const progress = await addProgress(this.#cluster, log, log.progress, !this.#mayCommit);
+    this.#mayCommit = true;
+    return progress;
   }
 
   /** Sends dead letters, and adds `ranges` to the progress, except for the dead letters that were not sent. */
-  async #sendBatch(log: DeadLetterLog, letters: readonly ConsumedRecord[], ranges: RedriveProgress): Promise<void> {
+  async #sendBatch(log: DeadLetterLog, letters: readonly DecodedRecord[], ranges: RedriveProgress): Promise<void> {
     const results = await Promise.allSettled(letters.map((letter) => this.#send(letter)));
     const failures = results.flatMap((result, index) =>
       result.status === "rejected" ? [{ letter: letters[index]!, error: result.reason as unknown }] : [],
@@ -163,16 +172,16 @@ class Redrive {
     await addProgress(this.#cluster, log, mergeRanges(ranges.flatMap((range) => without(range, unsent))));
     for (const { letter, error } of failures) {
       if (!isRejection(error)) throw error;
-      this.#rejections.push({ id: idOf(letter), error });
+      this.#rejections.push({ id: idOf(log, letter), error });
     }
   }
 
-  async #send({ key, value, headers }: ConsumedRecord): Promise<void> {
-    if (key === null && value === null) {
+  async #send(letter: DecodedRecord): Promise<void> {
+    if (letter.key === null && letter.value === null) {
       this.#skipped++;
       return;
     }
-    const record = { key, value, headers: redriveHeaders(headers, this.#group) };
+    const record = redriveRecord(letter, this.#group, this.#isCompacted);
     await this.#plain.send(record).catch((error: unknown) => {
       // The size limit applies after compression, so the job may have been compressed when it was added.
       if (isTooLarge(error)) return this.#compressed.send(record);
@@ -180,6 +189,15 @@ class Redrive {
     });
     this.sent++;
   }
+}
+
+/** Returns at least one dead letter, starting at `index`. */
+function takeBatch(letters: readonly DecodedRecord[], index: number, countMax: number): DecodedRecord[] {
+  let bytes = 0;
+  return letters.slice(index, index + countMax).filter((letter, at) => {
+    bytes += memoryOf(letter);
+    return at === 0 || bytes <= BATCH_BYTES;
+  });
 }
 
 function isRejection(error: unknown): error is ClientError {

@@ -2,6 +2,7 @@ import { errorCodes, metadata } from "@chronik/kafka-protocol";
 import { ClientError } from "../client-error.ts";
 import { type Cluster, withRetries } from "../cluster.ts";
 import { findPartitions } from "../topics/partitions.ts";
+import { readSoon } from "./inspection.ts";
 import { type QueueState, readQueueState } from "./queue-state.ts";
 
 /** A repeating job. It has either `cron` and `timezone`, or `everyMs`. */
@@ -39,8 +40,8 @@ export async function listSchedules(cluster: Cluster, topic: string): Promise<Sc
 }
 
 /**
- * Returns the state of a queue's scheduler, or null if the queue has no schedule topic. Waits while a new leader loads
- * that topic.
+ * Returns the state of a queue's scheduler, or null if the queue has no schedule topic. Waits briefly while a new
+ * leader loads that topic.
  *
  * @param schedulesAfter Requests the page of schedules that follows this id.
  * @throws ClientError
@@ -51,7 +52,7 @@ export function readScheduler(
   schedulesAfter: string | null = null,
 ): Promise<SchedulerState | null> {
   const topic = `${queue}.scheduled`;
-  return withRetries(async () => {
+  return readSoon(`topic ${topic}`, async () => {
     const { topics } = await cluster.describe([topic]);
     const errorCode = topics[0]?.errorCode;
     if (NO_SCHEDULE_TOPIC.has(errorCode)) return null;
@@ -59,7 +60,7 @@ export function readScheduler(
     const [found] = await readQueueState(cluster, [{ topic, partition: 0 }], { schedulesAfter });
     const scheduler = found!.state?.scheduler ?? null;
     if (scheduler === null || scheduler.isLoaded) return scheduler;
-    throw new ClientError("NOT_NOW", `the leader of ${topic} is still loading its jobs; try again later`);
+    throw new ClientError("NOT_NOW", "its leader has not loaded the jobs yet; if this persists, run chronik status");
   });
 }
 

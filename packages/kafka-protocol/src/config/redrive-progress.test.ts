@@ -9,10 +9,14 @@ import {
   redriveGroupId,
 } from "./redrive-progress.ts";
 
+const HISTORY = { topicId: "ab", leaderEpoch: 2, epochStart: 4 };
+
 test("stored progress hides exactly the offsets that were added", () => {
   fc.assert(
     fc.property(fc.array(fc.nat(20)), (offsets) => {
-      const progress = decodeProgress(encodeProgress(mergeRanges(offsets.map((offset) => [offset, offset + 1]))));
+      const ranges = mergeRanges(offsets.map((offset) => [offset, offset + 1]));
+      const { progress, history } = decodeProgress(encodeProgress(ranges, HISTORY));
+      expect(history).toEqual(HISTORY);
       for (let offset = 0; offset < 22; offset++) {
         expect(countRemaining(progress, [offset, offset + 1])).toBe(offsets.includes(offset) ? 0 : 1);
       }
@@ -21,10 +25,10 @@ test("stored progress hides exactly the offsets that were added", () => {
 });
 
 test("ignores metadata that is malformed or belongs to another offset", () => {
-  for (const metadata of ["", "9 3+1", "5 3+x", "other tool"]) {
-    expect(decodeProgress({ offset: 5, metadata })).toEqual([[0, 5]]);
+  for (const metadata of ["", "ab/2/4 9 3+1", "ab/2/4 5 3+x", "ab 5 3+1", "other tool"]) {
+    expect(decodeProgress({ offset: 5, metadata }).progress).toEqual([[0, 5]]);
   }
-  expect(decodeProgress({ offset: -1, metadata: "" })).toEqual([]);
+  expect(decodeProgress({ offset: -1, metadata: "" }).progress).toEqual([]);
 });
 
 test("the group id names its queue, whatever the queue's group is called", () => {

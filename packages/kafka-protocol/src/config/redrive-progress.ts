@@ -1,13 +1,28 @@
 /**
  * Records which dead letters of a queue were sent back. The state of each partition of the dead-letter topic is a
  * committed offset of a consumer group: the offset is the first dead letter that remains, and its metadata lists the
- * later ones that were sent back. Clients write it, and brokers read it for a metric.
+ * later ones that were sent back. The metadata also names the log's history, because new records reuse the offsets of
+ * lost ones (ADR 51). Clients write it, and brokers read it for a metric.
  */
 
 /** The end is exclusive. */
 export type OffsetRange = readonly [start: number, end: number];
 /** The offsets that hold no remaining dead letter of the queue. Ranges are sorted and do not touch. */
 export type RedriveProgress = readonly OffsetRange[];
+
+/** Identifies the state of a partition's log in which offsets were taken. */
+export interface LogHistory {
+  readonly topicId: string;
+  readonly leaderEpoch: number;
+  /** The first offset of that epoch. */
+  readonly epochStart: number;
+}
+
+export interface RecordedProgress {
+  readonly progress: RedriveProgress;
+  /** Null if another tool committed the offset. */
+  readonly history: LogHistory | null;
+}
 
 export interface StoredProgress {
   readonly offset: number;
@@ -45,24 +60,32 @@ export function countRemaining(progress: RedriveProgress, [start, end]: OffsetRa
   return count;
 }
 
-/** The metadata repeats the offset, followed by `gap+length` for each later range: `12 3+1 5+2`. */
-export function encodeProgress(progress: RedriveProgress): StoredProgress {
+/** Removes the offsets from `end` on. */
+export function truncateProgress(progress: RedriveProgress, end: number): RedriveProgress {
+  return mergeRanges(progress.map((range) => [range[0], Math.min(range[1], end)]));
+}
+
+/** The metadata is `topicId/leaderEpoch/epochStart`, the offset, and `gap+length` for each later range. */
+export function encodeProgress(progress: RedriveProgress, history: LogHistory): StoredProgress {
   const offset = progress[0]?.[0] === 0 ? progress[0][1] : 0;
   const later = offset === 0 ? progress : progress.slice(1);
   const words = later.map(([start, end], index) => `${start - (later[index - 1]?.[1] ?? offset)}+${end - start}`);
-  return { offset, metadata: [offset, ...words].join(" ") };
+  const { topicId, leaderEpoch, epochStart } = history;
+  return { offset, metadata: [`${topicId}/${leaderEpoch}/${epochStart}`, offset, ...words].join(" ") };
 }
 
-/** Ignores metadata that was written for another offset, as after a reset or a rewind. */
-export function decodeProgress({ offset, metadata }: StoredProgress): RedriveProgress {
+/** Ignores the later ranges if they were written for another offset, as after a reset or a rewind. */
+export function decodeProgress({ offset, metadata }: StoredProgress): RecordedProgress {
   const ranges: OffsetRange[] = [[0, offset]];
-  const [base, ...words] = metadata.split(" ");
-  if (base === String(offset) && words.every((word) => /^\d{1,15}\+\d{1,15}$/.test(word))) {
+  const [first, base, ...words] = metadata.split(" ");
+  const match = /^(\w+)\/(-1|\d{1,10})\/(\d{1,15})$/.exec(first!);
+  if (match !== null && base === String(offset) && words.every((word) => /^\d{1,15}\+\d{1,15}$/.test(word))) {
     for (const word of words) {
       const [gap, length] = word.split("+").map(Number) as [number, number];
       const start = ranges.at(-1)![1] + gap;
       ranges.push([start, start + length]);
     }
   }
-  return mergeRanges(ranges);
+  const history = match && { topicId: match[1]!, leaderEpoch: Number(match[2]), epochStart: Number(match[3]) };
+  return { progress: mergeRanges(ranges), history };
 }

@@ -4,10 +4,12 @@ import {
   DEAD_LETTER_TOPIC,
   decodeProgress,
   parseRedriveGroupId,
+  type RedriveProgress,
   redriveGroupId,
+  truncateProgress,
 } from "@chronik/kafka-protocol/internal";
 import { type CommittedOffset, rewound } from "../../groups/index.ts";
-import { type TopicImage, topicNamed } from "../../metadata/index.ts";
+import { firstLostOffset, type PartitionImage, type TopicImage, topicNamed } from "../../metadata/index.ts";
 import type { Metric, Sample } from "../../metrics/index.ts";
 import type { GroupSource } from "./group-metrics.ts";
 
@@ -49,6 +51,13 @@ function* samplesOf(source: GroupSource): Iterable<Sample> {
   }
 }
 
+/** Returns the part of the progress that refers to records that the partition still has. */
+function progressIn(topicId: string, image: PartitionImage, commit: CommittedOffset): RedriveProgress {
+  const { progress, history } = decodeProgress(rewound(commit, image));
+  if (history === null) return progress;
+  return history.topicId === topicId ? truncateProgress(progress, firstLostOffset(image, history.leaderEpoch)) : [];
+}
+
 function* remaining(
   source: GroupSource,
   labels: Sample["labels"],
@@ -60,7 +69,7 @@ function* remaining(
     const { partition } = image;
     const log = source.offsets(topicId, partition);
     const commit = commits?.get(partition);
-    const progress = commit === undefined ? [] : decodeProgress(rewound(commit, image));
+    const progress = commit === undefined ? [] : progressIn(topicId, image, commit);
     value += log === undefined ? Number.NaN : countRemaining(progress, [log.logStartOffset ?? 0, log.highWatermark]);
   }
   // Omit an incomplete sum, which would understate the count.

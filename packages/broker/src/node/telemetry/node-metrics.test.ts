@@ -6,6 +6,7 @@ import {
   fetch,
   findCoordinator,
   incrementalAlterConfigs,
+  metadata,
   offsetCommit,
   produce,
 } from "@chronik/kafka-protocol";
@@ -98,12 +99,15 @@ it("counts a queue's dead letters before and after some are sent back", () => {
   const dead = () => readMetrics(sim.node.metrics).get('chronik_share_dead_letters{group="g",topic="t"}');
   sim.eventually(() => dead() !== undefined);
   expect(dead()).toBe(4);
-  const topics = [
-    { name: "dlq.t", partitions: [{ partitionIndex: 0, committedOffset: 1, committedMetadata: "1 1+1" }] },
-  ];
-  const response = client.ask(offsetCommit, { groupId: "g:redrive:t", topics }, { version: 4 });
-  expect(response?.topics[0]?.partitions[0]?.errorCode).toBe(0);
+  const commit = (topicId: string) => {
+    const partitions = [{ partitionIndex: 0, committedOffset: 1, committedMetadata: `${topicId}/0/0 1 1+1` }];
+    const body = { groupId: "g:redrive:t", topics: [{ name: "dlq.t", partitions }] };
+    expect(client.ask(offsetCommit, body, { version: 4 })?.topics[0]?.partitions[0]?.errorCode).toBe(0);
+  };
+  commit(client.ask(metadata, { topics: [{ name: "dlq.t" }] }, { version: 12 })!.topics[0]!.topicId);
   expect(dead()).toBe(2);
+  commit("deleted");
+  expect(dead()).toBe(4);
 });
 
 it("reports the delayed jobs of a queue, and how late they are", () => {

@@ -36,7 +36,7 @@ export function DeadLetters({ queue, chosen }: Props) {
     </Action>
   );
   const columns: readonly Column<DeadLetterView>[] = [
-    { head: "Id", cell: ({ id }) => <a href={linkToLetter(id)}>{id}</a>, class: "w-number" },
+    { head: "Id", cell: ({ id }) => <a href={linkToLetter(id)}>{id}</a>, class: "w-id" },
     ...COLUMNS,
     ...useActionColumn(sendOne),
   ];

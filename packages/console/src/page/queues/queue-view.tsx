@@ -15,8 +15,16 @@ const SCHEDULE_COLUMNS: readonly Column<ScheduleList["schedules"][number]>[] = [
     cell: ({ cron, timezone, everyMs }) =>
       cron === null ? `every ${count(everyMs!)} ms` : <Untrusted text={`${cron} (${timezone})`} />,
   },
-  { head: "Next job", cell: ({ nextAtMs }) => time(nextAtMs), isExtra: true, class: "w-time" },
+  { head: "Next job", cell: ({ nextAtMs }) => `${time(nextAtMs)} ${localZoneAt(nextAtMs)}`, isExtra: true },
 ];
+
+/** Times are shown in the browser's zone, which may differ from the zone of the schedule beside them. */
+function localZoneAt(ms: number): string {
+  const date = new Date(ms);
+  if (Number.isNaN(date.getTime())) return "";
+  const parts = new Intl.DateTimeFormat("en", { timeZoneName: "shortOffset" }).formatToParts(date);
+  return parts.find(({ type }) => type === "timeZoneName")!.value;
+}
 
 export function QueueView({ queue, query }: { queue: QueueName; query: Query }) {
   const counts = useLive<QueueCounts>(pathOf(queue), 3000);
@@ -57,13 +65,11 @@ function Counts({ of }: { of: QueueCounts }) {
           </div>
         ))}
       </dl>
-      {of.delayed === null && <p class="muted">Delayed jobs and schedules require Describe on the schedule topic.</p>}
-      {of.dead === null && (
-        <p class="muted">
-          Dead letters require DescribeConfigs on the group, Read on the dead-letter topic, and Describe on the redrive
-          group.
+      {of.warnings?.map((warning) => (
+        <p key={warning} role="status">
+          Warning: <Untrusted text={warning} />
         </p>
-      )}
+      ))}
     </section>
   );
 }

@@ -2,9 +2,9 @@ import {
   countDeadLetters,
   type DeadLetter,
   findQueues,
-  listDeadLetters,
   listSchedules,
   queueCounts,
+  readOldestDeadLetters,
 } from "@chronik/client";
 import type { DeadLetterList, DeadLetterView, QueueCounts, QueueList, ScheduleList } from "../../api.ts";
 import { type ApiRequest, pageIn, paginate } from "./api-request.ts";
@@ -13,6 +13,8 @@ import { contentOf } from "./records/content.ts";
 const QUEUES_MAX = 100;
 const SCHEDULES_MAX = 1000;
 const DEAD_LETTERS_MAX = 50;
+/** A list ends early at this size, after decompression. */
+const DEAD_LETTER_BYTES_MAX = 16 * 1024 * 1024;
 const HEADERS_MAX = 100;
 const TEXT_LENGTH_MAX = 4096;
 
@@ -42,8 +44,13 @@ export async function readSchedules({ cluster, query }: ApiRequest, [topic]: rea
 export function readDeadLetters(request: ApiRequest, [topic, group]: readonly string[]): Promise<DeadLetterList> {
   const { cluster, limits, signal } = request;
   return limits.lists.during(async () => {
-    const letters = await listDeadLetters(cluster, topic!, group!, { limit: DEAD_LETTERS_MAX });
-    const isComplete = letters.length < DEAD_LETTERS_MAX;
+    const queue = { topic: topic!, group: group! };
+    const { letters, isComplete } = await readOldestDeadLetters(
+      cluster,
+      queue,
+      DEAD_LETTERS_MAX,
+      DEAD_LETTER_BYTES_MAX,
+    );
     const total = isComplete ? letters.length : await countDeadLetters(cluster, topic!, group!);
     return { total, deadLetters: letters.map(viewOf) };
   }, signal);
@@ -58,6 +65,8 @@ function viewOf({ id, time, attempts, error, stack, key, value, headers }: DeadL
     stack: stack?.slice(0, TEXT_LENGTH_MAX) ?? null,
     key: contentOf(key),
     value: contentOf(value),
-    headers: headers.slice(0, HEADERS_MAX).map((header) => ({ name: header.key, value: contentOf(header.value) })),
+    headers: headers
+      .slice(0, HEADERS_MAX)
+      .map((header) => ({ name: header.key.slice(0, TEXT_LENGTH_MAX), value: contentOf(header.value) })),
   };
 }

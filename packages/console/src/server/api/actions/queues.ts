@@ -11,7 +11,7 @@ const REDRIVE = z.union([
 
 /** `POST queues/<topic>/<group>/redrive` */
 export function sendBack({ ownCluster, body }: ApiRequest, [topic, group]: readonly string[]): Promise<RedriveResult> {
-  const options = parseBody<Redrive>(body, REDRIVE, '{"id": "0:12"} or {"limit": 100}');
+  const options = parseBody<Redrive>(body, REDRIVE, '{"id": "dead-0-12"} or {"limit": 100}');
   // Many dead letters take longer than the shared client's timeout.
   return redrive(ownCluster(), topic!, group!, options);
 }
