@@ -81,6 +81,18 @@ it("asks the nodes in turn, and connects again, while retries do not help", asyn
   expect(connection.isOpen).toBe(false);
 });
 
+it("tries the bootstrap servers if its node lists only itself", async () => {
+  const skip = controlClock();
+  const fake = await FakeCluster.start(2);
+  const isolated = fake.nodes[0]!;
+  isolated.handlers.set(metadata, (request) => ({ ...fake.metadata(request), brokers: [isolated] }));
+  const client = fake.client();
+  expect(await client.brokers()).toEqual([1]);
+  skip(5000);
+  client.suspectMetadata();
+  await expect.poll(() => client.brokers()).toEqual([1, 2]);
+});
+
 it("fails for good if every node rejects credentials that were valid, but not if one does", async () => {
   const fake = await FakeCluster.start(2);
   const rejecting = new Set<number>();

@@ -66,6 +66,7 @@ export class Cluster {
     this.#settings = settings;
     this.#topology = topology;
     this.#connector = new Connector(topology, settings, async (silent) => {
+      if (!this.#anyNode.mayHaveOthers) return;
       // An isolated node would still list itself.
       await this.#anyNode.avoid(silent);
       if (!this.isAborted) await this.describe([]);

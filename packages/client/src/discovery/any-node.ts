@@ -14,6 +14,9 @@ export interface AnyNodeParts {
   readonly connector: Connector;
 }
 
+/** A broker that lists only itself is usually right, so the client looks for others less often. */
+const ALONE_SEARCH_MS_MIN = 5000;
+
 /**
  * The connection for requests that any node can serve. It stays with one node, so that a caller reads its own writes,
  * until there is a reason to try another. Learned brokers take turns, and the bootstrap servers come last.
@@ -72,12 +75,18 @@ export class AnyNode {
     return this.#current && this.#parts.topology.nodeAt(this.#current.address);
   }
 
+  /** Whether another node may exist. If not, a bootstrap address is at most another name of the only broker. */
+  get mayHaveOthers(): boolean {
+    return this.#parts.topology.hadSeveralBrokers || this.#parts.servers.length > 1;
+  }
+
   /**
    * Looks for another node in the background, unless the last search was less than `ageMsMin` ago. Returns whether a
    * search is in progress.
    */
   moveOn(ageMsMin: number): boolean {
-    if (nodeClock.monotonicMs() - this.#searchedAtMs >= ageMsMin) void this.#replace();
+    const intervalMs = Math.max(ageMsMin, this.#parts.topology.brokers.size < 2 ? ALONE_SEARCH_MS_MIN : 0);
+    if (nodeClock.monotonicMs() - this.#searchedAtMs >= intervalMs) void this.#replace();
     return this.#replacing !== null;
   }
 
@@ -104,7 +113,7 @@ export class AnyNode {
   /** The current connection stays in use until another node has responded. */
   async #replace(): Promise<void> {
     const old = this.#current;
-    if (old === null || !old.connection.isOpen || this.#parts.topology.brokers.size < 2) return;
+    if (old === null || !old.connection.isOpen || !this.mayHaveOthers) return;
     const others = this.#candidates().filter((address) => !isSameAddress(address, old.address));
     if (others.length === 0 || this.#parts.settings.staysOnBootstrap) return;
     this.#replacing ??= this.#search(others)

@@ -118,7 +118,7 @@ export class Connector {
   async #check(): Promise<void> {
     this.closeOutdated();
     const silent = [...this.#watched].filter(isOverdue).map(({ address }) => address);
-    if (this.#isRefreshing || this.#topology.brokers.size < 2 || silent.length === 0) return;
+    if (this.#isRefreshing || silent.length === 0) return;
     this.#isRefreshing = true;
     try {
       await this.#refresh(silent);

@@ -9,9 +9,15 @@ export class Topology {
   #brokers = new Map<number, Address>();
   /** The addresses of live brokers that have accepted this client. */
   #verified = new Set<string>();
+  #hadSeveralBrokers = false;
 
   get brokers(): ReadonlyMap<number, Address> {
     return this.#brokers;
+  }
+
+  /** Stays true if the list shrinks to one broker, as that of an isolated node can. */
+  get hadSeveralBrokers(): boolean {
+    return this.#hadSeveralBrokers;
   }
 
   get isDiscovered(): boolean {
@@ -44,11 +50,13 @@ export class Topology {
     // A node that has only just started may list none.
     if (brokers.length === 0) return;
     this.#brokers = new Map(brokers.map(({ nodeId, host, port }) => [nodeId, { host, port }]));
+    this.#hadSeveralBrokers ||= brokers.length > 1;
     this.#verified = new Set(brokers.map(formatAddress).filter((each) => this.#verified.has(each)));
   }
 
   addIfUnknown({ nodeId, host, port }: Address & { readonly nodeId: number }): void {
     if (!this.#brokers.has(nodeId)) this.#brokers.set(nodeId, { host, port });
+    this.#hadSeveralBrokers ||= this.#brokers.size > 1;
   }
 
   /** Returns the live broker that advertises an address, or null. */
