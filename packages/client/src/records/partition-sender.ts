@@ -3,7 +3,7 @@ import { ClientError } from "../client-error.ts";
 import { type Cluster, withRetries } from "../cluster.ts";
 import type { TopicPartition } from "../topics/partitions.ts";
 import type { BatchEncoder } from "./produced-batch.ts";
-import type { BufferedRecord, SendBuffer } from "./send-buffer.ts";
+import type { BufferedRecord, RecordHolder, SendBuffer } from "./send-buffer.ts";
 import { BatchWrite, isTooLarge, type ProducerId, type WriteTarget } from "./write-batch.ts";
 
 /** What the partitions of one sender share. */
@@ -15,6 +15,10 @@ export interface SenderContext {
   producerId(used: ProducerId | null): Promise<ProducerId>;
   /** Called after each retriable failure. */
   onFailure(): void;
+  /** Whether a partition existed and had a leader at the last lookup. */
+  isOnline(partition: number): boolean;
+  /** Hands an unwritten record of an offline partition to another one, if possible. Returns whether it did. */
+  reroute(entry: BufferedRecord, from: number): boolean;
 }
 
 /** Small, because a share consumer downloads a whole batch even if it acquires only one of its records. */
@@ -26,12 +30,11 @@ const SEQUENCE_LOST: ReadonlySet<number | null> = new Set([
 ]);
 
 /** Writes the buffered records of one partition. Only one batch is in flight at a time, which preserves order. */
-export class PartitionSender {
-  /** The last retriable failure since the last acknowledgement. */
+export class PartitionSender implements RecordHolder {
+  readonly waiting = new Set<BufferedRecord>();
   lastFailure: ClientError | null = null;
   readonly #context: SenderContext;
   readonly #target: WriteTarget;
-  readonly #waiting: BufferedRecord[] = [];
   #isSending = false;
   #encoder: BatchEncoder | null = null;
   #producer: ProducerId | null = null;
@@ -45,7 +48,7 @@ export class PartitionSender {
 
   add(entry: BufferedRecord): void {
     entry.holder = this;
-    this.#waiting.push(entry);
+    this.waiting.add(entry);
     if (this.#isSending) return;
     this.#isSending = true;
     // Lets the other records of this turn join the batch.
@@ -53,28 +56,44 @@ export class PartitionSender {
   }
 
   async #drain(): Promise<void> {
-    const waiting = this.#waiting;
-    while (waiting.length > 0) {
-      let count = 1;
-      for (let bytes = waiting[0]!.bytes; count < waiting.length; count++) {
-        bytes += waiting[count]!.bytes;
-        if (bytes > BATCH_BYTES_MAX) break;
-      }
-      await this.#deliver(waiting.splice(0, count));
-    }
+    while (this.waiting.size > 0) await this.#deliver(this.#takeBatch());
     this.#isSending = false;
+  }
+
+  #takeBatch(): BufferedRecord[] {
+    const batch: BufferedRecord[] = [];
+    let bytes = 0;
+    for (const entry of this.waiting) {
+      bytes += entry.bytes;
+      if (bytes > BATCH_BYTES_MAX && batch.length > 0) break;
+      batch.push(entry);
+      this.waiting.delete(entry);
+    }
+    return batch;
+  }
+
+  /** If the partition is offline, offers the records that are certainly not written to the other partitions. */
+  #reroute(unwritten: readonly BufferedRecord[]): void {
+    const { partition } = this.#target;
+    if (this.#context.isOnline(partition)) return;
+    for (const entry of [...unwritten, ...this.waiting]) {
+      if (this.#context.reroute(entry, partition)) this.waiting.delete(entry);
+    }
   }
 
   /** Writes records as one batch, and retries until all of them are settled or have expired. Never rejects. */
   async #deliver(all: readonly BufferedRecord[]): Promise<void> {
     const { buffer } = this.#context;
-    const isWaiting = (entry: BufferedRecord) => buffer.has(entry);
+    const isWaiting = (entry: BufferedRecord) => entry.holder === this && buffer.has(entry);
     let entries = all;
     let write = null as BatchWrite | null;
     const attempt = async () => {
-      // Once the broker may have the batch, it must be repeated unchanged. Until then, expired records are left out.
+      // Once the broker may have the batch, it must be repeated unchanged. Until then, records can expire or move.
+      this.#reroute(write?.mayBeWritten ? [] : entries.filter(isWaiting));
       if (!write?.mayBeWritten) {
-        if (this.#sequence === null) await this.#startSequence();
+        // Before the next step, whose failure would also fail the records that have moved.
+        entries = entries.filter(isWaiting);
+        if (entries.length > 0 && this.#sequence === null) await this.#startSequence();
         entries = entries.filter(isWaiting);
         if (entries.length === 0) return;
         write = this.#encode(entries);

@@ -1,8 +1,9 @@
+import { nodeClock } from "@chronik/common";
 import { decodeRecords, errorCodes, metadata, produce, type RequestOf, readBatches } from "@chronik/kafka-protocol";
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { FakeCluster, produced } from "../testing/fake-cluster.ts";
 import { RecordSender, type RecordSenderOptions } from "./record-sender.ts";
-import { isBufferFull } from "./send-buffer.ts";
+import { type BufferedRecord, isBufferFull, SendBuffer } from "./send-buffer.ts";
 
 /** Starts a broker whose response to a batch is the result of `respond`. It stores the batches that it accepts. */
 async function start(respond: (values: string[]) => object | null, options?: RecordSenderOptions) {
@@ -94,4 +95,55 @@ it.each([true, false])("lets the cluster create the topic only if createsTopic i
   });
   await send("a");
   expect(allowed.includes(true)).toBe(createsTopic);
+});
+
+it("removes an expired record from the queue in which it waits", async () => {
+  const holder = { waiting: new Set<BufferedRecord>(), lastFailure: null };
+  const record = { key: null, value: null, headers: [], timestamp: 0, partition: null, line: 0 };
+  const buffer = new SendBuffer("t", 100, 1);
+  const sent = new Promise((resolve, reject) => holder.waiting.add(buffer.add(record, { holder, resolve, reject })));
+  await expect(sent).rejects.toMatchObject({ code: "TIMED_OUT" });
+  expect(holder.waiting.size).toBe(0);
+});
+
+/** Starts a sender that has written to both partitions of a topic. Partition 1 then fails with `errorCode`. */
+async function losePartition(leadersAfterward: readonly number[], errorCode: number) {
+  const fake = await FakeCluster.start(1);
+  let leaders: readonly number[] = [1, 1];
+  fake.nodes[0]!.handlers.set(metadata, (request) => {
+    const partitions = leaders.map((leaderId, partitionIndex) => ({ partitionIndex, leaderId }));
+    return { ...fake.metadata(request), topics: [{ name: "t", partitions }] };
+  });
+  fake.nodes[0]!.handlers.set(produce, ({ topicData }: RequestOf<typeof produce>) =>
+    produced(leaders[topicData[0]!.partitionData[0]!.index] === 1 ? {} : { errorCode }),
+  );
+  const sender = new RecordSender(fake.client(), "t", "none", { deadlineMs: 700 });
+  const send = (key: string | null) =>
+    sender.send({ key: key === null ? null : Buffer.from(key), value: null, headers: [] }).then(
+      ({ partition }) => partition,
+      ({ code }) => code,
+    );
+  expect(await Promise.all(["a", "d"].map(send))).toEqual([0, 1]);
+  leaders = leadersAfterward;
+  // Makes the sender's layout old enough for a failure to refresh it.
+  const real = nodeClock.monotonicMs;
+  const clock = vi.spyOn(nodeClock, "monotonicMs").mockImplementation(() => real() + 1000);
+  onTestFinished(() => clock.mockRestore());
+  return send;
+}
+
+it("moves records off a partition that no longer exists", async () => {
+  const send = await losePartition([1], errorCodes.UNKNOWN_TOPIC_OR_PARTITION);
+  expect(await Promise.all([null, null, "d"].map(send))).toEqual([0, 0, 0]);
+});
+
+it("moves only records without a key off a partition that has no leader", async () => {
+  const send = await losePartition([1, -1], errorCodes.NOT_ENOUGH_REPLICAS);
+  expect(await Promise.all([null, null, "d"].map(send))).toEqual([0, 0, "TIMED_OUT"]);
+});
+
+it("does not move a record that may have been written", async () => {
+  const send = await losePartition([1, -1], errorCodes.REQUEST_TIMED_OUT);
+  expect((await Promise.all([null, null].map(send))).sort()).toEqual([0, "TIMED_OUT"]);
+  expect(await Promise.all([null, null].map(send))).toEqual([0, 0]);
 });

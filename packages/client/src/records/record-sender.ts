@@ -1,12 +1,12 @@
 import { nodeClock } from "@chronik/common";
-import type { CompressionCodec } from "@chronik/kafka-protocol";
+import { type CompressionCodec, errorCodes } from "@chronik/kafka-protocol";
 import { partitionOf } from "@chronik/kafka-protocol/internal";
 import type { ClientError } from "../client-error.ts";
 import { type Cluster, isRetriableError } from "../cluster.ts";
 import { awaitPartitions } from "../topics/partitions.ts";
 import { PartitionSender, type SenderContext } from "./partition-sender.ts";
 import { batchEncoder, type ProducedRecord } from "./produced-batch.ts";
-import { type BufferedRecord, type RecordPosition, SendBuffer } from "./send-buffer.ts";
+import { type BufferedRecord, type RecordHolder, type RecordPosition, SendBuffer } from "./send-buffer.ts";
 import { DELIVERY_MS_MAX, type ProducerId, requestProducerId } from "./write-batch.ts";
 
 export type SentRecord = Pick<ProducedRecord, "key" | "value" | "headers">;
@@ -20,8 +20,16 @@ export interface RecordSenderOptions {
   readonly createsTopic?: boolean | undefined;
 }
 
+interface Layout {
+  readonly count: number;
+  /** The partitions that have a leader. */
+  readonly online: readonly number[];
+}
+
 const BUFFER_BYTES = 32 * 1024 * 1024;
 const PARTITIONS_AGE_MS_MAX = 30_000;
+/** Applies instead after a failure, and while a partition is offline. */
+const SUSPECT_AGE_MS_MAX = 1000;
 const LOOKUP_RETRY_MS = 250;
 
 /**
@@ -33,15 +41,15 @@ export class RecordSender {
   readonly #createsTopic: boolean;
   readonly #context: SenderContext;
   readonly #partitions: PartitionSender[] = [];
-  /** The records that wait for the partition count. */
-  readonly #lookup = { waiting: [] as BufferedRecord[], lastFailure: null as ClientError | null };
-  /** Null until the topic is found. An outdated count stays in use while it is refreshed. */
-  #partitionCount: number | null = null;
-  #countedAtMs = 0;
-  #isCounting = false;
+  /** The records that wait for the layout. */
+  readonly #lookup: RecordHolder = { waiting: new Set(), lastFailure: null };
+  /** Null until the topic is found. An outdated layout stays in use while it is refreshed. */
+  #layout: Layout | null = null;
+  #lookedUpAtMs = 0;
+  #isLookingUp = false;
   #producer: ProducerId | null = null;
   #nextProducer: Promise<ProducerId> | null = null;
-  /** Number of records without a key so far. They are spread evenly over the partitions. */
+  /** Number of records without a key so far. They are spread evenly over the online partitions. */
   #keyless = Math.floor(Math.random() * 1024);
 
   constructor(cluster: Cluster, topic: string, compression: CompressionCodec, options: RecordSenderOptions = {}) {
@@ -53,8 +61,10 @@ export class RecordSender {
       buffer: new SendBuffer(topic, bufferBytes, deadlineMs),
       encoder: () => batchEncoder(compression),
       producerId: (used) => this.#producerId(used),
-      // The topic may have been deleted.
-      onFailure: () => this.#refreshCount(1000),
+      // The topic may have been deleted, or the partition may have lost its leader.
+      onFailure: () => this.#refreshLayout(SUSPECT_AGE_MS_MAX),
+      isOnline: (partition) => this.#layout?.online.includes(partition) ?? true,
+      reroute: (entry, from) => this.#reroute(entry, from),
     };
   }
 
@@ -67,46 +77,71 @@ export class RecordSender {
     return new Promise((resolve, reject) => {
       const record = { key, value, headers, timestamp: nodeClock.nowMs(), partition: null, line: 0 };
       this.#route(this.#context.buffer.add(record, { holder: this.#lookup, resolve, reject }));
-      this.#refreshCount(PARTITIONS_AGE_MS_MAX);
+      const isComplete = this.#layout?.online.length === this.#layout?.count;
+      this.#refreshLayout(isComplete ? PARTITIONS_AGE_MS_MAX : SUSPECT_AGE_MS_MAX);
     });
   }
 
   #route(entry: BufferedRecord): void {
-    const count = this.#partitionCount;
-    if (count === null) return void this.#lookup.waiting.push(entry);
-    const { key } = entry.record;
-    const partition = key === null ? this.#keyless++ % count : partitionOf(key, count);
+    if (this.#layout === null) return void this.#lookup.waiting.add(entry);
+    const partition = this.#choosePartition(entry.record.key, this.#layout);
     this.#partitions[partition] ??= new PartitionSender(this.#context, { topic: this.#topic, partition });
     this.#partitions[partition].add(entry);
   }
 
-  #refreshCount(ageMsMax: number): void {
-    const isFresh = this.#partitionCount !== null && nodeClock.monotonicMs() < this.#countedAtMs + ageMsMax;
-    if (!isFresh && !this.#isCounting) void this.#count();
+  #choosePartition(key: Uint8Array | null, { count, online }: Layout): number {
+    if (key !== null) return partitionOf(key, count);
+    const turn = this.#keyless++;
+    return online.length === 0 ? turn % count : online[turn % online.length]!;
   }
 
-  /** Looks up the partition count, and retries for as long as records wait for it. Never rejects. */
-  async #count(): Promise<void> {
-    const { cluster, buffer } = this.#context;
+  /** A record with a key waits for the partition that its key selects. */
+  #reroute(entry: BufferedRecord, from: number): boolean {
+    const { count, online } = this.#layout!;
+    const { key } = entry.record;
+    const moves = from >= count || (key === null && online.length > 0);
+    if (moves) this.#route(entry);
+    return moves;
+  }
+
+  #refreshLayout(ageMsMax: number): void {
+    const isFresh = this.#layout !== null && nodeClock.monotonicMs() < this.#lookedUpAtMs + ageMsMax;
+    if (!isFresh && !this.#isLookingUp) void this.#lookUp();
+  }
+
+  /** Updates the layout, and retries for as long as records wait for it. Never rejects. */
+  async #lookUp(): Promise<void> {
     const lookup = this.#lookup;
-    this.#isCounting = true;
+    this.#isLookingUp = true;
     do {
       try {
-        this.#partitionCount = (await awaitPartitions(cluster, this.#topic, this.#createsTopic)).length;
+        this.#layout = await this.#readLayout();
         lookup.lastFailure = null;
-        for (const entry of lookup.waiting.splice(0)) this.#route(entry);
+        for (const entry of lookup.waiting) this.#route(entry);
+        lookup.waiting.clear();
       } catch (error) {
         if (isRetriableError(error)) lookup.lastFailure = error as ClientError;
         else {
-          this.#partitionCount = null;
-          for (const entry of lookup.waiting) buffer.reject(entry, error);
+          this.#layout = null;
+          for (const entry of lookup.waiting) this.#context.buffer.reject(entry, error);
         }
-        lookup.waiting = lookup.waiting.filter((entry) => buffer.has(entry));
-        if (lookup.waiting.length > 0) await new Promise((resolve) => setTimeout(resolve, LOOKUP_RETRY_MS));
+        if (lookup.waiting.size > 0) await new Promise((resolve) => setTimeout(resolve, LOOKUP_RETRY_MS));
       }
-    } while (lookup.waiting.length > 0);
-    this.#countedAtMs = nodeClock.monotonicMs();
-    this.#isCounting = false;
+    } while (lookup.waiting.size > 0);
+    this.#lookedUpAtMs = nodeClock.monotonicMs();
+    this.#isLookingUp = false;
+  }
+
+  async #readLayout(): Promise<Layout> {
+    const { cluster } = this.#context;
+    const [topic] = (await cluster.describe([this.#topic], this.#createsTopic)).topics;
+    if (topic?.errorCode === errorCodes.NONE && topic.partitions.length > 0) {
+      const online = topic.partitions.flatMap(({ leaderId, partitionIndex }) => (leaderId < 0 ? [] : partitionIndex));
+      return { count: topic.partitions.length, online };
+    }
+    // Waits for a new topic, or explains the error.
+    const partitions = await awaitPartitions(cluster, this.#topic, this.#createsTopic);
+    return { count: partitions.length, online: partitions.map(({ partition }) => partition) };
   }
 
   /** Sequence numbers are per partition, so the partitions share the newest id until one of them has used it up. */

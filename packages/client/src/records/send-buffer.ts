@@ -10,14 +10,21 @@ export interface RecordPosition {
   readonly isIgnored: boolean;
 }
 
+/** A partition's queue, or the lookup of the partitions. */
+export interface RecordHolder {
+  /** The records that are in no batch yet, oldest first. The buffer removes those that expire. */
+  readonly waiting: Set<BufferedRecord>;
+  /** The last retriable failure since the last success, which explains a timeout. */
+  lastFailure: ClientError | null;
+}
+
 /** A record whose caller waits for the outcome. */
 export interface BufferedRecord {
   readonly record: ProducedRecord;
   readonly bytes: number;
   /** On the monotonic clock. */
   readonly expiresAtMs: number;
-  /** The partition queue or lookup that holds the record. Its last failure explains a timeout. */
-  holder: { readonly lastFailure: ClientError | null };
+  holder: RecordHolder;
   readonly resolve: (position: RecordPosition) => void;
   readonly reject: (error: unknown) => void;
 }
@@ -79,6 +86,7 @@ export class SendBuffer {
 
   #remove(entry: BufferedRecord): boolean {
     if (!this.#entries.delete(entry)) return false;
+    entry.holder.waiting.delete(entry);
     this.#bytes -= entry.bytes;
     if (this.#entries.size === 0) clearTimeout(this.#timer);
     return true;

@@ -110,10 +110,10 @@ export class BatchWrite {
   }
 }
 
-/** Whether a broker returns this error only for a batch that it has not appended. */
+/** Whether a broker returns this error only for a batch that it has not appended, or has deleted with its topic. */
 function precedesAppend({ code, kafkaCode }: ClientError): boolean {
   if (code === "REFUSED") return kafkaCode !== errorCodes.UNKNOWN_SERVER_ERROR;
-  return kafkaCode === errorCodes.NOT_ENOUGH_REPLICAS;
+  return kafkaCode === errorCodes.NOT_ENOUGH_REPLICAS || kafkaCode === errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
 }
 
 /** Retries the same batch until it is acknowledged, and returns its base offset. */
