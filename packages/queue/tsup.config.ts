@@ -11,6 +11,13 @@ const BUNDLED = [
   /^static-codecs\.ts$|\/@hpcc-js\/wasm-zstd\//,
 ];
 
+/**
+ * Captures the real timers when the package is loaded, so that a test that fakes timers does not stall the queue. This
+ * is a banner, because esbuild's `inject` would add code to the modules that tree shaking must remove.
+ */
+const OWN_TIMERS = `const { setTimeout, clearTimeout, setInterval, clearInterval } = globalThis;
+const { setImmediate, clearImmediate, queueMicrotask, performance } = globalThis;`;
+
 const staticCodecs: Plugin = {
   name: "static-codecs",
   setup(build) {
@@ -42,6 +49,7 @@ export default defineConfig({
   esbuildOptions(options, context) {
     libraryOptions.esbuildOptions?.(options, context);
     options.conditions = ["source"];
+    options.banner = { js: OWN_TIMERS };
     options.sourcesContent = false;
   },
   esbuildPlugins: [staticCodecs, checkContents, licenses],

@@ -40,3 +40,20 @@ it("has a CommonJS build without import(), which Jest rejects", () => {
 it("has no namespace import of Node.js modules, whose missing members break webpack's ESM output", () => {
   expect(readFileSync(join(PACKAGE_DIRECTORY, "dist/index.js"), "utf8")).not.toMatch(/import \* as \w+ from "node:/);
 });
+
+it("runs a job after a test runner has replaced the timers", async () => {
+  const script = `
+    const { Queue, Worker } = require("@chronik/queue");
+    const timers = ["setTimeout", "setInterval", "setImmediate", "queueMicrotask"];
+    for (const name of timers) globalThis[name] = () => ({ unref() {} });
+    const brokers = process.argv[1];
+    const queue = new Queue("jobs", { brokers });
+    queue.add("done").then(() => {
+      const worker = new Worker("jobs", ({ data }) => console.log(data), { brokers });
+      worker.once("completed", () => Promise.all([worker.close(), queue.close()]));
+    });`;
+  const { brokers } = await openNode();
+  const options = { cwd: PACKAGE_DIRECTORY, timeout: 20_000 };
+  const { stdout } = await promisify(execFile)(process.execPath, ["-e", script, brokers.join()], options);
+  expect(stdout).toBe("done\n");
+});
