@@ -66,7 +66,7 @@ export {
   newestReport,
 } from "./health.ts";
 // Job queues.
-export type { QueueName } from "./queues/dead-letter-log.ts";
+export { checkLimit, type QueueName } from "./queues/dead-letter-log.ts";
 export {
   countDeadLetters,
   type DeadLetter,
@@ -75,8 +75,9 @@ export {
   readOldestDeadLetters,
 } from "./queues/dead-letters.ts";
 export { findQueues } from "./queues/find-queues.ts";
+export { NO_SCHEDULE_TOPIC, QUEUE_HEADERS, scheduleTopicOf } from "./queues/names.ts";
 export { hasNoOffsetsTopic } from "./queues/offsets-topic.ts";
-export { groupWarning, type QueueCounts, queueCounts } from "./queues/queue-counts.ts";
+export { groupWarning, OFFSET_RESET, type QueueCounts, queueCounts } from "./queues/queue-counts.ts";
 export { type RedriveOptions, type RedriveResult, redrive } from "./queues/redrive.ts";
 export { listSchedules, type Schedule } from "./queues/schedules.ts";
 // Reassignments and leader elections.

@@ -36,13 +36,6 @@ const ADVICE: Advice = {
   enableSasl: () => "set the sasl option",
   disableSasl: () => "remove the sasl option",
 };
-const TLS_CONNECTION_OPTIONS = ["secureContext", "servername", "rejectUnauthorized", "checkServerIdentity"];
-/** The options of `tls.createSecureContext()`. */
-const TLS_CONTEXT_OPTIONS = [
-  ...["ca", "cert", "key", "pfx", "passphrase", "crl", "allowPartialTrustChain", "minVersion", "maxVersion"],
-  ...["ciphers", "sigalgs", "ecdhCurve", "dhparam", "honorCipherOrder", "secureOptions", "secureProtocol"],
-  ...["clientCertEngine", "privateKeyEngine", "privateKeyIdentifier", "sessionIdContext", "sessionTimeout"],
-];
 
 /**
  * Returns a client that connects on demand, and disconnects when the signal is aborted.
@@ -53,7 +46,7 @@ export function connect(options: ConnectionOptions, signal: AbortSignal): Cluste
   if (options !== undefined) checkOptionNames("the constructor", options, CLIENT_OPTIONS);
   const servers = parseBrokers(options?.brokers);
   const { clientId = "chronik-queue", ssl, sasl } = options;
-  if (typeof clientId !== "string") throw invalid("clientId", "a string", clientId);
+  if (typeof clientId !== "string" && clientId !== null) throw invalid("clientId", "a string", clientId);
   // Every connection listens to the signal.
   setMaxListeners(0, signal);
   return new Cluster(servers, {
@@ -98,11 +91,7 @@ function parseBrokers(brokers: ConnectionOptions["brokers"]): Address[] {
 
 function tlsSettings(options: Exclude<ConnectionOptions["ssl"], boolean | undefined>): TlsSettings {
   if (!isRecord(options)) throw new TypeError("ssl must be a boolean, or an object with options of tls.connect()");
-  // A given context already has its certificates and ciphers.
-  const known = options.secureContext ? TLS_CONNECTION_OPTIONS : [...TLS_CONNECTION_OPTIONS, ...TLS_CONTEXT_OPTIONS];
-  checkOptionNames(options.secureContext ? "ssl with a secureContext" : "ssl", options, known);
-  const { secureContext, checkServerIdentity, rejectUnauthorized = true, servername, cert, pfx } = options;
-  if (typeof rejectUnauthorized !== "boolean") throw invalid("ssl.rejectUnauthorized", "a boolean", rejectUnauthorized);
+  const { secureContext, checkServerIdentity, rejectUnauthorized, servername, cert, pfx } = options;
   if (servername && typeof servername !== "string") throw invalid("ssl.servername", "a string", servername);
   if (checkServerIdentity && typeof checkServerIdentity !== "function") {
     throw invalid("ssl.checkServerIdentity", "a function", checkServerIdentity);
@@ -110,7 +99,7 @@ function tlsSettings(options: Exclude<ConnectionOptions["ssl"], boolean | undefi
   return {
     context: secureContext ?? createSecureContext(options),
     verifiesHost: true,
-    verifiesChain: rejectUnauthorized,
+    verifiesChain: rejectUnauthorized !== false,
     presentsCertificate: (cert ?? pfx ?? secureContext) !== undefined,
     ...(checkServerIdentity && { checkIdentity: checkServerIdentity }),
     ...(servername && { servername }),
@@ -123,7 +112,6 @@ function saslClient(options: SaslOptions): SaslClient {
   if (mechanism !== "PLAIN" && mechanism !== "SCRAM-SHA-256" && mechanism !== "SCRAM-SHA-512") {
     throw new TypeError("sasl.mechanism must be plain, scram-sha-256, scram-sha-512 or oauthbearer");
   }
-  checkOptionNames("sasl", options, ["mechanism", "username", "password"]);
   const { username, password } = options as Extract<SaslOptions, { username: string }>;
   const credentials = {
     username: checkName("sasl.username", username),
@@ -133,7 +121,6 @@ function saslClient(options: SaslOptions): SaslClient {
 }
 
 function tokenClient(options: SaslOptions): SaslClient {
-  checkOptionNames("sasl", options, ["mechanism", "oauthBearerProvider"]);
   const { oauthBearerProvider } = options as Extract<SaslOptions, { mechanism: "oauthbearer" }>;
   if (typeof oauthBearerProvider !== "function") throw new TypeError("sasl.oauthBearerProvider must be a function");
   let latest: SaslClient;

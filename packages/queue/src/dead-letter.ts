@@ -2,7 +2,7 @@
 import type { DeadLetter as StoredDeadLetter } from "@chronik/client";
 import { QUEUE_HEADERS, RESERVED_HEADERS } from "./headers.ts";
 import type { DeadLetter } from "./inspection-types.ts";
-import { jobKeyOf } from "./job.ts";
+import { jobKeyOf, toText } from "./job.ts";
 
 export function toDeadLetter<Data>(letter: StoredDeadLetter, parse: (value: Buffer) => Data): DeadLetter<Data> {
   const { id, jobId, error, stack, attempts, time: timestamp } = letter;
@@ -30,8 +30,4 @@ function parseIfValid<Data>(value: Buffer, parse: (value: Buffer) => Data): Data
   } catch {
     return undefined;
   }
-}
-
-function toText(bytes: Uint8Array | null): string | null {
-  return bytes && Buffer.from(bytes).toString();
 }

@@ -10,7 +10,7 @@ export interface JobCounts {
   /** Jobs that are due and that no worker holds. Includes the active ones if `active` is null. */
   readonly waiting: number | null;
   readonly active: number | null;
-  /** Jobs that are not due yet, for all groups. */
+  /** Jobs that are not due yet or that wait for their own backoff, for all groups. */
   readonly delayed: number | null;
   /** Dead letters that have not been sent back. */
   readonly dead: number | null;
@@ -24,8 +24,8 @@ export interface Schedule {
   readonly cron: string | null;
   readonly tz: string | null;
   readonly every: number | null;
-  /** When the next job is due, in milliseconds since the Unix epoch. Null if there is no further occurrence. */
-  readonly next: number | null;
+  /** When the next job is due, in milliseconds since the Unix epoch. */
+  readonly next: number;
 }
 
 export interface DeadLetterOptions extends GroupOptions {

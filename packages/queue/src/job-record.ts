@@ -22,8 +22,9 @@ export interface JobRecord extends SentRecord {
 /** A smaller `runAt`, which would be before 1974, is a delay or a time in seconds. */
 const RUN_AT_MS_MIN = 1e11;
 const REPORT_IGNORED = header(SCHEDULE_HEADERS.report, "true");
-/** Approximate size of a record's fixed fields. */
-const RECORD_OVERHEAD_BYTES = 32;
+/** Approximate heap usage of a waiting record and of each of its headers, without their bytes. */
+const RECORD_OVERHEAD_BYTES = 896;
+const HEADER_OVERHEAD_BYTES = 160;
 
 /** Applies the defaults to the options that are undefined. Headers are merged. */
 export function withDefaults(options: JobOptions, defaults: DefaultJobOptions | undefined): JobOptions {
@@ -78,9 +79,10 @@ export function cancelRecord(kind: "jobId" | "scheduleId", id: string): JobRecor
   return { key: null, value: null, headers, scheduledId, schedulingFeature };
 }
 
-export function sizeOf({ key, value, headers }: JobRecord): number {
+/** Returns the approximate memory that a record uses while it waits for the cluster. */
+export function memoryOf({ key, value, headers }: JobRecord): number {
   let bytes = (key?.length ?? 0) + (value?.length ?? 0) + RECORD_OVERHEAD_BYTES;
-  for (const each of headers) bytes += each.key.length + (each.value?.length ?? 0);
+  for (const each of headers) bytes += each.key.length + (each.value?.length ?? 0) + HEADER_OVERHEAD_BYTES;
   return bytes;
 }
 

@@ -1,6 +1,6 @@
-import { type Cluster, isBufferFull, type RecordPosition, RecordSender, withDeadline, within } from "@chronik/client";
+import { type Cluster, type RecordPosition, RecordSender, withDeadline, within } from "@chronik/client";
 import { QueueError } from "./errors.ts";
-import { type JobRecord, sizeOf } from "./job-record.ts";
+import { type JobRecord, memoryOf } from "./job-record.ts";
 import { linkProblem, readScheduleLink, scheduleTopicOf } from "./schedule-topic.ts";
 import type { Compression } from "./types.ts";
 
@@ -8,6 +8,13 @@ export interface WriterOptions {
   readonly compression: Compression;
   readonly bufferBytes: number;
   readonly deadlineMs: number;
+}
+
+/** Counts the memory of the calls in progress. */
+interface Budget {
+  /** Approximate heap usage of a waiting call, without its records: promises, suspended functions and timers. */
+  readonly callBytes: number;
+  usedBytes: number;
 }
 
 /** Lets the timeout of a single step, which names its cause, come before that of the whole write. */
@@ -30,8 +37,9 @@ export class JobWriter {
   readonly #immediate: RecordSender;
   readonly #scheduled: RecordSender;
   #wasLinked = false;
-  /** Size of the records that wait for a check, and are therefore in no sender's buffer. */
-  #uncheckedBytes = 0;
+  /** Separate, so that a stalled schedule topic does not block immediate jobs. */
+  readonly #immediateBudget: Budget = { callBytes: 1280, usedBytes: 0 };
+  readonly #scheduledBudget: Budget = { callBytes: 3072, usedBytes: 0 };
   #runningCheck: Promise<unknown> = Promise.resolve();
   #nextCheck: Promise<string | null> | null = null;
 
@@ -39,7 +47,9 @@ export class JobWriter {
     this.#cluster = cluster;
     this.#topic = topic;
     this.#options = options;
-    const { compression, ...limits } = options;
+    const { compression, deadlineMs } = options;
+    // The budgets limit the senders, and also cover the time that a record spends outside them.
+    const limits = { deadlineMs, bufferBytes: Number.POSITIVE_INFINITY };
     this.#immediate = new RecordSender(cluster, topic, compression, limits);
     this.#scheduled = new RecordSender(cluster, scheduleTopicOf(topic), compression, {
       ...limits,
@@ -48,43 +58,48 @@ export class JobWriter {
   }
 
   /**
-   * Writes the records in order. If the cluster cannot schedule one of them, none is written.
+   * Writes the records in order. If the buffer is full or the cluster cannot schedule one of them, none is written.
    *
    * @throws ClientError or QueueError
    */
-  async write(records: readonly JobRecord[]): Promise<RecordPosition[]> {
+  write(records: readonly JobRecord[]): Promise<RecordPosition[]> {
     const needy = records.find(
       ({ scheduledId, schedulingFeature }) => scheduledId !== null || (schedulingFeature !== null && !this.#wasLinked),
     );
     const feature = needy?.schedulingFeature ?? null;
-    const timeoutMs = this.#options.deadlineMs + DEADLINE_GRACE_MS;
-    let positions: RecordPosition[] = [];
-    for (const part of split(records, this.#options.bufferBytes * BUFFER_SHARE)) {
-      const written = feature === null ? this.#send(part) : within(timeoutMs, this.#sendChecked(part, feature));
-      positions = positions.concat(await written);
-    }
-    return positions;
-  }
-
-  async #send(records: readonly JobRecord[]): Promise<RecordPosition[]> {
-    const results = await Promise.allSettled(
-      records.map((record) => (record.scheduledId === null ? this.#immediate : this.#scheduled).send(record)),
-    );
-    return results.map((result) => {
-      if (result.status === "fulfilled") return result.value;
-      throw isBufferFull(result.reason) ? this.#fullError() : result.reason;
+    const { bufferBytes } = this.#options;
+    const { parts, largestBytes } = split(records, bufferBytes * BUFFER_SHARE);
+    const budget = feature === null ? this.#immediateBudget : this.#scheduledBudget;
+    const bytes = budget.callBytes + largestBytes;
+    if (budget.usedBytes > 0 && budget.usedBytes + bytes > bufferBytes) return Promise.reject(this.#fullError());
+    budget.usedBytes += bytes;
+    const written = parts.length === 1 ? this.#writePart(records, feature) : this.#writeParts(parts, feature);
+    return written.finally(() => {
+      budget.usedBytes -= bytes;
     });
   }
 
+  async #writeParts(parts: readonly (readonly JobRecord[])[], feature: string | null): Promise<RecordPosition[]> {
+    const positions: RecordPosition[][] = [];
+    for (const part of parts) positions.push(await this.#writePart(part, feature));
+    return positions.flat();
+  }
+
+  #writePart(records: readonly JobRecord[], feature: string | null): Promise<RecordPosition[]> {
+    if (feature === null) return this.#send(records);
+    return within(this.#options.deadlineMs + DEADLINE_GRACE_MS, this.#sendChecked(records, feature));
+  }
+
+  /** Not an async function, because a suspended one costs memory for each waiting call. */
+  #send(records: readonly JobRecord[]): Promise<RecordPosition[]> {
+    const sent = records.map((record) =>
+      (record.scheduledId === null ? this.#immediate : this.#scheduled).send(record),
+    );
+    return sent.length === 1 ? sent[0]!.then(Array.of<RecordPosition>) : Promise.allSettled(sent).then(valuesOf);
+  }
+
   async #sendChecked(records: readonly JobRecord[], feature: string): Promise<RecordPosition[]> {
-    const bytes = records.reduce((sum, record) => sum + sizeOf(record), 0);
-    if (this.#uncheckedBytes > 0 && this.#uncheckedBytes + bytes > this.#options.bufferBytes) throw this.#fullError();
-    this.#uncheckedBytes += bytes;
-    try {
-      await this.#requireLink(feature);
-    } finally {
-      this.#uncheckedBytes -= bytes;
-    }
+    await this.#requireLink(feature);
     const positions = await this.#send(records);
     if (records.some(({ scheduledId }) => scheduledId !== null)) await this.#requireLink(feature);
     return positions;
@@ -114,22 +129,33 @@ export class JobWriter {
   }
 
   #fullError(): QueueError {
-    const waiting = `${this.#options.bufferBytes} bytes of jobs (bufferBytes) are waiting for the cluster`;
+    const waiting = `the jobs that wait for the cluster have used up bufferBytes (${this.#options.bufferBytes})`;
     const message = `queue ${this.#topic} is full: ${waiting}; wait for earlier calls before adding more`;
     return new QueueError(message, { retriable: true, code: "QUEUE_FULL" });
   }
 }
 
-/** Yields consecutive parts of at most `bytesMax`, or of one larger record. */
-function* split(records: readonly JobRecord[], bytesMax: number): Generator<readonly JobRecord[]> {
-  let [start, bytes] = [0, 0];
-  for (const [index, record] of records.entries()) {
-    const size = sizeOf(record);
-    if (index > start && bytes + size > bytesMax) {
-      yield records.slice(start, index);
-      [start, bytes] = [index, 0];
+/** Divides records into consecutive parts of at most `bytesMax`, or of one larger record. */
+function split(records: readonly JobRecord[], bytesMax: number): { parts: JobRecord[][]; largestBytes: number } {
+  const parts: JobRecord[][] = [];
+  let [bytes, largestBytes] = [0, 0];
+  for (const record of records) {
+    const size = memoryOf(record);
+    if (parts.length === 0 || bytes + size > bytesMax) {
+      parts.push([]);
+      bytes = 0;
     }
+    parts.at(-1)!.push(record);
     bytes += size;
+    largestBytes = Math.max(largestBytes, bytes);
   }
-  if (start < records.length) yield records.slice(start);
+  return { parts, largestBytes };
+}
+
+/** @throws The first failure. */
+function valuesOf<Value>(results: readonly PromiseSettledResult<Value>[]): Value[] {
+  return results.map((result) => {
+    if (result.status === "rejected") throw result.reason;
+    return result.value;
+  });
 }

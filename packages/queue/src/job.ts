@@ -57,6 +57,6 @@ function lastHeader({ headers }: ConsumedRecord, name: string): string | null {
   return toText(headers.findLast(({ key }) => key === name)?.value ?? null);
 }
 
-function toText(bytes: Uint8Array | null): string | null {
+export function toText(bytes: Uint8Array | null): string | null {
   return bytes && Buffer.from(bytes).toString();
 }

@@ -1,5 +1,6 @@
 import {
   type Cluster,
+  checkLimit,
   listDeadLetters,
   listSchedules,
   queueCounts,
@@ -42,10 +43,11 @@ import type {
   ScheduleRule,
   SetupOptions,
 } from "./types.ts";
+import { parseJson } from "./worker.ts";
 
 const COMPRESSIONS: readonly Compression[] = ["none", "gzip", "snappy", "lz4", "zstd"];
 const BULK_OPTIONS = ["data", ...JOB_OPTIONS];
-const BUFFER_BYTES = 32 * 1024 * 1024;
+const BUFFER_BYTES = 128 * 1024 * 1024;
 const CALL_TIMEOUT_MS = 60_000;
 /** Timers overflow at 2^31 ms. */
 const CALL_TIMEOUT_MS_MAX = Math.floor(INT32_MAX / 2);
@@ -68,14 +70,13 @@ export class Queue<Data = unknown> {
   #isClosing = false;
 
   /** @throws TypeError if an option is invalid. */
-  constructor(topic: string, options: QueueOptions<Data>, ...extra: never[]) {
-    checkNoMoreArguments("new Queue(topic, options)", extra);
+  constructor(topic: string, options: QueueOptions<Data>) {
     this.topic = checkName("topic", topic);
     this.#cluster = connect(options, this.#disconnected.signal);
     if (Reflect.get(options, "timeout") !== undefined) {
       throw new TypeError('a queue has no option "timeout"; use callTimeout, or pass timeout to the worker');
     }
-    const { group = topic, compression = "none", serialize = JSON.stringify, parse = parseJson, signal } = options;
+    const { group = topic, compression = "none", serialize = JSON.stringify, parse = parseJson } = options;
     const { bufferBytes = BUFFER_BYTES, callTimeout = CALL_TIMEOUT_MS } = options;
     const { defaultJobOptions, deduplicationWindow = DEDUPLICATION_MS } = options;
     if (!COMPRESSIONS.includes(compression)) throw invalid("compression", COMPRESSIONS.join(" or "), compression);
@@ -89,17 +90,15 @@ export class Queue<Data = unknown> {
     this.#timeoutMs = checkInteger("callTimeout", callTimeout, 1, CALL_TIMEOUT_MS_MAX);
     checkInteger("bufferBytes", bufferBytes, 1, Number.MAX_SAFE_INTEGER);
     this.#writer = new JobWriter(this.#cluster, topic, { compression, bufferBytes, deadlineMs: this.#timeoutMs });
-    if (signal !== undefined) this.#closeOn(signal);
   }
 
   /**
    * Creates the topic, its dead-letter topic and its schedule topic if they are missing, and configures the workers'
    * share group. It is safe to call at every start.
    */
-  setup(options: SetupOptions = {}, ...extra: never[]): Promise<void> {
+  setup(options: SetupOptions = {}): Promise<void> {
     return this.#track(async () => {
-      checkNoMoreArguments("setup(options)", extra);
-      const checked = checkSetupOptions(options, this.#group);
+      const checked = checkSetupOptions(options, this.topic);
       this.#writer.setupProblem = await withDeadline(this.#timeoutMs, () => setUp(this.#cluster, this.topic, checked));
     });
   }
@@ -111,17 +110,19 @@ export class Queue<Data = unknown> {
    * @throws QueueError. If it is `retriable`, the job may have been added, unless its `code` is `QUEUE_FULL`.
    */
   add(data: Data, options: JobOptions = {}, ...extra: never[]): Promise<AddedJob> {
-    return this.#track(async () => {
+    // Not an async function, because a suspended one costs memory for each waiting job.
+    return this.#track(() => {
       checkAddArguments(data, options, extra);
       const record = this.#toRecord(data, options);
-      return toAddedJob(record, (await this.#writer.write([record]))[0]!);
+      return this.#writer.write([record]).then(([position]) => toAddedJob(record, position!));
     });
   }
 
   /** Adds several jobs. This is not atomic: after a `QueueError`, some of them may have been added. */
   addBulk(jobs: readonly ({ readonly data: Data } & JobOptions)[], ...extra: never[]): Promise<AddedJob[]> {
     return this.#track(async () => {
-      checkNoMoreArguments("addBulk([{ data, ...options }])", extra);
+      // As a callback of `map`, it also receives an index and an array.
+      checkNoMoreArguments("addBulk([{ data, ...options }])", extra.filter(isRecord));
       if (!Array.isArray(jobs)) throw invalid("the argument of addBulk", "an array of { data, ...options }", jobs);
       const records = Array.from(jobs, (job) => {
         if (!isRecord(job as unknown)) throw invalid("each job of addBulk", "{ data, ...options }", job);
@@ -132,7 +133,10 @@ export class Queue<Data = unknown> {
     });
   }
 
-  /** Removes a job that is not due yet. Resolves with false if no job with this id was waiting. */
+  /**
+   * Removes a job that is not due yet. Resolves with false if no job with this id was waiting. A job that waits for a
+   * retry has been due, so it cannot be removed, although it may count as delayed.
+   */
   cancel(id: string, ...extra: never[]): Promise<boolean> {
     return this.#track(async () => {
       checkNoMoreArguments("cancel(id)", extra);
@@ -193,7 +197,7 @@ export class Queue<Data = unknown> {
   getDeadLetters(options: DeadLetterOptions = {}, ...extra: never[]): Promise<DeadLetter<Data>[]> {
     return this.#track(async () => {
       const group = this.#groupOf("getDeadLetters({ limit, group })", options, ["limit"], extra);
-      const limit = checkLimit(options.limit);
+      const limit = limitOf(options);
       const list = () => listDeadLetters(this.#cluster, this.topic, group, { limit });
       return (await this.#inspect(list)).map((letter) => toDeadLetter(letter, this.#parse));
     });
@@ -208,25 +212,15 @@ export class Queue<Data = unknown> {
       const group = this.#groupOf("redrive({ id, limit, group })", options, ["id", "limit"], extra);
       // An id that is missing by mistake must not send back every dead letter.
       const id = "id" in options ? checkText("id", options.id) : undefined;
-      return redrive(this.#cluster, this.topic, group, { id, limit: checkLimit(options.limit) });
+      return redrive(this.#cluster, this.topic, group, { id, limit: limitOf(options) });
     });
   }
 
   /** Waits for the calls in progress, and disconnects. With `force`, those calls fail instead. */
-  async close(force = false, ...extra: never[]): Promise<void> {
-    checkNoMoreArguments("close(force)", extra);
-    if (typeof force !== "boolean") throw invalid("the argument of close(force)", "a boolean", force);
+  async close(force = false): Promise<void> {
     this.#isClosing = true;
     if (!force) await Promise.allSettled(this.#pending);
     this.#disconnected.abort();
-  }
-
-  #closeOn(signal: AbortSignal): void {
-    if (typeof signal?.addEventListener !== "function") throw invalid("signal", "an AbortSignal", signal);
-    const close = () => void this.close();
-    signal.addEventListener("abort", close);
-    this.#disconnected.signal.addEventListener("abort", () => signal.removeEventListener("abort", close));
-    if (signal.aborted) close();
   }
 
   /** Checks the arguments of a method that inspects the queue, and returns its group. */
@@ -251,14 +245,15 @@ export class Queue<Data = unknown> {
 
   async #track<Result>(start: () => Promise<Result>): Promise<Result> {
     if (this.#isClosing) throw new QueueError(`queue ${this.topic} is closed`, { retriable: false });
-    const call = start();
-    this.#pending.add(call);
+    let call: Promise<Result> | undefined;
     try {
+      call = start();
+      this.#pending.add(call);
       return await call;
     } catch (error) {
       throw publicError(error);
     } finally {
-      this.#pending.delete(call);
+      if (call !== undefined) this.#pending.delete(call);
     }
   }
 }
@@ -278,10 +273,9 @@ function checkAddArguments(data: unknown, options: JobOptions, extra: readonly u
 /** Rejects the third argument of BullMQ's `upsertJobScheduler`, which wraps the data. */
 function checkNotTemplate(data: unknown): void {
   if (!isRecord(data) || !("data" in data || "opts" in data)) return;
-  const keys = Object.keys(data);
-  if (keys.length < 2 || keys.some((key) => !["name", "data", "opts"].includes(key))) return;
+  if (Object.keys(data).some((key) => !["name", "data", "opts"].includes(key))) return;
   const call = "upsertSchedule(id, rule, data, { name, ...options })";
-  throw new TypeError(`instead of a template { name, data, opts }, call ${call}`);
+  throw new TypeError(`instead of a template { name, data, opts }, call ${call}; if this is the data, pass a name`);
 }
 
 /** Returns a copy, so that the defaults stay valid. */
@@ -291,12 +285,14 @@ function checkDefaults(defaults: DefaultJobOptions): DefaultJobOptions {
   return withDefaults({}, defaults);
 }
 
-function checkLimit(limit: number | undefined): number | undefined {
-  return limit === undefined || limit === Number.POSITIVE_INFINITY ? limit : checkInteger("limit", limit, 1);
-}
-
-function parseJson<Data>(value: Buffer): Data {
-  return JSON.parse(value.toString());
+/** Reports an invalid limit as a `TypeError`, and before the queue connects. */
+function limitOf({ limit }: DeadLetterOptions): number | undefined {
+  try {
+    if (limit !== undefined) checkLimit(limit);
+    return limit;
+  } catch (error) {
+    throw new TypeError(publicError(error).message);
+  }
 }
 
 function toAddedJob({ scheduledId }: JobRecord, { partition, offset, isIgnored }: RecordPosition): AddedJob {

@@ -1,14 +1,9 @@
 /** The schedule topic of a queue, in which jobs wait until they are due. */
-import type { Cluster } from "@chronik/client";
-import { describeConfigs, errorCodes } from "@chronik/kafka-protocol";
+import { type Cluster, NO_SCHEDULE_TOPIC, scheduleTopicOf } from "@chronik/client";
+import { describeConfigs } from "@chronik/kafka-protocol";
 import { SCHEDULE_SOURCE, SCHEDULE_TARGET } from "@chronik/kafka-protocol/internal";
 
 const TOPIC_RESOURCE = 2;
-const NO_TOPIC: ReadonlySet<number> = new Set([
-  errorCodes.UNKNOWN_TOPIC_OR_PARTITION,
-  // The queue's name leaves no space for the suffix.
-  errorCodes.INVALID_TOPIC_EXCEPTION,
-]);
 
 /** The value of each topic's scheduling configuration: null if it is not set, undefined if the topic is missing. */
 export interface ScheduleLink {
@@ -18,9 +13,7 @@ export interface ScheduleLink {
   readonly source: string | null | undefined;
 }
 
-export function scheduleTopicOf(topic: string): string {
-  return `${topic}.scheduled`;
-}
+export { scheduleTopicOf };
 
 /** @throws ClientError */
 export async function readScheduleLink(cluster: Cluster, topic: string): Promise<ScheduleLink> {
@@ -31,7 +24,7 @@ export async function readScheduleLink(cluster: Cluster, topic: string): Promise
   const { results } = await cluster.request("any", describeConfigs, body);
   const [target, source] = names.map((name, index) => {
     const result = results.find(({ resourceName }) => resourceName === name)!;
-    if (NO_TOPIC.has(result.errorCode)) return undefined;
+    if (NO_SCHEDULE_TOPIC.has(result.errorCode)) return undefined;
     cluster.checkResponse(describeConfigs, `topic ${name}`, result);
     return result.configs.find((config) => config.name === configurationKeys[index])?.value || null;
   });

@@ -7,17 +7,16 @@ import {
   type ConfigResource,
   changeConfigs,
   checkShareSupport,
+  OFFSET_RESET,
   readConfigs,
 } from "@chronik/client";
 import { errorCodes } from "@chronik/kafka-protocol";
 import { SCHEDULE_SOURCE, SCHEDULE_TARGET } from "@chronik/kafka-protocol/internal";
-import { checkInteger, checkText } from "./arguments.ts";
-import { parseBackoff } from "./backoff-option.ts";
+import { checkInteger, checkText, INT32_MAX, invalid } from "./arguments.ts";
 import { checkOptionNames, SETUP_OPTIONS } from "./option-names.ts";
 import { readScheduleLink, scheduleTopicOf } from "./schedule-topic.ts";
 import type { BackoffOptions, SetupOptions } from "./types.ts";
 
-const OFFSET_RESET = "share.auto.offset.reset";
 const ACCEPTS_DEAD_LETTERS = "errors.deadletterqueue.group.enable";
 const DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
 const DEAD_LETTER_PREFIX = "errors.deadletterqueue.topic.name.prefix";
@@ -48,21 +47,39 @@ export interface CheckedSetupOptions extends SetupOptions {
   readonly backoff: BackoffOptions | false | undefined;
 }
 
-/** @throws TypeError */
-export function checkSetupOptions(options: SetupOptions, defaultGroup: string): CheckedSetupOptions {
+/**
+ * The broker checks the group's settings. It receives them as text, so numeric strings work, and null resets one.
+ *
+ * @throws TypeError
+ */
+export function checkSetupOptions(options: SetupOptions, topic: string): CheckedSetupOptions {
   checkOptionNames("setup(options)", options, SETUP_OPTIONS);
-  const { group = defaultGroup, partitions, replicationFactor, attempts, lockDuration, deadLetterTopic } = options;
-  if (partitions !== undefined && partitions !== CLUSTER_DEFAULT) checkInteger("partitions", partitions, 1);
-  if (replicationFactor !== undefined && replicationFactor !== CLUSTER_DEFAULT) {
-    checkInteger("replicationFactor", replicationFactor, 1, 2 ** 15 - 1);
-  }
-  if (attempts !== undefined) checkInteger("attempts", attempts, 1);
-  if (lockDuration !== undefined) checkInteger("lockDuration", lockDuration, 1);
-  if (deadLetterTopic !== undefined && deadLetterTopic !== false) checkText("deadLetterTopic", deadLetterTopic);
-  const given = options.backoff;
-  const backoff = given === undefined || given === false ? given : parseBackoff(given);
-  checkText("group", group);
-  return { group, partitions, replicationFactor, attempts, lockDuration, deadLetterTopic, backoff };
+  const { group = topic, attempts, lockDuration, deadLetterTopic } = options;
+  if (deadLetterTopic) checkText("deadLetterTopic", deadLetterTopic);
+  return {
+    group: checkText("group", group),
+    partitions: checkCount("partitions", options.partitions, INT32_MAX),
+    replicationFactor: checkCount("replicationFactor", options.replicationFactor, 2 ** 15 - 1),
+    attempts,
+    lockDuration,
+    deadLetterTopic,
+    backoff: checkBackoff(options.backoff),
+  };
+}
+
+/** Returns undefined for the cluster's default. */
+function checkCount(what: string, value: unknown, max: number): number | undefined {
+  const count = typeof value === "string" && /^-?\d+$/.test(value) ? Number(value) : (value ?? CLUSTER_DEFAULT);
+  return count === CLUSTER_DEFAULT ? undefined : checkInteger(what, count, 1, max);
+}
+
+/** Unlike the backoff of a job, that of a group may omit `delay` to keep its current value. */
+function checkBackoff(backoff: SetupOptions["backoff"]): CheckedSetupOptions["backoff"] {
+  if (backoff === undefined || backoff === false) return backoff;
+  if (typeof backoff === "number") return { type: "fixed", delay: backoff };
+  checkOptionNames("backoff", backoff, ["type", "delay", "maxDelay"]);
+  if (backoff.type === undefined) throw invalid("backoff.type", '"fixed" or "exponential"', backoff.type);
+  return { type: backoff.type, delay: backoff.delay, maxDelay: backoff.maxDelay };
 }
 
 /**

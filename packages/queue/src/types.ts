@@ -32,21 +32,20 @@ export interface QueueOptions<Data = unknown> extends ConnectionOptions {
   readonly serialize?: ((data: Data) => string | Uint8Array) | undefined;
   /** Decodes the data of a dead letter. Defaults to JSON. */
   readonly parse?: ((value: Buffer) => Data) | undefined;
-  /** The workers' share group, for `setup` and for inspecting the queue. Defaults to the name of the topic. */
+  /** The share group to inspect. Defaults to the name of the topic. `setup` has a `group` of its own. */
   readonly group?: string | undefined;
   /** Applies to every job and schedule that does not set the option itself. */
   readonly defaultJobOptions?: DefaultJobOptions | undefined;
   /** Milliseconds for which a `jobId` stays taken after its job is due. Default five minutes. */
   readonly deduplicationWindow?: number | undefined;
   /**
-   * Maximum size of the jobs that wait for the cluster, beyond which `add` fails with the code `QUEUE_FULL`. Immediate
-   * and scheduled jobs are counted separately. Default 32 MiB.
+   * Approximate memory for the jobs that wait for the cluster, beyond which `add` fails with the code `QUEUE_FULL`.
+   * Each call counts a few kilobytes besides its data. Immediate and scheduled jobs are counted separately. Default
+   * 128 MiB.
    */
   readonly bufferBytes?: number | undefined;
   /** Milliseconds after which a call fails, including all its retries. Default 60000. */
   readonly callTimeout?: number | undefined;
-  /** Closes the queue gracefully when it is aborted. */
-  readonly signal?: AbortSignal | undefined;
 }
 
 /** The delay in milliseconds before a failed job runs again. An exponential one doubles with each attempt. */
@@ -58,7 +57,7 @@ export interface BackoffOptions {
 
 /** Omitted settings keep their current values, which at first are the cluster's defaults. */
 export interface SetupOptions {
-  /** The share group of the workers. Defaults to the queue's `group`. */
+  /** The share group of the workers. Defaults to the name of the topic. */
   readonly group?: string | undefined;
   /** Applies only if the topic is created. */
   readonly partitions?: number | undefined;

@@ -327,7 +327,7 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
   }
 }
 
-function parseJson<Data>(value: Buffer): Data {
+export function parseJson<Data>(value: Buffer): Data {
   return JSON.parse(value.toString());
 }
 

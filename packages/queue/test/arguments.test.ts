@@ -47,6 +47,7 @@ it.for<[method: string, args: unknown[], message: string]>([
   ["upsertSchedule", ["a", { every: 1000, tz: "UTC" }, 1], "must be either"],
   ["upsertSchedule", ["a", { every: 1 }, 1], "every must be"],
   ["upsertSchedule", ["a", { every: 1000 }, { name: "n", data: 1 }], "instead of a template"],
+  ["upsertSchedule", ["a", { every: 1000 }, { data: 1 }], "instead of a template"],
   ["upsertSchedule", ["a", { every: 1000 }, 1, { jobId: "b" }], 'no option "jobId"'],
   ["removeSchedule", [], "the id of a schedule must be"],
   ["getSchedules", [0, 10], "too many arguments"],
@@ -56,10 +57,7 @@ it.for<[method: string, args: unknown[], message: string]>([
   ["redrive", [{ id: undefined }], "id must be"],
   ["setup", [{ attemps: 3 }], 'no option "attemps"'],
   ["setup", [{ partitions: 1.5 }], "partitions must be"],
-  ["setup", [{ lockDuration: null }], "lockDuration must be"],
-  ["setup", [{ deadLetterTopic: "" }], "deadLetterTopic must be"],
   ["setup", [{ backoff: { delay: 1 } }], "backoff.type must be"],
-  ["close", [{ force: false }], "must be a boolean"],
 ])("rejects %s(%j)", async ([method, args, message]) => {
   const queue = new Queue("jobs", { brokers });
   const call = Reflect.apply(Reflect.get(queue, method), queue, args);
@@ -70,10 +68,6 @@ it.for<[options: object, message: string]>([
   [{ brokers: undefined, connection: {} }, "there is no Redis"],
   [{ clientId: 1 }, "clientId must be"],
   [{ ssl: "false" }, "ssl must be"],
-  [{ ssl: { CA: "" } }, 'no option "CA"'],
-  [{ ssl: { rejectUnauthorized: "false" } }, "ssl.rejectUnauthorized must be"],
-  [{ ssl: { secureContext: createSecureContext(), ca: "" } }, 'with a secureContext has no option "ca"'],
-  [{ sasl: { mechanism: "plain", username: "a", password: "b", authorizationIdentity: "c" } }, "sasl has no option"],
   [{ serialize: "json" }, "serialize must be"],
   [{ timeout: 1000 }, "use callTimeout"],
   [{ bufferBytes: "1" }, "bufferBytes must be"],
@@ -81,7 +75,15 @@ it.for<[options: object, message: string]>([
   [{ deduplicationWindow: -1 }, "deduplicationWindow must be"],
   [{ defaultJobOptions: { jobId: "a" } }, 'defaultJobOptions has no option "jobId"'],
   [{ defaultJobOptions: { attempts: "3" } }, "attempts must be"],
-  [{ signal: new AbortController() }, "signal must be"],
 ])("rejects the constructor's options %j", ([options, message]) => {
   expect(() => new Queue("jobs", { brokers, ...options })).toThrow(message);
+});
+
+it.for<object>([
+  { clientId: null },
+  { ssl: { ALPNProtocols: ["kafka"], rejectUnauthorized: null } },
+  { ssl: { secureContext: createSecureContext(), ca: "" } },
+  { sasl: { mechanism: "plain", username: "a", password: "b", oauthBearerProvider: undefined } },
+])("accepts the constructor's options %j", (options) => {
+  expect(new Queue("jobs", { brokers, ...options }).topic).toBe("jobs");
 });

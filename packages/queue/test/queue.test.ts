@@ -50,7 +50,7 @@ it("rejects jobs while its buffer is full, but not a larger addBulk", async () =
 
 it("ends every call at its timeout, with the last failure", async () => {
   const kafka = await openNode();
-  const queue = openQueue("jobs", { brokers: kafka.brokers, callTimeout: 200, bufferBytes: 200 });
+  const queue = openQueue("jobs", { brokers: kafka.brokers, callTimeout: 200, bufferBytes: 6000 });
   await kafka.close();
   const calls = [queue.add(1), queue.add(1, { delay: 1 }), queue.setup(), queue.getJobCounts(), queue.getDeadLetters()];
   const results = Promise.allSettled(calls);
@@ -59,13 +59,43 @@ it("ends every call at its timeout, with the last failure", async () => {
   expect(await results).toMatchObject(calls.map(() => ({ reason })));
 });
 
-it("closes when its signal is aborted", async () => {
-  const controller = new AbortController();
-  const queue = openQueue("jobs", { brokers: (await openNode()).brokers, signal: controller.signal });
-  const added = queue.add(1);
-  controller.abort();
-  await expect(queue.add(2)).rejects.toThrow("queue jobs is closed");
-  expect(await added).toEqual({ id: "0:0", partition: 0, offset: 0, deduplicated: false });
+it("counts the memory of a waiting call, whatever the size of its data", async () => {
+  const queue = openQueue("jobs", { brokers: (await openNode()).brokers, bufferBytes: 100_000 });
+  await queue.setup();
+  for (const options of [{}, { delay: 60_000 }, {}]) {
+    const results = await Promise.allSettled(Array.from({ length: 100 }, () => queue.add(1, options)));
+    const added = results.filter(({ status }) => status === "fulfilled").length;
+    expect(added).toBeGreaterThan(20);
+    expect(added).toBeLessThan(50);
+    expect(results.at(-1)).toMatchObject({ reason: { code: "QUEUE_FULL" } });
+  }
+});
+
+it("leaves the signal and the group of shared options to the worker", async () => {
+  const options = { brokers: (await openNode()).brokers, signal: AbortSignal.abort(), group: "audit" };
+  const queue = openQueue("jobs", options);
+  await queue.setup();
+  expect(await queue.add(1)).toEqual({ id: "0:0", partition: 0, offset: 0, deduplicated: false });
+  expect(await queue.getJobCounts({ group: "jobs" })).toMatchObject({ waiting: 1, dead: 0 });
+  openWorker("jobs", () => Promise.reject(new UnrecoverableError("invalid")), { brokers: options.brokers });
+  await until(async () => (await queue.getDeadLetters({ group: "jobs" })).length === 1);
+});
+
+it("accepts numeric strings, null and a backoff without a delay in setup, and any argument of close", async () => {
+  const { brokers, port } = await openNode();
+  const queue = openQueue("jobs", { brokers });
+  const cluster = new Cluster([{ host: "127.0.0.1", port }]);
+  onTestFinished(() => cluster.close());
+  const attempts = async () => {
+    const configs = await readConfigs(cluster, { type: "group", name: "jobs" });
+    return configs.find(({ name }) => name === "share.delivery.count.limit")?.value;
+  };
+  await queue.setup({ partitions: "2", attempts: "3", backoff: { type: "exponential" } } as never);
+  expect(await attempts()).toBe("3");
+  await queue.setup({ partitions: null, attempts: null } as never);
+  expect(await attempts()).toBe("5");
+  await Reflect.apply(queue.close, queue, ["SIGTERM", 15]);
+  await expect(queue.add(1)).rejects.toThrow("queue jobs is closed");
 });
 
 it("names defaultJobOptions for a setting beyond the broker's limits", async () => {
@@ -77,7 +107,7 @@ it("names defaultJobOptions for a setting beyond the broker's limits", async () 
 it("counts, lists and sends back the dead letters of its group", async () => {
   const options = { brokers: (await openNode()).brokers, group: "mailers" };
   const queue = openQueue("jobs", options);
-  await queue.setup();
+  await queue.setup({ group: "mailers" });
   await queue.add({ to: "ada" }, { key: "k", name: "welcome", headers: { trace: "1" } });
   expect(await queue.getJobCounts()).toMatchObject({ waiting: 1, active: 0, dead: 0 });
   const handler = vi.fn().mockRejectedValueOnce(new UnrecoverableError("invalid address"));

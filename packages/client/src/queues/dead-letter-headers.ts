@@ -3,13 +3,15 @@ import { randomUUID } from "node:crypto";
 import type { DecodedRecord, RecordHeader } from "@chronik/kafka-protocol";
 import { SCHEDULE_HEADERS } from "@chronik/kafka-protocol/internal";
 import type { SentRecord } from "../records/record-sender.ts";
+import { QUEUE_HEADERS } from "./names.ts";
 
 const ERROR_PREFIX = "__dlq.errors.";
-const ERROR_STACK = "chronik-error-stack";
-const ATTEMPTS_MADE = "chronik-attempts-made";
-const GROUP = "chronik-group";
-const ORIGINAL_ID = "chronik-original-id";
-const ORIGINAL_KEY = "chronik-original-key";
+const FAILURE_HEADERS: ReadonlySet<string> = new Set([
+  QUEUE_HEADERS.errorStack,
+  QUEUE_HEADERS.attemptsMade,
+  QUEUE_HEADERS.group,
+  QUEUE_HEADERS.originalKey,
+]);
 
 /** Which job failed, why and how often. A field is null if the dead letter lacks its header. */
 export interface Failure {
@@ -31,21 +33,19 @@ export function failureIn(headers: readonly RecordHeader[]): Failure {
   return {
     jobId: assignedIdIn(headers) ?? positionIn(headers),
     error: textOf(headers, `${ERROR_PREFIX}message`),
-    stack: textOf(headers, ERROR_STACK),
-    attempts: deliveries === null ? null : deliveries + (countOf(headers, ATTEMPTS_MADE) ?? 0),
+    stack: textOf(headers, QUEUE_HEADERS.errorStack),
+    attempts: deliveries === null ? null : deliveries + (countOf(headers, QUEUE_HEADERS.attemptsMade) ?? 0),
   };
 }
 
 /** Returns the headers of the job itself, without those about its failure and its past attempts. */
 export function jobHeadersIn(headers: readonly RecordHeader[]): RecordHeader[] {
-  return headers.filter(
-    ({ key }) => !key.startsWith(ERROR_PREFIX) && ![ERROR_STACK, ATTEMPTS_MADE, GROUP, ORIGINAL_KEY].includes(key),
-  );
+  return headers.filter(({ key }) => !key.startsWith(ERROR_PREFIX) && !FAILURE_HEADERS.has(key));
 }
 
 /** Returns the job's own key. A copy of a job in a compacted topic has another. */
 export function jobKeyOf({ key, headers }: DecodedRecord): Uint8Array | null {
-  const original = headers.findLast((header) => header.key === ORIGINAL_KEY);
+  const original = headers.findLast((header) => header.key === QUEUE_HEADERS.originalKey);
   return original === undefined ? key : original.value;
 }
 
@@ -53,16 +53,20 @@ export function jobKeyOf({ key, headers }: DecodedRecord): Uint8Array | null {
 export function redriveRecord(letter: DecodedRecord, group: string, isCompacted: boolean): SentRecord {
   const { value } = letter;
   const position = assignedIdIn(letter.headers) === null ? positionIn(letter.headers) : null;
-  const id = position === null ? [] : [{ key: ORIGINAL_ID, value: Buffer.from(position) }];
-  const headers = [...jobHeadersIn(letter.headers), ...id, { key: GROUP, value: Buffer.from(group) }];
+  const id = position === null ? [] : [{ key: QUEUE_HEADERS.originalId, value: Buffer.from(position) }];
+  const headers = [...jobHeadersIn(letter.headers), ...id, { key: QUEUE_HEADERS.group, value: Buffer.from(group) }];
   const key = jobKeyOf(letter);
   if (!isCompacted || key === null) return { key, value, headers };
   // With its own key, the record would supersede a newer job.
-  return { key: Buffer.from(randomUUID()), value, headers: [...headers, { key: ORIGINAL_KEY, value: key }] };
+  return {
+    key: Buffer.from(randomUUID()),
+    value,
+    headers: [...headers, { key: QUEUE_HEADERS.originalKey, value: key }],
+  };
 }
 
 function assignedIdIn(headers: readonly RecordHeader[]): string | null {
-  return textOf(headers, ORIGINAL_ID) ?? textOf(headers, SCHEDULE_HEADERS.jobId);
+  return textOf(headers, QUEUE_HEADERS.originalId) ?? textOf(headers, SCHEDULE_HEADERS.jobId);
 }
 
 /** Returns the position of the failed record, which is the id of a job that has no other. */

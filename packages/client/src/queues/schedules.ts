@@ -3,6 +3,7 @@ import { ClientError } from "../client-error.ts";
 import { type Cluster, withRetries } from "../cluster.ts";
 import { findPartitions } from "../topics/partitions.ts";
 import { readSoon } from "./inspection.ts";
+import { NO_SCHEDULE_TOPIC, scheduleTopicOf } from "./names.ts";
 import { type QueueState, readQueueState } from "./queue-state.ts";
 
 /** A repeating job. It has either `cron` and `timezone`, or `everyMs`. */
@@ -16,12 +17,6 @@ export interface Schedule {
 }
 
 type SchedulerState = NonNullable<QueueState["scheduler"]>;
-
-const NO_SCHEDULE_TOPIC: ReadonlySet<number | undefined> = new Set([
-  errorCodes.UNKNOWN_TOPIC_OR_PARTITION,
-  // The queue's name leaves no space for the suffix.
-  errorCodes.INVALID_TOPIC_EXCEPTION,
-]);
 
 /**
  * Returns the repeating jobs of a queue, sorted by id.
@@ -51,7 +46,7 @@ export function readScheduler(
   queue: string,
   schedulesAfter: string | null = null,
 ): Promise<SchedulerState | null> {
-  const topic = `${queue}.scheduled`;
+  const topic = scheduleTopicOf(queue);
   return readSoon(`topic ${topic}`, async () => {
     const { topics } = await cluster.describe([topic]);
     const errorCode = topics[0]?.errorCode;

@@ -1,0 +1,32 @@
+/** The names that `@chronik/queue` and the tools that inspect a queue share. */
+import { errorCodes } from "@chronik/kafka-protocol";
+
+/** The record headers that only a queue uses. Values are UTF-8 text. */
+export const QUEUE_HEADERS = {
+  name: "chronik-job-name",
+  /** The job's own maximum number of attempts. */
+  attempts: "chronik-attempts",
+  /** The job's own backoff, as the JSON object `{ type, delay, maxDelay? }`. */
+  backoff: "chronik-backoff",
+  /** Number of attempts that earlier copies of a retried job have used. */
+  attemptsMade: "chronik-attempts-made",
+  /** The only group that runs the record. The workers of other groups accept it without running it. */
+  group: "chronik-group",
+  /** The id of the first copy of a retried job. */
+  originalId: "chronik-original-id",
+  /** The job's key, if the record has a unique key instead, so that compaction removes no other job for it. */
+  originalKey: "chronik-original-key",
+  /** On a dead letter, the stack trace of the last error. */
+  errorStack: "chronik-error-stack",
+} as const;
+
+/** The errors of a request for a schedule topic that show that there is none. */
+export const NO_SCHEDULE_TOPIC: ReadonlySet<number | undefined> = new Set([
+  errorCodes.UNKNOWN_TOPIC_OR_PARTITION,
+  // The queue's name leaves no space for the suffix.
+  errorCodes.INVALID_TOPIC_EXCEPTION,
+]);
+
+export function scheduleTopicOf(topic: string): string {
+  return `${topic}.scheduled`;
+}
