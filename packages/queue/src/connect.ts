@@ -36,6 +36,13 @@ const ADVICE: Advice = {
   enableSasl: () => "set the sasl option",
   disableSasl: () => "remove the sasl option",
 };
+const TLS_CONNECTION_OPTIONS = ["secureContext", "servername", "rejectUnauthorized", "checkServerIdentity"];
+/** The options of `tls.createSecureContext()`. */
+const TLS_CONTEXT_OPTIONS = [
+  ...["ca", "cert", "key", "pfx", "passphrase", "crl", "allowPartialTrustChain", "minVersion", "maxVersion"],
+  ...["ciphers", "sigalgs", "ecdhCurve", "dhparam", "honorCipherOrder", "secureOptions", "secureProtocol"],
+  ...["clientCertEngine", "privateKeyEngine", "privateKeyIdentifier", "sessionIdContext", "sessionTimeout"],
+];
 
 /**
  * Returns a client that connects on demand, and disconnects when the signal is aborted.
@@ -89,8 +96,18 @@ function parseBrokers(brokers: ConnectionOptions["brokers"]): Address[] {
   });
 }
 
+/** Not an error, because released programs pass whole objects that they also use for other clients. */
+function warnOfUnused(what: string, options: object, known: readonly string[]): void {
+  for (const [name, value] of Object.entries(options)) {
+    if (value === undefined || known.includes(name)) continue;
+    process.emitWarning(`${what} option ${JSON.stringify(name)} has no effect`, { type: "QueueWarning" });
+  }
+}
+
 function tlsSettings(options: Exclude<ConnectionOptions["ssl"], boolean | undefined>): TlsSettings {
   if (!isRecord(options)) throw new TypeError("ssl must be a boolean, or an object with options of tls.connect()");
+  // A given context already has its certificates and ciphers.
+  warnOfUnused("ssl", options, [...TLS_CONNECTION_OPTIONS, ...(options.secureContext ? [] : TLS_CONTEXT_OPTIONS)]);
   const { secureContext, checkServerIdentity, rejectUnauthorized, servername, cert, pfx } = options;
   if (servername && typeof servername !== "string") throw invalid("ssl.servername", "a string", servername);
   if (checkServerIdentity && typeof checkServerIdentity !== "function") {
@@ -112,6 +129,7 @@ function saslClient(options: SaslOptions): SaslClient {
   if (mechanism !== "PLAIN" && mechanism !== "SCRAM-SHA-256" && mechanism !== "SCRAM-SHA-512") {
     throw new TypeError("sasl.mechanism must be plain, scram-sha-256, scram-sha-512 or oauthbearer");
   }
+  warnOfUnused("sasl", options, ["mechanism", "username", "password"]);
   const { username, password } = options as Extract<SaslOptions, { username: string }>;
   const credentials = {
     username: checkName("sasl.username", username),
@@ -121,6 +139,7 @@ function saslClient(options: SaslOptions): SaslClient {
 }
 
 function tokenClient(options: SaslOptions): SaslClient {
+  warnOfUnused("sasl", options, ["mechanism", "oauthBearerProvider"]);
   const { oauthBearerProvider } = options as Extract<SaslOptions, { mechanism: "oauthbearer" }>;
   if (typeof oauthBearerProvider !== "function") throw new TypeError("sasl.oauthBearerProvider must be a function");
   let latest: SaslClient;

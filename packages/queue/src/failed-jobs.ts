@@ -2,6 +2,7 @@ import {
   type Acknowledgement,
   ClientError,
   type Cluster,
+  isRetriableError,
   readConfigs,
   type SentRecord,
   within,
@@ -20,8 +21,11 @@ export interface FailedAttempt extends Failure {
   readonly policy: RetryPolicy;
   /** Whether the job's lock is lost. Another worker may then have the job, so nothing is written for it. */
   isLost(): boolean;
+  /** Waits with the job's lock but without its slot. Returns false if the worker cannot keep the job any longer. */
+  hold(waitMs: number): Promise<boolean>;
 }
 
+const SCHEDULE_RETRY_MS = 1000;
 const CLEANUP_POLICY_AGE_MS_MAX = 10_000;
 const CLEANUP_POLICY_TIMEOUT_MS = 2000;
 
@@ -64,7 +68,7 @@ export class FailedJobs {
     const { topic, key } = attempt.record;
     const copy = toCopy(attempt, key !== null && (await this.#mayBeCompacted(topic)));
     const backoff = policy.backoff ?? settings?.backoff;
-    if (await this.#schedule(attempt, copy, backoff ? retryDelayMs(backoff, attemptCount) : 0)) return "accept";
+    if (await this.#scheduleOrHold(attempt, copy, backoff ? retryDelayMs(backoff, attemptCount) : 0)) return "accept";
     // The remaining ways to retry lose the job's own backoff, and an immediate copy also loses the group's.
     if (hasEnoughDeliveries || (canRelease && settings.backoff !== null)) return "release";
     if (await this.#write(attempt, topic, copy)) return "accept";
@@ -93,17 +97,36 @@ export class FailedJobs {
     return topic && (await this.#write(attempt, topic, toDeadLetter(attempt))) ? "accept" : "reject";
   }
 
-  async #schedule(attempt: FailedAttempt, copy: SentRecord, delayMs: number): Promise<boolean> {
+  /** While the schedule topic is unavailable, the backoff runs here. Otherwise an outage would use up the attempts. */
+  async #scheduleOrHold(attempt: FailedAttempt, copy: SentRecord, delayMs: number): Promise<boolean> {
+    const dueMs = nodeClock.monotonicMs() + delayMs;
+    for (let leftMs = delayMs; ; ) {
+      const outcome = await this.#schedule(attempt, copy, leftMs);
+      if (outcome !== "unavailable") return outcome === "written";
+      leftMs = Math.ceil(dueMs - nodeClock.monotonicMs());
+      if (leftMs <= 0 || !(await attempt.hold(Math.min(leftMs, SCHEDULE_RETRY_MS)))) return false;
+      leftMs = Math.max(0, Math.ceil(dueMs - nodeClock.monotonicMs()));
+    }
+  }
+
+  async #schedule(
+    attempt: FailedAttempt,
+    copy: SentRecord,
+    delayMs: number,
+  ): Promise<"written" | "unavailable" | "rejected"> {
     const { topic } = attempt.record;
     try {
       this.#scheduleCheck ??= within(WRITE_TIMEOUT_MS, this.#checkScheduleTopic(topic));
       await this.#scheduleCheck;
-      if (await this.#write(attempt, scheduleTopicOf(topic), toScheduledCopy(attempt, copy, delayMs))) return true;
     } catch (error) {
       if (delayMs > 0) this.#report(`cannot apply the backoff of a job of ${topic}`, error);
+      this.#scheduleCheck = null;
+      return isRetriableError(error) ? "unavailable" : "rejected";
     }
+    const scheduled = scheduleTopicOf(topic);
+    if (await this.#write(attempt, scheduled, toScheduledCopy(attempt, copy, delayMs))) return "written";
     this.#scheduleCheck = null;
-    return false;
+    return this.#writers.get(scheduled)?.isUnavailable ? "unavailable" : "rejected";
   }
 
   /** An ordinary topic of that name would accept a copy, and never deliver it. */

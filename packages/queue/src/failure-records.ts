@@ -32,7 +32,7 @@ export function toDeadLetter({ record, group, deliveryCount, error }: Failure): 
   );
   const headers = withHeaders(own, {
     ...Object.fromEntries(Object.entries(fields).map(([name, text]) => [ERROR_HEADER_PREFIX + name, text])),
-    [QUEUE_HEADERS.errorStack]: String(error.stack ?? message).slice(0, STACK_LENGTH_MAX),
+    [QUEUE_HEADERS.errorStack]: stackOf(error, message),
   });
   return { key: jobKeyOf(record), value, headers };
 }
@@ -71,6 +71,13 @@ function copyIdOf({ record: { partition, offset, timestamp }, group }: Failure):
   // The timestamp tells apart the records of a topic that was created again. A group id may be too long for a job id.
   const digest = createHash("sha256").update(`${partition}:${offset}:${timestamp}:${group}`).digest("hex");
   return `retry:${digest.slice(0, 32)}`;
+}
+
+/** Adds the message of the cause, which says why a `fetch()` failed. Its other fields could hold credentials. */
+function stackOf({ stack, cause }: Error, message: string): string {
+  const causeText =
+    cause === undefined ? "" : `\nCaused by: ${messageOf(publicError(cause)).slice(0, MESSAGE_LENGTH_MAX)}`;
+  return String(stack ?? message).slice(0, STACK_LENGTH_MAX - causeText.length) + causeText;
 }
 
 /** An `AggregateError`, which Node.js throws if no address of a host accepts a connection, often has no message. */

@@ -31,6 +31,10 @@ export class FailureWriter {
     this.#topic = topic;
   }
 
+  get isUnavailable(): boolean {
+    return this.#outage !== null;
+  }
+
   /** @throws ClientError */
   async write(record: SentRecord): Promise<void> {
     const outage = this.#outage;

@@ -99,6 +99,10 @@ export class Queue<Data = unknown> {
   setup(options: SetupOptions = {}): Promise<void> {
     return this.#track(async () => {
       const checked = checkSetupOptions(options, this.topic);
+      if (options?.group === undefined && this.#group !== this.topic) {
+        const advice = `to set up group ${this.#group}, call setup({ group })`;
+        process.emitWarning(`setup() configures group ${this.topic}; ${advice}`, { type: "QueueWarning" });
+      }
       this.#writer.setupProblem = await withDeadline(this.#timeoutMs, () => setUp(this.#cluster, this.topic, checked));
     });
   }
@@ -236,6 +240,7 @@ export class Queue<Data = unknown> {
   }
 
   #toRecord(data: Data, options: JobOptions): JobRecord {
+    if (data instanceof Promise) throw new TypeError("the data of a job is a promise; await it first");
     return jobRecord(this.#serialize(data), withDefaults(options, this.#defaults), this.#deduplicationMs);
   }
 

@@ -1,5 +1,5 @@
 import { AsyncLocalStorage } from "node:async_hooks";
-import { EventEmitter } from "node:events";
+import { captureRejectionSymbol, EventEmitter, setMaxListeners } from "node:events";
 import { inspect } from "node:util";
 import {
   type Acknowledgement,
@@ -26,6 +26,10 @@ import { startFromBeginning } from "./setup.ts";
 import { checkWorkerArguments, MISSING_EVENTS } from "./worker-arguments.ts";
 import type { Handler, Job, WorkerEvents, WorkerOptions } from "./worker-types.ts";
 
+/** The context and the callers of each running worker, because a handler may pause or close another worker. */
+const contexts = new Map<AsyncLocalStorage<Attempt | undefined>, Set<Attempt>>();
+/** Bounds the memory of the jobs that are held. Further ones use a slot. */
+const HELD_MAX = 100;
 /** An error that keeps occurring is reported at most this often. */
 const REPEAT_INTERVAL_MS = 30_000;
 /** The errors of a worker that may not or cannot configure its group, but may still be able to join it. */
@@ -61,6 +65,8 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
   readonly #pauseWaiters: (() => void)[] = [];
   #consumer: ShareConsumer | null = null;
   #concurrency = 1;
+  /** The failed jobs that wait for the schedule topic. They use no slot. */
+  readonly #held = new Set<Delivery>();
   #isReady = false;
   #isPaused = false;
   #isForced = false;
@@ -70,7 +76,7 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
   /** @throws TypeError if an option is invalid. */
   constructor(topic: string, handler: Handler<Data, Result>, options: WorkerOptions<Data>);
   constructor(topic: string, handler: Handler<Data, Result>, options: WorkerOptions<Data>, ...extra: unknown[]) {
-    super();
+    super({ captureRejections: true });
     this.topic = checkName("topic", topic);
     checkWorkerArguments(handler, options, extra);
     const cluster = connect(options, this.#disconnected.signal);
@@ -83,6 +89,8 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
     this.#settings = new GroupSettingsCache(cluster, group, (error) => this.#onSettingsError(error));
     this.#failedJobs = new FailedJobs(cluster, this.#settings, (error) => this.#reportOnce(error));
     this.#signal = signal;
+    // Every held job listens to it.
+    setMaxListeners(0, this.#stopping.signal);
     (this as EventEmitter).on("newListener", warnOfMissingEvent);
     signal?.addEventListener("abort", this.#onAbort);
     if (signal?.aborted) void this.close();
@@ -157,12 +165,13 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
 
   /** Returns `all`, which waits for every job, or in a handler a promise that waits only for the other jobs. */
   #exceptCaller(all: Promise<void>): Promise<void> {
-    const caller = this.#context.getStore();
-    if (!caller?.isRunning || this.#consumer === null) return all;
-    this.#callers.add(caller);
+    const [context, callers] = [...contexts].find(([each]) => each.getStore()?.isRunning) ?? [];
+    const caller = context?.getStore();
+    if (caller === undefined || this.#consumer === null) return all;
+    callers!.add(caller);
     const runningCount = () => [...this.#callers].filter(({ isRunning }) => isRunning).length;
     // A handler that has returned did not await the call.
-    return this.#consumer.drained(runningCount).then(() => (caller.isRunning ? undefined : all));
+    return this.#consumer.drained(runningCount).then(() => (caller.isRunning && runningCount() > 0 ? undefined : all));
   }
 
   async #close(): Promise<void> {
@@ -173,6 +182,7 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
     await this.#consumer?.close();
     this.#disconnected.abort();
     this.#context.disable();
+    contexts.delete(this.#context);
     this.#notify(() => this.emit("closed"));
   }
 
@@ -181,6 +191,7 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
     await this.#settings.refresh();
     cluster.close();
     if (this.#stopping.signal.aborted) return;
+    contexts.set(this.#context, this.#callers);
     this.#consumer = new ShareConsumer(cluster, {
       group: this.group,
       topics: [this.topic],
@@ -216,7 +227,10 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
   }
 
   #updateCapacity(): void {
-    if (this.#consumer !== null) this.#consumer.capacity = this.#isPaused ? 0 : this.#concurrency;
+    if (this.#consumer !== null)
+      this.#consumer.capacity = this.#isPaused
+        ? 0
+        : Math.min(this.#concurrency + Math.min(this.#held.size, HELD_MAX), 2 ** 31 - 1);
   }
 
   #onJoined(): void {
@@ -249,8 +263,21 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
     } catch (thrown) {
       const error = publicError(thrown);
       const isLost = () => !delivery.isHeld();
-      const failure = { record, group, jobId, attemptCount: attemptsMade + 1, deliveryCount, policy, error, isLost };
-      await acknowledge(delivery, isLost() ? "release" : await this.#failedJobs.settle(failure));
+      const hold = (waitMs: number) => this.#hold(delivery, waitMs);
+      const failure = {
+        record,
+        group,
+        jobId,
+        attemptCount: attemptsMade + 1,
+        deliveryCount,
+        policy,
+        error,
+        isLost,
+        hold,
+      };
+      const outcome = isLost() ? "release" : await this.#failedJobs.settle(failure);
+      if (this.#held.delete(delivery)) this.#updateCapacity();
+      await acknowledge(delivery, outcome);
       // The handler may merely have stopped because its signal was aborted.
       if (attempt.loss !== null && (error === attempt.loss || error.cause === attempt.loss)) return;
       return this.#notify(() => this.emit("failed", job, error) || warn(`job ${jobId} of ${job.topic} failed`, error));
@@ -258,6 +285,15 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
       this.#callers.delete(attempt);
     }
     if (await acknowledge(delivery, "accept")) this.#notify(() => this.emit("completed", job, result));
+  }
+
+  /** See `FailedAttempt.hold`. `pause` and `close` wait for every job, so they end the hold. */
+  async #hold(delivery: Delivery, waitMs: number): Promise<boolean> {
+    const { signal } = this.#stopping;
+    this.#held.add(delivery);
+    this.#updateCapacity();
+    await pause(waitMs, signal);
+    return !signal.aborted && !this.#isPaused && delivery.isHeld();
   }
 
   #onLockLost(attempt: Attempt, why: Error): void {
@@ -315,6 +351,12 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
       else if (error instanceof QueueError) warn(`the worker of ${this.topic} is retrying: ${error.message}`);
       else warn(`error in the worker of ${this.topic}`, error);
     });
+  }
+
+  /** Reports the rejection of an async listener like an exception. */
+  override [captureRejectionSymbol](error: Error, event: unknown, ..._: unknown[]): void {
+    if (event !== "error") this.#report(publicError(error));
+    else warn(`an error listener of the worker of ${this.topic} has failed`, publicError(error));
   }
 
   /** Emits an event, and reports an exception from a listener. */

@@ -145,3 +145,14 @@ it("has a README that starts with the example", () => {
   const example = readmeExample(import.meta.url, "../test/first-job.ts");
   expect(example.inReadme[0]).toBe(example.code);
 });
+
+it("warns of options that it accepts only for released programs", async () => {
+  const { brokers } = await openNode();
+  const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
+  openQueue("jobs", { brokers, ssl: { CA: "" } as never });
+  await openQueue("jobs", { brokers, group: "mailers" }).setup();
+  expect(warn.mock.calls.map(([message]) => message)).toEqual([
+    'ssl option "CA" has no effect',
+    "setup() configures group jobs; to set up group mailers, call setup({ group })",
+  ]);
+});

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { Job } from "@chronik/queue";
 import { type RunningNode, startNode } from "@chronik/server";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { FAST, manualHandler, numberedJobs, openQueue, openWorker, until } from "./fixture.ts";
+import { FAST, manualHandler, numberedJobs, openNode, openQueue, openWorker, until } from "./fixture.ts";
 
 let kafka: RunningNode;
 let brokers: string[];
@@ -102,4 +102,33 @@ it("fails an attempt that times out, and frees its slot even if the handler cont
   const [job, error] = failed[0]!;
   expect(error).toMatchObject({ name: "TimeoutError", message: "the handler did not finish within 20 ms" });
   expect([job.signal.reason, completed[0]!.signal.aborted]).toEqual([error, false]);
+});
+
+it("lets the handlers of two workers pause both", async () => {
+  const { brokers } = await openNode();
+  let startedCount = 0;
+  const handler = async (): Promise<void> => {
+    startedCount++;
+    await until(() => startedCount === 2);
+    for (const { worker } of both) await worker.pause();
+  };
+  for (const topic of ["one", "two"]) await openQueue(topic, { brokers }).add(1);
+  const both = ["one", "two"].map((topic) => openWorker(topic, handler, { brokers }));
+  await until(() => both.every(({ completed }) => completed.length === 1));
+  expect(both.flatMap(({ failed }) => failed)).toEqual([]);
+});
+
+it("reports an async listener's rejection, and keeps the cause of an error in its dead letter", async () => {
+  const kafka = await openNode();
+  const { brokers } = kafka;
+  const queue = openQueue("causes", { brokers });
+  await queue.setup();
+  await expect(queue.add(Promise.resolve(1))).rejects.toThrow("await it first");
+  await queue.add(1, { attempts: 1 });
+  const handler = () => Promise.reject(new Error("fetch failed", { cause: new Error("read ECONNRESET") }));
+  const { worker, errors } = openWorker("causes", handler, { brokers });
+  worker.on("failed", () => Promise.reject(new Error("the listener has failed")));
+  await until(() => errors.length > 0);
+  expect(errors[0]!.message).toBe("the listener has failed");
+  expect((await queue.getDeadLetters())[0]!.stack).toContain("Caused by: read ECONNRESET");
 });

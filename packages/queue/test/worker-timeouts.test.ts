@@ -46,3 +46,22 @@ it("writes no dead letter if the lock has expired before its timer could fire", 
   await until(() => failed.length === 1);
   expect([lost.length, await kafka.records("dlq.frozen")]).toEqual([1, []]);
 });
+
+it("keeps a job's backoff, and runs other jobs, while the schedule topic is unavailable", async () => {
+  const kafka = await openNode();
+  const { brokers } = kafka;
+  const queue = openQueue<string>("held", { brokers });
+  await queue.setup();
+  await queue.addBulk([{ data: "bad", attempts: 3, backoff: 3_600_000 }, { data: "good" }]);
+  vi.spyOn(RecordSender.prototype, "send").mockRejectedValueOnce(new ClientError("TIMED_OUT", "no leader"));
+  const runs: string[] = [];
+  const handler = ({ data }: { data: string }) => {
+    runs.push(data);
+    if (data === "bad") throw new Error("try later");
+  };
+  const { completed, failed } = openWorker("held", handler, { brokers });
+  await until(() => completed.length === 1);
+  skipTime(10_000);
+  await until(() => failed.length === 1);
+  expect([runs, await queue.getJobCounts()]).toEqual([["bad", "good"], { waiting: 0, active: 0, delayed: 1, dead: 0 }]);
+});

@@ -244,7 +244,12 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
   };
   const appender = routedAppender(services, addressOf);
   const shareGroups = makeShareGroups(services, { directory: directories.shareState, addressOf, appender });
-  const scheduler = new Scheduler({ ...services, appender, time: clock });
+  const scheduler: Scheduler = new Scheduler({
+    ...services,
+    appender,
+    time: clock,
+    isCorruptAt: (partition, offset) => scrubber.isCorruptAt(partition, offset),
+  });
   replicas.addLeadershipListener(scheduler);
   const links = linkTransactions(services, addressOf, () => ({ groups, transactions }));
   const groups = makeGroups(services, directories.groups, retentionTime, shareGroups.store, links.coordinators);

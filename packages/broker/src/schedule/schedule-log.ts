@@ -5,7 +5,7 @@ import { checkProducedBatch, type Partition } from "../partitions/index.ts";
 import type { BrokerPorts } from "../ports.ts";
 import type { IndexEntry } from "./due-index.ts";
 import type { ScheduleState } from "./schedule-state.ts";
-import { nowMsOf } from "./services.ts";
+import { nowMsOf, type ScheduleServices } from "./services.ts";
 import { decodeValue, type Stored, type StoredRecord, visitRecords } from "./stored-records.ts";
 
 /** Bytes that are loaded per event loop turn: about 3 ms. */
@@ -31,13 +31,15 @@ export class ScheduleLog {
   readonly #sinceEpoch: number | undefined;
   readonly #state: ScheduleState;
   readonly #ports: BrokerPorts;
+  readonly #isCorruptAt: ScheduleServices["isCorruptAt"];
   #isClosed = false;
 
-  constructor(partition: Partition, state: ScheduleState, ports: BrokerPorts) {
+  constructor(partition: Partition, state: ScheduleState, { ports, isCorruptAt }: ScheduleServices) {
     this.#partition = partition;
     this.#sinceEpoch = partition.leadingSinceEpoch;
     this.#state = state;
     this.#ports = ports;
+    this.#isCorruptAt = isCorruptAt;
   }
 
   /** Whether this node has led without interruption, so that no record was truncated or written by another leader. */
@@ -73,11 +75,20 @@ export class ScheduleLog {
       keptBytes += value!.length;
       records.set(offset, { key: key.slice(), stored: decodeValue(value!) });
     };
+    const postpone = (entry: IndexEntry) =>
+      this.#state.postpone(entry, Math.ceil(nowMsOf({ ports: this.#ports })) + REPAIR_WAIT_MS);
     const step = () => {
-      while (count < entries.length && records.has(entries[count]!.offset)) count++;
+      for (let next = entries[count]; next !== undefined; next = entries[++count]) {
+        if (records.has(next.offset)) continue;
+        if (!this.#isCorruptAt(this.#partition, next.offset)) break;
+        postpone(next);
+      }
       if (count === entries.length || readBytes >= ROUND_READ_BYTES || keptBytes >= ROUND_KEPT_BYTES) {
         const found = entries.filter(({ offset }) => records.has(offset));
-        return done(found.map((entry) => ({ entry, record: records.get(entry.offset)! })));
+        const result = found.map((entry) => ({ entry, record: records.get(entry.offset)! }));
+        // Without a read, the rounds of a large corrupt range would all run in one turn.
+        if (readBytes > 0) return done(result);
+        return this.#ports.timers.defer(() => this.isLed && done(result));
       }
       const entry = entries[count++]!;
       const use = (bytes: Uint8Array) => {
@@ -87,7 +98,7 @@ export class ScheduleLog {
       };
       this.#read(entry.offset, 1, use, (problem, isCorrupt) => {
         if (problem !== null && !isCorrupt) return done(problem);
-        if (isCorrupt) this.#state.postpone(entry, Math.ceil(nowMsOf({ ports: this.#ports })) + REPAIR_WAIT_MS);
+        if (isCorrupt) postpone(entry);
         step();
       });
     };

@@ -60,7 +60,7 @@ export class SchedulePartition {
   constructor(services: ScheduleServices, partition: Partition) {
     const word = () => services.ports.random.below(2 ** 32) | 0;
     const state = new ScheduleState(new KeyHash([word(), word(), word(), word()]), partition.replica.logStartOffset);
-    const log = new ScheduleLog(partition, state, services.ports);
+    const log = new ScheduleLog(partition, state, services);
     this.partition = partition;
     this.#services = services;
     this.#state = state;

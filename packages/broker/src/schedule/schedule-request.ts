@@ -40,17 +40,12 @@ const ALLOWED = {
 const DELIVER_AT_MS_MIN = 1e12;
 /** The library would also take a date, a field for the year, and `+`, with which it can search for a long time. */
 const CRON_SHAPE = /^(@[a-z]+|[^\s:+]+(\s+[^\s:+]+){4,5})$/;
+/** A start of "now" is in the past when it arrives, and must still be the first occurrence. */
+const START_AGE_MS_MAX = 60_000;
 /** Far below the limit of any topic, because the delivery adds headers. */
 const HEADERS_MAX = 10_000;
-/** Ignoring one of these would silently change what the record does. */
-const MISSPELLINGS = new Map<string, string>([
-  ["chronik-tz", HEADERS.timezone],
-  ["chronik-time-zone", HEADERS.timezone],
-  ["chronik-delay", HEADERS.delayMs],
-  ["chronik-dedup", HEADERS.dedupMs],
-  ["chronik-jobid", HEADERS.jobId],
-  ["chronik-id", HEADERS.jobId],
-]);
+/** Ignoring one of these would silently run a cron expression in UTC. */
+const TIMEZONE_MISSPELLINGS: ReadonlySet<string> = new Set(["chronik-tz", "chronik-time-zone"]);
 
 const decoder = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
@@ -59,8 +54,6 @@ export function parseRequest({ key, value, headers }: DecodedRecord, nowMs: numb
   const fields: Fields = new Map();
   if (headers.length > HEADERS_MAX) throw new InvalidRequest(`a scheduled record has at most ${HEADERS_MAX} headers`);
   for (const header of headers) {
-    const meant = MISSPELLINGS.get(header.key);
-    if (meant !== undefined) throw new InvalidRequest(`unknown header ${header.key}; did you mean ${meant}?`);
     const field = FIELDS.get(header.key);
     // A delivered record that is scheduled again still has its old due time.
     if (field === undefined || field === "dueAt") continue;
@@ -79,6 +72,8 @@ export function parseRequest({ key, value, headers }: DecodedRecord, nowMs: numb
   const startMs = startOf(fields, nowMs);
   if (kind === "repeating") {
     const id = required(fields, "scheduleId", fields.has("cron") ? "cron" : "everyMs");
+    const misspelled = headers.find((header) => TIMEZONE_MISSPELLINGS.has(header.key));
+    if (misspelled) throw new InvalidRequest(`unknown header ${misspelled.key}; did you mean ${HEADERS.timezone}?`);
     const repeat = repeatOf(fields);
     const dueMs = firstOccurrence(repeat, startMs, nowMs);
     return { kind, reportsIgnored, id, dueMs, repeat, payload };
@@ -122,8 +117,8 @@ function repeatOf(fields: Fields): Repeat {
 }
 
 function firstOccurrence(repeat: Repeat, startMs: number | null, nowMs: number): number {
-  const afterMs = startMs === null ? nowMs : Math.max(startMs, nowMs) - 1;
-  // A start in the past still sets the phase of an interval.
+  const afterMs = startMs === null || startMs < nowMs - START_AGE_MS_MAX ? nowMs : startMs - 1;
+  // An older start still sets the phase of an interval.
   if (repeat.everyMs !== null) return nextOccurrence(repeat, afterMs, startMs ?? nowMs)!;
   const what = `the cron expression ${JSON.stringify(repeat.cron)}`;
   if (!CRON_SHAPE.test(repeat.cron!))

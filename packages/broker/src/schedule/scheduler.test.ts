@@ -263,11 +263,16 @@ test("partitions by key, and gives each record of a compacted target a key of it
   for (const { key, partition } of found) expect(partition).toBe(partitionOf(bytes(key)!, 3));
 });
 
-test("an interval that started in the past keeps its phase", () => {
-  const { sim, send, nowMs } = start();
-  const startMs = Math.floor(nowMs()) - 2500;
-  send([{ "schedule-id": "s", "every-ms": 1000, "deliver-at": startMs }]);
-  expect(assemblyOf(sim.node)!.scheduler.schedules("jobs.scheduled")[0]!.nextAtMs).toBe(startMs + 3000);
+test.each([
+  ["runs at once if it has just started", 2500, 1],
+  ["keeps its phase if it started long ago", 250_000, 0],
+])("an interval %s", (_name, ageMs, count) => {
+  const { sim, send, values, nowMs } = start();
+  const startMs = Math.floor(nowMs()) - ageMs;
+  send([{ "schedule-id": "s", "every-ms": 300_000, "deliver-at": startMs }]);
+  sim.advance(100);
+  expect(values()).toHaveLength(count);
+  expect(assemblyOf(sim.node)!.scheduler.schedules("jobs.scheduled")[0]!.nextAtMs).toBe(startMs + 300_000);
 });
 
 test("the target acknowledges a retry that its new configuration would reject", () => {
@@ -299,6 +304,12 @@ test("a job in a corrupt batch waits for the repair without delaying the others"
   });
   sim.advance(200);
   expect(values()).toEqual(["intact"]);
+  // Once the range is known, its jobs cost no read.
+  const known = vi.spyOn(assemblyOf(sim.node)!.scrubber, "isCorruptAt").mockReturnValue(true);
+  spy.mockClear();
+  sim.advance(10_000);
+  expect(spy).not.toHaveBeenCalled();
+  known.mockRestore();
   spy.mockRestore();
   sim.advance(5000);
   expect(values()).toEqual(["intact", "corrupt"]);

@@ -50,7 +50,7 @@ export function listQueues(flags: CommandFlags, output: Output): Promise<number>
     output.flush?.();
     for (const row of rows) for (const warning of row.warnings ?? []) note(`${nameOf(row)}: ${warning}`);
     failures.end();
-    return 0;
+    return rows.some(({ warnings = [] }) => warnings.length > 0) ? 1 : 0;
   });
 }
 

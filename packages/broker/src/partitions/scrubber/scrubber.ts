@@ -125,6 +125,14 @@ export class Scrubber {
     return [...this.#repairs.findings, ...this.startupFiles.findings];
   }
 
+  /** Whether the offset is in a range that is known to be corrupt. */
+  isCorruptAt(partition: Partition, offset: number): boolean {
+    return this.#repairs.pending.some(
+      (repair) =>
+        repair.partition === partition && repair.corruption.offset <= offset && offset < repair.corruption.endOffset,
+    );
+  }
+
   get unrepaired(): number {
     const logs = new Set(this.#repairs.pending.map(({ partition }) => partition));
     return logs.size + this.startupFiles.findings.length;
