@@ -1,7 +1,8 @@
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
-import { expect, it } from "vitest";
-import { numberedJobs, openNode, openQueue } from "./fixture.ts";
+import { startCluster } from "@chronik/server";
+import { expect, it, onTestFinished } from "vitest";
+import { FAST, numberedJobs, openNode, openQueue } from "./fixture.ts";
 
 /** Runs in a process of its own, so that it does not block the node. Together, the jobs outlast a lock. */
 const APPLICATION = `
@@ -77,4 +78,17 @@ it("does not repeat short jobs that block the event loop, at once or after a tim
   };
   const once = { runs: 20, completed: 20, lockLost: 0 };
   expect(await Promise.all([run("immediate"), run("awaiting")])).toEqual([once, once]);
+});
+
+it("acknowledges one leader's jobs while those of others still block the event loop", async () => {
+  const kafka = await startCluster({ nodes: 3, configs: FAST });
+  onTestFinished(() => kafka.close());
+  const queue = openQueue("awaiting", { brokers: kafka.brokers });
+  await queue.setup({ lockDuration: 2000, partitions: 3 });
+  await queue.addBulk(numberedJobs(20));
+  expect(await runApplication(APPLICATION, "awaiting", kafka.brokers)).toEqual({
+    runs: 20,
+    completed: 20,
+    lockLost: 0,
+  });
 });

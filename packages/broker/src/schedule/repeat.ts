@@ -1,5 +1,6 @@
 /** Computes the occurrences of a repeating job. */
 import { Cron } from "croner";
+import { DAY_MS, TimeZone } from "./time-zone.ts";
 
 /** Either `cron` and `timezone`, or `everyMs`, are set. */
 export interface Repeat {
@@ -9,15 +10,15 @@ export interface Repeat {
 }
 
 interface CronRule {
+  /** Matches local times. The library's own conversion drops some occurrences when the clocks go forward. */
   readonly cron: Cron;
-  /** Formats the zone's offset. Null if the rule also applies in a local hour that occurs twice. */
-  readonly offsets: Intl.DateTimeFormat | null;
+  readonly zone: TimeZone;
+  /** As in Vixie cron, only a rule with fixed hours runs once when the clocks go back. */
+  readonly hasFixedHours: boolean;
   /** The last result, which holds for any time in `[afterMs, nextMs)`. */
   last: { readonly afterMs: number; readonly nextMs: number | null } | null;
 }
 
-const MINUTE_MS = 60_000;
-const DAY_MS = 86_400_000;
 const RULES_MAX = 1000;
 
 /** An evaluation takes up to a millisecond, and many jobs usually share a rule. */
@@ -39,12 +40,7 @@ export function nextOccurrence({ cron, timezone, everyMs }: Repeat, afterMs: num
   const { last } = rule;
   if (last !== null && last.afterMs <= afterMs && afterMs < (last.nextMs ?? Number.POSITIVE_INFINITY))
     return last.nextMs;
-  let nextMs = evaluate(rule.cron, afterMs);
-  while (nextMs !== null && isRepeatedTime(rule, nextMs)) {
-    let endMs = nextMs - (nextMs % MINUTE_MS);
-    while (isRepeatedTime(rule, endMs)) endMs += MINUTE_MS;
-    nextMs = evaluate(rule.cron, endMs - 1);
-  }
+  const nextMs = evaluate(rule, afterMs);
   rule.last = { afterMs, nextMs };
   return nextMs;
 }
@@ -54,30 +50,34 @@ function ruleOf(pattern: string, timeZone: string): CronRule {
   let rule = rules.get(key);
   if (rule !== undefined) return rule;
   // Without a callback, the library starts no timer and reads no clock.
-  const cron = new Cron(pattern, { timezone: timeZone });
-  // As in Vixie cron, only a rule with fixed hours runs once when the clocks go back.
+  const cron = new Cron(pattern, { utcOffset: 0 });
   const hasFixedHours = pattern !== "@hourly" && !/^[*?]/.test(pattern.split(/\s+/).at(-4) ?? "");
-  const offsets = hasFixedHours ? new Intl.DateTimeFormat("en-US", { timeZone, timeZoneName: "longOffset" }) : null;
-  rule = { cron, offsets, last: null };
+  rule = { cron, zone: new TimeZone(timeZone), hasFixedHours, last: null };
   if (rules.size >= RULES_MAX) rules.delete(rules.keys().next().value!);
   rules.set(key, rule);
   return rule;
 }
 
-function evaluate(cron: Cron, afterMs: number): number | null {
-  const nextMs = cron.nextRun(new Date(afterMs))?.getTime() ?? null;
-  if (nextMs !== null && nextMs <= afterMs) throw new Error(`the occurrence after ${afterMs} is at ${nextMs}`);
-  return nextMs;
-}
-
-/** Whether the local time has already occurred once, before the clocks went back. */
-function isRepeatedTime({ offsets }: CronRule, atMs: number): boolean {
-  if (offsets === null) return false;
-  const offsetMs = (timeMs: number) => {
-    const [, sign, hours = 0, minutes = 0] = /GMT(?:([+-])(\d+):(\d+))?/.exec(offsets.format(timeMs))!;
-    return (sign === "-" ? -1 : 1) * (Number(hours) * 60 + Number(minutes)) * MINUTE_MS;
+function evaluate({ cron, zone, hasFixedHours }: CronRule, afterMs: number): number | null {
+  const firstAfter = (localMs: number, instantMs: number): number | null => {
+    for (let matchMs = localMs; ; ) {
+      const match = cron.nextRun(new Date(matchMs));
+      if (match === null) return null;
+      matchMs = match.getTime();
+      const instants = zone.instantsOf(matchMs);
+      const atMs = instants.slice(0, hasFixedHours ? 1 : 2).find((each) => each > instantMs);
+      if (atMs !== undefined) return atMs;
+      // The local time is being repeated. Continue at the end of the repeated range.
+      if (instants.length === 2) {
+        const changeMs = zone.changeBetween(instants[0]!, instants[1]!);
+        matchMs = Math.max(matchMs, changeMs + zone.offsetMs(changeMs - 1) - 1);
+      }
+    }
   };
-  const beforeMs = offsetMs(atMs - DAY_MS);
-  const shiftMs = beforeMs - offsetMs(atMs);
-  return shiftMs > 0 && offsetMs(atMs - shiftMs) === beforeMs;
+  const [offsetMs, laterOffsetMs] = [zone.offsetMs(afterMs), zone.offsetMs(afterMs + DAY_MS)];
+  const nextMs = firstAfter(afterMs + offsetMs, afterMs);
+  if (hasFixedHours || nextMs === null || laterOffsetMs >= offsetMs) return nextMs;
+  // The clocks go back before long, so earlier local times come again.
+  const changeMs = zone.changeBetween(afterMs, afterMs + DAY_MS);
+  return nextMs < changeMs ? nextMs : firstAfter(changeMs - 1 + laterOffsetMs, changeMs - 1);
 }

@@ -174,10 +174,11 @@ export class ShareSession {
   keepAlive(nowMs: number): void {
     if (!this.#connection?.isOpen) return;
     const held = this.#locksWith((lock) => lock.acknowledgement === null && lock.expiresAtMs > nowMs);
-    if (!held.some(({ renewAtMs }) => renewAtMs <= nowMs)) return;
-    for (const lock of held) lock.extend(nowMs, this.#lockMs);
-    this.#run(() => this.#acknowledge(held, true));
     const waiting = this.#locksWith((lock) => lock.acknowledgement !== null && !lock.isBeingAcknowledged);
+    // This session's jobs may all have finished while those of other leaders keep the event loop blocked.
+    if (![...held, ...waiting].some(({ renewAtMs }) => renewAtMs <= nowMs)) return;
+    for (const lock of held) lock.extend(nowMs, this.#lockMs);
+    if (held.length > 0) this.#run(() => this.#acknowledge(held, true));
     if (waiting.length > 0) this.#run(() => this.#acknowledge(waiting, false));
   }
 
