@@ -98,7 +98,7 @@ async function failOver(fault: Fault, { faults, random, client, inject }: Client
   };
 }
 
-describe.each(FAULTS)("with one node: %s", (fault) => {
+describe.each(FAULTS)("with one node: %s", { tags: ["long"] }, (fault) => {
   it.each(seeds(3))("writes and reads every record once, without a long wait (seed %i)", async (seed) => {
     const { sent, slowestMs, ...found } = await runClient(seed * 100 + FAULTS.indexOf(fault), (run) =>
       failOver(fault, run),
