@@ -50,8 +50,8 @@ export class ClientFaults {
 
   /** Opens a connection of the client. */
   connect({ host, port }: PeerAddress): ByteStream {
-    const stranger = this.#takenOver.get(host);
-    if (stranger !== undefined) return stranger();
+    const connectToReplacement = this.#takenOver.get(host);
+    if (connectToReplacement !== undefined) return connectToReplacement();
     const [node] = [...this.#names].find(([, name]) => name === host)!;
     return this.#sockets.connect({ host: hostOf(node), port });
   }
