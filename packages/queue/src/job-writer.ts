@@ -3,18 +3,14 @@ import { QueueError } from "./errors.ts";
 import { type JobRecord, memoryOf } from "./job-record.ts";
 import { linkProblem, readScheduleLink, scheduleTopicOf } from "./schedule-topic.ts";
 import type { Compression } from "./types.ts";
+import { WriteBudget } from "./write-budget.ts";
 
 export interface WriterOptions {
   readonly compression: Compression;
   readonly bufferBytes: number;
+  /** See `BudgetOptions`. */
+  readonly acceptsBursts: boolean;
   readonly deadlineMs: number;
-}
-
-/** Counts the memory of the calls in progress. */
-interface Budget {
-  /** Approximate heap usage of a waiting call, without its records: promises, suspended functions and timers. */
-  readonly callBytes: number;
-  usedBytes: number;
 }
 
 /** Lets the timeout of a single step, which names its cause, come before that of the whole write. */
@@ -38,8 +34,8 @@ export class JobWriter {
   readonly #scheduled: RecordSender;
   #wasLinked = false;
   /** Separate, so that a stalled schedule topic does not block immediate jobs. */
-  readonly #immediateBudget: Budget = { callBytes: 1280, usedBytes: 0 };
-  readonly #scheduledBudget: Budget = { callBytes: 3072, usedBytes: 0 };
+  readonly #immediateBudget: WriteBudget;
+  readonly #scheduledBudget: WriteBudget;
   #runningCheck: Promise<unknown> = Promise.resolve();
   #nextCheck: Promise<string | null> | null = null;
 
@@ -47,7 +43,10 @@ export class JobWriter {
     this.#cluster = cluster;
     this.#topic = topic;
     this.#options = options;
-    const { compression, deadlineMs } = options;
+    const { compression, deadlineMs, bufferBytes, acceptsBursts } = options;
+    const budget = { limitBytes: bufferBytes, acceptsBursts, deadlineMs, fullError: () => this.#fullError() };
+    this.#immediateBudget = new WriteBudget({ ...budget, callBytes: 1280 });
+    this.#scheduledBudget = new WriteBudget({ ...budget, callBytes: 3072 });
     // The budgets limit the senders, and also cover the time that a record spends outside them.
     const limits = { deadlineMs, bufferBytes: Number.POSITIVE_INFINITY };
     this.#immediate = new RecordSender(cluster, topic, compression, limits);
@@ -70,13 +69,9 @@ export class JobWriter {
     const { bufferBytes } = this.#options;
     const { parts, largestBytes } = split(records, bufferBytes * BUFFER_SHARE);
     const budget = feature === null ? this.#immediateBudget : this.#scheduledBudget;
-    const bytes = budget.callBytes + largestBytes;
-    if (budget.usedBytes > 0 && budget.usedBytes + bytes > bufferBytes) return Promise.reject(this.#fullError());
-    budget.usedBytes += bytes;
-    const written = parts.length === 1 ? this.#writePart(records, feature) : this.#writeParts(parts, feature);
-    return written.finally(() => {
-      budget.usedBytes -= bytes;
-    });
+    return budget.run(largestBytes, () =>
+      parts.length === 1 ? this.#writePart(records, feature) : this.#writeParts(parts, feature),
+    );
   }
 
   async #writeParts(parts: readonly (readonly JobRecord[])[], feature: string | null): Promise<RecordPosition[]> {

@@ -89,7 +89,8 @@ export class Queue<Data = unknown> {
     this.#deduplicationMs = checkDuration("deduplicationWindow", deduplicationWindow);
     this.#timeoutMs = checkInteger("callTimeout", callTimeout, 1, CALL_TIMEOUT_MS_MAX);
     checkInteger("bufferBytes", bufferBytes, 1, Number.MAX_SAFE_INTEGER);
-    this.#writer = new JobWriter(this.#cluster, topic, { compression, bufferBytes, deadlineMs: this.#timeoutMs });
+    const limits = { bufferBytes, acceptsBursts: options.bufferBytes === undefined, deadlineMs: this.#timeoutMs };
+    this.#writer = new JobWriter(this.#cluster, topic, { compression, ...limits });
   }
 
   /**

@@ -41,7 +41,7 @@ export interface QueueOptions<Data = unknown> extends ConnectionOptions {
   /**
    * Approximate memory for the jobs that wait for the cluster, beyond which `add` fails with the code `QUEUE_FULL`.
    * Each call counts a few kilobytes besides its data. Immediate and scheduled jobs are counted separately. Default
-   * 128 MiB.
+   * 128 MiB, which the calls of one event loop turn may exceed.
    */
   readonly bufferBytes?: number | undefined;
   /** Milliseconds after which a call fails, including all its retries. Default 60000. */

@@ -1,4 +1,3 @@
-import { AsyncLocalStorage } from "node:async_hooks";
 import { captureRejectionSymbol, EventEmitter, setMaxListeners } from "node:events";
 import { inspect } from "node:util";
 import {
@@ -19,6 +18,7 @@ import { checkName, connect, publicError } from "./connect.ts";
 import { QueueError, UnrecoverableError } from "./errors.ts";
 import { FailedJobs } from "./failed-jobs.ts";
 import { DEFAULT_DELIVERY_LIMIT, GroupSettingsCache } from "./group-settings.ts";
+import { HandlerTracker } from "./handler-tracker.ts";
 import { QUEUE_HEADERS } from "./headers.ts";
 import { retryHeader } from "./job.ts";
 import { GROUP_POLICY, type RetryPolicy, readRetryPolicy } from "./retry-policy.ts";
@@ -26,8 +26,6 @@ import { startFromBeginning } from "./setup.ts";
 import { checkWorkerArguments, MISSING_EVENTS } from "./worker-arguments.ts";
 import type { Handler, Job, WorkerEvents, WorkerOptions } from "./worker-types.ts";
 
-/** The context and the callers of each running worker, because a handler may pause or close another worker. */
-const contexts = new Map<AsyncLocalStorage<Attempt | undefined>, Set<Attempt>>();
 /** Bounds the memory of the jobs that are held. Further ones use a slot. */
 const HELD_MAX = 100;
 /** An error that keeps occurring is reported at most this often. */
@@ -49,10 +47,7 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
   readonly #timeoutMs: number | undefined;
   readonly #settings: GroupSettingsCache;
   readonly #failedJobs: FailedJobs;
-  /** The attempt whose handler the current code runs in. */
-  readonly #context = new AsyncLocalStorage<Attempt | undefined>();
-  /** The attempts whose handlers have called `close` or `pause`, which therefore cannot wait for them. */
-  readonly #callers = new Set<Attempt>();
+  readonly #handlers = new HandlerTracker();
   readonly #signal: AbortSignal | undefined;
   readonly #onAbort = (): void => void this.close();
   /** Aborted when the worker starts to close. */
@@ -132,10 +127,12 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
     checkNoMoreArguments("pause(); omit await to continue while jobs are in progress", extra);
     this.#isPaused = true;
     this.#updateCapacity();
-    return new Promise((resolve) => {
-      this.#pauseWaiters.push(resolve);
-      void this.#exceptCaller(Promise.resolve(this.#consumer?.drained())).then(resolve);
-    });
+    return this.#exceptCaller(
+      new Promise((resolve) => {
+        this.#pauseWaiters.push(resolve);
+        void Promise.resolve(this.#consumer?.drained()).then(resolve);
+      }),
+    );
   }
 
   resume(): void;
@@ -163,15 +160,8 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
     return this.#closing;
   }
 
-  /** Returns `all`, which waits for every job, or in a handler a promise that waits only for the other jobs. */
   #exceptCaller(all: Promise<void>): Promise<void> {
-    const [context, callers] = [...contexts].find(([each]) => each.getStore()?.isRunning) ?? [];
-    const caller = context?.getStore();
-    if (caller === undefined || this.#consumer === null) return all;
-    callers!.add(caller);
-    const runningCount = () => [...this.#callers].filter(({ isRunning }) => isRunning).length;
-    // A handler that has returned did not await the call.
-    return this.#consumer.drained(runningCount).then(() => (caller.isRunning && runningCount() > 0 ? undefined : all));
+    return this.#handlers.exceptWaiting(all, (exemptCount) => this.#consumer?.drained(exemptCount));
   }
 
   async #close(): Promise<void> {
@@ -181,8 +171,7 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
     for (const { reject } of this.#readyWaiters.splice(0)) reject(this.#startFailure);
     await this.#consumer?.close();
     this.#disconnected.abort();
-    this.#context.disable();
-    contexts.delete(this.#context);
+    this.#handlers.close();
     this.#notify(() => this.emit("closed"));
   }
 
@@ -191,7 +180,7 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
     await this.#settings.refresh();
     cluster.close();
     if (this.#stopping.signal.aborted) return;
-    contexts.set(this.#context, this.#callers);
+    this.#handlers.open();
     this.#consumer = new ShareConsumer(cluster, {
       group: this.group,
       topics: [this.topic],
@@ -259,7 +248,7 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
     try {
       policy = this.#parseJob(job, record);
       this.#notify(() => this.emit("active", job));
-      result = await attempt.run(() => this.#context.run(attempt, this.#handler, job), this.#timeoutMs);
+      result = await attempt.run(() => this.#handlers.run(attempt, this.#handler, job), this.#timeoutMs);
     } catch (thrown) {
       const error = publicError(thrown);
       const isLost = () => !delivery.isHeld();
@@ -282,7 +271,7 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
       if (attempt.loss !== null && (error === attempt.loss || error.cause === attempt.loss)) return;
       return this.#notify(() => this.emit("failed", job, error) || warn(`job ${jobId} of ${job.topic} failed`, error));
     } finally {
-      this.#callers.delete(attempt);
+      this.#handlers.finish(attempt);
     }
     if (await acknowledge(delivery, "accept")) this.#notify(() => this.emit("completed", job, result));
   }

@@ -94,6 +94,37 @@ it("resolves a close() that a handler does not await when the worker has closed"
   expect(completedAtClose).toBe(1);
 });
 
+it("resolves a close() that other code has called in the handlers that await it", async () => {
+  await openQueue("shared", { brokers }).addBulk(numberedJobs(2));
+  let closing: Promise<void> | undefined;
+  const handler = async (): Promise<void> => {
+    await until(() => closing !== undefined);
+    await closing;
+  };
+  const { worker, completed } = openWorker("shared", handler, { brokers, concurrency: 2 });
+  let active = 0;
+  worker.on("active", () => active++);
+  await until(() => active === 2);
+  closing = worker.close();
+  await closing;
+  expect(completed).toHaveLength(2);
+});
+
+it("waits for a handler's job in a timer that the handler has started", async () => {
+  await openQueue("timer", { brokers }).add(1);
+  let completedAtClose: number | undefined;
+  const handler = async (): Promise<void> => {
+    setTimeout(async () => {
+      await worker.close();
+      completedAtClose = completed.length;
+    });
+    await sleep(200);
+  };
+  const { worker, completed } = openWorker("timer", handler, { brokers });
+  await until(() => completedAtClose !== undefined);
+  expect(completedAtClose).toBe(1);
+});
+
 it("fails an attempt that times out, and frees its slot even if the handler continues", async () => {
   await openQueue("hanging", { brokers }).add(1);
   const handler = ({ attemptsMade }: Job) => (attemptsMade === 0 ? new Promise(() => {}) : "done");
