@@ -12,97 +12,94 @@ export type HashWords = Int32Array;
 export class KeyHash {
   /** @internal Lets another thread compute the same hash. */
   readonly key: HashKey;
-  /** v0 to v3, each as its low and its high word. */
-  readonly #state = new Int32Array(8);
   readonly #result: HashWords = new Int32Array(4);
 
   constructor(key: HashKey) {
     this.key = key;
   }
 
-  /** The result is valid until the next call. */
+  /**
+   * The result is valid until the next call. The state, v0 to v3 as low and high words, is in local variables, which
+   * is several times faster than an array.
+   */
   hash(bytes: Uint8Array): HashWords {
-    const state = this.#state;
-    this.#begin();
-    const { length } = bytes;
-    const whole = length - (length % 8);
-    for (let at = 0; at < whole; at += 8) absorb(state, wordAt(bytes, at), wordAt(bytes, at + 4));
-    let low = 0;
-    let high = length << 24;
-    for (let at = whole; at < length; at++) {
-      const shift = (at - whole) * 8;
-      if (shift < 32) low |= bytes[at]! << shift;
-      else high |= bytes[at]! << (shift - 32);
-    }
-    absorb(state, low, high);
+    const [k0, k1, k2, k3] = this.key;
+    let l0 = k0 ^ 0x70736575;
+    let h0 = k1 ^ 0x736f6d65;
+    let l1 = k2 ^ 0x6e646f6d ^ 0xee;
+    let h1 = k3 ^ 0x646f7261;
+    let l2 = k0 ^ 0x6e657261;
+    let h2 = k1 ^ 0x6c796765;
+    let l3 = k2 ^ 0x79746573;
+    let h3 = k3 ^ 0x74656462;
     const result = this.#result;
-    state[4]! ^= 0xee;
-    for (let round = 0; round < 4; round++) sipRound(state);
-    result[0] = state[0]! ^ state[2]! ^ state[4]! ^ state[6]!;
-    result[1] = state[1]! ^ state[3]! ^ state[5]! ^ state[7]!;
-    state[2]! ^= 0xdd;
-    for (let round = 0; round < 4; round++) sipRound(state);
-    result[2] = state[0]! ^ state[2]! ^ state[4]! ^ state[6]!;
-    result[3] = state[1]! ^ state[3]! ^ state[5]! ^ state[7]!;
+    const blockCount = (bytes.length >>> 3) + 1;
+    // Each of the two steps after the blocks yields half of the result.
+    for (let step = 0; step < blockCount + 2; step++) {
+      const isBlock = step < blockCount;
+      const blockLow = isBlock ? wordAt(bytes, step * 8) : 0;
+      const blockHigh = isBlock ? wordAt(bytes, step * 8 + 4) | (step === blockCount - 1 ? bytes.length << 24 : 0) : 0;
+      l3 ^= blockLow;
+      h3 ^= blockHigh;
+      if (step === blockCount) l2 ^= 0xee;
+      else if (!isBlock) l1 ^= 0xdd;
+      for (let round = isBlock ? 2 : 4; round > 0; round--) {
+        let sum = (l0 + l1) | 0;
+        h0 = (h0 + h1 + carry(l0, l1, sum)) | 0;
+        l0 = sum;
+        let low = l1;
+        l1 = rotate(l1, h1, 13) ^ l0;
+        h1 = rotate(h1, low, 13) ^ h0;
+        low = l0;
+        l0 = h0;
+        h0 = low;
+        sum = (l2 + l3) | 0;
+        h2 = (h2 + h3 + carry(l2, l3, sum)) | 0;
+        l2 = sum;
+        low = l3;
+        l3 = rotate(l3, h3, 16) ^ l2;
+        h3 = rotate(h3, low, 16) ^ h2;
+        sum = (l0 + l3) | 0;
+        h0 = (h0 + h3 + carry(l0, l3, sum)) | 0;
+        l0 = sum;
+        low = l3;
+        l3 = rotate(l3, h3, 21) ^ l0;
+        h3 = rotate(h3, low, 21) ^ h0;
+        sum = (l2 + l1) | 0;
+        h2 = (h2 + h1 + carry(l2, l1, sum)) | 0;
+        l2 = sum;
+        low = l1;
+        l1 = rotate(l1, h1, 17) ^ l2;
+        h1 = rotate(h1, low, 17) ^ h2;
+        low = l2;
+        l2 = h2;
+        h2 = low;
+      }
+      l0 ^= blockLow;
+      h0 ^= blockHigh;
+      if (isBlock) continue;
+      result[2 * (step - blockCount)] = l0 ^ l1 ^ l2 ^ l3;
+      result[2 * (step - blockCount) + 1] = h0 ^ h1 ^ h2 ^ h3;
+    }
     return result;
   }
-
-  #begin(): void {
-    const [k0, k1, k2, k3] = this.key;
-    const state = this.#state;
-    state[0] = k0 ^ 0x70736575;
-    state[1] = k1 ^ 0x736f6d65;
-    state[2] = k2 ^ 0x6e646f6d ^ 0xee;
-    state[3] = k3 ^ 0x646f7261;
-    state[4] = k0 ^ 0x6e657261;
-    state[5] = k1 ^ 0x6c796765;
-    state[6] = k2 ^ 0x79746573;
-    state[7] = k3 ^ 0x74656462;
-  }
 }
 
+/** Reads a little-endian word, with zeros beyond the end. */
 function wordAt(bytes: Uint8Array, at: number): number {
-  return bytes[at]! | (bytes[at + 1]! << 8) | (bytes[at + 2]! << 16) | (bytes[at + 3]! << 24);
+  if (at + 4 <= bytes.length)
+    return bytes[at]! | (bytes[at + 1]! << 8) | (bytes[at + 2]! << 16) | (bytes[at + 3]! << 24);
+  let word = 0;
+  for (let index = bytes.length - 1; index >= at; index--) word = (word << 8) | bytes[index]!;
+  return word;
 }
 
-function absorb(state: Int32Array, low: number, high: number): void {
-  state[6]! ^= low;
-  state[7]! ^= high;
-  sipRound(state);
-  sipRound(state);
-  state[0]! ^= low;
-  state[1]! ^= high;
+/** Returns the carry of a 32-bit addition. */
+function carry(one: number, other: number, sum: number): number {
+  return ((one & other) | ((one | other) & ~sum)) >>> 31;
 }
 
-function sipRound(state: Int32Array): void {
-  add(state, 0, 2);
-  rotateAndMix(state, 2, 13, 0);
-  swap(state, 0);
-  add(state, 4, 6);
-  rotateAndMix(state, 6, 16, 4);
-  add(state, 0, 6);
-  rotateAndMix(state, 6, 21, 0);
-  add(state, 4, 2);
-  rotateAndMix(state, 2, 17, 4);
-  swap(state, 4);
-}
-
-/** 64-bit addition: `state[to] += state[from]`. */
-function add(state: Int32Array, to: number, from: number): void {
-  const low = (state[to]! >>> 0) + (state[from]! >>> 0);
-  state[to] = low;
-  state[to + 1] = state[to + 1]! + state[from + 1]! + (low > 0xffff_ffff ? 1 : 0);
-}
-
-function rotateAndMix(state: Int32Array, at: number, left: number, other: number): void {
-  const low = state[at]!;
-  const high = state[at + 1]!;
-  state[at] = ((low << left) | (high >>> (32 - left))) ^ state[other]!;
-  state[at + 1] = ((high << left) | (low >>> (32 - left))) ^ state[other + 1]!;
-}
-
-function swap(state: Int32Array, at: number): void {
-  const low = state[at]!;
-  state[at] = state[at + 1]!;
-  state[at + 1] = low;
+/** Returns one word of a 64-bit value that is rotated left by less than 32 bits. */
+function rotate(word: number, otherWord: number, left: number): number {
+  return (word << left) | (otherWord >>> (32 - left));
 }
