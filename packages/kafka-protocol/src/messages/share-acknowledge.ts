@@ -1,7 +1,11 @@
 import { defineApi, type RequestInputOf, type RequestOf, type ResponseInputOf, type ResponseOf } from "../api.ts";
 import { array, bool, int8, int16, int32, int64, string, struct, uuid } from "../schema/field.ts";
+import { CHRONIK_TAG } from "./chronik-tag.ts";
 
-/** Acknowledges records that a share group member has acquired. */
+/**
+ * Acknowledges records that a share group member has acquired. `includeStartOffset` is Chronik's extension: the
+ * response then has each partition's `startOffset` before the request. Acknowledgements of earlier offsets are ignored.
+ */
 export const shareAcknowledge = defineApi({
   key: 79,
   name: "ShareAcknowledge",
@@ -29,6 +33,7 @@ export const shareAcknowledge = defineApi({
         }),
       },
     }),
+    includeStartOffset: bool({ versions: "2+", tag: CHRONIK_TAG, ignorable: true }),
   },
   response: {
     throttleTimeMs: int32(),
@@ -49,6 +54,7 @@ export const shareAcknowledge = defineApi({
                 leaderEpoch: int32(),
               },
             }),
+            startOffset: int64({ versions: "2+", tag: CHRONIK_TAG, ignorable: true, default: -1 }),
           },
         }),
       },

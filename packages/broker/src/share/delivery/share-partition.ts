@@ -93,6 +93,11 @@ export class SharePartition implements PartitionContext, SharePartitionView {
     return this.#loaded?.records.acquiredCount ?? 0;
   }
 
+  /** The first offset that is not complete; 0 until the state is loaded. */
+  get startOffset(): number {
+    return this.#loaded?.records.ranges.startOffset ?? 0;
+  }
+
   get isLoaded(): boolean {
     return this.#loaded !== null;
   }

@@ -1,7 +1,6 @@
 import { shareAcknowledge, shareSessionEpochs } from "@chronik/kafka-protocol";
 import { type Handler, handler } from "../../requests/index.ts";
-import type { ShareError } from "../delivery/errors.ts";
-import { acknowledgeAll, memberOf, type ShareNode } from "./share-request.ts";
+import { type Acknowledged, acknowledgeAll, memberOf, type ShareNode } from "./share-request.ts";
 import { ShareResponse } from "./share-response.ts";
 
 /**
@@ -22,8 +21,10 @@ export function shareAcknowledgeHandler(node: ShareNode): Handler<typeof shareAc
     const session = delivery.resumeSession(member, request.shareSessionEpoch);
     if (typeof session === "number") return respond({ errorCode: session });
     acknowledgeAll(node, { session, context }, request, (results) => {
-      const response = new ShareResponse<ShareError>();
-      for (const { key, ...error } of results) response.set(key, error);
+      const response = new ShareResponse<Omit<Acknowledged, "key">>();
+      for (const { key, startOffset = -1, ...error } of results) {
+        response.set(key, request.includeStartOffset ? { ...error, startOffset } : error);
+      }
       const acquisitionLockTimeoutMs = delivery.settings(session.groupId).recordLockDurationMs;
       respond({ acquisitionLockTimeoutMs, ...response.build(services.image(), context.listener) });
     });

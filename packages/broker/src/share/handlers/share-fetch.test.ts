@@ -216,6 +216,16 @@ describe("acknowledgements", () => {
     expect(a.take({}, [[0, 4, release]])).toEqual(["0-4#2"]);
   });
 
+  it("report on request which offsets were already complete", () => {
+    const { a } = setUp([3]);
+    a.take();
+    const send = (ack: Ack, includeStartOffset = true) =>
+      a.await(a.startAcknowledge([ack], { includeStartOffset })).responses[0]!.partitions[0]!;
+    expect([send([0, 0, accept]), send([0, 1, accept]), send([2, 2, accept], false)]).toMatchObject(
+      [0, 1, -1].map((startOffset) => ({ errorCode: NONE, startOffset })),
+    );
+  });
+
   it("do not wait for an earlier fetch on the connection", () => {
     const { rig, a } = setUp([1]);
     a.take();

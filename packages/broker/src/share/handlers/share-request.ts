@@ -28,6 +28,8 @@ export interface ShareNode {
 /** The result of the acknowledgements for one partition. */
 export interface Acknowledged extends ShareError {
   readonly key: SharePartitionKey;
+  /** The start offset before the acknowledgements. As in Kafka, earlier offsets are ignored without an error. */
+  readonly startOffset?: number;
 }
 
 const NO_ERROR: ShareError = { errorCode: errorCodes.NONE, errorMessage: null };
@@ -106,7 +108,10 @@ export function acknowledgeAll(
       if (acknowledgements.length === 0) return finish(null);
       const share = delivery.findPartition(key);
       if (share === undefined) return fail(errorCodes.UNKNOWN_TOPIC_OR_PARTITION);
-      share.acknowledge(session.owner, acknowledgements, finish);
+      const { startOffset } = share;
+      share.acknowledge(session.owner, acknowledgements, (error) =>
+        onResult({ key, ...(error ?? NO_ERROR), startOffset }),
+      );
     },
     done,
   );
