@@ -66,6 +66,7 @@ export {
   newestReport,
 } from "./health.ts";
 // Job queues.
+export { ERROR_HEADER_PREFIX, jobKeyOf } from "./queues/dead-letter-headers.ts";
 export { checkLimit, type QueueName } from "./queues/dead-letter-log.ts";
 export {
   countDeadLetters,
@@ -77,8 +78,9 @@ export {
 export { findQueues } from "./queues/find-queues.ts";
 export { NO_SCHEDULE_TOPIC, QUEUE_HEADERS, scheduleTopicOf } from "./queues/names.ts";
 export { hasNoOffsetsTopic } from "./queues/offsets-topic.ts";
-export { groupWarning, OFFSET_RESET, type QueueCounts, queueCounts } from "./queues/queue-counts.ts";
+export { checkGroupExists, groupWarning, OFFSET_RESET, type QueueCounts, queueCounts } from "./queues/queue-counts.ts";
 export { type RedriveOptions, type RedriveResult, redrive } from "./queues/redrive.ts";
+export { mayBeCompacted, withGzipFallback } from "./queues/rewrite-job.ts";
 export { listSchedules, type Schedule } from "./queues/schedules.ts";
 // Reassignments and leader elections.
 export { type Election, electPartitionLeaders } from "./reassignments/elections.ts";
@@ -104,7 +106,6 @@ export type { ProducedRecord } from "./records/produced-batch.ts";
 export { Producer } from "./records/producer.ts";
 export { RecordSender, type RecordSenderOptions, type SentRecord } from "./records/record-sender.ts";
 export { isBufferFull, type RecordPosition } from "./records/send-buffer.ts";
-export { isTooLarge } from "./records/write-batch.ts";
 export type { HttpCredentials, SaslClient } from "./sasl/exchange.ts";
 export { oauthBearer } from "./sasl/oauth-bearer.ts";
 export { plain } from "./sasl/plain.ts";

@@ -2,7 +2,7 @@
 import type { DeadLetter as StoredDeadLetter } from "@chronik/client";
 import { QUEUE_HEADERS, RESERVED_HEADERS } from "./headers.ts";
 import type { DeadLetter } from "./inspection-types.ts";
-import { jobKeyOf, toText } from "./job.ts";
+import { toText } from "./job.ts";
 
 export function toDeadLetter<Data>(letter: StoredDeadLetter, parse: (value: Buffer) => Data): DeadLetter<Data> {
   const { id, jobId, error, stack, attempts, time: timestamp } = letter;
@@ -14,7 +14,7 @@ export function toDeadLetter<Data>(letter: StoredDeadLetter, parse: (value: Buff
     name: headers.findLast(([key]) => key === QUEUE_HEADERS.name)?.[1] ?? null,
     data: value === null ? undefined : parseIfValid(value, parse),
     value,
-    key: toText(jobKeyOf(letter)),
+    key: toText(letter.key),
     headers: Object.fromEntries(headers.filter(([key]) => !RESERVED_HEADERS.has(key))),
     error,
     stack,

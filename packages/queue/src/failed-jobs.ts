@@ -3,7 +3,7 @@ import {
   ClientError,
   type Cluster,
   isRetriableError,
-  readConfigs,
+  mayBeCompacted,
   type SentRecord,
   within,
   withRetries,
@@ -19,8 +19,8 @@ import { linkProblem, readScheduleLink, scheduleTopicOf } from "./schedule-topic
 
 export interface FailedAttempt extends Failure {
   readonly policy: RetryPolicy;
-  /** Whether the job's lock is lost. Another worker may then have the job, so nothing is written for it. */
-  isLost(): boolean;
+  /** Asks the leader whether the job's lock is held. If not, another worker may have the job. */
+  checkHeld(): Promise<boolean>;
   /** Waits with the job's lock but without its slot. Returns false if the worker cannot keep the job any longer. */
   hold(waitMs: number): Promise<boolean>;
 }
@@ -75,17 +75,11 @@ export class FailedJobs {
     return canRelease || settings === null ? "release" : this.#giveUp(attempt, settings);
   }
 
-  /** Also true if the policy cannot be read, because a unique key is safe in every topic. */
+  /** Cached, and true if the policy cannot be read. */
   #mayBeCompacted(topic: string): Promise<boolean> {
     const nowMs = nodeClock.monotonicMs();
     if (this.#compaction === null || nowMs >= this.#compaction.expiresAtMs) {
-      const isPossible = within(
-        CLEANUP_POLICY_TIMEOUT_MS,
-        readConfigs(this.#cluster, { type: "topic", name: topic }),
-      ).then(
-        (configs) => configs.find(({ name }) => name === "cleanup.policy")?.value !== "delete",
-        () => true,
-      );
+      const isPossible = within(CLEANUP_POLICY_TIMEOUT_MS, mayBeCompacted(this.#cluster, topic)).catch(() => true);
       this.#compaction = { isPossible, expiresAtMs: nowMs + CLEANUP_POLICY_AGE_MS_MAX };
     }
     return this.#compaction.isPossible;
@@ -137,7 +131,7 @@ export class FailedJobs {
 
   /** Returns whether the write was confirmed. */
   async #write(attempt: FailedAttempt, topic: string, record: SentRecord): Promise<boolean> {
-    if (attempt.isLost()) return false;
+    if (!(await attempt.checkHeld())) return false;
     const writer = this.#writers.get(topic) ?? new FailureWriter(this.#cluster, topic);
     this.#writers.set(topic, writer);
     try {

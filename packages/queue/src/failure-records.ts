@@ -1,11 +1,10 @@
 /** Builds the records that a worker writes for a failed job: its dead letter, or the copy that is retried. */
 import { createHash } from "node:crypto";
-import type { ConsumedRecord, SentRecord } from "@chronik/client";
+import { type ConsumedRecord, ERROR_HEADER_PREFIX, jobKeyOf, type SentRecord } from "@chronik/client";
 import type { RecordHeader } from "@chronik/kafka-protocol";
 import { SCHEDULE_HEADERS } from "@chronik/kafka-protocol/internal";
 import { publicError } from "./connect.ts";
 import { QUEUE_HEADERS } from "./headers.ts";
-import { ERROR_HEADER_PREFIX, jobKeyOf } from "./job.ts";
 
 export interface Failure {
   readonly record: ConsumedRecord;

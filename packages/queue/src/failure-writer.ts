@@ -2,9 +2,9 @@ import {
   type Cluster,
   isBufferFull,
   isRetriableError,
-  isTooLarge,
   RecordSender,
   type SentRecord,
+  withGzipFallback,
 } from "@chronik/client";
 import { nodeClock } from "@chronik/common";
 
@@ -44,11 +44,7 @@ export class FailureWriter {
     }
     const timeoutMs = outage === null ? WRITE_TIMEOUT_MS : PROBE_TIMEOUT_MS;
     try {
-      await this.#send(record, "none", timeoutMs).catch((error: unknown) => {
-        // The size limit applies after compression, so the job may have been compressed when it was added.
-        if (isTooLarge(error)) return this.#send(record, "gzip", timeoutMs);
-        throw error;
-      });
+      await withGzipFallback((compression) => this.#send(record, compression, timeoutMs));
       this.#outage = null;
     } catch (error) {
       const isUnavailable = isRetriableError(error) && !isBufferFull(error);

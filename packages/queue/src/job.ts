@@ -1,11 +1,9 @@
 /** Converts a delivered record to a job. */
-import type { ConsumedRecord, Delivery } from "@chronik/client";
+import { type ConsumedRecord, type Delivery, ERROR_HEADER_PREFIX, jobKeyOf } from "@chronik/client";
 import { SCHEDULE_HEADERS } from "@chronik/kafka-protocol/internal";
 import { QUEUE_HEADERS, RESERVED_HEADERS } from "./headers.ts";
 import type { Job } from "./worker-types.ts";
 
-/** The prefix of the headers with which Kafka describes a dead letter. */
-export const ERROR_HEADER_PREFIX = "__dlq.errors.";
 const FAILED_TOPIC = `${ERROR_HEADER_PREFIX}topic`;
 
 /** Returns the job of a delivery, before its data is parsed. `signal` is called when the job's signal is read. */
@@ -34,11 +32,6 @@ export function toJob({ record, deliveryCount }: Delivery, signal: () => AbortSi
       return signal();
     },
   };
-}
-
-/** Returns the key that a job was added with, which differs from that of its copy in a compacted topic. */
-export function jobKeyOf({ key, headers }: Pick<ConsumedRecord, "key" | "headers">): Uint8Array | null {
-  return headers.findLast((header) => header.key === QUEUE_HEADERS.originalKey)?.value ?? key;
 }
 
 /**

@@ -1,5 +1,6 @@
 import {
   type Cluster,
+  checkGroupExists,
   checkLimit,
   listDeadLetters,
   listSchedules,
@@ -203,7 +204,11 @@ export class Queue<Data = unknown> {
     return this.#track(async () => {
       const group = this.#groupOf("getDeadLetters({ limit, group })", options, ["limit"], extra);
       const limit = limitOf(options);
-      const list = () => listDeadLetters(this.#cluster, this.topic, group, { limit });
+      const list = async () => {
+        const letters = await listDeadLetters(this.#cluster, this.topic, group, { limit });
+        if (letters.length === 0) await checkGroupExists(this.#cluster, { topic: this.topic, group });
+        return letters;
+      };
       return (await this.#inspect(list)).map((letter) => toDeadLetter(letter, this.#parse));
     });
   }

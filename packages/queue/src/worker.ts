@@ -251,7 +251,6 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
       result = await attempt.run(() => this.#handlers.run(attempt, this.#handler, job), this.#timeoutMs);
     } catch (thrown) {
       const error = publicError(thrown);
-      const isLost = () => !delivery.isHeld();
       const hold = (waitMs: number) => this.#hold(delivery, waitMs);
       const failure = {
         record,
@@ -261,10 +260,10 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
         deliveryCount,
         policy,
         error,
-        isLost,
+        checkHeld: delivery.checkHeld,
         hold,
       };
-      const outcome = isLost() ? "release" : await this.#failedJobs.settle(failure);
+      const outcome = delivery.isHeld() ? await this.#failedJobs.settle(failure) : "release";
       if (this.#held.delete(delivery)) this.#updateCapacity();
       await acknowledge(delivery, outcome);
       // The handler may merely have stopped because its signal was aborted.

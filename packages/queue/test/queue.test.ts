@@ -117,6 +117,8 @@ it("counts, lists and sends back the dead letters of its group", async () => {
   expect(letters).toMatchObject([{ jobId: "0:0", name: "welcome", data: { to: "ada" }, key: "k", attempts: 1 }]);
   expect(letters[0]).toMatchObject({ error: "invalid address", stack: expect.stringContaining("queue.test.ts") });
   expect(letters[0]!.headers).toEqual({ trace: "1" });
+  await expect(queue.getDeadLetters({ group: "other" })).rejects.toThrow("no share group other has read topic jobs");
+  await queue.setup({ group: "other" });
   expect(await queue.getDeadLetters({ group: "other" })).toEqual([]);
   expect(await queue.redrive({ id: letters[0]!.id })).toEqual({ sent: 1, skipped: 0 });
   await until(() => completed.length === 1);

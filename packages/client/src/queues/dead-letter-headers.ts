@@ -5,7 +5,8 @@ import { SCHEDULE_HEADERS } from "@chronik/kafka-protocol/internal";
 import type { SentRecord } from "../records/record-sender.ts";
 import { QUEUE_HEADERS } from "./names.ts";
 
-const ERROR_PREFIX = "__dlq.errors.";
+/** The prefix of the headers with which Kafka describes a dead letter. */
+export const ERROR_HEADER_PREFIX = "__dlq.errors.";
 const FAILURE_HEADERS: ReadonlySet<string> = new Set([
   QUEUE_HEADERS.errorStack,
   QUEUE_HEADERS.attemptsMade,
@@ -25,14 +26,16 @@ export interface Failure {
 
 /** Returns whether a record of a dead-letter topic is a job of this topic that failed in this group. */
 export function isFailureOf(headers: readonly RecordHeader[], topic: string, group: string): boolean {
-  return textOf(headers, `${ERROR_PREFIX}topic`) === topic && textOf(headers, `${ERROR_PREFIX}group`) === group;
+  return (
+    textOf(headers, `${ERROR_HEADER_PREFIX}topic`) === topic && textOf(headers, `${ERROR_HEADER_PREFIX}group`) === group
+  );
 }
 
 export function failureIn(headers: readonly RecordHeader[]): Failure {
-  const deliveries = countOf(headers, `${ERROR_PREFIX}delivery.count`);
+  const deliveries = countOf(headers, `${ERROR_HEADER_PREFIX}delivery.count`);
   return {
     jobId: assignedIdIn(headers) ?? positionIn(headers),
-    error: textOf(headers, `${ERROR_PREFIX}message`),
+    error: textOf(headers, `${ERROR_HEADER_PREFIX}message`),
     stack: textOf(headers, QUEUE_HEADERS.errorStack),
     attempts: deliveries === null ? null : deliveries + (countOf(headers, QUEUE_HEADERS.attemptsMade) ?? 0),
   };
@@ -40,13 +43,12 @@ export function failureIn(headers: readonly RecordHeader[]): Failure {
 
 /** Returns the headers of the job itself, without those about its failure and its past attempts. */
 export function jobHeadersIn(headers: readonly RecordHeader[]): RecordHeader[] {
-  return headers.filter(({ key }) => !key.startsWith(ERROR_PREFIX) && !FAILURE_HEADERS.has(key));
+  return headers.filter(({ key }) => !key.startsWith(ERROR_HEADER_PREFIX) && !FAILURE_HEADERS.has(key));
 }
 
 /** Returns the job's own key. A copy of a job in a compacted topic has another. */
 export function jobKeyOf({ key, headers }: DecodedRecord): Uint8Array | null {
-  const original = headers.findLast((header) => header.key === QUEUE_HEADERS.originalKey);
-  return original === undefined ? key : original.value;
+  return headers.findLast((header) => header.key === QUEUE_HEADERS.originalKey)?.value ?? key;
 }
 
 /** Returns the record with which only one group runs a job again, with its id and all its attempts. */
@@ -71,7 +73,7 @@ function assignedIdIn(headers: readonly RecordHeader[]): string | null {
 
 /** Returns the position of the failed record, which is the id of a job that has no other. */
 function positionIn(headers: readonly RecordHeader[]): string | null {
-  const [partition, offset] = ["partition", "offset"].map((name) => textOf(headers, ERROR_PREFIX + name));
+  const [partition, offset] = ["partition", "offset"].map((name) => textOf(headers, ERROR_HEADER_PREFIX + name));
   return partition === null || offset === null ? null : `${partition}:${offset}`;
 }
 

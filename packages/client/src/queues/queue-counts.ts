@@ -67,6 +67,17 @@ export async function groupWarning(cluster: Cluster, queue: QueueName): Promise<
   return unstartedWarning(queue, await readOwnConfigs(cluster, queue.group));
 }
 
+/**
+ * Does nothing if the client may not describe the group.
+ *
+ * @throws ClientError if the group has no settings of its own and has not read the topic.
+ */
+export async function checkGroupExists(cluster: Cluster, queue: QueueName): Promise<void> {
+  if ((await readOwnConfigs(cluster, queue.group))?.length !== 0) return;
+  const warning = await groupWarning(cluster, queue);
+  if (warning !== null) throw new ClientError("REFUSED", warning);
+}
+
 async function settle<Count>(what: string, counting: Promise<Count>): Promise<[Count, null] | [null, string]> {
   try {
     return [await counting, null];

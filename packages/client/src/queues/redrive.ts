@@ -3,7 +3,6 @@ import { type DecodedRecord, errorCodes } from "@chronik/kafka-protocol";
 import { mergeRanges, type OffsetRange, type RedriveProgress, redriveGroupId } from "@chronik/kafka-protocol/internal";
 import { ClientError } from "../client-error.ts";
 import { type Cluster, RETRY_TIMEOUT_MS, withRetries } from "../cluster.ts";
-import { readConfigs } from "../configs/configs.ts";
 import { RecordSender } from "../records/record-sender.ts";
 import { isTooLarge } from "../records/write-batch.ts";
 import { findPartitions } from "../topics/partitions.ts";
@@ -18,9 +17,9 @@ import {
   readPages,
 } from "./dead-letter-log.ts";
 import { findInLogs, unknownDeadLetter } from "./dead-letters.ts";
-import { unlessDenied } from "./inspection.ts";
 import { memoryOf } from "./record-pages.ts";
 import { addProgress, checkProgressSize } from "./redrive-progress.ts";
+import { mayBeCompacted, withGzipFallback } from "./rewrite-job.ts";
 
 export interface RedriveOptions {
   /** Sends back only this dead letter. */
@@ -62,7 +61,7 @@ export async function redrive(
   if (logs === null) {
     throw new ClientError("REFUSED", `group ${group} has no dead-letter topic; check the name of the group`);
   }
-  const run = new Redrive(cluster, { topic, group }, await mayBeCompacted(cluster, topic));
+  const run = new Redrive(cluster, { topic, group }, await withRetries(() => mayBeCompacted(cluster, topic)));
   const start = () => (id === undefined ? run.sendAll(logs, limit) : run.sendOne(logs, id));
   const key = redriveGroupId(topic, group);
   const turn = (turns.get(key) ?? Promise.resolve()).then(start, start);
@@ -81,11 +80,6 @@ export async function redrive(
   } finally {
     if (turns.get(key) === turn) turns.delete(key);
   }
-}
-
-async function mayBeCompacted(cluster: Cluster, topic: string): Promise<boolean> {
-  const configs = await unlessDenied(withRetries(() => readConfigs(cluster, { type: "topic", name: topic })));
-  return configs?.some(({ name, value }) => name === "cleanup.policy" && value?.includes("compact")) ?? true;
 }
 
 class Redrive {
@@ -182,11 +176,7 @@ class Redrive {
       return;
     }
     const record = redriveRecord(letter, this.#group, this.#isCompacted);
-    await this.#plain.send(record).catch((error: unknown) => {
-      // The size limit applies after compression, so the job may have been compressed when it was added.
-      if (isTooLarge(error)) return this.#compressed.send(record);
-      throw error;
-    });
+    await withGzipFallback((compression) => (compression === "none" ? this.#plain : this.#compressed).send(record));
     this.sent++;
   }
 }

@@ -15,6 +15,11 @@ export interface Delivery {
   /** Returns whether the lock is held. Unlike `onLost`, it is accurate right after the process was blocked or frozen. */
   isHeld(): boolean;
   /**
+   * Like `isHeld`, but asks the leader, which may have been replaced or have ended the lock. It waits at most until the
+   * lock expires. Await it before the next call, and before `acknowledge`.
+   */
+  checkHeld(): Promise<boolean>;
+  /**
    * Resolves when the broker has confirmed the acknowledgement. Must be called exactly once, even after the lock is
    * lost, because the delivery counts against the consumer's capacity until then.
    *
@@ -53,6 +58,7 @@ export class RecordLock {
   /** Null if the offsets are not delivered. */
   delivery: Delivery | null = null;
   #waiter: { resolve(): void; reject(why: Error): void } | null = null;
+  #check: { readonly startedAtMs: number; resolve(): void } | null = null;
 
   constructor(partition: SharePartition, range: OffsetRange) {
     this.partition = partition;
@@ -64,6 +70,25 @@ export class RecordLock {
   extend(sentAtMs: number, durationMs: number): void {
     this.renewAtMs = Math.max(this.renewAtMs, sentAtMs + durationMs * RENEWAL_SHARE);
     this.expiresAtMs = Math.max(this.expiresAtMs, sentAtMs + durationMs);
+  }
+
+  get needsCheck(): boolean {
+    return this.#check !== null;
+  }
+
+  /** Resolves when the leader has confirmed the lock, or the lock is lost. */
+  check(nowMs: number): Promise<void> {
+    if (this.loss !== null) return Promise.resolve();
+    return new Promise((resolve) => {
+      this.#check = { startedAtMs: nowMs, resolve };
+    });
+  }
+
+  /** Records that the leader held the lock for this member when it received a request. */
+  passCheck(sentAtMs: number): void {
+    if (this.#check === null || sentAtMs < this.#check.startedAtMs) return;
+    this.#check.resolve();
+    this.#check = null;
   }
 
   acknowledge(type: Acknowledgement): Promise<void> {
@@ -82,5 +107,6 @@ export class RecordLock {
     this.loss = why;
     this.delivery?.onLost?.(why);
     this.#waiter?.reject(why);
+    this.#check?.resolve();
   }
 }

@@ -197,7 +197,11 @@ export class ShareConsumer {
       return outcome;
     };
     const isHeld = () => this.#isHeld(lock, nodeClock.monotonicMs());
-    lock.delivery = { record, deliveryCount, onLost: null, isHeld, acknowledge };
+    const checkHeld = () => {
+      this.#scheduleStep();
+      return lock.check(nodeClock.monotonicMs()).then(isHeld);
+    };
+    lock.delivery = { record, deliveryCount, onLost: null, isHeld, checkHeld, acknowledge };
     const isNearLimit = deliveryCount > 1 && this.#options.isNearLimit?.(deliveryCount) === true;
     const isSuspect = isNearLimit && !wasReleased && !this.#released.has(lock.key);
     this.#outstanding++;

@@ -60,6 +60,8 @@ const PARTITION_LOST: ReadonlySet<number | null> = new Set([
   errorCodes.UNKNOWN_TOPIC_OR_PARTITION,
   errorCodes.UNKNOWN_TOPIC_ID,
 ]);
+/** The result for a partition that the response lacks: Kafka omits the id of a topic that it does not know. */
+const UNKNOWN_TOPIC = { errorCode: errorCodes.UNKNOWN_TOPIC_ID, errorMessage: null, startOffset: -1 };
 
 /**
  * The share session with one leader, and the locks acquired through it. The broker ends a session and releases its
@@ -147,7 +149,9 @@ export class ShareSession {
     if (this.#connection === null) {
       if (this.partitions.size > 0 && nowMs >= this.#fetchAtMs) this.#run(() => this.#connect());
     } else if (nowMs >= this.#acknowledgeAtMs) {
-      const due = this.#locksWith((lock) => lock.acknowledgement === null && lock.renewAtMs <= nowMs);
+      const due = this.#locksWith(
+        (lock) => lock.acknowledgement === null && (lock.renewAtMs <= nowMs || lock.needsCheck),
+      );
       if (due.length > 0) this.#run(() => this.#acknowledge(due, true));
       else if (this.#hasFetchedLast) this.flush(nowMs);
     }
@@ -354,7 +358,8 @@ export class ShareSession {
     }));
     if (!isRenewAck) for (const { own } of sent) for (const lock of own) lock.isBeingAcknowledged = true;
     const sentAtMs = nodeClock.monotonicMs();
-    const { responses, acquisitionLockTimeoutMs } = await this.#request(shareAcknowledge, { isRenewAck, topics });
+    const body = { isRenewAck, topics, includeStartOffset: true };
+    const { responses, acquisitionLockTimeoutMs } = await this.#request(shareAcknowledge, body);
     const results = new Map(
       responses.flatMap(({ topicId, partitions }) =>
         partitions.map((each) => [idOf(topicId, each.partitionIndex), each]),
@@ -362,33 +367,40 @@ export class ShareSession {
     );
     for (const { id, own, ...partition } of sent) {
       if (!isRenewAck) for (const lock of own) lock.isBeingAcknowledged = false;
-      // Kafka omits the id of a topic that it does not know.
-      const { errorCode, errorMessage } = results.get(id) ?? {
-        errorCode: errorCodes.UNKNOWN_TOPIC_ID,
-        errorMessage: null,
-      };
+      const { errorCode, errorMessage, startOffset } = results.get(id) ?? UNKNOWN_TOPIC;
       if (errorCode !== errorCodes.NONE) {
         const error = this.#host.cluster.responseError(shareAcknowledge, partition, errorCode, errorMessage);
         if (PARTITION_LOST.has(errorCode)) this.#losePartition(id, error);
         // Only the message distinguishes a group that forbids renewal from a lost lock.
-        else if (isRenewAck && /renewing/i.test(errorMessage ?? "")) this.#stopRenewing(own, error);
+        else if (isRenewAck && /renewing/i.test(errorMessage ?? "")) this.#stopRenewing(own, sentAtMs, error);
         else this.#handleRejection(own, error);
         continue;
       }
       this.#acknowledgeFailures.reset();
       for (const lock of own) {
         lock.isSentAlone = false;
-        if (isRenewAck) lock.extend(sentAtMs, acquisitionLockTimeoutMs);
-        // Brokers also report success for a record that was completed or dead-lettered after its lock expired.
-        else if (lock.expiresAtMs <= sentAtMs) this.#lose([lock], expiryError());
-        else if (this.#forget(lock)) lock.confirm();
+        if (lock.range.lastOffset < startOffset) {
+          this.#lose([lock], new ClientError("TIMED_OUT", "the broker had already ended the record's deliveries"));
+        } else if (isRenewAck) {
+          lock.extend(sentAtMs, acquisitionLockTimeoutMs);
+          lock.passCheck(sentAtMs);
+        } else if (startOffset < 0 && lock.expiresAtMs <= sentAtMs) {
+          // Kafka also reports success if the record was completed or dead-lettered after its lock expired.
+          this.#lose([lock], expiryError());
+        } else if (this.#forget(lock)) {
+          lock.confirm();
+        }
       }
     }
   }
 
-  #stopRenewing(locks: readonly RecordLock[], why: Error): void {
-    for (const lock of locks) lock.renewAtMs = Number.POSITIVE_INFINITY;
-    this.#host.onError(why);
+  /** Brokers check the owner of the first lock before they reject its renewal, so the rejection confirms that lock. */
+  #stopRenewing(locks: readonly RecordLock[], sentAtMs: number, why: Error): void {
+    locks[0]!.isSentAlone = false;
+    locks[0]!.passCheck(sentAtMs);
+    const due = locks.filter(({ renewAtMs }) => renewAtMs <= sentAtMs);
+    for (const lock of due) lock.renewAtMs = Number.POSITIVE_INFINITY;
+    if (due.length > 0) this.#host.onError(why);
   }
 
   #handleRejection(locks: readonly RecordLock[], error: ClientError): void {
