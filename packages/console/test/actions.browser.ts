@@ -154,6 +154,7 @@ test("shows a queue, and sends one dead letter back and then all", async () => {
   await page.getByRole("link", { name: "emails" }).click();
   await page.getByText("550 <b>mailbox</b> is full").first().waitFor();
   await page.getByText("0 9 29 2 * (UTC)").waitFor();
+  expect(await page.getByRole("heading", { level: 2 }).allTextContents()).toEqual(["Dead letters", "Schedules"]);
   await inspect(page, "queue");
   await page.getByRole("link", { name: "dead-0-1" }).click();
   await page.getByText("at sendEmail").waitFor();

@@ -45,8 +45,9 @@ export function QueueView({ queue, query }: { queue: QueueName; query: Query }) 
         {(data) => (
           <>
             <Counts of={data} />
-            {data.delayed !== null && <Schedules topic={queue.topic} />}
             {data.dead !== null && <DeadLetters queue={queue} chosen={query.letter} />}
+            {/* Last, because this list can be far longer than that of the dead letters. */}
+            {data.delayed !== null && <Schedules topic={queue.topic} />}
           </>
         )}
       </Loaded>
