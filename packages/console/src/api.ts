@@ -88,6 +88,12 @@ export interface Overview {
   };
 }
 
+/** `GET /api/freshness`: the state of the node that serves the console. It needs no permission. */
+export interface Freshness {
+  /** Whether the node knows no metadata leader or is fenced, so that the other routes may return outdated data. */
+  readonly mayBeOutdated: boolean;
+}
+
 /** `GET /api/health`: the findings of `chronik status`. It is a separate route because it queries every node. */
 export interface Health {
   /** Null if no node reported it. */

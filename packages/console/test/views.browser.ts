@@ -25,6 +25,17 @@ test("warns when its node accepts requests but does not respond", async () => {
   await expect.poll(() => page.locator("body").textContent(), { timeout: TIMEOUT_MS }).toContain("has not responded");
 });
 
+test("warns on any view while its node's metadata may be outdated", async () => {
+  const { page, mock } = await visit("#/topics");
+  const notice = page.getByRole("alert").getByText("This view may be out of date");
+  await heading(page, "Topics").waitFor();
+  expect(await notice.count()).toBe(0);
+  mock.state.mayBeOutdated = true;
+  await notice.waitFor();
+  mock.state.mayBeOutdated = false;
+  await notice.waitFor({ state: "detached" });
+});
+
 test("the layout does not shift when data updates", async () => {
   const { page, mock } = await visit("#/");
   await page.getByText("1,260").waitFor();

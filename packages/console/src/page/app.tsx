@@ -5,6 +5,7 @@ import { Failure } from "./parts/notice.tsx";
 import { RequestError } from "./request.ts";
 import { SessionContext, useSession } from "./session.ts";
 import { Header } from "./shell/header.tsx";
+import { OutdatedNotice } from "./shell/outdated-notice.tsx";
 import { useSearchKey } from "./shell/search-key.ts";
 import { SignInForm, TokenForm } from "./shell/sign-in.tsx";
 import { viewOf } from "./views.tsx";
@@ -41,6 +42,7 @@ export function App() {
           <Failure error={new RequestError(session.problem, 0)} retry={state.reload} />
         ) : hasAccess ? (
           <SessionContext.Provider key={completions.count} value={session}>
+            <OutdatedNotice nodeId={session.nodeId} />
             {view.content}
           </SessionContext.Provider>
         ) : (

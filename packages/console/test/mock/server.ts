@@ -25,6 +25,7 @@ export interface MockState {
   session: Session;
   overview: Overview;
   health: Health;
+  mayBeOutdated: boolean;
   needsToken: boolean;
   /** Makes every API request fail. */
   isBroken: boolean;
@@ -41,6 +42,7 @@ export class MockServer {
     session: SESSION,
     overview: OVERVIEW,
     health: { quorum: { voters: [1, 2, 3], toleratedFailures: 1 }, isQuorumLost: false, findings: [] },
+    mayBeOutdated: false,
     needsToken: false,
     isBroken: false,
     hasTopics: true,
@@ -113,6 +115,7 @@ export class MockServer {
     if (section === "session") return this.#session(request, response);
     if (section === "overview") return send(response, 200, state.overview);
     if (section === "health") return send(response, 200, state.health);
+    if (section === "freshness") return send(response, 200, { mayBeOutdated: state.mayBeOutdated });
     if (section === "timeline") return send(response, 200, TIMELINE);
     if (section === "topic-usage") return send(response, 200, usageOf(state.sizesDenied));
     if (section === "configs") return send(response, 200, SETTINGS);

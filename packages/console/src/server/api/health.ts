@@ -11,11 +11,16 @@ import {
   within,
 } from "@chronik/client";
 import { describeLogDirs, errorCodes } from "@chronik/kafka-protocol";
-import type { Health } from "../../api.ts";
+import type { Freshness, Health } from "../../api.ts";
 import type { ApiRequest } from "./api-request.ts";
 
 /** How long a live node may take to respond. */
 const TIMEOUT_MS = 3000;
+
+/** `GET freshness` */
+export async function readFreshness({ facts }: ApiRequest): Promise<Freshness> {
+  return { mayBeOutdated: facts.mayBeOutdated };
+}
 
 /** `GET health` */
 export async function readHealth({ cluster }: ApiRequest): Promise<Health> {

@@ -3,7 +3,7 @@ import { ACTION_ROUTES } from "./actions/routes.ts";
 import { type ApiRequest, type Handler, RequestError } from "./api-request.ts";
 import { readBrokerConfigs } from "./configs.ts";
 import { listAllGroups, readDeliveries, readGroup } from "./groups.ts";
-import { readHealth } from "./health.ts";
+import { readFreshness, readHealth } from "./health.ts";
 import { readOverview } from "./overview.ts";
 import { produceRecord } from "./produce.ts";
 import { listQueues, readDeadLetters, readQueueCounts, readSchedules } from "./queues.ts";
@@ -26,6 +26,7 @@ const ROUTES: readonly Route[] = [
   route("POST session", authenticateViewer),
   route("GET overview", readOverview),
   route("GET health", readHealth),
+  route("GET freshness", readFreshness),
   route("GET topic-names", listTopicNames),
   route("GET topic-usage", readTopicUsage),
   route("GET topics", listTopics),
