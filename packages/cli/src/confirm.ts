@@ -2,6 +2,7 @@ import { createInterface } from "node:readline";
 import type { Readable, Writable } from "node:stream";
 import { isatty } from "node:tty";
 import { escapeLine, systemErrorCode, UsageError } from "@chronik/common";
+import { awaitUser } from "./deadline.ts";
 
 /** The flags of a command that deletes or moves something. `addConfirmOptions` declares them. */
 export interface ConfirmFlags {
@@ -36,7 +37,7 @@ export async function confirm(question: string, { yes }: ConfirmFlags, options: 
     if (proceedsInScripts) return;
     throw new UsageError(`${question} Add --yes to confirm, or --dry-run to preview the change.`);
   }
-  if (await askYesOrNo(question, terminal)) return;
+  if (await awaitUser(() => askYesOrNo(question, terminal))) return;
   throw Object.assign(new Error("canceled; nothing was changed"), { code: "CANCELED" });
 }
 

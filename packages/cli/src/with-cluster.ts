@@ -1,6 +1,8 @@
 import { Cluster, type CommandConfig, readCommandConfig } from "@chronik/client";
 import type { Address } from "@chronik/common";
+import { AdminCluster } from "./admin-cluster.ts";
 import { type ClusterFlags, withVariables } from "./connection-options.ts";
+import { deadlineMsOf, underDeadline } from "./deadline.ts";
 import { note } from "./note.ts";
 import type { JsonFlag } from "./output.ts";
 
@@ -18,7 +20,31 @@ export interface Connection extends Pick<CommandConfig, "settings" | "properties
 const SERVERS_DEFAULT: readonly Address[] = [{ host: "localhost", port: 9092 }];
 
 /**
- * Runs `work` against a cluster and closes the connections. Fails immediately if no broker is reachable at the start.
+ * Runs an administrative command under one deadline, with the retries of {@link AdminCluster}, and closes the
+ * connections. Fails immediately if no broker is reachable at the start.
+ */
+export async function withAdminCluster<Result>(
+  flags: ClusterFlags,
+  work: (cluster: Cluster) => Promise<Result>,
+): Promise<Result> {
+  const config = await readClientConfig(flags);
+  const ended = new AbortController();
+  const cluster = new AdminCluster(config.servers, { ...config.settings, signal: ended.signal });
+  const connectAndWork = async () => {
+    await cluster.connectionTo("any");
+    return work(cluster);
+  };
+  try {
+    return await underDeadline(deadlineMsOf(config), connectAndWork, () => cluster.explainTimeout());
+  } finally {
+    ended.abort();
+    cluster.close();
+  }
+}
+
+/**
+ * Runs a command without a deadline, because it runs until it is stopped or its duration depends on the data, and
+ * closes the connections. Fails immediately if no broker is reachable at the start.
  */
 export async function withCluster<Result>(
   flags: ClusterFlags,
@@ -36,9 +62,13 @@ export async function withCluster<Result>(
 
 /** Creates a client from the flags, the environment and the properties file, in that order, without connecting. */
 export async function readConnection(flags: ClusterFlags): Promise<Connection> {
+  const config = await readClientConfig(flags);
+  return { ...config, cluster: new Cluster(config.servers, config.settings) };
+}
+
+async function readClientConfig(flags: ClusterFlags): Promise<Omit<Connection, "cluster">> {
   const { commandConfig, ...overrides } = withVariables(flags, process.env);
   const { warnings, ...config } = await readCommandConfig(commandConfig || null, overrides);
   for (const warning of warnings) note(warning);
-  const servers = config.servers ?? SERVERS_DEFAULT;
-  return { ...config, servers, cluster: new Cluster(servers, config.settings) };
+  return { ...config, servers: config.servers ?? SERVERS_DEFAULT };
 }

@@ -24,6 +24,7 @@ const OTHERS = new Set([
   "connection_creation_rate",
   "consumer_byte_rate",
   "controller_mutation_rate",
+  "default.api.timeout.ms",
   "exactly.once.source.support",
   "exactly.once.support",
   "fetch.min.bytes",

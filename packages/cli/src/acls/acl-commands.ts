@@ -4,7 +4,7 @@ import type { ConfirmFlags } from "../confirm.ts";
 import { DRY_RUN, previewAndApply } from "../destructive-change.ts";
 import type { Output } from "../output.ts";
 import { type Columns, printTable } from "../table.ts";
-import { type CommandFlags, withCluster } from "../with-cluster.ts";
+import { type CommandFlags, withAdminCluster } from "../with-cluster.ts";
 import { type AclFlags, aclFilter, aclsToCreate, hasSubject } from "./acl-flags.ts";
 
 type Flags = AclFlags & CommandFlags & ConfirmFlags;
@@ -21,7 +21,7 @@ const COLUMNS: Columns<Acl> = {
 
 /** `chronik acls list`. */
 export function listAclsCommand(flags: Flags, output: Output): Promise<number> {
-  return withCluster(flags, async (cluster) => {
+  return withAdminCluster(flags, async (cluster) => {
     printTable(output, flags, (await listAcls(cluster)).filter(aclFilter(flags, "applying")), COLUMNS);
     return 0;
   });
@@ -30,7 +30,7 @@ export function listAclsCommand(flags: Flags, output: Output): Promise<number> {
 /** `chronik acls create`. */
 export async function createAclsCommand(flags: Flags, output: Output): Promise<number> {
   const acls = aclsToCreate(flags);
-  return withCluster(flags, async (cluster) => {
+  return withAdminCluster(flags, async (cluster) => {
     const existing = new Set((await listAcls(cluster)).map(aclKey));
     if (!flags.dryRun) await addAcls(cluster, acls);
     const added = flags.dryRun ? "wouldCreate" : "created";
@@ -46,7 +46,7 @@ export async function deleteAclsCommand(flags: Flags, output: Output): Promise<n
   if (!hasSubject(flags)) {
     throw new UsageError("specify which ACLs to delete with --principal, --host or a resource such as --topic");
   }
-  return withCluster(flags, async (cluster) => {
+  return withAdminCluster(flags, async (cluster) => {
     const items = (await listAcls(cluster)).filter(aclFilter(flags, "exact"));
     // Succeeding here would make a mistyped revocation look complete.
     if (items.length === 0) {

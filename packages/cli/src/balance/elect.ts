@@ -5,7 +5,7 @@ import { Failures } from "../failures.ts";
 import { note } from "../note.ts";
 import { type Output, printOutcome } from "../output.ts";
 import { partitionsOf } from "../status/replicas.ts";
-import { type CommandFlags, withCluster } from "../with-cluster.ts";
+import { type CommandFlags, withAdminCluster } from "../with-cluster.ts";
 import { selectPartitions } from "./selection.ts";
 
 export interface ElectFlags extends CommandFlags, ConfirmFlags {
@@ -19,7 +19,7 @@ export function electLeadersCommand(
   flags: ElectFlags,
   output: Output,
 ): Promise<number> {
-  return withCluster(flags, async (cluster) => {
+  return withAdminCluster(flags, async (cluster) => {
     const isSelected = await selectPartitions(cluster, topic, numbers);
     const due = partitionsOf(await cluster.describe(topic === undefined ? null : [topic]))
       .filter(isSelected)

@@ -6,7 +6,7 @@ import { note } from "../note.ts";
 import { type Output, printOutcome } from "../output.ts";
 import { formatBytes } from "../status/status-lines.ts";
 import { type Columns, printTable, table } from "../table.ts";
-import { type CommandFlags, withCluster } from "../with-cluster.ts";
+import { type CommandFlags, withAdminCluster } from "../with-cluster.ts";
 import { cancel, countHiddenMoves, previewCancellation } from "./cancellation.ts";
 import { isLive, movesInProgress, type NodeLayout, type Partitions, readNodes, readPartitions } from "./layout.ts";
 import { type MoveProgress, obstacleOf, progressOf, reportedStall } from "./move-progress.ts";
@@ -58,7 +58,7 @@ export function moveTable(moves: readonly DescribedMove[]): string[] {
 
 /** `chronik partitions moves`. */
 export function listMoves(flags: CommandFlags, output: Output): Promise<number> {
-  return withCluster(flags, async (cluster) => {
+  return withAdminCluster(flags, async (cluster) => {
     const moves = await describeMoves(cluster, await readPartitions(cluster, null), await readNodes(cluster));
     printTable(output, flags, moves, COLUMNS);
     return 0;
@@ -72,7 +72,7 @@ export function cancelMoves(
   flags: CommandFlags & ConfirmFlags,
   output: Output,
 ): Promise<number> {
-  return withCluster(flags, async (cluster) => {
+  return withAdminCluster(flags, async (cluster) => {
     const moves = (await listReassignments(cluster)).filter(await selectPartitions(cluster, topic, numbers));
     if (moves.length === 0) note("no moves are in progress");
     if (moves.length > 0 && !flags.dryRun)

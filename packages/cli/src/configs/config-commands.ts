@@ -15,7 +15,7 @@ import type { ConfirmFlags } from "../confirm.ts";
 import { DRY_RUN, previewAndApply } from "../destructive-change.ts";
 import { type Output, printOutcome } from "../output.ts";
 import { type Columns, printTable } from "../table.ts";
-import { type CommandFlags, withCluster } from "../with-cluster.ts";
+import { type CommandFlags, withAdminCluster } from "../with-cluster.ts";
 
 export interface ConfigFlags extends CommandFlags, ConfirmFlags {
   readonly broker?: number;
@@ -90,7 +90,7 @@ async function withResource(
   work: (cluster: Cluster, resource: ConfigResource) => Promise<number>,
 ): Promise<number> {
   const resource = resourceOf(flags);
-  return withCluster(flags, async (cluster) => {
+  return withAdminCluster(flags, async (cluster) => {
     if (resource.type === "topic") await findPartitions(cluster, resource.name);
     if (resource.type === "broker") {
       const brokers = [...(await cluster.brokers())].sort((a, b) => a - b);

@@ -5,7 +5,7 @@ import { DRY_RUN } from "../destructive-change.ts";
 import { readMembers } from "../members/members.ts";
 import { type Output, printOutcome } from "../output.ts";
 import { table } from "../table.ts";
-import { type CommandFlags, withCluster } from "../with-cluster.ts";
+import { type CommandFlags, withAdminCluster } from "../with-cluster.ts";
 import { HOLD, LEVEL_FEATURE, readHold, readLevels, UNREPORTED_LEVEL_MAX } from "./feature-level.ts";
 
 const CLUSTER = { type: "cluster" } as const;
@@ -29,7 +29,7 @@ interface Features {
 
 /** `chronik features describe`. */
 export function describeFeatures(flags: CommandFlags, output: Output): Promise<number> {
-  return withCluster(flags, async (cluster) => {
+  return withAdminCluster(flags, async (cluster) => {
     const features = await readFeatures(cluster);
     const nodes = table(features.nodes, {
       NODE: ({ nodeId }) => nodeId,
@@ -43,7 +43,7 @@ export function describeFeatures(flags: CommandFlags, output: Output): Promise<n
 
 /** `chronik features hold`. */
 export function holdFeatures(flags: CommandFlags, output: Output): Promise<number> {
-  return withCluster(flags, async (cluster) => {
+  return withAdminCluster(flags, async (cluster) => {
     // Kafka would store the setting and ignore it.
     await readLevels(cluster, "any");
     await setHold(cluster, "true");
@@ -57,7 +57,7 @@ export function holdFeatures(flags: CommandFlags, output: Output): Promise<numbe
 
 /** `chronik features finalize`. */
 export function finalizeFeatures(flags: CommandFlags & ConfirmFlags, output: Output): Promise<number> {
-  return withCluster(flags, async (cluster) => {
+  return withAdminCluster(flags, async (cluster) => {
     const { featureLevel: from, held, nodes } = await readFeatures(cluster);
     const to = commonLevel(nodes, from);
     const report = (text: string | string[], result: string) => {

@@ -5,10 +5,11 @@ import {
   deleteOffsets,
   describeGroup,
   findGroup,
-  findGroups,
   type GroupDescription,
+  groupsOn,
   hasOfflineGroups,
   keyOf,
+  type ListedGroup,
   OFFSETS_TOPIC,
   type OffsetSpec,
   offsetsToDelete,
@@ -16,15 +17,17 @@ import {
   removeGroup,
   resetOffsets,
   unknownGroup,
+  withRetries,
 } from "@chronik/client";
 import { groupBy } from "@chronik/common";
+import { errorCodes } from "@chronik/kafka-protocol";
 import { type ConfirmFlags, confirm } from "../confirm.ts";
 import { previewAndApply } from "../destructive-change.ts";
 import { Failures } from "../failures.ts";
 import { note } from "../note.ts";
 import { type Output, printOutcome } from "../output.ts";
 import { type Columns, printTable, table } from "../table.ts";
-import { type CommandFlags, withCluster } from "../with-cluster.ts";
+import { type CommandFlags, withAdminCluster } from "../with-cluster.ts";
 import { findShareGroup } from "./find-share-group.ts";
 
 export interface DescribeFlags extends CommandFlags {
@@ -41,10 +44,12 @@ export interface ResetFlags extends CommandFlags {
 
 /** `chronik groups list`. */
 export function listGroupsCommand(flags: CommandFlags, output: Output): Promise<number> {
-  return withCluster(flags, async (cluster) => {
-    const groups = (await findGroups(cluster)).map(({ groupId: group, groupState, groupType: type }) => {
-      return { group, state: groupState || "-", type };
-    });
+  return withAdminCluster(flags, async (cluster) => {
+    const groups = (await withRetries(() => groupsOnLiveNodes(cluster))).map(
+      ({ groupId: group, groupState, groupType: type }) => {
+        return { group, state: groupState || "-", type };
+      },
+    );
     printTable(output, flags, groups, {
       GROUP: ({ group }) => group,
       STATE: ({ state }) => state,
@@ -57,9 +62,15 @@ export function listGroupsCommand(flags: CommandFlags, output: Output): Promise<
   });
 }
 
+/** Each attempt looks up the live nodes again, because the groups of a failed node move to the others. */
+async function groupsOnLiveNodes(cluster: Cluster): Promise<ListedGroup[]> {
+  const groups = await Promise.all((await cluster.brokers()).map((broker) => groupsOn(cluster, broker)));
+  return groups.flat().sort((a, b) => (a.groupId < b.groupId ? -1 : 1));
+}
+
 /** `chronik groups describe`. */
 export function describeGroupsCommand(names: readonly string[], flags: DescribeFlags, output: Output): Promise<number> {
-  return withCluster(flags, async (cluster) => {
+  return withAdminCluster(flags, async (cluster) => {
     for (const name of names) {
       const found = await describeGroup(cluster, name);
       const partitions = found.partitions.filter(({ topic }) => !flags.topic?.length || flags.topic.includes(topic));
@@ -121,19 +132,31 @@ export function deleteGroupsCommand(
   flags: CommandFlags & ConfirmFlags,
   output: Output,
 ): Promise<number> {
-  return withCluster(flags, async (cluster) => {
+  return withAdminCluster(flags, async (cluster) => {
     const what = names.length === 1 ? `group ${names[0]} and its` : `groups ${names.join(", ")} and their`;
     if (!flags.dryRun) await confirm(`Delete ${what} committed offsets?`, flags, { proceedsInScripts: true });
     const [verb, result] = flags.dryRun ? ["would delete", "wouldDelete"] : ["deleted", "deleted"];
     const failures = new Failures();
     for (const name of names) {
-      const error = await (flags.dryRun ? checkDeletion : removeGroup)(cluster, name);
+      const error = await (flags.dryRun ? checkDeletion : removeOnceLoaded)(cluster, name);
       if (error === null) printOutcome(output, flags, `${verb} group ${name}`, { group: name, result });
       else failures.add(error);
     }
     failures.end();
     return 0;
   });
+}
+
+/** A coordinator that is still loading its groups has deleted nothing, so the request is safe to repeat. */
+function removeOnceLoaded(cluster: Cluster, group: string): Promise<ClientError | null> {
+  const isLoading = (error: unknown) =>
+    error instanceof ClientError && error.kafkaCode === errorCodes.COORDINATOR_LOAD_IN_PROGRESS;
+  const attempt = async () => {
+    const error = await removeGroup(cluster, group);
+    if (isLoading(error)) throw error;
+    return error;
+  };
+  return withRetries(attempt, { isRetriable: isLoading });
 }
 
 /** Returns the reason why the coordinator would not delete a group, or null. */
@@ -151,7 +174,7 @@ export function deleteOffsetsCommand(
   flags: CommandFlags & ConfirmFlags,
   output: Output,
 ): Promise<number> {
-  return withCluster(flags, async (cluster) => {
+  return withAdminCluster(flags, async (cluster) => {
     const topics = [...new Set(names)];
     const items = offsetsToDelete(group, await findGroup(cluster, group), topics)
       .map(({ topic, partition, offset }) => ({ group, topic, partition, offset }))
@@ -169,7 +192,7 @@ export function deleteOffsetsCommand(
 
 /** `chronik groups reset`. */
 export function resetGroup(group: string, flags: ResetFlags, output: Output): Promise<number> {
-  return withCluster(flags, async (cluster) => {
+  return withAdminCluster(flags, async (cluster) => {
     if (flags.share) await findShareGroup(cluster, group);
     const reset = { to: flags.to, topics: flags.topic, partitions: flags.partition };
     const { exists, offsets, notes } = await planOffsetReset(cluster, group, reset);

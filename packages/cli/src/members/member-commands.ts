@@ -7,7 +7,7 @@ import { listError } from "../balance/plan.ts";
 import { confirm } from "../confirm.ts";
 import { type Output, printOutcome } from "../output.ts";
 import { printTable } from "../table.ts";
-import { type CommandFlags, withCluster } from "../with-cluster.ts";
+import { type CommandFlags, withAdminCluster, withCluster } from "../with-cluster.ts";
 import { drain } from "./drain.ts";
 import { type Member, readMembers } from "./members.ts";
 
@@ -24,7 +24,7 @@ const POLL_MS = 200;
 
 /** `chronik member list`. */
 export function listMembers(flags: CommandFlags, output: Output): Promise<number> {
-  return withCluster(flags, async (cluster) => {
+  return withAdminCluster(flags, async (cluster) => {
     printTable(output, flags, await readMembers(cluster), {
       NODE: ({ nodeId }) => nodeId,
       ROLE: ({ role }) => role,
@@ -52,7 +52,7 @@ export function promoteMember(nodeId: number, flags: ChangeFlags, output: Output
 
 /** `chronik member demote`: a voter becomes a learner. */
 export function demoteMember(nodeId: number, flags: CommandFlags, output: Output): Promise<number> {
-  return withCluster(flags, async (cluster) => {
+  return withAdminCluster(flags, async (cluster) => {
     const { directoryId, role } = await findMember(cluster, nodeId);
     if (role === "learner")
       return succeed(output, flags, `node ${nodeId} is not a voter`, { nodeId, result: "unchanged" });

@@ -5,7 +5,7 @@ import type { Output } from "../output.ts";
 import { partitionsOf } from "../status/replicas.ts";
 import { formatBytes } from "../status/status-lines.ts";
 import { printTable } from "../table.ts";
-import { type CommandFlags, withCluster } from "../with-cluster.ts";
+import { type CommandFlags, withAdminCluster } from "../with-cluster.ts";
 
 export interface ListPartitionsFlags extends CommandFlags {
   readonly internal?: true;
@@ -15,7 +15,7 @@ export interface ListPartitionsFlags extends CommandFlags {
 
 /** `chronik partitions list`. */
 export function listPartitions(names: readonly string[], flags: ListPartitionsFlags, output: Output): Promise<number> {
-  return withCluster(flags, async (cluster) => {
+  return withAdminCluster(flags, async (cluster) => {
     for (const name of names) await findPartitions(cluster, name);
     const described = await cluster.describe(names.length > 0 ? [...new Set(names)] : null);
     const sizes = await readSizesIfAllowed(cluster);

@@ -11,7 +11,7 @@ import { Failures } from "../failures.ts";
 import { note } from "../note.ts";
 import { type Output, printOutcome } from "../output.ts";
 import { type Columns, formatTime, printTable, table } from "../table.ts";
-import { type CommandFlags, withCluster } from "../with-cluster.ts";
+import { type CommandFlags, withAdminCluster } from "../with-cluster.ts";
 import { chooseQueue, nameOf, type QueueFlags } from "./choose-queue.ts";
 
 /** A queue with an unavailable partition takes seconds, and should not delay the others. */
@@ -32,7 +32,7 @@ const SCHEDULE_COLUMNS: Columns<Schedule> = {
 
 /** `chronik queues list`. */
 export function listQueues(flags: CommandFlags, output: Output): Promise<number> {
-  return withCluster(flags, async (cluster) => {
+  return withAdminCluster(flags, async (cluster) => {
     const rows: (QueueName & QueueCounts)[] = [];
     const failures = new Failures();
     const queues = await findQueues(cluster);
@@ -56,7 +56,7 @@ export function listQueues(flags: CommandFlags, output: Output): Promise<number>
 
 /** `chronik queues describe`. */
 export function describeQueue(topic: string, flags: QueueFlags, output: Output): Promise<number> {
-  return withCluster(flags, async (cluster) => {
+  return withAdminCluster(flags, async (cluster) => {
     const queue = await chooseQueue(cluster, topic, flags);
     const counts = await queueCounts(cluster, topic, queue.group);
     // The schedules are unavailable for the same reasons as the number of delayed jobs.

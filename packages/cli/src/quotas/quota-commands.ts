@@ -6,7 +6,7 @@ import { DRY_RUN, previewAndApply } from "../destructive-change.ts";
 import type { Output } from "../output.ts";
 import { formatBytes } from "../status/status-lines.ts";
 import { type Columns, printTable } from "../table.ts";
-import { type CommandFlags, withCluster } from "../with-cluster.ts";
+import { type CommandFlags, withAdminCluster } from "../with-cluster.ts";
 
 export interface QuotaFlags extends CommandFlags, ConfirmFlags {
   readonly user?: string;
@@ -27,7 +27,7 @@ const COLUMNS: Columns<Quota> = {
 
 /** `chronik quotas list`. */
 export function listQuotasCommand(flags: QuotaFlags, output: Output): Promise<number> {
-  return withCluster(flags, async (cluster) => {
+  return withAdminCluster(flags, async (cluster) => {
     printTable(output, flags, await listQuotas(cluster, entityOf(flags)), COLUMNS);
     return 0;
   });
@@ -37,7 +37,7 @@ export function listQuotasCommand(flags: QuotaFlags, output: Output): Promise<nu
 export async function setQuotasCommand(pairs: readonly string[], flags: QuotaFlags, output: Output): Promise<number> {
   const entity = requireEntity(flags);
   const changes = pairs.map(parseQuota);
-  return withCluster(flags, async (cluster) => {
+  return withAdminCluster(flags, async (cluster) => {
     await changeQuotas(cluster, entity, changes, { validateOnly: flags.dryRun === true });
     const results = changes.map((each) => ({ ...entity, ...each, result: flags.dryRun ? "wouldSet" : "set" }));
     printTable<Quota>(output, flags, results, COLUMNS);
@@ -54,7 +54,7 @@ export async function deleteQuotasCommand(
 ): Promise<number> {
   const entity = requireEntity(flags);
   const owner = quotaEntityName(entity);
-  return withCluster(flags, async (cluster) => {
+  return withAdminCluster(flags, async (cluster) => {
     const all = await listQuotas(cluster, entity, { exact: true });
     const missing = names.find((name) => !all.some(({ quota }) => quota === name));
     if (missing !== undefined || all.length === 0) {

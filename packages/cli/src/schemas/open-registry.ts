@@ -2,6 +2,7 @@ import { ClientError, registrySettings } from "@chronik/client";
 import { UsageError } from "@chronik/common";
 import type { RecordCodec, RegistryClient, RegistryError, Transport } from "@chronik/schema-registry/serde";
 import { type RegistryFlags, registryUrlOf } from "../connection-options.ts";
+import { deadlineMsOf, underDeadline } from "../deadline.ts";
 import { type Connection, readConnection } from "../with-cluster.ts";
 import { findBuiltInRegistry } from "./built-in-registry.ts";
 import { registryAccess } from "./registry-access.ts";
@@ -13,14 +14,16 @@ export interface Registry {
   readonly serde: typeof import("@chronik/schema-registry/serde");
 }
 
-/** Runs `work` against the registry. Connects to the cluster only if no URL is given. */
+/** Runs `work` against the registry, under one deadline. Connects to the cluster only if no URL is given. */
 export async function withRegistry<Result>(
   flags: RegistryFlags,
   work: (registry: Registry) => Promise<Result>,
 ): Promise<Result> {
   const connection = await readConnection(flags);
-  const registry = await openRegistry(flags, connection).finally(() => connection.cluster.close());
-  return work(registry).catch(throwAsFailure);
+  return underDeadline(deadlineMsOf(connection), async () => {
+    const registry = await openRegistry(flags, connection).finally(() => connection.cluster.close());
+    return work(registry).catch(throwAsFailure);
+  });
 }
 
 /** @throws ClientError if there is no registry. */

@@ -1,11 +1,12 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { type Cluster, isRetriableError } from "@chronik/client";
+import { isRetriableError } from "@chronik/client";
 import { formatAddress, nodeClock } from "@chronik/common";
+import { deadlineMsOf, underDeadline } from "../deadline.ts";
 import { withIsWell } from "../deprecated.ts";
 import { note, printsJson } from "../note.ts";
 import { type Output, printOutcome } from "../output.ts";
 import type { ExitStatus } from "../run-command.ts";
-import { type CommandFlags, readConnection } from "../with-cluster.ts";
+import { type CommandFlags, type Connection, readConnection } from "../with-cluster.ts";
 import type { ClusterStatus } from "./cluster-status.ts";
 import { readStatus, unreachable } from "./read-status.ts";
 import { formatLine, statusLines } from "./status-lines.ts";
@@ -27,11 +28,12 @@ const WAIT_POLL_MS = 500;
  * @param watcher For tests.
  */
 export async function showStatus(flags: StatusFlags, output: Output, watcher?: Watcher): Promise<ExitStatus> {
-  const { cluster } = await readConnection(flags);
+  const connection = await readConnection(flags);
+  const { cluster } = connection;
   const read = () => readStatus(cluster, connectionArgs(flags));
   try {
     if (flags.watch) return await watch(() => readOrUnreachable(read), flags, output, watcher);
-    const status = flags.wait === undefined ? await readNow(cluster, read) : await untilHealthy(read, flags.wait);
+    const status = flags.wait === undefined ? await readNow(connection, read) : await untilHealthy(read, flags.wait);
     printOutcome(output, flags, statusLines(status).flatMap(formatLine), withIsWell(status));
     return status.healthy ? 0 : 1;
   } finally {
@@ -47,10 +49,12 @@ function connectionArgs({ bootstrapServer, commandConfig }: StatusFlags): string
   ];
 }
 
-async function readNow(cluster: Cluster, read: ReadStatus): Promise<ClusterStatus> {
-  // Fail immediately if no broker is reachable.
-  await cluster.describe([]);
-  return read();
+function readNow(connection: Connection, read: ReadStatus): Promise<ClusterStatus> {
+  return underDeadline(deadlineMsOf(connection), async () => {
+    // Fail immediately if no broker is reachable.
+    await connection.cluster.describe([]);
+    return read();
+  });
 }
 
 /** Returns the first healthy status, or the last one at the deadline. Prints the first problem whenever it changes. */

@@ -11,7 +11,7 @@ import type { ConfirmFlags } from "../confirm.ts";
 import { previewAndApply } from "../destructive-change.ts";
 import { type Output, printOutcome } from "../output.ts";
 import { type Columns, formatTime, printTable } from "../table.ts";
-import { type CommandFlags, withCluster } from "../with-cluster.ts";
+import { type CommandFlags, withAdminCluster } from "../with-cluster.ts";
 
 export interface CreateTokenFlags extends CommandFlags {
   readonly owner?: string;
@@ -32,7 +32,7 @@ const WITH_HMAC: Columns<DelegationToken> = { ...COLUMNS, HMAC: ({ hmac }) => hm
 
 /** `chronik tokens list`. */
 export function listTokensCommand(flags: CommandFlags & { readonly showHmac?: true }, output: Output): Promise<number> {
-  return withCluster(flags, async (cluster) => {
+  return withAdminCluster(flags, async (cluster) => {
     const tokens = await listTokens(cluster);
     if (flags.showHmac) printTable(output, flags, tokens, WITH_HMAC);
     else printTable(output, flags, tokens.map(withoutHmac), COLUMNS);
@@ -42,7 +42,7 @@ export function listTokensCommand(flags: CommandFlags & { readonly showHmac?: tr
 
 /** `chronik tokens create`. */
 export function createTokenCommand(flags: CreateTokenFlags, output: Output): Promise<number> {
-  return withCluster(flags, async (cluster) => {
+  return withAdminCluster(flags, async (cluster) => {
     const { owner, renewer: renewers, maxLifetime: maxLifetimeMs } = flags;
     const token = await createToken(cluster, { owner, renewers, maxLifetimeMs });
     printTable<DelegationToken & { result: string }>(output, flags, [{ ...token, result: "created" }], WITH_HMAC);
@@ -52,7 +52,7 @@ export function createTokenCommand(flags: CreateTokenFlags, output: Output): Pro
 
 /** `chronik tokens renew`. */
 export function renewTokenCommand(tokenId: string, flags: CommandFlags, output: Output): Promise<number> {
-  return withCluster(flags, async (cluster) => {
+  return withAdminCluster(flags, async (cluster) => {
     const expiryTime = await renewToken(cluster, await findToken(cluster, tokenId));
     const text = `token ${tokenId} now expires at ${formatTime(expiryTime)}`;
     printOutcome(output, flags, text, { tokenId, expiryTime, result: "renewed" });
@@ -62,7 +62,7 @@ export function renewTokenCommand(tokenId: string, flags: CommandFlags, output: 
 
 /** `chronik tokens expire`. */
 export function expireTokenCommand(id: string, flags: CommandFlags & ConfirmFlags, output: Output): Promise<number> {
-  return withCluster(flags, async (cluster) => {
+  return withAdminCluster(flags, async (cluster) => {
     const token = await findToken(cluster, id);
     const apply = () => expireToken(cluster, token);
     const items = [withoutHmac(token)];

@@ -18,7 +18,7 @@ import { type ConfirmFlags, confirm } from "../confirm.ts";
 import { Failures } from "../failures.ts";
 import { type Output, printOutcome } from "../output.ts";
 import { printTable, table } from "../table.ts";
-import { type CommandFlags, withCluster } from "../with-cluster.ts";
+import { type CommandFlags, withAdminCluster, withCluster } from "../with-cluster.ts";
 import { describeTopics, type TopicDescription } from "./topic-description.ts";
 
 /** A `name=value` argument. */
@@ -47,7 +47,7 @@ export interface AlterFlags extends MoveFlags {
 
 /** `chronik topics list`. */
 export function listTopics(flags: ListFlags, output: Output): Promise<number> {
-  return withCluster(flags, async (cluster) => {
+  return withAdminCluster(flags, async (cluster) => {
     const { topics } = await cluster.describe(null);
     const shown = topics
       .filter(({ isInternal }) => flags.internal || !isInternal)
@@ -66,7 +66,7 @@ export function listTopics(flags: ListFlags, output: Output): Promise<number> {
 
 /** `chronik topics describe`. */
 export function describeTopicsCommand(names: readonly string[], flags: CommandFlags, output: Output): Promise<number> {
-  return withCluster(flags, async (cluster) => {
+  return withAdminCluster(flags, async (cluster) => {
     for (const name of names) await findPartitions(cluster, name);
     for (const topic of await describeTopics(cluster, names)) printOutcome(output, flags, linesOf(topic), topic);
     return 0;
@@ -92,7 +92,7 @@ function linesOf({ topic, configs, partitions }: TopicDescription): string[] {
 
 /** `chronik topics create`. */
 export function createTopicsCommand(names: readonly string[], flags: CreateFlags, output: Output): Promise<number> {
-  return withCluster(flags, async (cluster) => {
+  return withAdminCluster(flags, async (cluster) => {
     const { partitions, replicationFactor, config: configs } = flags;
     const topics = names.map((name) => ({ name, partitions, replicationFactor, configs }));
     const failures = new Failures();
@@ -114,7 +114,7 @@ export function deleteTopicsCommand(
   flags: CommandFlags & ConfirmFlags,
   output: Output,
 ): Promise<number> {
-  return withCluster(flags, async (cluster) => {
+  return withAdminCluster(flags, async (cluster) => {
     if (flags.dryRun) return previewDeletion(cluster, names, flags, output);
     const what = names.length === 1 ? `topic ${names[0]} and all its` : `topics ${names.join(", ")} and all their`;
     await confirm(`Delete ${what} records?`, flags, { proceedsInScripts: true });
@@ -167,7 +167,9 @@ export async function alterTopic(name: string, flags: AlterFlags, output: Output
   if (protection.length > 0 && partitions !== undefined) {
     throw new UsageError(`change ${DELETION_PROTECTION} and --partitions in separate commands`);
   }
-  return withCluster(flags, async (cluster) => {
+  // The time that new replicas take depends on the size of the topic.
+  const connect = replicationFactor === undefined ? withAdminCluster : withCluster;
+  return connect(flags, async (cluster) => {
     await findPartitions(cluster, name);
     // First, so that a declined confirmation changes nothing, and new partitions get the new factor.
     if (replicationFactor !== undefined)

@@ -17,7 +17,7 @@ import { previewAndApply } from "../destructive-change.ts";
 import { note } from "../note.ts";
 import type { Output } from "../output.ts";
 import type { Columns } from "../table.ts";
-import { type CommandFlags, withCluster } from "../with-cluster.ts";
+import { type CommandFlags, withAdminCluster } from "../with-cluster.ts";
 
 export interface TrimFlags extends CommandFlags, ConfirmFlags {
   readonly before: OffsetSpec;
@@ -40,7 +40,7 @@ const COLUMNS: Columns<StartChange> = {
 
 /** `chronik topics trim`. Records that arrive after the preview are kept. */
 export function trimTopic(topic: string, flags: TrimFlags, output: Output): Promise<number> {
-  return withCluster(flags, async (cluster) => {
+  return withAdminCluster(flags, async (cluster) => {
     const { before, partition: wanted } = flags;
     const partitions = await selectPartitions(cluster, topic, wanted);
     await requireUnprotected(cluster, topic);

@@ -18,7 +18,7 @@ import { type DestructiveChange, previewAndApply } from "../destructive-change.t
 import { note } from "../note.ts";
 import { type Output, printOutcome } from "../output.ts";
 import { type Columns, formatTime, printTable } from "../table.ts";
-import { type CommandFlags, withCluster } from "../with-cluster.ts";
+import { type CommandFlags, withAdminCluster } from "../with-cluster.ts";
 
 export interface ListTransactionsFlags extends CommandFlags {
   readonly open?: true;
@@ -52,7 +52,7 @@ const OPEN_COLUMNS: Columns<OpenTransaction> = {
 
 /** `chronik transactions list`. */
 export function listTransactionsCommand(flags: ListTransactionsFlags, output: Output): Promise<number> {
-  return withCluster(flags, async (cluster) => {
+  return withAdminCluster(flags, async (cluster) => {
     if (!flags.open && !flags.hanging && flags.topic.length === 0) {
       printTable(output, flags, await findTransactions(cluster), COLUMNS);
       return 0;
@@ -71,7 +71,7 @@ export function describeTransactionsCommand(
   flags: CommandFlags,
   output: Output,
 ): Promise<number> {
-  return withCluster(flags, async (cluster) => {
+  return withAdminCluster(flags, async (cluster) => {
     for (const id of ids) {
       const found = await findTransaction(cluster, id);
       const lines = [
@@ -95,12 +95,12 @@ export async function abortTransactionCommand(
 ): Promise<number> {
   const { topic, partition, startOffset } = flags;
   if (id !== undefined && (topic ?? partition ?? startOffset) === undefined) {
-    return withCluster(flags, async (cluster) => previewAndApply(await planFencing(cluster, id), flags, output));
+    return withAdminCluster(flags, async (cluster) => previewAndApply(await planFencing(cluster, id), flags, output));
   }
   if (id !== undefined || topic === undefined || partition === undefined || startOffset === undefined) {
     throw new UsageError("specify either a transactional id, or all of --topic, --partition and --start-offset");
   }
-  return withCluster(flags, async (cluster) => {
+  return withAdminCluster(flags, async (cluster) => {
     return previewAndApply(await planMarker(cluster, { topic, partition }, startOffset), flags, output);
   });
 }

@@ -3,6 +3,7 @@ import { Writable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { decodeText, escapeLine, UsageError } from "@chronik/common";
 import type { Terminal } from "../confirm.ts";
+import { awaitUser } from "../deadline.ts";
 
 export interface PasswordFlags {
   readonly password?: string;
@@ -22,8 +23,8 @@ export async function readNewPassword(
 ): Promise<string> {
   const isTerminal = terminal.input.isTTY === true;
   let password = passwordStdin ? undefined : (given ?? process.env.CHRONIK_NEW_PASSWORD);
-  if (password === undefined && isTerminal) password = await prompt(user, terminal);
-  if (password === undefined && passwordStdin) password = onlyLine(await buffer(terminal.input));
+  if (password === undefined && isTerminal) password = await awaitUser(() => prompt(user, terminal));
+  if (password === undefined && passwordStdin) password = onlyLine(await awaitUser(() => buffer(terminal.input)));
   if (password === undefined) {
     const sources = "--password-stdin, CHRONIK_NEW_PASSWORD or --password";
     throw new UsageError(`there is no terminal to prompt for the password of user ${user}; use ${sources}`);

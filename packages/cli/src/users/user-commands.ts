@@ -14,7 +14,7 @@ import { previewAndApply } from "../destructive-change.ts";
 import { note } from "../note.ts";
 import { type Output, printOutcome } from "../output.ts";
 import { type Columns, printTable } from "../table.ts";
-import { type CommandFlags, withCluster } from "../with-cluster.ts";
+import { type CommandFlags, withAdminCluster } from "../with-cluster.ts";
 import { type PasswordFlags, readNewPassword } from "./new-password.ts";
 
 export interface UserFlags extends CommandFlags, PasswordFlags, ConfirmFlags {
@@ -31,7 +31,7 @@ const COLUMNS: Columns<ScramUser> = {
 
 /** `chronik users list`. */
 export function listUsersCommand(flags: CommandFlags, output: Output): Promise<number> {
-  return withCluster(flags, async (cluster) => {
+  return withAdminCluster(flags, async (cluster) => {
     printTable(output, flags, await listUsers(cluster), COLUMNS);
     return 0;
   });
@@ -39,7 +39,7 @@ export function listUsersCommand(flags: CommandFlags, output: Output): Promise<n
 
 /** `chronik users create`. The protocol only has an upsert, so this checks that the user does not exist. */
 export function createUserCommand(user: string, flags: UserFlags, output: Output): Promise<number> {
-  return withCluster(flags, async (cluster) => {
+  return withAdminCluster(flags, async (cluster) => {
     // Check before prompting, and again afterwards, because the prompt can stay open for a long time.
     const password = (await exists(cluster, user)) ? null : await readNewPassword(user, flags);
     if (password === null || (await exists(cluster, user))) {
@@ -59,7 +59,7 @@ export function createUserCommand(user: string, flags: UserFlags, output: Output
 
 /** `chronik users update`. */
 export function updateUserCommand(user: string, flags: UserFlags, output: Output): Promise<number> {
-  return withCluster(flags, async (cluster) => {
+  return withAdminCluster(flags, async (cluster) => {
     const found = userNamed(await listUsers(cluster), user);
     const password = await readNewPassword(user, flags);
     const mechanisms = flags.mechanism === undefined ? mechanismsOf(found) : [flags.mechanism];
@@ -75,7 +75,7 @@ export function updateUserCommand(user: string, flags: UserFlags, output: Output
 
 /** `chronik users delete`. */
 export function deleteUsersCommand(names: readonly string[], flags: UserFlags, output: Output): Promise<number> {
-  return withCluster(flags, async (cluster) => {
+  return withAdminCluster(flags, async (cluster) => {
     const { mechanism: only } = flags;
     const users = await listUsers(cluster);
     const items = [...new Set(names)].map((user) => {
