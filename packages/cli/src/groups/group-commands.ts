@@ -5,11 +5,10 @@ import {
   deleteOffsets,
   describeGroup,
   findGroup,
+  findGroups,
   type GroupDescription,
-  groupsOn,
   hasOfflineGroups,
   keyOf,
-  type ListedGroup,
   OFFSETS_TOPIC,
   type OffsetSpec,
   offsetsToDelete,
@@ -45,11 +44,9 @@ export interface ResetFlags extends CommandFlags {
 /** `chronik groups list`. */
 export function listGroupsCommand(flags: CommandFlags, output: Output): Promise<number> {
   return withAdminCluster(flags, async (cluster) => {
-    const groups = (await withRetries(() => groupsOnLiveNodes(cluster))).map(
-      ({ groupId: group, groupState, groupType: type }) => {
-        return { group, state: groupState || "-", type };
-      },
-    );
+    const groups = (await findGroups(cluster)).map(({ groupId: group, groupState, groupType: type }) => {
+      return { group, state: groupState || "-", type };
+    });
     printTable(output, flags, groups, {
       GROUP: ({ group }) => group,
       STATE: ({ state }) => state,
@@ -60,12 +57,6 @@ export function listGroupsCommand(flags: CommandFlags, output: Output): Promise<
     }
     return 0;
   });
-}
-
-/** Each attempt looks up the live nodes again, because the groups of a failed node move to the others. */
-async function groupsOnLiveNodes(cluster: Cluster): Promise<ListedGroup[]> {
-  const groups = await Promise.all((await cluster.brokers()).map((broker) => groupsOn(cluster, broker)));
-  return groups.flat().sort((a, b) => (a.groupId < b.groupId ? -1 : 1));
 }
 
 /** `chronik groups describe`. */

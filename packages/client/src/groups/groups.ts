@@ -12,8 +12,10 @@ export const OFFSETS_TOPIC = "__consumer_offsets";
  * @throws ClientError
  */
 export async function findGroups(cluster: Cluster): Promise<ListedGroup[]> {
-  const brokers = await cluster.brokers();
-  const groups = await Promise.all(brokers.map((broker) => withRetries(() => groupsOn(cluster, broker))));
+  // Each attempt looks up the live nodes again, because the groups of a failed node move to the others.
+  const groups = await withRetries(async () =>
+    Promise.all((await cluster.brokers()).map((broker) => groupsOn(cluster, broker))),
+  );
   return groups.flat().sort((a, b) => (a.groupId < b.groupId ? -1 : 1));
 }
 
