@@ -4,6 +4,7 @@ import { join, relative } from "node:path";
 import { ensureInstalled, root, run, toolEnvironment } from "../../scripts/bootstrap.mjs";
 
 const TOOLS = ["bench", "compat", "docs", "fuzz"];
+const WITH_LONG_INTEGRATION_TESTS = ["apps/server", "packages/chaos-cli", "packages/queue"];
 const HELP = "npm run verify tests -- [-t <test name pattern>]";
 
 const args = process.argv.slice(2);
@@ -12,13 +13,11 @@ if (args.includes("--help")) {
   process.exit();
 }
 ensureInstalled();
-run("turbo", ["run", "build", "--filter=@chronik/server", "--output-logs=errors-only", "--log-order=grouped"]);
+run("turbo", ["run", "build", "--output-logs=errors-only", "--log-order=grouped"]);
 const env = { ...toolEnvironment(), CHRONIK_FULL_TESTS: "1" };
 run("vitest", ["run", ...partialTests(), ...args], { env });
-run("vitest", ["run", "--config", "vitest.integration.config.ts", "--tags-filter=long", ...args], {
-  env,
-  cwd: join(root, "apps/server"),
-});
+for (const cwd of WITH_LONG_INTEGRATION_TESTS.map((directory) => join(root, directory)))
+  run("vitest", ["run", "--config", "vitest.integration.config.ts", "--tags-filter=long", ...args], { env, cwd });
 
 function partialTests() {
   const directories = ["packages", "apps"].flatMap((group) =>

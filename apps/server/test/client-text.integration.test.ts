@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -84,7 +86,7 @@ for (const [shell, flags, setup] of [
   ["fish", "--no-config", "chronik completion fish | source"],
 ] as const) {
   const title = `${shell} completes shell syntax as one argument (needs ${shell})`;
-  it.runIf(has("script", shell))(title, { tags: "long" }, async () => {
+  it.runIf(has("script", shell))(title, async () => {
     const recorded = join(directory, "arguments");
     const terminal = onTerminal(`${shell} ${flags} -i`);
     terminal.type(`${setup}; printf 'set%s\\n' up\n`);

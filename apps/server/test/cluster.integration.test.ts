@@ -54,7 +54,7 @@ it("runs three nodes, prints their addresses, stops cleanly, and restarts as the
   expect(await again.exited()).toBe(0);
 });
 
-it("reports a killed node and keeps the others running", async () => {
+it("reports a killed node and keeps the others running", { tags: "long" }, async () => {
   const chronik = await start();
   const [first, ...others] = childrenOf(chronik);
   process.kill(first!, "SIGKILL");
@@ -72,7 +72,7 @@ it("reports a killed node and keeps the others running", async () => {
   expect(await chronik.exited()).toBe(1);
 });
 
-it("leaves no orphans when it is killed", async () => {
+it("leaves no orphans when it is killed", { tags: "long" }, async () => {
   const chronik = await start();
   const pids = childrenOf(chronik);
   expect(pids).toHaveLength(3);

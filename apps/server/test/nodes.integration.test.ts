@@ -40,7 +40,7 @@ async function leaders(): Promise<number[]> {
   return partitions.map(({ leaderId }) => leaderId);
 }
 
-it("start --nodes runs several nodes, restarts a killed one, and stops them all", async () => {
+it("start --nodes runs several nodes, restarts a killed one, and stops them all", { tags: "long" }, async () => {
   const listeners = `listeners=PLAINTEXT://localhost:${base},CONTROLLER://127.0.0.1:${base + 100}`;
   const flags = ["--override", listeners, "--admin-port", String(base + 200), "--topic", `${TOPIC}:6`];
   nodes = new ChronikProcess(["start", "--nodes", "3", ...flags], { cwd });

@@ -139,7 +139,7 @@ it("distinguishes two clusters with the same id, and returns to the one with the
   await expectWhole(producer);
 });
 
-it("names the most up-to-date survivor, and is unnecessary if a majority has its disks", async () => {
+it("names the most up-to-date survivor, and is unnecessary if a majority has its disks", { tags: "long" }, async () => {
   await runningCluster();
   await stop("SIGTERM", 1, 2, 3);
   const { output } = await recover(2, "--json");

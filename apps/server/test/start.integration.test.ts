@@ -117,7 +117,9 @@ describe("chronik start", () => {
     expect(await second.exited()).toBe(0);
   });
 
-  it("rejects a directory that is in use or belongs to another node or cluster, and a port in use", async () => {
+  it("rejects a directory that is in use or belongs to another node or cluster, and a port in use", {
+    tags: "long",
+  }, async () => {
     const { base, flags } = await ports();
     const holder = run(["start", ...flags]);
     await holder.prints("startup 7/7");

@@ -45,7 +45,7 @@ async function stopNode(node: ChronikProcess): Promise<void> {
   expect(await node.exited()).toBe(0);
 }
 
-it("detects, reports and repairs corruption", async () => {
+it("detects, reports and repairs corruption", { tags: "long" }, async () => {
   const client = new KafkaClient(port);
   let node = await startNode();
   await eventually("a leader", () => client.findTopic("orders"));
@@ -113,7 +113,7 @@ it("usage errors exit with code 2 and explain the fix", async () => {
   expect((await ends("log", "dump", "--help"))[0]).toBe(0);
 });
 
-it("a dump ends without an error when its reader disconnects", async () => {
+it("a dump ends without an error when its reader disconnects", { tags: "long" }, async () => {
   const client = new KafkaClient(port);
   const node = await startNode();
   await eventually("a leader", () => client.findTopic("orders"));

@@ -113,7 +113,7 @@ it("exports metrics and traces to the endpoint in the OTEL_* variables", async (
   }
 });
 
-it("warns and keeps running without a collector, and exits promptly", async () => {
+it("warns and keeps running without a collector, and exits promptly", { tags: "long" }, async () => {
   const base = await findBasePort();
   const env = {
     // Nothing listens on this port: it was found free together with the base port.

@@ -105,7 +105,9 @@ it("transactional offsets apply on commit and not on abort", async () => {
   await admin.disconnect();
 });
 
-it("a producer with the same transactional id fences the old one and aborts its open transaction", async () => {
+it("a producer with the same transactional id fences the old one and aborts its open transaction", {
+  tags: "long",
+}, async () => {
   const values = await consume("t", { readUncommitted: false });
   const first = await transactionalProducer("single");
   const left = await first.transaction();
@@ -121,7 +123,7 @@ it("a producer with the same transactional id fences the old one and aborts its 
   await second.disconnect();
 });
 
-it("`chronik consume` reports partitions with records in an open transaction", async () => {
+it("`chronik consume` reports partitions with records in an open transaction", { tags: "long" }, async () => {
   const producer = await transactionalProducer("slow");
   const transaction = await producer.transaction();
   await transaction.send({ topic: "t", messages: [{ value: "undecided" }] });
@@ -139,7 +141,7 @@ it("`chronik consume` reports partitions with records in an open transaction", a
   await producer.disconnect();
 });
 
-it("aborted records stay aborted if a repair truncates their marker", async () => {
+it("aborted records stay aborted if a repair truncates their marker", { tags: "long" }, async () => {
   const producer = await transactionalProducer("repaired");
   const transact = async (value: string, end: "commit" | "abort") => {
     const transaction = await producer.transaction();

@@ -47,16 +47,21 @@ it("killing a leader does not lose, duplicate or reorder records", async () => {
 });
 
 // This seed kills a coordinator, a producer and a partition leader. Recovery after each is slow on a busy machine.
-it("transactions stay atomic when nodes and producers are killed", async () => {
-  const { output, exited } = await run("transactions", "--kills", "3", "--seed", "99", "--json");
-  const code = await exited;
-  expect(output.stderr).toContain("transactions complete and unique");
-  const report = JSON.parse(output.stdout) as Report;
-  expect(report).toMatchObject({ scenario: "transactions", passed: true, runs: [{ passed: true }] });
-  expect(code).toBe(0);
-}, 300_000);
+it(
+  "transactions stay atomic when nodes and producers are killed",
+  { tags: "long" },
+  async () => {
+    const { output, exited } = await run("transactions", "--kills", "3", "--seed", "99", "--json");
+    const code = await exited;
+    expect(output.stderr).toContain("transactions complete and unique");
+    const report = JSON.parse(output.stdout) as Report;
+    expect(report).toMatchObject({ scenario: "transactions", passed: true, runs: [{ passed: true }] });
+    expect(code).toBe(0);
+  },
+  300_000,
+);
 
-it("an interrupted run reports the signal, fails, and leaves no node running", async () => {
+it("an interrupted run reports the signal, fails, and leaves no node running", { tags: "long" }, async () => {
   const { child, output, exited } = await run("failover");
   while (!output.stdout.includes("[2/7]")) await sleep(20);
   const ports = [...output.stdout.matchAll(/127\.0\.0\.1:(\d+)/g)].map((match) => Number(match[1]));

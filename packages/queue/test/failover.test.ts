@@ -2,7 +2,7 @@ import { startCluster } from "@chronik/server";
 import { expect, it, onTestFinished } from "vitest";
 import { FAST, manualHandler, numberedJobs, openNode, openQueue, openWorker, until } from "./fixture.ts";
 
-it("completes every job, and none twice, while each node of a cluster restarts", async () => {
+it("completes every job, and none twice, while each node of a cluster restarts", { tags: "long" }, async () => {
   const cluster = await startCluster({ nodes: 3, configs: FAST });
   onTestFinished(() => cluster.close());
   const { brokers } = cluster;

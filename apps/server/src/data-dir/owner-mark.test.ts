@@ -112,7 +112,7 @@ describe("a contender", () => {
 });
 
 describe("an owner whose file was deleted", () => {
-  it("recreates it if no other process can have the directory", async () => {
+  it("recreates it if no other process can have the directory", { tags: "long" }, async () => {
     const owner = await acquire({ isExclusive: true });
     rmSync(join(directory, ".owner.1"));
     await sleep(2500);
@@ -120,7 +120,7 @@ describe("an owner whose file was deleted", () => {
     expect([marks(), lost]).toEqual([[".owner.1"], []]);
   });
 
-  it("otherwise gives up the directory and reports that once", async () => {
+  it("otherwise gives up the directory and reports that once", { tags: "long" }, async () => {
     const owner = await acquire();
     rmSync(join(directory, ".owner.1"));
     await sleep(1500);

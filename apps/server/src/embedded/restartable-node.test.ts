@@ -42,7 +42,7 @@ test("a paused node responds after it resumes", async () => {
   await kafka.close();
 });
 
-test("other nodes take over from a paused node, and advanceTime affects all of them", async () => {
+test("other nodes take over from a paused node, and advanceTime affects all of them", { tags: "long" }, async () => {
   const configs = { "broker.session.timeout.ms": 1000 };
   const kafka = await startCluster({ memory: true, configs, topics: [{ name: "orders", partitions: 3 }] });
   await kafka.produce("orders", ["1", "2", "3"]);

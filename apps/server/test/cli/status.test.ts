@@ -110,7 +110,7 @@ describe("chronik status", () => {
     expect(stderr.mock.calls[0]).toEqual(["chronik: waiting: node 3 is down\n"]);
   });
 
-  it("does not report an unresponsive node as up", async () => {
+  it("does not report an unresponsive node as up", { tags: "long" }, async () => {
     const [, , third] = cluster.nodes;
     third!.pause();
     // The other nodes may already have fenced it.

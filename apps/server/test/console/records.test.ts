@@ -253,7 +253,9 @@ test("streams new records to a follower and reports topic deletion", async () =>
   expect(await browser.get("/api/topics/followed/follow")).toMatchObject({ status: 404 });
 });
 
-test("ends the stream of a whole topic when a partition is added, but not that of one partition", async () => {
+test("ends the stream of a whole topic when a partition is added, but not that of one partition", {
+  tags: "long",
+}, async () => {
   await createTopic("grown", 2);
   const closed = new AbortController();
   const [whole, one] = ["n.0.0.1.0", "n.0.0"].map((cursor) =>
@@ -272,7 +274,7 @@ test("ends the stream of a whole topic when a partition is added, but not that o
   closed.abort();
 });
 
-test("stops fetching when the viewer disconnects", async () => {
+test("stops fetching when the viewer disconnects", { tags: "long" }, async () => {
   await createTopic("left");
   const closed = new AbortController();
   const events = follow("/api/topics/left/follow?partition=0", closed.signal);

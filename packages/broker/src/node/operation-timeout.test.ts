@@ -22,7 +22,7 @@ function setUp() {
 const errorsOf = (results: readonly { errorCode: number }[]) => [...new Set(results.map(({ errorCode }) => errorCode))];
 
 describe.each([0, -1])("an admin request with a timeout of %i ms, on a slow disk,", (timeoutMs) => {
-  it("creates, grows and deletes all topics that it names", () => {
+  it("creates, grows and deletes all topics that it names", { tags: "long" }, () => {
     const { client, slowDown, partitionCounts } = setUp();
     slowDown();
     const made = NAMES.map((name) => ({ name, numPartitions: 1, replicationFactor: 1 }));

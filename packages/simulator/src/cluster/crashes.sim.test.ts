@@ -78,7 +78,7 @@ describe("one of three nodes that crashes at any side effect, and again during r
 });
 
 describe("a run", () => {
-  it("depends only on its seed, with or without tracing", () => {
+  it("depends only on its seed, with or without tracing", { tags: "long" }, () => {
     const hash = (seed: number) => {
       const crash = { id: 2, effects: 25, power: true };
       return deterministically(() => crashesAndRecovers(seed, crash).world.trace.hash());

@@ -46,7 +46,7 @@ describe("a run", () => {
     expect(watched.timeline?.some((line) => line.includes("powerCut"))).toBe(true);
   });
 
-  test("is unchanged by recording, and the report contains its events", () => {
+  test("is unchanged by recording, and the report contains its events", { tags: "long" }, () => {
     const { report, traceHash } = runPlan(plan, { report: true });
     expect(traceHash).toBe(runPlan(plan).traceHash);
     const texts = (kind: string) => report!.events.filter((event) => event.kind === kind).map(({ text }) => text);
@@ -59,7 +59,7 @@ describe("a run", () => {
     expect(acknowledged!.points.some(([, value]) => value > 0)).toBe(true);
   });
 
-  test("differs for another seed", () => {
+  test("differs for another seed", { tags: "long" }, () => {
     expect(runPlan({ ...plan, seed: 6 }).traceHash).not.toBe(runPlan(plan).traceHash);
   });
 

@@ -44,7 +44,7 @@ test("an unreached coverage point is a failure only if many states were tried", 
   expect(summary.unreached).toEqual(["raft: recycle"]);
 });
 
-test("a seed is deterministic", () => {
+test("a seed is deterministic", { tags: "long" }, () => {
   const [first, again] = [runCrashSeed(5), runCrashSeed(5)];
   expect(first.failure).toBeUndefined();
   expect(first.states.length).toBeGreaterThan(100);
