@@ -47,19 +47,14 @@ it("killing a leader does not lose, duplicate or reorder records", async () => {
 });
 
 // This seed kills a coordinator, a producer and a partition leader. Recovery after each is slow on a busy machine.
-it(
-  "transactions stay atomic when nodes and producers are killed",
-  { tags: "long" },
-  async () => {
-    const { output, exited } = await run("transactions", "--kills", "3", "--seed", "99", "--json");
-    const code = await exited;
-    expect(output.stderr).toContain("transactions complete and unique");
-    const report = JSON.parse(output.stdout) as Report;
-    expect(report).toMatchObject({ scenario: "transactions", passed: true, runs: [{ passed: true }] });
-    expect(code).toBe(0);
-  },
-  300_000,
-);
+it("transactions stay atomic when nodes and producers are killed", { tags: "long", timeout: 300_000 }, async () => {
+  const { output, exited } = await run("transactions", "--kills", "3", "--seed", "99", "--json");
+  const code = await exited;
+  expect(output.stderr).toContain("transactions complete and unique");
+  const report = JSON.parse(output.stdout) as Report;
+  expect(report).toMatchObject({ scenario: "transactions", passed: true, runs: [{ passed: true }] });
+  expect(code).toBe(0);
+});
 
 it("an interrupted run reports the signal, fails, and leaves no node running", { tags: "long" }, async () => {
   const { child, output, exited } = await run("failover");

@@ -35,26 +35,23 @@ const keys = {
   size: 0,
 } as const;
 
+const LONG = { tags: "long", timeout: 60_000 };
+
 describe("compactionThread", () => {
-  it(
-    "collects the keys of a batch in shared memory and compacts by them",
-    { tags: "long" },
-    async () => {
-      // Run the worker from source, without a build.
-      const load = `import(${JSON.stringify(import.meta.resolve("tsx/esm/api"))}).then(({ register }) => {
+  it("collects the keys of a batch in shared memory and compacts by them", LONG, async () => {
+    // Run the worker from source, without a build.
+    const load = `import(${JSON.stringify(import.meta.resolve("tsx/esm/api"))}).then(({ register }) => {
       register();
       return import(${JSON.stringify(new URL("./compaction-worker.ts", import.meta.url).href)});
     })`;
-      const thread = compactionThread({ logger, start: started(load) });
-      expect(await run(thread, { batch, keys, rules: null })).toEqual({ keyCount: 3, readable: true, cleaned: "same" });
-      const times = { nowMs: 5, stampMs: 5, deleteRetentionMs: 5, tombstonesMayGo: true };
-      const { cleaned } = await run(thread, { batch, keys, rules: { endOffset: 4, needsHeader: false, ...times } });
-      const left = decodeRecords(cleaned as Uint8Array, 0, { compression: compactionCodecs });
-      expect(left.map(({ key, offset }) => `${Buffer.from(key!)}${offset}`)).toEqual(["b1", "c2", "a3"]);
-      expect(threads).toHaveLength(1);
-    },
-    60_000,
-  );
+    const thread = compactionThread({ logger, start: started(load) });
+    expect(await run(thread, { batch, keys, rules: null })).toEqual({ keyCount: 3, readable: true, cleaned: "same" });
+    const times = { nowMs: 5, stampMs: 5, deleteRetentionMs: 5, tombstonesMayGo: true };
+    const { cleaned } = await run(thread, { batch, keys, rules: { endOffset: 4, needsHeader: false, ...times } });
+    const left = decodeRecords(cleaned as Uint8Array, 0, { compression: compactionCodecs });
+    expect(left.map(({ key, offset }) => `${Buffer.from(key!)}${offset}`)).toEqual(["b1", "c2", "a3"]);
+    expect(threads).toHaveLength(1);
+  });
 
   it("keeps a batch that crashes the thread, and starts a new thread for the next one", async () => {
     const thread = compactionThread({ logger, start: started("throw new Error('no memory')") });
