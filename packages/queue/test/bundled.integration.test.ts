@@ -41,11 +41,12 @@ it("has no namespace import of Node.js modules, whose missing members break webp
   expect(readFileSync(join(PACKAGE_DIRECTORY, "dist/index.js"), "utf8")).not.toMatch(/import \* as \w+ from "node:/);
 });
 
-it("runs a job after a test runner has replaced the timers", async () => {
+it.for(["before", "after"])("runs a job if the timers are replaced %s it is loaded", async (when) => {
   const script = `
-    const { Queue, Worker } = require("@chronik/queue");
+    if (${when === "after"}) require("@chronik/queue");
     const timers = ["setTimeout", "setInterval", "setImmediate", "queueMicrotask"];
-    for (const name of timers) globalThis[name] = () => ({ unref() {} });
+    for (const name of timers) globalThis[name] = Object.assign(() => ({ unref() {} }), { clock: {} });
+    const { Queue, Worker } = require("@chronik/queue");
     const brokers = process.argv[1];
     const queue = new Queue("jobs", { brokers });
     queue.add("done").then(() => {
