@@ -11,14 +11,16 @@ const BUNDLED = [
   /^static-codecs\.ts$|\/@hpcc-js\/wasm-zstd\//,
 ];
 
+const TIMERS = ["setTimeout", "clearTimeout", "setInterval", "clearInterval", "setImmediate", "clearImmediate"];
+
 /**
  * Captures the real timers when the package is loaded, so that a test that fakes timers does not stall the queue. This
  * is a banner, because esbuild's `inject` would add code to the modules that tree shaking must remove.
  * The fake timers of Jest and Vitest, which may already be installed, have a `clock` property.
  */
-const OWN_TIMERS = `import * as nodeTimers from "node:timers";
-const ownTimers = "clock" in globalThis.setTimeout ? nodeTimers : globalThis;
-const { setTimeout, clearTimeout, setInterval, clearInterval, setImmediate, clearImmediate } = ownTimers;
+const OWN_TIMERS = `import { ${TIMERS.map((name) => `${name} as node_${name}`)} } from "node:timers";
+const ownTimers = "clock" in globalThis.setTimeout ? { ${TIMERS.map((name) => `${name}: node_${name}`)} } : globalThis;
+const { ${TIMERS} } = ownTimers;
 const { queueMicrotask = setImmediate } = ownTimers;`;
 
 const staticCodecs: Plugin = {

@@ -16,8 +16,9 @@ const UNCERTAIN = "the change may still take effect, so check before you repeat 
  * The client of one administrative command. It retries what precedes a change until its signal is aborted: reads from
  * any node, and finding and connecting to the node that takes the change.
  *
- * It never repeats a change that it has sent. The repeat of a creation would report "already exists", and even with an
- * idempotent change, a frozen node could apply the first copy after a later command has undone it.
+ * It does not repeat a change that it has sent. The repeat of a creation would report "already exists", and even with an
+ * idempotent change, a frozen node could apply the first copy after a later command has undone it. The error
+ * stays retriable for the callers that accept this.
  */
 export class AdminCluster extends Cluster {
   #lastFailure: ClientError | null = null;

@@ -4,7 +4,6 @@ import { ClientError, type CommandConfig } from "@chronik/client";
 
 const PROPERTY = "default.api.timeout.ms";
 const DEFAULT_MS = 60_000;
-const TIMER_MS_MAX = 2 ** 31 - 1;
 
 const running = new AsyncLocalStorage<{ stop(): void; restart(): void }>();
 
@@ -14,11 +13,7 @@ const running = new AsyncLocalStorage<{ stop(): void; restart(): void }>();
  * @throws UsageError if the property is invalid.
  */
 export function deadlineMsOf({ properties, settings }: Pick<CommandConfig, "properties" | "settings">): number {
-  const digits = properties.get(PROPERTY);
-  if (digits === undefined) return Math.max(DEFAULT_MS, settings.requestTimeoutMs);
-  const ms = Number(digits);
-  if (/^\d+$/.test(digits) && ms >= 1 && ms <= TIMER_MS_MAX) return ms;
-  throw properties.invalid(PROPERTY, "must be a positive integer");
+  return properties.timeoutMs(PROPERTY) ?? Math.max(DEFAULT_MS, settings.requestTimeoutMs);
 }
 
 /**

@@ -20,6 +20,21 @@ export function checkNoMoreArguments(call: string, extra: readonly unknown[]): v
   if (extra.some((value) => value !== undefined)) throw new TypeError(`too many arguments; the call is ${call}`);
 }
 
+/** Not an error, because released programs use these methods as listeners. */
+export function warnOfArguments(call: string, extra: readonly unknown[]): void {
+  if (extra.every((value) => value === undefined)) return;
+  process.emitWarning(`arguments are ignored; the call is ${call}`, { type: "QueueWarning" });
+}
+
+/** Any truthy value means true, as in released programs, except for options, which would always force. */
+export function checkForce(force: unknown): boolean {
+  if (isRecord(force)) throw invalid("the argument of close(force)", "true or false", force);
+  if (force && force !== true) {
+    process.emitWarning("close(force) forces, because its argument is truthy", { type: "QueueWarning" });
+  }
+  return Boolean(force);
+}
+
 export function checkInteger(what: string, value: unknown, min: number, max = INT32_MAX): number {
   if (typeof value === "number" && Number.isInteger(value) && value >= min && value <= max) return value;
   throw invalid(what, `an integer from ${min} to ${max}`, value);

@@ -1,4 +1,5 @@
 import type { Delivery } from "@chronik/client";
+import type { HandlerStatus } from "./handler-tracker.ts";
 import { toJob } from "./job.ts";
 import type { Job } from "./worker-types.ts";
 
@@ -7,8 +8,7 @@ export class Attempt {
   readonly job: Job<unknown>;
   /** The loss of the job's lock; null while it is held. */
   loss: Error | null = null;
-  /** Whether the worker is waiting for the handler. */
-  isRunning = false;
+  readonly status: HandlerStatus = { isRunning: false };
   #abortReason: Error | null = null;
   #controller: AbortController | null = null;
 
@@ -24,7 +24,7 @@ export class Attempt {
   /** Settles like the handler, unless the timeout passes first. What the handler does after that is ignored. */
   async run<Result>(handler: () => Result | PromiseLike<Result>, timeoutMs: number | undefined): Promise<Result> {
     let timer: NodeJS.Timeout | undefined;
-    this.isRunning = true;
+    this.status.isRunning = true;
     try {
       if (timeoutMs === undefined) return await handler();
       return await new Promise<Result>((resolve, reject) => {
@@ -33,7 +33,7 @@ export class Attempt {
       });
     } finally {
       clearTimeout(timer);
-      this.isRunning = false;
+      this.status.isRunning = false;
     }
   }
 

@@ -1,5 +1,6 @@
 /** Builds the records that a worker writes for a failed job: its dead letter, or the copy that is retried. */
 import { createHash } from "node:crypto";
+import { types } from "node:util";
 import { type ConsumedRecord, ERROR_HEADER_PREFIX, jobKeyOf, type SentRecord } from "@chronik/client";
 import type { RecordHeader } from "@chronik/kafka-protocol";
 import { SCHEDULE_HEADERS } from "@chronik/kafka-protocol/internal";
@@ -74,8 +75,8 @@ function copyIdOf({ record: { partition, offset, timestamp }, group }: Failure):
 
 /** Adds the message of the cause, which says why a `fetch()` failed. Its other fields could hold credentials. */
 function stackOf({ stack, cause }: Error, message: string): string {
-  const causeText =
-    cause === undefined ? "" : `\nCaused by: ${messageOf(publicError(cause)).slice(0, MESSAGE_LENGTH_MAX)}`;
+  const hasMessage = typeof cause === "string" || types.isNativeError(cause) || cause instanceof Error;
+  const causeText = hasMessage ? `\nCaused by: ${messageOf(publicError(cause)).slice(0, MESSAGE_LENGTH_MAX)}` : "";
   return String(stack ?? message).slice(0, STACK_LENGTH_MAX - causeText.length) + causeText;
 }
 

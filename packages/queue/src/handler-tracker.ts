@@ -5,12 +5,17 @@
  * also include its timers and the process's `unhandledRejection` listener, where `close()` must wait for every job.
  */
 import { promiseHooks } from "node:v8";
-import type { Attempt } from "./attempt.ts";
+
+/** Does not refer to the job, because every promise that the handler creates keeps it in memory. */
+export interface HandlerStatus {
+  /** Whether the worker is waiting for the handler. */
+  isRunning: boolean;
+}
 
 interface Context {
-  readonly attempt: Attempt;
-  /** Those of the attempt's own worker, because a handler may pause or close another one. */
-  readonly waiting: Set<Attempt>;
+  readonly status: HandlerStatus;
+  /** Those of the handler's own worker, because it may pause or close another one. One entry for each wait. */
+  readonly waiting: HandlerStatus[];
 }
 
 const CONTEXT = Symbol("handler");
@@ -21,7 +26,7 @@ let trackerCount = 0;
 let removeHooks = (): void => {};
 
 export class HandlerTracker {
-  readonly #waiting = new Set<Attempt>();
+  readonly #waiting: HandlerStatus[] = [];
   #isOpen = false;
 
   open(): void {
@@ -29,18 +34,15 @@ export class HandlerTracker {
     if (trackerCount++ === 0) removeHooks = addHooks();
   }
 
-  run<Job, Result>(attempt: Attempt, handler: (job: Job) => Result, job: Job): Result {
+  run<Job, Result>(status: HandlerStatus, handler: (job: Job) => Result, job: Job): Promise<Awaited<Result>> {
     const outer = current;
-    current = { attempt, waiting: this.#waiting };
+    current = { status, waiting: this.#waiting };
     try {
-      return handler(job);
+      // Here, so that a returned `close()` counts as awaited by the handler.
+      return Promise.resolve(handler(job));
     } finally {
       current = outer;
     }
-  }
-
-  finish(attempt: Attempt): void {
-    this.#waiting.delete(attempt);
   }
 
   /**
@@ -50,14 +52,14 @@ export class HandlerTracker {
    * @param drained Resolves when no more than the given number of jobs are left.
    */
   exceptWaiting(all: Promise<void>, drained: (exemptCount: () => number) => Promise<void> | undefined): Promise<void> {
-    const waitingCount = () => [...this.#waiting].filter(({ isRunning }) => isRunning).length;
+    const waitingCount = () => new Set(this.#waiting.filter(({ isRunning }) => isRunning)).size;
     return new PerCallerPromise(all, () => {
-      if (!current?.attempt.isRunning) return all;
-      const { attempt, waiting } = current;
-      waiting.add(attempt);
+      if (!current?.status.isRunning) return all;
+      const { status, waiting } = current;
+      waiting.push(status);
       // A handler that has returned did not await the promise.
-      const others = drained(waitingCount)?.then(() => (attempt.isRunning && waitingCount() > 0 ? undefined : all));
-      return others === undefined ? all : Promise.race([all, others]);
+      const others = drained(waitingCount)?.then(() => (status.isRunning && waitingCount() > 0 ? undefined : all));
+      return Promise.race([all, others ?? all]).finally(() => waiting.splice(waiting.indexOf(status), 1));
     });
   }
 
@@ -73,7 +75,7 @@ export class HandlerTracker {
 function addHooks(): () => void {
   return promiseHooks.createHook({
     init(promise: TrackedPromise) {
-      if (current?.attempt.isRunning) promise[CONTEXT] = current;
+      if (current?.status.isRunning) promise[CONTEXT] = current;
     },
     before(promise: TrackedPromise) {
       current = promise[CONTEXT] ?? null;

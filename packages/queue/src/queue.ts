@@ -11,6 +11,7 @@ import {
 } from "@chronik/client";
 import {
   checkDuration,
+  checkForce,
   checkInteger,
   checkNoMoreArguments,
   checkText,
@@ -228,8 +229,9 @@ export class Queue<Data = unknown> {
 
   /** Waits for the calls in progress, and disconnects. With `force`, those calls fail instead. */
   async close(force = false): Promise<void> {
+    const isForced = checkForce(force);
     this.#isClosing = true;
-    if (!force) await Promise.allSettled(this.#pending);
+    if (!isForced) await Promise.allSettled(this.#pending);
     this.#disconnected.abort();
   }
 

@@ -39,7 +39,7 @@ export function checkWorkerArguments(handler: unknown, options: WorkerOptions, e
   }
   const { parse, fromBeginning = true, signal, timeout } = options;
   if (parse !== undefined && typeof parse !== "function") throw invalid("parse", "a function", parse);
-  if (typeof fromBeginning !== "boolean") throw invalid("fromBeginning", "true or false", fromBeginning);
-  if (signal !== undefined && typeof signal?.aborted !== "boolean") throw invalid("signal", "an AbortSignal", signal);
+  if (fromBeginning && Number(fromBeginning) !== 1) throw invalid("fromBeginning", "true or false", fromBeginning);
+  if (signal && typeof signal.aborted !== "boolean") throw invalid("signal", "an AbortSignal", signal);
   if (timeout !== undefined) checkInteger("timeout, in milliseconds,", timeout, 1);
 }

@@ -12,7 +12,7 @@ import {
 } from "@chronik/client";
 import { escapeLine, escapeLines, nodeClock } from "@chronik/common";
 import { errorCodes } from "@chronik/kafka-protocol";
-import { checkNoMoreArguments, invalid } from "./arguments.ts";
+import { checkForce, warnOfArguments } from "./arguments.ts";
 import { Attempt } from "./attempt.ts";
 import { checkName, connect, publicError } from "./connect.ts";
 import { QueueError, UnrecoverableError } from "./errors.ts";
@@ -112,7 +112,7 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
    */
   waitUntilReady(): Promise<void>;
   waitUntilReady(...extra: unknown[]): Promise<void> {
-    checkNoMoreArguments("waitUntilReady(), which has no timeout", extra);
+    warnOfArguments("waitUntilReady(), which has no timeout", extra);
     if (this.#isReady) return Promise.resolve();
     if (this.#startFailure !== null) return Promise.reject(this.#startFailure);
     return new Promise((resolve, reject) => this.#readyWaiters.push({ resolve, reject }));
@@ -124,7 +124,7 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
    */
   pause(): Promise<void>;
   pause(...extra: unknown[]): Promise<void> {
-    checkNoMoreArguments("pause(); omit await to continue while jobs are in progress", extra);
+    warnOfArguments("pause(); omit await to continue while jobs are in progress", extra);
     this.#isPaused = true;
     this.#updateCapacity();
     return this.#exceptCaller(
@@ -137,7 +137,7 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
 
   resume(): void;
   resume(...extra: unknown[]): void {
-    checkNoMoreArguments("resume()", extra);
+    warnOfArguments("resume()", extra);
     this.#isPaused = false;
     this.#updateCapacity();
     for (const resolve of this.#pauseWaiters.splice(0)) resolve();
@@ -149,12 +149,10 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
    *
    * In a handler, it resolves when the other jobs have finished, and the worker closes after the handler has returned.
    */
-  close(force?: boolean): Promise<void>;
-  close(force: boolean = false, ...extra: unknown[]): Promise<void> {
-    if (typeof force !== "boolean") throw invalid("the argument of close(force)", "true or false", force);
-    checkNoMoreArguments("close(force)", extra);
+  close(force = false): Promise<void> {
+    const isForced = checkForce(force);
     this.#closing ??= this.#close();
-    if (!force) return this.#exceptCaller(this.#closing);
+    if (!isForced) return this.#exceptCaller(this.#closing);
     this.#isForced = true;
     this.#consumer?.destroy();
     return this.#closing;
@@ -248,7 +246,7 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
     try {
       policy = this.#parseJob(job, record);
       this.#notify(() => this.emit("active", job));
-      result = await attempt.run(() => this.#handlers.run(attempt, this.#handler, job), this.#timeoutMs);
+      result = await attempt.run(() => this.#handlers.run(attempt.status, this.#handler, job), this.#timeoutMs);
     } catch (thrown) {
       const error = publicError(thrown);
       const hold = (waitMs: number) => this.#hold(delivery, waitMs);
@@ -269,8 +267,6 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
       // The handler may merely have stopped because its signal was aborted.
       if (attempt.loss !== null && (error === attempt.loss || error.cause === attempt.loss)) return;
       return this.#notify(() => this.emit("failed", job, error) || warn(`job ${jobId} of ${job.topic} failed`, error));
-    } finally {
-      this.#handlers.finish(attempt);
     }
     if (await acknowledge(delivery, "accept")) this.#notify(() => this.emit("completed", job, result));
   }

@@ -7,24 +7,27 @@ function openBudget(deadlineMs = 60_000) {
   const fullError = () => new Error("full");
   const budget = new WriteBudget({ limitBytes: 40, callBytes: 10, acceptsBursts: true, deadlineMs, fullError });
   const inFlight: (() => void)[] = [];
+  let offset = 0;
   const write = () =>
-    budget.run(0, () => new Promise<string>((resolve) => inFlight.push(() => resolve("written")))).catch(String);
+    budget.run(0, () => new Promise<number>((resolve) => inFlight.push(() => resolve(offset++)))).catch(String);
   return { inFlight, write };
 }
 
-it("lets the calls of one turn wait, and leaves space for later calls", async () => {
+it("lets the calls of one turn wait, and a bounded number of later ones behind them", async () => {
   const { inFlight, write } = openBudget();
   const burst = Array.from({ length: 10 }, write);
+  await nextTurn();
+  const later = Array.from({ length: 3 }, write);
   expect(inFlight).toHaveLength(4);
+  for (; inFlight.length > 0; await nextTurn()) inFlight.shift()!();
+  expect(await Promise.all([...burst, ...later])).toEqual([...Array(12).keys(), "Error: full"]);
+});
+
+it("rejects a call at once if earlier turns have filled the buffer", async () => {
+  const { write } = openBudget();
+  Array.from({ length: 4 }, write);
   await nextTurn();
   expect(await write()).toBe("Error: full");
-  for (const confirm of inFlight.splice(0)) confirm();
-  await nextTurn();
-  expect(inFlight).toHaveLength(2);
-  const later = Array.from({ length: 3 }, write);
-  for (; inFlight.length > 0; await nextTurn()) inFlight.shift()!();
-  expect(await Promise.all(burst)).toEqual(Array(10).fill("written"));
-  expect(await Promise.all(later)).toEqual(["written", "written", "Error: full"]);
 });
 
 it("rejects the waiting calls without starting them if no write is confirmed", async () => {

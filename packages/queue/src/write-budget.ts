@@ -16,16 +16,22 @@ export interface BudgetOptions {
 
 interface Waiter {
   readonly bytes: number;
+  /** The same as `bytes` if the call came after the burst, and otherwise 0. */
+  readonly lateBytes: number;
   readonly start: () => void;
   readonly reject: (error: Error) => void;
 }
 
-/** Limits the memory of the writes in progress. */
+/**
+ * Limits the memory of the writes in progress, and starts them in order. While a burst is waiting, half of the limit is
+ * for the writes that have started, and half for the calls that wait behind the burst.
+ */
 export class WriteBudget {
   readonly #options: BudgetOptions;
   #usedBytes = 0;
-  /** The excess of one burst, and the index of its first call that has not started. */
-  #waiters: (Waiter | undefined)[] = [];
+  #lateBytes = 0;
+  /** The excess of one burst and the calls after it, and the index of the first that has not started. */
+  readonly #waiters: Waiter[] = [];
   #next = 0;
   /** Whether the buffer had space when this turn began, and no earlier burst was waiting. */
   #isInBurst = false;
@@ -40,13 +46,15 @@ export class WriteBudget {
     const { limitBytes, callBytes, acceptsBursts, fullError } = this.#options;
     const bytes = callBytes + recordBytes;
     const isWaiting = this.#waiters.length > 0;
-    if (this.#fits(bytes, limitBytes) && !(isWaiting && this.#isInBurst)) {
-      if (acceptsBursts && !isWaiting && !this.#isInBurst) this.#startBurst();
+    if (!isWaiting && this.#fits(bytes, limitBytes)) {
+      if (acceptsBursts && !this.#isInBurst) this.#startBurst();
       return this.#start(bytes, write);
     }
-    if (!this.#isInBurst) return Promise.reject(fullError());
+    const lateBytes = this.#isInBurst ? 0 : bytes;
+    if (lateBytes > 0 && (!isWaiting || this.#lateBytes + bytes > limitBytes / 2)) return Promise.reject(fullError());
+    this.#lateBytes += lateBytes;
     return new Promise((resolve, reject) => {
-      this.#waiters.push({ bytes, start: () => resolve(this.#start(bytes, write)), reject });
+      this.#waiters.push({ bytes, lateBytes, start: () => resolve(this.#start(bytes, write)), reject });
     });
   }
 
@@ -79,12 +87,18 @@ export class WriteBudget {
     if (isConfirmed) this.#stallTimer?.refresh();
     for (; this.#next < this.#waiters.length; this.#next++) {
       const waiter = this.#waiters[this.#next]!;
-      // The other half is left to the calls that arrive meanwhile.
-      if (!this.#fits(waiter.bytes, this.#options.limitBytes / 2)) return;
-      this.#waiters[this.#next] = undefined;
+      if (!this.#fits(waiter.bytes, this.#options.limitBytes / 2)) return this.#dropStarted();
+      this.#lateBytes -= waiter.lateBytes;
       waiter.start();
     }
     this.#endBurst();
+  }
+
+  /** Rarely, because `shift` on a long array takes linear time. */
+  #dropStarted(): void {
+    if (this.#next * 8 < this.#waiters.length) return;
+    this.#waiters.splice(0, this.#next);
+    this.#next = 0;
   }
 
   /** Rejects the calls that are still waiting. */
@@ -92,7 +106,8 @@ export class WriteBudget {
     clearTimeout(this.#stallTimer);
     this.#stallTimer = undefined;
     const error = this.#options.fullError();
-    for (const waiter of this.#waiters.splice(0)) waiter?.reject(error);
+    for (const waiter of this.#waiters.splice(0).slice(this.#next)) waiter.reject(error);
     this.#next = 0;
+    this.#lateBytes = 0;
   }
 }

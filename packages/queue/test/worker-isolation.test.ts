@@ -110,6 +110,36 @@ it("resolves a close() that other code has called in the handlers that await it"
   expect(completed).toHaveLength(2);
 });
 
+it.for(["close", "pause"] as const)("completes the job of a plain function that returns %s()", async (method) => {
+  await openQueue(`returned-${method}`, { brokers }).add(1);
+  const handler = (): Promise<void> => worker[method]();
+  const { worker, completed } = openWorker(`returned-${method}`, handler, { brokers });
+  await until(() => completed.length === 1);
+  expect(completed[0]!.deliveryCount).toBe(1);
+});
+
+it("waits for a handler whose own pause() has resolved", async () => {
+  const queue = openQueue("resumed", { brokers });
+  await queue.add("pauses");
+  const events: string[] = [];
+  const handler = async ({ data }: Job): Promise<void> => {
+    if (data === "closes") {
+      events.push("closing");
+      await worker.close();
+    } else {
+      await worker.pause();
+      worker.resume();
+      await queue.add("closes");
+      await until(() => events.length > 0);
+      await sleep(200);
+    }
+    events.push(String(data));
+  };
+  const { worker, completed } = openWorker("resumed", handler, { brokers, concurrency: 2 });
+  await until(() => completed.length === 2);
+  expect(events).toEqual(["closing", "pauses", "closes"]);
+});
+
 it("waits for a handler's job in a timer that the handler has started", async () => {
   await openQueue("timer", { brokers }).add(1);
   let completedAtClose: number | undefined;

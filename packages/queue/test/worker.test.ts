@@ -221,13 +221,16 @@ it("rejects invalid options", () => {
   expect(() => Reflect.construct(Worker, ["topic", () => {}, { brokers }, {}])).toThrow("too many arguments");
 });
 
-it("rejects the arguments that its methods do not have, and warns of an event that it never emits", () => {
+it("warns of arguments that its methods do not have, and of an event that it never emits", async () => {
   const warning = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
-  const { worker } = openWorker("topic", () => {}, { brokers });
+  const { worker } = openWorker("topic", () => {}, { brokers, signal: null, fromBeginning: 0 } as never);
   for (const method of [worker.pause, worker.resume, worker.waitUntilReady]) {
-    expect(() => Reflect.apply(method, worker, [true])).toThrow(`too many arguments; the call is ${method.name}()`);
+    await Reflect.apply(method, worker, [true]);
+    expect(warning.mock.lastCall![0]).toContain(`arguments are ignored; the call is ${method.name}()`);
   }
-  expect(() => Reflect.apply(worker.close, worker, ["SIGTERM"])).toThrow("must be true or false, but is 'SIGTERM'");
+  expect(() => Reflect.apply(worker.close, worker, [{ force: false }])).toThrow("must be true or false");
+  await Reflect.apply(worker.close, worker, ["SIGTERM", 15]);
+  expect(warning.mock.lastCall![0]).toBe("close(force) forces, because its argument is truthy");
   Reflect.apply(worker.on, worker, ["stalled", () => {}]);
   expect(warning).toHaveBeenCalledWith('a worker never emits "stalled": listen to "lockLost"', expect.anything());
 });

@@ -16,6 +16,19 @@ export class Properties {
     return this.values.get(name) || undefined;
   }
 
+  /**
+   * Returns a timeout, or undefined if the property is missing.
+   *
+   * @throws UsageError
+   */
+  timeoutMs(name: string): number | undefined {
+    const digits = this.get(name);
+    if (digits === undefined) return undefined;
+    const ms = Number(digits);
+    if (/^\d+$/.test(digits) && ms >= 1 && ms <= 2 ** 31 - 1) return ms;
+    throw this.invalid(name, "must be a positive integer");
+  }
+
   /** @param words How to fix the property; printed after its name. Must not include a value that may be secret. */
   invalid(name: string, words: string): UsageError {
     return this.invalidFile(`${name}: ${words}`);

@@ -54,7 +54,7 @@ export async function readCommandConfig(
   return {
     settings: {
       clientId: properties.get("client.id") ?? PLAINTEXT.clientId,
-      requestTimeoutMs: requestTimeoutMs(properties),
+      requestTimeoutMs: properties.timeoutMs("request.timeout.ms") ?? PLAINTEXT.requestTimeoutMs,
       tls,
       sasl: usesSasl ? saslSettings(properties, overrides) : null,
     },
@@ -80,15 +80,6 @@ function withoutEffect(name: string): string | null {
   if (KNOWN.has(name) || isRegistryProperty(name, (each) => KNOWN.has(each))) return null;
   const nearest = nearestName(name, KNOWN_PROPERTIES);
   return `unknown Kafka client property${nearest === undefined ? "" : `; did you mean ${nearest}?`}`;
-}
-
-function requestTimeoutMs(properties: Properties): number {
-  const name = "request.timeout.ms";
-  const digits = properties.get(name);
-  if (digits === undefined) return PLAINTEXT.requestTimeoutMs;
-  const ms = Number(digits);
-  if (/^\d+$/.test(digits) && ms >= 1 && ms <= 2 ** 31 - 1) return ms;
-  throw properties.invalid(name, "must be a positive integer");
 }
 
 function serversOf(properties: Properties): readonly BootstrapServer[] | null {
