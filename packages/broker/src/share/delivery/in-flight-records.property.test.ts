@@ -157,6 +157,7 @@ it("agrees with a per-offset model, and finally completes every record", () => {
       const expected = model.records.slice(startOffset).map(format);
       const states = expected.map((_, index) => format(actual(startOffset + index)));
       expect(`${records.ranges.startOffset}: ${states}`).toBe(`${startOffset}: ${expected}`);
+      expect(records.ranges.completeCount).toBe(model.records.slice(startOffset).filter(isComplete).length);
     }
     for (let round = 0; round < 400 && records.ranges.startOffset < log.endOffset; round++) {
       fetch("a", 9, false);

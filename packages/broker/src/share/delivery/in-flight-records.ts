@@ -53,9 +53,14 @@ export class InFlightRecords {
     return this.ranges.all.reduce((least, { untilMs }) => (untilMs > 0 ? Math.min(least, untilMs) : least), Infinity);
   }
 
-  /** The offset at which the in-flight limit stops first deliveries. */
+  /**
+   * The offset at which the in-flight limit stops first deliveries. Complete records do not count, so that one slow or
+   * failing record does not stall the others, unless they make up so many ranges that the state must stop growing.
+   */
   get windowEndOffset(): number {
-    return this.ranges.startOffset + this.#context.settings().recordLocksMax;
+    const { startOffset, completeCount, all } = this.ranges;
+    const { recordLocksMax } = this.#context.settings();
+    return startOffset + recordLocksMax + (all.length < recordLocksMax ? completeCount : 0);
   }
 
   /** Returns the first records at or after the offset that are available now. The last such range has no end. */

@@ -35,6 +35,7 @@ export function sizeOf({ firstOffset, lastOffset }: Pick<StateBatch, "firstOffse
 export class RecordRanges {
   readonly #ranges: RecordRange[] = [];
   #startOffset: number;
+  #completeCount = 0;
 
   /** @param batches Ascending and disjoint. They may have gaps, and may begin before the start offset. */
   constructor(startOffset: number, batches: readonly StateBatch[]) {
@@ -53,6 +54,11 @@ export class RecordRanges {
 
   get endOffset(): number {
     return (this.#ranges.at(-1)?.lastOffset ?? this.#startOffset - 1) + 1;
+  }
+
+  /** Number of complete offsets after the start offset. */
+  get completeCount(): number {
+    return this.#completeCount;
   }
 
   get all(): readonly Readonly<RecordRange>[] {
@@ -77,10 +83,17 @@ export class RecordRanges {
     if (lastOffset >= endOffset) this.#ranges.push(undelivered(endOffset, lastOffset));
     const from = this.#splitAt(firstOffset);
     const to = this.#splitAt(lastOffset + 1);
-    for (let index = from; index < to; index++) change(this.#ranges[index]!);
+    for (let index = from; index < to; index++) {
+      const range = this.#ranges[index]!;
+      if (isComplete(range)) this.#completeCount -= sizeOf(range);
+      change(range);
+      if (isComplete(range)) this.#completeCount += sizeOf(range);
+    }
     this.#merge(Math.max(0, from - 1), Math.min(to + 1, this.#ranges.length));
     while (this.#ranges.length > 0 && isComplete(this.#ranges[0]!)) {
-      this.#startOffset = this.#ranges.shift()!.lastOffset + 1;
+      const first = this.#ranges.shift()!;
+      this.#startOffset = first.lastOffset + 1;
+      this.#completeCount -= sizeOf(first);
     }
   }
 

@@ -9,7 +9,7 @@ import { type Span, SpanLog } from "./testing/batches.ts";
 import { SETTINGS } from "./testing/settings.ts";
 import { DeliveryCounters } from "./view.ts";
 
-const { accept, release } = acknowledgeTypes;
+const { accept, gap, release } = acknowledgeTypes;
 const { available, acknowledged } = DELIVERY_STATES;
 const data = (...sizes: number[]) => sizes.map((size): Span => ["data", size]);
 
@@ -80,6 +80,23 @@ describe("selecting records", () => {
     expect(take({ isStrict: true })).toEqual(["10-10#1"]);
   });
 
+  it("does not count complete records against the in-flight limit", () => {
+    const { take, acknowledge } = setUp(data(5, 5, 5, 5, 5), { recordLocksMax: 10 });
+    expect(take({ isStrict: true })).toEqual(["0-9#1"]);
+    acknowledge(1, 9, accept);
+    expect([take({ isStrict: true }), take({ isStrict: true })]).toEqual([["10-18#1"], []]);
+  });
+
+  it("stops behind an incomplete record once the later ones have as many ranges as the limit", () => {
+    const { take, acknowledge, records } = setUp(data(100), { recordLocksMax: 10 });
+    for (let offset = 1; take({ isStrict: true }).length > 0; ) {
+      for (; offset < records.ranges.endOffset; offset++) acknowledge(offset, offset, offset % 2 ? accept : gap);
+    }
+    expect(records.ranges.all).toHaveLength(10);
+    acknowledge(0, 0, accept);
+    expect(take({ isStrict: true })).toEqual(["10-19#1"]);
+  });
+
   it("bounds how far a huge batch exceeds the in-flight limit", () => {
     expect(setUp(data(12_000), { recordLocksMax: 100 }).take()).toEqual(["0-10099#1"]);
   });
@@ -103,11 +120,10 @@ describe("selecting records", () => {
     expect(take(limits)).toEqual(["40000-40001#1", "40005-40005#1"]);
     acknowledge(40_000, 40_001, accept);
     acknowledge(40_005, 40_005, release);
-    expect(take(limits)).toEqual(["40005-40005#2"]);
+    expect(take(limits)).toEqual(["40005-40005#2", "45000-45000#1", "50000-50000#1"]);
     acknowledge(40_005, 40_005, accept);
-    expect(take(limits)).toEqual(["45000-45000#1"]);
     acknowledge(45_000, 45_000, accept);
-    expect([records.ranges.startOffset, take(limits)]).toEqual([50_000, ["50000-50000#1"]]);
+    expect([records.ranges.startOffset, take(limits)]).toEqual([50_000, []]);
   });
 
   it("archives markers and aborted batches without dead letters", () => {

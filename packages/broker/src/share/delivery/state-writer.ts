@@ -2,7 +2,7 @@ import { errorCodes } from "@chronik/kafka-protocol";
 import { DELIVERY_STATES, type ShareState, type StateBatch } from "../ports.ts";
 import type { PartitionContext } from "./context.ts";
 import type { InFlightRecords } from "./in-flight-records.ts";
-import { isComplete, type RecordRange, sizeOf } from "./record-ranges.ts";
+import type { RecordRange } from "./record-ranges.ts";
 import { isFenced, RetryPause } from "./retry.ts";
 
 type Done = (error: number) => void;
@@ -60,10 +60,8 @@ export class StateWriter {
   #takeChanges(): ShareState {
     const { ranges } = this.#records;
     const batches: StateBatch[] = [];
-    let deliveryCompleteCount = 0;
     this.#records.isDirty = false;
     ranges.updateAll((range) => {
-      if (isComplete(range)) deliveryCompleteCount += sizeOf(range);
       if (range.storage !== "dirty") return;
       range.storage = "writing";
       batches.push(storedForm(range));
@@ -73,7 +71,7 @@ export class StateWriter {
       stateEpoch: this.#stateEpoch,
       leaderEpoch,
       startOffset: ranges.startOffset,
-      deliveryCompleteCount,
+      deliveryCompleteCount: ranges.completeCount,
       batches,
     };
   }
