@@ -80,7 +80,8 @@ export function publicError(error: unknown): Error {
   }
   // Under Jest, the errors of Node.js belong to another realm and are not instances of this `Error`.
   if (error instanceof Error || types.isNativeError(error)) return error;
-  return new Error(typeof error === "string" ? error : "a value that is not an Error was thrown", { cause: error });
+  const message = isRecord(error) ? Reflect.get(error, "message") : error;
+  return new Error(typeof message === "string" ? message : "a value that is not an Error was thrown", { cause: error });
 }
 
 function parseBrokers(brokers: ConnectionOptions["brokers"]): Address[] {

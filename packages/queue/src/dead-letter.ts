@@ -4,7 +4,9 @@ import { QUEUE_HEADERS, RESERVED_HEADERS } from "./headers.ts";
 import type { DeadLetter } from "./inspection-types.ts";
 import { toText } from "./job.ts";
 
-export function toDeadLetter<Data>(letter: StoredDeadLetter, parse: (value: Buffer) => Data): DeadLetter<Data> {
+type Parse<Data> = (value: Buffer) => Data | Promise<Data>;
+
+export async function toDeadLetter<Data>(letter: StoredDeadLetter, parse: Parse<Data>): Promise<DeadLetter<Data>> {
   const { id, jobId, error, stack, attempts, time: timestamp } = letter;
   const headers = letter.headers.map(({ key, value }) => [key, toText(value) ?? ""] as const);
   const value = letter.value && Buffer.from(letter.value);
@@ -12,7 +14,7 @@ export function toDeadLetter<Data>(letter: StoredDeadLetter, parse: (value: Buff
     id,
     jobId,
     name: headers.findLast(([key]) => key === QUEUE_HEADERS.name)?.[1] ?? null,
-    data: value === null ? undefined : parseIfValid(value, parse),
+    data: value === null ? undefined : await parseIfValid(value, parse),
     value,
     key: toText(letter.key),
     headers: Object.fromEntries(headers.filter(([key]) => !RESERVED_HEADERS.has(key))),
@@ -24,9 +26,9 @@ export function toDeadLetter<Data>(letter: StoredDeadLetter, parse: (value: Buff
 }
 
 /** A job that cannot be parsed is a dead letter for that reason, and must not hide the others. */
-function parseIfValid<Data>(value: Buffer, parse: (value: Buffer) => Data): Data | undefined {
+async function parseIfValid<Data>(value: Buffer, parse: Parse<Data>): Promise<Data | undefined> {
   try {
-    return parse(value);
+    return await parse(value);
   } catch {
     return undefined;
   }

@@ -26,8 +26,6 @@ export interface FailedAttempt extends Failure {
 }
 
 const SCHEDULE_RETRY_MS = 1000;
-/** A held job keeps its partition's start offset from advancing, which eventually stalls the other jobs. */
-const HOLD_MS_MAX = 30_000;
 const CLEANUP_POLICY_AGE_MS_MAX = 10_000;
 const CLEANUP_POLICY_TIMEOUT_MS = 2000;
 
@@ -95,13 +93,12 @@ export class FailedJobs {
 
   /** While the schedule topic is unavailable, the backoff runs here. Otherwise an outage would use up the attempts. */
   async #scheduleOrHold(attempt: FailedAttempt, copy: SentRecord, delayMs: number): Promise<boolean> {
-    const startMs = nodeClock.monotonicMs();
-    const dueMs = startMs + delayMs;
+    const dueMs = nodeClock.monotonicMs() + delayMs;
     for (let leftMs = delayMs; ; ) {
       const outcome = await this.#schedule(attempt, copy, leftMs);
       if (outcome !== "unavailable") return outcome === "written";
-      const holdMs = Math.ceil(startMs + Math.min(delayMs, HOLD_MS_MAX) - nodeClock.monotonicMs());
-      if (holdMs <= 0 || !(await attempt.hold(Math.min(holdMs, SCHEDULE_RETRY_MS)))) return false;
+      leftMs = Math.ceil(dueMs - nodeClock.monotonicMs());
+      if (leftMs <= 0 || !(await attempt.hold(Math.min(leftMs, SCHEDULE_RETRY_MS)))) return false;
       leftMs = Math.max(0, Math.ceil(dueMs - nodeClock.monotonicMs()));
     }
   }

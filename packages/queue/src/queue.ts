@@ -63,7 +63,7 @@ export class Queue<Data = unknown> {
   readonly #cluster: Cluster;
   readonly #writer: JobWriter;
   readonly #serialize: (data: Data) => string | Uint8Array;
-  readonly #parse: (value: Buffer) => Data;
+  readonly #parse: (value: Buffer) => Data | Promise<Data>;
   readonly #defaults: DefaultJobOptions | undefined;
   readonly #deduplicationMs: number;
   readonly #timeoutMs: number;
@@ -210,7 +210,7 @@ export class Queue<Data = unknown> {
         if (letters.length === 0) await checkGroupExists(this.#cluster, { topic: this.topic, group });
         return letters;
       };
-      return (await this.#inspect(list)).map((letter) => toDeadLetter(letter, this.#parse));
+      return Promise.all((await this.#inspect(list)).map((letter) => toDeadLetter(letter, this.#parse)));
     });
   }
 
@@ -285,7 +285,7 @@ function checkAddArguments(data: unknown, options: JobOptions, extra: readonly u
 
 /** Rejects the third argument of BullMQ's `upsertJobScheduler`, which wraps the data. */
 function checkNotTemplate(data: unknown): void {
-  if (!isRecord(data) || !("data" in data || "opts" in data)) return;
+  if (!isRecord(data) || Object.keys(data).length === 0) return;
   if (Object.keys(data).some((key) => !["name", "data", "opts"].includes(key))) return;
   const call = "upsertSchedule(id, rule, data, { name, ...options })";
   throw new TypeError(`instead of a template { name, data, opts }, call ${call}; if this is the data, pass a name`);

@@ -31,7 +31,7 @@ export interface QueueOptions<Data = unknown> extends ConnectionOptions {
   /** Encodes a job's data. Default `JSON.stringify`. */
   readonly serialize?: ((data: Data) => string | Uint8Array) | undefined;
   /** Decodes the data of a dead letter. Defaults to JSON. */
-  readonly parse?: ((value: Buffer) => Data) | undefined;
+  readonly parse?: ((value: Buffer) => Data | Promise<Data>) | undefined;
   /** The share group to inspect. Defaults to the name of the topic. `setup` has a `group` of its own. */
   readonly group?: string | undefined;
   /** Applies to every job and schedule that does not set the option itself. */

@@ -1,4 +1,5 @@
 /** Rejects the arguments of a worker that would be ignored or misread, including those that BullMQ has. */
+import { types } from "node:util";
 import { checkInteger, checkNoMoreArguments, invalid, isRecord } from "./arguments.ts";
 import type { WorkerOptions } from "./worker-types.ts";
 
@@ -31,6 +32,7 @@ export const MISSING_EVENTS: ReadonlyMap<unknown, string> = new Map([
 export function checkWorkerArguments(handler: unknown, options: WorkerOptions, extra: readonly unknown[]): void {
   // The values are not shown, because misplaced options may hold credentials.
   if (typeof handler !== "function") throw new TypeError(`the handler must be a function; the call is ${CONSTRUCTOR}`);
+  if (types.isGeneratorFunction(handler)) throw new TypeError("the handler is a generator, which would never run");
   if (!isRecord(options)) throw new TypeError(`the options must be an object; the call is ${CONSTRUCTOR}`);
   checkNoMoreArguments(CONSTRUCTOR, extra);
   const misplaced = Object.keys(options).find((name) => MISPLACED_OPTIONS.has(name));

@@ -41,7 +41,7 @@ export interface WorkerOptions<Data = unknown> extends ConnectionOptions {
    */
   readonly timeout?: number | undefined;
   /** Decodes and validates a job's data. If it throws, the job fails without further attempts. Defaults to JSON. */
-  readonly parse?: ((value: Buffer) => Data) | undefined;
+  readonly parse?: ((value: Buffer) => Data | Promise<Data>) | undefined;
   /**
    * Whether to set the group's `share.auto.offset.reset` to `earliest` if it is not set, so that a new group also
    * receives the jobs that were added before its first worker started. Default true.

@@ -1,5 +1,6 @@
+import { AsyncResource } from "node:async_hooks";
 import { captureRejectionSymbol, EventEmitter, setMaxListeners } from "node:events";
-import { inspect } from "node:util";
+import { inspect, types } from "node:util";
 import {
   type Acknowledgement,
   Backoff,
@@ -43,7 +44,9 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
   readonly topic: string;
   readonly group: string;
   readonly #handler: Handler<Data, Result>;
-  readonly #parse: (value: Buffer) => Data;
+  readonly #parse: (value: Buffer) => Data | Promise<Data>;
+  /** The async context of the constructor, in which every job starts. */
+  readonly #origin = new AsyncResource("ChronikWorker");
   readonly #timeoutMs: number | undefined;
   readonly #settings: GroupSettingsCache;
   readonly #failedJobs: FailedJobs;
@@ -185,7 +188,7 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
       capacity: 0,
       fetchesUnassigned: true,
       isNearLimit: (deliveryCount) => this.#isNearLimit(deliveryCount),
-      onDelivery: (delivery) => void this.#process(delivery),
+      onDelivery: (delivery) => this.#origin.runInAsyncScope(this.#startJob, this, delivery),
       onError: (error) => this.#onError(error),
       onAssignment: () => this.#onJoined(),
     });
@@ -233,6 +236,11 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
     return deliveryCount > Math.ceil((this.#settings.latest?.deliveryLimit ?? DEFAULT_DELIVERY_LIMIT) / 2);
   }
 
+  /** Uses a resource of its own, because `AsyncLocalStorage.enterWith` changes the current one. */
+  #startJob(delivery: Delivery): void {
+    void new AsyncResource("ChronikJob").runInAsyncScope(this.#process, this, delivery);
+  }
+
   async #process(delivery: Delivery): Promise<void> {
     const { record, deliveryCount } = delivery;
     const { group } = this;
@@ -245,8 +253,7 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
     let result: Result;
     try {
       policy = this.#parseJob(job, record);
-      this.#notify(() => this.emit("active", job));
-      result = await attempt.run(() => this.#handlers.run(attempt.status, this.#handler, job), this.#timeoutMs);
+      result = await attempt.run(() => this.#handle(attempt), this.#timeoutMs);
     } catch (thrown) {
       const error = publicError(thrown);
       const hold = (waitMs: number) => this.#hold(delivery, waitMs);
@@ -269,6 +276,22 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
       return this.#notify(() => this.emit("failed", job, error) || warn(`job ${jobId} of ${job.topic} failed`, error));
     }
     if (await acknowledge(delivery, "accept")) this.#notify(() => this.emit("completed", job, result));
+  }
+
+  /** Waits for the result of an asynchronous `parse`, and calls the handler. */
+  #handle({ job, status }: Attempt): Promise<Result> {
+    const start = (): Promise<Result> => {
+      this.#notify(() => this.emit("active", job as Job<Data>));
+      return this.#handlers.run(status, this.#handler, job as Job<Data>);
+    };
+    const parsing = job.data;
+    if (!types.isPromise(parsing)) return start();
+    Object.assign(job, { data: undefined });
+    return parsing.then((data) => {
+      job.signal.throwIfAborted();
+      Object.assign(job, { data });
+      return start();
+    });
   }
 
   /** See `FailedAttempt.hold`. `pause` and `close` wait for every job, so they end the hold. */

@@ -1,9 +1,10 @@
+import { AsyncLocalStorage } from "node:async_hooks";
 /** Tests that a job or a worker does not hold up or harm the other jobs. */
 import { once } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Job } from "@chronik/queue";
 import { type RunningNode, startNode } from "@chronik/server";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import { FAST, manualHandler, numberedJobs, openNode, openQueue, openWorker, until } from "./fixture.ts";
 
 let kafka: RunningNode;
@@ -153,6 +154,39 @@ it("waits for a handler's job in a timer that the handler has started", async ()
   const { worker, completed } = openWorker("timer", handler, { brokers });
   await until(() => completedAtClose !== undefined);
   expect(completedAtClose).toBe(1);
+});
+
+it("runs other jobs during a backoff, however many there are", async () => {
+  const queue = openQueue("window", { brokers });
+  await queue.setup({ partitions: 1, backoff: 60_000 });
+  await queue.addBulk(numberedJobs(2500));
+  const handler = ({ data }: Job) => (data === 0 ? Promise.reject(new Error("failed")) : undefined);
+  const { completed, failed } = openWorker("window", handler, { brokers, concurrency: 500 });
+  await until(() => completed.length === 2499);
+  expect(failed).toHaveLength(1);
+});
+
+it("starts every job in the async context of the constructor", async () => {
+  await openQueue("context", { brokers }).addBulk(numberedJobs(3));
+  const storage = new AsyncLocalStorage<string>();
+  onTestFinished(() => storage.disable());
+  const seen: unknown[] = [];
+  const handler = (): void => {
+    seen.push(storage.getStore());
+    storage.enterWith("job");
+  };
+  storage.run("constructor", () => openWorker("context", handler, { brokers, concurrency: 2 }));
+  await until(() => seen.length === 3);
+  expect(seen).toEqual(["constructor", "constructor", "constructor"]);
+});
+
+it("awaits an async parse, and retries a job if it rejects", async () => {
+  await openQueue("async-parse", { brokers }).add(1);
+  const parse = vi.fn(async (value: Buffer) => `parsed ${value}`).mockRejectedValueOnce({ message: "unavailable" });
+  const { completed, failed } = openWorker("async-parse", () => {}, { brokers, parse });
+  await until(() => completed.length === 1);
+  expect(failed).toMatchObject([[{ data: undefined }, { message: "unavailable" }]]);
+  expect(completed[0]!.data).toBe("parsed 1");
 });
 
 it("fails an attempt that times out, and frees its slot even if the handler continues", async () => {

@@ -128,19 +128,6 @@ it("completes a job if the lock has expired only by the worker's estimate", asyn
   expect([completed.length, lost.length]).toEqual([1, 0]);
 });
 
-it("holds a job for a limited time, because it would stall its partition", async () => {
-  const { brokers } = await openNode();
-  const queue = openQueue("outage", { brokers });
-  await queue.setup({ lockDuration: 60_000 });
-  await queue.add("bad", { attempts: 3, backoff: 3_600_000 });
-  const send = vi.spyOn(RecordSender.prototype, "send").mockRejectedValue(new ClientError("TIMED_OUT", "no leader"));
-  const { failed, lost } = openWorker("outage", () => Promise.reject(new Error("try later")), { brokers });
-  await until(() => send.mock.calls.length > 0);
-  skipTime(31_000);
-  await until(() => failed.length === 1);
-  expect(lost).toEqual([]);
-});
-
 it("keeps a job's backoff, and runs other jobs, while the schedule topic is unavailable", async () => {
   const kafka = await openNode();
   const { brokers } = kafka;

@@ -217,6 +217,7 @@ it("rejects invalid options", () => {
   expect(start({ signal: new AbortController() })).toThrow("signal must be an AbortSignal");
   expect(start({ lockDuration: 1000 })).toThrow("use queue.setup({ lockDuration })");
   expect(start({ connection: {} })).toThrow("brokers:");
+  expect(() => new Worker("topic", function* () {}, { brokers })).toThrow("is a generator");
   expect(() => Reflect.construct(Worker, ["topic", "./handler.js", { brokers }])).toThrow("must be a function");
   expect(() => Reflect.construct(Worker, ["topic", () => {}, { brokers }, {}])).toThrow("too many arguments");
 });
