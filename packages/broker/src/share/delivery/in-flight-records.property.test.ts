@@ -105,7 +105,6 @@ it("agrees with a per-offset model, and finally completes every record", () => {
       if (isStrict) expect(count).toBeLessThanOrEqual(recordsMax);
       for (const { firstOffset, lastOffset, deliveryCount } of ranges) {
         if (deliveryCount === settings.deliveryCountLimit && deliveryCount > 2) expect(count).toBe(1);
-        if (isStrict && deliveryCount === 1) expect(lastOffset).toBeLessThan(records.windowEndOffset);
         for (const record of model.records.slice(firstOffset, lastOffset + 1)) {
           const isFree = record.isDeliverable && record.deliveryState === available && record.untilMs === 0;
           expect([isFree, record.deliveryCount + 1]).toEqual([true, deliveryCount]);
@@ -117,6 +116,10 @@ it("agrees with a per-offset model, and finally completes every record", () => {
         const isSkipped = offset < records.ranges.startOffset || actual(offset)?.deliveryState === archived;
         if (!record.isDeliverable && isSkipped) model.set(record, archived);
       }
+      const newest = ranges.findLast(({ deliveryCount }) => deliveryCount === 1);
+      if (!isStrict || newest === undefined) return;
+      const inFlight = model.records.slice(0, newest.lastOffset + 1).filter((record) => !isComplete(record));
+      expect(inFlight.length).toBeLessThanOrEqual(settings.recordLocksMax);
     };
     const wait = (ms: number): void => {
       model.nowMs += ms;
