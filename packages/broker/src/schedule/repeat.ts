@@ -19,10 +19,12 @@ interface CronRule {
   last: { readonly afterMs: number; readonly nextMs: number | null } | null;
 }
 
-const RULES_MAX = 1000;
+const CACHED_MAX = 1000;
 
 /** An evaluation takes up to a millisecond, and many jobs usually share a rule. */
 const rules = new Map<string, CronRule>();
+/** Each holds about 100 KB outside the heap, which the garbage collector is slow to free. */
+const zones = new Map<string, TimeZone>();
 
 export function isSameRepeat(one: Repeat, other: Repeat): boolean {
   return one.cron === other.cron && one.timezone === other.timezone && one.everyMs === other.everyMs;
@@ -46,16 +48,18 @@ export function nextOccurrence({ cron, timezone, everyMs }: Repeat, afterMs: num
 }
 
 function ruleOf(pattern: string, timeZone: string): CronRule {
-  const key = `${timeZone}\n${pattern}`;
-  let rule = rules.get(key);
-  if (rule !== undefined) return rule;
-  // Without a callback, the library starts no timer and reads no clock.
-  const cron = new Cron(pattern, { utcOffset: 0 });
-  const hasFixedHours = pattern !== "@hourly" && !/^[*?]/.test(pattern.split(/\s+/).at(-4) ?? "");
-  rule = { cron, zone: new TimeZone(timeZone), hasFixedHours, last: null };
-  if (rules.size >= RULES_MAX) rules.delete(rules.keys().next().value!);
-  rules.set(key, rule);
-  return rule;
+  return cached(rules, `${timeZone}\n${pattern}`, () => {
+    // Without a callback, the library starts no timer and reads no clock.
+    const cron = new Cron(pattern, { utcOffset: 0 });
+    const hasFixedHours = pattern !== "@hourly" && !/^[*?]/.test(pattern.split(/\s+/).at(-4) ?? "");
+    return { cron, zone: cached(zones, timeZone, () => new TimeZone(timeZone)), hasFixedHours, last: null };
+  });
+}
+
+function cached<Value>(cache: Map<string, Value>, key: string, create: () => Value): Value {
+  const value = cache.get(key) ?? create();
+  if (cache.set(key, value).size > CACHED_MAX) cache.delete(cache.keys().next().value!);
+  return value;
 }
 
 function evaluate({ cron, zone, hasFixedHours }: CronRule, afterMs: number): number | null {
