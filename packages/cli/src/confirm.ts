@@ -35,7 +35,7 @@ export async function confirm(question: string, { yes }: ConfirmFlags, options: 
   if (proceedsInScripts && terminal.isScripted) return;
   if (terminal.input.isTTY !== true) {
     if (proceedsInScripts) return;
-    throw new UsageError(`${question} Add --yes to confirm, or --dry-run to preview the change.`);
+    throw new UsageError(`${escapeLine(question)} Add --yes to confirm, or --dry-run to preview the change.`);
   }
   if (await awaitUser(() => askYesOrNo(question, terminal))) return;
   throw Object.assign(new Error("canceled; nothing was changed"), { code: "CANCELED" });

@@ -74,10 +74,15 @@ function copyIdOf({ record: { partition, offset, timestamp }, group }: Failure):
 }
 
 /** Adds the message of the cause, which says why a `fetch()` failed. Its other fields could hold credentials. */
-function stackOf({ stack, cause }: Error, message: string): string {
+function stackOf(error: Error, message: string): string {
+  const { stack, cause } = error;
   const hasMessage = typeof cause === "string" || types.isNativeError(cause) || cause instanceof Error;
   const causeText = hasMessage ? `\nCaused by: ${messageOf(publicError(cause)).slice(0, MESSAGE_LENGTH_MAX)}` : "";
-  return String(stack ?? message).slice(0, STACK_LENGTH_MAX - causeText.length) + causeText;
+  // A long message would leave no space for the frames.
+  const text = String(stack ?? message).replace(String(error.message), () =>
+    String(error.message).slice(0, MESSAGE_LENGTH_MAX),
+  );
+  return text.slice(0, STACK_LENGTH_MAX - causeText.length) + causeText;
 }
 
 /** An `AggregateError`, which Node.js throws if no address of a host accepts a connection, often has no message. */

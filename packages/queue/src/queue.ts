@@ -117,17 +117,15 @@ export class Queue<Data = unknown> {
    * @throws QueueError. If it is `retriable`, the job may have been added, unless its `code` is `QUEUE_FULL`.
    */
   add(data: Data, options: JobOptions = {}, ...extra: never[]): Promise<AddedJob> {
-    // Not an async function, because a suspended one costs memory for each waiting job.
     return this.#track(() => {
       checkAddArguments(data, options, extra);
-      const record = this.#toRecord(data, options);
-      return this.#writer.write([record]).then(([position]) => toAddedJob(record, position!));
+      return this.#addOne(this.#toRecord(data, options));
     });
   }
 
   /** Adds several jobs. This is not atomic: after a `QueueError`, some of them may have been added. */
   addBulk(jobs: readonly ({ readonly data: Data } & JobOptions)[], ...extra: never[]): Promise<AddedJob[]> {
-    return this.#track(async () => {
+    return this.#track(() => {
       // As a callback of `map`, it also receives an index and an array.
       checkNoMoreArguments("addBulk([{ data, ...options }])", extra.filter(isRecord));
       if (!Array.isArray(jobs)) throw invalid("the argument of addBulk", "an array of { data, ...options }", jobs);
@@ -136,7 +134,7 @@ export class Queue<Data = unknown> {
         checkOptionNames("a job of addBulk", job, BULK_OPTIONS);
         return this.#toRecord(job.data, job);
       });
-      return (await this.#writer.write(records)).map((position, index) => toAddedJob(records[index]!, position));
+      return this.#addAll(records);
     });
   }
 
@@ -252,21 +250,37 @@ export class Queue<Data = unknown> {
     return jobRecord(this.#serialize(data), withDefaults(options, this.#defaults), this.#deduplicationMs);
   }
 
+  /** These two are separate methods, so that their callbacks do not keep the caller's data in memory. */
+  #addOne(record: JobRecord): Promise<AddedJob> {
+    return this.#writer.write([record]).then(([position]) => toAddedJob(record, position!));
+  }
+
+  #addAll(records: readonly JobRecord[]): Promise<AddedJob[]> {
+    return this.#writer.write(records).then((all) => all.map((position, at) => toAddedJob(records[at]!, position)));
+  }
+
   async #takesEffect(record: JobRecord): Promise<boolean> {
     return !(await this.#writer.write([record]))[0]!.isIgnored;
   }
 
-  async #track<Result>(start: () => Promise<Result>): Promise<Result> {
-    if (this.#isClosing) throw new QueueError(`queue ${this.topic} is closed`, { retriable: false });
-    let call: Promise<Result> | undefined;
+  /** Not an async function, which would keep `start` and the arguments that it refers to in memory. */
+  #track<Result>(start: () => Promise<Result>): Promise<Result> {
     try {
-      call = start();
-      this.#pending.add(call);
+      if (this.#isClosing) throw new QueueError(`queue ${this.topic} is closed`, { retriable: false });
+      return this.#finish(start());
+    } catch (error) {
+      return Promise.reject(publicError(error));
+    }
+  }
+
+  async #finish<Result>(call: Promise<Result>): Promise<Result> {
+    this.#pending.add(call);
+    try {
       return await call;
     } catch (error) {
       throw publicError(error);
     } finally {
-      if (call !== undefined) this.#pending.delete(call);
+      this.#pending.delete(call);
     }
   }
 }

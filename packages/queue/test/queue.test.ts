@@ -1,3 +1,5 @@
+import { setFlagsFromString } from "node:v8";
+import { runInNewContext } from "node:vm";
 import { Cluster, readConfigs } from "@chronik/client";
 import { UnrecoverableError } from "@chronik/queue";
 import { readmeExample } from "@chronik/testkit/readme-example";
@@ -69,6 +71,20 @@ it("counts the memory of a waiting call, whatever the size of its data", async (
     expect(added).toBeLessThan(50);
     expect(results.at(-1)).toMatchObject({ reason: { code: "QUEUE_FULL" } });
   }
+});
+
+it("does not keep the data of a waiting call in memory", async () => {
+  setFlagsFromString("--expose-gc");
+  const kafka = await openNode();
+  const queue = openQueue("jobs", { brokers: kafka.brokers });
+  await kafka.close();
+  const data = [new WeakRef({ number: 1 }), new WeakRef({ number: 2 })];
+  const calls = Promise.allSettled([queue.add(data[0]!.deref()), queue.addBulk([{ data: data[1]!.deref() }])]);
+  await new Promise(setImmediate);
+  runInNewContext("gc")();
+  expect(data.map((each) => each.deref())).toEqual([undefined, undefined]);
+  await queue.close(true);
+  expect(await calls).toMatchObject([{ status: "rejected" }, { status: "rejected" }]);
 });
 
 it("leaves the signal and the group of shared options to the worker", async () => {
