@@ -98,8 +98,9 @@ export class Cluster {
     options?: RequestOptions,
   ): Promise<ResponseOf<Api>> {
     const send = (connection: Connection) => connection.request(api, body, options);
-    if (destination === "any" && REPEATABLE.has(api)) return this.#anyNode.requestWithBackup(send);
-    return send(await this.connectionTo(destination));
+    if (destination !== "any" || !REPEATABLE.has(api)) return send(await this.connectionTo(destination));
+    const reportsOutdated = (response: unknown) => (response as MetadataResponse).mayBeOutdated;
+    return this.#anyNode.request(send, (api as AnyApi) === metadata ? reportsOutdated : undefined);
   }
 
   /**
@@ -112,7 +113,11 @@ export class Cluster {
     creating = false,
     from: Destination = "any",
   ): Promise<MetadataResponse> {
-    const body = { topics: topics?.map((name) => ({ name })) ?? null, allowAutoTopicCreation: creating };
+    const body = {
+      topics: topics?.map((name) => ({ name })) ?? null,
+      allowAutoTopicCreation: creating,
+      includeFreshness: true,
+    };
     const response = await this.request(from, metadata, body);
     this.#topology.update(response);
     this.#connector.closeOutdated();
@@ -122,7 +127,7 @@ export class Cluster {
   /** Like {@link describe}, but never returns an older leader of a partition than an earlier call did. */
   async describeLeaders(topics: readonly string[]): Promise<Leaders> {
     const { merged, isOutdated } = this.#leaderEpochs.merge(await this.describe(topics));
-    // An isolated Chronik node names itself as the controller, so a node that names another is the better source.
+    // An isolated node of an older Chronik only names itself as the controller, so a node that names another is the better source.
     const { nodeId } = this.#anyNode;
     const isSuspect = isOutdated || nodeId === null || nodeId === merged.controllerId;
     return { ...merged, isInDoubt: this.#anyNode.moveOn(isSuspect ? MOVE_MS_MIN : MOVE_MS_MAX) };

@@ -8,7 +8,6 @@ import type { NodeConfig } from "../config/node-config.ts";
 import type { NodeRegistry } from "../schema-registry/node-registry.ts";
 import { readVersion } from "../version.ts";
 import type { ClientListeners } from "./client-listeners.ts";
-import { watchFreshness } from "./metadata-freshness.ts";
 import type { StartupProgress } from "./startup-progress.ts";
 
 export interface ConsoleNodeOptions {
@@ -35,7 +34,6 @@ export function createConsoleNode(options: ConsoleNodeOptions): ConsoleNode {
     return running.request({ method: "GET", path }, caller);
   };
   const limitedLog = new LimitedLog({ logger, clock: nodeClock });
-  const mayBeOutdated = watchFreshness(broker);
   return {
     nodeId: config.nodeId,
     clusterId,
@@ -84,7 +82,6 @@ export function createConsoleNode(options: ConsoleNodeOptions): ConsoleNode {
     facts: () => ({
       rates: throughput.rates,
       clusterThroughput: throughput.clusterThroughput,
-      mayBeOutdated: mayBeOutdated(),
       fullNodes: broker()?.fullNodes ?? [],
       minInsyncReplicas: config.broker.topicDefaults?.minInsyncReplicas ?? 1,
     }),

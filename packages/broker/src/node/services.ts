@@ -65,6 +65,8 @@ export function makeServices(
       const { leader } = loop.basicStatus();
       return leader === NO_NODE ? options.nodeId : leader;
     },
+    mayBeOutdated: () =>
+      loop.basicStatus().leader === NO_NODE || metadata.image.nodes.get(options.nodeId)?.fenced !== false,
     propose,
   };
 }

@@ -1,9 +1,10 @@
 import { type Address, nodeClock } from "@chronik/common";
+import { metadata } from "@chronik/kafka-protocol";
 import { ClientError } from "../client-error.ts";
 import type { ClientSettings } from "../client-settings.ts";
 import { COMMAND_LINE_ADVICE } from "../connection/advice.ts";
 import type { Connection } from "../connection/connection.ts";
-import { type Connector, OVERDUE_MS, type VerifiedConnection } from "./connector.ts";
+import { BROKERS_ONLY, type Connector, OVERDUE_MS, type VerifiedConnection } from "./connector.ts";
 import { findNode } from "./find-node.ts";
 import { isSameAddress, type Topology } from "./topology.ts";
 
@@ -16,6 +17,10 @@ export interface AnyNodeParts {
 
 /** A broker that lists only itself is usually right, so the client looks for others less often. */
 const ALONE_SEARCH_MS_MIN = 5000;
+/** How long a node counts as current after it has reported that, and how long a failed search for one is valid. */
+const FRESHNESS_MS = 1000;
+/** Bounds the delay of a request while no node is current, for example because a majority is frozen. */
+const CURRENT_SEARCH_MS_MAX = 2000;
 
 /**
  * The connection for requests that any node can serve. It stays with one node, so that a caller reads its own writes,
@@ -28,6 +33,11 @@ export class AnyNode {
   #searchedAtMs = 0;
   #connecting: Promise<Connection> | null = null;
   #replacing: Promise<void> | null = null;
+  #leaving: Promise<void> | null = null;
+  /** No search for a current node starts before this time, because the last one has failed. */
+  #leaveAfterMs = Number.NEGATIVE_INFINITY;
+  /** The last connection whose node reported current metadata. */
+  #checked: { readonly connection: Connection; readonly atMs: number } | null = null;
   #closed = new AbortController();
 
   constructor(parts: AnyNodeParts) {
@@ -45,8 +55,66 @@ export class AnyNode {
     return this.#connecting;
   }
 
-  /** Sends a request that is safe to repeat. If the node is silent, also sends it to the node that replaces it. */
-  async requestWithBackup<Response>(send: (connection: Connection) => Promise<Response>): Promise<Response> {
+  /**
+   * Sends a request that is safe to repeat. If the node's metadata may be outdated and that of another node is not, it
+   * returns the response of the latter.
+   *
+   * @param reportsOutdated Reads that from a response that has it. Otherwise the node is asked afterward.
+   */
+  async request<Response>(
+    send: (connection: Connection) => Promise<Response>,
+    reportsOutdated?: (response: Response) => boolean,
+  ): Promise<Response> {
+    const { connection, response } = await this.#requestWithBackup(async (connection) => {
+      return { connection, response: await send(connection) };
+    });
+    if (!this.mayHaveOthers || this.#parts.settings.staysOnBootstrap) return response;
+    if (!(await this.#isOutdated(connection, reportsOutdated?.(response)))) return response;
+    if (this.#current?.connection === connection) await this.#leaveOutdated();
+    return this.#current?.connection === connection ? response : this.#requestWithBackup(send);
+  }
+
+  async #isOutdated(connection: Connection, reported: boolean | undefined): Promise<boolean> {
+    const atMs = nodeClock.monotonicMs();
+    const isRecent = this.#checked?.connection === connection && atMs - this.#checked.atMs < FRESHNESS_MS;
+    if (reported === undefined && isRecent) return false;
+    const ask = async (each: Connection) => {
+      // Another node has taken over, so the response in question cannot be checked.
+      return each !== connection || (await each.request(metadata, BROKERS_ONLY)).mayBeOutdated;
+    };
+    const isOutdated = reported ?? (await this.#requestWithBackup(ask));
+    this.#checked = isOutdated ? null : { connection, atMs };
+    return isOutdated;
+  }
+
+  async #leaveOutdated(): Promise<void> {
+    if (nodeClock.monotonicMs() < this.#leaveAfterMs) return;
+    this.#leaving ??= this.#findCurrent().finally(() => {
+      this.#leaving = null;
+    });
+    return this.#leaving;
+  }
+
+  async #findCurrent(): Promise<void> {
+    const { signal } = this.#closed;
+    const limit = new AbortController();
+    const end = () => limit.abort(new ClientError("TIMED_OUT", "found no node with current metadata"));
+    const timer = setTimeout(end, CURRENT_SEARCH_MS_MAX);
+    signal.addEventListener("abort", end);
+    try {
+      this.#adopt(await this.#search(this.#others(), { needsCurrent: true, signal: limit.signal }));
+    } catch (error) {
+      // The outdated node remains the best source, as during an election.
+      if (!(error instanceof ClientError)) throw error;
+      this.#leaveAfterMs = nodeClock.monotonicMs() + FRESHNESS_MS;
+    } finally {
+      clearTimeout(timer);
+      signal.removeEventListener("abort", end);
+    }
+  }
+
+  /** If the node is silent, also sends the request to the node that replaces it. */
+  async #requestWithBackup<Response>(send: (connection: Connection) => Promise<Response>): Promise<Response> {
     let latest = await this.connection();
     let timer: NodeJS.Timeout | undefined;
     let isSettled = false;
@@ -114,7 +182,7 @@ export class AnyNode {
   async #replace(): Promise<void> {
     const old = this.#current;
     if (old === null || !old.connection.isOpen || !this.mayHaveOthers) return;
-    const others = this.#candidates().filter((address) => !isSameAddress(address, old.address));
+    const others = this.#others();
     if (others.length === 0 || this.#parts.settings.staysOnBootstrap) return;
     this.#replacing ??= this.#search(others)
       .then(
@@ -130,12 +198,15 @@ export class AnyNode {
     return this.#replacing;
   }
 
-  async #search(candidates: readonly Address[]): Promise<VerifiedConnection> {
+  async #search(
+    candidates: readonly Address[],
+    { needsCurrent = false, signal = this.#closed.signal } = {},
+  ): Promise<VerifiedConnection> {
     const { connector, topology, settings } = this.#parts;
     const advice = (settings.advice ?? COMMAND_LINE_ADVICE).noBroker;
     const { isDiscovered } = topology;
     try {
-      return await findNode({ connector, candidates, isDiscovered, advice, signal: this.#closed.signal });
+      return await findNode({ connector, candidates, isDiscovered, advice, needsCurrent, signal });
     } finally {
       this.#searchedAtMs = nodeClock.monotonicMs();
     }
@@ -145,6 +216,10 @@ export class AnyNode {
     this.retire();
     this.#current = found;
     return found.connection;
+  }
+
+  #others(): readonly Address[] {
+    return this.#candidates().filter((address) => !isSameAddress(address, this.#current!.address));
   }
 
   #candidates(): readonly Address[] {

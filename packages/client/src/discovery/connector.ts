@@ -8,6 +8,8 @@ import { isSameAddress, type Topology } from "./topology.ts";
 export interface VerifiedConnection {
   readonly connection: Connection;
   readonly address: Address;
+  /** Whether the node reported in the handshake that its metadata may be outdated. */
+  readonly wasOutdated: boolean;
 }
 
 /** A connection from the start of its handshake until it closes. */
@@ -23,6 +25,7 @@ interface WatchedConnection {
 
 /** After this long without a response, the client asks other nodes. The request itself continues. */
 export const OVERDUE_MS = 1000;
+export const BROKERS_ONLY = { topics: [], allowAutoTopicCreation: false, includeFreshness: true };
 
 /**
  * Opens the connections of one client, and verifies that each leads to the client's cluster before it is used. Closes a
@@ -58,14 +61,13 @@ export class Connector {
     this.#watch(own);
     try {
       const connection = await Connection.open(address, { ...this.#settings, signal: aborter.signal });
-      const body = { topics: [], allowAutoTopicCreation: false };
-      const response = await connection.request(metadata, body, { timeoutMs: CONNECT_MS_MAX });
+      const response = await connection.request(metadata, BROKERS_ONLY, { timeoutMs: CONNECT_MS_MAX });
       this.#topology.verify(address, response);
       own.nodeId ??= this.#topology.nodeAt(address);
       own.connection = connection;
       this.closeOutdated();
       aborter.signal.throwIfAborted();
-      return { connection, address };
+      return { connection, address, wasOutdated: response.mayBeOutdated };
     } catch (error) {
       const failure = aborter.signal.aborted ? aborter.signal.reason : error;
       abandon();

@@ -11,6 +11,8 @@ export interface NodeSearch {
   readonly candidates: readonly Address[];
   /** Whether the client has reached its cluster before. */
   readonly isDiscovered: boolean;
+  /** Whether to pass over a node whose metadata may be outdated. */
+  readonly needsCurrent: boolean;
   /** The remedy if nothing listens. */
   readonly advice: string;
   readonly signal: AbortSignal;
@@ -50,6 +52,11 @@ export function findNode(search: NodeSearch): Promise<VerifiedConnection> {
       end();
       resolve(found);
     };
+    const checkCurrent = (found: VerifiedConnection) => {
+      if (!search.needsCurrent || !found.wasOutdated) return found;
+      found.connection.close();
+      throw new ClientError("NOT_NOW", `${formatAddress(found.address)} (its metadata may be outdated)`);
+    };
     const startNext = () => {
       if (ended.signal.aborted) return;
       if (failed === addresses.length) return fail(summarize(failures, search));
@@ -57,14 +64,17 @@ export function findNode(search: NodeSearch): Promise<VerifiedConnection> {
       const index = started++;
       clearTimeout(timer);
       timer = setTimeout(startNext, STAGGER_MS);
-      connector.open(addresses[index]!, null, ended.signal).then(succeed, (error) => {
-        if (!(error instanceof ClientError)) return fail(error);
-        // The other bootstrap servers would reject the same credentials too.
-        if (!isDiscovered && error.kafkaCode === errorCodes.SASL_AUTHENTICATION_FAILED) return fail(error);
-        failures[index] = error;
-        failed++;
-        startNext();
-      });
+      connector
+        .open(addresses[index]!, null, ended.signal)
+        .then(checkCurrent)
+        .then(succeed, (error) => {
+          if (!(error instanceof ClientError)) return fail(error);
+          // The other bootstrap servers would reject the same credentials too.
+          if (!isDiscovered && error.kafkaCode === errorCodes.SASL_AUTHENTICATION_FAILED) return fail(error);
+          failures[index] = error;
+          failed++;
+          startNext();
+        });
     };
     signal.addEventListener("abort", cancel);
     startNext();

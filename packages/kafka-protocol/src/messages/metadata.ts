@@ -1,11 +1,15 @@
 import { defineApi, type RequestInputOf, type RequestOf, type ResponseInputOf, type ResponseOf } from "../api.ts";
 import { array, bool, int16, int32, string, uuid } from "../schema/field.ts";
+import { CHRONIK_TAG } from "./chronik-tag.ts";
 
 /**
  * Describes the cluster to a client: brokers, controller, topics, partitions and their leaders.
  *
  * To request all topics, send an empty list in version 0 and null from version 1, in which an empty list means no
  * topics. Responses carry topic ids from version 10, and requests may use them from version 12 (KIP-516).
+ *
+ * `includeFreshness` is Chronik's extension: `mayBeOutdated` then reports whether the node knows no metadata leader or
+ * is fenced, as when it is cut off from its peers.
  */
 export const metadata = defineApi({
   key: 3,
@@ -23,6 +27,7 @@ export const metadata = defineApi({
     allowAutoTopicCreation: bool({ versions: "4+", default: true }),
     includeClusterAuthorizedOperations: bool({ versions: "8-10" }),
     includeTopicAuthorizedOperations: bool({ versions: "8+" }),
+    includeFreshness: bool({ versions: "9+", tag: CHRONIK_TAG, ignorable: true }),
   },
   response: {
     throttleTimeMs: int32({ versions: "3+", ignorable: true }),
@@ -58,6 +63,7 @@ export const metadata = defineApi({
     }),
     clusterAuthorizedOperations: int32({ versions: "8-10", default: -2147483648 }),
     errorCode: int16({ versions: "13+", ignorable: true }),
+    mayBeOutdated: bool({ versions: "9+", tag: CHRONIK_TAG, ignorable: true }),
   },
 });
 

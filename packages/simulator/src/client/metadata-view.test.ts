@@ -16,7 +16,7 @@ function response(
   const topic = { name: "t", topicId: options.topicId ?? ID, errorCode: options.errorCode ?? 0, partitions };
   const topics = [{ ...topic, isInternal: false, topicAuthorizedOperations: 0 }];
   const rest = { throttleTimeMs: 0, clusterId: null, controllerId: 1, clusterAuthorizedOperations: 0, errorCode: 0 };
-  return { ...rest, brokers, topics };
+  return { ...rest, brokers, topics, mayBeOutdated: false };
 }
 
 describe("MetadataView", () => {

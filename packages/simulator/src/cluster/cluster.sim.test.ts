@@ -101,14 +101,16 @@ describe.each(seeds(2))("three nodes, seed %i", (seed) => {
     world.until(() => replica()?.highWatermark === 1 && replica()?.logEndOffset === 1);
   });
 
-  it("report a controller id even while the metadata log has no leader", () => {
+  it("report a controller id, and on request outdated metadata, while the metadata log has no leader", () => {
     const { world, client } = threeNodes(seed);
     const controllerId = () => client.request(1, metadata, { topics: [] })!.controllerId;
     const leader = () => world.cluster.node(1)!.status()!.raft.leader;
-    expect(controllerId()).toBe(leader());
+    const isOutdated = (includeFreshness: boolean) =>
+      client.request(1, metadata, { topics: [], includeFreshness })!.mayBeOutdated;
+    expect([controllerId(), isOutdated(true)]).toEqual([leader(), false]);
     for (const id of [2, 3]) world.cluster.machine(id).kill();
     world.until(() => leader() === null);
-    expect(controllerId()).toBe(1);
+    expect([controllerId(), isOutdated(true), isOutdated(false)]).toEqual([1, true, false]);
   });
 
   it("deduplicate a batch that its producer sent to two leaders", () => {

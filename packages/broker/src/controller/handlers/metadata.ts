@@ -81,6 +81,7 @@ function sendMetadata(
       clusterAuthorizedOperations: request.includeClusterAuthorizedOperations
         ? CLUSTER_OPERATIONS
         : OPERATIONS_NOT_ASKED,
+      mayBeOutdated: request.includeFreshness && services.mayBeOutdated(),
     });
   if (everything) {
     describeInChunks([...image.topics.values()], services, (topic) => describeTopic(view, topic, request), respondWith);

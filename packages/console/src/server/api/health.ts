@@ -18,8 +18,8 @@ import type { ApiRequest } from "./api-request.ts";
 const TIMEOUT_MS = 3000;
 
 /** `GET freshness` */
-export async function readFreshness({ facts }: ApiRequest): Promise<Freshness> {
-  return { mayBeOutdated: facts.mayBeOutdated };
+export async function readFreshness({ cluster }: ApiRequest): Promise<Freshness> {
+  return { mayBeOutdated: (await cluster.describe([])).mayBeOutdated };
 }
 
 /** `GET health` */

@@ -29,8 +29,6 @@ export interface ConsoleEndpoint {
 export interface NodeFacts {
   readonly rates: Overview["rates"];
   readonly clusterThroughput: Overview["clusterThroughput"];
-  /** Whether the node's metadata may be behind that of the cluster. */
-  readonly mayBeOutdated: boolean;
   /** The nodes that are out of service because their disks are full. */
   readonly fullNodes: readonly number[];
   /** The default for topics that do not set their own. */
