@@ -3,7 +3,6 @@ import { groupBy, nodeClock } from "@chronik/common";
 import { ClientError } from "../client-error.ts";
 import type { Cluster } from "../cluster.ts";
 import type { ConsumedRecord } from "../records/partition-reader.ts";
-import { within } from "../within.ts";
 import { DeliveryDispatcher } from "./delivery-dispatcher.ts";
 import { LeaderTracker } from "./leader-tracker.ts";
 import type { Acknowledgement, Delivery, RecordLock } from "./record-lock.ts";
@@ -43,7 +42,6 @@ const IDLE_WAIT_MS = 500;
 const BUSY_WAIT_MS = 100;
 /** For heartbeats and metadata. Short, because another node can usually take over from one that does not respond. */
 const CONTROL_TIMEOUT_MS = 5000;
-const LEAVE_TIMEOUT_MS = 2000;
 /** A step that is this late means that the event loop is blocked. */
 const BLOCKED_MS = 50;
 const REMEMBERED_RELEASES_MAX = 10_000;
@@ -144,7 +142,7 @@ export class ShareConsumer {
 
   async #leave(): Promise<void> {
     if (this.#closed.signal.aborted) return;
-    await within(LEAVE_TIMEOUT_MS, this.#member.leave()).catch((cause) => {
+    await this.#member.leave().catch((cause) => {
       const message = `cannot leave group ${this.#options.group}: ${cause.message}`;
       this.#host.onError(new ClientError("NOT_NOW", message, { cause }));
     });

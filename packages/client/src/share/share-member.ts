@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { errorCodes, type ShareGroupHeartbeatResponse, shareGroupHeartbeat } from "@chronik/kafka-protocol";
 import { ClientError } from "../client-error.ts";
-import type { Cluster } from "../cluster.ts";
+import { type Cluster, withDeadline } from "../cluster.ts";
 import { Backoff, pause } from "./backoff.ts";
 import { idOf } from "./record-lock.ts";
 import { shareRequest } from "./share-request.ts";
@@ -16,6 +16,7 @@ export interface ShareMemberOptions {
 
 const JOIN_EPOCH = 0;
 const LEAVE_EPOCH = -1;
+const LEAVE_TIMEOUT_MS = 2000;
 const NOT_A_MEMBER: ReadonlySet<number> = new Set([
   errorCodes.UNKNOWN_MEMBER_ID,
   errorCodes.FENCED_MEMBER_EPOCH,
@@ -66,9 +67,13 @@ export class ShareMember {
   /** Stops and leaves the group. If that fails, the coordinator removes the member after its session timeout. */
   async leave(): Promise<void> {
     this.stop();
-    if (this.#coordinator === null) return;
-    const response = await this.#send(this.#coordinator, LEAVE_EPOCH);
-    if (!NOT_A_MEMBER.has(response.errorCode)) this.#check(response);
+    if (this.#coordinator === null && this.#assigned === null) return;
+    await withDeadline(LEAVE_TIMEOUT_MS, async () => {
+      const coordinator = this.#coordinator ?? (await this.#cluster.coordinatorOf(this.#options.group));
+      this.#coordinator = null;
+      const response = await this.#send(coordinator, LEAVE_EPOCH);
+      if (!NOT_A_MEMBER.has(response.errorCode)) this.#check(response);
+    });
   }
 
   /** Returns the delay before the next heartbeat. */

@@ -39,7 +39,9 @@ export class ClockExchange {
     this.#timer = this.#options.timers.set(this.#intervalMs, () => {
       this.start();
       this.ask((isSettled) => {
-        this.#intervalMs = isSettled ? INTERVAL_MS : Math.min(2 * this.#intervalMs, INTERVAL_MS);
+        // Scheduled records wait for an agreement from the moment that a second node joins.
+        if (this.#options.others().length === 0) this.#intervalMs = FIRST_INTERVAL_MS;
+        else this.#intervalMs = isSettled ? INTERVAL_MS : Math.min(2 * this.#intervalMs, INTERVAL_MS);
       });
     });
   }

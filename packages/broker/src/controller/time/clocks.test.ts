@@ -138,3 +138,12 @@ it("trusts its own clock if it is alone, or after an hour without responses", ()
   members.others = [];
   expect(state()).toEqual([5 * DAY_MS, true]);
 });
+
+it("compares its clock within a second after a second node has joined", () => {
+  const { turns, members, skews, clock } = cluster(0);
+  turns.advance(5000);
+  skews.push(0);
+  members.others = [2];
+  turns.advance(1000 + ROUND_TRIP_MS);
+  expect(clock.isAgreed).toBe(true);
+});
