@@ -94,29 +94,35 @@ it("tries the bootstrap servers if its node lists only itself", async () => {
   await expect.poll(() => client.brokers()).toEqual([1, 2]);
 });
 
-it.for(["metadata", "configurations"])("does not read %s from an outdated node if another is current", async (what) => {
-  const skip = controlClock();
-  const fake = await FakeCluster.start(3);
-  const outdated = new Set<number>();
-  for (const { nodeId, handlers } of fake.nodes) {
-    handlers.set(metadata, (request) => {
-      return { ...fake.metadata(request), throttleTimeMs: -nodeId, mayBeOutdated: outdated.has(nodeId) };
-    });
-    handlers.set(describeConfigs, () => ({ throttleTimeMs: -nodeId }));
-  }
-  const client = fake.client(fake.nodes.slice(0, 1));
-  const source = async () => {
-    const response = what === "metadata" ? client.describe([]) : client.request("any", describeConfigs, {});
-    return -(await response).throttleTimeMs;
-  };
-  expect(await source()).toBe(1);
-  outdated.add(1).add(2);
-  skip(1000);
-  expect(await Promise.all([source(), source()])).toEqual([3, 3]);
-  outdated.add(3);
-  skip(1000);
-  expect(await source()).toBe(3);
-});
+it.for(["metadata", "configurations", "groups"])(
+  "does not read %s from an outdated node if another is current",
+  async (what) => {
+    const skip = controlClock();
+    const fake = await FakeCluster.start(3);
+    const outdated = new Set<number>();
+    for (const { nodeId, handlers } of fake.nodes) {
+      handlers.set(metadata, (request) => {
+        return { ...fake.metadata(request), throttleTimeMs: -nodeId, mayBeOutdated: outdated.has(nodeId) };
+      });
+      for (const api of [describeConfigs, listGroups]) handlers.set(api, () => ({ throttleTimeMs: -nodeId }));
+    }
+    const client = fake.client(fake.nodes.slice(0, 1));
+    const source = async () => {
+      const response =
+        what === "metadata"
+          ? client.describe([])
+          : client.request("any", what === "groups" ? listGroups : describeConfigs, {});
+      return -(await response).throttleTimeMs;
+    };
+    expect(await source()).toBe(1);
+    outdated.add(1).add(2);
+    skip(1000);
+    expect(await Promise.all([source(), source()])).toEqual([3, 3]);
+    outdated.add(3);
+    skip(1000);
+    expect(await source()).toBe(3);
+  },
+);
 
 it("fails for good if every node rejects credentials that were valid, but not if one does", async () => {
   const fake = await FakeCluster.start(2);

@@ -127,7 +127,7 @@ export class Cluster {
   /** Like {@link describe}, but never returns an older leader of a partition than an earlier call did. */
   async describeLeaders(topics: readonly string[]): Promise<Leaders> {
     const { merged, isOutdated } = this.#leaderEpochs.merge(await this.describe(topics));
-    // An isolated node of an older Chronik only names itself as the controller, so a node that names another is the better source.
+    // An isolated node of an older Chronik shows it only by naming itself as the controller.
     const { nodeId } = this.#anyNode;
     const isSuspect = isOutdated || nodeId === null || nodeId === merged.controllerId;
     return { ...merged, isInDoubt: this.#anyNode.moveOn(isSuspect ? MOVE_MS_MIN : MOVE_MS_MAX) };

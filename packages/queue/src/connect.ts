@@ -80,8 +80,13 @@ export function publicError(error: unknown): Error {
   }
   // Under Jest, the errors of Node.js belong to another realm and are not instances of this `Error`.
   if (error instanceof Error || types.isNativeError(error)) return error;
-  const message = isRecord(error) ? Reflect.get(error, "message") : error;
-  return new Error(typeof message === "string" ? message : "a value that is not an Error was thrown", { cause: error });
+  return new Error(plainMessageOf(error) ?? "a value that is not an Error was thrown", { cause: error });
+}
+
+/** Returns a string, or the `message` of an object. It calls no getter, which could throw. */
+export function plainMessageOf(value: unknown): string | null {
+  const message = Object(value) === value ? Object.getOwnPropertyDescriptor(value, "message")?.value : value;
+  return typeof message === "string" ? message : null;
 }
 
 function parseBrokers(brokers: ConnectionOptions["brokers"]): Address[] {

@@ -4,7 +4,7 @@ import { types } from "node:util";
 import { type ConsumedRecord, ERROR_HEADER_PREFIX, jobKeyOf, type SentRecord } from "@chronik/client";
 import type { RecordHeader } from "@chronik/kafka-protocol";
 import { SCHEDULE_HEADERS } from "@chronik/kafka-protocol/internal";
-import { publicError } from "./connect.ts";
+import { plainMessageOf, publicError } from "./connect.ts";
 import { QUEUE_HEADERS } from "./headers.ts";
 
 export interface Failure {
@@ -76,7 +76,7 @@ function copyIdOf({ record: { partition, offset, timestamp }, group }: Failure):
 /** Adds the message of the cause, which says why a `fetch()` failed. Its other fields could hold credentials. */
 function stackOf(error: Error, message: string): string {
   const { stack, cause } = error;
-  const hasMessage = typeof cause === "string" || types.isNativeError(cause) || cause instanceof Error;
+  const hasMessage = plainMessageOf(cause) !== null || types.isNativeError(cause) || cause instanceof Error;
   const causeText = hasMessage ? `\nCaused by: ${messageOf(publicError(cause)).slice(0, MESSAGE_LENGTH_MAX)}` : "";
   // A long message would leave no space for the frames.
   const text = String(stack ?? message).replace(String(error.message), () =>

@@ -206,9 +206,9 @@ export class Queue<Data = unknown> {
       const list = async () => {
         const letters = await listDeadLetters(this.#cluster, this.topic, group, { limit });
         if (letters.length === 0) await checkGroupExists(this.#cluster, { topic: this.topic, group });
-        return letters;
+        return Promise.all(letters.map((letter) => toDeadLetter(letter, this.#parse)));
       };
-      return Promise.all((await this.#inspect(list)).map((letter) => toDeadLetter(letter, this.#parse)));
+      return this.#inspect(list);
     });
   }
 

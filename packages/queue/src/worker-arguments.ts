@@ -41,7 +41,9 @@ export function checkWorkerArguments(handler: unknown, options: WorkerOptions, e
   }
   const { parse, fromBeginning = true, signal, timeout } = options;
   if (parse !== undefined && typeof parse !== "function") throw invalid("parse", "a function", parse);
-  if (fromBeginning && Number(fromBeginning) !== 1) throw invalid("fromBeginning", "true or false", fromBeginning);
+  // The text "false" would mean true.
+  if (typeof fromBeginning === "string" && fromBeginning !== "true")
+    throw invalid("fromBeginning", "true or false", fromBeginning);
   if (signal && typeof signal.aborted !== "boolean") throw invalid("signal", "an AbortSignal", signal);
   if (timeout !== undefined) checkInteger("timeout, in milliseconds,", timeout, 1);
 }

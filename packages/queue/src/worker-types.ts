@@ -40,7 +40,10 @@ export interface WorkerOptions<Data = unknown> extends ConnectionOptions {
    * handler that ignores the signal keeps running, but no longer counts against the concurrency. Default none.
    */
   readonly timeout?: number | undefined;
-  /** Decodes and validates a job's data. If it throws, the job fails without further attempts. Defaults to JSON. */
+  /**
+   * Decodes and validates a job's data. If it throws, the job fails without further attempts. If it returns a promise
+   * that rejects, the job is retried. Defaults to JSON.
+   */
   readonly parse?: ((value: Buffer) => Data | Promise<Data>) | undefined;
   /**
    * Whether to set the group's `share.auto.offset.reset` to `earliest` if it is not set, so that a new group also

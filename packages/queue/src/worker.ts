@@ -1,6 +1,6 @@
 import { AsyncResource } from "node:async_hooks";
 import { captureRejectionSymbol, EventEmitter, setMaxListeners } from "node:events";
-import { inspect, types } from "node:util";
+import { inspect } from "node:util";
 import {
   type Acknowledgement,
   Backoff,
@@ -284,10 +284,10 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
       this.#notify(() => this.emit("active", job as Job<Data>));
       return this.#handlers.run(status, this.#handler, job as Job<Data>);
     };
-    const parsing = job.data;
-    if (!types.isPromise(parsing)) return start();
+    const parsing = job.data as Partial<PromiseLike<Data>> | null | undefined;
+    if (typeof parsing?.then !== "function") return start();
     Object.assign(job, { data: undefined });
-    return parsing.then((data) => {
+    return Promise.resolve(parsing).then((data) => {
       job.signal.throwIfAborted();
       Object.assign(job, { data });
       return start();

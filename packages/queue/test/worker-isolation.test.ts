@@ -189,6 +189,17 @@ it("awaits an async parse, and retries a job if it rejects", async () => {
   expect(completed[0]!.data).toBe("parsed 1");
 });
 
+it("awaits a parse that returns another kind of promise, and survives an error whose message throws", async () => {
+  await openQueue("thenable", { brokers }).add(1);
+  // biome-ignore lint/suspicious/noThenProperty: this is a promise of another library.
+  const parse = () => ({ then: (resolve: (data: string) => void) => resolve("parsed") }) as Promise<string>;
+  const thrown = Object.defineProperty({}, "message", { get: () => expect.unreachable() });
+  const handler = ({ attemptsMade }: Job) => (attemptsMade === 0 ? Promise.reject(thrown) : undefined);
+  const { completed, failed } = openWorker("thenable", handler, { brokers, parse });
+  await until(() => completed.length === 1);
+  expect([completed[0]!.data, failed.length]).toEqual(["parsed", 1]);
+});
+
 it("fails an attempt that times out, and frees its slot even if the handler continues", async () => {
   await openQueue("hanging", { brokers }).add(1);
   const handler = ({ attemptsMade }: Job) => (attemptsMade === 0 ? new Promise(() => {}) : "done");

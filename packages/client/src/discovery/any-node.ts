@@ -44,8 +44,17 @@ export class AnyNode {
     this.#parts = parts;
   }
 
-  /** @throws ClientError */
+  /**
+   * Returns a connection to a node whose metadata is current, if there is one.
+   *
+   * @throws ClientError
+   */
   async connection(): Promise<Connection> {
+    await this.#hasLeft(await this.#connect());
+    return this.#connect();
+  }
+
+  async #connect(): Promise<Connection> {
     if (this.#current?.connection.isOpen) return this.#current.connection;
     this.#connecting ??= this.#search(this.#candidates())
       .then((found) => this.#adopt(found))
@@ -68,10 +77,15 @@ export class AnyNode {
     const { connection, response } = await this.#requestWithBackup(async (connection) => {
       return { connection, response: await send(connection) };
     });
-    if (!this.mayHaveOthers || this.#parts.settings.staysOnBootstrap) return response;
-    if (!(await this.#isOutdated(connection, reportsOutdated?.(response)))) return response;
+    return (await this.#hasLeft(connection, reportsOutdated?.(response))) ? this.#requestWithBackup(send) : response;
+  }
+
+  /** Leaves the node if its metadata may be outdated and that of another is not. Returns whether it did. */
+  async #hasLeft(connection: Connection, isOutdated?: boolean): Promise<boolean> {
+    if (!this.mayHaveOthers || this.#parts.settings.staysOnBootstrap) return false;
+    if (!(await this.#isOutdated(connection, isOutdated))) return false;
     if (this.#current?.connection === connection) await this.#leaveOutdated();
-    return this.#current?.connection === connection ? response : this.#requestWithBackup(send);
+    return this.#current?.connection !== connection;
   }
 
   async #isOutdated(connection: Connection, reported: boolean | undefined): Promise<boolean> {
@@ -115,7 +129,7 @@ export class AnyNode {
 
   /** If the node is silent, also sends the request to the node that replaces it. */
   async #requestWithBackup<Response>(send: (connection: Connection) => Promise<Response>): Promise<Response> {
-    let latest = await this.connection();
+    let latest = await this.#connect();
     let timer: NodeJS.Timeout | undefined;
     let isSettled = false;
     try {
@@ -215,6 +229,7 @@ export class AnyNode {
   #adopt(found: VerifiedConnection): Connection {
     this.retire();
     this.#current = found;
+    if (!found.wasOutdated) this.#checked = { connection: found.connection, atMs: nodeClock.monotonicMs() };
     return found.connection;
   }
 

@@ -67,13 +67,15 @@ export class ShareMember {
   /** Stops and leaves the group. If that fails, the coordinator removes the member after its session timeout. */
   async leave(): Promise<void> {
     this.stop();
-    if (this.#coordinator === null && this.#assigned === null) return;
-    await withDeadline(LEAVE_TIMEOUT_MS, async () => {
+    if (this.#coordinator === null) return;
+    const attempt = async () => {
       const coordinator = this.#coordinator ?? (await this.#cluster.coordinatorOf(this.#options.group));
       this.#coordinator = null;
       const response = await this.#send(coordinator, LEAVE_EPOCH);
       if (!NOT_A_MEMBER.has(response.errorCode)) this.#check(response);
-    });
+    };
+    // Follows a coordinator that has moved, but does not wait for a cluster that is down.
+    await withDeadline(LEAVE_TIMEOUT_MS, attempt, (error) => error instanceof ClientError && error.code === "NOT_NOW");
   }
 
   /** Returns the delay before the next heartbeat. */
