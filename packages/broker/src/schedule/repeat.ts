@@ -10,8 +10,7 @@ export interface Repeat {
 }
 
 interface CronRule {
-  /** Matches local times. The library's own conversion drops some occurrences when the clocks go forward. */
-  readonly cron: Cron;
+  readonly pattern: string;
   readonly zone: TimeZone;
   /** As in Vixie cron, only a rule with fixed hours runs once when the clocks go back. */
   readonly hasFixedHours: boolean;
@@ -49,10 +48,8 @@ export function nextOccurrence({ cron, timezone, everyMs }: Repeat, afterMs: num
 
 function ruleOf(pattern: string, timeZone: string): CronRule {
   return cached(rules, `${timeZone}\n${pattern}`, () => {
-    // Without a callback, the library starts no timer and reads no clock.
-    const cron = new Cron(pattern, { utcOffset: 0 });
     const hasFixedHours = pattern !== "@hourly" && !/^[*?]/.test(pattern.split(/\s+/).at(-4) ?? "");
-    return { cron, zone: cached(zones, timeZone, () => new TimeZone(timeZone)), hasFixedHours, last: null };
+    return { pattern, zone: cached(zones, timeZone, () => new TimeZone(timeZone)), hasFixedHours, last: null };
   });
 }
 
@@ -62,7 +59,10 @@ function cached<Value>(cache: Map<string, Value>, key: string, create: () => Val
   return value;
 }
 
-function evaluate({ cron, zone, hasFixedHours }: CronRule, afterMs: number): number | null {
+function evaluate({ pattern, zone, hasFixedHours }: CronRule, afterMs: number): number | null {
+  // It matches local times, because its own conversion drops some occurrences when the clocks go forward. Without a
+  // callback, it starts no timer and reads no clock. It is not cached, because it takes about 100 KB.
+  const cron = new Cron(pattern, { utcOffset: 0 });
   const firstAfter = (localMs: number, instantMs: number): number | null => {
     for (let matchMs = localMs; ; ) {
       const match = cron.nextRun(new Date(matchMs));
