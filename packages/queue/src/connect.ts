@@ -83,9 +83,9 @@ export function publicError(error: unknown): Error {
   return new Error(plainMessageOf(error) ?? "a value that is not an Error was thrown", { cause: error });
 }
 
-/** Returns a string, or the `message` of an object. It calls no getter, which could throw. */
+/** Returns a string, or the `message` of an object. */
 export function plainMessageOf(value: unknown): string | null {
-  const message = Object(value) === value ? Object.getOwnPropertyDescriptor(value, "message")?.value : value;
+  const message = Object(value) === value ? (value as { message?: unknown }).message : value;
   return typeof message === "string" ? message : null;
 }
 

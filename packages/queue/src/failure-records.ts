@@ -23,6 +23,17 @@ const STACK_LENGTH_MAX = 4000;
 const DEDUP_MS = 600_000;
 const OF_SCHEDULE: ReadonlySet<string> = new Set(Object.values(SCHEDULE_HEADERS));
 
+/** Converts what a handler has thrown to an error that can be read, although its getters could throw too. */
+export function toReadableError(thrown: unknown): Error {
+  try {
+    const error = publicError(thrown);
+    stackOf(error, messageOf(error));
+    return error;
+  } catch {
+    return new Error("the handler threw a value whose message, stack or cause cannot be read");
+  }
+}
+
 export function toDeadLetter({ record, group, deliveryCount, error }: Failure): SentRecord {
   const { topic, partition, offset, value } = record;
   const message = messageOf(error).slice(0, MESSAGE_LENGTH_MAX);

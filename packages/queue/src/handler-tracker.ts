@@ -18,6 +18,10 @@ interface Context {
   readonly waiting: HandlerStatus[];
 }
 
+const LONG_WAIT_MS = 10_000;
+const LONG_WAIT =
+  "a handler is still waiting for close() or pause(). This never ends if another handler awaits a promise that wraps " +
+  "the call; each handler must await the worker's own promise, or none";
 const CONTEXT = Symbol("handler");
 type TrackedPromise = Promise<unknown> & { [CONTEXT]?: Context };
 
@@ -59,7 +63,11 @@ export class HandlerTracker {
       waiting.push(status);
       // A handler that has returned did not await the promise.
       const others = drained(waitingCount)?.then(() => (status.isRunning && waitingCount() > 0 ? undefined : all));
-      return Promise.race([all, others ?? all]).finally(() => waiting.splice(waiting.indexOf(status), 1));
+      const timer = setTimeout(() => process.emitWarning(LONG_WAIT, { type: "QueueWarning" }), LONG_WAIT_MS).unref();
+      return Promise.race([all, others ?? all]).finally(() => {
+        clearTimeout(timer);
+        waiting.splice(waiting.indexOf(status), 1);
+      });
     });
   }
 

@@ -278,7 +278,11 @@ export class Queue<Data = unknown> {
     try {
       return await call;
     } catch (error) {
-      throw publicError(error);
+      const failure = publicError(error);
+      if (!this.#disconnected.signal.aborted || !(failure instanceof QueueError) || failure.code !== null)
+        throw failure;
+      const message = `${failure.message}; close(true) interrupted the call, which may have taken effect`;
+      throw new QueueError(message, { retriable: true, cause: failure.cause });
     } finally {
       this.#pending.delete(call);
     }

@@ -18,6 +18,7 @@ import { Attempt } from "./attempt.ts";
 import { checkName, connect, publicError } from "./connect.ts";
 import { QueueError, UnrecoverableError } from "./errors.ts";
 import { FailedJobs } from "./failed-jobs.ts";
+import { toReadableError } from "./failure-records.ts";
 import { DEFAULT_DELIVERY_LIMIT, GroupSettingsCache } from "./group-settings.ts";
 import { HandlerTracker } from "./handler-tracker.ts";
 import { QUEUE_HEADERS } from "./headers.ts";
@@ -255,7 +256,7 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
       policy = this.#parseJob(job, record);
       result = await attempt.run(() => this.#handle(attempt), this.#timeoutMs);
     } catch (thrown) {
-      const error = publicError(thrown);
+      const error = toReadableError(thrown);
       const hold = (waitMs: number) => this.#hold(delivery, waitMs);
       const failure = {
         record,

@@ -84,7 +84,7 @@ it("does not keep the data of a waiting call in memory", async () => {
   runInNewContext("gc")();
   expect(data.map((each) => each.deref())).toEqual([undefined, undefined]);
   await queue.close(true);
-  expect(await calls).toMatchObject([{ status: "rejected" }, { status: "rejected" }]);
+  expect(await calls).toMatchObject([{ reason: { retriable: true } }, { reason: { retriable: true } }]);
 });
 
 it("leaves the signal and the group of shared options to the worker", async () => {

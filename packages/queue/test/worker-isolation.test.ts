@@ -193,7 +193,7 @@ it("awaits a parse that returns another kind of promise, and survives an error w
   await openQueue("thenable", { brokers }).add(1);
   // biome-ignore lint/suspicious/noThenProperty: this is a promise of another library.
   const parse = () => ({ then: (resolve: (data: string) => void) => resolve("parsed") }) as Promise<string>;
-  const thrown = Object.defineProperty({}, "message", { get: () => expect.unreachable() });
+  const thrown = Object.defineProperty(new Error(), "message", { get: () => expect.unreachable() });
   const handler = ({ attemptsMade }: Job) => (attemptsMade === 0 ? Promise.reject(thrown) : undefined);
   const { completed, failed } = openWorker("thenable", handler, { brokers, parse });
   await until(() => completed.length === 1);
