@@ -107,7 +107,7 @@ export class JobWriter {
     const advice =
       this.setupProblem === null
         ? "call setup() first. Apache Kafka and older versions of Chronik do not support scheduling"
-        : `setup() could not enable it: ${this.setupProblem}`;
+        : `setup() could not enable it: ${this.setupProblem}; call it again once that has changed`;
     const message = `${feature} needs scheduling, but ${problem}; ${advice}`;
     throw new QueueError(message, { retriable: false, code: "SCHEDULING_UNAVAILABLE" });
   }

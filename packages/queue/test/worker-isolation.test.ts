@@ -166,6 +166,20 @@ it("runs other jobs during a backoff, however many there are", async () => {
   expect(failed).toHaveLength(1);
 });
 
+it("runs other jobs beside a slow one, although every second one is retried", { tags: "long" }, async () => {
+  const queue = openQueue<number>("fragments", { brokers });
+  await queue.setup({ partitions: 1 });
+  await queue.addBulk(numberedJobs(5000));
+  const handler = ({ data, attemptsMade }: Job<number>) => {
+    if (data === 0) return new Promise(() => {});
+    return data % 2 === 0 && attemptsMade === 0 ? Promise.reject(new Error("failed")) : undefined;
+  };
+  const { completed, failed } = openWorker("fragments", handler, { brokers, concurrency: 200 });
+  await until(() => completed.length === 4999);
+  expect(failed).toHaveLength(2499);
+  expect(await queue.getJobCounts()).toMatchObject({ waiting: 0, active: 1 });
+});
+
 it("starts every job in the async context of the constructor", async () => {
   await openQueue("context", { brokers }).addBulk(numberedJobs(3));
   const storage = new AsyncLocalStorage<string>();

@@ -3,7 +3,7 @@ import type { ShareGroupSettings } from "../../config/index.ts";
 import { DELIVERY_STATES, type DeadLetters, type DeliveryState, type StateBatch } from "../ports.ts";
 import type { Acknowledgement } from "./acknowledgements.ts";
 import { invalidRecordState, invalidRequest, type ShareError } from "./errors.ts";
-import { type RecordRange, RecordRanges, sizeOf } from "./record-ranges.ts";
+import { isComplete, type RecordRange, RecordRanges, sizeOf } from "./record-ranges.ts";
 import type { DeliveryCounters } from "./view.ts";
 
 const { available, acquired, acknowledged, archiving, archived } = DELIVERY_STATES;
@@ -134,6 +134,24 @@ export class InFlightRecords {
   /** Archives records that were `archiving`. */
   archive(firstOffset: number, lastOffset: number): void {
     this.ranges.update(firstOffset, lastOffset, (range) => this.#change(range, archived));
+  }
+
+  /**
+   * Joins adjacent complete ranges once there are too many ranges. How a record was completed has no further effect,
+   * but retries, transaction markers and compaction give each record a range of its own.
+   */
+  joinComplete(): void {
+    const { all } = this.ranges;
+    if (all.length < this.#context.settings().recordLocksMax) return;
+    const isCompleteAt = (index: number) => all[index] !== undefined && isComplete(all[index]);
+    const joined = new Set(all.filter((_, at) => isCompleteAt(at) && (isCompleteAt(at - 1) || isCompleteAt(at + 1))));
+    if (joined.size === 0) return;
+    SIMULATION: globalThis.chronikSometimes?.("complete ranges of a share partition are joined");
+    this.ranges.updateAll((range) => {
+      if (!joined.has(range)) return;
+      this.#change(range, archived);
+      range.deliveryCount = 0;
+    });
   }
 
   #validate(owner: string, { firstOffset, lastOffset, type }: Acknowledgement): ShareError | null {

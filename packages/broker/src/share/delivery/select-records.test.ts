@@ -87,14 +87,20 @@ describe("selecting records", () => {
     expect([take({ isStrict: true }), take({ isStrict: true })]).toEqual([["10-18#1"], []]);
   });
 
-  it("stops behind an incomplete record once the later ones have as many ranges as the limit", () => {
+  it("stops when there are as many ranges as the limit, and continues when the complete ones are joined", () => {
     const { take, acknowledge, records } = setUp(data(100), { recordLocksMax: 10 });
     for (let offset = 1; take({ isStrict: true }).length > 0; ) {
       for (; offset < records.ranges.endOffset; offset++) acknowledge(offset, offset, offset % 2 ? accept : gap);
     }
     expect(records.ranges.all).toHaveLength(10);
-    acknowledge(0, 0, accept);
-    expect(take({ isStrict: true })).toEqual(["10-19#1"]);
+    records.joinComplete();
+    expect(records.ranges.all).toMatchObject([
+      { lastOffset: 0, owner: expect.any(String) },
+      { lastOffset: 9, storage: "dirty" },
+    ]);
+    records.isDirty = false;
+    records.joinComplete();
+    expect([records.isDirty, take({ isStrict: true })]).toEqual([false, ["10-18#1"]]);
   });
 
   it("bounds how far a huge batch exceeds the in-flight limit", () => {

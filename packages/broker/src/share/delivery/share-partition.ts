@@ -255,6 +255,7 @@ export class SharePartition implements PartitionContext, SharePartitionView {
       const { records, writer, archiver } = loaded;
       // Acquired records can still be acknowledged after they were deleted, and `archiving` ones still need a letter.
       if (this.#isBehindLogStart) records.skip(0, this.partition.replica.logStartOffset - 1);
+      records.joinComplete();
       archiver.resume();
       writer.flush();
       this.#expireAt(records.nextDeadlineMs);
