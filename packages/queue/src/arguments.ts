@@ -26,9 +26,10 @@ export function warnOfArguments(call: string, extra: readonly unknown[]): void {
   process.emitWarning(`arguments are ignored; the call is ${call}`, { type: "QueueWarning" });
 }
 
-/** Any truthy value means true, as in released programs, except for `{ force }`, which would always force. */
+/** Any truthy value means true, as in released programs, except for options, which would always force. */
 export function checkForce(force: unknown): boolean {
-  if (isRecord(force) && "force" in force) throw invalid("the argument of close(force)", "true or false", force);
+  if (isRecord(force) && Object.keys(force).length > 0)
+    throw invalid("the argument of close(force)", "true or false", force);
   if (force && force !== true) {
     process.emitWarning("close(force) forces, because its argument is truthy", { type: "QueueWarning" });
   }

@@ -83,10 +83,14 @@ export function publicError(error: unknown): Error {
   return new Error(plainMessageOf(error) ?? "a value that is not an Error was thrown", { cause: error });
 }
 
-/** Returns a string, or the `message` of an object. */
+/** Returns a string, or the `message` of an object; null if there is none, or its getter throws. */
 export function plainMessageOf(value: unknown): string | null {
-  const message = Object(value) === value ? (value as { message?: unknown }).message : value;
-  return typeof message === "string" ? message : null;
+  try {
+    const message = Object(value) === value ? (value as { message?: unknown }).message : value;
+    return typeof message === "string" ? message : null;
+  } catch {
+    return null;
+  }
 }
 
 function parseBrokers(brokers: ConnectionOptions["brokers"]): Address[] {

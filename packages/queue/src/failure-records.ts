@@ -1,6 +1,5 @@
 /** Builds the records that a worker writes for a failed job: its dead letter, or the copy that is retried. */
 import { createHash } from "node:crypto";
-import { types } from "node:util";
 import { type ConsumedRecord, ERROR_HEADER_PREFIX, jobKeyOf, type SentRecord } from "@chronik/client";
 import type { RecordHeader } from "@chronik/kafka-protocol";
 import { SCHEDULE_HEADERS } from "@chronik/kafka-protocol/internal";
@@ -27,10 +26,10 @@ const OF_SCHEDULE: ReadonlySet<string> = new Set(Object.values(SCHEDULE_HEADERS)
 export function toReadableError(thrown: unknown): Error {
   try {
     const error = publicError(thrown);
-    stackOf(error, messageOf(error));
+    stackOf(error, `${error.name}: ${messageOf(error)}`);
     return error;
   } catch {
-    return new Error("the handler threw a value whose message, stack or cause cannot be read");
+    return new Error("the handler threw a value whose name, message or stack cannot be read");
   }
 }
 
@@ -87,7 +86,7 @@ function copyIdOf({ record: { partition, offset, timestamp }, group }: Failure):
 /** Adds the message of the cause, which says why a `fetch()` failed. Its other fields could hold credentials. */
 function stackOf(error: Error, message: string): string {
   const { stack, cause } = error;
-  const hasMessage = plainMessageOf(cause) !== null || types.isNativeError(cause) || cause instanceof Error;
+  const hasMessage = plainMessageOf(cause) !== null;
   const causeText = hasMessage ? `\nCaused by: ${messageOf(publicError(cause)).slice(0, MESSAGE_LENGTH_MAX)}` : "";
   // A long message would leave no space for the frames.
   const text = String(stack ?? message).replace(String(error.message), () =>

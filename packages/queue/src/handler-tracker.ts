@@ -63,7 +63,8 @@ export class HandlerTracker {
       waiting.push(status);
       // A handler that has returned did not await the promise.
       const others = drained(waitingCount)?.then(() => (status.isRunning && waitingCount() > 0 ? undefined : all));
-      const timer = setTimeout(() => process.emitWarning(LONG_WAIT, { type: "QueueWarning" }), LONG_WAIT_MS).unref();
+      const warn = () => status.isRunning && process.emitWarning(LONG_WAIT, { type: "QueueWarning" });
+      const timer = setTimeout(warn, LONG_WAIT_MS).unref();
       return Promise.race([all, others ?? all]).finally(() => {
         clearTimeout(timer);
         waiting.splice(waiting.indexOf(status), 1);

@@ -42,7 +42,7 @@ export function checkWorkerArguments(handler: unknown, options: WorkerOptions, e
   const { parse, fromBeginning = true, signal, timeout } = options;
   if (parse !== undefined && typeof parse !== "function") throw invalid("parse", "a function", parse);
   // The text "false" would mean true.
-  if (typeof fromBeginning === "string" && fromBeginning !== "true")
+  if (typeof fromBeginning === "string" && !["true", "1", ""].includes(fromBeginning))
     throw invalid("fromBeginning", "true or false", fromBeginning);
   if (signal && typeof signal.aborted !== "boolean") throw invalid("signal", "an AbortSignal", signal);
   if (timeout !== undefined) checkInteger("timeout, in milliseconds,", timeout, 1);

@@ -2,7 +2,7 @@ import { AsyncLocalStorage } from "node:async_hooks";
 /** Tests that a job or a worker does not hold up or harm the other jobs. */
 import { once } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Job } from "@chronik/queue";
+import { type Job, UnrecoverableError } from "@chronik/queue";
 import { type RunningNode, startNode } from "@chronik/server";
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import { FAST, manualHandler, numberedJobs, openNode, openQueue, openWorker, until } from "./fixture.ts";
@@ -212,6 +212,17 @@ it("awaits a parse that returns another kind of promise, and survives an error w
   const { completed, failed } = openWorker("thenable", handler, { brokers, parse });
   await until(() => completed.length === 1);
   expect([completed[0]!.data, failed.length]).toEqual(["parsed", 1]);
+});
+
+it("does not retry an UnrecoverableError whose cause cannot be read", async () => {
+  const queue = openQueue("unreadable", { brokers });
+  await queue.setup();
+  await queue.add(1);
+  const cause = Object.defineProperty(new Error(), "message", { get: () => expect.unreachable() });
+  openWorker("unreadable", () => Promise.reject(new UnrecoverableError("invalid", { cause })), { brokers });
+  await expect
+    .poll(() => queue.getDeadLetters(), { timeout: 60_000 })
+    .toMatchObject([{ error: "invalid", attempts: 1 }]);
 });
 
 it("fails an attempt that times out, and frees its slot even if the handler continues", async () => {

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { FakeCluster } from "../testing/fake-cluster.ts";
 import { ShareMember } from "./share-member.ts";
 
-it("leaves its group at a coordinator that has moved since the last heartbeat", async () => {
+it.for(["moved", "failed"])("leaves its group if the coordinator has %s since the last heartbeat", async (what) => {
   const fake = await FakeCluster.start(2);
   let coordinator = fake.nodes[0]!;
   const epochs: number[] = [];
@@ -24,6 +24,7 @@ it("leaves its group at a coordinator that has moved since the last heartbeat", 
     });
     void joining.run();
   });
+  if (what === "failed") for (const socket of coordinator.sockets) socket.destroy();
   coordinator = fake.nodes[1]!;
   await member.leave();
   expect(epochs).toEqual([0, -1]);

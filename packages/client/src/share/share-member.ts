@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { errorCodes, type ShareGroupHeartbeatResponse, shareGroupHeartbeat } from "@chronik/kafka-protocol";
 import { ClientError } from "../client-error.ts";
-import { type Cluster, withDeadline } from "../cluster.ts";
+import { type Cluster, isRetriableError, withDeadline } from "../cluster.ts";
 import { Backoff, pause } from "./backoff.ts";
 import { idOf } from "./record-lock.ts";
 import { shareRequest } from "./share-request.ts";
@@ -67,15 +67,25 @@ export class ShareMember {
   /** Stops and leaves the group. If that fails, the coordinator removes the member after its session timeout. */
   async leave(): Promise<void> {
     this.stop();
-    if (this.#coordinator === null) return;
+    if (this.#coordinator === null && this.#assigned === null) return;
+    const wasFailing = this.#coordinator === null;
+    let isReachable = true;
     const attempt = async () => {
+      if (this.#coordinator === null) {
+        // Unlike the lookup of the coordinator, this fails at once if the whole cluster is down.
+        isReachable = false;
+        await this.#cluster.describe([]);
+        isReachable = true;
+      }
       const coordinator = this.#coordinator ?? (await this.#cluster.coordinatorOf(this.#options.group));
       this.#coordinator = null;
       const response = await this.#send(coordinator, LEAVE_EPOCH);
       if (!NOT_A_MEMBER.has(response.errorCode)) this.#check(response);
     };
-    // Follows a coordinator that has moved, but does not wait for a cluster that is down.
-    await withDeadline(LEAVE_TIMEOUT_MS, attempt, (error) => error instanceof ClientError && error.code === "NOT_NOW");
+    await withDeadline(LEAVE_TIMEOUT_MS, attempt, (error) => isReachable && isRetriableError(error)).catch((error) => {
+      // The heartbeats have already reported that the cluster is down.
+      if (isReachable || !wasFailing) throw error;
+    });
   }
 
   /** Returns the delay before the next heartbeat. */

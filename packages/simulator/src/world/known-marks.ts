@@ -95,6 +95,7 @@ export const KNOWN_MARKS: readonly string[] = [
   "a scheduled job changes while it is read",
   "a write waits until another file is synced",
   "acquisition locks outlast a leader epoch",
+  "complete ranges of a share partition are joined",
   "an ISR change is rejected",
   "an ISR change names a stale incarnation",
   "an acquisition lock expires",
