@@ -102,11 +102,12 @@ export class Queue<Data = unknown> {
   setup(options: SetupOptions = {}): Promise<void> {
     return this.#track(async () => {
       const checked = checkSetupOptions(options, this.topic);
-      if (options?.group === undefined && this.#group !== this.topic) {
-        const advice = `to set up group ${this.#group}, call setup({ group })`;
-        process.emitWarning(`setup() configures group ${this.topic}; ${advice}`, { type: "QueueWarning" });
-      }
-      this.#writer.setupProblem = await withDeadline(this.#timeoutMs, () => setUp(this.#cluster, this.topic, checked));
+      // Released programs rely on the first. Without the second, the queue's own group would discard failed jobs.
+      const groups = new Set([checked.group, options.group ?? this.#group]);
+      await withDeadline(this.#timeoutMs, async () => {
+        for (const group of groups)
+          this.#writer.setupProblem = await setUp(this.#cluster, this.topic, { ...checked, group });
+      });
     });
   }
 

@@ -33,6 +33,10 @@ export function checkWorkerArguments(handler: unknown, options: WorkerOptions, e
   // The values are not shown, because misplaced options may hold credentials.
   if (typeof handler !== "function") throw new TypeError(`the handler must be a function; the call is ${CONSTRUCTOR}`);
   if (types.isGeneratorFunction(handler)) throw new TypeError("the handler is a generator, which would never run");
+  if (handler.length > 1) {
+    const advice = "use job.signal, and return a promise instead of calling a callback";
+    process.emitWarning(`a handler receives only the job; ${advice}`, { type: "QueueWarning" });
+  }
   if (!isRecord(options)) throw new TypeError(`the options must be an object; the call is ${CONSTRUCTOR}`);
   checkNoMoreArguments(CONSTRUCTOR, extra);
   const misplaced = Object.keys(options).find((name) => MISPLACED_OPTIONS.has(name));

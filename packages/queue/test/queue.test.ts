@@ -87,7 +87,7 @@ it("does not keep the data of a waiting call in memory", async () => {
   expect(await calls).toMatchObject([{ reason: { retriable: true } }, { reason: { retriable: true } }]);
 });
 
-it("leaves the signal and the group of shared options to the worker", async () => {
+it("leaves the signal of shared options to the worker, and sets up their group besides the default one", async () => {
   const options = { brokers: (await openNode()).brokers, signal: AbortSignal.abort(), group: "audit" };
   const queue = openQueue("jobs", options);
   await queue.setup();
@@ -95,6 +95,8 @@ it("leaves the signal and the group of shared options to the worker", async () =
   expect(await queue.getJobCounts({ group: "jobs" })).toMatchObject({ waiting: 1, dead: 0 });
   openWorker("jobs", () => Promise.reject(new UnrecoverableError("invalid")), { brokers: options.brokers });
   await until(async () => (await queue.getDeadLetters({ group: "jobs" })).length === 1);
+  openWorker("jobs", () => Promise.reject(new UnrecoverableError("invalid")), { ...options, signal: undefined });
+  await until(async () => (await queue.getDeadLetters()).length === 1);
 });
 
 it("accepts numeric strings, null and a backoff without a delay in setup, and any argument of close", async () => {
@@ -168,9 +170,5 @@ it("warns of options that it accepts only for released programs", async () => {
   const { brokers } = await openNode();
   const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
   openQueue("jobs", { brokers, ssl: { CA: "" } as never });
-  await openQueue("jobs", { brokers, group: "mailers" }).setup();
-  expect(warn.mock.calls.map(([message]) => message)).toEqual([
-    'ssl option "CA" has no effect',
-    "setup() configures group jobs; to set up group mailers, call setup({ group })",
-  ]);
+  expect(warn.mock.calls.map(([message]) => message)).toEqual(['ssl option "CA" has no effect']);
 });

@@ -232,6 +232,8 @@ it("warns of arguments that its methods do not have, and of an event that it nev
   expect(() => Reflect.apply(worker.close, worker, [{ force: false }])).toThrow("must be true or false");
   await Reflect.apply(worker.close, worker, ["SIGTERM", 15]);
   expect(warning.mock.lastCall![0]).toBe("close(force) forces, because its argument is truthy");
+  openWorker("topic", (_job: unknown, _done?: unknown) => {}, { brokers });
+  expect(warning.mock.lastCall![0]).toContain("a handler receives only the job");
   Reflect.apply(worker.on, worker, ["stalled", () => {}]);
   expect(warning).toHaveBeenCalledWith('a worker never emits "stalled": listen to "lockLost"', expect.anything());
 });
