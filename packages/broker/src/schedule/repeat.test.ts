@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { nextOccurrence } from "./repeat.ts";
 
 test.each([
@@ -58,4 +58,12 @@ test.each([
     const actual = starts.map((atMs) => nextOccurrence({ cron, timezone, everyMs: null }, atMs, atMs));
     expect(actual, cron).toEqual(starts.map((atMs) => expected.find((each) => each > atMs)));
   }
+});
+
+test("shares one formatter among the expressions and spellings of a time zone", () => {
+  const next = (cron: string, timezone: string) => nextOccurrence({ cron, timezone, everyMs: null }, 0, 0);
+  const first = next("0 9 * * *", "Asia/Thimphu")!;
+  const created = vi.spyOn(Intl, "DateTimeFormat");
+  expect(next("0 10 * * *", "ASIA/thimphu")).toBe(first + 3_600_000);
+  expect(created).not.toHaveBeenCalled();
 });

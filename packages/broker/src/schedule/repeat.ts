@@ -49,7 +49,9 @@ export function nextOccurrence({ cron, timezone, everyMs }: Repeat, afterMs: num
 function ruleOf(pattern: string, timeZone: string): CronRule {
   return cached(rules, `${timeZone}\n${pattern}`, () => {
     const hasFixedHours = pattern !== "@hourly" && !/^[*?]/.test(pattern.split(/\s+/).at(-4) ?? "");
-    return { pattern, zone: cached(zones, timeZone, () => new TimeZone(timeZone)), hasFixedHours, last: null };
+    // Names are case-insensitive, so one zone has any number of spellings.
+    const name = timeZone.replace(/[A-Z]/g, (letter) => letter.toLowerCase());
+    return { pattern, zone: cached(zones, name, () => new TimeZone(timeZone)), hasFixedHours, last: null };
   });
 }
 
