@@ -38,7 +38,7 @@ export async function withAdminCluster<Result>(
     return await underDeadline(deadlineMsOf(config), connectAndWork, () => cluster.explainTimeout());
   } finally {
     ended.abort();
-    cluster.close();
+    finish(cluster);
   }
 }
 
@@ -56,8 +56,14 @@ export async function withCluster<Result>(
     await cluster.describe([]);
     return await work(cluster, connection);
   } finally {
-    cluster.close();
+    finish(cluster);
   }
+}
+
+function finish(cluster: Cluster): void {
+  if (cluster.mayBeOutdated)
+    note("this may be outdated, because no reachable node has a metadata leader; run chronik status");
+  cluster.close();
 }
 
 /** Creates a client from the flags, the environment and the properties file, in that order, without connecting. */

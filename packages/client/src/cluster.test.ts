@@ -118,9 +118,10 @@ it.for(["metadata", "configurations", "groups"])(
     outdated.add(1).add(2);
     skip(1000);
     expect(await Promise.all([source(), source()])).toEqual([3, 3]);
+    expect(client.mayBeOutdated).toBe(false);
     outdated.add(3);
     skip(1000);
-    expect(await source()).toBe(3);
+    expect([await source(), client.mayBeOutdated]).toEqual([3, true]);
   },
 );
 
@@ -133,11 +134,13 @@ it("fails for good if every node rejects credentials that were valid, but not if
       rejecting.has(nodeId) ? { errorCode: errorCodes.SASL_AUTHENTICATION_FAILED } : {},
     );
   }
-  const client = fake.client(fake.nodes, { sasl: plain({ username: "alice", password: "secret" }) });
+  const sasl = plain({ username: "alice", password: "secret" });
+  const client = fake.client(fake.nodes, { sasl });
   await client.describe([]);
   rejecting.add(1);
   await expect(client.connectionTo(1)).rejects.toMatchObject({ code: "UNREACHABLE" });
   expect(await client.brokers()).toEqual([1, 2]);
+  expect(await fake.client(fake.nodes, { sasl }).brokers()).toEqual([1, 2]);
   rejecting.add(2);
   await expect(client.connectionTo(2)).rejects.toMatchObject({ code: "UNREACHABLE" });
   await expect(client.brokers()).rejects.toMatchObject({ code: "REFUSED", message: expect.stringContaining("PLAIN") });

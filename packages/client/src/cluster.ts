@@ -79,6 +79,11 @@ export class Cluster {
     return this.#settings.signal?.aborted === true;
   }
 
+  /** Whether the client has to use a node whose metadata may be outdated. */
+  get mayBeOutdated(): boolean {
+    return this.#anyNode.isOutdated;
+  }
+
   /** Whether the client authenticates as this user with this SASL mechanism. */
   authenticatesAs(user: string, mechanism: string): boolean {
     const { sasl } = this.#settings;

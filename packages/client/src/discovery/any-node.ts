@@ -152,6 +152,11 @@ export class AnyNode {
     }
   }
 
+  /** Whether the node last reported that its metadata may be outdated, and no better one was found. */
+  get isOutdated(): boolean {
+    return this.#current !== null && this.#checked === null && this.#leaveAfterMs > Number.NEGATIVE_INFINITY;
+  }
+
   /** The id of the current node, or null if no live broker advertises its address. */
   get nodeId(): number | null {
     return this.#current && this.#parts.topology.nodeAt(this.#current.address);

@@ -1,7 +1,6 @@
 /** Finds a node that responds, without waiting for those that do not. */
 import { setMaxListeners } from "node:events";
 import { type Address, formatAddress } from "@chronik/common";
-import { errorCodes } from "@chronik/kafka-protocol";
 import { ClientError, ForeignServerError } from "../client-error.ts";
 import type { Connector, VerifiedConnection } from "./connector.ts";
 
@@ -27,7 +26,7 @@ const STAGGER_MS = 500;
  * @throws ClientError
  */
 export function findNode(search: NodeSearch): Promise<VerifiedConnection> {
-  const { connector, isDiscovered, signal } = search;
+  const { connector, signal } = search;
   // A bootstrap server is usually also a known broker.
   const addresses = [...new Map(search.candidates.map((each) => [formatAddress(each), each])).values()];
   const failures: ClientError[] = [];
@@ -69,8 +68,7 @@ export function findNode(search: NodeSearch): Promise<VerifiedConnection> {
         .then(checkCurrent)
         .then(succeed, (error) => {
           if (!(error instanceof ClientError)) return fail(error);
-          // The other bootstrap servers would reject the same credentials too.
-          if (!isDiscovered && error.kafkaCode === errorCodes.SASL_AUTHENTICATION_FAILED) return fail(error);
+          // This includes rejected credentials, which a node that is cut off may not know yet.
           failures[index] = error;
           failed++;
           startNext();
