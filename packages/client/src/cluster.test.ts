@@ -15,6 +15,7 @@ import { ClientError } from "./client-error.ts";
 import { Cluster, withDeadline } from "./cluster.ts";
 import { plain } from "./sasl/plain.ts";
 import { FakeCluster } from "./testing/fake-cluster.ts";
+import { within } from "./within.ts";
 
 it("tries and reports an address once, however often it is known", async () => {
   const server = createServer((socket) => socket.destroy()).listen(0, "127.0.0.1");
@@ -144,6 +145,15 @@ it("fails for good if every node rejects credentials that were valid, but not if
   rejecting.add(2);
   await expect(client.connectionTo(2)).rejects.toMatchObject({ code: "UNREACHABLE" });
   await expect(client.brokers()).rejects.toMatchObject({ code: "REFUSED", message: expect.stringContaining("PLAIN") });
+});
+
+it("reports wrong credentials without waiting for a silent server's timeout", { tags: "long" }, async () => {
+  const fake = await FakeCluster.start(2);
+  fake.nodes[0]!.handlers.set(saslHandshake, () => ({}));
+  fake.nodes[0]!.handlers.set(saslAuthenticate, () => ({ errorCode: errorCodes.SASL_AUTHENTICATION_FAILED }));
+  fake.nodes[1]!.isFrozen = true;
+  const client = fake.client(fake.nodes, { sasl: plain({ username: "alice", password: "wrong" }) });
+  await expect(within(8000, client.brokers())).rejects.toMatchObject({ code: "REFUSED" });
 });
 
 it("fails a call at its deadline with the last failure, even if an attempt is in flight", async () => {

@@ -34,7 +34,7 @@ import type {
 import { cancelRecord, type JobRecord, jobRecord, scheduleRecord, withDefaults } from "./job-record.ts";
 import { JobWriter } from "./job-writer.ts";
 import { checkOptionNames, DEFAULT_JOB_OPTIONS, JOB_OPTIONS, SCHEDULE_OPTIONS } from "./option-names.ts";
-import { checkSetupOptions, setUp } from "./setup.ts";
+import { checkSetupOptions, setUp, setUpIfNew } from "./setup.ts";
 import type {
   AddedJob,
   Compression,
@@ -102,11 +102,12 @@ export class Queue<Data = unknown> {
   setup(options: SetupOptions = {}): Promise<void> {
     return this.#track(async () => {
       const checked = checkSetupOptions(options, this.topic);
-      // Released programs rely on the first. Without the second, the queue's own group would discard failed jobs.
-      const groups = new Set([checked.group, options.group ?? this.#group]);
       await withDeadline(this.#timeoutMs, async () => {
-        for (const group of groups)
-          this.#writer.setupProblem = await setUp(this.#cluster, this.topic, { ...checked, group });
+        this.#writer.setupProblem = await setUp(this.#cluster, this.topic, checked);
+        if (options.group !== undefined || this.#group === this.topic) return;
+        const outcome = await setUpIfNew(this.#cluster, this.topic, { ...checked, group: this.#group });
+        const advice = `${outcome}; to manage group ${this.#group}, call setup({ group })`;
+        process.emitWarning(`setup() configures group ${this.topic}; ${advice}`, { type: "QueueWarning" });
       });
     });
   }

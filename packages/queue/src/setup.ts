@@ -88,10 +88,36 @@ function checkBackoff(backoff: SetupOptions["backoff"]): CheckedSetupOptions["ba
  * @returns Why the queue cannot schedule jobs, or null. This is no error, because the queue works without scheduling.
  */
 export async function setUp(cluster: Cluster, topic: string, options: CheckedSetupOptions): Promise<string | null> {
+  // First, because a worker that is already waiting for the topic fixes the group's start offsets when it appears.
+  return apply(cluster, topic, options, await startFromBeginning(cluster, options.group));
+}
+
+/**
+ * Sets up a group that the caller has not named, and that would otherwise discard failed jobs. Released programs may
+ * have configured it themselves, may start it at the end, or may lack the permission.
+ *
+ * @returns What has happened to the group.
+ */
+export async function setUpIfNew(cluster: Cluster, topic: string, options: CheckedSetupOptions): Promise<string> {
+  let outcome = "the queue's own group keeps its settings";
+  const step = async () => {
+    const current = await readOwnConfigs(cluster, options.group);
+    if ([...current.keys()].some((name) => name !== OFFSET_RESET)) return;
+    await apply(cluster, topic, options, current);
+    outcome = "the queue's own group had no settings, and got the same";
+  };
+  return (await rejectionOf(step())) ?? outcome;
+}
+
+/** @param current The values that are set on the group. */
+async function apply(
+  cluster: Cluster,
+  topic: string,
+  options: CheckedSetupOptions,
+  current: ReadonlyMap<string, string | null>,
+): Promise<string | null> {
   const { group, partitions, replicationFactor, attempts, lockDuration } = options;
   const backoff = options.backoff || undefined;
-  // First, because a worker that is already waiting for the topic fixes the group's start offsets when it appears.
-  const current = await startFromBeginning(cluster, group);
   // Only an existing value is deleted, because a broker without the feature rejects the name.
   const unset = (name: string) => (current.has(name) ? null : undefined);
   const deadLetterTopic = (options.deadLetterTopic ?? (current.get(DEAD_LETTER_TOPIC) || `dlq.${topic}`)) || undefined;
@@ -179,11 +205,15 @@ function withAdvice(error: unknown): unknown {
  */
 export async function startFromBeginning(cluster: Cluster, group: string): Promise<Map<string, string | null>> {
   await checkShareSupport(cluster);
-  const resource = { type: "group", name: group } as const;
-  const own = (await readConfigs(cluster, resource)).filter(({ source }) => source === "group");
-  const current = new Map(own.map(({ name, value }) => [name, value]));
-  if (!current.has(OFFSET_RESET)) await configure(cluster, resource, { [OFFSET_RESET]: "earliest" });
+  const current = await readOwnConfigs(cluster, group);
+  if (!current.has(OFFSET_RESET))
+    await configure(cluster, { type: "group", name: group }, { [OFFSET_RESET]: "earliest" });
   return current;
+}
+
+async function readOwnConfigs(cluster: Cluster, group: string): Promise<Map<string, string | null>> {
+  const own = (await readConfigs(cluster, { type: "group", name: group })).filter(({ source }) => source === "group");
+  return new Map(own.map(({ name, value }) => [name, value]));
 }
 
 /** Brokers accept a dead-letter topic without their prefix, but never write to it. */

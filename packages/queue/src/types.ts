@@ -32,7 +32,7 @@ export interface QueueOptions<Data = unknown> extends ConnectionOptions {
   readonly serialize?: ((data: Data) => string | Uint8Array) | undefined;
   /** Decodes the data of a dead letter. Defaults to JSON. */
   readonly parse?: ((value: Buffer) => Data | Promise<Data>) | undefined;
-  /** The share group to inspect and to set up. Defaults to the name of the topic. */
+  /** The share group to inspect. Defaults to the name of the topic. `setup` has a `group` of its own. */
   readonly group?: string | undefined;
   /** Applies to every job and schedule that does not set the option itself. */
   readonly defaultJobOptions?: DefaultJobOptions | undefined;
@@ -57,7 +57,7 @@ export interface BackoffOptions {
 
 /** Omitted settings keep their current values, which at first are the cluster's defaults. */
 export interface SetupOptions {
-  /** The share group of the workers. By default, both the group with the topic's name and that of the queue. */
+  /** The share group of the workers. Defaults to the name of the topic. */
   readonly group?: string | undefined;
   /** Applies only if the topic is created. */
   readonly partitions?: number | undefined;

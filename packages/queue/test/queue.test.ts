@@ -99,6 +99,23 @@ it("leaves the signal of shared options to the worker, and sets up their group b
   await until(async () => (await queue.getDeadLetters()).length === 1);
 });
 
+it("changes neither the settings nor the start of a group that setup does not name", async () => {
+  const warning = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
+  const { brokers, port } = await openNode();
+  const cluster = new Cluster([{ host: "127.0.0.1", port }]);
+  onTestFinished(() => cluster.close());
+  const queue = openQueue("jobs", { brokers, group: "audit" });
+  await queue.setup({ attempts: 3 });
+  await queue.setup({ attempts: 2, deadLetterTopic: false });
+  const configs = await readConfigs(cluster, { type: "group", name: "audit" });
+  expect(Object.fromEntries(configs.map(({ name, value }) => [name, value]))).toMatchObject({
+    "share.auto.offset.reset": "latest",
+    "share.delivery.count.limit": "3",
+    "errors.deadletterqueue.topic.name": "dlq.jobs",
+  });
+  expect(warning.mock.lastCall![0]).toContain("keeps its settings; to manage group audit, call setup({ group })");
+});
+
 it("accepts numeric strings, null and a backoff without a delay in setup, and any argument of close", async () => {
   const { brokers, port } = await openNode();
   const queue = openQueue("jobs", { brokers });

@@ -1,6 +1,7 @@
 /** Finds a node that responds, without waiting for those that do not. */
 import { setMaxListeners } from "node:events";
 import { type Address, formatAddress } from "@chronik/common";
+import { errorCodes } from "@chronik/kafka-protocol";
 import { ClientError, ForeignServerError } from "../client-error.ts";
 import type { Connector, VerifiedConnection } from "./connector.ts";
 
@@ -19,6 +20,8 @@ export interface NodeSearch {
 
 /** The head start of each address. A failure starts the next one at once. */
 const STAGGER_MS = 500;
+/** Bounds how long a silent address delays the report of wrong credentials. */
+const AFTER_REJECTION_MS = 2000;
 
 /**
  * Returns a connection to the first node that responds.
@@ -26,7 +29,7 @@ const STAGGER_MS = 500;
  * @throws ClientError
  */
 export function findNode(search: NodeSearch): Promise<VerifiedConnection> {
-  const { connector, signal } = search;
+  const { connector, isDiscovered, signal } = search;
   // A bootstrap server is usually also a known broker.
   const addresses = [...new Map(search.candidates.map((each) => [formatAddress(each), each])).values()];
   const failures: ClientError[] = [];
@@ -34,10 +37,12 @@ export function findNode(search: NodeSearch): Promise<VerifiedConnection> {
   setMaxListeners(0, ended.signal);
   let [started, failed] = [0, 0];
   let timer: NodeJS.Timeout | undefined;
+  let rejectionTimer: NodeJS.Timeout | undefined;
 
   return new Promise((resolve, reject) => {
     const end = () => {
       clearTimeout(timer);
+      clearTimeout(rejectionTimer);
       signal.removeEventListener("abort", cancel);
       ended.abort();
     };
@@ -68,7 +73,10 @@ export function findNode(search: NodeSearch): Promise<VerifiedConnection> {
         .then(checkCurrent)
         .then(succeed, (error) => {
           if (!(error instanceof ClientError)) return fail(error);
-          // This includes rejected credentials, which a node that is cut off may not know yet.
+          // A node that is cut off may not know the credentials yet, so the others get a moment to accept them.
+          if (!isDiscovered && error.kafkaCode === errorCodes.SASL_AUTHENTICATION_FAILED && !ended.signal.aborted) {
+            rejectionTimer ??= setTimeout(() => fail(error), AFTER_REJECTION_MS);
+          }
           failures[index] = error;
           failed++;
           startNext();
