@@ -35,7 +35,8 @@ export async function prepareBullMq(program: string, directory: string): Promise
       return untilReady(redis, join(directory, "redis.log"));
     },
     async kill() {
-      if (redis?.kill("SIGKILL")) await once(redis, "exit");
+      // Not "exit", because a process that rewrites the log can outlive Redis.
+      if (redis?.kill("SIGKILL")) await once(redis, "close");
     },
     residentBytes: () => readProcessUsage(redis!.pid!)?.residentBytes ?? Number.NaN,
     connect: () => connect(load, port),
