@@ -29,7 +29,9 @@ const file = (name: string) => join(directory, name);
 const write = (name: string, { key, certificate }: Holder) => writeFileSync(file(name), key + certificate);
 
 async function open(settings: Readonly<Record<string, string>> = {}) {
-  const note = (message: string) => void lines.push(message);
+  // A poll that is in flight when its test ends must not log into the next one.
+  const own = lines;
+  const note = (message: string) => void own.push(message);
   const logger: Logger = { debug: note, info: note, warn: note, error: note };
   const all = new Map(Object.entries({ "ssl.keystore.location": file("keystore.pem"), ...settings }));
   const security = { protocol: "SSL", settings: all } as const;
