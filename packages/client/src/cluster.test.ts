@@ -156,6 +156,19 @@ it("reports wrong credentials without waiting for a silent server's timeout", { 
   await expect(within(8000, client.brokers())).rejects.toMatchObject({ code: "REFUSED" });
 });
 
+it("tries every server before it reports wrong credentials", { tags: "long" }, async () => {
+  const fake = await FakeCluster.start(7);
+  for (const node of fake.nodes) {
+    node.handlers.set(saslHandshake, () => ({}));
+    node.handlers.set(saslAuthenticate, () =>
+      node.nodeId === 1 ? { errorCode: errorCodes.SASL_AUTHENTICATION_FAILED } : {},
+    );
+    node.isFrozen = node.nodeId > 1 && node.nodeId < 7;
+  }
+  const client = fake.client(fake.nodes, { sasl: plain({ username: "alice", password: "new" }) });
+  expect(await client.brokers()).toHaveLength(7);
+});
+
 it("fails a call at its deadline with the last failure, even if an attempt is in flight", async () => {
   const attempt = vi.fn(() => new Promise(() => {})).mockRejectedValueOnce(new ClientError("NOT_NOW", "no leader"));
   await expect(withDeadline(200, attempt)).rejects.toMatchObject({

@@ -28,7 +28,7 @@ export function warnOfArguments(call: string, extra: readonly unknown[]): void {
 
 /** Any truthy value means true, as in released programs, except for options, which would always force. */
 export function checkForce(force: unknown): boolean {
-  if (isRecord(force) && force.constructor?.name === "Object" && Object.keys(force).length > 0)
+  if (isRecord(force) && ("force" in force || (force.constructor?.name === "Object" && Object.keys(force).length > 0)))
     throw invalid("the argument of close(force)", "true or false", force);
   if (force && force !== true) {
     process.emitWarning("close(force) forces, because its argument is truthy", { type: "QueueWarning" });

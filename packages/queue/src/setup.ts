@@ -93,7 +93,7 @@ export async function setUp(cluster: Cluster, topic: string, options: CheckedSet
 }
 
 /**
- * Sets up a group that the caller has not named, and that would otherwise discard failed jobs. Released programs may
+ * Gives a dead-letter topic to a group that the caller has not named, and that would otherwise discard failed jobs. Released programs may
  * have configured it themselves, may start it at the end, or may lack the permission.
  *
  * @returns What has happened to the group.
@@ -102,9 +102,15 @@ export async function setUpIfNew(cluster: Cluster, topic: string, options: Check
   let outcome = "the queue's own group keeps its settings";
   const step = async () => {
     const current = await readOwnConfigs(cluster, options.group);
-    if ([...current.keys()].some((name) => name !== OFFSET_RESET)) return;
-    await apply(cluster, topic, options, current);
-    outcome = "the queue's own group had no settings, and got the same";
+    if (!current.get(DEAD_LETTER_TOPIC)) outcome = "the queue's own group has no dead-letter topic";
+    if (options.deadLetterTopic === false || [...current.keys()].some((name) => name !== OFFSET_RESET)) return;
+    await apply(
+      cluster,
+      topic,
+      { ...options, attempts: undefined, backoff: undefined, lockDuration: undefined },
+      current,
+    );
+    outcome = "the queue's own group had no settings, and got only a dead-letter topic";
   };
   return (await rejectionOf(step())) ?? outcome;
 }

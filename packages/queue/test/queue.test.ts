@@ -110,7 +110,7 @@ it("changes neither the settings nor the start of a group that setup does not na
   const configs = await readConfigs(cluster, { type: "group", name: "audit" });
   expect(Object.fromEntries(configs.map(({ name, value }) => [name, value]))).toMatchObject({
     "share.auto.offset.reset": "latest",
-    "share.delivery.count.limit": "3",
+    "share.delivery.count.limit": "5",
     "errors.deadletterqueue.topic.name": "dlq.jobs",
   });
   expect(warning.mock.lastCall![0]).toContain("keeps its settings; to manage group audit, call setup({ group })");

@@ -61,10 +61,16 @@ export function findNode(search: NodeSearch): Promise<VerifiedConnection> {
       found.connection.close();
       throw new ClientError("NOT_NOW", `${formatAddress(found.address)} (its metadata may be outdated)`);
     };
+    // A node that is cut off may not know the credentials yet. Earlier addresses finish, and later ones get a moment.
+    const limitAfterRejection = () => {
+      const first = failures.findIndex((each) => !each || each.kafkaCode === errorCodes.SASL_AUTHENTICATION_FAILED);
+      const rejection = failures[first];
+      if (!isDiscovered && rejection) rejectionTimer ??= setTimeout(() => fail(rejection), AFTER_REJECTION_MS);
+    };
     const startNext = () => {
       if (ended.signal.aborted) return;
       if (failed === addresses.length) return fail(summarize(failures, search));
-      if (started === addresses.length) return;
+      if (started === addresses.length) return limitAfterRejection();
       const index = started++;
       clearTimeout(timer);
       timer = setTimeout(startNext, STAGGER_MS);
@@ -73,10 +79,6 @@ export function findNode(search: NodeSearch): Promise<VerifiedConnection> {
         .then(checkCurrent)
         .then(succeed, (error) => {
           if (!(error instanceof ClientError)) return fail(error);
-          // A node that is cut off may not know the credentials yet, so the others get a moment to accept them.
-          if (!isDiscovered && error.kafkaCode === errorCodes.SASL_AUTHENTICATION_FAILED && !ended.signal.aborted) {
-            rejectionTimer ??= setTimeout(() => fail(error), AFTER_REJECTION_MS);
-          }
           failures[index] = error;
           failed++;
           startNext();
