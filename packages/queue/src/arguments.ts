@@ -20,13 +20,13 @@ export function checkNoMoreArguments(call: string, extra: readonly unknown[]): v
   if (extra.some((value) => value !== undefined)) throw new TypeError(`too many arguments; the call is ${call}`);
 }
 
-/** Not an error, because released programs use these methods as listeners. */
+/** Warns of extra arguments. It does not throw, because earlier releases allowed these methods as event listeners. */
 export function warnOfArguments(call: string, extra: readonly unknown[]): void {
   if (extra.every((value) => value === undefined)) return;
   process.emitWarning(`arguments are ignored; the call is ${call}`, { type: "QueueWarning" });
 }
 
-/** Any truthy value means true, as in released programs, except for options, which would always force. */
+/** Returns whether `close` must force. Any truthy value does, but an options object is rejected as a mistake. */
 export function checkForce(force: unknown): boolean {
   if (isRecord(force) && ("force" in force || (force.constructor?.name === "Object" && Object.keys(force).length > 0)))
     throw invalid("the argument of close(force)", "true or false", force);

@@ -22,7 +22,7 @@ const STACK_LENGTH_MAX = 4000;
 const DEDUP_MS = 600_000;
 const OF_SCHEDULE: ReadonlySet<string> = new Set(Object.values(SCHEDULE_HEADERS));
 
-/** Converts what a handler has thrown to an error that can be read, although its getters could throw too. */
+/** Converts what a handler has thrown to an error. Returns a generic one if reading its properties throws. */
 export function toReadableError(thrown: unknown): Error {
   try {
     const error = publicError(thrown);

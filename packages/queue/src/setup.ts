@@ -93,8 +93,8 @@ export async function setUp(cluster: Cluster, topic: string, options: CheckedSet
 }
 
 /**
- * Gives a dead-letter topic to a group that the caller has not named, and that would otherwise discard failed jobs. Released programs may
- * have configured it themselves, may start it at the end, or may lack the permission.
+ * Gives a dead-letter topic to a group that the caller has not named, and that would otherwise discard failed jobs.
+ * Programs written for an earlier release may configure that group themselves, or may lack the permission.
  *
  * @returns What has happened to the group.
  */

@@ -94,7 +94,7 @@ export class WriteBudget {
     this.#endBurst();
   }
 
-  /** Rarely, because `shift` on a long array takes linear time. */
+  /** Removes the started calls from the list in batches, because removing one at a time takes quadratic time. */
   #dropStarted(): void {
     if (this.#next * 8 < this.#waiters.length) return;
     this.#waiters.splice(0, this.#next);

@@ -55,7 +55,7 @@ export class InFlightRecords {
 
   /**
    * The offset at which the in-flight limit stops first deliveries. Complete records do not count, so that one slow or
-   * failing record does not stall the others, unless they make up so many ranges that the state must stop growing.
+   * failing record does not stall the others, unless the number of ranges has reached the same limit.
    */
   get windowEndOffset(): number {
     const { startOffset, completeCount, all } = this.ranges;
