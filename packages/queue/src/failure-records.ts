@@ -83,16 +83,25 @@ function copyIdOf({ record: { partition, offset, timestamp }, group }: Failure):
   return `retry:${digest.slice(0, 32)}`;
 }
 
-/** Adds the message of the cause, which says why a `fetch()` failed. Its other fields could hold credentials. */
 function stackOf(error: Error, message: string): string {
-  const { stack, cause } = error;
-  const hasMessage = plainMessageOf(cause) !== null;
-  const causeText = hasMessage ? `\nCaused by: ${messageOf(publicError(cause)).slice(0, MESSAGE_LENGTH_MAX)}` : "";
+  const { stack } = error;
+  const causeText = causeTextOf(error);
   // A long message would leave no space for the frames.
   const text = String(stack ?? message).replace(String(error.message), () =>
     String(error.message).slice(0, MESSAGE_LENGTH_MAX),
   );
   return text.slice(0, STACK_LENGTH_MAX - causeText.length) + causeText;
+}
+
+/** The message of the cause says why a `fetch()` failed. Its other fields could hold credentials. */
+function causeTextOf(error: Error): string {
+  try {
+    const { cause } = error;
+    if (plainMessageOf(cause) === null) return "";
+    return `\nCaused by: ${messageOf(publicError(cause)).slice(0, MESSAGE_LENGTH_MAX)}`;
+  } catch {
+    return "\nCaused by a value that cannot be read";
+  }
 }
 
 /** An `AggregateError`, which Node.js throws if no address of a host accepts a connection, often has no message. */

@@ -87,13 +87,16 @@ export function memoryOf({ key, value, headers }: JobRecord): number {
 }
 
 /** Returns the parts of a record that reach the worker. */
-function contentOf(value: string | Uint8Array, { key, headers: own, name, attempts, backoff }: JobOptions) {
+function contentOf(
+  value: string | Uint8Array,
+  { key = null, headers: own, name = null, attempts, backoff }: JobOptions,
+) {
   const headers = own === undefined ? [] : ownHeaders(own);
-  if (name !== undefined) headers.push(header(QUEUE_HEADERS.name, checkText("name", name)));
+  if (name !== null) headers.push(header(QUEUE_HEADERS.name, checkText("name", name)));
   if (attempts !== undefined) headers.push(header(QUEUE_HEADERS.attempts, checkInteger("attempts", attempts, 1)));
   if (backoff !== undefined) headers.push(header(QUEUE_HEADERS.backoff, JSON.stringify(parseBackoff(backoff))));
   const bytes = toBytes("the serialized data", value);
-  return { key: key === undefined ? null : toBytes("the key", key), headers, bytes };
+  return { key: key === null ? null : toBytes("the key", key), headers, bytes };
 }
 
 function ownHeaders(headers: NonNullable<JobOptions["headers"]>): RecordHeader[] {

@@ -78,13 +78,13 @@ export interface SetupOptions {
 
 export interface DefaultJobOptions {
   /** A label for the handler, as `job.name`. */
-  readonly name?: string | undefined;
+  readonly name?: string | null | undefined;
   /** Maximum number of attempts, instead of the group's. */
   readonly attempts?: number | undefined;
   /** The delay before a retry, instead of the group's. A number is a fixed delay. Needs scheduling. */
   readonly backoff?: number | BackoffOptions | undefined;
   /** Selects the partition. It does not order or deduplicate jobs. */
-  readonly key?: string | Uint8Array | undefined;
+  readonly key?: string | Uint8Array | null | undefined;
   readonly headers?: Readonly<Record<string, string | Uint8Array>> | undefined;
   /** Milliseconds until the job is due, or until a schedule starts. Needs scheduling, unless it is 0. */
   readonly delay?: number | undefined;

@@ -217,12 +217,24 @@ it("awaits a parse that returns another kind of promise, and survives an error w
 it("does not retry an UnrecoverableError whose cause cannot be read", async () => {
   const queue = openQueue("unreadable", { brokers });
   await queue.setup();
-  await queue.add(1);
-  const cause = Object.defineProperty(new Error(), "message", { get: () => expect.unreachable() });
-  openWorker("unreadable", () => Promise.reject(new UnrecoverableError("invalid", { cause })), { brokers });
+  await queue.addBulk([{ data: 0 }, { data: 1 }]);
+  const unreadable = { get: () => expect.unreachable() };
+  const errors = [
+    new UnrecoverableError("invalid", { cause: Object.defineProperty(new Error(), "message", unreadable) }),
+    Object.defineProperty(new UnrecoverableError("invalid"), "cause", unreadable),
+  ];
+  openWorker("unreadable", ({ data }: Job<number>) => Promise.reject(errors[data]), { brokers });
   await expect
     .poll(() => queue.getDeadLetters(), { timeout: 60_000 })
-    .toMatchObject([{ error: "invalid", attempts: 1 }]);
+    .toMatchObject(errors.map(() => ({ error: "invalid", attempts: 1 })));
+});
+
+it("accepts the null key and name of a received job as options", async () => {
+  const queue = openQueue("forwarded", { brokers, defaultJobOptions: { key: "k", name: "n" } });
+  await queue.add(1, { key: null, name: null });
+  const { completed } = openWorker("forwarded", () => {}, { brokers });
+  await until(() => completed.length === 1);
+  expect(completed[0]).toMatchObject({ key: null, name: null });
 });
 
 it("fails an attempt that times out, and frees its slot even if the handler continues", async () => {
