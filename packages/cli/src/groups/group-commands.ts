@@ -16,10 +16,8 @@ import {
   removeGroup,
   resetOffsets,
   unknownGroup,
-  withRetries,
 } from "@chronik/client";
 import { groupBy } from "@chronik/common";
-import { errorCodes } from "@chronik/kafka-protocol";
 import { type ConfirmFlags, confirm } from "../confirm.ts";
 import { previewAndApply } from "../destructive-change.ts";
 import { Failures } from "../failures.ts";
@@ -129,25 +127,13 @@ export function deleteGroupsCommand(
     const [verb, result] = flags.dryRun ? ["would delete", "wouldDelete"] : ["deleted", "deleted"];
     const failures = new Failures();
     for (const name of names) {
-      const error = await (flags.dryRun ? checkDeletion : removeOnceLoaded)(cluster, name);
+      const error = await (flags.dryRun ? checkDeletion : removeGroup)(cluster, name);
       if (error === null) printOutcome(output, flags, `${verb} group ${name}`, { group: name, result });
       else failures.add(error);
     }
     failures.end();
     return 0;
   });
-}
-
-/** A coordinator that is still loading its groups has deleted nothing, so the request is safe to repeat. */
-function removeOnceLoaded(cluster: Cluster, group: string): Promise<ClientError | null> {
-  const isLoading = (error: unknown) =>
-    error instanceof ClientError && error.kafkaCode === errorCodes.COORDINATOR_LOAD_IN_PROGRESS;
-  const attempt = async () => {
-    const error = await removeGroup(cluster, group);
-    if (isLoading(error)) throw error;
-    return error;
-  };
-  return withRetries(attempt, { isRetriable: isLoading });
 }
 
 /** Returns the reason why the coordinator would not delete a group, or null. */

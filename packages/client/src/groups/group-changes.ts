@@ -154,14 +154,26 @@ async function findInactiveGroup(cluster: Cluster, group: string): Promise<Group
 /**
  * Deletes a group and its offsets. Returns the coordinator's error, or null.
  *
- * @throws ClientError if the coordinator cannot be found or reached.
+ * @throws ClientError if the coordinator cannot be found or reached, or does not finish loading.
  */
 export async function removeGroup(cluster: Cluster, group: string): Promise<ClientError | null> {
-  const { results } = await cluster.request(await cluster.coordinatorOf(group), deleteGroups, { groupsNames: [group] });
-  const { errorCode, errorMessage } = results[0]!;
-  if (errorCode === errorCodes.NONE) return null;
-  if (errorCode === errorCodes.GROUP_ID_NOT_FOUND) return unknownGroup(group);
-  return uncertain(cluster.responseError(deleteGroups, `group ${group}`, errorCode, errorMessage));
+  const attempt = async () => {
+    const { results } = await cluster.request(await cluster.coordinatorOf(group), deleteGroups, {
+      groupsNames: [group],
+    });
+    const { errorCode, errorMessage } = results[0]!;
+    if (errorCode === errorCodes.NONE) return null;
+    if (errorCode === errorCodes.GROUP_ID_NOT_FOUND) return unknownGroup(group);
+    const error = cluster.responseError(deleteGroups, `group ${group}`, errorCode, errorMessage);
+    if (isLoading(error)) throw error;
+    return uncertain(error);
+  };
+  return withRetries(attempt, { isRetriable: isLoading });
+}
+
+/** A coordinator that is still loading its groups has changed nothing, so the request is safe to repeat. */
+function isLoading(error: unknown): boolean {
+  return error instanceof ClientError && error.kafkaCode === errorCodes.COORDINATOR_LOAD_IN_PROGRESS;
 }
 
 /** A coordinator that cannot store a change may have stored a part of it, or may complete it later. */
