@@ -16,6 +16,7 @@ import {
 import { partitionOf } from "@chronik/kafka-protocol/internal";
 import { WalError } from "@chronik/wal";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { ClusterClock } from "../controller/index.ts";
 import { assemblyOf } from "../node/broker-node.ts";
 import { SimClient } from "../testing/sim-client.ts";
 import { SimNode } from "../testing/sim-node.ts";
@@ -346,4 +347,26 @@ test("a power loss at any moment of a delivery neither loses nor repeats a job",
     sim.advance(2000);
     expect(values()).toEqual(expected);
   }
+});
+
+test("accepts no record until its clock is compared with those of the other nodes", () => {
+  const { send, summary } = start();
+  const isCompared = vi.spyOn(ClusterClock.prototype, "isCompared", "get").mockReturnValue(false);
+  onTestFinished(() => isCompared.mockRestore());
+  expect(send([{ value: "a", "delay-ms": 1000 }]).errorCode).toBe(errorCodes.NOT_ENOUGH_REPLICAS);
+  isCompared.mockReturnValue(true);
+  expect(send([{ value: "a", "delay-ms": 1000 }]).errorCode).toBe(errorCodes.NONE);
+  expect(summary().delayedCount).toBe(1);
+});
+
+test("delivers nothing until a majority agrees on the time", () => {
+  const { sim, send, values, summary } = start();
+  const isAgreed = vi.spyOn(ClusterClock.prototype, "isAgreed", "get").mockReturnValue(false);
+  onTestFinished(() => isAgreed.mockRestore());
+  send([{ value: "a", "delay-ms": 1000 }]);
+  sim.advance(60_000);
+  expect([values(), summary().problem]).toEqual([[], expect.stringContaining("agrees on the time")]);
+  isAgreed.mockReturnValue(true);
+  sim.advance(5000);
+  expect(values()).toEqual(["a"]);
 });
