@@ -64,7 +64,10 @@ export class FailedJobs {
     const canRelease = settings !== null && deliveryCount < deliveryLimit;
     // Otherwise a crash on the record's last delivery would end a job that has attempts left. A copy starts from zero.
     const hasEnoughDeliveries = canRelease && attemptsLeft <= deliveryLimit - deliveryCount;
-    if (hasEnoughDeliveries && policy.backoff === null) return "release";
+    // The broker doubles the group's backoff for each delivery of the record, and knows nothing of earlier copies.
+    const needsCopy =
+      policy.backoff !== null || (settings?.backoff?.type === "exponential" && attemptCount > deliveryCount);
+    if (hasEnoughDeliveries && !needsCopy) return "release";
     const { topic, key } = attempt.record;
     const copy = toCopy(attempt, key !== null && (await this.#mayBeCompacted(topic)));
     const backoff = policy.backoff ?? settings?.backoff;

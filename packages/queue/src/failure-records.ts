@@ -35,7 +35,7 @@ export function toReadableError(thrown: unknown): Error {
 
 export function toDeadLetter({ record, group, deliveryCount, error }: Failure): SentRecord {
   const { topic, partition, offset, value } = record;
-  const message = messageOf(error).slice(0, MESSAGE_LENGTH_MAX);
+  const message = truncate(messageOf(error), MESSAGE_LENGTH_MAX);
   const fields = { topic, partition, offset, group, "delivery.count": deliveryCount, message };
   const own = record.headers.filter(
     ({ key }) => !key.startsWith(ERROR_HEADER_PREFIX) && key !== QUEUE_HEADERS.originalKey,
@@ -88,9 +88,9 @@ function stackOf(error: Error, message: string): string {
   const causeText = causeTextOf(error);
   // A long message would leave no space for the frames.
   const text = String(stack ?? message).replace(String(error.message), () =>
-    String(error.message).slice(0, MESSAGE_LENGTH_MAX),
+    truncate(String(error.message), MESSAGE_LENGTH_MAX),
   );
-  return text.slice(0, STACK_LENGTH_MAX - causeText.length) + causeText;
+  return truncate(text, STACK_LENGTH_MAX - causeText.length) + causeText;
 }
 
 /** The message of the cause says why a `fetch()` failed. Its other fields could hold credentials. */
@@ -98,7 +98,7 @@ function causeTextOf(error: Error): string {
   try {
     const { cause } = error;
     if (plainMessageOf(cause) === null) return "";
-    return `\nCaused by: ${messageOf(publicError(cause)).slice(0, MESSAGE_LENGTH_MAX)}`;
+    return `\nCaused by: ${truncate(messageOf(publicError(cause)), MESSAGE_LENGTH_MAX)}`;
   } catch {
     return "\nCaused by a value that cannot be read";
   }
@@ -109,6 +109,11 @@ function messageOf(error: Error): string {
   const { errors } = error as Partial<AggregateError>;
   const parts = Array.isArray(errors) ? errors.map((each) => String(publicError(each).message)) : [];
   return String(error.message) || parts.filter((part) => part !== "").join("; ") || String(error.name);
+}
+
+/** Does not split a surrogate pair. */
+function truncate(text: string, lengthMax: number): string {
+  return text.slice(0, (text.codePointAt(lengthMax - 1) ?? 0) > 0xffff ? lengthMax - 1 : lengthMax);
 }
 
 /** Appends headers, and removes earlier ones with their names. */

@@ -69,6 +69,7 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
   #isReady = false;
   #isPaused = false;
   #isForced = false;
+  #hasDiscarded = false;
   #startFailure: Error | null = null;
   #closing: Promise<void> | null = null;
 
@@ -271,7 +272,7 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
       };
       const outcome = delivery.isHeld() ? await this.#failedJobs.settle(failure) : "release";
       if (this.#held.delete(delivery)) this.#updateCapacity();
-      await acknowledge(delivery, outcome);
+      if ((await acknowledge(delivery, outcome)) && outcome === "reject") this.#warnIfDiscarded(jobId);
       // The handler may merely have stopped because its signal was aborted.
       if (attempt.loss !== null && (error === attempt.loss || error.cause === attempt.loss)) return;
       return this.#notify(() => this.emit("failed", job, error) || warn(`job ${jobId} of ${job.topic} failed`, error));
@@ -302,6 +303,14 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
     this.#updateCapacity();
     await pause(waitMs, signal);
     return !signal.aborted && !this.#isPaused && delivery.isHeld();
+  }
+
+  /** Warns once, because the cause may be a mistyped group or a missing `setup`. */
+  #warnIfDiscarded(jobId: string): void {
+    if (this.#hasDiscarded || this.#settings.latest?.deadLetterTopic !== null) return;
+    this.#hasDiscarded = true;
+    const cause = `group ${this.group} does not copy failed jobs to a dead-letter topic`;
+    warn(`job ${jobId} of ${this.topic} is discarded, because ${cause}; to keep later ones, call setup({ group })`);
   }
 
   #onLockLost(attempt: Attempt, why: Error): void {

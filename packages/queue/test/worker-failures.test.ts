@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { runInNewContext } from "node:vm";
 import { type Job, UnrecoverableError } from "@chronik/queue";
 import { type RunningNode, startNode } from "@chronik/server";
-import { afterAll, afterEach, beforeAll, expect, it, vi } from "vitest";
+import { afterAll, afterEach, beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import { FAST, openQueue, openWorker, until } from "./fixture.ts";
 
 let kafka: RunningNode;
@@ -93,6 +93,38 @@ it("retries after a job's own backoff, in the failed group only", async () => {
   expect(letters.completed).toMatchObject([{ id: "a", headers: { "__dlq.errors.message": "failure 3" } }]);
   await kafka.untilConsumed("audit");
   expect(other.completed).toHaveLength(1);
+});
+
+it("continues the group's exponential backoff in a copy", async () => {
+  const queue = openQueue("doubling", { brokers });
+  await queue.setup({ attempts: 2, backoff: { type: "exponential", delay: 15_000 } });
+  await queue.add(1, { attempts: 3 });
+  const { failed } = openWorker("doubling", fail, { brokers });
+  await until(() => failed.length === 1);
+  await kafka.advanceTime(15_000);
+  await until(() => failed.length === 2);
+  await kafka.advanceTime(20_000);
+  expect(await queue.getJobCounts()).toMatchObject({ delayed: 1, dead: 0 });
+  await kafka.advanceTime(10_000);
+  await until(() => failed.length === 3);
+});
+
+it("warns once if its group discards failed jobs", async () => {
+  const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
+  onTestFinished(() => warn.mockRestore());
+  await openQueue("discarded", { brokers }).addBulk([{ data: 1 }, { data: 2 }]);
+  const { failed } = openWorker("discarded", () => Promise.reject(new UnrecoverableError()), { brokers });
+  await until(() => failed.length === 2);
+  expect(warn.mock.calls).toMatchObject([[expect.stringContaining("is discarded, because group discarded"), {}]]);
+});
+
+it("does not split a character when it shortens an error", async () => {
+  const queue = openQueue("shortened", { brokers });
+  await queue.setup();
+  await queue.add(1);
+  openWorker("shortened", () => Promise.reject(new UnrecoverableError(`a${"😀".repeat(600)}`)), { brokers });
+  const [letter] = await kafka.untilRecords("dlq.shortened", 1);
+  expect(letter!.headers["__dlq.errors.message"]).toBe(`a${"😀".repeat(499)}`);
 });
 
 it("schedules one copy if the original is delivered again before it is accepted", async () => {
