@@ -15,8 +15,8 @@ import {
   withCluster,
 } from "@chronik/cli/testing";
 import { ClientError, Cluster, commitOffsets, MoveThrottle } from "@chronik/client";
-import { errorCodes } from "@chronik/kafka-protocol";
-import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { describeQuorum, errorCodes, metadata } from "@chronik/kafka-protocol";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { startCluster } from "../../src/embedded/start.ts";
 import type { RunningCluster } from "../../src/embedded/types.ts";
 import { RecordedOutput } from "../storage-directory.ts";
@@ -108,6 +108,33 @@ describe("chronik status", () => {
     await third!.start();
     expect(await waiting).toMatchObject({ code: 0, healthy: true, isWell: true });
     expect(stderr.mock.calls[0]).toEqual(["chronik: waiting: node 3 is down\n"]);
+  });
+
+  /** Changes the responses that `chronik status` receives, until the test ends. */
+  function alterResponses(alter: (destination: unknown, api: unknown) => object | undefined): void {
+    const { request } = Cluster.prototype;
+    const spy = vi.spyOn(Cluster.prototype, "request").mockImplementation(async function (this: Cluster, ...args) {
+      return Object.assign((await request.apply(this, args)) as object, alter(args[0], args[1])) as never;
+    });
+    onTestFinished(() => spy.mockRestore());
+  }
+  const NO_LEADER = { errorCode: errorCodes.NOT_LEADER_OR_FOLLOWER };
+
+  it("finds the metadata leader through other nodes if the queried one cannot reach it", async () => {
+    alterResponses((destination, api) => (api === describeQuorum && destination !== 2 ? NO_LEADER : undefined));
+    expect(await status()).toMatchObject({ code: 0, metadataLeader: expect.any(Number) });
+  });
+
+  it("reports neither replicas in sync nor a tolerated failure without a metadata leader", async () => {
+    alterResponses((_, api) => (api === describeQuorum ? NO_LEADER : undefined));
+    const found = await status();
+    expect(found).toMatchObject({ code: 1, metadataLeader: null, quorum: { toleratedFailures: 0 } });
+    expect(statusLines(found)[2]!.text).toMatch(/^\d+, state unknown; the metadata may be outdated$/);
+  });
+
+  it("exits with 1 if the metadata may be outdated, although there is a leader", async () => {
+    alterResponses((_, api) => (api === metadata ? { mayBeOutdated: true } : undefined));
+    expect(await status()).toMatchObject({ code: 1, problems: ["the metadata of the queried node may be outdated"] });
   });
 
   it("does not report an unresponsive node as up", { tags: "long" }, async () => {

@@ -1,4 +1,4 @@
-import { ClientError, type Cluster, type RequestOptions, withRetries } from "@chronik/client";
+import { ClientError, type Cluster, type Destination, type RequestOptions, withRetries } from "@chronik/client";
 import type { Address } from "@chronik/common";
 import { describeCluster, describeQuorum, errorCodes, type ResponseOf } from "@chronik/kafka-protocol";
 
@@ -43,8 +43,12 @@ export type Quorum = ResponseOf<typeof describeQuorum>["topics"][number]["partit
 export type Broker = ResponseOf<typeof describeCluster>["brokers"][number];
 
 /** @throws ClientError NOT_NOW if there is no leader. Some servers do not respond at all in that case. */
-export async function readQuorum(cluster: Cluster, options?: RequestOptions): Promise<Quorum> {
-  const response = await cluster.request("any", describeQuorum, QUORUM, options);
+export async function readQuorum(
+  cluster: Cluster,
+  options?: RequestOptions,
+  from: Destination = "any",
+): Promise<Quorum> {
+  const response = await cluster.request(from, describeQuorum, QUORUM, options);
   const quorum = response.topics[0]?.partitions[0];
   const errorCode = response.errorCode || quorum?.errorCode || errorCodes.NONE;
   const errorMessage = response.errorMessage || quorum?.errorMessage || null;

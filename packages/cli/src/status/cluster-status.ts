@@ -65,6 +65,8 @@ export interface PartitionsStatus {
   /** Partitions that reject writes with acks=all. */
   readonly belowMinInSync: readonly string[];
   readonly underReplicated: readonly string[];
+  /** Present if the lists come from metadata that may be outdated, so that they can omit partitions. */
+  readonly mayBeOutdated?: true;
 }
 
 export interface GroupLag {

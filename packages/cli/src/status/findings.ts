@@ -22,8 +22,10 @@ export function assessSafety(
   const nodesThat = (test: (response: LogDirs) => boolean) =>
     [...logDirs].filter(([, response]) => response !== null && test(response)).map(([nodeId]) => nodeId);
   const unchecked = nodesThat(({ health }) => health === undefined);
+  // Without a leader, the metadata still lists failed nodes as up.
+  const tolerated = described.length > 0 ? toleratedFailures(voters, isUp) : 0;
   return {
-    quorum: voters.length === 0 ? null : { voters, toleratedFailures: toleratedFailures(voters, isUp) },
+    quorum: voters.length === 0 ? null : { voters, toleratedFailures: tolerated },
     findings: [
       ...nodesThat(({ hasFailed }) => hasFailed === true).map(failedDirectory),
       ...(reports.length > 0

@@ -8,12 +8,13 @@ type Observed = Pick<ClusterStatus, "metadataLeader" | "nodes" | "partitions" | 
 
 /** Returns every reason why a cluster is unhealthy, one sentence each. */
 export function problemsOf({ metadataLeader, nodes, partitions, findings }: Observed): readonly string[] {
-  const { offline, belowMinInSync, underReplicated } = partitions;
+  const { offline, belowMinInSync, underReplicated, mayBeOutdated } = partitions;
   const withNames = (names: readonly string[], what: string) => {
     return names.length === 0 ? [] : [`${counted(names.length, "partition")} ${what}: ${named(names)}`];
   };
   return [
     ...(metadataLeader === null ? ["the metadata quorum has no leader: is a majority of the voters up?"] : []),
+    ...(metadataLeader !== null && mayBeOutdated ? ["the metadata of the queried node may be outdated"] : []),
     ...nodes.flatMap(problemOf),
     ...withNames(offline, "offline"),
     ...withNames(belowMinInSync, "below min.insync.replicas"),

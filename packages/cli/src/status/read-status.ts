@@ -1,8 +1,9 @@
-import { type Cluster, isRetriableError, withRetries } from "@chronik/client";
-import { membersOf, readBrokers, readQuorum } from "../members/members.ts";
+import { type Cluster, withRetries } from "@chronik/client";
+import { membersOf, readBrokers } from "../members/members.ts";
 import type { ClusterStatus, NodeStatus } from "./cluster-status.ts";
 import { type Members, markControllers } from "./controllers.ts";
 import { readFeaturesStatus } from "./features.ts";
+import { findQuorum, readQuorumOn } from "./find-quorum.ts";
 import { assessSafety } from "./findings.ts";
 import { readGroupLags } from "./group-lags.ts";
 import { catchingUp, type LogDirs, readLogDirs } from "./log-dirs.ts";
@@ -11,8 +12,6 @@ import { problemsOf } from "./problems.ts";
 import { classifyPartitions, partitionsOf, type ReplicatedPartition } from "./replicas.ts";
 
 const ANOTHER_NODE_MS = 1000;
-/** How long the queried node may wait for the metadata leader. */
-const LEADER_MS_MAX = 5000;
 
 /**
  * Reads the cluster's status.
@@ -34,24 +33,27 @@ async function readOnce(cluster: Cluster, connectionArgs: readonly string[]): Pr
   const features = await readFeaturesStatus(cluster);
   // Run concurrently, because each request may wait for an unresponsive node. The quorum request is the last on its
   // connection, so it delays no other.
-  const [quorum, ...responses] = await Promise.all([
-    readQuorum(cluster, { timeoutMs: LEADER_MS_MAX }).catch(nullIfLeaderless),
+  const [firstQuorum, ...responses] = await Promise.all([
+    readQuorumOn(cluster, "any"),
     ...up.map(async (id) => {
       const response = await readLogDirs(cluster, id, all, { includeHealth: true });
       return [id, await markLowDisk(cluster, id, response)] as const;
     }),
   ]);
   const logDirs: ReadonlyMap<number, LogDirs | null> = new Map(responses);
+  const responsive = up.filter((id) => logDirs.get(id) !== null);
+  const quorum = firstQuorum ?? (await findQuorum(cluster, responsive));
   const members = await markControllers(cluster, membersOf(quorum, brokers), quorum);
-  const hasSilentNode = responses.some(([, response]) => response === null);
   const nodes = members.map((member) => nodeStatus(member, all, logDirs));
   const status = {
     clusterId: described.clusterId,
-    metadataLeader: quorum === null || quorum.leaderId < 0 ? null : quorum.leaderId,
+    metadataLeader: quorum?.leaderId ?? null,
     ...assessSafety(nodes, logDirs, connectionArgs),
     nodes,
-    partitions,
-    groups: hasSilentNode ? null : await readGroupLags(cluster, up, all),
+    // Only a metadata leader can record that a replica has fallen behind.
+    partitions:
+      quorum === null || described.mayBeOutdated ? { ...partitions, mayBeOutdated: true as const } : partitions,
+    groups: responsive.length < up.length ? null : await readGroupLags(cluster, up, all),
     features,
   };
   const problems = problemsOf(status);
@@ -90,9 +92,4 @@ export function unreachable(error: Error): ClusterStatus {
     features: null,
   };
   return { healthy: false, problems: [error.message], ...nothing };
-}
-
-function nullIfLeaderless(error: unknown): null {
-  if (isRetriableError(error)) return null;
-  throw error;
 }

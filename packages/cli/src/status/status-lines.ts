@@ -87,15 +87,16 @@ function findingsLine({ findings, nodes }: ClusterStatus): StatusLine {
   return { title: "findings", text, details, changeKey: [text, ...details].join("\n") };
 }
 
-function partitionsText({ total, offline, belowMinInSync, underReplicated }: PartitionsStatus): string {
+function partitionsText({ total, offline, belowMinInSync, underReplicated, mayBeOutdated }: PartitionsStatus): string {
   const kinds = [
     [offline, "offline"],
     [belowMinInSync, "below min.insync.replicas"],
     [underReplicated, "under-replicated"],
   ] as const;
   const lacking = kinds.filter(([names]) => names.length > 0);
-  if (lacking.length === 0) return `${total}, all in sync`;
-  return `${total}, ${lacking.map(([names, what]) => `${names.length} ${what} (${named(names)})`).join(", ")}`;
+  const known = lacking.map(([names, what]) => `${names.length} ${what} (${named(names)})`).join(", ");
+  if (mayBeOutdated) return `${total}, ${known || "state unknown"}; the metadata may be outdated`;
+  return `${total}, ${known || "all in sync"}`;
 }
 
 function catchingUpText(nodes: readonly NodeStatus[]): string {
