@@ -49,7 +49,7 @@ const brokerLayers = [
 ];
 /** The directories of some subsystems from top to bottom. They import nothing else of their subsystem but `base`. */
 const subsystemLayers = {
-  share: { layers: ["dead-letters", "handlers", "delivery", "state"], base: ["ports", "lag"] },
+  share: { layers: ["dead-letters", "handlers", "delivery", "state"], base: ["ports", "lag", "stall-watch"] },
   transactions: { layers: ["handlers", "coordinator", "delivery"], base: [] },
   partitions: {
     layers: ["handlers", "fetch", "produce", "compaction", "scrubber", "replica"],

@@ -14,6 +14,7 @@ export const FINDING_KINDS = [
   "pausedCopy",
   "stalledDeadLetters",
   "stalledMove",
+  "stalledSharePartition",
   "throttle",
 ] as const;
 

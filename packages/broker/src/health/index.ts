@@ -2,4 +2,4 @@
 
 export { describeLogDirsHandler, type HealthServices } from "./describe-log-dirs.ts";
 export { NodeHealth } from "./node-health.ts";
-export type { StalledDeadLetters } from "./share-rules.ts";
+export type { StalledDeadLetters, StalledSharePartition } from "./share-rules.ts";

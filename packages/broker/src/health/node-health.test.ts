@@ -32,6 +32,7 @@ class Scene {
     corruption: () => this.corruption,
     lostMarkers: () => [],
     stalledDeadLetters: () => [],
+    stalledSharePartitions: () => [],
     schedules: () => this.schedules,
     isPaused: () => this.isPaused,
     transactionTimeoutMsMax: 900_000,

@@ -10,7 +10,12 @@ import type { Clock } from "../ports.ts";
 import { checkMoves, MoveWatch, type MoveWatchOptions } from "./move-watch.ts";
 import { checkSize, checkVoters, noQuorum, toleratedFailures } from "./quorum-rules.ts";
 import { checkSchedule, type ScheduleHealth } from "./schedule-rules.ts";
-import { describeDeadLetters, type StalledDeadLetters } from "./share-rules.ts";
+import {
+  checkSharePartitions,
+  describeDeadLetters,
+  type StalledDeadLetters,
+  type StalledSharePartition,
+} from "./share-rules.ts";
 import { describeCorruption, describeFault, describePause, type LocalNode } from "./storage-rules.ts";
 import { topicRules } from "./topic-rules.ts";
 import { checkLostMarkers, checkTransactions } from "./transaction-rules.ts";
@@ -29,6 +34,7 @@ export interface NodeHealthOptions extends LocalNode, MoveWatchOptions {
   readonly transactionTimeoutMsMax: number;
   readonly clock: Clock;
   readonly stalledDeadLetters: () => readonly StalledDeadLetters[];
+  readonly stalledSharePartitions: () => readonly StalledSharePartition[];
   readonly schedules: () => readonly ScheduleHealth[];
   /** Whether the replica waits for disk space. */
   readonly isPaused: (partition: Partition) => boolean;
@@ -92,6 +98,8 @@ export class NodeHealth {
       if (partition.fault !== null) yield describeFault(partition, partition.fault, options);
     }
     yield* options.stalledDeadLetters().map(describeDeadLetters);
+    // A node without a quorum may be isolated, and then no longer leads the partitions that it cannot serve.
+    if (options.hasLeader()) yield* checkSharePartitions(options.stalledSharePartitions(), image);
     for (const schedule of options.schedules()) yield* checkSchedule(schedule, image);
     yield* this.#moves.check();
     yield* checkSize(image);

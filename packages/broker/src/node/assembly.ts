@@ -143,6 +143,8 @@ export interface NodeAssembly {
   readonly peerTransactions: PeerTransactionHandler;
   readonly appender: RoutedAppender;
   readonly shareGroups: ShareGroups;
+  /** Whether this node knows no metadata leader, or is fenced. */
+  readonly mayBeOutdated: () => boolean;
   readonly scheduler: Scheduler;
   readonly schemaLog: SchemaLogService;
   /** Null if log compaction is disabled. */
@@ -214,6 +216,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
     lostMarkers: () => readLostMarkers(ports.disk, options.dataFolder),
     isPaused: (partition) => replicas.isPaused(partition),
     stalledDeadLetters: () => shareGroups.deadLetters.stalled(),
+    stalledSharePartitions: () => shareGroups.stalls.stalled(),
     schedules: () => scheduler.summaries(),
   });
   const services = makeServices(
@@ -327,6 +330,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
     peerTransactions: links.peerHandler,
     appender,
     shareGroups,
+    mayBeOutdated: services.mayBeOutdated,
     scheduler,
     schemaLog: new SchemaLogService({ ...services, addressOf }),
     cleaner: makeCleaner(services, { retentionTime, wal }),

@@ -7,7 +7,7 @@ import { ShareDelivery } from "../share/index.ts";
 /** Creates the part of share groups that delivers the records of the partitions that this node leads. */
 export function makeShareDelivery(
   { options, ports, image }: Pick<Services, "options" | "ports" | "image">,
-  parts: Pick<DeliveryPorts, "store" | "deadLetters" | "syncMetadata">,
+  parts: Pick<DeliveryPorts, "store" | "deadLetters" | "syncMetadata" | "stalls">,
 ): ShareDelivery {
   const { clock, timers, clientTime, decompression, logger } = ports;
   const deliveryPorts: DeliveryPorts = {

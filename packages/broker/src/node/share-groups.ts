@@ -2,11 +2,12 @@ import type { NodeId } from "@chronik/raft-core";
 import { shareGroupOptions } from "../config/index.ts";
 import type { CoordinatorDirectory } from "../coordinator/index.ts";
 import type { ShareOffsetSources } from "../groups/index.ts";
+import type { StalledSharePartition } from "../health/index.ts";
 import { SHARE_STATE_TOPIC, topicNamed } from "../metadata/index.ts";
 import type { RoutedAppender } from "../partitions/index.ts";
 import type { Address } from "../ports.ts";
 import type { ShareDelivery, ShareStateStore } from "../share/index.ts";
-import { DeadLetterService, PeerStateHandler, RoutedStateStore, ShareCoordinator } from "../share/index.ts";
+import { DeadLetterService, PeerStateHandler, RoutedStateStore, ShareCoordinator, StallWatch } from "../share/index.ts";
 import { endOffsetsReader } from "./end-offsets.ts";
 import { internalTopicLog } from "./internal-topic-log.ts";
 import type { NodeServices } from "./services.ts";
@@ -19,6 +20,7 @@ export interface ShareGroups {
   readonly endOffsets: ShareOffsetSources["endOffsets"];
   readonly deadLetters: DeadLetterService;
   readonly delivery: ShareDelivery;
+  readonly stalls: StallWatch<StalledSharePartition>;
   /** Handles a peer request. Returns false if it is not about share groups. */
   asked(request: Uint8Array, respond: (bytes: Uint8Array) => void): boolean;
   close(): void;
@@ -38,6 +40,7 @@ export function makeShareGroups(services: NodeServices, parts: ShareGroupsParts)
   const { clock, timers, logger, network } = ports;
   const coordinator = makeCoordinator(services, directory);
   const stateHandler = new PeerStateHandler({ coordinator, timers, logger });
+  const stalls = new StallWatch<StalledSharePartition>(clock);
   const store = new RoutedStateStore({
     self: options.nodeId,
     incarnation: options.incarnation,
@@ -45,6 +48,7 @@ export function makeShareGroups(services: NodeServices, parts: ShareGroupsParts)
     clock,
     peers: { timers, logger, network, addressOf },
     local: coordinator,
+    stalls,
     ensureTopic: () => directory.ensureInternalTopic(),
   });
   const deadLetters = new DeadLetterService({ ...services, appender });
@@ -53,7 +57,8 @@ export function makeShareGroups(services: NodeServices, parts: ShareGroupsParts)
     store,
     endOffsets: endOffsetsReader(services, addressOf),
     deadLetters,
-    delivery: makeShareDelivery(services, { store, deadLetters, syncMetadata }),
+    delivery: makeShareDelivery(services, { store, deadLetters, syncMetadata, stalls }),
+    stalls,
     asked: (request, respond) => stateHandler.asked(request, respond),
     close: () => {
       deadLetters.stop();

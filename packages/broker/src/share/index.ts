@@ -7,6 +7,7 @@ export { DeliveryCounters, type ShareDeliveryView, type SharePartitionView } fro
 export { addShareHandlers } from "./handlers/add-handlers.ts";
 export { shareLag } from "./lag.ts";
 export type { SharePartitionKey, ShareStateStore, ShareStateSummary } from "./ports.ts";
+export { StallWatch } from "./stall-watch.ts";
 export { coordinatorKey, parseCoordinatorKey } from "./state/coordinator-key.ts";
 export { PeerStateHandler } from "./state/peer-state-requests.ts";
 export { RoutedStateStore } from "./state/routed-state-store.ts";

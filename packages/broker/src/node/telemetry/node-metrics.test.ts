@@ -10,8 +10,11 @@ import {
   offsetCommit,
   produce,
 } from "@chronik/kafka-protocol";
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
+import { NO_NODE } from "../../metadata/index.ts";
 import { SessionClient } from "../../partitions/fetch/testing/session-client.ts";
+import { ShareRig } from "../../share/handlers/testing/share-rig.ts";
+import { inspectNode } from "../../testing/index.ts";
 import { readMetrics } from "../../testing/read-metrics.ts";
 import { SimClient } from "../../testing/sim-client.ts";
 import { SimNode } from "../../testing/sim-node.ts";
@@ -129,6 +132,29 @@ it("reports the delayed jobs of a queue, and how late they are", () => {
   client.ask(deleteTopics, { topics: [{ name: "t", topicId: "0".repeat(32) }], timeoutMs: 5000 }, { version: 6 });
   sim.advance(6000);
   expect(read("lateness_seconds")).toBeCloseTo(5, 0);
+});
+
+it("omits the gauges of groups and queues while another node may have taken them over", () => {
+  const rig = new ShareRig();
+  const configs = [
+    { name: "chronik.schedule.target", value: "jobs" },
+    { name: "cleanup.policy", value: "compact" },
+  ];
+  const topics = [{ name: "s", numPartitions: 1, replicationFactor: 1, configs }];
+  rig.client.ask(createTopics, { topics, timeoutMs: 5000 });
+  rig.produce([1]);
+  rig.member("a").fetch({ maxWaitMs: 1000 });
+  const names = () => [...readMetrics(rig.sim.node.metrics).keys()].map((key) => key.split("{")[0]!);
+  const gauges = ["chronik_schedule_delayed_jobs", "chronik_share_lag", "kafka_consumergroup_members"];
+  const local = ["chronik_share_sessions", "chronik_share_delivered_records_total"];
+  const exported = () => [...gauges, ...local].filter((name) => names().includes(name));
+  const commit = { groupId: "g", topics: [{ name: "jobs", partitions: [{ partitionIndex: 0, committedOffset: 0 }] }] };
+  rig.client.ask(offsetCommit, commit, { version: 8 });
+  expect(exported()).toEqual([...gauges, ...local]);
+  const { loop } = inspectNode(rig.sim.node)!;
+  const isolated = { ...loop.basicStatus(), leader: NO_NODE };
+  vi.spyOn(loop, "basicStatus").mockReturnValue(isolated);
+  expect(exported()).toEqual(local);
 });
 
 it("counts the members of a consumer protocol group", () => {

@@ -74,14 +74,16 @@ export class NodeMetrics implements MetricSource {
         () => opened()?.changeLog.uncleanElections,
       ),
       ...requestMetrics(this.requests),
-      ...groupMetrics(groups),
-      ...shareMetrics({
-        ...groups,
-        shareGroups: () => opened()?.shareGroups,
-        deliveries: () => this.#shareDeliveries.topics(),
-      }),
-      deadLetterMetric(groups),
-      ...scheduleMetrics(() => opened()?.scheduler.summaries() ?? []),
+      ...[
+        ...groupMetrics(groups),
+        ...shareMetrics({
+          ...groups,
+          shareGroups: () => opened()?.shareGroups,
+          deliveries: () => this.#shareDeliveries.topics(),
+        }),
+        deadLetterMetric(groups),
+        ...scheduleMetrics(() => opened()?.scheduler.summaries() ?? []),
+      ].map((metric) => this.#omitWhileOutdated(metric)),
       ...raftMetrics(() => opened()?.loop.status()),
       ...storageMetrics({
         wal: () => opened()?.wal,
@@ -141,6 +143,15 @@ export class NodeMetrics implements MetricSource {
     const cluster = new ClusterTally();
     yield* cluster.read(opened.metadata.image);
     this.#cluster = cluster;
+  }
+
+  /**
+   * Omits the gauges of groups and queues while this node may have been replaced as their leader without knowing it,
+   * because a sum over the nodes would count them twice. Counters and gauges without labels describe only this node.
+   */
+  #omitWhileOutdated(metric: Metric): Metric {
+    if (metric.type !== "gauge" || metric.labels === undefined) return metric;
+    return { ...metric, samples: () => (this.#options.opened()?.mayBeOutdated() ? [] : metric.samples()) };
   }
 
   #otherNodes(): OtherNodes | null {

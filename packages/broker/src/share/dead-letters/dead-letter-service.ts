@@ -9,6 +9,7 @@ import type { StalledDeadLetters } from "../../health/index.ts";
 import type { PartitionServices } from "../../partitions/index.ts";
 import { type AppendResult, partitionConfig, type RoutedAppender } from "../../partitions/index.ts";
 import type { DeadLetters, DeadLetterWriter } from "../ports.ts";
+import { StallWatch } from "../stall-watch.ts";
 import { DeadLetterRound, type PendingLetters } from "./dead-letter-round.ts";
 import { findDeadLetterTopic } from "./dead-letter-topic.ts";
 import { SourceRecords } from "./source-records.ts";
@@ -17,11 +18,6 @@ import { SourceRecords } from "./source-records.ts";
 const ROUNDS_MAX = 4;
 /** The same warning is logged once per group in this time. */
 const LOG_INTERVAL_MS = 60_000;
-
-/** Writes that have failed for this long are reported. */
-const STALL_MS = 10_000;
-/** Without a retry in this time, the share partition was closed. It is longer than one attempt can take. */
-const RETRY_GAP_MS_MAX = 20_000;
 
 export interface DeadLetterServiceOptions
   extends Pick<PartitionServices, "options" | "ports" | "image" | "config" | "replicas" | "topics" | "propose"> {
@@ -38,7 +34,7 @@ export class DeadLetterService implements DeadLetterWriter {
   readonly #queued = new Map<string, PendingLetters[]>();
   readonly #running = new Set<string>();
   /** By share partition. */
-  readonly #failing = new Map<string, StalledDeadLetters & { readonly firstMs: number; readonly lastMs: number }>();
+  readonly #failing: StallWatch<StalledDeadLetters>;
   readonly #logged = new Set<string>();
   #loggedSinceMs = 0;
   #isScheduled = false;
@@ -46,6 +42,7 @@ export class DeadLetterService implements DeadLetterWriter {
 
   constructor(options: DeadLetterServiceOptions) {
     this.#options = options;
+    this.#failing = new StallWatch(options.ports.clock);
   }
 
   write(letters: DeadLetters, done: (error: number) => void): void {
@@ -58,10 +55,7 @@ export class DeadLetterService implements DeadLetterWriter {
 
   /** Lists one stalled share partition of each group. */
   stalled(): StalledDeadLetters[] {
-    const nowMs = this.#options.ports.clock.monotonicMs();
-    for (const [key, { lastMs }] of this.#failing) if (nowMs - lastMs > RETRY_GAP_MS_MAX) this.#failing.delete(key);
-    const stalled = [...this.#failing.values()].filter(({ firstMs, lastMs }) => lastMs - firstMs >= STALL_MS);
-    return [...new Map(stalled.map((each) => [each.group, each])).values()];
+    return [...new Map(this.#failing.stalled().map((each) => [each.group, each])).values()];
   }
 
   stop(): void {
@@ -98,17 +92,14 @@ export class DeadLetterService implements DeadLetterWriter {
     }
     const fields = { group: groupId, deadLetterTopic: deadLetters.topic };
     const onEnd = (failure: AppendResult | null, unwritten: readonly PendingLetters[]) => {
-      if (failure === null) this.#failing.delete(key);
+      if (failure === null) this.#failing.clear(key);
       else {
         SIMULATION: globalThis.chronikSometimes?.("a write of dead letters fails");
         this.failureCount++;
         const error = errorInfo(failure.error)?.name ?? String(failure.error);
         const reason = failure.message === null ? error : `${error}: ${failure.message}`;
         this.#warn("cannot write dead letters; the records are kept and the write is retried", fields, reason);
-        const lastMs = ports.clock.monotonicMs();
-        const before = this.#failing.get(key);
-        const firstMs = before !== undefined && lastMs - before.lastMs <= RETRY_GAP_MS_MAX ? before.firstMs : lastMs;
-        this.#failing.set(key, { ...fields, reason, error: failure.error, firstMs, lastMs });
+        this.#failing.recordFailure(key, { ...fields, reason, error: failure.error });
         this.#complete(unwritten, failure.error);
       }
       done();

@@ -1,8 +1,10 @@
 import type { Decompression } from "@chronik/kafka-protocol";
 import type { ShareGroupSettings } from "../../config/index.ts";
+import type { StalledSharePartition } from "../../health/index.ts";
 import type { Partition } from "../../partitions/index.ts";
 import type { Clock, Logger, Timers } from "../../ports.ts";
 import type { DeadLetterWriter, SharePartitionKey, ShareStateStore } from "../ports.ts";
+import type { StallWatch } from "../stall-watch.ts";
 import type { SyncMetadata } from "./metadata-barrier.ts";
 
 /** The dependencies of record delivery on one node. */
@@ -10,6 +12,7 @@ export interface DeliveryPorts {
   readonly store: ShareStateStore;
   readonly deadLetters: DeadLetterWriter;
   readonly syncMetadata: SyncMetadata;
+  readonly stalls: StallWatch<StalledSharePartition>;
   readonly timers: Timers;
   /** The time that locks, backoff and `by_duration` follow, which tests can advance. */
   readonly clientClock: Clock;

@@ -2,6 +2,7 @@ import { errorCodes, ProtocolError } from "@chronik/kafka-protocol";
 import type { Portions } from "../../partitions/index.ts";
 import { TimestampLookup } from "../../partitions/index.ts";
 import type { ShareState } from "../ports.ts";
+import { coordinatorKey } from "../state/coordinator-key.ts";
 import type { PartitionContext } from "./context.ts";
 import { isFenced, retryLater } from "./retry.ts";
 import { rewindLostRecords } from "./rewind.ts";
@@ -17,21 +18,28 @@ const HIGH_WATERMARK_POLL_MS = 20;
  */
 export function loadState(context: PartitionContext, done: (state: ShareState) => void): void {
   const { ports, key, leaderEpoch } = context;
+  const stallId = `load ${coordinatorKey(key)}`;
   const fail = (error: number): void => {
+    // The store reports its own failures, and the partition those of the disk.
+    if (error === errorCodes.CORRUPT_MESSAGE) ports.stalls.recordFailure(stallId, { ...key, error });
     if (isFenced(error) || error === errorCodes.CORRUPT_MESSAGE) context.close(error);
     else retryLater(context, () => loadState(context, done));
+  };
+  const finish = (state: ShareState): void => {
+    ports.stalls.clear(stallId);
+    done(state);
   };
   const store = (state: ShareState): void =>
     ports.store.write(key, state, (error) => {
       if (context.isClosed) return;
-      if (error === errorCodes.NONE) done(state);
+      if (error === errorCodes.NONE) finish(state);
       else fail(error);
     });
   const read = (): void =>
     ports.store.read(key, leaderEpoch, (stored) => {
       if (context.isClosed) return;
       if (typeof stored === "number") return fail(stored);
-      if (stored.startOffset >= 0) return done(stored);
+      if (stored.startOffset >= 0) return finish(stored);
       const { stateEpoch } = stored;
       findStartOffset(context, fail, (startOffset) =>
         store({ stateEpoch, leaderEpoch, startOffset, deliveryCompleteCount: 0, batches: [] }),

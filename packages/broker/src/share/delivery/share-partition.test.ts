@@ -5,6 +5,7 @@ import type { ShareGroupSettings } from "../../config/share-group-settings.ts";
 import { fixture, image, key } from "../../partitions/replica/testing/partition-fixture.ts";
 import { RecordingLogger } from "../../testing/recording-connection.ts";
 import { DELIVERY_STATES, type DeadLetters, type ShareState, type ShareStateStore } from "../ports.ts";
+import { StallWatch } from "../stall-watch.ts";
 import type { DeliveryPorts } from "./context.ts";
 import { SharePartitions } from "./share-partitions.ts";
 import { SETTINGS } from "./testing/settings.ts";
@@ -43,6 +44,7 @@ function setUp(settings: Partial<ShareGroupSettings> = {}, first: Partial<ShareS
     deadLetters: { write: (given, done) => letters.push({ letters: given, done }) },
     timers,
     clientTimers: timers,
+    stalls: new StallWatch({ monotonicMs: () => scheduler.nowMs() }),
     clientClock: { monotonicMs: () => scheduler.nowMs(), nowMs: () => scheduler.nowMs() },
     logger: new RecordingLogger(),
     settings: () => ({ ...SETTINGS, ...settings }),

@@ -143,3 +143,29 @@ test("a share partition whose start offset may be lost starts at its first recor
   world.elect(2);
   expect([read("before"), read("after")]).toMatchObject([{ startOffset: 0 }, { startOffset: -1 }]);
 });
+
+test("reports calls that keep failing, unless the state partition is under-replicated", () => {
+  const { world, read } = setUp();
+  world.fate = () => "responseLost";
+  const stalledAfterReads = () => {
+    read();
+    read();
+    return world.stalls.stalled();
+  };
+  expect(stalledAfterReads()).toEqual([{ ...world.key("g"), error: errorCodes.REQUEST_TIMED_OUT, statePartition: 0 }]);
+  world.setIsr([2]);
+  expect(stalledAfterReads()).toEqual([]);
+});
+
+test("a successful read does not hide writes that keep failing, and an abandoned write is forgotten", () => {
+  const { world, read, write } = setUp();
+  const batches = new Array<StateBatch>(STATE_BATCHES_MAX + 1).fill(batch(1));
+  write(batches);
+  world.turns.advance(10_000);
+  expect(world.stalls.stalled()).toEqual([]);
+  write(batches);
+  read();
+  expect(world.stalls.stalled()).toMatchObject([{ error: MESSAGE_TOO_LARGE }]);
+  world.turns.advance(20_001);
+  expect(world.stalls.stalled()).toEqual([]);
+});

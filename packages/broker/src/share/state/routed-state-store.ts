@@ -1,6 +1,7 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
 import { PeerBatcher, type PeerRequestPorts, partitionOfKey } from "../../coordinator/index.ts";
+import type { StalledSharePartition } from "../../health/index.ts";
 import {
   canBeCreated,
   isInternalTopic,
@@ -11,6 +12,7 @@ import {
 } from "../../metadata/index.ts";
 import type { Clock } from "../../ports.ts";
 import type { SharePartitionKey, ShareState, ShareStateStore, ShareStateSummary } from "../ports.ts";
+import type { StallWatch } from "../stall-watch.ts";
 import { coordinatorKey } from "./coordinator-key.ts";
 import { type Attempt, NO_STATE, type Operation, type OperationResult, STATE_BATCHES_MAX } from "./operations.ts";
 import { shareStateProtocol } from "./peer-state-requests.ts";
@@ -34,6 +36,15 @@ const RETRIABLE: ReadonlySet<OperationResult> = new Set([
   errorCodes.UNKNOWN_TOPIC_ID,
 ]);
 
+/** The results that show no stall. A coordinator keeps loading only at a corrupt batch, which has its own finding. */
+const NOT_STALLED: ReadonlySet<OperationResult> = new Set([
+  errorCodes.NONE,
+  errorCodes.FENCED_LEADER_EPOCH,
+  errorCodes.FENCED_STATE_EPOCH,
+  errorCodes.UNKNOWN_TOPIC_OR_PARTITION,
+  errorCodes.COORDINATOR_LOAD_IN_PROGRESS,
+]);
+
 export interface RoutedStateStoreOptions {
   readonly self: NodeId;
   /** Identifies this process. */
@@ -42,6 +53,7 @@ export interface RoutedStateStoreOptions {
   readonly clock: Pick<Clock, "monotonicMs">;
   readonly peers: PeerRequestPorts;
   readonly local: Pick<ShareCoordinator, "execute">;
+  readonly stalls: StallWatch<StalledSharePartition>;
   /** Creates `__share_group_state` if it is missing. */
   readonly ensureTopic: () => void;
 }
@@ -78,6 +90,7 @@ export class RoutedStateStore implements ShareStateStore {
 
   write(key: SharePartitionKey, change: ShareState, done: (error: number) => void): void {
     if (change.batches.length > STATE_BATCHES_MAX) {
+      this.#recordResult(coordinatorKey(key), { kind: "write", key }, errorCodes.MESSAGE_TOO_LARGE);
       return this.#options.peers.timers.defer(() => done(errorCodes.MESSAGE_TOO_LARGE));
     }
     // Gaps in a compacted log count as complete, and can exceed the stored field.
@@ -135,7 +148,12 @@ export class RoutedStateStore implements ShareStateStore {
       peers.timers.set(retryMs, () => this.#attempt(id, call, nextRetryMs));
     };
     if (clock.monotonicMs() >= call.deadlineMs) onResult(errorCodes.COORDINATOR_NOT_AVAILABLE);
-    else this.#send(id, call, onResult);
+    else {
+      this.#send(id, call, (result) => {
+        this.#recordResult(id, call, result);
+        onResult(result);
+      });
+    }
     isSynchronous = false;
   }
 
@@ -157,6 +175,19 @@ export class RoutedStateStore implements ShareStateStore {
       SIMULATION: globalThis.chronikSometimes?.("a share coordinator does not respond");
       done(errorCodes.REQUEST_TIMED_OUT);
     });
+  }
+
+  /** Tracks each kind of call separately, because reads can succeed while writes fail. */
+  #recordResult(id: string, { kind, key }: Pick<Operation, "kind" | "key">, result: OperationResult): void {
+    const { stalls, image } = this.#options;
+    const stallId = `${kind} ${id}`;
+    if (typeof result !== "number" || NOT_STALLED.has(result) || kind === "delete") return stalls.clear(stallId);
+    const topic = topicNamed(image(), SHARE_STATE_TOPIC);
+    if (topic === undefined) return stalls.recordFailure(stallId, { ...key, error: result });
+    const { partition, leader, isr, replicas } = topic.partitions[partitionOfKey(id, topic.partitions.length)]!;
+    const hasOtherFinding = leader === NO_LEADER || isr.length < replicas.length || image().nodes.get(leader)?.diskFull;
+    if (hasOtherFinding) stalls.clear(stallId);
+    else stalls.recordFailure(stallId, { ...key, error: result, statePartition: partition });
   }
 
   #warnAboutForeignTopic(): void {

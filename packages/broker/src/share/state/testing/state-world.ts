@@ -1,4 +1,5 @@
 import { LogModel } from "../../../coordinator/testing/log-model.ts";
+import type { StalledSharePartition } from "../../../health/index.ts";
 import type { MetadataImage } from "../../../metadata/image.ts";
 import { SHARE_STATE_TOPIC } from "../../../metadata/internal-topics.ts";
 import { createTopic, TestCluster } from "../../../metadata/testing/cluster.ts";
@@ -6,6 +7,7 @@ import type { PeerNetwork } from "../../../ports.ts";
 import { RecordingLogger } from "../../../testing/recording-connection.ts";
 import { ManualTurns } from "../../../testing/turns.ts";
 import type { SharePartitionKey } from "../../ports.ts";
+import { StallWatch } from "../../stall-watch.ts";
 import { PeerStateHandler } from "../peer-state-requests.ts";
 import { RoutedStateStore } from "../routed-state-store.ts";
 import { ShareCoordinator } from "../share-coordinator.ts";
@@ -22,6 +24,7 @@ export class StateWorld {
   readonly turns = new ManualTurns();
   readonly logger = new RecordingLogger();
   readonly log = new LogModel(this.turns);
+  readonly stalls = new StallWatch<StalledSharePartition>({ monotonicMs: () => this.turns.nowMs });
   readonly store: RoutedStateStore;
   readonly handlers = new Map<number, PeerStateHandler>();
   /** The sizes of all requests and responses. */
@@ -56,6 +59,7 @@ export class StateWorld {
     this.store = new RoutedStateStore({
       ...{ self: 1, incarnation: "first", clock, image: () => this.#image, local: this.#coordinators.get(1)! },
       peers: { timers, logger, network: { ask: this.#ask }, addressOf: (node) => ({ host: "node", port: node }) },
+      stalls: this.stalls,
       ensureTopic: () => {
         throw new Error("the topic exists");
       },
@@ -76,6 +80,13 @@ export class StateWorld {
     this.#image = { ...this.#image, topics: topics.with(STATE_TOPIC_ID, { ...topic, partitions }) };
     for (const coordinator of this.#coordinators.values()) coordinator.resigned(0);
     this.#coordinators.get(leader)!.becameLeader(0, leaderEpoch);
+  }
+
+  setIsr(isr: readonly number[]): void {
+    const { topics } = this.#image;
+    const topic = topics.get(STATE_TOPIC_ID)!;
+    const partitions = [{ ...topic.partitions[0]!, isr }];
+    this.#image = { ...this.#image, topics: topics.with(STATE_TOPIC_ID, { ...topic, partitions }) };
   }
 
   /** Advances the time until a call completes, and returns its result. */
