@@ -3,6 +3,7 @@ import { type Cluster, withRetries } from "../cluster.ts";
 import { groupsOn } from "../groups/groups.ts";
 import { shareOffsetsOn } from "../share/admin-offsets.ts";
 import type { QueueName } from "./dead-letter-log.ts";
+import { readFromAllNodes } from "./inspection.ts";
 import { OFFSET_RESET } from "./queue-counts.ts";
 
 const GROUP_RESOURCE = 32;
@@ -16,7 +17,10 @@ const GROUPS_PER_REQUEST = 1000;
  * @throws ClientError
  */
 export async function findQueues(cluster: Cluster): Promise<QueueName[]> {
-  const found = await Promise.all([withRetries(() => startedQueues(cluster)), withRetries(() => setUpQueues(cluster))]);
+  const found = await Promise.all([
+    readFromAllNodes(cluster, "the queues", () => startedQueues(cluster)),
+    withRetries(() => setUpQueues(cluster)),
+  ]);
   // A space sorts before every character of a topic name.
   const distinct = new Map(found.flat().map((queue) => [`${queue.topic} ${queue.group}`, queue]));
   return [...distinct.keys()].sort().map((key) => distinct.get(key)!);
