@@ -429,6 +429,8 @@ export interface DeadLetterList {
 
 export interface DeadLetterView extends Pick<RecordView, "key" | "value" | "headers"> {
   readonly id: string;
+  readonly jobId: string | null;
+  readonly name: string | null;
   readonly timeMs: number;
   readonly attempts: number | null;
   readonly error: string | null;

@@ -135,6 +135,8 @@ test("shows a queue, and sends one dead letter back and then all", async () => {
   await new RecordSender(root, "emails.scheduled", "none").send({ key: null, value: null, headers: rule });
   const headers = headersOf({
     tenant: "acme",
+    "chronik-original-id": "order-1042",
+    "chronik-job-name": "welcome",
     "__dlq.errors.topic": "emails",
     "__dlq.errors.group": "emails",
     "__dlq.errors.delivery.count": "5",
@@ -154,6 +156,7 @@ test("shows a queue, and sends one dead letter back and then all", async () => {
   await page.getByRole("link", { name: "emails" }).click();
   await page.getByText("550 <b>mailbox</b> is full").first().waitFor();
   await page.getByText("0 9 29 2 * (UTC)").waitFor();
+  for (const name of ["order-1042", "welcome"]) await page.getByRole("cell", { name }).first().waitFor();
   expect(await page.getByRole("heading", { level: 2 }).allTextContents()).toEqual(["Dead letters", "Schedules"]);
   await inspect(page, "queue");
   await page.getByRole("link", { name: "dead-0-1" }).click();

@@ -65,6 +65,19 @@ test("shows dead letters with their errors, as text", async () => {
   });
 });
 
+test("lists the id and name of the job in each dead letter", async () => {
+  const { client, run } = await openCommands();
+  const headers = { "chronik-original-id": "order-7", "chronik-job-name": "welcome" };
+  await addLetters(client, [{ value: "a", headers }, "b"]);
+  const { lines } = await run(showDeadLetters, {});
+  expect(lines.map((line) => line.split(/ {2,}/, 3).join(" "))).toEqual([
+    "ID JOB ID NAME",
+    "dead-0-0 order-7 welcome",
+    "dead-0-1 - -",
+  ]);
+  expect((await run(showDeadLetters, { json: true })).objects[0]).toMatchObject({ jobId: "order-7", name: "welcome" });
+});
+
 test("sends dead letters back only after a confirmation", async () => {
   const { client, run } = await openCommands();
   await addLetters(client, ["a", "b", { value: null }]);

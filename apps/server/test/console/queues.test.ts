@@ -43,6 +43,13 @@ test("shows a queue, and sends its dead letters back within the viewer's ACLs", 
   });
 });
 
+test("lists the id and name of the job in a dead letter", async () => {
+  const { client, browser } = await openConsole({});
+  await addLetters(client, [{ value: "d", headers: { "chronik-original-id": "7", "chronik-job-name": "welcome" } }]);
+  const { deadLetters } = (await browser.get("/api/queues/jobs/jobs/dead-letters")).body;
+  expect(deadLetters.at(-1)).toMatchObject({ jobId: "7", name: "welcome" });
+});
+
 test("a read-only console sends nothing back", async () => {
   const { browser } = await openConsole({ "chronik.console.mode": "read-only" });
   expect((await browser.send("POST", REDRIVE, { limit: 3 })).status).toBe(403);

@@ -53,6 +53,7 @@ test("lists a dead letter with its failure, and sends it back without it", async
     {
       id: "dead-0-0",
       jobId: "0:7",
+      name: null,
       key: Buffer.from("k"),
       value: Buffer.from("v"),
       headers: [{ key: "tenant", value: Buffer.from("acme") }],

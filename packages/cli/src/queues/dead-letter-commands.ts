@@ -28,6 +28,8 @@ const CELL_LENGTH_MAX = 60;
 
 const COLUMNS: Columns<DeadLetter> = {
   ID: ({ id }) => id,
+  "JOB ID": ({ jobId }) => shorten(jobId ?? "-"),
+  NAME: ({ name }) => shorten(name ?? "-"),
   TIME: ({ time }) => formatTime(time),
   ATTEMPTS: ({ attempts }) => attempts ?? "-",
   KEY: ({ key }) => shorten(textOf(key)),
@@ -85,10 +87,11 @@ export function redriveCommand(topic: string, flags: DeadLetterFlags & ConfirmFl
   });
 }
 
-function detailsOf({ id, jobId, time, attempts, error, stack, key, value, headers }: DeadLetter): string[] {
+function detailsOf({ id, jobId, name, time, attempts, error, stack, key, value, headers }: DeadLetter): string[] {
   return [
     `id: ${id}`,
     `job id: ${jobId ?? "-"}`,
+    `name: ${name ?? "-"}`,
     `time: ${formatTime(time)}`,
     `attempts: ${attempts ?? "-"}`,
     `error: ${error ?? "-"}`,

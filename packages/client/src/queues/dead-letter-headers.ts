@@ -18,6 +18,7 @@ const FAILURE_HEADERS: ReadonlySet<string> = new Set([
 export interface Failure {
   /** The id under which workers ran the job. */
   readonly jobId: string | null;
+  readonly name: string | null;
   readonly error: string | null;
   /** Only a dead letter that a worker wrote has a stack trace. */
   readonly stack: string | null;
@@ -35,6 +36,7 @@ export function failureIn(headers: readonly RecordHeader[]): Failure {
   const deliveries = countOf(headers, `${ERROR_HEADER_PREFIX}delivery.count`);
   return {
     jobId: assignedIdIn(headers) ?? positionIn(headers),
+    name: textOf(headers, QUEUE_HEADERS.name),
     error: textOf(headers, `${ERROR_HEADER_PREFIX}message`),
     stack: textOf(headers, QUEUE_HEADERS.errorStack),
     attempts: deliveries === null ? null : deliveries + (countOf(headers, QUEUE_HEADERS.attemptsMade) ?? 0),

@@ -94,8 +94,9 @@ class BoundedList {
 
   add(letter: DeadLetter): void {
     this.letters.push(letter);
-    const { jobId, error, stack } = letter;
-    this.#bytesLeft -= memoryOf(letter) + (jobId?.length ?? 0) + (error?.length ?? 0) + (stack?.length ?? 0);
+    const { jobId, name, error, stack } = letter;
+    this.#bytesLeft -= memoryOf(letter);
+    for (const text of [jobId, name, error, stack]) this.#bytesLeft -= text?.length ?? 0;
   }
 }
 

@@ -14,6 +14,8 @@ import { visibleLines } from "../text.ts";
 import { pathOf } from "./counts.ts";
 
 const COLUMNS: readonly Column<DeadLetterView>[] = [
+  { head: "Job id", cell: ({ jobId }) => <Untrusted text={jobId ?? ""} />, isExtra: true, class: "w-id" },
+  { head: "Name", cell: ({ name }) => <Untrusted text={name ?? ""} />, isExtra: true, class: "w-id" },
   { head: "Time", cell: ({ timeMs }) => time(timeMs), isExtra: true, class: "w-time" },
   { head: "Error", cell: ({ error }) => <Untrusted text={error ?? ""} /> },
   { head: "Value", cell: ({ value }) => <Preview content={value} />, isExtra: true },
@@ -75,7 +77,7 @@ export function DeadLetters({ queue, chosen }: Props) {
 }
 
 function Details({ letter, closeLink }: { letter: DeadLetterView; closeLink: string }) {
-  const { id, timeMs, error, stack, key, value, headers } = letter;
+  const { id, jobId, name, timeMs, error, stack, key, value, headers } = letter;
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: the region scrolls, so it must be keyboard-focusable
     <section class="record" tabIndex={0} aria-label={`Dead letter ${id}`}>
@@ -84,6 +86,15 @@ function Details({ letter, closeLink }: { letter: DeadLetterView; closeLink: str
         <a href={closeLink}>Close</a>
       </header>
       <p class="muted">{time(timeMs)}</p>
+      <h3>Job</h3>
+      <p class="short">
+        Id: <Untrusted text={jobId ?? "unknown"} />
+      </p>
+      {name !== null && (
+        <p class="short">
+          Name: <Untrusted text={name} />
+        </p>
+      )}
       <h3>Error</h3>
       <pre class="short">{visibleLines(error ?? "")}</pre>
       {stack !== null && <pre class="short muted">{visibleLines(stack)}</pre>}

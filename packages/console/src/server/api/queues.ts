@@ -56,9 +56,11 @@ export function readDeadLetters(request: ApiRequest, [topic, group]: readonly st
   }, signal);
 }
 
-function viewOf({ id, time, attempts, error, stack, key, value, headers }: DeadLetter): DeadLetterView {
+function viewOf({ id, jobId, name, time, attempts, error, stack, key, value, headers }: DeadLetter): DeadLetterView {
   return {
     id,
+    jobId: jobId?.slice(0, TEXT_LENGTH_MAX) ?? null,
+    name: name?.slice(0, TEXT_LENGTH_MAX) ?? null,
     timeMs: time,
     attempts,
     error: error?.slice(0, TEXT_LENGTH_MAX) ?? null,
