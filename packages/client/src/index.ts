@@ -82,9 +82,9 @@ export { checkGroupExists, groupWarning, OFFSET_RESET, type QueueCounts, queueCo
 export { type RedriveOptions, type RedriveResult, redrive } from "./queues/redrive.ts";
 export { mayBeCompacted, withGzipFallback } from "./queues/rewrite-job.ts";
 export { listSchedules, type Schedule } from "./queues/schedules.ts";
+export { findUnsafeCancellations, findUnsafeRemovals } from "./reassignments/dry-run.ts";
 // Reassignments and leader elections.
 export { type Election, electPartitionLeaders } from "./reassignments/elections.ts";
-export { findUnsafeCancellations, findUnsafeRemovals } from "./reassignments/kept-replicas.ts";
 export { addedReplicas, listReassignments, type Reassignment } from "./reassignments/list.ts";
 export { cancelReassignments, type ReassignmentOutcome, startReassignments } from "./reassignments/reassignments.ts";
 export {

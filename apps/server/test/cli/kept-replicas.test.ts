@@ -47,6 +47,6 @@ test("a move does not keep only a replica that status reports", { tags: ["long"]
   await expect.poll(status, WAIT).toContain("the replica of t-0 on node 1");
 
   const move = (...to: number[]) => movePartitions("t", 0, { ...flags, to }, new RecordedOutput());
-  await expect(move(1)).rejects.toThrow(/t-0: the replica of t-0 on node 1 .*only intact copy/);
+  await expect(move(1)).rejects.toThrow(/t-0: .*the replica on node 1 .*only intact copy/);
   expect(await move(2, 3)).toBe(0);
 });

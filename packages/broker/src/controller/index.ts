@@ -11,6 +11,7 @@ export { Registration } from "./duties/registration.ts";
 export { ReplicaGrowth } from "./duties/replica-growth.ts";
 export { addControllerHandlers } from "./handlers/add-handlers.ts";
 export { validateAlteration } from "./handlers/configs/quota-alterations.ts";
+export type { ReplicaCondition, ReplicaConditionSource } from "./handlers/reassignments/ports.ts";
 export type { QuorumServices } from "./handlers/services.ts";
 export { decoded } from "./quorum/decoded.ts";
 export { directoriesIn, directoryOf } from "./quorum/directory-of.ts";

@@ -39,7 +39,7 @@ export const LEVELS = {
   shareGroups: 17,
   /** Deletion protection, the record of lost offsets, and the peer requests that repair a batch and report health. */
   safeOperations: 18,
-  /** Schedule topics, and the share group settings for job queues. */
+  /** Schedule topics, the share group settings for job queues, and the peer request that checks a reassignment. */
   scheduling: 19,
 } as const;
 

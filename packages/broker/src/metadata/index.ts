@@ -13,12 +13,13 @@ export { countMachines, type MachineNode, machineOf } from "./apply/machines.ts"
 export { namedTwice } from "./apply/named-twice.ts";
 export { SUCCESS } from "./apply/outcome.ts";
 export type { RackedNode } from "./apply/rack-placement.ts";
-export { targetReplicas } from "./apply/reassignment.ts";
+export { originalReplicas, targetReplicas, towards, without } from "./apply/reassignment.ts";
 export type { MetadataRules } from "./apply/rules.ts";
 export { isRemoved } from "./apply/set-desired-role.ts";
 export { validateTopicName } from "./apply/topic-name.ts";
 export { awaitsOffers, awaitsUnclean, NO_COMPLETE_DIRECTORY } from "./apply/unclean-election.ts";
 export { awaitsComparison } from "./apply/unproven-replicas.ts";
+export { partitionsOn } from "./apply/unregister-node.ts";
 export { ChangeLog } from "./change-log.ts";
 export {
   type ClientQuota,

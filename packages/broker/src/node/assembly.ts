@@ -386,7 +386,11 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
     quorum,
     clocks,
     handlers: intercepted(
-      handlerTable(services, { groups, transactions, links, shareGroups, scheduler }, directories),
+      handlerTable(
+        { ...services, replicaConditions: scrubber.conditions },
+        { groups, transactions, links, shareGroups, scheduler },
+        directories,
+      ),
       ports.intercept,
       services.image,
     ),

@@ -1,5 +1,5 @@
 import { listOffsets } from "@chronik/kafka-protocol";
-import { addControllerHandlers } from "../controller/index.ts";
+import { addControllerHandlers, type ReplicaConditionSource } from "../controller/index.ts";
 import type { GroupCoordinator, ShareOffsetSources } from "../groups/index.ts";
 import { addGroupHandlers } from "../groups/index.ts";
 import { describeLogDirsHandler } from "../health/index.ts";
@@ -42,7 +42,7 @@ export interface TransactionPaths {
  * `security/authorization/`.
  */
 export function handlerTable(
-  services: NodeServices,
+  services: NodeServices & { readonly replicaConditions: ReplicaConditionSource },
   { groups, transactions, links, shareGroups, scheduler }: Coordinators,
   directories: Omit<CoordinatorDirectories, "offered" | "self" | "hasShareGroups">,
 ): ReadonlyMap<number, Handler> {
@@ -56,7 +56,7 @@ export function handlerTable(
   const disk = new DiskFetches(ports.timers);
   add(apiVersionsHandler(table, services), saslHandshakeHandler, saslAuthenticateHandler);
   addSecurityHandlers(add, services);
-  addControllerHandlers(add, services);
+  addControllerHandlers(add, services, authorizerOf(services));
   addPartitionHandlers(add, services, { coordinators: links.coordinators, disk, schedules: scheduler });
   const offsets = table.get(listOffsets.key) as Handler<typeof listOffsets>;
   add(withQueueState(offsets, { image, scheduler, delivery: shareGroups.delivery }));

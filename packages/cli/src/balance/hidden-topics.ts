@@ -35,15 +35,25 @@ export async function checkVisible(
 /**
  * A down node cannot list its replicas, but once it is fenced, Chronik reports their topics as out of sync.
  *
- * @returns False if the reports cannot rule out a hidden topic on the nodes.
+ * @returns False if the cluster sends no such reports.
  * @throws ClientError if a hidden topic is out of sync.
  */
 async function checkDownNodes(cluster: Cluster, { nodes }: Layout, down: readonly number[]): Promise<boolean> {
-  const { brokers: unfenced } = await withRetries(() => cluster.describe([]));
+  await untilFenced(cluster, down);
   const findings = await readFindings(cluster, nodes);
   if (findings?.some(({ kind, topic }) => kind === "outOfSync" && topic === null)) {
     const problem = `a topic that you may not describe is out of sync, and may have a replica on node ${down.join(" or ")}`;
     throw new ClientError("REFUSED", `${problem}; ${AS_PERMITTED_USER}`);
   }
-  return findings !== null && !unfenced.some(({ nodeId }) => down.includes(nodeId));
+  return findings !== null;
+}
+
+/** @throws ClientError if the cluster keeps counting one of these unreachable nodes as live. */
+function untilFenced(cluster: Cluster, nodeIds: readonly number[]): Promise<void> {
+  return withRetries(async () => {
+    const live = (await cluster.describe([])).brokers.find(({ nodeId }) => nodeIds.includes(nodeId));
+    if (live === undefined) return;
+    const problem = `cannot list the replicas of node ${live.nodeId}, which is not down but has not responded`;
+    throw new ClientError("NOT_NOW", `${problem}; check the connection to it and run the command again`);
+  });
 }

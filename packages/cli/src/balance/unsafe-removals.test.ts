@@ -18,7 +18,7 @@ const CORRUPT = { kind: "corruptReplica", topic: "t", message: "the replica of t
 const LOST = { ...CORRUPT, commands: [{ args: ["log", "repair", "/data", "--drop-corrupt"] }] };
 const REJECTION = /t-0: .*node 1.*only intact copy.*chronik status/;
 
-/** Four nodes and the partition t-0 on nodes 1 to 3. Node 1 reports the findings. */
+/** Four nodes and the partition t-0 on nodes 1 to 3. Node 1 reports the findings. None supports dry runs. */
 function scene(
   finding: object | object[],
   { adding = [] as number[], isrNodes = [1, 2, 3], isHidden = false, leaderId = 1, up = [1, 2, 3, 4] } = {},
@@ -34,7 +34,8 @@ function scene(
       brokers: up.map((nodeId) => ({ nodeId, rack: null })),
       topics: [isHidden ? { name: "t", errorCode: 29, partitions: [] } : { name: "t", errorCode: 0, partitions }],
     }),
-    async request(nodeId: unknown, api: unknown, body: { includeHealth?: boolean }) {
+    async request(nodeId: unknown, api: unknown, body: { includeHealth?: boolean; dryRunTopics?: unknown }) {
+      if (body.dryRunTopics) return { dryRunResponses: [] };
       if (api === alterPartitionReassignments) altered.push(body);
       const isMoving = api === listPartitionReassignments && adding.length > 0;
       if (api === describeLogDirs) {

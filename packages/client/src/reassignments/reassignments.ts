@@ -1,9 +1,9 @@
-import { groupBy } from "@chronik/common";
 import { alterPartitionReassignments, errorCodes } from "@chronik/kafka-protocol";
 import type { ClientError } from "../client-error.ts";
 import { type Cluster, RETRY_TIMEOUT_MS, withRetries } from "../cluster.ts";
 import { keyOf, type TopicPartition } from "../topics/partitions.ts";
-import { findUnsafeCancellations } from "./kept-replicas.ts";
+import { partitionErrors, requestTopics, type TargetOf } from "./alter-request.ts";
+import { findUnsafeCancellations } from "./dry-run.ts";
 import { listReassignments, type Reassignment } from "./list.ts";
 import { MoveThrottle } from "./throttle.ts";
 
@@ -28,6 +28,7 @@ export async function cancelReassignments(
 ): Promise<ReassignmentOutcome[]> {
   const keys = partitions && new Set(partitions.map(keyOf));
   const moves = (await listReassignments(cluster)).filter((move) => keys?.has(keyOf(move)) ?? true);
+  // A cluster below feature level 19 does not reject them itself.
   const unsafe = await findUnsafeCancellations(cluster, moves);
   const allowed = moves.filter((move) => !unsafe.has(keyOf(move)));
   const altered = new Map((await alter(cluster, allowed, () => null)).map((outcome) => [keyOf(outcome), outcome]));
@@ -39,25 +40,15 @@ export async function cancelReassignments(
 async function alter(
   cluster: Cluster,
   moves: readonly Reassignment[],
-  replicasOf: (move: Reassignment) => readonly number[] | null,
+  targetOf: TargetOf,
 ): Promise<ReassignmentOutcome[]> {
   if (moves.length === 0) return [];
-  const topics = [...groupBy(moves, ({ topic }) => topic)].map(([name, own]) => ({
-    name,
-    partitions: own.map((move) => ({ partitionIndex: move.partition, replicas: replicasOf(move) })),
-  }));
+  const topics = requestTopics(moves, targetOf);
   const { responses } = await withRetries(async () => {
     const response = await cluster.request("any", alterPartitionReassignments, { topics, timeoutMs: RETRY_TIMEOUT_MS });
     cluster.checkResponse(alterPartitionReassignments, "the reassignments", response);
     return response;
   });
-  const errors = new Map<string, ClientError>();
-  for (const { name: topic, partitions } of responses) {
-    for (const { partitionIndex: partition, errorCode, errorMessage } of partitions) {
-      if (errorCode === errorCodes.NONE) continue;
-      const error = cluster.responseError(alterPartitionReassignments, { topic, partition }, errorCode, errorMessage);
-      errors.set(keyOf({ topic, partition }), error);
-    }
-  }
+  const errors = partitionErrors(cluster, responses);
   return moves.map((move) => ({ ...move, error: errors.get(keyOf(move)) ?? null }));
 }

@@ -1,7 +1,32 @@
 import { defineApi, type RequestInputOf, type RequestOf, type ResponseInputOf, type ResponseOf } from "../api.ts";
 import { array, bool, int16, int32, string } from "../schema/field.ts";
+import { CHRONIK_TAG } from "./chronik-tag.ts";
 
-/** Starts, changes and cancels partition reassignments (KIP-455). */
+const topic = {
+  name: string(),
+  partitions: array({
+    of: {
+      partitionIndex: int32(),
+      replicas: array({ nullable: true, default: null, of: int32() }),
+    },
+  }),
+} as const;
+
+const topicResponse = {
+  name: string(),
+  partitions: array({
+    of: {
+      partitionIndex: int32(),
+      errorCode: int16(),
+      errorMessage: string({ nullable: true }),
+    },
+  }),
+} as const;
+
+/**
+ * Starts, changes and cancels partition reassignments (KIP-455). `dryRunTopics` and `dryRunResponses` are Chronik's
+ * extension for `--dry-run`. A dry run leaves `topics` empty, so a broker that ignores the extension changes nothing.
+ */
 export const alterPartitionReassignments = defineApi({
   key: 45,
   name: "AlterPartitionReassignments",
@@ -10,35 +35,16 @@ export const alterPartitionReassignments = defineApi({
   request: {
     timeoutMs: int32({ default: 60000 }),
     allowReplicationFactorChange: bool({ versions: "1+", default: true }),
-    topics: array({
-      of: {
-        name: string(),
-        partitions: array({
-          of: {
-            partitionIndex: int32(),
-            replicas: array({ nullable: true, default: null, of: int32() }),
-          },
-        }),
-      },
-    }),
+    topics: array({ of: topic }),
+    dryRunTopics: array({ tag: CHRONIK_TAG, of: topic }),
   },
   response: {
     throttleTimeMs: int32(),
     allowReplicationFactorChange: bool({ versions: "1+", ignorable: true, default: true }),
     errorCode: int16(),
     errorMessage: string({ nullable: true }),
-    responses: array({
-      of: {
-        name: string(),
-        partitions: array({
-          of: {
-            partitionIndex: int32(),
-            errorCode: int16(),
-            errorMessage: string({ nullable: true }),
-          },
-        }),
-      },
-    }),
+    responses: array({ of: topicResponse }),
+    dryRunResponses: array({ tag: CHRONIK_TAG, of: topicResponse }),
   },
 });
 

@@ -6,6 +6,8 @@
  * Invariants:
  * - It acts only between `start` and `stop`, with at most one proposal in flight.
  * - It starts moves only while no reassignment is in progress, and all nodes and replicas are healthy.
+ * - A move keeps the replication factor and replaces no other move, so it deletes a replica only after a new one has a
+ *   verified copy, which satisfies `handlers/reassignments/deletion-rule.ts`.
  * - An empty node that has not just joined was drained, and receives nothing.
  * - The plan is only a cache: a new controller plans again from the current placement.
  */

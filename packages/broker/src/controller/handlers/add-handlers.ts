@@ -1,3 +1,4 @@
+import type { Authorizer } from "../../ports.ts";
 import type { AddHandlers } from "../../security/index.ts";
 import { addRaftVoterHandler } from "./add-raft-voter.ts";
 import { alterPartitionReassignmentsHandler } from "./alter-partition-reassignments.ts";
@@ -16,17 +17,22 @@ import { describeTopicPartitionsHandler } from "./describe-topic-partitions.ts";
 import { electLeadersHandler } from "./elect-leaders.ts";
 import { listPartitionReassignmentsHandler } from "./list-partition-reassignments.ts";
 import { metadataHandler } from "./metadata.ts";
+import type { ReassignmentServices } from "./reassignments/check-deletions.ts";
 import { removeRaftVoterHandler } from "./remove-raft-voter.ts";
 import type { CreationServices, QuorumServices } from "./services.ts";
 import { unregisterBrokerHandler } from "./unregister-broker.ts";
 import { updateFeaturesHandler } from "./update-features.ts";
 
 /** Adds the APIs that describe or change the cluster, its topics and their configuration. */
-export function addControllerHandlers(add: AddHandlers, services: QuorumServices & CreationServices): void {
+export function addControllerHandlers(
+  add: AddHandlers,
+  services: QuorumServices & CreationServices & ReassignmentServices,
+  authorizer: Authorizer,
+): void {
   add(metadataHandler(services), describeClusterHandler(services), describeTopicPartitionsHandler(services));
   add(createTopicsHandler(services), deleteTopicsHandler(services), createPartitionsHandler(services));
   add(alterPartitionReassignmentsHandler(services), listPartitionReassignmentsHandler(services));
-  add(electLeadersHandler(services), unregisterBrokerHandler(services), updateFeaturesHandler(services));
+  add(electLeadersHandler(services), unregisterBrokerHandler(services, authorizer), updateFeaturesHandler(services));
   add(describeQuorumHandler(services), addRaftVoterHandler(services), removeRaftVoterHandler(services));
   add(describeConfigsHandler(services), listConfigResourcesHandler(services));
   add(alterConfigsHandler(services), incrementalAlterConfigsHandler(services));

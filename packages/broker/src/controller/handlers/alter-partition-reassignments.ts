@@ -1,45 +1,81 @@
 import { alterPartitionReassignments, errorCodes, type RequestOf, type ResponseInputOf } from "@chronik/kafka-protocol";
-import type { PartitionRejection, Reassignment } from "../../metadata/index.ts";
-import { type MetadataImage, topicNamed } from "../../metadata/index.ts";
-import type { Services } from "../../requests/index.ts";
+import type { CommandResult, MetadataCommand, PartitionRejection, Reassignment } from "../../metadata/index.ts";
+import { applyCommand, LEVELS, type MetadataImage, SUCCESS, topicNamed } from "../../metadata/index.ts";
 import { type ElementOf, type Handler, handler, operationTimeoutMs } from "../../requests/index.ts";
+import { checkDeletions, type ReassignmentServices } from "./reassignments/check-deletions.ts";
 
 type TopicRequest = RequestOf<typeof alterPartitionReassignments>["topics"][number];
 type TopicResponse = ElementOf<ResponseInputOf<typeof alterPartitionReassignments>["responses"]>;
+
+const NO_QUORUM: CommandResult = {
+  error: errorCodes.REQUEST_TIMED_OUT,
+  message: "this node cannot reach the metadata quorum, so nothing was changed",
+};
 
 /**
  * AlterPartitionReassignments (key 45, KIP-455): moves replicas while their partitions stay online.
  *
  * Behavior: all partitions are changed by one metadata log command. The response is sent when this node has applied it,
  * and reports whether each reassignment has started; ListPartitionReassignments shows the progress. A null replica list
- * cancels a running reassignment.
+ * cancels a running reassignment. Unlike in Kafka, a change that could delete the only intact copy of a record is
+ * rejected. If `topics` is empty, the changes in `dryRunTopics`, a tagged field of Chronik's own, are only checked.
  *
  * Version notes: v1 can forbid a change of the replication factor (KIP-860).
  */
-export function alterPartitionReassignmentsHandler(services: Services): Handler<typeof alterPartitionReassignments> {
+export function alterPartitionReassignmentsHandler(
+  services: ReassignmentServices,
+): Handler<typeof alterPartitionReassignments> {
   return handler(alterPartitionReassignments, (request, _context, respond) => {
-    const { topics, allowReplicationFactorChange } = request;
+    const { allowReplicationFactorChange } = request;
     const before = services.image();
+    const isDryRun = request.topics.length === 0 && checksDeletions(before);
+    const topics = isDryRun ? request.dryRunTopics : request.topics;
     const reassignments = topics.flatMap((topic) => reassignmentsOf(before, topic));
-    const finish = (refused: readonly PartitionRejection[]) => {
+    const finish = ({ error: errorCode, message: errorMessage, refused = [] }: CommandResult) => {
       const rejections = new Map(refused.map((rejection) => [keyOf(rejection), rejection]));
-      respond({
-        allowReplicationFactorChange,
-        errorCode: errorCodes.NONE,
-        errorMessage: null,
-        responses: topics.map((topic) => responseOf(before, topic, rejections)),
-      });
+      const results = errorCode === errorCodes.NONE ? topics.map((topic) => responseOf(before, topic, rejections)) : [];
+      const [responses, dryRunResponses] = isDryRun ? [[], results] : [results, []];
+      respond({ allowReplicationFactorChange, errorCode, errorMessage, responses, dryRunResponses });
     };
-    if (reassignments.length === 0) return finish([]);
-    services.propose(
-      { kind: "alterReassignments", reassignments, keepsReplicationFactor: !allowReplicationFactorChange },
-      { timeoutMs: operationTimeoutMs(request) },
-      ({ error, message, refused }) => {
-        if (error === errorCodes.NONE) return finish(refused ?? []);
-        respond({ allowReplicationFactorChange, errorCode: error, errorMessage: message, responses: [] });
-      },
-    );
+    if (reassignments.length === 0) return finish(SUCCESS);
+    const keepsReplicationFactor = !allowReplicationFactorChange;
+    const command = { kind: "alterReassignments", reassignments, keepsReplicationFactor } as const;
+    const timeoutMs = operationTimeoutMs(request);
+    if (checksDeletions(before)) runChecked(services, command, { timeoutMs, isDryRun }, finish);
+    else services.propose(command, { timeoutMs }, finish);
   });
+}
+
+/** Older nodes do not report the condition of their replicas. */
+function checksDeletions({ featureLevel }: MetadataImage): boolean {
+  return featureLevel >= LEVELS.scheduling;
+}
+
+/** Proposes those changes of the command that cannot delete the only intact copy of a record. */
+function runChecked(
+  services: ReassignmentServices,
+  command: Extract<MetadataCommand, { kind: "alterReassignments" }>,
+  { timeoutMs, isDryRun }: { readonly timeoutMs: number; readonly isDryRun: boolean },
+  done: (result: CommandResult) => void,
+): void {
+  const { clock } = services.ports;
+  const deadlineMs = clock.monotonicMs() + timeoutMs;
+  checkDeletions(services, command.reassignments, deadlineMs, (unsafe) => {
+    if (unsafe === null) return done(NO_QUORUM);
+    if (!isDryRun && unsafe.length === 0) return propose(command, done);
+    const image = services.image();
+    const { result } = applyCommand(image, command, image.appliedIndex + 1, services.metadataRules);
+    // The last rejection of a partition is reported. An invalid change keeps the error that Kafka returns for it.
+    const refused = [...unsafe, ...(result.refused ?? [])];
+    const keys = new Set(refused.map(keyOf));
+    const reassignments = command.reassignments.filter((each) => !keys.has(keyOf(each)));
+    if (isDryRun || reassignments.length === 0) return done({ ...result, refused });
+    propose({ ...command, reassignments }, (rest) => done({ ...rest, refused: [...refused, ...(rest.refused ?? [])] }));
+  });
+
+  function propose(checked: MetadataCommand, onResult: typeof done): void {
+    services.propose(checked, { timeoutMs: Math.max(1, deadlineMs - clock.monotonicMs()) }, onResult);
+  }
 }
 
 /** Skips unknown partitions, which must not reach the metadata log. */

@@ -1,24 +1,57 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import { describe, expect, it } from "vitest";
 import { call } from "../../coordinator/testing/handler-call.ts";
-import type { Services } from "../../requests/dispatch/services.ts";
+import { LEVELS, partitionId } from "../../metadata/index.ts";
+import { TEST_RULES, TOPIC_ID } from "../../metadata/testing/cluster.ts";
 import { FakeMetadata } from "../duties/testing/fake-metadata.ts";
 import { alterPartitionReassignmentsHandler } from "./alter-partition-reassignments.ts";
 import { listPartitionReassignmentsHandler } from "./list-partition-reassignments.ts";
+import type { ReassignmentServices } from "./reassignments/check-deletions.ts";
+import type { ReplicaCondition } from "./reassignments/ports.ts";
 
-/** Three nodes, with `orders-0` on nodes 1 and 2. */
-function fixture() {
+const INTACT: ReplicaCondition = { corruptOffset: null, endOffset: 20 };
+const CORRUPT: ReplicaCondition = { corruptOffset: 5, endOffset: 20 };
+
+/** Three nodes, with `orders-0` on nodes 1 and 2. A node with the condition null does not respond. */
+function fixture(conditions: Record<number, ReplicaCondition | null> = {}) {
+  let nowMs = 0;
+  const quorum = { sync: (done: (isCurrent: boolean) => void) => done(true) };
+  const read: ReassignmentServices["replicaConditions"]["read"] = (node, _keys, done) => {
+    const { [node]: condition = INTACT } = conditions;
+    done(new Map(condition === null ? [] : [[partitionId({ topicId: TOPIC_ID, partition: 0 }), condition]]));
+  };
+  const set = (delayMs: number, callback: () => void) => {
+    nowMs += delayMs;
+    callback();
+  };
   const metadata = new FakeMetadata();
   metadata.cluster.register(1, 2, 3).topicOn(1, 2);
   const services = {
     image: () => metadata.image,
     propose: (...args: Parameters<FakeMetadata["propose"]>) => metadata.propose(...args),
-  } as Services;
+    metadataRules: TEST_RULES,
+    syncMetadata: (done: (isCurrent: boolean) => void) => quorum.sync(done),
+    replicaConditions: { read },
+    ports: { clock: { monotonicMs: () => nowMs }, timers: { set } },
+  } as unknown as ReassignmentServices;
   const alter = (partitions: { partitionIndex: number; replicas: number[] | null }[], name = "orders") =>
     call(alterPartitionReassignmentsHandler(services), 1, { topics: [{ name, partitions }] });
   const list = (topics: { name: string; partitionIndexes: number[] }[] | null) =>
     call(listPartitionReassignmentsHandler(services), 0, { topics }).response!.topics;
-  return { metadata, alter, list };
+  const dryRun = (replicas: number[] | null) => {
+    const dryRunTopics = [{ name: "orders", partitions: [{ partitionIndex: 0, replicas }] }];
+    return call(alterPartitionReassignmentsHandler(services), 1, { topics: [], dryRunTopics }).response!;
+  };
+  /** Returns the error message, which a dry run must predict. */
+  const change = (replicas: number[] | null) => {
+    const predicted = dryRun(replicas).dryRunResponses;
+    expect(metadata.proposed).toEqual([]);
+    const result = alter([{ partitionIndex: 0, replicas }]);
+    if (metadata.proposed.length > 0) metadata.commit();
+    expect(result.response!.responses).toEqual(predicted);
+    return predicted[0]!.partitions[0]!.errorMessage;
+  };
+  return { metadata, quorum, alter, list, dryRun, change };
 }
 
 describe("AlterPartitionReassignments", () => {
@@ -59,6 +92,88 @@ describe("AlterPartitionReassignments", () => {
     expect(response.response!.responses).toMatchObject([
       { name: "unknown", partitions: [{ errorCode: errorCodes.UNKNOWN_TOPIC_OR_PARTITION }] },
     ]);
+  });
+});
+
+describe("a change that deletes replicas", () => {
+  const REJECTION = /node 1 is unreadable at offset 5; node \d, .* only intact copy.*chronik status/;
+
+  it("is rejected if it keeps only a corrupt replica", () => {
+    const { metadata, change } = fixture({ 1: CORRUPT });
+    expect(change([1])).toMatch(REJECTION);
+    expect(metadata.cluster.partition().replicas).toEqual([1, 2]);
+  });
+
+  it.each([[[2]], [[2, 1]], [[1, 3]], [[3, 2]]])("may move a partition with a corrupt replica to %j", (target) => {
+    expect(fixture({ 1: CORRUPT }).change(target)).toBeNull();
+  });
+
+  it.each([
+    [{ corruptOffset: null, endOffset: 5 }, /^null$/],
+    [{ corruptOffset: null, endOffset: 6 }, REJECTION],
+    [{ corruptOffset: 0, endOffset: null }, REJECTION],
+    [null, REJECTION],
+  ])("drops the copy of a move only if it ends before the source's corruption: %j", (copy, outcome) => {
+    for (const target of [null, [2]]) {
+      const { metadata, change } = fixture({ 1: CORRUPT, 3: copy });
+      metadata.cluster.reassign(1);
+      metadata.cluster.reassign(3);
+      expect(`${change(target)}`).toMatch(outcome);
+    }
+  });
+
+  it("does not take a new replica that is already in sync for a verified copy", () => {
+    const { metadata, change } = fixture({ 3: CORRUPT });
+    metadata.cluster.reassign(1, 2, 3);
+    metadata.cluster.changeIsr(1, 3);
+    expect(change([3])).toMatch(/node 3 is unreadable/);
+  });
+
+  it("cancels a move to a node that is down, unless the partition is offline", () => {
+    const { metadata, change } = fixture({ 1: CORRUPT });
+    metadata.cluster.fence(3);
+    metadata.cluster.reassign(3);
+    expect(change(null)).toBeNull();
+    metadata.cluster.reassign(3);
+    metadata.cluster.fence(1, 2);
+    expect(change(null)).toMatch(/offline.*only intact copy.*--unclean/);
+  });
+
+  it("does not rely on a replica that is out of sync, down or silent", () => {
+    const { metadata, change } = fixture({ 1: CORRUPT });
+    metadata.cluster.changeIsr(1);
+    metadata.cluster.reassign(3);
+    expect(change(null)).toMatch(REJECTION);
+    metadata.cluster.fence(2);
+    expect(change([2, 3])).toBeNull();
+    metadata.cluster.reassign();
+    expect(change([2])).toMatch(/^node 2 is down/);
+    expect(fixture({ 1: null }).change([1])).toMatch(/^node 1 has not reported/);
+  });
+
+  it("is checked against current metadata, or not proposed", () => {
+    const { metadata, quorum, alter } = fixture({ 1: CORRUPT, 2: CORRUPT });
+    quorum.sync = (done) => {
+      metadata.cluster.reassign(3);
+      done(true);
+    };
+    const cancellation = [{ partitionIndex: 0, replicas: null }];
+    expect(alter(cancellation).response!.responses[0]!.partitions[0]!.errorMessage).toMatch(/only intact copy/);
+    quorum.sync = (done) => done(false);
+    expect(alter(cancellation).response).toMatchObject({ errorCode: errorCodes.REQUEST_TIMED_OUT });
+    expect(metadata.proposed).toEqual([]);
+  });
+
+  it("keeps the error of an invalid target", () => {
+    expect(fixture().change([])).not.toMatch(/only intact copy/);
+  });
+
+  it("is neither checked nor predicted while older nodes may be running", () => {
+    const { metadata, alter, dryRun } = fixture({ 1: null, 2: null });
+    metadata.cluster.image = { ...metadata.image, featureLevel: LEVELS.safeOperations };
+    expect([dryRun([1]).dryRunResponses, metadata.proposed]).toEqual([[], []]);
+    alter([{ partitionIndex: 0, replicas: [1] }]);
+    expect(metadata.proposed).toHaveLength(1);
   });
 });
 

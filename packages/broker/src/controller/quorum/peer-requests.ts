@@ -10,8 +10,8 @@
  *
  * `markers` and `partitions` serve transactions (see `transactions/delivery/`), `highWatermarks` and `traffic` serve
  * monitoring (see `node/telemetry/`), `batchCopies` and `verifyLog` serve repairs (see `partitions/scrubber/`),
- * `schemaLog` serves the schema registry (see `schema-log/`), and `shareState` and `deadLetters` serve share groups
- * (see `share/`).
+ * `replicaConditions` serves reassignments (see `controller/handlers/reassignments/`), `schemaLog` serves the schema
+ * registry (see `schema-log/`), and `shareState` and `deadLetters` serve share groups (see `share/`).
  *
  * A node does not respond to a kind that it does not know.
  */
@@ -102,6 +102,7 @@ export const KINDS = {
   deadLetters: 14,
   deliveryCounts: 15,
   batchCopies: 20,
+  replicaConditions: 21,
 } as const;
 
 /** Prefixes the body with its kind, one of {@link KINDS}. */

@@ -19,12 +19,12 @@ describe("unregisterNode", () => {
     expect(cluster.image.desiredRoles.get(4)).toEqual({ nodeId: 4, directoryId: "disk-4", role: "removed" });
   });
 
-  it("lists up to ten partitions that must be moved first", () => {
+  it("counts the partitions that must be moved first", () => {
     const cluster = new TestCluster().register(1, 2);
     cluster.do(createTopic({ assignments: Array(12).fill([1, 2]) }));
     const { error, message } = unregister(cluster, 2);
     expect(error).toBe(errorCodes.INVALID_REQUEST);
-    expect(message).toMatch(/^node 2 has replicas of 12 partitions, .*: orders-0, .*, orders-9, …$/);
+    expect(message).toBe("node 2 has replicas of 12 partitions, which have to be moved first");
     expect(cluster.image.nodes.size).toBe(2);
   });
 

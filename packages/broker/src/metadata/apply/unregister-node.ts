@@ -7,9 +7,6 @@ import { accept, type Outcome, reject } from "./outcome.ts";
 import { withoutJoined } from "./pending-rebalance.ts";
 import { registrationOf } from "./registration-of.ts";
 
-/** Maximum number of partitions listed in the error message. */
-const NAMED_MAX = 10;
-
 /**
  * Removes the node and its configurations, and bars its data directory. Unlike Kafka, this rejects a node that still
  * has replicas: every replica must be on a registered node, and data held only there would be lost silently.
@@ -20,8 +17,7 @@ export function applyUnregisterNode(image: MetadataImage, command: UnregisterNod
   const { nodeId, directoryId } = found.node;
   const held = partitionsOn(image, nodeId);
   if (held.length > 0) {
-    const named = `${held.slice(0, NAMED_MAX).join(", ")}${held.length > NAMED_MAX ? ", …" : ""}`;
-    const message = `node ${nodeId} has replicas of ${held.length} partitions, which have to be moved first: ${named}`;
+    const message = `node ${nodeId} has replicas of ${held.length} partitions, which have to be moved first`;
     return reject(image, errorCodes.INVALID_REQUEST, message);
   }
   if (image.nodes.size === 1) return reject(image, errorCodes.INVALID_REQUEST, `node ${nodeId} is the only node`);
@@ -36,9 +32,9 @@ export function applyUnregisterNode(image: MetadataImage, command: UnregisterNod
   });
 }
 
-/** The partitions that have a replica on the node, as `topic-partition`. */
-export function partitionsOn({ topics }: MetadataImage, nodeId: NodeId): string[] {
-  return [...topics.values()].flatMap(({ name, partitions }) =>
-    partitions.filter(({ replicas }) => replicas.includes(nodeId)).map(({ partition }) => `${name}-${partition}`),
+/** The partitions that have a replica on the node. */
+export function partitionsOn({ topics }: MetadataImage, nodeId: NodeId): { topic: string; partition: number }[] {
+  return [...topics.values()].flatMap(({ name: topic, partitions }) =>
+    partitions.filter(({ replicas }) => replicas.includes(nodeId)).map(({ partition }) => ({ topic, partition })),
   );
 }

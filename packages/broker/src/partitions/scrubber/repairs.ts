@@ -94,8 +94,8 @@ export class Repairs {
   }
 
   /**
-   * Each replica's first lost range, and its first range of which a copy may exist. Clients rely on the second to keep
-   * the replicas that may have that copy.
+   * Each replica's first lost range, and its first range of which a copy may exist. Below feature level 19, clients
+   * rely on the second to keep the replicas that may have that copy.
    */
   get findings(): readonly CorruptReplica[] {
     const first = new Map<string, Readonly<Repair>>();

@@ -13,6 +13,7 @@ import { BatchCopies } from "./batch-copies.ts";
 import type { StorageFinding } from "./findings.ts";
 import { readPositions, type ScrubPosition, writePositions } from "./position-file.ts";
 import { Repairs } from "./repairs.ts";
+import { ReplicaConditions } from "./replica-conditions.ts";
 import { REPAIR_STEPS_PER_SECOND, ScanRunner } from "./scan-runner.ts";
 import { SourceVerifier } from "./source-verifier.ts";
 import { type RewritableFile, StartupFiles } from "./startup-files.ts";
@@ -58,6 +59,7 @@ export class Scrubber {
   /** Counted since the process started. */
   readonly totals = { readBytes: 0, passes: 0, corruptions: 0, repairs: 0 };
   readonly startupFiles: StartupFiles;
+  readonly conditions: ReplicaConditions;
   readonly #init: ScrubberInit;
   readonly #stepBytes: number;
   readonly #runner: ScanRunner;
@@ -86,6 +88,7 @@ export class Scrubber {
     const urgent = { ...shared, bytesPerSecond: () => Math.max(bytesPerSecond(), REPAIR_STEPS_PER_SECOND * stepBytes) };
     this.#repairRunner = new ScanRunner(urgent);
     this.#copies = new BatchCopies(init);
+    this.conditions = new ReplicaConditions({ ...init, corruptOffsets: () => this.#corruptOffsets() });
     this.#suspects = new Suspects({
       ...{ wal, stepBytes },
       runner: new ScanRunner(urgent),
@@ -172,6 +175,7 @@ export class Scrubber {
     this.#suspects.stop();
     this.#repairs.stop();
     this.#copies.stop();
+    this.conditions.stop();
   }
 
   /** Called when a read has met a corrupt batch. See `OpenWalOptions.onCorruptRead`. */
@@ -183,12 +187,20 @@ export class Scrubber {
   /** Handles the requests of another node's repairs, even while the rate is 0. Returns false for other requests. */
   asked(bytes: Uint8Array, respond: (bytes: Uint8Array) => void): boolean {
     const request = decodeVerifyRequest(bytes);
-    if (request === undefined) return this.#copies.asked(bytes, respond);
+    if (request === undefined) return this.#copies.asked(bytes, respond) || this.conditions.asked(bytes, respond);
     const { self, replicas } = this.#init;
     const isServed = this.#isStarted && request.source === self;
     const partition = isServed ? replicas.partition(request.topicId, request.partition) : undefined;
     respond(encodeVerifyResponse(this.#verifier.poll(partition)));
     return true;
+  }
+
+  /** Returns each log's first known or suspected corrupt offset. Before the start, any log may have one. */
+  #corruptOffsets(): Map<string, number> | null {
+    if (!this.#isStarted) return null;
+    const ranges = this.#repairs.pending.map(({ partition, corruption: { offset } }) => ({ partition, offset }));
+    const lastFirst = [...ranges, ...this.#suspects.pending].sort((left, right) => right.offset - left.offset);
+    return new Map(lastFirst.map(({ partition, offset }) => [partitionId(partition.key), offset]));
   }
 
   #restart(delayMs: number): void {

@@ -1,4 +1,7 @@
-/** Keeps a change of replicas from deleting the intact copies that a corrupt replica still needs for its repair. */
+/**
+ * Estimates from health findings whether a change of replicas could delete the only intact copy. It is the fallback of
+ * `dry-run.ts`, and the only protection in a cluster below feature level 19.
+ */
 import { describeLogDirs, errorCodes } from "@chronik/kafka-protocol";
 import { ClientError } from "../client-error.ts";
 import { type Cluster, withRetries } from "../cluster.ts";
@@ -27,7 +30,7 @@ const NONE_IN_SYNC = "only new replicas are in sync, and canceling would delete 
  *
  * @param running The moves in progress that `moves` replace. Their new replicas are deleted at once unless kept.
  */
-export async function findUnsafeRemovals(
+export async function estimateUnsafeRemovals(
   cluster: Cluster,
   moves: readonly Reassignment[],
   running: readonly Reassignment[] = [],
@@ -61,12 +64,12 @@ export async function findUnsafeRemovals(
 }
 
 /** Returns an error, by partition key, for each of these moves in progress that must not be canceled now. */
-export async function findUnsafeCancellations(
+export async function estimateUnsafeCancellations(
   cluster: Cluster,
   moves: readonly Reassignment[],
 ): Promise<ReadonlyMap<string, ClientError>> {
   const reversals = moves.map((move) => ({ ...move, to: move.from }));
-  const errors = new Map(await findUnsafeRemovals(cluster, reversals, moves));
+  const errors = new Map(await estimateUnsafeRemovals(cluster, reversals, moves));
   for (const [key, { from, inSync }] of await withInSync(cluster, moves)) {
     if (errors.has(key) || inSync === undefined || from.some((id) => inSync.includes(id))) continue;
     errors.set(key, new ClientError("REFUSED", `${key}: ${NONE_IN_SYNC}`));

@@ -1,0 +1,47 @@
+/** Predicts which changes of replicas a broker rejects, above all those that could delete the only intact copy. */
+import { alterPartitionReassignments, errorCodes } from "@chronik/kafka-protocol";
+import type { ClientError } from "../client-error.ts";
+import { type Cluster, RETRY_TIMEOUT_MS, withRetries } from "../cluster.ts";
+import { partitionErrors, requestTopics, type TargetOf } from "./alter-request.ts";
+import type { Reassignment } from "./list.ts";
+import { estimateUnsafeCancellations, estimateUnsafeRemovals } from "./reported-faults.ts";
+
+/** Errors by partition key. */
+type Rejections = ReadonlyMap<string, ClientError>;
+
+/**
+ * Returns an error for each of these moves that must not start now.
+ *
+ * @param running The moves in progress that `moves` replace.
+ */
+export async function findUnsafeRemovals(
+  cluster: Cluster,
+  moves: readonly Reassignment[],
+  running: readonly Reassignment[] = [],
+): Promise<Rejections> {
+  return (await dryRun(cluster, moves, ({ to }) => to)) ?? estimateUnsafeRemovals(cluster, moves, running);
+}
+
+/** Returns an error for each of these moves in progress that must not be canceled now. */
+export async function findUnsafeCancellations(cluster: Cluster, moves: readonly Reassignment[]): Promise<Rejections> {
+  return (await dryRun(cluster, moves, () => null)) ?? estimateUnsafeCancellations(cluster, moves);
+}
+
+/** Returns null if the cluster does not support dry runs, or if the caller may not alter it. */
+async function dryRun(
+  cluster: Cluster,
+  moves: readonly Reassignment[],
+  targetOf: TargetOf,
+): Promise<Rejections | null> {
+  if (moves.length === 0) return new Map();
+  const body = { topics: [], dryRunTopics: requestTopics(moves, targetOf), timeoutMs: RETRY_TIMEOUT_MS };
+  return withRetries(async () => {
+    const response = await cluster.request("any", alterPartitionReassignments, body);
+    if (response.errorCode === errorCodes.CLUSTER_AUTHORIZATION_FAILED) return null;
+    cluster.checkResponse(alterPartitionReassignments, "the reassignments", response);
+    if (response.dryRunResponses.length === 0) return null;
+    // Other errors mean that the move has ended or its topic was deleted, which the caller need not prevent.
+    const errors = [...partitionErrors(cluster, response.dryRunResponses)];
+    return new Map(errors.filter(([, { kafkaCode }]) => kafkaCode === errorCodes.INVALID_REPLICA_ASSIGNMENT));
+  });
+}
