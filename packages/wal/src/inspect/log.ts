@@ -4,11 +4,10 @@ import { WindowReader } from "../journal/window-reader.ts";
 import { replacementSuffix, segmentFileName } from "../log/kafka-files.ts";
 import type { SegmentState } from "../log/segment-state.ts";
 import type { BatchFrame, BatchFraming, Disk } from "../ports.ts";
-import { KeptBatches } from "../recovery/kept-batches.ts";
 import { BatchSearch } from "./batch-search.ts";
 import { IndexCheck } from "./index-check.ts";
 import { type SegmentLimits, SegmentWalk, type WalkEvents } from "./segment-walk.ts";
-import type { StoredLog } from "./wal-directory.ts";
+import { corruptInPlace, type StoredLog } from "./wal-directory.ts";
 
 const WINDOW_BYTES = 1024 * 1024;
 
@@ -157,16 +156,14 @@ class LogInspector {
   /** Recovery rewrites data after the checkpoint, except batches stored only in segments, so those must be intact. */
   #checkInPlace(): void {
     const { disk, stored } = this.#init;
-    if (stored?.inPlace === undefined) return;
-    const { at, frames } = stored.inPlace;
-    const found = KeptBatches.check(
-      { disk, directory: at.folder, logDirectory: at.logFolder, stream: at.stream },
-      frames,
-    );
-    if (found === null) return;
-    const { baseOffset, segment, position } = found.frame;
-    this.#point = { offset: baseOffset, baseOffset: segment, position };
-    this.#found("damage", found.corruption, found.corruption.reason);
+    if (stored === undefined) return;
+    for (const { offset, segment, file, position } of corruptInPlace(disk, stored)) {
+      this.#point = { offset, baseOffset: segment, position };
+      const reason = disk.exists(file)
+        ? "the batch does not match the checksum in the journal"
+        : "the file is missing, and it held the only copy of these records";
+      this.#found("damage", { file, position }, reason);
+    }
   }
 
   /** Returns the segment's path. Until a replacement is finished, the segment still has its temporary name. */

@@ -8,8 +8,9 @@ import { LeaderEpochs } from "../log/leader-epochs.ts";
 import type { SegmentState } from "../log/segment-state.ts";
 import type { EpochStart, LogFault } from "../log/types.ts";
 import type { BatchFraming, Disk } from "../ports.ts";
-import type { StoredFrame } from "../recovery/kept-batches.ts";
+import { type CorruptStoredBatch, KeptBatches } from "../recovery/kept-batches.ts";
 import { type LogPlan, neededStored, ReplayPlan } from "../recovery/replay-plan.ts";
+import type { StoredFrame } from "../recovery/stored-batches.ts";
 import { WalFrameReader } from "./wal-frames.ts";
 
 /**
@@ -91,6 +92,13 @@ export function inspectWal(disk: Disk, directory: string, framing: BatchFraming)
   const logs = [...plan.logs.values()].map((log) => storedLog(log, { directory, endOffset: ends.get(log.stream)! }));
   logs.sort((a, b) => (a.folder < b.folder ? -1 : 1));
   return { logs, replayFrom, names, damage: corruption };
+}
+
+/** Returns the corrupt batches among {@link StoredLog.inPlace}, in log order. */
+export function corruptInPlace(disk: Disk, { inPlace }: StoredLog): CorruptStoredBatch[] {
+  if (inPlace === undefined) return [];
+  const { folder: directory, logFolder: logDirectory, stream } = inPlace.at;
+  return KeptBatches.check({ disk, directory, logDirectory, stream }, inPlace.frames);
 }
 
 function asCorruption(error: unknown): CorruptionError {

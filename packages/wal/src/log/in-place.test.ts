@@ -1,5 +1,4 @@
 import { describe, expect, test } from "vitest";
-import { findingsOf } from "../../test/inspection.ts";
 import { framing } from "../../test/kafka-batch.ts";
 import { segmentFile, WalFixture } from "../../test/wal-fixture.ts";
 import { SMALL, WAL_DIRECTORY } from "../../test/wal-rig.ts";
@@ -117,29 +116,7 @@ test("recovery tolerates a large append deleted with its segment, and keeps the 
   expect(fixture.offsets(fixture.log())).toEqual([9]);
 });
 
-test("a corrupt large append quarantines its log, and all later segments are kept", () => {
-  const fixture = started();
-  fixture.append(fixture.log(), LARGE);
-  fixture.settle();
-  const path = fixture.file(segmentFile(3));
-  const bytes = fixture.disk.contents(path).slice();
-  bytes[200]! ^= 1;
-  fixture.scheduler.clear();
-  fixture.disk.restartProcess();
-  fixture.disk.place(path, bytes);
-  const corruptions = findingsOf(fixture.disk, inspectWal(fixture.disk, WAL_DIRECTORY, framing)).filter(
-    ({ severity }) => severity === "damage",
-  );
-  expect(corruptions).toEqual([expect.objectContaining({ file: path, position: 0 })]);
-  fixture.open();
-  const { state, fault } = fixture.log();
-  expect([state, fault?.message]).toEqual(["quarantined", expect.stringContaining(path)]);
-  const kept = [...fixture.disk.files()].filter(([file]) => file.includes("-stray/"));
-  expect(kept).toEqual([[expect.stringMatching(/topic-0\.\d+-stray\/0+3\.log$/), bytes]]);
-  expect(fixture.events).toContainEqual(expect.stringMatching(/^error: a log has corrupt records/));
-});
-
-test.each(["index", "log"])("an earlier fault in the %s file does not hide that the end of a log is lost", (kind) => {
+test.each(["index", "log"])("an earlier fault in the %s file does not hide a corrupt large append", (kind) => {
   const fixture = started();
   fixture.append(fixture.log(), LARGE);
   fixture.settle();
@@ -154,5 +131,6 @@ test.each(["index", "log"])("an earlier fault in the %s file does not hide that 
   fixture.disk.place(path, bytes);
   fixture.open();
   fixture.close();
-  expect(isEndLost(inspectWal(fixture.disk, WAL_DIRECTORY, framing).logs[0]!)).toBe(true);
+  const stored = inspectWal(fixture.disk, WAL_DIRECTORY, framing).logs[0]!;
+  expect([stored.fault?.place, isEndLost(stored)]).toEqual([{ file: path, position: 0 }, false]);
 });

@@ -103,7 +103,7 @@ export class SegmentAdoption {
 
   #expectStored(sequence: number): void {
     const stored = this.#plan.stored.get(sequence)!;
-    const isCopied = this.#kept.read(stored) instanceof Uint8Array;
+    const isCopied = this.#kept.hasIntact(stored);
     let { baseOffset, position } = stored;
     for (const batch of stored.batches) {
       this.#batches.push({ ...batch, baseOffset, location: isCopied ? null : { segment: stored.segment, position } });

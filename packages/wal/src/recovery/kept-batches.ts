@@ -1,16 +1,18 @@
 import { crc32c } from "@chronik/crc32c";
 import { ByteReader, ByteWriter } from "../bytes.ts";
-import { CorruptionError, isOutOfSpace } from "../errors.ts";
+import { isOutOfSpace } from "../errors.ts";
 import { withFile } from "../file-io.ts";
-import type { StoredBatches } from "../frames.ts";
+import type { CorruptRange } from "../log/corrupt-ranges.ts";
 import { segmentFileName } from "../log/kafka-files.ts";
 import type { Disk, DiskFile } from "../ports.ts";
+import { bytesOf, type FoundBatch, findBatches, type StoredFrame } from "./stored-batches.ts";
 
-/** A journal frame that refers to batches stored in a segment. */
-export interface StoredFrame extends StoredBatches {
-  readonly sequence: number;
-  /** Offset to which the log was later truncated, or Infinity. Batches from here on may have been overwritten. */
-  endOffset: number;
+/** A batch after the checkpoint of which recovery would find no intact copy. */
+export interface CorruptStoredBatch extends CorruptRange {
+  /** Base offset of the segment to which it was appended. */
+  readonly segment: number;
+  /** Path of that segment. */
+  readonly file: string;
 }
 
 /** The location of a log under recovery. */
@@ -22,6 +24,8 @@ export interface KeptAt {
   readonly logDirectory: string;
   readonly stream: number;
 }
+
+type OnCorrupt = (batch: FoundBatch, frame: StoredFrame) => void;
 
 interface Part {
   readonly position: number;
@@ -37,16 +41,13 @@ const PART_CHECKSUM_AT = 12;
 /**
  * Copies of batches that exist only in their segments. Recovery truncates segments to the last checkpoint and rewrites
  * the rest, so the copies must be durable first and must remain until a checkpoint covers the rewritten data. If
- * recovery is interrupted, the first copy wins, because the segments have changed since.
+ * recovery is interrupted, the first copy wins, because the segments have changed since. Corrupt batches are copied as
+ * they are.
  */
 export class KeptBatches {
   readonly #disk: Disk;
   readonly #path: string;
   readonly #parts = new Map<number, Part>();
-  /** The first frame whose batches could not be copied. */
-  missing: StoredFrame | null = null;
-  /** The corruption that prevented the copy. */
-  #corruption: CorruptionError | null = null;
 
   private constructor(disk: Disk, path: string) {
     this.#disk = disk;
@@ -61,16 +62,17 @@ export class KeptBatches {
 
   /**
    * Durably copies the batches that the frames refer to.
+   *
+   * @param onCorrupt Called for each batch that has no intact copy.
    * @throws The disk's error, for example if it is full.
    */
-  static keep(at: KeptAt, frames: readonly StoredFrame[]): KeptBatches {
+  static keep(at: KeptAt, frames: readonly StoredFrame[], onCorrupt: OnCorrupt): KeptBatches {
     const { disk, directory } = at;
     const path = keptPath(at);
     const earlier = new KeptBatches(disk, path);
-    const isWhole = frames.every((frame) => earlier.read(frame) instanceof Uint8Array);
-    let missing: StoredFrame | null = null;
+    const isWhole = frames.every((frame) => earlier.hasIntact(frame));
     try {
-      if (!isWhole) missing = earlier.#copy(at, frames);
+      if (!isWhole) earlier.#copy(at, frames, onCorrupt);
     } catch (error) {
       // An incomplete copy would keep the last free space.
       if (isOutOfSpace(error)) disk.remove(`${path}.new`);
@@ -79,33 +81,35 @@ export class KeptBatches {
     if (!isWhole) disk.rename(`${path}.new`, path);
     // Sync even if nothing is new: a killed process may have renamed the file without syncing.
     for (const each of [`${directory}/${KEPT_DIRECTORY}`, directory]) disk.syncFolderNow(each);
-    if (isWhole) return earlier;
-    const kept = new KeptBatches(disk, path);
-    kept.missing = missing;
-    kept.#corruption = earlier.#corruption;
-    return kept;
+    return isWhole ? earlier : new KeptBatches(disk, path);
   }
 
-  /** Returns the first frame whose batches recovery would not find, with the reason, or null. Changes nothing. */
-  static check(at: KeptAt, frames: readonly StoredFrame[]): { frame: StoredFrame; corruption: CorruptionError } | null {
+  /** Returns the corrupt batches of the frames, in log order. Changes nothing. */
+  static check(at: KeptAt, frames: readonly StoredFrame[]): CorruptStoredBatch[] {
     const kept = KeptBatches.existing(at);
-    for (const frame of frames) {
-      const bytes = kept.#partOf(at, frame);
-      if (bytes instanceof CorruptionError) return { frame, corruption: bytes };
-    }
-    return null;
+    return frames.flatMap((frame) =>
+      kept
+        .#bestCopies(at, frame)
+        .filter(({ isIntact }) => !isIntact)
+        .map(({ baseOffset: offset, lastOffset, start, sizeBytes }) => {
+          const position = frame.position + start;
+          const range = { offset, endOffset: lastOffset + 1, position, endPosition: position + sizeBytes };
+          return { ...range, segment: frame.segment, file: segmentOf(at, frame) };
+        }),
+    );
   }
 
-  /** Returns the needed batches of a frame, or the corruption that makes them unavailable. */
-  read(frame: StoredFrame): Uint8Array | CorruptionError {
+  /** Whether all needed batches of a frame were copied, and are intact. */
+  hasIntact(frame: StoredFrame): boolean {
+    return this.#parts.has(frame.sequence) && this.read(frame).every(({ isIntact }) => isIntact);
+  }
+
+  /** Returns the needed batches of a frame. Those that were not copied are not intact. */
+  read(frame: StoredFrame): FoundBatch[] {
     const part = this.#parts.get(frame.sequence);
-    if (part === undefined) return this.#corruption ?? this.#corruptionAt(0, "the file ends before the needed batches");
-    const bytes = new Uint8Array(Math.min(part.sizeBytes, neededBytes(frame)));
-    this.#read((file) => file.read(bytes, part.position));
-    const wrong = firstMismatch(frame, bytes);
-    return wrong === null
-      ? bytes
-      : this.#corruptionAt(part.position + wrong, "the batch does not match the checksum in the journal");
+    return findBatches(frame, (target) => {
+      if (part !== undefined) this.#read((file) => file.read(target.subarray(0, part.sizeBytes), part.position));
+    });
   }
 
   /** Opens the file for each use, because hundreds of logs may be recovering at once. */
@@ -121,19 +125,14 @@ export class KeptBatches {
       const reader = new ByteReader(header);
       const sequence = reader.uint53();
       const part = { position: position + PART_HEADER_BYTES, sizeBytes: reader.uint32() };
-      if (crc32c(header.subarray(0, PART_CHECKSUM_AT)) !== reader.uint32()) {
-        this.#corruption = this.#corruptionAt(position, "invalid header in the copy of recovered batches");
-        return;
-      }
+      if (crc32c(header.subarray(0, PART_CHECKSUM_AT)) !== reader.uint32()) return;
       this.#parts.set(sequence, part);
       position = part.position + part.sizeBytes;
     }
   }
 
-  /**
-   * Writes the parts to a new file. Stops at the first unavailable frame and returns it, since later ones are useless.
-   */
-  #copy(at: KeptAt, frames: readonly StoredFrame[]): StoredFrame | null {
+  /** Writes the parts to a new file. */
+  #copy(at: KeptAt, frames: readonly StoredFrame[], onCorrupt: OnCorrupt): void {
     const { disk, directory } = at;
     disk.makeFolder(`${directory}/${KEPT_DIRECTORY}`);
     disk.remove(`${this.#path}.new`);
@@ -141,15 +140,12 @@ export class KeptBatches {
     let position = 0;
     try {
       for (const frame of frames) {
-        const bytes = this.#partOf(at, frame);
-        if (bytes instanceof CorruptionError) {
-          this.#corruption = bytes;
-          return frame;
-        }
+        const batches = this.#bestCopies(at, frame);
+        for (const batch of batches) if (!batch.isIntact) onCorrupt(batch, frame);
+        const bytes = bytesOf(batches);
         file.write([partHeader(frame.sequence, bytes.length), bytes], position);
         position += PART_HEADER_BYTES + bytes.length;
       }
-      return null;
     } finally {
       try {
         file.datasyncNow();
@@ -159,16 +155,12 @@ export class KeptBatches {
     }
   }
 
-  #partOf(at: KeptAt, frame: StoredFrame): Uint8Array | CorruptionError {
+  /** Returns each batch from the earlier copy, unless there is none or only the segment has it intact. */
+  #bestCopies(at: KeptAt, frame: StoredFrame): FoundBatch[] {
+    if (!this.#parts.has(frame.sequence)) return readStored(at, frame);
     const kept = this.read(frame);
-    if (kept instanceof Uint8Array) return kept;
-    const stored = readStored(at, frame);
-    const isKept = this.#parts.has(frame.sequence) || this.#corruption !== null;
-    return stored instanceof CorruptionError && isKept ? kept : stored;
-  }
-
-  #corruptionAt(position: number, what: string): CorruptionError {
-    return new CorruptionError("partitionQuarantined", { file: this.#path, position }, what);
+    if (kept.every(({ isIntact }) => isIntact)) return kept;
+    return readStored(at, frame).map((stored, index) => (stored.isIntact ? stored : kept[index]!));
   }
 }
 
@@ -197,37 +189,13 @@ export function removeKept(
 }
 
 /** Reads a frame's batches from their segment, up to any later truncation. */
-function readStored({ disk, logDirectory }: KeptAt, frame: StoredFrame): Uint8Array | CorruptionError {
-  const { segment, position } = frame;
-  const path = `${logDirectory}/${segmentFileName(segment, "log")}`;
-  const corrupt = (at: number, what: string) =>
-    new CorruptionError("partitionQuarantined", { file: path, position: at }, what);
-  if (!disk.exists(path)) return corrupt(position, "the file is missing, and it held the only copy of these records");
-  const bytes = new Uint8Array(neededBytes(frame));
-  withFile(disk, path, "read", (file) => file.read(bytes, position));
-  const wrong = firstMismatch(frame, bytes);
-  return wrong === null ? bytes : corrupt(position + wrong, "the batch does not match the checksum in the journal");
+function readStored(at: KeptAt, frame: StoredFrame): FoundBatch[] {
+  const path = segmentOf(at, frame);
+  return findBatches(frame, (target) => {
+    if (at.disk.exists(path)) withFile(at.disk, path, "read", (file) => file.read(target, frame.position));
+  });
 }
 
-/** Size of the frame's batches that no later truncation removed. */
-function neededBytes({ baseOffset, batches, endOffset }: StoredFrame): number {
-  let sizeBytes = 0;
-  let offset = baseOffset;
-  for (const batch of batches) {
-    if (offset >= endOffset) break;
-    sizeBytes += batch.sizeBytes;
-    offset = batch.lastOffset + 1;
-  }
-  return sizeBytes;
-}
-
-/** Returns the position of the first batch whose checksum differs from the frame's, or null. */
-function firstMismatch({ batches }: StoredFrame, bytes: Uint8Array): number | null {
-  let start = 0;
-  for (const { sizeBytes, checksum } of batches) {
-    if (start === bytes.length) break;
-    if (crc32c(bytes.subarray(start, start + sizeBytes)) !== checksum) return start;
-    start += sizeBytes;
-  }
-  return null;
+function segmentOf({ logDirectory }: KeptAt, { segment }: StoredFrame): string {
+  return `${logDirectory}/${segmentFileName(segment, "log")}`;
 }

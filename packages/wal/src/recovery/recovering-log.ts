@@ -5,7 +5,7 @@ import { splitBatches } from "../log/batches.ts";
 import { faultOf } from "../log/fault.ts";
 import { finishReplacement } from "../log/finish-replacement.ts";
 import { JournaledLog } from "../log/journaled-log.ts";
-import { isLogFileName, segmentFileName } from "../log/kafka-files.ts";
+import { segmentFileName } from "../log/kafka-files.ts";
 import { LeaderEpochs } from "../log/leader-epochs.ts";
 import { recreateLogDirectory, removeOtherSegments } from "../log/log-directory.ts";
 import type { LogHome, LogOwner } from "../log/log-owner.ts";
@@ -17,9 +17,10 @@ import { MANIFEST_FILE } from "../retained/manifest.ts";
 import { retainIfMarked } from "../retained/retained-logs.ts";
 import { type AdoptedSegments, SegmentAdoption } from "./adopt-segments.ts";
 import { foreignFiles, keepUnknown } from "./keep-unknown.ts";
-import { KeptBatches, type StoredFrame } from "./kept-batches.ts";
+import { KeptBatches } from "./kept-batches.ts";
 import { type LogPlan, neededStored } from "./replay-plan.ts";
 import { ReplayTarget } from "./replay-target.ts";
+import { bytesOf, type FoundBatch, failsOwnChecksum, type StoredFrame } from "./stored-batches.ts";
 import type { SurplusPart } from "./unknown-bytes.ts";
 
 /** Bytes at the end of the checkpointed data that are verified, with checksums, if the journal has more for the log. */
@@ -49,8 +50,8 @@ export class RecoveringLog {
   /** Set if there was no space to copy the batches that only the segments have. */
   #adoption: { readonly segments: SegmentAdoption; readonly cause: unknown } | null = null;
   #fault: WalError | null = null;
-  /** Set if acknowledged batches at the end of the log could not be recovered. */
-  #lostEnd: CorruptionError | null = null;
+  /** The corrupt batches that were replayed, in log order. */
+  readonly #corrupt: { readonly offset: number; readonly error: CorruptionError }[] = [];
   /** Batches were skipped because a later truncation removes them. */
   #awaitsTruncation = false;
   /** Copies of the batches that only the segments have. */
@@ -86,13 +87,16 @@ export class RecoveringLog {
       stream: this.plan.stream,
     };
     this.#guard(() => {
+      const unrecognized = new Set<number>();
       try {
-        this.#kept = KeptBatches.keep(at, needed);
+        this.#kept = KeptBatches.keep(at, needed, (batch, { segment }) => {
+          if (!failsOwnChecksum(context.framing, batch)) unrecognized.add(segment);
+        });
       } catch (cause) {
         if (!isOutOfSpace(cause)) throw cause;
         this.#adoption = { segments: new SegmentAdoption(this.#home, this.plan, KeptBatches.existing(at)), cause };
       }
-      if (this.#kept?.missing) this.#keepCorrupt(this.#kept.missing);
+      if (this.#kept !== null) this.#keepCorrupt([...unrecognized]);
     });
     return this.#adoption?.segments ?? null;
   }
@@ -145,13 +149,8 @@ export class RecoveringLog {
   finish(owner: LogOwner): JournaledLog {
     const { identity, stream, logStartOffset, stableOffset, entry, wipe } = this.plan;
     this.#guard(() => this.#beginWhereDeleted());
-    if (this.#awaitsTruncation) {
-      const location = { file: this.#home.directory, position: 0 };
-      const reason = "the journal does not continue from the end of the segments";
-      this.#lostEnd ??= new CorruptionError("partitionQuarantined", location, reason);
-    }
     // A log records one fault. A repair finds corrupt segments by reading them, but only the fault shows a lost end.
-    if (this.#fault?.code !== "partitionOffline") this.#fault = this.#lostEnd ?? this.#fault;
+    if (this.#fault?.code !== "partitionOffline") this.#fault = this.#replayFault() ?? this.#fault;
     const target = this.#target;
     const logEndOffset = target?.endOffset ?? entry?.logEndOffset ?? stableOffset;
     // The previous checkpoint applies until the next one. A new or reset log has none.
@@ -161,6 +160,17 @@ export class RecoveringLog {
     const finished = new JournaledLog(owner, log, contents, target?.store ?? null, this.#fault);
     if (target?.isWritten === false) finished.resume(target.backlog);
     return finished;
+  }
+
+  /** Returns the error for a lost end of the log, or else for the first corrupt batch that is still in a segment. */
+  #replayFault(): CorruptionError | null {
+    if (this.#awaitsTruncation) {
+      const location = { file: this.#home.directory, position: 0 };
+      const reason = "the journal does not continue from the end of the segments";
+      return new CorruptionError("partitionQuarantined", location, reason);
+    }
+    const startOffset = this.#target?.store?.startOffset ?? 0;
+    return this.#corrupt.find(({ offset }) => offset >= startOffset)?.error ?? null;
   }
 
   /** Handles a crash between the marking of the directory and its renaming. See `retained-logs.ts`. */
@@ -205,19 +215,20 @@ export class RecoveringLog {
     }
   }
 
-  /** Preserves the segments from the corrupt one on, unchanged, for manual recovery. */
-  #keepCorrupt({ segment }: StoredFrame): void {
+  /** Preserves the segments in which the replay replaces a corrupt batch with zeros, for manual recovery. */
+  #keepCorrupt(baseOffsets: readonly number[]): void {
     const { directory, context } = this.#home;
     const { disk } = context;
-    const from = segmentFileName(segment, "log");
-    const names = disk.list(directory).filter((name) => isLogFileName(name) && name >= from);
-    // The first one is copied rather than moved, because it also holds checkpointed data.
-    const parts = names.map((name) => ({ name, position: name === from ? 1 : 0 }));
+    // They are copied rather than moved, because they may also hold checkpointed data.
+    const parts = baseOffsets
+      .map((baseOffset) => ({ name: segmentFileName(baseOffset, "log"), position: 1 }))
+      .filter(({ name }) => disk.exists(`${directory}/${name}`));
     const aside = keepUnknown({ disk, directory, stream: this.plan.stream }, parts);
+    if (aside === null) return;
     const { topic, partition } = this.plan.identity;
-    this.#init.log("error", "a log has corrupt records; its last segments were preserved unchanged", {
+    this.#init.log("error", "a log has corrupt records; their segments were copied unchanged", {
       partition: `${topic}-${partition}`,
-      ...(aside !== null && { aside }),
+      aside,
     });
   }
 
@@ -252,11 +263,27 @@ export class RecoveringLog {
     const { baseOffset, batches, endOffset } = stored;
     if (this.#shouldSkip(target, baseOffset)) return;
     if (batches.at(-1)!.lastOffset < this.plan.logStartOffset) return this.#delete(stored);
-    const payload = baseOffset < endOffset ? this.#kept!.read(stored) : null;
-    if (payload instanceof Uint8Array) return this.#append(target, payload);
-    // The batches were truncated later, or are corrupt.
-    if (payload !== null) this.#lostEnd ??= payload;
-    this.#awaitsTruncation = true;
+    // All of the batches were truncated later.
+    if (baseOffset >= endOffset) {
+      this.#awaitsTruncation = true;
+      return;
+    }
+    const found = this.#kept!.read(stored);
+    if (found.every(({ isIntact }) => isIntact)) return this.#append(target, bytesOf(found));
+    for (const batch of found) {
+      if (batch.isIntact) this.#append(target, batch.bytes);
+      else this.#appendCorrupt(target, batch);
+    }
+  }
+
+  /** Keeps the offsets and the size of a corrupt batch, so that the later batches follow it and a repair can drop it. */
+  #appendCorrupt(target: ReplayTarget, batch: FoundBatch): void {
+    const { baseOffset, lastOffset, leaderEpoch, sizeBytes } = batch;
+    const bytes = failsOwnChecksum(this.#home.context.framing, batch) ? batch.bytes : new Uint8Array(sizeBytes);
+    this.#beginWhereDeleted();
+    const error = target.appendCorrupt({ baseOffset, lastOffset, leaderEpoch, sizeBytes, maxTimestamp: -1 }, bytes);
+    this.#corrupt.push({ offset: baseOffset, error });
+    this.#epochs.assign(leaderEpoch, baseOffset);
   }
 
   /** Whether to skip an append that follows an end removed by a later truncation, which also removes this append. */
@@ -354,7 +381,7 @@ export class RecoveringLog {
       work();
     } catch (error) {
       rethrowViolation(error);
-      if (isShortage(error)) throw error;
+      if (isShortage(error) || (error instanceof WalError && error.code === "diskFull")) throw error;
       this.#target?.store?.close();
       this.#target = null;
       this.#fault = new WalError("partitionOffline", `${this.#home.directory} cannot be recovered`, error);

@@ -21,7 +21,7 @@ import {
 import type { JournalFrame } from "../journal/scan.ts";
 import type { SegmentState } from "../log/segment-state.ts";
 import type { LogFault } from "../log/types.ts";
-import type { StoredFrame } from "./kept-batches.ts";
+import type { StoredFrame } from "./stored-batches.ts";
 
 /** The recovery plan for one log. */
 export interface LogPlan {

@@ -1,4 +1,4 @@
-import { isOutOfSpace } from "../errors.ts";
+import { type CorruptionError, isOutOfSpace, WalError } from "../errors.ts";
 import type { CheckedBatches } from "../log/batches.ts";
 import type { SegmentStore } from "../log/segment-store.ts";
 import type { BatchFrame } from "../ports.ts";
@@ -14,6 +14,8 @@ export class ReplayTarget {
   readonly backlog: CheckedBatches[] = [];
   /** Where the first segment starts once it can be created; only used without a store. */
   #startOffset: number;
+  /** Whether the last segment is one for corrupt batches. */
+  #endsCorrupt = false;
 
   constructor(store: SegmentStore | null, startOffset: number) {
     this.store = store;
@@ -41,6 +43,23 @@ export class ReplayTarget {
     }
   }
 
+  /**
+   * Appends bytes that only hold the place of a batch, and returns the error that names their new location.
+   * Consecutive ones get a segment of their own, so that no corrupt header hides an intact batch from a truncation or a
+   * repair.
+   *
+   * @throws WalError `diskFull`, because they have no location while they wait in memory.
+   */
+  appendCorrupt(frame: BatchFrame, bytes: Uint8Array): CorruptionError {
+    const { baseOffset: offset, sizeBytes } = frame;
+    if (this.backlog.length > 0 || !this.#write([frame], bytes, true)) {
+      throw new WalError("diskFull", `there is no space to recover the log with the corrupt batch at offset ${offset}`);
+    }
+    const segment = this.store!.segmentOf(offset);
+    const position = segment.sizeBytes - sizeBytes;
+    return segment.corruptionAt(position, `the batch with offset ${offset} does not match the checksum in the journal`);
+  }
+
   truncateTo(offset: number): void {
     while ((this.backlog.at(-1)?.frames[0]?.baseOffset ?? -1) >= offset) this.backlog.pop();
     if (this.backlog.length > 0) return;
@@ -63,10 +82,14 @@ export class ReplayTarget {
   }
 
   /** Returns false if the disk is full. */
-  #write(frames: readonly BatchFrame[], payload: Uint8Array): boolean {
+  #write(frames: readonly BatchFrame[], payload: Uint8Array, isCorrupt = false): boolean {
+    const { store } = this;
+    if (store === null) return false;
     try {
-      this.store?.append(frames, [payload]);
-      return this.store !== null;
+      if (isCorrupt !== this.#endsCorrupt && store.segmentOf(store.endOffset).sizeBytes > 0) store.roll();
+      this.#endsCorrupt = isCorrupt;
+      store.append(frames, [payload]);
+      return true;
     } catch (error) {
       if (!isOutOfSpace(error)) throw error;
       return false;

@@ -1,6 +1,6 @@
 import { isDataLoss } from "../errors.ts";
 import { sizeOf } from "../file-io.ts";
-import type { StoredLog } from "../inspect/wal-directory.ts";
+import { corruptInPlace, type StoredLog } from "../inspect/wal-directory.ts";
 import type { CorruptRange } from "../log/corrupt-ranges.ts";
 import { segmentFileName } from "../log/kafka-files.ts";
 import { LeaderEpochs } from "../log/leader-epochs.ts";
@@ -8,6 +8,7 @@ import type { SegmentState } from "../log/segment-state.ts";
 import { StateSnapshots } from "../log/state-snapshots.ts";
 import type { StateSnapshot } from "../log/types.ts";
 import type { BatchFrame, BatchFraming, Disk } from "../ports.ts";
+import type { CorruptStoredBatch } from "../recovery/kept-batches.ts";
 import { frameAt, nextIntactBatch, type ScanPosition, type SearchedSegment } from "../scrub/next-batch.ts";
 import { type Scan, ScanReader, verdictOf } from "../scrub/scan.ts";
 import { openSalvaging } from "./open-salvaging.ts";
@@ -20,6 +21,8 @@ export interface DropPlan {
   readonly log: StoredLog;
   /** The segments that must change, in log order. */
   readonly segments: readonly CorruptSegment[];
+  /** The corrupt batches after the checkpoint. They can be dropped only once the log was recovered and closed. */
+  readonly unrecovered: readonly CorruptStoredBatch[];
   /** See `TruncationPlan.isEndLost`. */
   readonly isEndLost: boolean;
 }
@@ -44,7 +47,7 @@ export interface DropVisitor {
 }
 
 /**
- * Finds the corrupt batches in the checkpointed part of a log that is not open. Changes nothing.
+ * Finds the corrupt batches of a log that is not open. Changes nothing.
  *
  * @throws Error if a file cannot be opened.
  */
@@ -71,7 +74,7 @@ export function* planDrop(
     if (typeof verdict !== "string") throw new Error(`${file}, byte ${verdict.position}: ${verdict.reason}`);
     if (segment.ranges.length > 0 || sizeBytes < state.sizeBytes) segments.push(segment);
   }
-  return { log, segments, isEndLost: isEndLost(log) };
+  return { log, segments, unrecovered: corruptInPlace(disk, log), isEndLost: isEndLost(log) };
 }
 
 /** Yields the snapshots of a log that its checkpoint covers, newest first, unless they are unreadable. */

@@ -5,7 +5,7 @@ import { DroppedBatches, type RestoredMarker } from "@chronik/broker/internal";
 import { storedReplicas } from "@chronik/broker/recovery";
 import type { Output } from "@chronik/cli";
 import { counted } from "@chronik/common";
-import { type DropPlan, dropBatches, planDrop, storedSnapshots } from "@chronik/wal/internal";
+import { type CorruptRange, type DropPlan, dropBatches, planDrop, storedSnapshots } from "@chronik/wal/internal";
 import { nodeDisk } from "@chronik/wal/node";
 import { findLog, finished, flushBeforeChange, openAndClose, RepairRejectedError } from "./repaired-log.ts";
 
@@ -56,7 +56,7 @@ export async function dropCorrupt(
   const plan = await finished(planDrop({ disk: nodeDisk, framing: kafkaBatchFraming }, log, filler));
   const { markers, undecided } = filler.finish();
   const report = reportOf(name, plan, markers);
-  if (plan.segments.length === 0 && log.fault === null) {
+  if (!isCorrupt(plan) && log.fault === null) {
     output.line(`${name} is intact and in service: there is nothing to repair`);
     return report;
   }
@@ -81,10 +81,18 @@ export async function dropCorrupt(
   return { ...report, result: "dropped" };
 }
 
-function reportOf(partition: string, { log, segments }: DropPlan, markers: readonly RestoredMarker[]): DropReport {
-  const { logStartOffset, logEndOffset } = log;
-  const lost = segments
-    .flatMap(({ ranges }) => ranges)
+function isCorrupt({ segments, unrecovered }: DropPlan): boolean {
+  return segments.length > 0 || unrecovered.length > 0;
+}
+
+/** Returns all corrupt ranges, in log order. */
+function rangesOf({ segments, unrecovered }: DropPlan): (CorruptRange & { readonly file: string })[] {
+  return [...segments.flatMap(({ file, ranges }) => ranges.map((range) => ({ ...range, file }))), ...unrecovered];
+}
+
+function reportOf(partition: string, plan: DropPlan, markers: readonly RestoredMarker[]): DropReport {
+  const { logStartOffset, logEndOffset } = plan.log;
+  const lost = rangesOf(plan)
     .filter(({ endOffset }) => endOffset > logStartOffset)
     .map(({ offset, endOffset }) => ({ firstOffset: Math.max(offset, logStartOffset), lastOffset: endOffset - 1 }));
   const lostOffsets = lost.reduce((sum, { firstOffset, lastOffset }) => sum + lastOffset - firstOffset + 1, 0);
@@ -92,16 +100,15 @@ function reportOf(partition: string, { log, segments }: DropPlan, markers: reado
   return { partition, result: "sound", logStartOffset, logEndOffset, lost, lostOffsets, restoredMarkers };
 }
 
-function printPlan({ log, segments, isEndLost }: DropPlan, report: DropReport, output: Output): void {
+function printPlan(plan: DropPlan, report: DropReport, output: Output): void {
+  const { log, segments, isEndLost } = plan;
   const { partition, logStartOffset, logEndOffset, lost, lostOffsets } = report;
   const offsets = logEndOffset > logStartOffset ? `offsets ${logStartOffset} to ${logEndOffset - 1}` : "no offsets";
   output.line(`${partition}: ${offsets}`);
-  for (const { file, ranges } of segments) {
-    for (const { position, endPosition } of ranges) {
-      const what =
-        position < endPosition ? `bytes ${position} to ${endPosition - 1}` : `missing from byte ${position} on`;
-      output.line(`  corrupt: ${file}, ${what}`);
-    }
+  for (const { file, position, endPosition } of rangesOf(plan)) {
+    const what =
+      position < endPosition ? `bytes ${position} to ${endPosition - 1}` : `missing from byte ${position} on`;
+    output.line(`  corrupt: ${file}, ${what}`);
   }
   const ranges = lost.map(({ firstOffset: first, lastOffset: last }) =>
     first === last ? first : `${first} to ${last}`,
@@ -121,7 +128,9 @@ function printPlan({ log, segments, isEndLost }: DropPlan, report: DropReport, o
     );
   }
   if (log.journaled) {
-    output.line("  The newest records are only in the journal, as after a crash. They are checked only with --yes.");
+    output.line(
+      "  The newest records are only in the journal, as after a crash. Start and stop the node first for an exact result.",
+    );
   }
 }
 
@@ -146,7 +155,7 @@ function requireSafe(
         `producer snapshot records its result. Dropping it could make aborted records visible. ${truncate}`,
     );
   }
-  if (plan.segments.length === 0 || acceptLoss) return;
+  if (!isCorrupt(plan) || acceptLoss) return;
   const others = storedReplicas(nodeDisk, directory, plan.log)?.replicas.filter((node) => node !== nodeId) ?? [];
   if (others.length > 0) {
     throw new RepairRejectedError(

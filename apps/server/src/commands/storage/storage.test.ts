@@ -13,6 +13,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { UsageError } from "@chronik/common";
 import { encodeBatch } from "@chronik/kafka-protocol";
+import { CorruptionError, type PartitionLog } from "@chronik/wal";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { append, RecordedOutput, StorageDirectory, TOPIC_ID } from "../../../test/storage-directory.ts";
 import { DirectoryLock } from "../../data-dir/directory-lock.ts";
@@ -505,7 +506,7 @@ describe("log repair", () => {
     expect(await served()).toBe("0..3");
   });
 
-  it("counts segments that recovery set aside as lost, and does not endanger the other replicas", async () => {
+  it("names the offsets of a corrupt batch that is not in the journal, and protects the other replicas", async () => {
     data.remove();
     data = await StorageDirectory.make({ replicas: [1, 2, 3] });
     const wal = await data.openWal({ inPlace: true });
@@ -522,12 +523,27 @@ describe("log repair", () => {
     rmSync(data.path, { recursive: true });
     renameSync(crashed, data.path);
     data.rot(data.segment(11), 1000);
+    await expect(repair({ dropCorrupt: true })).rejects.toThrow(/nodes 2, 3 may have intact copies/);
+    expect(output.text).toContain("LOST: 1 offset (11).");
     expect(await served()).toBe("quarantined");
     await expect(repair({ yes: true })).rejects.toThrow(/node 1 may be in the ISR of orders-0/);
-    expect(output.text).toContain("LOST: all offsets from 11 on");
+    expect(output.text).toContain("LOST: 1 offsets (11 to 11)");
     expect(output.text).not.toContain("intact now");
     expect(await repair({ yes: true, acceptLoss: true })).toBe(0);
     expect(await served()).toBe("0..11");
+  });
+
+  it("counts a lost end of the log as a loss, and does not endanger the other replicas", async () => {
+    data.remove();
+    data = await StorageDirectory.make({ replicas: [1, 2, 3] });
+    const error = new CorruptionError("partitionQuarantined", { file: data.segment(10), position: 0 }, "corrupt");
+    await data.withWal((wal) => ([...wal.partitions()][0] as PartitionLog & { fail(cause: Error): void }).fail(error));
+    await expect(repair({ dropCorrupt: true })).rejects.toThrow(/the end of orders-0 is missing or corrupt/);
+    await expect(repair({ yes: true })).rejects.toThrow(/node 1 may be in the ISR of orders-0/);
+    expect(output.text).toContain("LOST: all offsets from 10 on");
+    expect(output.text).not.toContain("intact now");
+    expect(await repair({ yes: true, acceptLoss: true })).toBe(0);
+    expect(await served()).toBe("0..10");
   });
 
   it("quarantines undetected corruption, so that the next start hands the partition to other replicas", async () => {
