@@ -5,7 +5,12 @@ import {
   listReassignments,
   type MoveThrottle,
 } from "@chronik/client";
-import { alterPartitionReassignments, describeLogDirs, listPartitionReassignments } from "@chronik/kafka-protocol";
+import {
+  alterPartitionReassignments,
+  describeLogDirs,
+  errorCodes,
+  listPartitionReassignments,
+} from "@chronik/kafka-protocol";
 import { expect, it } from "vitest";
 import { previewCancellation } from "./cancellation.ts";
 import { approve } from "./execute.ts";
@@ -211,4 +216,14 @@ it.each([
   const adopted = await listReassignments(cluster);
   const runner = new MoveRunner(cluster, { planned: [], adopted, partitions, stallTimeoutMs: 1, ...unused });
   await expect(runner.run()).rejects.toThrow(cause);
+});
+
+it("estimates the result of a dry run if the broker has no quorum", async () => {
+  const { cluster, movesTo } = scene(CORRUPT);
+  const request = cluster.request.bind(cluster);
+  Object.assign(cluster, {
+    request: async (...args: Parameters<typeof request>) =>
+      args[1] === alterPartitionReassignments ? { errorCode: errorCodes.REQUEST_TIMED_OUT } : request(...args),
+  });
+  expect([...(await findUnsafeRemovals(cluster, movesTo([1]))).keys()]).toHaveLength(1);
 });

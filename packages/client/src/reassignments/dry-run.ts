@@ -1,10 +1,13 @@
 /** Predicts which changes of replicas a broker rejects, above all those that could delete the only intact copy. */
 import { alterPartitionReassignments, errorCodes } from "@chronik/kafka-protocol";
 import type { ClientError } from "../client-error.ts";
-import { type Cluster, RETRY_TIMEOUT_MS, withRetries } from "../cluster.ts";
+import { type Cluster, withRetries } from "../cluster.ts";
 import { partitionErrors, requestTopics, type TargetOf } from "./alter-request.ts";
 import type { Reassignment } from "./list.ts";
 import { estimateUnsafeCancellations, estimateUnsafeRemovals } from "./reported-faults.ts";
+
+/** Longer than a broker waits for the reports of the replicas. */
+const TIMEOUT_MS = 8000;
 
 /** Errors by partition key. */
 type Rejections = ReadonlyMap<string, ClientError>;
@@ -27,17 +30,18 @@ export async function findUnsafeCancellations(cluster: Cluster, moves: readonly 
   return (await dryRun(cluster, moves, () => null)) ?? estimateUnsafeCancellations(cluster, moves);
 }
 
-/** Returns null if the cluster does not support dry runs, or if the caller may not alter it. */
+/** Returns null if the cluster does not support dry runs or has no quorum, or if the caller may not alter it. */
 async function dryRun(
   cluster: Cluster,
   moves: readonly Reassignment[],
   targetOf: TargetOf,
 ): Promise<Rejections | null> {
   if (moves.length === 0) return new Map();
-  const body = { topics: [], dryRunTopics: requestTopics(moves, targetOf), timeoutMs: RETRY_TIMEOUT_MS };
+  const body = { topics: [], dryRunTopics: requestTopics(moves, targetOf), timeoutMs: TIMEOUT_MS };
   return withRetries(async () => {
     const response = await cluster.request("any", alterPartitionReassignments, body);
     if (response.errorCode === errorCodes.CLUSTER_AUTHORIZATION_FAILED) return null;
+    if (response.errorCode === errorCodes.REQUEST_TIMED_OUT) return null;
     cluster.checkResponse(alterPartitionReassignments, "the reassignments", response);
     if (response.dryRunResponses.length === 0) return null;
     // Other errors mean that the move has ended or its topic was deleted, which the caller need not prevent.

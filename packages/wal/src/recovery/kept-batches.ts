@@ -63,7 +63,7 @@ export class KeptBatches {
   /**
    * Durably copies the batches that the frames refer to.
    *
-   * @param onCorrupt Called for each batch that has no intact copy.
+   * @param onCorrupt Called for each corrupt batch that no earlier recovery has copied, and possibly moved since.
    * @throws The disk's error, for example if it is full.
    */
   static keep(at: KeptAt, frames: readonly StoredFrame[], onCorrupt: OnCorrupt): KeptBatches {
@@ -141,7 +141,8 @@ export class KeptBatches {
     try {
       for (const frame of frames) {
         const batches = this.#bestCopies(at, frame);
-        for (const batch of batches) if (!batch.isIntact) onCorrupt(batch, frame);
+        const isNew = !this.#parts.has(frame.sequence);
+        for (const batch of batches) if (isNew && !batch.isIntact) onCorrupt(batch, frame);
         const bytes = bytesOf(batches);
         file.write([partHeader(frame.sequence, bytes.length), bytes], position);
         position += PART_HEADER_BYTES + bytes.length;

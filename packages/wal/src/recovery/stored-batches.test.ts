@@ -184,3 +184,16 @@ test.each(["/recovered/", "/topic-0/"])("startup fails and loses nothing more wh
   lift();
   scenario.expectLoss([8]);
 });
+
+test("repeated recoveries copy a segment with a corrupt header only once", () => {
+  const scenario = new Scenario();
+  scenario.corrupt(2, FIELDS.length);
+  const { fixture } = scenario;
+  for (let count = 0; count < 3; count++) {
+    fixture.open();
+    fixture.scheduler.clear();
+    fixture.disk.restartProcess();
+  }
+  expect(scenario.saved()).toHaveLength(1);
+  scenario.expectLoss([2]);
+});

@@ -18,9 +18,7 @@ export interface TruncationPlan {
   readonly lostOffsets: number;
   /** Number of intact batches among them. */
   readonly lostIntactBatches: number;
-  /**
-   * Whether the log once extended an unknown distance past its current end, in a corrupt part that recovery set aside.
-   */
+  /** Whether the log once extended an unknown distance past its current end. */
   readonly isEndLost: boolean;
   readonly findings: readonly LogFinding[];
 }

@@ -255,8 +255,8 @@ function printPlan(
   }
   if (isEndLost) {
     output.line(
-      `  LOST: all offsets from ${log.logEndOffset} on. Their segments are missing, or recovery found them ` +
-        "corrupt and moved them to a directory ending in -stray.",
+      `  LOST: all offsets from ${log.logEndOffset} on. Their segments are missing, or an earlier version ` +
+        "found them corrupt and moved them to a directory ending in -stray.",
     );
   }
   if (lostOffsets === 0) {
@@ -284,7 +284,7 @@ function printPlan(
   );
   const risk = INTERNAL_RISKS.get(log.topic);
   if (risk !== undefined) output.line(`  ${flags.partition} is internal: ${risk}.`);
-  if (flags.to === undefined && !isEndLost && lostIntactBatches > 0) {
+  if (flags.to === undefined && !isEndLost && (lostIntactBatches > 0 || log.journaled)) {
     output.line("  To lose only the corrupt batches, add --drop-corrupt.");
   }
 }
