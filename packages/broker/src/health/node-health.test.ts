@@ -213,6 +213,13 @@ describe("a move", () => {
     return scene;
   };
 
+  it.each([2, 3])("is out of sync only once a replica is down (node %i)", (node) => {
+    const scene = moving();
+    expect(scene.health.report().findings).toEqual([]);
+    scene.cluster.fence(node);
+    expect(scene.health.report().findings).toContainEqual(expect.objectContaining({ kind: "outOfSync" }));
+  });
+
   it.each(["fence", "fill"] as const)("is stalled at once by an obstacle on its target (%s)", (obstruct) => {
     const scene = moving();
     scene.cluster[obstruct](3);

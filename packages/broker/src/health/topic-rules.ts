@@ -22,17 +22,23 @@ export function topicRules(image: MetadataImage): (topic: TopicImage) => Finding
   const rates = configuredLimits(image);
   return (topic) =>
     [
-      checkInSync(topic),
+      checkInSync(topic, image),
       checkLostReplicas(topic),
       checkReplicaCount(topic, machines),
       checkThrottles(topic, rates),
     ].filter((finding) => finding !== null);
 }
 
-function checkInSync({ name, partitions }: TopicImage): Finding | null {
-  if (partitions.every(({ leader, isr, replicas }) => leader !== NO_LEADER && isr.length === replicas.length)) {
-    return null;
-  }
+/**
+ * A replica that a move is still copying takes no redundancy away. It counts only if its node is down, because that is
+ * how a client learns that a down node may have a replica of a hidden topic.
+ */
+function checkInSync({ name, partitions }: TopicImage, { nodes }: MetadataImage): Finding | null {
+  const isInSync = ({ leader, isr, replicas, reassignment }: PartitionImage) => {
+    const isCopying = (node: number) => reassignment?.adding.includes(node) && nodes.get(node)?.fenced === false;
+    return leader !== NO_LEADER && replicas.every((node) => isr.includes(node) || isCopying(node));
+  };
+  if (partitions.every(isInSync)) return null;
   return problem("outOfSync", {
     topic: name,
     message: `topic ${name} has offline or under-replicated partitions`,
@@ -68,7 +74,9 @@ function checkReplicaCount({ name, partitions }: TopicImage, machines: number): 
   return problem("missingReplicas", {
     topic: name,
     message: `${name}-${short.partition} has ${present(short)} of its ${short.replicasWanted} replicas`,
-    advice: "replicas are added automatically on nodes that are up and have free disk space; follow their progress",
+    advice: short.reassignment?.adding.length
+      ? "a move is adding replicas, which count once it is complete; follow its progress"
+      : "replicas are added automatically on nodes that are up and have free disk space; follow their progress",
     commands: [command("partitions", "moves")],
   });
 }
