@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { ClusterStatus } from "./cluster-status.ts";
 import { statusLines } from "./status-lines.ts";
 
-function diskLine(fullNodeId: number, isLow = false) {
+function statusOf(fullNodeId: number, isLow = false): ClusterStatus {
   const nodes = [1, 2].map((nodeId) => {
     const disk = { isFull: nodeId === fullNodeId, isLow, freeBytes: 5, totalBytes: 100 };
     return { nodeId, role: "voter", state: "up", disk, catchingUp: { partitions: 0, bytes: 0 } };
@@ -19,8 +19,18 @@ function diskLine(fullNodeId: number, isLow = false) {
     partitions,
     groups: [],
   };
-  return statusLines(status as unknown as ClusterStatus).find(({ title }) => title === "disks")!;
+  return status as unknown as ClusterStatus;
 }
+
+function diskLine(fullNodeId: number, isLow = false) {
+  return statusLines(statusOf(fullNodeId, isLow)).find(({ title }) => title === "disks")!;
+}
+
+test("does not claim that all partitions are in sync while a hidden one is not", () => {
+  const findings = [{ kind: "outOfSync", isProblem: true, message: "", advice: "", commands: [] }];
+  const { text } = statusLines({ ...statusOf(0), findings }).find(({ title }) => title === "partitions")!;
+  expect(text).toBe("0 visible; a topic that this user may not describe is out of sync");
+});
 
 test("--watch reports that another node's disk is full", () => {
   expect([diskLine(1).changeKey, diskLine(2).changeKey]).toEqual(["1", "2"]);

@@ -1,5 +1,5 @@
 import { counted } from "@chronik/common";
-import type { ClusterStatus, GroupLag, NodeStatus, PartitionsStatus, QuorumStatus } from "./cluster-status.ts";
+import type { ClusterStatus, GroupLag, NodeStatus, QuorumStatus } from "./cluster-status.ts";
 import { named } from "./problems.ts";
 
 /** One line of the human-readable output of `chronik status`. */
@@ -17,7 +17,7 @@ const TITLE_WIDTH = 13;
 
 /** Returns the same lines in the same order every time, unless the cluster is unreachable. */
 export function statusLines(status: ClusterStatus): readonly StatusLine[] {
-  const { healthy, problems, clusterId, nodes, partitions } = status;
+  const { healthy, problems, clusterId, nodes } = status;
   if (!healthy && nodes.length === 0) return [line("cluster", `UNHEALTHY: ${problems.join("; ")}`)];
   const diskStates = nodes.flatMap(({ nodeId, disk }) =>
     disk?.isFull ? [`${nodeId}`] : disk?.isLow ? [`${nodeId} low`] : [],
@@ -25,7 +25,7 @@ export function statusLines(status: ClusterStatus): readonly StatusLine[] {
   return [
     line("cluster", `${healthy ? "healthy" : "UNHEALTHY"}${clusterId === null ? "" : `, ${clusterId}`}`),
     line("nodes", nodesText(status)),
-    line("partitions", partitionsText(partitions)),
+    line("partitions", partitionsText(status)),
     line("catching up", catchingUpText(nodes)),
     { ...line("disks", disksText(nodes)), changeKey: diskStates.join() },
     { ...line("groups", groupsText(status.groups)), changeKey: "" },
@@ -87,7 +87,8 @@ function findingsLine({ findings, nodes }: ClusterStatus): StatusLine {
   return { title: "findings", text, details, changeKey: [text, ...details].join("\n") };
 }
 
-function partitionsText({ total, offline, belowMinInSync, underReplicated, mayBeOutdated }: PartitionsStatus): string {
+function partitionsText({ partitions, findings }: ClusterStatus): string {
+  const { total, offline, belowMinInSync, underReplicated, mayBeOutdated } = partitions;
   const kinds = [
     [offline, "offline"],
     [belowMinInSync, "below min.insync.replicas"],
@@ -96,6 +97,10 @@ function partitionsText({ total, offline, belowMinInSync, underReplicated, mayBe
   const lacking = kinds.filter(([names]) => names.length > 0);
   const known = lacking.map(([names, what]) => `${names.length} ${what} (${named(names)})`).join(", ");
   if (mayBeOutdated) return `${total}, ${known || "state unknown"}; the metadata may be outdated`;
+  // Only a hidden topic has this finding, because the lists above cover the others.
+  if (findings.some(({ kind }) => kind === "outOfSync")) {
+    return `${total} visible${known && `, ${known}`}; a topic that this user may not describe is out of sync`;
+  }
   return `${total}, ${known || "all in sync"}`;
 }
 
