@@ -1,10 +1,12 @@
 import {
+  ClientError,
   countDeadLetters,
   type DeadLetter,
   findQueues,
   listSchedules,
   queueCounts,
   readOldestDeadLetters,
+  within,
 } from "@chronik/client";
 import type { DeadLetterList, DeadLetterView, QueueCounts, QueueList, ScheduleList } from "../../api.ts";
 import { type ApiRequest, pageIn, paginate } from "./api-request.ts";
@@ -17,6 +19,8 @@ const DEAD_LETTERS_MAX = 50;
 const DEAD_LETTER_BYTES_MAX = 16 * 1024 * 1024;
 const HEADERS_MAX = 100;
 const TEXT_LENGTH_MAX = 4096;
+/** Longer than one failing read, whose warning names the cause, and shorter than the timeout of a request. */
+const COUNTS_TIMEOUT_MS = 8000;
 
 /** `GET queues` */
 export async function listQueues({ cluster, query }: ApiRequest): Promise<QueueList> {
@@ -29,8 +33,17 @@ export async function listQueues({ cluster, query }: ApiRequest): Promise<QueueL
 }
 
 /** `GET queues/<topic>/<group>` */
-export function readQueueCounts({ cluster }: ApiRequest, [topic, group]: readonly string[]): Promise<QueueCounts> {
-  return queueCounts(cluster, topic!, group!);
+export async function readQueueCounts(
+  { cluster }: ApiRequest,
+  [topic, group]: readonly string[],
+): Promise<QueueCounts> {
+  try {
+    return await within(COUNTS_TIMEOUT_MS, queueCounts(cluster, topic!, group!));
+  } catch (error) {
+    if (!(error instanceof ClientError) || error.code !== "TIMED_OUT") throw error;
+    const warning = `the jobs are not counted: ${error.message}; check the cluster's health, or use another node`;
+    return { waiting: null, active: null, delayed: null, dead: null, warnings: [warning] };
+  }
 }
 
 /** `GET topics/<topic>/schedules` */
