@@ -88,10 +88,9 @@ export { type Election, electPartitionLeaders } from "./reassignments/elections.
 export { addedReplicas, listReassignments, type Reassignment } from "./reassignments/list.ts";
 export { cancelReassignments, type ReassignmentOutcome, startReassignments } from "./reassignments/reassignments.ts";
 export {
-  isBeyondRepair,
-  isReplicaFault,
-  partitionOfFinding,
   type ReportedFinding,
+  reportedFault,
+  reportedStall,
 } from "./reassignments/replica-findings.ts";
 export { MoveThrottle } from "./reassignments/throttle.ts";
 // Producing and consuming.

@@ -438,7 +438,13 @@ export interface DeadLetterView extends Pick<RecordView, "key" | "value" | "head
 }
 
 /** The body of `POST queues/<topic>/<group>/redrive`: one dead letter, or at most this many. */
-export type Redrive = { readonly id: string } | { readonly limit: number };
+export type Redrive =
+  | {
+      readonly id: string;
+      /** The time of the listed dead letter. The request fails if another one has taken its id. */
+      readonly timeMs?: number | undefined;
+    }
+  | { readonly limit: number };
 
 export interface RedriveResult {
   readonly sent: number;
@@ -530,6 +536,8 @@ export interface ReassignmentList {
     /** The size of the partition, and of its smallest new replica. Null if unknown. */
     readonly sizeBytes: number | null;
     readonly copiedBytes: number | null;
+    /** Why the move makes no progress, or null. */
+    readonly stalled: string | null;
   })[];
 }
 

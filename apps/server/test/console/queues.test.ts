@@ -50,6 +50,16 @@ test("lists the id and name of the job in a dead letter", async () => {
   expect(deadLetters.at(-1)).toMatchObject({ jobId: "7", name: "welcome" });
 });
 
+test("does not send back a dead letter other than the listed one", async () => {
+  const { browser } = await openConsole({});
+  const [{ id, timeMs }] = (await browser.get("/api/queues/jobs/jobs/dead-letters")).body.deadLetters;
+  expect(await browser.send("POST", REDRIVE, { id, timeMs: timeMs - 1 })).toMatchObject({
+    status: 409,
+    body: { error: expect.stringContaining("another dead letter now has the id dead-0-0") },
+  });
+  expect((await browser.send("POST", REDRIVE, { id, timeMs })).body).toEqual({ sent: 1, skipped: 0 });
+});
+
 test("a read-only console sends nothing back", async () => {
   const { browser } = await openConsole({ "chronik.console.mode": "read-only" });
   expect((await browser.send("POST", REDRIVE, { limit: 3 })).status).toBe(403);

@@ -63,6 +63,11 @@ test("lists only the reassignments of topics that the viewer may describe", asyn
   });
 });
 
+test("shows why a reassignment is stalled", async () => {
+  const { reassignments } = (await browser.get("/api/reassignments")).body;
+  expect(reassignments[0]).toMatchObject({ topic: "open", stalled: "node 3 is down" });
+});
+
 test("chronik partitions cancel warns of a throttle that the user may not see", async () => {
   const stderr = vi.spyOn(process.stderr, "write").mockReturnValue(true);
   onTestFinished(() => stderr.mockRestore());

@@ -7,13 +7,15 @@ import {
   keyOf,
   type MoveThrottle,
   type Reassignment,
+  reportedFault,
+  reportedStall,
   startReassignments,
 } from "@chronik/client";
 import { counted, nodeClock } from "@chronik/common";
 import { errorCodes } from "@chronik/kafka-protocol";
 import { note } from "../note.ts";
 import { isSameOrder, type NodeLayout, type Partitions, readNodes, readPartitions } from "./layout.ts";
-import { obstacleOf, progressOf, reportedFault, reportedStall, sum } from "./move-progress.ts";
+import { obstacleOf, progressOf, sum } from "./move-progress.ts";
 import { readFindings } from "./node-findings.ts";
 import { unsafeRemovals } from "./plan.ts";
 import type { ProgressBar } from "./progress-bar.ts";

@@ -1,4 +1,4 @@
-import { addedReplicas, type Cluster, keyOf, listReassignments } from "@chronik/client";
+import { addedReplicas, type Cluster, keyOf, listReassignments, reportedStall } from "@chronik/client";
 import { counted } from "@chronik/common";
 import type { ConfirmFlags } from "../confirm.ts";
 import { confirm } from "../confirm.ts";
@@ -9,7 +9,7 @@ import { type Columns, printTable, table } from "../table.ts";
 import { type CommandFlags, withAdminCluster } from "../with-cluster.ts";
 import { cancel, countHiddenMoves, previewCancellation } from "./cancellation.ts";
 import { isLive, movesInProgress, type NodeLayout, type Partitions, readNodes, readPartitions } from "./layout.ts";
-import { type MoveProgress, obstacleOf, progressOf, reportedStall } from "./move-progress.ts";
+import { type MoveProgress, obstacleOf, progressOf } from "./move-progress.ts";
 import { readFindings } from "./node-findings.ts";
 import { selectPartitions } from "./selection.ts";
 

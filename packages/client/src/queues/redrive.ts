@@ -24,6 +24,8 @@ import { mayBeCompacted, withGzipFallback } from "./rewrite-job.ts";
 export interface RedriveOptions {
   /** Sends back only this dead letter. */
   readonly id?: string | undefined;
+  /** The `time` that the dead letter `id` must have. Ids are reused if their topic is recreated or loses records. */
+  readonly timeMs?: number | undefined;
   /** Maximum number of dead letters, oldest first in each partition. Default: all. */
   readonly limit?: number | undefined;
 }
@@ -53,7 +55,7 @@ export async function redrive(
   cluster: Cluster,
   topic: string,
   group: string,
-  { id, limit = Number.POSITIVE_INFINITY }: RedriveOptions = {},
+  { id, timeMs, limit = Number.POSITIVE_INFINITY }: RedriveOptions = {},
 ): Promise<RedriveResult> {
   checkLimit(limit);
   await findPartitions(cluster, topic);
@@ -62,7 +64,7 @@ export async function redrive(
     throw new ClientError("REFUSED", `group ${group} has no dead-letter topic; check the name of the group`);
   }
   const run = new Redrive(cluster, { topic, group }, await withRetries(() => mayBeCompacted(cluster, topic)));
-  const start = () => (id === undefined ? run.sendAll(logs, limit) : run.sendOne(logs, id));
+  const start = () => (id === undefined ? run.sendAll(logs, limit) : run.sendOne(logs, id, timeMs));
   const key = redriveGroupId(topic, group);
   const turn = (turns.get(key) ?? Promise.resolve()).then(start, start);
   turns.set(key, turn);
@@ -111,8 +113,12 @@ class Redrive {
     throw new ClientError("REFUSED", message, { cause: first.error, kafkaCode: first.error.kafkaCode! });
   }
 
-  async sendOne(logs: readonly DeadLetterLog[], id: string): Promise<void> {
+  async sendOne(logs: readonly DeadLetterLog[], id: string, timeMs: number | undefined): Promise<void> {
     const { log, record } = await findInLogs(this.#cluster, logs, id);
+    if (timeMs !== undefined && record.timestamp !== timeMs) {
+      const cause = "its topic was recreated or lost records";
+      throw new ClientError("REFUSED", `another dead letter now has the id ${id}, because ${cause}; reload the list`);
+    }
     const progress = await this.#refresh(log);
     if (!isRemaining(progress, record.offset)) throw unknownDeadLetter(id);
     // Passing the records of other queues keeps the progress small if dead letters are sent back in order.

@@ -44,3 +44,22 @@ export function withCheckedCancellation(finding: ReportedFinding, all: readonly 
     commands: finding.commands.map(({ args }) => ({ args: args.toSpliced(2, 0, "--dry-run") })),
   };
 }
+
+/** Returns why a move is stalled according to the nodes' findings, or null if they do not show that it is. */
+export function reportedStall(move: TopicPartition, findings: readonly ReportedFinding[]): string | null {
+  const own = findingsAbout(move, findings);
+  // No new replica can copy past records that are lost.
+  const blocking = own.find((each) => each.kind === "pausedCopy" || isBeyondRepair(each));
+  if (blocking !== undefined) return blocking.message;
+  const stall = own.find(({ kind }) => kind === "stalledMove");
+  return stall === undefined ? null : (reportedFault(move, own) ?? stall.message.replace(/^.*? is stalled: /, ""));
+}
+
+/** Describes a corrupt or failed replica of the partition, or returns null. It need not stall the move. */
+export function reportedFault(move: TopicPartition, findings: readonly ReportedFinding[]): string | null {
+  return findingsAbout(move, findings).find(isReplicaFault)?.message ?? null;
+}
+
+function findingsAbout({ topic, partition }: TopicPartition, findings: readonly ReportedFinding[]): ReportedFinding[] {
+  return findings.filter((each) => each.topic === topic && partitionOfFinding(each)?.partition === partition);
+}

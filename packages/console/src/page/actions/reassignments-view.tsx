@@ -2,7 +2,7 @@ import type { Cancellation, ReassignmentList } from "../../api.ts";
 import { linkTo } from "../address.ts";
 import { bytes, counted } from "../format.ts";
 import { useLive } from "../live.ts";
-import { Bar } from "../parts/bar.tsx";
+import { Bar, State } from "../parts/bar.tsx";
 import { Empty, Loaded } from "../parts/notice.tsx";
 import { type Column, Table } from "../parts/table.tsx";
 import { Untrusted } from "../parts/text.tsx";
@@ -32,6 +32,7 @@ const COLUMNS: readonly Column<Reassignment>[] = [
     class: "w-number",
   },
   { head: "Copied", cell: (each) => <Progress of={each} />, isNumber: true, class: "w-bar" },
+  { head: "State", cell: (each) => <MoveState of={each} /> },
 ];
 
 export function ReassignmentsView() {
@@ -74,6 +75,17 @@ function Progress({ of: { sizeBytes, copiedBytes } }: { of: Reassignment }) {
   if (sizeBytes === null || copiedBytes === null) return <span class="muted">unknown</span>;
   const share = sizeBytes === 0 ? 1 : Math.min(1, copiedBytes / sizeBytes);
   return <Bar share={share}>{Math.floor(share * 100)}%</Bar>;
+}
+
+function MoveState({ of: { stalled } }: { of: Reassignment }) {
+  if (stalled === null) return <span class="muted">copying</span>;
+  return (
+    <span title={stalled}>
+      <State tone="bad">
+        stalled: <Untrusted text={stalled} />
+      </State>
+    </span>
+  );
 }
 
 function CancelDialog({ reassignments }: { reassignments: readonly Reassignment[] }) {

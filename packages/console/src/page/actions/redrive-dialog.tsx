@@ -1,3 +1,4 @@
+import { useState } from "preact/hooks";
 import type { QueueName, Redrive, RedriveResult } from "../../api.ts";
 import { counted } from "../format.ts";
 import { Untrusted } from "../parts/text.tsx";
@@ -11,7 +12,10 @@ interface Props {
   readonly which: Redrive;
 }
 
-export function RedriveDialog({ queue, path, which }: Props) {
+export function RedriveDialog({ queue, path, which: listed }: Props) {
+  // The list refreshes behind the dialog, and another dead letter can take the id of the chosen one.
+  const [chosen] = useState(listed);
+  const which = "id" in chosen ? chosen : listed;
   const what = "id" in which ? `dead letter ${which.id}` : counted(which.limit, "dead letter");
   const run = async () => {
     const { sent, skipped } = await requestJson<RedriveResult>(`${path}/redrive`, { method: "POST", body: which });

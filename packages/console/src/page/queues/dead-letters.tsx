@@ -32,9 +32,9 @@ export function DeadLetters({ queue, chosen }: Props) {
   const list = useLive<DeadLetterList>(`${pathOf(queue)}/dead-letters`, 5000);
   const total = list.data?.total ?? 0;
   const linkToLetter = (letter?: string) => linkTo(["queues", queue.topic, queue.group], { letter });
-  const sendOne = ({ id }: DeadLetterView) => (
+  const sendOne = ({ id, timeMs }: DeadLetterView) => (
     <Action label="Send back" subject={`dead letter ${id}`} class="quiet">
-      <RedriveDialog queue={queue} path={pathOf(queue)} which={{ id }} />
+      <RedriveDialog queue={queue} path={pathOf(queue)} which={{ id, timeMs }} />
     </Action>
   );
   const columns: readonly Column<DeadLetterView>[] = [

@@ -8,6 +8,7 @@ import {
   type HealthFinding,
   type HealthReport,
   newestReport,
+  type ReportedFinding,
   within,
 } from "@chronik/client";
 import { describeLogDirs, errorCodes } from "@chronik/kafka-protocol";
@@ -36,6 +37,12 @@ export async function readHealth({ cluster }: ApiRequest): Promise<Health> {
       reports.length > 0 && reports.every(({ findings }) => findings.some(({ kind }) => kind === "noQuorum")),
     findings: [...findingsOf(reports), ...failures.values()].sort((a, b) => Number(b.isProblem) - Number(a.isProblem)),
   };
+}
+
+/** Returns the findings of those nodes that send a report. */
+export async function readFindings(cluster: Cluster, nodes: readonly number[]): Promise<ReportedFinding[]> {
+  const results = await Promise.all(nodes.map((nodeId) => readReport(cluster, nodeId)));
+  return results.flat().flatMap((result) => ("findings" in result ? result.findings : []));
 }
 
 /** Returns the node's report or why there is none, and findings if its data directory has failed or is full. */

@@ -5,7 +5,7 @@ import type { ApiRequest } from "../api-request.ts";
 import { parseBody } from "../request-body.ts";
 
 const REDRIVE = z.union([
-  z.strictObject({ id: z.string().check(z.maxLength(40)) }),
+  z.strictObject({ id: z.string().check(z.maxLength(40)), timeMs: z.optional(z.number()) }),
   z.strictObject({ limit: z.int().check(z.minimum(1)) }),
 ]);
 

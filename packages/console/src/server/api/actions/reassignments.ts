@@ -7,11 +7,13 @@ import {
   MoveThrottle,
   type ReassignmentOutcome,
   readReplicaSizes,
+  reportedStall,
   type TopicPartition,
 } from "@chronik/client";
 import * as z from "zod/mini";
 import type { Cancellation, ReassignmentList } from "../../../api.ts";
 import type { ApiRequest } from "../api-request.ts";
+import { readFindings } from "../health.ts";
 import { parseBody } from "../request-body.ts";
 import { listTopicNames } from "../topics.ts";
 import { PARTITION } from "./fields.ts";
@@ -27,15 +29,18 @@ export async function readMoves(request: ApiRequest): Promise<ReassignmentList> 
   if (all.length === 0) return { reassignments: [] };
   const visible = new Set(await listTopicNames(request));
   const moves = all.filter(({ topic }) => visible.has(topic));
-  const sizes = await readReplicaSizes(cluster);
   const live = await cluster.brokers();
+  const [sizes, findings] = await Promise.all([readReplicaSizes(cluster), readFindings(cluster, live)]);
   const reassignments = moves.map((move) => {
     const sizeOn = (nodeId: number) => sizes.get(keyOf(move))?.get(nodeId);
     const sources = move.from.map(sizeOn).filter((size) => size !== undefined);
     const sizeBytes = sources.length === 0 ? null : Math.max(...sources);
     const copies = addedReplicas(move).map((nodeId) => sizeOn(nodeId) ?? 0);
     const isKnown = sizeBytes !== null && addedReplicas(move).every((nodeId) => live.includes(nodeId));
-    return { ...move, sizeBytes, copiedBytes: isKnown ? Math.min(sizeBytes, ...copies) : null };
+    // A node reports only its first few stalled moves, and a down node can stall many.
+    const down = move.to.find((nodeId) => !live.includes(nodeId));
+    const stalled = down === undefined ? reportedStall(move, findings) : `node ${down} is down`;
+    return { ...move, sizeBytes, copiedBytes: isKnown ? Math.min(sizeBytes, ...copies) : null, stalled };
   });
   return { reassignments };
 }
