@@ -31,6 +31,12 @@ export interface RestoredMarker {
   readonly result: "commit" | "abort";
 }
 
+/** A marker of unknown result that the corrupt range at this offset may hold. */
+export interface UndecidedMarker {
+  readonly offset: number;
+  readonly producerId: number;
+}
+
 /**
  * Builds the batches that take the place of corrupt ones. They are empty, except for transaction markers. Without its
  * marker, a transaction would stay open forever or would end as the producer's next one does, which could make
@@ -38,6 +44,7 @@ export interface RestoredMarker {
  */
 export class DroppedBatches {
   readonly #epochs: readonly EpochStart[];
+  readonly #logStartOffset: number;
   readonly #snapshot: SnapshotOutcomes;
   /** By producer, according to the snapshot. */
   readonly #producerEpochs: ReadonlyMap<number, number>;
@@ -47,10 +54,11 @@ export class DroppedBatches {
   /** Committed transactions that need a marker. Its offset is unknown, and any in their ranges will do. */
   readonly #commits: Unended[] = [];
   readonly #markers = new Map<number, RestoredMarker>();
-  readonly #undecided = new Set<number>();
+  readonly #undecided: UndecidedMarker[] = [];
 
   /** @param snapshots The log's producer snapshots, newest first. */
-  constructor(epochs: readonly EpochStart[], snapshots: Iterable<StateSnapshot>) {
+  constructor(epochs: readonly EpochStart[], logStartOffset: number, snapshots: Iterable<StateSnapshot>) {
+    this.#logStartOffset = logStartOffset;
     this.#epochs = epochs;
     this.#snapshot = new SnapshotOutcomes(snapshots);
     const active = this.#snapshot.producers.active();
@@ -77,8 +85,13 @@ export class DroppedBatches {
     if (!mayHoldMarker(range)) return;
     for (const [producerId, unended] of this.#unended) {
       const { end } = unended;
-      if (end === "commit") unended.ranges.push(range);
-      else if (end === null && range.endOffset > this.#snapshot.endOffset) this.#undecided.add(producerId);
+      // The snapshot forgets aborts below the log start offset, so they look like commits. Neither needs a marker:
+      // the transaction has ended, and its records so far are deleted.
+      if (end === "commit" && range.offset < this.#logStartOffset) this.#unended.delete(producerId);
+      else if (end === "commit") unended.ranges.push(range);
+      else if (end === null && range.endOffset > this.#snapshot.endOffset) {
+        this.#undecided.push({ offset: range.offset, producerId });
+      }
     }
     // Also if no record of the transaction remains: fetches still list it, and a consumer then skips the producer's
     // records until it reads an abort marker.
@@ -97,16 +110,17 @@ export class DroppedBatches {
   /**
    * Call it once, after the last batch.
    *
-   * @returns The markers to write, and the producers whose marker may be lost although its result is unknown.
+   * @returns The markers to write, and those that may be lost although their result is unknown, in log order.
    */
-  finish(): { readonly markers: readonly RestoredMarker[]; readonly undecided: readonly number[] } {
+  finish(): { readonly markers: readonly RestoredMarker[]; readonly undecided: readonly UndecidedMarker[] } {
     for (const { header, end, ranges } of [...this.#commits, ...this.#unended.values()]) {
       if (end !== "commit" || ranges.length === 0) continue;
       const offset = ranges.map((range) => this.#unusedOffset(range)).find((unused) => unused !== undefined);
-      if (offset === undefined) this.#undecided.add(header.producerId);
+      if (offset === undefined) this.#undecided.push({ offset: ranges[0]!.offset, producerId: header.producerId });
       else this.#restore(header, offset, "commit");
     }
-    return { markers: [...this.#markers.values()], undecided: [...this.#undecided] };
+    const undecided = this.#undecided.toSorted((left, right) => left.offset - right.offset);
+    return { markers: [...this.#markers.values()], undecided };
   }
 
   /** Returns batches for exactly the offsets of the range, each in the leader epoch of its offsets. */

@@ -31,7 +31,7 @@ export class SnapshotOutcomes {
   }
 }
 
-export function mayHoldMarker(range: CorruptRange): boolean {
-  // One offset is one batch.
-  return range.endOffset - range.offset > 1 || range.endPosition - range.position <= MARKER_BYTES;
+export function mayHoldMarker(range: CorruptRange & { readonly isOneBatch?: boolean }): boolean {
+  const isOneBatch = range.isOneBatch || range.endOffset - range.offset === 1;
+  return !isOneBatch || range.endPosition - range.position <= MARKER_BYTES;
 }

@@ -43,7 +43,8 @@ export interface CorruptSegment {
 export interface DropVisitor {
   /** The bytes are valid during the call only. */
   batch(bytes: Uint8Array): void;
-  corrupt(range: CorruptRange): void;
+  /** `isOneBatch` is true if the header at the start of the range claims exactly its bytes and its offsets. */
+  corrupt(range: CorruptRange & { readonly isOneBatch: boolean }): void;
 }
 
 /**
@@ -107,7 +108,11 @@ function* walk(
       const end = yield* nextIntactBatch(searched, at);
       const range = { ...at, endOffset: end.offset, endPosition: end.position };
       found.ranges.push(range);
-      visitor.corrupt(range);
+      const isOneBatch =
+        frame?.baseOffset === at.offset &&
+        frame.lastOffset + 1 === end.offset &&
+        at.position + frame.sizeBytes === end.position;
+      visitor.corrupt({ ...range, isOneBatch });
       at = end;
     }
   }

@@ -133,9 +133,9 @@ describe("log repair --drop-corrupt", () => {
     expect(await served()).not.toContain(3);
   });
 
-  it("does nothing for an intact log, and rejects --to", async () => {
+  it("does nothing for an intact log, and rejects --to in it", async () => {
     expect([await drop({ yes: true }), output.text]).toEqual([0, expect.stringMatching(/nothing to repair/)]);
-    await expect(drop({ to: 3 })).rejects.toThrow(/only one of them/);
+    await expect(drop({ to: 3 })).rejects.toThrow(/corruption starts \(there is none\)/);
   });
 });
 
@@ -269,5 +269,32 @@ describe("log repair with transactions", () => {
   it("rejects a drop that may include a marker whose result is unknown", async () => {
     await setup([13], { hasSnapshot: false });
     await expect(drop({ yes: true })).rejects.toThrow(/marker of producer 7/);
+  });
+
+  it("drops the corrupt batches before an undecided marker, and truncates only there", async () => {
+    await setup([8, 13, 15], { hasSnapshot: false });
+    data.rot(data.segment(0), 350);
+    const advice = /loses 9 offsets in all, run chronik log repair .* --drop-corrupt --to 13$/;
+    await expect(drop({ yes: true })).rejects.toThrow(advice);
+    await expect(drop({ yes: true, to: 15 })).rejects.toThrow(advice);
+    await expect(drop({ yes: true, to: 12 })).rejects.toThrow("(3, 8, 13, 15)");
+    expect(await drop({ yes: true, to: 13 })).toBe(0);
+    expect(output.text).toContain("LOST: 9 offsets (3, 8, 13 to 19)");
+    expect(output.text).toContain("producer 7 at offset 12 may lose its marker");
+    expect(await served()).toEqual([0, 1, 2, 4, 5, 6, 7, 9, 10, 11, 12]);
+  });
+
+  it("drops a batch of several records in an open transaction if its header matches the gap", async () => {
+    await setup([], { hasSnapshot: false });
+    const position = statSync(data.segment(7)).size;
+    const record = { timestamp: 1, key: null, value: new Uint8Array(30) };
+    const bytes = encodeBatch({ baseOffset: 20, partitionLeaderEpoch: 0, records: [record, record] });
+    await data.withWal((wal) => {
+      const log = [...wal.partitions()][0]!;
+      log.configure({ segmentBytesMax: Number.MAX_SAFE_INTEGER });
+      log.appendAsLeader([{ bytes, baseOffset: 20, lastOffset: 21, leaderEpoch: 0, maxTimestamp: 1 }], () => {});
+    });
+    data.rot(data.segment(7), position + 70);
+    expect([await drop({ yes: true }), output.text]).toEqual([0, expect.stringContaining("2 offsets (20 to 21)")]);
   });
 });

@@ -1,7 +1,7 @@
 /** `chronik log repair --drop-corrupt`: removes only the corrupt batches of a log, and keeps every other offset. */
 
 import { kafkaBatchFraming } from "@chronik/broker";
-import { DroppedBatches, type RestoredMarker } from "@chronik/broker/internal";
+import { DroppedBatches, type RestoredMarker, type UndecidedMarker } from "@chronik/broker/internal";
 import { storedReplicas } from "@chronik/broker/recovery";
 import type { Output } from "@chronik/cli";
 import { counted } from "@chronik/common";
@@ -23,6 +23,8 @@ export const INTERNAL_RISKS: ReadonlyMap<string, string> = new Map([
 
 interface DropFlags {
   readonly partition: string;
+  /** The first offset of a corrupt range. Only earlier ranges are dropped, and the log is truncated here. */
+  readonly to?: number;
   readonly yes?: true;
   readonly acceptLoss?: true;
 }
@@ -36,40 +38,50 @@ export interface DropReport {
   /** Both bounds are inclusive. */
   readonly lost: readonly { readonly firstOffset: number; readonly lastOffset: number }[];
   readonly lostOffsets: number;
+  /** Present with `--to`. The truncated offsets are the last entry of `lost`. */
+  readonly truncateOffset?: number;
   readonly restoredMarkers: readonly Pick<RestoredMarker, "offset" | "producerId" | "result">[];
 }
 
 /**
  * Without `--yes`, only prints what would be lost. The caller has locked the directory.
  *
+ * @param truncate Truncates the log at `--to`, once it is intact up to there.
  * @throws RepairRejectedError, or the file system's error.
  */
 export async function dropCorrupt(
   { directory, nodeId }: { readonly directory: string; readonly nodeId: number },
   flags: DropFlags,
   output: Output,
+  truncate: () => Promise<void>,
 ): Promise<DropReport> {
-  const name = flags.partition;
+  const { partition: name, to } = flags;
   if (flags.yes && findLog(directory, name).journaled) await openAndClose(directory);
   const log = findLog(directory, name);
-  const filler = new DroppedBatches(log.vouched.epochs, storedSnapshots(nodeDisk, log));
-  const plan = await finished(planDrop({ disk: nodeDisk, framing: kafkaBatchFraming }, log, filler));
+  const filler = new DroppedBatches(log.vouched.epochs, log.logStartOffset, storedSnapshots(nodeDisk, log));
+  const whole = await finished(planDrop({ disk: nodeDisk, framing: kafkaBatchFraming }, log, filler));
   const { markers, undecided } = filler.finish();
-  const report = reportOf(name, plan, markers);
-  if (!isCorrupt(plan) && log.fault === null) {
+  const plan = to === undefined ? whole : planBefore(whole, to);
+  const report = reportOf(flags, plan, markers);
+  if (!isCorrupt(whole) && log.fault === null) {
     output.line(`${name} is intact and in service: there is nothing to repair`);
     return report;
   }
   printPlan(plan, report, output);
-  requireSafe({ directory, nodeId, plan, undecided }, flags);
+  requireSafe({ directory, nodeId, plan: whole, undecided }, flags);
   if (!flags.yes) {
-    output.line("Dry run: nothing was changed. Add --yes to drop the corrupt batches.");
+    const andTruncate = to === undefined ? "" : " and truncate the log";
+    output.line(`Dry run: nothing was changed. Add --yes to drop the corrupt batches${andTruncate}.`);
     return { ...report, result: "wouldDrop" };
   }
   requireSpace(directory, plan);
   flushBeforeChange(output);
   const init = { disk: nodeDisk, directory, framing: kafkaBatchFraming };
   for (const file of dropBatches(init, plan, (range) => filler.fill(range))) output.line(`kept: ${file}`);
+  if (to !== undefined) {
+    await truncate();
+    return { ...report, result: "dropped" };
+  }
   await openAndClose(directory);
   const after = findLog(directory, name);
   if (after.fault !== null || after.logEndOffset !== log.logEndOffset) {
@@ -90,14 +102,48 @@ function rangesOf({ segments, unrecovered }: DropPlan): (CorruptRange & { readon
   return [...segments.flatMap(({ file, ranges }) => ranges.map((range) => ({ ...range, file }))), ...unrecovered];
 }
 
-function reportOf(partition: string, plan: DropPlan, markers: readonly RestoredMarker[]): DropReport {
+/**
+ * Returns the part of the plan before the corrupt range that starts at `to`.
+ *
+ * @throws RepairRejectedError if no range starts there.
+ */
+function planBefore(plan: DropPlan, to: number): DropPlan {
+  const starts = rangesOf(plan).map(({ offset }) => offset);
+  if (!starts.includes(to)) {
+    throw new RepairRejectedError(
+      "with --drop-corrupt, --to must be an offset at which corruption starts " +
+        `(${starts.join(", ") || "there is none"}), not ${to}. To truncate an intact part of the log, leave out ` +
+        "--drop-corrupt",
+    );
+  }
+  const isBefore = ({ offset }: CorruptRange): boolean => offset < to;
+  const segments = plan.segments
+    .map((segment) => ({ ...segment, ranges: segment.ranges.filter(isBefore) }))
+    .filter(({ ranges, state }) => ranges.length > 0 || state.endOffset <= to);
+  return { ...plan, segments, unrecovered: plan.unrecovered.filter(isBefore) };
+}
+
+function reportOf({ partition, to }: DropFlags, plan: DropPlan, markers: readonly RestoredMarker[]): DropReport {
   const { logStartOffset, logEndOffset } = plan.log;
-  const lost = rangesOf(plan)
+  const truncated = to === undefined ? [] : [{ offset: to, endOffset: logEndOffset }];
+  const lost = [...rangesOf(plan), ...truncated]
     .filter(({ endOffset }) => endOffset > logStartOffset)
     .map(({ offset, endOffset }) => ({ firstOffset: Math.max(offset, logStartOffset), lastOffset: endOffset - 1 }));
   const lostOffsets = lost.reduce((sum, { firstOffset, lastOffset }) => sum + lastOffset - firstOffset + 1, 0);
-  const restoredMarkers = markers.map(({ offset, producerId, result }) => ({ offset, producerId, result }));
-  return { partition, result: "sound", logStartOffset, logEndOffset, lost, lostOffsets, restoredMarkers };
+  const restoredMarkers = markers
+    .filter(({ offset }) => to === undefined || offset < to)
+    .map(({ offset, producerId, result }) => ({ offset, producerId, result }));
+  const truncation = to === undefined ? {} : { truncateOffset: to };
+  return {
+    partition,
+    result: "sound",
+    logStartOffset,
+    logEndOffset,
+    lost,
+    lostOffsets,
+    ...truncation,
+    restoredMarkers,
+  };
 }
 
 function printPlan(plan: DropPlan, report: DropReport, output: Output): void {
@@ -122,6 +168,9 @@ function printPlan(plan: DropPlan, report: DropReport, output: Output): void {
     output.line(
       `  LOST: ${counted(lostOffsets, "offset")} (${ranges.join(", ")}). All other records keep their offsets.`,
     );
+  if (report.truncateOffset !== undefined) {
+    output.line(`  The log would be truncated at offset ${report.truncateOffset}, and new records reuse the offsets.`);
+  }
   for (const { offset, producerId, result } of report.restoredMarkers) {
     output.line(
       `  The ${result} marker of producer ${producerId} was among them, and is written again at offset ${offset}.`,
@@ -140,8 +189,8 @@ function requireSafe(
     nodeId,
     plan,
     undecided,
-  }: { directory: string; nodeId: number; plan: DropPlan; undecided: readonly number[] },
-  { partition: name, acceptLoss }: DropFlags,
+  }: { directory: string; nodeId: number; plan: DropPlan; undecided: readonly UndecidedMarker[] },
+  { partition: name, to, acceptLoss }: DropFlags,
 ): void {
   const truncate = "Run the command without --drop-corrupt to truncate the log instead";
   if (plan.isEndLost) {
@@ -149,18 +198,25 @@ function requireSafe(
       `the end of ${name} is missing or corrupt, so the offsets after the corruption are unknown. ${truncate}`,
     );
   }
-  if (undecided.length > 0) {
+  const first = undecided[0]?.offset;
+  if (first !== undefined && (to === undefined || first < to)) {
+    const producers = undecided.filter(({ offset }) => offset === first).map(({ producerId }) => producerId);
+    const { lostOffsets } = reportOf({ partition: name, to: first }, planBefore(plan, first), []);
     throw new RepairRejectedError(
-      `the corrupt batches of ${name} may include a transaction marker of producer ${undecided.join(", ")}, and no ` +
-        `producer snapshot records its result. Dropping it could make aborted records visible. ${truncate}`,
+      `the corrupt batches at offset ${first} of ${name} may include a transaction marker of producer ` +
+        `${producers.join(" or ")}, and no producer snapshot records its result. Dropping it could make aborted ` +
+        `records visible. To truncate the log there and drop any earlier corrupt batches, which loses ` +
+        `${counted(lostOffsets, "offset")} in all, run chronik log repair ${directory} --partition ${name} ` +
+        `--drop-corrupt --to ${first}`,
     );
   }
   if (!isCorrupt(plan) || acceptLoss) return;
   const others = storedReplicas(nodeDisk, directory, plan.log)?.replicas.filter((node) => node !== nodeId) ?? [];
   if (others.length > 0) {
     throw new RepairRejectedError(
-      `nodes ${others.join(", ")} may have intact copies of these batches, which they can discard after a drop. ` +
-        "If one of them is in sync, start this node while that one is running, and it repairs what it can. If none " +
+      `${others.length === 1 ? "node" : "nodes"} ${others.join(", ")} may have intact copies of these batches, which ` +
+        "can be discarded after a drop. " +
+        "If another replica is in sync, start this node while that one is running, and it repairs what it can. If none " +
         "is, or chronik status reports that no other replica has a record, compare the dry runs of all replicas. Add " +
         "--accept-loss on a node that loses only offsets which all others lose too",
     );

@@ -8,7 +8,7 @@ import { kafkaBatchFraming } from "@chronik/broker";
 import { DirectoryFormat } from "@chronik/broker/internal";
 import { storedReplicas } from "@chronik/broker/recovery";
 import type { Output } from "@chronik/cli";
-import { existingDirectory, UsageError } from "@chronik/common";
+import { counted, existingDirectory } from "@chronik/common";
 import type { Wal } from "@chronik/wal";
 import { inspectWal } from "@chronik/wal/inspect";
 import { nodeDisk } from "@chronik/wal/node";
@@ -45,15 +45,14 @@ const SILENT: Output = { line() {}, json() {} };
  * @throws UsageError, RepairRejectedError, or the file system's error.
  */
 export async function repairLog(argument: string, flags: LogRepairFlags, output: Output): Promise<number> {
-  if (flags.dropCorrupt && flags.to !== undefined) {
-    throw new UsageError("--to truncates the log and --drop-corrupt keeps its end; use only one of them");
-  }
   const directory = existingDirectory(argument);
   const meta = requireMeta(directory);
   const lock = await lockDirectory(directory, RepairRejectedError, "stop the node, or wait for the command to end");
   try {
     if (flags.dropCorrupt) {
-      const report = await dropCorrupt({ directory, nodeId: meta.nodeId }, flags, flags.json ? SILENT : output);
+      const text = flags.json ? SILENT : output;
+      const truncate = () => execute(directory, flags, text);
+      const report = await dropCorrupt({ directory, nodeId: meta.nodeId }, flags, text, truncate);
       if (flags.json) output.json(report);
       return 0;
     }
@@ -164,10 +163,9 @@ function possibleLeaders(
   const others = known?.replicas.filter((replica) => replica !== nodeId) ?? [];
   if (others.length === 0 || !known) return [];
   if (known.mayLead.some((replica) => replica !== nodeId)) {
-    output.line(
-      `  Nodes ${others.join(", ")} also have replicas: this node fetches the missing records from ` +
-        "the leader when it starts.",
-    );
+    const have =
+      others.length === 1 ? `Node ${others[0]} also has a replica` : `Nodes ${others.join(", ")} also have replicas`;
+    output.line(`  ${have}: this node fetches the missing records from the leader when it starts.`);
   }
   return known.mayLead;
 }
@@ -198,12 +196,13 @@ async function quarantineInstead(
         "to continue with what is left here, truncate with --yes --accept-loss",
     );
   }
-  const advice = `start it while one of the nodes ${others} is running, which then becomes leader and refills this log`;
+  const running = others.includes(",") ? `one of the nodes ${others}` : `node ${others}`;
+  const advice = `start it while ${running} is running, which then becomes leader and refills this log`;
   if (fault !== null) {
     throw new RepairRejectedError(
       `according to this data directory, node ${nodeId} may be in the ISR of ${name} or in its ELR: if it ` +
         "became leader with a truncated log, the other replicas would truncate theirs and lose records. There is " +
-        `no need to truncate: ${advice}. If those nodes are permanently lost, truncate with --yes --accept-loss, ` +
+        `no need to truncate: ${advice}. If the other replicas are permanently lost, truncate with --yes --accept-loss, ` +
         `start this node, and run chronik partitions elect ${topic} ${partition} --unclean`,
     );
   }
@@ -269,8 +268,8 @@ function printPlan(
   output.line(`  The log would be truncated at offset ${place.offset}: ${left}.`);
   const bytes = lost.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
   output.line(
-    `  LOST: ${lostOffsets} offsets (${place.offset} to ${log.logEndOffset - 1}), ${bytes} bytes, including ` +
-      `${lostIntactBatches} intact batches.`,
+    `  LOST: ${counted(lostOffsets, "offset")} (${place.offset} to ${log.logEndOffset - 1}), ${bytes} bytes, including ` +
+      `${lostIntactBatches} intact ${lostIntactBatches === 1 ? "batch" : "batches"}.`,
   );
   if (log.journaled) {
     output.line(

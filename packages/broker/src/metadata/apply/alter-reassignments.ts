@@ -50,8 +50,9 @@ function reassign(
   const holders = [...partition.isr, ...(partition.elr ?? [])];
   const needed = image.featureLevel >= LEVELS.keepsCopies ? copiesNeeded(partition, assignment, context) : 1;
   if (staysIn(partition.isr).length === 0 || staysIn(holders).length < needed) {
+    const have = holders.length === 1 ? `node ${holders} has` : `nodes ${holders} have`;
     const message =
-      `nodes ${holders} have all records, and ${staysIn(holders).join() || "none"} of them would remain ` +
+      `${have} all records, and ${staysIn(holders).join() || "none"} of them would remain ` +
       `replicas: at least ${needed} must remain, one of them in sync`;
     return { error: errorCodes.INVALID_REPLICA_ASSIGNMENT, message };
   }
