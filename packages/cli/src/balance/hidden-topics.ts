@@ -1,8 +1,17 @@
 /** Finds the topics that the user may not describe. DescribeLogDirs and ListPartitionReassignments list them too. */
-import { ClientError, type Cluster, withRetries } from "@chronik/client";
+import {
+  ClientError,
+  type Cluster,
+  keyOf,
+  listReassignments,
+  type ReplicaSizes,
+  type ReportedFinding,
+  readReplicaSizes,
+  withRetries,
+} from "@chronik/client";
 import { counted } from "@chronik/common";
 import { errorCodes } from "@chronik/kafka-protocol";
-import { isLive, type Layout, type ObservedLayout } from "./layout.ts";
+import { isLive, type Layout, type ObservedLayout, type Partitions, readNodes } from "./layout.ts";
 import { readFindings } from "./node-findings.ts";
 
 export const AS_PERMITTED_USER = "run this as a user who may describe all topics";
@@ -15,6 +24,56 @@ export async function findHiddenTopics(cluster: Cluster, names: readonly string[
   return new Set(hidden.map(({ name }) => name!));
 }
 
+/** Whether a live node stores or reports a topic that the user may not describe. */
+export async function hasHiddenTopics(
+  cluster: Cluster,
+  { nodes, unlisted }: Pick<ObservedLayout, "nodes" | "unlisted">,
+): Promise<boolean> {
+  if ((await findHiddenTopics(cluster, [...unlisted.keys()].map(topicOf))).size > 0) return true;
+  return (await readFindings(cluster, nodes))?.some(isHiddenOutOfSync) ?? false;
+}
+
+/** Returns the number of moves in progress of topics that the user may not describe. */
+export async function readHiddenMoveCount(cluster: Cluster, visible: Partitions): Promise<number> {
+  const moves = (await withRetries(() => listReassignments(cluster))).filter((move) => !visible.has(keyOf(move)));
+  return countHidden(cluster, moves.map(keyOf));
+}
+
+/**
+ * Returns the number of a node's replicas of topics that the user may not describe. Null if there are such topics and
+ * the node is down, so that it cannot list its replicas.
+ */
+export async function readHiddenReplicaCount(cluster: Cluster, nodeId: number): Promise<number | null> {
+  const [nodes, sizes] = await Promise.all([readNodes(cluster), readSizesIfSupported(cluster)]);
+  if (!isLive(nodeId, nodes)) return (await hasHiddenTopics(cluster, { nodes, unlisted: sizes })) ? null : 0;
+  const stored = [...sizes.keys()].filter((key) => sizes.get(key)!.has(nodeId));
+  return countHidden(cluster, stored);
+}
+
+/** Returns no replicas during a rolling upgrade from a version without DescribeLogDirs. */
+async function readSizesIfSupported(cluster: Cluster): Promise<ReplicaSizes> {
+  try {
+    return await withRetries(() => readReplicaSizes(cluster));
+  } catch (error) {
+    if (error instanceof ClientError && error.kafkaCode === errorCodes.UNSUPPORTED_VERSION) return new Map();
+    throw error;
+  }
+}
+
+async function countHidden(cluster: Cluster, partitionKeys: readonly string[]): Promise<number> {
+  const topics = partitionKeys.map(topicOf);
+  const hidden = await findHiddenTopics(cluster, topics);
+  return topics.filter((topic) => hidden.has(topic)).length;
+}
+
+function topicOf(partitionKey: string): string {
+  return partitionKey.slice(0, partitionKey.lastIndexOf("-"));
+}
+
+function isHiddenOutOfSync({ kind, topic }: ReportedFinding): boolean {
+  return kind === "outOfSync" && topic === null;
+}
+
 /** @throws ClientError if one of the nodes has, or may have, a replica of a topic that the user may not describe. */
 export async function checkVisible(
   cluster: Cluster,
@@ -25,7 +84,7 @@ export async function checkVisible(
   const areKnown = down.length === 0 || (await checkDownNodes(cluster, layout, down));
   const stored = [...layout.unlisted]
     .filter(([, sizes]) => !areKnown || nodeIds.some((nodeId) => sizes.has(nodeId)))
-    .map(([key]) => key.slice(0, key.lastIndexOf("-")));
+    .map(([key]) => topicOf(key));
   const { size } = await findHiddenTopics(cluster, stored);
   if (size === 0) return;
   const problem = `cannot move the replicas of ${counted(size, "topic")} that you may not describe`;
@@ -41,7 +100,7 @@ export async function checkVisible(
 async function checkDownNodes(cluster: Cluster, { nodes }: Layout, down: readonly number[]): Promise<boolean> {
   await untilFenced(cluster, down);
   const findings = await readFindings(cluster, nodes);
-  if (findings?.some(({ kind, topic }) => kind === "outOfSync" && topic === null)) {
+  if (findings?.some(isHiddenOutOfSync)) {
     const problem = `a topic that you may not describe is out of sync, and may have a replica on node ${down.join(" or ")}`;
     throw new ClientError("REFUSED", `${problem}; ${AS_PERMITTED_USER}`);
   }

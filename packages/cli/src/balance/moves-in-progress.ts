@@ -1,4 +1,4 @@
-import { addedReplicas, type Cluster, keyOf, listReassignments, reportedStall } from "@chronik/client";
+import { addedReplicas, type Cluster, keyOf, listReassignments, reportedFault, reportedStall } from "@chronik/client";
 import { counted } from "@chronik/common";
 import type { ConfirmFlags } from "../confirm.ts";
 import { confirm } from "../confirm.ts";
@@ -8,6 +8,7 @@ import { formatBytes } from "../status/status-lines.ts";
 import { type Columns, printTable, table } from "../table.ts";
 import { type CommandFlags, withAdminCluster } from "../with-cluster.ts";
 import { cancel, countHiddenMoves, previewCancellation } from "./cancellation.ts";
+import { AS_PERMITTED_USER, readHiddenMoveCount } from "./hidden-topics.ts";
 import { isLive, movesInProgress, type NodeLayout, type Partitions, readNodes, readPartitions } from "./layout.ts";
 import { type MoveProgress, obstacleOf, progressOf } from "./move-progress.ts";
 import { readFindings } from "./node-findings.ts";
@@ -15,6 +16,8 @@ import { selectPartitions } from "./selection.ts";
 
 interface DescribedMove extends MoveProgress {
   readonly stalled: string | null;
+  /** A corrupt or failed replica of the partition. It blocks a new replica that has yet to copy those records. */
+  readonly fault: string | null;
   /** False if the leader has not reported its size, so that `bytes` may be too low. */
   readonly isSizeKnown: boolean;
   /** False if a new replica is on a down node, so that `copiedBytes` may be too low. */
@@ -27,7 +30,10 @@ const COLUMNS: Columns<DescribedMove> = {
   TO: ({ to }) => to.join(),
   COPIED: ({ copiedBytes, bytes, isSizeKnown, isCopiedKnown }) =>
     `${isCopiedKnown ? formatBytes(copiedBytes) : "?"} of ${isSizeKnown ? formatBytes(bytes) : "?"}`,
-  STATE: ({ stalled }) => (stalled === null ? "copying" : `stalled: ${stalled}`),
+  STATE: ({ stalled, fault }) => {
+    if (stalled !== null) return `stalled: ${stalled}`;
+    return fault === null ? "copying" : `may be stalled: ${fault}`;
+  },
 };
 
 export async function describeMoves(
@@ -46,6 +52,7 @@ export async function describeMoves(
     return {
       ...progressOf(move, partitions),
       stalled: obstacleOf(move, partitions, nodes) ?? reportedStall(move, findings),
+      fault: reportedFault(move, findings),
       isSizeKnown: leader !== null && sizes.has(leader),
       isCopiedKnown: addedReplicas(move).every((id) => isLive(id, nodes)),
     };
@@ -59,10 +66,18 @@ export function moveTable(moves: readonly DescribedMove[]): string[] {
 /** `chronik partitions moves`. */
 export function listMoves(flags: CommandFlags, output: Output): Promise<number> {
   return withAdminCluster(flags, async (cluster) => {
-    const moves = await describeMoves(cluster, await readPartitions(cluster, null), await readNodes(cluster));
-    printTable(output, flags, moves, COLUMNS);
+    await printMoves(cluster, flags, output);
     return 0;
   });
+}
+
+/** Lists the moves of the topics that the user may describe, and counts the others. */
+export async function printMoves(cluster: Cluster, flags: CommandFlags, output: Output): Promise<void> {
+  const partitions = await readPartitions(cluster, null);
+  const moves = await describeMoves(cluster, partitions, await readNodes(cluster));
+  const hiddenMoves = await readHiddenMoveCount(cluster, partitions);
+  printTable(output, flags, moves, COLUMNS);
+  if (hiddenMoves > 0) note(`the list omits ${countHiddenMoves(hiddenMoves)}; ${AS_PERMITTED_USER}`);
 }
 
 /** `chronik partitions cancel` and `chronik rebalance --cancel`. */

@@ -195,6 +195,12 @@ it.each([
   expect(await describeMoves(cluster, partitions, nodes)).toMatchObject([{ stalled }]);
 });
 
+it("lists the corruption that may block a move before a node reports the stall", async () => {
+  const { cluster } = scene(CORRUPT, { adding: [2], isrNodes: [1] });
+  const { partitions, nodes } = await readLayout(cluster);
+  expect(moveTable(await describeMoves(cluster, partitions, nodes))[1]).toContain(`may be stalled: ${CORRUPT.message}`);
+});
+
 it("lists no size that a down node would have to report", async () => {
   const { cluster } = scene([], { adding: [2, 3], isrNodes: [1], leaderId: -1, up: [3, 4] });
   const { partitions, nodes } = await readLayout(cluster);

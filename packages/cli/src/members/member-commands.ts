@@ -1,10 +1,12 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { ClientError, type Cluster } from "@chronik/client";
-import { formatAddress, nodeClock } from "@chronik/common";
+import { counted, formatAddress, nodeClock } from "@chronik/common";
 import { addRaftVoter, type RequestInputOf, removeRaftVoter, unregisterBroker } from "@chronik/kafka-protocol";
 import type { MoveFlags } from "../balance/execute.ts";
+import { AS_PERMITTED_USER, readHiddenReplicaCount } from "../balance/hidden-topics.ts";
 import { listError } from "../balance/plan.ts";
 import { confirm } from "../confirm.ts";
+import { note } from "../note.ts";
 import { type Output, printOutcome } from "../output.ts";
 import { printTable } from "../table.ts";
 import { type CommandFlags, withAdminCluster, withCluster } from "../with-cluster.ts";
@@ -66,10 +68,7 @@ export function removeMember(nodeId: number, flags: RemoveFlags, output: Output)
   return withCluster(flags, async (cluster) => {
     const { partitions, others } = await findMember(cluster, nodeId);
     const mayDrain = flags.drain || (process.stdin.isTTY && !flags.yes);
-    if (partitions.length > 0 && !mayDrain) {
-      const problem = `node ${nodeId} still has replicas of ${partitions.length} partitions`;
-      throw listError(`${problem}; move them to other nodes first, or add --drain`, partitions);
-    }
+    await checkReplicas(cluster, { nodeId, partitions }, mayDrain);
     if (partitions.length > 0) {
       const question = `Move all replicas off node ${nodeId}, then remove it permanently?`;
       await drain({ cluster, flags, output }, [nodeId], question, { proceedsInScripts: true });
@@ -83,6 +82,26 @@ export function removeMember(nodeId: number, flags: RemoveFlags, output: Output)
       result: "removed",
     });
   });
+}
+
+/** @throws ClientError if the node has replicas that this command may not move. */
+export async function checkReplicas(
+  cluster: Cluster,
+  { nodeId, partitions }: Pick<Member, "nodeId" | "partitions">,
+  mayDrain: boolean,
+): Promise<void> {
+  const hidden = await readHiddenReplicaCount(cluster, nodeId);
+  if (hidden === null) note(`node ${nodeId} is down, and may have replicas of topics that you may not describe`);
+  else if (hidden > 0) {
+    const problem = `node ${nodeId} still has replicas of ${counted(partitions.length + hidden, "partition")}`;
+    const omitted = `${hidden} of topics that you may not describe`;
+    throw listError(`${problem}; to move them, ${AS_PERMITTED_USER}, with --drain`, [omitted, ...partitions]);
+  }
+  if (partitions.length > 0 && !mayDrain) {
+    const count = `${hidden === null ? "at least " : ""}${counted(partitions.length, "partition")}`;
+    const problem = `node ${nodeId} still has replicas of ${count}`;
+    throw listError(`${problem}; move them to other nodes first, or add --drain`, partitions);
+  }
 }
 
 /**
