@@ -41,14 +41,15 @@ async function run(command: Command, { owner = 1, isMoving = false, up = [1, 2] 
 }
 
 it.each([
-  [{}, '"balanced":null'],
-  [{ owner: 2, up: [1] }, '"balanced":null'],
+  [{}, '"balanced":true'],
+  [{ owner: 2, up: [1] }, '"balanced":true'],
   [{ isMoving: true }, '"balanced":false'],
 ])("does not call a cluster with a hidden topic balanced: %j", async (scene, balanced) => {
   const status = (flags: JsonFlag) =>
     run((cluster, output) => rebalanceCluster({ cluster, flags, output }, true), scene);
   expect(await status({})).toContain("the topics that you may describe are balanced");
   expect(await status({ json: true })).toContain(balanced);
+  expect(await status({ json: true })).toContain('"omitsTopics":true');
 });
 
 it("counts the moves that the list omits", async () => {

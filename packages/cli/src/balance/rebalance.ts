@@ -73,9 +73,15 @@ async function showStatus({ cluster, flags, output }: MoveContext, layout: Layou
     : `${counted(inProgress.length, "move")} in progress; chronik rebalance would start ${needed} more`;
   const lines = [...(inProgress.length > 0 ? [...moveTable(inProgress), ""] : []), ...nodeTable(nodes), summary];
   if (hiddenMoves > 0) lines.push(`also in progress: ${countHiddenMoves(hiddenMoves)}`);
-  // Null if the result depends on topics that the user may not describe.
-  const balanced = isSettled && hiddenMoves === 0 && (isComplete || null);
-  printOutcome(output, flags, lines, { balanced, movesNeeded: needed, inProgress, hiddenMoves, nodes });
+  const balanced = isSettled && hiddenMoves === 0;
+  printOutcome(output, flags, lines, {
+    balanced,
+    movesNeeded: needed,
+    inProgress,
+    omitsTopics: !isComplete,
+    hiddenMoves,
+    nodes,
+  });
 }
 
 function describeBalanced({ isComplete }: Coverage): string {
