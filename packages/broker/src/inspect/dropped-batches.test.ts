@@ -14,3 +14,14 @@ test.each([
   dropped.corrupt({ offset: 1, endOffset: 3, position: 100, endPosition: 300 });
   expect(dropped.finish()).toMatchObject({ markers, undecided: [] });
 });
+
+test.each([
+  [1, [{ offset: 1, producerId: 7 }]],
+  [2, []],
+])("needs the result of a marker only from the log start offset %i on", (logStartOffset, undecided) => {
+  const dropped = new DroppedBatches([], logStartOffset, []);
+  const records = [{ timestamp: 1, key: null, value: null }];
+  dropped.batch(encodeBatch({ baseOffset: 0, producerId: 7, producerEpoch: 0, transactional: true, records }));
+  dropped.corrupt({ offset: 1, endOffset: 2, position: 100, endPosition: 178 });
+  expect(dropped.finish()).toEqual({ markers: [], undecided });
+});

@@ -89,7 +89,8 @@ export class DroppedBatches {
       // the transaction has ended, and its records so far are deleted.
       if (end === "commit" && range.offset < this.#logStartOffset) this.#unended.delete(producerId);
       else if (end === "commit") unended.ranges.push(range);
-      else if (end === null && range.endOffset > this.#snapshot.endOffset) {
+      // Likewise, no record of a transaction whose marker may be in a deleted range can become visible.
+      else if (end === null && range.endOffset > this.#snapshot.endOffset && range.offset >= this.#logStartOffset) {
         this.#undecided.push({ offset: range.offset, producerId });
       }
     }

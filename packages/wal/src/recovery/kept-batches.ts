@@ -25,7 +25,13 @@ export interface KeptAt {
   readonly stream: number;
 }
 
-type OnCorrupt = (batch: FoundBatch, frame: StoredFrame) => void;
+/** Protects the corrupt batches that no earlier recovery has copied, and which are therefore still where they were. */
+export interface CorruptionHandler {
+  /** The bytes are valid during the call only. */
+  found(batch: FoundBatch, frame: StoredFrame): void;
+  /** Called before the copy takes effect, so that a crash or a failure makes the next recovery find them again. */
+  preserve(): void;
+}
 
 interface Part {
   readonly position: number;
@@ -63,16 +69,16 @@ export class KeptBatches {
   /**
    * Durably copies the batches that the frames refer to.
    *
-   * @param onCorrupt Called for each corrupt batch that no earlier recovery has copied, and possibly moved since.
    * @throws The disk's error, for example if it is full.
    */
-  static keep(at: KeptAt, frames: readonly StoredFrame[], onCorrupt: OnCorrupt): KeptBatches {
+  static keep(at: KeptAt, frames: readonly StoredFrame[], corruption: CorruptionHandler): KeptBatches {
     const { disk, directory } = at;
     const path = keptPath(at);
     const earlier = new KeptBatches(disk, path);
     const isWhole = frames.every((frame) => earlier.hasIntact(frame));
     try {
-      if (!isWhole) earlier.#copy(at, frames, onCorrupt);
+      if (!isWhole) earlier.#copy(at, frames, corruption);
+      corruption.preserve();
     } catch (error) {
       // An incomplete copy would keep the last free space.
       if (isOutOfSpace(error)) disk.remove(`${path}.new`);
@@ -132,7 +138,7 @@ export class KeptBatches {
   }
 
   /** Writes the parts to a new file. */
-  #copy(at: KeptAt, frames: readonly StoredFrame[], onCorrupt: OnCorrupt): void {
+  #copy(at: KeptAt, frames: readonly StoredFrame[], corruption: CorruptionHandler): void {
     const { disk, directory } = at;
     disk.makeFolder(`${directory}/${KEPT_DIRECTORY}`);
     disk.remove(`${this.#path}.new`);
@@ -142,7 +148,7 @@ export class KeptBatches {
       for (const frame of frames) {
         const batches = this.#bestCopies(at, frame);
         const isNew = !this.#parts.has(frame.sequence);
-        for (const batch of batches) if (isNew && !batch.isIntact) onCorrupt(batch, frame);
+        for (const batch of batches) if (isNew && !batch.isIntact) corruption.found(batch, frame);
         const bytes = bytesOf(batches);
         file.write([partHeader(frame.sequence, bytes.length), bytes], position);
         position += PART_HEADER_BYTES + bytes.length;

@@ -89,14 +89,16 @@ export class RecoveringLog {
     this.#guard(() => {
       const unrecognized = new Set<number>();
       try {
-        this.#kept = KeptBatches.keep(at, needed, (batch, { segment }) => {
-          if (!failsOwnChecksum(context.framing, batch)) unrecognized.add(segment);
+        this.#kept = KeptBatches.keep(at, needed, {
+          found: (batch, { segment }) => {
+            if (!failsOwnChecksum(context.framing, batch)) unrecognized.add(segment);
+          },
+          preserve: () => this.#keepCorrupt([...unrecognized]),
         });
       } catch (cause) {
         if (!isOutOfSpace(cause)) throw cause;
         this.#adoption = { segments: new SegmentAdoption(this.#home, this.plan, KeptBatches.existing(at)), cause };
       }
-      if (this.#kept !== null) this.#keepCorrupt([...unrecognized]);
     });
     return this.#adoption?.segments ?? null;
   }

@@ -162,6 +162,8 @@ test.each(["nothing", "everything", "any"] as const)("recovery survives power fa
   scenario.corrupt(10, FIELDS.records);
   const { fixture } = scenario;
   const { disk } = fixture;
+  const [{ file, position }] = scenario.plan().unrecovered as [DropPlan["unrecovered"][number]];
+  const corrupt = Buffer.from(disk.contents(file)).subarray(position, position + LARGE_BYTES);
   const states: SimDisk[] = [];
   disk.onBoundary = () => states.push(disk.fork(fixture.scheduler));
   fixture.open();
@@ -173,6 +175,7 @@ test.each(["nothing", "everything", "any"] as const)("recovery survives power fa
     disk.rollBackTo(state);
     disk.restart(seed, survival);
     scenario.expectLoss([2, 10]);
+    expect(scenario.saved().some((saved) => saved.includes(corrupt))).toBe(true);
   }
 });
 

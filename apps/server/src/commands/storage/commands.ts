@@ -59,7 +59,7 @@ function addLogCommands(program: Command): void {
     .description("Truncate a stopped node's corrupt log, or drop its corrupt batches (dry run unless --yes is given)")
     .argument("<directory>", "The data directory")
     .requiredOption("--partition <topic-n>", "Partition to repair")
-    .option("--drop-corrupt", "Remove only the corrupt batches, and keep all records after them")
+    .option("--drop-corrupt", "Remove only the corrupt batches, and keep the records after them, up to any --to")
     .option("--to <offset>", "Truncate further, so that the log ends at or before this offset", parseNumber)
     .option("--yes", "Perform the repair")
     .option("--accept-loss", "Proceed even if other replicas have the records, and may lose them as a result")

@@ -74,7 +74,7 @@ export async function dropCorrupt(
     output.line(`Dry run: nothing was changed. Add --yes to drop the corrupt batches${andTruncate}.`);
     return { ...report, result: "wouldDrop" };
   }
-  requireSpace(directory, plan);
+  requireSpace(directory, plan, to);
   flushBeforeChange(output);
   const init = { disk: nodeDisk, directory, framing: kafkaBatchFraming };
   for (const file of dropBatches(init, plan, (range) => filler.fill(range))) output.line(`kept: ${file}`);
@@ -170,6 +170,10 @@ function printPlan(plan: DropPlan, report: DropReport, output: Output): void {
     );
   if (report.truncateOffset !== undefined) {
     output.line(`  The log would be truncated at offset ${report.truncateOffset}, and new records reuse the offsets.`);
+    output.line(
+      "  A transaction can lose its marker there. Keep transactional producers stopped until chronik status reports no " +
+        "hanging transaction: their next commit could deliver aborted records.",
+    );
   }
   for (const { offset, producerId, result } of report.restoredMarkers) {
     output.line(
@@ -227,11 +231,12 @@ function requireSafe(
   }
 }
 
-function requireSpace(directory: string, { segments }: DropPlan): void {
+function requireSpace(directory: string, { log, segments }: DropPlan, to = Number.POSITIVE_INFINITY): void {
+  const tail = log.vouched.segments.reduce((sum, one) => sum + (one.endOffset > to ? one.sizeBytes : 0), 0);
   const backups = segments
     .flatMap(({ ranges }) => ranges)
     .reduce((sum, one) => sum + one.endPosition - one.position, 0);
-  const neededBytes = backups + segments.reduce((largest, { sizeBytes }) => Math.max(largest, sizeBytes), 0);
+  const neededBytes = tail + backups + segments.reduce((largest, { sizeBytes }) => Math.max(largest, sizeBytes), 0);
   const { usableBytes = neededBytes } = nodeDisk.volume?.(directory) ?? {};
   if (usableBytes >= neededBytes) return;
   throw new RepairRejectedError(
