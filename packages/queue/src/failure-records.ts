@@ -5,6 +5,7 @@ import type { RecordHeader } from "@chronik/kafka-protocol";
 import { SCHEDULE_HEADERS } from "@chronik/kafka-protocol/internal";
 import { plainMessageOf, publicError } from "./connect.ts";
 import { QUEUE_HEADERS } from "./headers.ts";
+import { retryHeader } from "./job.ts";
 
 export interface Failure {
   readonly record: ConsumedRecord;
@@ -37,9 +38,10 @@ export function toDeadLetter({ record, group, deliveryCount, error }: Failure): 
   const { topic, partition, offset, value } = record;
   const message = truncate(messageOf(error), MESSAGE_LENGTH_MAX);
   const fields = { topic, partition, offset, group, "delivery.count": deliveryCount, message };
-  const own = record.headers.filter(
-    ({ key }) => !key.startsWith(ERROR_HEADER_PREFIX) && key !== QUEUE_HEADERS.originalKey,
-  );
+  const omitted: string[] = [QUEUE_HEADERS.originalKey];
+  // If the record is itself a dead letter, it counts the attempts in another queue.
+  if (retryHeader(record, QUEUE_HEADERS.attemptsMade) === null) omitted.push(QUEUE_HEADERS.attemptsMade);
+  const own = record.headers.filter(({ key }) => !key.startsWith(ERROR_HEADER_PREFIX) && !omitted.includes(key));
   const headers = withHeaders(own, {
     ...Object.fromEntries(Object.entries(fields).map(([name, text]) => [ERROR_HEADER_PREFIX + name, text])),
     [QUEUE_HEADERS.errorStack]: stackOf(error, message),

@@ -95,6 +95,7 @@ function contentOf(
   if (name !== null) headers.push(header(QUEUE_HEADERS.name, checkText("name", name)));
   if (attempts !== undefined) headers.push(header(QUEUE_HEADERS.attempts, checkInteger("attempts", attempts, 1)));
   if (backoff !== undefined) headers.push(header(QUEUE_HEADERS.backoff, JSON.stringify(parseBackoff(backoff))));
+  if (value === undefined) throw new TypeError("the serialized data is undefined; for a job without data, pass null");
   const bytes = toBytes("the serialized data", value);
   return { key: key === null ? null : toBytes("the key", key), headers, bytes };
 }

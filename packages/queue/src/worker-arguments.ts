@@ -18,9 +18,12 @@ const MISPLACED_OPTIONS: ReadonlyMap<string, string> = new Map([
   ["settings", "there are no custom backoff strategies; use queue.add(data, { backoff })"],
 ]);
 
-/** What to do instead, by the name of an event of BullMQ's workers. */
+/** What to do instead, by the name of an event of BullMQ's workers, or a likely misspelling. */
 export const MISSING_EVENTS: ReadonlyMap<unknown, string> = new Map([
   ["stalled", 'listen to "lockLost"'],
+  ["complete", 'listen to "completed"'],
+  ["fail", 'listen to "failed"'],
+  ["close", 'listen to "closed"'],
   ["closing", 'listen to "closed"'],
   ["paused", "await worker.pause()"],
   ["resumed", "worker.resume() takes effect at once"],

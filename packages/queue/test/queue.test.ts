@@ -26,7 +26,9 @@ it("fails only the job that is too large, and stays usable", async () => {
     { reason: { name: "QueueError", code: "MESSAGE_TOO_LARGE", retriable: false } },
     { value: { offset: 1 } },
   ]);
-  await expect(queue.add(undefined)).rejects.toThrow("the serialized data must be a string or a Uint8Array");
+  await expect(queue.add(undefined)).rejects.toThrow(
+    "the serialized data is undefined; for a job without data, pass null",
+  );
 });
 
 it("spreads jobs over the partitions, and sends them before it closes", async () => {

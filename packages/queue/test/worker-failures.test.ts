@@ -109,6 +109,17 @@ it("continues the group's exponential backoff in a copy", async () => {
   await until(() => failed.length === 3);
 });
 
+it("counts only its own attempts in the dead letter of a dead letter", async () => {
+  const [first, second] = [openQueue("twice", { brokers }), openQueue("dlq.twice", { brokers })];
+  await first.setup();
+  await second.setup({ attempts: 2 });
+  await first.add(1, { attempts: 3, backoff: 1 });
+  for (const { topic } of [first, second]) openWorker(topic, fail, { brokers });
+  await kafka.untilRecords("dlq.dlq.twice", 1);
+  expect(await second.getDeadLetters()).toMatchObject([{ attempts: 2 }]);
+  expect(await first.getDeadLetters()).toMatchObject([{ attempts: 3 }]);
+});
+
 it("warns once if its group discards failed jobs", async () => {
   const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
   onTestFinished(() => warn.mockRestore());
