@@ -19,8 +19,11 @@ export interface Failure {
 
 const MESSAGE_LENGTH_MAX = 1000;
 const STACK_LENGTH_MAX = 4000;
-/** For this long after a copy is delivered, another failure of its original schedules no second copy. */
-const DEDUP_MS = 600_000;
+/**
+ * Another failure of the original schedules no second copy only while the first one waits. A delivered copy cannot
+ * take its place: an unclean election may have lost it, or a reset of the group may replay only the original.
+ */
+const DEDUP_MS = 0;
 const OF_SCHEDULE: ReadonlySet<string> = new Set(Object.values(SCHEDULE_HEADERS));
 
 /** Converts what a handler has thrown to an error. Returns a generic one if reading its properties throws. */

@@ -1,6 +1,7 @@
 /** Tests the dead letters and the retried copies that workers write. */
 import { once } from "node:events";
 import { runInNewContext } from "node:vm";
+import { Cluster, resetOffsets } from "@chronik/client";
 import { type Job, UnrecoverableError } from "@chronik/queue";
 import { type RunningNode, startNode } from "@chronik/server";
 import { afterAll, afterEach, beforeAll, expect, it, onTestFinished, vi } from "vitest";
@@ -146,6 +147,22 @@ it("schedules one copy if the original is delivered again before it is accepted"
   const { failed } = openWorker("once", fail, { brokers, clientId: "once" });
   await until(() => failed.length === 2);
   expect(await queue.getJobCounts()).toMatchObject({ waiting: 0, delayed: 1 });
+});
+
+it("retries a replayed job whose earlier copy was delivered and then lost", async () => {
+  const queue = openQueue("replayed", { brokers });
+  await queue.setup({ partitions: 1 });
+  await queue.add(1, { attempts: 2, backoff: 1 });
+  const { worker } = openWorker("replayed", fail, { brokers });
+  await kafka.untilRecords("dlq.replayed", 1);
+  await worker.close();
+  const cluster = new Cluster([{ host: "127.0.0.1", port: kafka.port }]);
+  onTestFinished(() => cluster.close());
+  await resetOffsets(cluster, "replayed", [{ topic: "replayed", partition: 0, offset: 0 }], "share");
+  // Completing the earlier copy has the same effect as losing it.
+  openWorker("replayed", (job) => job.offset === 1 || fail(job), { brokers });
+  const letters = await kafka.untilRecords("dlq.replayed", 2);
+  expect(letters.map(({ headers }) => headers["__dlq.errors.offset"])).toEqual(["1", "2"]);
 });
 
 it("uses all of a job's attempts, without delays, if there is no schedule topic", async () => {
