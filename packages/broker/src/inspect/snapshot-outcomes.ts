@@ -31,7 +31,9 @@ export class SnapshotOutcomes {
   }
 }
 
-export function mayHoldMarker(range: CorruptRange & { readonly isOneBatch?: boolean }): boolean {
-  const isOneBatch = range.isOneBatch || range.endOffset - range.offset === 1;
-  return !isOneBatch || range.endPosition - range.position <= MARKER_BYTES;
+export function mayHoldMarker(range: CorruptRange & { readonly smallestBatchBytes?: number | null }): boolean {
+  // One offset is one batch, whatever its header says.
+  const isOneBatch = range.endOffset - range.offset === 1;
+  const smallestBytes = isOneBatch ? range.endPosition - range.position : (range.smallestBatchBytes ?? 0);
+  return smallestBytes <= MARKER_BYTES;
 }

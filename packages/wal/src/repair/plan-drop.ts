@@ -43,8 +43,8 @@ export interface CorruptSegment {
 export interface DropVisitor {
   /** The bytes are valid during the call only. */
   batch(bytes: Uint8Array): void;
-  /** `isOneBatch` is true if the header at the start of the range claims exactly its bytes and its offsets. */
-  corrupt(range: CorruptRange & { readonly isOneBatch: boolean }): void;
+  /** `smallestBatchBytes` is null unless the headers in the range account for exactly its bytes and its offsets. */
+  corrupt(range: CorruptRange & { readonly smallestBatchBytes: number | null }): void;
 }
 
 /**
@@ -108,12 +108,22 @@ function* walk(
       const end = yield* nextIntactBatch(searched, at);
       const range = { ...at, endOffset: end.offset, endPosition: end.position };
       found.ranges.push(range);
-      const isOneBatch =
-        frame?.baseOffset === at.offset &&
-        frame.lastOffset + 1 === end.offset &&
-        at.position + frame.sizeBytes === end.position;
-      visitor.corrupt({ ...range, isOneBatch });
+      visitor.corrupt({ ...range, smallestBatchBytes: yield* smallestBatchIn(searched, range) });
       at = end;
     }
   }
+}
+
+/** Follows the headers through a corrupt range. Returns null unless they cover it exactly. */
+function* smallestBatchIn(searched: SearchedSegment, range: CorruptRange): Scan<number | null> {
+  let { offset, position } = range;
+  let smallest: number | null = null;
+  while (position < range.endPosition) {
+    const frame = yield* frameAt(searched, position);
+    if (frame?.baseOffset !== offset) return null;
+    smallest = Math.min(smallest ?? frame.sizeBytes, frame.sizeBytes);
+    offset = frame.lastOffset + 1;
+    position += frame.sizeBytes;
+  }
+  return position === range.endPosition && offset === range.endOffset ? smallest : null;
 }

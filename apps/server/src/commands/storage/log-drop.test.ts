@@ -285,17 +285,27 @@ describe("log repair with transactions", () => {
     expect(await served()).toEqual([0, 1, 2, 4, 5, 6, 7, 9, 10, 11, 12]);
   });
 
-  it("drops a batch of several records in an open transaction if its header matches the gap", async () => {
-    await setup([], { hasSnapshot: false });
-    const position = statSync(data.segment(7)).size;
-    const record = { timestamp: 1, key: null, value: new Uint8Array(30) };
-    const bytes = encodeBatch({ baseOffset: 20, partitionLeaderEpoch: 0, records: [record, record] });
-    await data.withWal((wal) => {
-      const log = [...wal.partitions()][0]!;
-      log.configure({ segmentBytesMax: Number.MAX_SAFE_INTEGER });
-      log.appendAsLeader([{ bytes, baseOffset: 20, lastOffset: 21, leaderEpoch: 0, maxTimestamp: 1 }], () => {});
-    });
-    data.rot(data.segment(7), position + 70);
-    expect([await drop({ yes: true }), output.text]).toEqual([0, expect.stringContaining("2 offsets (20 to 21)")]);
-  });
+  it.each([[[20]], [[20, 22]]])(
+    "drops the batches %j in an open transaction if their headers match the gap",
+    async (offsets) => {
+      await setup([], { hasSnapshot: false });
+      const position = statSync(data.segment(7)).size;
+      const record = { timestamp: 1, key: null, value: new Uint8Array(30) };
+      const batches = offsets.map((baseOffset) => {
+        const bytes = encodeBatch({ baseOffset, partitionLeaderEpoch: 0, records: [record, record] });
+        return { bytes, baseOffset, lastOffset: baseOffset + 1, leaderEpoch: 0, maxTimestamp: 1 };
+      });
+      await data.withWal((wal) => {
+        const log = [...wal.partitions()][0]!;
+        log.configure({ segmentBytesMax: Number.MAX_SAFE_INTEGER });
+        log.appendAsLeader(batches, () => {});
+      });
+      for (const [index, { bytes }] of batches.entries())
+        data.rot(data.segment(7), position + index * bytes.length + 70);
+      expect([await drop({ yes: true }), output.text]).toEqual([
+        0,
+        expect.stringContaining(`(20 to ${offsets.at(-1)! + 1})`),
+      ]);
+    },
+  );
 });
