@@ -83,14 +83,15 @@ export class DroppedBatches {
   /** Must be called for every corrupt range, in order with {@link batch}. */
   corrupt(range: CorruptRange): void {
     if (!mayHoldMarker(range)) return;
+    // A node ignores batches and snapshots below the log start offset, so it knows of no transaction that is open here.
+    const isDeleted = Math.max(range.offset, this.#snapshot.endOffset) < this.#logStartOffset;
     for (const [producerId, unended] of this.#unended) {
       const { end } = unended;
       // The snapshot forgets aborts below the log start offset, so they look like commits. Neither needs a marker:
       // the transaction has ended, and its records so far are deleted.
       if (end === "commit" && range.offset < this.#logStartOffset) this.#unended.delete(producerId);
       else if (end === "commit") unended.ranges.push(range);
-      // Likewise, no record of a transaction whose marker may be in a deleted range can become visible.
-      else if (end === null && range.endOffset > this.#snapshot.endOffset && range.offset >= this.#logStartOffset) {
+      else if (end === null && range.endOffset > this.#snapshot.endOffset && !isDeleted) {
         this.#undecided.push({ offset: range.offset, producerId });
       }
     }

@@ -7,6 +7,7 @@ import type { Output } from "@chronik/cli";
 import { counted } from "@chronik/common";
 import { type CorruptRange, type DropPlan, dropBatches, planDrop, storedSnapshots } from "@chronik/wal/internal";
 import { nodeDisk } from "@chronik/wal/node";
+import { printTransactions } from "./log-transactions.ts";
 import { findLog, finished, flushBeforeChange, openAndClose, RepairRejectedError } from "./repaired-log.ts";
 
 /** What the loss of a batch can do to the state that is stored in an internal topic. */
@@ -70,11 +71,15 @@ export async function dropCorrupt(
   printPlan(plan, report, output);
   requireSafe({ directory, nodeId, plan: whole, undecided }, flags);
   if (!flags.yes) {
+    printTransactions(
+      undecided.map((marker) => ({ ...marker, outcome: "unknown" })),
+      output,
+    );
     const andTruncate = to === undefined ? "" : " and truncate the log";
     output.line(`Dry run: nothing was changed. Add --yes to drop the corrupt batches${andTruncate}.`);
     return { ...report, result: "wouldDrop" };
   }
-  requireSpace(directory, plan, to);
+  requireSpace(directory, plan, to === undefined ? 0 : bytesFrom(whole, to));
   flushBeforeChange(output);
   const init = { disk: nodeDisk, directory, framing: kafkaBatchFraming };
   for (const file of dropBatches(init, plan, (range) => filler.fill(range))) output.line(`kept: ${file}`);
@@ -170,10 +175,6 @@ function printPlan(plan: DropPlan, report: DropReport, output: Output): void {
     );
   if (report.truncateOffset !== undefined) {
     output.line(`  The log would be truncated at offset ${report.truncateOffset}, and new records reuse the offsets.`);
-    output.line(
-      "  A transaction can lose its marker there. Keep transactional producers stopped until chronik status reports no " +
-        "hanging transaction: their next commit could deliver aborted records.",
-    );
   }
   for (const { offset, producerId, result } of report.restoredMarkers) {
     output.line(
@@ -231,16 +232,22 @@ function requireSafe(
   }
 }
 
-function requireSpace(directory: string, { log, segments }: DropPlan, to = Number.POSITIVE_INFINITY): void {
-  const tail = log.vouched.segments.reduce((sum, one) => sum + (one.endOffset > to ? one.sizeBytes : 0), 0);
+/** Returns the size of the log from the corrupt range that starts at the offset. */
+function bytesFrom(plan: DropPlan, offset: number): number {
+  const { position } = rangesOf(plan).find((range) => range.offset === offset)!;
+  return plan.log.vouched.segments.reduce((sum, one) => sum + (one.endOffset > offset ? one.sizeBytes : 0), -position);
+}
+
+function requireSpace(directory: string, { segments }: DropPlan, truncatedBytes: number): void {
   const backups = segments
     .flatMap(({ ranges }) => ranges)
     .reduce((sum, one) => sum + one.endPosition - one.position, 0);
-  const neededBytes = tail + backups + segments.reduce((largest, { sizeBytes }) => Math.max(largest, sizeBytes), 0);
+  const neededBytes =
+    truncatedBytes + backups + segments.reduce((largest, { sizeBytes }) => Math.max(largest, sizeBytes), 0);
   const { usableBytes = neededBytes } = nodeDisk.volume?.(directory) ?? {};
   if (usableBytes >= neededBytes) return;
   throw new RepairRejectedError(
-    `the repair rewrites a segment and needs ${neededBytes} bytes of free space in ${directory}, but only ` +
+    `the repair needs ${neededBytes} bytes of free space in ${directory}, but only ` +
       `${usableBytes} are free. Nothing was changed; free some space and run it again`,
   );
 }

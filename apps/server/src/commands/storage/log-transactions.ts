@@ -36,7 +36,10 @@ export async function findTruncatedTransactions(
   });
 }
 
-export function printTransactions(transactions: readonly TruncatedTransaction[], output: Output): void {
+export function printTransactions(
+  transactions: readonly Pick<TruncatedTransaction, "producerId" | "offset" | "outcome">[],
+  output: Output,
+): void {
   for (const { producerId, offset, outcome } of transactions) {
     const transaction = `The transaction of producer ${producerId} at offset ${offset}`;
     output.line(
