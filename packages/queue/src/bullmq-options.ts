@@ -24,5 +24,6 @@ export const BULLMQ_ADVICE: ReadonlyMap<string, string> = new Map([
   ["debounce", DEDUPLICATION],
   ["parent", NO_FLOWS],
   ["children", NO_FLOWS],
+  ["timeout", "pass timeout to the worker"],
   ["limiter", "rate limits are not supported; limit the workers' concurrency"],
 ]);

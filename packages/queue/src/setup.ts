@@ -21,6 +21,7 @@ const ACCEPTS_DEAD_LETTERS = "errors.deadletterqueue.group.enable";
 const DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
 const DEAD_LETTER_PREFIX = "errors.deadletterqueue.topic.name.prefix";
 const BACKOFF_MODE = "share.release.backoff.mode";
+const BACKOFF_MAX = "share.release.backoff.max.ms";
 /** Kafka rejects the name, as does an older Chronik. */
 const COPY_HEADERS = "errors.deadletterqueue.copy.headers.enable";
 /** Selects the cluster's default for `partitions` and `replicationFactor`. */
@@ -56,6 +57,7 @@ export function checkSetupOptions(options: SetupOptions, topic: string): Checked
   checkOptionNames("setup(options)", options, SETUP_OPTIONS);
   const { group = topic, attempts, lockDuration, deadLetterTopic } = options;
   if (deadLetterTopic) checkText("deadLetterTopic", deadLetterTopic);
+  if (deadLetterTopic === topic) throw invalid("deadLetterTopic", "another topic than the queue's own", topic);
   return {
     group: checkText("group", group),
     partitions: checkCount("partitions", options.partitions, INT32_MAX),
@@ -124,6 +126,8 @@ async function apply(
 ): Promise<string | null> {
   const { group, partitions, replicationFactor, attempts, lockDuration } = options;
   const backoff = options.backoff || undefined;
+  // The maximum of an earlier delay could cap or contradict a new one.
+  const replacesBackoff = backoff?.delay !== undefined;
   // Only an existing value is deleted, because a broker without the feature rejects the name.
   const unset = (name: string) => (current.has(name) ? null : undefined);
   const deadLetterTopic = (options.deadLetterTopic ?? (current.get(DEAD_LETTER_TOPIC) || `dlq.${topic}`)) || undefined;
@@ -134,7 +138,8 @@ async function apply(
   const configs = scheduleProblem === null ? [{ name: SCHEDULE_SOURCE, value: scheduleTopicOf(topic) }] : [];
   const topics = [{ name: topic, partitions, replicationFactor, configs }];
   if (deadLetterTopic) topics.unshift({ name: deadLetterTopic, partitions: 1, replicationFactor, configs: [] });
-  for (const { error } of await addTopics(cluster, topics)) {
+  // If both names are invalid, the error names the one that the caller has chosen.
+  for (const { error } of (await addTopics(cluster, topics)).toReversed()) {
     if (error !== null && error.kafkaCode !== errorCodes.TOPIC_ALREADY_EXISTS) throw error;
   }
   if (deadLetterTopic)
@@ -145,7 +150,7 @@ async function apply(
     "share.record.lock.duration.ms": lockDuration,
     [BACKOFF_MODE]: options.backoff === false ? unset(BACKOFF_MODE) : backoff?.type,
     "share.release.backoff.ms": backoff?.delay,
-    "share.release.backoff.max.ms": backoff?.maxDelay,
+    [BACKOFF_MAX]: backoff?.maxDelay ?? (replacesBackoff ? unset(BACKOFF_MAX) : undefined),
     [DEAD_LETTER_TOPIC]: deadLetterTopic ?? unset(DEAD_LETTER_TOPIC),
     "errors.deadletterqueue.copy.record.enable": deadLetterTopic && true,
   }).catch((error) => Promise.reject(withAdvice(error)));

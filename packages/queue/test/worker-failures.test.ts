@@ -110,6 +110,17 @@ it("continues the group's exponential backoff in a copy", async () => {
   await until(() => failed.length === 3);
 });
 
+it("replaces the maximum of the group's backoff together with its delay", async () => {
+  const queue = openQueue("replaced", { brokers });
+  await queue.setup({ backoff: { type: "exponential", delay: 100, maxDelay: 400 } });
+  await expect(queue.setup({ backoff: 2000 })).resolves.toBeUndefined();
+});
+
+it("names the argument of setup() that is invalid", async () => {
+  await expect(openQueue("own", { brokers }).setup({ deadLetterTopic: "own" })).rejects.toThrow("deadLetterTopic must");
+  await expect(openQueue("a:b", { brokers }).setup()).rejects.toThrow(/^(?!.*dlq).*a:b/);
+});
+
 it("counts only its own attempts in the dead letter of a dead letter", async () => {
   const [first, second] = [openQueue("twice", { brokers }), openQueue("dlq.twice", { brokers })];
   await first.setup();
