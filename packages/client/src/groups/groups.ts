@@ -16,7 +16,9 @@ export async function findGroups(cluster: Cluster): Promise<ListedGroup[]> {
   const groups = await withRetries(async () =>
     Promise.all((await cluster.brokers()).map((broker) => groupsOn(cluster, broker))),
   );
-  return groups.flat().sort((a, b) => (a.groupId < b.groupId ? -1 : 1));
+  // A node that is cut off still lists the groups that have moved to others.
+  const unique = new Map(groups.flat().map((group) => [group.groupId, group]));
+  return [...unique.values()].sort((a, b) => (a.groupId < b.groupId ? -1 : 1));
 }
 
 /**

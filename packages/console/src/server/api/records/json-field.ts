@@ -1,11 +1,15 @@
 import { foldCase, patternOf } from "./text-pattern.ts";
 
+const CONTAINER = /^\s*[{[]/;
 const NUMBER = /^(-?)(\d+)(?:\.(\d+))?(?:e([+-]?\d+))?$/i;
 /** In valid JSON: an escape sequence, a quote, or something that is a number unless it is inside a string. */
 const TOKEN = /\\.|"|-?\d[\d.eE+-]*/g;
+/** Parsing can take a second and 100 MB at this length, during which other viewers wait. */
+const PARSED_LENGTH_MAX = 4 * 1024 * 1024;
 
 /**
- * Returns a matcher for JSON texts that have a field with the wanted value.
+ * Returns a matcher for JSON texts that have a field with the wanted value. It also accepts those that are too long to
+ * parse, so that a search omits no match.
  *
  * @param path Such as `customer.id` or `items[0].sku`. An array without an index stands for any of its elements.
  * @param wanted A number, or a pattern (see {@link patternOf}) that may be quoted. Null accepts any value.
@@ -18,6 +22,7 @@ export function hasJsonField(path: string, wanted: string | null): (json: string
     number === null ? isText(`${digits}`) : canonicalNumber(`${digits}`) === number;
   const mayBeWanted = (value: number) => (number === null ? wanted!.includes("*") : value === Number(wanted));
   return (json) => {
+    if (json.length > PARSED_LENGTH_MAX) return CONTAINER.test(json);
     const found = valuesAt(parse(json), steps);
     if (wanted === null) return found.length > 0;
     const values = found.flat();
@@ -36,7 +41,7 @@ function isScalarText(value: unknown): boolean {
 
 /** Returns undefined unless the text is a JSON object or array. */
 function parse(json: string): unknown {
-  if (!/^\s*[{[]/.test(json)) return undefined;
+  if (!CONTAINER.test(json)) return undefined;
   try {
     return JSON.parse(json);
   } catch {
