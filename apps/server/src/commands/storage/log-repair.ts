@@ -56,6 +56,8 @@ export async function repairLog(argument: string, flags: LogRepairFlags, output:
       if (flags.json) output.json(report);
       return 0;
     }
+    // Until recovery, a plan counts the records after the checkpoint as lost.
+    if (flags.yes && findLog(directory, flags.partition).journaled) await openAndClose(directory);
     const log = findLog(directory, flags.partition);
     const planUpTo = (to?: number) => planTruncation({ disk: nodeDisk, framing: kafkaBatchFraming }, log, to);
     const atCorruption = planUpTo();
@@ -89,6 +91,7 @@ function repairObject(partition: string, result: Result, plan: TruncationPlan): 
     lostOffsets,
     lostBytes,
     isEndLost,
+    ...(log.journaled && result !== "sound" && { isEstimate: true }),
   };
 }
 

@@ -525,8 +525,10 @@ describe("log repair", () => {
     data.rot(data.segment(11), 1000);
     await expect(repair({ dropCorrupt: true })).rejects.toThrow(/nodes 2, 3 may have intact copies/);
     expect(output.text).toContain("LOST: 1 offset (11).");
-    expect(await served()).toBe("quarantined");
+    await repair({ json: true, acceptLoss: true });
+    expect(output.text).toContain('"isEstimate":true');
     await expect(repair({ yes: true })).rejects.toThrow(/node 1 may be in the ISR of orders-0/);
+    expect(await served()).toBe("quarantined");
     expect(output.text).toContain("LOST: 1 offset (11 to 11)");
     expect(output.text).not.toContain("intact now");
     expect(await repair({ yes: true, acceptLoss: true })).toBe(0);
