@@ -24,6 +24,6 @@ export const BULLMQ_ADVICE: ReadonlyMap<string, string> = new Map([
   ["debounce", DEDUPLICATION],
   ["parent", NO_FLOWS],
   ["children", NO_FLOWS],
-  ["timeout", "pass timeout to the worker"],
+  ["timeout", "use the worker's timeout for a job, or the queue's callTimeout for a call"],
   ["limiter", "rate limits are not supported; limit the workers' concurrency"],
 ]);

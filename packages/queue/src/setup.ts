@@ -21,6 +21,7 @@ const ACCEPTS_DEAD_LETTERS = "errors.deadletterqueue.group.enable";
 const DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
 const DEAD_LETTER_PREFIX = "errors.deadletterqueue.topic.name.prefix";
 const BACKOFF_MODE = "share.release.backoff.mode";
+const BACKOFF_DELAY = "share.release.backoff.ms";
 const BACKOFF_MAX = "share.release.backoff.max.ms";
 /** Kafka rejects the name, as does an older Chronik. */
 const COPY_HEADERS = "errors.deadletterqueue.copy.headers.enable";
@@ -127,7 +128,10 @@ async function apply(
   const { group, partitions, replicationFactor, attempts, lockDuration } = options;
   const backoff = options.backoff || undefined;
   // The maximum of an earlier delay could cap or contradict a new one.
-  const replacesBackoff = backoff?.delay !== undefined;
+  const replacesMax =
+    backoff?.delay !== undefined &&
+    backoff.maxDelay === undefined &&
+    String(backoff.delay) !== current.get(BACKOFF_DELAY);
   // Only an existing value is deleted, because a broker without the feature rejects the name.
   const unset = (name: string) => (current.has(name) ? null : undefined);
   const deadLetterTopic = (options.deadLetterTopic ?? (current.get(DEAD_LETTER_TOPIC) || `dlq.${topic}`)) || undefined;
@@ -149,8 +153,8 @@ async function apply(
     "share.delivery.count.limit": attempts,
     "share.record.lock.duration.ms": lockDuration,
     [BACKOFF_MODE]: options.backoff === false ? unset(BACKOFF_MODE) : backoff?.type,
-    "share.release.backoff.ms": backoff?.delay,
-    [BACKOFF_MAX]: backoff?.maxDelay ?? (replacesBackoff ? unset(BACKOFF_MAX) : undefined),
+    [BACKOFF_DELAY]: backoff?.delay,
+    [BACKOFF_MAX]: replacesMax ? unset(BACKOFF_MAX) : backoff?.maxDelay,
     [DEAD_LETTER_TOPIC]: deadLetterTopic ?? unset(DEAD_LETTER_TOPIC),
     "errors.deadletterqueue.copy.record.enable": deadLetterTopic && true,
   }).catch((error) => Promise.reject(withAdvice(error)));

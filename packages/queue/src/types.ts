@@ -55,7 +55,10 @@ export interface BackoffOptions {
   readonly maxDelay?: number | undefined;
 }
 
-/** Omitted settings keep their current values, which at first are the cluster's defaults. */
+/**
+ * Omitted settings keep their current values, which at first are the cluster's defaults. Changing the backoff's `delay`
+ * resets its `maxDelay`.
+ */
 export interface SetupOptions {
   /** The share group of the workers. Defaults to the name of the topic. */
   readonly group?: string | undefined;

@@ -1,7 +1,7 @@
 /** Tests the dead letters and the retried copies that workers write. */
 import { once } from "node:events";
 import { runInNewContext } from "node:vm";
-import { Cluster, resetOffsets } from "@chronik/client";
+import { Cluster, readConfigs, resetOffsets } from "@chronik/client";
 import { type Job, UnrecoverableError } from "@chronik/queue";
 import { type RunningNode, startNode } from "@chronik/server";
 import { afterAll, afterEach, beforeAll, expect, it, onTestFinished, vi } from "vitest";
@@ -113,6 +113,11 @@ it("continues the group's exponential backoff in a copy", async () => {
 it("replaces the maximum of the group's backoff together with its delay", async () => {
   const queue = openQueue("replaced", { brokers });
   await queue.setup({ backoff: { type: "exponential", delay: 100, maxDelay: 400 } });
+  await queue.setup({ backoff: { type: "exponential", delay: 100 } });
+  const cluster = new Cluster([{ host: "127.0.0.1", port: kafka.port }]);
+  onTestFinished(() => cluster.close());
+  const kept = expect.objectContaining({ name: "share.release.backoff.max.ms", value: "400" });
+  expect(await readConfigs(cluster, { type: "group", name: "replaced" })).toContainEqual(kept);
   await expect(queue.setup({ backoff: 2000 })).resolves.toBeUndefined();
 });
 

@@ -7,7 +7,7 @@ import type { Output } from "@chronik/cli";
 import { counted } from "@chronik/common";
 import { type CorruptRange, type DropPlan, dropBatches, planDrop, storedSnapshots } from "@chronik/wal/internal";
 import { nodeDisk } from "@chronik/wal/node";
-import { printTransactions } from "./log-transactions.ts";
+import { findTruncatedTransactions, printTransactions } from "./log-transactions.ts";
 import { findLog, finished, flushBeforeChange, openAndClose, RepairRejectedError } from "./repaired-log.ts";
 
 /** What the loss of a batch can do to the state that is stored in an internal topic. */
@@ -41,6 +41,8 @@ export interface DropReport {
   readonly lostOffsets: number;
   /** Present with `--to`. The truncated offsets are the last entry of `lost`. */
   readonly truncateOffset?: number;
+  /** Present in a dry run after a crash. */
+  readonly isEstimate?: true;
   readonly restoredMarkers: readonly Pick<RestoredMarker, "offset" | "producerId" | "result">[];
 }
 
@@ -71,10 +73,10 @@ export async function dropCorrupt(
   printPlan(plan, report, output);
   requireSafe({ directory, nodeId, plan: whole, undecided }, flags);
   if (!flags.yes) {
-    printTransactions(
-      undecided.map((marker) => ({ ...marker, outcome: "unknown" })),
-      output,
-    );
+    if (to !== undefined) {
+      const truncation = { log, place: { offset: to }, lostOffsets: log.logEndOffset - to, isEndLost: false };
+      printTransactions(await findTruncatedTransactions(directory, truncation), output);
+    }
     const andTruncate = to === undefined ? "" : " and truncate the log";
     output.line(`Dry run: nothing was changed. Add --yes to drop the corrupt batches${andTruncate}.`);
     return { ...report, result: "wouldDrop" };
@@ -147,6 +149,7 @@ function reportOf({ partition, to }: DropFlags, plan: DropPlan, markers: readonl
     lost,
     lostOffsets,
     ...truncation,
+    ...(plan.log.journaled && { isEstimate: true }),
     restoredMarkers,
   };
 }

@@ -56,8 +56,9 @@ export async function repairLog(argument: string, flags: LogRepairFlags, output:
       if (flags.json) output.json(report);
       return 0;
     }
+    const { journaled, fault } = findLog(directory, flags.partition);
     // Until recovery, a plan counts the records after the checkpoint as lost.
-    if (flags.yes && findLog(directory, flags.partition).journaled) await openAndClose(directory);
+    if (flags.yes && journaled) await openAndClose(directory);
     const log = findLog(directory, flags.partition);
     const planUpTo = (to?: number) => planTruncation({ disk: nodeDisk, framing: kafkaBatchFraming }, log, to);
     const atCorruption = planUpTo();
@@ -65,7 +66,7 @@ export async function repairLog(argument: string, flags: LogRepairFlags, output:
     const plan = flags.to === undefined ? atCorruption : planUpTo(flags.to);
     const result = await runRepair(
       directory,
-      { nodeId: meta.nodeId, plan, atCorruption },
+      { nodeId: meta.nodeId, plan, atCorruption, wasQuarantined: fault !== null },
       flags,
       flags.json ? SILENT : output,
     );
@@ -95,9 +96,18 @@ function repairObject(partition: string, result: Result, plan: TruncationPlan): 
   };
 }
 
+interface Repair {
+  readonly nodeId: number;
+  readonly plan: TruncationPlan;
+  /** The plan without `--to`. */
+  readonly atCorruption: TruncationPlan;
+  /** Before the command started. Its own crash recovery can quarantine the log. */
+  readonly wasQuarantined: boolean;
+}
+
 async function runRepair(
   directory: string,
-  { nodeId, plan, atCorruption }: { nodeId: number; plan: TruncationPlan; atCorruption: TruncationPlan },
+  { nodeId, plan, atCorruption, wasQuarantined }: Repair,
   flags: LogRepairFlags,
   output: Output,
 ): Promise<Result> {
@@ -116,7 +126,7 @@ async function runRepair(
   if (!flags.yes) printTransactions(await findTruncatedTransactions(directory, plan), output);
   const leaders = possibleLeaders(directory, nodeId, plan, output);
   if (leaders.includes(nodeId) && !flags.acceptLoss) {
-    return quarantineInstead(directory, { nodeId, leaders, plan: atCorruption }, flags, output);
+    return quarantineInstead(directory, { nodeId, leaders, plan: atCorruption, wasQuarantined }, flags, output);
   }
   if (!flags.yes) {
     output.line("Dry run: nothing was changed. Add --yes to truncate the log.");
@@ -182,11 +192,11 @@ function possibleLeaders(
  */
 async function quarantineInstead(
   directory: string,
-  { nodeId, leaders, plan }: { nodeId: number; leaders: readonly number[]; plan: TruncationPlan },
+  { nodeId, leaders, plan, wasQuarantined }: Omit<Repair, "atCorruption"> & { leaders: readonly number[] },
   flags: LogRepairFlags,
   output: Output,
 ): Promise<Result> {
-  const { topic, partition, fault } = plan.log;
+  const { topic, partition } = plan.log;
   const name = `${topic}-${partition}`;
   const others = leaders.filter((replica) => replica !== nodeId).join(", ");
   if (others === "") {
@@ -201,7 +211,7 @@ async function quarantineInstead(
   }
   const running = others.includes(",") ? `one of the nodes ${others}` : `node ${others}`;
   const advice = `start it while ${running} is running, which then becomes leader and refills this log`;
-  if (fault !== null) {
+  if (wasQuarantined) {
     throw new RepairRejectedError(
       `according to this data directory, node ${nodeId} may be in the ISR of ${name} or in its ELR: if it ` +
         "became leader with a truncated log, the other replicas would truncate theirs and lose records. There is " +

@@ -13,10 +13,14 @@ import { nodeDisk } from "@chronik/wal/node";
 import type { TruncationPlan } from "@chronik/wal/repair";
 import { finished } from "./repaired-log.ts";
 
+type Truncation = Pick<TruncationPlan, "log" | "lostOffsets" | "isEndLost"> & {
+  readonly place: { readonly offset: number };
+};
+
 /** Returns the transactions that keep records, but lose their marker or may have lost it. Changes nothing. */
 export async function findTruncatedTransactions(
   directory: string,
-  { log, place, lostOffsets, isEndLost }: TruncationPlan,
+  { log, place, lostOffsets, isEndLost }: Truncation,
 ): Promise<TruncatedTransaction[]> {
   if (lostOffsets === 0 && !isEndLost) return [];
   const kept = { startOffset: log.logStartOffset, endOffset: place.offset };
@@ -36,10 +40,7 @@ export async function findTruncatedTransactions(
   });
 }
 
-export function printTransactions(
-  transactions: readonly Pick<TruncatedTransaction, "producerId" | "offset" | "outcome">[],
-  output: Output,
-): void {
+export function printTransactions(transactions: readonly TruncatedTransaction[], output: Output): void {
   for (const { producerId, offset, outcome } of transactions) {
     const transaction = `The transaction of producer ${producerId} at offset ${offset}`;
     output.line(

@@ -527,9 +527,10 @@ describe("log repair", () => {
     expect(output.text).toContain("LOST: 1 offset (11).");
     await repair({ json: true, acceptLoss: true });
     expect(output.text).toContain('"isEstimate":true');
-    await expect(repair({ yes: true })).rejects.toThrow(/node 1 may be in the ISR of orders-0/);
-    expect(await served()).toBe("quarantined");
+    expect([await repair({ yes: true }), output.text]).toEqual([0, expect.stringContaining("is now quarantined")]);
     expect(output.text).toContain("LOST: 1 offset (11 to 11)");
+    expect(await served()).toBe("quarantined");
+    await expect(repair({ yes: true })).rejects.toThrow(/node 1 may be in the ISR of orders-0/);
     expect(output.text).not.toContain("intact now");
     expect(await repair({ yes: true, acceptLoss: true })).toBe(0);
     expect(await served()).toBe("0..11");
