@@ -24,6 +24,7 @@ const STACK_LENGTH_MAX = 4000;
  * take its place: an unclean election may have lost it, or a reset of the group may replay only the original.
  */
 const DEDUP_MS = 0;
+const OF_RETRIES = [QUEUE_HEADERS.attempts, QUEUE_HEADERS.attemptsMade, QUEUE_HEADERS.backoff];
 const OF_SCHEDULE: ReadonlySet<string> = new Set(Object.values(SCHEDULE_HEADERS));
 
 /** Converts what a handler has thrown to an error. Returns a generic one if reading its properties throws. */
@@ -37,15 +38,18 @@ export function toReadableError(thrown: unknown): Error {
   }
 }
 
-export function toDeadLetter({ record, group, deliveryCount, error }: Failure): SentRecord {
+export function toDeadLetter({ record, group, jobId, deliveryCount, error }: Failure): SentRecord {
   const { topic, partition, offset, value } = record;
   const message = truncate(messageOf(error), MESSAGE_LENGTH_MAX);
   const fields = { topic, partition, offset, group, "delivery.count": deliveryCount, message };
-  const omitted: string[] = [QUEUE_HEADERS.originalKey];
-  // If the record is itself a dead letter, it counts the attempts in another queue.
-  if (retryHeader(record, QUEUE_HEADERS.attemptsMade) === null) omitted.push(QUEUE_HEADERS.attemptsMade);
+  // If the record is itself a dead letter, some of its headers describe another queue.
+  const omitted: string[] = [
+    QUEUE_HEADERS.originalKey,
+    ...OF_RETRIES.filter((name) => retryHeader(record, name) === null),
+  ];
   const own = record.headers.filter(({ key }) => !key.startsWith(ERROR_HEADER_PREFIX) && !omitted.includes(key));
   const headers = withHeaders(own, {
+    ...(own.some(({ key }) => key === QUEUE_HEADERS.originalId) && { [QUEUE_HEADERS.originalId]: jobId }),
     ...Object.fromEntries(Object.entries(fields).map(([name, text]) => [ERROR_HEADER_PREFIX + name, text])),
     [QUEUE_HEADERS.errorStack]: stackOf(error, message),
   });

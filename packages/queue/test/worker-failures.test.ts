@@ -135,6 +135,22 @@ it("counts only its own attempts in the dead letter of a dead letter", async () 
   await kafka.untilRecords("dlq.dlq.twice", 1);
   expect(await second.getDeadLetters()).toMatchObject([{ attempts: 2 }]);
   expect(await first.getDeadLetters()).toMatchObject([{ attempts: 3 }]);
+  await second.redrive();
+  await kafka.untilRecords("dlq.dlq.twice", 2);
+  expect(await second.getDeadLetters()).toMatchObject([{ attempts: 2 }]);
+});
+
+it("gives the jobs of a dead-letter topic distinct ids", async () => {
+  const queue = openQueue("distinct", { brokers });
+  await queue.setup({ partitions: 1 });
+  await queue.add(1, { attempts: 2, backoff: DAY_MS });
+  await queue.add(2, { attempts: 1 });
+  const { failed } = openWorker("distinct", fail, { brokers });
+  await until(() => failed.length === 2);
+  await kafka.advanceTime(DAY_MS);
+  const { completed } = openWorker("dlq.distinct", () => {}, { brokers });
+  await until(() => completed.length === 2);
+  expect(completed.map(({ id }) => id).sort()).toEqual(["0:0", "0:1"]);
 });
 
 it("warns once if its group discards failed jobs", async () => {
