@@ -38,7 +38,7 @@ export function toReadableError(thrown: unknown): Error {
   }
 }
 
-export function toDeadLetter({ record, group, jobId, deliveryCount, error }: Failure): SentRecord {
+export function toDeadLetter({ record, group, deliveryCount, error }: Failure): SentRecord {
   const { topic, partition, offset, value } = record;
   const message = truncate(messageOf(error), MESSAGE_LENGTH_MAX);
   const fields = { topic, partition, offset, group, "delivery.count": deliveryCount, message };
@@ -49,7 +49,6 @@ export function toDeadLetter({ record, group, jobId, deliveryCount, error }: Fai
   ];
   const own = record.headers.filter(({ key }) => !key.startsWith(ERROR_HEADER_PREFIX) && !omitted.includes(key));
   const headers = withHeaders(own, {
-    ...(own.some(({ key }) => key === QUEUE_HEADERS.originalId) && { [QUEUE_HEADERS.originalId]: jobId }),
     ...Object.fromEntries(Object.entries(fields).map(([name, text]) => [ERROR_HEADER_PREFIX + name, text])),
     [QUEUE_HEADERS.errorStack]: stackOf(error, message),
   });

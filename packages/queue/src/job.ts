@@ -5,7 +5,6 @@ import { QUEUE_HEADERS, RESERVED_HEADERS } from "./headers.ts";
 import type { Job } from "./worker-types.ts";
 
 const FAILED_TOPIC = `${ERROR_HEADER_PREFIX}topic`;
-const POSITION = /^\d+:\d+$/;
 
 /** Returns the job of a delivery, before its data is parsed. `signal` is called when the job's signal is read. */
 export function toJob({ record, deliveryCount }: Delivery, signal: () => AbortSignal): Job<undefined> {
@@ -13,7 +12,10 @@ export function toJob({ record, deliveryCount }: Delivery, signal: () => AbortSi
   const visible = headers.filter((header) => !RESERVED_HEADERS.has(header.key));
   const attemptsOfCopies = Number(retryHeader(record, QUEUE_HEADERS.attemptsMade));
   return {
-    id: assignedIdOf(record) ?? `${partition}:${offset}`,
+    id:
+      lastHeader(record, QUEUE_HEADERS.originalId) ??
+      lastHeader(record, SCHEDULE_HEADERS.jobId) ??
+      `${partition}:${offset}`,
     name: lastHeader(record, QUEUE_HEADERS.name),
     topic,
     partition,
@@ -42,13 +44,6 @@ export function retryHeader(record: ConsumedRecord, name: string): string | null
   if (value === null) return null;
   const last = record.headers.findLast(({ key }) => key === name || key === FAILED_TOPIC)!;
   return last.key === name || lastHeader(record, FAILED_TOPIC) === record.topic ? value : null;
-}
-
-/** On a dead letter, an id that is a position in another topic is ignored, because it could equal another letter's. */
-function assignedIdOf(record: ConsumedRecord): string | null {
-  const id = lastHeader(record, QUEUE_HEADERS.originalId);
-  if (id === null) return lastHeader(record, SCHEDULE_HEADERS.jobId);
-  return POSITION.test(id) ? retryHeader(record, QUEUE_HEADERS.originalId) : id;
 }
 
 function lastHeader({ headers }: ConsumedRecord, name: string): string | null {

@@ -140,17 +140,14 @@ it("counts only its own attempts in the dead letter of a dead letter", async () 
   expect(await second.getDeadLetters()).toMatchObject([{ attempts: 2 }]);
 });
 
-it("gives the jobs of a dead-letter topic distinct ids", async () => {
-  const queue = openQueue("distinct", { brokers });
-  await queue.setup({ partitions: 1 });
-  await queue.add(1, { attempts: 2, backoff: DAY_MS });
-  await queue.add(2, { attempts: 1 });
-  const { failed } = openWorker("distinct", fail, { brokers });
-  await until(() => failed.length === 2);
-  await kafka.advanceTime(DAY_MS);
-  const { completed } = openWorker("dlq.distinct", () => {}, { brokers });
-  await until(() => completed.length === 2);
-  expect(completed.map(({ id }) => id).sort()).toEqual(["0:0", "0:1"]);
+it("keeps a jobId that looks like a position for a worker of the dead-letter topic", async () => {
+  const queue = openQueue("kept", { brokers });
+  await queue.setup();
+  await queue.add(1, { jobId: "42:1002", attempts: 2, backoff: 1 });
+  openWorker("kept", fail, { brokers });
+  const { completed } = openWorker("dlq.kept", () => {}, { brokers });
+  await until(() => completed.length === 1);
+  expect(completed[0]!.id).toBe("42:1002");
 });
 
 it("warns once if its group discards failed jobs", async () => {

@@ -278,7 +278,7 @@ describe("log repair with transactions", () => {
     await expect(drop({ yes: true })).rejects.toThrow(advice);
     await expect(drop({ yes: true, to: 15 })).rejects.toThrow(advice);
     await expect(drop({ yes: true, to: 12 })).rejects.toThrow("(3, 8, 13, 15)");
-    expect([await drop({ to: 13 }), output.text]).toEqual([0, expect.stringContaining("producer 7 at offset 12 may")]);
+    expect([await drop({ to: 13 }), output.text]).toEqual([0, expect.stringContaining("could deliver aborted")]);
     expect(await drop({ yes: true, to: 13 })).toBe(0);
     expect(output.text).toContain("LOST: 9 offsets (3, 8, 13 to 19)");
     expect(output.text).toContain("producer 7 at offset 12 may lose its marker");

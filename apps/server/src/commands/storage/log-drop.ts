@@ -7,7 +7,6 @@ import type { Output } from "@chronik/cli";
 import { counted } from "@chronik/common";
 import { type CorruptRange, type DropPlan, dropBatches, planDrop, storedSnapshots } from "@chronik/wal/internal";
 import { nodeDisk } from "@chronik/wal/node";
-import { findTruncatedTransactions, printTransactions } from "./log-transactions.ts";
 import { findLog, finished, flushBeforeChange, openAndClose, RepairRejectedError } from "./repaired-log.ts";
 
 /** What the loss of a batch can do to the state that is stored in an internal topic. */
@@ -73,9 +72,12 @@ export async function dropCorrupt(
   printPlan(plan, report, output);
   requireSafe({ directory, nodeId, plan: whole, undecided }, flags);
   if (!flags.yes) {
-    if (to !== undefined) {
-      const truncation = { log, place: { offset: to }, lostOffsets: log.logEndOffset - to, isEndLost: false };
-      printTransactions(await findTruncatedTransactions(directory, truncation), output);
+    // The affected transactions are known only after the earlier ranges have been dropped.
+    if (undecided.length > 0) {
+      output.line(
+        "  Transactions can lose their markers; the repair lists them. Keep their producers stopped until chronik " +
+          "status is healthy: their next commit could deliver aborted records.",
+      );
     }
     const andTruncate = to === undefined ? "" : " and truncate the log";
     output.line(`Dry run: nothing was changed. Add --yes to drop the corrupt batches${andTruncate}.`);

@@ -13,14 +13,10 @@ import { nodeDisk } from "@chronik/wal/node";
 import type { TruncationPlan } from "@chronik/wal/repair";
 import { finished } from "./repaired-log.ts";
 
-type Truncation = Pick<TruncationPlan, "log" | "lostOffsets" | "isEndLost"> & {
-  readonly place: { readonly offset: number };
-};
-
 /** Returns the transactions that keep records, but lose their marker or may have lost it. Changes nothing. */
 export async function findTruncatedTransactions(
   directory: string,
-  { log, place, lostOffsets, isEndLost }: Truncation,
+  { log, place, lostOffsets, isEndLost }: TruncationPlan,
 ): Promise<TruncatedTransaction[]> {
   if (lostOffsets === 0 && !isEndLost) return [];
   const kept = { startOffset: log.logStartOffset, endOffset: place.offset };
