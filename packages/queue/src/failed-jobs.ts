@@ -13,6 +13,7 @@ import { publicError } from "./connect.ts";
 import { QueueError, UnrecoverableError } from "./errors.ts";
 import { type Failure, toCopy, toDeadLetter, toScheduledCopy } from "./failure-records.ts";
 import { FailureWriter, WRITE_TIMEOUT_MS } from "./failure-writer.ts";
+import { FreshRead } from "./fresh-read.ts";
 import { DEFAULT_DELIVERY_LIMIT, type GroupSettings, type GroupSettingsCache } from "./group-settings.ts";
 import { type RetryPolicy, retryDelayMs } from "./retry-policy.ts";
 import { linkProblem, readScheduleLink, scheduleTopicOf } from "./schedule-topic.ts";
@@ -40,6 +41,7 @@ export class FailedJobs {
   readonly #writers = new Map<string, FailureWriter>();
   /** Null before the first scheduled copy, and after a failure. */
   #scheduleCheck: Promise<void> | null = null;
+  #link: FreshRead<string | null> | null = null;
   #compaction: { readonly isPossible: Promise<boolean>; readonly expiresAtMs: number } | null = null;
 
   constructor(cluster: Cluster, settings: GroupSettingsCache, onError: (error: Error) => void) {
@@ -112,23 +114,29 @@ export class FailedJobs {
     delayMs: number,
   ): Promise<"written" | "unavailable" | "rejected"> {
     const { topic } = attempt.record;
+    const scheduled = scheduleTopicOf(topic);
     try {
-      this.#scheduleCheck ??= within(WRITE_TIMEOUT_MS, this.#checkScheduleTopic(topic));
+      this.#scheduleCheck ??= this.#checkScheduleTopic(topic);
       await this.#scheduleCheck;
+      if (await this.#write(attempt, scheduled, toScheduledCopy(attempt, copy, delayMs))) {
+        // The topic may have been replaced since the first check.
+        await this.#checkScheduleTopic(topic);
+        return "written";
+      }
     } catch (error) {
       if (delayMs > 0) this.#report(`cannot apply the backoff of a job of ${topic}`, error);
       this.#scheduleCheck = null;
       return isRetriableError(error) ? "unavailable" : "rejected";
     }
-    const scheduled = scheduleTopicOf(topic);
-    if (await this.#write(attempt, scheduled, toScheduledCopy(attempt, copy, delayMs))) return "written";
     this.#scheduleCheck = null;
     return this.#writers.get(scheduled)?.isUnavailable ? "unavailable" : "rejected";
   }
 
   /** An ordinary topic of that name would accept a copy, and never deliver it. */
   async #checkScheduleTopic(topic: string): Promise<void> {
-    const problem = linkProblem(topic, await withRetries(() => readScheduleLink(this.#cluster, topic)));
+    const read = () => withRetries(() => readScheduleLink(this.#cluster, topic));
+    this.#link ??= new FreshRead(async () => linkProblem(topic, await within(WRITE_TIMEOUT_MS, read())));
+    const problem = await within(WRITE_TIMEOUT_MS, this.#link.get());
     if (problem !== null) throw new ClientError("REFUSED", problem);
   }
 

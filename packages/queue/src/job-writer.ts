@@ -1,5 +1,6 @@
 import { type Cluster, type RecordPosition, RecordSender, withDeadline, within } from "@chronik/client";
 import { QueueError } from "./errors.ts";
+import { FreshRead } from "./fresh-read.ts";
 import { type JobRecord, memoryOf } from "./job-record.ts";
 import { linkProblem, readScheduleLink, scheduleTopicOf } from "./schedule-topic.ts";
 import type { Compression } from "./types.ts";
@@ -36,8 +37,9 @@ export class JobWriter {
   /** Separate, so that a stalled schedule topic does not block immediate jobs. */
   readonly #immediateBudget: WriteBudget;
   readonly #scheduledBudget: WriteBudget;
-  #runningCheck: Promise<unknown> = Promise.resolve();
-  #nextCheck: Promise<string | null> | null = null;
+  readonly #link = new FreshRead(() =>
+    withDeadline(this.#options.deadlineMs, () => readScheduleLink(this.#cluster, this.#topic)),
+  );
 
   constructor(cluster: Cluster, topic: string, options: WriterOptions) {
     this.#cluster = cluster;
@@ -101,7 +103,7 @@ export class JobWriter {
   }
 
   async #requireLink(feature: string): Promise<void> {
-    const problem = await this.#check();
+    const problem = linkProblem(this.#topic, await this.#link.get());
     this.#wasLinked = problem === null;
     if (problem === null) return;
     const advice =
@@ -110,17 +112,6 @@ export class JobWriter {
         : `setup() could not enable it: ${this.setupProblem}; call it again once that has changed`;
     const message = `${feature} needs scheduling, but ${problem}; ${advice}`;
     throw new QueueError(message, { retriable: false, code: "SCHEDULING_UNAVAILABLE" });
-  }
-
-  /** Returns the result of a check that starts after this call. Concurrent callers share it, and resume in order. */
-  #check(): Promise<string | null> {
-    this.#nextCheck ??= this.#runningCheck.then(async () => {
-      this.#nextCheck = null;
-      const link = withDeadline(this.#options.deadlineMs, () => readScheduleLink(this.#cluster, this.#topic));
-      this.#runningCheck = Promise.allSettled([link]);
-      return linkProblem(this.#topic, await link);
-    });
-    return this.#nextCheck;
   }
 
   #fullError(): QueueError {

@@ -15,5 +15,6 @@ const worker = new Worker<{ to: string }>("emails", async (job) => console.log(`
 });
 
 await once(worker, "completed");
-await Promise.all([worker.close(), queue.close()]);
+await worker.close(); // first, because its handlers may still add jobs
+await queue.close();
 await kafka.close();

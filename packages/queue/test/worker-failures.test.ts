@@ -194,6 +194,21 @@ it("retries a replayed job whose earlier copy was delivered and then lost", asyn
   expect(letters.map(({ headers }) => headers["__dlq.errors.offset"])).toEqual(["1", "2"]);
 });
 
+it("loses no retry if the schedule topic is replaced by an ordinary one while it runs", async () => {
+  const queue = openQueue("swapped", { brokers });
+  await queue.setup();
+  await queue.add(1, { attempts: 2, backoff: 1 });
+  const { errors } = openWorker("swapped", fail, { brokers });
+  await kafka.untilRecords("dlq.swapped", 1);
+  await kafka.deleteTopic("swapped.scheduled");
+  await kafka.createTopic("swapped.scheduled");
+  await queue.add(2, { attempts: 2, backoff: 1 });
+  expect(await kafka.untilRecords("dlq.swapped", 2)).toMatchObject([{ value: "1" }, { value: "2" }]);
+  expect(errors).toContainEqual(
+    expect.objectContaining({ message: expect.stringContaining("cannot apply the backoff") }),
+  );
+});
+
 it("uses all of a job's attempts, without delays, if there is no schedule topic", async () => {
   const queue = openQueue("unscheduled", { brokers });
   await queue.setup({ attempts: 2 });
