@@ -9,6 +9,7 @@ import {
   checkShareSupport,
   OFFSET_RESET,
   readConfigs,
+  withRetries,
 } from "@chronik/client";
 import { errorCodes } from "@chronik/kafka-protocol";
 import { SCHEDULE_SOURCE, SCHEDULE_TARGET } from "@chronik/kafka-protocol/internal";
@@ -146,8 +147,10 @@ async function apply(
   for (const { error } of (await addTopics(cluster, topics)).toReversed()) {
     if (error !== null && error.kafkaCode !== errorCodes.TOPIC_ALREADY_EXISTS) throw error;
   }
-  if (deadLetterTopic)
+  if (deadLetterTopic) {
     await configure(cluster, { type: "topic", name: deadLetterTopic }, { [ACCEPTS_DEAD_LETTERS]: true });
+    await warnIfCompacted(cluster, deadLetterTopic);
+  }
   const resource = { type: "group", name: group } as const;
   await configure(cluster, resource, {
     "share.delivery.count.limit": attempts,
@@ -164,6 +167,22 @@ async function apply(
     });
   }
   return scheduleProblem ?? rejectionOf(enableScheduling(cluster, topic));
+}
+
+/** Not an error, because released programs set up such queues. */
+async function warnIfCompacted(cluster: Cluster, deadLetterTopic: string): Promise<void> {
+  const configs = await withRetries(() => readConfigs(cluster, { type: "topic", name: deadLetterTopic })).catch(
+    (error) => {
+      // The check is optional, so that `setup` needs no further permission.
+      if (error instanceof ClientError && error.kafkaCode === errorCodes.TOPIC_AUTHORIZATION_FAILED) return [];
+      throw error;
+    },
+  );
+  if (!configs.some(({ name, value }) => name === "cleanup.policy" && value?.includes("compact"))) return;
+  const effect = "keeps only the last dead letter of each key and rejects those without one";
+  process.emitWarning(`${deadLetterTopic} is compacted, so it ${effect}; set its cleanup.policy to delete`, {
+    type: "QueueWarning",
+  });
 }
 
 async function addScheduleTopic(cluster: Cluster, topic: string, replicationFactor: number | undefined): Promise<void> {

@@ -121,6 +121,15 @@ it("replaces the maximum of the group's backoff together with its delay", async 
   await expect(queue.setup({ backoff: 2000 })).resolves.toBeUndefined();
 });
 
+it("warns of a compacted dead-letter topic", async () => {
+  const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
+  onTestFinished(() => warn.mockRestore());
+  await openQueue("plain", { brokers }).setup();
+  await kafka.createTopic({ name: "dlq.compacted", configs: { "cleanup.policy": "compact,delete" } });
+  await openQueue("compacted", { brokers }).setup();
+  expect(warn.mock.calls).toMatchObject([[expect.stringContaining("dlq.compacted is compacted"), {}]]);
+});
+
 it("names the argument of setup() that is invalid", async () => {
   await expect(openQueue("own", { brokers }).setup({ deadLetterTopic: "own" })).rejects.toThrow("deadLetterTopic must");
   await expect(openQueue("a:b", { brokers }).setup()).rejects.toThrow(/^(?!.*dlq).*a:b/);
