@@ -97,14 +97,14 @@ export const CRASH_BUGS: readonly CrashBug[] = [
   {
     name: "recovery truncates segments before the copies of their batches are durable",
     package: "wal",
-    find: "        file.datasyncNow();\n      } finally {\n        file.close();\n      }\n    }\n  }\n\n  #partOf",
-    replace: "      } finally {\n        file.close();\n      }\n    }\n  }\n\n  #partOf",
+    find: "        file.datasyncNow();\n      } finally {\n        file.close();\n      }\n    }\n  }\n\n  /** Returns each batch",
+    replace: "      } finally {\n        file.close();\n      }\n    }\n  }\n\n  /** Returns each batch",
   },
   {
     name: "recovery relies on copies whose directory entries are not synced",
     package: "wal",
-    find: ", directory]) disk.syncFolderNow(each);\n    if (isWhole)",
-    replace: ", directory]) void each;\n    if (isWhole)",
+    find: ", directory]) disk.syncFolderNow(each);\n    return isWhole",
+    replace: ", directory]) void each;\n    return isWhole",
   },
   {
     name: "a checkpoint is renamed into place before its bytes are on disk (KAFKA-16541)",
