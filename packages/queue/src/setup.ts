@@ -28,6 +28,8 @@ const BACKOFF_MAX = "share.release.backoff.max.ms";
 const COPY_HEADERS = "errors.deadletterqueue.copy.headers.enable";
 /** Selects the cluster's default for `partitions` and `replicationFactor`. */
 const CLUSTER_DEFAULT = -1;
+/** If the cluster compacted new topics by default, a job would replace an earlier one with the same key. */
+const NOT_COMPACTED = { name: "cleanup.policy", value: "delete" };
 /** Small segments and early compaction keep the topic short, so that a new leader loads it quickly. */
 const SCHEDULE_TOPIC_CONFIGS = [
   { name: "cleanup.policy", value: "compact" },
@@ -141,8 +143,9 @@ async function apply(
   const scheduleProblem = await rejectionOf(addScheduleTopic(cluster, topic, replicationFactor));
   // A new topic opts in when it is created, which needs no permission to alter it.
   const configs = scheduleProblem === null ? [{ name: SCHEDULE_SOURCE, value: scheduleTopicOf(topic) }] : [];
-  const topics = [{ name: topic, partitions, replicationFactor, configs }];
-  if (deadLetterTopic) topics.unshift({ name: deadLetterTopic, partitions: 1, replicationFactor, configs: [] });
+  const topics = [{ name: topic, partitions, replicationFactor, configs: [NOT_COMPACTED, ...configs] }];
+  if (deadLetterTopic)
+    topics.unshift({ name: deadLetterTopic, partitions: 1, replicationFactor, configs: [NOT_COMPACTED] });
   // If both names are invalid, the error names the one that the caller has chosen.
   for (const { error } of (await addTopics(cluster, topics)).toReversed()) {
     if (error !== null && error.kafkaCode !== errorCodes.TOPIC_ALREADY_EXISTS) throw error;

@@ -5,7 +5,7 @@ import { Cluster, readConfigs, resetOffsets } from "@chronik/client";
 import { type Job, UnrecoverableError } from "@chronik/queue";
 import { type RunningNode, startNode } from "@chronik/server";
 import { afterAll, afterEach, beforeAll, expect, it, onTestFinished, vi } from "vitest";
-import { FAST, openQueue, openWorker, until } from "./fixture.ts";
+import { FAST, openNode, openQueue, openWorker, until } from "./fixture.ts";
 
 let kafka: RunningNode;
 let brokers: string[];
@@ -119,6 +119,16 @@ it("replaces the maximum of the group's backoff together with its delay", async 
   const kept = expect.objectContaining({ name: "share.release.backoff.max.ms", value: "400" });
   expect(await readConfigs(cluster, { type: "group", name: "replaced" })).toContainEqual(kept);
   await expect(queue.setup({ backoff: 2000 })).resolves.toBeUndefined();
+});
+
+it("creates topics that are not compacted, whatever the cluster's default is", async () => {
+  const node = await openNode({ configs: { "log.cleanup.policy": "compact" } });
+  await openQueue("jobs", { brokers: node.brokers }).setup();
+  const cluster = new Cluster([{ host: "127.0.0.1", port: node.port }]);
+  onTestFinished(() => cluster.close());
+  const policy = expect.objectContaining({ name: "cleanup.policy", value: "delete" });
+  for (const name of ["jobs", "dlq.jobs"])
+    expect(await readConfigs(cluster, { type: "topic", name })).toContainEqual(policy);
 });
 
 it("warns of a compacted dead-letter topic", async () => {
