@@ -74,7 +74,7 @@ it("grows from three nodes to five and shrinks again without losing records", { 
   const rejected = await member(1, "remove", "5");
   expect(rejected).toMatchObject({
     code: 1,
-    stderr: expect.stringMatching(/replicas of 1 partitions.*\n {2}temporary-0/),
+    stderr: expect.stringMatching(/replicas of 1 partition;.*\n {2}temporary-0/),
   });
   await other.stop();
   expect(await other.consume()).toEqual(Array.from({ length: other.acknowledged }, (_, value) => value));
