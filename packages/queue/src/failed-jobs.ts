@@ -5,8 +5,8 @@ import {
   isRetriableError,
   mayBeCompacted,
   type SentRecord,
+  withDeadline,
   within,
-  withRetries,
 } from "@chronik/client";
 import { nodeClock } from "@chronik/common";
 import { publicError } from "./connect.ts";
@@ -134,8 +134,9 @@ export class FailedJobs {
 
   /** An ordinary topic of that name would accept a copy, and never deliver it. */
   async #checkScheduleTopic(topic: string): Promise<void> {
-    const read = () => withRetries(() => readScheduleLink(this.#cluster, topic));
-    this.#link ??= new FreshRead(async () => linkProblem(topic, await within(WRITE_TIMEOUT_MS, read())));
+    const read = () => withDeadline(WRITE_TIMEOUT_MS, () => readScheduleLink(this.#cluster, topic));
+    this.#link ??= new FreshRead(async () => linkProblem(topic, await read()));
+    // The read may have to wait for the one in flight.
     const problem = await within(WRITE_TIMEOUT_MS, this.#link.get());
     if (problem !== null) throw new ClientError("REFUSED", problem);
   }

@@ -56,17 +56,18 @@ export async function repairLog(argument: string, flags: LogRepairFlags, output:
       if (flags.json) output.json(report);
       return 0;
     }
-    const { journaled, fault } = findLog(directory, flags.partition);
+    const found = findLog(directory, flags.partition);
     // Until recovery, a plan counts the records after the checkpoint as lost.
-    if (flags.yes && journaled) await openAndClose(directory);
-    const log = findLog(directory, flags.partition);
+    const recovers = flags.yes && found.journaled;
+    if (recovers) await openAndClose(directory);
+    const log = recovers ? findLog(directory, flags.partition) : found;
     const planUpTo = (to?: number) => planTruncation({ disk: nodeDisk, framing: kafkaBatchFraming }, log, to);
     const atCorruption = planUpTo();
     rejectDeletedCorruption(atCorruption, flags);
     const plan = flags.to === undefined ? atCorruption : planUpTo(flags.to);
     const result = await runRepair(
       directory,
-      { nodeId: meta.nodeId, plan, atCorruption, wasQuarantined: fault !== null },
+      { nodeId: meta.nodeId, plan, atCorruption, wasQuarantined: found.fault !== null },
       flags,
       flags.json ? SILENT : output,
     );
@@ -198,8 +199,8 @@ async function quarantineInstead(
 ): Promise<Result> {
   const { topic, partition } = plan.log;
   const name = `${topic}-${partition}`;
-  const others = leaders.filter((replica) => replica !== nodeId).join(", ");
-  if (others === "") {
+  const others = leaders.filter((replica) => replica !== nodeId);
+  if (others.length === 0) {
     throw new RepairRejectedError(
       `according to this data directory, node ${nodeId} is the only member of the ISR of ${name} and will ` +
         "remain so: the other replicas may lack records, and would truncate their logs to match this one. " +
@@ -209,7 +210,7 @@ async function quarantineInstead(
         "to continue with what is left here, truncate with --yes --accept-loss",
     );
   }
-  const running = others.includes(",") ? `one of the nodes ${others}` : `node ${others}`;
+  const running = `${others.length > 1 ? "one of the nodes" : "node"} ${others.join(", ")}`;
   const advice = `start it while ${running} is running, which then becomes leader and refills this log`;
   if (wasQuarantined) {
     throw new RepairRejectedError(
