@@ -6,7 +6,13 @@ export type { ConfigProblem, ParsedConfig } from "./config/parsed-config.ts";
 export * from "./config/redrive-progress.ts";
 export * from "./config/scheduling.ts";
 export { THROTTLE_MARKER } from "./config/throttle-marker.ts";
-export { crcOfWholeBatch, OFFSET_ATTRIBUTES, OFFSET_CRC, stampExactTimestamp } from "./records/batch-header.ts";
+export {
+  crcOfWholeBatch,
+  OFFSET_ATTRIBUTES,
+  OFFSET_CRC,
+  stampExactTimestamp,
+  stampFrame,
+} from "./records/batch-header.ts";
 export { RecordsCheck } from "./records/check-records.ts";
 export type { CompressionTarget } from "./records/compression.ts";
 export { partitionOf } from "./records/partitioner.ts";

@@ -105,6 +105,11 @@ export interface BatchFraming {
    */
   checksum?(batch: Uint8Array): number;
   /**
+   * Overwrites a header, so that it has these offsets and this epoch and spans all of `batch`, but keeps the stored
+   * checksum. Optional: it lets a repair establish that corrupt bytes were exactly one batch.
+   */
+  stamp?(batch: Uint8Array, frame: Pick<BatchFrame, "baseOffset" | "lastOffset" | "leaderEpoch">): void;
+  /**
    * Whether an intact batch from another replica is the one that was corrupted, given that it has the same offsets,
    * leader epoch and size. Default: true. Throws only what `corrupt` throws.
    *

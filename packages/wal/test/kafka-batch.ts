@@ -33,6 +33,14 @@ export const framing: BatchFraming = {
     const stated = new DataView(batch.buffer, batch.byteOffset, batch.byteLength).getUint32(CRC_AT);
     return crc32cConcat(crc32c(batch.subarray(0, CHECKED_FROM)), stated, batch.length - CHECKED_FROM);
   },
+  stamp(batch, { baseOffset, lastOffset, leaderEpoch }) {
+    const view = new DataView(batch.buffer, batch.byteOffset, batch.byteLength);
+    view.setBigInt64(0, BigInt(baseOffset));
+    view.setInt32(8, batch.length - 12);
+    view.setInt32(12, leaderEpoch);
+    view.setInt8(16, 2);
+    view.setInt32(23, lastOffset - baseOffset);
+  },
   remainder(batch, offset) {
     if (new DataView(batch.buffer, batch.byteOffset).getInt32(57) > 0) return null;
     const { lastOffset, leaderEpoch } = framing.frame(batch, 0)!;

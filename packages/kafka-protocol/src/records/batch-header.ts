@@ -27,6 +27,7 @@ const OFFSET_LEADER_EPOCH = 12;
 const OFFSET_MAGIC = 16;
 export const OFFSET_CRC = 17;
 export const OFFSET_ATTRIBUTES = 21;
+const OFFSET_LAST_OFFSET_DELTA = 23;
 const OFFSET_BASE_TIMESTAMP = 27;
 const OFFSET_MAX_TIMESTAMP = 35;
 
@@ -95,7 +96,7 @@ export function readBatchHeader(bytes: Uint8Array, position = 0): BatchHeaderRes
       magic: BATCH_MAGIC,
       crc: int32At(bytes, position + OFFSET_CRC) >>> 0,
       attributes: int16At(bytes, position + OFFSET_ATTRIBUTES),
-      lastOffsetDelta: int32At(bytes, position + 23),
+      lastOffsetDelta: int32At(bytes, position + OFFSET_LAST_OFFSET_DELTA),
       baseTimestamp: int64At(bytes, position + OFFSET_BASE_TIMESTAMP),
       maxTimestamp: int64At(bytes, position + OFFSET_MAX_TIMESTAMP),
       producerId: int64At(bytes, position + 43),
@@ -133,6 +134,18 @@ export function stampBaseOffset(bytes: Uint8Array, position: number, baseOffset:
 /** Sets the partition leader epoch of the batch at `position`. The CRC stays valid. */
 export function stampPartitionLeaderEpoch(bytes: Uint8Array, position: number, leaderEpoch: number): void {
   setInt32At(bytes, position + OFFSET_LEADER_EPOCH, leaderEpoch);
+}
+
+/** Overwrites the header fields that locate a batch in a log, so that it spans all of `batch`. Keeps the stored CRC. */
+export function stampFrame(
+  batch: Uint8Array,
+  { baseOffset, lastOffset, leaderEpoch }: Readonly<Record<"baseOffset" | "lastOffset" | "leaderEpoch", number>>,
+): void {
+  stampBaseOffset(batch, 0, baseOffset);
+  setInt32At(batch, OFFSET_LENGTH, batch.length - BATCH_LENGTH_END);
+  stampPartitionLeaderEpoch(batch, 0, leaderEpoch);
+  batch[OFFSET_MAGIC] = BATCH_MAGIC;
+  setInt32At(batch, OFFSET_LAST_OFFSET_DELTA, lastOffset - baseOffset);
 }
 
 /**

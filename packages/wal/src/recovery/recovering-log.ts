@@ -20,7 +20,7 @@ import { foreignFiles, keepUnknown } from "./keep-unknown.ts";
 import { KeptBatches } from "./kept-batches.ts";
 import { type LogPlan, neededStored } from "./replay-plan.ts";
 import { ReplayTarget } from "./replay-target.ts";
-import { bytesOf, type FoundBatch, failsOwnChecksum, type StoredFrame } from "./stored-batches.ts";
+import { bytesOf, corruptBytesOf, type FoundBatch, failsOwnChecksum, type StoredFrame } from "./stored-batches.ts";
 import type { SurplusPart } from "./unknown-bytes.ts";
 
 /** Bytes at the end of the checkpointed data that are verified, with checksums, if the journal has more for the log. */
@@ -217,7 +217,7 @@ export class RecoveringLog {
     }
   }
 
-  /** Preserves the segments in which the replay replaces a corrupt batch with zeros, for manual recovery. */
+  /** Preserves the segments in which the replay overwrites a corrupt batch, for manual recovery. */
   #keepCorrupt(baseOffsets: readonly number[]): void {
     const { directory, context } = this.#home;
     const { disk } = context;
@@ -281,7 +281,7 @@ export class RecoveringLog {
   /** Keeps the offsets and the size of a corrupt batch, so that the later batches follow it and a repair can drop it. */
   #appendCorrupt(target: ReplayTarget, batch: FoundBatch): void {
     const { baseOffset, lastOffset, leaderEpoch, sizeBytes } = batch;
-    const bytes = failsOwnChecksum(this.#home.context.framing, batch) ? batch.bytes : new Uint8Array(sizeBytes);
+    const bytes = corruptBytesOf(this.#home.context.framing, batch);
     this.#beginWhereDeleted();
     const error = target.appendCorrupt({ baseOffset, lastOffset, leaderEpoch, sizeBytes, maxTimestamp: -1 }, bytes);
     this.#corrupt.push({ offset: baseOffset, error });

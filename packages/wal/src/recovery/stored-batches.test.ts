@@ -5,7 +5,7 @@ import { segmentFile, WalFixture } from "../../test/wal-fixture.ts";
 import { readAll, SMALL, WAL_DIRECTORY } from "../../test/wal-rig.ts";
 import { inspectWal } from "../inspect/wal-directory.ts";
 import { dropBatches } from "../repair/drop-batches.ts";
-import { type DropPlan, planDrop } from "../repair/plan-drop.ts";
+import { type DropPlan, type DropVisitor, planDrop } from "../repair/plan-drop.ts";
 import type { SimDisk } from "../testing/sim-disk.ts";
 
 const OPTIONS = {
@@ -51,10 +51,10 @@ class Scenario {
     }
   }
 
-  plan(): DropPlan {
+  plan(corrupt: DropVisitor["corrupt"] = () => {}): DropPlan {
     const { disk } = this.fixture;
     const stored = inspectWal(disk, WAL_DIRECTORY, framing).logs[0]!;
-    const scan = planDrop({ disk, framing }, stored, { batch() {}, corrupt() {} });
+    const scan = planDrop({ disk, framing }, stored, { batch() {}, corrupt });
     let next = scan.next();
     for (; !next.done; next = scan.next()) next.value.run(() => {});
     return next.value;
@@ -105,6 +105,16 @@ describe.each(Object.entries(FIELDS))("a crash after corruption of a large batch
     for (const bytes of found) {
       expect(scenario.saved().some((saved) => saved.includes(bytes.subarray(0, LARGE_BYTES)))).toBe(true);
     }
+  });
+
+  test("keeps the boundaries of the batches for the repair", () => {
+    const scenario = new Scenario();
+    for (const offset of [8, 10]) scenario.corrupt(offset, at);
+    scenario.fixture.open();
+    scenario.fixture.close();
+    const ranges: unknown[] = [];
+    scenario.plan((range) => ranges.push(range));
+    expect(ranges).toMatchObject([{ offset: 8, endOffset: 12, smallestBatchBytes: LARGE_BYTES }]);
   });
 
   test.each(["LcLLsts", "LcLLLtLs", "LLLs"])("loses only that batch after the steps %s", (steps) => {

@@ -57,3 +57,14 @@ export function failsOwnChecksum(framing: BatchFraming, batch: FoundBatch): bool
   const fields = ["baseOffset", "lastOffset", "leaderEpoch", "sizeBytes"] as const;
   return fields.every((field) => header?.[field] === batch[field]) && !framing.verify(batch.bytes);
 }
+
+/**
+ * Returns the bytes that represent a corrupt batch in the recovered log. No reader accepts them. If the framing allows
+ * it, their header keeps the batch's boundaries, which a repair needs after the journal is gone.
+ */
+export function corruptBytesOf(framing: BatchFraming, batch: FoundBatch): Uint8Array {
+  if (failsOwnChecksum(framing, batch)) return batch.bytes;
+  const bytes = new Uint8Array(batch.sizeBytes);
+  framing.stamp?.(bytes, batch);
+  return failsOwnChecksum(framing, { ...batch, bytes }) ? bytes : bytes.fill(0);
+}

@@ -15,6 +15,8 @@ import { openSalvaging } from "./open-salvaging.ts";
 import { isEndLost } from "./plan-truncation.ts";
 
 const STEP_BYTES = 1024 * 1024;
+/** A larger range is not read into memory to test whether it is one batch. */
+const ONE_BATCH_BYTES_MAX = 128 * 1024 * 1024;
 
 /** A plan for removing only the corrupt batches of a log. All other records keep their offsets. */
 export interface DropPlan {
@@ -43,7 +45,7 @@ export interface CorruptSegment {
 export interface DropVisitor {
   /** The bytes are valid during the call only. */
   batch(bytes: Uint8Array): void;
-  /** `smallestBatchBytes` is null unless the headers in the range account for exactly its bytes and its offsets. */
+  /** `smallestBatchBytes` is null unless the boundaries of all batches in the range are known. */
   corrupt(range: CorruptRange & { readonly smallestBatchBytes: number | null }): void;
 }
 
@@ -108,7 +110,8 @@ function* walk(
       const end = yield* nextIntactBatch(searched, at);
       const range = { ...at, endOffset: end.offset, endPosition: end.position };
       found.ranges.push(range);
-      visitor.corrupt({ ...range, smallestBatchBytes: yield* smallestBatchIn(searched, range) });
+      const smallestBatchBytes = (yield* smallestBatchIn(searched, range)) ?? (yield* sizeIfOneBatch(searched, range));
+      visitor.corrupt({ ...range, smallestBatchBytes });
       at = end;
     }
   }
@@ -126,4 +129,13 @@ function* smallestBatchIn(searched: SearchedSegment, range: CorruptRange): Scan<
     position += frame.sizeBytes;
   }
   return position === range.endPosition && offset === range.endOffset ? smallest : null;
+}
+
+/** Returns the size of the range if its checksum proves that it is one batch with a corrupt header, and else null. */
+function* sizeIfOneBatch({ reader, framing }: SearchedSegment, range: CorruptRange): Scan<number | null> {
+  const sizeBytes = range.endPosition - range.position;
+  if (framing.stamp === undefined || sizeBytes < framing.headerBytes || sizeBytes > ONE_BATCH_BYTES_MAX) return null;
+  const batch = (yield* reader.read(range.position, sizeBytes)).slice();
+  framing.stamp(batch, { baseOffset: range.offset, lastOffset: range.endOffset - 1, leaderEpoch: 0 });
+  return framing.verify(batch) ? sizeBytes : null;
 }

@@ -285,27 +285,48 @@ describe("log repair with transactions", () => {
     expect(await served()).toEqual([0, 1, 2, 4, 5, 6, 7, 9, 10, 11, 12]);
   });
 
+  /** Appends batches of two records after an open transaction, and returns a function that corrupts one. */
+  async function appendToOpenTransaction(offsets: number[]) {
+    await setup([], { hasSnapshot: false });
+    const position = statSync(data.segment(7)).size;
+    const record = { timestamp: 1, key: null, value: new Uint8Array(30) };
+    const batches = offsets.map((baseOffset) => {
+      const bytes = encodeBatch({ baseOffset, partitionLeaderEpoch: 0, records: [record, record] });
+      return { bytes, baseOffset, lastOffset: baseOffset + 1, leaderEpoch: 0, maxTimestamp: 1 };
+    });
+    await data.withWal((wal) => {
+      const log = [...wal.partitions()][0]!;
+      log.configure({ segmentBytesMax: Number.MAX_SAFE_INTEGER });
+      log.appendAsLeader(batches, () => {});
+    });
+    return (index: number, at: number) => data.rot(data.segment(7), position + index * batches[0]!.bytes.length + at);
+  }
+
   it.each([[[20]], [[20, 22]]])(
     "drops the batches %j in an open transaction if their headers match the gap",
     async (offsets) => {
-      await setup([], { hasSnapshot: false });
-      const position = statSync(data.segment(7)).size;
-      const record = { timestamp: 1, key: null, value: new Uint8Array(30) };
-      const batches = offsets.map((baseOffset) => {
-        const bytes = encodeBatch({ baseOffset, partitionLeaderEpoch: 0, records: [record, record] });
-        return { bytes, baseOffset, lastOffset: baseOffset + 1, leaderEpoch: 0, maxTimestamp: 1 };
-      });
-      await data.withWal((wal) => {
-        const log = [...wal.partitions()][0]!;
-        log.configure({ segmentBytesMax: Number.MAX_SAFE_INTEGER });
-        log.appendAsLeader(batches, () => {});
-      });
-      for (const [index, { bytes }] of batches.entries())
-        data.rot(data.segment(7), position + index * bytes.length + 70);
+      const corrupt = await appendToOpenTransaction(offsets);
+      for (const index of offsets.keys()) corrupt(index, 70);
       expect([await drop({ yes: true }), output.text]).toEqual([
         0,
         expect.stringContaining(`(20 to ${offsets.at(-1)! + 1})`),
       ]);
     },
   );
+
+  it.each([0, 7, 8, 11, 15, 16, 23, 26])(
+    "drops a batch in an open transaction whose header byte %i is corrupt",
+    async (at) => {
+      (await appendToOpenTransaction([20, 22]))(0, at);
+      expect([await drop({ yes: true }), output.text]).toEqual([0, expect.stringContaining("(20 to 21)")]);
+      expect((await served()).at(-1)).toBe(22);
+    },
+  );
+
+  it("does not take two corrupt batches in an open transaction for one", async () => {
+    const corrupt = await appendToOpenTransaction([20, 22, 24]);
+    corrupt(0, 11);
+    corrupt(1, 70);
+    await expect(drop({ yes: true })).rejects.toThrow("may include a transaction marker");
+  });
 });

@@ -6,7 +6,7 @@ import {
   readBatchHeader,
   verifyBatchCrc,
 } from "@chronik/kafka-protocol";
-import { crcOfWholeBatch, OFFSET_ATTRIBUTES, OFFSET_CRC } from "@chronik/kafka-protocol/internal";
+import { crcOfWholeBatch, OFFSET_ATTRIBUTES, OFFSET_CRC, stampFrame } from "@chronik/kafka-protocol/internal";
 import type { BatchFraming } from "@chronik/wal";
 import { hasRemovedTombstones, TOMBSTONES_REMOVED_MS } from "./removed-tombstones.ts";
 
@@ -22,6 +22,7 @@ export const kafkaBatchFraming: BatchFraming = {
   },
   verify: (batch) => verifyBatchCrc(batch, 0),
   checksum: crcOfWholeBatch,
+  stamp: stampFrame,
   isCopyOf(batch, corrupt) {
     const read = readBatchHeader(batch);
     if (!read.ok) return false;
