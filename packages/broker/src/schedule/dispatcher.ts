@@ -8,7 +8,7 @@
  *
  * A new leader that finds an outbox repeats step 2, and the target recognizes the sequence numbers.
  */
-import { decodeRecords, errorCodes, errorInfo } from "@chronik/kafka-protocol";
+import { decodeRecords, errorCodes, errorInfo, readBatches } from "@chronik/kafka-protocol";
 import type { TopicImage } from "../metadata/index.ts";
 import { partitionConfig } from "../partitions/index.ts";
 import type { Done, DueRecord, ScheduleLog } from "./schedule-log.ts";
@@ -44,6 +44,12 @@ export class Dispatcher {
   get earliestMs(): number {
     const { index, outbox } = this.#options.state;
     return Math.min(index.earliestMs, this.#pending().length > 0 ? outbox!.dueMs : Number.POSITIVE_INFINITY);
+  }
+
+  /** The number of records that have left the index, but are not known to be committed in the target. */
+  get pendingCount(): number {
+    const batches = this.#pending().flatMap(({ bytes }) => [...readBatches(bytes)]);
+    return batches.reduce((sum, { header }) => sum + header.recordsCount, 0);
   }
 
   /** Starts the next step and returns true, or returns false if there is nothing to do. The log must be loaded. */

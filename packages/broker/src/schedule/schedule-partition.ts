@@ -33,6 +33,7 @@ export interface ScheduleSummary {
   readonly target: string;
   /** Until it is true, the counts are incomplete. */
   readonly isLoaded: boolean;
+  /** Includes the jobs that are being delivered. */
   readonly delayedCount: number;
   readonly scheduleCount: number;
   /** Records taken for delivery since this node began to lead the topic. */
@@ -91,7 +92,7 @@ export class SchedulePartition {
       topic,
       target: config.scheduleTarget!,
       isLoaded,
-      delayedCount: index.count(TYPES.job),
+      delayedCount: index.count(TYPES.job) + this.#dispatcher.pendingCount,
       scheduleCount: index.count(TYPES.repeating),
       deliveredCount: this.#dispatcher.deliveredCount,
       lateMs: isLoaded ? Math.max(0, nowMsOf(this.#services) - this.#dispatcher.earliestMs) : 0,

@@ -18,6 +18,7 @@ import { WalError } from "@chronik/wal";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { ClusterClock } from "../controller/index.ts";
 import { assemblyOf } from "../node/broker-node.ts";
+import { RoutedAppender } from "../partitions/produce/routed-appender.ts";
 import { SimClient } from "../testing/sim-client.ts";
 import { SimNode } from "../testing/sim-node.ts";
 import { ScheduleLog } from "./schedule-log.ts";
@@ -250,6 +251,19 @@ test("jobs wait, and the reason is reported, while the target is missing or has 
   alter("jobs", "chronik.schedule.source", "jobs.scheduled");
   sim.advance(2000);
   expect([values(), summary().problem]).toEqual([["after"], null]);
+});
+
+test("jobs count as delayed until the target has them", () => {
+  const { sim, send, values, summary } = start();
+  send(["a", "b"].map((value) => ({ "delay-ms": 1000, value })));
+  const append = vi.spyOn(RoutedAppender.prototype, "append");
+  onTestFinished(() => append.mockRestore());
+  append.mockImplementation((_, done) => done({ error: errorCodes.NOT_ENOUGH_REPLICAS, message: null }));
+  sim.advance(3000);
+  expect([values(), summary()]).toMatchObject([[], { delayedCount: 2, deliveredCount: 2 }]);
+  append.mockRestore();
+  sim.advance(3000);
+  expect([values(), summary().delayedCount]).toEqual([["a", "b"], 0]);
 });
 
 test("partitions by key, and gives each record of a compacted target a key of its own", () => {
