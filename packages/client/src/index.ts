@@ -80,7 +80,7 @@ export { NO_SCHEDULE_TOPIC, QUEUE_HEADERS, scheduleTopicOf } from "./queues/name
 export { hasNoOffsetsTopic } from "./queues/offsets-topic.ts";
 export { checkGroupExists, groupWarning, OFFSET_RESET, type QueueCounts, queueCounts } from "./queues/queue-counts.ts";
 export { type RedriveOptions, type RedriveResult, redrive } from "./queues/redrive.ts";
-export { mayBeCompacted, withGzipFallback } from "./queues/rewrite-job.ts";
+export { mayBeCompacted, readCompaction, withGzipFallback } from "./queues/rewrite-job.ts";
 export { listSchedules, type Schedule } from "./queues/schedules.ts";
 export { findUnsafeCancellations, findUnsafeRemovals } from "./reassignments/dry-run.ts";
 // Reassignments and leader elections.

@@ -8,6 +8,7 @@ import {
   changeConfigs,
   checkShareSupport,
   OFFSET_RESET,
+  readCompaction,
   readConfigs,
   withRetries,
 } from "@chronik/client";
@@ -150,10 +151,9 @@ async function apply(
   for (const { error } of (await addTopics(cluster, topics)).toReversed()) {
     if (error !== null && error.kafkaCode !== errorCodes.TOPIC_ALREADY_EXISTS) throw error;
   }
-  if (deadLetterTopic) {
+  if (deadLetterTopic)
     await configure(cluster, { type: "topic", name: deadLetterTopic }, { [ACCEPTS_DEAD_LETTERS]: true });
-    await warnIfCompacted(cluster, deadLetterTopic);
-  }
+  await warnIfCompacted(cluster, topic, deadLetterTopic);
   const resource = { type: "group", name: group } as const;
   await configure(cluster, resource, {
     "share.delivery.count.limit": attempts,
@@ -172,20 +172,22 @@ async function apply(
   return scheduleProblem ?? rejectionOf(enableScheduling(cluster, topic));
 }
 
-/** Not an error, because released programs set up such queues. */
-async function warnIfCompacted(cluster: Cluster, deadLetterTopic: string): Promise<void> {
-  const configs = await withRetries(() => readConfigs(cluster, { type: "topic", name: deadLetterTopic })).catch(
-    (error) => {
-      // The check is optional, so that `setup` needs no further permission.
-      if (error instanceof ClientError && error.kafkaCode === errorCodes.TOPIC_AUTHORIZATION_FAILED) return [];
-      throw error;
-    },
-  );
-  if (!configs.some(({ name, value }) => name === "cleanup.policy" && value?.includes("compact"))) return;
-  const effect = "keeps only the last dead letter of each key and rejects those without one";
-  process.emitWarning(`${deadLetterTopic} is compacted, so it ${effect}; set its cleanup.policy to delete`, {
-    type: "QueueWarning",
-  });
+/**
+ * Not an error, because released programs set up such queues. A queue whose own configuration enables compaction is
+ * meant to replace jobs. Nothing is checked without the permission to read the configuration.
+ */
+async function warnIfCompacted(cluster: Cluster, topic: string, deadLetterTopic: string | undefined): Promise<void> {
+  const read = (name: string) => withRetries(() => readCompaction(cluster, name));
+  const warn = (problem: string) =>
+    process.emitWarning(`${problem}; set its cleanup.policy to delete`, { type: "QueueWarning" });
+  if ((await read(topic)) === "inherited") {
+    warn(`${topic} is compacted by the cluster's default, so a job can replace a waiting one with the same key`);
+  }
+  if (deadLetterTopic && ["own", "inherited"].includes(await read(deadLetterTopic))) {
+    warn(
+      `${deadLetterTopic} is compacted, so it keeps only the last dead letter of each key and rejects those without one`,
+    );
+  }
 }
 
 async function addScheduleTopic(cluster: Cluster, topic: string, replicationFactor: number | undefined): Promise<void> {

@@ -131,6 +131,18 @@ it("creates topics that are not compacted, whatever the cluster's default is", a
     expect(await readConfigs(cluster, { type: "topic", name })).toContainEqual(policy);
 });
 
+it("warns of an existing topic that is compacted only by the cluster's default", async () => {
+  const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
+  onTestFinished(() => warn.mockRestore());
+  const node = await openNode({ configs: { "log.cleanup.policy": "compact" } });
+  await node.createTopic({ name: "chosen", configs: { "cleanup.policy": "compact" } });
+  await openQueue("chosen", { brokers: node.brokers }).setup();
+  const queue = openQueue("automatic", { brokers: node.brokers });
+  await queue.add(1, { key: "a" });
+  await queue.setup();
+  expect(warn.mock.calls).toMatchObject([[expect.stringContaining("automatic is compacted by the cluster's"), {}]]);
+});
+
 it("warns of a compacted dead-letter topic", async () => {
   const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
   onTestFinished(() => warn.mockRestore());

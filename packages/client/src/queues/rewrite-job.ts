@@ -4,10 +4,21 @@ import { readConfigs } from "../configs/configs.ts";
 import { isTooLarge } from "../records/write-batch.ts";
 import { unlessDenied } from "./inspection.ts";
 
+/** Returns whether a topic is compacted, by its own setting or by the cluster's, or `denied` if it may not be read. */
+export async function readCompaction(
+  cluster: Cluster,
+  topic: string,
+): Promise<"none" | "own" | "inherited" | "denied"> {
+  const configs = await unlessDenied(readConfigs(cluster, { type: "topic", name: topic }));
+  const policy = configs?.find(({ name }) => name === "cleanup.policy");
+  if (policy?.value == null) return "denied";
+  if (!policy.value.includes("compact")) return "none";
+  return policy.source === "topic" ? "own" : "inherited";
+}
+
 /** Also true if the client may not read the topic's policy, because a unique key is safe in every topic. */
 export async function mayBeCompacted(cluster: Cluster, topic: string): Promise<boolean> {
-  const configs = await unlessDenied(readConfigs(cluster, { type: "topic", name: topic }));
-  return configs?.find(({ name }) => name === "cleanup.policy")?.value?.includes("compact") ?? true;
+  return (await readCompaction(cluster, topic)) !== "none";
 }
 
 /** The size limit applies after compression, so a job that is too large may have been compressed when it was added. */
