@@ -5,7 +5,7 @@ import type { RecordHeader } from "@chronik/kafka-protocol";
 import { SCHEDULE_HEADERS } from "@chronik/kafka-protocol/internal";
 import { plainMessageOf, publicError } from "./connect.ts";
 import { QUEUE_HEADERS } from "./headers.ts";
-import { retryHeader } from "./job.ts";
+import { hasAmbiguousId, retryHeader } from "./job.ts";
 
 export interface Failure {
   readonly record: ConsumedRecord;
@@ -65,6 +65,7 @@ export function toCopy(failure: Failure, isCompacted: boolean): SentRecord {
   const own = record.headers.filter(({ key }) => !OF_SCHEDULE.has(key) && key !== QUEUE_HEADERS.originalKey);
   const headers = withHeaders(own, {
     [QUEUE_HEADERS.originalId]: jobId,
+    ...(hasAmbiguousId(record) && { [QUEUE_HEADERS.customId]: "true" }),
     [QUEUE_HEADERS.attemptsMade]: attemptCount,
     [QUEUE_HEADERS.group]: group,
   });

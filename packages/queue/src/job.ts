@@ -5,6 +5,7 @@ import { QUEUE_HEADERS, RESERVED_HEADERS } from "./headers.ts";
 import type { Job } from "./worker-types.ts";
 
 const FAILED_TOPIC = `${ERROR_HEADER_PREFIX}topic`;
+const POSITION = /^\d+:\d+$/;
 
 /** Returns the job of a delivery, before its data is parsed. `signal` is called when the job's signal is read. */
 export function toJob({ record, deliveryCount }: Delivery, signal: () => AbortSignal): Job<undefined> {
@@ -12,10 +13,7 @@ export function toJob({ record, deliveryCount }: Delivery, signal: () => AbortSi
   const visible = headers.filter((header) => !RESERVED_HEADERS.has(header.key));
   const attemptsOfCopies = Number(retryHeader(record, QUEUE_HEADERS.attemptsMade));
   return {
-    id:
-      lastHeader(record, QUEUE_HEADERS.originalId) ??
-      lastHeader(record, SCHEDULE_HEADERS.jobId) ??
-      `${partition}:${offset}`,
+    id: assignedIdOf(record) ?? `${partition}:${offset}`,
     name: lastHeader(record, QUEUE_HEADERS.name),
     topic,
     partition,
@@ -44,6 +42,20 @@ export function retryHeader(record: ConsumedRecord, name: string): string | null
   if (value === null) return null;
   const last = record.headers.findLast(({ key }) => key === name || key === FAILED_TOPIC)!;
   return last.key === name || lastHeader(record, FAILED_TOPIC) === record.topic ? value : null;
+}
+
+/** Returns whether the record is the first of its job, and has an id that a copy would pass off as a position. */
+export function hasAmbiguousId(record: ConsumedRecord): boolean {
+  const isFirst = lastHeader(record, QUEUE_HEADERS.originalId) === null;
+  return isFirst && POSITION.test(lastHeader(record, SCHEDULE_HEADERS.jobId) ?? "");
+}
+
+/** On a dead letter, a position in the topic of the failed job is ignored, because it could equal another letter's. */
+function assignedIdOf(record: ConsumedRecord): string | null {
+  const id = lastHeader(record, QUEUE_HEADERS.originalId);
+  if (id === null) return lastHeader(record, SCHEDULE_HEADERS.jobId);
+  const isPosition = POSITION.test(id) && lastHeader(record, QUEUE_HEADERS.customId) === null;
+  return isPosition ? retryHeader(record, QUEUE_HEADERS.originalId) : id;
 }
 
 function lastHeader({ headers }: ConsumedRecord, name: string): string | null {

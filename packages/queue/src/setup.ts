@@ -8,13 +8,12 @@ import {
   changeConfigs,
   checkShareSupport,
   OFFSET_RESET,
-  readCompaction,
   readConfigs,
-  withRetries,
 } from "@chronik/client";
 import { errorCodes } from "@chronik/kafka-protocol";
 import { SCHEDULE_SOURCE, SCHEDULE_TARGET } from "@chronik/kafka-protocol/internal";
 import { checkInteger, checkText, INT32_MAX, invalid } from "./arguments.ts";
+import { checkCompaction, checkDeadLetterCompaction } from "./compaction-warnings.ts";
 import { checkOptionNames, SETUP_OPTIONS } from "./option-names.ts";
 import { readScheduleLink, scheduleTopicOf } from "./schedule-topic.ts";
 import type { BackoffOptions, SetupOptions } from "./types.ts";
@@ -96,7 +95,9 @@ function checkBackoff(backoff: SetupOptions["backoff"]): CheckedSetupOptions["ba
  */
 export async function setUp(cluster: Cluster, topic: string, options: CheckedSetupOptions): Promise<string | null> {
   // First, because a worker that is already waiting for the topic fixes the group's start offsets when it appears.
-  return apply(cluster, topic, options, await startFromBeginning(cluster, options.group));
+  const scheduleProblem = await apply(cluster, topic, options, await startFromBeginning(cluster, options.group));
+  await checkCompaction(cluster, topic);
+  return scheduleProblem;
 }
 
 /**
@@ -151,9 +152,10 @@ async function apply(
   for (const { error } of (await addTopics(cluster, topics)).toReversed()) {
     if (error !== null && error.kafkaCode !== errorCodes.TOPIC_ALREADY_EXISTS) throw error;
   }
-  if (deadLetterTopic)
+  if (deadLetterTopic) {
     await configure(cluster, { type: "topic", name: deadLetterTopic }, { [ACCEPTS_DEAD_LETTERS]: true });
-  await warnIfCompacted(cluster, topic, deadLetterTopic);
+    await checkDeadLetterCompaction(cluster, deadLetterTopic);
+  }
   const resource = { type: "group", name: group } as const;
   await configure(cluster, resource, {
     "share.delivery.count.limit": attempts,
@@ -170,24 +172,6 @@ async function apply(
     });
   }
   return scheduleProblem ?? rejectionOf(enableScheduling(cluster, topic));
-}
-
-/**
- * Not an error, because released programs set up such queues. A queue whose own configuration enables compaction is
- * meant to replace jobs. Nothing is checked without the permission to read the configuration.
- */
-async function warnIfCompacted(cluster: Cluster, topic: string, deadLetterTopic: string | undefined): Promise<void> {
-  const read = (name: string) => withRetries(() => readCompaction(cluster, name));
-  const warn = (problem: string) =>
-    process.emitWarning(`${problem}; set its cleanup.policy to delete`, { type: "QueueWarning" });
-  if ((await read(topic)) === "inherited") {
-    warn(`${topic} is compacted by the cluster's default, so a job can replace a waiting one with the same key`);
-  }
-  if (deadLetterTopic && ["own", "inherited"].includes(await read(deadLetterTopic))) {
-    warn(
-      `${deadLetterTopic} is compacted, so it keeps only the last dead letter of each key and rejects those without one`,
-    );
-  }
 }
 
 async function addScheduleTopic(cluster: Cluster, topic: string, replicationFactor: number | undefined): Promise<void> {

@@ -2,6 +2,7 @@
 import { once } from "node:events";
 import { runInNewContext } from "node:vm";
 import { Cluster, readConfigs, resetOffsets } from "@chronik/client";
+import { errorCodes } from "@chronik/kafka-protocol";
 import { type Job, UnrecoverableError } from "@chronik/queue";
 import { type RunningNode, startNode } from "@chronik/server";
 import { afterAll, afterEach, beforeAll, expect, it, onTestFinished, vi } from "vitest";
@@ -143,6 +144,22 @@ it("warns of an existing topic that is compacted only by the cluster's default",
   expect(warn.mock.calls).toMatchObject([[expect.stringContaining("automatic is compacted by the cluster's"), {}]]);
 });
 
+it("waits for a broker that does not know the new topic yet", async () => {
+  const node = await openNode();
+  const send = Cluster.prototype.request;
+  let unknownCount = 0;
+  const request = vi.spyOn(Cluster.prototype, "request").mockImplementation(async function (this: Cluster, ...all) {
+    const response = await send.apply(this, all);
+    const [result] = all[1].name === "DescribeConfigs" ? Reflect.get(response as object, "results") : [];
+    const isTopic = result?.resourceType === 2 && result.resourceName === "lagging";
+    if (isTopic && unknownCount++ === 0) result.errorCode = errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
+    return response;
+  });
+  onTestFinished(() => request.mockRestore());
+  await openQueue("lagging", { brokers: node.brokers }).setup({ deadLetterTopic: false });
+  expect(unknownCount).toBeGreaterThan(1);
+});
+
 it("warns of a compacted dead-letter topic", async () => {
   const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
   onTestFinished(() => warn.mockRestore());
@@ -171,10 +188,23 @@ it("counts only its own attempts in the dead letter of a dead letter", async () 
   expect(await second.getDeadLetters()).toMatchObject([{ attempts: 2 }]);
 });
 
+it("gives the jobs of a dead-letter topic distinct ids", async () => {
+  const queue = openQueue("distinct", { brokers });
+  await queue.setup({ partitions: 1 });
+  await queue.add(1, { attempts: 2, backoff: DAY_MS });
+  await queue.add(2, { attempts: 1 });
+  const { failed } = openWorker("distinct", fail, { brokers });
+  await until(() => failed.length === 2);
+  await kafka.advanceTime(DAY_MS);
+  const { completed } = openWorker("dlq.distinct", () => {}, { brokers });
+  await until(() => completed.length === 2);
+  expect(completed.map(({ id }) => id).sort()).toEqual(["0:0", "0:1"]);
+});
+
 it("keeps a jobId that looks like a position for a worker of the dead-letter topic", async () => {
   const queue = openQueue("kept", { brokers });
   await queue.setup();
-  await queue.add(1, { jobId: "42:1002", attempts: 2, backoff: 1 });
+  await queue.add(1, { jobId: "42:1002", attempts: 3, backoff: 1 });
   openWorker("kept", fail, { brokers });
   const { completed } = openWorker("dlq.kept", () => {}, { brokers });
   await until(() => completed.length === 1);

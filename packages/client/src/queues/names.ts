@@ -14,6 +14,8 @@ export const QUEUE_HEADERS = {
   group: "chronik-group",
   /** The id of the first copy of a retried job. */
   originalId: "chronik-original-id",
+  /** Present if that id was chosen by the producer, although it has the form of a position. */
+  customId: "chronik-custom-id",
   /** The job's key, if the record has a unique key instead, so that compaction removes no other job for it. */
   originalKey: "chronik-original-key",
   /** On a dead letter, the stack trace of the last error. */
