@@ -18,10 +18,17 @@ interface Context {
   readonly waiting: HandlerStatus[];
 }
 
+/** Resolves when no more than the given number of jobs are left. */
+type Drained = (exemptCount: () => number) => Promise<void> | undefined;
+
 const LONG_WAIT_MS = 10_000;
 const LONG_WAIT =
   "a handler is still waiting for close() or pause(). This never ends if another handler awaits a promise that wraps " +
   "the call; each handler must await the worker's own promise, or none";
+const LONG_OUTSIDE_WAIT_MS = 30_000;
+const LONG_OUTSIDE_WAIT =
+  "close() or pause() is still waiting for a job. This never ends if the job's handler waits for the call through a " +
+  "callback or a promise library; it must await the worker's own promise directly";
 const CONTEXT = Symbol("handler");
 type TrackedPromise = Promise<unknown> & { [CONTEXT]?: Context };
 
@@ -32,6 +39,7 @@ let removeHooks = (): void => {};
 export class HandlerTracker {
   readonly #waiting: HandlerStatus[] = [];
   #isOpen = false;
+  #outsideTimer: NodeJS.Timeout | undefined;
 
   open(): void {
     this.#isOpen = true;
@@ -52,13 +60,11 @@ export class HandlerTracker {
   /**
    * Returns a promise that resolves with `all`. If a handler awaits it, it resolves for that handler once only the jobs
    * of waiting handlers are left.
-   *
-   * @param drained Resolves when no more than the given number of jobs are left.
    */
-  exceptWaiting(all: Promise<void>, drained: (exemptCount: () => number) => Promise<void> | undefined): Promise<void> {
+  exceptWaiting(all: Promise<void>, drained: Drained): Promise<void> {
     const waitingCount = () => new Set(this.#waiting.filter(({ isRunning }) => isRunning)).size;
     return new PerCallerPromise(all, () => {
-      if (!current?.status.isRunning) return all;
+      if (!current?.status.isRunning) return this.#warnIfLong(all, drained);
       const { status, waiting } = current;
       waiting.push(status);
       // A handler that has returned did not await the promise.
@@ -70,6 +76,19 @@ export class HandlerTracker {
         waiting.splice(waiting.indexOf(status), 1);
       });
     });
+  }
+
+  /** The caller may be a handler that was not recognized. One timer serves all callers. */
+  #warnIfLong(all: Promise<void>, drained: Drained): Promise<void> {
+    if (this.#outsideTimer !== undefined) return all;
+    const warn = () => process.emitWarning(LONG_OUTSIDE_WAIT, { type: "QueueWarning" });
+    this.#outsideTimer = setTimeout(warn, LONG_OUTSIDE_WAIT_MS).unref();
+    const stop = () => {
+      clearTimeout(this.#outsideTimer);
+      this.#outsideTimer = undefined;
+    };
+    Promise.race([all, drained(() => 0)]).then(stop, stop);
+    return all;
   }
 
   close(): void {

@@ -14,7 +14,7 @@ import {
 import { SCHEDULE_HEADERS } from "@chronik/kafka-protocol/internal";
 import { SCHEDULE_JOBS_MAX } from "../config/index.ts";
 import { type FramedBatch, type RejectedBatch, rejected } from "../partitions/index.ts";
-import { isSameRepeat } from "./repeat.ts";
+import { isSameRepeat, nextOccurrence } from "./repeat.ts";
 import { InvalidRequest, parseRequest, type ScheduleRequest } from "./schedule-request.ts";
 import type { ScheduleState } from "./schedule-state.ts";
 import { encodeKey, encodeValue, KEYS, type Stored, TYPES } from "./stored-records.ts";
@@ -152,7 +152,7 @@ class Decisions {
 
   /** Repeating the rule, as an application does at every start, must neither skip nor repeat an occurrence. */
   #repeating({ id, dueMs, repeat, payload }: ScheduleRequest & { kind: "repeating" }): Decision | string {
-    const { state } = this.#context;
+    const { state, nowMs } = this.#context;
     const key = KEYS.repeating(id);
     const earlier = this.#earlier.get(key);
     const entry = earlier === undefined ? state.find(encodeKey(key)) : undefined;
@@ -161,8 +161,13 @@ class Decisions {
     if (current === null && state.index.count(TYPES.repeating) + this.#addedRepeating++ >= REPEATING_MAX) {
       return `a schedule topic holds at most ${REPEATING_MAX} repeating jobs; remove one first`;
     }
-    const isUnchanged = current !== null && "repeat" in current && isSameRepeat(current.repeat, repeat);
-    return { key, stored: { type: TYPES.repeating, dueMs: isUnchanged ? current.dueMs : dueMs, id, repeat, payload } };
+    const stored = { type: TYPES.repeating, dueMs, id, repeat, payload };
+    if (current === null || !("repeat" in current)) return { key, stored };
+    if (isSameRepeat(current.repeat, repeat)) return { key, stored: { ...stored, dueMs: current.dueMs } };
+    // The old rule has covered the time up to here, so a start in the past could repeat one of its occurrences.
+    const coveredMs = Math.min(nowMs, current.dueMs) - 1;
+    if (dueMs > coveredMs) return { key, stored };
+    return { key, stored: { ...stored, dueMs: nextOccurrence(repeat, coveredMs, dueMs) ?? dueMs } };
   }
 
   #current(key: string): { readonly type: number; readonly dueMs: number } | null {

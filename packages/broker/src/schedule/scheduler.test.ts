@@ -164,6 +164,20 @@ test("a repeating job keeps its phase when it is stored again, until it is cance
   );
 });
 
+test("a changed rule with a past start repeats no occurrence, but can start now", () => {
+  const { sim, send, delivered, nowMs } = start();
+  const startMs = Math.ceil(nowMs()) + 500;
+  const dueTimes = () => delivered().map(({ headers }) => Number(headers["chronik-due-at"]) - startMs);
+  send([{ "schedule-id": "s", "every-ms": 2000, "deliver-at": startMs }]);
+  sim.advance(3000);
+  send([{ "schedule-id": "s", "every-ms": 1000, "deliver-at": startMs }]);
+  sim.advance(800);
+  expect(dueTimes()).toEqual([0, 2000, 3000]);
+  send([{ "schedule-id": "s", "every-ms": 60_000, "delay-ms": 0 }]);
+  sim.advance(100);
+  expect(dueTimes()).toHaveLength(4);
+});
+
 test("after an outage, the occurrences of the last minute are delivered, and earlier ones as one", () => {
   const { sim, send, delivered, nowMs } = start();
   send([{ "schedule-id": "s", cron: "*/20 * * * * *", timezone: "Asia/Kolkata" }]);

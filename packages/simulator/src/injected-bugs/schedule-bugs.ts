@@ -29,8 +29,8 @@ const BUGS: readonly Omit<InjectedBug, "package">[] = [
   },
   {
     name: "storing a repeating job again moves its next occurrence",
-    find: "dueMs: isUnchanged ? current.dueMs : dueMs,",
-    replace: "dueMs,",
+    find: "{ ...stored, dueMs: current.dueMs }",
+    replace: "stored",
   },
 ];
 
