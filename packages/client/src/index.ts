@@ -78,7 +78,14 @@ export {
 export { findQueues } from "./queues/find-queues.ts";
 export { NO_SCHEDULE_TOPIC, QUEUE_HEADERS, scheduleTopicOf } from "./queues/names.ts";
 export { hasNoOffsetsTopic } from "./queues/offsets-topic.ts";
-export { checkGroupExists, groupWarning, OFFSET_RESET, type QueueCounts, queueCounts } from "./queues/queue-counts.ts";
+export {
+  checkGroupExists,
+  ESTIMATE_WARNING,
+  groupWarning,
+  OFFSET_RESET,
+  type QueueCounts,
+  queueCounts,
+} from "./queues/queue-counts.ts";
 export { type RedriveOptions, type RedriveResult, redrive } from "./queues/redrive.ts";
 export { mayBeCompacted, readCompaction, withGzipFallback } from "./queues/rewrite-job.ts";
 export { listSchedules, type Schedule } from "./queues/schedules.ts";

@@ -14,6 +14,7 @@ import { errorCodes } from "@chronik/kafka-protocol";
 import { SCHEDULE_SOURCE, SCHEDULE_TARGET } from "@chronik/kafka-protocol/internal";
 import { checkInteger, checkText, INT32_MAX, invalid } from "./arguments.ts";
 import { checkCompaction, checkDeadLetterCompaction } from "./compaction-warnings.ts";
+import { type InheritedSettings, inheritSettings } from "./inherited-settings.ts";
 import { checkOptionNames, SETUP_OPTIONS } from "./option-names.ts";
 import { readScheduleLink, scheduleTopicOf } from "./schedule-topic.ts";
 import type { BackoffOptions, SetupOptions } from "./types.ts";
@@ -142,12 +143,18 @@ async function apply(
   const deadLetterTopic = (options.deadLetterTopic ?? (current.get(DEAD_LETTER_TOPIC) || `dlq.${topic}`)) || undefined;
   if (deadLetterTopic && deadLetterTopic !== current.get(DEAD_LETTER_TOPIC))
     await checkPrefix(cluster, deadLetterTopic);
-  const scheduleProblem = await rejectionOf(addScheduleTopic(cluster, topic, replicationFactor));
+  const inherited = await inheritSettings(cluster, topic, replicationFactor);
+  const scheduleProblem = await rejectionOf(addScheduleTopic(cluster, topic, inherited));
   // A new topic opts in when it is created, which needs no permission to alter it.
   const configs = scheduleProblem === null ? [{ name: SCHEDULE_SOURCE, value: scheduleTopicOf(topic) }] : [];
   const topics = [{ name: topic, partitions, replicationFactor, configs: [NOT_COMPACTED, ...configs] }];
   if (deadLetterTopic)
-    topics.unshift({ name: deadLetterTopic, partitions: 1, replicationFactor, configs: [NOT_COMPACTED] });
+    topics.unshift({
+      name: deadLetterTopic,
+      partitions: 1,
+      ...inherited,
+      configs: [NOT_COMPACTED, ...inherited.configs],
+    });
   // If both names are invalid, the error names the one that the caller has chosen.
   for (const { error } of (await addTopics(cluster, topics)).toReversed()) {
     if (error !== null && error.kafkaCode !== errorCodes.TOPIC_ALREADY_EXISTS) throw error;
@@ -174,10 +181,10 @@ async function apply(
   return scheduleProblem ?? rejectionOf(enableScheduling(cluster, topic));
 }
 
-async function addScheduleTopic(cluster: Cluster, topic: string, replicationFactor: number | undefined): Promise<void> {
+async function addScheduleTopic(cluster: Cluster, topic: string, inherited: InheritedSettings): Promise<void> {
   const name = scheduleTopicOf(topic);
-  const configs = [...SCHEDULE_TOPIC_CONFIGS, { name: SCHEDULE_TARGET, value: topic }];
-  const { error } = (await addTopics(cluster, [{ name, partitions: 1, replicationFactor, configs }]))[0]!;
+  const configs = [...SCHEDULE_TOPIC_CONFIGS, ...inherited.configs, { name: SCHEDULE_TARGET, value: topic }];
+  const { error } = (await addTopics(cluster, [{ name, partitions: 1, ...inherited, configs }]))[0]!;
   if (error === null) return;
   if (error.kafkaCode === errorCodes.INVALID_CONFIG) {
     const message = `the cluster is Apache Kafka, or has a node with an older version of Chronik (${error.message})`;

@@ -1,11 +1,19 @@
-import { type AclOperation, addAcls, addTopics, Cluster, changeConfigs, removeTopics } from "@chronik/client";
-import type { RunningNode } from "@chronik/server";
+import {
+  type AclOperation,
+  addAcls,
+  addTopics,
+  Cluster,
+  changeConfigs,
+  readConfigs,
+  removeTopics,
+} from "@chronik/client";
+import { type RunningNode, startCluster } from "@chronik/server";
 import { expect, it, onTestFinished } from "vitest";
 import { openNode, openQueue, until } from "./fixture.ts";
 
 const UNAVAILABLE = { name: "QueueError", code: "SCHEDULING_UNAVAILABLE", retriable: false };
 
-function adminOf({ port }: RunningNode): Cluster {
+function adminOf({ port }: Pick<RunningNode, "port">): Cluster {
   const cluster = new Cluster([{ host: "127.0.0.1", port }]);
   onTestFinished(() => cluster.close());
   return cluster;
@@ -41,6 +49,23 @@ it("sets up a queue on a cluster that rejects schedule topics, and says why it c
   await queue.setup({ partitions: 2 });
   await queue.add(1);
   await expect(queue.add(1, { delay: 1 })).rejects.toMatchObject(unavailable("the cluster is Apache Kafka"));
+});
+
+it("gives new topics the replication and the size limit of an existing queue topic", async () => {
+  const kafka = await startCluster({ nodes: 2, configs: { "default.replication.factor": 1 } });
+  onTestFinished(() => kafka.close());
+  const admin = adminOf({ port: Number(kafka.brokers[0]!.split(":")[1]) });
+  const configs = [
+    { name: "max.message.bytes", value: "8000000" },
+    { name: "min.insync.replicas", value: "2" },
+  ];
+  await addTopics(admin, [{ name: "jobs", replicationFactor: 2, configs }]);
+  await openQueue("jobs", { brokers: kafka.brokers }).setup();
+  for (const name of ["jobs.scheduled", "dlq.jobs"]) {
+    expect((await admin.describe([name])).topics[0]!.partitions[0]!.replicaNodes).toHaveLength(2);
+    const own = await readConfigs(admin, { type: "topic", name });
+    for (const config of configs) expect(own).toContainEqual(expect.objectContaining(config));
+  }
 });
 
 it("needs only the documented permissions, with and without scheduling", async () => {

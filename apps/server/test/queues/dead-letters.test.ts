@@ -8,6 +8,7 @@ import {
   LATEST,
   listDeadLetters,
   PartitionReader,
+  queueCounts,
   RecordSender,
   readOldestDeadLetters,
   redrive,
@@ -112,11 +113,22 @@ test("covers all partitions, and stops at the end that they had at the start", a
   expect(new Set(await remaining(client))).toEqual(new Set(["failed again"]));
 });
 
+test("sends a job back without the scheduling headers that its topic had ignored", async () => {
+  const { client } = await openQueueNode();
+  await addLetters(client, [{ value: "a", headers: { "chronik-delay-ms": "5", tenant: "acme" } }]);
+  await redrive(client, "jobs", "jobs");
+  const [job] = await readJobs(client);
+  expect(job!.headers.map(({ key }) => key)).toEqual(["tenant", "chronik-group"]);
+});
+
 test("counts a large topic from a sample, and a shared one exactly", async () => {
   const { client } = await openQueueNode();
   await addLetters(client, Array(12).fill("x".repeat(600_000)));
   await redrive(client, "jobs", "jobs", { id: "dead-0-10" });
-  expect(await countDeadLetters(client, "jobs", "jobs")).toBe(11);
+  expect(await queueCounts(client, "jobs", "jobs")).toMatchObject({
+    dead: 11,
+    warnings: expect.arrayContaining([expect.stringContaining("from a sample")]),
+  });
   expect(await countDeadLetters(client, "jobs", "audit")).toBe(0);
 });
 

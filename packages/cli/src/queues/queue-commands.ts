@@ -1,5 +1,6 @@
 import {
   ClientError,
+  ESTIMATE_WARNING,
   findQueues,
   listSchedules,
   type QueueCounts,
@@ -50,8 +51,12 @@ export function listQueues(flags: CommandFlags, output: Output): Promise<number>
     output.flush?.();
     for (const row of rows) for (const warning of row.warnings ?? []) note(`${nameOf(row)}: ${warning}`);
     failures.end();
-    return rows.some(({ warnings = [] }) => warnings.length > 0) ? 1 : 0;
+    return rows.some(hasProblem) ? 1 : 0;
   });
+}
+
+function hasProblem({ warnings = [] }: QueueCounts): boolean {
+  return warnings.some((warning) => warning !== ESTIMATE_WARNING);
 }
 
 /** `chronik queues describe`. */
@@ -63,7 +68,7 @@ export function describeQueue(topic: string, flags: QueueFlags, output: Output):
     const schedules = counts.delayed === null ? null : await listSchedules(cluster, topic);
     const lines = [nameOf(queue), ...table([counts], COUNT_COLUMNS)];
     if (schedules?.length) lines.push("", ...table(schedules, SCHEDULE_COLUMNS));
-    if (counts.warnings === undefined && Object.values(counts).includes(null)) {
+    if (!hasProblem(counts) && Object.values(counts).includes(null)) {
       lines.push("", "A count is - if the cluster does not report it.");
     }
     printOutcome(output, flags, lines, { ...queue, ...counts, schedules });

@@ -13,6 +13,14 @@ const FAILURE_HEADERS: ReadonlySet<string> = new Set([
   QUEUE_HEADERS.group,
   QUEUE_HEADERS.originalKey,
 ]);
+/** A topic ignores these until it gets a schedule topic, and then rejects a record that has one. */
+const REQUEST_HEADERS: ReadonlySet<string> = new Set([
+  SCHEDULE_HEADERS.delayMs,
+  SCHEDULE_HEADERS.deliverAt,
+  SCHEDULE_HEADERS.cron,
+  SCHEDULE_HEADERS.everyMs,
+  SCHEDULE_HEADERS.cancel,
+]);
 
 /** Which job failed, why and how often. A field is null if the dead letter lacks its header. */
 export interface Failure {
@@ -58,7 +66,8 @@ export function redriveRecord(letter: DecodedRecord, group: string, isCompacted:
   const { value } = letter;
   const position = assignedIdIn(letter.headers) === null ? positionIn(letter.headers) : null;
   const id = position === null ? [] : [{ key: QUEUE_HEADERS.originalId, value: Buffer.from(position) }];
-  const headers = [...jobHeadersIn(letter.headers), ...id, { key: QUEUE_HEADERS.group, value: Buffer.from(group) }];
+  const own = jobHeadersIn(letter.headers).filter(({ key }) => !REQUEST_HEADERS.has(key));
+  const headers = [...own, ...id, { key: QUEUE_HEADERS.group, value: Buffer.from(group) }];
   const key = jobKeyOf(letter);
   if (!isCompacted || key === null) return { key, value, headers };
   // With its own key, the record would supersede a newer job.

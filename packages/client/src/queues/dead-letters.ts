@@ -104,23 +104,31 @@ class BoundedList {
  * Returns the number of a queue's dead letters. A shared topic is read to its end. In one that seems to belong to the
  * queue alone, only a sample is read, and the other offsets are counted.
  *
+ * @param onEstimate Called if a part is counted without being read.
  * @throws ClientError
  */
-export async function countDeadLetters(cluster: Cluster, topic: string, group: string): Promise<number> {
+export async function countDeadLetters(
+  cluster: Cluster,
+  topic: string,
+  group: string,
+  onEstimate?: () => void,
+): Promise<number> {
   let count = 0;
   const logs = await openDeadLetterLogs(cluster, { topic, group });
-  for (const log of logs ?? []) count += await countIn(cluster, log);
+  for (const log of logs ?? []) count += await countIn(cluster, log, onEstimate);
   return count;
 }
 
-async function countIn(cluster: Cluster, log: DeadLetterLog): Promise<number> {
+async function countIn(cluster: Cluster, log: DeadLetterLog, onEstimate?: () => void): Promise<number> {
   let [count, pageCount, isShared] = [0, 0, false];
   for await (const page of readPages(cluster, log)) {
     count += page.letters.length;
     if (page.letters.length > 0) pageCount++;
     isShared ||= page.isShared;
     if (isShared || pageCount < SAMPLE_PAGES) continue;
-    return count + countRemaining(log.progress, [page.nextOffset, log.end]);
+    const unreadCount = countRemaining(log.progress, [page.nextOffset, log.end]);
+    if (unreadCount > 0) onEstimate?.();
+    return count + unreadCount;
   }
   return count;
 }

@@ -23,7 +23,7 @@ export interface QueueCounts {
   readonly delayed: number | null;
   /** Dead letters that have not been sent back. */
   readonly dead: number | null;
-  /** Why a count could not be read, or why the group may be the wrong one. Absent if there are none. */
+  /** Why a count could not be read or is an estimate, or why the group may be the wrong one. Absent if there are none. */
   readonly warnings?: readonly string[];
 }
 
@@ -33,6 +33,9 @@ interface UnfinishedJobs extends Pick<QueueCounts, "waiting" | "active"> {
   readonly warning: string | null;
 }
 
+/** The only warning that reports no problem. */
+export const ESTIMATE_WARNING =
+  "the dead letters are counted from a sample, so the count is too high if other queues share their topic";
 export const OFFSET_RESET = "share.auto.offset.reset";
 
 /**
@@ -43,16 +46,20 @@ export const OFFSET_RESET = "share.auto.offset.reset";
  */
 export async function queueCounts(cluster: Cluster, topic: string, group: string): Promise<QueueCounts> {
   await unlessDenied(findPartitions(cluster, topic));
+  let estimate: string | null = null;
+  const onEstimate = () => {
+    estimate = ESTIMATE_WARNING;
+  };
   const [[jobs, jobsFailure], [delayed, delayedFailure], [dead, deadFailure]] = await Promise.all([
     settle("waiting and active jobs", countUnfinished(cluster, { topic, group })),
     settle(
       "delayed jobs",
       readScheduler(cluster, topic).then((scheduler) => scheduler?.delayedCount ?? 0),
     ),
-    settle("dead letters", countDeadLetters(cluster, topic, group)),
+    settle("dead letters", countDeadLetters(cluster, topic, group, onEstimate)),
   ]);
   const { waiting = null, active = null, reportsState = true, warning = null } = jobs ?? {};
-  const warnings = [warning, jobsFailure, delayedFailure, deadFailure].filter((text) => text !== null);
+  const warnings = [warning, jobsFailure, delayedFailure, deadFailure, estimate].filter((text) => text !== null);
   return { waiting, active, delayed: reportsState ? delayed : null, dead, ...(warnings.length > 0 && { warnings }) };
 }
 
