@@ -63,3 +63,15 @@ it("shows a node's throttle, but no other value of a node", () => {
     "node 1: leader.replication.throttled.rate=1000 listener.name.a.ssl.key.password",
   ]);
 });
+
+it("names the operation of each change to a setting", () => {
+  const configs = [0, 1, 2, 3].map((configOperation) => ({
+    name: "cleanup.policy",
+    value: "compact",
+    configOperation,
+  }));
+  const resources = [{ resourceType: CONFIG_RESOURCE.topic, resourceName: "orders", configs }];
+  expect(changes(incrementalAlterConfigs, { resources }, { responses: resources })).toEqual([
+    "topic orders: cleanup.policy=compact cleanup.policy= cleanup.policy+=compact cleanup.policy-=compact",
+  ]);
+});

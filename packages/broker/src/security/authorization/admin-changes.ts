@@ -25,6 +25,7 @@ import {
   updateFeatures,
 } from "@chronik/kafka-protocol";
 import { CONFIG_RESOURCE, THROTTLED_RATE_CONFIGS } from "../../config/index.ts";
+import { CONFIG_OPERATIONS } from "../../metadata/index.ts";
 import { describeAcl } from "./acls.ts";
 
 /** Lists what a request changed, without secrets. */
@@ -119,10 +120,22 @@ function describeConfigs(
       const isNode = resourceType === CONFIG_RESOURCE.broker;
       // Node configurations can be passwords, even under a mistyped name.
       const isShown = (name: string) => !isNode || Object.hasOwn(THROTTLED_RATE_CONFIGS, name);
-      const settings = configs.map(({ name, value }) => (isShown(name) ? `${name}=${value ?? ""}` : name)).join(" ");
+      const settings = configs.map((config) => describeSetting(config, isShown(config.name))).join(" ");
       const kind = resourceType === CONFIG_RESOURCE.group ? "group" : "topic";
       return `${isNode ? "node" : kind} ${resourceName || "(default)"}: ${settings}`;
     });
+}
+
+/** Only IncrementalAlterConfigs has operations. A deletion ignores its value. */
+function describeSetting(
+  { name, value, configOperation = 0 }: { name: string; value: string | null; configOperation?: number },
+  isShown: boolean,
+): string {
+  const operation = CONFIG_OPERATIONS[configOperation];
+  if (!isShown) return name;
+  if (operation === "delete") return `${name}=`;
+  const sign = operation === "append" ? "+" : operation === "subtract" ? "-" : "";
+  return `${name}${sign}=${value ?? ""}`;
 }
 
 function describeMoves(
