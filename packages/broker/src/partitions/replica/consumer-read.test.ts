@@ -44,3 +44,14 @@ it("lists an aborted transaction only if the batches contain its records", () =>
   expect(abortedAmong({ abortedTransactions }, batches)).toEqual([transaction(30)]);
   expect(abortedAmong({ abortedTransactions }, empty(0, 9))).toEqual([]);
 });
+
+it("starts interleaved aborted transactions at their first batches in the response", () => {
+  const batch = (baseOffset: number, producerId: number) =>
+    encodeBatch({ baseOffset, producerId, producerEpoch: 0, baseSequence: 0, transactional: true, records: [record] });
+  const abortedTransactions = () =>
+    [7, 8].map((producerId) => ({ producerId, firstOffset: producerId, lastOffset: 50 }));
+  expect(abortedAmong({ abortedTransactions }, Buffer.concat([batch(20, 8), batch(21, 7), batch(22, 8)]))).toEqual([
+    { producerId: 8, firstOffset: 20, lastOffset: 50 },
+    { producerId: 7, firstOffset: 21, lastOffset: 50 },
+  ]);
+});

@@ -43,6 +43,9 @@ function skipEmptyBatches(
  * Returns the aborted transactions that have records in these batches, by first offset. Others must not be listed: the
  * consumer would drop the producer's records until it sees the marker, which compaction may have removed for a
  * transaction without records.
+ *
+ * If there are several, each starts at its first batch here. KafkaJS takes only one transaction from the list per
+ * record, so it would deliver aborted records of those that started before this response, or in a removed batch.
  */
 export function abortedAmong(
   partition: { abortedTransactions(fromOffset: number, endOffset: number): readonly AbortedTransaction[] },
@@ -61,12 +64,14 @@ export function abortedAmong(
     if (others === undefined) byProducer.set(one.producerId, [one]);
     else others.push(one);
   }
-  const found = new Set<AbortedTransaction>();
+  const found = new Map<AbortedTransaction, number>();
   for (const { producerId, baseOffset } of written) {
     const next = byProducer.get(producerId);
     while (next !== undefined && next.length > 0 && next.at(-1)!.lastOffset < baseOffset) next.pop();
     const candidate = next?.at(-1);
-    if (candidate !== undefined && candidate.firstOffset <= baseOffset) found.add(candidate);
+    if (candidate !== undefined && candidate.firstOffset <= baseOffset && !found.has(candidate))
+      found.set(candidate, baseOffset);
   }
-  return aborted.filter((one) => found.has(one));
+  if (found.size <= 1) return [...found.keys()];
+  return Array.from(found, ([one, firstOffset]) => ({ ...one, firstOffset }));
 }
