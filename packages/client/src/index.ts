@@ -56,6 +56,7 @@ export {
 export { findGroups, groupsOn, hasOfflineGroups, type ListedGroup, OFFSETS_TOPIC } from "./groups/groups.ts";
 // Cluster health.
 export {
+  type DiskUsage,
   diskOf,
   failedDirectory,
   findingsOf,
@@ -65,6 +66,7 @@ export {
   type HealthReport,
   newestReport,
 } from "./health.ts";
+export { isDiskLow } from "./low-disk.ts";
 // Job queues.
 export { ERROR_HEADER_PREFIX, jobKeyOf } from "./queues/dead-letter-headers.ts";
 export { checkLimit, type QueueName } from "./queues/dead-letter-log.ts";

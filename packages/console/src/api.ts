@@ -345,6 +345,8 @@ export interface GroupDetails {
   readonly offsetCount: number;
   /** The sum over all offsets, or null if no lag is known. */
   readonly totalLag: string | null;
+  /** Present if the sum lacks a partition that is offline or deleted. */
+  readonly isLagPartial?: true;
   readonly members: readonly {
     readonly memberId: string;
     readonly clientId: string;

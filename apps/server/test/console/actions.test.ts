@@ -124,6 +124,22 @@ test("explains invalid, repeated and outdated actions", async () => {
   expect((await browser.get("/api/acls")).body.acls).toBeNull();
 });
 
+test.each([
+  [{ host: "db.example" }, "names are not resolved"],
+  [{ resourceName: "orders*" }, "would not be a wildcard"],
+])("rejects an ACL with %j, which would match nothing", async (fields, message) => {
+  const browser = await open();
+  const acl = {
+    principal: "User:bob",
+    permission: "DENY",
+    operation: "READ",
+    resourceType: "TOPIC",
+    patternType: "LITERAL",
+  };
+  const acls = [{ ...acl, resourceName: "orders", host: "*", ...fields }];
+  expect(await browser.send("POST", "/api/acls", { acls })).toMatchObject(failure(400, message));
+});
+
 test("a remote user has no actions while a host-specific ACL applies", async () => {
   const browser = await open(SECURE);
   expect(await browser.send("POST", "/api/topics", { name: "orders" })).toMatchObject({ status: 401 });

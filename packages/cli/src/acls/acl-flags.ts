@@ -1,5 +1,4 @@
 /** Turns the options of `chronik acls` into ACLs to create, or into a filter. */
-import { isIP } from "node:net";
 import { SUBJECT_PREFIX } from "@chronik/broker/internal";
 import {
   ACL_CLUSTER_NAME,
@@ -8,6 +7,8 @@ import {
   type AclOperation,
   type AclResourceType,
   aclKey,
+  hasLiteralWildcard,
+  isAclHost,
 } from "@chronik/client";
 import { UsageError } from "@chronik/common";
 
@@ -134,16 +135,15 @@ function operationsOn(type: AclResourceType, { operation, producer, consumer }: 
   return [...operation, ...((producer && PRODUCER[type]) || []), ...((consumer && CONSUMER[type]) || [])];
 }
 
-/** Brokers compare the host with the client's address, so they would store a host name that never matches. */
 function checkHost(host: string): void {
-  if (host === WILDCARD || isIP(host.replace(/\/\d+$/, "")) !== 0) return;
+  if (isAclHost(host)) return;
   throw new UsageError(`--host ${host} is not an IP address or a range such as 10.0.0.0/8; names are not resolved`);
 }
 
 function checkResource({ resourceType, resourceName, patternType }: Resource, operations: AclOperation[]): void {
   const isSubject = isAboutSubject({ resourceType, resourceName });
   const noun = isSubject ? "subject" : resourceType.toLowerCase().replace("_", " ");
-  if (resourceName.endsWith(WILDCARD) && (resourceName !== WILDCARD || patternType === "PREFIXED")) {
+  if (hasLiteralWildcard({ resourceName, patternType })) {
     const advice = "use '*' alone for all names, or --prefixed with a prefix that has no *";
     throw new UsageError(`the * in ${noun} ${resourceName} would not be a wildcard; ${advice}`);
   }

@@ -1,4 +1,5 @@
 /** ACLs in Kafka's terms, and their numeric codes in the protocol. */
+import { isIP } from "node:net";
 
 export const ACL_RESOURCE_TYPES = {
   TOPIC: 2,
@@ -64,4 +65,14 @@ export const ACL_OPERATIONS_BY_RESOURCE: Readonly<Record<AclResourceType, readon
 export function aclKey(acl: Acl): string {
   const { principal, resourceType, resourceName, patternType, permission, operation, host } = acl;
   return [principal, resourceType, resourceName, patternType, permission, operation, host].join("\0");
+}
+
+/** Brokers compare the host with the client's address, so they would store a host name that never matches. */
+export function isAclHost(host: string): boolean {
+  return host === "*" || isIP(host.replace(/\/\d+$/, "")) !== 0;
+}
+
+/** Whether the name ends in a `*` that matches only itself. */
+export function hasLiteralWildcard({ resourceName, patternType }: Pick<Acl, "resourceName" | "patternType">): boolean {
+  return resourceName.endsWith("*") && (resourceName !== "*" || patternType === "PREFIXED");
 }

@@ -13,5 +13,6 @@ export function useLags(groupIds: readonly string[]): ReadonlyMap<string, string
 
 async function lagOf(groupId: string, signal: AbortSignal): Promise<string | null> {
   const path = `groups/${pathSegment(groupId)}`;
-  return (await requestJson<GroupDetails>(path, { query: { limit: 1 }, signal })).totalLag;
+  const { totalLag, isLagPartial } = await requestJson<GroupDetails>(path, { query: { limit: 1 }, signal });
+  return isLagPartial ? null : totalLag;
 }

@@ -79,7 +79,7 @@ function Headline({ overview, health }: { overview: Overview; health: Health | u
       <p class="muted">
         {counted(overview.nodes.length, "node")}, {counted(overview.topicCount - overview.internalTopicCount, "topic")}
         {overview.controller === null ? "." : `, node ${overview.controller} is the controller.`}
-        {health?.quorum && ` ${quorumText(health.quorum)}`}
+        {health?.quorum && !health.isQuorumLost && ` ${quorumText(health.quorum)}`}
       </p>
     </div>
   );

@@ -45,8 +45,8 @@ export function GroupView({ groupId, query }: { groupId: string; query: Query })
   );
 }
 
-function factsOf({ type, state, totalLag, coordinator }: GroupDetails): string {
-  const lag = totalLag === null ? "" : `, total lag ${count(totalLag)}`;
+function factsOf({ type, state, totalLag, isLagPartial, coordinator }: GroupDetails): string {
+  const lag = totalLag === null ? "" : `, total lag ${isLagPartial ? "at least " : ""}${count(totalLag)}`;
   return `${type === "share" ? "share group, " : ""}${formatState(state)}${lag}, coordinated by node ${coordinator}`;
 }
 
@@ -65,9 +65,10 @@ function ConsumerMembers({ group, chosen }: { group: GroupDetails; chosen: strin
   return <MemberTable group={group} chosen={chosen} more={[lag]} />;
 }
 
-/** Returns null if none of its partitions has a known end offset. */
+/** Returns null if one of its partitions is offline, or if none has a known lag. */
 function lagOf({ offsets }: GroupDetails, { memberId }: Member): string | null {
   const own = offsets.filter((offset) => offset.memberId === memberId);
+  if (own.some(({ lag, end }) => lag === null && end === null)) return null;
   return own.length > 0 && own.every(({ lag }) => lag === null) ? null : String(sum(own.map(({ lag }) => lag)));
 }
 

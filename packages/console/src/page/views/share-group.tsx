@@ -71,7 +71,8 @@ function Deliveries({ deliveries: { partitions, missingNodes, deadLetterTopic } 
         )}
       </p>
       <p class="muted">
-        The counts of a partition restart when its leader changes, or after the group has stopped using it.
+        The counts of a partition restart when its leader changes, or after the group has stopped using it. Dead letters
+        that a worker writes itself are counted under Queues.
         {missingNodes.length > 0 &&
           ` They are incomplete: ${counted(missingNodes.length, "node")} did not respond (${missingNodes.join(", ")}).`}
       </p>

@@ -56,6 +56,7 @@ export async function readGroup({ cluster, query }: ApiRequest, [groupId]: reado
     coordinator,
     offsetCount: offsets.length,
     totalLag: lags.length === 0 ? null : String(lags.reduce((sum, lag) => sum + lag, 0)),
+    ...(offsets.some(({ lag, end }) => lag === null && end === null) && { isLagPartial: true }),
     members: members.map(({ member, client, host, protocol, partitions }) => ({
       memberId: member,
       clientId: client,

@@ -1,4 +1,4 @@
-import { errorCodes } from "@chronik/kafka-protocol";
+import { describeConfigs, errorCodes } from "@chronik/kafka-protocol";
 import { expect, it } from "vitest";
 import type { ApiRequest } from "./api-request.ts";
 import { readHealth } from "./health.ts";
@@ -17,17 +17,19 @@ it("reports a failed data directory as chronik status does, and keeps the other 
   });
 });
 
-it("reports a disk as full when chronik status does, before a write has failed", async () => {
+it("reports a disk as full or filling up when chronik status does, before a write has failed", async () => {
   const health = { metadataIndex: 1, voters: [1], toleratedFailures: 0, findings: [] };
   const cluster = {
-    brokers: async () => [1, 2],
-    async request(nodeId: number) {
-      const usableBytes = nodeId === 1 ? 2 ** 26 : 2 ** 26 - 1;
+    brokers: async () => [1, 2, 3],
+    async request(nodeId: number, api: unknown) {
+      if (api === describeConfigs) return { results: [{ configs: [{ value: nodeId === 3 ? "20" : "10" }] }] };
+      const usableBytes = nodeId === 2 ? 2 ** 26 - 1 : 2 ** 26;
       return { results: [{ errorCode: errorCodes.NONE, totalBytes: 400e6, usableBytes }], health };
     },
     checkResponse() {},
   };
   expect((await readHealth({ cluster } as unknown as ApiRequest)).findings).toMatchObject([
     { kind: "fullDisk", isProblem: true, message: "the disk of node 2 is full" },
+    { kind: "lowDisk", isProblem: false, message: "the disk of node 3 is filling up" },
   ]);
 });

@@ -1,12 +1,14 @@
 import {
   ClientError,
   type Cluster,
+  type DiskUsage,
   diskOf,
   failedDirectory,
   findingsOf,
   fullDisk,
   type HealthFinding,
   type HealthReport,
+  isDiskLow,
   newestReport,
   type ReportedFinding,
   within,
@@ -61,12 +63,21 @@ async function readReport(cluster: Cluster, nodeId: number): Promise<(HealthRepo
     const hasFailed = response.results.some(({ errorCode }) => errorCode !== errorCodes.NONE);
     const older = unknown(`node ${nodeId} runs a version that does not report corruption`, "upgrade it");
     const report = response.health ?? { ...older, kind: "notChecked", isProblem: false };
-    const isFull = diskOf(response.results)?.isFull;
-    return [report, ...(hasFailed ? [failedDirectory(nodeId)] : []), ...(isFull ? [fullDisk(nodeId)] : [])];
+    const space = await spaceFindings(cluster, nodeId, diskOf(response.results));
+    return [report, ...(hasFailed ? [failedDirectory(nodeId)] : []), ...space];
   } catch (error) {
     if (!(error instanceof ClientError)) throw error;
     return error.kafkaCode === errorCodes.CLUSTER_AUTHORIZATION_FAILED
       ? [unknown("this user may not check the nodes", "sign in as a user with the Describe permission on the cluster")]
       : [unknown(`node ${nodeId} could not be checked: ${error.message}`, "check that it is running and reachable")];
   }
+}
+
+/** A viewer who may not read the node's warning threshold sees only a full disk. */
+async function spaceFindings(cluster: Cluster, nodeId: number, disk: DiskUsage | null): Promise<HealthFinding[]> {
+  if (disk?.isFull) return [fullDisk(nodeId)];
+  if (disk === null || !(await isDiskLow(cluster, nodeId, disk, 0))) return [];
+  const message = `the disk of node ${nodeId} is filling up`;
+  const advice = "add space, lower the retention or move partitions to other nodes";
+  return [{ kind: "lowDisk", isProblem: false, message, advice, commands: [] }];
 }

@@ -7,13 +7,15 @@ import {
   type Acl,
   addAcls,
   ClientError,
+  hasLiteralWildcard,
+  isAclHost,
   listAcls,
   removeAcls,
 } from "@chronik/client";
 import { errorCodes } from "@chronik/kafka-protocol";
 import * as z from "zod/mini";
 import type { AclList } from "../../../api.ts";
-import type { ApiRequest } from "../api-request.ts";
+import { type ApiRequest, RequestError } from "../api-request.ts";
 import { parseBody } from "../request-body.ts";
 import { NAME } from "./fields.ts";
 
@@ -39,12 +41,30 @@ export async function readAcls({ cluster }: ApiRequest): Promise<AclList> {
 
 /** `POST acls` */
 export async function createAcls({ cluster, body }: ApiRequest): Promise<void> {
-  await addAcls(cluster, aclsIn(body));
+  const acls = aclsIn(body);
+  for (const acl of acls) checkEffective(acl);
+  await addAcls(cluster, acls);
 }
 
 /** `DELETE acls` */
 export async function deleteAcls({ cluster, body }: ApiRequest): Promise<void> {
   await removeAcls(cluster, aclsIn(body));
+}
+
+/** A DENY that matches nothing would leave open what it seems to close. */
+function checkEffective(acl: Acl): void {
+  if (!isAclHost(acl.host)) {
+    throw new RequestError(
+      400,
+      "the host must be *, an IP address or a range such as 10.0.0.0/8; names are not resolved",
+    );
+  }
+  if (hasLiteralWildcard(acl)) {
+    throw new RequestError(
+      400,
+      "the * in the name would not be a wildcard; use * alone for all names, or a prefix without *",
+    );
+  }
 }
 
 function aclsIn(body: Uint8Array): readonly Acl[] {
