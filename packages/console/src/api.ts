@@ -405,7 +405,7 @@ export interface QueueCounts {
   readonly active: number | null;
   readonly delayed: number | null;
   readonly dead: number | null;
-  /** Why a count is null, or why the group may be the wrong one. */
+  /** Why a count is null or an estimate, or why the group may be the wrong one. */
   readonly warnings?: readonly string[];
 }
 

@@ -5,7 +5,7 @@ import type { RecordHeader } from "@chronik/kafka-protocol";
 import { SCHEDULE_HEADERS } from "@chronik/kafka-protocol/internal";
 import { plainMessageOf, publicError } from "./connect.ts";
 import { QUEUE_HEADERS } from "./headers.ts";
-import { hasAmbiguousId, retryHeader } from "./job.ts";
+import { assignedIdOf, hasAmbiguousId, retryHeader } from "./job.ts";
 
 export interface Failure {
   readonly record: ConsumedRecord;
@@ -45,6 +45,7 @@ export function toDeadLetter({ record, group, deliveryCount, error }: Failure): 
   // If the record is itself a dead letter, some of its headers describe another queue.
   const omitted: string[] = [
     QUEUE_HEADERS.originalKey,
+    ...(assignedIdOf(record) === null ? [QUEUE_HEADERS.originalId, SCHEDULE_HEADERS.jobId] : []),
     ...OF_RETRIES.filter((name) => retryHeader(record, name) === null),
   ];
   const own = record.headers.filter(({ key }) => !key.startsWith(ERROR_HEADER_PREFIX) && !omitted.includes(key));

@@ -1,9 +1,10 @@
 /** The settings that a new schedule or dead-letter topic takes from the queue's topic, if that already exists. */
-import { ClientError, type Cluster, readConfigs } from "@chronik/client";
-import { errorCodes } from "@chronik/kafka-protocol";
+import { ClientError, type Cluster } from "@chronik/client";
+import { describeConfigs, errorCodes } from "@chronik/kafka-protocol";
+import { TOPIC_RESOURCE } from "./schedule-topic.ts";
 
-/** A smaller limit is not inherited, because a dead letter is larger than its job. */
-const DEFAULT_MESSAGE_BYTES_MAX = 1024 * 1024 + 12;
+/** The source of a value that is set on a topic. */
+const TOPIC_SOURCE = 1;
 
 export interface InheritedSettings {
   /** Undefined for the cluster's default. */
@@ -27,22 +28,27 @@ export async function inheritSettings(
   // A partition that is being moved has additional replicas.
   const replicaCount = partitions.reduce((least, { replicaNodes }) => Math.min(least, replicaNodes.length), Infinity);
   const inheritsReplicas = chosen === undefined && replicaCount > 1;
-  const configs = (await readOwnSettings(cluster, topic)).filter(
-    ({ name, value }) =>
-      (name === "min.insync.replicas" && inheritsReplicas) ||
-      (name === "max.message.bytes" && Number(value) > DEFAULT_MESSAGE_BYTES_MAX),
-  );
+  const names = ["max.message.bytes", ...(inheritsReplicas ? ["min.insync.replicas"] : [])];
+  const configs = await readRaisedSettings(cluster, topic, names);
   return { replicationFactor: inheritsReplicas ? replicaCount : chosen, configs };
 }
 
-async function readOwnSettings(cluster: Cluster, topic: string): Promise<InheritedSettings["configs"]> {
-  try {
-    const configs = await readConfigs(cluster, { type: "topic", name: topic });
-    return configs.flatMap(({ name, value, source }) => (source === "topic" && value !== null ? { name, value } : []));
-  } catch (error) {
-    const code = error instanceof ClientError ? error.kafkaCode : null;
-    if (code === errorCodes.TOPIC_AUTHORIZATION_FAILED) return [];
-    if (code !== errorCodes.UNKNOWN_TOPIC_OR_PARTITION) throw error;
-    throw new ClientError("NOT_NOW", `topic ${topic} is not visible on every broker yet`, { cause: error });
+/** Returns those of the settings that the topic has raised above the cluster's value. */
+async function readRaisedSettings(
+  cluster: Cluster,
+  topic: string,
+  configurationKeys: string[],
+): Promise<InheritedSettings["configs"]> {
+  const resources = [{ resourceType: TOPIC_RESOURCE, resourceName: topic, configurationKeys }];
+  const body = { resources, includeSynonyms: true, includeDocumentation: false };
+  const result = (await cluster.request("any", describeConfigs, body)).results[0]!;
+  if (result.errorCode === errorCodes.TOPIC_AUTHORIZATION_FAILED) return [];
+  if (result.errorCode === errorCodes.UNKNOWN_TOPIC_OR_PARTITION) {
+    throw new ClientError("NOT_NOW", `topic ${topic} is not visible on every broker yet`);
   }
+  cluster.checkResponse(describeConfigs, `topic ${topic}`, result);
+  // The synonyms are in order of precedence, so the cluster's value follows the topic's own.
+  return result.configs.flatMap(({ name, synonyms: [own, inherited] }) =>
+    own?.source === TOPIC_SOURCE && Number(own.value) > Number(inherited?.value) ? { name, value: own.value! } : [],
+  );
 }

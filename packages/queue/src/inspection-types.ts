@@ -10,11 +10,11 @@ export interface JobCounts {
   /** Jobs that are due and that no worker holds. Includes the active ones if `active` is null. */
   readonly waiting: number | null;
   readonly active: number | null;
-  /** Jobs that are not due yet or that wait for their own backoff, for all groups. */
+  /** Jobs that have not reached the topic yet, because of a delay or their own backoff, for all groups. */
   readonly delayed: number | null;
   /** Dead letters that have not been sent back. */
   readonly dead: number | null;
-  /** Why a count could not be read, or why the group may be the wrong one. Absent if there are none. */
+  /** Why a count is null or an estimate, or why the group may be the wrong one. Absent if there are none. */
   readonly warnings?: readonly string[];
 }
 

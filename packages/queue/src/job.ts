@@ -51,7 +51,7 @@ export function hasAmbiguousId(record: ConsumedRecord): boolean {
 }
 
 /** On a dead letter, a position in the topic of the failed job is ignored, because it could equal another letter's. */
-function assignedIdOf(record: ConsumedRecord): string | null {
+export function assignedIdOf(record: ConsumedRecord): string | null {
   const id = lastHeader(record, QUEUE_HEADERS.originalId);
   if (id === null) return lastHeader(record, SCHEDULE_HEADERS.jobId);
   const isPosition = POSITION.test(id) && lastHeader(record, QUEUE_HEADERS.customId) === null;

@@ -68,6 +68,14 @@ it("gives new topics the replication and the size limit of an existing queue top
   }
 });
 
+it("does not give new topics a size limit below the cluster's", async () => {
+  const kafka = await openNode({ configs: { "message.max.bytes": 10_000_000 } });
+  await kafka.createTopic({ name: "jobs", configs: { "max.message.bytes": 2_000_000 } });
+  await openQueue("jobs", { brokers: kafka.brokers }).setup();
+  const limit = expect.objectContaining({ name: "max.message.bytes", value: "10000000" });
+  expect(await readConfigs(adminOf(kafka), { type: "topic", name: "dlq.jobs" })).toContainEqual(limit);
+});
+
 it("needs only the documented permissions, with and without scheduling", async () => {
   const kafka = await openNode({
     configs: {

@@ -196,9 +196,13 @@ it("gives the jobs of a dead-letter topic distinct ids", async () => {
   const { failed } = openWorker("distinct", fail, { brokers });
   await until(() => failed.length === 2);
   await kafka.advanceTime(DAY_MS);
-  const { completed } = openWorker("dlq.distinct", () => {}, { brokers });
-  await until(() => completed.length === 2);
-  expect(completed.map(({ id }) => id).sort()).toEqual(["0:0", "0:1"]);
+  const second = openQueue("dlq.distinct", { brokers });
+  await second.setup();
+  const worker = openWorker("dlq.distinct", () => Promise.reject(new UnrecoverableError("no")), { brokers });
+  await kafka.untilRecords("dlq.dlq.distinct", 2);
+  await until(() => worker.failed.length === 2);
+  expect(worker.failed.map(([{ id }]) => id).sort()).toEqual(["0:0", "0:1"]);
+  expect((await second.getDeadLetters()).map(({ jobId }) => jobId).sort()).toEqual(["0:0", "0:1"]);
 });
 
 it("keeps a jobId that looks like a position for a worker of the dead-letter topic", async () => {

@@ -23,7 +23,7 @@ export interface QueueCounts {
   readonly delayed: number | null;
   /** Dead letters that have not been sent back. */
   readonly dead: number | null;
-  /** Why a count could not be read or is an estimate, or why the group may be the wrong one. Absent if there are none. */
+  /** Why a count is null or an estimate, or why the group may be the wrong one. Absent if there are none. */
   readonly warnings?: readonly string[];
 }
 

@@ -42,7 +42,7 @@ export async function readAcls({ cluster }: ApiRequest): Promise<AclList> {
 /** `POST acls` */
 export async function createAcls({ cluster, body }: ApiRequest): Promise<void> {
   const acls = aclsIn(body);
-  for (const acl of acls) checkEffective(acl);
+  for (const acl of acls) if (acl.permission === "DENY") checkEffective(acl);
   await addAcls(cluster, acls);
 }
 
@@ -59,7 +59,8 @@ function checkEffective(acl: Acl): void {
       "the host must be *, an IP address or a range such as 10.0.0.0/8; names are not resolved",
     );
   }
-  if (hasLiteralWildcard(acl)) {
+  // Unlike a group id, a topic name cannot contain one.
+  if (acl.resourceType === "TOPIC" && hasLiteralWildcard(acl)) {
     throw new RequestError(
       400,
       "the * in the name would not be a wildcard; use * alone for all names, or a prefix without *",
