@@ -151,7 +151,7 @@ class Decisions {
   }
 
   /** Repeating the rule, as an application does at every start, must neither skip nor repeat an occurrence. */
-  #repeating({ id, dueMs, repeat, payload }: ScheduleRequest & { kind: "repeating" }): Decision | string {
+  #repeating({ id, dueMs, hasStart, repeat, payload }: ScheduleRequest & { kind: "repeating" }): Decision | string {
     const { state, nowMs } = this.#context;
     const key = KEYS.repeating(id);
     const earlier = this.#earlier.get(key);
@@ -163,7 +163,9 @@ class Decisions {
     }
     const stored = { type: TYPES.repeating, dueMs, id, repeat, payload };
     if (current === null || !("repeat" in current)) return { key, stored };
-    if (isSameRepeat(current.repeat, repeat)) return { key, stored: { ...stored, dueMs: current.dueMs } };
+    // A change of the rule must not discard an occurrence that is waiting for its delivery.
+    const isOverdue = !hasStart && current.dueMs <= nowMs;
+    if (isOverdue || isSameRepeat(current.repeat, repeat)) return { key, stored: { ...stored, dueMs: current.dueMs } };
     // The old rule has covered the time up to here, so a start in the past could repeat one of its occurrences.
     const coveredMs = Math.min(nowMs, current.dueMs) - 1;
     if (dueMs > coveredMs) return { key, stored };

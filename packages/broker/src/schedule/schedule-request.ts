@@ -16,6 +16,7 @@ export type ScheduleRequest = { readonly reportsIgnored: boolean } & (
       readonly kind: "repeating";
       readonly id: string;
       readonly dueMs: number;
+      readonly hasStart: boolean;
       readonly repeat: Repeat;
       readonly payload: Payload;
     }
@@ -76,7 +77,7 @@ export function parseRequest({ key, value, headers }: DecodedRecord, nowMs: numb
     if (misspelled) throw new InvalidRequest(`unknown header ${misspelled.key}; did you mean ${HEADERS.timezone}?`);
     const repeat = repeatOf(fields);
     const dueMs = firstOccurrence(repeat, startMs, nowMs);
-    return { kind, reportsIgnored, id, dueMs, repeat, payload };
+    return { kind, reportsIgnored, id, dueMs, hasStart: startMs !== null, repeat, payload };
   }
   const dedupMs = fields.has("dedupMs") ? integer(fields, "dedupMs", 0, LIMITS.durationMsMax) : null;
   const id = dedupMs === null ? (fields.get("jobId") ?? null) : required(fields, "jobId", "dedupMs");

@@ -178,6 +178,18 @@ test("a changed rule with a past start repeats no occurrence, but can start now"
   expect(dueTimes()).toHaveLength(4);
 });
 
+test("a changed rule keeps an occurrence that is overdue", () => {
+  const { sim, send, delivered } = start();
+  const isAgreed = vi.spyOn(ClusterClock.prototype, "isAgreed", "get").mockReturnValue(false);
+  onTestFinished(() => isAgreed.mockRestore());
+  send([{ "schedule-id": "s", "every-ms": 10_000 }]);
+  sim.advance(12_000);
+  send([{ "schedule-id": "s", "every-ms": 3_600_000 }]);
+  isAgreed.mockReturnValue(true);
+  sim.advance(30_000);
+  expect(delivered()).toHaveLength(1);
+});
+
 test("after an outage, the occurrences of the last minute are delivered, and earlier ones as one", () => {
   const { sim, send, delivered, nowMs } = start();
   send([{ "schedule-id": "s", cron: "*/20 * * * * *", timezone: "Asia/Kolkata" }]);
