@@ -13,7 +13,7 @@ it.each([
     vi.useRealTimers();
     warn.mockRestore();
   });
-  const closing = new HandlerTracker().exceptWaiting(never(), drained);
+  const closing = new HandlerTracker(() => {}).exceptWaiting(never(), drained);
   void closing.then();
   void closing.then();
   await vi.advanceTimersByTimeAsync(29_000);

@@ -5,6 +5,7 @@
  * also include its timers and the process's `unhandledRejection` listener, where `close()` must wait for every job.
  */
 import { promiseHooks } from "node:v8";
+import { nodeClock } from "@chronik/common";
 
 /** Does not refer to the job, because every promise that the handler creates keeps it in memory. */
 export interface HandlerStatus {
@@ -16,11 +17,13 @@ interface Context {
   readonly status: HandlerStatus;
   /** Those of the handler's own worker, because it may pause or close another one. One entry for each wait. */
   readonly waiting: HandlerStatus[];
+  readonly afterContinuation: () => void;
 }
 
 /** Resolves when no more than the given number of jobs are left. */
 type Drained = (exemptCount: () => number) => Promise<void> | undefined;
 
+const PULSE_INTERVAL_MS = 100;
 const LONG_WAIT_MS = 10_000;
 const LONG_WAIT =
   "a handler is still waiting for close() or pause(). This never ends if another handler awaits a promise that wraps " +
@@ -40,6 +43,13 @@ export class HandlerTracker {
   readonly #waiting: HandlerStatus[] = [];
   #isOpen = false;
   #outsideTimer: NodeJS.Timeout | undefined;
+  #pulsedAtMs = 0;
+  readonly #onPulse: () => void;
+
+  /** @param onPulse Called between the continuations of handlers, even if they leave no time for timers. */
+  constructor(onPulse: () => void) {
+    this.#onPulse = onPulse;
+  }
 
   open(): void {
     this.#isOpen = true;
@@ -48,7 +58,7 @@ export class HandlerTracker {
 
   run<Job, Result>(status: HandlerStatus, handler: (job: Job) => Result, job: Job): Promise<Awaited<Result>> {
     const outer = current;
-    current = { status, waiting: this.#waiting };
+    current = { status, waiting: this.#waiting, afterContinuation: this.#pulse };
     try {
       // Here, so that a returned `close()` counts as awaited by the handler.
       return Promise.resolve(handler(job));
@@ -77,6 +87,14 @@ export class HandlerTracker {
       });
     });
   }
+
+  /** Runs inside a promise hook, so it defers the work. */
+  readonly #pulse = (): void => {
+    const nowMs = nodeClock.monotonicMs();
+    if (nowMs - this.#pulsedAtMs < PULSE_INTERVAL_MS) return;
+    this.#pulsedAtMs = nowMs;
+    queueMicrotask(this.#onPulse);
+  };
 
   /** The caller may be a handler that was not recognized. One timer serves all callers. */
   #warnIfLong(all: Promise<void>, drained: Drained): Promise<void> {
@@ -109,6 +127,7 @@ function addHooks(): () => void {
       current = promise[CONTEXT] ?? null;
     },
     after() {
+      current?.afterContinuation();
       current = null;
     },
   }) as () => void;

@@ -8,14 +8,17 @@ import { FAST, numberedJobs, openNode, openQueue } from "./fixture.ts";
 
 /** Runs in a process of its own, so that it does not block the node. Together, the jobs outlast a lock. */
 const APPLICATION = `
+  import { stat } from "node:fs/promises";
   import { setTimeout as sleep } from "node:timers/promises";
   import { Worker } from "@chronik/queue";
   const [topic, brokers] = process.argv.slice(1);
   const counts = { runs: 0, completed: 0, lockLost: 0 };
   const worker = new Worker(topic, async () => {
     if (topic === "awaiting") await sleep(300);
+    if (topic === "reading") await sleep(300).then(() => stat("."));
     counts.runs++;
     Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 150);
+    if (topic === "reading") await sleep(5);
   }, { brokers, concurrency: 20 });
   worker.on("lockLost", () => counts.lockLost++);
   worker.on("completed", () => ++counts.completed === 20 && worker.close());
@@ -70,7 +73,7 @@ it("neither strands waiting jobs nor reports a dead one as completed if a handle
   expect(await Promise.all(runs)).toEqual([4, "lockLost"]);
 });
 
-it("does not repeat short jobs that block the event loop, at once or after a timer", async () => {
+it("does not repeat short jobs that block the event loop, at once, after a timer or after I/O", async () => {
   const { brokers } = await openNode();
   const run = async (topic: string) => {
     const queue = openQueue(topic, { brokers });
@@ -79,7 +82,7 @@ it("does not repeat short jobs that block the event loop, at once or after a tim
     return runApplication(APPLICATION, topic, brokers);
   };
   const once = { runs: 20, completed: 20, lockLost: 0 };
-  expect(await Promise.all([run("immediate"), run("awaiting")])).toEqual([once, once]);
+  expect(await Promise.all(["immediate", "awaiting", "reading"].map(run))).toEqual([once, once, once]);
 });
 
 it("acknowledges one leader's jobs while those of others still block the event loop", async () => {

@@ -121,6 +121,14 @@ export class ShareConsumer {
     return new Promise((resolve) => this.#drainWaiters.push({ exemptCount, resolve }));
   }
 
+  /** Renews the locks that are due, if consecutive callbacks have kept the consumer's timers from running. */
+  keepAlive(): void {
+    const nowMs = nodeClock.monotonicMs();
+    if (nowMs - this.#stepAtMs <= BLOCKED_MS) return;
+    this.#stepAtMs = nowMs;
+    for (const session of this.#sessions.values()) session.keepAlive(nowMs);
+  }
+
   /**
    * Stops fetching, waits until every delivery is acknowledged, and leaves the group. Fetches in flight still deliver
    * their records, because releasing a record would use up one of its deliveries.
@@ -224,11 +232,7 @@ export class ShareConsumer {
       this.#released.delete(this.#released.values().next().value!);
     }
     const outcome = lock.acknowledge(type).finally(() => this.#finish(lock));
-    const nowMs = nodeClock.monotonicMs();
-    if (nowMs - this.#stepAtMs > BLOCKED_MS) {
-      this.#stepAtMs = nowMs;
-      for (const session of this.#sessions.values()) session.keepAlive(nowMs);
-    }
+    this.keepAlive();
     this.#scheduleStep();
     return outcome;
   }
