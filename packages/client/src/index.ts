@@ -30,6 +30,7 @@ export { FrameReader } from "./connection/frame-reader.ts";
 export {
   checkOffsets,
   deleteOffsets,
+  findInactiveGroup,
   offsetsToDelete,
   planOffsetReset,
   removeGroup,

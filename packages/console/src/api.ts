@@ -494,7 +494,11 @@ export interface ResetPreview {
 
 /** The body of `PATCH /api/groups/<id>/offsets`. */
 export interface NewOffsets {
-  readonly offsets: readonly (PartitionId & { readonly offset: string })[];
+  /** With `committed`, the reset is rejected unless the group still has that offset. */
+  readonly offsets: readonly (PartitionId & {
+    readonly offset: string;
+    readonly committed?: string | null | undefined;
+  })[];
 }
 
 /** `GET /api/users`: the SCRAM users, sorted by name. */

@@ -1,5 +1,5 @@
 import { request } from "node:http";
-import { addTopics } from "@chronik/client";
+import { addTopics, Cluster, resetOffsets } from "@chronik/client";
 import { expect, onTestFinished, test } from "vitest";
 import { Browser } from "./browser.ts";
 import { TestConsole } from "./running-console.ts";
@@ -124,7 +124,22 @@ test("explains invalid, repeated and outdated actions", async () => {
   expect((await browser.get("/api/acls")).body.acls).toBeNull();
 });
 
+test("rejects a reset if the group's offset has changed since the preview", async () => {
+  const browser = await open();
+  await browser.send("POST", "/api/topics", { name: "orders" });
+  await browser.send("POST", "/api/topics/orders/records", { key: null, value: "1" });
+  const position = { topic: "orders", partition: 0 };
+  const client = new Cluster([{ host: "127.0.0.1", port: node.port }]);
+  onTestFinished(() => client.close());
+  await resetOffsets(client, "billing", [{ ...position, offset: 0 }], "consumer");
+  const reset = (committed: string | null) =>
+    browser.send("PATCH", "/api/groups/billing/offsets", { offsets: [{ ...position, committed, offset: "1" }] });
+  for (const stale of ["1", null]) expect(await reset(stale)).toMatchObject(failure(409, "has changed"));
+  expect((await reset("0")).status).toBe(200);
+});
+
 test.each([
+  ...["user:bob", "User: bob", "User:bo*"].map((principal): [object, string] => [{ principal }, "compared exactly"]),
   [{ host: "db.example" }, "names are not resolved"],
   [{ resourceName: "orders*" }, "would not be a wildcard"],
 ])("rejects an ACL with %j, which would match nothing", async (fields, message) => {

@@ -9,6 +9,7 @@ import {
   aclKey,
   hasLiteralWildcard,
   isAclHost,
+  isMistypedPrincipal,
 } from "@chronik/client";
 import { UsageError } from "@chronik/common";
 
@@ -53,6 +54,12 @@ export function aclsToCreate(flags: AclFlags): Acl[] {
   }
   if (flags.subject.length > 0 && (flags.producer || flags.consumer)) {
     throw new UsageError("--subject requires --operation and cannot be combined with --producer or --consumer");
+  }
+  const mistyped = flags.deny && flags.principal.find(isMistypedPrincipal);
+  if (mistyped) {
+    throw new UsageError(
+      `--principal "${mistyped}" would be compared exactly; name one user, or use '*' alone for all`,
+    );
   }
   for (const host of flags.host) checkHost(host);
   for (const resource of resources) checkResource(resource, operationsOn(resource.resourceType, flags));

@@ -76,3 +76,9 @@ export function isAclHost(host: string): boolean {
 export function hasLiteralWildcard({ resourceName, patternType }: Pick<Acl, "resourceName" | "patternType">): boolean {
   return resourceName.endsWith("*") && (resourceName !== "*" || patternType === "PREFIXED");
 }
+
+/** Whether the principal is almost certainly mistyped: brokers compare it exactly, and know only `User:*` as a pattern. */
+export function isMistypedPrincipal(principal: string): boolean {
+  if (!principal.startsWith("User:")) return /^\s*user\s*:/i.test(principal);
+  return principal !== "User:*" && /^User:\s|[\s*]$/.test(principal);
+}

@@ -142,7 +142,7 @@ export async function deleteOffsets(cluster: Cluster, group: string, topics: rea
 }
 
 /** @throws ClientError if the group has members, which would overwrite a reset with their own positions. */
-async function findInactiveGroup(cluster: Cluster, group: string): Promise<GroupState> {
+export async function findInactiveGroup(cluster: Cluster, group: string): Promise<GroupState> {
   const found = await findGroup(cluster, group);
   if (found.members.length === 0) return found;
   const message =

@@ -24,3 +24,10 @@ it("counts the retained records of partitions without a committed offset", async
     ["subscribed-1", null, null],
   ]);
 });
+
+it("does not count deleted records in the lag of a share group", async () => {
+  const committed = [{ topic: "jobs", partition: 0, offset: 10, lag: 95 }];
+  const lookUp = async (_: unknown, time: number) => new Map([["jobs-0", time === EARLIEST ? 100 : 105]]);
+  const [lags] = await readLags([{ type: "share", committed, members: [] }], committed, lookUp);
+  expect(lags).toMatchObject([{ committed: 10, lag: 5 }]);
+});

@@ -49,27 +49,31 @@ export async function readLags<Partition extends TopicPartition>(
 ): Promise<PartitionLag[][]> {
   const byTopic = groupBy(existing, ({ topic }) => topic);
   const consumed = new Set<Partition>();
-  const uncommitted = new Set<Partition>();
+  const withStart = new Set<Partition>();
   const positions = groups.map((group) => {
     const own = new Map(group.committed.map((each) => [keyOf(each), each]));
     for (const each of consumedTopics(group).flatMap((topic) => byTopic.get(topic) ?? [])) {
       consumed.add(each);
-      if (own.has(keyOf(each))) continue;
-      if (group.type !== "share") uncommitted.add(each);
+      const hasOffset = own.has(keyOf(each));
+      if (group.type === "share" ? hasOffset : !hasOffset) withStart.add(each);
+      if (hasOffset) continue;
       own.set(keyOf(each), { topic: each.topic, partition: each.partition, offset: null });
     }
     return [...own.values()].sort(comparePartitions);
   });
   const find = async (partitions: ReadonlySet<Partition>, timestamp: number) =>
     partitions.size === 0 ? new Map<string, number>() : lookUp([...partitions], timestamp);
-  const [starts, ends] = await Promise.all([find(uncommitted, EARLIEST), find(consumed, LATEST)]);
+  const [starts, ends] = await Promise.all([find(withStart, EARLIEST), find(consumed, LATEST)]);
   return positions.map((own, index) =>
     own.map(({ topic, partition, offset: committed, lag: reported }) => {
       const key = keyOf({ topic, partition });
-      const from = committed ?? (groups[index]!.type === "share" ? null : (starts.get(key) ?? null));
-      const end = ends.get(key) ?? null;
+      const [start, end] = [starts.get(key) ?? null, ends.get(key) ?? null];
+      const isShare = groups[index]!.type === "share";
+      const from = committed ?? (isShare ? null : start);
       const lag = reported ?? (from === null || end === null ? null : Math.max(0, end - from));
-      return { topic, partition, committed, end, lag };
+      // Without members, nothing advances a share group's start offset past the records that were deleted.
+      const retained = isShare && start !== null && end !== null ? Math.max(0, end - start) : Number.POSITIVE_INFINITY;
+      return { topic, partition, committed, end, lag: lag && Math.min(lag, retained) };
     }),
   );
 }

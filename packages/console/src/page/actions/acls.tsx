@@ -140,7 +140,7 @@ function CreateDialog({ operations }: Pick<AclList, "operations">) {
 
 /** Completes the form's input: a bare name is a user, and the cluster has a fixed name. */
 function aclOf(draft: AclEntry): AclEntry {
-  const name = draft.principal.trim();
+  const name = draft.principal.trim().replace(/^user\s*:\s*/i, "User:");
   const principal = name === "" || name.includes(":") ? name : `User:${name}`;
   const resource =
     draft.resourceType === "CLUSTER"

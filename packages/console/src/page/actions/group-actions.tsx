@@ -64,16 +64,16 @@ export function GroupActions({ group }: { group: GroupDetails }) {
 }
 
 function ResetDialog({ group, path }: { group: GroupDetails; path: string }) {
-  const { groupId, offsets, members } = group;
+  const { groupId, offsets } = group;
   const terms = termsOf(group);
   const [topic, setTopic] = useState("");
   const [position, setPosition] = useState("start");
   const [given, setGiven] = useState("");
-  const preview = usePreview(path, topic, specOf(position, given), members.length);
+  const preview = usePreview(path, topic, specOf(position, given), group);
   const topics = [...new Set(offsets.map((each) => each.topic))];
   // Commits exactly what the viewer has seen, even if the log has grown since.
   const run = async () => {
-    const body: NewOffsets = { offsets: preview.offsets!.map(({ committed: _, ...offset }) => offset) };
+    const body: NewOffsets = { offsets: preview.offsets! };
     await requestJson(`${path}/offsets`, { method: "PATCH", body });
     return { message: `Reset ${counted(body.offsets.length, "offset")} of group ${groupId}.` };
   };
@@ -141,10 +141,11 @@ interface Preview extends Partial<ResetPreview> {
 /**
  * Fetches the preview, and never returns that of an earlier choice.
  *
- * @param memberCount A change fetches it again, because a group with members cannot be reset.
+ * A change of the group's members or offsets fetches it again. A group with members cannot be reset.
  */
-function usePreview(path: string, topic: string, to: string | null, memberCount: number): Preview {
-  const key = JSON.stringify([topic, to, memberCount]);
+function usePreview(path: string, topic: string, to: string | null, { members, offsets }: GroupDetails): Preview {
+  const positions = members.length > 0 ? null : offsets.map(({ committed }) => committed);
+  const key = JSON.stringify([topic, to, members.length, positions]);
   const [known, setKnown] = useState<Preview & { readonly key?: string }>({});
   useEffect(() => {
     if (to === null) return;

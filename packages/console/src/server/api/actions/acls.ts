@@ -9,6 +9,7 @@ import {
   ClientError,
   hasLiteralWildcard,
   isAclHost,
+  isMistypedPrincipal,
   listAcls,
   removeAcls,
 } from "@chronik/client";
@@ -53,6 +54,12 @@ export async function deleteAcls({ cluster, body }: ApiRequest): Promise<void> {
 
 /** A DENY that matches nothing would leave open what it seems to close. */
 function checkEffective(acl: Acl): void {
+  if (isMistypedPrincipal(acl.principal)) {
+    throw new RequestError(
+      400,
+      "the principal would be compared exactly; write it as User:alice, or User:* for all users",
+    );
+  }
   if (!isAclHost(acl.host)) {
     throw new RequestError(
       400,

@@ -1,5 +1,8 @@
 import {
+  type Cluster,
   checkOffsets,
+  findInactiveGroup,
+  keyOf,
   offsetSpecProblem,
   parseOffsetSpec,
   planOffsetReset,
@@ -16,7 +19,9 @@ import { PARTITION } from "./fields.ts";
 /** Fifteen digits are always a safe integer. */
 const OFFSET = z.string().check(z.regex(/^\d{1,15}$/));
 const OFFSETS = z.strictObject({
-  offsets: z.array(z.strictObject({ ...PARTITION, offset: OFFSET })).check(z.minLength(1)),
+  offsets: z
+    .array(z.strictObject({ ...PARTITION, offset: OFFSET, committed: z.optional(z.nullable(z.string())) }))
+    .check(z.minLength(1)),
 });
 
 /** `GET groups/<id>/reset-preview` */
@@ -38,9 +43,20 @@ export async function previewReset({ cluster, query }: ApiRequest, [group]: read
 /** `PATCH groups/<id>/offsets` */
 export async function applyReset({ cluster, body }: ApiRequest, [group]: readonly string[]): Promise<void> {
   const given = parseBody<NewOffsets>(body, OFFSETS, '{"offsets": [{"topic": "…", "partition": 0, "offset": "0"}]}');
-  const offsets = given.offsets.map((each) => ({ ...each, offset: Number(each.offset) }));
+  const offsets = given.offsets.map(({ topic, partition, offset }) => ({ topic, partition, offset: Number(offset) }));
   await checkOffsets(cluster, offsets);
+  await checkUnchanged(cluster, group!, given);
   await resetOffsets(cluster, group!, offsets);
+}
+
+/** From another offset, the reset would skip or repeat other records than the preview has shown. */
+async function checkUnchanged(cluster: Cluster, group: string, { offsets }: NewOffsets): Promise<void> {
+  const expected = offsets.filter(({ committed }) => committed !== undefined);
+  if (expected.length === 0) return;
+  const { committed } = await findInactiveGroup(cluster, group);
+  const current = new Map(committed.map((each) => [keyOf(each), each.offset?.toString()]));
+  const changed = expected.find((each) => each.committed !== (current.get(keyOf(each)) ?? null));
+  if (changed) throw new RequestError(409, `the offset of ${keyOf(changed)} has changed; preview the reset again`);
 }
 
 /** `DELETE groups/<id>` */
