@@ -9,21 +9,25 @@ function listWithFailedNode(mayBeOutdated: boolean) {
   onTestFinished(() => void vi.useRealTimers());
   const brokers = [1];
   const cluster = {
-    describe: async () => ({ topics: [], mayBeOutdated }),
+    describe: vi.fn(async () => ({ topics: [], mayBeOutdated })),
     brokers: async () => brokers,
-    request: () => Promise.reject(new ClientError("UNREACHABLE", "cannot connect to node 1")),
+    request: vi.fn(() => Promise.reject(new ClientError("UNREACHABLE", "cannot connect to node 1"))),
   };
   const onSettled = vi.fn();
   findQueues(cluster as unknown as Cluster).then(onSettled, (error) => onSettled(error.message));
-  return { onSettled, fence: () => brokers.pop() };
+  const callCount = () => cluster.describe.mock.calls.length + cluster.request.mock.calls.length;
+  return { onSettled, callCount, fence: () => brokers.pop() };
 }
 
 test("fails after 5 s if there is no quorum to fence a failed node, and stops retrying", async () => {
-  const { onSettled } = listWithFailedNode(true);
+  const { onSettled, callCount } = listWithFailedNode(true);
   await vi.advanceTimersByTimeAsync(5000);
   expect(onSettled).toHaveBeenCalledWith(expect.stringContaining("no reachable node has a metadata leader"));
   await vi.advanceTimersByTimeAsync(1000);
-  expect(vi.getTimerCount()).toBe(0);
+  // Not the number of timers, which includes those of clients that other test files have left in this process.
+  const countAtEnd = callCount();
+  await vi.advanceTimersByTimeAsync(60_000);
+  expect(callCount()).toBe(countAtEnd);
 });
 
 test("waits longer for a quorum to fence a failed node", async () => {
