@@ -1,10 +1,15 @@
 /** The settings that a new schedule or dead-letter topic takes from the queue's topic, if that already exists. */
 import { ClientError, type Cluster } from "@chronik/client";
-import { describeConfigs, errorCodes } from "@chronik/kafka-protocol";
+import { type DescribeConfigsResponse, describeConfigs, errorCodes } from "@chronik/kafka-protocol";
+import { SCHEDULE_SOURCE } from "@chronik/kafka-protocol/internal";
 import { TOPIC_RESOURCE } from "./schedule-topic.ts";
 
 /** The source of a value that is set on a topic. */
 const TOPIC_SOURCE = 1;
+const MESSAGE_BYTES = "max.message.bytes";
+const MIN_ISR = "min.insync.replicas";
+
+type Configs = DescribeConfigsResponse["results"][number]["configs"];
 
 export interface InheritedSettings {
   /** Undefined for the cluster's default. */
@@ -23,32 +28,51 @@ export async function inheritSettings(
   topic: string,
   chosen: number | undefined,
 ): Promise<InheritedSettings> {
-  const partitions = (await cluster.describe([topic])).topics[0]?.partitions ?? [];
-  if (partitions.length === 0) return { replicationFactor: chosen, configs: [] };
+  const { errorCode, partitions = [] } = (await cluster.describe([topic])).topics[0] ?? {};
+  const isHidden = errorCode === errorCodes.TOPIC_AUTHORIZATION_FAILED;
+  const configs = isHidden || partitions.length > 0 ? await readSettings(cluster, topic, isHidden) : [];
   // A partition that is being moved has additional replicas.
   const replicaCount = partitions.reduce((least, { replicaNodes }) => Math.min(least, replicaNodes.length), Infinity);
-  const inheritsReplicas = chosen === undefined && replicaCount > 1;
-  const names = ["max.message.bytes", ...(inheritsReplicas ? ["min.insync.replicas"] : [])];
-  const configs = await readRaisedSettings(cluster, topic, names);
-  return { replicationFactor: inheritsReplicas ? replicaCount : chosen, configs };
+  const inheritsReplicas = chosen === undefined && partitions.length > 0 && replicaCount > 1;
+  const lacksScheduling = configs.length > 0 && !configs.some(({ name, value }) => name === SCHEDULE_SOURCE && value);
+  if (isHidden && chosen === undefined && lacksScheduling) warnOfHiddenReplicas(topic);
+  const names = inheritsReplicas || (isHidden && chosen === undefined) ? [MESSAGE_BYTES, MIN_ISR] : [MESSAGE_BYTES];
+  return {
+    replicationFactor: inheritsReplicas ? replicaCount : chosen,
+    configs: raisedAmong(configs.filter(({ name }) => names.includes(name))),
+  };
 }
 
-/** Returns those of the settings that the topic has raised above the cluster's value. */
-async function readRaisedSettings(
-  cluster: Cluster,
-  topic: string,
-  configurationKeys: string[],
-): Promise<InheritedSettings["configs"]> {
+/**
+ * Returns nothing if the client may not read them.
+ *
+ * @param mayBeMissing Whether the metadata has left it open that the topic exists.
+ */
+async function readSettings(cluster: Cluster, topic: string, mayBeMissing: boolean): Promise<Configs> {
+  const configurationKeys = [MESSAGE_BYTES, MIN_ISR, SCHEDULE_SOURCE];
   const resources = [{ resourceType: TOPIC_RESOURCE, resourceName: topic, configurationKeys }];
   const body = { resources, includeSynonyms: true, includeDocumentation: false };
   const result = (await cluster.request("any", describeConfigs, body)).results[0]!;
   if (result.errorCode === errorCodes.TOPIC_AUTHORIZATION_FAILED) return [];
   if (result.errorCode === errorCodes.UNKNOWN_TOPIC_OR_PARTITION) {
+    if (mayBeMissing) return [];
     throw new ClientError("NOT_NOW", `topic ${topic} is not visible on every broker yet`);
   }
   cluster.checkResponse(describeConfigs, `topic ${topic}`, result);
-  // The synonyms are in order of precedence, so the cluster's value follows the topic's own.
-  return result.configs.flatMap(({ name, synonyms: [own, inherited] }) =>
+  return result.configs;
+}
+
+/** Returns the settings that the topic has raised above the cluster's value, which is their second synonym. */
+function raisedAmong(configs: Configs): InheritedSettings["configs"] {
+  return configs.flatMap(({ name, synonyms: [own, inherited] }) =>
     own?.source === TOPIC_SOURCE && Number(own.value) > Number(inherited?.value) ? { name, value: own.value! } : [],
+  );
+}
+
+function warnOfHiddenReplicas(topic: string): void {
+  process.emitWarning(
+    `setup() may not describe ${topic}, so new schedule and dead-letter topics get the cluster's replication factor, ` +
+      "which may be lower than the queue's; check them with chronik topics describe",
+    { type: "QueueWarning" },
   );
 }

@@ -8,7 +8,7 @@ import {
   removeTopics,
 } from "@chronik/client";
 import { type RunningNode, startCluster } from "@chronik/server";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { openNode, openQueue, until } from "./fixture.ts";
 
 const UNAVAILABLE = { name: "QueueError", code: "SCHEDULING_UNAVAILABLE", retriable: false };
@@ -107,6 +107,29 @@ it("needs only the documented permissions, with and without scheduling", async (
   ]);
   await queue.setup();
   expect(await queue.add(1, { jobId: "a" })).toMatchObject({ deduplicated: false });
+});
+
+it("takes the limits of a topic that it may not describe, and warns that it cannot take the replicas", async () => {
+  const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
+  onTestFinished(() => warn.mockRestore());
+  const authorizer = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
+  const kafka = await openNode({
+    configs: { "authorizer.class.name": authorizer, "allow.everyone.if.no.acl.found": true },
+  });
+  await kafka.createTopic({ name: "jobs", configs: { "max.message.bytes": 5_000_000 } });
+  const admin = adminOf(kafka);
+  const acl = { principal: "User:ANONYMOUS", permission: "ALLOW", patternType: "LITERAL", host: "*" } as const;
+  const operations = ["CREATE", "DESCRIBE_CONFIGS", "ALTER_CONFIGS"] as const;
+  await addAcls(
+    admin,
+    operations.map((operation) => ({ ...acl, resourceType: "TOPIC", resourceName: "jobs", operation })),
+  );
+  const queue = openQueue("jobs", { brokers: kafka.brokers });
+  await queue.setup();
+  await queue.setup();
+  expect(warn.mock.calls).toMatchObject([[expect.stringContaining("may not describe jobs"), {}]]);
+  const limit = expect.objectContaining({ name: "max.message.bytes", value: "5000000" });
+  expect(await readConfigs(admin, { type: "topic", name: "jobs.scheduled" })).toContainEqual(limit);
 });
 
 it("enables scheduling for an existing topic, and notices when it is disabled", async () => {
