@@ -281,23 +281,26 @@ export class Segment {
   }
 
   /**
-   * Verifies approximately the last `tailBytes` of the segment, including checksums.
+   * Verifies approximately the last `tailBytes` of the segment, including checksums. Of the deleted batches, it checks
+   * only the headers that a read has to pass.
    *
    * @throws CorruptionError at the first corrupt batch.
    */
-  verifyTail(tailBytes: number): void {
+  verifyTail(tailBytes: number, logStartOffset: number): void {
     const { offsets } = this.#indexes;
-    const entry = offsets.before(this.#sizeBytes - tailBytes);
+    const firstEntry = () =>
+      offsets.before(Math.max(this.#sizeBytes - tailBytes, offsets.lookup(logStartOffset)?.position ?? 0));
+    const entry = firstEntry();
     this.#start();
     let position = entry?.position ?? 0;
     if (entry && this.#walk.frameAt(position)?.lastOffset !== entry.lastOffset) {
       this.#rebuildIndexes();
-      position = offsets.before(this.#sizeBytes - tailBytes)?.position ?? 0;
+      position = firstEntry()?.position ?? 0;
     }
     let offset: number | undefined;
     while (position < this.#sizeBytes) {
       const frame = this.#frameAt(position, offset);
-      this.requireIntact(position, frame);
+      if (frame.lastOffset >= logStartOffset) this.requireIntact(position, frame);
       position += frame.sizeBytes;
       offset = frame.lastOffset + 1;
     }

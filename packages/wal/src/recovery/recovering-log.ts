@@ -345,7 +345,7 @@ export class RecoveringLog {
       const active = segments.at(-1)!;
       if (active.endOffset > stableOffset) active.truncateTo(stableOffset);
       else if (touched || active.file.handle.size() > active.sizeBytes) active.truncateTo(active.endOffset);
-      if (touched && !this.#fault) active.verifyTail(VERIFIED_TAIL_BYTES);
+      if (touched && !this.#fault) active.verifyTail(VERIFIED_TAIL_BYTES, logStartOffset);
       return new SegmentStore(this.#home, segments);
     } catch (error) {
       this.#fault ??= faultOf(error, { ...this.plan.identity, home: this.#home });
