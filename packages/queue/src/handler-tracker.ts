@@ -17,7 +17,7 @@ interface Context {
   readonly status: HandlerStatus;
   /** Those of the handler's own worker, because it may pause or close another one. One entry for each wait. */
   readonly waiting: HandlerStatus[];
-  readonly afterContinuation: () => void;
+  readonly afterContinuation: (startedAtMs: number) => void;
 }
 
 /** Resolves when no more than the given number of jobs are left. */
@@ -36,6 +36,7 @@ const CONTEXT = Symbol("handler");
 type TrackedPromise = Promise<unknown> & { [CONTEXT]?: Context };
 
 let current: Context | null = null;
+let resumedAtMs = 0;
 let trackerCount = 0;
 let removeHooks = (): void => {};
 
@@ -44,10 +45,13 @@ export class HandlerTracker {
   #isOpen = false;
   #outsideTimer: NodeJS.Timeout | undefined;
   #pulsedAtMs = 0;
-  readonly #onPulse: () => void;
+  readonly #onPulse: (busyMs: number) => void;
 
-  /** @param onPulse Called between the continuations of handlers, even if they leave no time for timers. */
-  constructor(onPulse: () => void) {
+  /**
+   * @param onPulse Called between the continuations of handlers, even if they leave no time for timers. Receives the
+   * duration of the last one.
+   */
+  constructor(onPulse: (busyMs: number) => void) {
     this.#onPulse = onPulse;
   }
 
@@ -89,11 +93,11 @@ export class HandlerTracker {
   }
 
   /** Runs inside a promise hook, so it defers the work. */
-  readonly #pulse = (): void => {
+  readonly #pulse = (startedAtMs: number): void => {
     const nowMs = nodeClock.monotonicMs();
     if (nowMs - this.#pulsedAtMs < PULSE_INTERVAL_MS) return;
     this.#pulsedAtMs = nowMs;
-    queueMicrotask(this.#onPulse);
+    queueMicrotask(() => this.#onPulse(nowMs - startedAtMs));
   };
 
   /** The caller may be a handler that was not recognized. One timer serves all callers. */
@@ -125,9 +129,10 @@ function addHooks(): () => void {
     },
     before(promise: TrackedPromise) {
       current = promise[CONTEXT] ?? null;
+      if (current !== null) resumedAtMs = nodeClock.monotonicMs();
     },
     after() {
-      current?.afterContinuation();
+      current?.afterContinuation(resumedAtMs);
       current = null;
     },
   }) as () => void;

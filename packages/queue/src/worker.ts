@@ -51,7 +51,7 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
   readonly #timeoutMs: number | undefined;
   readonly #settings: GroupSettingsCache;
   readonly #failedJobs: FailedJobs;
-  readonly #handlers = new HandlerTracker(() => this.#consumer?.keepAlive());
+  readonly #handlers = new HandlerTracker((busyMs) => this.#consumer?.keepAlive(busyMs));
   readonly #signal: AbortSignal | undefined;
   readonly #onAbort = (): void => void this.close();
   /** Aborted when the worker starts to close. */

@@ -24,6 +24,23 @@ const APPLICATION = `
   worker.on("completed", () => ++counts.completed === 20 && worker.close());
   worker.on("closed", () => console.log(JSON.stringify(counts)));`;
 
+/** Each job takes a quarter of a lock in a turn of the event loop of its own, and ends in a later one. */
+const BLOCKS_IN_EVERY_TURN = `
+  import { setImmediate as tick, setTimeout as sleep } from "node:timers/promises";
+  import { Worker } from "@chronik/queue";
+  const [topic, brokers] = process.argv.slice(1);
+  const counts = { runs: 0, completed: 0, lockLost: 0 };
+  let turn = sleep(0);
+  const worker = new Worker(topic, async () => {
+    if (topic === "resumed") await (turn = turn.then(() => tick()));
+    counts.runs++;
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 500);
+    await sleep(600);
+  }, { brokers, concurrency: 12 });
+  worker.on("lockLost", () => counts.lockLost++);
+  worker.on("completed", () => ++counts.completed === 12 && worker.close());
+  worker.on("closed", () => console.log(JSON.stringify(counts)));`;
+
 /** The first job blocks while a renewal is in flight, until the locks of the waiting jobs appear to have expired. */
 const BLOCKS_DURING_RENEWAL = `
   import { setImmediate as tick } from "node:timers/promises";
@@ -71,6 +88,18 @@ it("neither strands waiting jobs nor reports a dead one as completed if a handle
   };
   const runs = [run(BLOCKS_DURING_RENEWAL, "waiting", 5), run(BLOCKS_ON_LAST_DELIVERY, "last", 2)];
   expect(await Promise.all(runs)).toEqual([4, "lockLost"]);
+});
+
+it("does not repeat jobs that block consecutive turns of the event loop and then await", async () => {
+  const { brokers } = await openNode();
+  const run = async (topic: string) => {
+    const queue = openQueue(topic, { brokers });
+    await queue.setup({ lockDuration: 2000, partitions: 1 });
+    await queue.addBulk(numberedJobs(12));
+    return runApplication(BLOCKS_IN_EVERY_TURN, topic, brokers);
+  };
+  const once = { runs: 12, completed: 12, lockLost: 0 };
+  expect(await Promise.all(["started", "resumed"].map(run))).toEqual([once, once]);
 });
 
 it("does not repeat short jobs that block the event loop, at once, after a timer or after I/O", async () => {

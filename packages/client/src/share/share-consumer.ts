@@ -121,11 +121,16 @@ export class ShareConsumer {
     return new Promise((resolve) => this.#drainWaiters.push({ exemptCount, resolve }));
   }
 
-  /** Renews the locks that are due, if consecutive callbacks have kept the consumer's timers from running. */
-  keepAlive(): void {
+  /**
+   * Renews the locks that are due, and sends the acknowledgements, if callbacks keep the event loop blocked. Otherwise
+   * each request would wait for the response to the last one, which takes a turn of the event loop.
+   *
+   * @param busyMs How long the caller has just run without yielding.
+   */
+  keepAlive(busyMs = 0): void {
     const nowMs = nodeClock.monotonicMs();
-    if (nowMs - this.#stepAtMs <= BLOCKED_MS) return;
-    this.#stepAtMs = nowMs;
+    if (Math.max(busyMs, nowMs - this.#stepAtMs) <= BLOCKED_MS) return;
+    this.#stepAtMs = Math.max(this.#stepAtMs, nowMs);
     for (const session of this.#sessions.values()) session.keepAlive(nowMs);
   }
 
@@ -217,8 +222,9 @@ export class ShareConsumer {
 
   /** A record whose lock ended while it waited is not delivered, because another member may have it by now. */
   #start(lock: RecordLock, nowMs: number): void {
-    if (this.#isHeld(lock, nowMs)) this.#options.onDelivery(lock.delivery!);
-    else this.#finish(lock);
+    if (!this.#isHeld(lock, nowMs)) return this.#finish(lock);
+    this.#options.onDelivery(lock.delivery!);
+    this.keepAlive(nodeClock.monotonicMs() - nowMs);
   }
 
   /** Gives up an expired lock at once, or the response to a renewal in flight would revive it. */
