@@ -201,7 +201,10 @@ async function enableScheduling(cluster: Cluster, topic: string): Promise<void> 
   const change = { name: SCHEDULE_SOURCE, value: scheduleTopicOf(topic) };
   const { source } = await readScheduleLink(cluster, topic);
   if (source === undefined) throw new ClientError("NOT_NOW", `topic ${topic} is not visible on every broker yet`);
-  if (source !== change.value) await changeConfigs(cluster, resource, [change]);
+  if (source === null) await changeConfigs(cluster, resource, [change]);
+  // Replacing it would strand the jobs that wait there.
+  else if (source !== change.value)
+    throw new ClientError("REFUSED", `${topic} already has the schedule topic ${source}`);
   await awaitConfigs(cluster, resource, [change]);
 }
 

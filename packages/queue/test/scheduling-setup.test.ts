@@ -132,6 +132,18 @@ it("takes the limits of a topic that it may not describe, and warns that it cann
   expect(await readConfigs(admin, { type: "topic", name: "jobs.scheduled" })).toContainEqual(limit);
 });
 
+it("does not disconnect a schedule topic that has another name", async () => {
+  const kafka = await openNode();
+  const source = { name: "chronik.schedule.source", value: "later" };
+  await kafka.createTopic({ name: "jobs", configs: { [source.name]: source.value } });
+  const queue = openQueue("jobs", { brokers: kafka.brokers });
+  await queue.setup();
+  expect(await readConfigs(adminOf(kafka), { type: "topic", name: "jobs" })).toContainEqual(
+    expect.objectContaining(source),
+  );
+  await expect(queue.add(1, { delay: 1 })).rejects.toMatchObject(unavailable("already has the schedule topic later"));
+});
+
 it("enables scheduling for an existing topic, and notices when it is disabled", async () => {
   const kafka = await openNode({ topics: ["jobs"] });
   const queue = openQueue("jobs", { brokers: kafka.brokers });
