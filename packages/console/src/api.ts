@@ -490,6 +490,11 @@ export interface ResetPreview {
   /** Sentences to show with the offsets: how the position was understood, and where it was clamped. */
   readonly notes: readonly string[];
   readonly offsets: readonly (PartitionId & { readonly committed: string | null; readonly offset: string })[];
+  /**
+   * The most records that consumers would read again, or skip. Without a committed offset in the log, they could
+   * otherwise have read all of it.
+   */
+  readonly effect: { readonly repeated: number; readonly skipped: number };
 }
 
 /** The body of `PATCH /api/groups/<id>/offsets`. */

@@ -124,7 +124,23 @@ test("explains invalid, repeated and outdated actions", async () => {
   expect((await browser.get("/api/acls")).body.acls).toBeNull();
 });
 
-test("rejects a reset if the group's offset has changed since the preview", async () => {
+test("neither empties nor deletes a topic that was created again after the viewer saw it", async () => {
+  const browser = await open();
+  const create = async () => {
+    await browser.send("POST", "/api/topics", { name: "orders" });
+    return encodeURIComponent((await browser.get("/api/topics/orders")).body.topicId);
+  };
+  const seen = await create();
+  expect((await browser.send("DELETE", `/api/topics/orders?topicId=${seen}`)).status).toBe(200);
+  await create();
+  for (const path of ["orders", "orders/records"]) {
+    expect(await browser.send("DELETE", `/api/topics/${path}?topicId=${seen}`)).toMatchObject(
+      failure(409, "created again"),
+    );
+  }
+});
+
+test("previews the effect of a reset, and rejects it if the group's offset has changed since the preview", async () => {
   const browser = await open();
   await browser.send("POST", "/api/topics", { name: "orders" });
   await browser.send("POST", "/api/topics/orders/records", { key: null, value: "1" });
@@ -134,12 +150,20 @@ test("rejects a reset if the group's offset has changed since the preview", asyn
   await resetOffsets(client, "billing", [{ ...position, offset: 0 }], "consumer");
   const reset = (committed: string | null) =>
     browser.send("PATCH", "/api/groups/billing/offsets", { offsets: [{ ...position, committed, offset: "1" }] });
+  const effect = async (query: string) => (await browser.get(`/api/groups/billing/reset-preview?${query}`)).body.effect;
+  await browser.send("POST", "/api/topics", { name: "unread" });
+  await browser.send("POST", "/api/topics/unread/records", { key: null, value: "1" });
+  expect(await effect("to=end&topic=orders&topic=unread")).toEqual({ repeated: 0, skipped: 2 });
+  await browser.send("DELETE", "/api/topics/orders/records");
+  expect(await effect("to=start")).toEqual({ repeated: 0, skipped: 0 });
   for (const stale of ["1", null]) expect(await reset(stale)).toMatchObject(failure(409, "has changed"));
   expect((await reset("0")).status).toBe(200);
 });
 
 test.each([
   ...["user:bob", "User: bob", "User:bo*"].map((principal): [object, string] => [{ principal }, "compared exactly"]),
+  ...["secret ", "a,b", "*.pii"].map((resourceName): [object, string] => [{ resourceName }, "no topic can"]),
+  [{ resourceType: "GROUP", resourceName: "billing*" }, "would not be a wildcard"],
   [{ host: "db.example" }, "names are not resolved"],
   [{ resourceName: "orders*" }, "would not be a wildcard"],
 ])("rejects an ACL with %j, which would match nothing", async (fields, message) => {

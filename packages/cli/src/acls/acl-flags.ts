@@ -12,6 +12,7 @@ import {
   isMistypedPrincipal,
 } from "@chronik/client";
 import { UsageError } from "@chronik/common";
+import { note } from "../note.ts";
 
 export interface AclFlags {
   readonly principal: readonly string[];
@@ -55,11 +56,9 @@ export function aclsToCreate(flags: AclFlags): Acl[] {
   if (flags.subject.length > 0 && (flags.producer || flags.consumer)) {
     throw new UsageError("--subject requires --operation and cannot be combined with --producer or --consumer");
   }
-  const mistyped = flags.deny && flags.principal.find(isMistypedPrincipal);
-  if (mistyped) {
-    throw new UsageError(
-      `--principal "${mistyped}" would be compared exactly; name one user, or use '*' alone for all`,
-    );
+  // Not an error, because a user can have such a name.
+  for (const principal of flags.principal.filter(isMistypedPrincipal)) {
+    note(`"${principal}" matches only a user with exactly that name; '*' alone matches all users`);
   }
   for (const host of flags.host) checkHost(host);
   for (const resource of resources) checkResource(resource, operationsOn(resource.resourceType, flags));

@@ -1,7 +1,7 @@
 import { useEffect, useState } from "preact/hooks";
 import type { GroupDetails, NewOffsets, ResetPreview } from "../../api.ts";
 import { pathSegment } from "../address.ts";
-import { count, counted, distance, sum } from "../format.ts";
+import { count, counted } from "../format.ts";
 import { Untrusted } from "../parts/text.tsx";
 import { asRequestError, requestJson } from "../request.ts";
 import { visible } from "../text.ts";
@@ -85,7 +85,7 @@ function ResetDialog({ group, path }: { group: GroupDetails; path: string }) {
     <ActionDialog
       title="Reset offsets of group"
       subject={groupId}
-      consequence={`This replaces the ${terms.offsets}. ${preview.offsets ? effectOf(preview.offsets) : ""}`}
+      consequence={`This replaces the ${terms.offsets}. ${preview.effect ? effectOf(preview.effect) : ""}`}
       confirmLabel="Reset offsets"
       isDestructive
       isReady={preview.offsets !== undefined}
@@ -159,15 +159,12 @@ function usePreview(path: string, topic: string, to: string | null, { members, o
   return known.key === key ? known : {};
 }
 
-function effectOf(offsets: Offsets): string {
-  const moves = offsets.map(({ committed, offset }) => distance(committed, offset) ?? 0n);
-  const back = Number(-sum(moves.filter((move) => move < 0n)));
-  const forward = Number(sum(moves.filter((move) => move > 0n)));
+function effectOf({ repeated, skipped }: ResetPreview["effect"]): string {
   const effects = [
-    back > 0 && `read up to ${counted(back, "record")} again`,
-    forward > 0 && `skip up to ${counted(forward, "record")}`,
+    repeated > 0 && `read up to ${counted(repeated, "record")} again`,
+    skipped > 0 && `skip up to ${counted(skipped, "record")}`,
   ].filter(Boolean);
-  return effects.length === 0 ? "No existing offset moves." : `Consumers will ${effects.join(" and ")}.`;
+  return effects.length === 0 ? "No record is skipped or read again." : `Consumers will ${effects.join(" and ")}.`;
 }
 
 function PreviewTable({ offsets, head }: { offsets: Offsets; head: string }) {

@@ -53,17 +53,7 @@ export function CreateTopic() {
 }
 
 export function TopicActions({ topic }: { topic: TopicDetails }) {
-  const { name, partitionCount } = topic;
-  const path = `topics/${encodeURIComponent(name)}`;
-  const partitions = counted(partitionCount, "partition");
-  const empty = async () => {
-    await requestJson(`${path}/records`, { method: "DELETE" });
-    return { message: `Emptied topic ${name}.` };
-  };
-  const remove = async () => {
-    await requestJson(path, { method: "DELETE" });
-    return { message: `Deleted topic ${name}.`, path: ["topics"] };
-  };
+  const path = `topics/${encodeURIComponent(topic.name)}`;
   return (
     <div class="actions">
       {topic.configs.length > 0 && (
@@ -72,34 +62,57 @@ export function TopicActions({ topic }: { topic: TopicDetails }) {
         </Action>
       )}
       <Action label="Empty">
-        <ActionDialog
-          title="Empty topic"
-          subject={name}
-          consequence={
-            `This permanently deletes all records in ${partitions}, including those that consumers have not read. ` +
-            "The topic and its settings remain, and new records continue at the current offsets."
-          }
-          confirmLabel="Delete all records"
-          isDestructive
-          requiresSubject
-          run={empty}
-        />
+        <EmptyDialog topic={topic} path={path} />
       </Action>
       <Action label="Delete">
-        <ActionDialog
-          title="Delete topic"
-          subject={name}
-          consequence={
-            `This permanently deletes the topic with its ${partitions}, all of its records, its settings and the ` +
-            "offsets that groups have committed for it. A running client may create it again automatically."
-          }
-          confirmLabel="Delete topic"
-          isDestructive
-          requiresSubject
-          run={remove}
-        />
+        <DeleteDialog topic={topic} path={path} />
       </Action>
     </div>
+  );
+}
+
+function EmptyDialog({ topic: { name, topicId, partitionCount }, path }: { topic: TopicDetails; path: string }) {
+  // The topic that was shown when the dialog opened, even if another one takes its name.
+  const [query] = useState({ topicId });
+  const run = async () => {
+    await requestJson(`${path}/records`, { method: "DELETE", query });
+    return { message: `Emptied topic ${name}.` };
+  };
+  return (
+    <ActionDialog
+      title="Empty topic"
+      subject={name}
+      consequence={
+        `This permanently deletes all records in ${counted(partitionCount, "partition")}, including those that ` +
+        "consumers have not read. The topic and its settings remain, and new records continue at the current offsets."
+      }
+      confirmLabel="Delete all records"
+      isDestructive
+      requiresSubject
+      run={run}
+    />
+  );
+}
+
+function DeleteDialog({ topic: { name, topicId, partitionCount }, path }: { topic: TopicDetails; path: string }) {
+  const [query] = useState({ topicId });
+  const run = async () => {
+    await requestJson(path, { method: "DELETE", query });
+    return { message: `Deleted topic ${name}.`, path: ["topics"] };
+  };
+  return (
+    <ActionDialog
+      title="Delete topic"
+      subject={name}
+      consequence={
+        `This permanently deletes the topic with its ${counted(partitionCount, "partition")}, all of its records, its ` +
+        "settings and the offsets that groups have committed for it. A running client may create it again automatically."
+      }
+      confirmLabel="Delete topic"
+      isDestructive
+      requiresSubject
+      run={run}
+    />
   );
 }
 

@@ -29,6 +29,8 @@ const ACL = z.strictObject({
   resourceName: NAME,
   host: NAME,
 });
+/** All topics, a topic name or its prefix, or a subject of the schema registry. */
+const TOPIC_RESOURCE = /^(\*$|[\w.-]+$|Subject:)/;
 const ACLS = z.strictObject({ acls: z.array(ACL).check(z.minLength(1)) });
 
 /** `GET acls` */
@@ -66,12 +68,14 @@ function checkEffective(acl: Acl): void {
       "the host must be *, an IP address or a range such as 10.0.0.0/8; names are not resolved",
     );
   }
-  // Unlike a group id, a topic name cannot contain one.
-  if (acl.resourceType === "TOPIC" && hasLiteralWildcard(acl)) {
+  if (hasLiteralWildcard(acl)) {
     throw new RequestError(
       400,
       "the * in the name would not be a wildcard; use * alone for all names, or a prefix without *",
     );
+  }
+  if (acl.resourceType === "TOPIC" && !TOPIC_RESOURCE.test(acl.resourceName)) {
+    throw new RequestError(400, "no topic can have this name; name one topic, with letters, digits, ., _ and - only");
   }
 }
 

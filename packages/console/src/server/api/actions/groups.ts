@@ -1,8 +1,11 @@
 import {
   type Cluster,
   checkOffsets,
+  EARLIEST,
   findInactiveGroup,
+  findOffsets,
   keyOf,
+  LATEST,
   offsetSpecProblem,
   parseOffsetSpec,
   planOffsetReset,
@@ -34,10 +37,27 @@ export async function previewReset({ cluster, query }: ApiRequest, [group]: read
   if (!exists) throw unknownGroup(group!);
   return {
     notes,
+    effect: await effectOf(cluster, offsets),
     offsets: offsets.map(({ topic, partition, from, offset }) => {
       return { topic, partition, committed: from === null ? null : String(from), offset: String(offset) };
     }),
   };
+}
+
+async function effectOf(
+  cluster: Cluster,
+  offsets: Awaited<ReturnType<typeof planOffsetReset>>["offsets"],
+): Promise<ResetPreview["effect"]> {
+  const [starts, ends] = await Promise.all([EARLIEST, LATEST].map((time) => findOffsets(cluster, offsets, time)));
+  let [repeated, skipped] = [0, 0];
+  for (const each of offsets) {
+    const [start, end] = [starts!.get(keyOf(each))!, ends!.get(keyOf(each))!];
+    const { from, offset } = each;
+    const isInLog = from !== null && from >= start && from <= end;
+    if (from !== null) repeated += Math.max(0, Math.min(from, end) - offset);
+    skipped += Math.max(0, offset - (isInLog ? from : start));
+  }
+  return { repeated, skipped };
 }
 
 /** `PATCH groups/<id>/offsets` */

@@ -1,8 +1,9 @@
 import { addTopics, changeConfigs, LATEST, removeTopics, trimPartitions } from "@chronik/client";
+import { uuidToBase64 } from "@chronik/kafka-protocol";
 import * as z from "zod/mini";
 import type { ConfigChanges, NewTopic } from "../../../api.ts";
-import type { ApiRequest } from "../api-request.ts";
-import { describeTopic } from "../described-topic.ts";
+import { type ApiRequest, RequestError } from "../api-request.ts";
+import { type DescribedTopic, describeTopic } from "../described-topic.ts";
 import { parseBody } from "../request-body.ts";
 import { NAME, TEXT } from "./fields.ts";
 
@@ -31,14 +32,23 @@ export async function configureTopic({ cluster, body }: ApiRequest, [name]: read
 }
 
 /** `DELETE topics/<name>/records` */
-export async function emptyTopic({ cluster }: ApiRequest, [name]: readonly string[]): Promise<void> {
-  const { partitions } = await describeTopic(cluster, name!);
+export async function emptyTopic(request: ApiRequest, [name]: readonly string[]): Promise<void> {
+  const { cluster } = request;
+  const { partitions } = await describeConfirmed(request, name!);
   const trims = partitions.map(({ partitionIndex }) => ({ topic: name!, partition: partitionIndex, offset: LATEST }));
   await trimPartitions(cluster, trims);
 }
 
 /** `DELETE topics/<name>` */
-export async function deleteTopic({ cluster }: ApiRequest, [name]: readonly string[]): Promise<void> {
-  const { error } = (await removeTopics(cluster, [name!]))[0]!;
+export async function deleteTopic(request: ApiRequest, [name]: readonly string[]): Promise<void> {
+  if (request.query.has("topicId")) await describeConfirmed(request, name!);
+  const { error } = (await removeTopics(request.cluster, [name!]))[0]!;
   if (error !== null) throw error;
+}
+
+/** @throws RequestError if the request has a `topicId`, and the name now belongs to another topic. */
+async function describeConfirmed({ cluster, query }: ApiRequest, name: string): Promise<DescribedTopic> {
+  const topic = await describeTopic(cluster, name);
+  if (!query.has("topicId") || query.get("topicId") === uuidToBase64(topic.topicId)) return topic;
+  throw new RequestError(409, `topic ${name} was deleted and created again; check the new topic first`);
 }
