@@ -61,11 +61,16 @@ export class HandlerTracker {
   }
 
   run<Job, Result>(status: HandlerStatus, handler: (job: Job) => Result, job: Job): Promise<Awaited<Result>> {
+    // Inside, so that a returned `close()` counts as awaited by the handler.
+    return this.track(status, () => Promise.resolve(handler(job)));
+  }
+
+  /** Treats the function and its continuations as part of a handler. */
+  track<Result>(status: HandlerStatus, run: () => Result): Result {
     const outer = current;
     current = { status, waiting: this.#waiting, afterContinuation: this.#pulse };
     try {
-      // Here, so that a returned `close()` counts as awaited by the handler.
-      return Promise.resolve(handler(job));
+      return run();
     } finally {
       current = outer;
     }

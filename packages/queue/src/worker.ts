@@ -254,8 +254,11 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
     let policy = GROUP_POLICY;
     let result: Result;
     try {
-      policy = this.#parseJob(job, record);
-      result = await attempt.run(() => this.#handle(attempt), this.#timeoutMs);
+      result = await attempt.run(() => {
+        // An asynchronous `parse` can block the event loop like a handler.
+        policy = this.#handlers.track(attempt.status, () => this.#parseJob(job, record));
+        return this.#handle(attempt);
+      }, this.#timeoutMs);
     } catch (thrown) {
       const error = toReadableError(thrown);
       const hold = (waitMs: number) => this.#hold(delivery, waitMs);

@@ -30,13 +30,14 @@ const BLOCKS_IN_EVERY_TURN = `
   import { Worker } from "@chronik/queue";
   const [topic, brokers] = process.argv.slice(1);
   const counts = { runs: 0, completed: 0, lockLost: 0 };
+  const block = () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 500);
   let turn = sleep(0);
   const worker = new Worker(topic, async () => {
     if (topic === "resumed") await (turn = turn.then(() => tick()));
     counts.runs++;
-    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 500);
+    if (topic !== "parsed") block();
     await sleep(600);
-  }, { brokers, concurrency: 12 });
+  }, { brokers, concurrency: 12, ...(topic === "parsed" && { parse: async () => (await null, block()) }) });
   worker.on("lockLost", () => counts.lockLost++);
   worker.on("completed", () => ++counts.completed === 12 && worker.close());
   worker.on("closed", () => console.log(JSON.stringify(counts)));`;
@@ -99,7 +100,7 @@ it("does not repeat jobs that block consecutive turns of the event loop and then
     return runApplication(BLOCKS_IN_EVERY_TURN, topic, brokers);
   };
   const once = { runs: 12, completed: 12, lockLost: 0 };
-  expect(await Promise.all(["started", "resumed"].map(run))).toEqual([once, once]);
+  expect(await Promise.all(["started", "resumed", "parsed"].map(run))).toEqual([once, once, once]);
 });
 
 it("does not repeat short jobs that block the event loop, at once, after a timer or after I/O", async () => {
