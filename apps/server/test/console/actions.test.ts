@@ -176,7 +176,10 @@ test.each([
     patternType: "LITERAL",
   };
   const acls = [{ ...acl, resourceName: "orders", host: "*", ...fields }];
-  expect(await browser.send("POST", "/api/acls", { acls })).toMatchObject(failure(400, message));
+  expect(await browser.send("POST", "/api/acls?strict=true", { acls })).toMatchObject(failure(400, message));
+  // A legal name reaches the broker, which has no authorizer here.
+  const isLegal = "principal" in fields || "resourceType" in fields;
+  expect((await browser.send("POST", "/api/acls", { acls })).status).toBe(isLegal ? 409 : 400);
 });
 
 test("a remote user has no actions while a host-specific ACL applies", async () => {

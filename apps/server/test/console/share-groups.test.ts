@@ -63,6 +63,8 @@ test("shows a share group within the viewer's ACLs, and resets and deletes it", 
   const reset = { offsets: [{ ...partition, offset: "3" }] };
   expect((await admin.send("PATCH", "/api/groups/workers/offsets", reset)).status).toBe(409);
   await member.leave();
+  const preview = await admin.get("/api/groups/workers/reset-preview?to=start");
+  expect(preview.body.effect).toEqual({ repeated: 1, skipped: 0 });
 
   expect((await bob.get("/api/groups/workers/deliveries")).status).toBe(403);
   const acl = { principal: "User:bob", host: "*", permission: "ALLOW", operation: "DESCRIBE" } as const;

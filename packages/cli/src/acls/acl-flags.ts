@@ -10,6 +10,7 @@ import {
   hasLiteralWildcard,
   isAclHost,
   isMistypedPrincipal,
+  namesNoTopic,
 } from "@chronik/client";
 import { UsageError } from "@chronik/common";
 import { note } from "../note.ts";
@@ -152,6 +153,11 @@ function checkResource({ resourceType, resourceName, patternType }: Resource, op
   if (hasLiteralWildcard({ resourceName, patternType })) {
     const advice = "use '*' alone for all names, or --prefixed with a prefix that has no *";
     throw new UsageError(`the * in ${noun} ${resourceName} would not be a wildcard; ${advice}`);
+  }
+  if (namesNoTopic({ resourceType, resourceName })) {
+    throw new UsageError(
+      `no topic can be named "${resourceName}"; repeat --topic for each, or use --prefixed for a prefix`,
+    );
   }
   const valid = isSubject ? SUBJECT_OPERATIONS : ACL_OPERATIONS_BY_RESOURCE[resourceType];
   const invalid = operations.find((each) => each !== "ALL" && !valid.includes(each));

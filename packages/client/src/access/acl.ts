@@ -82,3 +82,8 @@ export function isMistypedPrincipal(principal: string): boolean {
   if (!principal.startsWith("User:")) return /^\s*user\s*:/i.test(principal);
   return principal !== "User:*" && /^User:\s|[\s*]$/.test(principal);
 }
+
+/** Whether the ACL is about a topic name or prefix that no topic, and no subject of the schema registry, can have. */
+export function namesNoTopic({ resourceType, resourceName }: Pick<Acl, "resourceType" | "resourceName">): boolean {
+  return resourceType === "TOPIC" && !/^(\*$|[\w.-]+$|Subject:)/.test(resourceName);
+}

@@ -98,7 +98,7 @@ function CreateDialog({ operations }: Pick<AclList, "operations">) {
     change({ resourceType, operation: own.includes(draft.operation) ? draft.operation : own[0]! });
   };
   const run = async () => {
-    await requestJson("acls", { method: "POST", body: { acls: [acl] } });
+    await requestJson("acls", { method: "POST", query: { strict: "true" }, body: { acls: [acl] } });
     return { message: `Created an ACL that ${describeAcl(acl)}.` };
   };
   return (

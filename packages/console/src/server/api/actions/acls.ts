@@ -11,12 +11,13 @@ import {
   isAclHost,
   isMistypedPrincipal,
   listAcls,
+  namesNoTopic,
   removeAcls,
 } from "@chronik/client";
 import { errorCodes } from "@chronik/kafka-protocol";
 import * as z from "zod/mini";
 import type { AclList } from "../../../api.ts";
-import { type ApiRequest, RequestError } from "../api-request.ts";
+import { type ApiRequest, booleanIn, RequestError } from "../api-request.ts";
 import { parseBody } from "../request-body.ts";
 import { NAME } from "./fields.ts";
 
@@ -29,8 +30,6 @@ const ACL = z.strictObject({
   resourceName: NAME,
   host: NAME,
 });
-/** All topics, a topic name or its prefix, or a subject of the schema registry. */
-const TOPIC_RESOURCE = /^(\*$|[\w.-]+$|Subject:)/;
 const ACLS = z.strictObject({ acls: z.array(ACL).check(z.minLength(1)) });
 
 /** `GET acls` */
@@ -43,9 +42,12 @@ export async function readAcls({ cluster }: ApiRequest): Promise<AclList> {
 }
 
 /** `POST acls` */
-export async function createAcls({ cluster, body }: ApiRequest): Promise<void> {
+export async function createAcls({ cluster, body, query }: ApiRequest): Promise<void> {
   const acls = aclsIn(body);
-  for (const acl of acls) if (acl.permission === "DENY") checkEffective(acl);
+  for (const acl of acls.filter(({ permission }) => permission === "DENY")) {
+    const mistake = mistakeIn(acl, booleanIn(query, "strict") ?? false);
+    if (mistake !== null) throw new RequestError(400, mistake);
+  }
   await addAcls(cluster, acls);
 }
 
@@ -54,29 +56,21 @@ export async function deleteAcls({ cluster, body }: ApiRequest): Promise<void> {
   await removeAcls(cluster, aclsIn(body));
 }
 
-/** A DENY that matches nothing would leave open what it seems to close. */
-function checkEffective(acl: Acl): void {
-  if (isMistypedPrincipal(acl.principal)) {
-    throw new RequestError(
-      400,
-      "the principal would be compared exactly; write it as User:alice, or User:* for all users",
-    );
+/**
+ * Returns why a DENY would leave open what it seems to close, or null.
+ *
+ * @param isStrict Whether to include names that are legal, but almost certainly mistyped.
+ */
+function mistakeIn(acl: Acl, isStrict: boolean): string | null {
+  if (!isAclHost(acl.host))
+    return "the host must be *, an IP address or a range such as 10.0.0.0/8; names are not resolved";
+  const isImpossible = namesNoTopic(acl);
+  if ((isStrict || isImpossible) && hasLiteralWildcard(acl)) {
+    return "the * in the name would not be a wildcard; use * alone for all names, or a prefix without *";
   }
-  if (!isAclHost(acl.host)) {
-    throw new RequestError(
-      400,
-      "the host must be *, an IP address or a range such as 10.0.0.0/8; names are not resolved",
-    );
-  }
-  if (hasLiteralWildcard(acl)) {
-    throw new RequestError(
-      400,
-      "the * in the name would not be a wildcard; use * alone for all names, or a prefix without *",
-    );
-  }
-  if (acl.resourceType === "TOPIC" && !TOPIC_RESOURCE.test(acl.resourceName)) {
-    throw new RequestError(400, "no topic can have this name; name one topic, with letters, digits, ., _ and - only");
-  }
+  if (isImpossible) return "no topic can have this name; name one topic, with letters, digits, ., _ and - only";
+  if (!isStrict || !isMistypedPrincipal(acl.principal)) return null;
+  return "the principal would be compared exactly; write it as User:alice, or User:* for all users";
 }
 
 function aclsIn(body: Uint8Array): readonly Acl[] {

@@ -37,7 +37,7 @@ export async function previewReset({ cluster, query }: ApiRequest, [group]: read
   if (!exists) throw unknownGroup(group!);
   return {
     notes,
-    effect: await effectOf(cluster, offsets),
+    effect: await effectOf(cluster, group!, offsets),
     offsets: offsets.map(({ topic, partition, from, offset }) => {
       return { topic, partition, committed: from === null ? null : String(from), offset: String(offset) };
     }),
@@ -46,15 +46,20 @@ export async function previewReset({ cluster, query }: ApiRequest, [group]: read
 
 async function effectOf(
   cluster: Cluster,
+  group: string,
   offsets: Awaited<ReturnType<typeof planOffsetReset>>["offsets"],
 ): Promise<ResetPreview["effect"]> {
   const [starts, ends] = await Promise.all([EARLIEST, LATEST].map((time) => findOffsets(cluster, offsets, time)));
+  const lags = new Map((await findInactiveGroup(cluster, group)).committed.map((each) => [keyOf(each), each.lag]));
   let [repeated, skipped] = [0, 0];
   for (const each of offsets) {
     const [start, end] = [starts!.get(keyOf(each))!, ends!.get(keyOf(each))!];
     const { from, offset } = each;
     const isInLog = from !== null && from >= start && from <= end;
     if (from !== null) repeated += Math.max(0, Math.min(from, end) - offset);
+    // A share group may also have completed records after its start offset, and a reset forgets that.
+    const lag = lags.get(keyOf(each));
+    if (from !== null && lag !== undefined) repeated += Math.max(0, Math.min(end - from - lag, end - offset));
     skipped += Math.max(0, offset - (isInLog ? from : start));
   }
   return { repeated, skipped };
