@@ -166,7 +166,7 @@ export class Queue<Data = unknown> {
       const call = "upsertSchedule(id, rule, data, options)";
       checkNoMoreArguments(call, extra);
       checkOptionNames(call, options, SCHEDULE_OPTIONS);
-      if (Object.keys(options).length === 0) checkNotTemplate(data);
+      if (options.name === undefined) checkNotTemplate(data);
       // The delay of a schedule is that of its start, which is not what a default for jobs means.
       const merged = { ...withDefaults(options, this.#defaults), delay: options.delay };
       await this.#writer.write([scheduleRecord(id, rule, this.#serialize(data), merged)]);

@@ -48,6 +48,7 @@ it.for<[method: string, args: unknown[], message: string]>([
   ["upsertSchedule", ["a", { every: 1 }, 1], "every must be"],
   ["upsertSchedule", ["a", { every: 1000 }, { name: "n", data: 1 }], "instead of a template"],
   ["upsertSchedule", ["a", { every: 1000 }, { data: 1 }], "instead of a template"],
+  ["upsertSchedule", ["a", { every: 1000 }, { data: 1 }, { delay: 0 }], "instead of a template"],
   ["upsertSchedule", ["a", { every: 1000 }, 1, { jobId: "b" }], 'no option "jobId"'],
   ["removeSchedule", [], "the id of a schedule must be"],
   ["getSchedules", [0, 10], "too many arguments"],

@@ -3,6 +3,13 @@ import type { RecordLock } from "./record-lock.ts";
 
 /** After this time in one turn of the event loop, the remaining deliveries wait for the next turn. */
 const SLICE_MS = 10;
+/**
+ * After a slice that has blocked for this long, the next one waits for a share of that time. A write can take many
+ * turns of the event loop, for example to connect first, and would time out if each turn ran a blocking handler.
+ */
+const BLOCKING_MS = 100;
+const REST_SHARE = 1 / 20;
+const REST_MS_MAX = 250;
 
 /**
  * Decides when acquired records are passed to the application.
@@ -17,6 +24,7 @@ export class DeliveryDispatcher {
   readonly #suspects: RecordLock[] = [];
   #scheduledCount = 0;
   #sliceEndMs: number | null = null;
+  #isResting = false;
 
   constructor(start: (lock: RecordLock, nowMs: number) => void) {
     this.#start = start;
@@ -44,6 +52,7 @@ export class DeliveryDispatcher {
 
   #enqueue(lock: RecordLock): void {
     this.#ready.push(lock);
+    if (this.#isResting) return;
     this.#scheduledCount++;
     setImmediate(this.#startNext);
   }
@@ -53,7 +62,15 @@ export class DeliveryDispatcher {
     this.#sliceEndMs ??= nowMs + SLICE_MS;
     if (nowMs < this.#sliceEndMs) this.#start(this.#ready.shift()!, nowMs);
     if (--this.#scheduledCount > 0) return;
+    const sliceMs = nowMs - this.#sliceEndMs + SLICE_MS;
     this.#sliceEndMs = null;
+    this.#isResting = sliceMs >= BLOCKING_MS && this.#ready.length > 0;
+    if (this.#isResting) setTimeout(this.#scheduleSlice, Math.min(sliceMs * REST_SHARE, REST_MS_MAX));
+    else this.#scheduleSlice();
+  };
+
+  readonly #scheduleSlice = (): void => {
+    this.#isResting = false;
     for (; this.#scheduledCount < this.#ready.length; this.#scheduledCount++) setImmediate(this.#startNext);
   };
 }
