@@ -550,6 +550,8 @@ export interface ReassignmentList {
     /** Why the move makes no progress, or null. */
     readonly stalled: string | null;
   })[];
+  /** The number of further moves, of topics that the viewer may not describe. Absent if there are none. */
+  readonly hiddenCount?: number;
 }
 
 /** The response to `DELETE /api/reassignments`. */

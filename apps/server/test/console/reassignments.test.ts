@@ -58,8 +58,9 @@ afterAll(async () => {
 
 test("lists only the reassignments of topics that the viewer may describe", async () => {
   await vi.waitFor(async () => {
-    const { reassignments } = (await browser.get("/api/reassignments")).body;
+    const { reassignments, hiddenCount } = (await browser.get("/api/reassignments")).body;
     expect(reassignments).toMatchObject([{ topic: "open" }, { topic: "unalterable" }, { topic: "unreadable" }]);
+    expect(hiddenCount).toBe(1);
   });
 });
 

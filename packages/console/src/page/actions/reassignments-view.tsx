@@ -37,6 +37,7 @@ const COLUMNS: readonly Column<Reassignment>[] = [
 
 export function ReassignmentsView() {
   const list = useLive<ReassignmentList>("reassignments", 2000);
+  const hiddenCount = list.data?.hiddenCount ?? 0;
   const all = list.data?.reassignments ?? [];
   const cancelOne = (each: Reassignment) => (
     <Action label="Cancel" subject={`the reassignment of ${nameOf(each)}`} class="quiet">
@@ -56,12 +57,15 @@ export function ReassignmentsView() {
         )}
       </div>
       <LimitNote />
+      {hiddenCount > 0 && <p role="status">{counted(hiddenCount, "move")} of topics that you may not describe.</p>}
       <Loaded of={list}>
         {() =>
           all.length === 0 ? (
-            <Empty title="No partitions are moving" command="chronik rebalance">
-              To even out the replicas across the nodes, run:
-            </Empty>
+            hiddenCount === 0 && (
+              <Empty title="No partitions are moving" command="chronik rebalance">
+                To even out the replicas across the nodes, run:
+              </Empty>
+            )
           ) : (
             <Table caption="Reassignments" columns={columns} rows={all} rowKey={nameOf} />
           )

@@ -42,7 +42,7 @@ export async function readMoves(request: ApiRequest): Promise<ReassignmentList> 
     const stalled = down === undefined ? reportedStall(move, findings) : `node ${down} is down`;
     return { ...move, sizeBytes, copiedBytes: isKnown ? Math.min(sizeBytes, ...copies) : null, stalled };
   });
-  return { reassignments };
+  return { reassignments, ...(moves.length < all.length && { hiddenCount: all.length - moves.length }) };
 }
 
 /** `DELETE reassignments` */
