@@ -63,6 +63,11 @@ export function aclsToCreate(flags: AclFlags): Acl[] {
   }
   for (const host of flags.host) checkHost(host);
   for (const resource of resources) checkResource(resource, operationsOn(resource.resourceType, flags));
+  const impossible = flags.deny && resources.find(namesNoTopic);
+  if (impossible) {
+    const advice = "a name has only letters, digits, ., _ and -; repeat --topic for several";
+    throw new UsageError(`denying topic "${impossible.resourceName}" would have no effect: ${advice}`);
+  }
   const permission = flags.deny ? "DENY" : "ALLOW";
   const hosts = flags.host.length > 0 ? flags.host : [WILDCARD];
   const acls = flags.principal.flatMap((principal) =>
@@ -153,11 +158,6 @@ function checkResource({ resourceType, resourceName, patternType }: Resource, op
   if (hasLiteralWildcard({ resourceName, patternType })) {
     const advice = "use '*' alone for all names, or --prefixed with a prefix that has no *";
     throw new UsageError(`the * in ${noun} ${resourceName} would not be a wildcard; ${advice}`);
-  }
-  if (namesNoTopic({ resourceType, resourceName })) {
-    throw new UsageError(
-      `no topic can be named "${resourceName}"; repeat --topic for each, or use --prefixed for a prefix`,
-    );
   }
   const valid = isSubject ? SUBJECT_OPERATIONS : ACL_OPERATIONS_BY_RESOURCE[resourceType];
   const invalid = operations.find((each) => each !== "ALL" && !valid.includes(each));

@@ -49,8 +49,9 @@ async function effectOf(
   group: string,
   offsets: Awaited<ReturnType<typeof planOffsetReset>>["offsets"],
 ): Promise<ResetPreview["effect"]> {
-  const [starts, ends] = await Promise.all([EARLIEST, LATEST].map((time) => findOffsets(cluster, offsets, time)));
+  // Before the end offsets, so that a new record can only raise the upper bound.
   const lags = new Map((await findInactiveGroup(cluster, group)).committed.map((each) => [keyOf(each), each.lag]));
+  const [starts, ends] = await Promise.all([EARLIEST, LATEST].map((time) => findOffsets(cluster, offsets, time)));
   let [repeated, skipped] = [0, 0];
   for (const each of offsets) {
     const [start, end] = [starts!.get(keyOf(each))!, ends!.get(keyOf(each))!];
