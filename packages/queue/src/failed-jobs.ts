@@ -2,7 +2,6 @@ import {
   type Acknowledgement,
   ClientError,
   type Cluster,
-  isRetriableError,
   mayBeCompacted,
   type SentRecord,
   withDeadline,
@@ -12,7 +11,7 @@ import { nodeClock } from "@chronik/common";
 import { publicError } from "./connect.ts";
 import { QueueError, UnrecoverableError } from "./errors.ts";
 import { type Failure, toCopy, toDeadLetter, toScheduledCopy } from "./failure-records.ts";
-import { FailureWriter, WRITE_TIMEOUT_MS } from "./failure-writer.ts";
+import { FailureWriter, isOutage, WRITE_TIMEOUT_MS } from "./failure-writer.ts";
 import { FreshRead } from "./fresh-read.ts";
 import { DEFAULT_DELIVERY_LIMIT, type GroupSettings, type GroupSettingsCache } from "./group-settings.ts";
 import { type RetryPolicy, retryDelayMs } from "./retry-policy.ts";
@@ -126,7 +125,7 @@ export class FailedJobs {
     } catch (error) {
       if (delayMs > 0) this.#report(`cannot apply the backoff of a job of ${topic}`, error);
       this.#scheduleCheck = null;
-      return isRetriableError(error) ? "unavailable" : "rejected";
+      return isOutage(error) ? "unavailable" : "rejected";
     }
     this.#scheduleCheck = null;
     return this.#writers.get(scheduled)?.isUnavailable ? "unavailable" : "rejected";

@@ -1,4 +1,5 @@
 import {
+  ClientError,
   type Cluster,
   isBufferFull,
   isRetriableError,
@@ -7,12 +8,24 @@ import {
   withGzipFallback,
 } from "@chronik/client";
 import { nodeClock } from "@chronik/common";
+import { errorCodes } from "@chronik/kafka-protocol";
 
 /** Outlasts a failover. The job holds its slot during a write, and each write has a fallback. */
 export const WRITE_TIMEOUT_MS = 15_000;
 /** The timeout of a write that tests whether an unavailable topic has recovered. */
 const PROBE_TIMEOUT_MS = 2000;
 const PROBE_INTERVAL_MS = 10_000;
+
+/**
+ * Whether a failure says nothing about the job. After a change of its password, a worker keeps fetching on its open
+ * connections but cannot open another, and would otherwise use up the attempts of every job that fails.
+ */
+export function isOutage(error: unknown): boolean {
+  return (
+    isRetriableError(error) ||
+    (error instanceof ClientError && error.kafkaCode === errorCodes.SASL_AUTHENTICATION_FAILED)
+  );
+}
 
 /**
  * Writes dead letters or copies to one topic. After a write has timed out, the following ones fail at once, except for
@@ -47,7 +60,7 @@ export class FailureWriter {
       await withGzipFallback((compression) => this.#send(record, compression, timeoutMs));
       this.#outage = null;
     } catch (error) {
-      const isUnavailable = isRetriableError(error) && !isBufferFull(error);
+      const isUnavailable = isOutage(error) && !isBufferFull(error);
       this.#outage = isUnavailable ? { error, probeAtMs: nodeClock.monotonicMs() + PROBE_INTERVAL_MS } : null;
       throw error;
     }

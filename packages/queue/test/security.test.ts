@@ -44,6 +44,39 @@ it("renews an OAUTHBEARER session without losing its locks", { tags: "long" }, a
   expect(errors[0]!.message).toContain("the identity provider is down");
 });
 
+it("keeps a failed job for its backoff if its credential has stopped working", async () => {
+  const { brokers } = await openNode({
+    configs: {
+      ...SASL_LISTENER,
+      "sasl.enabled.mechanisms": "OAUTHBEARER",
+      "listener.name.plaintext.oauthbearer.sasl.jaas.config":
+        'org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required unsecuredLoginStringClaim_sub="a";',
+    },
+  });
+  const parts = [{ alg: "none" }, { sub: "ada", exp: Math.floor(Date.now() / 1000) + 3600 }];
+  const valid = `${parts.map((part) => Buffer.from(JSON.stringify(part)).toString("base64url")).join(".")}.`;
+  const optionsOf = (token: () => string) =>
+    ({ brokers, sasl: { mechanism: "oauthbearer", oauthBearerProvider: async () => ({ value: token() }) } }) as const;
+  const queue = openQueue(
+    "jobs",
+    optionsOf(() => valid),
+  );
+  await queue.setup({ partitions: 1 });
+  await queue.add(1, { attempts: 3, backoff: 1500 });
+  const runs: number[] = [];
+  const handler = () => {
+    if (runs.push(performance.now()) === 1) throw new Error("failed");
+  };
+  const { errors } = openWorker(
+    "jobs",
+    handler,
+    optionsOf(() => (runs.length === 0 ? valid : "invalid")),
+  );
+  await until(() => runs.length === 2);
+  expect(errors.map(({ message }) => message).join()).toMatch(/authenticat/i);
+  expect(runs[1]! - runs[0]!).toBeGreaterThanOrEqual(1400);
+});
+
 it("warns if it may not configure its group", async () => {
   const warning = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
   const kafka = await openNode({ topics: ["jobs"] });
