@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import { nodeClock } from "@chronik/common";
 import { decodeRecords, errorCodes, metadata, produce, type RequestOf, readBatches } from "@chronik/kafka-protocol";
 import { expect, it, onTestFinished, vi } from "vitest";
@@ -81,6 +82,8 @@ it("does not write a record after its deadline if no attempt can have stored it"
   const respond = () => (isAvailable ? {} : { errorCode: errorCodes.NOT_ENOUGH_REPLICAS });
   const { stored, send } = await start(respond, { deadlineMs: 450 });
   expect(await send("a")).toMatchObject({ code: "TIMED_OUT", kafkaCode: errorCodes.NOT_ENOUGH_REPLICAS });
+  // The broker must first reject an attempt that was sent just before the deadline.
+  await sleep(20);
   isAvailable = true;
   await send("b");
   expect(stored.map(({ value }) => value)).toEqual(["b"]);
