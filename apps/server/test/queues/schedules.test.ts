@@ -1,6 +1,6 @@
 import { describeQueue, showStatus } from "@chronik/cli/client-commands";
 import { addTopics, changeConfigs, listSchedules, queueCounts, RecordSender } from "@chronik/client";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { RecordedOutput } from "../storage-directory.ts";
 import { openQueueNode, recordOf } from "./queue-node.ts";
 
@@ -19,6 +19,14 @@ async function openScheduledQueue() {
   const add = (headers: Record<string, string>) => sender.send(recordOf({ value: "job", headers }));
   return { kafka, client, add, connection: { bootstrapServer: [{ host: "127.0.0.1", port: kafka.port }] } };
 }
+
+test("does not read the schedules through a node whose metadata may be outdated", async () => {
+  const { client } = await openScheduledQueue();
+  const outdated = { ...(await client.describe([])), topics: [{ errorCode: 3 }], mayBeOutdated: true };
+  const describe = vi.spyOn(client, "describe").mockResolvedValueOnce(outdated as never);
+  expect(await listSchedules(client, "jobs")).toEqual([]);
+  expect(describe.mock.calls.slice(0, 2)).toEqual([[["jobs.scheduled"]], [["jobs.scheduled"]]]);
+});
 
 test("counts delayed jobs, and describes schedules", async () => {
   const { client, add, connection } = await openScheduledQueue();
