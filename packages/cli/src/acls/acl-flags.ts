@@ -42,7 +42,7 @@ const CONSUMER: Role = { TOPIC: ["READ", "DESCRIBE"], GROUP: ["READ"] };
 const WILDCARD = "*";
 const SUBJECT_OPERATIONS: readonly AclOperation[] = ["READ", "WRITE", "DELETE", "DESCRIBE_CONFIGS", "ALTER_CONFIGS"];
 
-/** @throws UsageError if the options are incomplete, or describe an ACL that could never have an effect. */
+/** @throws UsageError if the options are incomplete, or contain a common mistake that would leave the ACL without effect. */
 export function aclsToCreate(flags: AclFlags): Acl[] {
   const resources = resourcesOf(flags);
   if (flags.principal.length === 0) throw new UsageError("specify whom the ACL is for with --principal");
