@@ -330,6 +330,8 @@ export class SegmentStore {
       // State derived from the deleted segments can no longer be rebuilt, so force a snapshot.
       this.bytesSinceSnapshot = Number.POSITIVE_INFINITY;
     }
+    const first = this.#segments[0]!;
+    first.logStartOffset = Math.max(first.logStartOffset, Math.min(offset, first.endOffset));
     if (this.snapshots.removeBelow(this.startOffset)) this.directoryDirty = true;
   }
 
@@ -349,7 +351,9 @@ export class SegmentStore {
     // These file names are reused immediately.
     for (const { baseOffset } of states) this.#removeNow(baseOffset);
     finishReplacement(this.#home, replacement);
+    const { logStartOffset } = this.#segments[0]!;
     this.#segments.splice(from, to - from, ...states.map((state) => new Segment(this.#home, state)));
+    this.#segments[0]!.logStartOffset = logStartOffset;
     for (const { sizeBytes } of states) this.#sizeBytes += sizeBytes;
   }
 

@@ -8,6 +8,7 @@ import { SegmentAge } from "./segment-age.ts";
 import type { SegmentContext } from "./segment-context.ts";
 import { type IndexedBatch, SegmentIndexes } from "./segment-indexes.ts";
 import { latestOf, type SegmentHome, type SegmentState, segmentPath, stateOfEmpty } from "./segment-state.ts";
+import { findStartBatch } from "./start-batch.ts";
 import { NO_TIME, type TimeEntry } from "./time-index.ts";
 import type { LogSettings } from "./types.ts";
 
@@ -31,6 +32,7 @@ const ENTRIES_TRIED_MAX = 64;
  * - An index entry is only a hint and is checked against its batch before use. Wrong entries, or entries lost in a
  *   power failure, are rebuilt, so the indexes need no sync.
  * - `maxTimestamp` must be exact, because retention depends on it. It comes only from verified batches.
+ * - Corruption in deleted batches does not affect the other batches. Nothing reports or repairs it.
  */
 export class Segment {
   readonly baseOffset: number;
@@ -52,6 +54,10 @@ export class Segment {
   #ahead: { readonly batch: WeakRef<Uint8Array>; readonly endBytes: number } | null = null;
   /** Whether the indexes were rebuilt without a corrupt range, whose timestamps they then lack. */
   #hasUnindexedRange = false;
+  /** The batches that end below this offset are deleted. Only the first segment of a log has any. */
+  logStartOffset = 0;
+  /** The extent of the deleted batches, once corruption made it necessary. Null if the next batch is corrupt. */
+  #deleted: { readonly logStartOffset: number; readonly range: CorruptRange | null } | undefined;
 
   constructor(home: SegmentHome, state: SegmentState, file?: PooledFile) {
     const { context } = home;
@@ -177,6 +183,16 @@ export class Segment {
    * @throws CorruptionError if the segment is corrupt.
    */
   locate(offset: number, intactEndOffset = this.#endOffset): LocatedBatch {
+    if (this.logStartOffset <= this.baseOffset) return this.#locate(offset, intactEndOffset);
+    return this.#despiteDeleted(() => {
+      const located = this.#locate(offset, intactEndOffset);
+      // The corrupt header of a deleted batch can claim offsets that are not deleted.
+      if (located.frame.baseOffset < this.logStartOffset) this.requireIntact(located.position, located.frame);
+      return located;
+    });
+  }
+
+  #locate(offset: number, intactEndOffset: number): LocatedBatch {
     this.#start();
     const entry = this.#indexes.offsets.lookup(offset);
     const corrupt = this.corrupt.before(offset);
@@ -187,7 +203,7 @@ export class Segment {
     const indexed = entry && this.#walk.frameAt(entry.position);
     if (entry && indexed?.lastOffset !== entry.lastOffset) {
       this.#rebuildIndexes(intactEndOffset);
-      return this.locate(offset, intactEndOffset);
+      return this.#locate(offset, intactEndOffset);
     }
     const from = entry?.position ?? 0;
     const { passed, ...located } = this.#seek(offset, from, indexed ?? this.#frameAt(from));
@@ -242,7 +258,8 @@ export class Segment {
    */
   firstBatchAt(timestamp: number, fromOffset: number, walkBytesMax: number): BatchFrame | undefined {
     if (this.#max.timestamp < timestamp || fromOffset >= this.#endOffset) return undefined;
-    const before = this.#timeBefore(timestamp) ?? { timestamp: -1, lastOffset: this.baseOffset - 1 };
+    const entry = this.#despiteDeleted(() => this.#timeBefore(timestamp));
+    const before = entry ?? { timestamp: -1, lastOffset: this.baseOffset - 1 };
     const start = Math.max(fromOffset, Math.min(before.lastOffset + 1, this.#endOffset - 1));
     let { position, frame } = this.locate(start);
     // The relevant index entry may belong to a batch before `fromOffset`.
@@ -270,37 +287,38 @@ export class Segment {
    */
   truncateTo(offset: number): void {
     this.#ahead = null;
-    const position = this.#positionOf(offset);
+    const position = this.#despiteDeleted(() => this.#positionOf(offset));
     this.#indexes.truncate(position, offset);
     this.truncations++;
     this.#sizeBytes = position;
     this.#endOffset = offset;
+    this.logStartOffset = Math.min(this.logStartOffset, offset);
+    this.#deleted = undefined;
     this.corrupt.remove(position, Number.POSITIVE_INFINITY);
     if (this.file.handle.size() > position) this.file.truncate(position);
     if (this.#max.lastOffset >= offset) this.#indexFrom(offset);
   }
 
   /**
-   * Verifies approximately the last `tailBytes` of the segment, including checksums. Of the deleted batches, it checks
-   * only the headers that a read has to pass.
+   * Verifies approximately the last `tailBytes` of the segment, including checksums, except for deleted batches.
    *
    * @throws CorruptionError at the first corrupt batch.
    */
-  verifyTail(tailBytes: number, logStartOffset: number): void {
-    const { offsets } = this.#indexes;
-    const firstEntry = () =>
-      offsets.before(Math.max(this.#sizeBytes - tailBytes, offsets.lookup(logStartOffset)?.position ?? 0));
-    const entry = firstEntry();
+  verifyTail(tailBytes: number): void {
+    if (this.logStartOffset >= this.#endOffset) return;
+    const firstEntry = () => this.#indexes.offsets.before(this.#sizeBytes - tailBytes);
+    let entry = firstEntry();
     this.#start();
-    let position = entry?.position ?? 0;
-    if (entry && this.#walk.frameAt(position)?.lastOffset !== entry.lastOffset) {
+    if (entry && this.#walk.frameAt(entry.position)?.lastOffset !== entry.lastOffset) {
       this.#rebuildIndexes();
-      position = firstEntry()?.position ?? 0;
+      entry = firstEntry();
     }
+    let position = entry?.position ?? 0;
+    if ((entry?.lastOffset ?? this.baseOffset) < this.logStartOffset) ({ position } = this.locate(this.logStartOffset));
     let offset: number | undefined;
     while (position < this.#sizeBytes) {
       const frame = this.#frameAt(position, offset);
-      if (frame.lastOffset >= logStartOffset) this.requireIntact(position, frame);
+      this.requireIntact(position, frame);
       position += frame.sizeBytes;
       offset = frame.lastOffset + 1;
     }
@@ -331,6 +349,10 @@ export class Segment {
    * @throws CorruptionError if a batch is corrupt.
    */
   #indexFrom(offset: number, endOffset = this.#endOffset): void {
+    this.#despiteDeleted(() => this.#indexBatches(offset, endOffset));
+  }
+
+  #indexBatches(offset: number, endOffset: number): void {
     const { times } = this.#indexes;
     times.truncate(offset);
     const latest = times.last();
@@ -410,6 +432,32 @@ export class Segment {
   remove(): void {
     this.drop();
     for (const kind of SEGMENT_FILE_KINDS) this.#context.disk.remove(this.#path(kind));
+  }
+
+  /** Runs `work`. If it meets corruption, marks all deleted batches as corrupt, so that walks skip them, and retries. */
+  #despiteDeleted<Result>(work: () => Result): Result {
+    const known = this.#deleted?.range;
+    const skipped = known && this.corrupt.has(known) ? known : null;
+    try {
+      return work();
+    } catch (error) {
+      const range = error instanceof CorruptionError ? this.#deletedRange() : null;
+      if (range === null || range === skipped) throw error;
+      this.corrupt.add(range);
+      return work();
+    }
+  }
+
+  #deletedRange(): CorruptRange | null {
+    const { baseOffset, logStartOffset, endOffset, sizeBytes } = this;
+    if (logStartOffset <= baseOffset) return null;
+    if (this.#deleted?.logStartOffset !== logStartOffset) {
+      const trimmed = { file: this.file.handle, framing: this.#context.framing, sizeBytes, endOffset, logStartOffset };
+      const end = findStartBatch(trimmed, this.batchBefore(logStartOffset - 1, sizeBytes));
+      const range = end && { offset: baseOffset, position: 0, endOffset: end.offset, endPosition: end.position };
+      this.#deleted = { logStartOffset, range: range?.endPosition === 0 ? null : range };
+    }
+    return this.#deleted.range;
   }
 
   #write(buffers: readonly Uint8Array[]): void {
@@ -505,6 +553,8 @@ export class Segment {
   #positionOf(offset: number): number {
     if (offset === this.baseOffset) return 0;
     if (offset === this.#endOffset) return this.#sizeBytes;
+    const deleted = this.#deleted?.range;
+    if (offset === deleted?.endOffset) return deleted.endPosition;
     const { position, frame } = this.locate(offset - 1, offset);
     if (frame.lastOffset === offset - 1) return position + frame.sizeBytes;
     throw this.corruptionAt(position, `no batch ends before offset ${offset}`);

@@ -342,10 +342,11 @@ export class RecoveringLog {
     try {
       for (const state of kept) if (state.endOffset <= stableOffset) this.#requireFile(state);
       const segments = kept.map((state) => new Segment(this.#home, state));
+      segments[0]!.logStartOffset = logStartOffset;
       const active = segments.at(-1)!;
       if (active.endOffset > stableOffset) active.truncateTo(stableOffset);
       else if (touched || active.file.handle.size() > active.sizeBytes) active.truncateTo(active.endOffset);
-      if (touched && !this.#fault) active.verifyTail(VERIFIED_TAIL_BYTES, logStartOffset);
+      if (touched && !this.#fault) active.verifyTail(VERIFIED_TAIL_BYTES);
       return new SegmentStore(this.#home, segments);
     } catch (error) {
       this.#fault ??= faultOf(error, { ...this.plan.identity, home: this.#home });

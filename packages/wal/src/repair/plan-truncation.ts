@@ -16,7 +16,7 @@ export interface TruncationPlan {
   readonly lost: readonly LostPart[];
   /** Number of offsets from {@link place} to the end of the log. */
   readonly lostOffsets: number;
-  /** Number of intact batches among them. */
+  /** Number of intact batches among them that were not already deleted. */
   readonly lostIntactBatches: number;
   /** Whether the log once extended an unknown distance past its current end. */
   readonly isEndLost: boolean;
@@ -57,7 +57,7 @@ export function planTruncation(
         if (!batch.vouched) return;
         if (batch.frame.lastOffset >= endOffset) point ??= kept.end(log);
         if (point === null) kept.add(batch.frame);
-        else if (batch.intact) lostIntactBatches++;
+        else if (batch.intact && batch.frame.lastOffset >= log.logStartOffset) lostIntactBatches++;
       },
       finding: (finding) => {
         findings.push(finding);

@@ -1,5 +1,6 @@
 import { withFile } from "../file-io.ts";
 import { isLogFileName, SEGMENT_FILE_KINDS, segmentFileName } from "../log/kafka-files.ts";
+import { findStartBatch } from "../log/start-batch.ts";
 import type { EpochStart } from "../log/types.ts";
 import type { BatchFrame, BatchFraming, Disk, DiskFile } from "../ports.ts";
 import type { Manifest } from "./manifest.ts";
@@ -33,6 +34,8 @@ export class RetainedCopy {
   readonly #segments: number[];
   /** Where the last read ended, so that sequential reads do not rescan the segment. */
   #cursor: Cursor | null = null;
+  /** The batch that contains the log start offset. Null if it is corrupt, and undefined until it is needed. */
+  #startBatch: Cursor | null | undefined;
 
   constructor(ports: { readonly disk: Disk; readonly framing: BatchFraming }, directory: string, manifest: Manifest) {
     this.#disk = ports.disk;
@@ -86,6 +89,16 @@ export class RetainedCopy {
   }
 
   /**
+   * Returns the base offset of the batch that contains the log start offset, or null unless that batch is intact. Use
+   * it to pass corruption in the deleted batches: it reads all of them.
+   *
+   * @throws The disk's error.
+   */
+  findStart(): number | null {
+    return this.#findStartBatch()?.offset ?? null;
+  }
+
+  /**
    * Reads consecutive intact batches, starting exactly at `offset`. The result is empty if no intact batch starts
    * there.
    *
@@ -94,10 +107,40 @@ export class RetainedCopy {
   read(offset: number): Uint8Array {
     const segment = this.#segments.findLast((baseOffset) => baseOffset <= offset);
     if (segment === undefined) return new Uint8Array(0);
-    return withFile(this.#disk, `${this.directory}/${segmentFileName(segment, "log")}`, "read", (file) => {
+    const batches = this.#readFrom(segment, offset);
+    const { logStartOffset, logEndOffset } = this.manifest;
+    if (batches.length > 0 || segment >= logStartOffset || offset >= logEndOffset) return batches;
+    // A corrupt header of a deleted batch may have been in the way.
+    const start = this.#findStartBatch();
+    if (start?.segment !== segment || start.offset > offset) return batches;
+    this.#cursor = start;
+    return this.#readFrom(segment, offset);
+  }
+
+  #readFrom(segment: number, offset: number): Uint8Array {
+    return this.#withSegment(segment, (file) => {
       const start = this.#seek(file, segment, offset);
       return start === null ? new Uint8Array(0) : this.#readIntact(file, start, offset);
     });
+  }
+
+  #findStartBatch(): Cursor | null {
+    if (this.#startBatch !== undefined) return this.#startBatch;
+    const { logStartOffset, logEndOffset } = this.manifest;
+    const index = this.#segments.findLastIndex((baseOffset) => baseOffset <= logStartOffset);
+    const segment = this.#segments[index];
+    if (segment === undefined) return null;
+    const endOffset = this.#segments[index + 1] ?? logEndOffset;
+    const start = this.#withSegment(segment, (file) => {
+      const trimmed = { file, framing: this.#framing, sizeBytes: file.size(), endOffset, logStartOffset };
+      return findStartBatch(trimmed, { offset: segment, position: 0 });
+    });
+    this.#startBatch = start && { segment, ...start };
+    return this.#startBatch;
+  }
+
+  #withSegment<Result>(segment: number, work: (file: DiskFile) => Result): Result {
+    return withFile(this.#disk, `${this.directory}/${segmentFileName(segment, "log")}`, "read", work);
   }
 
   /** Finds the batch that contains `offset` by its headers. Returns null if a corrupt header is in the way. */

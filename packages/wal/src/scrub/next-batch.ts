@@ -15,7 +15,7 @@ export interface ScanPosition {
 /** A segment file that may be corrupt. */
 export interface SearchedSegment {
   /** Its size is that of the part that holds batches. */
-  readonly reader: ScanReader;
+  readonly reader: Pick<ScanReader, "sizeBytes" | "read">;
   readonly framing: BatchFraming;
   /** Exclusive. */
   readonly endOffset: number;

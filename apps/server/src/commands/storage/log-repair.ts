@@ -80,8 +80,8 @@ export async function repairLog(argument: string, flags: LogRepairFlags, output:
 
 function repairObject(partition: string, result: Result, plan: TruncationPlan): object {
   // The plan counts records that only the journal has as lost, although recovery restores them.
-  const intact = { place: { offset: plan.log.logEndOffset }, lost: [], lostOffsets: 0 };
-  const { log, place, lost, lostOffsets, isEndLost } = result === "sound" ? { ...plan, ...intact } : plan;
+  const intact = { place: { offset: plan.log.logEndOffset }, lost: [] };
+  const { log, place, lost, isEndLost } = result === "sound" ? { ...plan, ...intact } : plan;
   const lostBytes = lost.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
   const { logStartOffset, logEndOffset } = log;
   return {
@@ -90,7 +90,7 @@ function repairObject(partition: string, result: Result, plan: TruncationPlan): 
     logStartOffset,
     logEndOffset,
     truncateOffset: place.offset,
-    lostOffsets,
+    lostOffsets: logEndOffset - Math.max(place.offset, logStartOffset),
     lostBytes,
     isEndLost,
     ...(log.journaled && result !== "sound" && { isEstimate: true }),
@@ -277,14 +277,17 @@ function printPlan(
     output.line(`  ${what}; the quarantine would be lifted and nothing truncated.`);
     return;
   }
-  const start = Math.min(log.logStartOffset, place.offset);
-  const left = place.offset > start ? `offsets ${start} to ${place.offset - 1} would remain` : "nothing would remain";
+  const firstLost = Math.max(place.offset, logStartOffset);
+  const left = `${firstLost > logStartOffset ? `offsets ${logStartOffset} to ${firstLost - 1}` : "nothing"} would remain`;
   output.line(`  The log would be truncated at offset ${place.offset}: ${left}.`);
   const bytes = lost.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
-  output.line(
-    `  LOST: ${counted(lostOffsets, "offset")} (${place.offset} to ${log.logEndOffset - 1}), ${bytes} bytes, including ` +
-      `${lostIntactBatches} intact ${lostIntactBatches === 1 ? "batch" : "batches"}.`,
-  );
+  if (firstLost === logEndOffset) output.line("  No record would be lost: all were already deleted.");
+  else {
+    output.line(
+      `  LOST: ${counted(logEndOffset - firstLost, "offset")} (${firstLost} to ${logEndOffset - 1}), ${bytes} bytes, ` +
+        `including ${lostIntactBatches} intact ${lostIntactBatches === 1 ? "batch" : "batches"}.`,
+    );
+  }
   if (log.journaled) {
     output.line(
       "  The newest records are only in the journal, as after a crash. They count as lost here, but may be intact. " +

@@ -308,6 +308,32 @@ describe("log repair", () => {
     expect(await served()).toBe("2..8");
   });
 
+  it.each([
+    ["offset", 307],
+    ["length", 311],
+    ["records", 380],
+  ])("restores a retained copy past a deleted batch with corrupt %s", async (_, position) => {
+    await data.withWal((wal) => [...wal.partitions()][0]!.deleteBefore(5, () => {}));
+    data.rot(data.segment(0), position);
+    await data.withWal((wal) => {
+      const log = [...wal.partitions()][0]!;
+      log.retained!.retain();
+      log.resetTo(0, () => {});
+    });
+    expect(await repair({ yes: true })).toBe(0);
+    expect(output.text).toContain("Restored offsets 5 to 9 of orders-0.");
+    expect(await served()).toBe("5..10");
+  });
+
+  it("does not count deleted records as lost", async () => {
+    await data.withWal((wal) => [...wal.partitions()][0]!.deleteBefore(5, () => {}));
+    expect(await repair({ to: 2 })).toBe(0);
+    expect(output.text).toMatch(/LOST: 5 offsets \(5 to 9\), \d+ bytes, including 5 intact batches/);
+    output = new RecordedOutput();
+    expect(await repair({ to: 2, json: true })).toBe(0);
+    expect(output.objects).toMatchObject([{ truncateOffset: 2, lostOffsets: 5 }]);
+  });
+
   it("does not empty a log because of a corrupt batch that was already deleted", async () => {
     await data.withWal((wal) => [...wal.partitions()][0]!.deleteBefore(5, () => {}));
     data.rot(data.segment(0), 350);

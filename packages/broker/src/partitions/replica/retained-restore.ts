@@ -97,10 +97,19 @@ export class RetainedRestore {
       return true;
     }
     const batches = copy.read(logEndOffset);
-    if (batches.length === 0) return false;
+    if (batches.length === 0) return logEndOffset < copyStart && this.#skipDeleted(copy, done);
     if (copy !== this.#source) replica.followsRetainedCopy();
     this.#source = copy;
     replica.appendAsFollower(batches, done);
+    return true;
+  }
+
+  /** Continues after corrupt batches that were deleted. The log is empty, since it ends below the copy's start. */
+  #skipDeleted(copy: RetainedCopy, done: Done): boolean {
+    const { replica } = this.#init;
+    const startOffset = copy.findStart();
+    if (startOffset === null || startOffset <= replica.log.logEndOffset) return false;
+    replica.resetTo(startOffset, done);
     return true;
   }
 
