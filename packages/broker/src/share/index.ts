@@ -5,7 +5,7 @@ export type { DeliveryPorts } from "./delivery/context.ts";
 export { ShareDelivery } from "./delivery/share-delivery.ts";
 export { DeliveryCounters, type ShareDeliveryView, type SharePartitionView } from "./delivery/view.ts";
 export { addShareHandlers } from "./handlers/add-handlers.ts";
-export { shareLag } from "./lag.ts";
+export { shareLag, withoutLostRecords } from "./lag.ts";
 export type { SharePartitionKey, ShareStateStore, ShareStateSummary } from "./ports.ts";
 export { StallWatch } from "./stall-watch.ts";
 export { coordinatorKey, parseCoordinatorKey } from "./state/coordinator-key.ts";

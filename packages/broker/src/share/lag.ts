@@ -1,4 +1,19 @@
-import type { ShareStateSummary } from "./ports.ts";
+import { firstLostOffset, type MetadataImage } from "../metadata/index.ts";
+import type { SharePartitionKey, ShareStateSummary } from "./ports.ts";
+
+/**
+ * Returns the position that a share partition has after its log has lost records. The stored state is rewound only at
+ * the next fetch. A summary does not show which completed records were lost, so none counts as completed.
+ */
+export function withoutLostRecords(
+  summary: ShareStateSummary,
+  { topicId, partition }: SharePartitionKey,
+  image: MetadataImage,
+): ShareStateSummary {
+  const lostOffset = firstLostOffset(image.topics.get(topicId)?.partitions[partition] ?? {}, summary.leaderEpoch);
+  if (lostOffset === Number.POSITIVE_INFINITY) return summary;
+  return { ...summary, startOffset: Math.min(summary.startOffset, lostOffset), deliveryCompleteCount: 0 };
+}
 
 /** Returns the number of offsets that are neither acknowledged nor archived, or -1 if it is unknown. */
 export function shareLag(

@@ -1,7 +1,7 @@
 import type { ShareGroupSummary } from "../../groups/index.ts";
 import { counter, gauge, type Metric, type Sample } from "../../metrics/index.ts";
 import type { DeliveryCounters } from "../../share/index.ts";
-import { shareLag } from "../../share/index.ts";
+import { shareLag, withoutLostRecords } from "../../share/index.ts";
 import type { ShareGroups } from "../share-groups.ts";
 import type { GroupSource } from "./group-metrics.ts";
 import type { TopicDeliveries } from "./share-delivery-tally.ts";
@@ -82,7 +82,7 @@ function* lags(source: ShareSource): Iterable<Sample> {
     const sum = sums.get(id) ?? { labels: { group: key.groupId, topic }, value: 0 };
     sums.set(id, sum);
     const log = source.offsets(key.topicId, key.partition);
-    const lag = shareLag(state, log?.highWatermark);
+    const lag = shareLag(withoutLostRecords(state, key, source.image()), log?.highWatermark);
     // Without members, nothing advances the start offset past the records that retention has deleted.
     sum.value += lag < 0 ? Number.NaN : Math.min(lag, log!.highWatermark - (log!.logStartOffset ?? 0));
   }

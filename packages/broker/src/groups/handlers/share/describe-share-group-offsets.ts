@@ -10,7 +10,7 @@ import { mapConcurrently } from "../../../map-concurrently.ts";
 import type { Services } from "../../../requests/index.ts";
 import { type ElementOf, type Handler, handler } from "../../../requests/index.ts";
 import type { ShareStateStore, ShareStateSummary } from "../../../share/index.ts";
-import { shareLag } from "../../../share/index.ts";
+import { shareLag, withoutLostRecords } from "../../../share/index.ts";
 import { partitionsOf, topicPartitionsOf } from "../../consumer/owned-partitions.ts";
 import { GroupFailure } from "../../share/share-messages.ts";
 import { type FindShareGroup, outcomeOf } from "./share-group-lookup.ts";
@@ -64,7 +64,9 @@ export function describeShareGroupOffsetsHandler(
         .map((partition) => ({ groupId, topicId, partition })),
     );
     const summarize = (key: (typeof keys)[number], found: (summary: Summary) => void) =>
-      sources.store.summarize(key, found);
+      sources.store.summarize(key, (stored) =>
+        found(stored === null || typeof stored === "number" ? stored : withoutLostRecords(stored, key, image())),
+      );
     mapConcurrently(keys, summarize, (summaries) => {
       sources.endOffsets(keys, (endOffsetOf) => {
         const known = new Map(
