@@ -489,7 +489,11 @@ export interface PartitionId {
 export interface ResetPreview {
   /** Sentences to show with the offsets: how the position was understood, and where it was clamped. */
   readonly notes: readonly string[];
-  readonly offsets: readonly (PartitionId & { readonly committed: string | null; readonly offset: string })[];
+  readonly offsets: readonly (PartitionId & {
+    readonly topicId: string;
+    readonly committed: string | null;
+    readonly offset: string;
+  })[];
   /**
    * The most records that consumers would read again, or skip. Without a committed offset in the log, they could
    * otherwise have read all of it.
@@ -499,9 +503,10 @@ export interface ResetPreview {
 
 /** The body of `PATCH /api/groups/<id>/offsets`. */
 export interface NewOffsets {
-  /** With `committed`, the reset is rejected unless the group still has that offset. */
+  /** The reset is rejected if `topicId` or `committed` is given and has changed. */
   readonly offsets: readonly (PartitionId & {
     readonly offset: string;
+    readonly topicId?: string | undefined;
     readonly committed?: string | null | undefined;
   })[];
 }

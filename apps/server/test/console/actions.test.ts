@@ -160,6 +160,22 @@ test("previews the effect of a reset, and rejects it if the group's offset has c
   expect((await reset("0")).status).toBe(200);
 });
 
+test("rejects a reset if the topic was created again after the preview", async () => {
+  const browser = await open();
+  await browser.send("POST", "/api/topics", { name: "orders" });
+  await browser.send("POST", "/api/topics", { name: "payments" });
+  const client = new Cluster([{ host: "127.0.0.1", port: node.port }]);
+  onTestFinished(() => client.close());
+  await resetOffsets(client, "billing", [{ topic: "payments", partition: 0, offset: 0 }], "consumer");
+  const preview = async () => (await browser.get("/api/groups/billing/reset-preview?to=end&topic=orders")).body.offsets;
+  const reset = (offsets: object[]) => browser.send("PATCH", "/api/groups/billing/offsets", { offsets });
+  const outdated = await preview();
+  await browser.send("DELETE", "/api/topics/orders");
+  await browser.send("POST", "/api/topics", { name: "orders" });
+  expect(await reset(outdated)).toMatchObject(failure(409, "nother topic now has the name orders"));
+  expect((await reset(await preview())).status).toBe(200);
+});
+
 test.each([
   ...["user:bob", "User: bob", "User:bo*"].map((principal): [object, string] => [{ principal }, "compared exactly"]),
   ...["secret ", "a,b", "*.pii"].map((resourceName): [object, string] => [{ resourceName }, "no topic can"]),

@@ -28,6 +28,8 @@ export interface OffsetReset {
 export interface PlannedOffset extends OffsetTarget {
   /** The current offset, or null if there is none. */
   readonly from: number | null;
+  /** The current lag of a share group. It is read before the offsets of the log. */
+  readonly lag?: number | undefined;
 }
 
 export interface ResetPlan {
@@ -53,8 +55,11 @@ export async function planOffsetReset(cluster: Cluster, group: string, reset: Of
   const partitions = await Promise.all(topics.map((topic) => selectPartitions(cluster, topic, reset.partitions ?? [])));
   const targets = await findTargets(cluster, partitions.flat(), reset.to);
   rejectPastEnd(reset.to, targets, "check the position and the partitions, or reset to the end to skip all records");
-  const before = new Map(committed.map((each) => [keyOf(each), each.offset]));
-  const offsets = targets.map((each) => ({ ...each, from: before.get(keyOf(each)) ?? null }));
+  const before = new Map(committed.map((each) => [keyOf(each), each]));
+  const offsets = targets.map((each) => {
+    const { offset = null, lag } = before.get(keyOf(each)) ?? {};
+    return { ...each, from: offset, ...(lag !== undefined && { lag }) };
+  });
   return { exists, offsets, notes: [...describeTime(reset.to), ...describeClamps(reset.to, targets)] };
 }
 

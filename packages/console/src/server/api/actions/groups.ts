@@ -13,6 +13,7 @@ import {
   resetOffsets,
   unknownGroup,
 } from "@chronik/client";
+import { errorCodes, uuidToBase64 } from "@chronik/kafka-protocol";
 import * as z from "zod/mini";
 import type { NewOffsets, ResetPreview } from "../../../api.ts";
 import { type ApiRequest, RequestError } from "../api-request.ts";
@@ -23,7 +24,14 @@ import { PARTITION } from "./fields.ts";
 const OFFSET = z.string().check(z.regex(/^\d{1,15}$/));
 const OFFSETS = z.strictObject({
   offsets: z
-    .array(z.strictObject({ ...PARTITION, offset: OFFSET, committed: z.optional(z.nullable(z.string())) }))
+    .array(
+      z.strictObject({
+        ...PARTITION,
+        offset: OFFSET,
+        topicId: z.optional(z.string()),
+        committed: z.optional(z.nullable(z.string())),
+      }),
+    )
     .check(z.minLength(1)),
 });
 
@@ -35,31 +43,29 @@ export async function previewReset({ cluster, query }: ApiRequest, [group]: read
   if (to === null) throw new RequestError(400, `the new position is invalid: ${offsetSpecProblem(text)}`);
   const { exists, offsets, notes } = await planOffsetReset(cluster, group!, { to, topics: query.getAll("topic") });
   if (!exists) throw unknownGroup(group!);
+  const topicIds = await readTopicIds(cluster, offsets);
   return {
     notes,
-    effect: await effectOf(cluster, group!, offsets),
+    effect: await effectOf(cluster, offsets),
     offsets: offsets.map(({ topic, partition, from, offset }) => {
-      return { topic, partition, committed: from === null ? null : String(from), offset: String(offset) };
+      const committed = from === null ? null : String(from);
+      return { topic, topicId: topicIds.get(topic)!, partition, committed, offset: String(offset) };
     }),
   };
 }
 
 async function effectOf(
   cluster: Cluster,
-  group: string,
   offsets: Awaited<ReturnType<typeof planOffsetReset>>["offsets"],
 ): Promise<ResetPreview["effect"]> {
-  // Before the end offsets, so that a new record can only raise the upper bound.
-  const lags = new Map((await findInactiveGroup(cluster, group)).committed.map((each) => [keyOf(each), each.lag]));
   const [starts, ends] = await Promise.all([EARLIEST, LATEST].map((time) => findOffsets(cluster, offsets, time)));
   let [repeated, skipped] = [0, 0];
   for (const each of offsets) {
     const [start, end] = [starts!.get(keyOf(each))!, ends!.get(keyOf(each))!];
-    const { from, offset } = each;
+    const { from, offset, lag } = each;
     const isInLog = from !== null && from >= start && from <= end;
     if (from !== null) repeated += Math.max(0, Math.min(from, end) - offset);
     // A share group may also have completed records after its start offset, and a reset forgets that.
-    const lag = lags.get(keyOf(each));
     if (from !== null && lag !== undefined) repeated += Math.max(0, Math.min(end - from - lag, end - offset));
     skipped += Math.max(0, offset - (isInLog ? from : start));
   }
@@ -70,13 +76,30 @@ async function effectOf(
 export async function applyReset({ cluster, body }: ApiRequest, [group]: readonly string[]): Promise<void> {
   const given = parseBody<NewOffsets>(body, OFFSETS, '{"offsets": [{"topic": "…", "partition": 0, "offset": "0"}]}');
   const offsets = given.offsets.map(({ topic, partition, offset }) => ({ topic, partition, offset: Number(offset) }));
+  await checkTopicIds(cluster, given);
   await checkOffsets(cluster, offsets);
-  await checkUnchanged(cluster, group!, given);
+  await checkCommitted(cluster, group!, given);
   await resetOffsets(cluster, group!, offsets);
 }
 
-/** From another offset, the reset would skip or repeat other records than the preview has shown. */
-async function checkUnchanged(cluster: Cluster, group: string, { offsets }: NewOffsets): Promise<void> {
+async function readTopicIds(cluster: Cluster, offsets: readonly { topic: string }[]): Promise<Map<string, string>> {
+  const { topics } = await cluster.describe([...new Set(offsets.map(({ topic }) => topic))]);
+  const existing = topics.filter(({ errorCode }) => errorCode === errorCodes.NONE);
+  return new Map(existing.map(({ name, topicId }) => [name!, uuidToBase64(topicId)]));
+}
+
+/** @throws RequestError if a topic was deleted and created again after the preview. */
+async function checkTopicIds(cluster: Cluster, { offsets }: NewOffsets): Promise<void> {
+  const expected = offsets.filter(({ topicId }) => topicId !== undefined);
+  if (expected.length === 0) return;
+  const current = await readTopicIds(cluster, expected);
+  const replaced = expected.find(({ topic, topicId }) => current.has(topic) && current.get(topic) !== topicId);
+  if (replaced)
+    throw new RequestError(409, `another topic now has the name ${replaced.topic}; preview the reset again`);
+}
+
+/** @throws RequestError if the group has committed since the preview, whose counts of records are then wrong. */
+async function checkCommitted(cluster: Cluster, group: string, { offsets }: NewOffsets): Promise<void> {
   const expected = offsets.filter(({ committed }) => committed !== undefined);
   if (expected.length === 0) return;
   const { committed } = await findInactiveGroup(cluster, group);
