@@ -28,6 +28,8 @@ export interface ClientSettings {
   readonly sasl: SaslClient | null;
   /** Remedies for error messages. Defaults to those for the command line. */
   readonly advice?: Advice;
+  /** Whether these settings have already worked, so that a closed connection is no reason to doubt them. */
+  readonly isProven?: boolean;
   /** Whether requests for any node always go to a bootstrap server, and never to another broker. */
   readonly staysOnBootstrap?: boolean;
   /** Closes all connections when it is aborted, and makes later requests fail without retries. */

@@ -26,7 +26,7 @@ function awaitCompaction(cluster: Cluster, topic: string): ReturnType<typeof rea
   });
 }
 
-/** Not an error, because released programs set up such queues. */
+/** Compaction is only a warning, because earlier releases of `setup` accepted it. */
 function warnOfCompaction(problem: string): void {
   process.emitWarning(`${problem}; set its cleanup.policy to delete`, { type: "QueueWarning" });
 }

@@ -62,7 +62,7 @@ async function readSettings(cluster: Cluster, topic: string, mayBeMissing: boole
   return result.configs;
 }
 
-/** Returns the settings that the topic has raised above the cluster's value, which is their second synonym. */
+/** Returns the topic's overrides that exceed the cluster's default. The synonyms list the override, then the default. */
 function raisedAmong(configs: Configs): InheritedSettings["configs"] {
   return configs.flatMap(({ name, synonyms: [own, inherited] }) =>
     own?.source === TOPIC_SOURCE && Number(own.value) > Number(inherited?.value) ? { name, value: own.value! } : [],

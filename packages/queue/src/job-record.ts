@@ -124,7 +124,8 @@ function ruleHeaders(rule: ScheduleRule): RecordHeader[] {
   const forms = '{ cron: "0 9 * * *", tz? } or { every: milliseconds }';
   if (!isRecord(rule)) throw invalid("the rule of a schedule", forms, rule);
   checkOptionNames("the rule of a schedule", rule, ["cron", "tz", "every"]);
-  const { cron, tz, every } = rule;
+  // `getSchedules` returns null for the fields that a schedule does not use.
+  const [cron, tz, every] = [rule.cron ?? undefined, rule.tz ?? undefined, rule.every ?? undefined];
   if (every !== undefined && cron === undefined && tz === undefined) {
     return [header(SCHEDULE_HEADERS.everyMs, checkDuration("every", every, SCHEDULE_LIMITS.everyMsMin))];
   }

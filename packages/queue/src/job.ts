@@ -44,7 +44,10 @@ export function retryHeader(record: ConsumedRecord, name: string): string | null
   return last.key === name || lastHeader(record, FAILED_TOPIC) === record.topic ? value : null;
 }
 
-/** Returns whether the record is the first of its job, and has an id that a copy would pass off as a position. */
+/**
+ * Returns whether the record is the original of a job whose `jobId` has the form `<partition>:<offset>`. Its retries and
+ * dead letters must be marked, so that the id is not mistaken for a generated one.
+ */
 export function hasAmbiguousId(record: ConsumedRecord): boolean {
   const isFirst = lastHeader(record, QUEUE_HEADERS.originalId) === null;
   return isFirst && POSITION.test(lastHeader(record, SCHEDULE_HEADERS.jobId) ?? "");

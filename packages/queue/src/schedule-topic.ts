@@ -35,8 +35,10 @@ export async function readScheduleLink(cluster: Cluster, topic: string): Promise
 export function linkProblem(topic: string, { target, source }: ScheduleLink): string | null {
   const scheduled = scheduleTopicOf(topic);
   if (target === undefined) return `the schedule topic ${scheduled} does not exist`;
-  if (target !== topic)
-    return `${scheduled} is not the schedule topic of ${topic}, so it must be deleted if it is unused; otherwise choose another name for the queue`;
+  if (target !== topic) {
+    const advice = "so it must be deleted if it is unused; otherwise choose another name for the queue";
+    return `${scheduled} is not the schedule topic of ${topic}, ${advice}`;
+  }
   if (source === undefined) return `topic ${topic} does not exist`;
   return source === scheduled ? null : `topic ${topic} does not have ${SCHEDULE_SOURCE}=${scheduled}`;
 }

@@ -105,8 +105,8 @@ export interface JobOptions extends ScheduleOptions {
 
 /** A cron expression of five fields, or six with seconds, in an IANA time zone (default UTC); or milliseconds. */
 export type ScheduleRule =
-  | { readonly cron: string; readonly tz?: string | undefined; readonly every?: undefined }
-  | { readonly every: number; readonly cron?: undefined; readonly tz?: undefined };
+  | { readonly cron: string; readonly tz?: string | null | undefined; readonly every?: null | undefined }
+  | { readonly every: number; readonly cron?: null | undefined; readonly tz?: null | undefined };
 
 export interface AddedJob {
   /** The `jobId`, a random id if the job is delayed, and otherwise `<partition>:<offset>`. The worker sees the same. */

@@ -65,7 +65,7 @@ it("repeats a job until its schedule is removed, and rejects only an invalid rul
     { id: "daily", cron: null, tz: null, every: DAY_MS, next: expect.any(Number) },
     { id: "yearly", cron: "0 9 1 1 *", tz: "Asia/Tokyo", every: null, next: expect.any(Number) },
   ]);
-  await queue.upsertSchedule("daily", { every: DAY_MS }, 3);
+  await queue.upsertSchedule("daily", { every: DAY_MS, cron: null, tz: null }, 3);
   expect(await queue.getSchedules()).toEqual(schedules);
   await kafka.advanceTime(2 * DAY_MS);
   expect([await queue.removeSchedule("daily"), await queue.removeSchedule("daily")]).toEqual([true, false]);

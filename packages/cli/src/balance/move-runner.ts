@@ -58,6 +58,7 @@ export class MoveRunner {
   readonly #failures: string[] = [];
   #partitions: Partitions;
   #nodes: readonly NodeLayout[] = [];
+  readonly #deletedTopics = new Set<string>();
   #completedMoves = 0;
   #completedBytes = 0;
 
@@ -123,7 +124,8 @@ export class MoveRunner {
       else {
         this.#running.delete(move);
         finishedTopics.add(move.topic);
-        if (hasTarget || partition === undefined) this.#complete(move);
+        if (hasTarget) this.#complete(move);
+        else if (partition === undefined) this.#skipDeleted(move);
         else this.#failures.push(`${keyOf(move)}: the move was canceled or replaced`);
       }
     }
@@ -177,10 +179,19 @@ export class MoveRunner {
       const isDeleted = error?.kafkaCode === errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
       if (!isDeleted && isRetriableError(error)) continue;
       this.#pending.delete(move);
-      if (isDeleted) this.#complete(move);
+      if (isDeleted) this.#skipDeleted(move);
       else if (error === null) this.#running.set(move, nodeClock.monotonicMs());
       else this.#failures.push(error.message);
     }
+  }
+
+  /** Not a failure, so that the deletion of one topic does not stop the moves of the others. */
+  #skipDeleted(move: Reassignment): void {
+    this.#complete(move);
+    if (this.#deletedTopics.has(move.topic)) return;
+    this.#deletedTopics.add(move.topic);
+    this.#options.bar.clear();
+    note(`topic ${move.topic} was deleted, so its remaining moves count as done`);
   }
 
   #complete(move: Reassignment): void {

@@ -77,7 +77,7 @@ export function hasLiteralWildcard({ resourceName, patternType }: Pick<Acl, "res
   return resourceName.endsWith("*") && (resourceName !== "*" || patternType === "PREFIXED");
 }
 
-/** Whether the principal is almost certainly mistyped: brokers compare it exactly, and know only `User:*` as a pattern. */
+/** Whether the principal is almost certainly mistyped. Brokers compare it exactly; the only pattern is `User:*`. */
 export function isMistypedPrincipal(principal: string): boolean {
   if (!principal.startsWith("User:")) return /^\s*user\s*:/i.test(principal);
   return principal !== "User:*" && /^User:\s|[\s*]$/.test(principal);

@@ -104,6 +104,17 @@ describe("a TLS mismatch between client and broker", () => {
     expect(await ask(alerting, {})).toMatch(/^localhost:PORT requires TLS: set security.protocol to SSL or SASL_SSL/);
   });
 
+  it("is not suspected once the settings have worked", async () => {
+    const sockets: Socket[] = [];
+    const port = await listen(
+      createServer((socket) => (sockets.push(socket) > 1 ? socket.destroy() : kafka()(socket))),
+    );
+    const cluster = new Cluster([{ host: "localhost", port }], PLAINTEXT);
+    await cluster.describe([]);
+    cluster.close();
+    await expect(cluster.describe([])).rejects.toThrow(/\(it closed the connection\)/);
+  });
+
   it("is detected if the certificate is for another host", async () => {
     const server = createTlsServer(SERVER, kafka());
     servers.push(server);

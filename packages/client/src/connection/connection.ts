@@ -219,8 +219,9 @@ export class Connection {
     if (tlsError !== null) return new ClientError("REFUSED", `${this.#address} ${tlsError}`, { cause: failure });
     const { tls, sasl } = this.#settings;
     let hint = "";
-    if (!this.#hasBegun && tls === null) hint = `; ${this.#advice.maybeEnableTls}`;
-    else if (this.#hasBegun && !this.#hasResponded && sasl === null) {
+    if (this.#versions.size === 0 && tls === null && !this.#settings.isProven)
+      hint = `; ${this.#advice.maybeEnableTls}`;
+    else if (this.#hasBegun && !this.#hasResponded && sasl === null && !this.#settings.isProven) {
       hint = `: if it requires authentication, ${this.#advice.enableSasl(tls !== null)}`;
     }
     return new ClientError("UNREACHABLE", `${this.#address} closed the connection${hint}`, { cause: failure });

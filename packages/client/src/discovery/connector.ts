@@ -40,6 +40,7 @@ export class Connector {
   readonly #onAbort = (): void => this.closeAll();
   #timer: NodeJS.Timeout | undefined;
   #isRefreshing = false;
+  #isProven = false;
 
   /** @param refresh Updates the topology from a node that is not at one of the given addresses, if possible. */
   constructor(topology: Topology, settings: ClientSettings, refresh: (silent: readonly Address[]) => Promise<unknown>) {
@@ -60,9 +61,14 @@ export class Connector {
     signal?.addEventListener("abort", abandon);
     this.#watch(own);
     try {
-      const connection = await Connection.open(address, { ...this.#settings, signal: aborter.signal });
+      const connection = await Connection.open(address, {
+        ...this.#settings,
+        signal: aborter.signal,
+        isProven: this.#isProven,
+      });
       const response = await connection.request(metadata, BROKERS_ONLY, { timeoutMs: CONNECT_MS_MAX });
       this.#topology.verify(address, response);
+      this.#isProven = true;
       own.nodeId ??= this.#topology.nodeAt(address);
       own.connection = connection;
       this.closeOutdated();

@@ -13,7 +13,10 @@ const FAILURE_HEADERS: ReadonlySet<string> = new Set([
   QUEUE_HEADERS.group,
   QUEUE_HEADERS.originalKey,
 ]);
-/** A topic ignores these until it gets a schedule topic, and then rejects a record that has one. */
+/**
+ * The headers that request scheduling. A job can have them if it was added before its topic had a schedule topic. They
+ * are removed when it is sent back, because the topic would now reject it.
+ */
 const REQUEST_HEADERS: ReadonlySet<string> = new Set([
   SCHEDULE_HEADERS.delayMs,
   SCHEDULE_HEADERS.deliverAt,

@@ -33,7 +33,7 @@ interface UnfinishedJobs extends Pick<QueueCounts, "waiting" | "active"> {
   readonly warning: string | null;
 }
 
-/** The only warning that reports no problem. */
+/** The warning of {@link queueCounts} for an estimated count. Unlike its other warnings, it indicates no failure. */
 export const ESTIMATE_WARNING =
   "the dead letters are counted from a sample, so the count is too high if other queues share their topic";
 export const OFFSET_RESET = "share.auto.offset.reset";

@@ -18,6 +18,8 @@ const REASONS: Readonly<Record<number, string>> = {
   [errorCodes.INVALID_TOPIC_EXCEPTION]: "records of an internal topic cannot be deleted",
 };
 
+const UNCONFIRMED = "the records may already be deleted, but not every replica has confirmed it; run chronik status";
+
 /** Deletes the records before an offset in each partition, and waits until the replicas have done so too. */
 export function trimPartitions(cluster: Cluster, trims: readonly Trim[]): Promise<void> {
   return withRetries(async () => {
@@ -33,8 +35,8 @@ async function trimOnLeader(cluster: Cluster, leader: number, trims: readonly Tr
   const response = await cluster.request(leader, deleteRecords, { topics, timeoutMs: TIMEOUT_MS });
   for (const { name: topic, partitions } of response.topics) {
     for (const { partitionIndex: partition, errorCode } of partitions) {
-      const errorMessage = REASONS[errorCode] ?? null;
-      if (errorMessage !== null) await requireUnprotected(cluster, topic);
+      if (errorCode in REASONS) await requireUnprotected(cluster, topic);
+      const errorMessage = errorCode === errorCodes.REQUEST_TIMED_OUT ? UNCONFIRMED : (REASONS[errorCode] ?? null);
       cluster.checkResponse(deleteRecords, { topic, partition }, { errorCode, errorMessage });
     }
   }
