@@ -138,6 +138,12 @@ export class Cluster {
     return { ...merged, isInDoubt: this.#anyNode.moveOn(isSuspect ? MOVE_MS_MIN : MOVE_MS_MAX) };
   }
 
+  /** Returns a retriable error for something that the metadata lacks, and calls {@link suspectMetadata}. */
+  metadataError(message: string): ClientError {
+    this.suspectMetadata();
+    return new ClientError("NOT_NOW", message);
+  }
+
   /** Reports a failure that outdated metadata would explain, so that a retry soon asks another node. */
   suspectMetadata(): void {
     const nowMs = nodeClock.monotonicMs();

@@ -129,11 +129,10 @@ export async function findLeaders<Partition extends TopicPartition>(
   return groupBy(partitions, (partition) => {
     const leader = leaders.get(keyOf(partition)) ?? -1;
     if (leader >= 0) return leader;
-    cluster.suspectMetadata();
     const kafkaCode = errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
     if (topics.some(({ name, errorCode }) => name === partition.topic && errorCode === kafkaCode)) {
-      throw new ClientError("NOT_NOW", `topic ${partition.topic} does not exist`);
+      throw cluster.metadataError(`topic ${partition.topic} does not exist`);
     }
-    throw new ClientError("NOT_NOW", `${keyOf(partition)} has no leader: is a node down?`);
+    throw cluster.metadataError(`${keyOf(partition)} has no leader: is a node down?`);
   });
 }

@@ -59,6 +59,12 @@ export class RequestScopedCluster extends Cluster {
     return failure;
   }
 
+  override metadataError(message: string): ClientError {
+    const failure = super.metadataError(message);
+    this.#lastFailure = failure;
+    return failure;
+  }
+
   #destinationOf(target: Destination): Destination {
     return target === this.#options.ownNode ? "any" : target;
   }
