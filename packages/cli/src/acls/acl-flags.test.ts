@@ -9,3 +9,7 @@ test.each(["*.pii", "a,b", "secret "])("rejects a DENY for the impossible topic 
   expect(() => create({ deny: true, topic: [name] })).toThrow("would have no effect");
   expect(create({ allow: true, topic: [name] })).toHaveLength(1);
 });
+
+test("rejects a DENY for a principal with a misspelled type", () => {
+  expect(() => create({ deny: true, topic: ["orders"], principal: ["user:bob"] })).toThrow("must be spelled User:");
+});

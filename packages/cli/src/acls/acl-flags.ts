@@ -57,9 +57,13 @@ export function aclsToCreate(flags: AclFlags): Acl[] {
   if (flags.subject.length > 0 && (flags.producer || flags.consumer)) {
     throw new UsageError("--subject requires --operation and cannot be combined with --producer or --consumer");
   }
-  // Not an error, because a user can have such a name.
   for (const principal of flags.principal.filter(isMistypedPrincipal)) {
-    note(`"${principal}" matches only a user with exactly that name; '*' alone matches all users`);
+    const hasType = principal.startsWith("User:");
+    const problem = hasType
+      ? `"${principal}" matches only a user with exactly that name; '*' alone matches all users`
+      : `"${principal}" matches no user, because the type must be spelled User:`;
+    if (flags.deny && !hasType) throw new UsageError(problem);
+    note(problem);
   }
   for (const host of flags.host) checkHost(host);
   for (const resource of resources) checkResource(resource, operationsOn(resource.resourceType, flags));
