@@ -189,7 +189,7 @@ export class Segment {
       // The corrupt header of a deleted batch can claim offsets that are not deleted.
       if (located.frame.baseOffset < this.logStartOffset) this.requireIntact(located.position, located.frame);
       return located;
-    });
+    }, intactEndOffset);
   }
 
   #locate(offset: number, intactEndOffset: number): LocatedBatch {
@@ -287,7 +287,7 @@ export class Segment {
    */
   truncateTo(offset: number): void {
     this.#ahead = null;
-    const position = this.#despiteDeleted(() => this.#positionOf(offset));
+    const position = this.#despiteDeleted(() => this.#positionOf(offset), offset);
     this.#indexes.truncate(position, offset);
     this.truncations++;
     this.#sizeBytes = position;
@@ -349,7 +349,7 @@ export class Segment {
    * @throws CorruptionError if a batch is corrupt.
    */
   #indexFrom(offset: number, endOffset = this.#endOffset): void {
-    this.#despiteDeleted(() => this.#indexBatches(offset, endOffset));
+    this.#despiteDeleted(() => this.#indexBatches(offset, endOffset), endOffset);
   }
 
   #indexBatches(offset: number, endOffset: number): void {
@@ -435,22 +435,24 @@ export class Segment {
   }
 
   /** Runs `work`. If it meets corruption, marks all deleted batches as corrupt, so that walks skip them, and retries. */
-  #despiteDeleted<Result>(work: () => Result): Result {
+  #despiteDeleted<Result>(work: () => Result, intactEndOffset = this.#endOffset): Result {
     const known = this.#deleted?.range;
     const skipped = known && this.corrupt.has(known) ? known : null;
     try {
       return work();
     } catch (error) {
-      const range = error instanceof CorruptionError ? this.#deletedRange() : null;
+      const range = error instanceof CorruptionError ? this.#deletedRange(intactEndOffset) : null;
       if (range === null || range === skipped) throw error;
       this.corrupt.add(range);
       return work();
     }
   }
 
-  #deletedRange(): CorruptRange | null {
-    const { baseOffset, logStartOffset, endOffset, sizeBytes } = this;
+  #deletedRange(intactEndOffset: number): CorruptRange | null {
+    const { baseOffset, logStartOffset, sizeBytes } = this;
     if (logStartOffset <= baseOffset) return null;
+    // During crash recovery, the file may already be truncated. If only deleted batches remain, it is not used.
+    const endOffset = intactEndOffset > logStartOffset ? intactEndOffset : this.#endOffset;
     if (this.#deleted?.logStartOffset !== logStartOffset) {
       const trimmed = { file: this.file.handle, framing: this.#context.framing, sizeBytes, endOffset, logStartOffset };
       const end = findStartBatch(trimmed, this.batchBefore(logStartOffset - 1, sizeBytes));

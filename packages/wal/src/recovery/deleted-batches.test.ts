@@ -8,8 +8,8 @@ const FIELDS = [7, 11, 15, 16, 20, 26, 42, 70];
 const LIVE = [12, 14, 16, 18];
 
 /** Ten batches of two records. The first six are deleted. */
-function trimmed(logStartOffset = 12) {
-  const fixture = new WalFixture({ options: { ...SMALL, log: { segmentBytesMax: 1e6, indexIntervalBytes: 150 } } });
+function trimmed(logStartOffset: number, indexIntervalBytes = 150) {
+  const fixture = new WalFixture({ options: { ...SMALL, log: { segmentBytesMax: 1e6, indexIntervalBytes } } });
   const log = fixture.create();
   for (let count = 0; count < 10; count++) append(fixture);
   log.deleteBefore(logStartOffset, () => {});
@@ -78,6 +78,16 @@ describe.each([12, 13])("corruption below the log start offset %i", (logStartOff
       fixture.kill();
       expect(fixture.log().state, name).toBe("online");
       expect(fixture.offsets(fixture.log()).at(-1), name).toBe(offset);
+    });
+  });
+
+  test("does not affect the recovery of a truncation that has reached the file", () => {
+    forEachCorruption((corruption, name) => {
+      const fixture = trimmed(logStartOffset, 4096);
+      fixture.log().truncateTo(14, () => {});
+      fixture.settle();
+      recover(fixture, corruption);
+      expect(fixture.offsets(fixture.log()), name).toEqual([12]);
     });
   });
 

@@ -1,5 +1,7 @@
-import { withFile } from "../file-io.ts";
+import { isDataLoss } from "../errors.ts";
+import { readFile, withFile } from "../file-io.ts";
 import { isLogFileName, SEGMENT_FILE_KINDS, segmentFileName } from "../log/kafka-files.ts";
+import { OFFSET_ENTRY_BYTES } from "../log/offset-index.ts";
 import { findStartBatch } from "../log/start-batch.ts";
 import type { EpochStart } from "../log/types.ts";
 import type { BatchFrame, BatchFraming, Disk, DiskFile } from "../ports.ts";
@@ -89,8 +91,7 @@ export class RetainedCopy {
   }
 
   /**
-   * Returns the base offset of the batch that contains the log start offset, or null unless that batch is intact. Use
-   * it to pass corruption in the deleted batches: it reads all of them.
+   * Returns the base offset of the batch that contains the log start offset, or null unless that batch is intact.
    *
    * @throws The disk's error.
    */
@@ -107,19 +108,11 @@ export class RetainedCopy {
   read(offset: number): Uint8Array {
     const segment = this.#segments.findLast((baseOffset) => baseOffset <= offset);
     if (segment === undefined) return new Uint8Array(0);
-    const batches = this.#readFrom(segment, offset);
-    const { logStartOffset, logEndOffset } = this.manifest;
-    if (batches.length > 0 || segment >= logStartOffset || offset >= logEndOffset) return batches;
-    // A corrupt header of a deleted batch may have been in the way.
-    const start = this.#findStartBatch();
-    if (start?.segment !== segment || start.offset > offset) return batches;
-    this.#cursor = start;
-    return this.#readFrom(segment, offset);
-  }
-
-  #readFrom(segment: number, offset: number): Uint8Array {
+    // The headers of deleted batches may be corrupt.
+    const known = [this.#cursor, segment < this.manifest.logStartOffset ? this.#findStartBatch() : null];
+    const from = known.find((cursor) => cursor?.segment === segment && cursor.offset <= offset);
     return this.#withSegment(segment, (file) => {
-      const start = this.#seek(file, segment, offset);
+      const start = this.#seek(file, from ?? { segment, position: 0, offset: segment }, offset);
       return start === null ? new Uint8Array(0) : this.#readIntact(file, start, offset);
     });
   }
@@ -133,10 +126,34 @@ export class RetainedCopy {
     const endOffset = this.#segments[index + 1] ?? logEndOffset;
     const start = this.#withSegment(segment, (file) => {
       const trimmed = { file, framing: this.#framing, sizeBytes: file.size(), endOffset, logStartOffset };
-      return findStartBatch(trimmed, { offset: segment, position: 0 });
+      return findStartBatch(trimmed, this.#lastIndexedDeleted(file, segment));
     });
     this.#startBatch = start && { segment, ...start };
     return this.#startBatch;
+  }
+
+  /** Returns the last deleted batch whose header matches its index entry, or else the start of the segment. */
+  #lastIndexedDeleted(file: DiskFile, segment: number): Omit<Cursor, "segment"> {
+    const path = `${this.directory}/${segmentFileName(segment, "index")}`;
+    try {
+      const bytes = this.#disk.exists(path) ? readFile(this.#disk, path) : new Uint8Array(0);
+      const entries = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+      for (let entry = Math.floor(bytes.length / OFFSET_ENTRY_BYTES) - 1; entry >= 0; entry--) {
+        const lastOffset = segment + entries.getInt32(entry * OFFSET_ENTRY_BYTES);
+        const position = entries.getInt32(entry * OFFSET_ENTRY_BYTES + 4);
+        const frame = lastOffset < this.manifest.logStartOffset && position > 0 ? this.#frameAt(file, position) : null;
+        if (frame?.lastOffset === lastOffset) return { offset: frame.baseOffset, position };
+      }
+    } catch (error) {
+      // The index only shortens the search.
+      if (!isDataLoss(error)) throw error;
+    }
+    return { offset: segment, position: 0 };
+  }
+
+  #frameAt(file: DiskFile, position: number): BatchFrame | null {
+    const header = new Uint8Array(this.#framing.headerBytes);
+    return file.read(header, position) === header.length ? this.#framing.frame(header, 0) : null;
   }
 
   #withSegment<Result>(segment: number, work: (file: DiskFile) => Result): Result {
@@ -144,13 +161,12 @@ export class RetainedCopy {
   }
 
   /** Finds the batch that contains `offset` by its headers. Returns null if a corrupt header is in the way. */
-  #seek(file: DiskFile, segment: number, offset: number): { cursor: Cursor; frame: BatchFrame } | null {
-    const last = this.#cursor;
-    let cursor = last?.segment === segment && last.offset <= offset ? last : { segment, position: 0, offset: segment };
-    const header = new Uint8Array(this.#framing.headerBytes);
+  #seek(file: DiskFile, from: Cursor, offset: number): { cursor: Cursor; frame: BatchFrame } | null {
+    const { segment } = from;
+    let cursor = from;
     const sizeBytes = file.size();
     for (;;) {
-      const frame = file.read(header, cursor.position) === header.length ? this.#framing.frame(header, 0) : null;
+      const frame = this.#frameAt(file, cursor.position);
       if (frame?.baseOffset !== cursor.offset || cursor.position + frame.sizeBytes > sizeBytes) return null;
       if (frame.lastOffset >= offset) return { cursor, frame };
       cursor = { segment, position: cursor.position + frame.sizeBytes, offset: frame.lastOffset + 1 };

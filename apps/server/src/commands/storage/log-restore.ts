@@ -22,7 +22,8 @@ export async function restoreLog(wal: Wal, stored: StoredLog, output: Output): P
   const warn = (message: string, fields?: object) => output.line(`${message}: ${JSON.stringify(fields)}`);
   await new Promise<void>((resolve) => restoreRetained(log, { timers: nodeTimers, logger: { warn } }, resolve));
   if (log.fault !== null) throw log.fault;
-  if (log.logEndOffset === before) return output.line(`No intact batch of a retained copy continues ${name}.`);
-  output.line(`Restored offsets ${Math.max(before, log.logStartOffset)} to ${log.logEndOffset - 1} of ${name}.`);
+  const first = Math.max(before, log.logStartOffset);
+  if (log.logEndOffset === first) return output.line(`No intact batch of a retained copy continues ${name}.`);
+  output.line(`Restored offsets ${first} to ${log.logEndOffset - 1} of ${name}.`);
   output.line("If the partition has no leader after the node has started, run an unclean leader election.");
 }

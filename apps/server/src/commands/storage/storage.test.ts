@@ -311,6 +311,7 @@ describe("log repair", () => {
   it.each([
     ["offset", 307],
     ["length", 311],
+    ["leader epoch", 312],
     ["records", 380],
   ])("restores a retained copy past a deleted batch with corrupt %s", async (_, position) => {
     await data.withWal((wal) => [...wal.partitions()][0]!.deleteBefore(5, () => {}));

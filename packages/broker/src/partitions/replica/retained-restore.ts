@@ -86,30 +86,25 @@ export class RetainedRestore {
     const isEmpty = logStartOffset === logEndOffset;
     const copyStart = copy.manifest.logStartOffset;
     if (!isEmpty && copy.lastEpoch < log.lastEpoch) return false;
-    if (isEmpty && logEndOffset < copy.firstOffset && copy.firstOffset <= copyStart) {
-      replica.resetTo(copy.firstOffset, done);
-      return true;
+    if (isEmpty && logEndOffset < copyStart) {
+      // Deleted batches may be corrupt. They are copied only if nothing follows them, so that the log ends after them.
+      const startOffset = copy.findStart() ?? copy.firstOffset;
+      if (logEndOffset < startOffset && startOffset <= copyStart) {
+        replica.resetTo(startOffset, done);
+        return true;
+      }
     }
     if (!isEmpty && logEndOffset > copyStart && copy.epochAt(logEndOffset - 1) !== log.lastEpoch) return false;
-    // The first segment may begin with deleted records, which must not become visible again.
+    // The first batch may begin with deleted records, which must not become visible again.
     if (logStartOffset < Math.min(copyStart, logEndOffset)) {
       log.deleteBefore(Math.min(copyStart, logEndOffset), done);
       return true;
     }
     const batches = copy.read(logEndOffset);
-    if (batches.length === 0) return logEndOffset < copyStart && this.#skipDeleted(copy, done);
+    if (batches.length === 0) return false;
     if (copy !== this.#source) replica.followsRetainedCopy();
     this.#source = copy;
     replica.appendAsFollower(batches, done);
-    return true;
-  }
-
-  /** Continues after corrupt batches that were deleted. The log is empty, since it ends below the copy's start. */
-  #skipDeleted(copy: RetainedCopy, done: Done): boolean {
-    const { replica } = this.#init;
-    const startOffset = copy.findStart();
-    if (startOffset === null || startOffset <= replica.log.logEndOffset) return false;
-    replica.resetTo(startOffset, done);
     return true;
   }
 
