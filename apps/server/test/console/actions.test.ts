@@ -138,6 +138,29 @@ test("neither empties nor deletes a topic that was created again after the viewe
       failure(409, "created again"),
     );
   }
+  const changes = [{ name: "retention.ms", value: "1" }];
+  const configured = await browser.send("PATCH", `/api/topics/orders/configs?topicId=${seen}`, { changes });
+  expect(configured).toMatchObject(failure(409, "created again"));
+});
+
+test("rejects what may be meant to limit a deletion or a reset", async () => {
+  const browser = await open();
+  await browser.send("POST", "/api/topics", { name: "orders" });
+  for (const path of ["/api/topics/orders", "/api/topics/orders/records"]) {
+    expect(await browser.send("DELETE", `${path}?partition=0`)).toMatchObject(failure(400, "no parameter"));
+    expect(await browser.send("DELETE", path, { partition: 0 })).toMatchObject(failure(400, "no body"));
+  }
+  expect(await browser.get("/api/groups/g/reset-preview?to=end&partition=0")).toMatchObject(
+    failure(400, "no parameter"),
+  );
+});
+
+test("creates a user only once if two requests overlap", async () => {
+  const browser = await open();
+  const results = await Promise.all(
+    ["a", "b"].map((password) => browser.send("POST", "/api/users", { user: "ada", password })),
+  );
+  expect(results.map(({ status }) => status).sort()).toEqual([200, 409]);
 });
 
 test("previews the effect of a reset, and rejects it if the group's offset has changed since the preview", async () => {
@@ -172,7 +195,7 @@ test("rejects a reset if the topic was created again after the preview", async (
   const outdated = await preview();
   await browser.send("DELETE", "/api/topics/orders");
   await browser.send("POST", "/api/topics", { name: "orders" });
-  expect(await reset(outdated)).toMatchObject(failure(409, "nother topic now has the name orders"));
+  expect(await reset(outdated)).toMatchObject(failure(409, "created again"));
   expect((await reset(await preview())).status).toBe(200);
 });
 

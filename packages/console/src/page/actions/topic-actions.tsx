@@ -116,7 +116,8 @@ function DeleteDialog({ topic: { name, topicId, partitionCount }, path }: { topi
   );
 }
 
-function ConfigureDialog({ topic: { name: topic, configs }, path }: { topic: TopicDetails; path: string }) {
+function ConfigureDialog({ topic: { name: topic, topicId, configs }, path }: { topic: TopicDetails; path: string }) {
+  const [query] = useState({ topicId });
   const [name, setName] = useState((configs.find((each) => each.name === "retention.ms") ?? configs[0]!).name);
   const entry = configs.find((each) => each.name === name)!;
   // Undefined until the viewer edits it. Null removes the override.
@@ -124,7 +125,7 @@ function ConfigureDialog({ topic: { name: topic, configs }, path }: { topic: Top
   const current = entry.value ?? "";
   const run = async () => {
     const body: ConfigChanges = { changes: [{ name, value: edited ?? null }] };
-    await requestJson(`${path}/configs`, { method: "PATCH", body });
+    await requestJson(`${path}/configs`, { method: "PATCH", query, body });
     return { message: `Changed ${name} of topic ${topic}.` };
   };
   const choose = (chosen: string) => {

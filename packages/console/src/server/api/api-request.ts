@@ -47,12 +47,22 @@ export class StreamedResponse {
 /** The request is invalid or refers to something that does not exist. */
 export class RequestError extends Error {
   override readonly name = "RequestError";
-  readonly status: 400 | 403 | 404 | 405 | 409 | 410 | 413 | 503;
+  readonly status: 400 | 403 | 404 | 405 | 409 | 410 | 413 | 429 | 503;
 
   constructor(status: RequestError["status"], message: string) {
     super(message);
     this.status = status;
   }
+}
+
+/** @throws RequestError if there is another parameter, which may have been meant to limit a destructive action. */
+export function rejectOtherParameters(query: URLSearchParams, known: readonly string[]): void {
+  const other = [...query.keys()].find((name) => !known.includes(name));
+  if (other === undefined) return;
+  throw new RequestError(
+    400,
+    `there is no parameter "${other.slice(0, 40)}"; this request takes ${known.join(" and ")}`,
+  );
 }
 
 const DIGITS = /^\d{1,16}$/;

@@ -13,12 +13,14 @@ import {
   resetOffsets,
   unknownGroup,
 } from "@chronik/client";
-import { errorCodes, uuidToBase64 } from "@chronik/kafka-protocol";
+import { uuidToBase64 } from "@chronik/kafka-protocol";
 import * as z from "zod/mini";
 import type { NewOffsets, ResetPreview } from "../../../api.ts";
-import { type ApiRequest, RequestError } from "../api-request.ts";
+import { type ApiRequest, RequestError, rejectOtherParameters } from "../api-request.ts";
 import { parseBody } from "../request-body.ts";
+import { exclusively } from "./exclusively.ts";
 import { PARTITION } from "./fields.ts";
+import { requireTopicIds } from "./topic-identity.ts";
 
 /** Fifteen digits are always a safe integer. */
 const OFFSET = z.string().check(z.regex(/^\d{1,15}$/));
@@ -37,13 +39,15 @@ const OFFSETS = z.strictObject({
 
 /** `GET groups/<id>/reset-preview` */
 export async function previewReset({ cluster, query }: ApiRequest, [group]: readonly string[]): Promise<ResetPreview> {
+  rejectOtherParameters(query, ["to", "topic"]);
   const [text = "", ...others] = new Set(query.getAll("to"));
   if (others.length > 0) throw new RequestError(400, "to is given more than once, with different values");
   const to = parseOffsetSpec(text);
   if (to === null) throw new RequestError(400, `the new position is invalid: ${offsetSpecProblem(text)}`);
   const { exists, offsets, notes } = await planOffsetReset(cluster, group!, { to, topics: query.getAll("topic") });
   if (!exists) throw unknownGroup(group!);
-  const topicIds = await readTopicIds(cluster, offsets);
+  const { topics } = await cluster.describe([...new Set(offsets.map(({ topic }) => topic))]);
+  const topicIds = new Map(topics.map(({ name, topicId }) => [name, uuidToBase64(topicId)]));
   return {
     notes,
     effect: await effectOf(cluster, offsets),
@@ -76,26 +80,15 @@ async function effectOf(
 export async function applyReset({ cluster, body }: ApiRequest, [group]: readonly string[]): Promise<void> {
   const given = parseBody<NewOffsets>(body, OFFSETS, '{"offsets": [{"topic": "…", "partition": 0, "offset": "0"}]}');
   const offsets = given.offsets.map(({ topic, partition, offset }) => ({ topic, partition, offset: Number(offset) }));
-  await checkTopicIds(cluster, given);
+  const topicIds = given.offsets.flatMap(({ topic, topicId }) =>
+    topicId === undefined ? [] : [[topic, topicId] as const],
+  );
+  await requireTopicIds(cluster, new Map(topicIds));
   await checkOffsets(cluster, offsets);
-  await checkCommitted(cluster, group!, given);
-  await resetOffsets(cluster, group!, offsets);
-}
-
-async function readTopicIds(cluster: Cluster, offsets: readonly { topic: string }[]): Promise<Map<string, string>> {
-  const { topics } = await cluster.describe([...new Set(offsets.map(({ topic }) => topic))]);
-  const existing = topics.filter(({ errorCode }) => errorCode === errorCodes.NONE);
-  return new Map(existing.map(({ name, topicId }) => [name!, uuidToBase64(topicId)]));
-}
-
-/** @throws RequestError if a topic was deleted and created again after the preview. */
-async function checkTopicIds(cluster: Cluster, { offsets }: NewOffsets): Promise<void> {
-  const expected = offsets.filter(({ topicId }) => topicId !== undefined);
-  if (expected.length === 0) return;
-  const current = await readTopicIds(cluster, expected);
-  const replaced = expected.find(({ topic, topicId }) => current.has(topic) && current.get(topic) !== topicId);
-  if (replaced)
-    throw new RequestError(409, `another topic now has the name ${replaced.topic}; preview the reset again`);
+  await exclusively(`group ${group}`, async () => {
+    await checkCommitted(cluster, group!, given);
+    await resetOffsets(cluster, group!, offsets);
+  });
 }
 
 /** @throws RequestError if the group has committed since the preview, whose counts of records are then wrong. */

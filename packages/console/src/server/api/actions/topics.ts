@@ -1,11 +1,11 @@
 import { addTopics, changeConfigs, LATEST, removeTopics, trimPartitions } from "@chronik/client";
-import { uuidToBase64 } from "@chronik/kafka-protocol";
 import * as z from "zod/mini";
 import type { ConfigChanges, NewTopic } from "../../../api.ts";
-import { type ApiRequest, RequestError } from "../api-request.ts";
-import { type DescribedTopic, describeTopic } from "../described-topic.ts";
+import { type ApiRequest, RequestError, rejectOtherParameters } from "../api-request.ts";
+import { describeTopic } from "../described-topic.ts";
 import { parseBody } from "../request-body.ts";
 import { NAME, TEXT } from "./fields.ts";
+import { requireTopicIds } from "./topic-identity.ts";
 
 const NEW_TOPIC = z.strictObject({
   name: NAME,
@@ -26,29 +26,42 @@ export async function createTopic({ cluster, body }: ApiRequest): Promise<void> 
 }
 
 /** `PATCH topics/<name>/configs` */
-export async function configureTopic({ cluster, body }: ApiRequest, [name]: readonly string[]): Promise<void> {
+export async function configureTopic(request: ApiRequest, [name]: readonly string[]): Promise<void> {
+  const { cluster, body } = request;
   const { changes } = parseBody<ConfigChanges>(body, CHANGES, '{"changes": [{"name": "…", "value": "…" or null}]}');
+  await confirmTopic(request, name!);
   await changeConfigs(cluster, { type: "topic", name: name! }, changes);
 }
 
 /** `DELETE topics/<name>/records` */
 export async function emptyTopic(request: ApiRequest, [name]: readonly string[]): Promise<void> {
   const { cluster } = request;
-  const { partitions } = await describeConfirmed(request, name!);
+  rejectBody(request);
+  await confirmTopic(request, name!);
+  const { partitions } = await describeTopic(cluster, name!);
   const trims = partitions.map(({ partitionIndex }) => ({ topic: name!, partition: partitionIndex, offset: LATEST }));
   await trimPartitions(cluster, trims);
 }
 
 /** `DELETE topics/<name>` */
 export async function deleteTopic(request: ApiRequest, [name]: readonly string[]): Promise<void> {
-  if (request.query.has("topicId")) await describeConfirmed(request, name!);
+  rejectBody(request);
+  await confirmTopic(request, name!);
   const { error } = (await removeTopics(request.cluster, [name!]))[0]!;
   if (error !== null) throw error;
 }
 
-/** @throws RequestError if the request has a `topicId`, and the name now belongs to another topic. */
-async function describeConfirmed({ cluster, query }: ApiRequest, name: string): Promise<DescribedTopic> {
-  const topic = await describeTopic(cluster, name);
-  if (!query.has("topicId") || query.get("topicId") === uuidToBase64(topic.topicId)) return topic;
-  throw new RequestError(409, `topic ${name} was deleted and created again; check the new topic first`);
+/** @throws RequestError if the request has another parameter than `topicId`, or if that is not the topic's id. */
+async function confirmTopic({ cluster, query }: ApiRequest, name: string): Promise<void> {
+  rejectOtherParameters(query, ["topicId"]);
+  const topicId = query.get("topicId");
+  if (topicId === null) return;
+  await describeTopic(cluster, name);
+  await requireTopicIds(cluster, new Map([[name, topicId]]));
+}
+
+/** A body could only be meant to limit the deletion. */
+function rejectBody({ body }: ApiRequest): void {
+  if (/^\s*(\{\s*\}|null)?\s*$/.test(Buffer.from(body).toString())) return;
+  throw new RequestError(400, "this request takes no body, and applies to the whole topic; nothing was deleted");
 }

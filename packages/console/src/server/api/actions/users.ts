@@ -3,6 +3,7 @@ import * as z from "zod/mini";
 import type { NewUser, UserList } from "../../../api.ts";
 import { type ApiRequest, RequestError } from "../api-request.ts";
 import { parseBody } from "../request-body.ts";
+import { exclusively } from "./exclusively.ts";
 import { NAME } from "./fields.ts";
 
 const USER = z.strictObject({ user: NAME });
@@ -16,11 +17,13 @@ export async function readUsers({ cluster }: ApiRequest): Promise<UserList> {
 /** `POST users` */
 export async function createUser({ cluster, body }: ApiRequest): Promise<void> {
   const { user, password } = parseBody<NewUser>(body, NEW_USER, '{"user": "…", "password": "…"}');
-  // The broker would replace the password, and so lock out the user's clients.
-  if ((await listUsers(cluster)).some((each) => each.user === user)) {
-    throw new RequestError(409, `user ${user} already exists; to change its password, run chronik users update`);
-  }
-  await upsertUser(cluster, user, { password });
+  await exclusively(`user ${user}`, async () => {
+    // The broker would replace the password, and so lock out the user's clients.
+    if ((await listUsers(cluster)).some((each) => each.user === user)) {
+      throw new RequestError(409, `user ${user} already exists; to change its password, run chronik users update`);
+    }
+    await upsertUser(cluster, user, { password });
+  });
 }
 
 /** `DELETE users` */

@@ -90,7 +90,9 @@ async function readContent(
   const own = ownCluster();
   // Fetch only the batch that contains the record.
   const options = { topic, waitMs: WAIT_MS, partitionBytes: 1 };
-  const found = (await fetchMarked(own, described.leaderId, [location], options)).partitions[0]!;
+  const [found] = (await fetchMarked(own, described.leaderId, [location], options)).partitions;
+  // A broker omits the partitions only if it throttles the fetch.
+  if (found === undefined) throw new RequestError(429, "your fetch quota is used up; try again later");
   if (![errorCodes.NONE, errorCodes.OFFSET_OUT_OF_RANGE].some((code) => code === found.errorCode)) {
     throw own.responseError(fetch, location, found.errorCode);
   }
