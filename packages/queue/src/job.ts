@@ -8,10 +8,14 @@ const FAILED_TOPIC = `${ERROR_HEADER_PREFIX}topic`;
 const POSITION = /^\d+:\d+$/;
 
 /** Returns the job of a delivery, before its data is parsed. `signal` is called when the job's signal is read. */
-export function toJob({ record, deliveryCount }: Delivery, signal: () => AbortSignal): Job<undefined> {
+export function toJob({ record, deliveryCount, wasReleased }: Delivery, signal: () => AbortSignal): Job<undefined> {
   const { topic, partition, offset, value, headers, timestamp } = record;
   const visible = headers.filter((header) => !RESERVED_HEADERS.has(header.key));
   const attemptsOfCopies = Number(retryHeader(record, QUEUE_HEADERS.attemptsMade));
+  // A job with its own backoff is retried as a copy, so its record is redelivered only after an interruption, or if
+  // the worker could not write the copy and released it.
+  const countsDeliveries = deliveryCount === 1 || wasReleased || retryHeader(record, QUEUE_HEADERS.backoff) === null;
+  const attemptsOfRecord = countsDeliveries ? deliveryCount - 1 : 0;
   return {
     id: assignedIdOf(record) ?? `${partition}:${offset}`,
     name: lastHeader(record, QUEUE_HEADERS.name),
@@ -25,7 +29,7 @@ export function toJob({ record, deliveryCount }: Delivery, signal: () => AbortSi
     headers: Object.fromEntries(visible.map((header) => [header.key, toText(header.value) ?? ""])),
     timestamp,
     deliveryCount,
-    attemptsMade: (Number.isSafeInteger(attemptsOfCopies) ? Math.max(0, attemptsOfCopies) : 0) + deliveryCount - 1,
+    attemptsMade: (Number.isSafeInteger(attemptsOfCopies) ? Math.max(0, attemptsOfCopies) : 0) + attemptsOfRecord,
     get signal() {
       return signal();
     },

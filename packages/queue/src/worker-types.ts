@@ -21,7 +21,7 @@ export interface Job<Data = unknown> {
   readonly timestamp: number;
   /** Number of deliveries of this record. It starts again at 1 if the job is retried as a copy. */
   readonly deliveryCount: number;
-  /** Number of attempts before this one, including those that a crash or a lost lock interrupted. */
+  /** Number of earlier attempts. Unless the job has its own `backoff`, it includes those that were interrupted. */
   readonly attemptsMade: number;
   /** Aborted if the handler times out, or the worker loses the job's lock or is closed by force. */
   readonly signal: AbortSignal;

@@ -48,6 +48,27 @@ it.for([2, 5])("dead-letters only the job that crashes its worker, with %i attem
   expect(await kafka.records(`dlq.${topic}`)).toMatchObject([{ value: "3", headers: { tenant: "acme" } }]);
 });
 
+it("does not count a neighbor's crashes as attempts of a job with its own backoff", async () => {
+  const queue = openQueue("neighbors", { brokers, defaultJobOptions: { attempts: 2, backoff: 0 } });
+  await queue.setup({ partitions: 1 });
+  await queue.addBulk(numberedJobs(3));
+  for (let crashes = 0; crashes < 2; crashes++) {
+    const { handler, calls } = manualHandler();
+    const { worker } = openWorker("neighbors", handler, { brokers, concurrency: 3 });
+    await until(() => calls.length === 3);
+    await worker.close(true);
+  }
+  const attempts: number[] = [];
+  const fail = ({ attemptsMade }: Job): never => {
+    attempts.push(attemptsMade);
+    throw new Error("failed");
+  };
+  openWorker("neighbors", fail, { brokers });
+  await vi.waitFor(async () => expect(await queue.getDeadLetters()).toHaveLength(3), { timeout: 20_000 });
+  expect(attempts.sort()).toEqual([0, 0, 0, 1, 1, 1]);
+  expect((await queue.getDeadLetters()).map((letter) => letter.attempts)).toEqual([2, 2, 2]);
+});
+
 it("runs other jobs during the last attempt of a job that has failed in another worker", async () => {
   const queue = openQueue("released", { brokers });
   await queue.setup({ attempts: 2, partitions: 1 });

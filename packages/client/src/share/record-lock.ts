@@ -10,6 +10,8 @@ export interface Delivery {
   readonly record: ConsumedRecord;
   /** 1 for the first delivery. */
   readonly deliveryCount: number;
+  /** Whether the previous delivery is known to have ended with a release, and not with a crash or a lost lock. */
+  readonly wasReleased: boolean;
   /** Set by the receiver. Called once if the lock is lost, after which another member may receive the record. */
   onLost: ((why: Error) => void) | null;
   /** Returns whether the lock is held. Unlike `onLost`, it is accurate right after the process was blocked or frozen. */

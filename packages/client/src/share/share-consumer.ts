@@ -201,7 +201,7 @@ export class ShareConsumer {
   }
 
   /** Returns whether the record is a suspect. */
-  #receive(lock: RecordLock, record: ConsumedRecord, deliveryCount: number, wasReleased: boolean): boolean {
+  #receive(lock: RecordLock, record: ConsumedRecord, deliveryCount: number, isReportedReleased: boolean): boolean {
     let outcome: Promise<void> | undefined;
     const acknowledge = (type: Acknowledgement) => {
       outcome ??= this.#acknowledge(lock, type);
@@ -212,9 +212,10 @@ export class ShareConsumer {
       this.#scheduleStep();
       return lock.check(nodeClock.monotonicMs()).then(isHeld);
     };
-    lock.delivery = { record, deliveryCount, onLost: null, isHeld, checkHeld, acknowledge };
+    const wasReleased = isReportedReleased || (deliveryCount > 1 && this.#released.has(lock.key));
+    lock.delivery = { record, deliveryCount, wasReleased, onLost: null, isHeld, checkHeld, acknowledge };
     const isNearLimit = deliveryCount > 1 && this.#options.isNearLimit?.(deliveryCount) === true;
-    const isSuspect = isNearLimit && !wasReleased && !this.#released.has(lock.key);
+    const isSuspect = isNearLimit && !wasReleased;
     this.#outstanding++;
     this.#dispatcher.add(lock, isSuspect);
     return isSuspect;
