@@ -1,5 +1,5 @@
 import { readMetrics } from "@chronik/broker/testing";
-import { createTopics, electLeaders, errorCodes } from "@chronik/kafka-protocol";
+import { createTopics, deleteRecords, electLeaders, errorCodes } from "@chronik/kafka-protocol";
 import { expect, it } from "vitest";
 import { TestClient } from "./testing/test-client.ts";
 import { TestCluster } from "./testing/test-cluster.ts";
@@ -76,6 +76,44 @@ it("a topic can enable unclean elections in advance", () => {
   const { world, client } = setup([{ name: "unclean.leader.election.enable", value: "true" }]);
   world.eventually(() => client.leader(TOPIC, 0) === 2);
   expectOneHistory({ world, client });
+});
+
+/** Node 1 deletes the records below an offset and fails. Node 2, which has only a and b, is elected and gets more. */
+function electBelowLogStart(startOffset: number, written: string[]) {
+  const world = new TestCluster({ seed: 1 });
+  world.startAll();
+  const client = new TestClient(world);
+  const assignments = [{ partitionIndex: 0, brokerIds: [1, 2] }];
+  const configs = [{ name: "min.insync.replicas", value: "1" }];
+  const topics = [{ name: TOPIC, numPartitions: -1, replicationFactor: -1, assignments, configs }];
+  client.request(3, createTopics, { topics, timeoutMs: 5000 });
+  client.produceAcked(TOPIC, ["a", "b"]);
+  world.cluster.machine(2).kill();
+  world.until(() => world.isr(TOPIC, 1).length === 1);
+  for (const value of "cdef") client.produceAcked(TOPIC, [value]);
+  const trims = [{ name: TOPIC, partitions: [{ partitionIndex: 0, offset: startOffset }] }];
+  const trimmed = client.request(1, deleteRecords, { topics: trims, timeoutMs: 5000 })!;
+  expect(trimmed.topics[0]!.partitions[0]!.errorCode).toBe(errorCodes.NONE);
+  world.cluster.machine(1).kill();
+  world.cluster.machine(2).start();
+  world.until(() => world.cluster.readyNodes.includes(2));
+  world.eventually(() => elect(client, { node: 3 }) === errorCodes.NONE);
+  for (const value of written) client.produceAcked(TOPIC, [value]);
+  world.cluster.machine(1).start();
+  world.until(() => world.isr(TOPIC, 2).length === 2);
+  world.eventually(() => elect(client, { electionType: 0, node: 3 }) === errorCodes.NONE);
+  world.eventually(() => client.leader(TOPIC, 0) === 1 && client.offset(TOPIC, -1) !== undefined);
+  return { world, client };
+}
+
+it.each([5, 6])("a replica that started at offset %i does not keep its high watermark", (startOffset) => {
+  const { world, client } = electBelowLogStart(startOffset, ["g"]);
+  expect([client.offset(TOPIC, -1), client.consume(TOPIC), world.fatal]).toEqual([3, [..."abg"], []]);
+});
+
+it.each([5, 6])("a replica that started at offset %i does not delete the records that reuse offsets", (startOffset) => {
+  const { world, client } = electBelowLogStart(startOffset, [..."ghijk"]);
+  expect([client.consume(TOPIC), world.fatal]).toEqual([[..."abghijk"], []]);
 });
 
 it("an election request fails if no replica is up", () => {

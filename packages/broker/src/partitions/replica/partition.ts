@@ -43,9 +43,9 @@ export interface FollowerLog {
  *
  * Invariants:
  * - It leads exactly while the metadata image says so, in the image's leader epoch.
- * - The high watermark never decreases while the process runs. A leader derives it from what each member of the maximal
- *   ISR has on disk, or may acknowledge early (`flush.messages`). A follower adopts the leader's once the logs agree,
- *   capped at its own log end.
+ * - The high watermark is within the log. It decreases only if a follower starts over below it, because the partition
+ *   has lost records. A leader derives it from what each member of the maximal ISR has on disk, or may acknowledge
+ *   early (`flush.messages`). A follower adopts the leader's once the logs agree, capped at its own log end.
  * - The high watermark does not advance while the ISR is below `min.insync.replicas` (KIP-966) or has an unproven
  *   member (`metadata/apply/unproven-replicas.ts`).
  * - An acks=all append succeeds only once the high watermark covers it, and only if this node led throughout.
@@ -92,6 +92,7 @@ export class Partition {
     this.#image = options.image;
     this.#host = options.host;
     this.#highWatermark = options.replica.logStartOffset;
+    this.replica.onReset = () => this.#lowerHighWatermark();
     this.#unknownProducers = new UnknownProducers(this, options.host.formerProducers);
     this.#membership = new IsrMembership(this, options.host, {
       leadership: () => this.#leadership,
@@ -539,6 +540,13 @@ export class Partition {
     this.replica.committed(to);
     this.#fetchWaiters.wakeAll(this);
     return true;
+  }
+
+  /** Otherwise this replica would, as leader, acknowledge the offsets up to it without waiting for followers. */
+  #lowerHighWatermark(): void {
+    if (this.#highWatermark <= this.replica.logEndOffset) return;
+    this.#highWatermark = this.replica.logEndOffset;
+    this.replica.committed(this.#highWatermark);
   }
 
   readonly #incarnationOf = (node: NodeId): number | undefined => this.#host.liveIncarnation(node);

@@ -34,6 +34,7 @@ import { countIsrChange } from "./isr-counts.ts";
 import { isIncoming } from "./isr-membership.ts";
 import { LargeArrivals } from "./large-arrivals.ts";
 import { endsWithNode } from "./log-failure.ts";
+import { startsBeyondLoss } from "./lost-start.ts";
 import { Partition } from "./partition.ts";
 import type { PartitionHost, ReplicaFailure } from "./partition-host.ts";
 import type { LeadershipListener, ReplicaManagerOptions } from "./replica-manager-options.ts";
@@ -339,6 +340,7 @@ export class ReplicaManager {
     const { wal, ports } = this.#options;
     try {
       const log = wal.partition(key) ?? wal.createPartition({ ...key, topic: topic.name });
+      if (startsBeyondLoss(log, image, this.#options.self)) this.#resetLog(key, log);
       const replica = new ReplicaState(log, (sizeBytes) => this.#space.admit(partition, sizeBytes));
       const config = this.#options.partitionConfig(topic);
       // The partition has no leader until the caller applies the image.
@@ -393,10 +395,14 @@ export class ReplicaManager {
     this.#offers.remove(partition);
     partition.close();
     this.#partitions.delete(key);
+    this.#resetLog(key, log);
+    this.#applyReplica(topic, topic.partitions[key.partition]!);
+  }
+
+  #resetLog(key: PartitionKey, log: PartitionLog): void {
     log.resetTo(0, (error) => {
       if (error !== null) this.#partitions.get(key)?.fail(error);
     });
-    this.#applyReplica(topic, topic.partitions[key.partition]!);
   }
 
   #applyPartition(partition: Partition, image: PartitionImage): void {

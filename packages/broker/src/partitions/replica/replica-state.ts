@@ -61,6 +61,8 @@ const SCAN_BYTES = 1024 * 1024;
 export class ReplicaState implements ReplicaLog, DerivedState {
   readonly log: PartitionLog;
   readonly compacted = new CompactedPart();
+  /** Called after {@link resetTo} has moved the log. */
+  onReset: () => void = () => {};
   readonly #admit: (sizeBytes: number) => void;
   readonly #producers = new ProducerStates();
   readonly #verifications = new Verifications();
@@ -321,6 +323,7 @@ export class ReplicaState implements ReplicaLog, DerivedState {
     this.#hasEarlierRecords = false;
     this.#producers.clear();
     this.#producersStale = false;
+    this.onReset();
   }
 
   /** Captures the producer state for a log checkpoint. */

@@ -1,0 +1,58 @@
+/**
+ * Unclean elections between replicas that have deleted different records.
+ *
+ * @module-tag long
+ */
+import { createTopics, deleteRecords } from "@chronik/kafka-protocol";
+import { expect, it } from "vitest";
+import { TestClient } from "./testing/test-client.ts";
+import { TestCluster } from "./testing/test-cluster.ts";
+
+const TOPIC = "t";
+const SEEDS = Array.from({ length: 40 }, (_, index) => index + 1);
+
+it.each(SEEDS)("a returning replica changes none of the records that were written since (seed %i)", (seed) => {
+  const world = new TestCluster({ seed, knobs: { nodeCount: 5 } });
+  world.startAll();
+  const random = world.streams.stream("test");
+  const client = new TestClient(world);
+  const assignments = [{ partitionIndex: 0, brokerIds: [1, 2] }];
+  const configs = Object.entries({ "min.insync.replicas": "1", "unclean.leader.election.enable": "true" });
+  const topic = { name: TOPIC, numPartitions: -1, replicationFactor: -1, assignments };
+  const topics = [{ ...topic, configs: configs.map(([name, value]) => ({ name, value })) }];
+  client.request(3, createTopics, { topics, timeoutMs: 5000 });
+  let count = 0;
+  const write = (max: number) => {
+    for (let left = random.below(max + 1); left > 0; left--) client.produceAcked(TOPIC, [String(count++)]);
+  };
+  const untilLeads = (node: number) =>
+    world.eventually(() => client.leader(TOPIC, 0, 3) === node && client.offset(TOPIC, -1, node) !== undefined);
+  const trim = (node: number) => {
+    const offset = Math.max(0, client.offset(TOPIC, -1, node)! - random.below(3));
+    const trims = [{ name: TOPIC, partitions: [{ partitionIndex: 0, offset }] }];
+    client.request(node, deleteRecords, { topics: trims, timeoutMs: 5000 });
+  };
+  let [leader, down] = [1, 2];
+  untilLeads(leader);
+  write(4);
+  world.cluster.machine(down).kill();
+  world.until(() => world.isr(TOPIC, leader).length === 1);
+  for (let elections = 1 + random.below(3); elections > 0; elections--) {
+    write(6);
+    if (random.chance(0.6)) trim(leader);
+    world.cluster.machine(leader).kill();
+    [leader, down] = [down, leader];
+    world.cluster.machine(leader).start();
+    untilLeads(leader);
+  }
+  const firstNew = count;
+  write(9);
+  const newRecords = (node: number) => client.consume(TOPIC, node).filter((value) => Number(value) >= firstNew);
+  const before = [client.offset(TOPIC, -1, leader), newRecords(leader)];
+  world.cluster.machine(down).start();
+  world.until(() => world.isr(TOPIC, leader).length === 2);
+  world.cluster.machine(leader).terminate();
+  untilLeads(down);
+  expect([client.offset(TOPIC, -1, down), newRecords(down)]).toEqual(before);
+  expect(world.fatal).toEqual([]);
+});
