@@ -61,9 +61,15 @@ export class SegmentScan {
   *run(from?: ScanPosition): Scan<FileVerdict> {
     const first = yield* verdictOf(from === undefined ? this.#whole(null) : this.#batches(from, () => {}));
     if (first === "changed" || (first === "intact" && this.#mismatch === undefined)) return first;
-    // Only a second scan from the start is conclusive: a read can go wrong once, and a reader may have rebuilt an index.
+    // Only a second scan is conclusive: a read can go wrong once, and a reader may have rebuilt an index.
     const known = from === undefined ? undefined : this.segment.corrupt.before(this.#at.offset);
     if (known !== undefined) return yield* verdictOf(this.#batches(endOf(known), () => {}));
+    if (first !== "intact") {
+      // Starting over for each corrupt batch would take quadratic time.
+      const near = this.segment.batchBefore(this.#at.offset, this.#at.position);
+      const confirmed = near.position > 0 ? yield* verdictOf(this.#batches(near, () => {})) : "intact";
+      if (confirmed !== "intact") return confirmed;
+    }
     const entries: IndexedBatch[] = [];
     const second = yield* verdictOf(this.#whole(entries));
     if (second === "intact" && this.#mismatch !== undefined) {

@@ -1,0 +1,23 @@
+import { expect, it } from "vitest";
+import { segmentFile, WalFixture } from "../../test/wal-fixture.ts";
+
+const BATCH_BYTES = 81;
+
+it("confirms corruption without reading the segment again from its start", () => {
+  const fixture = new WalFixture({ options: { log: { indexIntervalBytes: 150 } } });
+  const log = fixture.create();
+  for (let count = 0; count < 200; count++) fixture.append(log, {});
+  fixture.settle();
+  fixture.checkpoint();
+  fixture.disk.rot(fixture.file(segmentFile(0)), 190 * BATCH_BYTES + 70, 1);
+  const visited: number[] = [];
+  const from = { offset: 150, position: 150 * BATCH_BYTES };
+  const scan = fixture.wal.scrubLog(log, { stepBytes: 1000, from, onProgress: (offset) => visited.push(offset) });
+  let next = scan.next();
+  for (; !next.done; next = scan.next()) {
+    next.value.run(() => {});
+    fixture.settle();
+  }
+  expect(next.value).toMatchObject({ offset: 190, endOffset: 191 });
+  expect(Math.min(...visited)).toBe(150);
+});
