@@ -45,7 +45,11 @@ const LIMIT_ADVICE: readonly (readonly [brokerMessage: RegExp, advice: string])[
     /backoff\.(max\.)?ms=\d+ must be/,
     "for a longer backoff, use new Queue(topic, { brokers, defaultJobOptions: { backoff } })",
   ],
-  [/delivery\.count\.limit/, "for other limits, use new Queue(topic, { brokers, defaultJobOptions: { attempts } })"],
+  [
+    /delivery\.count\.limit/,
+    "by default, brokers allow 2 to 10; " +
+      "for other limits, use new Queue(topic, { brokers, defaultJobOptions: { attempts } })",
+  ],
 ];
 
 export interface CheckedSetupOptions extends SetupOptions {
@@ -193,7 +197,12 @@ async function addScheduleTopic(cluster: Cluster, topic: string, inherited: Inhe
   if (error.kafkaCode !== errorCodes.TOPIC_ALREADY_EXISTS) throw error;
   const { target } = await readScheduleLink(cluster, topic);
   if (target === undefined) throw new ClientError("NOT_NOW", `topic ${name} is not visible on every broker yet`);
-  if (target !== topic) throw new ClientError("REFUSED", `${name} already exists as another kind of topic`);
+  if (target === topic) return;
+  // Not an error, because earlier releases gave the name no meaning.
+  const problem = `${name} already exists as another kind of topic`;
+  const advice = "if a producer created it by mistake, delete it and call setup() again";
+  process.emitWarning(`${problem}, so its records are not delivered to ${topic}; ${advice}`, { type: "QueueWarning" });
+  throw new ClientError("REFUSED", problem);
 }
 
 async function enableScheduling(cluster: Cluster, topic: string): Promise<void> {

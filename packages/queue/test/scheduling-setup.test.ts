@@ -162,7 +162,10 @@ it("does not write to an ordinary topic that has replaced the schedule topic", a
   await removeTopics(admin, ["jobs.scheduled"]);
   await expect(queue.add(1, { delay: 1 })).rejects.toMatchObject(unavailable("does not exist"));
   await addTopics(admin, [{ name: "jobs.scheduled", configs: [] }]);
+  const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
+  onTestFinished(() => warn.mockRestore());
   await queue.setup();
+  expect(warn).toHaveBeenCalledWith(expect.stringContaining("are not delivered to jobs"), expect.anything());
   await expect(queue.add(1, { delay: 1 })).rejects.toMatchObject(unavailable("is not the schedule topic of jobs"));
   expect(await kafka.records("jobs.scheduled")).toEqual([]);
 });

@@ -338,3 +338,11 @@ it("reports a schedule topic that is more than 30 s late, or cannot deliver", ()
     expect(scene.problems).toEqual(["lateSchedule: topics create --config chronik.schedule.source=t.scheduled t"]);
   }
 });
+
+it("reports an ordinary topic in the place of a schedule topic", () => {
+  const scene = new Scene(1);
+  scene.cluster.do(createTopic({ assignments: [[1]], configs: [{ name: "chronik.schedule.source", value: "later" }] }));
+  expect(scene.problems).toEqual([]);
+  scene.cluster.do(createTopic({ name: "later", topicId: "7".repeat(32), assignments: [[1]] }));
+  expect(scene.problems).toEqual(["lateSchedule: "]);
+});

@@ -9,7 +9,7 @@ import type { Partition, StorageFinding } from "../partitions/index.ts";
 import type { Clock } from "../ports.ts";
 import { checkMoves, MoveWatch, type MoveWatchOptions } from "./move-watch.ts";
 import { checkSize, checkVoters, noQuorum, toleratedFailures } from "./quorum-rules.ts";
-import { checkSchedule, type ScheduleHealth } from "./schedule-rules.ts";
+import { checkSchedule, checkScheduleSources, type ScheduleHealth } from "./schedule-rules.ts";
 import {
   checkSharePartitions,
   describeDeadLetters,
@@ -101,6 +101,7 @@ export class NodeHealth {
     // A node without a quorum may be isolated, and then no longer leads the partitions that it cannot serve.
     if (options.hasLeader()) yield* checkSharePartitions(options.stalledSharePartitions(), image);
     for (const schedule of options.schedules()) yield* checkSchedule(schedule, image);
+    yield* checkScheduleSources(image);
     yield* this.#moves.check();
     yield* checkSize(image);
     // The first node of a machine has its lowest id, and is the one that should vote.

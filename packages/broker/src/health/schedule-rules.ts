@@ -1,7 +1,7 @@
-/** The rule for schedule topics that do not deliver their jobs in time. */
+/** The rules for schedule topics that do not deliver their jobs in time. */
 import { SCHEDULE_SOURCE } from "@chronik/kafka-protocol/internal";
 import { command, type Finding, problem, topicArgument } from "../finding.ts";
-import { type MetadataImage, scheduleSource, topicNamed } from "../metadata/index.ts";
+import { type MetadataImage, scheduleSource, scheduleTarget, topicNamed } from "../metadata/index.ts";
 
 /** The state of a schedule topic that this node leads. */
 export interface ScheduleHealth {
@@ -27,6 +27,22 @@ export function* checkSchedule(schedule: ScheduleHealth, image: MetadataImage): 
         : "resolve that, and the jobs are delivered. Deleting the schedule topic would discard them",
     commands: commandsFor(schedule, image),
   });
+}
+
+/** A producer can create an ordinary topic automatically in the place of a deleted schedule topic. */
+export function* checkScheduleSources(image: MetadataImage): Iterable<Finding> {
+  for (const { name, configs } of image.topics.values()) {
+    const sourceName = scheduleSource(configs);
+    const source = sourceName === undefined ? undefined : topicNamed(image, sourceName);
+    if (source === undefined || scheduleTarget(source.configs) === name) continue;
+    yield problem("lateSchedule", {
+      topic: name,
+      message: `${source.name} is not a schedule topic for ${name}, so the records in it are never delivered`,
+      advice:
+        "copy any records that you need from it, delete it, and create it as a schedule topic; if it has another " +
+        `purpose, delete ${SCHEDULE_SOURCE} from ${name}`,
+    });
+  }
 }
 
 function commandsFor({ topic, target }: ScheduleHealth, image: MetadataImage): Finding["commands"] {

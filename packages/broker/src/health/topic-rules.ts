@@ -52,7 +52,10 @@ function checkLostReplicas({ name, partitions }: TopicImage): Finding | null {
   if (lost.length === 0) return null;
   const { partition, isr, replicas } = lost[0]!;
   const others = lost.length > 1 ? ` (the first of ${lost.length} such partitions of the topic)` : "";
-  const remains = replicas.length > 1 ? "the longest remaining log, which may lack records" : "an empty log";
+  const remains =
+    replicas.length > 1
+      ? "the longest remaining log, which may lack records"
+      : "an empty log, or what a backup has restored";
   return problem("lostReplica", {
     topic: name,
     message:

@@ -55,7 +55,11 @@ export function shareMetrics(source: ShareSource): readonly Metric[] {
       },
     ),
     deliveries("expired_locks", "Records whose acquisition lock expired", "lockExpired"),
-    deliveries("dead_lettered_records", "Records that were written to the group's dead-letter topic", "deadLettered"),
+    deliveries(
+      "dead_lettered_records",
+      "Dead letters that the broker wrote; chronik_share_dead_letters also counts those of queue workers",
+      "deadLettered",
+    ),
     counter(
       "chronik_share_dead_letter_failures_total",
       "Failed attempts to write dead letters, which are retried",
