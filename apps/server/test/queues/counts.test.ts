@@ -53,7 +53,7 @@ test("a partition that cannot be read affects only its count, and is named", { t
   const request = client.request.bind(client);
   const failure = { errorCode: 0, responses: [{ partitions: [{ errorCode: errorCodes.KAFKA_STORAGE_ERROR }] }] };
   vi.spyOn(client, "request").mockImplementation(async (...args) => (args[1] === fetch ? failure : request(...args)));
-  const cause = "dlq.jobs-0: the disk failed";
+  const cause = "dlq.jobs-0: the replica has corrupt data";
   const [counts] = await Promise.all([
     queueCounts(client, "jobs", "jobs"),
     expect(listDeadLetters(client, "jobs", "jobs")).rejects.toThrow(cause),
