@@ -79,7 +79,7 @@ export function hasLiteralWildcard({ resourceName, patternType }: Pick<Acl, "res
 
 /** Whether the principal is almost certainly mistyped. Brokers compare it exactly; the only pattern is `User:*`. */
 export function isMistypedPrincipal(principal: string): boolean {
-  if (!principal.startsWith("User:")) return /^\s*user\s*:/i.test(principal);
+  if (!principal.startsWith("User:")) return /^\s*(users?|usr)\s*:/i.test(principal);
   return principal !== "User:*" && /^User:\s|[\s*]$/.test(principal);
 }
 

@@ -9,9 +9,9 @@ import { TestClient } from "./testing/test-client.ts";
 import { TestCluster } from "./testing/test-cluster.ts";
 
 const TOPIC = "t";
-const SEEDS = Array.from({ length: 40 }, (_, index) => index + 1);
+const SEEDS = Array.from({ length: 60 }, (_, index) => index + 1);
 
-it.each(SEEDS)("a returning replica changes none of the records that were written since (seed %i)", (seed) => {
+it.each(SEEDS)("a returning replica removes only records that a client has deleted (seed %i)", (seed) => {
   const world = new TestCluster({ seed, knobs: { nodeCount: 5 } });
   world.startAll();
   const random = world.streams.stream("test");
@@ -22,6 +22,7 @@ it.each(SEEDS)("a returning replica changes none of the records that were writte
   const topics = [{ ...topic, configs: configs.map(([name, value]) => ({ name, value })) }];
   client.request(3, createTopics, { topics, timeoutMs: 5000 });
   let count = 0;
+  const deleted = new Set<string>();
   const write = (max: number) => {
     for (let left = random.below(max + 1); left > 0; left--) client.produceAcked(TOPIC, [String(count++)]);
   };
@@ -30,7 +31,10 @@ it.each(SEEDS)("a returning replica changes none of the records that were writte
   const trim = (node: number) => {
     const offset = Math.max(0, client.offset(TOPIC, -1, node)! - random.below(3));
     const trims = [{ name: TOPIC, partitions: [{ partitionIndex: 0, offset }] }];
+    const before = client.consume(TOPIC, node);
     client.request(node, deleteRecords, { topics: trims, timeoutMs: 5000 });
+    const after = client.consume(TOPIC, node);
+    for (const value of before) if (!after.includes(value)) deleted.add(value);
   };
   let [leader, down] = [1, 2];
   untilLeads(leader);
@@ -45,14 +49,13 @@ it.each(SEEDS)("a returning replica changes none of the records that were writte
     world.cluster.machine(leader).start();
     untilLeads(leader);
   }
-  const firstNew = count;
   write(9);
-  const newRecords = (node: number) => client.consume(TOPIC, node).filter((value) => Number(value) >= firstNew);
-  const before = [client.offset(TOPIC, -1, leader), newRecords(leader)];
+  const keptRecords = (node: number) => client.consume(TOPIC, node).filter((value) => !deleted.has(value));
+  const before = [client.offset(TOPIC, -1, leader), keptRecords(leader)];
   world.cluster.machine(down).start();
   world.until(() => world.isr(TOPIC, leader).length === 2);
   world.cluster.machine(leader).terminate();
   untilLeads(down);
-  expect([client.offset(TOPIC, -1, down), newRecords(down)]).toEqual(before);
+  expect([client.offset(TOPIC, -1, down), keptRecords(down)]).toEqual(before);
   expect(world.fatal).toEqual([]);
 });

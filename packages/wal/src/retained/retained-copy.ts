@@ -91,7 +91,8 @@ export class RetainedCopy {
   }
 
   /**
-   * Returns the base offset of the batch that contains the log start offset, or null unless that batch is intact.
+   * Returns the base offset of the batch that contains the log start offset, or null if that batch is corrupt. If all
+   * batches are deleted, it returns the log end offset.
    *
    * @throws The disk's error.
    */

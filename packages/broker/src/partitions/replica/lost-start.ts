@@ -3,14 +3,14 @@ import type { PartitionLog } from "@chronik/wal";
 import { firstLostOffset, type PartitionImage } from "../../metadata/index.ts";
 
 /**
- * Whether an empty log starts beyond offsets that the partition has lost and may have used again (ADR 51).
+ * Whether a log starts beyond offsets that the partition has lost and may have used again (ADR 51).
  *
- * A leader cannot detect that, because an empty log has no batch to compare. The replica would join the ISR without the
- * new records below its start, and delete them on all replicas when it becomes leader. It must start over instead.
+ * A leader cannot detect that once the log is empty, because there is no batch to compare. The replica would join the
+ * ISR without the records below its start, and delete them on all replicas when it becomes leader. It must start over.
  */
 export function startsBeyondLoss(log: PartitionLog, image: PartitionImage, self: NodeId): boolean {
-  const { logStartOffset, logEndOffset, lastEpoch } = log;
-  if (log.state !== "online" || logStartOffset < logEndOffset) return false;
+  const { logStartOffset, lastEpoch } = log;
+  if (log.state !== "online") return false;
   // Such a replica has followed a leader since the loss, and must keep its log end.
   if (image.isr.includes(self) || image.elr?.includes(self)) return false;
   const last = image.unclean?.last;

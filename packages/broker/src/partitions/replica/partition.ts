@@ -18,6 +18,7 @@ import { IsrMembership, isUnproven, type Leadership } from "./isr-membership.ts"
 import { isTransient } from "./log-failure.ts";
 import { LogStart } from "./log-start.ts";
 import type { AbortedTransaction } from "./log-transactions.ts";
+import { startsBeyondLoss } from "./lost-start.ts";
 import { markerBatch } from "./marker-batch.ts";
 import type { PartitionConfig, PartitionHost } from "./partition-host.ts";
 import type { SequenceVerdict } from "./producer-state.ts";
@@ -92,6 +93,7 @@ export class Partition {
     this.#image = options.image;
     this.#host = options.host;
     this.#highWatermark = options.replica.logStartOffset;
+    this.replica.startsBeyondLoss = () => startsBeyondLoss(this.replica.log, this.#image, this.#host.self);
     this.replica.onReset = () => this.#lowerHighWatermark();
     this.#unknownProducers = new UnknownProducers(this, options.host.formerProducers);
     this.#membership = new IsrMembership(this, options.host, {

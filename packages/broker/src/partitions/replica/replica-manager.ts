@@ -340,7 +340,9 @@ export class ReplicaManager {
     const { wal, ports } = this.#options;
     try {
       const log = wal.partition(key) ?? wal.createPartition({ ...key, topic: topic.name });
-      if (startsBeyondLoss(log, image, this.#options.self)) this.#resetLog(key, log);
+      // A log that has records is checked when its leader makes it truncate them.
+      const isEmpty = log.logStartOffset === log.logEndOffset;
+      if (isEmpty && startsBeyondLoss(log, image, this.#options.self)) this.#resetLog(key, log);
       const replica = new ReplicaState(log, (sizeBytes) => this.#space.admit(partition, sizeBytes));
       const config = this.#options.partitionConfig(topic);
       // The partition has no leader until the caller applies the image.

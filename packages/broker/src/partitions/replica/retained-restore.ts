@@ -87,7 +87,7 @@ export class RetainedRestore {
     const copyStart = copy.manifest.logStartOffset;
     if (!isEmpty && copy.lastEpoch < log.lastEpoch) return false;
     if (isEmpty && logEndOffset < copyStart) {
-      // Deleted batches may be corrupt. They are copied only if nothing follows them, so that the log ends after them.
+      // Deleted batches may be corrupt. If the next batch is, they are copied, so that fewer offsets are reused.
       const startOffset = copy.findStart() ?? copy.firstOffset;
       if (logEndOffset < startOffset && startOffset <= copyStart) {
         replica.resetTo(startOffset, done);
