@@ -1,5 +1,5 @@
 import { readMetrics } from "@chronik/broker/testing";
-import { createTopics, deleteRecords, electLeaders, errorCodes } from "@chronik/kafka-protocol";
+import { createTopics, deleteRecords, electLeaders, encodeBatch, errorCodes, produce } from "@chronik/kafka-protocol";
 import { expect, it } from "vitest";
 import { TestClient } from "./testing/test-client.ts";
 import { TestCluster } from "./testing/test-cluster.ts";
@@ -114,6 +114,39 @@ it.each([5, 6])("a replica that started at offset %i does not keep its high wate
 it.each([5, 6])("a replica that started at offset %i does not delete the records that reuse offsets", (startOffset) => {
   const { world, client } = electBelowLogStart(startOffset, [..."ghijk"]);
   expect([client.consume(TOPIC), world.fatal]).toEqual([[..."abghijk"], []]);
+});
+
+it("a compacted replica gets back the records that only lost ones superseded", () => {
+  const world = new TestCluster({ seed: 1 });
+  world.startAll();
+  const client = new TestClient(world);
+  const assignments = [{ partitionIndex: 0, brokerIds: [1, 2] }];
+  const settings = { "min.insync.replicas": "1", "cleanup.policy": "compact", "segment.ms": "1" };
+  const configs = Object.entries(settings).map(([name, value]) => ({ name, value }));
+  const topics = [{ name: TOPIC, numPartitions: -1, replicationFactor: -1, assignments, configs }];
+  client.request(3, createTopics, { topics, timeoutMs: 5000 });
+  const write = (key: string, value: string) => {
+    const record = { key: Buffer.from(key), value: Buffer.from(value), timestamp: Math.floor(world.queue.nowMs) };
+    const topicData = [{ name: TOPIC, partitionData: [{ index: 0, records: encodeBatch({ records: [record] }) }] }];
+    const send = () => client.request(1, produce, { acks: -1, timeoutMs: 5000, topicData }, { version: 9 });
+    world.eventually(() => send()?.responses[0]?.partitionResponses[0]?.errorCode === errorCodes.NONE);
+    world.queue.runFor(100);
+  };
+  write("key", "old");
+  world.cluster.machine(2).kill();
+  world.until(() => world.isr(TOPIC, 1).length === 1);
+  write("key", "new");
+  write("other", "last");
+  world.eventually(() => !client.consume(TOPIC).includes("old"), 600_000);
+  world.cluster.machine(1).kill();
+  world.cluster.machine(2).start();
+  world.until(() => world.cluster.readyNodes.includes(2));
+  world.eventually(() => elect(client, { node: 3 }) === errorCodes.NONE);
+  world.cluster.machine(1).start();
+  world.until(() => world.isr(TOPIC, 2).length === 2);
+  world.eventually(() => elect(client, { electionType: 0, node: 3 }) === errorCodes.NONE);
+  world.eventually(() => client.leader(TOPIC, 0) === 1 && client.offset(TOPIC, -1) !== undefined);
+  expect([client.consume(TOPIC), world.fatal]).toEqual([["old"], []]);
 });
 
 it("an election request fails if no replica is up", () => {

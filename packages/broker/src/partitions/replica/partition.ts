@@ -18,7 +18,7 @@ import { IsrMembership, isUnproven, type Leadership } from "./isr-membership.ts"
 import { isTransient } from "./log-failure.ts";
 import { LogStart } from "./log-start.ts";
 import type { AbortedTransaction } from "./log-transactions.ts";
-import { startsBeyondLoss } from "./lost-start.ts";
+import { mustStartOver } from "./lost-history.ts";
 import { markerBatch } from "./marker-batch.ts";
 import type { PartitionConfig, PartitionHost } from "./partition-host.ts";
 import type { SequenceVerdict } from "./producer-state.ts";
@@ -93,7 +93,10 @@ export class Partition {
     this.#image = options.image;
     this.#host = options.host;
     this.#highWatermark = options.replica.logStartOffset;
-    this.replica.startsBeyondLoss = () => startsBeyondLoss(this.replica.log, this.#image, this.#host.self);
+    this.replica.mustStartOver = (offset) => {
+      const returning = { self: this.#host.self, log: this.replica.log, image: this.#image };
+      return mustStartOver(returning, offset, this.#config.compaction !== null);
+    };
     this.replica.onReset = () => this.#lowerHighWatermark();
     this.#unknownProducers = new UnknownProducers(this, options.host.formerProducers);
     this.#membership = new IsrMembership(this, options.host, {

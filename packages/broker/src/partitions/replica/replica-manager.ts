@@ -34,7 +34,7 @@ import { countIsrChange } from "./isr-counts.ts";
 import { isIncoming } from "./isr-membership.ts";
 import { LargeArrivals } from "./large-arrivals.ts";
 import { endsWithNode } from "./log-failure.ts";
-import { startsBeyondLoss } from "./lost-start.ts";
+import { startsBeyondLoss } from "./lost-history.ts";
 import { Partition } from "./partition.ts";
 import type { PartitionHost, ReplicaFailure } from "./partition-host.ts";
 import type { LeadershipListener, ReplicaManagerOptions } from "./replica-manager-options.ts";
@@ -342,7 +342,7 @@ export class ReplicaManager {
       const log = wal.partition(key) ?? wal.createPartition({ ...key, topic: topic.name });
       // A log that has records is checked when its leader makes it truncate them.
       const isEmpty = log.logStartOffset === log.logEndOffset;
-      if (isEmpty && startsBeyondLoss(log, image, this.#options.self)) this.#resetLog(key, log);
+      if (isEmpty && startsBeyondLoss({ self: this.#options.self, log, image })) this.#resetLog(key, log);
       const replica = new ReplicaState(log, (sizeBytes) => this.#space.admit(partition, sizeBytes));
       const config = this.#options.partitionConfig(topic);
       // The partition has no leader until the caller applies the image.

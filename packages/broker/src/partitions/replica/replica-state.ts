@@ -63,8 +63,8 @@ export class ReplicaState implements ReplicaLog, DerivedState {
   readonly compacted = new CompactedPart();
   /** Called after {@link resetTo} has moved the log. */
   onReset: () => void = () => {};
-  /** See `lost-start.ts`. */
-  startsBeyondLoss: () => boolean = () => false;
+  /** Whether {@link truncateTo} must reset the log instead. See `lost-history.ts`. */
+  mustStartOver: (offset: number) => boolean = () => false;
   readonly #admit: (sizeBytes: number) => void;
   readonly #producers = new ProducerStates();
   readonly #verifications = new Verifications();
@@ -298,7 +298,7 @@ export class ReplicaState implements ReplicaLog, DerivedState {
   }
 
   truncateTo(offset: number, done: (error: Error | null) => void): void {
-    if (offset <= this.log.logStartOffset && this.startsBeyondLoss()) return this.resetTo(0, done);
+    if (this.mustStartOver(offset)) return this.resetTo(0, done);
     if (offset < this.log.logEndOffset) this.#producersStale = true;
     this.log.truncateTo(offset, done);
     this.compacted.truncateTo(this.log.logEndOffset);
