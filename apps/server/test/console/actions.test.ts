@@ -146,7 +146,7 @@ test("neither empties nor deletes a topic that was created again after the viewe
 test("rejects what may be meant to limit a deletion or a reset", async () => {
   const browser = await open();
   await browser.send("POST", "/api/topics", { name: "orders" });
-  for (const path of ["/api/topics/orders", "/api/topics/orders/records"]) {
+  for (const path of ["/api/topics/orders", "/api/topics/orders/records", "/api/groups/billing"]) {
     expect(await browser.send("DELETE", `${path}?partition=0`)).toMatchObject(failure(400, "no parameter"));
     expect(await browser.send("DELETE", path, { partition: 0 })).toMatchObject(failure(400, "no body"));
   }

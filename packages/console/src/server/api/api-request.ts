@@ -55,16 +55,6 @@ export class RequestError extends Error {
   }
 }
 
-/** @throws RequestError if there is another parameter, which may have been meant to limit a destructive action. */
-export function rejectOtherParameters(query: URLSearchParams, known: readonly string[]): void {
-  const other = [...query.keys()].find((name) => !known.includes(name));
-  if (other === undefined) return;
-  throw new RequestError(
-    400,
-    `there is no parameter "${other.slice(0, 40)}"; this request takes ${known.join(" and ")}`,
-  );
-}
-
 const DIGITS = /^\d{1,16}$/;
 
 /**

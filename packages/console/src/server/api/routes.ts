@@ -19,6 +19,8 @@ interface Route {
   readonly method: string;
   /** The segments after `/api/`. */
   readonly path: readonly string[];
+  /** The query parameters that it accepts. Null if it ignores unknown ones. */
+  readonly parameters: readonly string[] | null;
   readonly handler: Handler;
 }
 
@@ -49,9 +51,11 @@ const ROUTES: readonly Route[] = [
   ...Object.entries(ACTION_ROUTES).map(([definition, handler]) => route(definition, handler)),
 ];
 
+/** A change accepts only the parameters that are listed after `?`, because another may be meant to limit its effect. */
 function route(definition: string, handler: Handler): Route {
-  const [method, path] = definition.split(" ") as [string, string];
-  return { method, path: path.split("/"), handler };
+  const [method, path, query] = definition.split(/[ ?]/) as [string, string, string?];
+  const parameters = query?.split("&") ?? (method === "GET" ? null : []);
+  return { method, path: path.split("/"), parameters, handler };
 }
 
 /**
@@ -65,11 +69,19 @@ export async function dispatch({ method, url }: Pick<Job, "method" | "url">, req
   const matching = ROUTES.filter((each) => fits(each, parts));
   const chosen = matching.find((each) => each.method === method);
   if (chosen !== undefined) {
+    checkParameters(chosen, request.query);
     const names = parts.filter((_, at) => chosen.path[at] === "*");
     return chosen.handler(request, names);
   }
   if (matching.length === 0) throw new RequestError(404, `unknown path /api${path.slice(0, 200)}`);
   throw new RequestError(405, `this path allows only ${matching.map((each) => each.method).join(" and ")}`);
+}
+
+function checkParameters({ parameters }: Route, query: URLSearchParams): void {
+  const other = parameters && [...query.keys()].find((name) => !parameters.includes(name));
+  if (typeof other !== "string") return;
+  const known = parameters!.join(" and ") || "none";
+  throw new RequestError(400, `there is no parameter "${other.slice(0, 40)}"; this request takes ${known}`);
 }
 
 function fits({ path }: Route, parts: readonly string[]): boolean {

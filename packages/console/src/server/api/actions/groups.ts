@@ -16,8 +16,8 @@ import {
 import { uuidToBase64 } from "@chronik/kafka-protocol";
 import * as z from "zod/mini";
 import type { NewOffsets, ResetPreview } from "../../../api.ts";
-import { type ApiRequest, RequestError, rejectOtherParameters } from "../api-request.ts";
-import { parseBody } from "../request-body.ts";
+import { type ApiRequest, RequestError } from "../api-request.ts";
+import { parseBody, rejectBody } from "../request-body.ts";
 import { exclusively } from "./exclusively.ts";
 import { PARTITION } from "./fields.ts";
 import { requireTopicIds } from "./topic-identity.ts";
@@ -39,7 +39,6 @@ const OFFSETS = z.strictObject({
 
 /** `GET groups/<id>/reset-preview` */
 export async function previewReset({ cluster, query }: ApiRequest, [group]: readonly string[]): Promise<ResetPreview> {
-  rejectOtherParameters(query, ["to", "topic"]);
   const [text = "", ...others] = new Set(query.getAll("to"));
   if (others.length > 0) throw new RequestError(400, "to is given more than once, with different values");
   const to = parseOffsetSpec(text);
@@ -102,7 +101,8 @@ async function checkCommitted(cluster: Cluster, group: string, { offsets }: NewO
 }
 
 /** `DELETE groups/<id>` */
-export async function deleteGroup({ cluster }: ApiRequest, [group]: readonly string[]): Promise<void> {
+export async function deleteGroup({ cluster, body }: ApiRequest, [group]: readonly string[]): Promise<void> {
+  rejectBody(body);
   const error = await removeGroup(cluster, group!);
   if (error !== null) throw error;
 }

@@ -15,10 +15,10 @@ const REDRIVE =
 /** The administrative actions and the lists that they work on, each with the ACL permission that it requires. */
 export const ACTION_ROUTES: Readonly<Record<string, Handler>> = {
   "POST topics": requiring("Create on the topic or on the cluster", createTopic),
-  "PATCH topics/*/configs": requiring("AlterConfigs on the topic", configureTopic),
-  "DELETE topics/*/records": requiring("Delete on the topic", emptyTopic),
-  "DELETE topics/*": requiring("Delete on the topic", deleteTopic),
-  "GET groups/*/reset-preview": requiring(RESET, previewReset),
+  "PATCH topics/*/configs?topicId": requiring("AlterConfigs on the topic", configureTopic),
+  "DELETE topics/*/records?topicId": requiring("Delete on the topic", emptyTopic),
+  "DELETE topics/*?topicId": requiring("Delete on the topic", deleteTopic),
+  "GET groups/*/reset-preview?to&topic": requiring(RESET, previewReset),
   "PATCH groups/*/offsets": requiring(RESET, applyReset),
   "DELETE groups/*": requiring("Delete on the group", deleteGroup),
   "POST queues/*/*/redrive": requiring(REDRIVE, sendBack),
@@ -26,7 +26,7 @@ export const ACTION_ROUTES: Readonly<Record<string, Handler>> = {
   "POST users": requiring("Alter on the cluster", createUser),
   "DELETE users": requiring("Alter on the cluster", removeUser),
   "GET acls": requiring("Describe on the cluster", readAcls),
-  "POST acls": requiring("Alter on the cluster", createAcls),
+  "POST acls?strict": requiring("Alter on the cluster", createAcls),
   "DELETE acls": requiring("Alter on the cluster", deleteAcls),
   "GET reassignments": requiring("Describe on the cluster", readMoves),
   "DELETE reassignments": requiring("Alter on the cluster", cancelMoves),

@@ -1,9 +1,9 @@
 import { addTopics, changeConfigs, LATEST, removeTopics, trimPartitions } from "@chronik/client";
 import * as z from "zod/mini";
 import type { ConfigChanges, NewTopic } from "../../../api.ts";
-import { type ApiRequest, RequestError, rejectOtherParameters } from "../api-request.ts";
+import type { ApiRequest } from "../api-request.ts";
 import { describeTopic } from "../described-topic.ts";
-import { parseBody } from "../request-body.ts";
+import { parseBody, rejectBody } from "../request-body.ts";
 import { NAME, TEXT } from "./fields.ts";
 import { requireTopicIds } from "./topic-identity.ts";
 
@@ -36,7 +36,7 @@ export async function configureTopic(request: ApiRequest, [name]: readonly strin
 /** `DELETE topics/<name>/records` */
 export async function emptyTopic(request: ApiRequest, [name]: readonly string[]): Promise<void> {
   const { cluster } = request;
-  rejectBody(request);
+  rejectBody(request.body);
   await confirmTopic(request, name!);
   const { partitions } = await describeTopic(cluster, name!);
   const trims = partitions.map(({ partitionIndex }) => ({ topic: name!, partition: partitionIndex, offset: LATEST }));
@@ -45,23 +45,16 @@ export async function emptyTopic(request: ApiRequest, [name]: readonly string[])
 
 /** `DELETE topics/<name>` */
 export async function deleteTopic(request: ApiRequest, [name]: readonly string[]): Promise<void> {
-  rejectBody(request);
+  rejectBody(request.body);
   await confirmTopic(request, name!);
   const { error } = (await removeTopics(request.cluster, [name!]))[0]!;
   if (error !== null) throw error;
 }
 
-/** @throws RequestError if the request has another parameter than `topicId`, or if that is not the topic's id. */
+/** @throws RequestError if the request has a `topicId` that is not the topic's id. */
 async function confirmTopic({ cluster, query }: ApiRequest, name: string): Promise<void> {
-  rejectOtherParameters(query, ["topicId"]);
   const topicId = query.get("topicId");
   if (topicId === null) return;
   await describeTopic(cluster, name);
   await requireTopicIds(cluster, new Map([[name, topicId]]));
-}
-
-/** A body could only be meant to limit the deletion. */
-function rejectBody({ body }: ApiRequest): void {
-  if (/^\s*(\{\s*\}|null)?\s*$/.test(Buffer.from(body).toString())) return;
-  throw new RequestError(400, "this request takes no body, and applies to the whole topic; nothing was deleted");
 }

@@ -1,0 +1,12 @@
+import { expect, it } from "vitest";
+import * as z from "zod/mini";
+import { parseBody } from "./request-body.ts";
+
+it("stops at the first invalid part of a long list, and names the entry", () => {
+  let checkCount = 0;
+  const schema = z.strictObject({ list: z.array(z.custom<number>((value) => ++checkCount > 0 && value === 1)) });
+  const parse = (list: number[]) => parseBody(Buffer.from(JSON.stringify({ list })), schema, "…");
+  expect(() => parse([...Array(1500).fill(1), ...Array(100_000).fill(2)])).toThrow("list.1500 is invalid");
+  expect(checkCount).toBe(2000);
+  expect(parse(Array(2500).fill(1)).list).toHaveLength(2500);
+});
