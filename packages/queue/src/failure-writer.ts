@@ -57,7 +57,7 @@ export class FailureWriter {
     }
     const timeoutMs = outage === null ? WRITE_TIMEOUT_MS : PROBE_TIMEOUT_MS;
     try {
-      await withGzipFallback((compression) => this.#send(record, compression, timeoutMs));
+      await withGzipFallback(record, (compression) => this.#send(record, compression, timeoutMs));
       this.#outage = null;
     } catch (error) {
       const isUnavailable = isOutage(error) && !isBufferFull(error);

@@ -3,7 +3,7 @@ import { createAcls } from "@chronik/kafka-protocol";
 import { expect, onTestFinished, test } from "vitest";
 import { startNode } from "../../src/embedded/start.ts";
 
-test("a reset that is denied for one topic says that it has changed the others", async () => {
+test("a reset that is denied for one topic changes none", async () => {
   const configs = {
     "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
     "allow.everyone.if.no.acl.found": true,
@@ -15,6 +15,6 @@ test("a reset that is denied for one topic says that it has changed the others",
   const acl = { resourceType: 2, resourceName: "denied", resourcePatternType: 3, principal: "User:ANONYMOUS" };
   await client.request("any", createAcls, { creations: [{ ...acl, host: "*", operation: 3, permissionType: 2 }] });
   const offsets = ["denied", "open"].map((topic) => ({ topic, partition: 0, offset: 0 }));
-  await expect(resetOffsets(client, "g", offsets, "consumer")).rejects.toThrow("topics that you may read were reset");
-  expect((await findGroup(client, "g")).committed).toMatchObject([{ topic: "open" }]);
+  await expect(resetOffsets(client, "g", offsets, "consumer")).rejects.toThrow("may not read topic denied");
+  expect((await findGroup(client, "g")).committed).toEqual([]);
 });

@@ -1,5 +1,6 @@
 import { groupBy } from "@chronik/common";
-import { deleteGroups, errorCodes } from "@chronik/kafka-protocol";
+import { deleteGroups, errorCodes, metadata, offsetCommit } from "@chronik/kafka-protocol";
+import { ACL_OPERATIONS } from "../access/acl.ts";
 import { ClientError } from "../client-error.ts";
 import { type Cluster, withRetries } from "../cluster.ts";
 import { alterShareOffsets, deleteShareOffsets } from "../share/admin-offsets.ts";
@@ -105,16 +106,32 @@ export async function resetOffsets(
 ): Promise<void> {
   const { exists, type } = await findInactiveGroup(cluster, group);
   if (!exists && creates === undefined) throw unknownGroup(group);
+  await requireReadable(cluster, [...new Set(offsets.map(({ topic }) => topic))]);
   const isShare = (exists ? type : creates) === "share";
   await withRetries(() =>
     isShare ? alterShareOffsets(cluster, group, offsets) : commitOffsets(cluster, { group, offsets }),
   ).catch((error: unknown) => {
     const isDenied = error instanceof ClientError && error.kafkaCode === errorCodes.TOPIC_AUTHORIZATION_FAILED;
-    // The coordinator authorizes each topic separately.
+    // An ACL may have changed since the check.
     if (!isDenied || offsets.every(({ topic }) => topic === offsets[0]!.topic)) rethrowUncertain(error);
     const message = `${error.message}; the offsets of any topics that you may read were reset`;
     throw new ClientError(error.code, message, { kafkaCode: error.kafkaCode, cause: error });
   });
+}
+
+/** The coordinator authorizes each topic separately, so it would reset the others if one is denied. */
+async function requireReadable(cluster: Cluster, names: readonly string[]): Promise<void> {
+  if (names.length < 2) return;
+  const topics = names.map((name) => ({ name }));
+  const body = { topics, allowAutoTopicCreation: false, includeTopicAuthorizedOperations: true };
+  const response = await withRetries(() => cluster.request("any", metadata, body));
+  // The value is negative if the broker does not report it.
+  const denied = response.topics.find(
+    ({ errorCode, topicAuthorizedOperations: operations }) =>
+      errorCode === errorCodes.TOPIC_AUTHORIZATION_FAILED ||
+      (errorCode === errorCodes.NONE && operations >= 0 && (operations & (1 << ACL_OPERATIONS.READ)) === 0),
+  );
+  if (denied) throw cluster.responseError(offsetCommit, `topic ${denied.name}`, errorCodes.TOPIC_AUTHORIZATION_FAILED);
 }
 
 /**

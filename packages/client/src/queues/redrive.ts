@@ -182,7 +182,9 @@ class Redrive {
       return;
     }
     const record = redriveRecord(letter, this.#group, this.#isCompacted);
-    await withGzipFallback((compression) => (compression === "none" ? this.#plain : this.#compressed).send(record));
+    await withGzipFallback(record, (compression) =>
+      (compression === "none" ? this.#plain : this.#compressed).send(record),
+    );
     this.sent++;
   }
 }

@@ -1,8 +1,12 @@
 /** What workers and redrive need to write an existing job again. */
 import type { Cluster } from "../cluster.ts";
 import { readConfigs } from "../configs/configs.ts";
+import type { SentRecord } from "../records/record-sender.ts";
 import { isTooLarge } from "../records/write-batch.ts";
 import { unlessDenied } from "./inspection.ts";
+
+/** A larger request could exceed `socket.request.max.bytes`. The broker then closes the connection without a reason. */
+const UNCOMPRESSED_BYTES_MAX = 8 * 1024 * 1024;
 
 /** Returns whether a topic is compacted, by its own setting or by the cluster's, or `denied` if it may not be read. */
 export async function readCompaction(
@@ -22,6 +26,10 @@ export async function mayBeCompacted(cluster: Cluster, topic: string): Promise<b
 }
 
 /** The size limit applies after compression, so a job that is too large may have been compressed when it was added. */
-export function withGzipFallback<Result>(send: (compression: "none" | "gzip") => Promise<Result>): Promise<Result> {
+export function withGzipFallback<Result>(
+  { value }: Pick<SentRecord, "value">,
+  send: (compression: "none" | "gzip") => Promise<Result>,
+): Promise<Result> {
+  if ((value?.length ?? 0) > UNCOMPRESSED_BYTES_MAX) return send("gzip");
   return send("none").catch((error: unknown) => (isTooLarge(error) ? send("gzip") : Promise.reject(error)));
 }
