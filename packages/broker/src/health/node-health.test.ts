@@ -346,3 +346,14 @@ it("reports an ordinary topic in the place of a schedule topic", () => {
   scene.cluster.do(createTopic({ name: "later", topicId: "7".repeat(32), assignments: [[1]] }));
   expect(scene.problems).toEqual(["lateSchedule: "]);
 });
+
+it("does not advise to delete the schedule topic of another target", () => {
+  const scene = new Scene(1);
+  scene.cluster.do(createTopic({ assignments: [[1]], configs: [{ name: "chronik.schedule.source", value: "later" }] }));
+  const configs = [
+    { name: "chronik.schedule.target", value: "other" },
+    { name: "cleanup.policy", value: "compact" },
+  ];
+  scene.cluster.do(createTopic({ name: "later", topicId: "7".repeat(32), assignments: [[1]], configs }));
+  expect(scene.problems).toEqual(["lateSchedule: configs delete --topic orders chronik.schedule.source"]);
+});

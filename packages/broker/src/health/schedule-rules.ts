@@ -35,6 +35,13 @@ export function* checkScheduleSources(image: MetadataImage): Iterable<Finding> {
     const sourceName = scheduleSource(configs);
     const source = sourceName === undefined ? undefined : topicNamed(image, sourceName);
     if (source === undefined || scheduleTarget(source.configs) === name) continue;
+    const optOut = command("configs", "delete", "--topic", name, SCHEDULE_SOURCE);
+    // The schedule topic of another target works, and must not be deleted.
+    if (scheduleTarget(source.configs) !== undefined) {
+      const message = `${SCHEDULE_SOURCE} of ${name} names the schedule topic of another topic`;
+      yield problem("lateSchedule", { topic: name, message, advice: "delete the setting", commands: [optOut] });
+      continue;
+    }
     yield problem("lateSchedule", {
       topic: name,
       message: `${source.name} is not a schedule topic for ${name}, so the records in it are never delivered`,

@@ -5,6 +5,8 @@
  */
 import { createTopics, deleteRecords } from "@chronik/kafka-protocol";
 import { expect, it } from "vitest";
+import { split } from "../network/partitions.ts";
+import { hostOf } from "./addresses.ts";
 import { TestClient } from "./testing/test-client.ts";
 import { TestCluster } from "./testing/test-cluster.ts";
 
@@ -39,8 +41,18 @@ it.each(SEEDS)("a returning replica removes only records that a client has delet
   let [leader, down] = [1, 2];
   untilLeads(leader);
   write(4);
-  world.cluster.machine(down).kill();
+  if (random.chance(0.5)) {
+    // The first leader fails with records that were never committed.
+    const heal = world.network.block(split([hostOf(leader)], [hostOf(down)]));
+    for (let left = 1 + random.below(6); left > 0; left--) {
+      client.produce(TOPIC, [String(count++)], { acks: 1, node: leader });
+    }
+    [leader, down] = [down, leader];
+    world.cluster.machine(down).kill();
+    heal();
+  } else world.cluster.machine(down).kill();
   world.until(() => world.isr(TOPIC, leader).length === 1);
+  untilLeads(leader);
   for (let elections = 1 + random.below(3); elections > 0; elections--) {
     write(6);
     if (random.chance(0.6)) trim(leader);

@@ -116,6 +116,25 @@ it.each([5, 6])("a replica that started at offset %i does not delete the records
   expect([client.consume(TOPIC), world.fatal]).toEqual([[..."abghijk"], []]);
 });
 
+it("an empty replica keeps its end offset while no leader can replace its log", () => {
+  const { world, client } = electBelowLogStart(6, ["g"]);
+  world.cluster.machine(2).kill();
+  world.until(() => world.isr(TOPIC, 1).length === 1);
+  client.produceAcked(TOPIC, [..."hijk"]);
+  const topics = [{ name: TOPIC, partitions: [{ partitionIndex: 0, offset: 7 }] }];
+  client.request(1, deleteRecords, { topics, timeoutMs: 5000 });
+  world.cluster.machine(2).start();
+  world.until(() => world.isr(TOPIC, 1).length === 2);
+  world.cluster.machine(2).kill();
+  world.until(() => world.isr(TOPIC, 1).length === 1);
+  world.cluster.machine(1).terminate();
+  world.until(() => !world.cluster.machine(1).isUp);
+  world.cluster.machine(2).start();
+  world.until(() => world.cluster.readyNodes.includes(2));
+  world.eventually(() => elect(client, { node: 3 }) === errorCodes.NONE);
+  expect(client.offset(TOPIC, -1, 2)).toBe(7);
+});
+
 it("a compacted replica gets back the records that only lost ones superseded", () => {
   const world = new TestCluster({ seed: 1 });
   world.startAll();

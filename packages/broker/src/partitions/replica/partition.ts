@@ -74,6 +74,7 @@ export class Partition {
   #leadership: Leadership | null = null;
   #leadingSinceEpoch: number | undefined;
   #highWatermark: number;
+  #hasFollowed = false;
   #fault: Error | null = null;
 
   constructor(options: {
@@ -94,8 +95,8 @@ export class Partition {
     this.#host = options.host;
     this.#highWatermark = options.replica.logStartOffset;
     this.replica.mustStartOver = (offset) => {
-      const returning = { self: this.#host.self, log: this.replica.log, image: this.#image };
-      return mustStartOver(returning, offset, this.#config.compaction !== null);
+      const isCompacted = this.#config.compaction !== null;
+      return mustStartOver({ self: this.#host.self, log: this.replica.log, image: this.#image, isCompacted }, offset);
     };
     this.replica.onReset = () => this.#lowerHighWatermark();
     this.#unknownProducers = new UnknownProducers(this, options.host.formerProducers);
@@ -381,6 +382,18 @@ export class Partition {
   /** @deprecated Use `followerDisconnected`. */
   followerGone(node: NodeId): void {
     this.followerDisconnected(node);
+  }
+
+  /**
+   * Call this before subscribing to a leader. An empty log is never truncated, so it is checked here whether it must
+   * start over. That is safe only the first time, when no leader can be adding this replica to the ISR.
+   */
+  prepareToFollow(): void {
+    if (this.#hasFollowed) return;
+    this.#hasFollowed = true;
+    const { logStartOffset, logEndOffset } = this.replica;
+    if (logStartOffset < logEndOffset || !this.replica.mustStartOver(logEndOffset)) return;
+    this.replica.resetTo(0, (error) => error !== null && this.fail(error));
   }
 
   /** As follower: adopts the leader's high watermark and log start offset, once the logs agree. */

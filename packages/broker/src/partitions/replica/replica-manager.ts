@@ -34,7 +34,6 @@ import { countIsrChange } from "./isr-counts.ts";
 import { isIncoming } from "./isr-membership.ts";
 import { LargeArrivals } from "./large-arrivals.ts";
 import { endsWithNode } from "./log-failure.ts";
-import { startsBeyondLoss } from "./lost-history.ts";
 import { Partition } from "./partition.ts";
 import type { PartitionHost, ReplicaFailure } from "./partition-host.ts";
 import type { LeadershipListener, ReplicaManagerOptions } from "./replica-manager-options.ts";
@@ -340,9 +339,6 @@ export class ReplicaManager {
     const { wal, ports } = this.#options;
     try {
       const log = wal.partition(key) ?? wal.createPartition({ ...key, topic: topic.name });
-      // A log that has records is checked when its leader makes it truncate them.
-      const isEmpty = log.logStartOffset === log.logEndOffset;
-      if (isEmpty && startsBeyondLoss({ self: this.#options.self, log, image })) this.#resetLog(key, log);
       const replica = new ReplicaState(log, (sizeBytes) => this.#space.admit(partition, sizeBytes));
       const config = this.#options.partitionConfig(topic);
       // The partition has no leader until the caller applies the image.
@@ -397,14 +393,10 @@ export class ReplicaManager {
     this.#offers.remove(partition);
     partition.close();
     this.#partitions.delete(key);
-    this.#resetLog(key, log);
-    this.#applyReplica(topic, topic.partitions[key.partition]!);
-  }
-
-  #resetLog(key: PartitionKey, log: PartitionLog): void {
     log.resetTo(0, (error) => {
       if (error !== null) this.#partitions.get(key)?.fail(error);
     });
+    this.#applyReplica(topic, topic.partitions[key.partition]!);
   }
 
   #applyPartition(partition: Partition, image: PartitionImage): void {
@@ -439,6 +431,8 @@ export class ReplicaManager {
     const { key, image } = partition;
     const isHeldBack = isIncoming(image, this.#options.self) && this.#options.awaitsRepair?.(partition) === true;
     if (image.leader === NO_LEADER || isHeldBack) return this.#sink?.unfollow(key);
+    partition.prepareToFollow();
+    if (partition.fault !== null) return;
     partition.replica.follows(image.leader);
     this.#sink?.follow(key, { leader: image.leader, leaderEpoch: image.leaderEpoch, log: partition.replica });
   }
