@@ -8,5 +8,8 @@ it("stops at the first invalid part of a long list, and names the entry", () => 
   const parse = (list: number[]) => parseBody(Buffer.from(JSON.stringify({ list })), schema, "…");
   expect(() => parse([...Array(1500).fill(1), ...Array(100_000).fill(2)])).toThrow("list.1500 is invalid");
   expect(checkCount).toBe(2000);
+  const padded = Buffer.from(JSON.stringify({ other: Array(1001).fill(0), list: Array(100_000).fill(2) }));
+  expect(() => parseBody(padded, schema, "…")).toThrow("the body must be JSON");
+  expect(checkCount).toBe(3000);
   expect(parse(Array(2500).fill(1)).list).toHaveLength(2500);
 });

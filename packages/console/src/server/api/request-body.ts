@@ -8,7 +8,7 @@ const PART_ENTRIES = 1000;
 /**
  * Parses a JSON request body. The error names the invalid field but not its value, which may be a password.
  *
- * @param schema It must reject unknown fields, and accept any part of a list that it accepts.
+ * @param schema It must reject unknown fields, have at most one list, and accept any part of a list that it accepts.
  * @param form The expected shape, for the error message.
  * @throws RequestError if the body does not match the schema.
  */
@@ -32,15 +32,19 @@ export function rejectBody(body: Uint8Array): void {
   throw new RequestError(400, "this request takes no body and cannot be limited; nothing was deleted");
 }
 
-/** Yields copies of the body in which a long list or map is replaced by one part of it. */
+/** Yields copies of the body without a long list or map, which together have all entries of the original ones. */
 function* partsOf(body: unknown): Iterable<{ readonly value: object; readonly firstIndex: number }> {
   if (typeof body !== "object" || body === null || Array.isArray(body)) return;
-  for (const [name, field] of Object.entries(body)) {
-    if (typeof field !== "object" || field === null) continue;
-    const entries = Array.isArray(field) ? field : Object.entries(field);
-    for (let firstIndex = 0; entries.length > PART_ENTRIES && firstIndex < entries.length; firstIndex += PART_ENTRIES) {
+  const long = Object.entries(body).flatMap(([name, field]) => {
+    const isList = Array.isArray(field);
+    const entries = isList ? field : typeof field === "object" && field !== null ? Object.entries(field) : [];
+    return entries.length > PART_ENTRIES ? [{ name, isList, entries }] : [];
+  });
+  for (let firstIndex = 0; long.some(({ entries }) => firstIndex < entries.length); firstIndex += PART_ENTRIES) {
+    const parts = long.map(({ name, isList, entries }) => {
       const part = entries.slice(firstIndex, firstIndex + PART_ENTRIES);
-      yield { value: { ...body, [name]: Array.isArray(field) ? part : Object.fromEntries(part) }, firstIndex };
-    }
+      return [name, isList ? part : Object.fromEntries(part)];
+    });
+    yield { value: { ...body, ...Object.fromEntries(parts) }, firstIndex };
   }
 }
