@@ -198,7 +198,7 @@ async function addScheduleTopic(cluster: Cluster, topic: string, inherited: Inhe
   const { target } = await readScheduleLink(cluster, topic);
   if (target === undefined) throw new ClientError("NOT_NOW", `topic ${name} is not visible on every broker yet`);
   if (target === topic) return;
-  // Not an error, because earlier releases gave the name no meaning.
+  // `setup` continues without scheduling, because earlier releases gave the name no meaning.
   const problem = `${name} already exists as another kind of topic`;
   const advice = "if a producer created it by mistake, delete it and call setup() again";
   process.emitWarning(`${problem}, so its records are not delivered to ${topic}; ${advice}`, { type: "QueueWarning" });

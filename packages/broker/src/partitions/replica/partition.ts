@@ -386,7 +386,8 @@ export class Partition {
 
   /**
    * Call this before subscribing to a leader. An empty log is never truncated, so it is checked here whether it must
-   * start over. That is safe only the first time, when no leader can be adding this replica to the ISR.
+   * start over. That is safe only the first time, when no leader can be adding this replica to the ISR. It is also
+   * enough, because the owner recreates a follower after each loss.
    */
   prepareToFollow(): void {
     if (this.#hasFollowed) return;
