@@ -32,7 +32,10 @@ export function rejectBody(body: Uint8Array): void {
   throw new RequestError(400, "this request takes no body and cannot be limited; nothing was deleted");
 }
 
-/** Yields copies of the body without a long list or map, which together have all entries of the original ones. */
+/**
+ * Yields copies of the body in which each long list or map is cut to {@link PART_ENTRIES} entries. Every entry is in
+ * one copy, so validating the copies in turn finds the first invalid entry without collecting all the others.
+ */
 function* partsOf(body: unknown): Iterable<{ readonly value: object; readonly firstIndex: number }> {
   if (typeof body !== "object" || body === null || Array.isArray(body)) return;
   const long = Object.entries(body).flatMap(([name, field]) => {
