@@ -7,6 +7,11 @@ export interface SchemaSource {
   readonly text: string;
   /** The direct references. They form an acyclic graph, in which one object may be reachable by several paths. */
   readonly references: readonly ReferencedSchema[];
+  /**
+   * Whether the schema is stored or being imported, as referenced schemas always are. Such a schema only has to be
+   * usable, because another registry may have accepted it under other rules.
+   */
+  readonly isStored?: boolean;
 }
 
 export interface ReferencedSchema extends SchemaSource {
@@ -21,6 +26,8 @@ export interface ParsedSchema {
   readonly name: string | null;
   /** Returns the text for `normalize=true`. */
   normalize(): string;
+  /** Returns a text that is equal for two schemas if a lookup of one finds the other, although their texts differ. */
+  identity(): string;
   /** Returns the text for a `format` query parameter such as `serialized`; {@link text} if the format is unknown. */
   format(name: string): string;
   /**

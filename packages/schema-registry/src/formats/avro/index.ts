@@ -26,6 +26,10 @@ class AvroSchema implements ParsedSchema {
     return printSchema(this.#root, this.#referenced, { sorted: true });
   }
 
+  identity(): string {
+    return this.text;
+  }
+
   format(name: string): string {
     return name.toLowerCase() === "resolved" ? printSchema(this.#root, []) : this.text;
   }

@@ -35,6 +35,10 @@ class JsonSchema implements ParsedSchema {
     return printJson(sortMembers(this.#json));
   }
 
+  identity(): string {
+    return this.text;
+  }
+
   format(): string {
     return this.text;
   }

@@ -31,6 +31,10 @@ class ProtobufSchema implements ParsedSchema {
     return reportErrors(ROOT_FILE, undefined, () => printFile(decompile(descriptor, options)));
   }
 
+  identity(): string {
+    return this.normalize();
+  }
+
   format(name: string): string {
     if (name !== "serialized") return this.text;
     return Buffer.from(toBinary(FileDescriptorProtoSchema, this.#schema.descriptor)).toString("base64");
