@@ -1,4 +1,5 @@
 export { InvalidDataError, InvalidSchemaError, type SchemaType } from "./formats/format.ts";
+export { type SchemaTask, SchemaTaskRunner, type TaskResult } from "./formats/tasks.ts";
 export { MemorySchemaLog } from "./memory-schema-log.ts";
 export type {
   Authorizer,

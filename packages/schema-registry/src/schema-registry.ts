@@ -4,8 +4,10 @@ import { negotiateContentType, readBody, rejectBrowserWrite, send } from "./api/
 import { findRoute } from "./api/routes.ts";
 import { RegistryError } from "./errors.ts";
 import { InvalidSchemaError } from "./formats/format.ts";
+import { SchemaTaskRunner } from "./formats/tasks.ts";
 import type { Authorizer, Operation, Permissions, SchemaLog } from "./ports.ts";
 import { invalidSchema } from "./state/model.ts";
+import type { RunTask } from "./state/schema-parser.ts";
 import { Store } from "./state/store.ts";
 
 export interface SchemaRegistryOptions {
@@ -14,6 +16,8 @@ export interface SchemaRegistryOptions {
   readonly authorizer?: Authorizer | undefined;
   /** Receives unreadable records and the errors behind 5xx responses. Default: `process.emitWarning`. */
   readonly onError?: ((error: Error) => void) | undefined;
+  /** Has a `SchemaTaskRunner` parse and compare schemas, for example on another thread. Default: on this thread. */
+  readonly runTask?: RunTask | undefined;
 }
 
 /** A schema registry with Confluent's REST API. Any number of registries may share one log. */
@@ -21,8 +25,11 @@ export class SchemaRegistry {
   readonly #store: Store;
   readonly #authorizer: Authorizer | undefined;
   readonly #onError: (error: Error) => void;
+  readonly #runTask: RunTask;
 
-  constructor({ log, authorizer, onError = (error) => process.emitWarning(error) }: SchemaRegistryOptions) {
+  constructor({ log, authorizer, onError = (error) => process.emitWarning(error), runTask }: SchemaRegistryOptions) {
+    const runner = new SchemaTaskRunner();
+    this.#runTask = runTask ?? (async (task) => runner.run(task));
     this.#store = new Store(log, onError);
     this.#authorizer = authorizer;
     this.#onError = onError;
@@ -60,7 +67,7 @@ export class SchemaRegistry {
     const url = request.url ?? "/";
     const pathEnd = url.includes("?") ? url.indexOf("?") : url.length;
     const { route, subject, selector = "" } = findRoute(request.method ?? "GET", url.slice(0, pathEnd));
-    const call = new Call(this.#store, permissions, new URLSearchParams(url.slice(pathEnd)));
+    const call = new Call(this.#store, permissions, new URLSearchParams(url.slice(pathEnd)), this.#runTask);
     call.selector = selector;
     if (subject !== undefined) call.subject = readSubject(subject);
 
@@ -74,7 +81,7 @@ export class SchemaRegistry {
       call.subject = readSubject(alias);
       await call.authorize(operation, [call.subject]);
     }
-    return route.handler(call);
+    return call.parser.settle(() => route.handler(call));
   }
 
   #fail(response: ServerResponse, error: unknown): void {

@@ -2,6 +2,7 @@ import { RegistryError } from "../errors.ts";
 import type { Operation, Permissions } from "../ports.ts";
 import type { Fields } from "../state/model.ts";
 import type { RegistryState } from "../state/registry-state.ts";
+import { type RunTask, SchemaParser } from "../state/schema-parser.ts";
 import type { Store } from "../state/store.ts";
 
 const MAX_SUBJECT_LENGTH = 1024;
@@ -9,6 +10,7 @@ const MAX_SUBJECT_LENGTH = 1024;
 /** An authenticated request, as a handler sees it. */
 export class Call {
   readonly store: Store;
+  readonly parser: SchemaParser;
   readonly query: URLSearchParams;
   /** The subject in the path, after aliases are resolved. Null on a route without one. */
   subject: string | null = null;
@@ -18,7 +20,8 @@ export class Call {
   /** Null if the registry has no authorizer. */
   readonly #permissions: Permissions | null;
 
-  constructor(store: Store, permissions: Permissions | null, query: URLSearchParams) {
+  constructor(store: Store, permissions: Permissions | null, query: URLSearchParams, runTask: RunTask) {
+    this.parser = new SchemaParser(store, runTask);
     this.store = store;
     this.#permissions = permissions;
     this.query = query;

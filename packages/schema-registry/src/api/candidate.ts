@@ -1,7 +1,7 @@
 /** A schema that a client sends to register it, look it up or test its compatibility. */
 import { RegistryError } from "../errors.ts";
-import type { ParsedSchema } from "../formats/format.ts";
 import { LIMITS } from "../formats/limits.ts";
+import type { TextKind } from "../formats/tasks.ts";
 import {
   canonicalize,
   type Fields,
@@ -13,7 +13,7 @@ import {
   type Version,
 } from "../state/model.ts";
 import type { RegistryState } from "../state/registry-state.ts";
-import { parserOf } from "../state/schema-parser.ts";
+import type { CheckedSchema, SchemaParser } from "../state/schema-parser.ts";
 import { type Call, readSubject } from "./call.ts";
 
 export interface Candidate {
@@ -21,7 +21,7 @@ export interface Candidate {
   readonly requested: Schema;
   /** The schema as it would be stored. */
   readonly schema: Schema;
-  readonly parsed: ParsedSchema;
+  readonly parsed: CheckedSchema;
   readonly normalize: boolean;
 }
 
@@ -64,17 +64,18 @@ function indirectReferences(state: RegistryState, references: readonly Reference
 }
 
 /** Parses a schema, and completes it from the subject's configuration and latest version. */
-export function resolveCandidate({ state, subject, query }: Call, requested: Schema): Candidate {
+export function resolveCandidate({ state, subject, query, parser }: Call, requested: Schema): Candidate {
   const config = state.effectiveConfig(subject);
   const normalize = query.get("normalize")?.toLowerCase() === "true" || config.normalize === true;
-  const parsed = parserOf(state).parse(requested);
+  const isImport = state.effectiveMode(subject) === "IMPORT";
+  const parsed = parser.parse(requested, isImport);
   const schema = {
     ...requested,
     schema: normalize ? parsed.normalize() : parsed.text,
     references: normalize ? sortReferences(requested.references) : requested.references,
   };
   // An import reproduces another registry's schemas, so nothing is added to them.
-  if (state.effectiveMode(subject) === "IMPORT") return { requested, schema, parsed, normalize };
+  if (isImport) return { requested, schema, parsed, normalize };
   const latest = state.versions(subject!, false).at(-1);
   const metadata = merge([config.defaultMetadata, requested.metadata ?? latest?.metadata, config.overrideMetadata]);
   const ruleSet = merge([config.defaultRuleSet, requested.ruleSet ?? latest?.ruleSet, config.overrideRuleSet]);
@@ -83,7 +84,7 @@ export function resolveCandidate({ state, subject, query }: Call, requested: Sch
 
 /** Returns the latest of the versions that equals the candidate. Metadata and rules count if the client sent them. */
 export function findVersion(
-  state: RegistryState,
+  parser: SchemaParser,
   { requested, schema, parsed, normalize }: Candidate,
   versions: readonly Version[],
 ): Version | undefined {
@@ -97,12 +98,16 @@ export function findVersion(
       matches(stored, "metadata") &&
       matches(stored, "ruleSet"),
   );
-  const found =
+  // A stored text can differ if another registry wrote it, or if it was not normalized.
+  const withSame = (kind: TextKind): Version | undefined => {
+    const digests = parser.map(similar, (stored) => parser.digestOf(stored, kind));
+    return similar.findLast((_, index) => digests[index] === parsed.digest(kind));
+  };
+  return (
     similar.findLast((stored) => stored.schema === schema.schema) ??
-    parserOf(state).withText(similar, schema.schema, normalize).at(-1);
-  if (found || normalize || schema.schemaType !== "PROTOBUF" || similar.length === 0) return found;
-  // A descriptor does not preserve how its source was written, so only the normalized texts of the two forms are equal.
-  return parserOf(state).withText(similar, parsed.normalize(), true).at(-1);
+    withSame(normalize ? "normalized" : "text") ??
+    withSame("identity")
+  );
 }
 
 function sortReferences(references: readonly Reference[]): Reference[] {

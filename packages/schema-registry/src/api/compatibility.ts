@@ -1,8 +1,7 @@
 /** Applies a subject's compatibility level. The rules for a pair of schemas belong to their format. */
-import { InvalidSchemaError, type ParsedSchema } from "../formats/format.ts";
+import { InvalidSchemaError } from "../formats/format.ts";
 import { type Fields, propertyOf, type Version } from "../state/model.ts";
-import type { RegistryState } from "../state/registry-state.ts";
-import { parserOf } from "../state/schema-parser.ts";
+import type { CheckedSchema, SchemaParser } from "../state/schema-parser.ts";
 import type { Call } from "./call.ts";
 import { type Candidate, readCandidate, resolveCandidate } from "./candidate.ts";
 import { isLatest, readVersionNumber, versionNotFound } from "./versions.ts";
@@ -21,40 +20,42 @@ export async function testCompatibility(call: Call): Promise<Fields> {
     // Unlike the other routes, this one does not report an unknown subject as such.
     if (versions.length === 0) throw versionNotFound(selector);
   }
-  const reasons = findIncompatibilities(state, call.subject!, resolveCandidate(call, requested), versions);
+  const reasons = findIncompatibilities(call, resolveCandidate(call, requested), versions);
   return { is_compatible: reasons.length === 0, messages: call.flag("verbose") ? reasons : undefined };
 }
 
 /** Returns the reasons why the candidate may not follow `versions`, for the latest version that it conflicts with. */
 export function findIncompatibilities(
-  state: RegistryState,
-  subject: string,
+  { state, subject, parser }: Call,
   { schema, parsed }: Candidate,
   versions: readonly Version[],
 ): string[] {
   const { compatibilityLevel: level, compatibilityPolicy, compatibilityGroup: group } = state.effectiveConfig(subject);
   if (level === "NONE") return [];
   const peers = versions.filter((stored) => !group || propertyOf(stored, group) === propertyOf(schema, group));
-  for (const stored of peers.slice(level.endsWith("_TRANSITIVE") ? 0 : -1).reverse()) {
+  const compare = (stored: Version): string[] => {
     const { version, schemaType } = stored;
     if (schemaType !== schema.schemaType) {
       return [`The new schema has the type ${schema.schemaType}, but version ${version} has the type ${schemaType}`];
     }
-    const earlier = parseEarlier(state, stored);
+    const earlier = parseEarlier(parser, stored);
     const backward = level.startsWith("FORWARD") ? [] : parsed.incompatibilities(earlier, compatibilityPolicy);
     const forward = level.startsWith("BACKWARD") ? [] : earlier.incompatibilities(parsed, compatibilityPolicy);
-    const reasons = [
+    return [
       ...backward.map((reason) => `The new schema cannot read data written with version ${version}: ${reason}`),
       ...forward.map((reason) => `Version ${version} cannot read data written with the new schema: ${reason}`),
     ];
-    if (reasons.length > 0) return reasons.slice(0, MAX_REASONS);
-  }
-  return [];
+  };
+  const compared = peers.slice(level.endsWith("_TRANSITIVE") ? 0 : -1).reverse();
+  return parser
+    .map(compared, compare, (reasons) => reasons.length > 0)
+    .flat()
+    .slice(0, MAX_REASONS);
 }
 
-function parseEarlier(state: RegistryState, stored: Version): ParsedSchema {
+function parseEarlier(parser: SchemaParser, stored: Version): CheckedSchema {
   try {
-    return parserOf(state).parseStored(stored);
+    return parser.parseStored(stored);
   } catch (error) {
     if (!(error instanceof InvalidSchemaError)) throw error;
     throw new InvalidSchemaError(

@@ -33,15 +33,15 @@ export async function register(call: Call): Promise<Fields> {
     const matching = state
       .versions(subject, false)
       .filter((stored) => (id ?? stored.id) === stored.id && (version ?? stored.version) === stored.version);
-    const existing = findVersion(state, candidate, matching);
+    const existing = findVersion(call.parser, candidate, matching);
     if (existing) return { records: [], result: describe(existing) };
 
     requireWritable(state, subject);
     const isImportMode = state.effectiveMode(subject) === "IMPORT";
-    if (isImport && isImportMode) return importVersion(state, subject, candidate, id, version);
+    if (isImport && isImportMode) return importVersion(call, subject, candidate, id, version);
     if (id !== undefined) throw new RegistryError("notPermitted", `Subject ${subject} is not in import mode`);
     if (isImportMode) throw new RegistryError("notPermitted", `Subject ${subject} is in import mode; specify an id`);
-    return addVersion(state, subject, candidate, version);
+    return addVersion(call, subject, candidate, version);
   });
 }
 
@@ -53,11 +53,12 @@ function readNumber(body: Fields, name: "id" | "version"): number | undefined {
 }
 
 function addVersion(
-  state: RegistryState,
+  call: Call,
   subject: string,
   candidate: Candidate,
   expectedVersion: number | undefined,
 ): Decision<Fields> {
+  const { state } = call;
   const { schema } = candidate;
   const version = nextVersion(state, subject);
   if ((expectedVersion ?? version) !== version) {
@@ -65,7 +66,7 @@ function addVersion(
   }
   const deleted = schema.references.find((reference) => state.version(reference.subject, reference.version)?.deleted);
   if (deleted) throw invalidSchema(`the referenced version ${deleted.version} of '${deleted.subject}' was deleted`);
-  const reasons = findIncompatibilities(state, subject, candidate, state.versions(subject, false));
+  const reasons = findIncompatibilities(call, candidate, state.versions(subject, false));
   if (reasons.length > 0) {
     throw new RegistryError(
       "incompatible",
@@ -81,14 +82,14 @@ function addVersion(
 }
 
 function importVersion(
-  state: RegistryState,
+  { state, parser }: Call,
   subject: string,
   candidate: Candidate,
   id: number,
   version = nextVersion(state, subject),
 ): Decision<Fields> {
   const holders = state.byId.get(id);
-  const same = findVersion(state, candidate, holders);
+  const same = findVersion(parser, candidate, holders);
   if (holders.length > 0 && !same) {
     throw new RegistryError("notPermitted", `Overwrite new schema with id ${id} is not permitted.`);
   }

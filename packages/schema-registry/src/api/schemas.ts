@@ -15,7 +15,7 @@ export async function listSchemas(call: Call): Promise<Fields[]> {
     .subjects(true)
     .filter((subject) => subject.startsWith(prefix))
     .flatMap((subject) => call.state.versions(subject, call.flag("deleted")).slice(call.flag("latestOnly") ? -1 : 0));
-  return call.page(await call.readable(versions)).map((stored) => describeVersion(call, stored));
+  return call.parser.map(call.page(await call.readable(versions)), (stored) => describeVersion(call, stored));
 }
 
 export async function getSchemaById(call: Call): Promise<Buffer | Fields> {

@@ -48,7 +48,7 @@ export function getVersionByMetadata(call: Call): Fields {
 export async function lookUpSchema(call: Call): Promise<Fields> {
   requireVersions(call.state, call.subject!, call.flag("deleted"));
   const candidate = resolveCandidate(call, await readCandidate(call));
-  const found = findVersion(call.state, candidate, call.state.versions(call.subject!, call.flag("deleted")));
+  const found = findVersion(call.parser, candidate, call.state.versions(call.subject!, call.flag("deleted")));
   if (found === undefined) throw new RegistryError("schemaNotFound", "Schema not found");
   return describeVersion(call, found);
 }

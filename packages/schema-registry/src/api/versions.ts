@@ -2,7 +2,6 @@
 import { RegistryError } from "../errors.ts";
 import { type Fields, isIntFrom, type Version, writeSchema } from "../state/model.ts";
 import type { RegistryState } from "../state/registry-state.ts";
-import { parserOf } from "../state/schema-parser.ts";
 import type { Call } from "./call.ts";
 
 export function isLatest(selector: string): boolean {
@@ -45,7 +44,7 @@ export function versionNotFound(selector: string): RegistryError {
 /** Returns a schema's text in the format that the client asked for. */
 export function formatText(call: Call, stored: Version): string {
   const format = call.query.get("format");
-  return format ? parserOf(call.state).parseStored(stored).format(format) : stored.schema;
+  return format ? call.parser.parseStored(stored).format(format) : stored.schema;
 }
 
 export function describeVersion(call: Call, stored: Version): Fields {

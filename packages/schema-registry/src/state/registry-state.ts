@@ -60,8 +60,6 @@ export class RegistryState {
   readonly unknownIds = new Map<string, number>();
   /** The highest id that was ever in use. */
   maxId = 0;
-  /** Counts the versions that were removed or replaced, either of which can change what a reference means. */
-  removals = 0;
 
   readonly #subjects = new Map<string, Map<number, Slot>>();
   readonly #referrers = new Index<string>();
@@ -232,7 +230,6 @@ export class RegistryState {
     if (slot.stored === undefined) return;
     this.#index("remove", slot.stored);
     slot.stored = undefined;
-    this.removals++;
   }
 
   #index(action: "add" | "remove", stored: Version): void {

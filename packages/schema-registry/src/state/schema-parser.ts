@@ -1,118 +1,163 @@
-/** Parses schemas together with what they reference, and caches the results for stored schemas. */
-import { createHash } from "node:crypto";
-import { InvalidSchemaError, type ParsedSchema, type ReferencedSchema } from "../formats/format.ts";
-import { LIMITS } from "../formats/limits.ts";
-import { parseSchema } from "../formats/parse-schema.ts";
-import type { Reference, Schema, Version } from "./model.ts";
+/**
+ * Gives one request synchronous access to parsed schemas, although another thread may parse them.
+ *
+ * A handler must decide on one consistent state, so it cannot wait in the middle. If it asks for a result that is not
+ * known yet, the method throws `Pending`. {@link SchemaParser.settle} then waits for the result, and runs the handler
+ * again on the state as it is by then. So a handler must rethrow errors that it does not know, and must not use the
+ * parser after it has changed anything. A slow check holds no lock.
+ */
+import { RegistryError } from "../errors.ts";
+import { InvalidSchemaError } from "../formats/format.ts";
+import type { Question, SchemaTask, TaskResult, TaskSchema, TextKind } from "../formats/tasks.ts";
+import { fingerprintOf, type Schema, type Version } from "./model.ts";
+import { resolveReferences } from "./references.ts";
 import type { RegistryState } from "./registry-state.ts";
 
-const CACHE_ENTRIES = 1000;
-/** The total length of the texts from which the cached schemas were parsed. */
-const CACHE_CHARACTERS = 16 * 1024 * 1024;
-/** The maximum total length of the texts that one schema references. */
-const REFERENCED_CHARACTERS = 4 * LIMITS.schemaBytes;
+/** After this time, a request starts no further task. */
+const REQUEST_TIMEOUT_MS = 60_000;
 
-const parsers = new WeakMap<RegistryState, SchemaParser>();
+export type RunTask = (task: SchemaTask) => Promise<TaskResult>;
 
-/** Returns the parser for a state. It is replaced when a version is removed, which a cached schema might reference. */
-export function parserOf(state: RegistryState): SchemaParser {
-  let parser = parsers.get(state);
-  if (parser?.removals !== state.removals) {
-    parser = new SchemaParser(state);
-    parsers.set(state, parser);
+/** Spares a lookup from parsing every version of its subject again. Null for an invalid schema. */
+const digests = new WeakMap<Version, { key: string } & { [Kind in TextKind]?: string | null }>();
+
+class Pending {
+  readonly wait: () => Promise<void>;
+
+  constructor(wait: () => Promise<void>) {
+    this.wait = wait;
   }
-  return parser;
 }
 
-class SchemaParser {
-  readonly removals: number;
-  readonly #state: RegistryState;
-  /** By fingerprint, least recently used first. */
-  readonly #cache = new Map<string, { readonly parsed: ParsedSchema; readonly size: number }>();
-  /** Spares a lookup from parsing every version of its subject again. */
-  readonly #digests = { plain: new WeakMap<Version, string>(), normalized: new WeakMap<Version, string>() };
-  #size = 0;
+type Ask = (schema: TaskSchema, question: Question, writer?: TaskSchema) => unknown;
 
-  constructor(state: RegistryState) {
-    this.#state = state;
-    this.removals = state.removals;
+/** A valid schema. The methods are those of `ParsedSchema`. */
+export class CheckedSchema {
+  readonly #schema: TaskSchema;
+  readonly #ask: Ask;
+
+  constructor(schema: TaskSchema, ask: Ask) {
+    this.#schema = schema;
+    this.#ask = ask;
+    ask(schema, { kind: "check" });
   }
 
-  /** @throws InvalidSchemaError */
-  parse(schema: Schema): ParsedSchema {
-    return this.#parse(schema).parsed;
+  get text(): string {
+    return this.#ask(this.#schema, { kind: "text" }) as string;
   }
 
-  /** @throws InvalidSchemaError, which is possible for a schema that another registry wrote. */
-  parseStored(stored: Version): ParsedSchema {
-    const cached = this.#cache.get(stored.fingerprint);
-    const entry = cached ?? this.#parse(stored);
-    this.#cache.delete(stored.fingerprint);
-    this.#cache.set(stored.fingerprint, entry);
-    if (!cached) this.#size += entry.size;
-    for (const [fingerprint, { size }] of this.#cache) {
-      if (this.#cache.size <= CACHE_ENTRIES && this.#size <= CACHE_CHARACTERS) break;
-      this.#cache.delete(fingerprint);
-      this.#size -= size;
+  normalize(): string {
+    return this.#ask(this.#schema, { kind: "normalized" }) as string;
+  }
+
+  format(name: string): string {
+    return this.#ask(this.#schema, { kind: "format", name }) as string;
+  }
+
+  /** Returns a hash of one of its texts, to compare with {@link SchemaParser.digestOf}. */
+  digest(of: TextKind): string {
+    return this.#ask(this.#schema, { kind: "digest", of }) as string;
+  }
+
+  incompatibilities(writer: CheckedSchema, policy?: "STRICT" | "LENIENT"): readonly string[] {
+    return this.#ask(this.#schema, { kind: "incompatibilities", policy }, writer.#schema) as readonly string[];
+  }
+}
+
+export class SchemaParser {
+  readonly #store: { readonly state: RegistryState };
+  readonly #run: RunTask;
+  readonly #results = new Map<string, TaskResult>();
+  readonly #deadline = performance.now() + REQUEST_TIMEOUT_MS;
+
+  constructor(store: { readonly state: RegistryState }, run: RunTask) {
+    this.#store = store;
+    this.#run = run;
+  }
+
+  /** Runs `step` until it has all the results that it asks for. */
+  async settle<T>(step: () => T | Promise<T>): Promise<T> {
+    while (true) {
+      try {
+        return await step();
+      } catch (error) {
+        if (!(error instanceof Pending)) throw error;
+        await error.wait();
+      }
     }
-    return entry.parsed;
   }
 
   /**
-   * Returns the versions that would be stored as `text` if they were registered now. Their own text can differ if
-   * another registry wrote them, or if they were not normalized.
+   * Maps items with a function that uses the parser. Unlike a plain loop, it does not start over for every item.
+   *
+   * @param isLast Ends the mapping after a result.
    */
-  withText(versions: readonly Version[], text: string, normalize: boolean): Version[] {
-    const digests = normalize ? this.#digests.normalized : this.#digests.plain;
-    const wanted = digestOf(text);
-    return versions.filter((stored) => {
-      if (stored.schema === text) return true;
-      try {
-        if (!digests.has(stored)) {
-          const parsed = this.parseStored(stored);
-          digests.set(stored, digestOf(normalize ? parsed.normalize() : parsed.text));
-        }
-      } catch (error) {
-        // An invalid schema equals no valid one.
-        if (!(error instanceof InvalidSchemaError)) throw error;
-      }
-      return digests.get(stored) === wanted;
-    });
+  map<T, R>(items: readonly T[], step: (item: T) => R, isLast: (result: R) => boolean = () => false): R[] {
+    const results: R[] = [];
+    try {
+      items.some((item) => isLast(results[results.push(step(item)) - 1]!));
+      return results;
+    } catch (error) {
+      if (!(error instanceof Pending)) throw error;
+      throw new Pending(async () => {
+        for (const item of items.slice(results.length)) if (isLast(await this.settle(() => step(item)))) return;
+      });
+    }
   }
 
-  #parse({ schemaType, schema, references }: Schema): { parsed: ParsedSchema; size: number } {
-    /** Null while a version's own references are being resolved. */
-    const resolved = new Map<Version, ReferencedSchema[] | null>();
-    /** Formats count and parse each distinct object, so a schema that several others import must be one object. */
-    const sources = new Map<string, ReferencedSchema>();
-    let size = 0;
-    const resolve = ({ name, subject, version }: Reference): ReferencedSchema => {
-      const stored = this.#state.version(subject, version);
-      const what = `version ${version} of subject '${subject}'`;
-      if (stored === undefined) throw new InvalidSchemaError(`the referenced ${what} does not exist`);
-      if (stored.schemaType !== schemaType) {
-        throw new InvalidSchemaError(`the referenced ${what} has the type ${stored.schemaType}, not ${schemaType}`);
+  /**
+   * @param isImported Whether the rules for stored schemas apply.
+   * @throws InvalidSchemaError
+   */
+  parse(schema: Schema, isImported = false): CheckedSchema {
+    const resolved = resolveReferences(this.#store.state, schema, fingerprintOf(schema), isImported);
+    return new CheckedSchema(resolved, this.#ask);
+  }
+
+  /** @throws InvalidSchemaError, which is possible for a schema that another registry wrote. */
+  parseStored(stored: Version): CheckedSchema {
+    return new CheckedSchema(this.#resolve(stored), this.#ask);
+  }
+
+  /** Returns a hash of a text that the version would have if it were registered now, or null if it is invalid. */
+  digestOf(stored: Version, of: TextKind): string | null {
+    try {
+      const schema = this.#resolve(stored);
+      if (digests.get(stored)?.key !== schema.key) digests.set(stored, { key: schema.key });
+      const known = digests.get(stored)!;
+      if (known[of] === undefined) {
+        const result = this.#result({ schema, question: { kind: "digest", of } });
+        known[of] = "invalid" in result ? null : (valueIn(result) as string);
       }
-      if (resolved.get(stored) === null) throw new InvalidSchemaError(`${what} is part of a reference cycle`);
-      if (!resolved.has(stored)) {
-        resolved.set(stored, null);
-        size += stored.schema.length;
-        if (resolved.size > LIMITS.references || size > REFERENCED_CHARACTERS) {
-          throw new InvalidSchemaError(
-            `a schema may reference at most ${LIMITS.references} schemas of ${REFERENCED_CHARACTERS} characters in total`,
-          );
-        }
-        resolved.set(stored, stored.references.map(resolve));
+      return known[of];
+    } catch (error) {
+      if (error instanceof InvalidSchemaError) return null;
+      throw error;
+    }
+  }
+
+  #resolve(stored: Version): TaskSchema {
+    return resolveReferences(this.#store.state, stored, stored.fingerprint, true);
+  }
+
+  readonly #ask: Ask = (schema, question, writer) => valueIn(this.#result({ schema, question, writer }));
+
+  #result(task: SchemaTask): TaskResult {
+    const key = JSON.stringify([task.schema.key, task.question, task.writer?.key]);
+    const result = this.#results.get(key);
+    if (result) return result;
+    throw new Pending(async () => {
+      if (performance.now() > this.#deadline) {
+        throw new RegistryError("timedOut", `The request was not done after ${REQUEST_TIMEOUT_MS / 1000} s; retry it`);
       }
-      const key = JSON.stringify([name, subject, version]);
-      if (!sources.has(key)) sources.set(key, { name, text: stored.schema, references: resolved.get(stored)! });
-      return sources.get(key)!;
-    };
-    const parsed = parseSchema(schemaType, { text: schema, references: references.map(resolve) });
-    return { parsed, size: size + schema.length };
+      this.#results.set(key, await this.#run(task));
+    });
   }
 }
 
-function digestOf(text: string): string {
-  return createHash("sha256").update(text).digest("base64");
+/** An aborted task is not an invalid schema, which some requests would skip. */
+function valueIn(result: TaskResult): unknown {
+  if ("invalid" in result) throw new InvalidSchemaError(result.invalid);
+  if ("aborted" in result) throw new RegistryError("timedOut", `Cannot process the schema: ${result.aborted}`);
+  return result.value;
 }
