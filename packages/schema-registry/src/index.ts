@@ -2,6 +2,7 @@ export { InvalidDataError, InvalidSchemaError, type SchemaType } from "./formats
 export { type SchemaTask, SchemaTaskRunner, type TaskResult } from "./formats/tasks.ts";
 export { MemorySchemaLog } from "./memory-schema-log.ts";
 export type {
+  Auditor,
   Authorizer,
   LogPage,
   LogPosition,
@@ -10,5 +11,6 @@ export type {
   Permissions,
   SchemaLog,
   StoredRecord,
+  WriteOutcome,
 } from "./ports.ts";
-export { SchemaRegistry, type SchemaRegistryOptions } from "./schema-registry.ts";
+export { type RequestOptions, SchemaRegistry, type SchemaRegistryOptions } from "./schema-registry.ts";

@@ -66,3 +66,20 @@ export interface Authorizer {
     readonly remoteAddress: string;
   }): Promise<Permissions | null>;
 }
+
+/** `unknown`: the log failed, and the records may have been stored or may still be. */
+export type WriteOutcome = "stored" | "notStored" | "unknown";
+
+/** Receives what one request does, whether or not its client waits for the response. */
+export interface Auditor {
+  /**
+   * Called before each attempt to write to the log, so that a record of the attempt can outlast the registry. Returns
+   * the function that receives the outcome. A request that changes nothing makes no attempt.
+   *
+   * @param request The method and the normalized path, without the query.
+   * @param changes Phrases such as `subject orders-value: registered version 2 with id 7`.
+   */
+  onWrite(request: string, changes: readonly string[]): (outcome: WriteOutcome) => void;
+  /** Called when the request is rejected with status 403. */
+  onDenied(request: string, reason: string): void;
+}

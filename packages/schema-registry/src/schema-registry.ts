@@ -1,11 +1,12 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { Call, readSubject } from "./api/call.ts";
 import { negotiateContentType, readBody, rejectBrowserWrite, send } from "./api/http.ts";
-import { findRoute } from "./api/routes.ts";
+import { describeRequest, findRoute } from "./api/routes.ts";
 import { RegistryError } from "./errors.ts";
 import { InvalidSchemaError } from "./formats/format.ts";
 import { SchemaTaskRunner } from "./formats/tasks.ts";
-import type { Authorizer, Operation, Permissions, SchemaLog } from "./ports.ts";
+import type { Auditor, Authorizer, Operation, Permissions, SchemaLog } from "./ports.ts";
+import { describeChanges } from "./state/changes.ts";
 import { invalidSchema } from "./state/model.ts";
 import type { RunTask } from "./state/schema-parser.ts";
 import { Store } from "./state/store.ts";
@@ -18,6 +19,13 @@ export interface SchemaRegistryOptions {
   readonly onError?: ((error: Error) => void) | undefined;
   /** Has a `SchemaTaskRunner` parse and compare schemas, for example on another thread. Default: on this thread. */
   readonly runTask?: RunTask | undefined;
+}
+
+/** Options for one request, for a server that knows more about the client than the request shows. */
+export interface RequestOptions {
+  /** Replaces the registry's authorizer. */
+  readonly authorizer?: Authorizer | undefined;
+  readonly auditor?: Auditor | undefined;
 }
 
 /** A schema registry with Confluent's REST API. Any number of registries may share one log. */
@@ -36,11 +44,15 @@ export class SchemaRegistry {
   }
 
   /** A request listener for `node:http` and `node:https`. */
-  readonly handle = (request: IncomingMessage, response: ServerResponse): void => {
-    this.#respond(request, response)
+  readonly handle = (request: IncomingMessage, response: ServerResponse): void => this.serve(request, response);
+
+  /** Like {@link handle}, with options for this request. */
+  serve(request: IncomingMessage, response: ServerResponse, options: RequestOptions = {}): void {
+    const { authorizer = this.#authorizer, auditor } = options;
+    this.#respond(request, response, { authorizer, auditor })
       .then((body) => send(response, 200, body))
-      .catch((error: unknown) => this.#fail(response, error));
-  };
+      .catch((error: unknown) => this.#fail(request, response, error, { authorizer, auditor }));
+  }
 
   /** Reads the log to its end. Optional, because requests do the same. Rejects if the log is unavailable. */
   load(): Promise<void> {
@@ -60,21 +72,33 @@ export class SchemaRegistry {
     this.#store.close();
   }
 
-  async #respond(request: IncomingMessage, response: ServerResponse): Promise<unknown> {
+  async #respond(request: IncomingMessage, response: ServerResponse, options: RequestOptions): Promise<unknown> {
+    const { authorizer, auditor } = options;
     negotiateContentType(request, response);
     rejectBrowserWrite(request);
-    const permissions = this.#authorizer ? await authenticate(this.#authorizer, request) : null;
+    const permissions = authorizer ? await authenticate(authorizer, request) : null;
     const url = request.url ?? "/";
     const pathEnd = url.includes("?") ? url.indexOf("?") : url.length;
     const { route, subject, selector = "" } = findRoute(request.method ?? "GET", url.slice(0, pathEnd));
-    const call = new Call(this.#store, permissions, new URLSearchParams(url.slice(pathEnd)), this.#runTask);
+    const store = this.#store.forRequest(
+      auditor && ((records) => auditor.onWrite(describeRequest(request.method, url), describeChanges(records))),
+    );
+    const call = new Call(store, permissions, new URLSearchParams(url.slice(pathEnd)), this.#runTask);
     call.selector = selector;
     if (subject !== undefined) call.subject = readSubject(subject);
 
     const { access } = route;
     const operation: Operation | null = access === "filtered" || access === "constant" ? null : access;
     if (operation) await call.authorize(operation, [call.subject]);
-    if (route.method === "POST" || route.method === "PUT") call.body = await readBody(request);
+    if (route.method === "POST" || route.method === "PUT") {
+      const wasComplete = request.complete;
+      call.body = await readBody(request);
+      // A client must not outlast its credentials or permissions by holding back the body.
+      if (authorizer && !wasComplete) {
+        await authenticate(authorizer, request);
+        if (operation) await call.authorize(operation, [call.subject]);
+      }
+    }
     if (route.catchesUp) await this.#store.catchUp();
     const alias = route.followsAlias && call.state.configs.get(call.subject)?.alias;
     if (operation && alias) {
@@ -84,11 +108,12 @@ export class SchemaRegistry {
     return call.parser.settle(() => route.handler(call));
   }
 
-  #fail(response: ServerResponse, error: unknown): void {
+  #fail(request: IncomingMessage, response: ServerResponse, error: unknown, options: RequestOptions): void {
     const known = error instanceof InvalidSchemaError ? invalidSchema(error.message) : error;
     const { status, code, message } =
       known instanceof RegistryError ? known : new RegistryError("internal", "Internal Server Error");
-    if (status === 401) response.setHeader("WWW-Authenticate", this.#authorizer!.challenge);
+    if (status === 401) response.setHeader("WWW-Authenticate", options.authorizer!.challenge);
+    if (status === 403) options.auditor?.onDenied(describeRequest(request.method, request.url), message);
     send(response, status, { error_code: code, message });
     if (status >= 500) this.#onError(error instanceof Error ? error : new Error(String(error)));
   }

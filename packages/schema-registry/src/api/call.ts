@@ -3,13 +3,13 @@ import type { Operation, Permissions } from "../ports.ts";
 import type { Fields } from "../state/model.ts";
 import type { RegistryState } from "../state/registry-state.ts";
 import { type RunTask, SchemaParser } from "../state/schema-parser.ts";
-import type { Store } from "../state/store.ts";
+import type { RequestStore } from "../state/store.ts";
 
 const MAX_SUBJECT_LENGTH = 1024;
 
 /** An authenticated request, as a handler sees it. */
 export class Call {
-  readonly store: Store;
+  readonly store: RequestStore;
   readonly parser: SchemaParser;
   readonly query: URLSearchParams;
   /** The subject in the path, after aliases are resolved. Null on a route without one. */
@@ -20,7 +20,7 @@ export class Call {
   /** Null if the registry has no authorizer. */
   readonly #permissions: Permissions | null;
 
-  constructor(store: Store, permissions: Permissions | null, query: URLSearchParams, runTask: RunTask) {
+  constructor(store: RequestStore, permissions: Permissions | null, query: URLSearchParams, runTask: RunTask) {
     this.parser = new SchemaParser(store, runTask);
     this.store = store;
     this.#permissions = permissions;

@@ -1,3 +1,4 @@
+import { unescape as percentDecode } from "node:querystring";
 import { RegistryError } from "../errors.ts";
 import type { Operation } from "../ports.ts";
 import { SCHEMA_TYPES } from "../state/model.ts";
@@ -8,6 +9,9 @@ import { register } from "./register.ts";
 import * as schemas from "./schemas.ts";
 import * as settings from "./settings.ts";
 import * as subjects from "./subjects.ts";
+
+/** Leaves space for a subject of the maximum length. */
+const LOGGED_PATH_LENGTH_MAX = 1100;
 
 export interface Route {
   readonly method: string;
@@ -83,6 +87,12 @@ export function findRoute(method: string, path: string): { route: Route; subject
     if (segment[0] === "{") match[segment === "{subject}" ? "subject" : "selector"] = decode(segments[index]!);
   }
   return match;
+}
+
+/** Returns a method and a path for a log, in which no spelling of the path can push out the subject. */
+export function describeRequest(method = "GET", url = "/"): string {
+  const segments = segmentsOf(url.split("?", 1)[0]!).map((segment) => percentDecode(segment));
+  return `${method} ${`/${segments.join("/")}`.slice(0, LOGGED_PATH_LENGTH_MAX)}`;
 }
 
 /** Ignores a leading double slash and a trailing slash, which clients produce when they join URLs. */

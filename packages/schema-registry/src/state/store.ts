@@ -3,7 +3,7 @@
  * appended only if the log still ends there, so no two registries can act on the same state.
  */
 import { RegistryError } from "../errors.ts";
-import type { LogPage, LogPosition, LogRecord, SchemaLog, StoredRecord } from "../ports.ts";
+import type { LogPage, LogPosition, LogRecord, SchemaLog, StoredRecord, WriteOutcome } from "../ports.ts";
 import { textOf } from "./records.ts";
 import { RegistryState } from "./registry-state.ts";
 
@@ -17,6 +17,14 @@ const RETRY_BACKOFF_MS = 20;
 export interface Decision<T> {
   readonly records: readonly LogRecord[];
   readonly result: T;
+}
+
+/** Called before records are appended. Returns the function that receives the outcome. */
+export type OnAppend = (records: readonly LogRecord[]) => (outcome: WriteOutcome) => void;
+
+/** The store as one request sees it. It has no way to write without reporting the write. */
+export interface RequestStore extends Pick<Store, "state" | "catchUp" | "isFresherThan"> {
+  write<T>(decide: (state: RegistryState) => Decision<T>): Promise<T>;
 }
 
 export class Store {
@@ -40,6 +48,10 @@ export class Store {
 
   get state(): RegistryState {
     return this.#state;
+  }
+
+  forRequest(onAppend: OnAppend | undefined): RequestStore {
+    return new ReportingStore(this, onAppend);
   }
 
   /** Returns true if the state includes every write that was acknowledged more than `ms` ago. */
@@ -67,9 +79,9 @@ export class Store {
    *
    * @param decide Runs again after each conflict.
    */
-  write<T>(decide: (state: RegistryState) => Decision<T>): Promise<T> {
+  write<T>(decide: (state: RegistryState) => Decision<T>, onAppend?: OnAppend): Promise<T> {
     const deadline = performance.now() + WRITE_TIMEOUT_MS;
-    const write = this.#lastWrite.then(() => this.#write(decide, deadline));
+    const write = this.#lastWrite.then(() => this.#write(decide, deadline, onAppend));
     this.#lastWrite = Promise.allSettled([write]);
     return write;
   }
@@ -78,12 +90,19 @@ export class Store {
     this.#isClosed = true;
   }
 
-  async #write<T>(decide: (state: RegistryState) => Decision<T>, deadline: number): Promise<T> {
+  async #write<T>(decide: (state: RegistryState) => Decision<T>, deadline: number, onAppend?: OnAppend): Promise<T> {
     while (performance.now() < deadline) {
       const position = this.#position!;
       const { records, result } = decide(this.#state);
       if (records.length === 0) return result;
-      if (await this.#append(this.#state.preserveMaxId(records), position)) {
+      const report = onAppend?.(records);
+      let outcome: WriteOutcome = "unknown";
+      try {
+        outcome = (await this.#append(this.#state.preserveMaxId(records), position)) ? "stored" : "notStored";
+      } finally {
+        report?.(outcome);
+      }
+      if (outcome === "stored") {
         // The write is committed even if it cannot be read back.
         await this.catchUp().catch((error: Error) => {
           this.#caughtUpAt = Number.NEGATIVE_INFINITY;
@@ -168,6 +187,32 @@ export class Store {
 
   #requireOpen(): void {
     if (this.#isClosed) throw new RegistryError("storeFailed", "The schema registry is shutting down");
+  }
+}
+
+class ReportingStore implements RequestStore {
+  readonly #store: Store;
+  readonly #onAppend: OnAppend | undefined;
+
+  constructor(store: Store, onAppend: OnAppend | undefined) {
+    this.#store = store;
+    this.#onAppend = onAppend;
+  }
+
+  get state(): RegistryState {
+    return this.#store.state;
+  }
+
+  catchUp(): Promise<void> {
+    return this.#store.catchUp();
+  }
+
+  isFresherThan(ms: number): boolean {
+    return this.#store.isFresherThan(ms);
+  }
+
+  write<T>(decide: (state: RegistryState) => Decision<T>): Promise<T> {
+    return this.#store.write(decide, this.#onAppend);
   }
 }
 
