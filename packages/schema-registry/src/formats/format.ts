@@ -42,14 +42,30 @@ export interface ParsedSchema {
    *
    * @throws InvalidDataError
    */
-  decode(payload: Uint8Array): string;
+  decode(payload: Uint8Array, options?: DecodeOptions): string;
   /**
    * Converts JSON text to a payload. Accepts everything that {@link decode} returns.
    *
    * @param message The Protobuf message to encode. Default: the first one.
    * @throws InvalidDataError that names the field if the JSON does not match the schema.
    */
-  encode(json: string, message?: string): Uint8Array;
+  encode(json: string, message?: string, options?: EncodeOptions): Uint8Array;
+}
+
+/** Selects the form of decoded JSON. A format ignores the options of other formats. */
+export interface DecodeOptions {
+  /** Whether to print Avro's logical types as decimals, dates and so on, and not as their underlying types. */
+  readonly logicalTypes?: boolean;
+}
+
+/** Selects how JSON is read. A format ignores the options of other formats. */
+export interface EncodeOptions {
+  /**
+   * What a string means for an Avro logical type that is stored as bytes, such as `"12"` for a decimal. If false, the
+   * default, it is the bytes, as in Avro's JSON encoding. If true, it is the value. With `"auto"`, it is the bytes, but
+   * a string that looks like text is an error.
+   */
+  readonly logicalTypes?: boolean | "auto";
 }
 
 /** @throws InvalidSchemaError */

@@ -1,4 +1,10 @@
-export { InvalidDataError, InvalidSchemaError, type SchemaType } from "../formats/format.ts";
+export {
+  type DecodeOptions,
+  type EncodeOptions,
+  InvalidDataError,
+  InvalidSchemaError,
+  type SchemaType,
+} from "../formats/format.ts";
 export {
   describeSchemaId,
   type Frame,

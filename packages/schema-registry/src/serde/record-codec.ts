@@ -1,4 +1,11 @@
-import { InvalidSchemaError, type ParsedSchema, type SchemaSource, type SchemaType } from "../formats/format.ts";
+import {
+  type DecodeOptions,
+  type EncodeOptions,
+  InvalidSchemaError,
+  type ParsedSchema,
+  type SchemaSource,
+  type SchemaType,
+} from "../formats/format.ts";
 import { LIMITS } from "../formats/limits.ts";
 import { parseSchema } from "../formats/parse-schema.ts";
 import { describeSchemaId, type Frame, type SchemaId, writeFrame } from "./framing.ts";
@@ -36,18 +43,18 @@ export class RecordCodec {
   }
 
   /** Rejects with a `RegistryError`, an `InvalidSchemaError` or an `InvalidDataError`. */
-  async decode({ schema, payload }: Frame): Promise<Decoded> {
+  async decode({ schema, payload }: Frame, options?: DecodeOptions): Promise<Decoded> {
     const { schemaType, parsed } = await this.#cached(schema);
-    return { schemaType, json: parsed.decode(payload) };
+    return { schemaType, json: parsed.decode(payload, options) };
   }
 
   /** @param message The Protobuf message to encode. Default: the first one. */
-  async encoder(id: number, message?: string): Promise<Encoder> {
+  async encoder(id: number, message?: string, options?: EncodeOptions): Promise<Encoder> {
     const { schemaType, parsed } = await this.#cached({ id });
     if (message !== undefined && schemaType !== "PROTOBUF") {
       throw new InvalidSchemaError(`only Protobuf has message names, but the schema with id ${id} is ${schemaType}`);
     }
-    return (json) => writeFrame(id, parsed.encode(json, message));
+    return (json) => writeFrame(id, parsed.encode(json, message, options));
   }
 
   /** Parses a schema, which need not be registered, with the references that it has in the registry. */
