@@ -20,6 +20,7 @@ const checks = {
   clients: "Test third-party Kafka clients and tools against a cluster",
   simulation: "Test the packed simulator under vitest, Jest and node:test, and check that its seeds repeat",
   avro: "Compare Avro compatibility verdicts with Apache Avro's on generated schemas (needs Java and Maven)",
+  registry: "Compare the schema registry with a running Confluent Schema Registry on generated requests",
   windows: "Run the server on Node.js for Windows, under Wine (needs Wine)",
   console: "Test the console in Chromium, including keyboard use and small screens",
   examples: "Run the examples, the guides and the files in deploy/",
@@ -139,6 +140,9 @@ const commands = {
   },
   avro() {
     runSource("tools/compat/avro/main.ts", rest);
+  },
+  registry() {
+    runSource("tools/compat/registry/main.ts", rest);
   },
   console() {
     foreground(join(root, "tools/checks/console.mjs"), rest);

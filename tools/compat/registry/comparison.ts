@@ -1,0 +1,141 @@
+/** Runs sequences against both registries. Each starts with none of its subjects in either, and deletes them again. */
+import { randomUUID } from "node:crypto";
+import { isDeepStrictEqual } from "node:util";
+import { MemorySchemaLog } from "../../../packages/schema-registry/src/index.ts";
+import { SeededRandom } from "../../../packages/testkit/src/seeded-random.ts";
+import { comparable } from "./comparable.ts";
+import { type Difference, describeMismatch, type Observation } from "./differences.ts";
+import type { Endpoint, LocalRegistry, Request } from "./endpoint.ts";
+import { IdMapping } from "./id-mapping.ts";
+import type { Family, Random } from "./schemas/family.ts";
+import { Sequence, type SequenceOptions } from "./sequence.ts";
+
+export interface Setup extends Omit<SequenceOptions, "prefix"> {
+  readonly local: LocalRegistry;
+  readonly chronik: Endpoint;
+  readonly confluent: Endpoint;
+  readonly differences: readonly Difference[];
+}
+
+export interface Outcome {
+  /** The requests that were sent, each with Chronik's status. */
+  readonly history: { readonly request: Request; readonly status: number }[];
+  /** The name of each listed difference that occurred. */
+  readonly listed: string[];
+  unlisted?: Observation;
+  /** Whether another client's subject shared an id, which makes the responses incomparable. */
+  isDisturbed?: boolean;
+}
+
+export class Comparison {
+  readonly #setup: Setup;
+  readonly #run = randomUUID().slice(0, 6);
+  #highestId = 0;
+
+  constructor(setup: Setup) {
+    this.#setup = setup;
+  }
+
+  /** Finds Confluent's highest id. @throws Error if the registry has subjects although it is not declared as shared. */
+  async prepare(): Promise<void> {
+    const { confluent, isShared } = this.#setup;
+    const { body: subjects } = await confluent({ method: "GET", path: "/subjects?deleted=true&limit=1" });
+    if (!isShared && !isDeepStrictEqual(subjects, [])) {
+      throw new Error("Confluent's registry has subjects; use an empty one, or pass --shared");
+    }
+    const schema = JSON.stringify({ type: "fixed", name: `Probe${this.#run}`, size: 1 });
+    if (!isShared) await this.#resetGlobals();
+    const probe = await confluent({ method: "POST", path: `/subjects/${this.#run}/versions`, body: { schema } });
+    if (probe.status !== 200) throw new Error(`Confluent rejected a registration: ${JSON.stringify(probe.body)}`);
+    this.#highestId = (probe.body as { id: number }).id;
+    await this.#deleteSubjects(this.#run);
+  }
+
+  /** @param inspect Runs before the sequence's subjects are deleted. */
+  async run(
+    seed: number,
+    generateFamily: (random: Random) => Family,
+    inspect?: (prefix: string, outcome: Outcome) => Promise<void>,
+  ): Promise<Outcome> {
+    const { local, chronik, confluent, differences, isShared } = this.#setup;
+    const random = new SeededRandom(new SeededRandom(seed).seed());
+    const prefix = `${this.#run}-${seed}-`;
+    const seen = { ids: [] as number[], guids: [] as string[] };
+    const family = generateFamily(() => random.next());
+    const sequence = new Sequence(random, family, { ...this.#setup, prefix }, seen);
+    const ids = new IdMapping(this.#highestId);
+    const log = new MemorySchemaLog();
+    const outcome: Outcome = { history: [], listed: [] };
+    local.restart(log);
+    try {
+      for (const request of sequence.requests()) {
+        const { records } = await log.read(0);
+        const [ours, raw] = await Promise.all([chronik(request), confluent(ids.translateRequest(request))]);
+        const theirs = ids.translateResponse(request.path, raw, ours);
+        outcome.history.push({ request, status: ours.status });
+        const { id, guid } = ours.body as { id?: number; guid?: string };
+        if (id !== undefined && !seen.ids.includes(id)) seen.ids.push(id);
+        if (guid !== undefined && !seen.guids.includes(guid)) seen.guids.push(guid);
+        if (isDeepStrictEqual(comparable(ours), comparable(theirs))) continue;
+
+        const observation = describeMismatch(request, ours, theirs, records);
+        const difference = differences.find((candidate) => candidate.explains(observation));
+        if (difference) outcome.listed.push(difference.name);
+        else if (isShared && (await this.#sharesIds(ids, prefix))) outcome.isDisturbed = true;
+        else outcome.unlisted = observation;
+        // After a write with different results, the registries no longer hold the same state.
+        if (!difference || (isWrite(request) && (ours.status === 200 || theirs.status === 200))) break;
+      }
+      if (!outcome.unlisted) await inspect?.(prefix, outcome);
+    } finally {
+      this.#highestId = ids.highest;
+      await this.#cleanUp(prefix, outcome);
+    }
+    return outcome;
+  }
+
+  async #sharesIds(ids: IdMapping, prefix: string): Promise<boolean> {
+    for (const id of ids.confluentIds) {
+      const { body } = await this.#setup.confluent({ method: "GET", path: `/schemas/ids/${id}/subjects?deleted=true` });
+      if (Array.isArray(body) && body.some((subject: string) => !subject.startsWith(prefix))) return true;
+    }
+    return false;
+  }
+
+  async #cleanUp(prefix: string, { history }: Outcome): Promise<void> {
+    const changed = history.filter(({ request }) => request.method === "PUT").map(({ request }) => request.path);
+    const paths = [...new Set(changed.map((path) => path.split("?")[0]!))];
+    // A mode can prevent the other deletions, and an alias would redirect them.
+    for (const setting of ["/mode", "/config"]) {
+      for (const path of paths.filter((one) => one.startsWith(setting))) {
+        await this.#setup.confluent({ method: "DELETE", path });
+      }
+    }
+    await this.#deleteSubjects(prefix);
+  }
+
+  async #resetGlobals(): Promise<void> {
+    for (const path of ["/mode", "/config"]) await this.#setup.confluent({ method: "DELETE", path });
+  }
+
+  async #deleteSubjects(prefix: string): Promise<void> {
+    const { confluent } = this.#setup;
+    for (let before = Number.POSITIVE_INFINITY; ; ) {
+      const { body } = await confluent({ method: "GET", path: `/schemas?deleted=true&subjectPrefix=${prefix}` });
+      const left = body as { subject: string; version: number; id: number; deleted: boolean }[];
+      if (left.length === 0) return;
+      if (left.length === before) throw new Error(`cannot delete the subjects that start with ${prefix} in Confluent`);
+      before = left.length;
+      // A schema usually has a higher id than those that it references.
+      for (const { subject, version, deleted } of left.sort((a, b) => b.id - a.id)) {
+        const path = `/subjects/${encodeURIComponent(subject)}/versions/${version}`;
+        if (!deleted) await confluent({ method: "DELETE", path });
+        await confluent({ method: "DELETE", path: `${path}?permanent=true` });
+      }
+    }
+  }
+}
+
+function isWrite({ method, path }: Request): boolean {
+  return method === "POST" ? /^\/subjects\/[^/]+\/versions/.test(path) : method !== "GET";
+}

@@ -1,0 +1,104 @@
+/* Sends generated sequences of requests to Chronik's schema registry and to Confluent's, and compares the responses. */
+import { exitWithUsageError, parseFlags } from "../../command.mjs";
+import { Comparison, type Outcome } from "./comparison.ts";
+import { API_DIFFERENCES } from "./differences.ts";
+import { connect, LocalRegistry } from "./endpoint.ts";
+import type { Family, ListedDifference, Random } from "./schemas/family.ts";
+
+const HELP = `npm run verify registry -- --confluent <url> [options]
+
+  --confluent <url>      A Confluent Schema Registry 8.3 without subjects. Its global settings are reset.
+  --sequences <n>        Number of sequences (default: 2000)
+  --from <seed>          Seed of the first sequence (default: 1)
+  --format <name>        Use only avro, protobuf or json (default: each in turn)
+  --schemas-only         Send only requests whose outcome depends on the format
+  --shared               Leave global settings and other subjects alone, so that the registry need not be empty
+  --examples <n>         Number of unlisted differences to print (default: 5)
+  --verbose              Also print the requests that led to each of them`;
+
+const FORMATS = ["avro", "protobuf", "json"];
+
+interface Generator {
+  generateFamily(random: Random): Family;
+  readonly listedDifferences?: readonly ListedDifference[];
+}
+
+const { values: flags } = parseFlags(HELP, {
+  options: {
+    confluent: { type: "string" },
+    sequences: { type: "string", default: "2000" },
+    from: { type: "string", default: "1" },
+    format: { type: "string" },
+    "schemas-only": { type: "boolean", default: false },
+    shared: { type: "boolean", default: false },
+    examples: { type: "string", default: "5" },
+    verbose: { type: "boolean", default: false },
+  },
+});
+
+function readCount(name: "sequences" | "from" | "examples"): number {
+  if (!/^\d+$/.test(flags[name])) exitWithUsageError(`--${name} must be a non-negative integer`);
+  return Number(flags[name]);
+}
+
+function printUnlisted(seed: number, { history, unlisted }: Outcome): void {
+  const { method, path, body, versions, chronik, confluent } = unlisted!;
+  console.log(`\nseed ${seed}, request ${history.length}:`);
+  for (const { request, status } of flags.verbose ? history.slice(0, -1) : []) {
+    console.log(`  ${status} ${request.method} ${request.path} ${JSON.stringify(request.body) ?? ""}`);
+  }
+  console.log(`  ${method} ${path} ${history.at(-1)!.request.rawBody ?? JSON.stringify(body) ?? ""}`);
+  if (body && versions.length > 0) console.log(`  latest:    ${JSON.stringify(versions.at(-1))}`);
+  console.log(`  Chronik:   ${chronik.status} ${JSON.stringify(chronik.body)}`);
+  console.log(`  Confluent: ${confluent.status} ${JSON.stringify(confluent.body)}`);
+}
+
+if (flags.confluent === undefined) exitWithUsageError("--confluent is required");
+if (flags.format !== undefined && !FORMATS.includes(flags.format)) {
+  exitWithUsageError(`--format must be one of ${FORMATS.join(", ")}`);
+}
+const [sequences, from, examples] = [readCount("sequences"), readCount("from"), readCount("examples")];
+const generators: Generator[] = await Promise.all(
+  (flags.format ? [flags.format] : FORMATS).map((format) => import(`./schemas/${format}.ts`)),
+);
+const differences = [...API_DIFFERENCES, ...generators.flatMap((generator) => generator.listedDifferences ?? [])];
+const local = new LocalRegistry();
+const comparison = new Comparison({
+  local,
+  chronik: await local.listen(),
+  confluent: connect(flags.confluent!),
+  differences,
+  isShared: flags.shared,
+  isSchemasOnly: flags["schemas-only"],
+});
+
+const counts = new Map(differences.map(({ name }) => [name, 0]));
+const failedSeeds: number[] = [];
+const total = { sequences: 0, requests: 0, disturbed: 0 };
+// The current sequence still deletes its subjects.
+let isInterrupted = false;
+for (const signal of ["SIGINT", "SIGTERM"]) {
+  process.on(signal, () => {
+    isInterrupted = true;
+  });
+}
+try {
+  await comparison.prepare();
+  for (let seed = from; seed < from + sequences && !isInterrupted; seed++) {
+    const outcome = await comparison.run(seed, generators[seed % generators.length]!.generateFamily);
+    total.sequences++;
+    total.requests += outcome.history.length;
+    if (outcome.isDisturbed) total.disturbed++;
+    for (const name of outcome.listed) counts.set(name, counts.get(name)! + 1);
+    if (outcome.unlisted && failedSeeds.push(seed) <= examples) printUnlisted(seed, outcome);
+  }
+} finally {
+  local.close();
+}
+
+console.log(`\n${total.sequences} sequences, ${total.requests} requests\n\nListed differences:`);
+for (const [name, count] of counts) console.log(`${String(count).padStart(7)}  ${name}`);
+if (total.disturbed > 0) console.log(`\n${total.disturbed} sequences ended early at an id of another client`);
+console.log(`\nUnlisted differences: ${failedSeeds.length}`);
+if (failedSeeds.length > 0) console.log(`Seeds: ${failedSeeds.slice(0, 50).join(" ")}`);
+if (failedSeeds.length > 0 || isInterrupted) process.exitCode = 1;
