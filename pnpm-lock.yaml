@@ -59,9 +59,6 @@ importers:
       '@changesets/get-release-plan':
         specifier: 4.0.16
         version: 4.0.16
-      '@humanwhocodes/momoa':
-        specifier: 3.3.15
-        version: 3.3.15
       '@opentelemetry/api':
         specifier: 1.9.1
         version: 1.9.1
@@ -508,9 +505,6 @@ importers:
       '@cfworker/json-schema':
         specifier: 4.1.8
         version: 4.1.8
-      '@humanwhocodes/momoa':
-        specifier: 3.3.15
-        version: 3.3.15
       diff:
         specifier: 10.0.1
         version: 10.0.1
@@ -1282,10 +1276,6 @@ packages:
 
   '@hpcc-js/wasm-zstd@1.12.5':
     resolution: {integrity: sha512-yFCLKgrOL1vfXJFhEkWEK84rH9mMTKP6O/1eYum2W2A69eLrSAeWXv3eh4PPscT6V1QGazr7GZ86gDVilc4JHg==}
-
-  '@humanwhocodes/momoa@3.3.15':
-    resolution: {integrity: sha512-hdgsC0locD2iTog8xzA/gl/d/vlyh0OUj4hWKSrmFA3OOLT9ykxsSCVN8BWuyz0qkunbSGtsPSeJduK7r3hihQ==}
-    engines: {node: '>=18'}
 
   '@inquirer/external-editor@1.0.3':
     resolution: {integrity: sha512-RWbSrDiYmO4LbejWY7ttpxczuwQyZLBUyygsA9Nsv95hpzUWwnNTVQmAq3xuh7vNwCp07UTmE5i11XAEExx4RA==}
@@ -4283,8 +4273,6 @@ snapshots:
       yargs: 17.7.3
 
   '@hpcc-js/wasm-zstd@1.12.5': {}
-
-  '@humanwhocodes/momoa@3.3.15': {}
 
   '@inquirer/external-editor@1.0.3(@types/node@20.19.0)':
     dependencies:

@@ -38,7 +38,6 @@ const WITHOUT_FILE: Readonly<Record<string, (directory: string) => string>> = {
   "@bufbuild/protobuf": (directory) =>
     ["index.js", "wire/varint.js"].map((file) => headerOf(join(directory, "dist/esm", file))).join("\n") + APACHE,
   "@cfworker/json-schema": () => `Copyright (c) Jeremy Danyow\n${MIT}`,
-  "@humanwhocodes/momoa": () => `Copyright Nicholas C. Zakas\n${APACHE}`,
 };
 
 /** Returns the comment at the start of a source file. */

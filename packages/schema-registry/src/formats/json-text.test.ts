@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
-import { InvalidSchemaError } from "./format.ts";
+import { InvalidDataError, InvalidSchemaError } from "./format.ts";
 import { parseJson, printJson } from "./json-text.ts";
+import { LIMITS } from "./limits.ts";
 
 const parsed = (text: string) => parseJson(text, InvalidSchemaError);
 
@@ -23,4 +24,14 @@ test.each(["", "{", '{"a":1,}', "[1] x", "01", "{a:1}", '"\\x"', "NaN", '"a\nb"'
 
 test.each([300, 100_000])("rejects %i levels of nesting", (depth) => {
   expect(() => parsed("[".repeat(depth) + "]".repeat(depth))).toThrow("nested more than");
+});
+
+test("limits the objects and arrays of a schema, but not those of data", { tags: "long" }, () => {
+  const text = `[${"[],".repeat(LIMITS.containers)}0]`;
+  expect(() => parsed(text)).toThrow("more than 400000 objects and arrays");
+  expect(parseJson(text, InvalidDataError).value).toHaveLength(LIMITS.containers + 1);
+});
+
+test("reads non-finite numbers and ignores trailing text only if it is lenient", () => {
+  expect(parseJson("[NaN,-Infinity,+INF]}", InvalidSchemaError, true).value).toEqual(["NaN", "-Infinity", "Infinity"]);
 });

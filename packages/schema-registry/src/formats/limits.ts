@@ -4,6 +4,8 @@ export const LIMITS = {
   schemaBytes: 4 * 1024 * 1024,
   /** The nesting depth of a schema, and of data. */
   depth: 200,
+  /** The number of JSON objects and arrays in a schema. A real schema of the maximum size has at most half as many. */
+  containers: 400_000,
   /** The number of schemas that one schema references, directly or indirectly. */
   references: 1000,
   /** The number of pairs of types that one compatibility check compares. */
