@@ -68,3 +68,4 @@ export { addLostMarkers, readLostMarkers } from "./partitions/replica/lost-marke
 export { restoreRetained } from "./partitions/replica/retained-restore.ts";
 export { ConnectionPace } from "./requests/quotas/connection-pace.ts";
 export { SUBJECT_PREFIX } from "./security/authorization/acls.ts";
+export { DenialLog } from "./security/authorization/denial-log.ts";

@@ -55,7 +55,7 @@ function whyIneffective(name: string, guards: readonly ListenerGuard[]): string 
     const prefixes = listeners.map((listener) => `${ownPrefix(listener.name)}*`).join(", ");
     return (
       `only client listeners (${prefixes}) can be changed dynamically; for the controller or admin listener, ` +
-      "replace the certificate file, which the node reloads"
+      "as for the schema registry, replace the certificate file, which the node reloads"
     );
   }
   const misplacement = misplacementOf(name, listeners);

@@ -60,6 +60,15 @@ export class AdminConnections {
     if (connection !== undefined) connection.response = response;
   }
 
+  /** Closes every connection that is open now, after the response that is being prepared for it, if any. */
+  retireAll(): void {
+    for (const connection of this.#connections.values()) {
+      if (isBusy(connection) && !connection.response!.headersSent)
+        connection.response!.setHeader("connection", "close");
+      else connection.socket.destroy();
+    }
+  }
+
   closeAll(): void {
     for (const { socket } of this.#connections.values()) socket.destroy();
   }

@@ -60,6 +60,11 @@ export class HttpServer {
     return this.#connections.count;
   }
 
+  /** Makes all clients reconnect. A request that is being processed still gets its response. */
+  retireConnections(): void {
+    this.#connections.retireAll();
+  }
+
   /** Stops accepting connections, and closes all of them once no request is being processed. */
   async drain(): Promise<void> {
     this.#server.close();

@@ -45,6 +45,16 @@ describe("the settings of the schema registry", () => {
     expect(certificates.warnings).toContain("rejects all clients");
   });
 
+  it("warns if locking a client out of Kafka could leave it in the registry", () => {
+    const tls = ["chronik.schema.registry.ssl=true", "listeners=SSL://:9092", "ssl.client.auth=required"];
+    const rules = "ssl.principal.mapping.rules=RULE:^CN=(.*)$/$1/";
+    expect(read("auto", ...tls, rules).warnings).toBe("");
+    expect(read("auto", ...tls, `listener.name.ssl.${rules}`).warnings).toContain("a deny ACL can miss them");
+    const both = [tls[0]!, "listeners=SASL_SSL://:9092", SCRAM, "listener.name.sasl_ssl.ssl.client.auth=required"];
+    expect(read("auto", ...both).warnings).toContain("without the certificate that the listener requires");
+    expect(read("auto", ...both, "listener.name.registry.ssl.client.auth=required").warnings).toBe("");
+  });
+
   it("does not choose among several SASL listeners", () => {
     const two = ["listeners=SASL_SSL://:9092,SASL_PLAINTEXT://:9093", SCRAM];
     expect(read("auto", ...two).problems).toContain("must name one of the SASL listeners (SASL_SSL, SASL_PLAINTEXT)");

@@ -18,6 +18,8 @@ export interface SchemaRegistryConfig {
   readonly isPortOptional: boolean;
   /** Null if the registry uses plain HTTP. */
   readonly security: ListenerSecurity | null;
+  /** Whether the registry has a truststore setting with its prefix, and so may trust other CAs on purpose. */
+  readonly hasOwnTruststore?: boolean;
   /** The client listener whose SASL users and tokens the registry accepts. */
   readonly saslListener: string | null;
   /** Whether a request without credentials is served. */
@@ -57,7 +59,11 @@ export function resolveSchemaRegistry(values: NodeConfigValues, context: Context
   if (isOpen && !isLoopback(address.host) && !values["authorizer.class.name"]) {
     warn("does not authenticate its clients: anyone who can reach its port can read, change and delete all schemas");
   }
-  return { address, isPortOptional, security, saslListener: sasl, allowsAnonymous };
+  for (const message of lockoutWarnings(security, sasl, listeners)) warn(message);
+  const hasOwnTruststore = ["location", "certificates"].some((name) =>
+    settings.has(`listener.name.registry.ssl.truststore.${name}`),
+  );
+  return { address, isPortOptional, security, hasOwnTruststore, saslListener: sasl, allowsAnonymous };
 }
 
 /** Returns the TLS settings, whether or not the registry is on, or null for plain HTTP. */
@@ -90,6 +96,34 @@ function parseAddress(text: string): ParsedConfig<Address> {
 
 function authenticates({ protocol, settings }: ListenerSecurity): boolean {
   return protocol.startsWith("SASL_") || (protocol === "SSL" && (settings.get("ssl.client.auth") || "none") !== "none");
+}
+
+/** Returns the ways in which a client could be locked out of Kafka but not out of the registry. */
+function lockoutWarnings(
+  security: ListenerSecurity | null,
+  sasl: string | null,
+  { clientListeners }: ListenerAddresses,
+): string[] {
+  const warnings: string[] = [];
+  const requiresCertificate = (each: ListenerSecurity | null) =>
+    each?.protocol.endsWith("SSL") && each.settings.get("ssl.client.auth") === "required";
+  const saslSecurity = clientListeners.find(({ name }) => name === sasl)?.security ?? null;
+  if (requiresCertificate(saslSecurity) && !requiresCertificate(security)) {
+    warnings.push(
+      `accepts the users of listener ${sasl} without the certificate that the listener requires: ` +
+        "set listener.name.registry.ssl.client.auth=required",
+    );
+  }
+  if (security === null || !authenticates(security)) return warnings;
+  const rulesOf = ({ settings }: ListenerSecurity) => settings.get("ssl.principal.mapping.rules") || "DEFAULT";
+  const mapping = clientListeners.filter((each) => each.security.protocol === "SSL" && authenticates(each.security));
+  if (mapping.length > 0 && mapping.every((each) => rulesOf(each.security) !== rulesOf(security))) {
+    warnings.push(
+      `maps certificates to other principals than listener ${mapping[0]!.name}, so a deny ACL can miss them: ` +
+        "set listener.name.registry.ssl.principal.mapping.rules to the listener's rules",
+    );
+  }
+  return warnings;
 }
 
 /** There is no default among several, because the users of an internal listener must not become valid elsewhere. */

@@ -220,7 +220,8 @@ export class Assembly {
     };
     const toBroker = { config, raftPort, ...own, logger, privateNetwork, broker: () => broker };
     const isAlone = () => isOnlyNode(config, this.machine.diskOf(directory));
-    const network = await startPeerNetwork(membership, { ...toBroker, guards: listeners.guards, isAlone });
+    const guards = [...listeners.guards, ...(this.#registry?.guards ?? [])];
+    const network = await startPeerNetwork(membership, { ...toBroker, guards, isAlone });
     this.#network = network;
     const disk = this.machine.diskOf(directory, this.#observers.onSynced);
     const settings = { listenerSettings: listeners.settings, subjects: this.#registry, ...this.#observers.ports };

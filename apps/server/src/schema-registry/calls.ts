@@ -3,17 +3,24 @@
 import type { SecureContextOptions } from "node:tls";
 import type { LogFields } from "@chronik/broker";
 import type { Address } from "@chronik/common";
-import type { Operation, SchemaLog } from "@chronik/schema-registry";
+import type { Operation, SchemaLog, WriteOutcome } from "@chronik/schema-registry";
 import type { RegistryRequest, RegistryResponse } from "@chronik/schema-registry/serde";
 import type { RegistryCounts } from "../telemetry/registry-metrics.ts";
 
+export interface RegistryTls {
+  readonly context: SecureContextOptions;
+  /** The certificate revocation lists of the Kafka listeners, in PEM format. */
+  readonly revocationLists: readonly string[];
+}
+
 export interface RegistrySettings {
   readonly address: Address;
-  readonly tls: SecureContextOptions | null;
+  readonly tls: RegistryTls | null;
   readonly clientAuth: "none" | "requested" | "required";
   readonly connectionsMax: number;
   /** The `WWW-Authenticate` header. */
   readonly challenge: string;
+  readonly hasAcls: boolean;
   /** Whether clients are authenticated or ACLs apply. If not, the registry never asks the node about a client. */
   readonly controlsAccess: boolean;
   /** Whether to reject a `Host` header that names another machine, as in DNS rebinding. */
@@ -26,6 +33,8 @@ export interface ClientCredentials {
   readonly authorization?: string | undefined;
   /** A client certificate whose chain has been verified, in DER format. */
   readonly certificate?: Uint8Array | undefined;
+  /** Why a certificate that passed the handshake is rejected. No other credential can make up for it. */
+  readonly certificateProblem?: string | undefined;
   /** The IP address of the client. */
   readonly host: string;
 }
@@ -34,6 +43,11 @@ export interface ClientCredentials {
 export interface Client {
   readonly principal: string;
   readonly host: string;
+}
+
+export interface AuditedRequest extends Client {
+  /** The method and the path. */
+  readonly request: string;
 }
 
 /** For whom a request from inside the process is made. `node` is not subject to ACLs. */
@@ -47,8 +61,9 @@ export interface RegistryCalls {
   open(settings: RegistrySettings): void;
   /** Opens the listener and returns its port. */
   listen(port: number): Promise<number>;
-  changeTls(tls: SecureContextOptions): void;
-  subjectsOf(schema: SchemaIdentifier): Promise<readonly string[]>;
+  changeTls(tls: RegistryTls): void;
+  /** Whether the subject has a live version of the schema. */
+  hasSchema(subject: string, schema: SchemaIdentifier): Promise<boolean>;
   request(request: RegistryRequest, caller: Caller): Promise<RegistryResponse>;
   counts(): RegistryCounts;
   /** Closes the listener. Resolves after the responses to the requests in flight. */
@@ -57,9 +72,14 @@ export interface RegistryCalls {
 
 /** Served by the node's thread. */
 export interface NodeCalls extends SchemaLog {
-  /** Returns the principal, or null if the credentials are missing or wrong. */
-  authenticate(credentials: ClientCredentials): Promise<string | null>;
-  filter(client: Client, operation: Operation, subjects: readonly (string | null)[]): readonly (string | null)[];
-  /** @param isLimited Whether the line may be dropped if it is frequent. */
-  log(level: "info" | "warn", message: string, fields: LogFields, isLimited: boolean): void;
+  /** Returns the principal or, if the credentials are missing or wrong, how long to delay the response. */
+  authenticate(credentials: ClientCredentials): Promise<{ readonly principal: string } | { readonly delayMs: number }>;
+  /** Returns for each subject whether the operation is allowed. */
+  allows(client: Client, operation: Operation, subjects: readonly (string | null)[]): Promise<readonly boolean[]>;
+  /** Announces a write to the audit log, before it is appended. */
+  beginWrite(id: number, request: AuditedRequest, changes: readonly string[]): void;
+  endWrite(id: number, outcome: WriteOutcome): void;
+  logDenial(request: AuditedRequest, reason: string): Promise<void>;
+  /** The line is dropped if it is frequent. */
+  log(level: "info" | "warn", message: string, fields: LogFields): Promise<void>;
 }

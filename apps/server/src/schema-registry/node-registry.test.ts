@@ -41,7 +41,7 @@ it("restarts a failed thread on the same port", { tags: "long" }, async () => {
   });
   await registry.listen();
   await workers[0]!.terminate();
-  await expect(registry.subjectsOf({ id: 1 })).rejects.toThrow("the schema registry's thread failed");
+  await expect(registry.counts()).rejects.toThrow("the schema registry's thread failed");
   const url = `${registry.url}/schemas/types`;
   await vi.waitFor(async () => expect(await (await fetch(url)).text()).not.toBe(""), { timeout: 100_000 });
   expect(registry.restarts).toBe(1);

@@ -1,4 +1,4 @@
-import type { SecureContextOptions } from "node:tls";
+import { isDeepStrictEqual } from "node:util";
 import type { BrokerNode, Logger, SubjectDirectory } from "@chronik/broker";
 import { LimitedLog } from "@chronik/broker/internal";
 import { within } from "@chronik/client";
@@ -10,15 +10,18 @@ import { listenError } from "../adapters/tcp-servers.ts";
 import { REGISTRY_LISTENER, REGISTRY_SETTING, type SchemaRegistryConfig } from "../config/schema-registry.ts";
 import type { RegistryCounts } from "../telemetry/registry-metrics.ts";
 import { brokerLog } from "./broker-log.ts";
-import type { Caller, ClientCredentials, NodeCalls, SchemaIdentifier } from "./calls.ts";
+import type { Caller, ClientCredentials, NodeCalls, RegistryTls } from "./calls.ts";
+import { findTrustWarning, registryTlsOf } from "./listener-trust.ts";
+import { RegistryAudit } from "./registry-audit.ts";
 import { type RegistryThread, type StartThread, startThread } from "./registry-thread.ts";
+import { TimeSlicer } from "./time-slicer.ts";
 
 export const REGISTRY_PURPOSE = { what: "schema registry", setting: `${REGISTRY_SETTING} (--schema-registry)` };
 
 /** How long shutdown waits for the responses to requests that were already received. */
 const DRAIN_MS_MAX = 2000;
 const RESTART_DELAY_MS = 1000;
-/** Interval at which a reloaded certificate is passed to the registry's thread. */
+/** Interval at which reloaded certificates and revocation lists are passed to the registry's thread. */
 const TLS_CHECK_INTERVAL_MS = 1000;
 
 type Broker = Pick<BrokerNode, "allowsSubject" | "credentials" | "schemaLog">;
@@ -47,9 +50,12 @@ export class NodeRegistry implements SubjectDirectory {
   readonly #tls: ListenerTls | undefined;
   readonly #authenticator: HttpAuthenticator;
   readonly #limitedLog: LimitedLog;
+  readonly #audit: RegistryAudit;
+  readonly #slicer = new TimeSlicer();
   readonly #tlsTimer: NodeJS.Timeout | undefined;
   #thread: Promise<RegistryThread>;
-  #sentTls: SecureContextOptions | null = null;
+  #sentTls: RegistryTls | null = null;
+  #trustWarning: string | null = null;
   #restartTimer: NodeJS.Timeout | undefined;
   /** Null until the listener is open. */
   #port: number | null = null;
@@ -60,6 +66,7 @@ export class NodeRegistry implements SubjectDirectory {
     this.#options = options;
     this.#tls = tls;
     this.#limitedLog = new LimitedLog({ logger, clock: nodeClock });
+    this.#audit = new RegistryAudit(logger);
     this.#authenticator = new HttpAuthenticator({
       sasl: guards.find(({ listener }) => listener.name === config.saslListener)?.sasl,
       credentials: () => this.#broker().credentials(),
@@ -83,6 +90,12 @@ export class NodeRegistry implements SubjectDirectory {
     return new NodeRegistry(options, tls ?? undefined);
   }
 
+  /** The registry's listener, if it uses TLS. Its clients' certificates must not pass as those of nodes either. */
+  get guards(): readonly ListenerGuard[] {
+    const { security } = this.#options.config;
+    return security ? [{ listener: { name: REGISTRY_LISTENER, security }, tls: this.#tls, sasl: undefined }] : [];
+  }
+
   /** The URL for clients on this host, or null until the listener is open. */
   get url(): string | null {
     const { host } = this.#options.config.address;
@@ -98,6 +111,8 @@ export class NodeRegistry implements SubjectDirectory {
   async listen(): Promise<void> {
     const { config, port: held } = this.#options;
     const { channel } = await this.#thread;
+    // The listeners' dynamic truststores have been applied since the thread started.
+    if (this.#tls !== undefined) this.#sendTls(this.#tls);
     const port = held?.port ?? config.address.port;
     await held?.release();
     try {
@@ -110,14 +125,9 @@ export class NodeRegistry implements SubjectDirectory {
     }
   }
 
-  /** Returns the subjects that have a live version of the schema. Rejects if the registry is unavailable. */
-  async subjectsOf(schema: SchemaIdentifier): Promise<readonly string[]> {
-    return (await this.#thread).channel.call("subjectsOf", schema);
-  }
-
   hasSchema(subject: string, id: number | string, done: (result: boolean | Error) => void): void {
     const schema = typeof id === "number" ? { id } : { guid: id };
-    this.subjectsOf(schema).then((subjects) => done(subjects.includes(subject)), done);
+    this.#thread.then(({ channel }) => channel.call("hasSchema", subject, schema)).then(done, done);
   }
 
   /** Sends a request to the REST API without the network. Rejects if the registry's thread is not running. */
@@ -144,6 +154,7 @@ export class NodeRegistry implements SubjectDirectory {
     clearInterval(this.#tlsTimer);
     this.#tls?.close();
     await (await this.#thread).terminate();
+    this.#audit.abandonWrites();
   }
 
   #urlAt(host: string): string | null {
@@ -152,17 +163,18 @@ export class NodeRegistry implements SubjectDirectory {
   }
 
   async #startThread(): Promise<RegistryThread> {
-    const { config, hasAcls, connectionsMax, startThread: start = startThread } = this.#options;
+    const { config, guards, hasAcls, connectionsMax, startThread: start = startThread } = this.#options;
     const { address, allowsAnonymous, saslListener } = config;
     const clientAuth = this.#tls?.rules.clientAuth ?? "none";
     const thread = await start(this.#calls(), (error) => this.#onThreadExit(error));
-    this.#sentTls = this.#tls?.rules.context ?? null;
+    this.#sentTls = this.#tls === undefined ? null : registryTlsOf(this.#tls, guards);
     const settings = {
       address,
       tls: this.#sentTls,
       clientAuth,
       connectionsMax,
       challenge: this.#authenticator.challenge,
+      hasAcls,
       controlsAccess: hasAcls || !allowsAnonymous || saslListener !== null || clientAuth !== "none",
       checksHost: allowsAnonymous && isLoopback(address.host),
     };
@@ -171,6 +183,7 @@ export class NodeRegistry implements SubjectDirectory {
   }
 
   #onThreadExit(error: Error): void {
+    this.#audit.abandonWrites();
     if (this.#isStopping) return;
     this.restarts++;
     this.#options.logger.error(`${error.message}; restarting it`);
@@ -193,37 +206,43 @@ export class NodeRegistry implements SubjectDirectory {
     }
   }
 
-  #sendTls({ rules: { context } }: ListenerTls): void {
-    if (context === this.#sentTls) return;
-    this.#sentTls = context;
+  #sendTls(tls: ListenerTls): void {
+    const { config, guards, logger } = this.#options;
+    const warning = config.hasOwnTruststore ? null : findTrustWarning(tls, guards);
+    if (warning !== null && warning !== this.#trustWarning) logger.warn(warning);
+    this.#trustWarning = warning;
+    const current = registryTlsOf(tls, guards);
+    if (isDeepStrictEqual(current, this.#sentTls)) return;
+    this.#sentTls = current;
     this.#thread
-      .then(({ channel }) => channel.call("changeTls", context))
+      .then(({ channel }) => channel.call("changeTls", current))
       .catch((error: Error) => this.#warn("cannot change its certificate", error));
   }
 
   #calls(): NodeCalls {
     return {
       ...brokerLog(() => this.#broker()),
-      authenticate: (credentials) => this.#authenticate(credentials),
-      filter: ({ principal, host }, operation, subjects) => {
-        const broker = this.#broker();
-        return subjects.filter((subject) => broker.allowsSubject({ principal, clientHost: host }, operation, subject));
-      },
-      log: (level, message, fields, isLimited) => {
-        if (isLimited) this.#limitedLog.log(level, message, () => fields);
-        else this.#options.logger[level](message, fields);
-      },
+      authenticate: (credentials) => this.#slicer.run(() => this.#authenticate(credentials)),
+      allows: ({ principal, host }, operation, subjects) =>
+        this.#slicer.run(() => {
+          const [broker, client] = [this.#broker(), { principal, clientHost: host }];
+          return subjects.map((subject) => broker.allowsSubject(client, operation, subject));
+        }),
+      beginWrite: (id, request, changes) => this.#audit.beginWrite(id, request, changes),
+      endWrite: (id, outcome) => this.#audit.endWrite(id, outcome),
+      logDenial: (request, reason) => this.#slicer.run(() => this.#audit.logDenial(request, reason)),
+      log: (level, message, fields) => this.#slicer.run(() => this.#limitedLog.log(level, message, () => fields)),
     };
   }
 
-  async #authenticate(credentials: ClientCredentials): Promise<string | null> {
-    const outcome = await this.#authenticator.authenticate(credentials);
-    if ("principal" in outcome) return outcome.principal;
+  async #authenticate(credentials: ClientCredentials): ReturnType<NodeCalls["authenticate"]> {
+    const { host, certificateProblem: failure } = credentials;
+    const outcome = failure === undefined ? await this.#authenticator.authenticate(credentials) : { failure };
+    if ("principal" in outcome) return outcome;
     const { failure: reason } = outcome;
-    if (reason !== null) {
-      this.#limitedLog.log("info", "schema registry authentication failed", () => ({ host: credentials.host, reason }));
-    }
-    return null;
+    if (reason === null) return { delayMs: 0 };
+    this.#limitedLog.log("info", "schema registry authentication failed", () => ({ host, reason }));
+    return { delayMs: this.#authenticator.failureDelayMs };
   }
 
   #broker(): Broker {

@@ -137,7 +137,7 @@ describe("the security of the schema registry", () => {
     expect((await registry.request(list, "node")).body).toBe('["orders-value"]');
     expect((await registry.request(list, { principal: "User:bob", host: "127.0.0.1" })).body).toBe("[]");
     expect((await registry.request(list, { host: "127.0.0.1" })).status).toBe(401);
-    expect(await registry.subjectsOf({ id: 1 })).toEqual(["orders-value"]);
+    expect(await new Promise((done) => registry.hasSchema("orders-value", 1, done))).toBe(true);
 
     await setPassword("secret-2");
     expect([await register("alice:secret-1"), await register("alice:secret-2")]).toEqual([401, 200]);

@@ -4,28 +4,23 @@ import { createServer, request as httpRequest, type IncomingMessage, type Server
 import type { Socket } from "node:net";
 import { duplexPair } from "node:stream";
 import { text } from "node:stream/consumers";
-import type { SecureContextOptions, TLSSocket } from "node:tls";
-import type { LogFields } from "@chronik/broker";
-import { type Permissions, SchemaRegistry } from "@chronik/schema-registry";
+import type { TLSSocket } from "node:tls";
+import { isDeepStrictEqual } from "node:util";
+import { SchemaRegistry } from "@chronik/schema-registry";
 import type { RegistryRequest, RegistryResponse } from "@chronik/schema-registry/serde";
 import { findHostProblem } from "../admin/cross-site.ts";
 import { HttpServer } from "../admin/http-server.ts";
-import type { Caller, ClientCredentials, NodeCalls, RegistryCalls, RegistrySettings } from "./calls.ts";
+import { DisconnectedError } from "./call-slots.ts";
+import type { Caller, ClientCredentials, NodeCalls, RegistryCalls, RegistrySettings, RegistryTls } from "./calls.ts";
 import { Channel, type Port } from "./channel.ts";
+import { ClientCertificates } from "./client-certificates.ts";
+import { RequestGuards } from "./request-guards.ts";
 
 /** Time limit for receiving a whole request, which may contain a large schema. */
 const REQUEST_TIMEOUT_MS = 30_000;
 /** Longer than the idle timeout of common HTTP clients, so that they close first and never use a closing connection. */
 const KEEP_ALIVE_MS = 120_000;
-const LOGGED_PATH_LENGTH_MAX = 300;
 const FORBIDDEN = 403;
-const ALL_PERMISSIONS: Permissions = { filter: async (_operation, subjects) => subjects };
-
-interface Exchange {
-  readonly caller: Caller;
-  /** Set once the caller is authenticated. */
-  principal?: string;
-}
 
 type NodeChannel = Channel<NodeCalls, RegistryCalls>;
 
@@ -38,7 +33,7 @@ export function serveRegistry(port: Port): () => void {
     },
     listen: (listenPort) => server!.listen(listenPort),
     changeTls: (tls) => server!.changeTls(tls),
-    subjectsOf: (schema) => server!.registry.subjectsOf(schema),
+    hasSchema: async (subject, schema) => (await server!.registry.subjectsOf(schema)).includes(subject),
     request: (request, caller) => server!.request(request, caller),
     counts: () => server!.counts(),
     drain: () => server!.drain(),
@@ -49,31 +44,29 @@ export function serveRegistry(port: Port): () => void {
 class RegistryServer {
   readonly registry: SchemaRegistry;
   readonly #settings: RegistrySettings;
-  readonly #node: NodeChannel;
+  readonly #guards: RequestGuards;
   /** Serves requests from inside the process. It never listens on a port. */
   readonly #localServer = createServer((request, response) => this.#handle(request, response));
   readonly #localCallers = new WeakMap<object, Caller>();
-  /** The requests in flight, by id, if access is controlled. */
-  readonly #exchanges = new Map<string | undefined, Exchange>();
   readonly #responses = new Map<number, number>();
-  #nextRequestId = 0;
-  #tls: SecureContextOptions | null;
+  #tls: RegistryTls | null;
+  #certificates: ClientCertificates | null;
   #listener: HttpServer | undefined;
 
   constructor(settings: RegistrySettings, node: NodeChannel) {
     this.#settings = settings;
-    this.#node = node;
+    this.#guards = new RequestGuards(settings, node);
     this.#tls = settings.tls;
-    const { challenge, controlsAccess } = settings;
+    this.#certificates = settings.tls && new ClientCertificates(settings.tls);
     this.registry = new SchemaRegistry({
       log: {
         read: (offset) => node.call("read", offset),
         append: (records, expected) => node.call("append", records, expected),
       },
-      ...(controlsAccess && {
-        authorizer: { challenge, authenticate: ({ authorization }) => this.#authenticate(authorization) },
-      }),
-      onError: (error) => this.#log("warn", "schema registry error", { error: error.message }),
+      onError: (error) => {
+        if (error instanceof DisconnectedError) return;
+        this.#guards.log("warn", "schema registry error", { error: error.message });
+      },
     });
   }
 
@@ -83,20 +76,25 @@ class RegistryServer {
       { host: address.host, port },
       {
         listener: (request, response) => this.#handle(request, response),
-        tls: this.#tls === null ? undefined : () => this.#tls!,
+        tls: this.#certificates === null ? undefined : () => this.#certificates!.context,
         clientAuth,
         connectionsMax,
         requestTimeoutMs: REQUEST_TIMEOUT_MS,
         keepAliveMs: KEEP_ALIVE_MS,
         onEvicted: (host) =>
-          this.#log("warn", `schema registry connection closed: more than ${connectionsMax} are open`, { host }),
+          this.#guards.log("warn", `schema registry connection closed: more than ${connectionsMax} are open`, { host }),
       },
     );
     return this.#listener.port;
   }
 
-  changeTls(tls: SecureContextOptions): void {
+  changeTls(tls: RegistryTls): void {
+    const trustOf = ({ context, revocationLists }: RegistryTls) => [context.ca, context.crl, revocationLists];
+    const isSameTrust = isDeepStrictEqual(trustOf(tls), trustOf(this.#tls!));
     this.#tls = tls;
+    // A new context has new ticket keys, so no earlier session can be resumed.
+    this.#certificates = new ClientCertificates(tls);
+    if (!isSameTrust && this.#settings.clientAuth !== "none") this.#listener?.retireConnections();
   }
 
   async request({ method, path, body }: RegistryRequest, caller: Caller): Promise<RegistryResponse> {
@@ -132,55 +130,22 @@ class RegistryServer {
   }
 
   #handle(request: IncomingMessage, response: ServerResponse): void {
-    const { headers, socket } = request;
-    const exchange: Exchange = { caller: this.#localCallers.get(socket) ?? credentialsOf(request) };
-    response.once("close", () => this.#record(request, response, exchange));
-    if (this.#settings.controlsAccess) {
-      // The authorizer receives only this header, but also needs the certificate or the local caller.
-      const id = String(this.#nextRequestId++);
-      headers.authorization = id;
-      this.#exchanges.set(id, exchange);
-      response.once("close", () => this.#exchanges.delete(id));
-    }
-    const problem = this.#settings.checksHost ? findHostProblem(headers.host ?? "") : null;
-    if (problem === null) return this.registry.handle(request, response);
+    response.once("close", () => this.#count(response));
+    const caller = this.#localCallers.get(request.socket) ?? this.#credentialsOf(request);
+    const options = this.#guards.forRequest(caller, response);
+    const problem = this.#settings.checksHost ? findHostProblem(request.headers.host ?? "") : null;
+    if (problem === null) return this.registry.serve(request, response, options);
+    options.auditor.onDenied(request.method!, problem);
     response.writeHead(FORBIDDEN, { "content-type": "application/json", connection: "close" });
     response.end(JSON.stringify({ error_code: FORBIDDEN, message: problem }));
   }
 
-  async #authenticate(requestId: string | undefined): Promise<Permissions | null> {
-    const exchange = this.#exchanges.get(requestId);
-    if (exchange === undefined) return null;
-    const { caller } = exchange;
-    if (caller === "node") return ALL_PERMISSIONS;
-    const principal = "principal" in caller ? caller.principal : await this.#node.call("authenticate", caller);
-    if (principal === null) return null;
-    exchange.principal = principal;
-    const client = { principal, host: caller.host };
-    return { filter: (operation, subjects) => this.#node.call("filter", client, operation, subjects) };
+  #credentialsOf({ headers: { authorization }, socket }: IncomingMessage): ClientCredentials {
+    const host = (socket.remoteAddress ?? "").replace(/^::ffff:(?=\d+\.)/, "");
+    return { authorization, host, ...this.#certificates?.of(socket as TLSSocket) };
   }
 
-  /** Counts a response, and logs it if the request was denied or changed the registry. */
-  #record({ method, url = "" }: IncomingMessage, response: ServerResponse, exchange: Exchange): void {
-    if (!response.headersSent) return;
-    const { statusCode } = response;
-    this.#responses.set(statusCode, (this.#responses.get(statusCode) ?? 0) + 1);
-    const isRegistration = method === "POST" && /^\/subjects\/[^/]+\/versions\/?(\?|$)/.test(url);
-    const isChange = statusCode < 300 && (isRegistration || method === "PUT" || method === "DELETE");
-    if (!isChange && statusCode !== FORBIDDEN) return;
-    const { caller, principal = "User:ANONYMOUS" } = exchange;
-    const host = caller === "node" ? "" : caller.host;
-    const fields = { principal, host, request: `schema registry ${method} ${url.slice(0, LOGGED_PATH_LENGTH_MAX)}` };
-    this.#log("info", isChange ? "admin change" : "permission denied", fields, !isChange);
+  #count({ headersSent, statusCode }: ServerResponse): void {
+    if (headersSent) this.#responses.set(statusCode, (this.#responses.get(statusCode) ?? 0) + 1);
   }
-
-  #log(level: "info" | "warn", message: string, fields: LogFields, isLimited = true): void {
-    void this.#node.call("log", level, message, fields, isLimited);
-  }
-}
-
-function credentialsOf({ headers: { authorization }, socket }: IncomingMessage): ClientCredentials {
-  const secured = socket as TLSSocket;
-  const certificate = secured.authorized ? secured.getPeerX509Certificate()?.raw : undefined;
-  return { authorization, certificate, host: (socket.remoteAddress ?? "").replace(/^::ffff:(?=\d+\.)/, "") };
 }

@@ -25,6 +25,8 @@ const FAILURE_DELAY_MS = 100;
 export class HttpAuthenticator {
   /** The value of the `WWW-Authenticate` header. */
   readonly challenge: string;
+  /** How long the caller must delay the response to wrong credentials. */
+  readonly failureDelayMs: number;
   readonly #options: HttpAuthenticatorOptions;
   readonly #mechanisms: readonly string[];
   readonly #passwords = new ScramPasswords();
@@ -36,13 +38,12 @@ export class HttpAuthenticator {
   constructor(options: HttpAuthenticatorOptions) {
     this.#options = options;
     this.#mechanisms = options.sasl?.mechanisms ?? [];
+    this.failureDelayMs = options.sasl?.failureDelayMs ?? FAILURE_DELAY_MS;
     const hasOnlyTokens = this.#mechanisms.join() === "OAUTHBEARER";
     this.challenge = hasOnlyTokens ? 'Bearer realm="Chronik"' : 'Basic realm="Chronik", charset="UTF-8"';
   }
 
   /**
-   * Reports a failure only after the listener's `connection.failed.authentication.delay.ms`.
-   *
    * @param client `certificate` must have been verified by the TLS handshake.
    * @throws Error if the credentials cannot be checked now.
    */
@@ -54,13 +55,9 @@ export class HttpAuthenticator {
   }): Promise<HttpAuthentication> {
     const { sasl, allowsAnonymous } = this.#options;
     const { host, authorization, certificate } = client;
-    let outcome: HttpAuthentication;
-    if (authorization && sasl !== undefined) outcome = await this.#checkHeader(authorization, host);
-    else if (certificate !== undefined) outcome = this.#checkCertificate(certificate);
-    else return allowsAnonymous ? { principal: "User:ANONYMOUS" } : { failure: null };
-    if ("failure" in outcome)
-      await new Promise((resolve) => setTimeout(resolve, sasl?.failureDelayMs ?? FAILURE_DELAY_MS));
-    return outcome;
+    if (authorization && sasl !== undefined) return this.#checkHeader(authorization, host);
+    if (certificate !== undefined) return this.#checkCertificate(certificate);
+    return allowsAnonymous ? { principal: "User:ANONYMOUS" } : { failure: null };
   }
 
   #checkCertificate(certificate: Uint8Array): HttpAuthentication {
@@ -89,7 +86,12 @@ export class HttpAuthenticator {
       return { mechanism, credential, password };
     });
     if (checks.some((check) => this.#passwords.isVerified(check))) return true;
-    for (const check of checks) if (await this.#passwords.verify(check, host)) return true;
+    for (const check of checks) {
+      if (!(await this.#passwords.verify(check, host))) continue;
+      // The user may have been deleted or changed while the check waited.
+      const current = this.#options.credentials().scram(check.mechanism, user);
+      if (current !== undefined && Buffer.compare(current.storedKey, check.credential.storedKey) === 0) return true;
+    }
     return false;
   }
 

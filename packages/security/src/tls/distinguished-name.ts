@@ -1,4 +1,5 @@
 /** Formats certificate names as Java does, which is the form used in Kafka ACLs: `CN=alice,O=Example\, Inc`. */
+import { fieldsOf, parts, type Value } from "./der.ts";
 
 /**
  * Returns the distinguished name of a certificate's subject.
@@ -6,16 +7,13 @@
  * @param certificate DER-encoded and already validated by Node.js.
  */
 export function subjectOf(certificate: Uint8Array): string {
-  const [signed] = parts(one(certificate));
-  // The fields are: version (optional), serial number, algorithm, issuer, validity, subject.
-  const fields = parts(signed!);
-  return nameOf(fields[fields[0]!.tag === VERSION ? 5 : 4]!);
+  return nameOf(fieldsOf(certificate).subject);
 }
 
 /**
  * RFC 2253 as in Java's `X500Principal.getName()`: last component first, with attributes that have no keyword in hex.
  */
-function nameOf(name: Value): string {
+export function nameOf(name: Value): string {
   const relative = parts(name).map((set) => parts(set).map(attribute).join("+"));
   return relative.reverse().join(",");
 }
@@ -52,33 +50,8 @@ function escaped(bytes: Uint8Array): string {
   return text.replace(/^[ \r]+|[ \r]+$/g, (spaces) => spaces.replace(/./gs, "\\$&"));
 }
 
-/** DER tags. */
-const VERSION = 0xa0;
-/** UTF8String, PrintableString, T61String, IA5String, GeneralString, UniversalString, BMPString. */
+/** The DER tags of UTF8String, PrintableString, T61String, IA5String, GeneralString, UniversalString, BMPString. */
 const STRINGS: ReadonlySet<number> = new Set([0x0c, 0x13, 0x14, 0x16, 0x1b, 0x1c, 0x1e]);
-
-interface Value {
-  readonly tag: number;
-  readonly content: Uint8Array;
-  readonly whole: Uint8Array;
-}
-
-function parts({ content }: Value): Value[] {
-  const values: Value[] = [];
-  for (let at = 0; at < content.length; at += values.at(-1)!.whole.length) values.push(one(content.subarray(at)));
-  return values;
-}
-
-/** Parses the first DER value. The certificate fields read here never have multi-byte tags. */
-function one(bytes: Uint8Array): Value {
-  const first = bytes[1] ?? 0;
-  const lengthBytes = first < 0x80 ? 0 : first & 0x7f;
-  let length = lengthBytes === 0 ? first : 0;
-  for (const byte of bytes.subarray(2, 2 + lengthBytes)) length = length * 256 + byte;
-  const begin = 2 + lengthBytes;
-  const content = bytes.subarray(begin, begin + length);
-  return { tag: bytes[0] ?? 0, content, whole: bytes.subarray(0, begin + length) };
-}
 
 function dotted(identifier: Uint8Array): string {
   const numbers: number[] = [];

@@ -11,6 +11,7 @@ import { REGISTRY_LISTENER } from "../../config/schema-registry.ts";
 import { shareOpenFiles } from "../../node/open-files.ts";
 import { logStartupWarnings } from "../../node/startup-warnings.ts";
 import { hasStoredPeers, isOnlyNode } from "../../node/stored-peers.ts";
+import { findTrustWarning } from "../../schema-registry/listener-trust.ts";
 import { configSourcesOf, type StartFlags } from "../flags.ts";
 import { topicsAtStart } from "../start/topics-at-start.ts";
 
@@ -80,6 +81,17 @@ async function validateSecurity(config: NodeConfig): Promise<Findings> {
       return guard.tls;
     });
   }
+  const registry = config.schemaRegistry;
+  if (registry?.security) {
+    const listener = { name: REGISTRY_LISTENER, security: registry.security };
+    await attempt(async () => {
+      const guard = await openListenerGuard(listener, tools);
+      const warning = registry.hasOwnTruststore ? null : findTrustWarning(guard.tls!, guards);
+      if (warning !== null) warn(warning);
+      guards.push(guard);
+      return guard.tls;
+    });
+  }
   if (config.raftSecurity.protocol !== "PLAINTEXT") {
     const isAlone = () => isOnlyNode(config, makeNodeDisk(rejectWrites));
     await attempt(() => openPeerSecurity({ config, guards, clusterId: config.clusterId ?? "", logger, isAlone }));
@@ -88,8 +100,6 @@ async function validateSecurity(config: NodeConfig): Promise<Findings> {
   if (config.adminListener !== null && security !== null) {
     await attempt(() => ListenerTls.open({ listener: ADMIN_LISTENER, security, logger, ignoresClientAuth: true }));
   }
-  const registry = config.schemaRegistry?.security;
-  if (registry) await attempt(() => ListenerTls.open({ listener: REGISTRY_LISTENER, security: registry, logger }));
   return { problems, warnings };
 }
 

@@ -45,6 +45,17 @@ describe("SubjectAuthorizer", () => {
     expect(allowed(granted, "orders-value")).toEqual(["delete"]);
   });
 
+  it("locks out a client that is denied everything on the cluster and on all topics", () => {
+    const cluster = acl("kafka-cluster", ALL_OPERATIONS, { ...DENY, resourceType: RESOURCE_TYPE.cluster });
+    const open = [cluster, acl("Subject:", ALL_OPERATIONS, { ...PREFIXED, principal: "User:*" })];
+    for (const subject of ["orders-value", "com.example.Money"]) {
+      expect(allowed(open, subject)).toEqual(OPERATIONS);
+      expect(allowed([...open, acl("*", ALL_OPERATIONS, { ...DENY, host: "10.0.0.2" })], subject)).toEqual(OPERATIONS);
+      expect(allowed([...open, acl("*", ALL_OPERATIONS, DENY)], subject)).toEqual([]);
+      expect(allowed([cluster, acl("*", ALL_OPERATIONS, DENY)], subject, true)).toEqual([]);
+    }
+  });
+
   it("allows everyone only if neither the subject nor its topic has an ACL", () => {
     const bob = { principal: "User:bob" };
     expect(allowed([], "orders-value", true)).toEqual(OPERATIONS);

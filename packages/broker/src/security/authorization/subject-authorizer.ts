@@ -9,8 +9,17 @@ import type { AclOptions } from "../../config/index.ts";
 import { PersistentMap } from "../../metadata/index.ts";
 import type { RequestOrigin, ResourceOperation } from "../../ports.ts";
 import { AclIndex, type Finding } from "./acl-index.ts";
-import { CLUSTER, OPERATION, PERMISSION, RESOURCE_TYPE, readAcl, SUBJECT_PREFIX } from "./acls.ts";
-import { hostAt } from "./hosts.ts";
+import {
+  ALL_OPERATIONS,
+  ANY_RESOURCE,
+  CLUSTER,
+  OPERATION,
+  PERMISSION,
+  RESOURCE_TYPE,
+  readAcl,
+  SUBJECT_PREFIX,
+} from "./acls.ts";
+import { type Host, hostAt } from "./hosts.ts";
 
 export type SubjectOperation = Extract<
   ResourceOperation,
@@ -31,13 +40,18 @@ const TOPIC_SUBJECT = /^([\w.-]+)-(?:key|value)$/;
 
 type Client = Pick<RequestOrigin, "principal" | "clientHost">;
 
-/** Decides by the ACLs of a subject. If none matches, `T-key` and `T-value` follow the ACLs of the topic `T`. */
+/**
+ * Decides by the ACLs of a subject. If none matches, `T-key` and `T-value` follow the ACLs of the topic `T`. A client
+ * that is denied everything on the cluster and on all topics is locked out, whatever the ACLs of a subject allow.
+ */
 export class SubjectAuthorizer {
   readonly #options: AclOptions;
   readonly #acls: () => PersistentMap<string>;
   readonly #subjects = new AclIndex();
   readonly #others = new AclIndex();
   #indexed: PersistentMap<string> = PersistentMap.of();
+  /** The last client address, parsed. A list checks many subjects for one client. */
+  #host: { readonly text: string; readonly parsed: Host } | undefined;
 
   /** @param acls Returns the current ACLs. */
   constructor(options: AclOptions, acls: () => PersistentMap<string>) {
@@ -49,10 +63,16 @@ export class SubjectAuthorizer {
   allows(client: Client, operation: SubjectOperation, subject: string | null): boolean {
     if (this.#options.superUsers.has(client.principal)) return true;
     this.#refresh();
-    const origin = { principal: client.principal, host: hostAt(client.clientHost) };
+    const { principal, clientHost } = client;
+    if (this.#host?.text !== clientHost) this.#host = { text: clientHost, parsed: hostAt(clientHost) };
+    const host = this.#host.parsed;
+    const isDeniedAll = (resourceType: number, name: string): boolean =>
+      this.#others.find({ principal, host, operation: ALL_OPERATIONS, resourceType }, name).acl?.permissionType ===
+      PERMISSION.deny;
+    if (isDeniedAll(RESOURCE_TYPE.cluster, CLUSTER) && isDeniedAll(RESOURCE_TYPE.topic, ANY_RESOURCE)) return false;
     const find = (index: AclIndex, resourceType: number, name: string): Finding => {
       const [own, ...implying] = GRANTED_BY[operation].map((each) =>
-        index.find({ ...origin, operation: OPERATION[each], resourceType }, name),
+        index.find({ principal, host, operation: OPERATION[each], resourceType }, name),
       );
       return own!.acl === null ? (implying.find(isAllowed) ?? own!) : own!;
     };
