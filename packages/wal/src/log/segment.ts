@@ -32,7 +32,7 @@ const ENTRIES_TRIED_MAX = 64;
  * - An index entry is only a hint and is checked against its batch before use. Wrong entries, or entries lost in a
  *   power failure, are rebuilt, so the indexes need no sync.
  * - `maxTimestamp` must be exact, because retention depends on it. It comes only from verified batches.
- * - Corruption in deleted batches does not affect the other batches. Nothing reports or repairs it.
+ * - Corruption in deleted batches does not affect the other batches. Alone, it is neither reported nor repaired.
  */
 export class Segment {
   readonly baseOffset: number;

@@ -9,14 +9,12 @@ import { StateSnapshots } from "../log/state-snapshots.ts";
 import type { StateSnapshot } from "../log/types.ts";
 import type { BatchFrame, BatchFraming, Disk } from "../ports.ts";
 import type { CorruptStoredBatch } from "../recovery/kept-batches.ts";
-import { frameAt, nextIntactBatch, type ScanPosition, type SearchedSegment } from "../scrub/next-batch.ts";
+import { frameAt, isOneBatch, nextIntactBatch, type ScanPosition, type SearchedSegment } from "../scrub/next-batch.ts";
 import { type Scan, ScanReader, verdictOf } from "../scrub/scan.ts";
 import { openSalvaging } from "./open-salvaging.ts";
 import { isEndLost } from "./plan-truncation.ts";
 
 const STEP_BYTES = 1024 * 1024;
-/** A larger range is not read into memory to test whether it is one batch. */
-const ONE_BATCH_BYTES_MAX = 128 * 1024 * 1024;
 
 /** A plan for removing only the corrupt batches of a log. All other records keep their offsets. */
 export interface DropPlan {
@@ -110,7 +108,9 @@ function* walk(
       const end = yield* nextIntactBatch(searched, at);
       const range = { ...at, endOffset: end.offset, endPosition: end.position };
       found.ranges.push(range);
-      const smallestBatchBytes = (yield* smallestBatchIn(searched, range)) ?? (yield* sizeIfOneBatch(searched, range));
+      const smallestBatchBytes =
+        (yield* smallestBatchIn(searched, range)) ??
+        ((yield* isOneBatch(searched, at, end)) ? end.position - at.position : null);
       visitor.corrupt({ ...range, smallestBatchBytes });
       at = end;
     }
@@ -129,13 +129,4 @@ function* smallestBatchIn(searched: SearchedSegment, range: CorruptRange): Scan<
     position += frame.sizeBytes;
   }
   return position === range.endPosition && offset === range.endOffset ? smallest : null;
-}
-
-/** Returns the size of the range if its checksum proves that it is one batch with a corrupt header, and else null. */
-function* sizeIfOneBatch({ reader, framing }: SearchedSegment, range: CorruptRange): Scan<number | null> {
-  const sizeBytes = range.endPosition - range.position;
-  if (framing.stamp === undefined || sizeBytes < framing.headerBytes || sizeBytes > ONE_BATCH_BYTES_MAX) return null;
-  const batch = (yield* reader.read(range.position, sizeBytes)).slice();
-  framing.stamp(batch, { baseOffset: range.offset, lastOffset: range.endOffset - 1, leaderEpoch: 0 });
-  return framing.verify(batch) ? sizeBytes : null;
 }
