@@ -73,6 +73,18 @@ const BLOCKS_ON_LAST_DELIVERY = `
     worker.on(event, () => worker.close().then(() => console.log(JSON.stringify(event))));
   }`;
 
+const THROWS_AFTER_LOSING_ITS_LOCK = `
+  import { once } from "node:events";
+  import { Worker } from "@chronik/queue";
+  const [topic, brokers] = process.argv.slice(1);
+  const worker = new Worker(topic, async ({ attemptsMade, deliveryCount, signal }) => {
+    if (deliveryCount > 1) return void worker.close().then(() => console.log(attemptsMade));
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 2000);
+    if (!signal.aborted) await once(signal, "abort");
+    signal.throwIfAborted();
+  }, { brokers });
+  worker.on("lockLost", () => {});`;
+
 async function runApplication(source: string, topic: string, brokers: string[]): Promise<unknown> {
   const args = ["--input-type=module", "--eval", source, topic, brokers.join()];
   const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: import.meta.dirname, timeout: 60_000 });
@@ -81,14 +93,16 @@ async function runApplication(source: string, topic: string, brokers: string[]):
 
 it("neither strands waiting jobs nor reports a dead one as completed if a handler outlasts the locks", async () => {
   const { brokers } = await openNode();
-  const run = async (source: string, topic: string, attempts: number) => {
+  const run = async (source: string, topic: string, attempts: number, options = {}) => {
     const queue = openQueue(topic, { brokers });
     await queue.setup({ lockDuration: 1000, partitions: 1, attempts });
-    await queue.add(0);
+    await queue.add(0, options);
     return runApplication(source, topic, brokers);
   };
   const runs = [run(BLOCKS_DURING_RENEWAL, "waiting", 5), run(BLOCKS_ON_LAST_DELIVERY, "last", 2)];
-  expect(await Promise.all(runs)).toEqual([4, "lockLost"]);
+  // A lost lock is not an attempt of a job with its own backoff.
+  runs.push(run(THROWS_AFTER_LOSING_ITS_LOCK, "lost", 5, { attempts: 2, backoff: 0 }));
+  expect(await Promise.all(runs)).toEqual([4, "lockLost", 0]);
 });
 
 it("does not repeat jobs that block consecutive turns of the event loop and then await", async () => {

@@ -235,7 +235,7 @@ export class ShareConsumer {
   }
 
   #acknowledge(lock: RecordLock, type: Acknowledgement): Promise<void> {
-    if (type === "release" && this.#released.add(lock.key).size > REMEMBERED_RELEASES_MAX) {
+    if (type === "release" && lock.loss === null && this.#released.add(lock.key).size > REMEMBERED_RELEASES_MAX) {
       this.#released.delete(this.#released.values().next().value!);
     }
     const outcome = lock.acknowledge(type).finally(() => this.#finish(lock));
