@@ -82,7 +82,7 @@ export async function applyReset({ cluster, body }: ApiRequest, [group]: readonl
   const topicIds = given.offsets.flatMap(({ topic, topicId }) =>
     topicId === undefined ? [] : [[topic, topicId] as const],
   );
-  await requireTopicIds(cluster, new Map(topicIds));
+  await requireTopicIds(cluster, topicIds);
   await checkOffsets(cluster, offsets);
   await exclusively(`group ${group}`, async () => {
     await checkCommitted(cluster, group!, given);

@@ -24,3 +24,9 @@ it("tolerates a minority that is unreachable or cut off", async () => {
   await expect(check(has(SEEN), has(SEEN), null)).resolves.toBeUndefined();
   await expect(check(has(SEEN), has(SEEN), has(OTHER, true))).resolves.toBeUndefined();
 });
+
+it("checks every id of a topic that is named several times", async () => {
+  const cluster = { brokers: async () => [0], request: async () => has(OTHER) } as unknown as Cluster;
+  const seen = [SEEN, OTHER].map((id) => ["orders", id] as const);
+  await expect(requireTopicIds(cluster, seen)).rejects.toMatchObject({ status: 409 });
+});

@@ -9,16 +9,19 @@ const TIMEOUT_MS = 3000;
  * Checks that names still belong to the topics that the viewer has seen. Kafka's requests identify a topic by its name.
  * All nodes are asked, because one that was paused does not know yet that its metadata is outdated.
  *
- * @param expected The id for each name, in either of the forms that the API returns.
+ * @param seen Pairs of a name and an id, which has either of the forms that the API returns.
  * @throws RequestError if a topic was deleted and created again, or if too few nodes can rule that out.
  */
-export async function requireTopicIds(cluster: Cluster, expected: ReadonlyMap<string, string>): Promise<void> {
+export async function requireTopicIds(cluster: Cluster, seen: Iterable<readonly [string, string]>): Promise<void> {
+  const expected = new Map<string, Set<string>>();
+  for (const [name, id] of seen) expected.set(name, (expected.get(name) ?? new Set<string>()).add(id));
   if (expected.size === 0) return;
   const nodes = await cluster.brokers();
   const responses = await Promise.all(nodes.map((node) => describeOn(cluster, node, [...expected.keys()])));
   const current = responses.filter((response) => response !== null).filter(({ mayBeOutdated }) => !mayBeOutdated);
   for (const { name, errorCode, topicId } of current.flatMap(({ topics }) => topics)) {
-    if (errorCode !== errorCodes.NONE || [topicId, uuidToBase64(topicId)].includes(expected.get(name!)!)) continue;
+    const forms = [topicId, uuidToBase64(topicId)];
+    if (errorCode !== errorCodes.NONE || [...expected.get(name!)!].every((id) => forms.includes(id))) continue;
     throw new RequestError(409, `topic ${name} was deleted and created again; check the new topic first`);
   }
   if (current.length * 2 > nodes.length) return;

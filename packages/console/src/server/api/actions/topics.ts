@@ -56,5 +56,5 @@ async function confirmTopic({ cluster, query }: ApiRequest, name: string): Promi
   const topicId = query.get("topicId");
   if (topicId === null) return;
   await describeTopic(cluster, name);
-  await requireTopicIds(cluster, new Map([[name, topicId]]));
+  await requireTopicIds(cluster, [[name, topicId]]);
 }
