@@ -26,6 +26,7 @@ const CODES = {
   notPermitted: 42205,
   referenced: 42206,
   invalidSubject: 42208,
+  overloaded: 429,
   internal: 500,
   storeFailed: 50001,
   timedOut: 50002,

@@ -19,6 +19,8 @@ export interface LogPage {
   readonly nextOffset: number;
   /** The end of the committed records. It covers every append that was acknowledged before the read began. */
   readonly endOffset: number;
+  /** The highest id that {@link SchemaLog.recordHighestId} has recorded, or 0. Absent if the log cannot record it. */
+  readonly highestId?: number;
 }
 
 /** The end of a log, as a reader has seen it. */
@@ -41,6 +43,11 @@ export interface SchemaLog {
    * Resolves to false without writing if the log has changed.
    */
   append(records: readonly LogRecord[], expected: LogPosition): Promise<boolean>;
+  /**
+   * Stores an id where it survives the loss of the log's records, so that it is not issued again. Resolves to false
+   * without storing it if `logId` is outdated. Required if pages have a `highestId`.
+   */
+  recordHighestId?(id: number, logId: string): Promise<boolean>;
 }
 
 /** What a request does: read schemas, register them, delete them, or read or change compatibility and mode. */

@@ -1,6 +1,7 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { Call, readSubject } from "./api/call.ts";
-import { negotiateContentType, readBody, rejectBrowserWrite, send } from "./api/http.ts";
+import { negotiateContentType, readBody, rejectBrowserWrite, send, toBytes } from "./api/http.ts";
+import { type Lease, RequestBudget } from "./api/request-budget.ts";
 import { describeRequest, findRoute } from "./api/routes.ts";
 import { RegistryError } from "./errors.ts";
 import { InvalidSchemaError } from "./formats/format.ts";
@@ -34,6 +35,8 @@ export class SchemaRegistry {
   readonly #authorizer: Authorizer | undefined;
   readonly #onError: (error: Error) => void;
   readonly #runTask: RunTask;
+  /** Separate, so that requests that wait for the parser or the log cannot lock out readers. */
+  readonly #budgets = { reads: new RequestBudget(), others: new RequestBudget() };
 
   constructor({ log, authorizer, onError = (error) => process.emitWarning(error), runTask }: SchemaRegistryOptions) {
     const runner = new SchemaTaskRunner();
@@ -49,9 +52,7 @@ export class SchemaRegistry {
   /** Like {@link handle}, with options for this request. */
   serve(request: IncomingMessage, response: ServerResponse, options: RequestOptions = {}): void {
     const { authorizer = this.#authorizer, auditor } = options;
-    this.#respond(request, response, { authorizer, auditor })
-      .then((body) => send(response, 200, body))
-      .catch((error: unknown) => this.#fail(request, response, error, { authorizer, auditor }));
+    void this.#serve(request, response, { authorizer, auditor });
   }
 
   /** Reads the log to its end. Optional, because requests do the same. Rejects if the log is unavailable. */
@@ -72,7 +73,27 @@ export class SchemaRegistry {
     this.#store.close();
   }
 
-  async #respond(request: IncomingMessage, response: ServerResponse, options: RequestOptions): Promise<unknown> {
+  async #serve(request: IncomingMessage, response: ServerResponse, options: RequestOptions): Promise<void> {
+    const isRead = request.method === "GET" || request.method === "HEAD";
+    let lease: Lease | undefined;
+    const release = (): void => lease?.release();
+    try {
+      lease = this.#budgets[isRead ? "reads" : "others"].open();
+      const bytes = toBytes(await this.#respond(request, response, options, lease));
+      // A change cannot be rejected any more, and its response is about as large as its request.
+      if (isRead) lease.charge(bytes.length);
+      send(response, 200, bytes, release);
+    } catch (error) {
+      this.#fail(request, response, error, options, release);
+    }
+  }
+
+  async #respond(
+    request: IncomingMessage,
+    response: ServerResponse,
+    options: RequestOptions,
+    lease: Lease,
+  ): Promise<unknown> {
     const { authorizer, auditor } = options;
     negotiateContentType(request, response);
     rejectBrowserWrite(request);
@@ -92,7 +113,7 @@ export class SchemaRegistry {
     if (operation) await call.authorize(operation, [call.subject]);
     if (route.method === "POST" || route.method === "PUT") {
       const wasComplete = request.complete;
-      call.body = await readBody(request);
+      call.body = await readBody(request, lease);
       // A client must not outlast its credentials or permissions by holding back the body.
       if (authorizer && !wasComplete) {
         await authenticate(authorizer, request);
@@ -105,16 +126,23 @@ export class SchemaRegistry {
       call.subject = readSubject(alias);
       await call.authorize(operation, [call.subject]);
     }
-    return call.parser.settle(() => route.handler(call));
+    const respond = (): Promise<unknown> => call.parser.settle(() => route.handler(call));
+    return route.catchesUp ? this.#store.withIdsRecorded(respond) : respond();
   }
 
-  #fail(request: IncomingMessage, response: ServerResponse, error: unknown, options: RequestOptions): void {
+  #fail(
+    request: IncomingMessage,
+    response: ServerResponse,
+    error: unknown,
+    options: RequestOptions,
+    done: () => void,
+  ): void {
     const known = error instanceof InvalidSchemaError ? invalidSchema(error.message) : error;
     const { status, code, message } =
       known instanceof RegistryError ? known : new RegistryError("internal", "Internal Server Error");
     if (status === 401) response.setHeader("WWW-Authenticate", options.authorizer!.challenge);
     if (status === 403) options.auditor?.onDenied(describeRequest(request.method, request.url), message);
-    send(response, status, { error_code: code, message });
+    send(response, status, toBytes({ error_code: code, message }), done);
     if (status >= 500) this.#onError(error instanceof Error ? error : new Error(String(error)));
   }
 }

@@ -24,49 +24,75 @@ class FaultyLog implements SchemaLog {
   /** Every record that was ever appended. */
   readonly history: StoredRecord[] = [];
   failureRate = 0.1;
-  readonly #random: SeededRandom;
-  #records: StoredRecord[] = [];
+  protected ids: { highestId?: number } = {};
+  protected readonly random: SeededRandom;
+  protected logId = "log";
+  protected records: StoredRecord[] = [];
 
   constructor(random: SeededRandom) {
-    this.#random = random;
+    this.random = random;
   }
 
   read(offset: number): Promise<LogPage> {
-    return this.#call(() => {
-      const rest = this.#records.filter((record) => record.offset >= offset);
-      const size = this.#random.between(1, 40);
+    return this.call(() => {
+      const rest = this.records.filter((record) => record.offset >= offset);
+      const size = this.random.between(1, 40);
       const endOffset = this.history.length;
-      return { logId: "log", records: rest.slice(0, size), nextOffset: rest[size]?.offset ?? endOffset, endOffset };
+      return {
+        logId: this.logId,
+        records: rest.slice(0, size),
+        nextOffset: rest[size]?.offset ?? endOffset,
+        endOffset,
+        ...this.ids,
+      };
     });
   }
 
   append(records: readonly LogRecord[], expected: LogPosition): Promise<boolean> {
-    return this.#call(() => {
-      if (expected.offset !== this.history.length) return false;
+    return this.call(() => {
+      if (expected.logId !== this.logId || expected.offset !== this.history.length) return false;
       const stored = records.map((record, index) => ({ ...record, offset: expected.offset + index }));
       this.history.push(...stored);
-      this.#records.push(...stored);
+      this.records.push(...stored);
       return true;
     });
   }
 
   compact({ removesTombstones }: { removesTombstones: boolean }): void {
-    const latest = new Map(this.#records.map((record) => [String(record.key), record]));
-    this.#records = this.#records.filter(
+    const latest = new Map(this.records.map((record) => [String(record.key), record]));
+    this.records = this.records.filter(
       (record) => latest.get(String(record.key)) === record && !(removesTombstones && record.value === null),
     );
   }
 
   /** A call that fails may have taken effect, may take effect later, or may never take effect. */
-  async #call<T>(action: () => T): Promise<T> {
-    await sleep(this.#random.below(10));
-    if (this.#random.chance(this.failureRate)) {
-      this.#random.pick([action, () => setTimeout(action, this.#random.below(LATE_MS_MAX)), () => {}])();
+  protected async call<T>(action: () => T): Promise<T> {
+    await sleep(this.random.below(10));
+    if (this.random.chance(this.failureRate)) {
+      this.random.pick([action, () => setTimeout(action, this.random.below(LATE_MS_MAX)), () => {}])();
       throw new Error("connection lost");
     }
     const result = action();
-    await sleep(this.#random.below(10));
+    await sleep(this.random.below(10));
     return result;
+  }
+}
+
+/** Loses committed records, as in an unclean election, but not the highest id. */
+class LossyLog extends FaultyLog {
+  protected override ids = { highestId: 0 };
+
+  recordHighestId(id: number, logId: string): Promise<boolean> {
+    return this.call(() => {
+      if (logId === this.logId) this.ids.highestId = Math.max(this.ids.highestId, id);
+      return logId === this.logId;
+    });
+  }
+
+  loseTail(): void {
+    this.history.length = Math.max(0, this.history.length - this.random.between(1, 3));
+    this.records = [...this.history];
+    this.logId += "'";
   }
 }
 
@@ -177,13 +203,45 @@ async function simulate(seed: number): Promise<void> {
   for (const registry of [...nodes, start()]) expect(await describe(registry)).toEqual(expected);
 }
 
+/** No id that a client has seen ever stands for another schema, and the registries agree in the end. */
+async function simulateLosses(seed: number): Promise<void> {
+  const random = new SeededRandom(seed);
+  const log = new LossyLog(random);
+  const start = () => new SchemaRegistry({ log, onError: () => {} });
+  const nodes = [start(), start(), start()];
+  const seen = new Map<number, string>();
+
+  async function step(): Promise<void> {
+    const choice = random.below(100);
+    if (choice < 12) return log.loseTail();
+    if (choice < 20) return nodes.splice(random.below(3), 1, start())[0]!.close();
+    const size = random.between(1, 12);
+    const line = `POST /subjects/s${size}${choice < 70 ? "/versions" : ""}`;
+    const result = await send<Registered>(random.pick(nodes), line, fixed(size));
+    if (typeof result === "number") return void expect([40401, 50001, 50002]).toContain(result);
+    expect(seen.get(result.id) ?? result.schema, `id ${result.id}`).toBe(result.schema);
+    seen.set(result.id, result.schema);
+  }
+
+  const clients = Array.from({ length: 4 }, async () => {
+    for (let count = 0; count < 25; count++) await step();
+  });
+  await run(Promise.all(clients));
+  log.failureRate = 0;
+  const views = await run(Promise.all([...nodes, start()].map((registry) => send(registry, "GET /schemas"))));
+  expect(seen.size).toBeGreaterThan(5);
+  for (const view of views) expect(view).toEqual(views[0]);
+}
+
 async function simulateSeeds(first: number, last: number): Promise<void> {
   vi.useFakeTimers({ toFake: ["setTimeout", "performance"] });
   onTestFinished(() => void vi.useRealTimers());
   for (let seed = first; seed <= last; seed++) {
-    await simulate(seed).catch((cause: unknown) => {
-      throw new Error(`seed ${seed} failed`, { cause });
-    });
+    await simulate(seed)
+      .then(() => simulateLosses(seed))
+      .catch((cause: unknown) => {
+        throw new Error(`seed ${seed} failed`, { cause });
+      });
   }
 }
 

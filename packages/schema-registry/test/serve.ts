@@ -2,18 +2,29 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { onTestFinished } from "vitest";
-import { type Authorizer, MemorySchemaLog, type SchemaLog, SchemaRegistry } from "../src/index.ts";
+import {
+  type Authorizer,
+  MemorySchemaLog,
+  type SchemaLog,
+  SchemaRegistry,
+  type SchemaRegistryOptions,
+} from "../src/index.ts";
 
 /** Sends a request such as `GET /subjects`, and resolves to the response body or to the error code. */
 export type Send = (line: string, body?: object, headers?: object) => Promise<unknown>;
 
 /** Serves a registry until the test ends. */
-export async function serve(
+export function serve(
   log: SchemaLog = new MemorySchemaLog(),
   authorizer?: Authorizer,
   onError: (error: Error) => void = () => {},
 ): Promise<Send> {
-  const server = createServer(new SchemaRegistry({ log, authorizer, onError }).handle).listen(0, "127.0.0.1");
+  return serveWith({ log, authorizer, onError });
+}
+
+export async function serveWith(options: Partial<SchemaRegistryOptions>): Promise<Send> {
+  const registry = new SchemaRegistry({ log: new MemorySchemaLog(), onError: () => {}, ...options });
+  const server = createServer(registry.handle).listen(0, "127.0.0.1");
   await once(server, "listening");
   onTestFinished(() => void server.close().closeAllConnections());
   return async (line, body, headers) => {

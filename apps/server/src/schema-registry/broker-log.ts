@@ -2,7 +2,7 @@ import type { BrokerNode, SchemaLogPage } from "@chronik/broker";
 import type { SchemaLog } from "@chronik/schema-registry";
 
 /** Adapts the broker's `_schemas` log to the registry's port. */
-export function brokerLog(broker: () => Pick<BrokerNode, "schemaLog">): SchemaLog {
+export function brokerLog(broker: () => Pick<BrokerNode, "schemaLog">): Required<SchemaLog> {
   return {
     async read(offset) {
       const page = await settled<SchemaLogPage>((done) => broker().schemaLog.read(offset, done));
@@ -10,6 +10,7 @@ export function brokerLog(broker: () => Pick<BrokerNode, "schemaLog">): SchemaLo
       return { ...page, records };
     },
     append: (records, expected) => settled<boolean>((done) => broker().schemaLog.append(records, expected, done)),
+    recordHighestId: (id, logId) => settled<boolean>((done) => broker().schemaLog.recordHighestId(id, logId, done)),
   };
 }
 

@@ -71,7 +71,7 @@ export interface RegistryCalls {
 }
 
 /** Served by the node's thread. */
-export interface NodeCalls extends SchemaLog {
+export interface NodeCalls extends Required<SchemaLog> {
   /** Returns the principal or, if the credentials are missing or wrong, how long to delay the response. */
   authenticate(credentials: ClientCredentials): Promise<{ readonly principal: string } | { readonly delayMs: number }>;
   /** Returns for each subject whether the operation is allowed. */

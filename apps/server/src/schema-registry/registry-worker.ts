@@ -1,5 +1,14 @@
-// The worker thread of `RegistryThread`.
-import { parentPort } from "node:worker_threads";
+// The worker thread of `RegistryThread`, and its own workers, which parse schemas.
+import { parentPort, Worker, workerData } from "node:worker_threads";
+import { PARSER_HEAP_MB, ParserThreads, serveParser } from "./parser-threads.ts";
 import { serveRegistry } from "./serve-registry.ts";
 
-if (parentPort !== null) serveRegistry(parentPort);
+const PARSER = "parser";
+
+function startParser(): Worker {
+  const resourceLimits = { maxOldGenerationSizeMb: PARSER_HEAP_MB };
+  return new Worker(new URL(import.meta.url), { workerData: PARSER, resourceLimits });
+}
+
+if (parentPort !== null && workerData === PARSER) serveParser(parentPort);
+else if (parentPort !== null) serveRegistry(parentPort, new ParserThreads(startParser).run);

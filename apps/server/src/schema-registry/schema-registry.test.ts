@@ -54,12 +54,14 @@ async function startMember(configs: ConfigValues, protocol: string) {
 }
 
 describe("the option schemaRegistry", () => {
-  it("tells clients what to change if a producer has created _schemas without compaction", async () => {
+  it("uses a topic _schemas that a client has created, and closes it to producers with its first write", async () => {
     const kafka = await closing(startNode({ memory: true, schemaRegistry: true, topics: ["_schemas"] }));
-    expect(await send(kafka.schemaRegistryUrl + VERSIONS, { body: STRING })).toMatchObject({
-      status: 500,
-      json: { message: expect.stringContaining("set cleanup.policy=compact") },
-    });
+    const key = { keytype: "SCHEMA", subject: "copied", version: 1, magic: 1 };
+    const copy = (id: number) =>
+      kafka.produce("_schemas", [{ key: JSON.stringify(key), value: JSON.stringify({ ...key, id, schema: '"int"' }) }]);
+    await copy(7);
+    expect((await send(kafka.schemaRegistryUrl + VERSIONS, { body: STRING })).json).toMatchObject({ id: 8 });
+    await expect(copy(8)).rejects.toThrow(/only the schema registry writes to _schemas|POLICY_VIOLATION/);
   });
 
   it("keeps the schemas and the URL across a restart, and copies them to a fork", async () => {

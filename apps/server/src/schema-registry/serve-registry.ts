@@ -6,7 +6,7 @@ import { duplexPair } from "node:stream";
 import { text } from "node:stream/consumers";
 import type { TLSSocket } from "node:tls";
 import { isDeepStrictEqual } from "node:util";
-import { SchemaRegistry } from "@chronik/schema-registry";
+import { SchemaRegistry, type SchemaRegistryOptions } from "@chronik/schema-registry";
 import type { RegistryRequest, RegistryResponse } from "@chronik/schema-registry/serde";
 import { findHostProblem } from "../admin/cross-site.ts";
 import { HttpServer } from "../admin/http-server.ts";
@@ -22,14 +22,15 @@ const REQUEST_TIMEOUT_MS = 30_000;
 const KEEP_ALIVE_MS = 120_000;
 const FORBIDDEN = 403;
 
+type RunTask = SchemaRegistryOptions["runTask"];
 type NodeChannel = Channel<NodeCalls, RegistryCalls>;
 
 /** Serves {@link RegistryCalls} on the port. Returns a function that releases everything. */
-export function serveRegistry(port: Port): () => void {
+export function serveRegistry(port: Port, runTask?: RunTask): () => void {
   let server: RegistryServer | undefined;
   const node: NodeChannel = new Channel(port, {
     open(settings) {
-      server = new RegistryServer(settings, node);
+      server = new RegistryServer(settings, node, runTask);
     },
     listen: (listenPort) => server!.listen(listenPort),
     changeTls: (tls) => server!.changeTls(tls),
@@ -53,7 +54,7 @@ class RegistryServer {
   #certificates: ClientCertificates | null;
   #listener: HttpServer | undefined;
 
-  constructor(settings: RegistrySettings, node: NodeChannel) {
+  constructor(settings: RegistrySettings, node: NodeChannel, runTask: RunTask) {
     this.#settings = settings;
     this.#guards = new RequestGuards(settings, node);
     this.#tls = settings.tls;
@@ -62,7 +63,9 @@ class RegistryServer {
       log: {
         read: (offset) => node.call("read", offset),
         append: (records, expected) => node.call("append", records, expected),
+        recordHighestId: (id, logId) => node.call("recordHighestId", id, logId),
       },
+      runTask,
       onError: (error) => {
         if (error instanceof DisconnectedError) return;
         this.#guards.log("warn", "schema registry error", { error: error.message });

@@ -15,6 +15,8 @@ export const LEADER_EPOCH_GAP = 100_000;
 const INDEX_GAP = 1_000_000;
 /** Protects clusters below the feature level `safeRecovery`, whose producer ids do not follow the clock. */
 const PRODUCER_ID_GAP = 2 ** 32;
+/** The records of the schemas that were registered in the lost part may be lost too. */
+const SCHEMA_ID_GAP = 100_000;
 
 /** Returns the image with advanced counters. `lastIndex` is the index of the last entry in the metadata log. */
 export function advanceCounters(image: MetadataImage, lastIndex: number): MetadataImage {
@@ -24,5 +26,11 @@ export function advanceCounters(image: MetadataImage, lastIndex: number): Metada
     // Every log entry can change a partition once.
     partitionEpoch: partition.partitionEpoch + INDEX_GAP,
   }));
-  return { ...advanced, appliedIndex: lastIndex + INDEX_GAP, nextProducerId: image.nextProducerId + PRODUCER_ID_GAP };
+  const { nextProducerId, highestSchemaId } = image;
+  return {
+    ...advanced,
+    appliedIndex: lastIndex + INDEX_GAP,
+    nextProducerId: nextProducerId + PRODUCER_ID_GAP,
+    ...(highestSchemaId !== undefined && { highestSchemaId: Math.min(highestSchemaId + SCHEMA_ID_GAP, 2 ** 31 - 1) }),
+  };
 }

@@ -56,6 +56,7 @@ import {
   writeOfferedReplica,
   writeRepairReplica,
 } from "./replica-codec.ts";
+import { applyRecordSchemaLog } from "./schema-ids.ts";
 import { readCreatePartitions, readCreateTopic, writeCreatePartitions, writeCreateTopic } from "./topic-codec.ts";
 import {
   corrupt,
@@ -234,6 +235,17 @@ const COMMANDS: { readonly [Kind in CommandKind]: CommandDefinition<Kind> } = {
       ...(typeof minProducerId === "number" && { minProducerId: readInteger(minProducerId) }),
     }),
     apply: applyAllocateProducerIds,
+  },
+  recordSchemaLog: {
+    level: () => LEVELS.schemaIds,
+    write: ({ history, highestId, isWriter }) => ({ history, highestId: uint32(highestId, "schema id"), isWriter }),
+    read: ({ history, highestId, isWriter }) => ({
+      kind: "recordSchemaLog",
+      history: history ?? "",
+      highestId: highestId ?? 0,
+      isWriter: isWriter ?? false,
+    }),
+    apply: applyRecordSchemaLog,
   },
   setFeatureLevel: {
     level: ({ level }) => level,

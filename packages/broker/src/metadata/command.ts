@@ -22,6 +22,7 @@ export type MetadataCommand =
   | ChangeIsr
   | ChangeIsrs
   | AllocateProducerIds
+  | RecordSchemaLog
   | FailReplicas
   | SetDiskFull
   | RepairReplica
@@ -313,6 +314,15 @@ export interface Reassignment {
    * The target replicas, preferred leader first. Null cancels the ongoing reassignment and drops the replicas it added.
    */
   readonly target: readonly NodeId[] | null;
+}
+
+/** Records what a schema registry has found in `_schemas`, or that it is about to write to it. */
+export interface RecordSchemaLog {
+  readonly kind: "recordSchemaLog";
+  /** The result of `schemaHistoryOf` for the log that the registry has read. */
+  readonly history: string;
+  readonly highestId: number;
+  readonly isWriter: boolean;
 }
 
 export interface AllocateProducerIds {

@@ -41,10 +41,12 @@ export const LEVELS = {
   safeOperations: 18,
   /** Schedule topics, the share group settings for job queues, and the peer request that checks a reassignment. */
   scheduling: 19,
+  /** The record of the highest schema id, and of the topic that the schema registry writes to. */
+  schemaIds: 20,
 } as const;
 
 /** The highest feature level that this version supports. Sent in every peer connection handshake. */
-export const FEATURE_LEVEL: number = LEVELS.scheduling;
+export const FEATURE_LEVEL: number = LEVELS.schemaIds;
 
 /** Assumed for clusters that have never set a level and for nodes that send none. */
 export const IMPLICIT_LEVEL: number = LEVELS.failedReplicas;

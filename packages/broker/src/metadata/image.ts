@@ -45,6 +45,10 @@ export interface MetadataImage extends DeprecatedImageFields {
   readonly access: AccessImage;
   /** Absent if no node awaits an automatic rebalance. See `apply/pending-rebalance.ts`. */
   readonly pendingRebalance?: PendingRebalance;
+  /** The highest id that the schema registry has issued or served. Never decreases. See `schema-ids.ts`. */
+  readonly highestSchemaId?: number;
+  /** The last `_schemas` topic to which the built-in schema registry has written. */
+  readonly registryTopicId?: TopicId;
 }
 
 export interface PendingRebalance {

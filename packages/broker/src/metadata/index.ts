@@ -118,6 +118,8 @@ export { ProducerIds } from "./producer-ids.ts";
 export { decodeProposal, encodeProposal } from "./proposal-codec.ts";
 export { NO_NODE, nodeIdOf, raftIdOf } from "./raft-id.ts";
 export { scheduleSource, scheduleTarget } from "./schedule-topics.ts";
+export { isReservedForRegistry, schemaHistoryOf } from "./schema-ids.ts";
+export { SCHEMA_BATCH_BYTES_MAX, schemasTopicRequest } from "./schemas-topic-request.ts";
 export {
   credentialVersion,
   hasHadUsers,

@@ -8,6 +8,7 @@ import { PersistentMap } from "./persistent-map.ts";
  */
 export function assertSuccessor(before: MetadataImage, after: MetadataImage): void {
   assert(after.nextProducerId >= before.nextProducerId, "producer ids are never reused");
+  assert((after.highestSchemaId ?? 0) >= (before.highestSchemaId ?? 0), "schema ids are never reused");
   if (after.topics === before.topics) return;
   for (const { before: earlier, after: later } of PersistentMap.changesBetween(before.topics, after.topics)) {
     if (earlier === undefined || later === undefined || earlier.partitions === later.partitions) continue;

@@ -5,7 +5,14 @@ import { shareGroupOptions, TOPIC_CONFIGS } from "../config/index.ts";
 import type { Random } from "../ports.ts";
 import type { CommandResult, CreateTopic, MetadataCommand } from "./command.ts";
 import { inheritedRetention, retentionToPin } from "./deletion-protection.ts";
-import { isCoordinatorTopic, OFFSETS_TOPIC, SHARE_STATE_TOPIC, TRANSACTIONS_TOPIC } from "./internal-topics.ts";
+import {
+  isCoordinatorTopic,
+  OFFSETS_TOPIC,
+  SCHEMAS_TOPIC,
+  SHARE_STATE_TOPIC,
+  TRANSACTIONS_TOPIC,
+} from "./internal-topics.ts";
+import { schemasTopicRequest } from "./schemas-topic-request.ts";
 
 export interface TopicRequest {
   readonly name: string;
@@ -79,11 +86,12 @@ export class TopicCreator {
 
   /** The command for a request, with the node's defaults filled in. */
   command(request: TopicRequest): MetadataCommand & { kind: "createTopic" } {
+    const partitionCountDefault = request.name === SCHEMAS_TOPIC ? 1 : this.#defaults.partitionCountDefault;
     return {
       kind: "createTopic",
       name: request.name,
       topicId: this.#random.uuid(),
-      partitionCount: request.partitionCount === -1 ? this.#defaults.partitionCountDefault : request.partitionCount,
+      partitionCount: request.partitionCount === -1 ? partitionCountDefault : request.partitionCount,
       ...this.#replication(request),
       ...this.#placement(),
       // Clients cannot create a topic of this name.
@@ -173,6 +181,7 @@ export class TopicCreator {
   }
 
   #automatic(name: string): TopicRequest {
+    if (name === SCHEMAS_TOPIC) return schemasTopicRequest(this.#defaults.offsetsTopicReplicationFactor);
     const { offsetsTopicPartitionCount } = this.#defaults;
     const stateTopic = this.#stateTopic(name);
     const asked = { name, replicationFactor: -1, assignments: null };

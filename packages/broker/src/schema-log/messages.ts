@@ -34,6 +34,8 @@ const responseFields = {
   records: array({ of: { offset: int64(), ...record } }),
   nextOffset: int64(),
   endOffset: int64(),
+  /** The log start offset, which moves only if records are deleted. */
+  startOffset: int64({ tag: 0 }),
 } as const;
 
 export type LeaderRequest = Infer<typeof requestFields>;
@@ -44,5 +46,5 @@ export const responseCodec = new Codec({ name: "SchemaLogResponse", ...ONLY, fie
 
 /** Returns a response without a page. */
 export function statusResponse(status: number, message = ""): LeaderResponse {
-  return { status, message, records: [], nextOffset: 0, endOffset: 0 };
+  return { status, message, records: [], nextOffset: 0, endOffset: 0, startOffset: 0 };
 }

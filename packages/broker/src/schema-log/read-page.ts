@@ -7,8 +7,8 @@ import {
   readBatches,
 } from "@chronik/kafka-protocol";
 import type { ReadRange } from "@chronik/wal";
+import { SCHEMA_BATCH_BYTES_MAX } from "../metadata/index.ts";
 import type { Partition } from "../partitions/index.ts";
-import { BATCH_BYTES_MAX } from "./schemas-topic.ts";
 import type { SchemaLogPage } from "./types.ts";
 
 /** A page ends with the batch that reaches this size, so a typical page fits in one peer response. */
@@ -37,7 +37,7 @@ export function readPage(
   for (const { header, position } of readBatches(bytes)) {
     nextOffset = header.baseOffset + header.lastOffsetDelta + 1;
     if (header.recordsCount === 0 || isControlBatch(header.attributes) || isAborted(header)) continue;
-    const decoded = decodeRecords(bytes, position, { compression, decompressedBytesMax: 2 * BATCH_BYTES_MAX });
+    const decoded = decodeRecords(bytes, position, { compression, decompressedBytesMax: 2 * SCHEMA_BATCH_BYTES_MAX });
     for (const { offset, key, value } of decoded) {
       if (offset >= range.offset) records.push({ offset, key, value });
       pageBytes += (key?.length ?? 0) + (value?.length ?? 0);

@@ -40,9 +40,13 @@ export class SchemaLogLeader {
   handle(request: LeaderRequest, respond: Respond): void {
     const partition = this.#leading(request, respond);
     if (partition === null) return;
+    if (request.records.length === 0) {
+      return this.#read(partition, request, (page) =>
+        respond({ ...page, startOffset: partition.replica.logStartOffset }),
+      );
+    }
     const problem = checkCleanupPolicy(partition.config);
     if (problem !== null) respond(statusResponse(STATUS.invalidTopic, problem));
-    else if (request.records.length === 0) this.#read(partition, request, respond);
     else this.#append(partition, request, respond);
   }
 

@@ -9,12 +9,21 @@ import { errorCodes } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
 import type { TimerHandle } from "@chronik/wal";
 import { decoded, KINDS, sendTransfer, TransferReceiver } from "../controller/index.ts";
-import { LEVELS, NO_LEADER, SCHEMAS_TOPIC, type TopicImage, topicNamed } from "../metadata/index.ts";
+import {
+  LEVELS,
+  type MetadataCommand,
+  NO_LEADER,
+  SCHEMAS_TOPIC,
+  schemaHistoryOf,
+  schemasTopicRequest,
+  type TopicImage,
+  topicNamed,
+} from "../metadata/index.ts";
 import type { PartitionServices } from "../partitions/index.ts";
 import type { Address } from "../ports.ts";
 import { type LeaderRequest, type LeaderResponse, requestCodec, responseCodec, STATUS, VERSION } from "./messages.ts";
 import { SchemaLogLeader } from "./schema-log-leader.ts";
-import { checkPartitionCount, schemasTopicRequest } from "./schemas-topic.ts";
+import { checkPartitionCount } from "./schemas-topic.ts";
 import {
   type SchemaLog,
   SchemaLogError,
@@ -24,7 +33,7 @@ import {
 } from "./types.ts";
 
 const CALL_TIMEOUT_MS = 15_000;
-const CREATE_TIMEOUT_MS = 5000;
+const PROPOSAL_TIMEOUT_MS = 5000;
 /** The delay between attempts doubles from the first value to the second. */
 const BACKOFF_MS_MIN = 5;
 const BACKOFF_MS_MAX = 200;
@@ -68,9 +77,29 @@ export class SchemaLogService implements SchemaLog {
 
   read(offset: number, done: (result: SchemaLogPage | SchemaLogError) => void): void {
     this.#call<SchemaLogPage>(done, (topic, call) => {
-      if (topic === undefined) return call.finish({ logId: NO_LOG, records: [], nextOffset: 0, endOffset: 0 });
-      this.#send(topic, { offset, records: [] }, call, ({ records, nextOffset, endOffset }) => {
-        call.finish({ logId: logIdOf(topic), records, nextOffset, endOffset });
+      const { featureLevel, highestSchemaId = 0, registryTopicId } = this.#options.image();
+      const ids = featureLevel >= LEVELS.schemaIds && { highestId: highestSchemaId };
+      if (topic === undefined) return call.finish({ logId: NO_LOG, records: [], nextOffset: 0, endOffset: 0, ...ids });
+      // Partitions that were added to the registry's own topic hold none of its records.
+      if (topic.topicId !== registryTopicId && rejectPartitions(topic, call)) return;
+      this.#send(topic, { offset, records: [] }, call, ({ records, nextOffset, endOffset, startOffset }) => {
+        call.finish({ logId: logIdOf(topic, startOffset), records, nextOffset, endOffset, ...ids });
+      });
+    });
+  }
+
+  recordHighestId(id: number, logId: string, done: (result: boolean | SchemaLogError) => void): void {
+    this.#call<boolean>(done, (_topic, call) => {
+      const command: MetadataCommand = {
+        kind: "recordSchemaLog",
+        history: historyIn(logId),
+        highestId: id,
+        isWriter: false,
+      };
+      this.#options.propose(command, { timeoutMs: PROPOSAL_TIMEOUT_MS }, ({ error, message }) => {
+        if (error === errorCodes.NONE || error === errorCodes.INCONSISTENT_TOPIC_ID)
+          call.finish(error === errorCodes.NONE);
+        else call.retry(`cannot record the highest schema id: ${message}`);
       });
     });
   }
@@ -85,13 +114,16 @@ export class SchemaLogService implements SchemaLog {
     /** The topic to which an earlier attempt may have written the records. */
     let sentTo: string | null = null;
     this.#call<boolean>(done, (topic, call) => {
-      const logId = topic === undefined ? NO_LOG : logIdOf(topic);
-      if (sentTo !== null && sentTo !== logId) return call.finish(unknownOutcome("deleted or truncated"));
+      const history = topic === undefined ? NO_LOG : schemaHistoryOf(topic);
+      if (sentTo !== null && sentTo !== history) return call.finish(unknownOutcome("deleted or truncated"));
       // A reader that found no topic has seen all of an empty one.
-      if (expected.logId === NO_LOG ? offset !== 0 : expected.logId !== logId) return call.finish(false);
+      if (expected.logId === NO_LOG ? offset !== 0 : historyIn(expected.logId) !== history) return call.finish(false);
       if (topic === undefined) return this.#createTopic(call);
+      if (rejectPartitions(topic, call)) return;
+      const { featureLevel, registryTopicId } = this.#options.image();
+      if (featureLevel >= LEVELS.schemaIds && registryTopicId !== topic.topicId) return this.#reserve(history, call);
       const retry = (reason: string, isInDoubt = false) => {
-        if (isInDoubt) sentTo = logId;
+        if (isInDoubt) sentTo = history;
         call.retry(reason);
       };
       this.#send(topic, { offset, records: [...records] }, { ...call, retry }, ({ status }) => {
@@ -143,10 +175,7 @@ export class SchemaLogService implements SchemaLog {
       syncMetadata((isCurrent) => {
         if (!this.#calls.has(call)) return;
         if (!isCurrent) return call.retry("this node cannot reach the metadata leader");
-        const topic = topicNamed(image(), SCHEMAS_TOPIC);
-        const problem = topic === undefined ? null : checkPartitionCount(topic);
-        if (problem === null) attempt(topic, call);
-        else call.finish(new SchemaLogError("invalidTopic", problem));
+        attempt(topicNamed(image(), SCHEMAS_TOPIC), call);
       });
     this.#calls.add(call);
     if (this.#isStopped) this.stop();
@@ -156,12 +185,20 @@ export class SchemaLogService implements SchemaLog {
   #createTopic(call: Call<never>): void {
     const { options, topics, propose } = this.#options;
     const command = topics.command(schemasTopicRequest(options.offsetsTopicReplicationFactor));
-    propose(command, { timeoutMs: CREATE_TIMEOUT_MS }, ({ error, message }) => {
+    propose(command, { timeoutMs: PROPOSAL_TIMEOUT_MS }, ({ error, message }) => {
       const reason = `cannot create topic ${SCHEMAS_TOPIC}: ${message}`;
       if (error === errorCodes.INVALID_TOPIC_EXCEPTION) return call.finish(new SchemaLogError("invalidTopic", reason));
       const exists = error === errorCodes.NONE || error === errorCodes.TOPIC_ALREADY_EXISTS;
       call.retry(exists ? "the topic has just been created" : reason);
     });
+  }
+
+  /** Closes the topic to producers, before the registry first writes to it. */
+  #reserve(history: string, call: Call<never>): void {
+    const command: MetadataCommand = { kind: "recordSchemaLog", history, highestId: 0, isWriter: true };
+    this.#options.propose(command, { timeoutMs: PROPOSAL_TIMEOUT_MS }, ({ message }) =>
+      call.retry(message ?? "the topic has just been reserved"),
+    );
   }
 
   /** Sends a request to the leader. Passes on a success or a conflict, and retries or fails the call otherwise. */
@@ -202,9 +239,19 @@ export class SchemaLogService implements SchemaLog {
 }
 
 /** Changes when the log loses records, so that readers rebuild their state even if the log has grown back. */
-function logIdOf({ topicId, partitions }: TopicImage): string {
-  const loss = partitions[0]!.unclean?.last;
-  return loss ? `${topicId}@${loss.leaderEpoch}` : topicId;
+function logIdOf(topic: TopicImage, startOffset: number): string {
+  return startOffset > 0 ? `${schemaHistoryOf(topic)}/${startOffset}` : schemaHistoryOf(topic);
+}
+
+function historyIn(logId: string): string {
+  return logId.split("/", 1)[0]!;
+}
+
+/** Fails the call and returns true if the topic has more than one partition. */
+function rejectPartitions(topic: TopicImage, call: Call<never>): boolean {
+  const problem = checkPartitionCount(topic);
+  if (problem !== null) call.finish(new SchemaLogError("invalidTopic", problem));
+  return problem !== null;
 }
 
 /** Returns whether a page that was read from `offset` starts with the records, or an error if that cannot be known. */

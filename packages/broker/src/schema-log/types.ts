@@ -15,6 +15,8 @@ export interface SchemaLogPage {
   readonly nextOffset: number;
   /** The end of the committed records. It covers every append that was acknowledged before the read began. */
   readonly endOffset: number;
+  /** The highest id that was recorded for this log or an earlier one. Absent if the feature level cannot record it. */
+  readonly highestId?: number;
 }
 
 /** The end of the log, as a reader has seen it. */
@@ -57,4 +59,9 @@ export interface SchemaLog {
     expected: SchemaLogPosition,
     done: (result: boolean | SchemaLogError) => void,
   ): void;
+  /**
+   * Records an id that the log holds, so that it outlives the log. The result is false if the log has been replaced.
+   * Call it only if the log's pages have a `highestId`.
+   */
+  recordHighestId(id: number, logId: string, done: (result: boolean | SchemaLogError) => void): void;
 }

@@ -4,9 +4,6 @@ import { type Fields, type Version, writeSchema } from "../state/model.ts";
 import { type Call, unqualify } from "./call.ts";
 import { describeVersion, filterDeleted, formatText } from "./versions.ts";
 
-/** For how long a lookup of a known id is served without reading the log. Only a permanent deletion can outdate it. */
-const MAX_STALENESS_MS = 1000;
-
 const responses = new WeakMap<Version, Buffer>();
 
 export async function listSchemas(call: Call): Promise<Fields[]> {
@@ -56,8 +53,9 @@ async function usesOfId(call: Call): Promise<Version[]> {
 }
 
 async function schemaById(call: Call): Promise<Version> {
-  const isCached = call.store.isFresherThan(MAX_STALENESS_MS) && versionsWithId(call).length > 0;
-  if (!isCached || call.flag("fetchMaxId")) await call.store.catchUp();
+  // Only a permanent deletion can outdate a known id, so consumers need not wait for the log.
+  if (versionsWithId(call).length === 0 || call.flag("fetchMaxId")) await call.store.catchUp();
+  else await call.store.refresh();
   const versions = await requireReadable(call, versionsWithId(call));
   // The subject matters only if another registry gave one id to different schemas.
   const subject = unqualify(call.query.get("subject") ?? "");

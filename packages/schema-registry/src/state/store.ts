@@ -3,7 +3,8 @@
  * appended only if the log still ends there, so no two registries can act on the same state.
  */
 import { RegistryError } from "../errors.ts";
-import type { LogPage, LogPosition, LogRecord, SchemaLog, StoredRecord, WriteOutcome } from "../ports.ts";
+import type { LogPage, LogPosition, LogRecord, SchemaLog, WriteOutcome } from "../ports.ts";
+import { RecordedIds } from "./recorded-ids.ts";
 import { textOf } from "./records.ts";
 import { RegistryState } from "./registry-state.ts";
 
@@ -12,6 +13,8 @@ const WRITE_TIMEOUT_MS = 15_000;
 /** How often one append is sent while its outcome is unknown. */
 const APPEND_ATTEMPTS = 3;
 const RETRY_BACKOFF_MS = 20;
+/** For how long {@link Store.refresh} relies on the last catch-up, and how long it waits for the next. */
+const REFRESH_MS = 1000;
 
 /** The records that a request writes, which may be none, and its response. */
 export interface Decision<T> {
@@ -23,13 +26,14 @@ export interface Decision<T> {
 export type OnAppend = (records: readonly LogRecord[]) => (outcome: WriteOutcome) => void;
 
 /** The store as one request sees it. It has no way to write without reporting the write. */
-export interface RequestStore extends Pick<Store, "state" | "catchUp" | "isFresherThan"> {
+export interface RequestStore extends Pick<Store, "state" | "catchUp" | "refresh"> {
   write<T>(decide: (state: RegistryState) => Decision<T>): Promise<T>;
 }
 
 export class Store {
   readonly #log: SchemaLog;
   readonly #onError: (error: Error) => void;
+  readonly #ids: RecordedIds;
   #state: RegistryState;
   #position: LogPosition | undefined;
   /** When the last successful catch-up began. */
@@ -38,11 +42,15 @@ export class Store {
   /** The catch-up that has not begun yet, which callers can therefore still share. */
   #nextCatchUp: Promise<void> | undefined;
   #lastWrite: Promise<unknown> = Promise.resolve();
+  #refresh: Promise<void> | undefined;
+  /** How often the state was replaced while it had an id that was not recorded. */
+  #losses = 0;
   #isClosed = false;
 
   constructor(log: SchemaLog, onError: (error: Error) => void) {
     this.#log = log;
     this.#onError = onError;
+    this.#ids = new RecordedIds(log);
     this.#state = new RegistryState(onError);
   }
 
@@ -54,9 +62,29 @@ export class Store {
     return new ReportingStore(this, onAppend);
   }
 
-  /** Returns true if the state includes every write that was acknowledged more than `ms` ago. */
-  isFresherThan(ms: number): boolean {
-    return !this.#isClosed && performance.now() - this.#caughtUpAt < ms;
+  /** Catches up unless that was just done. Keeps the current state if the log is unavailable or slow. */
+  refresh(): Promise<void> | undefined {
+    this.#requireOpen();
+    if (performance.now() - this.#caughtUpAt < REFRESH_MS) return;
+    this.#refresh ??= new Promise((resolve) => {
+      const timer = setTimeout(resolve, REFRESH_MS);
+      void this.catchUp()
+        .catch(this.#onError)
+        .finally(() => {
+          clearTimeout(timer);
+          this.#refresh = undefined;
+          resolve();
+        });
+    });
+    return this.#refresh;
+  }
+
+  /** Holds back a response until no loss of the log can make the registry issue one of its ids again. */
+  async withIdsRecorded<T>(respond: () => Promise<T>): Promise<T> {
+    const losses = this.#losses;
+    const response = await respond();
+    if ((await this.#recordIds()) && this.#losses === losses) return response;
+    throw new RegistryError("storeFailed", "The schema log lost records during the request; retry the request");
   }
 
   /** Resolves once the state includes every write that was acknowledged before this call. */
@@ -67,6 +95,7 @@ export class Store {
       const startedAt = performance.now();
       if (!(await this.#advance())) await this.#rebuild();
       this.#caughtUpAt = startedAt;
+      this.#recordIds().catch(this.#onError);
     });
     this.#nextCatchUp = next;
     this.#lastCatchUp = Promise.allSettled([next]);
@@ -95,26 +124,41 @@ export class Store {
       const position = this.#position!;
       const { records, result } = decide(this.#state);
       if (records.length === 0) return result;
+      const written = this.#state.preserveMaxId(records);
       const report = onAppend?.(records);
       let outcome: WriteOutcome = "unknown";
       try {
-        outcome = (await this.#append(this.#state.preserveMaxId(records), position)) ? "stored" : "notStored";
+        outcome = (await this.#append(written, position)) ? "stored" : "notStored";
       } finally {
         report?.(outcome);
       }
-      if (outcome === "stored") {
-        // The write is committed even if it cannot be read back.
-        await this.catchUp().catch((error: Error) => {
-          this.#caughtUpAt = Number.NEGATIVE_INFINITY;
-          this.#onError(error);
-        });
-        return result;
-      }
+      if (outcome === "stored" && (await this.#readBack(written, position))) return result;
       await this.catchUp();
       // The conflicting records are not committed yet.
       if (this.#position!.offset === position.offset) await backOff();
     }
     throw new RegistryError("timedOut", "The write timed out while waiting for other writes; retry the request");
+  }
+
+  /** Applies committed records. Resolves to false if the log has lost them since. */
+  async #readBack(records: readonly LogRecord[], position: LogPosition): Promise<boolean> {
+    try {
+      await this.catchUp();
+      if (this.#position!.logId === position.logId) return true;
+      return storedAt(await this.#read(position.offset), position, records).every(Boolean);
+    } catch (error) {
+      this.#caughtUpAt = Number.NEGATIVE_INFINITY;
+      // The write is committed, but an id that has not been read cannot be recorded.
+      if (this.#ids.isSupported) throw logFailure("The write may or may not have been stored", error);
+      this.#onError(error as Error);
+      return true;
+    }
+  }
+
+  #recordIds(): Promise<boolean> {
+    return this.#ids.record(this.#state.maxId, this.#position!.logId).catch((cause: unknown) => {
+      throw logFailure("The schema log is unavailable", cause);
+    });
   }
 
   /** Resolves to false only if the records were not written and never will be. */
@@ -132,9 +176,9 @@ export class Store {
       }
       const page = await this.#read(position.offset);
       if (page.logId !== position.logId) return false;
-      const found = records.map((_, index) => page.records.find(({ offset }) => offset === position.offset + index));
-      if (found.some((stored, index) => stored && !isSameRecord(stored, records[index]!))) return false;
-      if (found.every((stored) => stored !== undefined)) return true;
+      const found = storedAt(page, position, records);
+      if (found.includes(false)) return false;
+      if (found.every(Boolean)) return true;
     }
     throw logFailure("The write may or may not have been stored", failure?.cause);
   }
@@ -154,7 +198,7 @@ export class Store {
       offset = page.nextOffset;
     } while (offset < pages.at(-1)!.endOffset);
     for (const page of pages) for (const record of page.records) this.#state.apply(record);
-    this.#position = { logId, offset };
+    this.#follow(pages.at(-1)!);
     return true;
   }
 
@@ -165,13 +209,22 @@ export class Store {
     while (page.logId === logId) {
       for (const record of page.records) state.apply(record);
       if (page.nextOffset >= page.endOffset) {
+        if (logId !== this.#position?.logId && this.#ids.lacks(this.#state.maxId)) this.#losses++;
+        // If the log records no ids, this is all that remains of those that it has lost.
+        state.maxId = Math.max(state.maxId, this.#state.maxId);
         this.#state = state;
-        this.#position = { logId, offset: page.nextOffset };
-        return;
+        return this.#follow(page);
       }
       page = await this.#read(page.nextOffset);
     }
     await this.#rebuild();
+  }
+
+  /** @param page The last page that the state includes. */
+  #follow(page: LogPage): void {
+    this.#position = { logId: page.logId, offset: page.nextOffset };
+    this.#state.maxId = Math.max(this.#state.maxId, page.highestId ?? 0);
+    this.#ids.observe(page);
   }
 
   async #read(offset: number): Promise<LogPage> {
@@ -207,8 +260,8 @@ class ReportingStore implements RequestStore {
     return this.#store.catchUp();
   }
 
-  isFresherThan(ms: number): boolean {
-    return this.#store.isFresherThan(ms);
+  refresh(): Promise<void> | undefined {
+    return this.#store.refresh();
   }
 
   write<T>(decide: (state: RegistryState) => Decision<T>): Promise<T> {
@@ -222,8 +275,13 @@ function logFailure(what: string, cause: unknown): RegistryError {
   return new RegistryError("storeFailed", `${what}: ${reason}`, { cause });
 }
 
-function isSameRecord(stored: StoredRecord, record: LogRecord): boolean {
-  return textOf(stored.key) === textOf(record.key) && textOf(stored.value) === textOf(record.value);
+/** Returns for each record whether the page has it at its offset, or undefined if the page lacks that offset. */
+function storedAt(page: LogPage, position: LogPosition, records: readonly LogRecord[]): (boolean | undefined)[] {
+  const byOffset = new Map(page.records.map((stored) => [stored.offset, stored]));
+  return records.map(({ key, value }, index) => {
+    const stored = byOffset.get(position.offset + index);
+    return stored && textOf(stored.key) === textOf(key) && textOf(stored.value) === textOf(value);
+  });
 }
 
 function backOff(): Promise<void> {

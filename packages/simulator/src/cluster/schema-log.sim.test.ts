@@ -1,12 +1,15 @@
 import { STANDARD_TOPIC_CONFIG } from "@chronik/broker";
 import {
+  createPartitions,
   createTopics,
+  deleteRecords,
   deleteTopics,
   encodeBatch,
   endTxn,
   findCoordinator,
   incrementalAlterConfigs,
   initProducerId,
+  metadata,
   produce,
 } from "@chronik/kafka-protocol";
 import { describe, expect, it } from "vitest";
@@ -19,6 +22,9 @@ import { TestCluster } from "./testing/test-cluster.ts";
 
 const MIB = 1024 * 1024;
 
+const invalidTopic = (message: string) =>
+  expect.objectContaining({ code: "invalidTopic", message: expect.stringContaining(message) });
+
 function setup(knobs: ClusterKnobs = {}) {
   const world = new TestCluster({ seed: 1, knobs });
   world.startAll();
@@ -28,7 +34,11 @@ function setup(knobs: ClusterKnobs = {}) {
     const topics = [{ name: SCHEMAS, numPartitions, replicationFactor: -1, configs }];
     expect(client.request(1, createTopics, { topics, timeoutMs: 5000 })?.topics[0]?.errorCode).toBe(0);
   };
-  return { world, client, create, log: new SchemaLogCalls(world) };
+  const configure = (name: string, value: string) => {
+    const resources = [{ resourceType: 2, resourceName: SCHEMAS, configs: [{ name, configOperation: 0, value }] }];
+    expect(client.request(1, incrementalAlterConfigs, { resources })?.responses[0]?.errorCode).toBe(0);
+  };
+  return { world, client, create, configure, log: new SchemaLogCalls(world) };
 }
 
 /** Returns a cluster whose log holds "a". */
@@ -45,7 +55,7 @@ describe("the _schemas topic", () => {
     const broker = { topicDefaults, uncleanElections: true, partitionCountDefault: 4, replicationFactorDefault: 1 };
     const { world, log } = setup({ broker });
     const topics = () => [...world.cluster.inspect(2)!.metadata.image.topics.values()];
-    expect(log.read(2)).toEqual({ logId: "", records: [], nextOffset: 0, endOffset: 0 });
+    expect(log.read(2)).toEqual({ logId: "", records: [], nextOffset: 0, endOffset: 0, highestId: 0 });
     expect(topics()).toEqual([]);
     expect(log.append(2, ["a", "b"])).toBe(true);
     expect(topics()[0]!.partitions.map(({ replicas }) => replicas.length)).toEqual([3]);
@@ -65,16 +75,55 @@ describe("the _schemas topic", () => {
     world.until(() => world.isr(SCHEMAS, 1).length === 2);
   });
 
-  it.each([
-    [2, "compact", "has 2 partitions, but the schema registry needs exactly one"],
-    [1, "delete", "set cleanup.policy=compact on it"],
-    [1, "compact,delete", "set cleanup.policy=compact on it"],
-  ])("is rejected with %i partitions and the policy %s", (partitions, policy, message) => {
+  it("has the same settings if a client creates it automatically", () => {
+    const { world, log, client } = setup({
+      nodeCount: 1,
+      broker: { partitionCountDefault: 4, autoCreateTopics: true },
+    });
+    client.request(1, metadata, { topics: [{ name: SCHEMAS }], allowAutoTopicCreation: true });
+    const topic = () => [...world.cluster.inspect(1)!.metadata.image.topics.values()][0];
+    world.until(() => topic() !== undefined);
+    expect([topic()!.partitions.length, topic()!.configs.get("cleanup.policy")]).toEqual([1, "compact"]);
+    expect(log.append(1, ["a"])).toBe(true);
+  });
+
+  it("is rejected if it was created with two partitions", () => {
     const { log, create } = setup({ nodeCount: 1 });
-    create(partitions, policy);
-    const error = expect.objectContaining({ code: "invalidTopic", message: expect.stringContaining(message) });
+    create(2, "compact");
+    const error = invalidTopic("has 2 partitions, but the schema registry needs exactly one");
     expect(() => log.read(1)).toThrow(error);
     expect(() => log.append(1, ["a"], { logId: "", offset: 0 })).toThrow(error);
+  });
+
+  it("is still read, but not written, after it has gained a partition", () => {
+    const { log, client, configure } = withRecord({ nodeCount: 1 });
+    configure("deletion.protection.enable", "false");
+    client.request(1, createPartitions, { topics: [{ name: SCHEMAS, count: 2, assignments: null }], timeoutMs: 5000 });
+    expect(log.texts(1)).toEqual(["a"]);
+    expect(() => log.append(1, ["b"])).toThrow(invalidTopic("has 2 partitions"));
+  });
+
+  it.each(["delete", "compact,delete"])("with the policy %s is written only without a retention limit", (policy) => {
+    const { log, create, configure } = setup({ nodeCount: 1 });
+    create(1, policy);
+    expect(log.append(1, ["a"])).toBe(true);
+    configure("deletion.protection.enable", "false");
+    configure("retention.ms", "86400000");
+    expect(log.texts(1)).toEqual(["a"]);
+    expect(() => log.append(1, ["b"])).toThrow(invalidTopic("set cleanup.policy=compact on it"));
+  });
+
+  it("is a different log after records have been deleted", () => {
+    const { log, client, create, configure } = setup({ nodeCount: 1 });
+    create(1, "delete");
+    log.append(1, ["a", "b"]);
+    const before = log.end(1);
+    configure("deletion.protection.enable", "false");
+    const topics = [{ name: SCHEMAS, partitions: [{ partitionIndex: 0, offset: 1 }] }];
+    client.request(1, deleteRecords, { topics, timeoutMs: 5000 });
+    expect(log.end(1).logId).not.toBe(before.logId);
+    expect(log.append(1, ["c"])).toBe(true);
+    expect(log.texts(1)).toEqual(["b", "c"]);
   });
 
   it("keeps its own batch limit if a client created it", () => {
@@ -85,15 +134,16 @@ describe("the _schemas topic", () => {
   });
 
   it("is a different log after it has been deleted", () => {
-    const { log, client } = withRecord({ nodeCount: 1 });
+    const { log, client, configure } = withRecord({ nodeCount: 1 });
     const before = log.end(1);
-    const configs = [{ name: "deletion.protection.enable", configOperation: 0, value: "false" }];
-    client.request(1, incrementalAlterConfigs, { resources: [{ resourceType: 2, resourceName: SCHEMAS, configs }] });
+    expect([log.recordId(1, 7, before), log.recordId(1, 5, before)]).toEqual([true, true]);
+    configure("deletion.protection.enable", "false");
     client.request(1, deleteTopics, { topics: [{ name: SCHEMAS }], timeoutMs: 5000 });
     expect(log.append(1, ["stale"], before)).toBe(false);
     expect(log.append(1, ["b"])).toBe(true);
     expect(log.append(1, ["stale"], before)).toBe(false);
     expect(log.texts(1)).toEqual(["b"]);
+    expect([log.recordId(1, 8, before), log.read(1).highestId]).toEqual([false, 7]);
   });
 
   it("is a different log after it may have lost records, even if it ends at the same offset", () => {
@@ -106,10 +156,12 @@ describe("the _schemas topic", () => {
     client.request(1, createTopics, { topics, timeoutMs: 5000 });
     expect(log.append(1, ["a"])).toBe(true);
     const before = log.end(1);
+    expect(log.recordId(1, 7, before)).toBe(true);
     world.cluster.machine(1).powerCut();
     world.startAll();
     if (log.end(1).offset === 0) log.append(1, ["b"]);
     expect(log.end(1).offset).toBe(before.offset);
+    expect([log.recordId(1, 8, before), log.read(1).highestId]).toEqual([false, 7]);
     expect(log.append(1, ["stale"], before)).toBe(false);
   });
 

@@ -13,7 +13,7 @@ import { findLog, finished, flushBeforeChange, openAndClose, RepairRejectedError
 export const INTERNAL_RISKS: ReadonlyMap<string, string> = new Map([
   ["__consumer_offsets", "groups can return to earlier offsets, or lose them"],
   ["__share_group_state", "share groups can receive records again, or return to their position before a reset"],
-  ["_schemas", "schemas can disappear, and their ids can be issued again"],
+  ["_schemas", "schemas can disappear, and their records can then no longer be decoded"],
   [
     "__transaction_state",
     "an open transaction can be forgotten, and then commit with its producer's next one. After the start, and before " +

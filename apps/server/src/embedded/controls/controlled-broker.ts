@@ -24,6 +24,7 @@ export class ControlledBroker extends BrokerNode {
     return {
       read: (...call) => this.#gate.pass(() => super.schemaLog.read(...call)),
       append: (...call) => this.#gate.pass(() => super.schemaLog.append(...call)),
+      recordHighestId: (...call) => this.#gate.pass(() => super.schemaLog.recordHighestId(...call)),
     };
   }
 

@@ -1,7 +1,7 @@
 import { createTopics, errorCodes, type RequestOf, type ResponseInputOf, ZERO_UUID } from "@chronik/kafka-protocol";
 import { describeTopicConfigs } from "../../config/index.ts";
 import type { CommandResult } from "../../metadata/index.ts";
-import { isCoordinatorTopic, namedTwice } from "../../metadata/index.ts";
+import { isCoordinatorTopic, namedTwice, SCHEMAS_TOPIC } from "../../metadata/index.ts";
 import type { RequestContext } from "../../ports.ts";
 import type { Services } from "../../requests/index.ts";
 import {
@@ -84,6 +84,10 @@ function createOne(
     configs: topic.configs.map(({ name: config, value }) => ({ name: config, value: value! })),
   });
   const partitions = assignments?.length ?? command.partitionCount;
+  if (name === SCHEMAS_TOPIC && partitions > 1 && services.ports.subjects !== undefined) {
+    const message = `the schema registry stores its schemas in ${name}, which must have exactly one partition`;
+    return done(rejected(name, { error: errorCodes.INVALID_PARTITIONS, message }));
+  }
   const exceeded = overMutationQuota(services, options.context, command, partitions);
   if (exceeded !== null) return done(rejected(name, exceeded));
   if (options.validateOnly) {

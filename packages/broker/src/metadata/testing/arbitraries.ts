@@ -199,6 +199,14 @@ const commands: { readonly [Kind in CommandKind]: Variants<CommandOf<Kind>> } = 
       { requiredKeys: ["kind", "count"] },
     ),
   ],
+  recordSchemaLog: [
+    fc.record({
+      kind: fc.constant("recordSchemaLog" as const),
+      history: name,
+      highestId: uint32,
+      isWriter: fc.boolean(),
+    }),
+  ],
   setFeatureLevel: [fc.constant({ kind: "setFeatureLevel" as const, level: FEATURE_LEVEL })],
   alterReassignments: [
     fc.record(reassignments),

@@ -7,8 +7,8 @@ import {
   type RequestOf,
   type ResponseInputOf,
 } from "@chronik/kafka-protocol";
-import { IGNORED_RECORD, SCHEDULE_HEADERS } from "@chronik/kafka-protocol/internal";
-import { isCoordinatorTopic } from "../../metadata/index.ts";
+import { howToUnprotect, IGNORED_RECORD, SCHEDULE_HEADERS } from "@chronik/kafka-protocol/internal";
+import { isCoordinatorTopic, isReservedForRegistry } from "../../metadata/index.ts";
 import type { RequestContext } from "../../ports.ts";
 import { type ElementOf, type Handler, handler, type Mutable, type Respond } from "../../requests/index.ts";
 import { LeaderHints } from "../leader-hint.ts";
@@ -147,6 +147,10 @@ class ProduceRequest {
     const byId = context.apiVersion >= TOPIC_ID_VERSION;
     const found = findTopic(services.image(), byId ? { topicId: topic.topicId } : { name: topic.name });
     if ("name" in found && isCoordinatorTopic(found.name)) return this.#fail(write, errorCodes.INVALID_TOPIC_EXCEPTION);
+    if ("name" in found && services.ports.subjects !== undefined && isReservedForRegistry(services.image(), found)) {
+      const message = `only the schema registry writes to ${found.name}; ${howToUnprotect(found.name, "first")}`;
+      return this.#fail(write, errorCodes.POLICY_VIOLATION, message);
+    }
     const led = findLed(services, found, { partition: index });
     if ("error" in led) {
       if (context.apiVersion >= LEADER_HINT_VERSION && led.image !== null) {

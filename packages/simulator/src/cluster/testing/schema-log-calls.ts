@@ -44,6 +44,10 @@ export class SchemaLogCalls {
     return this.start<boolean>(node, (log, done) => log.append(texts.map(recordOf), expected, done))();
   }
 
+  recordId(node: number, id: number, { logId }: SchemaLogPosition): boolean {
+    return this.start<boolean>(node, (log, done) => log.recordHighestId(id, logId, done))();
+  }
+
   /** Reads all pages. */
   texts(node: number): string[] {
     const texts: string[] = [];

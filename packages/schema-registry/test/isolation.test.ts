@@ -1,0 +1,77 @@
+import { expect, test } from "vitest";
+import { RequestBudget } from "../src/api/request-budget.ts";
+import { MemorySchemaLog, type SchemaLog, type SchemaTask, SchemaTaskRunner } from "../src/index.ts";
+import { fixed, serve, serveWith } from "./serve.ts";
+
+/** A registry whose comparisons wait until the test continues them. */
+async function withHeldComparison() {
+  const runner = new SchemaTaskRunner();
+  const signal = () => {
+    let resolve!: () => void;
+    return Object.assign(new Promise<void>((done) => (resolve = done)), { resolve });
+  };
+  const [held, released] = [signal(), signal()];
+  const runTask = async (task: SchemaTask) => {
+    if (task.writer) {
+      held.resolve();
+      await released;
+    }
+    return runner.run(task);
+  };
+  return { send: await serveWith({ runTask }), held, release: released.resolve };
+}
+
+test("a slow check holds up no other request, and is decided on the state at its end", async () => {
+  const { send, held, release } = await withHeldComparison();
+  await send("POST /subjects/a/versions", { schema: '"int"' });
+  const slow = send("POST /subjects/a/versions", { schema: '"long"' });
+  await held;
+  expect(await send("GET /schemas/ids/1")).toMatchObject({ schema: '"int"' });
+  expect(await send("POST /subjects/b/versions", fixed(1))).toMatchObject({ id: 2 });
+  await send("PUT /config/a", { compatibility: "FULL" });
+  release();
+  expect(String(await slow)).toMatch(/^409/);
+});
+
+test("an aborted check of a stored schema does not count as an invalid schema", async () => {
+  const runner = new SchemaTaskRunner();
+  const send = await serveWith({
+    runTask: async (task) => (task.schema.source.isStored ? { aborted: "too slow" } : runner.run(task)),
+  });
+  await send("POST /subjects/a/versions", fixed(1));
+  expect(await send("POST /subjects/a/versions", fixed(2))).toBe(50002);
+});
+
+test("a known id is served while the log is unavailable", async () => {
+  const memory = new MemorySchemaLog();
+  let reads = Number.POSITIVE_INFINITY;
+  const log: SchemaLog = {
+    read: (offset) => (reads-- > 0 ? memory.read(offset) : Promise.reject(new Error("no leader"))),
+    append: (records, expected) => memory.append(records, expected),
+  };
+  const send = await serve(log);
+  await send("POST /subjects/a/versions", fixed(1));
+  // The failure to read this write back makes the state outdated.
+  reads = 1;
+  await send("PUT /config", { compatibility: "NONE" });
+  expect(await send("GET /schemas/ids/1")).toMatchObject(fixed(1));
+  expect(await send("GET /schemas/ids/2")).toBe(50001);
+});
+
+test("a body with too many values is rejected before it is parsed", async () => {
+  const send = await serve();
+  expect(await send("POST /subjects/a/versions", { ...fixed(1), references: Array(100_001).fill(0) })).toBe(413);
+  expect(await send("POST /subjects/a", { schema: `\\",${",".repeat(100_001)}` })).toBe(40401);
+});
+
+test("large requests share a budget, which small ones do not need", () => {
+  const budget = new RequestBudget();
+  const [first, second, small] = [budget.open(), budget.open(), budget.open()];
+  first.charge(100_000_000);
+  expect(() => second.charge(100_000)).toThrow("too many requests");
+  small.charge(30_000);
+  first.release();
+  second.charge(100_000);
+  for (let count = 2; count < 2048; count++) budget.open();
+  expect(() => budget.open()).toThrow("too many requests");
+});
