@@ -67,6 +67,11 @@ const benchmarks = {
     package: "@chronik/queue",
     file: "tools/bench/queue/main.ts",
   },
+  registry: {
+    what: "Compare the schema registry's lookups and memory with a running Confluent Schema Registry",
+    package: "@chronik/server",
+    file: "tools/bench/registry/main.ts",
+  },
 };
 
 const commands = {

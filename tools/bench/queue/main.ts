@@ -10,8 +10,8 @@ import { loadavg, tmpdir } from "node:os";
 import { join } from "node:path";
 import { exitWithUsageError, inTempDir, parseFlags, positiveInteger } from "../../command.mjs";
 import { OUTPUT_FLAGS } from "../shared/flags.ts";
-import { ENVIRONMENT, ENVIRONMENT_TEXT, formatInteger, formatNumber, formatRow } from "../shared/output.ts";
-import { median } from "../shared/statistics.ts";
+import { ENVIRONMENT, ENVIRONMENT_TEXT, formatInteger, formatRow } from "../shared/output.ts";
+import { takeTurns } from "../shared/turns.ts";
 import { prepareBullMq, redisVersion } from "./bullmq.ts";
 import { prepareChronik } from "./chronik.ts";
 import {
@@ -98,8 +98,8 @@ async function run(directory: string, signal: AbortSignal): Promise<void> {
 async function measure(systems: readonly System[], load: Load): Promise<Figures[]> {
   const throughput = (system: System) => withClient(system, (client) => measureJobsPerSecond(client, jobs, load));
   const latency = (system: System) => withClient(system, (client) => measureLatencyMs(client, latencyJobs, load));
-  const latencies = await takeTurns(systems, "ms from add() to the handler", latency);
-  const rates = await takeTurns(systems, "jobs/s", throughput);
+  const latencies = await takeTurns(systems, { rounds, unit: "ms from add() to the handler" }, latency);
+  const rates = await takeTurns(systems, { rounds, unit: "jobs/s" }, throughput);
   const bytesBefore = systems.map((system) => system.residentBytes());
   const fillRates: number[] = [];
   for (const system of systems) {
@@ -108,7 +108,7 @@ async function measure(systems: readonly System[], load: Load): Promise<Figures[
     await withClient(system, (client) => addDelayedJobs(client, delayed, load));
     fillRates.push((1000 * delayed) / (performance.now() - startMs));
   }
-  const loadedRates = await takeTurns(systems, "jobs/s beside the delayed jobs", throughput);
+  const loadedRates = await takeTurns(systems, { rounds, unit: "jobs/s beside the delayed jobs" }, throughput);
   const figures: Figures[] = [];
   for (const [index, system] of systems.entries()) {
     figures.push({
@@ -123,23 +123,6 @@ async function measure(systems: readonly System[], load: Load): Promise<Figures[
     });
   }
   return figures;
-}
-
-/** Returns each system's median. The order reverses every round, so that a drift of the machine affects all of them. */
-async function takeTurns(
-  systems: readonly System[],
-  unit: string,
-  turn: (system: System) => Promise<number>,
-): Promise<number[]> {
-  const results = new Map(systems.map((system) => [system, [] as number[]]));
-  for (let round = 0; round <= rounds; round++) {
-    for (const system of round % 2 === 0 ? systems : systems.toReversed()) {
-      const result = await turn(system);
-      console.error(`${round === 0 ? "warm-up" : `round ${round}`}, ${system.name}: ${formatNumber(result)} ${unit}`);
-      if (round > 0) results.get(system)!.push(result);
-    }
-  }
-  return [...results.values()].map(median);
 }
 
 function formatTable(summary: readonly Figures[]): string {

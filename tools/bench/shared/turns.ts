@@ -1,0 +1,19 @@
+import { formatNumber } from "./output.ts";
+import { median } from "./statistics.ts";
+
+/** Returns each system's median. The order reverses every round, so that a drift of the machine affects all of them. */
+export async function takeTurns<System extends { readonly name: string }>(
+  systems: readonly System[],
+  { rounds, unit }: { readonly rounds: number; readonly unit: string },
+  turn: (system: System) => Promise<number>,
+): Promise<number[]> {
+  const results = new Map(systems.map((system) => [system, [] as number[]]));
+  for (let round = 0; round <= rounds; round++) {
+    for (const system of round % 2 === 0 ? systems : systems.toReversed()) {
+      const result = await turn(system);
+      console.error(`${round === 0 ? "warm-up" : `round ${round}`}, ${system.name}: ${formatNumber(result)} ${unit}`);
+      if (round > 0) results.get(system)!.push(result);
+    }
+  }
+  return [...results.values()].map(median);
+}
