@@ -16,6 +16,8 @@ export type Json = null | boolean | string | JsonNumber | readonly Json[] | Json
 
 export interface JsonDocument {
   readonly value: Json;
+  /** The number of objects and arrays. */
+  readonly containerCount: number;
   /**
    * Returns "line 3, column 7" for an object or array of this document, or for its member or element `key`. It scans
    * the text, so call it only to report an error.
@@ -46,6 +48,7 @@ export function parseJson(text: string, Failure: FailureClass, isLenient = false
   if (!isLenient) reader.expectEnd();
   return {
     value,
+    containerCount: reader.containerCount,
     positionOf(parent, key) {
       const start = reader.startOf(parent);
       if (start === undefined) return describePosition(text, 0);
@@ -82,6 +85,10 @@ class Reader {
     this.#Failure = Failure;
     this.#isLenient = isLenient;
     this.#offset = offset;
+  }
+
+  get containerCount(): number {
+    return this.#containers.length;
   }
 
   readValue(depth: number): Json {

@@ -43,8 +43,8 @@ export function* compareAssertions(
     if (least < (own[min] ?? 0)) yield `the reader has a new or tighter ${min} of ${own[min]}`;
     if (most > (own[max] ?? Infinity)) yield `the reader has a new or tighter ${max} of ${own[max]}`;
   }
-  const source = own.pattern?.source;
-  if (source !== undefined && kinds.includes("string") && !theirs.some(({ pattern }) => pattern?.source === source)) {
+  const source = own.pattern;
+  if (source !== undefined && kinds.includes("string") && !theirs.some(({ pattern }) => pattern === source)) {
     yield `the reader has a new or changed pattern ${quote(source)}`;
   }
   if (own.uniqueItems && kinds.includes("array") && !theirs.some(({ uniqueItems }) => uniqueItems)) {

@@ -2,7 +2,7 @@
 
 import type { Spend } from "./budget.ts";
 import { sizeRange } from "./compare-assertions.ts";
-import type { Pattern } from "./pattern.ts";
+import { type Matches, mayOverlap } from "./pattern.ts";
 import { createSchema, declaredSchemas, flatten, propertySchemas, type Schema } from "./schema.ts";
 import { quote } from "./values.ts";
 
@@ -13,6 +13,7 @@ export type Rules = "STRICT" | "LENIENT" | "EXACT";
 interface Comparison {
   readonly rules: Rules;
   readonly spend: Spend;
+  readonly matches: Matches;
   readonly exact: Comparison;
   compare(reader: Schema, writer: readonly Schema[]): readonly string[];
   accepts(reader: Schema, writer: readonly Schema[]): boolean;
@@ -23,10 +24,10 @@ const STRING = createSchema("#", { kinds: ["string"] });
 const OBJECT = createSchema("#", { kinds: ["object"] });
 
 export function* compareObjects(comparison: Comparison, reader: Schema, writer: readonly Schema[]): Generator<string> {
-  const { spend } = comparison;
+  const { spend, matches } = comparison;
   const written = (name: string): Schema[] => {
     spend(writer.length);
-    return writer.flatMap((part) => propertySchemas(part, name, spend));
+    return writer.flatMap((part) => propertySchemas(part, name, matches));
   };
 
   const required = new Set(writer.flatMap(({ assertions }) => assertions.required ?? []));
@@ -42,19 +43,20 @@ export function* compareObjects(comparison: Comparison, reader: Schema, writer: 
 
   for (const name of new Set([reader, ...writer].flatMap((part) => [...(part.properties?.keys() ?? [])]))) {
     spend(1);
-    for (const property of propertySchemas(reader, name, spend)) {
+    for (const property of propertySchemas(reader, name, matches)) {
       const schemas = written(name);
       const reasons = comparison.compare(property, schemas);
       if (reasons.length === 0) continue;
       const isOpen =
         schemas.every((schema) => comparison.acceptsAll(schema)) &&
-        writer.every((part) => declaredSchemas(part, name, spend).length === 0);
+        writer.every((part) => declaredSchemas(part, name, matches).length === 0);
       if (isOpen) {
         if (comparison.rules === "LENIENT") continue;
         yield `${property.path}: only the reader declares the property ${quote(name)}, and the writer's object is ` +
           'open, so its data may contain that property with any value; set "additionalProperties": false from the ' +
           "first version on, or set the subject's compatibilityPolicy to LENIENT";
       } else if (property === reader.additionalProperties && property.assertions.kinds?.length === 0) {
+        if (comparison.rules === "LENIENT") continue;
         yield `${reader.path}: the writer allows the property ${quote(name)}, but the reader's object is closed and ` +
           "does not declare it";
       } else {
@@ -75,12 +77,12 @@ export function* compareObjects(comparison: Comparison, reader: Schema, writer: 
     yield `${schema.path}: the writer allows values that the reader rejects in properties that match this pattern`;
   }
   const { additionalProperties, propertyNames } = reader;
-  const patterns = new Set(reader.patternProperties?.map(([{ source }]) => source));
+  const patterns = new Set(reader.patternProperties?.map(([source]) => source));
   const otherSchemas = (part: Schema): (Schema | undefined)[] => [
     part.additionalProperties,
-    ...(part.patternProperties ?? []).filter(([{ source }]) => !patterns.has(source)).map(([, schema]) => schema),
+    ...(part.patternProperties ?? []).filter(([source]) => !patterns.has(source)).map(([, schema]) => schema),
   ];
-  if (additionalProperties && !covers(additionalProperties, otherSchemas)) {
+  if (additionalProperties && comparison.rules !== "LENIENT" && !covers(additionalProperties, otherSchemas)) {
     yield `${additionalProperties.path}: the writer allows additional properties that the reader rejects`;
   }
   if (propertyNames) {
@@ -97,10 +99,10 @@ export function* compareObjects(comparison: Comparison, reader: Schema, writer: 
 }
 
 /** Returns the subschemas of which one applies to any undeclared property that matches `pattern`. */
-function schemasForPattern(schema: Schema, pattern: Pattern): (Schema | undefined)[] {
-  const same = schema.patternProperties?.find(([other]) => other.source === pattern.source);
+function schemasForPattern(schema: Schema, pattern: string): (Schema | undefined)[] {
+  const same = schema.patternProperties?.find(([other]) => other === pattern);
   if (same) return [same[1]];
-  const others = (schema.patternProperties ?? []).filter(([other]) => other.mayOverlap(pattern));
+  const others = (schema.patternProperties ?? []).filter(([other]) => mayOverlap(other, pattern));
   return [schema.additionalProperties, ...others.map(([, subschema]) => subschema)];
 }
 

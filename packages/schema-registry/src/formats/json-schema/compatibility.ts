@@ -4,7 +4,7 @@
  *
  * - The reader may require a property that the writer omits, if the property has a default.
  * - The reader's `oneOf` is treated as `anyOf`, so that alternatives can be added although they might overlap.
- * - With the LENIENT policy, an open writer is assumed not to write a property that only the reader declares.
+ * - With the LENIENT policy, only properties that both schemas declare are compared.
  */
 import { InvalidSchemaError } from "../format.ts";
 import type { Json } from "../json-text.ts";
@@ -13,8 +13,9 @@ import { createBudget, type Spend } from "./budget.ts";
 import { compareAssertions } from "./compare-assertions.ts";
 import { compareArrays, compareObjects, type Rules } from "./compare-members.ts";
 import { Equality } from "./equality.ts";
+import { createMatcher, type Matches } from "./pattern.ts";
 import { createSchema, flatten, type Schema } from "./schema.ts";
-import { findViolation } from "./validate.ts";
+import { BrokenReferenceError, Validator, type Violation } from "./validate.ts";
 import { KINDS, type Kind, quote } from "./values.ts";
 
 const MAX_REASONS = 50;
@@ -33,7 +34,9 @@ export function findIncompatibilities(reader: Schema, writer: Schema, policy: "S
 class Comparison {
   readonly rules: Rules;
   readonly spend: Spend;
+  readonly matches: Matches;
   readonly exact: Comparison;
+  readonly #validator: Validator;
   readonly #equality: Equality;
   readonly #results = new Map<string, readonly string[]>();
   /** The comparisons in progress, and whether a recursive schema has led back to them. */
@@ -41,11 +44,18 @@ class Comparison {
   /** The keys of the compatible results, in order of completion. */
   readonly #compatible: string[] = [];
 
-  constructor(rules: Rules, spend: Spend, equality: Equality = new Equality(spend)) {
+  constructor(
+    rules: Rules,
+    spend: Spend,
+    matches: Matches = createMatcher(spend),
+    equality: Equality = new Equality(spend),
+  ) {
     this.rules = rules;
     this.spend = spend;
+    this.matches = matches;
+    this.#validator = new Validator(spend, matches);
     this.#equality = equality;
-    this.exact = rules === "EXACT" ? this : new Comparison("EXACT", spend, equality);
+    this.exact = rules === "EXACT" ? this : new Comparison("EXACT", spend, matches, equality);
   }
 
   accepts(reader: Schema, writer: readonly Schema[]): boolean {
@@ -90,6 +100,9 @@ class Comparison {
     const kinds = kindsOf(writer);
     if (kinds.length === 0 || writer.some((part) => this.#equality.equal(reader, part))) return [];
 
+    // Nothing is known about the target of an unresolved `$ref`, and it must not block the subject.
+    if (writer.some(({ unresolved }) => unresolved !== undefined)) return [];
+
     const values = enumerate(writer, kinds);
     const reasons = new Set<string>();
     for (const reason of values ? this.#checkValues(reader, writer, values) : this.#check(reader, writer, kinds)) {
@@ -122,10 +135,10 @@ class Comparison {
     for (const value of values) {
       // An unchanged pattern holds for all the writer's values, and RE2 might be unable to evaluate it.
       const { pattern, ...assertions } = reader.assertions;
-      const isImplied = writer.some((part) => part.assertions.pattern?.source === pattern?.source);
+      const isImplied = writer.some((part) => part.assertions.pattern === pattern);
       this.spend(writer.length);
-      const violation = findViolation(isImplied ? { ...reader, assertions } : reader, value, this.spend);
-      if (!violation || writer.some((part) => findViolation(part, value, this.spend))) continue;
+      const violation = this.#findViolation(isImplied ? { ...reader, assertions } : reader, value);
+      if (!violation || writer.some((part) => this.#findViolation(part, value))) continue;
       yield `${reader.path}: the writer allows ${quote(value)}, which the reader rejects: ${violation.problem}`;
     }
   }
@@ -193,6 +206,16 @@ class Comparison {
     }
   }
 
+  /** Returns a violation only if it is certain, which it is not behind a broken `$ref`. */
+  #findViolation(schema: Schema, value: Json): Violation | undefined {
+    try {
+      return this.#validator.findViolation(schema, value);
+    } catch (error) {
+      if (error instanceof BrokenReferenceError) return undefined;
+      throw error;
+    }
+  }
+
   /** Returns true if none of the writer's values can match `schema`. */
   #excludes(writer: readonly Schema[], schema: Schema): boolean {
     const parts = flatten([...writer, schema], this.spend);
@@ -200,7 +223,7 @@ class Comparison {
     const kinds = kindsOf(parts);
     if (kinds.length === 0 || writer.some(({ not }) => not && this.exact.accepts(not, [schema]))) return true;
     const values = enumerate(parts, kinds);
-    return !!values && [...values].every((value) => parts.some((part) => findViolation(part, value, this.spend)));
+    return !!values && [...values].every((value) => parts.some((part) => this.#findViolation(part, value)));
   }
 }
 

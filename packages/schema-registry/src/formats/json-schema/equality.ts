@@ -54,11 +54,16 @@ export class Equality {
       ...SINGLE_KEYWORDS.flatMap((keyword) => (schema[keyword] ? [[keyword, schema[keyword]] as const] : [])),
       ...LIST_KEYWORDS.flatMap((keyword) => schema[keyword]?.map((child) => [keyword, child] as const) ?? []),
       ...Array.from(schema.properties ?? [], ([name, child]) => [`property ${name}`, child] as const),
-      ...(schema.patternProperties ?? []).map(([{ source }, child]) => [`pattern ${source}`, child] as const),
+      ...(schema.patternProperties ?? []).map(([source, child]) => [`pattern ${source}`, child] as const),
       ...(schema.dependencies ?? []).map(([name, child]) => [`dependency ${name}`, child] as const),
     ].sort(([a], [b]) => compareText(a, b));
     const { values, ...assertions } = schema.assertions;
-    const text = JSON.stringify([assertions, values && [...values.keys()].sort(), children.map(([label]) => label)]);
+    const text = JSON.stringify([
+      assertions,
+      values && [...values.keys()].sort(),
+      schema.unresolved,
+      children.map(([label]) => label),
+    ]);
     const signature = this.#signatures.get(text) ?? this.#signatures.size;
     this.#signatures.set(text, signature);
     shape = { signature, children: children.map(([, child]) => child) };

@@ -1,13 +1,15 @@
 /** JSON Schema, drafts 4, 6, 7, 2019-09 and 2020-12. A payload is JSON text in UTF-8. */
 import { InvalidDataError, InvalidSchemaError, type ParsedSchema, type SchemaSource } from "../format.ts";
-import { isObject, type Json, parseJson, printJson } from "../json-text.ts";
+import { parseJson, printJson } from "../json-text.ts";
 import { LIMITS } from "../limits.ts";
 import { createBudget } from "./budget.ts";
 import { findIncompatibilities } from "./compatibility.ts";
-import { parseDocument } from "./parse.ts";
+import { Documents } from "./documents.ts";
+import { createMatcher } from "./pattern.ts";
+import { readSchema } from "./read-schema.ts";
 import type { Schema } from "./schema.ts";
-import { findViolation, type Violation } from "./validate.ts";
-import { sortMembers } from "./values.ts";
+import { printSchema } from "./text.ts";
+import { Validator, type Violation } from "./validate.ts";
 
 /** The validation steps that are allowed for each character of a value, in addition to `LIMITS.comparisons`. */
 const STEPS_PER_CHARACTER = 10;
@@ -19,20 +21,18 @@ export function parseJsonSchema(source: SchemaSource): ParsedSchema {
 class JsonSchema implements ParsedSchema {
   readonly text: string;
   readonly name: string | null;
-  readonly #json: Json;
   readonly #root: Schema;
 
   constructor(source: SchemaSource) {
-    const { json, root } = parseDocument(source);
-    const title = isObject(json) ? json.get("title") : undefined;
-    this.text = printJson(json);
+    const documents = new Documents(source, !source.isStored);
+    const title = documents.root.get("title")?.value;
+    this.#root = readSchema(documents);
+    this.text = printSchema(documents.root.value, false);
     this.name = typeof title === "string" ? title : null;
-    this.#json = json;
-    this.#root = root;
   }
 
   normalize(): string {
-    return printJson(sortMembers(this.#json));
+    return printSchema(parseJson(this.text, InvalidSchemaError).value, true);
   }
 
   identity(): string {
@@ -69,7 +69,7 @@ class JsonSchema implements ParsedSchema {
     const spend = createBudget(steps, () => new InvalidDataError(`validation takes more than ${steps} steps`));
     let violation: Violation | undefined;
     try {
-      violation = findViolation(this.#root, value, spend);
+      violation = new Validator(spend, createMatcher(spend)).findViolation(this.#root, value);
     } catch (error) {
       throw error instanceof InvalidSchemaError ? new InvalidDataError(error.message) : error;
     }

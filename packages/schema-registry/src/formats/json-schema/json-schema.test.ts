@@ -1,10 +1,12 @@
-import { describe, expect, test, vi } from "vitest";
+import { RE2JS } from "re2js";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { InvalidDataError, InvalidSchemaError, type ReferencedSchema } from "../format.ts";
 import { parseJsonSchema } from "./index.ts";
 
 const V4 = { $schema: "http://json-schema.org/draft-04/schema#" };
 const V2019 = { $schema: "https://json-schema.org/draft/2019-09/schema" };
 const V2020 = { $schema: "https://json-schema.org/draft/2020-12/schema" };
+const UNVERSIONED = "http://json-schema.org/schema#";
 const string = { type: "string" };
 const integer = { type: "integer" };
 const number = { type: "number" };
@@ -36,20 +38,57 @@ describe("parsing", () => {
     expect(schema.name).toBe("T");
   });
 
+  test("prints numbers and escapes as Confluent's registry does", () => {
+    const { text } = parse('{"x":[1e3,12E-1,-0,-0.0,0.0000001,0.000001,NaN,"\\u001f\\\\u001f\\/"]} ignored');
+    expect(text).toBe('{"x":[1E+3,1.2,0,0.0,1E-7,0.000001,"NaN","\\u001F\\\\u001f/"]}');
+  });
+
+  test.each([
+    { anyOf: [], minLength: -1 },
+    { $ref: "#" },
+    { $ref: "#/definitions/a", required: 1, definitions: { a: {}, unused: { $ref: "nowhere" } } },
+    { $ref: V2020.$schema },
+    { pattern: "(?x) a # :(" },
+    { pattern: "(?i)^?a++(?>b)\\Q(\\E" },
+    { ...V2019, items: [string] },
+    { ...V2020, deprecated: "use b", readOnly: "true", $comment: 1 },
+    { ...V4, items: true },
+    { $schema: UNVERSIONED, minimum: 0, exclusiveMinimum: true, exclusiveMaximum: 1 },
+  ])("accepts %j", (schema) => {
+    expect(parse(schema).text).toBe(textOf(schema));
+  });
+
+  test("uses what it can of a stored schema", () => {
+    const text = textOf(open({ a: { ...string, required: true }, b: { $ref: "urn:fetched" } }, { title: 1 }));
+    const stored = parseJsonSchema({ text, references: [], isStored: true });
+    expect(stored.decode(stored.encode('{"a":"x"}'))).toBe('{"a":"x"}');
+    expect(() => stored.encode('{"a":1}')).toThrow("expected string");
+    expect(() => stored.encode('{"b":1}')).toThrow('cannot resolve "urn:fetched"');
+    expect(parse(open({ b: integer })).incompatibilities(stored)).toEqual([]);
+    expect(stored.incompatibilities(parse(closed({ b: { enum: [1] } })))).toEqual([]);
+    expect(parse(open({ a: integer })).incompatibilities(stored)).toHaveLength(1);
+  });
+
+  test("limits the total length of URIs", { tags: "long" }, () => {
+    const anyOf = Array.from({ length: 17_000 }, () => ({ $anchor: "a" }));
+    expect(() => parse({ $id: `urn:${"a".repeat(2000)}`, anyOf })).toThrow("characters in total");
+  });
+
   test.each([
     ['{"properties":\n{"a":{"type":"text"}}}', "#/properties/a/type at line 2, column 14: expected null, boolean"],
     [[], "expected a schema"],
     [{ required: "a" }, "expected an array"],
-    [{ minLength: -1 }, "non-negative integer"],
-    [{ multipleOf: 0 }, "greater than 0"],
-    [{ anyOf: [] }, "at least one schema"],
+    [{ minLength: 1.5 }, "expected an integer"],
+    [{ multipleOf: 0 }, "other than 0"],
     [{ pattern: "[a" }, "incomplete group"],
+    [{ patternProperties: { "(a": {} } }, "incomplete group"],
+    [{ ...V2020, definitions: { unused: { $ref: "nowhere" } } }, "never fetched"],
     [{ exclusiveMinimum: true }, "expected a number"],
     [{ ...V2020, items: [string] }, "expected a schema"],
     [{ $ref: "other.json" }, "never fetched"],
     [{ $ref: "#/definitions/a" }, 'has no member "definitions"'],
     [{ $ref: "#a" }, "no such anchor"],
-    [{ anyOf: [string, { $ref: "#" }] }, "refers to itself"],
+    [{ ...V2020, items: { $id: "urn:a", $ref: "#/$defs/a" }, $defs: { a: string } }, 'has no member "$defs"'],
   ])("rejects %j", (schema, message) => {
     expect(() => parse(schema)).toThrow(InvalidSchemaError);
     expect(() => parse(schema)).toThrow(message);
@@ -57,6 +96,8 @@ describe("parsing", () => {
 
   test.each([
     ["an escaped pointer", { $ref: "#/x/a~1b%20c", x: { "a/b c": string } }, []],
+    ["$defs in definitions", { $ref: "#/$defs/a", definitions: { a: string } }, []],
+    ["a pointer from inside an $id", { allOf: [{ $id: "urn:a", allOf: [{ $ref: "#/x" }] }], x: string }, []],
     ["an anchor", { ...V2020, $ref: "#s", $defs: { a: { $anchor: "s", ...string } } }, []],
     ["a draft 4 anchor", { ...V4, $ref: "#s", definitions: { a: { id: "#s", ...string } } }, []],
     ["an $id", { $id: "urn:a:b", allOf: [{ $ref: "urn:s" }], $defs: { a: { $id: "urn:s", ...string } } }, []],
@@ -176,6 +217,7 @@ describe("data", () => {
     [closed({}), '{"__proto__":1}', "/__proto__: the schema allows no value here"],
     [{ oneOf: [{ type: "null" }, open({ a: string })] }, '{"a":1}', "/a: expected string"],
     [{ pattern: "^\\u0061\\p{L}$" }, '"a1"', "does not match the pattern"],
+    [{ $schema: UNVERSIONED, const: "a" }, '"b"', "not allowed by enum or const"],
     [{}, "{", "invalid JSON at line 1"],
   ])("%j rejects %s", (schema, json, message) => {
     expect(() => parse(schema).encode(json)).toThrow(InvalidDataError);
@@ -193,25 +235,48 @@ describe("data", () => {
 });
 
 describe("patterns", () => {
-  test("never reach RegExp", () => {
-    const pattern = "^(a+)+$";
-    const text = `${"a".repeat(100)}!`;
-    const constructed = vi.spyOn(globalThis, "RegExp");
-    try {
-      expect(() => parse({ pattern }).encode(`"${text}"`)).toThrow("does not match");
-      parse({ patternProperties: { [pattern]: false } }).encode(`{"${text}":1}`);
-      expect(reasons({ pattern }, { const: text })).toHaveLength(1);
-      expect(constructed.mock.calls.flat()).not.toContain(pattern);
-    } finally {
-      constructed.mockRestore();
-    }
+  test.each([
+    ["^(?!admin)[a-z]+$", "alice", "admin"],
+    ["(?<=\\$)\\d+(?<!0)$", "$15", "$10"],
+    ["^(.)\\1$", "😀😀", "ab"],
+    ["^(?<q>['*]).*\\k<q>$", "'a'", "'a*"],
+    ["^(?!_)[\\p{L}\\_]+$", "é_", "{L}"],
+    ["^(?=a)[\\w-.]{2}]$", "a-]", "a+]"],
+    ["(?i)^(?!x)a$", "A", "b"],
+    ["^\\s[^]$", "\u00a0\n", "a\n"],
+    ["^\\S+$", "a", "a\u3000"],
+    ["^[\\S]\\s.[\\s]$", "😀\u00a0a\v", "a \r "],
+    ["^[[:alnum:]._-]+$", "a.b", "a b"],
+    ["^(a+)+$", "aa", `${"a".repeat(100)}!`],
+  ])("%s matches %j, but not the other text", (pattern, matching, other) => {
+    const schema = parse({ pattern });
+    expect(schema.decode(schema.encode(JSON.stringify(matching)))).toBe(JSON.stringify(matching));
+    expect(() => schema.encode(JSON.stringify(other))).toThrow("does not match the pattern");
   });
 
-  test("fail only if RE2 must evaluate what it cannot express", () => {
-    const a = { pattern: "^(?!x)" };
-    expect(reasons(closed({ a, b: string }), closed({ a }))).toEqual([]);
-    parse(closed({ a })).encode("{}");
-    expect(() => parse(closed({ a })).encode('{"a":"y"}')).toThrow("#/properties/a/pattern: cannot evaluate");
-    expect(() => reasons(a, { const: "y" })).toThrow(InvalidSchemaError);
+  test("are not misread if they use syntax that only Java has", () => {
+    expect(() => parse({ pattern: "\\A(?!x)" }).encode('"A"')).toThrow("cannot evaluate the pattern");
+  });
+
+  test("stop at the limit if they backtrack exponentially", { tags: "long" }, () => {
+    const [pattern, name] = ["^(?=a)(a+)+$", `${"a".repeat(100)}!`];
+    const schema = parse({ patternProperties: { [pattern]: string } });
+    expect(() => schema.encode(`{"${name}":1}`)).toThrow("validation takes more than");
+    expect(() => parse(open({ [name]: string })).incompatibilities(schema)).toThrow("too complex to compare");
+  });
+
+  test.each([`(?=a)${"(?:\\b|\\B|a?)".repeat(300)}x`, "a{1000}".repeat(500)])(
+    "compile in linear time (%#)",
+    (pattern) => {
+      expect(() => parse({ pattern }).encode('"b"')).toThrow("does not match the pattern");
+    },
+  );
+
+  test("do not accumulate automata", () => {
+    const schema = parse(open({}, { patternProperties: { "[0-7][0-9a-f]{15}[g-z]|tag": string } }));
+    const automaton = vi.spyOn(Object.getPrototypeOf(RE2JS.compile("a").re2()), "dfa", "get");
+    onTestFinished(() => automaton.mockRestore());
+    expect(parse(open({ "0123456789abcdef0123": string })).incompatibilities(schema, "LENIENT")).toEqual([]);
+    expect(automaton).not.toHaveBeenCalled();
   });
 });

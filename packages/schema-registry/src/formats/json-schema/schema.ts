@@ -1,7 +1,7 @@
 /** The model of a JSON Schema, in which all drafts look alike and references are resolved. It may contain cycles. */
 import type { Json, JsonNumber } from "../json-text.ts";
 import type { Spend } from "./budget.ts";
-import type { Pattern } from "./pattern.ts";
+import type { Matches } from "./pattern.ts";
 import type { Kind } from "./values.ts";
 
 /** The keywords that limit a size, by the kind of value to which they apply. */
@@ -26,7 +26,7 @@ export interface Assertions extends Partial<Record<SizeKeyword, number>> {
   minimum?: Bound;
   maximum?: Bound;
   multipleOf?: JsonNumber;
-  pattern?: Pattern;
+  pattern?: string;
   uniqueItems?: boolean;
   required?: readonly string[];
 }
@@ -56,8 +56,10 @@ export interface Schema
   readonly path: string;
   readonly assertions: Assertions;
   hasDefault?: boolean;
+  /** Why the `$ref` of this schema has no target. Only a stored schema can have such a `$ref`. */
+  unresolved?: string;
   properties?: Map<string, Schema>;
-  patternProperties?: (readonly [Pattern, Schema])[];
+  patternProperties?: (readonly [string, Schema])[];
   /** From `dependencies`, `dependentSchemas` and `dependentRequired`. A name may occur twice. */
   dependencies?: (readonly [string, Schema])[];
 }
@@ -66,10 +68,6 @@ let nextId = 0;
 
 export function createSchema(path: string, assertions: Assertions = {}): Schema {
   return { id: nextId++, path, assertions };
-}
-
-export function appendPointer(path: string, key: string | number): string {
-  return `${path}/${String(key).replaceAll("~", "~0").replaceAll("/", "~1")}`;
 }
 
 /** Returns the given schemas and all that they include through `allOf` and `$ref`. */
@@ -89,14 +87,14 @@ export function conditionalSubschemas(schema: Schema): Schema[] {
 }
 
 /** Returns the subschemas in `properties` and `patternProperties` that apply to a property. */
-export function declaredSchemas(schema: Schema, name: string, spend: Spend): Schema[] {
-  const matching = schema.patternProperties?.filter(([pattern]) => pattern.test(name, spend)) ?? [];
+export function declaredSchemas(schema: Schema, name: string, matches: Matches): Schema[] {
+  const matching = schema.patternProperties?.filter(([pattern]) => matches(pattern, name)) ?? [];
   return [schema.properties?.get(name) ?? [], matching.map(([, subschema]) => subschema)].flat();
 }
 
 /** Returns the subschemas that apply to a property, including `additionalProperties`. */
-export function propertySchemas(schema: Schema, name: string, spend: Spend): Schema[] {
-  const declared = declaredSchemas(schema, name, spend);
+export function propertySchemas(schema: Schema, name: string, matches: Matches): Schema[] {
+  const declared = declaredSchemas(schema, name, matches);
   return declared.length === 0 && schema.additionalProperties ? [schema.additionalProperties] : declared;
 }
 

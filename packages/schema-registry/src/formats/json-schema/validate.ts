@@ -7,8 +7,9 @@ import { InvalidSchemaError } from "../format.ts";
 import { isArray, isObject, type Json, JsonNumber, type JsonObject } from "../json-text.ts";
 import { LIMITS } from "../limits.ts";
 import type { Spend } from "./budget.ts";
-import { type Assertions, appendPointer, propertySchemas, type Schema, SIZE_KEYWORDS, typeNames } from "./schema.ts";
-import { abbreviate, canonicalText, kindOf, quote } from "./values.ts";
+import type { Matches } from "./pattern.ts";
+import { type Assertions, propertySchemas, type Schema, SIZE_KEYWORDS, typeNames } from "./schema.ts";
+import { abbreviate, appendPointer, canonicalText, kindOf, quote } from "./values.ts";
 
 /** Each level of data may pass through several references and combinations. */
 const MAX_DEPTH = 5 * LIMITS.depth;
@@ -23,33 +24,40 @@ export interface Violation {
 /** The names or indexes that a schema has evaluated, for `unevaluatedProperties` and `unevaluatedItems`. */
 type Evaluated = Set<string | number>;
 
-/**
- * Returns the first violation, if there is one.
- *
- * @throws InvalidSchemaError if the schema cannot be evaluated for this value.
- */
-export function findViolation(schema: Schema, value: Json, spend: Spend): Violation | undefined {
-  return new Validation(spend).check(schema, value, "");
-}
+/** Validation has reached a `$ref` without a target, or one that keeps leading to further references. */
+export class BrokenReferenceError extends InvalidSchemaError {}
 
 /** Tests divisibility in decimal arithmetic, in which 0.3 is a multiple of 0.1. */
 export function isMultiple(value: JsonNumber, divisor: JsonNumber): boolean {
   return checkWithLibrary(Number(value.text), { multipleOf: Number(divisor.text) }) === undefined;
 }
 
-class Validation {
+export class Validator {
   readonly #spend: Spend;
+  readonly #matches: Matches;
   #depth = 0;
 
-  constructor(spend: Spend) {
+  constructor(spend: Spend, matches: Matches) {
     this.#spend = spend;
+    this.#matches = matches;
+  }
+
+  /**
+   * Returns the first violation, if there is one.
+   *
+   * @throws InvalidSchemaError if the schema cannot be evaluated for this value.
+   */
+  findViolation(schema: Schema, value: Json): Violation | undefined {
+    this.#depth = 0;
+    return this.#check(schema, value, "");
   }
 
   /** If the value is valid, adds its evaluated members to `outer`. */
-  check(schema: Schema, value: Json, path: string, outer?: Evaluated): Violation | undefined {
+  #check(schema: Schema, value: Json, path: string, outer?: Evaluated): Violation | undefined {
+    if (schema.unresolved !== undefined) throw new BrokenReferenceError(`${schema.path}: ${schema.unresolved}`);
     const problem = this.#checkAssertions(schema.assertions, value);
     if (problem !== undefined) return { path, problem };
-    if (++this.#depth > MAX_DEPTH) throw new InvalidSchemaError(`subschemas are nested more than ${MAX_DEPTH} deep`);
+    if (++this.#depth > MAX_DEPTH) throw new BrokenReferenceError(`subschemas are nested more than ${MAX_DEPTH} deep`);
     const evaluated: Evaluated = new Set();
     let violation = this.#checkCombinations(schema, value, path, evaluated);
     if (isObject(value)) violation ??= this.#checkObject(schema, value, path, evaluated);
@@ -72,8 +80,8 @@ class Validation {
     if (typeof value === "string") {
       const { minLength = 0, maxLength = Infinity } = assertions;
       const problem = checkWithLibrary(value, { minLength, maxLength });
-      if (problem !== undefined || !pattern || pattern.test(value, this.#spend)) return problem;
-      return `${quote(value)} does not match the pattern ${quote(pattern.source)}`;
+      if (problem !== undefined || pattern === undefined || this.#matches(pattern, value)) return problem;
+      return `${quote(value)} does not match the pattern ${quote(pattern)}`;
     }
     if (isArray(value)) {
       this.#spend(value.length);
@@ -97,12 +105,13 @@ class Validation {
 
   #checkCombinations(schema: Schema, value: Json, path: string, evaluated: Evaluated): Violation | undefined {
     for (const part of schema.allOf ?? []) {
-      const violation = this.check(part, value, path, evaluated);
+      const violation = this.#check(part, value, path, evaluated);
       if (violation) return violation;
     }
     for (const keyword of ["anyOf", "oneOf"] as const) {
-      const results = schema[keyword]?.map((branch) => this.check(branch, value, path, evaluated));
+      const results = schema[keyword]?.map((branch) => this.#check(branch, value, path, evaluated));
       if (!results) continue;
+      if (results.length === 0) return { path, problem: `${keyword} has no alternatives` };
       const violations = results.filter((result) => result !== undefined);
       const matches = results.length - violations.length;
       if (matches > 1 && keyword === "oneOf") return { path, problem: `matches ${matches} alternatives of oneOf` };
@@ -113,29 +122,29 @@ class Validation {
       const problems = abbreviate(violations.map(({ problem }) => problem).join("; "));
       return { path, problem: `matches no alternative of ${keyword} (${problems})` };
     }
-    if (schema.not && !this.check(schema.not, value, path)) {
+    if (schema.not && !this.#check(schema.not, value, path)) {
       return { path, problem: `matches the excluded schema ${schema.not.path}` };
     }
-    const branch = schema.if && (this.check(schema.if, value, path, evaluated) ? schema.else : schema.then);
-    return branch && this.check(branch, value, path, evaluated);
+    const branch = schema.if && (this.#check(schema.if, value, path, evaluated) ? schema.else : schema.then);
+    return branch && this.#check(branch, value, path, evaluated);
   }
 
   #checkObject(schema: Schema, value: JsonObject, path: string, evaluated: Evaluated): Violation | undefined {
     this.#spend(schema.dependencies?.length ?? 0);
     for (const [name, dependency] of schema.dependencies ?? []) {
-      const violation = value.has(name) && this.check(dependency, value, path, evaluated);
+      const violation = value.has(name) && this.#check(dependency, value, path, evaluated);
       if (violation) return violation;
     }
     for (const [name, member] of value) {
       const memberPath = appendPointer(path, name);
-      const invalidName = schema.propertyNames && this.check(schema.propertyNames, name, memberPath);
+      const invalidName = schema.propertyNames && this.#check(schema.propertyNames, name, memberPath);
       if (invalidName) return { path: memberPath, problem: `invalid property name: ${invalidName.problem}` };
-      const subschemas = propertySchemas(schema, name, this.#spend);
+      const subschemas = propertySchemas(schema, name, this.#matches);
       if (subschemas.length === 0 && schema.unevaluatedProperties && !evaluated.has(name)) {
         subschemas.push(schema.unevaluatedProperties);
       }
       for (const subschema of subschemas) {
-        const violation = this.check(subschema, member, memberPath);
+        const violation = this.#check(subschema, member, memberPath);
         if (violation) return violation;
         evaluated.add(name);
       }
@@ -147,14 +156,14 @@ class Validation {
     let contained = 0;
     for (const [index, item] of value.entries()) {
       const itemPath = `${path}/${index}`;
-      if (schema.contains && !this.check(schema.contains, item, itemPath)) {
+      if (schema.contains && !this.#check(schema.contains, item, itemPath)) {
         contained++;
         evaluated.add(index);
       }
       const subschema =
         schema.prefixItems?.[index] ?? schema.items ?? (evaluated.has(index) ? undefined : schema.unevaluatedItems);
       if (!subschema) continue;
-      const violation = this.check(subschema, item, itemPath);
+      const violation = this.#check(subschema, item, itemPath);
       if (violation) return violation;
       evaluated.add(index);
     }

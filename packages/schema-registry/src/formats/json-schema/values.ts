@@ -1,4 +1,4 @@
-/** Exact comparison of JSON values. */
+/** Exact comparison of JSON values, and their description in messages. */
 import { isArray, isObject, type Json, JsonNumber, printJson } from "../json-text.ts";
 
 /** Disjoint kinds of values. The type `number` consists of `integer` and `fraction`. */
@@ -42,23 +42,20 @@ export function kindOf(value: Json): Kind {
   return isArray(value) ? "array" : (typeof value as Kind);
 }
 
-/** Sorts the members of all objects by name, and passes each number through `mapNumber`. */
-export function sortMembers(value: Json, mapNumber = (number: JsonNumber): JsonNumber => number): Json {
-  if (value instanceof JsonNumber) return mapNumber(value);
-  if (isArray(value)) return value.map((item) => sortMembers(item, mapNumber));
-  if (!isObject(value)) return value;
-  const members = [...value].sort(([a], [b]) => compareText(a, b));
-  return new Map(members.map(([name, member]) => [name, sortMembers(member, mapNumber)]));
-}
-
 /** Returns a text that two values share if JSON Schema considers them equal, such as `1` and `1.0`. */
 export function canonicalText(value: Json): string {
-  return printJson(
-    sortMembers(value, (number) => {
-      const { sign, digits, exponent } = toDecimal(number);
-      return new JsonNumber(`${sign < 0 ? "-" : ""}0.${digits}e${exponent}`);
-    }),
-  );
+  if (value instanceof JsonNumber) {
+    const { sign, digits, exponent } = toDecimal(value);
+    return `${sign < 0 ? "-" : ""}0.${digits}e${exponent}`;
+  }
+  if (isArray(value)) return `[${value.map(canonicalText).join()}]`;
+  if (!isObject(value)) return JSON.stringify(value);
+  const members = Array.from(value, ([name, member]) => `${JSON.stringify(name)}:${canonicalText(member)}`);
+  return `{${members.sort().join()}}`;
+}
+
+export function appendPointer(path: string, key: string): string {
+  return `${path}/${key.replaceAll("~", "~0").replaceAll("/", "~1")}`;
 }
 
 /** Shortens text for an error message. */
@@ -68,5 +65,5 @@ export function abbreviate(text: string): string {
 
 /** Prints a value for an error message. */
 export function quote(value: Json): string {
-  return abbreviate(printJson(value));
+  return abbreviate(printJson(typeof value === "string" ? abbreviate(value) : value));
 }
