@@ -201,7 +201,7 @@ export interface ConfigEntry {
 export interface RecordList {
   /** Changes when the topic is deleted and created again. */
   readonly topicId: string;
-  /** Ordered by timestamp. */
+  /** Merged by timestamp, with each partition in the order of its offsets. */
   readonly records: readonly RecordView[];
   /** The next offset of each partition. Offsets are decimal strings, because they can exceed a JavaScript number. */
   readonly next: Readonly<Record<string, string>>;
@@ -217,6 +217,11 @@ export interface RecordList {
   readonly partitionsRead: number;
   /** What this page omits because it could not be read. */
   readonly unreadable: readonly Unreadable[];
+  /**
+   * When reading backward, the partitions whose later pages may have records that are newer than one on this page or an
+   * earlier one, usually because their timestamps are out of order. Absent if there are none.
+   */
+  readonly partitionsWithNewer?: readonly number[];
 }
 
 export interface Unreadable {

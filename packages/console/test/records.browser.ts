@@ -89,6 +89,37 @@ test("opens a record by click, by keyboard and by address", async () => {
   await record(page, "1:17").getByText(orderText(1, 17)).waitFor();
 });
 
+test("opens a record by a click anywhere in its row or by Enter, but not when text is selected", async () => {
+  const { page } = await visit("#/topics/orders");
+  const cellOf = (id: string) => page.getByRole("row", { name: id }).getByRole("cell").last();
+  const { x, y, height } = (await cellOf("5:399").boundingBox())!;
+  await page.mouse.move(x + 20, y + height / 2);
+  await page.mouse.down();
+  await page.mouse.move(x + 120, y + height / 2);
+  await page.mouse.up();
+  expect(page.url()).not.toContain("record=");
+  await cellOf("4:399").click();
+  await record(page, "4:399").waitFor();
+  await page.keyboard.press("ArrowDown");
+  await record(page, "3:399").waitFor();
+  await page.keyboard.press("Escape");
+  await record(page, "3:399").waitFor({ state: "detached" });
+  await page.keyboard.press("ArrowDown");
+  await page.keyboard.press("Enter");
+  await record(page, "2:399").waitFor();
+});
+
+test("says if newer records may be further down", async () => {
+  const { page } = await visit("#/topics/orders");
+  await page.getByRole("link", { name: "5:399" }).waitFor();
+  expect(await page.getByText("Not in time order").count()).toBe(0);
+  await page.route(/records\?/, async (route) => {
+    await route.fulfill({ json: { ...(await (await route.fetch()).json()), partitionsWithNewer: [2] } });
+  });
+  await page.getByRole("button", { name: "More" }).click();
+  await page.getByText("Not in time order: partition 2 may have newer records further down.").waitFor();
+});
+
 test("renders untrusted keys, values and headers as text, with all digits and bytes", async () => {
   const { page, go } = await visit("#/topics/odd?record=0:0");
   await record(page, "0:0").getByText(MARKUP).first().waitFor();

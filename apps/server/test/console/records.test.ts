@@ -65,6 +65,7 @@ test("lists the newest records first, and pages back to the start and forward to
   const first = await list("paged", "?limit=40");
   expect(valuesOf(first)).toEqual(range(60, 100));
   expect(first).toMatchObject({ isAtEnd: false, next: { 0: "34", 1: "33", 2: "33" }, partitionsRead: 3 });
+  expect(first).not.toHaveProperty("partitionsWithNewer");
   const second = await list("paged", `?limit=40&cursor=${first.older}`);
   expect(valuesOf(second)).toEqual(range(20, 60));
   const third = await list("paged", `?limit=40&cursor=${second.older}`);
@@ -77,6 +78,30 @@ test("lists the newest records first, and pages back to the start and forward to
   expect(rest.isAtEnd).toBe(true);
   await write("paged", 2, { from: 100 });
   expect(valuesOf(await list("paged", `?cursor=${rest.newer}`))).toEqual([100, 101]);
+});
+
+test("marks every page above which a newer record is missing, if timestamps are out of order", async () => {
+  await createTopic("unordered", 3);
+  const producer = await Producer.open(cluster, { topic: "unordered", compression: "none" });
+  // Partition 2 ends with old records, and partition 1 begins with the newest one.
+  const times = range(0, 60).map((at) => (at === 1 ? 5000 : at % 3 === 2 && at > 50 ? at : 1000 + at));
+  await producer.send(
+    times.map((timestamp, line) => {
+      return { key: null, value: Buffer.from(`value ${timestamp}`), headers: [], timestamp, partition: line % 3, line };
+    }),
+  );
+  await producer.flush();
+  const left = new Map(times.map((time, at) => [time, at % 3]));
+  let oldest = Infinity;
+  for (let cursor: string | null = ""; cursor !== null; ) {
+    const page = await list("unordered", `?limit=11&cursor=${cursor}`);
+    for (const time of valuesOf(page)) expect(left.delete(time!)).toBe(true);
+    oldest = Math.min(oldest, ...(valuesOf(page) as number[]));
+    const missing = new Set([...left].flatMap(([time, partition]) => (time > oldest ? [partition] : [])));
+    expect(page.partitionsWithNewer ?? []).toEqual([...missing].sort());
+    cursor = page.older;
+  }
+  expect(left.size).toBe(0);
 });
 
 test("seeks by offset or timestamp", async () => {

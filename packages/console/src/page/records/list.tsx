@@ -45,8 +45,8 @@ export function RecordTable({ topic, records, chosen, newRows, linkTo, choose }:
     },
   ];
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: this only moves focus between the links inside
-    <div onKeyDown={(event) => moveBetweenRows(event, chosen !== undefined, choose)}>
+    // biome-ignore lint/a11y/noStaticElementInteractions: the links inside do the same for the keyboard
+    <div onClick={openRow} onKeyDown={(event) => moveBetweenRows(event, chosen !== undefined, choose)}>
       <Table
         class="records"
         newRows={newRows}
@@ -70,6 +70,16 @@ function Time({ ms }: { ms: number | null }) {
       <span class="ms">{clock(ms).slice(8)}</span>
     </time>
   );
+}
+
+/** Makes a click anywhere in a row act as one on its link, unless the viewer is selecting text. */
+function openRow(event: MouseEvent): void {
+  const target = event.target as HTMLElement;
+  const link = target.closest("tr")?.querySelector<HTMLAnchorElement>("a.row-link");
+  if (!link || (target.closest("a") === null && getSelection()?.type === "Range")) return;
+  // The arrow keys continue from here. Safari does not focus a link on a click.
+  link.focus({ preventScroll: true });
+  if (target.closest("a") === null) link.click();
 }
 
 /** Moves between records with the arrow keys. If a record is open, opens the next one. */

@@ -17,6 +17,8 @@ export interface Pages {
   readonly partitionsRead: number | undefined;
   /** What the pages omit because it could not be read. */
   readonly unreadable: readonly Unreadable[];
+  /** The partitions that may have records further down that are newer than some above them. */
+  readonly partitionsWithNewer: readonly number[];
   /** Whether a next page or a new query is loading. */
   readonly isLoading: boolean;
   readonly error: RequestError | undefined;
@@ -79,6 +81,7 @@ export function usePages(topic: string, recordQuery: RecordQuery, isBackwards: b
     scanned: pages.reduce((total, { scanned }) => total + scanned, 0),
     partitionsRead: last?.partitionsRead,
     unreadable: pages.flatMap(({ unreadable }) => unreadable),
+    partitionsWithNewer: [...new Set(pages.flatMap(({ partitionsWithNewer = [] }) => partitionsWithNewer))],
     isLoading: state.isLoading || !isCurrent,
     error: state.error,
     more: cursor === null ? null : () => void read(cursor, pages),

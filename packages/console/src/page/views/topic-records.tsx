@@ -76,6 +76,7 @@ export function RecordsView({ topic, partitionCount, query }: Props) {
             any other.
           </span>
         )}
+        {pages.partitionsWithNewer.length > 0 && <span>{newerText(pages.partitionsWithNewer)}</span>}
       </StatusLine>
       {pages.unreadable.length > 0 && (
         <div class="failure" role="alert">
@@ -175,6 +176,11 @@ function followingText(offline: readonly number[]): string {
   if (offline.length === 0) return "Following new records.";
   const which = offline.length === 1 ? `Partition ${offline[0]} is` : `${count(offline.length)} partitions are`;
   return `Following new records. ${which} offline; a node may be down.`;
+}
+
+function newerText(partitions: readonly number[]): string {
+  const which = partitions.length === 1 ? `partition ${partitions[0]}` : `${count(partitions.length)} partitions`;
+  return `Not in time order: ${which} may have newer records further down.`;
 }
 
 function searchSummary({ records, scanned }: Pages): string {

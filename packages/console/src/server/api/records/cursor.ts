@@ -7,17 +7,24 @@ export interface Cursor {
   readonly offsets: ReadonlyMap<number, number>;
   /** What the pages before this position have read. */
   readonly history: History;
+  /** The oldest timestamp on the pages before this position, if they were read backward and had one. */
+  readonly oldestMs?: number | undefined;
 }
 
-const CURSOR = /^([no])((?:\.\d{1,10}\.\d{1,16})+)((?:-\d{1,10}\.\d{1,16}\.\d{1,10})*)$/;
+const CURSOR = /^([no])((?:\.\d{1,10}\.\d{1,16})+)((?:-\d{1,10}\.\d{1,16}\.\d{1,10})*)(?:_(\d{1,16}))?$/;
 
 /** Encodes a cursor for use in a URL. */
-export function cursorText(direction: Cursor["direction"], offsets: Cursor["offsets"], history: History): string {
+export function cursorText(
+  direction: Cursor["direction"],
+  offsets: Cursor["offsets"],
+  history: History,
+  oldestMs?: number,
+): string {
   const positions = [...offsets].map(([partition, offset]) => `.${partition}.${offset}`);
   const ends = [...history]
     .filter(([partition]) => offsets.has(partition))
     .map(([partition, { offset, epoch }]) => `-${partition}.${offset}.${epoch}`);
-  return [direction[0], ...positions, ...ends].join("");
+  return [direction[0], ...positions, ...ends, oldestMs === undefined ? "" : `_${oldestMs}`].join("");
 }
 
 /**
@@ -28,7 +35,7 @@ export function cursorText(direction: Cursor["direction"], offsets: Cursor["offs
 export function cursorIn(query: URLSearchParams): Cursor | null {
   const text = query.get("cursor");
   if (!text) return null;
-  const [, direction, numbers, ends = ""] = CURSOR.exec(text) ?? [];
+  const [, direction, numbers, ends = "", oldest] = CURSOR.exec(text) ?? [];
   if (numbers === undefined) {
     throw new RequestError(400, "invalid cursor; pass the value of older or newer from a previous response unchanged");
   }
@@ -42,7 +49,8 @@ export function cursorIn(query: URLSearchParams): Cursor | null {
   const history = new Map(
     entries.map(([partition, offset, epoch]) => [partition!, { offset: offset!, epoch: epoch! }]),
   );
-  return { direction: direction === "n" ? "newer" : "older", offsets, history };
+  const oldestMs = oldest === undefined ? undefined : Number(oldest);
+  return { direction: direction === "n" ? "newer" : "older", offsets, history, oldestMs };
 }
 
 /** Returns the partitions that the cursor or the `partition` parameter selects, or null for all partitions. */

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { RecordView } from "../../../api.ts";
-import { byPartition, pick } from "./merge.ts";
+import { byPartition, pick, pickComplete } from "./merge.ts";
 
 /** `partition:offset@time` */
 function views(...texts: string[]): RecordView[] {
@@ -25,6 +25,16 @@ it("preserves partition order regardless of producer timestamps", () => {
   const lists = byPartition(views("0:1@90", "0:2@10", "1:1@50"));
   expect(positions(pick(lists, 2, "newest"))).toBe("0:2 1:1");
   expect(positions(pick(lists, 2, "oldest"))).toBe("1:1 0:1");
+});
+
+it("ends the newest records where an unfinished partition has not been read", () => {
+  const lists = byPartition(views("0:1@10", "0:2@40", "0:3@60", "1:5@50"));
+  const complete = (...readBackToMs: [number, number][]) => positions(pickComplete(lists, 9, new Map(readBackToMs)));
+  expect(complete()).toBe("0:1 0:2 1:5 0:3");
+  expect(complete([1, 40])).toBe("0:2 1:5 0:3");
+  expect(complete([0, 5], [1, 45])).toBe("1:5 0:3");
+  expect(complete([2, 55])).toBe("0:3");
+  expect(complete([2, 70])).toBe("");
 });
 
 it("alternates between partitions on equal timestamps", () => {

@@ -29,6 +29,29 @@ export function pick(lists: ByPartition, count: number, which: "oldest" | "newes
   return isNewest ? picked.reverse() : picked;
 }
 
+/**
+ * Like {@link pick} for the newest records, but ends before the first one that an unread record could precede.
+ *
+ * @param readBackToMs For each partition that has unread records below its list, the time that reading has reached.
+ */
+export function pickComplete(
+  lists: ByPartition,
+  count: number,
+  readBackToMs: ReadonlyMap<number, number>,
+): RecordView[] {
+  const left = new Map([...lists].map(([partition, list]) => [partition, list.length]));
+  const limitOf = (partition: number) => (left.get(partition) ? undefined : readBackToMs.get(partition)) ?? -Infinity;
+  let limitMs = Math.max(...[...readBackToMs.keys()].map(limitOf));
+  const complete: RecordView[] = [];
+  for (const record of pick(lists, count, "newest").reverse()) {
+    if ((record.timestampMs ?? 0) < limitMs) break;
+    complete.push(record);
+    left.set(record.partition, left.get(record.partition)! - 1);
+    limitMs = Math.max(limitMs, limitOf(record.partition));
+  }
+  return complete.reverse();
+}
+
 export function byPartition(records: readonly RecordView[]): Map<number, RecordView[]> {
   return groupBy(records, ({ partition }) => partition);
 }

@@ -1,14 +1,16 @@
 /**
  * Finds the newest matching records of a topic. Kafka can only fetch forward, so each partition is read in spans that
  * move backward from its end. The span size adapts to the measured read rate, so that a page fits the time limit.
+ * A page ends where the slowest partition has been read, and leaves older matches of the others for the next page.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { nodeClock } from "@chronik/common";
 import type { RecordView } from "../../../api.ts";
 import { viewOf } from "./content.ts";
-import { byPartition, pick } from "./merge.ts";
+import type { OffsetRange } from "./fetching.ts";
+import { type ByPartition, byPartition, pick, pickComplete } from "./merge.ts";
 import type { ReadOptions, ReadRecords } from "./read-forward.ts";
-import { Scan } from "./scan.ts";
+import { Scan, type ScanOptions } from "./scan.ts";
 import type { Gap } from "./unreadable.ts";
 
 /** A partition that is read backward, one span at a time. */
@@ -17,6 +19,8 @@ interface Tail {
   readonly start: number;
   /** Everything from this offset on has been read. */
   low: number;
+  /** The timestamp of the lowest record read. Infinity if the spans so far were empty, and null before the first. */
+  lowMs: number | null;
   /** The matches found so far, in offset order. */
   kept: readonly RecordView[];
   /** Nothing below `low` can be among the newest. */
@@ -32,6 +36,8 @@ interface Found {
   firstMs: number | null;
 }
 
+export type CreateScan = (ranges: readonly OffsetRange[], options: ScanOptions) => Pick<Scan, keyof Scan>;
+
 /** Time limit of the first span, which measures the read rate. */
 const FIRST_MS_MAX = 300;
 /** A single large record may take longer than the time limit of a normal page. */
@@ -45,14 +51,16 @@ const RETRY_MS = 50;
 export async function readBackward(
   ranges: readonly { readonly partition: number; readonly start: number; readonly offset: number }[],
   options: ReadOptions,
+  createScan: CreateScan = (...args) => new Scan(...args),
 ): Promise<ReadRecords> {
-  const reader = new BackwardReader(ranges, options);
+  const reader = new BackwardReader(ranges, options, createScan);
   await reader.run();
   return reader.result;
 }
 
 class BackwardReader {
   readonly #options: ReadOptions;
+  readonly #createScan: CreateScan;
   readonly #tails: readonly Tail[];
   /** Number of offsets per partition in the next span. */
   #span: number;
@@ -60,27 +68,37 @@ class BackwardReader {
   readonly #gaps: Gap[] = [];
   readonly #leaderless: number[] = [];
 
-  constructor(ranges: Parameters<typeof readBackward>[0], options: ReadOptions) {
+  constructor(ranges: Parameters<typeof readBackward>[0], options: ReadOptions, createScan: CreateScan) {
+    this.#createScan = createScan;
     this.#options = options;
     this.#tails = ranges.map(({ partition, start, offset }) => {
-      return { partition, start, low: offset, kept: [], isDone: offset <= start };
+      return { partition, start, low: offset, lowMs: null, kept: [], isDone: offset <= start };
     });
     this.#span = Math.ceil(options.limit / Math.max(1, ranges.length));
   }
 
   get result(): ReadRecords {
-    const records = pick(
-      new Map(this.#tails.map(({ partition, kept }) => [partition, kept])),
-      this.#options.limit,
-      "newest",
-    );
+    const records = this.#complete;
+    const shown = byPartition(records);
     return {
       records,
       scanned: this.#scanned,
       gaps: this.#gaps,
       leaderless: this.#leaderless,
-      offsets: new Map(this.#tails.map(({ partition, low }) => [partition, low])),
+      offsets: new Map(this.#tails.map((tail) => [tail.partition, offsetAfter(tail, shown)])),
     };
+  }
+
+  get #kept(): ByPartition {
+    return new Map(this.#tails.map(({ partition, kept }) => [partition, kept]));
+  }
+
+  /** A partition that has made no progress holds nothing back, or no page might ever advance. */
+  get #complete(): RecordView[] {
+    const limits = this.#tails.flatMap(({ partition, lowMs, isDone }) =>
+      isDone || lowMs === null ? [] : [[partition, lowMs] as const],
+    );
+    return pickComplete(this.#kept, this.#options.limit, new Map(limits));
   }
 
   async run(): Promise<void> {
@@ -107,7 +125,11 @@ class BackwardReader {
   }
 
   get #open(): readonly Tail[] {
-    return this.#tails.filter(({ isDone }) => !isDone);
+    const open = this.#tails.filter(({ isDone }) => !isDone);
+    if (this.#span <= this.#options.limit) return open;
+    // In a long search, the time goes to the partitions that hold back the matches of others.
+    const shown = byPartition(this.#complete);
+    return open.filter((tail) => newestLeftOut(tail, shown) === undefined);
   }
 
   /**
@@ -126,7 +148,7 @@ class BackwardReader {
       return { partition, offset: Math.max(start, low - span), end: low };
     });
     const begins = scanRanges.map(({ offset }) => offset);
-    const scan = new Scan(scanRanges, {
+    const scan = this.#createScan(scanRanges, {
       cluster,
       topic,
       untilMs,
@@ -148,7 +170,7 @@ class BackwardReader {
       const { offset, end } = scanRanges[at]!;
       if (offset >= end) keep(tail, begins[at]!, found.get(tail.partition)!);
     }
-    this.#leaveOutOldest(found);
+    this.#leaveOutOldest();
     return {
       isWhole: scanRanges.every(({ offset, end }) => offset >= end),
       passed: scanRanges.reduce((sum, { offset }, at) => sum + offset - begins[at]!, 0),
@@ -156,23 +178,31 @@ class BackwardReader {
   }
 
   /** Once the page is full, finishes the partitions that have been read back past its oldest record. */
-  #leaveOutOldest(found: ReadonlyMap<number, Found>): void {
-    const { records } = this.result;
+  #leaveOutOldest(): void {
+    const records = pick(this.#kept, this.#options.limit, "newest");
     if (records.length < this.#options.limit) return;
     const oldestMs = Math.min(...records.map(({ timestampMs }) => timestampMs ?? 0));
     const shown = byPartition(records);
     for (const tail of this.#tails) {
-      const own = shown.get(tail.partition) ?? [];
-      const leftOut = tail.kept[tail.kept.length - own.length - 1];
-      tail.kept = own;
-      if (leftOut !== undefined) tail.low = Number(leftOut.offset) + 1;
-      const firstMs = found.get(tail.partition)?.firstMs ?? Number.POSITIVE_INFINITY;
-      if (leftOut !== undefined || firstMs <= oldestMs) tail.isDone = true;
+      if (newestLeftOut(tail, shown) !== undefined || (tail.lowMs ?? Infinity) <= oldestMs) tail.isDone = true;
+      tail.low = offsetAfter(tail, shown);
+      tail.kept = shown.get(tail.partition) ?? [];
     }
   }
 }
 
-function keep(tail: Tail, begin: number, { records, truncatedAt }: Found): void {
+function newestLeftOut({ partition, kept }: Tail, shown: ByPartition): RecordView | undefined {
+  return kept[kept.length - (shown.get(partition)?.length ?? 0) - 1];
+}
+
+/** Returns the offset below which the next page reads. */
+function offsetAfter(tail: Tail, shown: ByPartition): number {
+  const leftOut = newestLeftOut(tail, shown);
+  return leftOut === undefined ? tail.low : Number(leftOut.offset) + 1;
+}
+
+function keep(tail: Tail, begin: number, { records, truncatedAt, firstMs }: Found): void {
+  tail.lowMs = firstMs ?? tail.lowMs ?? Infinity;
   tail.kept = [...records, ...tail.kept];
   tail.low = truncatedAt ?? begin;
   tail.isDone = truncatedAt !== null || tail.low <= tail.start;

@@ -1,6 +1,6 @@
 import { keyOf } from "@chronik/client";
 import { nodeClock } from "@chronik/common";
-import type { RecordList } from "../../../api.ts";
+import type { RecordList, RecordView } from "../../../api.ts";
 import { type ApiRequest, numberIn, RequestError } from "../api-request.ts";
 import { describeTopic } from "../described-topic.ts";
 import { lookUpOffsets } from "../offsets.ts";
@@ -8,6 +8,7 @@ import { type Cursor, cursorIn, cursorText, partitionsIn } from "./cursor.ts";
 import { decoderOf } from "./decoder.ts";
 import { checkHistory } from "./history.ts";
 import { type LogRange, logRanges } from "./log-range.ts";
+import { findPartitionsWithNewer } from "./newer-left.ts";
 import { readBackward } from "./read-backward.ts";
 import { readForward } from "./read-forward.ts";
 import { filtersIn } from "./search.ts";
@@ -57,17 +58,27 @@ export async function readRecords(request: ApiRequest, [name]: readonly string[]
   const [low, high] = isBackward ? [offsets, began] : [began, offsets];
   const older = new Map(low);
   for (const { partition, start } of bounds) if (low.get(partition)! <= start) older.delete(partition);
+  const oldestMs = isBackward ? oldestOf(records, cursor?.oldestMs) : undefined;
+  const partitionsWithNewer =
+    oldestMs === undefined ? [] : await findPartitionsWithNewer(cluster, read, older, oldestMs);
   return {
     topicId: topic.topicId,
     records,
     next: Object.fromEntries([...high].map(([partition, offset]) => [partition, String(offset)])),
     scanned,
     isAtEnd: isBackward ? older.size === 0 : bounds.every(({ partition, end }) => high.get(partition)! >= end),
-    older: older.size === 0 ? null : cursorText("older", older, history),
+    older: older.size === 0 ? null : cursorText("older", older, history, oldestMs),
     newer: cursorText("newer", high, history),
     partitionsRead: ranges.length,
     unreadable: listUnreadable([...unavailable, ...failed, ...leaderless], gaps),
+    ...(partitionsWithNewer.length > 0 && { partitionsWithNewer }),
   };
+}
+
+function oldestOf(records: readonly RecordView[], earlierMs: number | undefined): number | undefined {
+  const times = [earlierMs, ...records.map(({ timestampMs }) => timestampMs)];
+  const valid = times.filter((ms): ms is number => Number.isSafeInteger(ms) && ms! >= 0);
+  return valid.length === 0 ? undefined : Math.min(...valid);
 }
 
 async function positionIn(
