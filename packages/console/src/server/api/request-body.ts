@@ -2,7 +2,11 @@ import type * as z from "zod/mini";
 import { parseJson } from "../parse-json.ts";
 import { RequestError } from "./api-request.ts";
 
-/** A schema reports every invalid entry of a list, which takes gigabytes for the longest list that fits a body. */
+/** The most members and elements in a body. It is parsed before the broker authorizes it, on a thread that all share. */
+const VALUES_MAX = 5000;
+/** The same for a list that grows with the cluster: 10,000 ACLs, or the offsets of 16,000 partitions. */
+export const LONG_LIST = { valuesMax: 100_000 } as const;
+/** A schema reports every invalid entry of a list, which takes far longer than accepting a valid one. */
 const PART_ENTRIES = 1000;
 
 /**
@@ -10,9 +14,17 @@ const PART_ENTRIES = 1000;
  *
  * @param schema It must reject unknown fields, have at most one list, and accept any part of a list that it accepts.
  * @param form The expected shape, for the error message.
- * @throws RequestError if the body does not match the schema.
+ * @throws RequestError if the body is too large or does not match the schema.
  */
-export function parseBody<Body>(body: Uint8Array, schema: z.ZodMiniType<Body>, form: string): Body {
+export function parseBody<Body>(
+  body: Uint8Array,
+  schema: z.ZodMiniType<Body>,
+  form: string,
+  { valuesMax = VALUES_MAX }: { readonly valuesMax?: number } = {},
+): Body {
+  if (hasMoreValues(body, valuesMax)) {
+    throw new RequestError(413, `the body has more than ${valuesMax} JSON values; send several smaller requests`);
+  }
   const parse = (value: unknown, firstIndex: number): Body => {
     const given = schema.safeParse(value);
     if (given.success) return given.data;
@@ -30,6 +42,18 @@ export function parseBody<Body>(body: Uint8Array, schema: z.ZodMiniType<Body>, f
 export function rejectBody(body: Uint8Array): void {
   if (["", "{}", "null"].includes(Buffer.from(body).toString().replace(/\s+/g, ""))) return;
   throw new RequestError(400, "this request takes no body and cannot be limited; nothing was deleted");
+}
+
+const [QUOTE, BACKSLASH, ...BEFORE_VALUE] = Buffer.from('"\\,[{');
+
+function hasMoreValues(json: Uint8Array, max: number): boolean {
+  let count = 0;
+  for (let at = 0; at < json.length && count <= max; at++) {
+    if (BEFORE_VALUE.includes(json[at]!)) count++;
+    else if (json[at] === QUOTE)
+      for (at++; at < json.length && json[at] !== QUOTE; at++) if (json[at] === BACKSLASH) at++;
+  }
+  return count > max;
 }
 
 /**

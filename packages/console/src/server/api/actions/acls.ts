@@ -18,7 +18,7 @@ import { errorCodes } from "@chronik/kafka-protocol";
 import * as z from "zod/mini";
 import type { AclList } from "../../../api.ts";
 import { type ApiRequest, booleanIn, RequestError } from "../api-request.ts";
-import { parseBody } from "../request-body.ts";
+import { LONG_LIST, parseBody } from "../request-body.ts";
 import { NAME } from "./fields.ts";
 
 const ACL = z.strictObject({
@@ -44,11 +44,21 @@ export async function readAcls({ cluster }: ApiRequest): Promise<AclList> {
 /** `POST acls` */
 export async function createAcls({ cluster, body, query }: ApiRequest): Promise<void> {
   const acls = aclsIn(body);
-  for (const acl of acls.filter(({ permission }) => permission === "DENY")) {
+  const denials = acls.filter(({ permission }) => permission === "DENY");
+  for (const acl of denials) {
     const mistake = mistakeIn(acl, booleanIn(query, "strict") ?? false);
     if (mistake !== null) throw new RequestError(400, mistake);
   }
-  await addAcls(cluster, acls);
+  // The broker creates the valid entries of a request that it rejects, and an ALLOW must not outlive its exceptions.
+  for (const part of [denials, acls.filter(({ permission }) => permission !== "DENY")]) {
+    if (part.length === 0) continue;
+    await addAcls(cluster, part).catch((error: unknown) => {
+      if (acls.length > 1 && error instanceof ClientError && error.kafkaCode === errorCodes.INVALID_REQUEST) {
+        throw new RequestError(400, `${error.message}; other entries may have been created`);
+      }
+      throw error;
+    });
+  }
 }
 
 /** `DELETE acls` */
@@ -74,7 +84,7 @@ function mistakeIn(acl: Acl, isStrict: boolean): string | null {
 }
 
 function aclsIn(body: Uint8Array): readonly Acl[] {
-  return parseBody(body, ACLS, '{"acls": […]}, with entries as GET /api/acls returns them').acls;
+  return parseBody(body, ACLS, '{"acls": […]}, with entries as GET /api/acls returns them', LONG_LIST).acls;
 }
 
 function nameIn<Name extends string>(codes: Readonly<Record<Name, number>>): z.ZodMiniType<Name> {

@@ -17,7 +17,7 @@ import { uuidToBase64 } from "@chronik/kafka-protocol";
 import * as z from "zod/mini";
 import type { NewOffsets, ResetPreview } from "../../../api.ts";
 import { type ApiRequest, RequestError } from "../api-request.ts";
-import { parseBody, rejectBody } from "../request-body.ts";
+import { LONG_LIST, parseBody, rejectBody } from "../request-body.ts";
 import { exclusively } from "./exclusively.ts";
 import { PARTITION } from "./fields.ts";
 import { requireTopicIds } from "./topic-identity.ts";
@@ -77,7 +77,8 @@ async function effectOf(
 
 /** `PATCH groups/<id>/offsets` */
 export async function applyReset({ cluster, body }: ApiRequest, [group]: readonly string[]): Promise<void> {
-  const given = parseBody<NewOffsets>(body, OFFSETS, '{"offsets": [{"topic": "…", "partition": 0, "offset": "0"}]}');
+  const form = '{"offsets": [{"topic": "…", "partition": 0, "offset": "0"}]}';
+  const given = parseBody<NewOffsets>(body, OFFSETS, form, LONG_LIST);
   const offsets = given.offsets.map(({ topic, partition, offset }) => ({ topic, partition, offset: Number(offset) }));
   const topicIds = given.offsets.flatMap(({ topic, topicId }) =>
     topicId === undefined ? [] : [[topic, topicId] as const],

@@ -14,7 +14,7 @@ import * as z from "zod/mini";
 import type { Cancellation, ReassignmentList } from "../../../api.ts";
 import type { ApiRequest } from "../api-request.ts";
 import { readFindings } from "../health.ts";
-import { parseBody } from "../request-body.ts";
+import { LONG_LIST, parseBody } from "../request-body.ts";
 import { listTopicNames } from "../topics.ts";
 import { PARTITION } from "./fields.ts";
 
@@ -47,7 +47,7 @@ export async function readMoves(request: ApiRequest): Promise<ReassignmentList> 
 
 /** `DELETE reassignments` */
 export async function cancelMoves({ cluster, body }: ApiRequest): Promise<Cancellation> {
-  const { partitions } = parseBody(body, PARTITIONS, '{"partitions": [{"topic": "…", "partition": 0}]}');
+  const { partitions } = parseBody(body, PARTITIONS, '{"partitions": [{"topic": "…", "partition": 0}]}', LONG_LIST);
   let outcomes: ReassignmentOutcome[];
   try {
     outcomes = await cancelReassignments(cluster, partitions);
