@@ -15,7 +15,7 @@ const CODES = {
   modeNotFound: 40409,
   methodNotAllowed: 405,
   notAcceptable: 406,
-  incompatible: 409,
+  incompatible: 40901,
   bodyTooLarge: 413,
   unsupportedMediaType: 415,
   invalidBody: 422,

@@ -63,8 +63,9 @@ export class SchemaRegistry {
   /** Resolves to the subjects that have a live version of a schema. Rejects if the log is unavailable. */
   async subjectsOf(schema: { readonly id: number } | { readonly guid: string }): Promise<string[]> {
     await this.#store.catchUp();
-    const { byId, byGuid } = this.#store.state;
-    const versions = "id" in schema ? byId.get(schema.id) : byGuid.get(schema.guid.toLowerCase());
+    const { state } = this.#store;
+    const entries = "id" in schema ? state.entriesWithId(schema.id) : state.entriesWithGuid(schema.guid.toLowerCase());
+    const versions = [...state.holders(entries)];
     return [...new Set(versions.filter(({ deleted }) => !deleted).map(({ subject }) => subject))].sort();
   }
 

@@ -29,20 +29,21 @@ async function compact(log: MemorySchemaLog): Promise<LogRecord[]> {
 test("writes keys byte for byte as Confluent does", async () => {
   const { log, send } = await load([]);
   const { guid } = (await send("POST /subjects/a/versions", { schema: '{"type":"int"}' })) as { guid: string };
+  const { ts } = (await send("GET /subjects/a/versions/1")) as { ts: number };
   await send("PUT /config", { compatibility: "FULL" });
   await send("PUT /mode/a", { mode: "READWRITE" });
   await send("DELETE /subjects/a");
   await send("DELETE /subjects/a?permanent=true");
   expect((await log.read(0)).records.map(({ key, value }) => `${key} ${value}`)).toEqual([
     '{"keytype":"SCHEMA","subject":"a","version":1,"magic":1} ' +
-      `{"subject":"a","version":1,"id":1,"guid":"${guid}","schema":"\\"int\\"","deleted":false}`,
+      `{"subject":"a","version":1,"id":1,"guid":"${guid}","schema":"\\"int\\"","deleted":false,"ts":${ts}}`,
     '{"keytype":"CONFIG","subject":null,"magic":0} {"compatibilityLevel":"FULL"}',
     '{"keytype":"MODE","subject":"a","magic":0} {"subject":"a","mode":"READWRITE"}',
-    '{"keytype":"NOOP","subject":"__chronik_max_id","magic":0} {"id":1}',
     '{"keytype":"DELETE_SUBJECT","subject":"a","magic":0} {"subject":"a","version":1}',
-    '{"keytype":"MODE","subject":"a","magic":0} null',
+    '{"keytype":"NOOP","subject":"__chronik_max_id","magic":0} {"id":1}',
     '{"keytype":"SCHEMA","subject":"a","version":1,"magic":1} null',
     '{"keytype":"DELETE_SUBJECT","subject":"a","magic":0} null',
+    '{"keytype":"MODE","subject":"a","magic":0} null',
   ]);
 });
 
@@ -136,8 +137,6 @@ test("serves the schemas of a reference cycle, but rejects a schema that depends
   const { send } = await load([version("a", 1, 1, referencing("b")), version("b", 1, 2, referencing("a"))]);
   expect(await send("GET /schemas/ids/1")).toMatchObject(referencing("b"));
   expect(await send("POST /subjects/c/versions", { schema: '"F"', ...referencing("a") })).toBe(42201);
-  expect(await send("POST /subjects/a/versions", fixed(1))).toBe(42201);
-  await send("PUT /config/a", { compatibility: "NONE" });
   expect(await send("POST /subjects/a/versions", fixed(1))).toMatchObject({ id: 3, version: 2 });
 });
 

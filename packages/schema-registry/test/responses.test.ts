@@ -45,7 +45,7 @@ test.each([
   ["GET /schemas/ids/first", undefined, 404, "HTTP 404 Not Found"],
   ["GET /schemas/ids/-1", undefined, 40403, "Schema -1 not found"],
   ["GET /subjects/a/versions/0", undefined, 42202, "between [1, 2^31-1]"],
-  ["POST /subjects/a/versions", { schema: "" }, 42201, "Empty schema"],
+  ["POST /subjects/new/versions", { schema: "" }, 42201, "Empty schema"],
   ["POST /compatibility/subjects/unknown/versions/1", { schema: '"int"' }, 40402, "Version 1 not found."],
   ["POST /compatibility/subjects/a/versions/0", { schema: '"int"' }, 42202, "not a valid version"],
   ["DELETE /subjects/a", undefined, 42206, "{magic=1,keytype=SCHEMA,subject=a,version=1}."],

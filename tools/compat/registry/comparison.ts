@@ -4,9 +4,10 @@ import { isDeepStrictEqual } from "node:util";
 import { MemorySchemaLog } from "../../../packages/schema-registry/src/index.ts";
 import { SeededRandom } from "../../../packages/testkit/src/seeded-random.ts";
 import { comparable } from "./comparable.ts";
-import { type Difference, describeMismatch, type Observation } from "./differences.ts";
+import type { Difference } from "./differences.ts";
 import type { Endpoint, LocalRegistry, Request } from "./endpoint.ts";
 import { IdMapping } from "./id-mapping.ts";
+import { type Observation, observe } from "./observation.ts";
 import type { Family, Random } from "./schemas/family.ts";
 import { Sequence, type SequenceOptions } from "./sequence.ts";
 
@@ -78,13 +79,14 @@ export class Comparison {
         if (guid !== undefined && !seen.guids.includes(guid)) seen.guids.push(guid);
         if (isDeepStrictEqual(comparable(ours), comparable(theirs))) continue;
 
-        const observation = describeMismatch(request, ours, theirs, records);
+        const observation = observe(request, outcome.history.at(-2)?.request, ours, theirs, records);
         const difference = differences.find((candidate) => candidate.explains(observation));
         if (difference) outcome.listed.push(difference.name);
         else if (isShared && (await this.#sharesIds(ids, prefix))) outcome.isDisturbed = true;
         else outcome.unlisted = observation;
         // After a write with different results, the registries no longer hold the same state.
-        if (!difference || (isWrite(request) && (ours.status === 200 || theirs.status === 200))) break;
+        const isChanged = (await log.read(0)).records.length > records.length;
+        if (!difference || difference.endsSequence || (isWrite(request) && (isChanged || theirs.status === 200))) break;
       }
       if (!outcome.unlisted) await inspect?.(prefix, outcome);
     } finally {

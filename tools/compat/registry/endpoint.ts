@@ -11,22 +11,31 @@ export interface Request {
   readonly path: string;
   readonly body?: Readonly<Record<string, unknown>> | undefined;
   /** Sent instead of `body`, for a body that is not a JSON object. */
-  readonly rawBody?: string;
+  readonly rawBody?: string | undefined;
 }
 
 export type Endpoint = (request: Request) => Promise<Response>;
 
 export function connect(url: string): Endpoint {
-  return async ({ method, path, body, rawBody }) => {
+  const send: Endpoint = async ({ method, path, body, rawBody }) => {
     const headers = { "content-type": "application/vnd.schemaregistry.v1+json" };
     const request = httpRequest(url.replace(/\/$/, "") + path, { method, headers });
-    const [response] = (await once(request.end(rawBody ?? JSON.stringify(body)), "response")) as [IncomingMessage];
+    let response: IncomingMessage;
+    try {
+      [response] = await once(request.end(rawBody ?? JSON.stringify(body)), "response");
+    } catch (error) {
+      // The server closed the connection after its previous response.
+      if (request.reusedSocket && (error as NodeJS.ErrnoException).code === "ECONNRESET") {
+        return send({ method, path, body, rawBody });
+      }
+      throw error;
+    }
     const content = await text(response);
     const status = response.statusCode!;
-    const isJson = response.headers["content-type"]?.includes("json") && content !== "";
-    const isSchemaText = status === 200 && /\/schema(\?|$)/.test(path);
-    return { status, body: isJson && !isSchemaText ? JSON.parse(content) : content };
+    const isJson = status === 200 ? !/\/schema(\?|$)/.test(path) : content.startsWith("{");
+    return { status, body: isJson ? JSON.parse(content) : content };
   };
+  return send;
 }
 
 /** Chronik's registry, in this process. */

@@ -81,7 +81,11 @@ export class Sequence {
     const choices = kinds.flatMap(([weight, generate]) => Array<typeof generate>(weight).fill(generate));
     yield this.#register();
     for (let left = random.between(12, 36); left > 0; left--) yield* [random.pick(choices)()].flat();
-    yield { method: "GET", path: `/schemas?deleted=true&subjectPrefix=${this.#options.prefix}` };
+    yield this.#listAll();
+  }
+
+  #listAll(): Request {
+    return { method: "GET", path: `/schemas?deleted=true&subjectPrefix=${this.#options.prefix}` };
   }
 
   #register(subject = this.#subject(), members: Fields = {}): Request {
@@ -178,13 +182,13 @@ export class Sequence {
     return { method: "PUT", path, body };
   }
 
-  #setMode(): Request {
+  #setMode(): Request | Request[] {
     const path = `/mode${this.#scope()}`;
     if (this.#random.percent(30)) {
       return { method: "DELETE", path: path + this.#query({ recursive: this.#flag() }) };
     }
     const mode = this.#random.pick(["READWRITE", "readwrite", "READONLY", "READONLY_OVERRIDE", "IMPORT", null]);
-    return { method: "PUT", path: path + this.#query({ force: this.#flag() }), body: { mode } };
+    return [{ method: "PUT", path: path + this.#query({ force: this.#flag() }), body: { mode } }, this.#listAll()];
   }
 
   #import(): Request[] {
@@ -199,6 +203,7 @@ export class Sequence {
     );
     return [
       { method: "PUT", path: path + this.#query({ force: this.#maybe(85, true) }), body: { mode: "IMPORT" } },
+      this.#listAll(),
       ...imports,
       ...(this.#random.percent(85) ? [{ method: "DELETE", path }] : []),
     ];

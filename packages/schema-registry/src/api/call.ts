@@ -1,8 +1,9 @@
 import { RegistryError } from "../errors.ts";
 import type { Operation, Permissions } from "../ports.ts";
-import type { Fields } from "../state/model.ts";
+import { type Fields, parseInt32 } from "../state/fields.ts";
+import type { Schema } from "../state/model.ts";
 import type { RegistryState } from "../state/registry-state.ts";
-import { type RunTask, SchemaParser } from "../state/schema-parser.ts";
+import { Pending, type RunTask, SchemaParser } from "../state/schema-parser.ts";
 import type { RequestStore } from "../state/store.ts";
 
 const MAX_SUBJECT_LENGTH = 1024;
@@ -19,6 +20,8 @@ export class Call {
   body: Fields = {};
   /** Null if the registry has no authorizer. */
   readonly #permissions: Permissions | null;
+  /** Whether the client may read a referenced subject. */
+  #mayRead: Map<string, boolean> | undefined;
 
   constructor(store: RequestStore, permissions: Permissions | null, query: URLSearchParams, runTask: RunTask) {
     this.parser = new SchemaParser(store, runTask);
@@ -35,11 +38,11 @@ export class Call {
     return this.query.get(name)?.toLowerCase() === "true";
   }
 
-  /** Applies the `offset` and `limit` parameters. A negative limit means no limit. */
+  /** Applies the `offset` and `limit` parameters. A limit of 0 or less means no limit. */
   page<T>(items: readonly T[]): T[] {
     const offset = Math.max(0, this.#integer("offset", 0));
     const limit = this.#integer("limit", -1);
-    return items.slice(offset, limit < 0 ? undefined : offset + limit);
+    return items.slice(offset, limit <= 0 ? undefined : offset + limit);
   }
 
   /** Throws unless the operation is allowed on all of the subjects. */
@@ -61,11 +64,35 @@ export class Call {
     return candidates.filter(({ subject }) => allowed.has(subject));
   }
 
+  /**
+   * Returns whether the client may read every subject that a schema references, directly or indirectly. Otherwise no
+   * response may depend on the parsed schema. Like the methods of the parser, this one can throw `Pending`.
+   */
+  mayReadReferences(schema: Schema): boolean {
+    const permissions = this.#permissions;
+    if (permissions === null) return true;
+    this.#mayRead ??= new Map();
+    const known = this.#mayRead;
+    const subjects = [...new Set(this.state.allReferences(schema).map(({ subject }) => subject))];
+    const unknown = subjects.filter((subject) => !known.has(subject));
+    if (unknown.length === 0) return subjects.every((subject) => known.get(subject));
+    throw new Pending(async () => {
+      const allowed = new Set(await permissions.filter("read", unknown));
+      for (const subject of unknown) known.set(subject, allowed.has(subject));
+    });
+  }
+
+  /** @param what Names the schema in the error, which cannot name a subject that is referenced indirectly. */
+  authorizeReferences(schema: Schema, what: string): void {
+    if (this.mayReadReferences(schema)) return;
+    throw new RegistryError("forbidden", `User is denied operation read on a subject that ${what} references`);
+  }
+
   #integer(name: string, fallback: number): number {
     const text = this.query.get(name);
-    if (text === null) return fallback;
-    if (!/^-?\d+$/.test(text)) throw new RegistryError("badRequest", `The parameter "${name}" must be an integer`);
-    return Number(text);
+    const integer = text ? parseInt32(text) : fallback;
+    if (integer === undefined) throw new RegistryError("routeNotFound", `The parameter "${name}" must be an integer`);
+    return integer;
   }
 }
 
@@ -78,9 +105,17 @@ export function unqualify(name: string): string {
 
 export function readSubject(name: string): string {
   const subject = unqualify(name);
-  if (subject !== "" && subject.length <= MAX_SUBJECT_LENGTH && !/\p{Cc}/u.test(subject)) return subject;
+  if (subject === "") throw new RegistryError("invalidSubject", "Invalid subject: the name is empty");
+  return subject;
+}
+
+/** Checks the name of a subject before it is stored. One that is already in use is valid. */
+export function requireValidSubject(state: RegistryState, subject: string | null): void {
+  if (subject === null || state.hasVersions(subject, true)) return;
+  if (subject.length <= MAX_SUBJECT_LENGTH && !/\p{Cc}|^__(GLOBAL|EMPTY)$/u.test(subject)) return;
   throw new RegistryError(
     "invalidSubject",
-    `Invalid subject: a subject has 1 to ${MAX_SUBJECT_LENGTH} characters, and no control characters`,
+    `Invalid subject: a subject has at most ${MAX_SUBJECT_LENGTH} characters and no control characters, ` +
+      "and is not __GLOBAL or __EMPTY",
   );
 }

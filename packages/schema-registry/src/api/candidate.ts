@@ -1,131 +1,101 @@
 /** A schema that a client sends to register it, look it up or test its compatibility. */
-import { RegistryError } from "../errors.ts";
+import { InvalidSchemaError } from "../formats/format.ts";
 import { LIMITS } from "../formats/limits.ts";
-import type { TextKind } from "../formats/tasks.ts";
-import {
-  canonicalize,
-  type Fields,
-  invalidSchema,
-  isFields,
-  type Reference,
-  readSchema,
-  type Schema,
-  type Version,
-} from "../state/model.ts";
-import type { RegistryState } from "../state/registry-state.ts";
-import type { CheckedSchema, SchemaParser } from "../state/schema-parser.ts";
+import { readInteger } from "../state/fields.ts";
+import { mergeMetadata, mergeRuleSets } from "../state/metadata.ts";
+import { type Reference, readSchema, type Schema } from "../state/model.ts";
+import type { CheckedSchema } from "../state/schema-parser.ts";
 import { type Call, readSubject } from "./call.ts";
+import { findVersion, LATEST } from "./versions.ts";
 
 export interface Candidate {
-  /** The schema as the client sent it. */
-  readonly requested: Schema;
   /** The schema as it would be stored. */
   readonly schema: Schema;
   readonly parsed: CheckedSchema;
-  readonly normalize: boolean;
 }
 
-/** Reads the schema in the request body, and checks that the client may read everything that it references. */
-export async function readCandidate(call: Call): Promise<Schema> {
-  const schema = readSchema(call.body);
+/** A request body. Only a registration uses `id` and `version`. */
+export interface Submission {
+  readonly requested: Schema;
+  readonly id: number | undefined;
+  readonly version: number | undefined;
+}
+
+/** Reads the request body, and checks that the client may read everything that its schema references. */
+export function readSubmission(call: Call): Submission {
+  const [id, version] = ["id", "version"].map((name) => readInteger(call.body[name], name));
+  return { id, version, requested: readRequested(call) };
+}
+
+function readRequested(call: Call): Schema {
+  const requested = readSchema(call.body);
+  if (requested.references.length > LIMITS.references) {
+    throw new InvalidSchemaError(`it has more than ${LIMITS.references} references`);
+  }
+  const latest = new Map<string, number>();
+  const references = requested.references.map(({ name, subject: qualified, version }) => {
+    const subject = readSubject(qualified);
+    if (version !== LATEST) return { name, subject, version };
+    if (!latest.has(subject)) latest.set(subject, findVersion(call.state, subject, LATEST, false)?.version ?? LATEST);
+    return { name, subject, version: latest.get(subject)! };
+  });
+  const schema = { ...requested, references };
+  call.authorizeReferences(schema, "the schema");
+  return schema;
+}
+
+export function isEmpty({ schema }: Schema): boolean {
+  return schema.trim() === "";
+}
+
+export function requireText(schema: Schema): void {
+  if (isEmpty(schema)) throw new InvalidSchemaError("Empty schema");
   if (Buffer.byteLength(schema.schema) > LIMITS.schemaBytes) {
-    throw invalidSchema(`it is larger than ${LIMITS.schemaBytes} bytes`);
+    throw new InvalidSchemaError(`it is larger than ${LIMITS.schemaBytes} bytes`);
   }
-  if (schema.references.length > LIMITS.references) {
-    throw invalidSchema(`it has more than ${LIMITS.references} references`);
-  }
-  const direct = schema.references.map((reference) => ({ ...reference, subject: readSubject(reference.subject) }));
-  await call.authorize("read", [...new Set(direct.map(({ subject }) => subject))]);
-  const references = direct.map((reference) => pinLatest(call.state, reference));
-  const indirect = indirectReferences(call.state, references);
-  if ((await call.readable(indirect)).length < indirect.length) {
-    throw new RegistryError("forbidden", "User is denied operation read on a subject that is referenced indirectly");
-  }
-  return { ...schema, references };
 }
 
-/** Replaces the version -1 with the subject's latest version. */
-function pinLatest(state: RegistryState, reference: Reference): Reference {
-  const latest = reference.version === -1 ? state.versions(reference.subject, false).at(-1) : undefined;
-  return latest ? { ...reference, version: latest.version } : reference;
+export function isNormalized(call: Call): boolean {
+  return call.flag("normalize") || call.state.effectiveConfig(call.subject).normalize === true;
 }
 
-function indirectReferences(state: RegistryState, references: readonly Reference[]): Reference[] {
-  const find = ({ subject, version }: Reference): Version | undefined => state.version(subject, version);
-  const indirect: Reference[] = [];
-  const visited = new Set(references.map(find));
-  for (const stored of visited) {
-    for (const reference of stored?.references ?? []) {
-      indirect.push(reference);
-      visited.add(find(reference));
-    }
+/**
+ * Parses a schema, and converts it to the form in which it would be stored.
+ *
+ * @param isNew Whether it is meant as a new version, which cannot reference a deleted one.
+ * @throws InvalidSchemaError
+ */
+export function parseCandidate(call: Call, requested: Schema, isNew: boolean): Candidate {
+  const { state, subject, parser } = call;
+  requireText(requested);
+  const isStrict = isNew && state.effectiveConfig(subject).validateNewSchemas !== false;
+  const references = isStrict ? state.allReferences(requested) : [];
+  const deleted = references.find(({ subject, version }) => state.version(subject, version)?.deleted);
+  if (deleted) {
+    throw new InvalidSchemaError(`the referenced version ${deleted.version} of '${deleted.subject}' was deleted`);
   }
-  return indirect;
+  // The rules that only new Avro schemas must follow apply to the other formats everywhere but in an import.
+  const isLenient = requested.schemaType === "AVRO" ? !isStrict : state.effectiveMode(subject) === "IMPORT";
+  const parsed = parser.parse(requested, isLenient);
+  if (!isNormalized(call)) return { schema: { ...requested, schema: parsed.text }, parsed };
+  const schema = { ...requested, schema: parsed.normalize(), references: normalizeReferences(requested.references) };
+  return { schema, parsed: parser.parse(schema, true) };
 }
 
-/** Parses a schema, and completes it from the subject's configuration and latest version. */
-export function resolveCandidate({ state, subject, query, parser }: Call, requested: Schema): Candidate {
+/** Adds the metadata and rules of the subject's configuration and, if the schema has none, of its latest version. */
+export function inherit({ state, subject }: Call, requested: Schema): Schema {
   const config = state.effectiveConfig(subject);
-  const normalize = query.get("normalize")?.toLowerCase() === "true" || config.normalize === true;
-  const isImport = state.effectiveMode(subject) === "IMPORT";
-  const parsed = parser.parse(requested, isImport);
-  const schema = {
+  const latest = findVersion(state, subject!, LATEST, false);
+  return {
     ...requested,
-    schema: normalize ? parsed.normalize() : parsed.text,
-    references: normalize ? sortReferences(requested.references) : requested.references,
+    metadata: mergeMetadata(config.defaultMetadata, requested.metadata ?? latest?.metadata, config.overrideMetadata),
+    ruleSet: mergeRuleSets(config.defaultRuleSet, requested.ruleSet ?? latest?.ruleSet, config.overrideRuleSet),
   };
-  // An import reproduces another registry's schemas, so nothing is added to them.
-  if (isImport) return { requested, schema, parsed, normalize };
-  const latest = state.versions(subject!, false).at(-1);
-  const metadata = merge([config.defaultMetadata, requested.metadata ?? latest?.metadata, config.overrideMetadata]);
-  const ruleSet = merge([config.defaultRuleSet, requested.ruleSet ?? latest?.ruleSet, config.overrideRuleSet]);
-  return { requested, schema: { ...schema, metadata, ruleSet }, parsed, normalize };
 }
 
-/** Returns the latest of the versions that equals the candidate. Metadata and rules count if the client sent them. */
-export function findVersion(
-  parser: SchemaParser,
-  { requested, schema, parsed, normalize }: Candidate,
-  versions: readonly Version[],
-): Version | undefined {
-  const isEqual = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
-  const matches = (stored: Version, part: "metadata" | "ruleSet"): boolean =>
-    !requested[part] || isEqual(stored[part], requested[part]) || isEqual(stored[part], schema[part]);
-  const similar = versions.filter(
-    (stored) =>
-      stored.schemaType === schema.schemaType &&
-      isEqual(sortReferences(stored.references), sortReferences(schema.references)) &&
-      matches(stored, "metadata") &&
-      matches(stored, "ruleSet"),
+function normalizeReferences(references: readonly Reference[]): Reference[] {
+  const distinct = new Map(references.map((reference) => [JSON.stringify(reference), reference]));
+  return [...distinct.values()].sort(
+    (a, b) => Number(a.subject > b.subject) - Number(a.subject < b.subject) || a.version - b.version,
   );
-  // A stored text can differ if another registry wrote it, or if it was not normalized.
-  const withSame = (kind: TextKind): Version | undefined => {
-    const digests = parser.map(similar, (stored) => parser.digestOf(stored, kind));
-    return similar.findLast((_, index) => digests[index] === parsed.digest(kind));
-  };
-  return (
-    similar.findLast((stored) => stored.schema === schema.schema) ??
-    withSame(normalize ? "normalized" : "text") ??
-    withSame("identity")
-  );
-}
-
-function sortReferences(references: readonly Reference[]): Reference[] {
-  return references.toSorted((a, b) => Number(a.name > b.name) - Number(a.name < b.name));
-}
-
-/** Merges metadata or rule sets. A later layer replaces the properties, tags and rules that have the same name. */
-function merge(layers: readonly (Fields | undefined)[]): Fields | undefined {
-  const nameOf = (element: unknown): unknown => (isFields(element) ? (element.name ?? element) : element);
-  const merged = new Map<string, unknown>();
-  for (const [name, value] of layers.flatMap((layer) => Object.entries(layer ?? {}))) {
-    const earlier = merged.get(name);
-    if (Array.isArray(earlier) && Array.isArray(value)) {
-      const replaced = new Set(value.map(nameOf));
-      merged.set(name, [...earlier.filter((element) => !replaced.has(nameOf(element))), ...value]);
-    } else {
-      merged.set(name, isFields(earlier) && isFields(value) ? { ...earlier, ...value } : value);
-    }
-  }
-  return canonicalize(Object.fromEntries(merged));
 }

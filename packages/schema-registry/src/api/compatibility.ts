@@ -1,44 +1,62 @@
 /** Applies a subject's compatibility level. The rules for a pair of schemas belong to their format. */
 import { InvalidSchemaError } from "../formats/format.ts";
-import { type Fields, propertyOf, type Version } from "../state/model.ts";
-import type { CheckedSchema, SchemaParser } from "../state/schema-parser.ts";
+import type { Fields } from "../state/fields.ts";
+import { propertyOf } from "../state/metadata.ts";
+import { invalidSchema, isKnownType, type Version } from "../state/model.ts";
 import type { Call } from "./call.ts";
-import { type Candidate, readCandidate, resolveCandidate } from "./candidate.ts";
-import { isLatest, readVersionNumber, versionNotFound } from "./versions.ts";
+import { type Candidate, parseCandidate, readSubmission } from "./candidate.ts";
+import { findVersion, LATEST, readVersionNumber, unlessInvalid, versionNotFound } from "./versions.ts";
 
 const MAX_REASONS = 100;
 
-export async function testCompatibility(call: Call): Promise<Fields> {
-  const requested = await readCandidate(call);
-  const { state, selector } = call;
-  let versions = state.versions(call.subject!, false);
-  // A first version is compatible with the latest one.
-  if (isLatest(selector)) versions = versions.slice(-1);
-  else if (selector !== "") {
-    const number = readVersionNumber(selector);
-    versions = versions.filter(({ version }) => version === number);
-    // Unlike the other routes, this one does not report an unknown subject as such.
-    if (versions.length === 0) throw versionNotFound(selector);
+/** With `verbose=true`, an invalid schema is reported as incompatible. */
+export function testCompatibility(call: Call): Fields {
+  const isVerbose = call.flag("verbose");
+  try {
+    const { requested } = readSubmission(call);
+    const versions = selectVersions(call);
+    const reasons = findIncompatibilities(call, parseCandidate(call, requested, true), versions);
+    return { is_compatible: reasons.length === 0, messages: isVerbose ? reasons : undefined };
+  } catch (error) {
+    if (!isVerbose || !(error instanceof InvalidSchemaError)) throw error;
+    return { is_compatible: false, messages: [invalidSchema(error.message).message] };
   }
-  const reasons = findIncompatibilities(call, resolveCandidate(call, requested), versions);
-  return { is_compatible: reasons.length === 0, messages: call.flag("verbose") ? reasons : undefined };
 }
 
-/** Returns the reasons why the candidate may not follow `versions`, for the latest version that it conflicts with. */
+function selectVersions({ state, subject, selector }: Call): Version[] {
+  if (selector === "") return state.versions(subject!, false);
+  const number = readVersionNumber(selector);
+  const stored = findVersion(state, subject!, number, false);
+  if (stored) return [stored];
+  // A first version is compatible with the latest one. An unknown subject is not reported as such.
+  if (number === LATEST) return [];
+  throw versionNotFound(selector);
+}
+
+/**
+ * Returns the reasons why the candidate may not follow `versions`, for the latest version that it conflicts with. A
+ * version that this registry cannot parse conflicts with nothing, because it would otherwise block its subject.
+ */
 export function findIncompatibilities(
-  { state, subject, parser }: Call,
+  call: Call,
   { schema, parsed }: Candidate,
   versions: readonly Version[],
 ): string[] {
+  const { state, subject, parser } = call;
   const { compatibilityLevel: level, compatibilityPolicy, compatibilityGroup: group } = state.effectiveConfig(subject);
   if (level === "NONE") return [];
-  const peers = versions.filter((stored) => !group || propertyOf(stored, group) === propertyOf(schema, group));
+  const peers = versions.filter(
+    ({ metadata }) => !group || propertyOf(metadata, group) === propertyOf(schema.metadata, group),
+  );
   const compare = (stored: Version): string[] => {
     const { version, schemaType } = stored;
-    if (schemaType !== schema.schemaType) {
+    if (schemaType !== schema.schemaType && isKnownType(schemaType)) {
       return [`The new schema has the type ${schema.schemaType}, but version ${version} has the type ${schemaType}`];
     }
-    const earlier = parseEarlier(parser, stored);
+    // Both the reasons and the verdict depend on the referenced schemas.
+    call.authorizeReferences(stored, `version ${version}`);
+    const earlier = unlessInvalid(() => parser.parseStored(stored));
+    if (earlier === undefined) return [];
     const backward = level.startsWith("FORWARD") ? [] : parsed.incompatibilities(earlier, compatibilityPolicy);
     const forward = level.startsWith("BACKWARD") ? [] : earlier.incompatibilities(parsed, compatibilityPolicy);
     return [
@@ -47,20 +65,6 @@ export function findIncompatibilities(
     ];
   };
   const compared = peers.slice(level.endsWith("_TRANSITIVE") ? 0 : -1).reverse();
-  return parser
-    .map(compared, compare, (reasons) => reasons.length > 0)
-    .flat()
-    .slice(0, MAX_REASONS);
-}
-
-function parseEarlier(parser: SchemaParser, stored: Version): CheckedSchema {
-  try {
-    return parser.parseStored(stored);
-  } catch (error) {
-    if (!(error instanceof InvalidSchemaError)) throw error;
-    throw new InvalidSchemaError(
-      `cannot compare with version ${stored.version}, which is invalid (${error.message}); ` +
-        "delete that version or set the compatibility level to NONE",
-    );
-  }
+  const results = parser.map(compared, compare, (reasons) => reasons.length > 0);
+  return results.at(-1)?.slice(0, MAX_REASONS) ?? [];
 }

@@ -6,29 +6,33 @@ import { deleteSubjectRecord, schemaRecord, subjectKey, tombstone } from "../sta
 import type { RegistryState } from "../state/registry-state.ts";
 import type { Call } from "./call.ts";
 import { requireWritable } from "./settings.ts";
-import { isLatest, requireVersion, requireVersions } from "./versions.ts";
+import { requireSubject, requireVersion } from "./versions.ts";
 
 export function deleteSubject(call: Call): Promise<number[]> {
   const subject = call.subject!;
   const permanent = call.flag("permanent");
   return call.store.write((state) => {
-    const all = requireVersions(state, subject, true);
+    requireSubject(state, subject, true);
+    const all = state.versions(subject, true);
     const live = state.versions(subject, false);
-    requireWritable(state, subject);
-    if (permanent && live.length > 0) {
-      throw new RegistryError(
-        "subjectNotSoftDeleted",
-        `Subject '${subject}' was not deleted first before being permanently deleted`,
-      );
-    }
     if (!permanent && live.length === 0) {
       throw new RegistryError(
         "subjectSoftDeleted",
         `Subject '${subject}' was soft deleted. Set permanent=true to delete permanently`,
       );
     }
+    requireWritable(state, subject);
     const versions = permanent ? all : live;
-    requireUnreferenced(state, versions, permanent);
+    for (const stored of versions) {
+      const referrers = state.referrers(stored).filter((referrer) => referrer.subject !== subject);
+      requireUnreferenced(stored, referrers, permanent);
+      if (permanent && !stored.deleted) {
+        throw new RegistryError(
+          "subjectNotSoftDeleted",
+          `Subject '${subject}' was not deleted first before being permanently deleted`,
+        );
+      }
+    }
     // Compaction removes the previous DELETE_SUBJECT record, so this write must cover all that it did: the new record
     // includes the soft-deleted versions, and versions that were cleared get tombstones.
     const tombstones = state
@@ -36,8 +40,8 @@ export function deleteSubject(call: Call): Promise<number[]> {
       .filter((version) => permanent || !state.version(subject, version))
       .flatMap((version) => state.versionTombstones(subject, version));
     const deletion = permanent
-      ? [tombstone(subjectKey("DELETE_SUBJECT", subject))]
-      : [deleteSubjectRecord(subject, all.at(-1)!.version), ...settingTombstones(state, subject)];
+      ? [tombstone(subjectKey("DELETE_SUBJECT", subject)), ...settingTombstones(state, subject)]
+      : [deleteSubjectRecord(subject, all.at(-1)!.version)];
     return { records: [...tombstones, ...deletion], result: versions.map(({ version }) => version) };
   });
 }
@@ -46,43 +50,53 @@ export function deleteVersion(call: Call): Promise<number> {
   const subject = call.subject!;
   const permanent = call.flag("permanent");
   return call.store.write((state) => {
-    const stored = requireVersion(state, subject, call.selector, permanent || !isLatest(call.selector));
+    const stored = requireVersion(state, subject, call.selector, true);
     const { version } = stored;
-    requireWritable(state, subject);
-    if (permanent && !stored.deleted) {
-      throw new RegistryError(
-        "versionNotSoftDeleted",
-        `Subject '${subject}' Version ${version} was not deleted first before being permanently deleted`,
-      );
-    }
     if (!permanent && stored.deleted) {
       throw new RegistryError(
         "versionSoftDeleted",
         `Subject '${subject}' Version ${version} was soft deleted. Set permanent=true to delete permanently`,
       );
     }
-    requireUnreferenced(state, [stored], permanent);
-    if (permanent) return { records: state.versionTombstones(subject, version), result: version };
-    const settings = state.versions(subject, false).length === 1 ? settingTombstones(state, subject) : [];
-    return { records: [schemaRecord({ ...stored, deleted: true }), ...settings], result: version };
+    requireWritable(state, subject);
+    const referrers = state.referrers(stored).filter((referrer) => referrer !== stored);
+    requireUnreferenced(stored, referrers, permanent);
+    if (!permanent) return { records: softDeletion(state, stored), result: version };
+    if (!stored.deleted) {
+      throw new RegistryError(
+        "versionNotSoftDeleted",
+        `Subject '${subject}' Version ${version} was not deleted first before being permanently deleted`,
+      );
+    }
+    const settings = state.versions(subject, true).length === 1 ? settingTombstones(state, subject) : [];
+    return { records: [...state.versionTombstones(subject, version), ...settings], result: version };
   });
 }
 
-/** A soft-deleted schema is still used to read records, so it prevents the permanent deletion of what it references. */
-function requireUnreferenced(state: RegistryState, versions: readonly Version[], permanent: boolean): void {
-  const deleting = new Set(versions);
-  for (const stored of versions) {
-    if (state.referrers(stored).some((referrer) => !deleting.has(referrer) && (permanent || !referrer.deleted))) {
-      throw new RegistryError(
-        "referenced",
-        "One or more references exist to the schema " +
-          `{magic=1,keytype=SCHEMA,subject=${stored.subject},version=${stored.version}}.`,
-      );
-    }
-  }
+/**
+ * An id that another registry gave to different schemas means the one whose record comes first. The other records are
+ * written again, so that this one still comes first after compaction.
+ */
+function softDeletion(state: RegistryState, stored: Version): LogRecord[] {
+  const entries = state.entriesWithId(stored.id);
+  const isFirst = entries[0]!.fingerprint === stored.fingerprint;
+  const later = entries.filter(({ fingerprint }) => isFirst && fingerprint !== stored.fingerprint);
+  return [{ ...stored, deleted: true }, ...state.holders(later)].map(schemaRecord);
 }
 
-/** A subject loses its settings with its last live version. */
+/**
+ * A soft-deleted schema is still used to read records, so it prevents the permanent deletion of what it references.
+ * The error names no referrer, because the client may not be allowed to read it.
+ */
+function requireUnreferenced({ subject, version }: Version, referrers: readonly Version[], permanent: boolean): void {
+  if (!referrers.some(({ deleted }) => permanent || !deleted)) return;
+  throw new RegistryError(
+    "referenced",
+    `One or more references exist to the schema {magic=1,keytype=SCHEMA,subject=${subject},version=${version}}.`,
+  );
+}
+
+/** A subject loses its settings when its last version is deleted permanently. */
 function settingTombstones(state: RegistryState, subject: string): LogRecord[] {
   return [...state.settingTombstones("CONFIG", subject), ...state.settingTombstones("MODE", subject)];
 }

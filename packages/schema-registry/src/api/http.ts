@@ -2,7 +2,8 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { RegistryError } from "../errors.ts";
 import { LIMITS } from "../formats/limits.ts";
-import { type Fields, isFields } from "../state/model.ts";
+
+import { type Fields, isFields } from "../state/fields.ts";
 import type { Lease } from "./request-budget.ts";
 
 const CONTENT_TYPE = "application/vnd.schemaregistry.v1+json";
@@ -55,12 +56,12 @@ export async function readBody(request: IncomingMessage, lease: Lease): Promise<
   lease.charge(values * VALUE_BYTES);
   let body: unknown;
   try {
-    body = JSON.parse(bytes.toString());
+    body = JSON.parse(bytes.length === 0 ? "null" : bytes.toString());
   } catch {
     throw new RegistryError("badRequest", "The request body is not valid JSON");
   }
-  if (!isFields(body)) throw new RegistryError("invalidBody", "The request body must be a JSON object");
-  return body;
+  if (isFields(body)) return body;
+  throw new RegistryError(body === null ? "invalidBody" : "badRequest", "The request body must be a JSON object");
 }
 
 const [QUOTE, BACKSLASH, COMMA, BRACKET, BRACE] = Buffer.from('"\\,[{');

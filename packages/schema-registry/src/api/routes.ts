@@ -66,13 +66,17 @@ export const ROUTES: readonly Route[] = [
     route(`PUT /mode${subject}`, "alterConfigs", settings.updateMode),
     route(`DELETE /mode${subject}`, "alterConfigs", settings.deleteMode),
   ]),
-  route("GET /contexts", "constant", () => ["."]),
+  route("GET /contexts", "constant", listContexts),
   route("GET /", "constant", () => ({})),
 ];
 
+function listContexts(call: Call): string[] {
+  return call.page(["."].filter((context) => context.startsWith(call.query.get("contextPrefix") ?? "")));
+}
+
 /** Returns the route of a request, and the decoded parameters in its path. */
 export function findRoute(method: string, path: string): { route: Route; subject?: string; selector?: string } {
-  const segments = segmentsOf(path);
+  const segments = withoutDefaultContext(segmentsOf(path));
   const matches = (candidate: Route): boolean =>
     candidate.segments.length === segments.length &&
     candidate.segments.every((segment, index) => segment[0] === "{" || segment === segments[index]);
@@ -93,6 +97,14 @@ export function findRoute(method: string, path: string): { route: Route; subject
 export function describeRequest(method = "GET", url = "/"): string {
   const segments = segmentsOf(url.split("?", 1)[0]!).map((segment) => percentDecode(segment));
   return `${method} ${`/${segments.join("/")}`.slice(0, LOGGED_PATH_LENGTH_MAX)}`;
+}
+
+/** Removes the prefix `/contexts/.`, and turns a setting of the default context into the global one. */
+function withoutDefaultContext(segments: string[]): string[] {
+  const [first, second] = segments;
+  if (first === "contexts" && segments.length > 2 && /^:?\.:?$/.test(decode(second!))) return segments.slice(2);
+  const isSetting = (first === "config" || first === "mode") && segments.length === 2;
+  return isSetting && decode(second!) === ":.:" ? [first] : segments;
 }
 
 /** Ignores a leading double slash and a trailing slash, which clients produce when they join URLs. */

@@ -1,26 +1,48 @@
 /** The routes under `/schemas`. A client may read a schema if it may read one of the schema's subjects. */
 import { RegistryError } from "../errors.ts";
-import { type Fields, type Version, writeSchema } from "../state/model.ts";
+import { type Fields, parseInt32 } from "../state/fields.ts";
+import { rulesOf } from "../state/metadata.ts";
+import { type Entry, parseGuid, type Version } from "../state/model.ts";
 import { type Call, unqualify } from "./call.ts";
 import { describeVersion, filterDeleted, formatText } from "./versions.ts";
 
-const responses = new WeakMap<Version, Buffer>();
-
 export async function listSchemas(call: Call): Promise<Fields[]> {
   const prefix = unqualify(call.query.get("subjectPrefix") ?? "");
-  const versions = call.state
-    .subjects(true)
-    .filter((subject) => subject.startsWith(prefix))
-    .flatMap((subject) => call.state.versions(subject, call.flag("deleted")).slice(call.flag("latestOnly") ? -1 : 0));
-  return call.parser.map(call.page(await call.readable(versions)), (stored) => describeVersion(call, stored));
+  const aliases = call.flag("aliases") ? await findAliases(call, prefix) : new Map<string, string[]>();
+  const [includeDeleted, isLatestOnly] = [call.flag("deleted"), call.flag("latestOnly")];
+  const ruleType = call.query.get("ruleType");
+  const versions = [...new Set([...call.state.subjects(true, prefix), ...aliases.keys()])]
+    .sort()
+    .flatMap((subject) => call.state.versions(subject, includeDeleted).slice(isLatestOnly ? -1 : 0))
+    .filter(({ ruleSet }) => !ruleType || rulesOf(ruleSet).some(({ type }) => type === ruleType));
+  return call.parser.map(call.page(await call.readable(versions)), (stored) => {
+    // One schema with references that the client may not read must not fail the list.
+    const schema =
+      call.query.has("format") && call.mayReadReferences(stored) ? formatText(call, stored) : stored.schema;
+    return { ...describeVersion(call, stored, schema), aliases: aliases.get(stored.subject) };
+  });
 }
 
-export async function getSchemaById(call: Call): Promise<Buffer | Fields> {
+/** Returns the aliases whose names start with the prefix, by the subject that they stand for. */
+async function findAliases(call: Call, prefix: string): Promise<Map<string, string[]>> {
+  const all = [...call.state.configs].flatMap(([subject, { alias }]) =>
+    alias && subject?.startsWith(prefix) ? [{ subject, target: alias.replace(/^:\.:/, "") }] : [],
+  );
+  const aliases = new Map<string, string[]>();
+  for (const { subject, target } of await call.readable(all.sort((a, b) => (a.subject < b.subject ? -1 : 1)))) {
+    if (!aliases.has(target)) aliases.set(target, []);
+    aliases.get(target)!.push(subject);
+  }
+  return aliases;
+}
+
+export async function getSchemaById(call: Call): Promise<Fields> {
   const stored = await schemaById(call);
-  if (call.flag("fetchMaxId")) return { ...describeSchema(call, stored), maxId: call.state.maxId };
-  if (call.query.has("format")) return describeSchema(call, stored);
-  if (!responses.has(stored)) responses.set(stored, Buffer.from(JSON.stringify(describeSchema(call, stored))));
-  return responses.get(stored)!;
+  return {
+    ...describeVersion(call, stored),
+    id: undefined,
+    maxId: call.flag("fetchMaxId") ? call.state.maxId : undefined,
+  };
 }
 
 export async function getSchemaTextById(call: Call): Promise<Buffer> {
@@ -28,12 +50,13 @@ export async function getSchemaTextById(call: Call): Promise<Buffer> {
 }
 
 export async function getSchemaByGuid(call: Call): Promise<Fields> {
-  const stored = (await requireReadable(call, versionsWithGuid(call))).at(-1)!;
-  return { id: stored.id, ...describeSchema(call, stored) };
+  const stored = await requireHolder(call, entriesWithGuid(call).reverse());
+  return { ...describeVersion(call, stored), subject: undefined, version: undefined };
 }
 
 export async function listIdsOfGuid(call: Call): Promise<Fields[]> {
-  const ids = new Set((await requireReadable(call, versionsWithGuid(call))).map(({ id }) => id));
+  const entries = entriesWithGuid(call);
+  const ids = new Set((entries.length === 0 ? [] : await requireHolders(call, entries)).map(({ id }) => id));
   return Array.from(ids, (id) => ({ context: ".", id }));
 }
 
@@ -46,7 +69,8 @@ export async function listVersionsOfId(call: Call): Promise<Fields[]> {
 }
 
 async function usesOfId(call: Call): Promise<Version[]> {
-  return filterDeleted(call, await requireReadable(call, versionsWithId(call))).toSorted((a, b) => {
+  const holders = await requireHolders(call, entriesWithId(call, await preferredHolder(call)));
+  return filterDeleted(call, holders).toSorted((a, b) => {
     if (a.subject === b.subject) return a.version - b.version;
     return a.subject < b.subject ? -1 : 1;
   });
@@ -54,30 +78,48 @@ async function usesOfId(call: Call): Promise<Version[]> {
 
 async function schemaById(call: Call): Promise<Version> {
   // Only a permanent deletion can outdate a known id, so consumers need not wait for the log.
-  if (versionsWithId(call).length === 0 || call.flag("fetchMaxId")) await call.store.catchUp();
+  if (call.state.entriesWithId(readId(call)).length === 0 || call.flag("fetchMaxId")) await call.store.catchUp();
   else await call.store.refresh();
-  const versions = await requireReadable(call, versionsWithId(call));
-  // The subject matters only if another registry gave one id to different schemas.
-  const subject = unqualify(call.query.get("subject") ?? "");
-  return versions.findLast((stored) => stored.subject === subject) ?? versions.at(-1)!;
+  const preferred = call.query.has("subject") ? await preferredHolder(call) : undefined;
+  return preferred ?? requireHolder(call, entriesWithId(call, undefined));
 }
 
-function versionsWithId({ state, selector }: Call): readonly Version[] {
-  if (!/^-?\d+$/.test(selector)) throw new RegistryError("routeNotFound", "HTTP 404 Not Found");
-  return state.byId.get(Number(selector));
+/** Returns the version of the subject in the `subject` parameter that has the id, if the client may read it. */
+async function preferredHolder(call: Call): Promise<Version | undefined> {
+  const id = readId(call);
+  const named = unqualify(call.query.get("subject") ?? "");
+  const subject = unqualify(call.state.configs.get(named)?.alias ?? named);
+  const stored = call.state.versions(subject, true).findLast((one) => one.id === id);
+  return stored && (await call.readable([stored]))[0];
 }
 
-function versionsWithGuid({ state, selector }: Call): readonly Version[] {
-  return state.byGuid.get(selector.toLowerCase());
+/** If another registry gave the id to different schemas, it means that of `selected`, or else the first one. */
+function entriesWithId(call: Call, selected: Entry | undefined): Entry[] {
+  const entries = call.state.entriesWithId(readId(call));
+  return entries.filter(({ fingerprint }) => fingerprint === (selected ?? entries[0]!).fingerprint);
 }
 
-async function requireReadable(call: Call, versions: readonly Version[]): Promise<readonly Version[]> {
+function entriesWithGuid({ state, selector }: Call): Entry[] {
+  return state.entriesWithGuid(parseGuid(selector) ?? "");
+}
+
+function readId({ selector }: Call): number {
+  const id = parseInt32(selector);
+  if (id === undefined) throw new RegistryError("routeNotFound", "HTTP 404 Not Found");
+  return id;
+}
+
+/** Returns a version that has one of the entries. Many subjects can share a schema, so the first is tried alone. */
+async function requireHolder(call: Call, entries: readonly Entry[]): Promise<Version> {
+  const [first] = call.state.holders(entries);
+  return (first && (await call.readable([first]))[0]) ?? (await requireHolders(call, entries))[0]!;
+}
+
+/** Returns the versions that have one of the entries and that the client may read. There is at least one. */
+async function requireHolders(call: Call, entries: readonly Entry[]): Promise<readonly Version[]> {
+  const versions = [...call.state.holders(entries)];
   if (versions.length === 0) throw new RegistryError("schemaNotFound", `Schema ${call.selector} not found`);
   const readable = await call.readable(versions);
   if (readable.length > 0) return readable;
   throw new RegistryError("forbidden", `User is denied operation read on all subjects of schema ${call.selector}`);
-}
-
-function describeSchema(call: Call, stored: Version): Fields {
-  return { guid: stored.guid, ...writeSchema(stored), schema: formatText(call, stored) };
 }

@@ -1,9 +1,10 @@
 /** The routes under `/config` and `/mode`. The subject null stands for the global setting. */
 import { RegistryError } from "../errors.ts";
-import { type Config, type Fields, readConfig, readMode } from "../state/model.ts";
+import { type Fields, withoutUndefined } from "../state/fields.ts";
+import { type Config, readConfig, readMode } from "../state/model.ts";
 import { configRecord, modeRecord } from "../state/records.ts";
 import type { RegistryState } from "../state/registry-state.ts";
-import { type Call, readSubject } from "./call.ts";
+import { type Call, readSubject, requireValidSubject } from "./call.ts";
 
 export function requireWritable(state: RegistryState, subject: string | null): void {
   if (!state.effectiveMode(subject).startsWith("READONLY")) return;
@@ -13,28 +14,28 @@ export function requireWritable(state: RegistryState, subject: string | null): v
 
 export function getConfig(call: Call): Config {
   const { state, subject } = call;
-  if (subject === null || call.flag("defaultToGlobal")) return state.effectiveConfig(subject);
-  const config = state.configs.get(subject);
-  if (config) return { compatibilityLevel: state.effectiveConfig(subject).compatibilityLevel, ...config };
+  if (subject === null || call.flag("defaultToGlobal") || state.configs.has(subject))
+    return state.effectiveConfig(subject);
   throw new RegistryError(
     "configNotFound",
     `Subject '${subject}' does not have subject-level compatibility configured`,
   );
 }
 
-/** Changes the settings in the request and keeps the others. An empty alias removes the alias. */
-export function updateConfig(call: Call): Promise<Fields> {
-  const { subject, body } = call;
-  const changes = readConfig({ ...body, compatibilityLevel: body.compatibility ?? body.compatibilityLevel });
-  if (Object.keys(changes).length === 0) {
-    throw new RegistryError("invalidCompatibility", 'The request has no known setting, such as "compatibility"');
-  }
-  if (changes.alias) readSubject(changes.alias);
-  const { compatibilityLevel: compatibility, ...others } = changes;
-  return call.store.write((state) => {
+/** Changes the settings in the request and keeps the others. Null or an empty string removes a setting. */
+export function updateConfig({ store, subject, body }: Call): Promise<Fields> {
+  const level = body.compatibility === undefined ? body.compatibilityLevel : body.compatibility;
+  const changes = withoutUndefined({ ...body, compatibilityLevel: level });
+  const { alias } = readConfig(changes);
+  return store.write((state) => {
+    requireValidSubject(state, subject);
+    if (alias) requireValidSubject(state, readSubject(alias));
     requireWritable(state, subject);
-    const record = configRecord(subject, { ...state.configs.get(subject), ...changes });
-    return { records: [record], result: { compatibility, ...others } };
+    const config = readConfig({ ...state.configs.get(subject), ...changes });
+    const { compatibilityLevel: compatibility, ...others } = config;
+    const emptied = ["alias", "aliasForDeks", "compatibilityGroup"].filter((name) => body[name] === "");
+    const result = { compatibility, ...others, ...Object.fromEntries(emptied.map((name) => [name, ""])) };
+    return { records: [configRecord(subject, config)], result };
   });
 }
 
@@ -42,9 +43,7 @@ export function deleteConfig({ store, subject }: Call): Promise<Config> {
   return store.write((state) => {
     requireSetting(state.configs, subject);
     requireWritable(state, subject);
-    const { compatibilityLevel } = state.effectiveConfig(subject);
-    const result = { compatibilityLevel, ...state.configs.get(subject) };
-    return { records: state.settingTombstones("CONFIG", subject), result };
+    return { records: state.settingTombstones("CONFIG", subject), result: state.effectiveConfig(subject) };
   });
 }
 
@@ -55,25 +54,33 @@ export function getMode(call: Call): Fields {
   throw new RegistryError("modeNotFound", `Subject '${subject}' does not have subject-level mode configured`);
 }
 
+/** Sets the mode. Null removes it. */
 export function updateMode(call: Call): Promise<Fields> {
-  const { subject } = call;
-  const mode = readMode(call.body);
+  const { subject, body } = call;
   return call.store.write((state) => {
+    requireValidSubject(state, subject);
+    const result = { mode: body.mode };
+    if (body.mode === null) return { records: state.settingTombstones("MODE", subject), result };
+    const mode = readMode(body);
     if (mode === "IMPORT" && state.effectiveMode(subject) !== "IMPORT" && !call.flag("force")) {
-      const existing = subject === null ? state.subjects(false) : state.versions(subject, false);
-      if (existing.length > 0) {
+      if (subject === null ? state.subjects(false).length > 0 : state.hasVersions(subject, false)) {
         throw new RegistryError("notPermitted", "Cannot import since found existing subjects; set force=true");
       }
     }
-    return { records: [modeRecord(subject, mode)], result: { mode } };
+    return { records: [modeRecord(subject, mode)], result };
   });
 }
 
-export function deleteMode({ store, subject }: Call): Promise<Fields> {
-  return store.write((state) => {
-    requireSetting(state.modes, subject);
-    const mode = state.modes.get(subject) ?? state.effectiveMode(subject);
-    return { records: state.settingTombstones("MODE", subject), result: { mode } };
+/** With `recursive=true`, deleting the global mode also deletes the modes of all subjects. */
+export async function deleteMode(call: Call): Promise<Fields> {
+  const { subject } = call;
+  const isRecursive = call.flag("recursive");
+  const subjects = isRecursive && subject === null ? [...call.state.modes.keys()] : [subject];
+  if (isRecursive && subject === null) await call.authorize("alterConfigs", subjects);
+  return call.store.write((state) => {
+    if (!isRecursive) requireSetting(state.modes, subject);
+    const mode = subject === null ? state.effectiveMode(null) : state.modes.get(subject);
+    return { records: subjects.flatMap((one) => state.settingTombstones("MODE", one)), result: { mode } };
   });
 }
 

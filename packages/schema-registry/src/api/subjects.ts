@@ -1,21 +1,32 @@
 /** The routes that read subjects and their versions. */
 import { RegistryError } from "../errors.ts";
-import { type Fields, propertyOf, type Version } from "../state/model.ts";
+import type { Fields } from "../state/fields.ts";
+import { propertyOf } from "../state/metadata.ts";
+import type { Schema, Version } from "../state/model.ts";
 import { type Call, unqualify } from "./call.ts";
-import { findVersion, readCandidate, resolveCandidate } from "./candidate.ts";
-import { describeVersion, filterDeleted, formatText, requireVersion, requireVersions } from "./versions.ts";
+import { inherit, isEmpty, isNormalized, parseCandidate, readSubmission } from "./candidate.ts";
+import { findEquivalent, findLegacy, findMatch, type Match } from "./matching.ts";
+import {
+  describeVersion,
+  filterDeleted,
+  formatText,
+  requireSubject,
+  requireVersion,
+  unlessInvalid,
+} from "./versions.ts";
 
 export async function listSubjects(call: Call): Promise<string[]> {
-  const prefix = unqualify(call.query.get("subjectPrefix") ?? "");
   const subjects = call.state
-    .subjects(true)
-    .filter((subject) => subject.startsWith(prefix))
-    .map((subject) => ({ subject, deleted: call.state.versions(subject, false).length === 0 }));
+    .subjects(true, unqualify(call.query.get("subjectPrefix") ?? ""))
+    .map((subject) => ({ subject, deleted: !call.state.hasVersions(subject, false) }));
   return call.page(await call.readable(filterDeleted(call, subjects))).map(({ subject }) => subject);
 }
 
 export function listVersions(call: Call): number[] {
-  const versions = requireVersions(call.state, call.subject!, call.flag("deleted") || call.flag("deletedOnly"));
+  requireSubject(call.state, call.subject!, call.flag("deleted") || call.flag("deletedOnly"));
+  const versions = call.state.versions(call.subject!, true);
+  if (call.flag("deletedAsNegative"))
+    return call.page(versions).map(({ version, deleted }) => (deleted ? -version : version));
   return call.page(filterDeleted(call, versions)).map(({ version }) => version);
 }
 
@@ -33,24 +44,44 @@ export async function listReferrers(call: Call): Promise<number[]> {
   return call.page([...ids].sort((a, b) => a - b));
 }
 
-/** Returns the latest version that has the given metadata properties. */
+/** Returns the latest version that has metadata with the given properties. A key without a value is ignored. */
 export function getVersionByMetadata(call: Call): Fields {
-  const values = call.query.getAll("value");
   const keys = call.query.getAll("key");
-  if (keys.length !== values.length) throw new RegistryError("badRequest", 'Each "key" parameter needs a "value"');
-  const found = requireVersions(call.state, call.subject!, call.flag("deleted")).findLast((stored) =>
-    keys.every((key, index) => propertyOf(stored, key) === values[index]),
-  );
-  if (found === undefined) throw new RegistryError("schemaNotFound", "Schema not found");
-  return describeVersion(call, found);
+  const values = call.query.getAll("value").slice(0, keys.length);
+  const wanted = [...new Map(values.map((value, index) => [keys[index]!, value]))];
+  const found = call.state
+    .versions(call.subject!, call.flag("deleted"))
+    .findLast(({ metadata }) => metadata && wanted.every(([key, value]) => propertyOf(metadata, key) === value));
+  return describeVersion(call, found ?? schemaNotFound(call));
 }
 
-export async function lookUpSchema(call: Call): Promise<Fields> {
-  requireVersions(call.state, call.subject!, call.flag("deleted"));
-  const candidate = resolveCandidate(call, await readCandidate(call));
-  const found = findVersion(call.parser, candidate, call.state.versions(call.subject!, call.flag("deleted")));
-  if (found === undefined) throw new RegistryError("schemaNotFound", "Schema not found");
-  return describeVersion(call, found);
+export function lookUpSchema(call: Call): Fields {
+  const versions = call.state.versions(call.subject!, call.flag("deleted"));
+  const { stored, isExact } = lookUp(call, readSubmission(call).requested, versions) ?? schemaNotFound(call);
+  return { ...describeVersion(call, stored), ...(isExact && { ts: undefined, deleted: stored.deleted || undefined }) };
+}
+
+/** Tries the schema as it was sent, and then with the metadata and rules that a registration would add. */
+function lookUp(call: Call, requested: Schema, versions: readonly Version[]): Match | undefined {
+  if (isEmpty(requested)) return undefined;
+  const legacy = findLegacy(call, requested, versions);
+  if (legacy) return { stored: legacy, isExact: false };
+  const forms = [requested, ...(call.state.hasVersions(call.subject!, false) ? [inherit(call, requested)] : [])];
+  for (const form of forms) {
+    const match = unlessInvalid(() => findMatch(call, form, versions));
+    if (match) return match;
+  }
+  for (const form of forms) {
+    const candidate = parseCandidate(call, form, false);
+    const stored = isNormalized(call) && findEquivalent(call, candidate, versions, "normalized");
+    if (stored) return { stored, isExact: false };
+  }
+  return undefined;
+}
+
+function schemaNotFound(call: Call): never {
+  requireSubject(call.state, call.subject!, call.flag("deleted"));
+  throw new RegistryError("schemaNotFound", "Schema not found");
 }
 
 function selectedVersion(call: Call, includeDeleted: boolean): Version {

@@ -1,35 +1,46 @@
 /** Finds stored versions, and converts them to responses. */
 import { RegistryError } from "../errors.ts";
-import { type Fields, isIntFrom, type Version, writeSchema } from "../state/model.ts";
+import { InvalidSchemaError } from "../formats/format.ts";
+import { type Fields, parseInt32 } from "../state/fields.ts";
+import { type Version, writeSchema } from "../state/model.ts";
 import type { RegistryState } from "../state/registry-state.ts";
 import type { Call } from "./call.ts";
 
-export function isLatest(selector: string): boolean {
-  return selector.toLowerCase() === "latest" || selector === "-1";
+/** The version number that stands for the latest live version. */
+export const LATEST = -1;
+
+export function requireSubject(state: RegistryState, subject: string, includeDeleted: boolean): void {
+  if (state.hasVersions(subject, includeDeleted)) return;
+  throw new RegistryError("subjectNotFound", `Subject '${subject}' not found.`);
 }
 
-export function requireVersions(state: RegistryState, subject: string, includeDeleted: boolean): Version[] {
-  const versions = state.versions(subject, includeDeleted);
-  if (versions.length === 0) throw new RegistryError("subjectNotFound", `Subject '${subject}' not found.`);
-  return versions;
+export function findVersion(
+  state: RegistryState,
+  subject: string,
+  number: number,
+  includeDeleted: boolean,
+): Version | undefined {
+  const stored = number === LATEST ? state.versions(subject, false).at(-1) : state.version(subject, number);
+  return includeDeleted || !stored?.deleted ? stored : undefined;
 }
 
-/** @param selector A version number, `latest` or `-1`. */
+/** @param selector A version number or `latest`. */
 export function requireVersion(
   state: RegistryState,
   subject: string,
   selector: string,
   includeDeleted: boolean,
 ): Version {
-  if (isLatest(selector)) return requireVersions(state, subject, includeDeleted).at(-1)!;
-  const stored = state.version(subject, readVersionNumber(selector));
-  if (stored && (includeDeleted || !stored.deleted)) return stored;
-  requireVersions(state, subject, includeDeleted);
+  const stored = findVersion(state, subject, readVersionNumber(selector), includeDeleted);
+  if (stored) return stored;
+  requireSubject(state, subject, includeDeleted);
   throw versionNotFound(selector);
 }
 
 export function readVersionNumber(selector: string): number {
-  if (/^\d+$/.test(selector) && isIntFrom(1, Number(selector))) return Number(selector);
+  const text = selector.trim().toLowerCase();
+  const number = text === "latest" ? LATEST : (parseInt32(text) ?? 0);
+  if (number > 0 || number === LATEST) return number;
   throw new RegistryError(
     "invalidVersion",
     `The specified version '${selector}' is not a valid version id. ` +
@@ -41,16 +52,27 @@ export function versionNotFound(selector: string): RegistryError {
   return new RegistryError("versionNotFound", `Version ${selector} not found.`);
 }
 
-/** Returns a schema's text in the format that the client asked for. */
-export function formatText(call: Call, stored: Version): string {
-  const format = call.query.get("format");
-  return format ? call.parser.parseStored(stored).format(format) : stored.schema;
+/** Returns the result of `parse`, or undefined if the schema is invalid, which a stored one can be. */
+export function unlessInvalid<T>(parse: () => T): T | undefined {
+  try {
+    return parse();
+  } catch (error) {
+    if (error instanceof InvalidSchemaError) return undefined;
+    throw error;
+  }
 }
 
-export function describeVersion(call: Call, stored: Version): Fields {
-  const { subject, version, id, guid, deleted } = stored;
-  const schema = formatText(call, stored);
-  return { subject, version, id, guid, ...writeSchema(stored), schema, deleted: deleted || undefined };
+/** Returns a schema's text in the format that the client asked for. An invalid schema has only its stored text. */
+export function formatText(call: Call, stored: Version): string {
+  const format = call.query.get("format")?.trim();
+  if (!format) return stored.schema;
+  call.authorizeReferences(stored, "the schema");
+  return unlessInvalid(() => call.parser.parseStored(stored).format(format)) ?? stored.schema;
+}
+
+export function describeVersion(call: Call, stored: Version, schema = formatText(call, stored)): Fields {
+  const { subject, version, id, guid, ts, deleted } = stored;
+  return { subject, version, id, guid, ...writeSchema(stored), schema, ts, deleted };
 }
 
 /** Applies the `deleted` and `deletedOnly` parameters. */

@@ -1,6 +1,6 @@
 /** Describes what the records of a write change, for an audit log. */
 import type { LogRecord } from "../ports.ts";
-import type { Fields } from "./model.ts";
+import type { Fields } from "./fields.ts";
 import { parseFields, textOf } from "./records.ts";
 
 const VALUE_LENGTH_MAX = 100;

@@ -1,10 +1,18 @@
 /** What the registry stores, and how it is read from the JSON of a request or a record. */
 import { createHash } from "node:crypto";
 import { RegistryError } from "../errors.ts";
-import type { SchemaType } from "../formats/format.ts";
+import { InvalidSchemaError, type SchemaType } from "../formats/format.ts";
+import {
+  type Fields,
+  readArray,
+  readBoolean,
+  readInteger,
+  readObject,
+  readString,
+  withoutUndefined,
+} from "./fields.ts";
+import { guidInputOf, type Metadata, type RuleSet, readMetadata, readRuleSet } from "./metadata.ts";
 
-/** The highest schema id and version number. */
-export const MAX_INT32 = 2 ** 31 - 1;
 export const SCHEMA_TYPES: readonly SchemaType[] = ["JSON", "PROTOBUF", "AVRO"];
 const LEVELS = [
   "NONE",
@@ -17,10 +25,8 @@ const LEVELS = [
 ] as const;
 const MODES = ["READWRITE", "READONLY", "READONLY_OVERRIDE", "IMPORT"] as const;
 const POLICIES = ["STRICT", "LENIENT"] as const;
-/** The maximum nesting depth of metadata and rule sets. */
-const MAX_DEPTH = 16;
+const NO_REFERENCES: readonly Reference[] = [];
 
-export type Fields = Readonly<Record<string, unknown>>;
 export type CompatibilityLevel = (typeof LEVELS)[number];
 export type Mode = (typeof MODES)[number];
 
@@ -32,21 +38,30 @@ export interface Reference {
 
 /** Everything that a schema id stands for. */
 export interface Schema {
-  readonly schemaType: SchemaType;
+  /** Another registry may have stored a type that is not one of {@link SCHEMA_TYPES}. */
+  readonly schemaType: string;
   readonly schema: string;
   readonly references: readonly Reference[];
-  readonly metadata: Fields | undefined;
-  readonly ruleSet: Fields | undefined;
+  readonly metadata: Metadata | undefined;
+  readonly ruleSet: RuleSet | undefined;
 }
 
-/** A schema that is registered under a subject. */
-export interface Version extends Schema {
-  readonly subject: string;
-  readonly version: number;
+/** A schema with its id, which any number of versions share. */
+export interface Entry extends Schema {
   readonly id: number;
   readonly guid: string;
   /** The result of {@link fingerprintOf}. */
   readonly fingerprint: string;
+}
+
+/** A schema that is registered under a subject. */
+export interface Version extends Entry {
+  readonly subject: string;
+  readonly version: number;
+  /** When it was registered, in milliseconds since the epoch. Undefined if its record does not have the time. */
+  readonly ts: number | undefined;
+  /** Whether its record has a GUID but no time, as the records of releases with looser rules for lookups do. */
+  readonly isLegacy: boolean;
   /** True after a soft deletion. */
   deleted: boolean;
 }
@@ -57,74 +72,72 @@ export interface Config {
   readonly compatibilityPolicy?: (typeof POLICIES)[number];
   readonly compatibilityGroup?: string;
   readonly alias?: string;
+  readonly aliasForDeks?: string;
   readonly normalize?: boolean;
-  readonly defaultMetadata?: Fields;
-  readonly overrideMetadata?: Fields;
-  readonly defaultRuleSet?: Fields;
-  readonly overrideRuleSet?: Fields;
+  readonly validateFields?: boolean;
+  readonly validateNewSchemas?: boolean;
+  readonly validateRules?: boolean;
+  readonly defaultMetadata?: Metadata;
+  readonly overrideMetadata?: Metadata;
+  readonly defaultRuleSet?: RuleSet;
+  readonly overrideRuleSet?: RuleSet;
 }
 
-export function isFields(value: unknown): value is Fields {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
-}
-
-export function isIntFrom(minimum: number, value: unknown): value is number {
-  return Number.isInteger(value) && (value as number) >= minimum && (value as number) <= MAX_INT32;
-}
-
+/** Returns an empty text if `schema` is missing. @throws InvalidSchemaError if a reference is incomplete. */
 export function readSchema(fields: Fields): Schema {
-  const { schema } = fields;
-  if (schema === "") throw new RegistryError("invalidSchema", "Empty schema");
-  if (typeof schema !== "string") throw invalidSchema('"schema" must be a string');
-  const schemaType = SCHEMA_TYPES.find((type) => type === (fields.schemaType || "AVRO"));
-  if (schemaType === undefined) throw invalidSchema(`"schemaType" must be one of ${SCHEMA_TYPES.join(", ")}`);
-  const references = fields.references ?? [];
-  if (!Array.isArray(references)) throw invalidSchema('"references" must be an array');
+  const schemaType = readString(fields.schemaType, "schemaType") || "AVRO";
+  const references = readArray(fields.references, "references");
   return {
-    schemaType,
-    schema,
-    references: references.map(readReference),
-    metadata: readObject(fields, "metadata"),
-    ruleSet: readObject(fields, "ruleSet"),
+    // The constant takes no memory per version.
+    schemaType: SCHEMA_TYPES.find((known) => known === schemaType) ?? schemaType,
+    schema: readString(fields.schema, "schema") ?? "",
+    metadata: readMetadata(fields.metadata),
+    ruleSet: readRuleSet(fields.ruleSet),
+    references: references.length === 0 ? NO_REFERENCES : references.map(readReference),
   };
 }
 
 function readReference(value: unknown): Reference {
-  const { name, subject, version } = isFields(value) ? value : ({} as Fields);
-  if (typeof name !== "string" || typeof subject !== "string" || !isIntFrom(-1, version)) {
-    throw invalidSchema('a reference must have a "name", a "subject" and an integer "version"');
+  const fields = readObject(value, "reference") ?? {};
+  const name = readString(fields.name, "name");
+  const subject = readString(fields.subject, "subject");
+  const version = readInteger(fields.version, "version");
+  if (subject === undefined || name === undefined || version === undefined) {
+    throw new InvalidSchemaError('a reference must have a "name", a "subject" and a "version"');
   }
   return { name, subject, version };
+}
+
+export function isKnownType(schemaType: string): schemaType is SchemaType {
+  return SCHEMA_TYPES.some((known) => known === schemaType);
 }
 
 export function invalidSchema(reason: string): RegistryError {
   return new RegistryError("invalidSchema", `Invalid schema: ${reason}`);
 }
 
-/** Returns the members of a schema in a record or response. Confluent omits the defaults. */
+/** Returns the members of a schema in a record or response. */
 export function writeSchema({ schemaType, references, metadata, ruleSet, schema }: Schema): Fields {
-  return {
-    schemaType: schemaType === "AVRO" ? undefined : schemaType,
-    references: references.length === 0 ? undefined : references,
-    metadata,
-    ruleSet,
-    schema,
-  };
+  return { schemaType, references: references.length === 0 ? undefined : references, metadata, ruleSet, schema };
 }
 
 export function readConfig(fields: Fields): Config {
-  const config = {
-    alias: readPrimitive(fields, "alias", "string"),
-    normalize: readPrimitive(fields, "normalize", "boolean"),
+  const read = <T>(name: string, reader: (value: unknown, name: string) => T): T => reader(fields[name], name);
+  return withoutUndefined({
+    alias: read("alias", readString) || undefined,
+    aliasForDeks: read("aliasForDeks", readString) || undefined,
+    normalize: read("normalize", readBoolean),
+    validateFields: read("validateFields", readBoolean),
+    validateNewSchemas: read("validateNewSchemas", readBoolean),
+    validateRules: read("validateRules", readBoolean),
     compatibilityLevel: readChoice(fields.compatibilityLevel, LEVELS, "invalidCompatibility", "compatibility level"),
     compatibilityPolicy: readChoice(fields.compatibilityPolicy, POLICIES, "invalidCompatibility", "policy"),
-    compatibilityGroup: readPrimitive(fields, "compatibilityGroup", "string"),
-    defaultMetadata: readObject(fields, "defaultMetadata"),
-    overrideMetadata: readObject(fields, "overrideMetadata"),
-    defaultRuleSet: readObject(fields, "defaultRuleSet"),
-    overrideRuleSet: readObject(fields, "overrideRuleSet"),
-  };
-  return Object.fromEntries(Object.entries(config).filter(([, value]) => value !== undefined));
+    compatibilityGroup: read("compatibilityGroup", readString) || undefined,
+    defaultMetadata: read("defaultMetadata", readMetadata),
+    overrideMetadata: read("overrideMetadata", readMetadata),
+    defaultRuleSet: read("defaultRuleSet", readRuleSet),
+    overrideRuleSet: read("overrideRuleSet", readRuleSet),
+  });
 }
 
 export function readMode(fields: Fields): Mode {
@@ -137,48 +150,10 @@ function readChoice<T extends string>(
   error: "invalidCompatibility" | "invalidMode",
   description: string,
 ): T | undefined {
-  if (value === undefined || value === null) return undefined;
-  const choice = choices.find((one) => typeof value === "string" && one === value.toUpperCase());
-  if (choice !== undefined) return choice;
+  const text = readString(value, description)?.toUpperCase();
+  const choice = choices.find((one) => one === text);
+  if (text === undefined || choice !== undefined) return choice;
   throw new RegistryError(error, `Invalid ${description}. Valid values are ${choices.join(", ")}`);
-}
-
-function readPrimitive(fields: Fields, name: string, type: "string" | "boolean"): unknown {
-  const value = fields[name] ?? undefined;
-  if (value === undefined || typeof value === type) return value;
-  throw new RegistryError("invalidBody", `"${name}" must be a ${type}`);
-}
-
-function readObject(fields: Fields, name: string): Fields | undefined {
-  const value = fields[name] ?? undefined;
-  if (value === undefined) return undefined;
-  if (!isFields(value)) throw new RegistryError("invalidBody", `"${name}" must be an object`);
-  return canonicalize(value);
-}
-
-/** Sorts members and drops null and empty ones, in which clients differ. Returns undefined if nothing is left. */
-export function canonicalize(fields: Fields): Fields | undefined {
-  const isEmpty = (value: unknown): boolean =>
-    value === undefined || value === null || (typeof value === "object" && Object.keys(value).length === 0);
-  const visit = (value: unknown, depth: number): unknown => {
-    if (depth > MAX_DEPTH) {
-      throw new RegistryError("invalidBody", `Metadata and rule sets may be nested at most ${MAX_DEPTH} levels deep`);
-    }
-    if (Array.isArray(value)) return value.map((element) => visit(element, depth + 1));
-    if (!isFields(value)) return value;
-    const members = Object.keys(value)
-      .sort()
-      .map((name) => [name, visit(value[name], depth + 1)]);
-    return Object.fromEntries(members.filter(([, member]) => !isEmpty(member)));
-  };
-  const result = visit(fields, 0) as Fields;
-  return isEmpty(result) ? undefined : result;
-}
-
-/** Returns the value of a metadata property. */
-export function propertyOf({ metadata }: Schema, name: string): unknown {
-  const properties = metadata?.properties;
-  return isFields(properties) && Object.hasOwn(properties, name) ? properties[name] : undefined;
 }
 
 /** Returns a hash that is equal for two schemas exactly if they share an id. */
@@ -188,7 +163,7 @@ export function fingerprintOf({ schemaType, references, metadata, ruleSet, schem
 }
 
 /**
- * Derives a GUID from a schema's content, so that every node finds the same one for a record that has none.
+ * Derives a GUID from a schema's content. It is the GUID that Confluent's registry gives to the same schema.
  *
  * @param salt Distinguishes schemas that would otherwise get the same GUID.
  */
@@ -199,9 +174,13 @@ export function guidOf({ schema, references, metadata, ruleSet }: Schema, salt =
     number.writeInt32BE(version);
     hash.update(name).update(subject).update(number);
   }
-  if (metadata || ruleSet) hash.update(JSON.stringify([metadata, ruleSet]));
-  return hash
-    .update(salt)
-    .digest("hex")
-    .replace(/^(.{8})(.{4})(.{4})(.{4})/, "$1-$2-$3-$4-");
+  return parseGuid(hash.update(guidInputOf(metadata, ruleSet) + salt).digest("hex"))!;
+}
+
+/** Returns a GUID in lower case and with hyphens, or undefined if the text is not a GUID. */
+export function parseGuid(text: string): string | undefined {
+  return /^([\da-f]{8})-?([\da-f]{4})-?([\da-f]{4})-?([\da-f]{4})-?([\da-f]{12})$/
+    .exec(text.toLowerCase())
+    ?.slice(1)
+    .join("-");
 }

@@ -3,7 +3,17 @@
  * key's members must not change.
  */
 import type { LogRecord } from "../ports.ts";
-import { type Config, type Fields, isFields, type Mode, type Version, writeSchema } from "./model.ts";
+import { type Fields, isFields, isIntFrom } from "./fields.ts";
+import {
+  type Config,
+  fingerprintOf,
+  guidOf,
+  type Mode,
+  parseGuid,
+  readSchema,
+  type Version,
+  writeSchema,
+} from "./model.ts";
 
 /** The subject of the NOOP record that holds the highest id. Other registries take no action on NOOP records. */
 export const MAX_ID_SUBJECT = "__chronik_max_id";
@@ -16,9 +26,38 @@ export function subjectKey(keytype: "CONFIG" | "MODE" | "DELETE_SUBJECT" | "NOOP
   return JSON.stringify({ keytype, subject, magic: 0 });
 }
 
-export function schemaRecord(stored: Omit<Version, "fingerprint">): LogRecord {
-  const { subject, version, id, guid, deleted } = stored;
-  return record(schemaKey(subject, version), { subject, version, id, guid, ...writeSchema(stored), deleted });
+export function schemaRecord(stored: Version): LogRecord {
+  const { subject, version, id, guid, deleted, ts } = stored;
+  const schema = { ...writeSchema(stored), schemaType: stored.schemaType === "AVRO" ? undefined : stored.schemaType };
+  return record(schemaKey(subject, version), { subject, version, id, guid, ...schema, deleted, ts });
+}
+
+/** Reads the value of a SCHEMA record. */
+export function readVersion(subject: string, version: number, fields: Fields): Version {
+  if (typeof fields.schema !== "string") throw new Error("its value has no schema");
+  const written = readSchema(fields);
+  const references = written.references.map((one) => ({ ...one, subject: one.subject.replace(/^:\.:/, "") }));
+  const schema = references.length === 0 ? written : { ...written, references };
+  const ownGuid = typeof fields.guid === "string" ? parseGuid(fields.guid) : undefined;
+  // Confluent records the hash if it encrypts sensitive properties, because the GUID covers their plain text.
+  const hash = typeof fields.md5 === "string" ? Buffer.from(fields.md5, "base64").toString("hex") : "";
+  const ts = typeof fields.ts === "number" ? fields.ts : undefined;
+  return {
+    subject,
+    version,
+    id: readId(fields),
+    guid: ownGuid ?? parseGuid(hash) ?? guidOf(written),
+    fingerprint: fingerprintOf(schema),
+    ts,
+    isLegacy: ownGuid !== undefined && ts === undefined,
+    deleted: fields.deleted === true,
+    ...schema,
+  };
+}
+
+export function readId({ id }: Fields): number {
+  if (!isIntFrom(0, id)) throw new Error("its value has no valid id");
+  return id;
 }
 
 /** Soft-deletes the versions of a subject up to and including `version`. */

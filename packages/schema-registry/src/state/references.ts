@@ -3,7 +3,7 @@ import { createHash } from "node:crypto";
 import { InvalidSchemaError, type ReferencedSchema } from "../formats/format.ts";
 import { LIMITS } from "../formats/limits.ts";
 import type { TaskSchema } from "../formats/tasks.ts";
-import type { Reference, Schema, Version } from "./model.ts";
+import { isKnownType, type Reference, type Schema, type Version } from "./model.ts";
 import type { RegistryState } from "./registry-state.ts";
 
 /** The maximum total length of the texts that one schema references. */
@@ -19,6 +19,7 @@ export function resolveReferences(
   fingerprint: string,
   isStored: boolean,
 ): TaskSchema {
+  if (!isKnownType(schemaType)) throw new InvalidSchemaError(`"schemaType" must be AVRO, PROTOBUF or JSON`);
   /** Null while a version's own references are being resolved. */
   const resolved = new Map<Version, ReferencedSchema[] | null>();
   /** Formats count and parse each distinct object, so a schema that several others import must be one object. */

@@ -3,56 +3,40 @@
  * those records, so compaction does not change it.
  */
 import type { LogRecord, StoredRecord } from "../ports.ts";
+import { Index } from "./collections.ts";
+import { type Fields, isIntFrom } from "./fields.ts";
 import {
   type CompatibilityLevel,
   type Config,
-  type Fields,
-  fingerprintOf,
-  guidOf,
-  isIntFrom,
+  type Entry,
   type Mode,
+  type Reference,
   readConfig,
   readMode,
-  readSchema,
+  type Schema,
   type Version,
 } from "./model.ts";
-import { MAX_ID_SUBJECT, maxIdRecord, parseFields, schemaKey, subjectKey, textOf, tombstone } from "./records.ts";
+import {
+  MAX_ID_SUBJECT,
+  maxIdRecord,
+  parseFields,
+  readId,
+  readVersion,
+  schemaKey,
+  subjectKey,
+  textOf,
+  tombstone,
+} from "./records.ts";
+import { isSameEntry, VersionStore } from "./version-store.ts";
 
-const GUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
-
-/** Versions by some property, in the order of their records. */
-class Index<K> {
-  readonly #versions = new Map<K, Version[]>();
-
-  get(key: K): readonly Version[] {
-    return this.#versions.get(key) ?? [];
-  }
-
-  add(key: K, version: Version): void {
-    const versions = this.#versions.get(key);
-    if (versions) versions.push(version);
-    else this.#versions.set(key, [version]);
-  }
-
-  remove(key: K, version: Version): void {
-    const rest = this.get(key).filter((other) => other !== version);
-    if (rest.length > 0) this.#versions.set(key, rest);
-    else this.#versions.delete(key);
-  }
-}
-
-/** A version number of a subject that has records in the log. */
-interface Slot {
-  /** The keys of those records. Redpanda and old versions of Karapace write several keys for one version. */
-  readonly keys: Set<string>;
-  /** Undefined if the record is unreadable, or was cleared by a CLEAR_SUBJECT record. */
-  stored: Version | undefined;
-}
+const WITHOUT_METADATA = Object.fromEntries(
+  ["metadata", "ruleSet", "defaultMetadata", "overrideMetadata", "defaultRuleSet", "overrideRuleSet"].map((name) => [
+    name,
+    null,
+  ]),
+);
 
 export class RegistryState {
-  readonly byId = new Index<number>();
-  readonly byGuid = new Index<string>();
-  readonly byFingerprint = new Index<string>();
   /** The key null holds the global setting. */
   readonly configs = new Map<string | null, Config>();
   readonly modes = new Map<string | null, Mode>();
@@ -61,10 +45,15 @@ export class RegistryState {
   /** The highest id that was ever in use. */
   maxId = 0;
 
-  readonly #subjects = new Map<string, Map<number, Slot>>();
-  readonly #referrers = new Index<string>();
+  readonly #versions = new VersionStore();
+  /**
+   * The keys of the records of a version number, unless that is just a stored version with the key that this registry
+   * writes. Redpanda and old versions of Karapace write several keys for one version, and a key holds no version if its
+   * record is unreadable or was cleared by a CLEAR_SUBJECT record.
+   */
+  readonly #unusualKeys = new Map<string, Map<number, Set<string>>>();
   /** All keys under which a CONFIG or MODE record is stored, by the key that this registry writes. */
-  readonly #settingKeys = new Map<string, Set<string>>();
+  readonly #settingKeys = new Index<string, string>();
   readonly #skippedContexts = new Set<string>();
   readonly #onError: (error: Error) => void;
   #recordedMaxId = 0;
@@ -74,36 +63,76 @@ export class RegistryState {
   }
 
   /** Returns the subjects that have a version, in sorted order. */
-  subjects(includeDeleted: boolean): string[] {
-    return [...this.#subjects.keys()].filter((subject) => this.versions(subject, includeDeleted).length > 0).sort();
+  subjects(includeDeleted: boolean, prefix = ""): string[] {
+    const { live, deleted } = this.#versions;
+    const onlyDeleted = includeDeleted ? [...deleted.subjects()].filter((subject) => !live.has(subject)) : [];
+    return [...live.subjects(), ...onlyDeleted].filter((subject) => subject.startsWith(prefix)).sort();
+  }
+
+  hasVersions(subject: string, includeDeleted: boolean): boolean {
+    return this.#versions.live.has(subject) || (includeDeleted && this.#versions.deleted.has(subject));
   }
 
   /** Returns a subject's versions in ascending order. */
   versions(subject: string, includeDeleted: boolean): Version[] {
-    const versions: Version[] = [];
-    for (const { stored } of this.#subjects.get(subject)?.values() ?? []) {
-      if (stored && (includeDeleted || !stored.deleted)) versions.push(stored);
-    }
-    return versions.sort((a, b) => a.version - b.version);
+    const { live, deleted } = this.#versions;
+    return live
+      .list(subject)
+      .concat(includeDeleted ? deleted.list(subject) : [])
+      .sort((a, b) => a.version - b.version);
   }
 
   /** Returns a version even if it is soft-deleted. */
   version(subject: string, version: number): Version | undefined {
-    return this.#subjects.get(subject)?.get(version)?.stored;
+    return this.#versions.get(subject, version);
   }
 
   /** Returns the version numbers that have a record, whether or not it holds a usable schema. */
   versionNumbers(subject: string): number[] {
-    return [...(this.#subjects.get(subject)?.keys() ?? [])].sort((a, b) => a - b);
+    const stored = this.versions(subject, true).map(({ version }) => version);
+    return [...new Set([...stored, ...(this.#unusualKeys.get(subject)?.keys() ?? [])])].sort((a, b) => a - b);
+  }
+
+  /** Returns the schemas that have an id, oldest first. There are several only if another registry reused the id. */
+  entriesWithId(id: number): Entry[] {
+    return [...this.#versions.byId.get(id)];
+  }
+
+  entriesWithGuid(guid: string): Entry[] {
+    return [...this.#versions.byGuid.get(guid)];
+  }
+
+  entriesWithFingerprint(fingerprint: string): Entry[] {
+    return [...this.#versions.byFingerprint.get(fingerprint)];
+  }
+
+  /** Returns the versions that have these entries, including soft-deleted ones. Valid until the state changes. */
+  holders(entries: readonly Entry[]): Iterable<Version> {
+    return this.#versions.holders(entries);
   }
 
   /** Returns the versions that reference a version directly, including soft-deleted ones. */
-  referrers({ subject, version }: Version): readonly Version[] {
-    return this.#referrers.get(schemaKey(subject, version));
+  referrers(stored: Version): Version[] {
+    return this.#versions.referrers(stored);
   }
 
+  /** Returns the direct and indirect references of a schema. */
+  allReferences(schema: Schema): Reference[] {
+    const references: Reference[] = [];
+    const visited = new Set<Schema | undefined>([schema]);
+    for (const referrer of visited) {
+      for (const reference of referrer?.references ?? []) {
+        references.push(reference);
+        visited.add(this.version(reference.subject, reference.version));
+      }
+    }
+    return references;
+  }
+
+  /** A subject's configuration replaces the global one, except that it inherits the compatibility level. */
   effectiveConfig(subject: string | null): Config & { readonly compatibilityLevel: CompatibilityLevel } {
-    return { compatibilityLevel: "BACKWARD", ...this.configs.get(null), ...this.configs.get(subject) };
+    const global = this.configs.get(null);
+    return { compatibilityLevel: global?.compatibilityLevel ?? "BACKWARD", ...(this.configs.get(subject) ?? global) };
   }
 
   effectiveMode(subject: string | null): Mode {
@@ -113,16 +142,16 @@ export class RegistryState {
 
   /** Returns a tombstone for every key of a version. A key without one would bring it back after compaction. */
   versionTombstones(subject: string, version: number): LogRecord[] {
-    return Array.from(this.#subjects.get(subject)?.get(version)?.keys ?? [], tombstone);
+    return Array.from(this.#keysOf(subject, version), tombstone);
   }
 
   settingTombstones(keytype: "CONFIG" | "MODE", subject: string | null): LogRecord[] {
-    return Array.from(this.#settingKeys.get(subjectKey(keytype, subject)) ?? [], tombstone);
+    return Array.from(this.#settingKeys.get(subjectKey(keytype, subject)), tombstone);
   }
 
   /** Adds a record of the highest id to a write, if compaction could otherwise remove the last trace of that id. */
   preserveMaxId(records: readonly LogRecord[]): readonly LogRecord[] {
-    const isAtRisk = this.byId.get(this.maxId).length === 0 || records.some(({ value }) => value === null);
+    const isAtRisk = this.#versions.byId.count(this.maxId) === 0 || records.some(({ value }) => value === null);
     return isAtRisk && this.maxId > this.#recordedMaxId ? [maxIdRecord(this.maxId), ...records] : records;
   }
 
@@ -153,12 +182,12 @@ export class RegistryState {
     switch (key.keytype) {
       case "SCHEMA":
         if (subject === null || !isIntFrom(1, key.version)) throw new Error("its key has no subject or no version");
-        this.#applySchema(subject, key.version, keyText, value, key.seq !== undefined && key.seq !== offset);
+        this.#applySchema(subject, key.version, keyText, value, offset, key.seq !== undefined && key.seq !== offset);
         break;
       case "CONFIG":
         this.#trackSetting(subjectKey("CONFIG", subject), keyText, value);
         this.configs.delete(subject);
-        if (value !== null) this.configs.set(subject, readConfig(parseFields(value, "value")));
+        if (value !== null) this.configs.set(subject, this.#read(readConfig, value, offset));
         break;
       case "MODE":
         this.#trackSetting(subjectKey("MODE", subject), keyText, value);
@@ -170,7 +199,7 @@ export class RegistryState {
         break;
       case "CLEAR_SUBJECT":
       case "CLEAR_SUBJECTS":
-        if (value !== null) this.#clear(subject === null ? [...this.#subjects.keys()] : [subject]);
+        if (value !== null) this.#clear(subject === null ? [...this.#versions.deleted.subjects()] : [subject]);
         break;
       case "NOOP":
         if (subject === MAX_ID_SUBJECT && value !== null) {
@@ -189,62 +218,89 @@ export class RegistryState {
    * @param isDisplaced Whether Redpanda meant to write the record at another offset. Either it lost a race with another
    * writer, in which case it contradicts an earlier record and does not count, or the topic is a copy.
    */
-  #applySchema(subject: string, version: number, key: string, value: string | null, isDisplaced: boolean): void {
-    const slots = this.#subjects.get(subject) ?? new Map<number, Slot>();
-    const slot = slots.get(version) ?? { keys: new Set(), stored: undefined };
-    this.#subjects.set(subject, slots.set(version, slot));
-    if (value === null) {
-      this.#empty(slot);
-      slot.keys.delete(key);
-      if (slot.keys.size === 0) slots.delete(version);
-      if (slots.size === 0) this.#subjects.delete(subject);
+  #applySchema(
+    subject: string,
+    version: number,
+    key: string,
+    value: string | null,
+    offset: number,
+    isDisplaced: boolean,
+  ): void {
+    const keys = this.#keysOf(subject, version);
+    const previous = this.version(subject, version);
+    let stored: Version | undefined;
+    try {
+      if (value === null) return;
+      stored = this.#read((fields) => readVersion(subject, version, fields), value, offset);
+      if (previous && keys.has(key) && !isSameEntry(previous, stored)) this.#versions.remove(previous);
+      this.#store(stored, isDisplaced);
+    } finally {
+      // Compaction removes the previous record of this key even if the new one is unreadable.
+      if (previous && !stored && (value === null || keys.has(key))) this.#versions.remove(previous);
+      keys[value === null ? "delete" : "add"](key);
+      this.#setKeys(subject, version, keys);
+    }
+  }
+
+  #store(stored: Version, isDisplaced: boolean): void {
+    const previous = this.version(stored.subject, stored.version);
+    if (previous && isSameEntry(previous, stored)) {
+      this.#versions.setDeleted(previous, stored.deleted);
       return;
     }
-    // Compaction removes the previous record of this key even if the new one is unreadable.
-    if (slot.keys.has(key)) this.#empty(slot);
-    slot.keys.add(key);
-    const stored = readVersion(subject, version, parseFields(value, "value"));
-    const isIdTaken = this.byId.get(stored.id).some((other) => other.fingerprint !== stored.fingerprint);
-    if (isDisplaced && (isIdTaken || (slot.stored && slot.stored.id !== stored.id))) {
+    const [first = stored] = this.#versions.byId.get(stored.id);
+    const isIdTaken = first.fingerprint !== stored.fingerprint;
+    if (isDisplaced && (isIdTaken || (previous && previous.id !== stored.id))) {
       throw new Error("it lost a race with an earlier record");
     }
-    this.#empty(slot);
-    slot.stored = stored;
-    this.#index("add", stored);
+    if (previous) this.#versions.remove(previous);
+    this.#versions.add(stored);
     this.maxId = Math.max(this.maxId, stored.id);
     if (isIdTaken) this.#onError(new Error(`the log holds different schemas with the id ${stored.id}`));
   }
 
-  #softDelete(subject: string, { version }: Fields): void {
-    if (!isIntFrom(0, version)) throw new Error("its value has no version");
-    for (const stored of this.versions(subject, false)) stored.deleted = stored.version <= version;
-  }
-
-  #clear(subjects: readonly string[]): void {
-    for (const subject of subjects) {
-      for (const slot of this.#subjects.get(subject)?.values() ?? []) if (slot.stored?.deleted) this.#empty(slot);
+  /** Reads a value. Malformed metadata and rules are reported and left out, so that the rest is still served. */
+  #read<T>(read: (fields: Fields) => T, value: string, offset: number): T {
+    const fields = parseFields(value, "value");
+    try {
+      return read(fields);
+    } catch (error) {
+      const rest = read({ ...fields, ...WITHOUT_METADATA });
+      const reason = (error as Error).message;
+      this.#onError(new Error(`skipped the metadata and rules of the schema record at offset ${offset}: ${reason}`));
+      return rest;
     }
   }
 
-  #empty(slot: Slot): void {
-    if (slot.stored === undefined) return;
-    this.#index("remove", slot.stored);
-    slot.stored = undefined;
+  #softDelete(subject: string, { version }: Fields): void {
+    if (!isIntFrom(0, version)) throw new Error("its value has no version");
+    for (const stored of this.#versions.live.list(subject)) {
+      if (stored.version <= version) this.#versions.setDeleted(stored, true);
+    }
   }
 
-  #index(action: "add" | "remove", stored: Version): void {
-    this.byId[action](stored.id, stored);
-    this.byGuid[action](stored.guid, stored);
-    this.byFingerprint[action](stored.fingerprint, stored);
-    for (const { subject, version } of stored.references) this.#referrers[action](schemaKey(subject, version), stored);
+  #clear(subjects: readonly string[]): void {
+    for (const stored of subjects.flatMap((subject) => this.#versions.deleted.list(subject))) {
+      const keys = this.#keysOf(stored.subject, stored.version);
+      this.#versions.remove(stored);
+      this.#setKeys(stored.subject, stored.version, keys);
+    }
+  }
+
+  #keysOf(subject: string, version: number): Set<string> {
+    const unusual = this.#unusualKeys.get(subject)?.get(version);
+    return unusual ?? new Set(this.version(subject, version) ? [schemaKey(subject, version)] : []);
+  }
+
+  #setKeys(subject: string, version: number, keys: Set<string>): void {
+    const isUsual = keys.size === 1 && keys.has(schemaKey(subject, version)) && this.version(subject, version);
+    const unusual = this.#unusualKeys.get(subject);
+    if (keys.size > 0 && !isUsual) this.#unusualKeys.set(subject, (unusual ?? new Map()).set(version, keys));
+    else if (unusual?.delete(version) && unusual.size === 0) this.#unusualKeys.delete(subject);
   }
 
   #trackSetting(ownKey: string, key: string, value: string | null): void {
-    const keys = this.#settingKeys.get(ownKey) ?? new Set();
-    if (value === null) keys.delete(key);
-    else keys.add(key);
-    if (keys.size > 0) this.#settingKeys.set(ownKey, keys);
-    else this.#settingKeys.delete(ownKey);
+    this.#settingKeys[value === null ? "remove" : "add"](ownKey, key);
   }
 
   /** Each context has its own ids, which would collide with those of the default context. */
@@ -254,16 +310,4 @@ export class RegistryState {
     this.#skippedContexts.add(context);
     this.#onError(new Error(`skipped the records of context ${JSON.stringify(context)}: contexts are not supported`));
   }
-}
-
-function readVersion(subject: string, version: number, fields: Fields): Version {
-  const schema = readSchema(fields);
-  const guid = typeof fields.guid === "string" && GUID.test(fields.guid) ? fields.guid : guidOf(schema);
-  const deleted = fields.deleted === true;
-  return { subject, version, id: readId(fields), guid, fingerprint: fingerprintOf(schema), deleted, ...schema };
-}
-
-function readId({ id }: Fields): number {
-  if (!isIntFrom(0, id)) throw new Error("its value has no valid id");
-  return id;
 }

@@ -21,7 +21,8 @@ export type RunTask = (task: SchemaTask) => Promise<TaskResult>;
 /** Spares a lookup from parsing every version of its subject again. Null for an invalid schema. */
 const digests = new WeakMap<Version, { key: string } & { [Kind in TextKind]?: string | null }>();
 
-class Pending {
+/** Interrupts a handler, which {@link SchemaParser.settle} runs again after the wait. */
+export class Pending {
   readonly wait: () => Promise<void>;
 
   constructor(wait: () => Promise<void>) {

@@ -1,0 +1,114 @@
+/** Finds the version that a request's schema stands for. Each function prefers the last of the given versions. */
+import type { TextKind } from "../formats/tasks.ts";
+import { type Metadata, versionPropertyOf, withVersionProperty } from "../state/metadata.ts";
+import { fingerprintOf, type Schema, type Version } from "../state/model.ts";
+import type { CheckedSchema } from "../state/schema-parser.ts";
+import type { Call } from "./call.ts";
+import { type Candidate, inherit, isEmpty, isNormalized, parseCandidate } from "./candidate.ts";
+import { unlessInvalid } from "./versions.ts";
+
+export interface Match {
+  readonly stored: Version;
+  /** Whether the schemas are equal and not just equivalent. Confluent's response then has no `ts` and `deleted`. */
+  readonly isExact: boolean;
+}
+
+/** @throws InvalidSchemaError if the schema is invalid, unless a version has exactly its text. */
+export function findMatch(call: Call, requested: Schema, versions: readonly Version[]): Match | undefined {
+  if (isEmpty(requested)) return undefined;
+  const verbatim = findEqual(requested, versions);
+  if (verbatim && !isNormalized(call)) return { stored: verbatim, isExact: true };
+  const parse = (): Candidate => parseCandidate(call, requested, false);
+  const candidate = verbatim ? unlessInvalid(parse) : parse();
+  const equal = candidate ? findEqual(candidate.schema, versions) : verbatim;
+  const stored = equal ?? findEquivalent(call, candidate!, versions);
+  return stored && { stored, isExact: equal !== undefined };
+}
+
+export function findEqual(schema: Schema, versions: readonly Version[]): Version | undefined {
+  const fingerprint = fingerprintOf(schema);
+  return versions.findLast((stored) => stored.fingerprint === fingerprint);
+}
+
+/**
+ * Finds a version that the format considers the same schema. A request without references may have them inlined.
+ *
+ * @param kind The text to compare.
+ */
+export function findEquivalent(
+  call: Call,
+  { schema, parsed }: Candidate,
+  versions: readonly Version[],
+  kind: TextKind = "identity",
+): Version | undefined {
+  const [hasReferences, hasRules] = [equalTo(schema.references), equalTo(schema.ruleSet)];
+  const hasMetadata = matchingMetadata(schema.metadata);
+  const similar = versions.filter(
+    (stored) =>
+      stored.schemaType === schema.schemaType &&
+      (schema.references.length === 0 || hasReferences(stored.references)) &&
+      hasRules(stored.ruleSet) &&
+      hasMetadata(stored),
+  );
+  return findSameText(call, parsed, similar, kind);
+}
+
+/**
+ * Finds a legacy version by the rules under which it was registered, so that the same request still finds it: the order
+ * of references does not count, nor do metadata and rules that the request lacks, and the global `normalize` applies.
+ */
+export function findLegacy(call: Call, requested: Schema, versions: readonly Version[]): Version | undefined {
+  const legacy = versions.filter(({ isLegacy, schemaType }) => isLegacy && schemaType === requested.schemaType);
+  if (legacy.length === 0 || isEmpty(requested)) return undefined;
+  const inherited = inherit(call, requested);
+  const referencesOf = ({ references }: Schema): string[] => references.map((one) => JSON.stringify(one)).sort();
+  const hasReferences = equalTo(referencesOf(requested));
+  const [hasMetadata, hasRules] = (["metadata", "ruleSet"] as const).map((part) => {
+    const accepted = [equalTo(requested[part]), equalTo(inherited[part])];
+    const isAbsent = Object.keys(requested[part] ?? {}).length === 0;
+    return (stored: Version) => isAbsent || accepted.some((isEqual) => isEqual(stored[part]));
+  });
+  const similar = legacy.filter((one) => hasReferences(referencesOf(one)) && hasMetadata!(one) && hasRules!(one));
+  const verbatim = similar.findLast(({ schema }) => schema === requested.schema);
+  const parsed = verbatim || similar.length === 0 ? undefined : unlessInvalid(() => call.parser.parse(requested, true));
+  if (!parsed) return verbatim;
+  const normalize =
+    isNormalized(call) || call.state.configs.get(null)?.normalize || requested.schemaType === "PROTOBUF";
+  return (
+    findSameText(call, parsed, similar, "text") ?? findSameText(call, parsed, normalize ? similar : [], "normalized")
+  );
+}
+
+/** Skips versions with references that the client may not read, because a match would confirm a guess of their text. */
+function findSameText(
+  call: Call,
+  parsed: CheckedSchema,
+  versions: readonly Version[],
+  kind: TextKind,
+): Version | undefined {
+  if (versions.length === 0) return undefined;
+  const { parser } = call;
+  const digest = parsed.digest(kind);
+  const match = (stored: Version): Version | undefined =>
+    call.mayReadReferences(stored) && parser.digestOf(stored, kind) === digest ? stored : undefined;
+  return parser.map(versions.toReversed(), match, (found) => found !== undefined).at(-1);
+}
+
+/** Only one side needs `confluent:version`. If that is the request, it must be the number of the version. */
+function matchingMetadata(metadata: Metadata | undefined): (stored: Version) => boolean {
+  const wanted = versionPropertyOf(metadata);
+  const isEqual = equalTo(metadata);
+  const isEqualOtherwise = equalTo(wanted === undefined ? (metadata ?? {}) : withVersionProperty(metadata, null));
+  return (stored) => {
+    const hasNumber = versionPropertyOf(stored.metadata) !== undefined;
+    if (hasNumber === (wanted !== undefined)) return isEqual(stored.metadata);
+    if (hasNumber) return isEqualOtherwise(withVersionProperty(stored.metadata, null));
+    return wanted === stored.version && isEqualOtherwise(stored.metadata ?? {});
+  };
+}
+
+/** Converts `expected` to JSON only once, because it can be much larger than the values that it is compared with. */
+function equalTo(expected: unknown): (value: unknown) => boolean {
+  const json = JSON.stringify(expected);
+  return (value) => JSON.stringify(value) === json;
+}

@@ -1,0 +1,94 @@
+/** Holds the versions, and finds them by subject, id, GUID, content and reference. A change takes constant time. */
+import { Index, VersionTable } from "./collections.ts";
+import type { Entry, Reference, Version } from "./model.ts";
+
+export class VersionStore {
+  /** An id has several entries only if another registry gave it to different schemas. The oldest comes first. */
+  readonly byId = new Index<number, Entry>();
+  readonly byGuid = new Index<string, Entry>();
+  readonly byFingerprint = new Index<string, Entry>();
+  readonly live = new VersionTable();
+  readonly deleted = new VersionTable();
+  readonly #holders = new Index<Entry, Version>();
+  readonly #referrers = new Index<string, Entry>();
+
+  /** Returns a version even if it is soft-deleted. */
+  get(subject: string, version: number): Version | undefined {
+    return this.live.get(subject, version) ?? this.deleted.get(subject, version);
+  }
+
+  /** Returns the versions that have these entries, including soft-deleted ones. */
+  *holders(entries: Iterable<Entry>): Generator<Version> {
+    for (const entry of entries) yield* this.#holders.get(entry);
+  }
+
+  /** Returns the versions that reference a version directly, including soft-deleted ones. */
+  referrers(target: Version): Version[] {
+    return [...this.holders(this.#referrers.get(keyOf(target)))];
+  }
+
+  /** Adds a version whose subject and number are free. It shares the strings of an equal entry. */
+  add({ subject, version, ts, isLegacy, deleted, ...content }: Version): void {
+    const entry = this.#findEntry(content);
+    const { id, guid, fingerprint, schemaType, schema, references, metadata, ruleSet } = entry ?? content;
+    // A literal with all members is smaller than an object that a spread extends.
+    const stored: Version = {
+      subject,
+      version,
+      ts,
+      isLegacy,
+      deleted,
+      id,
+      guid,
+      fingerprint,
+      schemaType,
+      schema,
+      references,
+      metadata,
+      ruleSet,
+    };
+    if (!entry) this.#index("add", stored);
+    this.#holders.add(entry ?? stored, stored);
+    this.#tableOf(stored).add(stored);
+  }
+
+  remove(stored: Version): void {
+    const entry = this.#findEntry(stored)!;
+    this.#tableOf(stored).remove(stored);
+    this.#holders.remove(entry, stored);
+    if (this.#holders.count(entry) === 0) this.#index("remove", entry);
+  }
+
+  setDeleted(stored: Version, deleted: boolean): void {
+    this.#tableOf(stored).remove(stored);
+    stored.deleted = deleted;
+    this.#tableOf(stored).add(stored);
+  }
+
+  #tableOf({ deleted }: Version): VersionTable {
+    return deleted ? this.deleted : this.live;
+  }
+
+  #findEntry(wanted: Entry): Entry | undefined {
+    const { id, guid } = wanted;
+    // Imports can give one schema any number of ids.
+    const candidates = this.byId.count(id) <= this.byGuid.count(guid) ? this.byId.get(id) : this.byGuid.get(guid);
+    for (const entry of candidates) if (isSameEntry(entry, wanted)) return entry;
+    return undefined;
+  }
+
+  #index(action: "add" | "remove", entry: Entry): void {
+    this.byId[action](entry.id, entry);
+    this.byGuid[action](entry.guid, entry);
+    this.byFingerprint[action](entry.fingerprint, entry);
+    for (const reference of entry.references) this.#referrers[action](keyOf(reference), entry);
+  }
+}
+
+export function isSameEntry(a: Entry, b: Entry): boolean {
+  return a.id === b.id && a.guid === b.guid && a.fingerprint === b.fingerprint;
+}
+
+function keyOf({ subject, version }: Omit<Reference, "name">): string {
+  return `${version} ${subject}`;
+}
