@@ -77,7 +77,8 @@ export class RecordCodec {
 
   async #load(id: SchemaId): Promise<LoadedSchema> {
     const schema = await this.#client.schema(id);
-    return { schemaType: schema.schemaType, parsed: await this.parse(schema) };
+    const source = await this.#resolve(schema, new Map());
+    return { schemaType: schema.schemaType, parsed: parseSchema(schema.schemaType, { ...source, isStored: true }) };
   }
 
   /** @param visited The versions that were fetched. The value is null while a version's own references are resolved. */
@@ -95,7 +96,7 @@ export class RecordCodec {
         source = await this.#resolve(await this.#client.version(subject, version, { deleted: true }), visited);
         visited.set(key, source);
       }
-      references.push({ name, ...source });
+      references.push({ name, ...source, isStored: true });
     }
     return { text: schema.schema, references };
   }

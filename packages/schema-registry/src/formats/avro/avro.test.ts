@@ -5,6 +5,9 @@ import { parseSchema } from "../parse-schema.ts";
 
 const parseText = (text: string, references: ReferencedSchema[] = []) => parseSchema("AVRO", { text, references });
 const parse = (schema: unknown, references?: ReferencedSchema[]) => parseText(JSON.stringify(schema), references);
+const parseStored = (schema: unknown, references: ReferencedSchema[] = []) =>
+  parseSchema("AVRO", { text: JSON.stringify(schema), references, isStored: true });
+const reference = (name: string, schema: unknown) => ({ name, text: JSON.stringify(schema), references: [] });
 const record = (name: string, fields: Record<string, unknown>, extra = {}) => ({
   type: "record",
   name,
@@ -24,7 +27,8 @@ const doubling = (count: number, leaf: string) =>
 
 describe("parsing", () => {
   test.each([
-    ['{"type":"string"} // comment', '"string"'],
+    ['// comment\n{"type":"string"}', '"string"'],
+    ['{"type":"int","x":[1e999,5e-324]}', '{"type":"int","x":["Infinity",4.9E-324]}'],
     ['{"x":[1e3,1.50,1e-4,-0,"\\u001f//"],"type":"int"}', '{"type":"int","x":[1000.0,1.5,1.0E-4,0,"\\u001F//"]}'],
     [
       '{"aliases":["n.O"],"z":1,"fields":[{"default":9223372036854775807,"type":["null","long"],"name":"a"}],"name":"n.R","type":"record"}',
@@ -39,14 +43,34 @@ describe("parsing", () => {
     expect(parse(record("R", { a: "E", b: enumOf(["A"]) })).text).toBe(JSON.stringify(expected));
   });
 
-  test("normalization sorts properties", () => {
-    expect(parse({ type: "int", b: { d: 1, c: 2 }, a: 1 }).normalize()).toBe('{"type":"int","a":1,"b":{"c":2,"d":1}}');
+  test("accepts a name in an object", () => {
+    expect(parse(record("List", { next: ["null", { type: "List" }] })).text).toBe(JSON.stringify(LIST));
+  });
+
+  test.each([
+    [{ type: "int", b: { d: 1, c: 2 }, a: 1 }, '{"type":"int","a":1,"b":{"c":2,"d":1}}'],
+    [
+      { type: "bytes", a: 1, scale: 2, precision: 4, logicalType: "decimal" },
+      '{"type":"bytes","logicalType":"decimal","precision":4,"scale":2,"a":1}',
+    ],
+    [{ type: "int", logicalType: "uuid", a: 1 }, '{"type":"int","a":1,"logicalType":"uuid"}'],
+    [
+      record("n.R", {}, { type: "error", doc: "", aliases: ["z.a", "b", "a.c"] }),
+      '{"type":"record","name":"R","namespace":"n","fields":[],"aliases":["a.c","b","z.a"]}',
+    ],
+    [withField({ type: arrayOf("float"), default: [1, 0.123456789] }), '"default":[1.0,0.12345679]'],
+    [withField({ type: ["null", "int"], default: 1 }), '"default":1}'],
+    [record("n.R", { a: enumOf(["A"], { namespace: "" }) }), '"namespace":""'],
+  ])("normalizes %j", (schema, text) => {
+    expect(parse(schema).normalize()).toContain(text);
   });
 
   test.each([
     [record("R", { a: "Missing" }), 'undefined type "Missing" at line 1, column 58'],
     [record("1R", {}), "invalid name"],
     [record("a-b.R", {}), "invalid name"],
+    [record("R", { é: "int" }), "invalid name"],
+    [withField({ type: "string", default: null }), 'the default of the field "a" is not a valid string'],
     [["int", "int"], "duplicate union branch"],
     [[["int"]], "cannot directly contain a union"],
     [record("R", { a: enumOf(["A"]), b: enumOf(["B"]) }), "different definition"],
@@ -57,8 +81,22 @@ describe("parsing", () => {
     expect(() => parse(schema)).toThrow(message);
   });
 
-  test("keeps an invalid default, but never uses it", () => {
-    const schema = parse(withField({ type: "int", default: 2 ** 31 }));
+  test("rejects a comment after a new schema", () => {
+    expect(() => parseText('"int" // a')).toThrow("a comment cannot follow");
+  });
+
+  test.each([
+    [record("my-shop.R", { 'a"é': ["null", enumOf(["x-y"])] }), [2, 0], '{"a\\"é":{"my-shop.E":"x-y"}}'],
+    [record("R", { a: record("n.S", { b: ["null", "R"] }) }), [2, 0], '{"a":{"b":{"R":{"a":{"b":null}}}}}'],
+  ])("uses %j only if it is stored", (schema, bytes, json) => {
+    expect(() => parse(schema)).toThrow(InvalidSchemaError);
+    expect(parseStored(schema).decode(Uint8Array.from(bytes))).toBe(json);
+    expect([...parseStored(schema).encode(json)]).toEqual(bytes);
+    expect(parse("int", [reference("R", schema)]).text).toBe('"int"');
+  });
+
+  test("keeps an invalid default of a stored schema, but never uses it", () => {
+    const schema = parseStored(withField({ type: "int", default: 2 ** 31 }));
     expect(schema.text).toContain('"default":2147483648');
     expect(schema.incompatibilities(parse(record("R", { a: "int" })))).toEqual([]);
     expect(schema.incompatibilities(parse(record("R", {})))).toEqual([expect.stringContaining("no valid default")]);
@@ -66,17 +104,54 @@ describe("parsing", () => {
   });
 
   test("keeps referenced types as names, unless the format is resolved", () => {
-    const reference = { name: "E", text: JSON.stringify(enumOf(["A"])), references: [] };
-    const schema = parse(record("R", { a: "E" }), [reference, { ...reference }]);
+    const schema = parse(record("R", { a: "E" }), [reference("E", enumOf(["A"])), reference("E", enumOf(["B"]))]);
     expect(schema.text).toBe(JSON.stringify(record("R", { a: "E" })));
     expect(schema.format("resolved")).toBe(JSON.stringify(record("R", { a: enumOf(["A"]) })));
   });
 
+  test("copies a type that is nested in a reference, in a form that parses again", () => {
+    const inner = withField({ type: "double", default: 1 });
+    const references = [reference("Outer", record("Outer", { a: inner }))];
+    const schema = parse(arrayOf("R"), references);
+    expect(schema.text).toBe(JSON.stringify(arrayOf(inner)));
+    expect(parseText(schema.normalize(), references).identity()).toBe(schema.identity());
+  });
+
+  test("resolves different references with one name only in a stored schema", () => {
+    const references = [reference("types", enumOf(["A"])), reference("types", LIST)];
+    expect(() => parse(["E", "List"], references)).toThrow('undefined type "List"');
+    expect(parseStored(["E", "List"], references).text).toBe('["E","List"]');
+  });
+
   test("enforces the limits", () => {
+    const aliases = Array.from({ length: 40_000 }, () => "a");
+    expect(() => parse(enumOf([], { namespace: "n".repeat(1000), aliases }))).toThrow("characters in total");
     expect(() => parseText(`"int"${" ".repeat(LIMITS.schemaBytes)}`)).toThrow("the limit is");
     const references = Array.from({ length: 1001 }, () => ({ name: "a", text: '"int"', references: [] }));
     expect(() => parse("int", references)).toThrow("references more than");
     expect(() => parse(doubling(100, "int").reverse())).toThrow("nested more than");
+  });
+});
+
+describe("identity", () => {
+  const identityOf = (field: object) => parse(withField({ type: "double", ...field })).identity();
+
+  test("ignores the order of properties and aliases, and whether a type is referenced", () => {
+    expect(identityOf({ x: 1, y: 2, aliases: ["b", "c"] })).toBe(identityOf({ y: 2, x: 1, aliases: ["c", "b"] }));
+    expect(parse(withField({ type: "List" }), [reference("List", LIST)]).identity()).toBe(identityOf({ type: LIST }));
+  });
+
+  test("covers annotations, also in nested types", () => {
+    const fields = [{}, { doc: "" }, { x: 1 }, { default: 1 }, { aliases: ["b"] }, { order: "ignore" }];
+    const enums = [{}, { doc: "a" }, { default: "A" }, { namespace: "n" }].map((more) => ({
+      type: enumOf(["A"], more),
+    }));
+    expect(new Set([...fields, ...enums].map(identityOf)).size).toBe(10);
+  });
+
+  test("covers a chain of references that is too deep to inline", () => {
+    const chain = (leaf: string) => parse("T300", [reference("types", doubling(300, leaf))]).identity();
+    expect(chain("int")).not.toBe(chain("long"));
   });
 });
 
@@ -145,6 +220,10 @@ describe("data", () => {
     [LIST, "{}", "$.next: the field is missing"],
     [arrayOf("int"), "[1,1.5]", "$[1]: expected int, but found 1.5"],
     [["int", "long"], "1", "matches both int and long"],
+    ["float", "1e39", "would be stored as Infinity"],
+    [["null", "double"], "1e-400", "would be stored as 0"],
+    ["string", '"\\ud800"', "lone surrogate"],
+    [{ type: "map", values: "int" }, '{"\\ud800":1}', "lone surrogate"],
     ["bytes", '"€"', "up to U+00FF"],
     [withField({ type: "R", default: {} }), "{}", "nested more than"],
   ])("%j rejects %s", (type, json, message) => {

@@ -1,21 +1,24 @@
-/** Converts Avro's binary encoding to its JSON encoding. Logical types appear as their underlying types. */
+/** Converts Avro's binary encoding to its JSON encoding. */
 import { Buffer, isUtf8 } from "node:buffer";
-import { InvalidDataError } from "../format.ts";
+import { type DecodeOptions, InvalidDataError } from "../format.ts";
 import { LIMITS } from "../limits.ts";
+import { toReadable } from "./logical/convert.ts";
 import { type AvroType, type CollectionType, type RecordType, typeName } from "./types.ts";
-import { MAX_OUTPUT, maxValues } from "./values.ts";
+import { MAX_OUTPUT, maxValues, shortestFloat } from "./values.ts";
 
-export function decode(type: AvroType, payload: Uint8Array): string {
-  return new Decoder(payload).decode(type);
+export function decode(type: AvroType, payload: Uint8Array, { logicalTypes = false }: DecodeOptions = {}): string {
+  return new Decoder(payload, logicalTypes).decode(type);
 }
 
 class Decoder {
   readonly #bytes: Buffer;
+  readonly #logicalTypes: boolean;
   #offset = 0;
   #output = "";
   #values = 0;
 
-  constructor(payload: Uint8Array) {
+  constructor(payload: Uint8Array, logicalTypes: boolean) {
+    this.#logicalTypes = logicalTypes;
     this.#bytes = Buffer.from(payload.buffer, payload.byteOffset, payload.byteLength);
   }
 
@@ -38,7 +41,7 @@ class Decoder {
     let separator = "";
     this.#emit("{");
     for (const field of type.fields.values()) {
-      this.#emit(`${separator}"${field.name}":`);
+      this.#emit(`${separator}${JSON.stringify(field.name)}:`);
       this.#value(field.type, depth + 1);
       separator = ",";
     }
@@ -65,7 +68,7 @@ class Decoder {
       this.#emit("null");
       return;
     }
-    this.#emit(`{"${typeName(type)}":`);
+    this.#emit(`{${JSON.stringify(typeName(type))}:`);
     this.#value(type, depth + 1);
     this.#emit("}");
   }
@@ -77,9 +80,10 @@ class Decoder {
         return byte > 1 ? this.#fail(`invalid boolean ${byte}`) : String(byte === 1);
       }
       case "int":
-        return String(this.#integer(32));
-      case "long":
-        return String(this.#integer(64));
+      case "long": {
+        const integer = this.#integer(type.kind === "int" ? 32 : 64);
+        return this.#readable(type, integer) ?? String(integer);
+      }
       case "float":
         return printFloat(shortestFloat(this.#bytes.readFloatLE(this.#advance(4))));
       case "double":
@@ -87,13 +91,19 @@ class Decoder {
       case "string":
         return this.#string();
       case "bytes":
-      case "fixed":
-        return JSON.stringify(this.#slice(type.kind === "fixed" ? type.size : undefined).toString("latin1"));
+      case "fixed": {
+        const bytes = this.#slice(type.kind === "fixed" ? type.size : undefined);
+        return this.#readable(type, bytes) ?? JSON.stringify(bytes.toString("latin1"));
+      }
       case "enum":
-        return `"${this.#select(type.symbols, "enum symbol")}"`;
+        return JSON.stringify(this.#select(type.symbols, "enum symbol"));
       default:
         return "null";
     }
+  }
+
+  #readable(type: AvroType, value: bigint | Buffer): string | undefined {
+    return this.#logicalTypes ? toReadable(type, value) : undefined;
   }
 
   #string(): string {
@@ -137,15 +147,6 @@ class Decoder {
   #fail(message: string): never {
     throw new InvalidDataError(`invalid Avro data at byte ${this.#offset}: ${message}`);
   }
-}
-
-/** Returns the number with the fewest digits that rounds to the same 32-bit float, such as 0.1 for 0.10000000149. */
-function shortestFloat(value: number): number {
-  for (let digits = 1; digits <= 9; digits++) {
-    const rounded = Number(value.toPrecision(digits));
-    if (Object.is(Math.fround(rounded), value)) return rounded;
-  }
-  return value;
 }
 
 function printFloat(value: number): string {

@@ -3,20 +3,27 @@
  * (`{"string": "a"}`) or plain (`"a"`), if exactly one branch matches it.
  */
 import { Buffer } from "node:buffer";
-import { InvalidDataError } from "../format.ts";
+import { type EncodeOptions, InvalidDataError } from "../format.ts";
 import { isArray, isObject, type Json, JsonNumber, type JsonObject, parseJson } from "../json-text.ts";
 import { LIMITS } from "../limits.ts";
+import { fromReadable } from "./logical/convert.ts";
+import { logicalTypeOf } from "./logical/logical-type.ts";
 import { type AvroType, abbreviate, describeType, type RecordType, typeName, type UnionType } from "./types.ts";
 import { integerOf, MAX_OUTPUT, maxValues, NON_FINITE } from "./values.ts";
 
-export function encode(type: AvroType, json: string): Uint8Array {
-  return new Encoder(maxValues(json.length)).encode(type, parseJson(json, InvalidDataError).value);
+const LONE_SURROGATE = /\p{Cs}/u;
+const NOT_UTF8 = "contains a lone surrogate, which UTF-8 cannot encode";
+
+export function encode(type: AvroType, json: string, { logicalTypes = false }: EncodeOptions = {}): Uint8Array {
+  return new Encoder(maxValues(json.length), logicalTypes).encode(type, parseJson(json, InvalidDataError).value);
 }
 
 /** Why a value does not match a type. It is returned rather than thrown, because unions try several types. */
 interface Mismatch {
   readonly path: Path;
   readonly describe: () => string;
+  /** Whether the value has the right JSON type, so that this reason says more than a list of the union's branches. */
+  readonly isSpecific?: boolean;
 }
 
 interface Path {
@@ -28,12 +35,14 @@ interface Path {
 }
 
 class Encoder {
+  readonly #logicalTypes: boolean | "auto";
   #bytes = Buffer.alloc(256);
   #length = 0;
   #valuesLeft: number;
   #bytesLeft = MAX_OUTPUT;
 
-  constructor(values: number) {
+  constructor(values: number, logicalTypes: boolean | "auto") {
+    this.#logicalTypes = logicalTypes;
     this.#valuesLeft = values;
   }
 
@@ -50,7 +59,16 @@ class Encoder {
     if (type.kind === "record" && isObject(value)) return this.#record(type, value, path);
     if (type.kind === "array" && isArray(value)) return this.#block(type.element, value.length, value.entries(), path);
     if (type.kind === "map" && isObject(value)) return this.#block(type.element, value.size, value, path);
-    return this.#scalar(type, value) ? undefined : unexpected(type, value, path);
+    const converted = this.#convert(type, value, path);
+    if (typeof converted === "object" && "problem" in converted) return invalid(value, converted.problem, path);
+    const loss = path.inDefault ? undefined : findLoss(type, value);
+    if (loss !== undefined) return invalid(value, loss, path);
+    return this.#scalar(type, converted ?? value) ? undefined : unexpected(type, value, path);
+  }
+
+  /** A default is always written as its underlying type. */
+  #convert(type: AvroType, value: Json, path: Path): ReturnType<typeof fromReadable> {
+    return path.inDefault ? undefined : fromReadable(type, value, this.#logicalTypes);
   }
 
   #record(type: RecordType, value: JsonObject, path: Path): Mismatch | undefined {
@@ -74,7 +92,10 @@ class Encoder {
   #block(type: AvroType, count: number, entries: Iterable<[string | number, Json]>, path: Path): Mismatch | undefined {
     if (count > 0) this.#integer(count);
     for (const [key, item] of entries) {
-      if (typeof key === "string") this.#string(key, "utf8");
+      if (typeof key === "string") {
+        if (LONE_SURROGATE.test(key) && !path.inDefault) return invalid(key, NOT_UTF8, child(path, key));
+        this.#string(key, "utf8");
+      }
       const mismatch = this.#value(type, item, child(path, key));
       if (mismatch) return mismatch;
     }
@@ -89,22 +110,41 @@ class Encoder {
       if (index !== undefined) return this.#branch(type, index, wrapped, path);
     }
     const nested: Mismatch[] = [];
+    const converts = (branch: AvroType): boolean =>
+      this.#logicalTypes !== true && this.#convert(branch, value, path) !== undefined;
+    // Unless logical types were asked for, a branch that takes the value as it is has precedence over a conversion.
+    if (this.#oneOf(type, (branch) => !converts(branch), value, path, nested)) return undefined;
+    if (this.#oneOf(type, converts, value, path, nested)) return undefined;
+    // If only one branch has the shape of the value, its mismatch is the more precise one.
+    return nested.length === 1 ? nested[0] : unexpected(type, value, path);
+  }
+
+  /** Writes the one candidate that matches and returns true. Adds the precise mismatches to `nested`. */
+  #oneOf(
+    type: UnionType,
+    isCandidate: (branch: AvroType) => boolean,
+    value: Json,
+    path: Path,
+    nested: Mismatch[],
+  ): boolean {
     let match: AvroType | undefined;
     for (const [index, branch] of type.branches.entries()) {
+      if (!isCandidate(branch)) {
+        this.#count(path);
+        continue;
+      }
       const end = this.#length;
       const mismatch = this.#branch(type, index, value, path);
       if (mismatch) {
         this.#length = end;
-        if (mismatch.path !== path) nested.push(mismatch);
+        if (mismatch.path !== path || mismatch.isSpecific) nested.push(mismatch);
       } else if (match) {
         const [first, second] = [match, branch].map((candidate) => abbreviate(typeName(candidate)));
         throw errorAt(path, `the value matches both ${first} and ${second}; select one, as in {"${first}": ...}`);
-      } else if (path.inDefault || value === null) return undefined;
+      } else if (path.inDefault || value === null) return true;
       else match = branch;
     }
-    if (match) return undefined;
-    // If only one branch has the shape of the value, its mismatch is the more precise one.
-    return nested.length === 1 ? nested[0] : unexpected(type, value, path);
+    return match !== undefined;
   }
 
   #branch(type: UnionType, index: number, value: Json, path: Path): Mismatch | undefined {
@@ -194,7 +234,22 @@ function unexpected(type: AvroType, value: Json, path: Path): Mismatch {
   return { path, describe: () => `expected ${describeExpected(type)}, but found ${describeValue(value)}` };
 }
 
+function invalid(value: Json, problem: string, path: Path): Mismatch {
+  return { path, isSpecific: true, describe: () => `${describeValue(value)} ${problem}` };
+}
+
+/** Returns why a value that has the right JSON type would be stored as another value. */
+function findLoss({ kind }: AvroType, value: Json): string | undefined {
+  if (kind === "string") return typeof value === "string" && LONE_SURROGATE.test(value) ? NOT_UTF8 : undefined;
+  if ((kind !== "float" && kind !== "double") || !(value instanceof JsonNumber)) return undefined;
+  const number = kind === "float" ? Math.fround(Number(value.text)) : Number(value.text);
+  const isOutside = number === 0 ? /^[-0.]*[1-9]/.test(value.text) : !Number.isFinite(number);
+  return isOutside ? `is outside the range of a ${kind}, and would be stored as ${number}` : undefined;
+}
+
 function describeExpected(type: AvroType): string {
+  const logical = logicalTypeOf(type);
+  if (logical !== undefined) return `${logical.name} (${type.kind})`;
   if (type.kind === "enum") return `one of ${abbreviate(type.symbols.join(", "))}`;
   if (type.kind === "bytes") return "bytes (a string of characters up to U+00FF)";
   return type.kind === "fixed" ? `a string of ${type.size} characters up to U+00FF` : describeType(type);

@@ -1,48 +1,48 @@
-import type { ParsedSchema, ParseSchema, SchemaSource } from "../format.ts";
+import type { DecodeOptions, EncodeOptions, ParsedSchema, ParseSchema, SchemaSource } from "../format.ts";
 import { findIncompatibilities } from "./compatibility.ts";
 import { decode } from "./decode.ts";
 import { encode } from "./encode.ts";
 import { parseTypes } from "./parse.ts";
-import { printSchema } from "./print.ts";
-import { type AvroType, isNamed } from "./types.ts";
+import { printIdentity, printResolved, printSchema } from "./print.ts";
+import { isNamed, type TypeGraph } from "./types.ts";
 
 export const parseAvro: ParseSchema = (source) => new AvroSchema(source);
 
 class AvroSchema implements ParsedSchema {
   readonly text: string;
   readonly name: string | null;
-  readonly #root: AvroType;
-  readonly #referenced: ReadonlySet<string>;
+  readonly #graph: TypeGraph;
 
   constructor(source: SchemaSource) {
-    const { root, referenced } = parseTypes(source);
-    this.#root = root;
-    this.#referenced = referenced;
-    this.text = printSchema(root, referenced);
+    this.#graph = parseTypes(source);
+    const { root } = this.#graph;
+    this.text = printSchema(this.#graph, "stored");
     this.name = isNamed(root) ? root.fullName : null;
   }
 
   normalize(): string {
-    return printSchema(this.#root, this.#referenced, { sorted: true });
+    const { root, imported } = this.#graph;
+    // Normalization does not change references, even if the whole schema is one of their types.
+    return isNamed(root) && imported.has(root.fullName) ? this.text : printSchema(this.#graph, "normalized");
   }
 
   identity(): string {
-    return this.text;
+    return printIdentity(this.#graph.root);
   }
 
   format(name: string): string {
-    return name.toLowerCase() === "resolved" ? printSchema(this.#root, []) : this.text;
+    return name.toLowerCase() === "resolved" ? printResolved(this.#graph.root) : this.text;
   }
 
   incompatibilities(writer: ParsedSchema): string[] {
-    return findIncompatibilities(this.#root, (writer as AvroSchema).#root);
+    return findIncompatibilities(this.#graph.root, (writer as AvroSchema).#graph.root);
   }
 
-  decode(payload: Uint8Array): string {
-    return decode(this.#root, payload);
+  decode(payload: Uint8Array, options?: DecodeOptions): string {
+    return decode(this.#graph.root, payload, options);
   }
 
-  encode(json: string): Uint8Array {
-    return encode(this.#root, json);
+  encode(json: string, _message?: string, options?: EncodeOptions): Uint8Array {
+    return encode(this.#graph.root, json, options);
   }
 }

@@ -1,5 +1,8 @@
-/** Parses Avro schemas by the rules of Apache Avro's Java library, which is more lenient than the specification. */
-import { InvalidSchemaError, type SchemaSource } from "../format.ts";
+/**
+ * Parses Avro schemas by the rules of Apache Avro's Java library, which is more lenient than the specification. Names
+ * and defaults are validated only in new schemas, because older releases of that library did not validate them.
+ */
+import { InvalidSchemaError, type ReferencedSchema, type SchemaSource } from "../format.ts";
 import {
   isArray,
   isObject,
@@ -15,13 +18,17 @@ import {
   type AvroType,
   abbreviate,
   type Definition,
+  describeType,
   type EnumType,
   type Field,
   type FixedType,
+  isNamed,
   isPrimitive,
   type Name,
   type NamedType,
+  PRIMITIVES,
   type RecordType,
+  type TypeGraph,
   typeName,
   type UnionType,
 } from "./types.ts";
@@ -32,28 +39,67 @@ const ENUM_KEYS = [...TYPE_KEYS, "default"];
 const FIELD_KEYS = ["name", "type", "doc", "default", "order", "aliases"];
 const ORDERS = ["ascending", "descending", "ignore"];
 const NO_PROPERTIES: JsonObject = new Map();
+const PLAIN_PRIMITIVES = new Map<string, AvroType>(
+  PRIMITIVES.map((kind) => [kind, { kind, properties: NO_PROPERTIES }]),
+);
 const STRING_OR_COMMENT = /"[^"\\]*(?:\\.[^"\\]*)*"?|\/\/[^\r\n]*|\/\*.*?(?:\*\/|$)/gs;
 
-/** Parses a schema and its references. `referenced` has the full names of the types that the references define. */
-export function parseTypes(source: SchemaSource): { root: AvroType; referenced: ReadonlySet<string> } {
-  const defined = new Map<string, NamedType>();
-  const visited = new Set<SchemaSource>();
-  const parseReferences = ({ references }: SchemaSource): void => {
+/** Every name in a namespace repeats it, so long namespaces multiply the size of a parsed schema. */
+const MAX_NAMESPACE = 1000;
+const MAX_NAME_CHARACTERS = 32 * 1024 * 1024;
+
+/** What a schema shares with its references. */
+interface Scope {
+  readonly defined: Map<string, NamedType>;
+  /** The total length of the full names that were defined or used. */
+  nameCharacters: number;
+}
+
+/** Parses a schema and its references. Of references with the same name, the first counts, as in Confluent. */
+export function parseTypes(source: SchemaSource): TypeGraph {
+  try {
+    return parseWith(
+      source,
+      listReferences(source, ({ name }) => name),
+    );
+  } catch (error) {
+    if (!(error instanceof InvalidSchemaError) || !source.isStored) throw error;
+    // A stored schema may depend on different references that have the same name.
+    const all = listReferences(source, (reference) => reference);
+    if (new Set(all.map(({ name }) => name)).size === all.length) throw error;
+    return parseWith(source, all);
+  }
+}
+
+/** Returns the direct and indirect references, each after those that it depends on. */
+function listReferences(source: SchemaSource, keyOf: (reference: ReferencedSchema) => unknown): ReferencedSchema[] {
+  const visited = new Set<unknown>();
+  const list: ReferencedSchema[] = [];
+  const visit = ({ references }: SchemaSource): void => {
     for (const reference of references) {
-      if (visited.has(reference)) continue;
-      visited.add(reference);
-      parseReferences(reference);
-      try {
-        new Parser(reference.text, defined).parse();
-      } catch (error) {
-        if (!(error instanceof InvalidSchemaError)) throw error;
-        throw new InvalidSchemaError(`in the reference ${quote(reference.name)}: ${error.message}`);
-      }
+      if (visited.has(keyOf(reference))) continue;
+      visited.add(keyOf(reference));
+      visit(reference);
+      list.push(reference);
     }
   };
-  parseReferences(source);
-  const referenced = new Set(defined.keys());
-  return { root: new Parser(source.text, defined).parse(), referenced };
+  visit(source);
+  return list;
+}
+
+function parseWith({ text, isStored = false }: SchemaSource, references: readonly ReferencedSchema[]): TypeGraph {
+  const scope: Scope = { defined: new Map(), nameCharacters: 0 };
+  const roots = references.map((reference) => {
+    try {
+      return new Parser(reference.text, scope, true).parse();
+    } catch (error) {
+      if (!(error instanceof InvalidSchemaError)) throw error;
+      throw new InvalidSchemaError(`in the reference ${quote(reference.name)}: ${error.message}`);
+    }
+  });
+  const imported = new Set(scope.defined.keys());
+  const referenced = new Set(roots.filter(isNamed).map(({ fullName }) => fullName));
+  return { root: new Parser(text, scope, isStored).parse(), referenced, imported };
 }
 
 /** An object or array of the document, and the member or element that an error points to. */
@@ -61,15 +107,23 @@ type Location = readonly [parent: object, key?: string | number];
 
 class Parser {
   readonly #document: JsonDocument;
-  readonly #defined: Map<string, NamedType>;
+  readonly #scope: Scope;
+  readonly #isStored: boolean;
+  /** The full names of the records whose fields are being parsed. */
+  readonly #open = new Set<string>();
   /** Names that were used before their definition was complete. The definition is copied into the placeholder. */
   readonly #pending = new Map<string, { placeholder: Name; at: Location }>();
   /** Defaults are validated last, when all names are resolved. */
-  readonly #defaults: { field: Field; value: Json }[] = [];
+  readonly #defaults: { field: Field; value: Json; json: JsonObject }[] = [];
 
-  constructor(text: string, defined: Map<string, NamedType>) {
-    this.#document = parseJson(blankComments(text), InvalidSchemaError);
-    this.#defined = defined;
+  constructor(text: string, scope: Scope, isStored: boolean) {
+    const json = blankComments(text);
+    this.#document = parseJson(json, InvalidSchemaError);
+    if (!isStored && json.trimEnd().length < text.trimEnd().length) {
+      throw new InvalidSchemaError("a comment cannot follow the end of the schema");
+    }
+    this.#scope = scope;
+    this.#isStored = isStored;
   }
 
   parse(): AvroType {
@@ -77,9 +131,13 @@ class Parser {
     const root = this.#type(value, "", [isObject(value) || isArray(value) ? value : []]);
     for (const [name, { at }] of this.#pending) this.#fail(`undefined type ${quote(name)}`, at);
     const isValid = createDefaultValidator();
-    // Confluent accepts an invalid default, so existing applications and imported schemas have them.
-    for (const { field, value } of this.#defaults) field.hasValidDefault = isValid(field.type, value);
-    return root;
+    for (const { field, value, json } of this.#defaults) {
+      field.hasValidDefault = isValid(field.type, value);
+      if (field.hasValidDefault || this.#isStored) continue;
+      const expected = describeType(field.type);
+      this.#fail(`the default of the field ${quote(field.name)} is not a valid ${expected}`, [json, "default"]);
+    }
+    return isNamed(root) ? this.#scope.defined.get(root.fullName)! : root;
   }
 
   #type(json: Json, namespace: string, at: Location): AvroType {
@@ -102,10 +160,7 @@ class Parser {
       case "fixed":
         return this.#define(this.#fixed(json, namespace), json);
       default:
-        return this.#fail(
-          `"type" must be a primitive type, record, error, enum, array, map or fixed, but is ${quote(kind)}`,
-          [json, "type"],
-        );
+        return this.#lookUp(kind, namespace, [json, "type"]);
     }
   }
 
@@ -114,23 +169,27 @@ class Parser {
   }
 
   #lookUp(name: string, namespace: string, at: Location): AvroType {
-    if (isPrimitive(name)) return { kind: name, properties: NO_PROPERTIES };
-    const fullName = namespace === "" || name.includes(".") ? name : `${namespace}.${name}`;
-    const type = this.#defined.get(fullName) ?? this.#defined.get(name);
+    const primitive = PLAIN_PRIMITIVES.get(name);
+    if (primitive !== undefined) return primitive;
+    let fullName = name.includes(".") ? name : this.#fullName(name, namespace, at);
+    const type = this.#scope.defined.get(fullName) ?? this.#scope.defined.get(name);
     if (type !== undefined) return type;
+    // Up to Avro 1.11, a type with a namespace could refer to an enclosing record without one.
+    if (this.#isStored && this.#open.has(name) && !this.#open.has(fullName)) fullName = name;
     if (!this.#pending.has(fullName)) this.#pending.set(fullName, { placeholder: { name, namespace, fullName }, at });
     return this.#pending.get(fullName)!.placeholder as NamedType;
   }
 
   #define(type: NamedType, json: JsonObject): NamedType {
-    const existing = this.#defined.get(type.fullName);
+    const existing = this.#scope.defined.get(type.fullName);
     if (existing !== undefined) {
-      if (printSignature(existing) === printSignature(type)) return existing;
+      if (printSignature(existing) === printSignature(type)) return type;
       this.#fail(`the type ${quote(type.fullName)} already has a different definition`, [json, "name"]);
     }
-    const definition = Object.assign(this.#pending.get(type.fullName)?.placeholder ?? {}, type);
+    const placeholder = this.#pending.get(type.fullName)?.placeholder;
+    const definition = placeholder === undefined ? type : Object.assign(placeholder, type);
     this.#pending.delete(type.fullName);
-    this.#defined.set(type.fullName, definition);
+    this.#scope.defined.set(type.fullName, definition);
     return definition;
   }
 
@@ -151,12 +210,14 @@ class Parser {
     const definition = this.#definition(json, namespace, TYPE_KEYS);
     const fields = new Map<string, Field>();
     const list = this.#array(json, "fields");
+    this.#open.add(definition.fullName);
     for (const [index, element] of list.entries()) {
       if (!isObject(element)) this.#fail("a field must be an object", [list, index]);
       const field = this.#field(element, definition.namespace);
       if (fields.has(field.name)) this.#fail(`duplicate field ${quote(field.name)}`, [element, "name"]);
       fields.set(field.name, field);
     }
+    this.#open.delete(definition.fullName);
     return { kind: "record", isError: json.get("type") === "error", fields, ...definition };
   }
 
@@ -178,7 +239,7 @@ class Parser {
       aliases: [...new Set(this.#aliases(json))],
       properties: propertiesOf(json, FIELD_KEYS),
     };
-    if (value !== undefined && !(isFloat && NON_FINITE.has(value))) this.#defaults.push({ field, value });
+    if (value !== undefined && !(isFloat && NON_FINITE.has(value))) this.#defaults.push({ field, value, json });
     return field;
   }
 
@@ -207,11 +268,7 @@ class Parser {
     const text = this.#string(json, "name");
     const name = this.#name(text, optionalString(json, "namespace") ?? enclosing, [json, "name"]);
     if (isPrimitive(name.fullName)) this.#fail(`${quote(text)} is the name of a primitive type`, [json, "name"]);
-    if (name.namespace !== enclosing && name.namespace !== "") {
-      for (const part of name.namespace.split(".")) {
-        this.#identifier(part, [json, text.includes(".") ? "name" : "namespace"]);
-      }
-    }
+    if (name.namespace !== enclosing) this.#checkNamespace(name, [json, text.includes(".") ? "name" : "namespace"]);
     const aliases = this.#aliases(json).map((alias) => this.#name(alias, name.namespace, [json, "aliases"]));
     return {
       ...name,
@@ -225,14 +282,25 @@ class Parser {
     const dot = text.lastIndexOf(".");
     const name = this.#identifier(text.slice(dot + 1), at);
     const namespace = dot < 0 ? enclosing : text.slice(0, dot);
-    // Every name in a namespace repeats it, so a long one would multiply the size of the parsed schema.
-    if (namespace.length > 1000) this.#fail("the namespace is longer than 1000 characters", at);
-    return { name, namespace, fullName: namespace === "" ? name : `${namespace}.${name}` };
+    return { name, namespace, fullName: this.#fullName(name, namespace, at) };
+  }
+
+  #fullName(name: string, namespace: string, at: Location): string {
+    if (namespace.length > MAX_NAMESPACE) this.#fail(`the namespace is longer than ${MAX_NAMESPACE} characters`, at);
+    this.#scope.nameCharacters += namespace.length + name.length;
+    if (this.#scope.nameCharacters > MAX_NAME_CHARACTERS) {
+      this.#fail(`with their namespaces, the names have more than ${MAX_NAME_CHARACTERS} characters in total`, at);
+    }
+    return namespace === "" ? name : `${namespace}.${name}`;
+  }
+
+  #checkNamespace({ namespace }: Name, at: Location): void {
+    if (namespace !== "") for (const part of namespace.split(".")) this.#identifier(part, at);
   }
 
   #identifier(text: string, at: Location): string {
-    if (/^[\p{L}_]/u.test(text) && !/[^\p{L}\p{Nd}_]|[\u{10000}-\u{10ffff}]/u.test(text)) return text;
-    return this.#fail(`invalid name ${quote(text)} (use letters, digits and _, and do not start with a digit)`, at);
+    if (this.#isStored || /^[A-Za-z_]\w*$/.test(text)) return text;
+    return this.#fail(`invalid name ${quote(text)} (use A-Z, a-z, 0-9 and _, and do not start with a digit)`, at);
   }
 
   #aliases(json: JsonObject): readonly string[] {
@@ -275,6 +343,8 @@ function blankComments(text: string): string {
 
 /** Converts the default of a `float` or `double` field, which Java also accepts in quotes, to a number. */
 function unquoteFloat(text: string): Json {
+  const special = /^(?:[+-]?(NaN)|\+?(-?Infinity))$/.exec(text.trim());
+  if (special !== null) return special[1] ?? special[2]!;
   const digits = /^[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?(?=[fd]?$)/i.exec(text.trim());
   if (digits === null) return text;
   const value = Number(digits[0]);

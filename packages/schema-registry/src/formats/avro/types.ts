@@ -6,6 +6,15 @@ export const PRIMITIVES = ["null", "boolean", "int", "long", "float", "double", 
 export type AvroType = PrimitiveType | CollectionType | UnionType | NamedType;
 export type NamedType = RecordType | EnumType | FixedType;
 
+/** A schema whose references are resolved. */
+export interface TypeGraph {
+  readonly root: AvroType;
+  /** The full names of the top-level types of the references. */
+  readonly referenced: ReadonlySet<string>;
+  /** The full names of all types that the references define. */
+  readonly imported: ReadonlySet<string>;
+}
+
 interface Annotated {
   /** Logical types and custom properties. */
   readonly properties: JsonObject;
