@@ -20,6 +20,12 @@ interface Field {
   members: Record<string, unknown>;
 }
 
+export interface History {
+  /** Each part may use the types of the parts before it. */
+  readonly parts: readonly { readonly name: string; readonly schema: string }[];
+  readonly versions: readonly { readonly whole: unknown; readonly withoutParts: unknown }[];
+}
+
 const PRIMITIVES = ["null", "boolean", "int", "long", "float", "double", "bytes", "string"];
 const PROMOTIONS: Record<string, string> = { int: "long", long: "float", float: "double", string: "bytes" };
 const NAMESPACES = ["", "a", "a", "a", "a.b", "c"];
@@ -47,16 +53,39 @@ export class PairGenerator {
   }
 
   next(): { reader: string; writer: string } {
-    this.#named = [];
-    this.#all = [];
-    this.#counter = 0;
-    const root = this.#random.percent(80) ? this.#create("record", 3) : this.#type(3);
+    const root = this.#root();
     const before = JSON.stringify(toJson(root, "", new Set()));
     for (let count = this.#random.pick([1, 1, 1, 2, 2, 4]); count > 0; count--)
       this.#change(this.#random.pick(this.#all));
     const after = JSON.stringify(toJson(root, "", new Set()));
     if (before === after) return this.next();
     return this.#random.percent(80) ? { reader: after, writer: before } : { reader: before, writer: after };
+  }
+
+  /** Returns successive versions of a schema, some of whose named types may also be schemas of their own. */
+  history(length: number): History {
+    const random = this.#random;
+    const root = this.#root();
+    // A type that is created later cannot contain an earlier one, except by reusing it.
+    const extracted = this.#named.filter((type) => type !== root && random.percent(25)).reverse();
+    const known = new Set<Type>();
+    const parts = extracted.flatMap((type) =>
+      known.has(type) ? [] : [{ name: fullName(type), schema: JSON.stringify(toJson(type, "", known)) }],
+    );
+    const versions = Array.from({ length }, (_, index) => {
+      if (index > 0) this.#change(random.pick(this.#all));
+      // The inner types of a part are either used by name, or defined again as Java's serializer does.
+      const omitted = new Set(random.percent(50) ? known : extracted);
+      return { whole: toJson(root, "", new Set()), withoutParts: toJson(root, "", omitted) };
+    });
+    return { parts, versions };
+  }
+
+  #root(): Type {
+    this.#named = [];
+    this.#all = [];
+    this.#counter = 0;
+    return this.#random.percent(80) ? this.#create("record", 3) : this.#type(3);
   }
 
   #type(depth: number): Type {
