@@ -161,9 +161,14 @@ export interface DecodedRecord<Value = unknown, Key = unknown> extends Omit<Stor
 export interface DecodeOptions {
   /**
    * Decodes the keys and values that have a schema id, or only one of the two. Needs the option `schemaRegistry`. The
-   * result is the JSON that `chronik consume --decode` prints, except that integers beyond 2^53 are strings.
+   * result is the JSON that `chronik consume --decode --json` adds, except that integers beyond 2^53 are strings.
    */
   readonly decode: true | "key" | "value";
+  /**
+   * Returns Avro's logical types in their readable form, and not as their underlying bytes and integers. Dates and
+   * times are ISO 8601 strings. A decimal is a number, or a string if a number would round it. Default: false.
+   */
+  readonly logicalTypes?: boolean;
   /** The same as without `decode`. */
   readonly isolationLevel?: "read_uncommitted" | "read_committed";
 }

@@ -187,3 +187,60 @@ describe("records with a schema", () => {
     }
   });
 });
+
+describe("Avro logical types", () => {
+  const SALES = ['{"amount":125.94,"day":"2022-01-08"}', '{"amount":12345678901234567.89,"day":"1970-01-01"}'].join(
+    "\n",
+  );
+  const sale = (scale: number) =>
+    avro(
+      { name: "amount", type: { type: "bytes", logicalType: "decimal", precision: 30, scale } },
+      { name: "day", type: { type: "int", logicalType: "date" } },
+    );
+  const subject = "sales-value";
+  beforeAll(async () => {
+    await register(subject, "sale.avsc", sale(2));
+    await produce("sales", SALES, { subject });
+  });
+
+  it("are readable, except in --json output, and both forms are encoded to the same bytes", async () => {
+    expect((await consume("sales", { decode: true })).text).toBe(`${SALES}\n`);
+    // The bytes of 125.94 look like another decimal.
+    const underlying = '{"amount":"12","day":19000}';
+    expect((await consume("sales", { decode: true, logicalTypes: false })).text).toContain(underlying);
+    const { text } = await consume("sales", { decode: true, json: true, maxMessages: 1 });
+    expect(text).toContain(`"valueDecoded":${underlying}`);
+    await produce("sales-copy", text, { json: true, subject });
+    await produce("sales-copy", underlying, { subject, logicalTypes: false });
+    await produce("sales-copy", '{"amount":"125.94","day":19000}', { subject, logicalTypes: true });
+    await expect(produce("sales-copy", underlying, { subject })).rejects.toThrow("could be a decimal or its bytes");
+    const { valueBytes } = (await kafka.records("sales"))[0]!;
+    expect((await kafka.records("sales-copy")).map((record) => record.valueBytes)).toEqual(Array(3).fill(valueBytes));
+  });
+
+  it("keep their value in a schema with another scale", async () => {
+    await register("finer-value", "sale.avsc", sale(3));
+    const { text } = await consume("sales", { decode: true, json: true, logicalTypes: true });
+    await produce("finer", text, { json: true, encode: true });
+    expect((await consume("finer", { decode: true })).text).toContain('{"amount":125.940,');
+  });
+
+  it("are never stored as the characters of an unquoted number", async () => {
+    await register("price-value", "price.avsc", '{"type":"bytes","logicalType":"decimal","precision":30,"scale":2}');
+    await expect(produce("price", "1.234", { encode: true })).rejects.toThrow("after the point");
+    await expect(produce("price", '{"valueDecoded":1.234}', { encode: true, json: true })).rejects.toThrow(
+      "after the point",
+    );
+  });
+
+  it("are readable in records() on request, also over HTTP", async () => {
+    expect((await kafka.records("sales", { decode: true }))[0]!.value).toEqual({ amount: "12", day: 19000 });
+    for (const controls of [kafka, await connect(kafka.controlUrl!)]) {
+      const records = await controls.records("sales", { decode: true, logicalTypes: true });
+      expect(records.map(({ value }) => value)).toEqual([
+        { amount: 125.94, day: "2022-01-08" },
+        { amount: "12345678901234567.89", day: "1970-01-01" },
+      ]);
+    }
+  });
+});

@@ -159,3 +159,14 @@ test.for([
   expect((await open.browser().open()).hasSchemaRegistry).toBe(status === 200);
   expect((await open.browser().get("/api/subjects")).status).toBe(status);
 });
+
+test("decodes and searches logical types on request", async () => {
+  const client = new RegistryClient((request) => node.registry!.request(request, "node"));
+  const schema = '{"type":"int","logicalType":"date"}';
+  const id = await client.register("days", { schemaType: "AVRO", schema, references: [] });
+  await append((await new RecordCodec(client).encoder(id))("19000"));
+  expect(await offsetsOf(admin, "search=2022-01-08")).toEqual([]);
+  const [offset] = await offsetsOf(admin, "search=2022-01-08&logicalTypes=true");
+  expect((await admin.get(`${RECORDS}/0/${offset}/value/decoded`)).body).toBe("19000");
+  expect((await admin.get(`${RECORDS}/0/${offset}/value/decoded?logicalTypes=true`)).body).toBe('"2022-01-08"');
+});

@@ -61,6 +61,9 @@ export function addRecordCommands(program: Command): void {
   for (const option of [...encodeOptions("value"), ...encodeOptions("key")]) {
     produce.addOption(option.helpGroup("Schema options (each implies --encode or --encode-key):"));
   }
+  produce
+    .option("--logical-types", 'When encoding, read a string such as "12.34" for an Avro decimal as a number')
+    .option("--no-logical-types", "When encoding, read a string for an Avro decimal as its bytes");
   addRegistryOption(clientCommand(program, "consume"))
     .description("Print the records of one or more topics and exit at the end of the log")
     .argument("[topic...]", "Topic names")
@@ -112,6 +115,8 @@ export function addRecordCommands(program: Command): void {
     .option("--decode", "Print keys and values that have a schema id as JSON (default on a terminal)")
     .addOption(new Option("--decode-only <part>", "Decode only keys or only values").choices(["key", "value"]))
     .option("--no-decode", "Print keys and values as they are stored, even on a terminal")
+    .option("--logical-types", "When decoding, print Avro decimals, dates and times as such (default without --json)")
+    .option("--no-logical-types", "When decoding, print Avro logical types as their underlying bytes and integers")
     .addHelpText("after", CONSUME_HELP)
     .action(lazyAction("consume"));
 }

@@ -33,7 +33,7 @@ import { readLastRecords } from "./last-records.ts";
 import { NonBlockingOutput } from "./non-blocking-output.ts";
 import { Printer } from "./printer.ts";
 import { RecordDecoder } from "./record-decoder.ts";
-import { chooseFormat, type FormatFlags } from "./record-format.ts";
+import { chooseFormat, type FormatFlags, printsJson } from "./record-format.ts";
 import { ShareReader } from "./share-reader.ts";
 
 export interface ConsumeFlags extends RegistryFlags, FormatFlags {
@@ -49,6 +49,7 @@ export interface ConsumeFlags extends RegistryFlags, FormatFlags {
   readonly isolationLevel: IsolationLevel;
   readonly decode?: boolean;
   readonly decodeOnly?: "key" | "value";
+  readonly logicalTypes?: boolean;
 }
 
 /** How often offsets are committed while records are printed. */
@@ -107,11 +108,13 @@ async function openDecoder(
   isTerminal: boolean,
 ): Promise<RecordDecoder | null> {
   const parts = flags.decodeOnly === undefined ? (["key", "value"] as const) : [flags.decodeOnly];
+  const options = { logicalTypes: flags.logicalTypes ?? !printsJson(flags) };
   if (asksToDecode(flags)) {
     const registry = await openRegistry(flags, connection);
-    return new RecordDecoder(parts, async () => registry);
+    return new RecordDecoder(parts, options, async () => registry);
   }
-  return isTerminal && flags.decode !== false ? new RecordDecoder(parts, () => findRegistry(flags, connection)) : null;
+  if (!isTerminal || flags.decode === false) return null;
+  return new RecordDecoder(parts, options, () => findRegistry(flags, connection));
 }
 
 interface Parts {

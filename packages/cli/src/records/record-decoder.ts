@@ -1,6 +1,7 @@
 import type { ConsumedRecord } from "@chronik/client";
 import {
   type Decoded,
+  type DecodeOptions,
   describeSchemaId,
   type RecordPart,
   readFrame,
@@ -22,6 +23,7 @@ const NOTES_MAX = 5;
 /** Decodes the keys and values that have a schema id, and reports those that it cannot decode. */
 export class RecordDecoder {
   readonly #parts: readonly RecordPart[];
+  readonly #options: DecodeOptions;
   readonly #findRegistry: () => Promise<Registry | null>;
   #registry: Promise<Registry | null> | undefined;
   readonly #reasons = new Set<string>();
@@ -29,8 +31,9 @@ export class RecordDecoder {
   failed = 0;
 
   /** @param findRegistry Called at the first schema id. If it resolves to null, nothing is decoded. */
-  constructor(parts: readonly RecordPart[], findRegistry: () => Promise<Registry | null>) {
+  constructor(parts: readonly RecordPart[], options: DecodeOptions, findRegistry: () => Promise<Registry | null>) {
     this.#parts = parts;
+    this.#options = options;
     this.#findRegistry = findRegistry;
   }
 
@@ -55,7 +58,7 @@ export class RecordDecoder {
     try {
       this.#registry ??= this.#findRegistry();
       const registry = await this.#registry;
-      return registry && { schema, ...(await registry.codec.decode(frame)) };
+      return registry && { schema, ...(await registry.codec.decode(frame, this.#options)) };
     } catch (error) {
       if (!isSerdeError(error) && !isExpected(error as Error)) throw error;
       const { message } = error as Error;

@@ -15,9 +15,17 @@ export interface EncodeFlags {
   readonly keySchemaVersion?: Version;
   readonly keySchemaId?: number;
   readonly keyMessage?: string;
+  readonly logicalTypes?: boolean;
 }
 
-export type Encoders = ReadonlyMap<RecordPart, Encoder>;
+interface PartEncoders {
+  /** For JSON of unknown origin, in which a string for an Avro decimal is ambiguous. */
+  readonly given: Encoder;
+  /** For the decoded fields of `consume --json`, in which that string is always bytes. */
+  readonly decoded: Encoder;
+}
+
+export type Encoders = ReadonlyMap<RecordPart, PartEncoders>;
 
 /** Returns the parts that the flags ask to encode, with the choice of the schema for each. */
 export function schemaChoices(flags: EncodeFlags) {
@@ -32,9 +40,13 @@ export function schemaChoices(flags: EncodeFlags) {
 
 /** Fetches the schemas that the flags select. */
 export async function loadEncoders({ client, codec }: Registry, topic: string, flags: EncodeFlags): Promise<Encoders> {
-  const encoders = new Map<RecordPart, Encoder>();
+  const encoders = new Map<RecordPart, PartEncoders>();
   for (const [part, { subject = `${topic}-${part}`, version = "latest", id, message }] of schemaChoices(flags)) {
-    encoders.set(part, await codec.encoder(id ?? (await client.version(subject, version)).id, message));
+    const schemaId = id ?? (await client.version(subject, version)).id;
+    encoders.set(part, {
+      given: await codec.encoder(schemaId, message, { logicalTypes: flags.logicalTypes ?? "auto" }),
+      decoded: await codec.encoder(schemaId, message, { logicalTypes: flags.logicalTypes ?? false }),
+    });
   }
   return encoders;
 }
@@ -42,11 +54,16 @@ export async function loadEncoders({ client, codec }: Registry, topic: string, f
 /**
  * Replaces the JSON in a record's key and value with its encoding. Null stays null.
  *
+ * @param decodedParts The parts that were taken from `keyDecoded` or `valueDecoded`.
  * @throws BadInput
  */
-export function encodeRecord(record: ProducedRecord, encoders: Encoders): ProducedRecord {
+export function encodeRecord(
+  record: ProducedRecord,
+  encoders: Encoders,
+  decodedParts: readonly RecordPart[] = [],
+): ProducedRecord {
   let result = record;
-  for (const [part, encode] of encoders) {
+  for (const [part, { given, decoded }] of encoders) {
     const bytes = record[part];
     if (bytes === null) continue;
     const origin = `line ${record.line}: cannot encode the ${part}`;
@@ -54,7 +71,8 @@ export function encodeRecord(record: ProducedRecord, encoders: Encoders): Produc
     try {
       // Consumers would prefer the schema id in a copied header to the new one.
       const headers = result.headers.filter(({ key }) => key !== schemaIdHeader(part));
-      result = { ...result, headers, [part]: encodeText(Buffer.from(bytes).toString(), encode) };
+      const encode = decodedParts.includes(part) ? decoded : given;
+      result = { ...result, headers, [part]: encodeText(Buffer.from(bytes).toString(), encode, given) };
     } catch (error) {
       throw isSerdeError(error) ? new BadInput(`${origin}: ${error.message}`) : error;
     }
@@ -63,13 +81,13 @@ export function encodeRecord(record: ProducedRecord, encoders: Encoders): Produc
 }
 
 /** Also accepts a string without quotes, as in `--key alice`. A malformed object or array is never taken for one. */
-function encodeText(text: string, encode: Encoder): Uint8Array {
+function encodeText(text: string, encode: Encoder, encodeQuoted: Encoder): Uint8Array {
   try {
     return encode(text);
   } catch (error) {
     if (!isSerdeError(error) || /^\s*[{["\0]/.test(text)) throw error;
     try {
-      return encode(JSON.stringify(text));
+      return encodeQuoted(JSON.stringify(text));
     } catch {
       throw error;
     }

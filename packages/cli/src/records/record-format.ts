@@ -37,9 +37,14 @@ const FIELDS: Readonly<Record<string, Field>> = {
   "%%": () => "%",
 };
 
+export function printsJson({ json, format }: FormatFlags): boolean {
+  return json === true || format === "json";
+}
+
 /** @throws UsageError if the template is invalid. */
-export function chooseFormat({ json, format, keySeparator }: FormatFlags): RecordFormat {
-  if (json || format === "json") return (record) => Buffer.from(`${escapeLine(recordToJson(record))}\n`);
+export function chooseFormat(flags: FormatFlags): RecordFormat {
+  const { format, keySeparator } = flags;
+  if (printsJson(flags)) return (record) => Buffer.from(`${escapeLine(recordToJson(record))}\n`);
   if (format !== undefined) return compileTemplate(format);
   if (keySeparator === undefined) return (record) => Buffer.concat([contentOf(record, "value"), NEWLINE]);
   const separator = unescapeBytes(keySeparator);

@@ -50,6 +50,8 @@ export interface JsonRecord extends Pick<ProducedRecord, "key" | "value" | "head
   readonly time: Pick<ProducedRecord, "timestamp" | "exactTimestamp"> | null;
   /** Whether the line has an offset, in which case `partition` is that of the topic it was consumed from. */
   readonly isCopy: boolean;
+  /** The parts for which the line has a decoded field. */
+  readonly decodedParts: readonly ("key" | "value")[];
 }
 
 /** The source text of the members of an object, by name. Null members are omitted, except decoded ones. */
@@ -72,6 +74,7 @@ export function recordFromJson(
     partition: partitionOf(fields.get("partition"), origin),
     time: timeOf(fields.get("timestamp"), origin),
     isCopy: fields.has("offset"),
+    decodedParts: (["key", "value"] as const).filter((part) => fields.has(`${part}Decoded`)),
   };
 }
 

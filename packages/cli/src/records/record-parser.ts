@@ -42,8 +42,7 @@ export class RecordParser {
     const { json } = this.#flags;
     try {
       for (const line of lines) {
-        const record = json ? this.#fromJson(line, nowMs) : this.#fromText(line, nowMs);
-        records.push(encodeRecord(record, this.#encoders));
+        records.push(json ? this.#fromJson(line, nowMs) : encodeRecord(this.#fromText(line, nowMs), this.#encoders));
       }
       return { records, problem: null };
     } catch (problem) {
@@ -54,7 +53,7 @@ export class RecordParser {
   #fromJson({ bytes, number }: Line, nowMs: number): ProducedRecord {
     const given = recordFromJson(bytes, `line ${number}`, this.#encoders);
     const key = given.key ?? this.#key;
-    return {
+    const record = {
       key,
       value: given.value,
       headers: [...given.headers, ...this.#headers],
@@ -62,6 +61,7 @@ export class RecordParser {
       line: number,
       ...(given.time ?? { timestamp: nowMs }),
     };
+    return encodeRecord(record, this.#encoders, given.decodedParts);
   }
 
   /** Copies all records of a source partition to the same partition, which preserves their order. */

@@ -89,7 +89,7 @@ export class Controls extends DeprecatedControls implements KafkaControls {
   async records(topic: string, options: Partial<DecodeOptions> = {}): Promise<DecodedRecord[]> {
     expectOptions("records()", options);
     const { nodes } = this.#testbed;
-    const decode = decoderOf(nodes, options.decode);
+    const decode = decoderOf(nodes, options);
     const isolation = isolationOf(options);
     return decode(topic, await withRetries(this.#testbed.signal, () => readRecords(nodes, topic, isolation)));
   }
@@ -110,7 +110,7 @@ export class Controls extends DeprecatedControls implements KafkaControls {
     expectInteger("count", count, 0);
     const isolation = isolationOf(options);
     const { nodes, signal } = this.#testbed;
-    const decode = decoderOf(nodes, options.decode);
+    const decode = decoderOf(nodes, options);
     const { timeoutMs = RECORDS_TIMEOUT_MS } = options;
     const endMs = performance.now() + expectInteger("timeoutMs", timeoutMs, 0);
     for (;;) {

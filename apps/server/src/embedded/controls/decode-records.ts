@@ -10,11 +10,18 @@ export type DecodeRecords = (topic: string, records: StoredRecord[]) => Promise<
 const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
 
 /**
- * Returns the function that applies the option `decode` to the records of a topic.
+ * Returns the function that applies the options `decode` and `logicalTypes` to the records of a topic.
  *
- * @throws ControlError if the option is invalid.
+ * @throws ControlError if an option is invalid.
  */
-export function decoderOf(nodes: LocalNodes, decode: unknown = false): DecodeRecords {
+export function decoderOf(
+  nodes: LocalNodes,
+  { decode = false, logicalTypes = false }: { readonly decode?: unknown; readonly logicalTypes?: unknown },
+): DecodeRecords {
+  if (typeof logicalTypes !== "boolean") {
+    throw invalid(`logicalTypes must be true or false, not ${formatValue(logicalTypes)}`);
+  }
+  if (decode === false && logicalTypes) throw invalid("logicalTypes needs the option decode");
   if (decode === false) return async (_, records) => records;
   if (decode !== true && decode !== "key" && decode !== "value") {
     throw invalid(`decode must be true, false, "key" or "value", not ${formatValue(decode)}`);
@@ -25,7 +32,7 @@ export function decoderOf(nodes: LocalNodes, decode: unknown = false): DecodeRec
     const decoded: DecodedRecord[] = [];
     for (const record of records) {
       const contents: Record<RecordPart, unknown> = { key: record.key, value: record.value };
-      for (const part of parts) contents[part] = await decodePart(codec, topic, record, part);
+      for (const part of parts) contents[part] = await decodePart(codec, topic, record, part, logicalTypes);
       decoded.push(withContents(record, contents));
     }
     return decoded;
@@ -38,14 +45,30 @@ async function codecOf({ registry }: LocalNodes): Promise<RecordCodec> {
   return new RecordCodec(new RegistryClient((request) => registry.request(request, "node")));
 }
 
-async function decodePart(codec: RecordCodec, topic: string, record: StoredRecord, part: RecordPart): Promise<unknown> {
+async function decodePart(
+  codec: RecordCodec,
+  topic: string,
+  record: StoredRecord,
+  part: RecordPart,
+  logicalTypes: boolean,
+): Promise<unknown> {
   const headers = record.headerList.map(({ key, valueBytes }) => ({ key, value: valueBytes }));
   const frame = readFrame({ key: record.keyBytes, value: record.valueBytes, headers }, part);
   if (frame === null) return record[part];
-  const { json } = await codec.decode(frame).catch(({ message }: Error) => {
+  const { json, schemaType } = await codec.decode(frame, { logicalTypes }).catch(({ message }: Error) => {
     const where = `${topic}-${record.partition} offset ${record.offset} (schema ${describeSchemaId(frame.schema)})`;
     throw new ControlError("REFUSED", `cannot decode the ${part} at ${where}: ${message}`);
   });
-  const isRounded = (token: string) => /^-?\d+$/.test(token) && !Number.isSafeInteger(Number(token));
+  const hasDecimals = logicalTypes && schemaType === "AVRO";
+  const isRounded = (token: string): boolean => {
+    if (/^-?\d+$/.test(token)) return !Number.isSafeInteger(Number(token));
+    return (
+      hasDecimals && !token.startsWith('"') && significantDigits(token) !== significantDigits(String(Number(token)))
+    );
+  };
   return JSON.parse(json.replace(TOKEN, (token) => (isRounded(token) ? `"${token}"` : token)));
+}
+
+function significantDigits(number: string): string {
+  return /[1-9](?:\d*[1-9])?/.exec(number.replace(/e.*|\./gi, ""))?.[0] ?? "";
 }

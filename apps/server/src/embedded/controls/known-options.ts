@@ -44,7 +44,7 @@ const REQUESTS: Names<NonNullable<Parameters<KafkaControls["requests"]>[0]>> = {
 };
 const CONSUMED: Names<NonNullable<Parameters<KafkaControls["untilConsumed"]>[1]>> = { topic: true, timeoutMs: true };
 
-const READ: Names<DecodeOptions> = { isolationLevel: true, decode: true };
+const READ: Names<DecodeOptions> = { isolationLevel: true, decode: true, logicalTypes: true };
 const AWAITED: Names<NonNullable<Parameters<KafkaControls["untilRecords"]>[2]>> = { ...READ, timeoutMs: true };
 const SECURITY: Names<SecurityOptions> = { protocol: true, mechanism: true, username: true, password: true };
 const CONNECT: Names<ConnectOptions> = { token: true };

@@ -45,7 +45,8 @@ export function FullContent({ content: stored, path, query, fileName, label }: P
   const isText = content.encoding !== "base64";
   const readAll = async () => {
     try {
-      setFullText(await (await send(`${path}${isDecoded ? "/decoded" : ""}${query}`)).text());
+      const url = isDecoded ? `${path}/decoded${query === "" ? "?" : `${query}&`}logicalTypes=true` : path + query;
+      setFullText(await (await send(url)).text());
     } catch (failure) {
       setError((failure as Error).message);
     }

@@ -35,7 +35,7 @@ export function useCurrentMarks(
         const partition = partitions[turn++ % partitions.length]!;
         const own = pending.filter((record) => record.partition === partition);
         const offset = own.reduce((least, record) => Math.min(least, Number(record.offset)), Number.POSITIVE_INFINITY);
-        const query = { ...filters, partition, offset, aborted: "true", limit: LIMIT };
+        const query = { ...filters, partition, offset, aborted: "true", limit: LIMIT, logicalTypes: "true" };
         try {
           const { records } = await requestJson<RecordList>(`topics/${encodeURIComponent(topic)}/records`, {
             query,

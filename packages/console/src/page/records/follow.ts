@@ -32,7 +32,8 @@ export function useFollowing({ topic, partition, filters, cursor, isHeld }: Want
   const held = useRef(isHeld);
   held.current = isHeld;
   const selection = partition === undefined ? { all: "1" } : { partition };
-  const query = cursor === undefined ? undefined : queryText({ ...selection, ...filters, cursor });
+  const query =
+    cursor === undefined ? undefined : queryText({ ...selection, ...filters, cursor, logicalTypes: "true" });
 
   useEffect(() => {
     setArrivals(NO_ARRIVALS);

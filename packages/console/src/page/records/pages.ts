@@ -55,7 +55,10 @@ export function usePages(topic: string, recordQuery: RecordQuery, isBackwards: b
       const done = { queryKey, isBackwards, isLoading: false };
       try {
         const path = `topics/${encodeURIComponent(topic)}/records`;
-        const page = await requestJson<RecordList>(path, { query: { ...query, limit: PAGE }, signal });
+        const page = await requestJson<RecordList>(path, {
+          query: { ...query, limit: PAGE, logicalTypes: "true" },
+          signal,
+        });
         if (before.some(({ topicId }) => topicId !== page.topicId)) return await read(null, []);
         setState({ ...done, pages: [...before, page] });
       } catch (error) {

@@ -53,7 +53,13 @@ export function RecordPanel({ topic, id, known, close }: Props) {
 
 /** Loads a linked record that is not in the list. */
 function Fetched({ topic, id }: { topic: string; id: RecordId }) {
-  const query = queryText({ partition: id.partition, offset: id.offset, limit: 1, aborted: "true" });
+  const query = queryText({
+    partition: id.partition,
+    offset: id.offset,
+    limit: 1,
+    aborted: "true",
+    logicalTypes: "true",
+  });
   const result = useLive<RecordList>(`topics/${encodeURIComponent(topic)}/records${query}`);
   return (
     <Loaded of={result}>

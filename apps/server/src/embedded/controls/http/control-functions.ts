@@ -39,6 +39,7 @@ const read = {
   topic: text,
   isolationLevel: text.optional(),
   decode: z.union([z.boolean(), text]).optional(),
+  logicalTypes: z.boolean().optional(),
   raw: z.boolean().optional(),
 };
 const filter = { topic: text.optional(), clientId: text.optional() };

@@ -1,7 +1,7 @@
 import { nodeClock } from "@chronik/common";
 import type { Frame, RecordCodec, RecordPart, SchemaId } from "@chronik/schema-registry/serde";
 import type { SchemaType } from "../../../api.ts";
-import type { ApiRequest } from "../api-request.ts";
+import { type ApiRequest, booleanIn } from "../api-request.ts";
 import type { MarkedRecord } from "./marked-batches.ts";
 
 /** The result of decoding a key or value that has a schema id. */
@@ -19,7 +19,8 @@ const SCHEMAS_MAX = 500;
 const CACHE_MS = 60_000;
 
 /** Returns a decoder for one request. Its cache is not shared, because it reflects the viewer's permissions. */
-export async function decoderOf({ registry }: Pick<ApiRequest, "registry">): Promise<Decode> {
+export async function decoderOf({ registry, query }: Pick<ApiRequest, "registry" | "query">): Promise<Decode> {
+  const logicalTypes = booleanIn(query, "logicalTypes") ?? false;
   if (registry === null) return async (record) => record;
   const serde = await import("@chronik/schema-registry/serde");
   let cache: { codec: RecordCodec; schemas: Set<number | string>; untilMs: number } | undefined;
@@ -36,7 +37,7 @@ export async function decoderOf({ registry }: Pick<ApiRequest, "registry">): Pro
       return { ...schema, error: `the records that were read have more than ${SCHEMAS_MAX} different schema ids` };
     }
     cache.schemas.add(id);
-    return cache.codec.decode(frame).then(
+    return cache.codec.decode(frame, { logicalTypes }).then(
       ({ schemaType, json }) => ({ ...schema, type: schemaType, json }),
       ({ message }: Error) => ({ ...schema, error: message }),
     );
