@@ -1,8 +1,9 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { Call, readSubject } from "./api/call.ts";
 import { negotiateContentType, readBody, rejectBrowserWrite, send, toBytes } from "./api/http.ts";
+import { ListingQueue } from "./api/listing-queue.ts";
 import { type Lease, RequestBudget } from "./api/request-budget.ts";
-import { describeRequest, findRoute } from "./api/routes.ts";
+import { describeRequest, findRoute, ROUTES } from "./api/routes.ts";
 import { RegistryError } from "./errors.ts";
 import { InvalidSchemaError } from "./formats/format.ts";
 import { SchemaTaskRunner } from "./formats/tasks.ts";
@@ -37,6 +38,7 @@ export class SchemaRegistry {
   readonly #runTask: RunTask;
   /** Separate, so that requests that wait for the parser or the log cannot lock out readers. */
   readonly #budgets = { reads: new RequestBudget(), others: new RequestBudget() };
+  readonly #listings = new Map(ROUTES.filter(({ isListing }) => isListing).map((route) => [route, new ListingQueue()]));
 
   constructor({ log, authorizer, onError = (error) => process.emitWarning(error), runTask }: SchemaRegistryOptions) {
     const runner = new SchemaTaskRunner();
@@ -67,6 +69,13 @@ export class SchemaRegistry {
     const entries = "id" in schema ? state.entriesWithId(schema.id) : state.entriesWithGuid(schema.guid.toLowerCase());
     const versions = [...state.holders(entries)];
     return [...new Set(versions.filter(({ deleted }) => !deleted).map(({ subject }) => subject))].sort();
+  }
+
+  /** Resolves to whether one subject has a live version of a schema, however many others share it. */
+  async hasSchema(subject: string, schema: { readonly id: number } | { readonly guid: string }): Promise<boolean> {
+    await this.#store.catchUp();
+    const versions = this.#store.state.versions(subject, false);
+    return versions.some(({ id, guid }) => ("id" in schema ? id === schema.id : guid === schema.guid.toLowerCase()));
   }
 
   /** Stops using the log. Requests that still need it fail with a retriable error. */
@@ -127,7 +136,8 @@ export class SchemaRegistry {
       call.subject = readSubject(alias);
       await call.authorize(operation, [call.subject]);
     }
-    const respond = (): Promise<unknown> => call.parser.settle(() => route.handler(call));
+    const settle = (): Promise<unknown> => call.parser.settle(() => route.handler(call));
+    const respond = (): Promise<unknown> => this.#listings.get(route)?.run(response, settle) ?? settle();
     return route.catchesUp ? this.#store.withIdsRecorded(respond) : respond();
   }
 

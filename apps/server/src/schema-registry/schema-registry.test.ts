@@ -2,7 +2,7 @@ import { pbkdf2Sync, randomBytes } from "node:crypto";
 import { request } from "node:http";
 import { type RequestOptions, request as secureRequest } from "node:https";
 import { text } from "node:stream/consumers";
-import { issue } from "@chronik/credentials/testing";
+import { issue, STORES } from "@chronik/credentials/testing";
 import { alterUserScramCredentials, createAcls } from "@chronik/kafka-protocol";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { nodeConfigs } from "../embedded/configs.ts";
@@ -168,6 +168,20 @@ describe("the security of the schema registry", () => {
       return (await send(`${url}/subjects`, { headers: { authorization } })).status;
     };
     expect([await statusWith(Date.now() / 1000 + 3600), await statusWith(1)]).toEqual([200, 401]);
+  });
+
+  it("does not start if its clients' certificates could pass as those of nodes", async () => {
+    const starting = startMember(
+      {
+        "listener.security.protocol.map": "PLAINTEXT:PLAINTEXT,CONTROLLER:SSL",
+        "chronik.schema.registry.ssl": true,
+        "listener.name.registry.ssl.client.auth": "required",
+        "ssl.keystore.location": `${STORES}keystore.pem`,
+        "ssl.truststore.location": `${STORES}ca.pem`,
+      },
+      "PLAINTEXT",
+    );
+    await expect(starting).rejects.toThrow("listeners REGISTRY and CONTROLLER trust the same CA");
   });
 
   it("accepts only client certificates that the CA has signed", { tags: "long" }, async () => {

@@ -34,7 +34,7 @@ export function serveRegistry(port: Port, runTask?: RunTask): () => void {
     },
     listen: (listenPort) => server!.listen(listenPort),
     changeTls: (tls) => server!.changeTls(tls),
-    hasSchema: async (subject, schema) => (await server!.registry.subjectsOf(schema)).includes(subject),
+    hasSchema: (subject, schema) => server!.registry.hasSchema(subject, schema),
     request: (request, caller) => server!.request(request, caller),
     counts: () => server!.counts(),
     drain: () => server!.drain(),

@@ -26,6 +26,8 @@ export interface Route {
   readonly catchesUp: boolean;
   /** Whether an alias stands for its target. */
   readonly followsAlias: boolean;
+  /** Whether the handler may go through all subjects. */
+  readonly isListing?: boolean;
   /** Returns the response body, or a promise of it. */
   readonly handler: (call: Call) => unknown;
 }
@@ -40,13 +42,13 @@ function route(line: string, access: Route["access"], handler: Route["handler"],
 export const ROUTES: readonly Route[] = [
   route("GET /schemas/ids/{id}", "filtered", schemas.getSchemaById, { catchesUp: false }),
   route("GET /schemas/ids/{id}/schema", "filtered", schemas.getSchemaTextById, { catchesUp: false }),
-  route("GET /schemas/ids/{id}/subjects", "filtered", schemas.listSubjectsOfId),
-  route("GET /schemas/ids/{id}/versions", "filtered", schemas.listVersionsOfId),
+  route("GET /schemas/ids/{id}/subjects", "filtered", schemas.listSubjectsOfId, { isListing: true }),
+  route("GET /schemas/ids/{id}/versions", "filtered", schemas.listVersionsOfId, { isListing: true }),
   route("GET /schemas/guids/{guid}", "filtered", schemas.getSchemaByGuid),
-  route("GET /schemas/guids/{guid}/ids", "filtered", schemas.listIdsOfGuid),
-  route("GET /schemas", "filtered", schemas.listSchemas),
+  route("GET /schemas/guids/{guid}/ids", "filtered", schemas.listIdsOfGuid, { isListing: true }),
+  route("GET /schemas", "filtered", schemas.listSchemas, { isListing: true }),
   route("GET /schemas/types", "constant", () => SCHEMA_TYPES),
-  route("GET /subjects", "filtered", subjects.listSubjects),
+  route("GET /subjects", "filtered", subjects.listSubjects, { isListing: true }),
   route("POST /subjects/{subject}", "read", subjects.lookUpSchema),
   route("DELETE /subjects/{subject}", "delete", deleteSubject),
   route("GET /subjects/{subject}/metadata", "read", subjects.getVersionByMetadata),

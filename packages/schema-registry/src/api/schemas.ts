@@ -6,6 +6,8 @@ import { type Entry, parseGuid, type Version } from "../state/model.ts";
 import { type Call, unqualify } from "./call.ts";
 import { describeVersion, filterDeleted, formatText } from "./versions.ts";
 
+const HOLDERS_PER_CHECK = 250;
+
 export async function listSchemas(call: Call): Promise<Fields[]> {
   const prefix = unqualify(call.query.get("subjectPrefix") ?? "");
   const aliases = call.flag("aliases") ? await findAliases(call, prefix) : new Map<string, string[]>();
@@ -109,17 +111,33 @@ function readId({ selector }: Call): number {
   return id;
 }
 
-/** Returns a version that has one of the entries. Many subjects can share a schema, so the first is tried alone. */
+/** Returns a version that has one of the entries. Many subjects can share a schema, so they are tried in batches. */
 async function requireHolder(call: Call, entries: readonly Entry[]): Promise<Version> {
-  const [first] = call.state.holders(entries);
-  return (first && (await call.readable([first]))[0]) ?? (await requireHolders(call, entries))[0]!;
+  let batch: Version[] = [];
+  let count = 0;
+  for (const holder of call.state.holders(entries)) {
+    batch.push(holder);
+    // The first batch has one version.
+    if (count++ % HOLDERS_PER_CHECK > 0) continue;
+    const [readable] = await call.readable(batch);
+    if (readable) return readable;
+    batch = [];
+  }
+  const [readable] = await call.readable(batch);
+  if (readable) return readable;
+  throw noHolderError(call, count);
 }
 
 /** Returns the versions that have one of the entries and that the client may read. There is at least one. */
 async function requireHolders(call: Call, entries: readonly Entry[]): Promise<readonly Version[]> {
   const versions = [...call.state.holders(entries)];
-  if (versions.length === 0) throw new RegistryError("schemaNotFound", `Schema ${call.selector} not found`);
   const readable = await call.readable(versions);
   if (readable.length > 0) return readable;
-  throw new RegistryError("forbidden", `User is denied operation read on all subjects of schema ${call.selector}`);
+  throw noHolderError(call, versions.length);
+}
+
+function noHolderError({ selector }: Call, holderCount: number): RegistryError {
+  return holderCount === 0
+    ? new RegistryError("schemaNotFound", `Schema ${selector} not found`)
+    : new RegistryError("forbidden", `User is denied operation read on all subjects of schema ${selector}`);
 }

@@ -106,7 +106,7 @@ export class RegistryState {
     return [...this.#versions.byFingerprint.get(fingerprint)];
   }
 
-  /** Returns the versions that have these entries, including soft-deleted ones. Valid until the state changes. */
+  /** Returns the versions that have these entries, including soft-deleted ones. The iteration sees later changes. */
   holders(entries: readonly Entry[]): Iterable<Version> {
     return this.#versions.holders(entries);
   }
