@@ -147,3 +147,74 @@ test("starts again from an empty state if the log is replaced", async () => {
   log = new MemorySchemaLog([version("b", 1, 1), version("c", 1, 2)]);
   expect(await send("GET /subjects")).toEqual(["b", "c"]);
 });
+
+test.each([
+  ["an invalid text", { schema: "{" }],
+  ["an unknown type", { schemaType: "XML", schema: "<a/>" }],
+  ["a dangling reference", { schema: '"F"', references: [{ name: "F", subject: "gone", version: 1 }] }],
+])("serves a stored or imported schema with %s, which does not block its subject", async (_, schema) => {
+  const { send, errors } = await load([version("a", 1, 1, schema)]);
+  await send("PUT /mode/b", { mode: "IMPORT" });
+  expect(await send("POST /subjects/b/versions", { ...schema, id: 1 })).toMatchObject({ id: 1 });
+  await send("DELETE /mode/b");
+  expect(await send("GET /schemas/ids/1?format=resolved")).toMatchObject(schema);
+  for (const subject of ["a", "b"]) {
+    await send(`PUT /config/${subject}`, { normalize: subject === "b" });
+    expect(await send(`POST /subjects/${subject}`, schema)).toMatchObject({ id: 1, ...schema });
+    expect(await send(`POST /subjects/${subject}/versions`, schema)).toMatchObject({ id: 1, version: 1 });
+    expect(await send(`POST /subjects/${subject}/versions`, fixed(2))).toMatchObject({ version: 2 });
+  }
+  expect(await send("POST /subjects/c/versions", schema)).toBe(42201);
+  expect(errors).toEqual([]);
+});
+
+test("keeps the first meaning of a reused id through a soft deletion and compaction", async () => {
+  const { log, send } = await load([version("a", 1, 1), version("b", 1, 1, fixed(2))]);
+  await send("DELETE /subjects/a/versions/1");
+  for (const registry of [send, (await load(await compact(log))).send]) {
+    expect(await registry("GET /schemas/ids/1")).toMatchObject(fixed(1));
+    expect(await registry("GET /schemas/ids/1?subject=b")).toMatchObject(fixed(2));
+  }
+});
+
+test("finds the versions of earlier releases by the requests that registered them", async () => {
+  const guid = (n: number) => `${n}`.repeat(32).replace(/^(.{8})(.{4})(.{4})(.{4})/, "$1-$2-$3-$4-");
+  const sorted = { schemaType: "JSON", schema: '{"a":1,"b":2}' };
+  const { send, errors } = await load([
+    version("a", 1, 1, { guid: guid(1) }),
+    version("a", 2, 2, { guid: guid(2), metadata: { properties: { owner: "a" } } }),
+    version("a", 3, 3, { guid: guid(3), metadata: { properties: { owner: { name: "b" } } } }),
+    version("b", 1, 4, { guid: guid(4), ...sorted }),
+  ]);
+  await send("PUT /config", { normalize: true });
+  await send("PUT /config/b", { compatibility: "FULL" });
+  for (const [subject, request, id] of [
+    ["a", { ...fixed(1), metadata: {}, version: 1 }, 1],
+    ["a", fixed(2), 2],
+    ["a", fixed(3), 3],
+    ["b", { ...sorted, schema: '{"b":2,"a":1}' }, 4],
+  ] as const) {
+    expect(await send(`POST /subjects/${subject}`, request)).toMatchObject({ id, guid: guid(id) });
+    expect(await send(`POST /subjects/${subject}/versions`, request)).toMatchObject({ id, guid: guid(id) });
+  }
+  expect(errors).toEqual([expect.stringContaining("skipped the metadata and rules")]);
+});
+
+test("takes the GUID of a schema with encrypted metadata from its record", async () => {
+  const { send } = await load([version("a", 1, 1, { md5: Buffer.alloc(16, 0xab).toString("base64") })]);
+  expect(await send(`GET /schemas/guids/${"ab".repeat(16)}`)).toMatchObject({ id: 1 });
+});
+
+test("loads shared schemas, long subjects and repeated deletions in linear time", { tags: "long" }, async () => {
+  const numbers = Array.from({ length: 50_000 }, (_, index) => index + 1);
+  const deletion = (subject: string, version: number) =>
+    record({ keytype: "DELETE_SUBJECT", subject, magic: 0 }, { subject, version });
+  const { send, errors } = await load([
+    ...numbers.map((n) => version(`s${n}`, 1, 1)),
+    ...numbers.flatMap((n) => [version("long", n, n), deletion("long", n)]),
+    ...numbers.slice(1).map((n) => record(schemaKey(`s${n}`, 1), null)),
+  ]);
+  expect(await send("GET /subjects?deleted=true")).toEqual(["long", "s1"]);
+  expect(await send("DELETE /subjects/long?permanent=true")).toHaveLength(numbers.length);
+  expect(errors).toEqual([]);
+});

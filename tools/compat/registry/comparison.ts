@@ -7,6 +7,7 @@ import { comparable } from "./comparable.ts";
 import type { Difference } from "./differences.ts";
 import type { Endpoint, LocalRegistry, Request } from "./endpoint.ts";
 import { IdMapping } from "./id-mapping.ts";
+import { compareMigrated, type SchemasTopic } from "./migration.ts";
 import { type Observation, observe } from "./observation.ts";
 import type { Family, Random } from "./schemas/family.ts";
 import { Sequence, type SequenceOptions } from "./sequence.ts";
@@ -16,6 +17,8 @@ export interface Setup extends Omit<SequenceOptions, "prefix"> {
   readonly chronik: Endpoint;
   readonly confluent: Endpoint;
   readonly differences: readonly Difference[];
+  /** If given, each sequence ends with a migration of what Confluent wrote. */
+  readonly topic: SchemasTopic | undefined;
 }
 
 export interface Outcome {
@@ -52,13 +55,8 @@ export class Comparison {
     await this.#deleteSubjects(this.#run);
   }
 
-  /** @param inspect Runs before the sequence's subjects are deleted. */
-  async run(
-    seed: number,
-    generateFamily: (random: Random) => Family,
-    inspect?: (prefix: string, outcome: Outcome) => Promise<void>,
-  ): Promise<Outcome> {
-    const { local, chronik, confluent, differences, isShared } = this.#setup;
+  async run(seed: number, generateFamily: (random: Random) => Family): Promise<Outcome> {
+    const { local, chronik, confluent, differences, isShared, topic } = this.#setup;
     const random = new SeededRandom(new SeededRandom(seed).seed());
     const prefix = `${this.#run}-${seed}-`;
     const seen = { ids: [] as number[], guids: [] as string[] };
@@ -68,6 +66,7 @@ export class Comparison {
     const log = new MemorySchemaLog();
     const outcome: Outcome = { history: [], listed: [] };
     local.restart(log);
+    await topic?.take();
     try {
       for (const request of sequence.requests()) {
         const { records } = await log.read(0);
@@ -88,7 +87,7 @@ export class Comparison {
         const isChanged = (await log.read(0)).records.length > records.length;
         if (!difference || difference.endsSequence || (isWrite(request) && (isChanged || theirs.status === 200))) break;
       }
-      if (!outcome.unlisted) await inspect?.(prefix, outcome);
+      if (topic && !outcome.unlisted) await compareMigrated(this.#setup, await topic.take(), seed % 2 === 0, outcome);
     } finally {
       this.#highestId = ids.highest;
       await this.#cleanUp(prefix, outcome);
@@ -122,18 +121,25 @@ export class Comparison {
 
   async #deleteSubjects(prefix: string): Promise<void> {
     const { confluent } = this.#setup;
+    const remove = async (path: string): Promise<boolean> => {
+      await confluent({ method: "DELETE", path });
+      return (await confluent({ method: "DELETE", path: `${path}?permanent=true` })).status === 200;
+    };
     for (let before = Number.POSITIVE_INFINITY; ; ) {
       const { body } = await confluent({ method: "GET", path: `/schemas?deleted=true&subjectPrefix=${prefix}` });
-      const left = body as { subject: string; version: number; id: number; deleted: boolean }[];
-      if (left.length === 0) return;
+      // A schema usually has a higher id than those that it references.
+      const left = (body as { subject: string; version: number; id: number }[]).sort((a, b) => b.id - a.id);
       if (left.length === before) throw new Error(`cannot delete the subjects that start with ${prefix} in Confluent`);
       before = left.length;
-      // A schema usually has a higher id than those that it references.
-      for (const { subject, version, deleted } of left.sort((a, b) => b.id - a.id)) {
-        const path = `/subjects/${encodeURIComponent(subject)}/versions/${version}`;
-        if (!deleted) await confluent({ method: "DELETE", path });
-        await confluent({ method: "DELETE", path: `${path}?permanent=true` });
+      let isDone = true;
+      for (const subject of new Set(left.map(({ subject }) => subject))) {
+        const path = `/subjects/${encodeURIComponent(subject)}`;
+        if (await remove(path)) continue;
+        isDone = false;
+        // Two subjects can reference each other's versions.
+        for (const one of left) if (one.subject === subject) await remove(`${path}/versions/${one.version}`);
       }
+      if (isDone) return;
     }
   }
 }

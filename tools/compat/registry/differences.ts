@@ -92,6 +92,15 @@ export const API_DIFFERENCES: readonly Difference[] = [
       confluent.status === 200,
   },
   {
+    name: "An import needs a schema",
+    explains: ({ route, body, chronik, confluent }) =>
+      route === REGISTER &&
+      !body?.schema &&
+      body?.id !== undefined &&
+      codeOf(chronik) === 42201 &&
+      codeOf(confluent) !== 400,
+  },
+  {
     name: "An invalid schema can be imported and does not block its subject",
     explains: ({ route, state, subject, body, chronik, confluent }) =>
       route === REGISTER &&

@@ -3,6 +3,7 @@ import { exitWithUsageError, parseFlags } from "../../command.mjs";
 import { Comparison, type Outcome } from "./comparison.ts";
 import { API_DIFFERENCES } from "./differences.ts";
 import { connect, LocalRegistry } from "./endpoint.ts";
+import { SchemasTopic } from "./migration.ts";
 import type { Family, ListedDifference, Random } from "./schemas/family.ts";
 
 const HELP = `npm run verify registry -- --confluent <url> [options]
@@ -13,6 +14,8 @@ const HELP = `npm run verify registry -- --confluent <url> [options]
   --format <name>        Use only avro, protobuf or json (default: each in turn)
   --schemas-only         Send only requests whose outcome depends on the format
   --shared               Leave global settings and other subjects alone, so that the registry need not be empty
+  --kafka <host:port>    After each sequence, also load Confluent's records from Kafka and compare all reads
+  --topic <name>         The topic of those records (default: _schemas)
   --examples <n>         Number of unlisted differences to print (default: 5)
   --verbose              Also print the requests that led to each of them`;
 
@@ -31,6 +34,8 @@ const { values: flags } = parseFlags(HELP, {
     format: { type: "string" },
     "schemas-only": { type: "boolean", default: false },
     shared: { type: "boolean", default: false },
+    kafka: { type: "string" },
+    topic: { type: "string", default: "_schemas" },
     examples: { type: "string", default: "5" },
     verbose: { type: "boolean", default: false },
   },
@@ -57,17 +62,20 @@ if (flags.confluent === undefined) exitWithUsageError("--confluent is required")
 if (flags.format !== undefined && !FORMATS.includes(flags.format)) {
   exitWithUsageError(`--format must be one of ${FORMATS.join(", ")}`);
 }
+if (flags.kafka && flags.shared) exitWithUsageError("--kafka cannot be used with --shared");
 const [sequences, from, examples] = [readCount("sequences"), readCount("from"), readCount("examples")];
 const generators: Generator[] = await Promise.all(
   (flags.format ? [flags.format] : FORMATS).map((format) => import(`./schemas/${format}.ts`)),
 );
 const differences = [...API_DIFFERENCES, ...generators.flatMap((generator) => generator.listedDifferences ?? [])];
 const local = new LocalRegistry();
+const topic = flags.kafka ? new SchemasTopic(flags.kafka, flags.topic) : undefined;
 const comparison = new Comparison({
   local,
   chronik: await local.listen(),
   confluent: connect(flags.confluent!),
   differences,
+  topic,
   isShared: flags.shared,
   isSchemasOnly: flags["schemas-only"],
 });
@@ -83,6 +91,7 @@ for (const signal of ["SIGINT", "SIGTERM"]) {
   });
 }
 try {
+  await topic?.connect();
   await comparison.prepare();
   for (let seed = from; seed < from + sequences && !isInterrupted; seed++) {
     const outcome = await comparison.run(seed, generators[seed % generators.length]!.generateFamily);
@@ -94,6 +103,7 @@ try {
   }
 } finally {
   local.close();
+  await topic?.close();
 }
 
 console.log(`\n${total.sequences} sequences, ${total.requests} requests\n\nListed differences:`);
