@@ -116,7 +116,7 @@ test("evolves Protobuf schemas with references", async () => {
   });
   expect(await send("POST /subjects/a/versions", order("string total = 1;"))).toBe(40901);
   expect(await send("POST /subjects/a/versions", order("Money total = 1; bool paid = 2;"))).toMatchObject({ id: 3 });
-  expect(await send("POST /subjects/a/versions", { ...order(""), references: [] })).toBe(42201);
+  expect(await send("POST /subjects/a/versions", { ...order("Money total = 1;"), references: [] })).toBe(42201);
   expect(await send("POST /subjects/a/versions", fixed(1))).toBe(40901);
 });
 

@@ -72,11 +72,32 @@ export function findLegacy(call: Call, requested: Schema, versions: readonly Ver
   const verbatim = similar.findLast(({ schema }) => schema === requested.schema);
   const parsed = verbatim || similar.length === 0 ? undefined : unlessInvalid(() => call.parser.parse(requested, true));
   if (!parsed) return verbatim;
-  const normalize =
-    isNormalized(call) || call.state.configs.get(null)?.normalize || requested.schemaType === "PROTOBUF";
-  return (
-    findSameText(call, parsed, similar, "text") ?? findSameText(call, parsed, normalize ? similar : [], "normalized")
-  );
+  const normalize = isNormalized(call) || call.state.configs.get(null)?.normalize;
+  const kind = requested.schemaType === "PROTOBUF" ? "identity" : normalize && "normalized";
+  return findSameText(call, parsed, similar, "text") ?? (kind ? findSameText(call, parsed, similar, kind) : undefined);
+}
+
+/** Finds a version that was not normalized for a request that asks for normalization. */
+export function findUnnormalized(call: Call, requested: Schema, versions: readonly Version[]): Version | undefined {
+  const candidate = parseCandidate(call, requested, false);
+  if (!isNormalized(call)) return undefined;
+  const usable = versions.filter((stored) => !hasMapEntries(stored));
+  const stored = findEquivalent(call, candidate, usable, "normalized");
+  if (stored || requested.schemaType !== "PROTOBUF") return stored;
+  // Normalizing a descriptor drops its custom options, which the file that it was compiled from has.
+  return findEquivalent(call, { ...candidate, parsed: call.parser.parse(requested, true) }, usable);
+}
+
+/**
+ * Whether the message indexes of Confluent's Java serializer could select the wrong message of a version. If it asks
+ * for normalization, it sends map entries as messages, but does not count them.
+ */
+export function shiftsIndexes(call: Call, requested: Schema, stored: Schema): boolean {
+  return isNormalized(call) && hasMapEntries(requested) && hasMapEntries(stored);
+}
+
+function hasMapEntries({ schemaType, schema }: Schema): boolean {
+  return schemaType === "PROTOBUF" && schema.includes("option map_entry = true;");
 }
 
 /** Skips versions with references that the client may not read, because a match would confirm a guess of their text. */

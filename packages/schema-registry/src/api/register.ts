@@ -10,7 +10,7 @@ import type { Decision } from "../state/store.ts";
 import { type Call, requireValidSubject } from "./call.ts";
 import { inherit, isEmpty, parseCandidate, readSubmission, requireText } from "./candidate.ts";
 import { findIncompatibilities } from "./compatibility.ts";
-import { findEqual, findEquivalent, findLegacy, findMatch, type Match } from "./matching.ts";
+import { findEqual, findEquivalent, findLegacy, findMatch, type Match, shiftsIndexes } from "./matching.ts";
 import { requireWritable } from "./settings.ts";
 import { describeVersion, LATEST, unlessInvalid } from "./versions.ts";
 
@@ -60,7 +60,7 @@ export async function register(call: Call): Promise<Fields> {
 function findExisting(call: Call, registration: Registration, isImport: boolean): Match | undefined {
   const { subject, requested, version, eligible } = registration;
   const legacy = findLegacy(call, requested, eligible);
-  if (legacy) return { stored: legacy, isExact: false };
+  if (legacy && !shiftsIndexes(call, requested, legacy)) return { stored: legacy, isExact: false };
   const { defaultMetadata, overrideMetadata, defaultRuleSet, overrideRuleSet } = call.state.effectiveConfig(subject);
   if (defaultMetadata || overrideMetadata || defaultRuleSet || overrideRuleSet) return undefined;
   const find = (): Match | undefined => findMatch(call, requested, eligible);

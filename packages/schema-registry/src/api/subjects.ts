@@ -4,8 +4,8 @@ import type { Fields } from "../state/fields.ts";
 import { propertyOf } from "../state/metadata.ts";
 import type { Schema, Version } from "../state/model.ts";
 import { type Call, unqualify } from "./call.ts";
-import { inherit, isEmpty, isNormalized, parseCandidate, readSubmission } from "./candidate.ts";
-import { findEquivalent, findLegacy, findMatch, type Match } from "./matching.ts";
+import { inherit, isEmpty, readSubmission } from "./candidate.ts";
+import { findLegacy, findMatch, findUnnormalized, type Match, shiftsIndexes } from "./matching.ts";
 import {
   describeVersion,
   filterDeleted,
@@ -65,18 +65,17 @@ export function lookUpSchema(call: Call): Fields {
 function lookUp(call: Call, requested: Schema, versions: readonly Version[]): Match | undefined {
   if (isEmpty(requested)) return undefined;
   const legacy = findLegacy(call, requested, versions);
-  if (legacy) return { stored: legacy, isExact: false };
+  if (legacy && !shiftsIndexes(call, requested, legacy)) return { stored: legacy, isExact: false };
   const forms = [requested, ...(call.state.hasVersions(call.subject!, false) ? [inherit(call, requested)] : [])];
   for (const form of forms) {
     const match = unlessInvalid(() => findMatch(call, form, versions));
     if (match) return match;
   }
   for (const form of forms) {
-    const candidate = parseCandidate(call, form, false);
-    const stored = isNormalized(call) && findEquivalent(call, candidate, versions, "normalized");
+    const stored = findUnnormalized(call, form, versions);
     if (stored) return { stored, isExact: false };
   }
-  return undefined;
+  return legacy && { stored: legacy, isExact: false };
 }
 
 function schemaNotFound(call: Call): never {

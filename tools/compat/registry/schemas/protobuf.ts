@@ -1,9 +1,10 @@
 /** Generates related Protobuf schemas: evolutions of one file as text and as descriptors, and unusual texts. */
-import type { Family, ListedDifference, Member, Random } from "./family.ts";
+import type { Family, Member, Random } from "./family.ts";
 import { type Field, type File, type Message, toDescriptor, toSource } from "./protobuf-model.ts";
+import { ORDER } from "./protobuf-serializers.ts";
 import { DECLARATIONS, FILES, MEMBERS } from "./protobuf-unusual.ts";
 
-export const listedDifferences: readonly ListedDifference[] = [];
+export { listedDifferences } from "./protobuf-differences.ts";
 
 const SCALARS =
   "double float int32 int64 uint32 uint64 sint32 sint64 fixed32 fixed64 sfixed32 sfixed64 bool string bytes".split(" ");
@@ -20,6 +21,10 @@ const SHARED = [
 export function generateFamily(random: Random): Family {
   const pick = <T>(items: readonly T[]): T => items[Math.floor(random() * items.length)]!;
   const times = <T>(max: number, make: () => T): T[] => Array.from({ length: Math.floor(random() * (max + 1)) }, make);
+  if (random() < 0.05) {
+    const schemas = Object.values(ORDER).map((schema) => ({ schema, references: [] }));
+    return { schemaType: "PROTOBUF", dependencies: [], schemas };
+  }
   const shared = random() < 0.3 ? SHARED : [];
   const file: File = {
     syntax: random() < 0.7 ? "proto3" : "proto2",

@@ -1,12 +1,15 @@
 /** The files that a schema can import without a reference, because Confluent's serializers never register them. */
 import * as wkt from "@bufbuild/protobuf/wkt";
 
-/** Returns the descriptor or the text of a built-in file. */
-export function builtInFile(path: string): wkt.FileDescriptorProto | string | undefined {
-  const [, directory, name] = /^(.*)\/(\w+)\.proto$/.exec(path) ?? [];
-  const source = SOURCES.get(directory!)?.get(name!);
-  if (source === undefined) return WELL_KNOWN.find(({ proto }) => proto.name === path)?.proto;
-  return `syntax = "proto3"; package ${directory!.replace("/", ".")}; ${source}`;
+/** Returns the descriptor or the text of each built-in file, by path. */
+export function builtInFiles(): Map<string, wkt.FileDescriptorProto | string> {
+  const files = new Map<string, wkt.FileDescriptorProto | string>(WELL_KNOWN.map(({ proto }) => [proto.name, proto]));
+  for (const [directory, sources] of SOURCES) {
+    for (const [name, source] of sources) {
+      files.set(`${directory}/${name}.proto`, `syntax = "proto3"; package ${directory.replace("/", ".")}; ${source}`);
+    }
+  }
+  return files;
 }
 
 const WELL_KNOWN = [

@@ -1,62 +1,109 @@
-/** Converts between payloads and the standard JSON mapping of Protobuf, in which 64-bit integers are strings. */
+/** Converts between payloads, which start with message indexes, and the standard JSON mapping of Protobuf. */
 import { Buffer } from "node:buffer";
-import {
-  type DescFile,
-  type DescMessage,
-  fromBinary,
-  fromJson,
-  type JsonValue,
-  type Registry,
-  ScalarType,
-  toBinary,
-  toJsonString,
-} from "@bufbuild/protobuf";
+import type { DescFile, DescMessage, FileRegistry } from "@bufbuild/protobuf";
 import { BinaryReader, BinaryWriter } from "@bufbuild/protobuf/wire";
+import type { DescriptorProto } from "@bufbuild/protobuf/wkt";
 import { InvalidDataError } from "../format.ts";
-import { isArray, isObject, type Json, JsonNumber, parseJson } from "../json-text.ts";
+import { parseJson } from "../json-text.ts";
 import { LIMITS } from "../limits.ts";
-import { checkPayload } from "./check-payload.ts";
-import { fieldsOf } from "./fields.ts";
+import { compileRegistry } from "./compiler.ts";
+import { decodeMessage } from "./decoder.ts";
+import { encodeMessage } from "./encoder.ts";
+import type { LoadedSchema } from "./loader.ts";
 
-export function decode(file: DescFile, registry: Registry, payload: Uint8Array): string {
-  return reportErrors(() => {
-    const { type, body } = readIndexes(file, payload);
-    checkPayload(type, registry, body);
-    const message = fromBinary(type, body, { readUnknownFields: false, recursionLimit: LIMITS.depth });
-    return toJsonString(type, message, { registry });
-  });
+export class Codec {
+  readonly #registry: FileRegistry;
+  /** The file whose messages the indexes select. */
+  readonly #file: DescFile;
+
+  /** @throws SourceError if a type is unknown. */
+  constructor(schema: LoadedSchema) {
+    this.#registry = compileRegistry(schema);
+    // As in Confluent, a file that only imports one other file publicly stands for that file.
+    const { messages, enums, imports } = schema.tree;
+    const isWrapper = messages.length + enums.length === 0 && imports.length === 1 && imports[0]!.modifier === "public";
+    const wrapped = isWrapper ? [...this.#registry.files].at(-2) : undefined;
+    this.#file = wrapped ?? this.#registry.getFile(schema.path)!;
+  }
+
+  decode(payload: Uint8Array): string {
+    return reportErrors(() => {
+      const { type, body } = this.#readIndexes(payload);
+      return decodeMessage(type, body, this.#registry);
+    });
+  }
+
+  encode(json: string, name: string | undefined): Uint8Array {
+    return reportErrors(() => {
+      const type = name === undefined ? this.#messageAt([0]) : this.#findMessage(name);
+      const body = encodeMessage(type, parseJson(json, InvalidDataError).value, this.#registry);
+      return Buffer.concat([writeIndexes(type), body]);
+    });
+  }
+
+  /** Reads the path to the message: a count and that many indexes as zigzag varints. A count of 0 means `[0]`. */
+  #readIndexes(payload: Uint8Array): { type: DescMessage; body: Uint8Array } {
+    try {
+      const reader = new BinaryReader(payload);
+      const count = reader.sint32();
+      if (count < 0 || count > LIMITS.depth) throw new InvalidDataError(`invalid number of message indexes: ${count}`);
+      const indexes = count === 0 ? [0] : Array.from({ length: count }, () => reader.sint32());
+      return { type: this.#messageAt(indexes), body: payload.subarray(reader.pos) };
+    } catch (error) {
+      // KafkaJS's client writes no indexes. Its payload is empty or starts with a tag, which is at least 8.
+      if ((payload[0] ?? 8) < 8) throw error;
+      return { type: this.#messageAt([0]), body: payload };
+    }
+  }
+
+  #messageAt(indexes: number[]): DescMessage {
+    let type: DescMessage | undefined;
+    for (const index of indexes) {
+      const messages = type?.nestedMessages ?? this.#file.messages;
+      type = selectMessage(type?.proto.nestedType ?? this.#file.proto.messageType, messages, index);
+      if (!type) throw new InvalidDataError(`the schema has no message with the indexes [${indexes.join(", ")}]`);
+    }
+    return type!;
+  }
+
+  /** Finds a message by its full name or by its name within the package. */
+  #findMessage(name: string): DescMessage {
+    const file = this.#file;
+    const candidates = [name.replace(/^\./, ""), `${file.proto.package}.${name}`];
+    const type = candidates.map((full) => this.#registry.getMessage(full)).find((found) => found?.file === file);
+    if (type) return type;
+    const names = file.messages.map(({ typeName }) => typeName).join(", ");
+    throw new InvalidDataError(`the schema has no message "${name}"; its top-level messages are: ${names}`);
+  }
 }
 
-export function encode(file: DescFile, registry: Registry, json: string, name: string | undefined): Uint8Array {
-  return reportErrors(() => {
-    const type = name === undefined ? messageAt(file, [0]) : findMessage(file, registry, name);
-    const value = toJsonValue(parseJson(json, InvalidDataError).value, type, false, registry);
-    const message = fromJson(type, value, { registry, recursionLimit: LIMITS.depth });
-    return Buffer.concat([writeIndexes(type), toBinary(type, message)]);
-  });
+/**
+ * As in Confluent's Java deserializer, an index counts the messages of the text, including explicit map entries. Other
+ * serializers count differently, which is evident only if the index selects a map entry.
+ *
+ * @param all The messages of one scope, with the map entries. Those of `map<K, V>` fields come last.
+ * @param messages The same messages without the map entries.
+ */
+function selectMessage(
+  all: DescriptorProto[],
+  messages: readonly DescMessage[],
+  index: number,
+): DescMessage | undefined {
+  const proto = all[index];
+  if (!proto?.options?.mapEntry) return messages.find((message) => message.proto === proto);
+  // The serializer did not count the entries.
+  if (index < messages.length) return messages[index];
+  // It counted entries that the text does not have, at positions that are unknown.
+  return messages.length === 1 || index === all.length - 1 ? messages.at(-1) : undefined;
 }
 
+/** @bufbuild/protobuf reports malformed data with a plain Error. */
 function reportErrors<T>(work: () => T): T {
   try {
     return work();
   } catch (error) {
     if (error instanceof InvalidDataError) throw error;
     throw new InvalidDataError((error as Error).message, { cause: error });
-  }
-}
-
-/** Reads the path to the message: a count and that many indexes as zigzag varints. A count of 0 means `[0]`. */
-function readIndexes(file: DescFile, payload: Uint8Array): { type: DescMessage; body: Uint8Array } {
-  try {
-    const reader = new BinaryReader(payload);
-    const count = reader.sint32();
-    if (count < 0 || count > LIMITS.depth) throw new InvalidDataError(`invalid number of message indexes: ${count}`);
-    const indexes = count === 0 ? [0] : Array.from({ length: count }, () => reader.sint32());
-    return { type: messageAt(file, indexes), body: payload.subarray(reader.pos) };
-  } catch (error) {
-    // KafkaJS's client writes no indexes. Its payload is empty or starts with a tag, which is at least 8.
-    if ((payload[0] ?? 8) < 8) throw error;
-    return { type: messageAt(file, [0]), body: payload };
   }
 }
 
@@ -68,55 +115,4 @@ function writeIndexes(type: DescMessage): Uint8Array {
   const writer = new BinaryWriter();
   for (const number of indexes.join() === "0" ? [0] : [indexes.length, ...indexes]) writer.sint32(number);
   return writer.finish();
-}
-
-/** Indexes refer to the descriptor, which also lists map entries. */
-function messageAt(file: DescFile, indexes: number[]): DescMessage {
-  let type: DescMessage | undefined;
-  for (const index of indexes) {
-    const proto = (type?.proto.nestedType ?? file.proto.messageType)[index];
-    type = (type?.nestedMessages ?? file.messages).find((message) => message.proto === proto);
-    if (!type) throw new InvalidDataError(`the schema has no message with the indexes [${indexes.join(", ")}]`);
-  }
-  return type!;
-}
-
-/** Finds a message by its full name or by its name within the package. */
-function findMessage(file: DescFile, registry: Registry, name: string): DescMessage {
-  const candidates = [name.replace(/^\./, ""), `${file.proto.package}.${name}`];
-  const type = candidates.map((candidate) => registry.getMessage(candidate)).find((found) => found?.file === file);
-  if (type) return type;
-  const names = file.messages.map(({ typeName }) => typeName).join(", ");
-  throw new InvalidDataError(`the schema has no message "${name}"; its top-level messages are: ${names}`);
-}
-
-/** Converts JSON for `fromJson`. A number in a 64-bit integer field becomes a string, so that it is not rounded. */
-function toJsonValue(value: Json, type: DescMessage | undefined, is64Bit: boolean, registry: Registry): JsonValue {
-  if (value instanceof JsonNumber) {
-    const exact = is64Bit || /^google\.protobuf\.U?Int64Value$/.test(type?.typeName ?? "");
-    if (!exact || Number.isSafeInteger(Number(value.text))) return Number(value.text);
-    return value.text;
-  }
-  if (isArray(value)) return value.map((element) => toJsonValue(element, type, is64Bit, registry));
-  if (!isObject(value)) return value;
-  const url = type?.typeName === "google.protobuf.Any" && value.get("@type");
-  const actual = typeof url === "string" ? registry.getMessage(url.slice(url.lastIndexOf("/") + 1)) : type;
-  return mapValues(value, (member, name) => {
-    const field = name.startsWith("[")
-      ? registry.getExtension(name.slice(1, -1))
-      : actual && fieldsOf(actual).get(name);
-    const convert = (element: Json) => {
-      return toJsonValue(
-        element,
-        field?.message,
-        ScalarType[field?.scalar ?? ScalarType.BOOL].endsWith("64"),
-        registry,
-      );
-    };
-    return field?.fieldKind === "map" && isObject(member) ? mapValues(member, convert) : convert(member);
-  });
-}
-
-function mapValues(object: ReadonlyMap<string, Json>, convert: (value: Json, name: string) => JsonValue): JsonValue {
-  return Object.fromEntries(Array.from(object, ([name, value]) => [name, convert(value, name)]));
 }

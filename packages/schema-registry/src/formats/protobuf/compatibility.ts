@@ -1,123 +1,214 @@
-/** Compatibility of the binary encoding, following "Updating A Message Type" in the Protobuf language guide. */
-import { type DescField, type DescFile, type DescMessage, type DescOneof, ScalarType } from "@bufbuild/protobuf";
-import { FeatureSet_FieldPresence } from "@bufbuild/protobuf/wkt";
-import { fieldsOf } from "./fields.ts";
+/**
+ * Compatibility of the binary encoding. The verdicts are Confluent's, with the exception of a few changes after which
+ * a reader fails or loses a field. Their reasons end in {@link STRICTER}.
+ */
+import { InvalidSchemaError } from "../format.ts";
+import { LIMITS } from "../limits.ts";
+import type { LoadedSchema } from "./loader.ts";
+import type { Scope } from "./symbols.ts";
+import { allFields, type Container, type Field, isEdition, isMapEntry, type Message, SCALARS } from "./syntax.ts";
 
-/** Returns the reasons why `reader` cannot read data that was written with `writer`. Each type is compared once. */
-export function findIncompatibilities(reader: DescFile, writer: DescFile): string[] {
-  if (reader.proto.package !== writer.proto.package) {
-    const [read, written] = [reader.proto.package, writer.proto.package];
+export const STRICTER = " (Confluent Schema Registry does not check this)";
+const MAX_REASONS = 100;
+
+/** Returns the reasons why `reader` cannot read data that was written with `writer`. Each pair is compared once. */
+export function findIncompatibilities(reader: LoadedSchema, writer: LoadedSchema): string[] {
+  const [read = "", written = ""] = [reader.tree.package, writer.tree.package];
+  if (read !== written) {
     return [`PACKAGE_CHANGED: the package is "${read}" in the reader's schema but "${written}" in the writer's`];
   }
-  const reasons: string[] = [];
-  /** Reader types by writer type. The loop below also visits the pairs that it adds. */
-  const pairs = new Map<DescMessage, DescMessage>();
-  const pairByName = (read: readonly DescMessage[], written: readonly DescMessage[]) => {
-    const byName = new Map(read.map((message) => [message.name, message]));
-    for (const message of written) {
-      const match = byName.get(message.name);
-      if (match) pairs.set(message, match);
-      else reasons.push(`MESSAGE_REMOVED: the reader's schema has no message ${message.typeName}`);
+  const comparison = new Comparison();
+  comparison.pairByName(reader.tree, reader.root.enter(read), writer.tree, writer.root.enter(written));
+  return comparison.run();
+}
+
+/** A field, and the message or enum that its type names. Both forms of a map have a `mapKey`. */
+interface ResolvedField extends Field {
+  readonly target: Scope | undefined;
+  readonly owner: Scope;
+  readonly oneof: string | undefined;
+}
+
+class Comparison {
+  readonly #reasons: string[] = [];
+  /** The pairs of a reader's and a writer's message. `isExtra` if Confluent does not compare them. */
+  readonly #queue: { readonly read: Scope; readonly written: Scope; readonly isExtra: boolean }[] = [];
+  readonly #paired = new Map<Scope, Map<Scope, boolean>>();
+  #steps = 0;
+  #isExtra = false;
+
+  run(): string[] {
+    // The loop also visits the pairs that it adds.
+    for (const { read, written, isExtra } of this.#queue) {
+      this.#isExtra = isExtra;
+      this.#compareMessages(read, written);
     }
-  };
-  pairByName(reader.messages, writer.messages);
-  for (const [written, read] of pairs) {
-    if (written.file === writer) pairByName(read.nestedMessages, written.nestedMessages);
-    const readFields = fieldsOf(read);
-    const writtenFields = fieldsOf(written);
-    for (const field of written.fields) {
+    return [...new Set(this.#reasons)];
+  }
+
+  pairByName(read: Container, readScope: Scope, written: Container, writtenScope: Scope): void {
+    this.#spend(read.messages.length + written.messages.length);
+    const names = new Set(read.messages.map(({ name }) => name));
+    for (const message of written.messages) {
+      const scope = writtenScope.enter(message.name);
+      if (names.has(message.name)) this.#pair(readScope.enter(message.name), scope, false);
+      else if (!isMapEntry(message)) {
+        this.#report("MESSAGE_REMOVED", `the reader's schema has no message ${scope.name.slice(1)}`);
+      }
+    }
+  }
+
+  #pair(read: Scope, written: Scope, isExtra: boolean): void {
+    if (read === written || !read.message || !written.message) return;
+    const partners = this.#paired.get(written) ?? new Map<Scope, boolean>();
+    const extra = isExtra || this.#isExtra;
+    if (partners.get(read) === false || partners.get(read) === extra) return;
+    this.#paired.set(written, partners.set(read, extra));
+    this.#queue.push({ read, written, isExtra: extra });
+  }
+
+  #compareMessages(read: Scope, written: Scope): void {
+    const [readFields, writtenFields] = [resolveFields(read), resolveFields(written)];
+    this.#spend(1 + readFields.size + writtenFields.size);
+    this.pairByName(read.message!, read, written.message!, written);
+    const readOneofs = new Set(read.message!.oneofs.map(({ name }) => name));
+    for (const field of writtenFields.values()) {
       const match = readFields.get(field.number);
-      const change = match && typeChange(match, field);
-      if (match && change) {
-        reasons.push(
-          `${change}: ${describe(match)} is ${typeOf(match)} in the reader's schema but ${typeOf(field)} in the writer's`,
+      if (field.oneof !== undefined && readOneofs.has(field.oneof) && match?.oneof !== field.oneof) {
+        const reason = `${describe(field)} is in oneof ${field.oneof} only in the writer's schema`;
+        this.#report("ONEOF_FIELD_REMOVED", reason, field.group !== undefined);
+      }
+      if (match) this.#compareFields(match, field);
+      else if (isRequired(field)) {
+        const reason = `${describe(field)} is required only in the writer's schema`;
+        this.#report("REQUIRED_FIELD_REMOVED", reason, !isChecked(field));
+      }
+    }
+    for (const field of readFields.values()) {
+      const match = writtenFields.get(field.number);
+      if (isRequired(field) && !(match && isRequired(match))) {
+        const isExtra = !isChecked(field) || (match !== undefined && match.oneof === undefined && !match.group);
+        this.#report("REQUIRED_FIELD_ADDED", `${describe(field)} is required only in the reader's schema`, isExtra);
+      }
+    }
+    for (const oneof of read.message!.oneofs) {
+      const existing = oneof.fields.flatMap(({ number, group }) => (group ? [] : (writtenFields.get(number) ?? [])));
+      const moved = existing.filter((field) => field.oneof === undefined && !field.group);
+      if (moved.length > 1) {
+        this.#report(
+          "MULTIPLE_FIELDS_MOVED_TO_ONEOF",
+          `the writer can set several of the fields ${moved.map(({ name }) => name).join(", ")} of ` +
+            `${read.name.slice(1)}, but the reader's schema has them in oneof ${oneof.name}`,
         );
-      } else if (match?.message && field.message) pairs.set(field.message, match.message);
-      if (isRequired(field) && !isRequired(match)) {
-        reasons.push(`REQUIRED_FIELD_REMOVED: ${describe(field)} is required only in the writer's schema`);
+      } else if (moved[0] && existing.some((field) => field.oneof !== undefined)) {
+        const reason = `${describe(moved[0])} is outside oneof ${oneof.name} in the writer's schema`;
+        this.#report("FIELD_MOVED_TO_EXISTING_ONEOF", reason);
       }
     }
-    for (const field of read.fields) {
-      if (isRequired(field) && !isRequired(writtenFields.get(field.number))) {
-        reasons.push(`REQUIRED_FIELD_ADDED: ${describe(field)} is required only in the reader's schema`);
-      }
+  }
+
+  #compareFields(read: ResolvedField, written: ResolvedField): void {
+    const isExtra = read.oneof !== written.oneof || read.group !== undefined || written.group !== undefined;
+    const report = (code: string, extra = isExtra) => {
+      const types = `${typeOf(read)} in the reader's schema but ${typeOf(written)} in the writer's`;
+      this.#report(code, `${describe(read)} is ${types}`, extra);
+    };
+    const [kind, encoding] = [kindOf(read), encodingOf(read)];
+    if (kind !== kindOf(written) || !read.mapKey !== !written.mapKey) report("FIELD_KIND_CHANGED");
+    else if (encoding !== encodingOf(written) || encodingOfScalar(read.mapKey) !== encodingOfScalar(written.mapKey)) {
+      report("FIELD_SCALAR_KIND_CHANGED");
+    } else if (kind !== "scalar") {
+      if (read.target && written.target && localName(read.target) === localName(written.target)) {
+        this.#pair(read.target, written.target, isExtra);
+      } else if (read.type !== written.type || (read.target && written.target)) report("FIELD_NAMED_TYPE_CHANGED");
+    } else if (encoding !== "bytes" && !read.mapKey && read.label !== written.label) {
+      if (read.label && written.label) report("FIELD_NUMERIC_LABEL_CHANGED");
+      // Repeated numbers can be packed, and the reader of a single number cannot parse those.
+      else if (written.label === "repeated") report("FIELD_NUMERIC_LABEL_CHANGED", true);
     }
-    const writtenOneofs = new Map(written.oneofs.map((oneof) => [oneof.name, oneof]));
-    for (const oneof of read.oneofs) compareOneof(oneof, writtenOneofs.get(oneof.name), writtenFields, reasons);
-  }
-  return reasons;
-}
-
-function compareOneof(
-  read: DescOneof,
-  written: DescOneof | undefined,
-  writtenFields: ReadonlyMap<string | number, DescField>,
-  reasons: string[],
-): void {
-  const numbers = new Set(read.fields.map(({ number }) => number));
-  for (const field of written?.fields ?? []) {
-    if (!numbers.has(field.number)) {
-      reasons.push(`ONEOF_FIELD_REMOVED: ${describe(field)} is in oneof ${read.name} only in the writer's schema`);
+    // Confluent cannot parse editions, in which a required field has no label.
+    if (!read.label && !written.label && isRequired(written) && !isRequired(read)) {
+      this.#report("REQUIRED_FIELD_REMOVED", `${describe(written)} is required only in the writer's schema`, true);
     }
   }
-  const existing = read.fields.flatMap(({ number }) => writtenFields.get(number) ?? []);
-  if (written) {
-    for (const field of existing.filter(({ oneof }) => oneof !== written)) {
-      reasons.push(
-        `FIELD_MOVED_TO_EXISTING_ONEOF: ${describe(field)} is outside oneof ${read.name} in the writer's schema`,
-      );
+
+  #report(code: string, reason: string, isExtra = false): void {
+    const text = `${code}: ${reason}${isExtra || this.#isExtra ? STRICTER : ""}`;
+    if (this.#reasons.length < MAX_REASONS) this.#reasons.push(text);
+  }
+
+  #spend(steps: number): void {
+    this.#steps += steps;
+    if (this.#steps > LIMITS.comparisons) {
+      throw new InvalidSchemaError(`the compatibility check needs more than ${LIMITS.comparisons} comparisons`);
     }
-  } else if (new Set(existing.map((field) => field.oneof ?? field)).size > 1) {
-    const names = existing.map(({ name }) => name).join(", ");
-    reasons.push(
-      `MULTIPLE_FIELDS_MOVED_TO_ONEOF: the writer can set several of the fields ${names} of ${read.parent.typeName}, ` +
-        `but the reader's schema has them in oneof ${read.name}`,
-    );
   }
 }
 
-function typeChange(read: DescField, written: DescField): string | undefined {
-  if (kindOf(read) !== kindOf(written)) return "FIELD_KIND_CHANGED";
-  if (read.message?.typeName !== written.message?.typeName) return "FIELD_NAMED_TYPE_CHANGED";
-  if (encodingOf(read.scalar) !== encodingOf(written.scalar)) return "FIELD_SCALAR_KIND_CHANGED";
-  if (read.fieldKind === "map" && written.fieldKind === "map") {
-    return encodingOf(read.mapKey) === encodingOf(written.mapKey) ? undefined : "FIELD_SCALAR_KIND_CHANGED";
+/** Returns the fields of a message by number. */
+function resolveFields(owner: Scope): Map<number, ResolvedField> {
+  const message = owner.message as Message;
+  const oneofs = new Map(message.oneofs.flatMap(({ name, fields }) => fields.map((field) => [field, name])));
+  const resolved = new Map<number, ResolvedField>();
+  for (const field of allFields(message)) {
+    const named = owner.findType(field.type);
+    const map = field.mapKey ? undefined : named?.asMap();
+    const target = map ? named!.findType(map.type) : named;
+    resolved.set(field.number, { ...field, ...map, target, owner, oneof: oneofs.get(field) });
   }
-  // Repeated numbers can be packed, and the reader of a single number cannot parse those.
-  const numeric = !read.message && encodingOf(read.scalar) !== "bytes";
-  return numeric && (read.fieldKind === "list") !== (written.fieldKind === "list")
-    ? "FIELD_NUMERIC_LABEL_CHANGED"
-    : undefined;
+  return resolved;
 }
 
-function kindOf(field: DescField): string {
-  const value = field.message
-    ? "delimitedEncoding" in field && field.delimitedEncoding
-      ? "group"
-      : "message"
-    : "scalar";
-  return field.fieldKind === "map" ? `map of ${value}` : value;
+/** Returns the kind of a field's values. A type that is unknown counts as a message. */
+function kindOf(field: ResolvedField): "scalar" | "message" | "group" {
+  if (SCALARS.has(field.type) || field.target?.enum) return "scalar";
+  return field.group || (!field.mapKey && feature(field, "message_encoding") === "DELIMITED") ? "group" : "message";
 }
 
-/** Returns the same name for scalar types that can read each other's values. An enum has no scalar type. */
-function encodingOf(scalar: ScalarType | undefined): string {
-  const name = scalar === undefined ? "ENUM" : ScalarType[scalar];
-  if (/^(U?INT|BOOL|ENUM)/.test(name)) return "varint";
-  if (name.startsWith("SINT")) return "zigzag";
-  return name === "STRING" || name === "BYTES" ? "bytes" : name.replace("SFIXED", "FIXED");
+function encodingOf({ type, target }: ResolvedField): string | undefined {
+  return encodingOfScalar(target?.enum ? "int32" : type);
 }
 
-function typeOf(field: DescField): string {
-  const scalarName = (scalar: ScalarType) => ScalarType[scalar].toLowerCase();
-  const type = (field.message ?? field.enum)?.typeName ?? scalarName(field.scalar!);
-  if (field.fieldKind === "map") return `map<${scalarName(field.mapKey)}, ${type}>`;
-  return `${field.fieldKind === "list" ? "repeated " : ""}${kindOf(field) === "group" ? "group " : ""}${type}`;
+/** Returns the same name for scalar types that can read each other's values. */
+function encodingOfScalar(type: string | undefined): string | undefined {
+  if (type === undefined || !SCALARS.has(type)) return undefined;
+  if (/^(u?int|bool)/.test(type)) return "varint";
+  if (type.startsWith("sint")) return "zigzag";
+  return type === "string" ? "bytes" : type.replace("sfixed", "fixed");
 }
 
-function describe(field: DescField): string {
-  return `field ${field.parent.typeName}.${field.name} (number ${field.number})`;
+/** Returns the name of a type within its package, which can change without affecting the encoding. */
+function localName({ name, file }: Scope): string {
+  return name.slice(file!.tree.package ? file!.tree.package.length + 1 : 0);
 }
 
-function isRequired(field: DescField | undefined): boolean {
-  return field?.presence === FeatureSet_FieldPresence.LEGACY_REQUIRED;
+function isRequired(field: ResolvedField): boolean {
+  return field.label === "required" || feature(field, "field_presence") === "LEGACY_REQUIRED";
+}
+
+/** Whether Confluent sees that the field is required. */
+function isChecked({ label, group }: Field): boolean {
+  return label === "required" && !group;
+}
+
+/** Returns a feature of an edition, which is set on the field or on its file. */
+function feature({ options, owner }: ResolvedField, name: string): unknown {
+  const { tree } = owner.file!;
+  if (!isEdition(tree.syntax)) return undefined;
+  for (const { path, value } of [...options, ...tree.options]) {
+    if (path[0] !== "features") continue;
+    if (path[1] === name) return value;
+    if (path.length === 1 && value instanceof Map && value.has(name)) return value.get(name);
+  }
+  return undefined;
+}
+
+function typeOf(field: ResolvedField): string {
+  const type = field.target?.name.slice(1) ?? field.type;
+  if (field.mapKey) return `map<${field.mapKey}, ${type}>`;
+  return `${field.label ? `${field.label} ` : ""}${kindOf(field) === "group" ? "group " : ""}${type}`;
+}
+
+function describe({ owner, name, number }: ResolvedField): string {
+  return `field ${owner.name.slice(1)}.${name} (number ${number})`;
 }

@@ -1,12 +1,17 @@
 import { Buffer } from "node:buffer";
-import { type DescFile, toBinary } from "@bufbuild/protobuf";
+import { toBinary } from "@bufbuild/protobuf";
 import { FileDescriptorProtoSchema } from "@bufbuild/protobuf/wkt";
 import type { ParsedSchema, ParseSchema, SchemaSource } from "../format.ts";
-import { decode, encode } from "./codec.ts";
+import { LIMITS } from "../limits.ts";
+import { Codec } from "./codec.ts";
 import { findIncompatibilities } from "./compatibility.ts";
-import { decompile } from "./decompiler.ts";
+import { compileAsWritten } from "./compiler.ts";
+import { identityOf } from "./identity.ts";
+import { quote } from "./literals.ts";
 import { type LoadedSchema, loadSchema, ROOT_FILE, reportErrors } from "./loader.ts";
+import { normalizeFile } from "./normalizer.ts";
 import { printFile } from "./printer.ts";
+import { SourceError } from "./syntax.ts";
 
 /** Parses .proto text or a base64 `FileDescriptorProto`. */
 export const parseProtobuf: ParseSchema = (source) => new ProtobufSchema(source);
@@ -14,41 +19,76 @@ export const parseProtobuf: ParseSchema = (source) => new ProtobufSchema(source)
 class ProtobufSchema implements ParsedSchema {
   readonly text: string;
   readonly name: string | null;
+  readonly #source: string;
   readonly #schema: LoadedSchema;
-  readonly #file: DescFile;
+  /** Created for the first record. The registry itself never needs it. */
+  #codec: Codec | undefined;
 
   constructor(source: SchemaSource) {
+    this.#source = source.text;
     this.#schema = loadSchema(source);
-    this.#file = this.#schema.registry.getFile(ROOT_FILE)!;
-    this.text = this.#schema.text;
-    this.name = this.#file.messages[0]?.typeName ?? null;
+    const { tree, root } = this.#schema;
+    // A stored text can grow when it is printed, if it has another layout.
+    const maxLength = (source.isStored ? 4 : 1) * LIMITS.schemaBytes;
+    this.text = this.#reportErrors(() => printFile(tree, { maxLength }));
+    this.name = tree.messages[0] ? root.enter(tree.package).enter(tree.messages[0].name).name.slice(1) : null;
+    if (!source.isStored) this.#reportErrors(() => validate(this.#schema));
   }
 
-  /** Prints the descriptor, so that the result does not depend on how names, options and numbers were written. */
   normalize(): string {
-    const { descriptor, registry, unknownOptions } = this.#schema;
-    const options = { registry: () => registry, unknownOptions, sort: true };
-    return reportErrors(ROOT_FILE, undefined, () => printFile(decompile(descriptor, options)));
+    return this.#reportErrors(() => printFile(normalizeFile(this.#schema.tree, this.#schema.root)));
   }
 
   identity(): string {
-    return this.normalize();
+    try {
+      return identityOf(this.#schema, this.#source);
+    } catch (error) {
+      // A schema whose names or options cannot be resolved equals only the same text.
+      if (error instanceof SourceError) return this.text;
+      throw error;
+    }
   }
 
   format(name: string): string {
-    if (name !== "serialized") return this.text;
-    return Buffer.from(toBinary(FileDescriptorProtoSchema, this.#schema.descriptor)).toString("base64");
+    switch (name.toLowerCase()) {
+      case "serialized":
+        return Buffer.from(toBinary(FileDescriptorProtoSchema, compileAsWritten(this.#schema))).toString("base64");
+      case "ignore_extensions":
+        return printFile(this.#schema.tree, { ignoreExtensions: true, maxLength: this.text.length });
+      default:
+        return this.text;
+    }
   }
 
   incompatibilities(writer: ParsedSchema): string[] {
-    return findIncompatibilities(this.#file, (writer as ProtobufSchema).#file);
+    return findIncompatibilities(this.#schema, (writer as ProtobufSchema).#schema);
   }
 
   decode(payload: Uint8Array): string {
-    return decode(this.#file, this.#schema.registry, payload);
+    return this.#getCodec().decode(payload);
   }
 
   encode(json: string, message?: string): Uint8Array {
-    return encode(this.#file, this.#schema.registry, json, message);
+    return this.#getCodec().encode(json, message);
+  }
+
+  #getCodec(): Codec {
+    this.#codec ??= this.#reportErrors(() => new Codec(this.#schema));
+    return this.#codec;
+  }
+
+  #reportErrors<T>(work: () => T): T {
+    return reportErrors(ROOT_FILE, this.#source, work);
+  }
+}
+
+/** As in Confluent, a new schema is valid if it can be normalized. An import needs a reference only if it is used. */
+function validate({ tree, root, fileAt }: LoadedSchema): void {
+  try {
+    normalizeFile(tree, root);
+  } catch (error) {
+    const missing = tree.imports.find(({ path }) => !fileAt(path));
+    if (!missing || !(error instanceof SourceError)) throw error;
+    throw new SourceError(`${error.message}: missing reference for import ${quote(missing.path)}`, missing);
   }
 }

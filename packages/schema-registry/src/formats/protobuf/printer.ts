@@ -10,6 +10,8 @@ import {
   type Extend,
   type Field,
   type File,
+  isEdition,
+  MAX_FIELD_NUMBER,
   type Message,
   type Method,
   type Option,
@@ -20,17 +22,29 @@ import {
   type Value,
 } from "./syntax.ts";
 
-export function printFile(file: File): string {
-  return new Printer(file).text;
+export interface PrintOptions {
+  /** Whether to omit extensions, extension ranges, and custom options other than Confluent's. */
+  readonly ignoreExtensions?: boolean;
+  /** Maximum length of the text. Indentation and full names can multiply the size of a schema. */
+  readonly maxLength?: number;
+}
+
+export function printFile(file: File, options: PrintOptions = {}): string {
+  return new Printer(file, options).parts.join("");
 }
 
 class Printer {
-  text = "";
+  readonly parts: string[] = [];
+  #length = 0;
   #indent = "";
   readonly #edition: boolean;
+  readonly #ignoreExtensions: boolean;
+  readonly #maxLength: number;
 
-  constructor(file: File) {
-    this.#edition = file.syntax === "2023";
+  constructor(file: File, { ignoreExtensions = false, maxLength = LIMITS.schemaBytes }: PrintOptions) {
+    this.#edition = isEdition(file.syntax);
+    this.#ignoreExtensions = ignoreExtensions;
+    this.#maxLength = maxLength;
     if (file.syntax) this.#line(`${this.#edition ? "edition" : "syntax"} = "${file.syntax}";`);
     if (file.package) this.#line(`package ${file.package};`);
     const imports = [undefined, "public", "weak"].flatMap((kind) => file.imports.filter((i) => i.modifier === kind));
@@ -39,6 +53,7 @@ class Printer {
     );
     this.#options(file.options);
     this.#types(file);
+    this.#extends(file);
     this.#section(file.services, (service) => this.#service(service));
   }
 
@@ -48,35 +63,45 @@ class Printer {
       this.#start(`message ${type.name} `);
       this.#messageBody(type);
     });
-    this.#section(container.extends, (extend) => this.#extend(extend));
+  }
+
+  #extends(container: Container): void {
+    if (!this.#ignoreExtensions) this.#section(container.extends, (extend) => this.#extend(extend));
   }
 
   #messageBody(message: Message): void {
     this.#block(() => {
       this.#section(message.reserved, (reserved) => this.#reserved(reserved));
       this.#options(message.options);
-      this.#section(message.fields, (field) => this.#field(field));
+      this.#fields(message.fields, false);
       this.#section(message.oneofs, (oneof) => {
         this.#start(`oneof ${oneof.name} `);
         this.#block(() => {
           this.#options(oneof.options);
-          this.#section(oneof.fields, (field) => this.#field(field));
+          this.#fields(oneof.fields, false);
+          this.#fields(oneof.fields, true);
         });
       });
-      this.#section(message.extensions, ({ ranges, options }) => {
+      this.#fields(message.fields, true);
+      this.#section(this.#ignoreExtensions ? [] : message.extensions, ({ ranges, options }) => {
         this.#start(`extensions ${ranges.map(printRange).join(", ")}`);
         this.#inlineOptions(options);
         this.#write(";\n");
       });
+      this.#extends(message);
       this.#types(message);
     });
+  }
+
+  #fields(fields: Field[], groups: boolean): void {
+    const selected = fields.filter(({ group }) => (group !== undefined) === groups);
+    this.#section(selected, (field) => this.#field(field));
   }
 
   #field({ label, type, mapKey, group, name, number, options }: Field): void {
     const declaration = group ? `group ${type}` : `${mapKey ? `map<${mapKey}, ${type}>` : type} ${name}`;
     this.#start(`${label ? `${label} ` : ""}${declaration} = ${number}`);
-    const rank = (option: Option) => ["default", "json_name"].indexOf(option.path[0]!);
-    this.#inlineOptions(options.toSorted((a, b) => rank(a) - rank(b)));
+    this.#inlineOptions(options);
     this.#write(group ? " " : ";\n");
     if (group) this.#messageBody(group);
   }
@@ -84,9 +109,9 @@ class Printer {
   #enum(type: Enum): void {
     this.#start(`enum ${type.name} `);
     this.#block(() => {
-      this.#write("\n");
+      if (type.reserved.length + type.options.length + type.values.length > 0) this.#write("\n");
       for (const reserved of type.reserved) this.#reserved(reserved);
-      for (const option of type.options) this.#optionStatement(option);
+      for (const option of this.#visible(type.options)) this.#optionStatement(option);
       for (const { name, number, options } of type.values) {
         this.#start(`${name} = ${number}`);
         this.#inlineOptions(options);
@@ -105,7 +130,8 @@ class Printer {
     this.#start(`service ${service.name} `);
     this.#block(() => {
       this.#options(service.options);
-      this.#section(service.methods, ({ name, input, output, options }) => {
+      this.#section(service.methods, ({ name, input, output, options: all }) => {
+        const options = this.#visible(all);
         this.#start(`rpc ${name} ${parameter(input)} returns ${parameter(output)}${options.length > 0 ? " " : ";\n"}`);
         if (options.length > 0) this.#block(() => this.#options(options), "};\n");
       });
@@ -120,7 +146,11 @@ class Printer {
   }
 
   #options(options: Option[]): void {
-    this.#section(options, (option) => this.#optionStatement(option));
+    this.#section(this.#visible(options), (option) => this.#optionStatement(option));
+  }
+
+  #visible(options: Option[]): Option[] {
+    return this.#ignoreExtensions ? options.filter(({ path }) => !/^\((?!confluent\.)/.test(path[0]!)) : options;
   }
 
   #optionStatement(option: Option): void {
@@ -129,17 +159,24 @@ class Printer {
     this.#write(";\n");
   }
 
-  #inlineOptions(options: Option[]): void {
+  #inlineOptions(all: Option[]): void {
+    const options = this.#visible(all);
     if (options.length === 0) return;
-    this.#write(" [");
-    if (options.length === 1) this.#option(options[0]!);
-    else this.#commaSeparated(options, (option) => this.#option(option));
+    this.#write(" ");
+    this.#compactList(options, (option) => this.#option(option));
+  }
+
+  #compactList<T>(items: T[], print: (item: T) => void): void {
+    this.#write("[");
+    if (items.length === 1) print(items[0]!);
+    else this.#commaSeparated(items, print);
     this.#write("]");
   }
 
   #option({ path, value }: Option): void {
     this.#write(`${path.join(".")} = `);
-    this.#value(value);
+    if (Array.isArray(value)) this.#compactList(value, (element) => this.#value(element));
+    else this.#value(value);
   }
 
   #value(value: Value): void {
@@ -150,7 +187,7 @@ class Printer {
       this.#write("]");
     } else {
       this.#write("{");
-      this.#commaSeparated(value.entries, ([name, member]) => {
+      this.#commaSeparated([...value], ([name, member]) => {
         this.#write(`${name}: `);
         this.#value(member);
       });
@@ -165,20 +202,23 @@ class Printer {
         print(item);
       }
     });
-    if (items.length > 0) this.#write(`\n${this.#indent}`);
+    this.#write(`\n${this.#indent}`);
   }
 
-  /** Prints a line break and the items, if there are any. After a complete line, the break is a blank line. */
+  /**
+   * Prints a line break and the items, if there are any. After a complete line, the break is a blank line, which is
+   * indented like the enclosing declaration.
+   */
   #section<T>(items: T[], print: (item: T) => void): void {
-    if (items.length > 0) this.#write("\n");
+    if (items.length > 0) this.#write(this.parts.at(-1)?.endsWith("\n") ? `${this.#indent.slice(2)}\n` : "\n");
     for (const item of items) print(item);
   }
 
   #block(print: () => void, close = "}\n"): void {
     this.#write("{");
-    const start = this.text.length;
+    const start = this.#length;
     this.#indented(print);
-    this.#write(this.text.length > start ? this.#indent + close : close);
+    this.#write(this.#length > start ? this.#indent + close : close);
   }
 
   #indented(print: () => void): void {
@@ -197,14 +237,14 @@ class Printer {
   }
 
   #write(text: string): void {
-    this.text += text;
-    // Indentation can multiply the size of a deeply nested schema.
-    if (this.text.length > LIMITS.schemaBytes) {
-      throw new SourceError(`the formatted schema is larger than ${LIMITS.schemaBytes} bytes`);
+    this.parts.push(text);
+    this.#length += text.length;
+    if (this.#length > this.#maxLength) {
+      throw new SourceError(`the formatted schema is larger than ${this.#maxLength} bytes`);
     }
   }
 }
 
 function printRange({ from, to }: Range): string {
-  return from === to ? `${from}` : `${from} to ${to}`;
+  return to === undefined ? `${from}` : `${from} to ${to < MAX_FIELD_NUMBER ? to : "max"}`;
 }

@@ -37,9 +37,9 @@ test("resolves an import from a reference", () => {
 
 test.each([
   ["message M { X x = 1; }", 'unknown type "X" at line 2, column 13'],
-  ["message M { bool a = 1; bool b = 1; }", '"b" = 1 conflicts with "a" = 1 at line 2, column 25'],
-  ["message M { reserved 1 to 3; bool a = 2; }", "conflicts with reserved range 1 to 3"],
-  ['import "a.proto";', 'missing reference for import "a.proto" at line 2, column 1'],
+  ["message M {} enum M { A = 0; }", '"M" is already defined at line 2, column 19'],
+  ["message M { map<float, M> m = 1; }", "a map cannot have float keys"],
+  ['import "a.proto"; message M { A a = 1; }', 'missing reference for import "a.proto" at line 2, column 1'],
   ["message M { bool a = 1 }", 'expected ";" but found "}"'],
   ["message M {".repeat(300), "nested more than"],
 ])("rejects invalid schema %#", (text, message) => {
@@ -54,6 +54,8 @@ test.each([
   ["bytes a = 1;", "M a = 1;", "FIELD_KIND_CHANGED"],
   ["M a = 1;", "N a = 1; message N {}", "FIELD_NAMED_TYPE_CHANGED"],
   ["repeated int32 a = 1;", "int32 a = 1;", "FIELD_NUMERIC_LABEL_CHANGED"],
+  ["int32 a = 1;", "repeated int32 a = 1;", undefined],
+  ["int32 a = 1;", "oneof o { string a = 1; }", "FIELD_SCALAR_KIND_CHANGED"],
   ["message N {}", "", "MESSAGE_REMOVED"],
   ["oneof o { M a = 1; M b = 2; }", "oneof o { M a = 1; }", "ONEOF_FIELD_REMOVED"],
   ["M a = 1; M b = 2;", "oneof o { M a = 1; M b = 2; }", "MULTIPLE_FIELDS_MOVED_TO_ONEOF"],
@@ -87,5 +89,89 @@ test("rejects data that does not match", () => {
 
 test("bounds the work of decoding", () => {
   const wide = proto3(`message M { repeated M m = 1 [json_name = "${"x".repeat(100_000)}"]; }`);
-  expect(() => wide.decode(hex(`00${"0a00".repeat(2000)}`))).toThrow("too large");
+  expect(() => wide.decode(hex(`00${"0a020a00".repeat(2000)}`))).toThrow("too large");
+});
+
+test.each([
+  "message M { bool a = 1; bool b = 1; bool a = 19000; reserved 1 to 3; }",
+  'import "unused.proto"; message M { google.protobuf.Timestamp not_imported = 1; }',
+  "enum E { A = 1; B = 1; } enum F { A = 0; } enum G {} message M { oneof o { map<bool, E> m = 1; } }",
+  'message M { int32 a = 1 [default = x, packed = "no", (undefined) = [1, {}]]; extensions 5; }',
+])("accepts %s, as Confluent does", (text) => {
+  const schema = proto3(text);
+  expect(parse(schema.text).text).toBe(schema.text);
+  expect(parse(schema.normalize()).identity()).toBe(schema.identity());
+  expect(schema.decode(hex("00"))).toBe("{}");
+});
+
+test("parses a stored schema whose types are unknown", () => {
+  const text = 'syntax = "proto3";\n\nmessage M {\n  Gone a = 1;\n}\n';
+  const stored = parseProtobuf({ text, references: [], isStored: true });
+  expect([stored.text, stored.identity(), stored.incompatibilities(stored)]).toEqual([text, text, []]);
+  expect(() => stored.decode(hex("00"))).toThrow('unknown type "Gone"');
+});
+
+test("normalizes names, order and options, but keeps values", () => {
+  const schema = parse(`syntax = "proto2"; package p; message M {
+    optional E e = 2 [(confluent.field_meta).tags = "a", (confluent.field_meta).tags = 'it\\'s'];
+    optional double d = 1 [deprecated = true, default = 12.5e-5];
+    reserved "x", 9 to 9;
+    enum E { C = 3; B = 2; A = 1; } }`);
+  expect(schema.normalize()).toBe(`package p;
+
+message M {
+  reserved 9;
+  reserved "x";
+
+  optional double d = 1 [
+    default = 0.000125,
+    deprecated = true
+  ];
+  optional .p.M.E e = 2 [(confluent.field_meta) = {
+    tags: [
+      "a",
+      "it\\'s"
+    ]
+  }];
+
+  enum E {
+    C = 3;
+    A = 1;
+    B = 2;
+  }
+}
+`);
+});
+
+test("omits extensions and custom options on request", () => {
+  const schema = parse("message M { optional bool a = 1 [(x) = 1]; extensions 5; } extend M { optional bool b = 5; }");
+  expect(schema.format("ignore_extensions")).toBe("\nmessage M {\n  optional bool a = 1;\n}\n");
+});
+
+test("treats spellings of options as equal, but not other values", () => {
+  const withOption = (option: string) =>
+    proto3(`import "google/protobuf/descriptor.proto"; extend google.protobuf.FieldOptions { M o = 5000; }
+      message M { int32 n = 1 [${option}]; }`).identity();
+  expect(withOption('(o).n = 0x10, json_name = "n"')).toBe(withOption("(p.o) = { n: 16 }"));
+  expect(withOption("(o).n = 16")).not.toBe(withOption("(o).n = 17"));
+});
+
+test.each([
+  ["int64 cents = 1; bool rounded = 2;", []],
+  ["string cents = 1;", ["FIELD_SCALAR_KIND_CHANGED"]],
+])("compares the fields of a message that moved to another package: %s", (fields, codes) => {
+  const order = (name: string, body: string) =>
+    parseProtobuf({
+      text: `syntax = "proto3"; import "m.proto"; message Order { ${name}.Money total = 1; }`,
+      references: [
+        { name: "m.proto", text: `syntax = "proto3"; package ${name}; message Money { ${body} }`, references: [] },
+      ],
+    });
+  const reasons = order("v2", fields).incompatibilities(order("v1", "int64 cents = 1;"));
+  expect(reasons.map((reason) => reason.split(":")[0])).toEqual(codes);
+});
+
+test("rejects a schema with too many elements before it fills the heap", () => {
+  const emptyMessages = Buffer.from(`0a0161${"2200".repeat(250_001)}`, "hex").toString("base64");
+  expect(() => parse(emptyMessages)).toThrow("more than 250000 elements");
 });

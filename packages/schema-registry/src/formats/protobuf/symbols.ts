@@ -1,78 +1,128 @@
-import type { DescriptorProto, EnumDescriptorProto, FileDescriptorProto } from "@bufbuild/protobuf/wkt";
-import { type Node, SourceError } from "./syntax.ts";
-import { MAX_NAME_LENGTH } from "./tokenizer.ts";
+/** The names that a schema can use, and how they are resolved. */
+import {
+  allFields,
+  type Container,
+  type Enum,
+  type Field,
+  type File,
+  isMapEntry,
+  MAX_NAME_LENGTH,
+  type Message,
+  type Node,
+  SCALARS,
+  SourceError,
+} from "./syntax.ts";
 
-export type SymbolKind = "package" | "message" | "enum" | "service" | "extension" | "member";
+/** Maximum number of scopes in one tree. A dotted name adds one for each of its parts. */
+const MAX_SCOPES = 300_000;
 
-/** A declared name, and the scope of the names that are declared in it. One tree covers a schema and its imports. */
+export interface SourceFile {
+  /** The path under which other files import it. */
+  readonly path: string;
+  readonly tree: File;
+}
+
+/**
+ * A declared name, and the scope of the names that are declared in it. As in Confluent, one tree covers a schema and
+ * everything that it references, and a name is visible whether or not its file is imported.
+ */
 export class Scope {
-  readonly kind: SymbolKind;
   /** The fully qualified name, with a leading dot. */
   readonly name: string;
-  /** The file that declares the name. */
-  readonly file: string;
   readonly parent: Scope | undefined;
-  /** The descriptor, if this is a message. */
-  message: DescriptorProto | undefined;
-  /** The names of the values, if this is an enum. */
-  enumValues: ReadonlySet<string> | undefined;
+  /** The file that declares the name. */
+  file: SourceFile | undefined;
+  message: Message | undefined;
+  enum: Enum | undefined;
+  extension: Field | undefined;
+  /** The scope with the same name in the tree of the built-in files, which all schemas share. */
+  readonly #builtIn: Scope | undefined;
+  readonly #tree: { size: number };
   #children: Map<string, Scope> | undefined;
 
-  constructor(kind: SymbolKind = "package", name = "", file = "", parent?: Scope) {
-    this.kind = kind;
+  constructor(builtIn?: Scope, name = "", parent?: Scope) {
+    this.#builtIn = builtIn;
     this.name = name;
-    this.file = file;
     this.parent = parent;
+    this.#tree = parent ? parent.#tree : { size: 0 };
   }
 
-  declare(kind: SymbolKind, name: string, file: string, node?: Node): Scope {
-    this.#children ??= new Map();
-    const existing = this.#children.get(name);
-    if (existing?.kind === "package" && kind === "package") return existing;
-    if (existing) {
-      const where = existing.file === file ? "" : ` in "${existing.file}"`;
-      throw new SourceError(`"${existing.name.slice(1)}" is already defined${where}`, node);
-    }
-    const child = new Scope(kind, `${this.name}.${name}`, file, this);
+  /** Declares the types and extensions of a file in this root scope. They replace earlier ones with the same name. */
+  declareFile(file: SourceFile): void {
+    this.enter(file.tree.package).#declareMembers(file.tree, [], file);
+  }
+
+  /** Returns the scope of a package or declaration, and creates it if needed. */
+  enter(name: string | undefined, node?: Node): Scope {
+    let scope: Scope = this;
+    for (const part of name ? name.split(".") : []) scope = scope.#children?.get(part) ?? scope.#add(part, node);
+    return scope;
+  }
+
+  /** Finds a message or enum. */
+  findType(name: string): Scope | undefined {
+    return SCALARS.has(name) ? undefined : this.#find(name, (scope) => scope.message ?? scope.enum);
+  }
+
+  /** As {@link findType}, but throws if there is no such type. */
+  requireType(name: string, node: Node): Scope {
+    const found = this.findType(name);
+    if (!found) throw new SourceError(`unknown type "${name}"`, node);
+    return found;
+  }
+
+  findExtension(name: string): Scope | undefined {
+    return this.#find(name, (scope) => scope.extension);
+  }
+
+  /** Returns the types of the keys and values if this is the explicit form of a map's entries. */
+  asMap(): Pick<Field, "mapKey" | "type"> | undefined {
+    if (this.message?.fields.length !== 2 || !isMapEntry(this.message)) return undefined;
+    const [key, value] = ["key", "value"].map((name) => this.message!.fields.find((field) => field.name === name));
+    return key && value && { mapKey: key.type, type: value.type };
+  }
+
+  #add(part: string, node: Node | undefined): Scope {
+    const builtIn = this.#builtIn ? this.#builtIn.#children?.get(part) : undefined;
+    const child = new Scope(builtIn, `${this.name}.${part}`, this);
     if (child.name.length > MAX_NAME_LENGTH) {
-      throw new SourceError(`the full name of "${name}" is longer than ${MAX_NAME_LENGTH} characters`, node);
+      throw new SourceError(`the full name of "${part}" is longer than ${MAX_NAME_LENGTH} characters`, node);
     }
-    this.#children.set(name, child);
+    if (++this.#tree.size > MAX_SCOPES) throw new SourceError(`the schema has more than ${MAX_SCOPES} names`, node);
+    this.#children ??= new Map();
+    this.#children.set(part, child);
     return child;
   }
 
-  declarePackage(name: string | undefined, file: string): Scope {
-    return (name ? name.split(".") : []).reduce<Scope>((scope, part) => scope.declare("package", part, file), this);
+  #declareMembers(container: Container, fields: Field[], file: SourceFile): void {
+    const extensions = container.extends.flatMap((extend) => extend.fields);
+    for (const extension of extensions) {
+      const scope = this.enter(extension.name, extension);
+      scope.extension = extension;
+      scope.file ??= file;
+    }
+    for (const type of container.enums) {
+      Object.assign(this.enter(type.name, type), { file, enum: type, message: undefined });
+    }
+    const groups = [...fields, ...extensions].flatMap(({ group }) => group ?? []);
+    for (const message of [...groups, ...container.messages]) {
+      const scope = Object.assign(this.enter(message.name, message), { file, enum: undefined, message });
+      scope.#declareMembers(message, allFields(message), file);
+    }
   }
 
-  /** Declares the types of a file that is already compiled. */
-  declareFile(file: FileDescriptorProto): void {
-    const declareAll = (scope: Scope, messages: DescriptorProto[], enums: EnumDescriptorProto[]) => {
-      for (const { name, value } of enums) {
-        scope.declare("enum", name, file.name).enumValues = new Set(value.map((member) => member.name));
-      }
-      for (const message of messages) {
-        const inner = scope.declare("message", message.name, file.name);
-        inner.message = message;
-        declareAll(inner, message.nestedType, message.enumType);
-      }
+  /** Tries each enclosing scope, from the innermost one. */
+  #find(name: string, matches: (scope: Scope) => unknown): Scope | undefined {
+    const isAbsolute = name.startsWith(".");
+    const parts = name.slice(isAbsolute ? 1 : 0).split(".");
+    const descend = (start: Scope | undefined): Scope | undefined => {
+      let scope = start;
+      for (let index = 0; scope && index < parts.length; index++) scope = scope.#children?.get(parts[index]!);
+      return scope && matches(scope) ? scope : undefined;
     };
-    const scope = this.declarePackage(file.package, file.name);
-    declareAll(scope, file.messageType, file.enumType);
-    for (const { name } of file.extension) scope.declare("extension", name, file.name);
-  }
-
-  /** Finds a name as protoc does: the innermost scope that declares its first part must declare the rest. */
-  resolve(name: string, kinds: readonly SymbolKind[]): Scope | undefined {
-    const absolute = name.startsWith(".");
-    const [first, ...rest] = name.slice(absolute ? 1 : 0).split(".");
     for (let scope: Scope | undefined = this; scope; scope = scope.parent) {
-      let found = absolute && scope.parent ? undefined : scope.#children?.get(first!);
-      if (!found) continue;
-      if (rest.length > 0 ? found.kind === "member" || found.kind === "extension" : !kinds.includes(found.kind))
-        continue;
-      for (const part of rest) found = found ? found.#children?.get(part) : undefined;
-      return found && kinds.includes(found.kind) ? found : undefined;
+      const found = isAbsolute && scope.parent ? undefined : (descend(scope) ?? descend(scope.#builtIn));
+      if (found) return found;
     }
     return undefined;
   }

@@ -12,10 +12,10 @@ export interface Declaration extends Node {
 }
 
 /** A scalar as its literal (a string includes its quotes), a list, or a message in the text format. */
-export type Value = string | Value[] | { readonly entries: [name: string, value: Value][] };
+export type Value = string | Value[] | Map<string, Value>;
 
 export interface Option extends Node {
-  /** The parts of the name. The name of an extension is in parentheses. */
+  /** The parts of the name. The name of an extension is in parentheses. `default` and `json_name` count as options. */
   readonly path: string[];
   readonly value: Value;
 }
@@ -24,15 +24,15 @@ export interface Field extends Declaration {
   readonly label: "optional" | "required" | "repeated" | undefined;
   /** For a map, the type of its values. */
   readonly type: string;
-  readonly mapKey?: string;
-  readonly group?: Message;
+  readonly mapKey?: string | undefined;
+  readonly group?: Message | undefined;
   readonly number: number;
 }
 
-/** An inclusive range of field or enum numbers. */
+/** An inclusive range of field or enum numbers, or a single number. `max` is {@link MAX_FIELD_NUMBER}. */
 export interface Range {
   readonly from: number;
-  readonly to: number | "max";
+  readonly to?: number;
 }
 
 export interface Reserved extends Node {
@@ -87,8 +87,8 @@ export interface Import extends Node {
 }
 
 export interface File extends Container {
-  /** "2023" is an edition. A file without a syntax statement is proto2. */
-  syntax: "proto2" | "proto3" | "2023" | undefined;
+  /** A year is an edition. A file without a syntax statement is proto2. */
+  syntax: "proto2" | "proto3" | "2023" | "2024" | undefined;
   package: string | undefined;
   readonly imports: Import[];
   readonly services: Service[];
@@ -105,7 +105,20 @@ export class SourceError extends Error {
 }
 
 export const MAX_FIELD_NUMBER = 2 ** 29 - 1;
-export const MAX_ENUM_NUMBER = 2 ** 31 - 1;
+/** Maximum length of a number or a name, including a fully qualified one. */
+export const MAX_NAME_LENGTH = 1024;
+const MAX_ELEMENTS = 250_000;
+
+/** Counts the declarations, options and values of a schema and its references, which determine the memory it takes. */
+export class Budget {
+  #elements = 0;
+
+  spend(node?: Node): void {
+    if (++this.#elements > MAX_ELEMENTS) {
+      throw new SourceError(`the schema and its references have more than ${MAX_ELEMENTS} elements`, node);
+    }
+  }
+}
 
 export const SCALARS: ReadonlyMap<string, Type> = new Map(
   "double float int64 uint64 int32 fixed64 fixed32 bool string bytes uint32 sfixed32 sfixed64 sint32 sint64"
@@ -134,4 +147,29 @@ export function defaultJsonName(field: string): string {
 /** Returns the name of the message that protoc generates for the entries of a map field. */
 export function mapEntryName(field: string): string {
   return `${defaultJsonName(`_${field}`)}Entry`;
+}
+
+export function isEdition(syntax: File["syntax"]): boolean {
+  return syntax === "2023" || syntax === "2024";
+}
+
+/** Returns the fields of a message, including those in its oneofs. */
+export function allFields(message: Message): Field[] {
+  return [...message.fields, ...message.oneofs.flatMap((oneof) => oneof.fields)];
+}
+
+export function findOption({ options }: Declaration, name: string): Option | undefined {
+  return options.findLast(({ path }) => path.length === 1 && path[0] === name);
+}
+
+/** Whether the message is the explicit form of a map's entries, which is how serializers write a map. */
+export function isMapEntry(message: Message): boolean {
+  return findOption(message, "map_entry")?.value === "true";
+}
+
+export function sortBy<T>(items: readonly T[], key: (item: T) => string | number): T[] {
+  return items
+    .map((item) => ({ item, key: key(item) }))
+    .sort((a, b) => (a.key < b.key ? -1 : Number(a.key > b.key)))
+    .map(({ item }) => item);
 }

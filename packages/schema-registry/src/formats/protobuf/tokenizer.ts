@@ -1,14 +1,12 @@
 import { Buffer } from "node:buffer";
 import { LIMITS } from "../limits.ts";
 import { parseInteger, unquote } from "./literals.ts";
-import { SourceError } from "./syntax.ts";
-
-/** Maximum length of a number or a name, including a fully qualified one. */
-export const MAX_NAME_LENGTH = 1024;
+import { type Budget, MAX_NAME_LENGTH, SourceError } from "./syntax.ts";
 
 const SPACE = /\s+|\/\/[^\n]*/y;
-const TOKEN =
-  /[A-Za-z_]\w*|0[xX]\w*|\.?\d(?:[eE][+-]|[\w.])*|"[^"\\\n]*(?:\\.[^"\\\n]*)*"|'[^'\\\n]*(?:\\.[^'\\\n]*)*'|[^"']/y;
+/** As in Confluent, names and numbers are words, which can contain dots and hyphens anywhere. */
+const WORD = /-?[\d.]+[eE]\+\d+|[\w.-]+/y;
+const STRING_END = /["'\\]/g;
 
 /** Reads the tokens of a .proto file, one at a time. */
 export class Tokenizer {
@@ -17,10 +15,12 @@ export class Tokenizer {
   /** The offset of the current token. */
   at = 0;
   readonly #text: string;
+  readonly #budget: Budget;
   #depth = 0;
 
-  constructor(text: string) {
+  constructor(text: string, budget: Budget) {
     this.#text = text;
+    this.#budget = budget;
     this.next();
   }
 
@@ -29,26 +29,18 @@ export class Tokenizer {
     const previous = this.token;
     this.at += previous.length;
     this.#skipSpace();
-    TOKEN.lastIndex = this.at;
-    this.token = TOKEN.exec(this.#text)?.[0] ?? "";
-    if (this.token === "" && this.at < this.#text.length) throw new SourceError("unterminated string", this);
-    if (!this.isString()) this.#checkLength(this.token);
+    WORD.lastIndex = this.at;
+    this.token = WORD.exec(this.#text)?.[0] ?? this.#text.charAt(this.at);
+    this.#checkLength(this.token);
+    if (this.isString()) this.token = this.#text.slice(this.at, this.#endOfString());
     return previous;
-  }
-
-  /** Returns the token after the current one. */
-  peek(): string {
-    const { at, token } = this;
-    this.next();
-    const following = this.token;
-    this.at = at;
-    this.token = token;
-    return following;
   }
 
   /** Consumes the current token if it is one of `tokens`, and returns it. */
   accept<T extends string>(...tokens: T[]): T | undefined {
-    return tokens.includes(this.token as T) ? (this.next() as T) : undefined;
+    const found = tokens.find((token) => token === this.token);
+    if (found) this.next();
+    return found;
   }
 
   expect(token: string): void {
@@ -67,50 +59,83 @@ export class Tokenizer {
   /** Reads and concatenates adjacent string literals. */
   string(): Buffer {
     if (!this.isString()) throw this.unexpected("a string");
-    const parts: Buffer[] = [];
-    for (; this.isString(); this.next()) parts.push(unquote(this.token, this));
+    const parts = [unquote(this.token, this)];
+    for (this.next(); this.isString(); this.next()) {
+      this.count();
+      parts.push(unquote(this.token, this));
+    }
     return Buffer.concat(parts);
   }
 
-  identifier(expected = "a name"): string {
-    if (!/^[A-Za-z_]/.test(this.token)) throw this.unexpected(expected);
+  word(expected = "a name"): string {
+    if (!/^[\w.-]/.test(this.token)) throw this.unexpected(expected);
     return this.next();
   }
 
-  /** Reads a dotted name, which may start with a dot. */
+  /** Reads a dotted name, which can have white space around its dots. */
   typeName(): string {
-    let name = (this.accept(".") ?? "") + this.identifier("a type name");
-    while (this.accept(".")) {
-      name += `.${this.identifier()}`;
+    let name = this.word("a type name");
+    while ((name.endsWith(".") && /^\w/.test(this.token)) || this.token.startsWith(".")) {
+      name += this.next();
       this.#checkLength(name);
     }
     return name;
   }
 
-  integer(): number {
-    const sign = this.accept("-") ?? "";
-    const value = parseInteger(sign + this.token);
-    if (value === undefined) throw this.unexpected("an integer");
-    this.next();
-    return Number(value);
+  /** Reads a word, and joins it with a sign that is a token of its own. */
+  signedWord(expected: string): string {
+    return (this.accept("-", "+") === "-" ? "-" : "") + this.word(expected);
   }
 
-  /** Calls `read` until the token `close`, which it consumes. */
+  integer(): number {
+    const { at } = this;
+    const word = this.signedWord("an integer");
+    const value = Number(parseInteger(word));
+    if (value !== (value | 0)) throw new SourceError(`expected a 32-bit integer but found "${word}"`, { at });
+    return value;
+  }
+
+  /** Counts one element against the limit. */
+  count(): void {
+    this.#budget.spend(this);
+  }
+
+  /** Calls `read` for each element until the token `close`, which it consumes. */
   until(close: string, read: () => void): void {
+    this.nested(() => {
+      while (!this.accept(close)) {
+        if (this.token === "") throw this.unexpected(`"${close}"`);
+        if (close === "}" && this.accept(";")) continue;
+        this.count();
+        read();
+      }
+    });
+  }
+
+  /** Calls `read` one level deeper. */
+  nested<T>(read: () => T): T {
     if (++this.#depth > LIMITS.depth) {
       throw new SourceError(`the schema is nested more than ${LIMITS.depth} levels deep`, this);
     }
-    while (!this.accept(close)) {
-      if (this.token === "") throw this.unexpected(`"${close}"`);
-      read();
-    }
+    const result = read();
     this.#depth--;
+    return result;
   }
 
   #checkLength(name: string): void {
     if (name.length > MAX_NAME_LENGTH) {
       throw new SourceError(`a name or number is longer than ${MAX_NAME_LENGTH} characters`, this);
     }
+  }
+
+  #endOfString(): number {
+    STRING_END.lastIndex = this.at + 1;
+    while (STRING_END.test(this.#text)) {
+      const character = this.#text[STRING_END.lastIndex - 1];
+      if (character === this.token) return STRING_END.lastIndex;
+      if (character === "\\") STRING_END.lastIndex++;
+    }
+    throw new SourceError("unterminated string", this);
   }
 
   #skipSpace(): void {

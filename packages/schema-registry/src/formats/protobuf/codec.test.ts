@@ -1,0 +1,60 @@
+import { Buffer } from "node:buffer";
+import { expect, test } from "vitest";
+import { parseProtobuf } from "./index.ts";
+
+const parse = (text: string) => parseProtobuf({ text, references: [] });
+const hex = (text: string) => Buffer.from(text, "hex");
+
+const schema = parse(`syntax = "proto3"; package p;
+  message M {
+    map<int32, string> map = 1;
+    google.protobuf.Any any = 2;
+    google.protobuf.Timestamp at = 3;
+    google.protobuf.Value value = 4;
+    google.protobuf.UInt64Value count = 5;
+    repeated sint32 list = 6;
+  }`);
+
+// The bytes are those of Confluent's Java serializer.
+test.each([
+  ['{"map":{"10":"a","2":"","0":"b"}}', "0a05080a1201610a04080212000a050800120162"],
+  ['{"any":{"list":[-1],"@type":"t/p.M"}}', "120c0a05742f702e4d1203320101"],
+  ['{"any":{"value":"CgFh","@type":"t/q.X"}}', "120c0a05742f712e5812030a0161"],
+  [
+    '{"any":{"value":"1s","@type":"t/google.protobuf.Duration"}}',
+    "12200a1a742f676f6f676c652e70726f746f6275662e4475726174696f6e12020801",
+  ],
+  ['{"at":"1969-12-31T23:59:59.500Z"}', "1a1108ffffffffffffffffff011080cab5ee01"],
+  ['{"value":{"2":null,"1":[]}}', "22142a120a070a0132120208000a070a013112023200"],
+  ['{"count":"0"}', "2a00"],
+])("encodes and decodes %s", (json, bytes) => {
+  expect(Buffer.from(schema.encode(json)).toString("hex")).toBe(`00${bytes}`);
+  expect(schema.decode(hex(`00${bytes}`))).toBe(json);
+});
+
+test.each([
+  ['{"any":{"@type":"t/q.X","n":1}}', "the schema lacks its type"],
+  ['{"map":{"1":"a","01":"b"}}', "distinct int32 keys"],
+  ['{"list":[2147483648]}', "p.M.list: expected a value of the type sint32"],
+  ['{"at":"yesterday"}', "p.M.at: expected a google.protobuf.Timestamp"],
+  ['{"other":1}', 'has no field "other"'],
+])("rejects %s", (json, message) => {
+  expect(() => schema.encode(json)).toThrow(message);
+});
+
+test("merges the occurrences of a message, and keeps the last field of a oneof", () => {
+  const merged = parse('syntax = "proto3"; message M { M m = 1; oneof o { int32 a = 2; int32 b = 3; } bool c = 4; }');
+  expect(merged.decode(hex("000a0220010a0410011800"))).toBe('{"m":{"b":0,"c":true}}');
+});
+
+test("reads a group whether the schema declares it as a group or, as the Java serializer does, as a message", () => {
+  const group = parse("message M { optional group G = 16 { optional int32 n = 1; } }");
+  const message = parse("message M { optional G g = 16; message G { optional int32 n = 1; } }");
+  const payload = group.encode('{"g":{"n":1}}');
+  expect(payload).toEqual(hex("00830108018401"));
+  expect([group.decode(payload), message.decode(payload)]).toEqual(['{"g":{"n":1}}', '{"g":{"n":1}}']);
+});
+
+test("selects the messages of the file that a schema only imports publicly", () => {
+  expect(parse('import public "google/type/date.proto";').decode(hex("000801"))).toBe('{"year":1}');
+});

@@ -1,0 +1,88 @@
+/** Converts scalar values between the wire format and JSON, in which 64-bit integers are strings. */
+import { Buffer } from "node:buffer";
+import { type DescEnum, ScalarType } from "@bufbuild/protobuf";
+import { type BinaryReader, type BinaryWriter, base64Decode, WireType } from "@bufbuild/protobuf/wire";
+import { type Json, JsonNumber } from "../json-text.ts";
+import { normalizeNumber } from "./literals.ts";
+import { NULL_VALUE } from "./well-known.ts";
+
+export type Scalar = string | number | bigint | boolean | Uint8Array;
+
+/** The methods of the reader and the writer are named after the types. */
+type Method = Lowercase<keyof typeof ScalarType>;
+
+function methodOf(type: ScalarType): Method {
+  return ScalarType[type].toLowerCase() as Method;
+}
+
+export function wireTypeOf(type: ScalarType): WireType {
+  if (type === ScalarType.STRING || type === ScalarType.BYTES) return WireType.LengthDelimited;
+  if (type === ScalarType.FLOAT || type === ScalarType.FIXED32 || type === ScalarType.SFIXED32) return WireType.Bit32;
+  if (type === ScalarType.DOUBLE || type === ScalarType.FIXED64 || type === ScalarType.SFIXED64) return WireType.Bit64;
+  return WireType.Varint;
+}
+
+export function readScalar(reader: BinaryReader, type: ScalarType, isStrictUtf8: boolean): Scalar {
+  return type === ScalarType.STRING ? reader.string(isStrictUtf8) : reader[methodOf(type)]();
+}
+
+export function writeScalar(writer: BinaryWriter, type: ScalarType, value: Scalar): void {
+  writer[methodOf(type)](value as never);
+}
+
+/** Whether a field without presence omits the value. Negative zero is not omitted. */
+export function isZero(value: Scalar): boolean {
+  return value instanceof Uint8Array ? value.length === 0 : typeof value === "number" ? Object.is(value, 0) : !value;
+}
+
+export function printScalar(value: Scalar): string {
+  if (value instanceof Uint8Array) return `"${Buffer.from(value).toString("base64")}"`;
+  if (typeof value === "bigint" || (typeof value === "number" && !Number.isFinite(value))) return `"${value}"`;
+  return Object.is(value, -0) ? "-0.0" : JSON.stringify(value);
+}
+
+export function printEnum(type: DescEnum, number: number): string {
+  return type.typeName === NULL_VALUE ? "null" : JSON.stringify(type.value[number]?.jsonName ?? number);
+}
+
+/** Returns `undefined` if the JSON is not a value of the type. */
+export function parseScalar(type: ScalarType, json: Json): Scalar | undefined {
+  const text = json instanceof JsonNumber ? json.text : json;
+  if (type === ScalarType.BOOL)
+    return json === true || json === "true" || (json === false || json === "false" ? false : undefined);
+  if (type === ScalarType.STRING) return typeof json === "string" && !/\p{Surrogate}/u.test(json) ? json : undefined;
+  if (type === ScalarType.BYTES) return typeof json === "string" ? parseBase64(json) : undefined;
+  if (typeof text !== "string") return undefined;
+  if (type === ScalarType.FLOAT || type === ScalarType.DOUBLE) {
+    if (/^(NaN|-?Infinity)$/.test(text)) return Number(text);
+    const value = type === ScalarType.FLOAT ? Math.fround(Number(text)) : Number(text);
+    return Number.isFinite(value) && /^\S+$/.test(text) ? value : undefined;
+  }
+  const digits = text.length > 100 ? "" : normalizeNumber(text.replace(/^\+?(-?)0*(?=\d)/, "$1"));
+  if (!/^-?\d+$/.test(digits)) return undefined;
+  const name = ScalarType[type];
+  const bits = name.endsWith("64") ? 64 : 32;
+  const value = BigInt(digits);
+  if (value !== (/^[UF]/.test(name) ? BigInt.asUintN(bits, value) : BigInt.asIntN(bits, value))) return undefined;
+  return bits === 64 ? value : Number(value);
+}
+
+const numbersByName = new WeakMap<DescEnum, Map<string, number>>();
+
+/** Returns `undefined` if the JSON is not a value of the enum. */
+export function parseEnum(type: DescEnum, json: Json): number | undefined {
+  if (json === null) return type.typeName === NULL_VALUE ? 0 : undefined;
+  if (!numbersByName.has(type)) numbersByName.set(type, new Map(type.values.map((v) => [v.name, v.number])));
+  const named = typeof json === "string" ? numbersByName.get(type)!.get(json) : undefined;
+  const number = named ?? (parseScalar(ScalarType.INT32, json) as number | undefined);
+  return number !== undefined && (type.open || type.value[number]) ? number : undefined;
+}
+
+/** Accepts the standard and the URL-safe alphabet, with or without padding. */
+export function parseBase64(text: string): Uint8Array | undefined {
+  try {
+    return base64Decode(text);
+  } catch {
+    return undefined;
+  }
+}
