@@ -27,7 +27,7 @@ export interface Outcome {
   /** The name of each listed difference that occurred. */
   readonly listed: string[];
   unlisted?: Observation;
-  /** Whether another client's subject shared an id, which makes the responses incomparable. */
+  /** Whether Confluent used an id from outside the sequence, which makes the responses incomparable. */
   isDisturbed?: boolean;
 }
 
@@ -56,7 +56,7 @@ export class Comparison {
   }
 
   async run(seed: number, generateFamily: (random: Random) => Family): Promise<Outcome> {
-    const { local, chronik, confluent, differences, isShared, topic } = this.#setup;
+    const { local, chronik, confluent, differences, topic } = this.#setup;
     const random = new SeededRandom(new SeededRandom(seed).seed());
     const prefix = `${this.#run}-${seed}-`;
     const seen = { ids: [] as number[], guids: [] as string[] };
@@ -81,7 +81,7 @@ export class Comparison {
         const observation = observe(request, outcome.history.at(-2)?.request, ours, theirs, records);
         const difference = differences.find((candidate) => candidate.explains(observation));
         if (difference) outcome.listed.push(difference.name);
-        else if (isShared && (await this.#sharesIds(ids, prefix))) outcome.isDisturbed = true;
+        else if (await this.#sharesIds(ids, prefix)) outcome.isDisturbed = true;
         else outcome.unlisted = observation;
         // After a write with different results, the registries no longer hold the same state.
         const isChanged = (await log.read(0)).records.length > records.length;
@@ -95,8 +95,10 @@ export class Comparison {
     return outcome;
   }
 
+  /** If an import has replaced a version, Confluent keeps that version's id for its schema even after the cleanup. */
   async #sharesIds(ids: IdMapping, prefix: string): Promise<boolean> {
-    for (const id of ids.confluentIds) {
+    if (ids.confluentIds.some((id) => id <= this.#highestId)) return true;
+    for (const id of this.#setup.isShared ? ids.confluentIds : []) {
       const { body } = await this.#setup.confluent({ method: "GET", path: `/schemas/ids/${id}/subjects?deleted=true` });
       if (Array.isArray(body) && body.some((subject: string) => !subject.startsWith(prefix))) return true;
     }

@@ -47,11 +47,12 @@ export const API_DIFFERENCES: readonly Difference[] = [
   },
   {
     name: "Rule sets are stored and returned, but not validated or run",
-    explains: ({ route, body, chronik, confluent }) =>
-      (route === REGISTER || route.startsWith("PUT /config")) &&
-      [body?.ruleSet, body?.defaultRuleSet, body?.overrideRuleSet].some(Boolean) &&
+    explains({ route, body, chronik, confluent }) {
+      if (![body?.ruleSet, body?.defaultRuleSet, body?.overrideRuleSet].some(Boolean)) return false;
+      if (confluent.status === 400) return JSON.stringify(confluent.body).includes("RuleKind");
       // Confluent's community edition drops the rules, so it may find a version where Chronik checks a new one.
-      (confluent.status === 200 || (confluent.status === 400 && chronik.status !== 400) || hasRules(chronik)),
+      return hasRules(chronik) || (route === REGISTER && confluent.status === 200 && chronik.status !== 200);
+    },
   },
   {
     name: "A subject inherits the global compatibility level",
@@ -174,6 +175,11 @@ export const API_DIFFERENCES: readonly Difference[] = [
     name: "An alias can stand for any subject",
     explains: ({ path, subject, confluent }) =>
       !!subject?.includes("/") && !path.includes("%2F") && [404, 405].includes(codeOf(confluent)!),
+  },
+  {
+    name: "A control character in a subject is rejected with 42208",
+    explains: ({ path, chronik, confluent }) =>
+      path.includes("%01") && codeOf(chronik) === 42208 && confluent.status === 400,
   },
   {
     name: "An unknown `compatibilityPolicy` is rejected",

@@ -26,7 +26,7 @@ export class IdMapping {
     const id = request.body?.id;
     if (typeof id !== "number" || id < 1 || id >= UNKNOWN_ID) return { ...request, path };
     // The gap makes it unlikely that another client takes the id first.
-    if (!this.#toConfluent.has(id)) this.#pair(id, this.highest + randomInt(100, 1000));
+    if (!this.#toConfluent.has(id)) this.#pair(id, Math.max(this.highest, ...this.confluentIds) + randomInt(100, 1000));
     return { ...request, path, body: { ...request.body, id: this.#toConfluent.get(id) } };
   }
 
@@ -52,6 +52,5 @@ export class IdMapping {
   #pair(ours: number, theirs: number): void {
     this.#toConfluent.set(ours, theirs);
     this.#toChronik.set(theirs, ours);
-    this.highest = Math.max(this.highest, theirs);
   }
 }

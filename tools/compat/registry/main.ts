@@ -108,7 +108,8 @@ try {
 
 console.log(`\n${total.sequences} sequences, ${total.requests} requests\n\nListed differences:`);
 for (const [name, count] of counts) console.log(`${String(count).padStart(7)}  ${name}`);
-if (total.disturbed > 0) console.log(`\n${total.disturbed} sequences ended early at an id of another client`);
+if (total.disturbed > 0)
+  console.log(`\n${total.disturbed} sequences ended early at an id that Confluent had from elsewhere`);
 console.log(`\nUnlisted differences: ${failedSeeds.length}`);
 if (failedSeeds.length > 0) console.log(`Seeds: ${failedSeeds.slice(0, 50).join(" ")}`);
 if (failedSeeds.length > 0 || isInterrupted) process.exitCode = 1;

@@ -105,17 +105,16 @@ export function unqualify(name: string): string {
 
 export function readSubject(name: string): string {
   const subject = unqualify(name);
-  if (subject === "") throw new RegistryError("invalidSubject", "Invalid subject: the name is empty");
-  return subject;
+  if (subject !== "" && !/\p{Cc}/u.test(subject)) return subject;
+  throw new RegistryError("invalidSubject", "Invalid subject: the name is empty or has a control character");
 }
 
 /** Checks the name of a subject before it is stored. One that is already in use is valid. */
 export function requireValidSubject(state: RegistryState, subject: string | null): void {
   if (subject === null || state.hasVersions(subject, true)) return;
-  if (subject.length <= MAX_SUBJECT_LENGTH && !/\p{Cc}|^__(GLOBAL|EMPTY)$/u.test(subject)) return;
+  if (subject.length <= MAX_SUBJECT_LENGTH && subject !== "__GLOBAL" && subject !== "__EMPTY") return;
   throw new RegistryError(
     "invalidSubject",
-    `Invalid subject: a subject has at most ${MAX_SUBJECT_LENGTH} characters and no control characters, ` +
-      "and is not __GLOBAL or __EMPTY",
+    `Invalid subject: a subject has at most ${MAX_SUBJECT_LENGTH} characters, and is not __GLOBAL or __EMPTY`,
   );
 }

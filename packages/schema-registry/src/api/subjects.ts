@@ -23,11 +23,11 @@ export async function listSubjects(call: Call): Promise<string[]> {
 }
 
 export function listVersions(call: Call): number[] {
+  const all = call.state.versions(call.subject!, true);
+  const isSigned = call.flag("deletedAsNegative");
+  const versions = call.page(isSigned ? all : filterDeleted(call, all));
   requireSubject(call.state, call.subject!, call.flag("deleted") || call.flag("deletedOnly"));
-  const versions = call.state.versions(call.subject!, true);
-  if (call.flag("deletedAsNegative"))
-    return call.page(versions).map(({ version, deleted }) => (deleted ? -version : version));
-  return call.page(filterDeleted(call, versions)).map(({ version }) => version);
+  return versions.map(({ version, deleted }) => (isSigned && deleted ? -version : version));
 }
 
 export function getVersion(call: Call): Fields {
