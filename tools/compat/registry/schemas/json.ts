@@ -1,5 +1,8 @@
 /** Generates related JSON Schemas: a random schema, and copies in which a few keywords are changed. */
-import type { Family, ListedDifference, Member, Random } from "./family.ts";
+import type { Family, Member, Random } from "./family.ts";
+import { DERIVED_SCHEMAS } from "./json-serializers.ts";
+
+export { listedDifferences } from "./json-differences.ts";
 
 type Keywords = Record<string, unknown>;
 
@@ -72,6 +75,10 @@ const UNUSUAL = [
   '{"$ref":"#"}',
   '{"$ref":"#/definitions/missing"}',
   '{"$ref":"missing.json"}',
+  '{"$ref":"#a","definitions":{"a":{"$id":"#a","type":"string"}}}',
+  '{"$schema":"https://json-schema.org/draft/2020-12/schema","$ref":"#a","$defs":{"a":{"$anchor":"a","type":"string"}}}',
+  '{"$ref":"#/definitions/List<a>","definitions":{"List<a>":{"type":"array"}}}',
+  '{"$ref":"#/definitions/List%3Ca%3E","definitions":{"List<a>":{"type":"array"}}}',
   '{"definitions":{"unused":{"type":"text","$ref":"#/missing"}}}',
   '{"$ref":"#/$defs/a","definitions":{"a":{"type":"string"}}}',
   '{"$schema":"urn:custom","type":"string"}',
@@ -90,6 +97,7 @@ class Generator {
   #dialect: string | undefined;
   /** What a `$ref` may name. */
   #targets: string[] = [];
+  #documents = 0;
 
   constructor(random: Random) {
     this.#random = random;
@@ -99,23 +107,36 @@ class Generator {
   family(): Family {
     const dependencies: (Member & { name: string })[] = [];
     if (this.#chance(0.25)) {
+      const references: number[] = [];
+      if (this.#chance(0.3)) {
+        references.push(0);
+        dependencies.push({ name: "base.json", schema: JSON.stringify(this.#document()), references: [] });
+        this.#targets = ["base.json"];
+      }
       const shared = this.#document();
       for (const version of [shared, this.#evolve(shared)]) {
-        dependencies.push({ name: "shared.json", schema: JSON.stringify(version), references: [] });
+        dependencies.push({ name: "shared.json", schema: JSON.stringify(version), references });
       }
-      this.#targets = ["shared.json"];
+      this.#targets = [
+        "shared.json",
+        ...this.#targets.filter((target) => target.startsWith("#/")).map((target) => `shared.json${target}`),
+      ];
     }
-    const versions = [this.#document()];
+    const versions = [this.#chance(0.15) ? this.#pick(DERIVED_SCHEMAS) : this.#document()];
     while (versions.length < 6) versions.push(this.#evolve(this.#pick(versions)));
     const texts = versions.map((version) => JSON.stringify(version));
     texts.push(this.#respell(this.#pick(versions)), JSON.stringify(this.#corrupt(this.#pick(versions))));
     if (this.#chance(0.5)) texts.push(this.#pick(UNUSUAL));
-    const schemas = texts.map((schema) => ({ schema, references: dependencies.length > 0 ? [this.#below(2)] : [] }));
+    const schemas = texts.map((schema) => ({
+      schema,
+      references: dependencies.length > 0 ? [dependencies.length - 1 - this.#below(2)] : [],
+    }));
     return { schemaType: "JSON", dependencies, schemas };
   }
 
   #document(): Keywords {
     const document: Keywords = { $schema: this.#dialect };
+    if (this.#chance(0.1)) document.$id = `app://shop/${this.#documents++}.json`;
     if (this.#chance(0.4)) {
       const keyword = this.#pick(["definitions", "$defs"]);
       this.#targets.push(`#/${keyword}/A`, `#/${keyword}/B`);
@@ -164,6 +185,7 @@ class Generator {
     if (keyword === "prefixItems" || COMBINATIONS.includes(keyword)) return list();
     const generators: Record<string, () => unknown> = {
       type: () => (this.#chance(0.7) ? this.#pick(TYPES) : this.#some(TYPES, 1, 3)),
+      $ref: () => this.#pick(this.#targets.length > 0 ? this.#targets : ["#"]),
       multipleOf: () => this.#pick([1, 2, 3, 4, 6, 2.5, 0.5]),
       pattern: () => this.#pick(PATTERNS),
       format: () => this.#pick(["date-time", "email", "int32"]),
@@ -280,5 +302,3 @@ function subschemasOf(schema: unknown): Keywords[] {
     .map(([keyword, value]) => (SCHEMA_MAPS.includes(keyword) && isKeywords(value) ? Object.values(value) : value));
   return [schema, ...subschemasOf(children)];
 }
-
-export const listedDifferences: readonly ListedDifference[] = [];
