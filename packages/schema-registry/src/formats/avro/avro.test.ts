@@ -123,6 +123,12 @@ describe("parsing", () => {
     expect(parseStored(["E", "List"], references).text).toBe('["E","List"]');
   });
 
+  test("does not visit the aliases of a type again for each repeated definition", () => {
+    const aliases = Array.from({ length: 20_000 }, (_, n) => `a${n}`);
+    const fields = Object.fromEntries(aliases.slice(0, 5000).map((name) => [name, enumOf([])]));
+    expect(parse(record("R", { first: enumOf([], { aliases }), ...fields })).name).toBe("R");
+  });
+
   test("enforces the limits", () => {
     const aliases = Array.from({ length: 40_000 }, () => "a");
     expect(() => parse(enumOf([], { namespace: "n".repeat(1000), aliases }))).toThrow("characters in total");

@@ -116,7 +116,7 @@ function print(root: AvroType, { form, defines, defaultOf = (field) => field.def
       ["doc", bare || (form === "normalized" && type.doc === "") ? undefined : type.doc],
       ...bodyOf(type, depth),
       ...propertiesOf(type, depth),
-      aliasesOf(typeAliases(type)),
+      aliasesOf(bare ? [] : typeAliases(type)),
     ]);
 
   const bodyOf = (type: NamedType, depth: number): Member[] => {
@@ -138,15 +138,14 @@ function print(root: AvroType, { form, defines, defaultOf = (field) => field.def
       ["doc", bare ? undefined : field.doc],
       ["default", value === undefined ? undefined : valueJson(value, depth + 1)],
       ["order", field.order === "ascending" ? undefined : field.order],
-      aliasesOf(sorted ? field.aliases.toSorted() : field.aliases),
+      aliasesOf(bare ? [] : fieldAliases(field)),
       ...membersOf(field.properties, depth),
     ]);
   };
 
-  const aliasesOf = (aliases: readonly string[]): Member => [
-    "aliases",
-    bare || aliases.length === 0 ? undefined : aliases,
-  ];
+  const aliasesOf = (aliases: readonly string[]): Member => ["aliases", aliases.length === 0 ? undefined : aliases];
+
+  const fieldAliases = ({ aliases }: Field): readonly string[] => (sorted ? aliases.toSorted() : aliases);
 
   const typeAliases = ({ aliases, namespace }: NamedType): string[] => {
     const keyOf = (alias: Name): string =>
