@@ -262,6 +262,15 @@ export interface SubjectDirectory {
    * @param id A schema id, or a GUID in lowercase with hyphens.
    */
   hasSchema(subject: string, id: number | string, done: (result: boolean | Error) => void): void;
+  /**
+   * Appends records that a client has produced to `_schemas`. Calls `done` once, asynchronously: with null when they are
+   * committed, with the reason if they are not allowed, or with an error. Default: they are appended like any others.
+   */
+  addRecords?(
+    records: readonly { readonly key: Uint8Array | null; readonly value: Uint8Array | null }[],
+    origin: Pick<RequestOrigin, "principal" | "clientHost">,
+    done: (result: string | null | Error) => void,
+  ): void;
 }
 
 /** Recompresses batches on worker threads, for topics that set `compression.type`. */

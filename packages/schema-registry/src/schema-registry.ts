@@ -7,11 +7,13 @@ import { describeRequest, findRoute, ROUTES } from "./api/routes.ts";
 import { RegistryError } from "./errors.ts";
 import { InvalidSchemaError } from "./formats/format.ts";
 import { SchemaTaskRunner } from "./formats/tasks.ts";
-import type { Auditor, Authorizer, Operation, Permissions, SchemaLog } from "./ports.ts";
+import type { Auditor, Authorizer, LogRecord, Operation, Permissions, SchemaLog } from "./ports.ts";
+import { findConflict } from "./state/additions.ts";
 import { describeChanges } from "./state/changes.ts";
 import { invalidSchema } from "./state/model.ts";
+import type { RegistryState } from "./state/registry-state.ts";
 import type { RunTask } from "./state/schema-parser.ts";
-import { Store } from "./state/store.ts";
+import { type Decision, Store } from "./state/store.ts";
 
 export interface SchemaRegistryOptions {
   readonly log: SchemaLog;
@@ -76,6 +78,20 @@ export class SchemaRegistry {
     await this.#store.catchUp();
     const versions = this.#store.state.versions(subject, false);
     return versions.some(({ id, guid }) => ("id" in schema ? id === schema.id : guid === schema.guid.toLowerCase()));
+  }
+
+  /**
+   * Appends records of another registry's log if they only add versions, with new ids or the ids that their schemas
+   * already have. Resolves to null, or to the reason why nothing was appended. Rejects if the log is unavailable.
+   */
+  async addRecords(records: readonly LogRecord[], auditor?: Auditor): Promise<string | null> {
+    await this.#store.catchUp();
+    const decide = (state: RegistryState): Decision<string | null> => {
+      const conflict = findConflict(state, records);
+      return { records: conflict === null ? records : [], result: conflict };
+    };
+    const onAppend = auditor && (() => auditor.onWrite("Produce", describeChanges(records)));
+    return this.#store.withIdsRecorded(() => this.#store.write(decide, onAppend));
   }
 
   /** Stops using the log. Requests that still need it fail with a retriable error. */

@@ -21,6 +21,6 @@ function settled<Result>(start: (done: (result: Result | Error) => void) => void
 }
 
 /** A message to another thread would otherwise carry the whole buffer of which the bytes are a view. */
-function copy(bytes: Uint8Array | null): Uint8Array | null {
+export function copy(bytes: Uint8Array | null): Uint8Array | null {
   return bytes && new Uint8Array(bytes);
 }

@@ -3,7 +3,7 @@
 import type { SecureContextOptions } from "node:tls";
 import type { LogFields } from "@chronik/broker";
 import type { Address } from "@chronik/common";
-import type { Operation, SchemaLog, WriteOutcome } from "@chronik/schema-registry";
+import type { LogRecord, Operation, SchemaLog, WriteOutcome } from "@chronik/schema-registry";
 import type { RegistryRequest, RegistryResponse } from "@chronik/schema-registry/serde";
 import type { RegistryCounts } from "../telemetry/registry-metrics.ts";
 
@@ -64,6 +64,7 @@ export interface RegistryCalls {
   changeTls(tls: RegistryTls): void;
   /** Whether the subject has a live version of the schema. */
   hasSchema(subject: string, schema: SchemaIdentifier): Promise<boolean>;
+  addRecords(records: readonly LogRecord[], client: Client): Promise<string | null>;
   request(request: RegistryRequest, caller: Caller): Promise<RegistryResponse>;
   counts(): RegistryCounts;
   /** Closes the listener. Resolves after the responses to the requests in flight. */

@@ -9,7 +9,7 @@ import { type HeldPort, probeAddress } from "../adapters/held-port.ts";
 import { listenError } from "../adapters/tcp-servers.ts";
 import { REGISTRY_LISTENER, REGISTRY_SETTING, type SchemaRegistryConfig } from "../config/schema-registry.ts";
 import type { RegistryCounts } from "../telemetry/registry-metrics.ts";
-import { brokerLog } from "./broker-log.ts";
+import { brokerLog, copy } from "./broker-log.ts";
 import type { Caller, ClientCredentials, NodeCalls, RegistryTls } from "./calls.ts";
 import { findTrustWarning, registryTlsOf } from "./listener-trust.ts";
 import { RegistryAudit } from "./registry-audit.ts";
@@ -128,6 +128,14 @@ export class NodeRegistry implements SubjectDirectory {
   hasSchema(subject: string, id: number | string, done: (result: boolean | Error) => void): void {
     const schema = typeof id === "number" ? { id } : { guid: id };
     this.#thread.then(({ channel }) => channel.call("hasSchema", subject, schema)).then(done, done);
+  }
+
+  addRecords(
+    ...[records, { principal, clientHost }, done]: Parameters<Required<SubjectDirectory>["addRecords"]>
+  ): void {
+    const copies = records.map(({ key, value }) => ({ key: copy(key), value: copy(value) }));
+    const client = { principal, host: clientHost };
+    this.#thread.then(({ channel }) => channel.call("addRecords", copies, client)).then(done, done);
   }
 
   /** Sends a request to the REST API without the network. Rejects if the registry's thread is not running. */

@@ -50,17 +50,21 @@ export class RequestGuards {
       client = { principal, host: caller.host };
       return { filter: (operation, subjects) => this.#filter(client, operation, subjects, response) };
     };
-    const auditor: Auditor = {
+    const auditor = this.auditorOf(() => client);
+    return { authorizer: controlsAccess ? { challenge, authenticate } : undefined, auditor };
+  }
+
+  auditorOf(client: () => Client): Auditor {
+    return {
       onWrite: (request, changes) => {
         // Never dropped. The registry makes one write at a time.
         const id = this.#nextWriteId++;
-        void this.#node.call("beginWrite", id, { ...client, request }, changes);
+        void this.#node.call("beginWrite", id, { ...client(), request }, changes);
         return (outcome) => void this.#node.call("endWrite", id, outcome);
       },
       onDenied: (request, reason) =>
-        this.#sendLine(() => this.#node.call("logDenial", { ...client, request }, short(reason))),
+        this.#sendLine(() => this.#node.call("logDenial", { ...client(), request }, short(reason))),
     };
-    return { authorizer: controlsAccess ? { challenge, authenticate } : undefined, auditor };
   }
 
   /** Logs a line, unless it is frequent. */

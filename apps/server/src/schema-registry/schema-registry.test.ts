@@ -54,14 +54,18 @@ async function startMember(configs: ConfigValues, protocol: string) {
 }
 
 describe("the option schemaRegistry", () => {
-  it("uses a topic _schemas that a client has created, and closes it to producers with its first write", async () => {
+  it("uses a topic _schemas that a client has created, and then lets producers only add schemas", async () => {
     const kafka = await closing(startNode({ memory: true, schemaRegistry: true, topics: ["_schemas"] }));
-    const key = { keytype: "SCHEMA", subject: "copied", version: 1, magic: 1 };
-    const copy = (id: number) =>
-      kafka.produce("_schemas", [{ key: JSON.stringify(key), value: JSON.stringify({ ...key, id, schema: '"int"' }) }]);
-    await copy(7);
+    const copy = (subject: string, id: number) => {
+      const key = { keytype: "SCHEMA", subject, version: 1, magic: 1 };
+      const value = JSON.stringify({ ...key, id, schema: '"int"' });
+      return kafka.produce("_schemas", [{ key: JSON.stringify(key), value }]);
+    };
+    await copy("first", 7);
     expect((await send(kafka.schemaRegistryUrl + VERSIONS, { body: STRING })).json).toMatchObject({ id: 8 });
-    await expect(copy(8)).rejects.toThrow(/only the schema registry writes to _schemas|POLICY_VIOLATION/);
+    await expect(copy("second", 8)).rejects.toThrow("record 0 has the id 8");
+    await copy("second", 9);
+    expect((await send(`${kafka.schemaRegistryUrl}/schemas/ids/9/subjects`)).json).toEqual(["second"]);
   });
 
   it("keeps the schemas and the URL across a restart, and copies them to a fork", async () => {

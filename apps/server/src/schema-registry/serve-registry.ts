@@ -6,12 +6,20 @@ import { duplexPair } from "node:stream";
 import { text } from "node:stream/consumers";
 import type { TLSSocket } from "node:tls";
 import { isDeepStrictEqual } from "node:util";
-import { SchemaRegistry, type SchemaRegistryOptions } from "@chronik/schema-registry";
+import { type LogRecord, SchemaRegistry, type SchemaRegistryOptions } from "@chronik/schema-registry";
 import type { RegistryRequest, RegistryResponse } from "@chronik/schema-registry/serde";
 import { findHostProblem } from "../admin/cross-site.ts";
 import { HttpServer } from "../admin/http-server.ts";
 import { DisconnectedError } from "./call-slots.ts";
-import type { Caller, ClientCredentials, NodeCalls, RegistryCalls, RegistrySettings, RegistryTls } from "./calls.ts";
+import type {
+  Caller,
+  Client,
+  ClientCredentials,
+  NodeCalls,
+  RegistryCalls,
+  RegistrySettings,
+  RegistryTls,
+} from "./calls.ts";
 import { Channel, type Port } from "./channel.ts";
 import { ClientCertificates } from "./client-certificates.ts";
 import { RequestGuards } from "./request-guards.ts";
@@ -35,6 +43,7 @@ export function serveRegistry(port: Port, runTask?: RunTask): () => void {
     listen: (listenPort) => server!.listen(listenPort),
     changeTls: (tls) => server!.changeTls(tls),
     hasSchema: (subject, schema) => server!.registry.hasSchema(subject, schema),
+    addRecords: (records, client) => server!.addRecords(records, client),
     request: (request, caller) => server!.request(request, caller),
     counts: () => server!.counts(),
     drain: () => server!.drain(),
@@ -98,6 +107,13 @@ class RegistryServer {
     // A new context has new ticket keys, so no earlier session can be resumed.
     this.#certificates = new ClientCertificates(tls);
     if (!isSameTrust && this.#settings.clientAuth !== "none") this.#listener?.retireConnections();
+  }
+
+  addRecords(records: readonly LogRecord[], client: Client): Promise<string | null> {
+    return this.registry.addRecords(
+      records,
+      this.#guards.auditorOf(() => client),
+    );
   }
 
   async request({ method, path, body }: RegistryRequest, caller: Caller): Promise<RegistryResponse> {

@@ -193,7 +193,7 @@ export class SchemaLogService implements SchemaLog {
     });
   }
 
-  /** Closes the topic to producers, before the registry first writes to it. */
+  /** Has the registry check what producers send to the topic, before it first writes to it. */
   #reserve(history: string, call: Call<never>): void {
     const command: MetadataCommand = { kind: "recordSchemaLog", history, highestId: 0, isWriter: true };
     this.#options.propose(command, { timeoutMs: PROPOSAL_TIMEOUT_MS }, ({ message }) =>

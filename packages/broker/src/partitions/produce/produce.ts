@@ -7,8 +7,8 @@ import {
   type RequestOf,
   type ResponseInputOf,
 } from "@chronik/kafka-protocol";
-import { howToUnprotect, IGNORED_RECORD, SCHEDULE_HEADERS } from "@chronik/kafka-protocol/internal";
-import { isCoordinatorTopic, isReservedForRegistry } from "../../metadata/index.ts";
+import { IGNORED_RECORD, SCHEDULE_HEADERS } from "@chronik/kafka-protocol/internal";
+import { isCoordinatorTopic } from "../../metadata/index.ts";
 import type { RequestContext } from "../../ports.ts";
 import { type ElementOf, type Handler, handler, type Mutable, type Respond } from "../../requests/index.ts";
 import { LeaderHints } from "../leader-hint.ts";
@@ -30,6 +30,7 @@ import type { PartitionServices } from "../services.ts";
 import type { AddPartitions, ConvertedBatch, ScheduleIntake } from "./ports.ts";
 import { ProducedTransactions } from "./produced-transactions.ts";
 import { RecordedProduce } from "./recorded-produce.ts";
+import { isForRegistry, passToRegistry } from "./schema-records.ts";
 
 type Request = RequestOf<typeof produce>;
 type Response = ResponseInputOf<typeof produce>;
@@ -147,10 +148,6 @@ class ProduceRequest {
     const byId = context.apiVersion >= TOPIC_ID_VERSION;
     const found = findTopic(services.image(), byId ? { topicId: topic.topicId } : { name: topic.name });
     if ("name" in found && isCoordinatorTopic(found.name)) return this.#fail(write, errorCodes.INVALID_TOPIC_EXCEPTION);
-    if ("name" in found && services.ports.subjects !== undefined && isReservedForRegistry(services.image(), found)) {
-      const message = `only the schema registry writes to ${found.name}; ${howToUnprotect(found.name, "first")}`;
-      return this.#fail(write, errorCodes.POLICY_VIOLATION, message);
-    }
     const led = findLed(services, found, { partition: index });
     if ("error" in led) {
       if (context.apiVersion >= LEADER_HINT_VERSION && led.image !== null) {
@@ -169,9 +166,19 @@ class ProduceRequest {
     const zstd = this.#job.context.apiVersion >= ZSTD_VERSION;
     const framed = frameProducedBatch(write.records, { bytesMax, segmentBytesMax, zstd, logAppendTime, isIntact });
     if (framed.kind === "refused") this.#reject(write, framed);
+    else if (isForRegistry(this.#job.services, partition.topic)) this.#passToRegistry(write, framed);
     else if (!isTransactionalBatch(framed.header.attributes)) this.#compress(write, partition, framed, null);
     else if (partition.config.scheduleTarget === undefined) this.#admit(write, partition, framed);
     else this.#fail(write, errorCodes.INVALID_RECORD, "records cannot be scheduled in a transaction");
+  }
+
+  #passToRegistry(write: Write, framed: FramedBatch): void {
+    passToRegistry(this.#job.services, framed, this.#job.context, (rejection) => {
+      if (rejection !== null) return this.#reject(write, rejection);
+      write.response.baseOffset = -1;
+      write.isTaken = true;
+      this.#advance();
+    });
   }
 
   /** Admits a transactional batch, which may need verification by its coordinator. */
