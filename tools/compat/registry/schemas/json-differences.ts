@@ -15,9 +15,10 @@ export const listedDifferences: readonly ListedDifference[] = [
     explains(observation: Observation) {
       if (!isJson(observation) || !isInvalid(observation.confluent) || isInvalid(observation.chronik)) return false;
       const source = sourceOf(observation);
-      const [root = {}] = objectsIn(source.text);
+      const objects = objectsIn(source.text);
+      const [root = {}] = objects;
       return (
-        objectsIn(source.text).some((keywords) => isBeyondLibraries(keywords, root)) ||
+        objects.some((keywords) => isBeyondLibraries(keywords, root)) ||
         referencedBy(source).some((referenced) => isUnloadable(referenced, root))
       );
     },
@@ -67,6 +68,7 @@ function isBeyondLibraries(keywords: Keywords, root: Keywords): boolean {
       (name === "items" && Array.isArray(value) && String(root.$schema).includes("2019-09")) ||
       (/^(min|max)[A-Z]/.test(name) && Number(value) >= 2 ** 31) ||
       (name === "pattern" && String(value).includes("[^]")) ||
+      (name === "$id" && keywords !== root && objectsIn(JSON.stringify(keywords)).some(isExternalReference)) ||
       (name === "$ref" && /[ <>]/.test(String(value))),
   );
 }
@@ -95,6 +97,10 @@ function isUnloadable(source: SchemaSource, root: Keywords): boolean {
     if (error instanceof InvalidSchemaError) return true;
     throw error;
   }
+}
+
+function isExternalReference({ $ref }: Keywords): boolean {
+  return typeof $ref === "string" && !$ref.startsWith("#");
 }
 
 function repeatsReference({ allOf, anyOf, oneOf }: Keywords): boolean {
