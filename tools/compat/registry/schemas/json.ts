@@ -250,7 +250,7 @@ class Generator {
       () => {
         if (!COMBINATIONS.includes(keyword)) return take() && Object.assign(schema, this.#schema(1));
         delete schema[keyword];
-        schema[this.#pick(COMBINATIONS)] = value;
+        return Object.assign(schema, { [this.#pick(COMBINATIONS)]: value });
       },
     ])();
   }
