@@ -36,9 +36,10 @@ export const API_DIFFERENCES: readonly Difference[] = [
     },
   },
   {
-    name: "Two responses have an additional member",
+    name: "Some responses have an additional member",
     explains: (seen) =>
       (seen.route === "GET /schemas/guids/{}" && isEqualWithout(seen, "id")) ||
+      (JSON.stringify(seen.chronik.body).includes('"schema":""') && isEqualWithout(seen, "schema")) ||
       (seen.route === LOOK_UP && bodyOf(seen.confluent).deleted === undefined && isEqualWithout(seen, "deleted")),
   },
   {
@@ -103,12 +104,13 @@ export const API_DIFFERENCES: readonly Difference[] = [
   },
   {
     name: "An invalid schema can be imported and does not block its subject",
-    explains: ({ route, state, subject, body, chronik, confluent }) =>
-      route === REGISTER &&
-      state.effectiveMode(subject) === "IMPORT" &&
-      body?.id !== undefined &&
-      codeOf(confluent) === 42201 &&
-      (chronik.status === 200 || codeOf(chronik) === 42205),
+    explains({ route, state, subject, body, versions, chronik, confluent }) {
+      if (codeOf(confluent) !== 42201 || codeOf(chronik) === 42201) return false;
+      if (route === REGISTER && state.effectiveMode(subject) === "IMPORT" && body?.id !== undefined) return true;
+      const isFound = chronik.status === 200 && state.version(subject!, bodyOf(chronik).version!) !== undefined;
+      // Confluent wraps the error in this way only if a stored version is the invalid one.
+      return isFound || (versions.length > 0 && JSON.stringify(confluent.body).includes('"message":"java.lang.'));
+    },
   },
   {
     name: "A repeated registration adds no version",

@@ -73,7 +73,9 @@ export class Call {
     if (permissions === null) return true;
     this.#mayRead ??= new Map();
     const known = this.#mayRead;
-    const subjects = [...new Set(this.state.allReferences(schema).map(({ subject }) => subject))];
+    // A schema with too many references is never parsed, so the indirect ones have no effect.
+    const references = this.state.allReferences(schema) ?? schema.references;
+    const subjects = [...new Set(references.map(({ subject }) => subject))];
     const unknown = subjects.filter((subject) => !known.has(subject));
     if (unknown.length === 0) return subjects.every((subject) => known.get(subject));
     throw new Pending(async () => {

@@ -69,8 +69,9 @@ export function parseCandidate(call: Call, requested: Schema, isNew: boolean): C
   const { state, subject, parser } = call;
   requireText(requested);
   const isStrict = isNew && state.effectiveConfig(subject).validateNewSchemas !== false;
-  const references = isStrict ? state.allReferences(requested) : [];
-  const deleted = references.find(({ subject, version }) => state.version(subject, version)?.deleted);
+  const references = state.allReferences(requested);
+  if (references === null) throw new InvalidSchemaError(`it references more than ${LIMITS.references} schemas`);
+  const deleted = isStrict && references.find(({ subject, version }) => state.version(subject, version)?.deleted);
   if (deleted) {
     throw new InvalidSchemaError(`the referenced version ${deleted.version} of '${deleted.subject}' was deleted`);
   }

@@ -26,8 +26,9 @@ export function findMatch(call: Call, requested: Schema, versions: readonly Vers
 }
 
 export function findEqual(schema: Schema, versions: readonly Version[]): Version | undefined {
-  const fingerprint = fingerprintOf(schema);
-  return versions.findLast((stored) => stored.fingerprint === fingerprint);
+  const similar = versions.filter((stored) => stored.schema === schema.schema);
+  const fingerprint = similar.length > 0 && fingerprintOf(schema);
+  return similar.findLast((stored) => stored.fingerprint === fingerprint);
 }
 
 /**

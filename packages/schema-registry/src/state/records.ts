@@ -32,9 +32,8 @@ export function schemaRecord(stored: Version): LogRecord {
   return record(schemaKey(subject, version), { subject, version, id, guid, ...schema, deleted, ts });
 }
 
-/** Reads the value of a SCHEMA record. */
+/** Reads the value of a SCHEMA record. Confluent omits an empty text, such as that of a file with only comments. */
 export function readVersion(subject: string, version: number, fields: Fields): Version {
-  if (typeof fields.schema !== "string") throw new Error("its value has no schema");
   const written = readSchema(fields);
   const references = written.references.map((one) => ({ ...one, subject: one.subject.replace(/^:\.:/, "") }));
   const schema = references.length === 0 ? written : { ...written, references };

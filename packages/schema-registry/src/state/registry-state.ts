@@ -2,6 +2,7 @@
  * The state that the records of the log add up to. It depends only on the last record of each key and on the order of
  * those records, so compaction does not change it.
  */
+import { LIMITS } from "../formats/limits.ts";
 import type { LogRecord, StoredRecord } from "../ports.ts";
 import { Index } from "./collections.ts";
 import { type Fields, isIntFrom } from "./fields.ts";
@@ -116,14 +117,15 @@ export class RegistryState {
     return this.#versions.referrers(stored);
   }
 
-  /** Returns the direct and indirect references of a schema. */
-  allReferences(schema: Schema): Reference[] {
+  /** Returns the direct and indirect references of a schema, or null if there are too many to parse it. */
+  allReferences(schema: Schema): Reference[] | null {
     const references: Reference[] = [];
-    const visited = new Set<Schema | undefined>([schema]);
+    const visited = new Set([schema]);
     for (const referrer of visited) {
-      for (const reference of referrer?.references ?? []) {
+      for (const reference of referrer.references) {
         references.push(reference);
-        visited.add(this.version(reference.subject, reference.version));
+        visited.add(this.version(reference.subject, reference.version) ?? schema);
+        if (visited.size > LIMITS.references + 1) return null;
       }
     }
     return references;
