@@ -87,7 +87,8 @@ export class Comparison {
         const isChanged = (await log.read(0)).records.length > records.length;
         if (!difference || difference.endsSequence || (isWrite(request) && (isChanged || theirs.status === 200))) break;
       }
-      if (topic && !outcome.unlisted) await compareMigrated(this.#setup, await topic.take(), seed % 2 === 0, outcome);
+      if (topic && !outcome.unlisted)
+        await compareMigrated(this.#setup, await topic.take(), seed % 2 === 0, this.#highestId, outcome);
     } finally {
       this.#highestId = ids.highest;
       await this.#cleanUp(prefix, outcome);

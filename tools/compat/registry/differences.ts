@@ -39,6 +39,7 @@ export const API_DIFFERENCES: readonly Difference[] = [
     name: "Some responses have an additional member",
     explains: (seen) =>
       (seen.route === "GET /schemas/guids/{}" && isEqualWithout(seen, "id")) ||
+      (seen.chronik.body === "" && seen.confluent.status === 204) ||
       (JSON.stringify(seen.chronik.body).includes('"schema":""') && isEqualWithout(seen, "schema")) ||
       (seen.route === LOOK_UP && bodyOf(seen.confluent).deleted === undefined && isEqualWithout(seen, "deleted")),
   },
@@ -92,6 +93,17 @@ export const API_DIFFERENCES: readonly Difference[] = [
       (state.version(subject!, Number(body?.version))?.id ?? body?.id) !== body?.id &&
       codeOf(chronik) === 42205 &&
       confluent.status === 200,
+  },
+  {
+    // In a migrated log, Confluent's indexes still lead from the replaced schema to its version.
+    name: "An import never replaces a version",
+    explains: ({ route, snapshots }) =>
+      /^GET \/schemas\/(ids|guids)|referencedby$/.test(route) &&
+      snapshots.some((all, index) =>
+        all.some((a) =>
+          snapshots[index + 1]?.some((b) => a.subject === b.subject && a.version === b.version && a.id !== b.id),
+        ),
+      ),
   },
   {
     name: "An import needs a schema",
@@ -175,8 +187,9 @@ export const API_DIFFERENCES: readonly Difference[] = [
   },
   {
     name: "An alias can stand for any subject",
-    explains: ({ path, subject, confluent }) =>
-      !!subject?.includes("/") && !path.includes("%2F") && [404, 405].includes(codeOf(confluent)!),
+    explains: ({ state, subject, confluent }) =>
+      [...state.configs.values()].some(({ alias }) => alias === subject && alias.includes("/")) &&
+      [404, 405].includes(codeOf(confluent)!),
   },
   {
     name: "A control character in a subject is rejected with 42208",

@@ -54,11 +54,15 @@ export class SchemasTopic {
   }
 }
 
-/** @param isCompacted Whether Chronik gets only the last record of each key. */
+/**
+ * @param isCompacted Whether Chronik gets only the last record of each key.
+ * @param previousId The highest id before the sequence.
+ */
 export async function compareMigrated(
   { local, chronik, confluent, differences }: Setup,
   records: readonly StoredRecord[],
   isCompacted: boolean,
+  previousId: number,
   outcome: Outcome,
 ): Promise<void> {
   const last = new Map(records.map((record) => [String(record.key), record]));
@@ -75,7 +79,8 @@ export async function compareMigrated(
     const observation = observe(request, undefined, ours, theirs, records);
     const difference = differences.find((candidate) => candidate.explains(observation));
     if (!difference) {
-      outcome.unlisted = observation;
+      if ((versions as Listed[]).some(({ id }) => id > 0 && id <= previousId)) outcome.isDisturbed = true;
+      else outcome.unlisted = observation;
       return;
     }
     outcome.listed.push(difference.name);
@@ -84,6 +89,7 @@ export async function compareMigrated(
 
 interface Listed extends Record<string, unknown> {
   readonly subject: string;
+  readonly id: number;
 }
 
 function readsOf(versions: readonly Listed[]): Request[] {
