@@ -67,13 +67,22 @@ test("keeps settings until the permanent deletion, and replaces a soft-deleted v
   await send("PUT /config/a", { compatibility: "NONE" });
   for (const size of [1, 2]) await send(REGISTER, fixed(size));
   await send("DELETE /subjects/a");
-  expect(await send("GET /subjects/a/versions/latest?deleted=true")).toBe(40402);
   expect(await send(REGISTER, fixed(1))).toMatchObject({ id: 1, version: 3 });
   expect(await send("GET /subjects/a/versions?deletedAsNegative=true")).toEqual([-2, 3]);
   expect(await send("GET /config/a")).toEqual({ compatibilityLevel: "NONE" });
   await send("DELETE /subjects/a");
   await send("DELETE /subjects/a?permanent=true");
   expect(await send("GET /config/a")).toBe(40408);
+});
+
+test("unlike Confluent, reads and permanently deletes the latest soft-deleted version", async () => {
+  const send = await serve();
+  for (const count of [1, 2]) await send(REGISTER, record(count));
+  await send("DELETE /subjects/a/versions/latest");
+  expect(await send("GET /subjects/a/versions/latest?deleted=true")).toMatchObject({ version: 1 });
+  expect(await send("DELETE /subjects/a/versions/latest?permanent=true")).toBe(2);
+  await send("DELETE /subjects/a/versions/latest");
+  expect(await send("GET /subjects/a/versions/latest?deleted=true")).toMatchObject({ version: 1, deleted: true });
 });
 
 test("describes versions with Confluent's members", async () => {

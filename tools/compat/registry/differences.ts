@@ -179,6 +179,14 @@ export const API_DIFFERENCES: readonly Difference[] = [
       seen.state.effectiveConfig(seen.subject).validateFields === true && codeOf(seen.confluent) === 42201,
   },
   {
+    name: "`latest` can mean a soft-deleted version",
+    explains: ({ path, state, subject, chronik, confluent }) =>
+      /\/versions\/(latest|LATEST|-1)(\/referencedby|.*(deleted|permanent)=true)/.test(path) &&
+      state.versions(subject!, true).at(-1)?.deleted === true &&
+      [undefined, 42205, 42206].includes(codeOf(chronik)) &&
+      [40402, 40407, 42206].includes(codeOf(confluent)!),
+  },
+  {
     name: "Some requests are read more leniently",
     explains: ({ body, route, confluent }) =>
       (route === REGISTER && body?.id === 0 && codeOf(confluent) === 42205) ||

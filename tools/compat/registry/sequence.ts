@@ -353,6 +353,7 @@ export class Sequence {
 
   #query(parameters: Fields): string {
     const given = Object.entries(parameters).filter(([, value]) => value !== undefined);
-    return given.length === 0 ? "" : `?${new URLSearchParams(given.map(([name, value]) => [name, String(value)]))}`;
+    const pairs = given.map(([name, value]): [string, string] => [name, String(value)]);
+    return pairs.length === 0 ? "" : `?${new URLSearchParams(pairs)}`;
   }
 }

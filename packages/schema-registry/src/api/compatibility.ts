@@ -30,7 +30,7 @@ function selectVersions({ state, subject, selector }: Call): Version[] {
   if (stored) return [stored];
   // A first version is compatible with the latest one. An unknown subject is not reported as such.
   if (number === LATEST) return [];
-  throw versionNotFound(selector);
+  throw versionNotFound(number);
 }
 
 /**

@@ -6,7 +6,7 @@ import { deleteSubjectRecord, schemaRecord, subjectKey, tombstone } from "../sta
 import type { RegistryState } from "../state/registry-state.ts";
 import type { Call } from "./call.ts";
 import { requireWritable } from "./settings.ts";
-import { requireSubject, requireVersion } from "./versions.ts";
+import { readVersionNumber, requireSubject, requireVersion, resolveAmongDeleted } from "./versions.ts";
 
 export function deleteSubject(call: Call): Promise<number[]> {
   const subject = call.subject!;
@@ -50,7 +50,9 @@ export function deleteVersion(call: Call): Promise<number> {
   const subject = call.subject!;
   const permanent = call.flag("permanent");
   return call.store.write((state) => {
-    const stored = requireVersion(state, subject, call.selector, true);
+    const requested = readVersionNumber(call.selector);
+    const number = permanent ? resolveAmongDeleted(state, subject, requested) : requested;
+    const stored = requireVersion(state, subject, number, true);
     const { version } = stored;
     if (!permanent && stored.deleted) {
       throw new RegistryError(

@@ -10,8 +10,10 @@ import {
   describeVersion,
   filterDeleted,
   formatText,
+  readVersionNumber,
   requireSubject,
   requireVersion,
+  resolveAmongDeleted,
   unlessInvalid,
 } from "./versions.ts";
 
@@ -83,6 +85,10 @@ function schemaNotFound(call: Call): never {
   throw new RegistryError("schemaNotFound", "Schema not found");
 }
 
-function selectedVersion(call: Call, includeDeleted: boolean): Version {
-  return requireVersion(call.state, call.subject!, call.selector, includeDeleted);
+/** `latest` is a soft-deleted version only if no other is left. */
+function selectedVersion({ state, subject, selector }: Call, includeDeleted: boolean): Version {
+  const requested = readVersionNumber(selector);
+  const isDeleted = includeDeleted && !state.hasVersions(subject!, false);
+  const number = isDeleted ? resolveAmongDeleted(state, subject!, requested) : requested;
+  return requireVersion(state, subject!, number, includeDeleted);
 }

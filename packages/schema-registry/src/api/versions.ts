@@ -24,17 +24,21 @@ export function findVersion(
   return includeDeleted || !stored?.deleted ? stored : undefined;
 }
 
-/** @param selector A version number or `latest`. */
 export function requireVersion(
   state: RegistryState,
   subject: string,
-  selector: string,
+  number: number,
   includeDeleted: boolean,
 ): Version {
-  const stored = findVersion(state, subject, readVersionNumber(selector), includeDeleted);
+  const stored = findVersion(state, subject, number, includeDeleted);
   if (stored) return stored;
   requireSubject(state, subject, includeDeleted);
-  throw versionNotFound(selector);
+  throw versionNotFound(number);
+}
+
+/** Replaces {@link LATEST} with the subject's highest version, even if that is soft-deleted. */
+export function resolveAmongDeleted(state: RegistryState, subject: string, number: number): number {
+  return number === LATEST ? (state.versions(subject, true).at(-1)?.version ?? LATEST) : number;
 }
 
 export function readVersionNumber(selector: string): number {
@@ -48,8 +52,8 @@ export function readVersionNumber(selector: string): number {
   );
 }
 
-export function versionNotFound(selector: string): RegistryError {
-  return new RegistryError("versionNotFound", `Version ${selector} not found.`);
+export function versionNotFound(number: number): RegistryError {
+  return new RegistryError("versionNotFound", `Version ${number} not found.`);
 }
 
 /** Returns the result of `parse`, or undefined if the schema is invalid, which a stored one can be. */
