@@ -95,6 +95,11 @@ describe("parsing", () => {
     expect(parse("int", [reference("R", schema)]).text).toBe('"int"');
   });
 
+  test("prefers a later definition to an enclosing record without a namespace", () => {
+    const schema = record("R", { a: record("n.S", { b: "R" }), c: record("n.R", {}) });
+    expect(parseStored(schema).text).toBe(parse(schema).text);
+  });
+
   test("keeps an invalid default of a stored schema, but never uses it", () => {
     const schema = parseStored(withField({ type: "int", default: 2 ** 31 }));
     expect(schema.text).toContain('"default":2147483648');

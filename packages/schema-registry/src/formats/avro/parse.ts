@@ -53,21 +53,19 @@ interface Scope {
   readonly defined: Map<string, NamedType>;
   /** The total length of the full names that were defined or used. */
   nameCharacters: number;
+  /** Whether a stored type with a namespace can refer to an enclosing record without one, as up to Avro 1.11. */
+  readonly isLegacy: boolean;
 }
 
 /** Parses a schema and its references. Of references with the same name, the first counts, as in Confluent. */
 export function parseTypes(source: SchemaSource): TypeGraph {
+  const distinct = listReferences(source, ({ name }) => name);
   try {
-    return parseWith(
-      source,
-      listReferences(source, ({ name }) => name),
-    );
+    return parseWith(source, distinct, false);
   } catch (error) {
-    if (!(error instanceof InvalidSchemaError) || !source.isStored) throw error;
-    // A stored schema may depend on different references that have the same name.
-    const all = listReferences(source, (reference) => reference);
-    if (new Set(all.map(({ name }) => name)).size === all.length) throw error;
-    return parseWith(source, all);
+    if (!(error instanceof InvalidSchemaError) || (!source.isStored && distinct.length === 0)) throw error;
+    // A stored schema may follow older rules, and may depend on different references that have the same name.
+    return parseWith(source, source.isStored ? listReferences(source, (reference) => reference) : distinct, true);
   }
 }
 
@@ -87,8 +85,12 @@ function listReferences(source: SchemaSource, keyOf: (reference: ReferencedSchem
   return list;
 }
 
-function parseWith({ text, isStored = false }: SchemaSource, references: readonly ReferencedSchema[]): TypeGraph {
-  const scope: Scope = { defined: new Map(), nameCharacters: 0 };
+function parseWith(
+  { text, isStored = false }: SchemaSource,
+  references: readonly ReferencedSchema[],
+  isLegacy: boolean,
+): TypeGraph {
+  const scope: Scope = { defined: new Map(), nameCharacters: 0, isLegacy };
   const roots = references.map((reference) => {
     try {
       return new Parser(reference.text, scope, true).parse();
@@ -174,8 +176,7 @@ class Parser {
     let fullName = name.includes(".") ? name : this.#fullName(name, namespace, at);
     const type = this.#scope.defined.get(fullName) ?? this.#scope.defined.get(name);
     if (type !== undefined) return type;
-    // Up to Avro 1.11, a type with a namespace could refer to an enclosing record without one.
-    if (this.#isStored && this.#open.has(name) && !this.#open.has(fullName)) fullName = name;
+    if (this.#scope.isLegacy && this.#isStored && this.#open.has(name) && !this.#open.has(fullName)) fullName = name;
     if (!this.#pending.has(fullName)) this.#pending.set(fullName, { placeholder: { name, namespace, fullName }, at });
     return this.#pending.get(fullName)!.placeholder as NamedType;
   }
