@@ -200,6 +200,18 @@ test("finds the versions of earlier releases by the requests that registered the
   expect(errors).toEqual([expect.stringContaining("skipped the metadata and rules")]);
 });
 
+test("keeps apart Avro versions of earlier releases that are now equal when normalized", async () => {
+  const schemaOf = (value: string) =>
+    `{"type":"record","name":"R","fields":[{"name":"a","type":"double","default":${value}}]}`;
+  const stored = ["1", "1.0"].map((value, index) => {
+    const guid = `00000000-0000-0000-0000-00000000000${index}`;
+    return version("a", index + 1, index + 1, { guid, schema: schemaOf(value).replace("]}", '],"a":1,"b":2}') });
+  });
+  const { send } = await load(stored);
+  const schema = schemaOf("1").replace("]}", '],"b":2,"a":1}');
+  expect(await send("POST /subjects/a/versions?normalize=true", { schema })).toMatchObject({ id: 1 });
+});
+
 test("takes the GUID of a schema with encrypted metadata from its record", async () => {
   const { send } = await load([version("a", 1, 1, { md5: Buffer.alloc(16, 0xab).toString("base64") })]);
   expect(await send(`GET /schemas/guids/${"ab".repeat(16)}`)).toMatchObject({ id: 1 });

@@ -74,7 +74,9 @@ export function findLegacy(call: Call, requested: Schema, versions: readonly Ver
   const parsed = verbatim || similar.length === 0 ? undefined : unlessInvalid(() => call.parser.parse(requested, true));
   if (!parsed) return verbatim;
   const normalize = isNormalized(call) || call.state.configs.get(null)?.normalize;
-  const kind = requested.schemaType === "PROTOBUF" ? "identity" : normalize && "normalized";
+  // Normalizing a legacy Avro schema only sorted it, so the defaults 1 and 1.0 could make two versions.
+  const normalized = requested.schemaType === "AVRO" ? "identity" : "normalized";
+  const kind = requested.schemaType === "PROTOBUF" ? "identity" : normalize && normalized;
   return findSameText(call, parsed, similar, "text") ?? (kind ? findSameText(call, parsed, similar, kind) : undefined);
 }
 
