@@ -31,6 +31,20 @@ export const listedDifferences: readonly Difference[] = [
     },
   },
   {
+    name: "An Avro schema finds its own stored text",
+    explains(observation) {
+      const { chronik, confluent, versions } = observation;
+      const [ours, theirs] = [chronik, confluent].map(({ body }) => body as { id?: number; schema?: string });
+      const root = requestedType(observation);
+      if (root === undefined || !versions.includes(ours!.schema!) || ours!.id === theirs!.id) return false;
+      const named = [...typesIn(root).keys()].filter(isNamed);
+      return (
+        new Set(named.map(({ fullName }) => fullName)).size < named.length ||
+        named.some(({ namespace, aliases }) => namespace !== "" && aliases.some((alias) => alias.namespace === ""))
+      );
+    },
+  },
+  {
     name: "Numbers in Avro schemas have the fewest digits",
     explains: ({ chronik, confluent }) => {
       const rounded = ({ body }: Response): string | undefined =>
