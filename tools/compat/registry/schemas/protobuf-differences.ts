@@ -6,6 +6,7 @@ import { type DescriptorProto, FieldDescriptorProto_Type, FileDescriptorProtoSch
 import { InvalidSchemaError, type ParsedSchema } from "../../../../packages/schema-registry/src/formats/format.ts";
 import { STRICTER } from "../../../../packages/schema-registry/src/formats/protobuf/compatibility.ts";
 import { parseProtobuf } from "../../../../packages/schema-registry/src/formats/protobuf/index.ts";
+import { comparable } from "../comparable.ts";
 import type { ListedDifference, Mismatch, Response } from "./family.ts";
 
 interface Body {
@@ -37,9 +38,10 @@ export const listedDifferences: readonly ListedDifference[] = [
     explains({ path, body, versions, chronik, confluent }) {
       const [ours, theirs] = [bodyOf(chronik), bodyOf(confluent)];
       if (body?.schemaType !== "PROTOBUF" || !path.startsWith("/subjects/") || ours.schema === undefined) return false;
-      const isExisting = versions.includes(ours.schema) || !path.includes("/versions");
-      const isOther = theirs.version !== ours.version && theirs.schema !== ours.schema;
-      return isExisting && isOther && isDeepStrictEqual(membersOf(ours.schema), membersOf(parse(body.schema)?.text));
+      const members = membersOf(parse(body.schema)?.text);
+      const hasMembers = (text: string) => isDeepStrictEqual(membersOf(parse(text)?.text), members);
+      const isExisting = versions.some(hasMembers) || !path.includes("/versions");
+      return isExisting && theirs.version !== ours.version && theirs.schema !== ours.schema && hasMembers(ours.schema);
     },
   },
   {
@@ -62,12 +64,19 @@ export const listedDifferences: readonly ListedDifference[] = [
   },
   {
     name: "Valid Protobuf that Confluent cannot parse is accepted",
-    explains: ({ body, chronik, confluent }) =>
-      body?.schemaType === "PROTOBUF" &&
-      bodyOf(chronik).error_code !== 42201 &&
-      (bodyOf(confluent).error_code === 42201 || bodyOf(confluent).is_compatible === false) &&
-      JSON.stringify(confluent.body).includes("Syntax error") &&
-      UNPARSABLE.some((pattern) => pattern.test(String(body.schema))),
+    explains({ body, chronik, confluent }) {
+      const { schema, ...rest } = bodyOf(chronik);
+      if (schema === "" && isDeepStrictEqual(comparable({ ...chronik, body: rest }), comparable(confluent)))
+        return true;
+      if (body?.schemaType !== "PROTOBUF" || bodyOf(chronik).error_code === 42201) return false;
+      const { error_code, is_compatible } = bodyOf(confluent);
+      if (error_code === 42205) return chronik.status === 200 && parse(body.schema)?.text === "";
+      return (
+        (error_code === 42201 || is_compatible === false) &&
+        JSON.stringify(confluent.body).includes("Syntax error") &&
+        UNPARSABLE.some((pattern) => pattern.test(String(body.schema)))
+      );
+    },
   },
   {
     name: "Protobuf changes that break a reader are incompatible",

@@ -6,7 +6,17 @@ import { InvalidSchemaError } from "../format.ts";
 import { LIMITS } from "../limits.ts";
 import type { LoadedSchema } from "./loader.ts";
 import type { Scope } from "./symbols.ts";
-import { allFields, type Container, type Field, isEdition, isMapEntry, type Message, SCALARS } from "./syntax.ts";
+import {
+  allFields,
+  type Container,
+  type Field,
+  isEdition,
+  isMapEntry,
+  type Message,
+  type Option,
+  SCALARS,
+  type Value,
+} from "./syntax.ts";
 
 export const STRICTER = " (Confluent Schema Registry does not check this)";
 const MAX_REASONS = 100;
@@ -154,7 +164,20 @@ function resolveFields(owner: Scope): Map<number, ResolvedField> {
     const named = owner.findType(field.type);
     const map = field.mapKey ? undefined : named?.asMap();
     const target = map ? named!.findType(map.type) : named;
-    resolved.set(field.number, { ...field, ...map, target, owner, oneof: oneofs.get(field) });
+    const { name, number, label, options, group } = field;
+    const { type, mapKey } = map ?? field;
+    resolved.set(number, {
+      name,
+      number,
+      label,
+      options,
+      group,
+      type,
+      mapKey,
+      target,
+      owner,
+      oneof: oneofs.get(field),
+    });
   }
   return resolved;
 }
@@ -191,16 +214,19 @@ function isChecked({ label, group }: Field): boolean {
   return label === "required" && !group;
 }
 
+const featuresByOptions = new WeakMap<Option[], Map<string, Value>>();
+
 /** Returns a feature of an edition, which is set on the field or on its file. */
-function feature({ options, owner }: ResolvedField, name: string): unknown {
+function feature({ options, owner }: ResolvedField, name: string): Value | undefined {
   const { tree } = owner.file!;
   if (!isEdition(tree.syntax)) return undefined;
-  for (const { path, value } of [...options, ...tree.options]) {
-    if (path[0] !== "features") continue;
-    if (path[1] === name) return value;
-    if (path.length === 1 && value instanceof Map && value.has(name)) return value.get(name);
-  }
-  return undefined;
+  if (!featuresByOptions.has(tree.options)) featuresByOptions.set(tree.options, featuresOf(tree.options));
+  return featuresOf(options).get(name) ?? featuresByOptions.get(tree.options)!.get(name);
+}
+
+function featuresOf(options: Option[]): Map<string, Value> {
+  const features = options.filter(({ path }) => path[0] === "features");
+  return new Map(features.flatMap(({ path, value }) => (value instanceof Map ? [...value] : [[path[1]!, value]])));
 }
 
 function typeOf(field: ResolvedField): string {

@@ -14,11 +14,16 @@ import { parseFile } from "./parser.ts";
 import { printFile } from "./printer.ts";
 import { Budget, defaultJsonName, type Option } from "./syntax.ts";
 
+/** Further options of a schema, or of one declaration, are compared as written, because interpreting them is slow. */
+const MAX_INTERPRETED = 10_000;
+const MAX_INTERPRETED_TOGETHER = 20;
+
 /**
  * @param source The text or descriptor from which the schema was loaded.
  * @throws SourceError if a type is unknown.
  */
 export function identityOf(schema: LoadedSchema, source: string): string {
+  let interpreted = 0;
   let compiled: Registry | undefined;
   const getRegistry = () => (compiled ??= compileRegistry(schema));
   // A descriptor holds custom options as unknown fields, and text is the only form that both have in common.
@@ -38,6 +43,8 @@ export function identityOf(schema: LoadedSchema, source: string): string {
     const simple = options.filter((option) => hasOneSpelling(option) && !isRedundant(option));
     const complex = options.filter((option) => !hasOneSpelling(option));
     if (complex.length === 0) return simple;
+    interpreted += complex.length;
+    if (interpreted > MAX_INTERPRETED || complex.length > MAX_INTERPRETED_TOGETHER) return [...simple, ...complex];
     const registry = complex.some(isCustom) ? getRegistry() : undefined;
     const { message, rejected } = interpret(kind, complex, scope, registry);
     return [...simple, ...decompileAllOptions(kind, message, registry), ...rejected];

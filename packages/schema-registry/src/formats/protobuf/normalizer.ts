@@ -146,19 +146,17 @@ class Normalizer {
   #options(kind: OptionsKind, options: Option[], scope: Scope, name?: string): Option[] {
     if (options.length === 0) return options;
     const result: Option[] = [];
-    const singular = new Map<Scope, number>();
+    const singular = new Map<Scope, Value[]>();
+    const pathOf = (extension: Scope) => [`(${extension.name.slice(1)})`];
     for (const option of this.#settings.rewriteOptions?.(kind, options, scope, name) ?? options) {
       const [first = "", ...rest] = option.path;
       const extension = first.startsWith("(") ? scope.findExtension(first.slice(1, -1)) : undefined;
-      if (!extension) {
-        result.push(option);
-        continue;
-      }
       const value = rest.reduceRight<Value>((inner, part) => new Map([[toFieldName(part), inner]]), option.value);
-      const index = singular.get(extension) ?? result.length;
-      if (extension.extension!.label !== "repeated") singular.set(extension, index);
-      result[index] = { path: [`(${extension.name.slice(1)})`], value: merge(result[index]?.value, value) };
+      if (!extension) result.push(option);
+      else if (extension.extension!.label === "repeated") result.push({ path: pathOf(extension), value });
+      else singular.set(extension, [...(singular.get(extension) ?? []), value]);
     }
+    for (const [extension, values] of singular) result.push({ path: pathOf(extension), value: merge(values) });
     const nameOf = ({ path }: Option) => (path[0]?.startsWith("(") ? path[0].slice(1, -1) : path.join("."));
     return sortBy(result, nameOf).map(({ path, value }) => {
       const normalize = (member: Value) => normalizeValue(member, scope);
@@ -172,15 +170,15 @@ export function toFieldName(part: string): string {
   return part.startsWith("(") ? `[${part.slice(1, -1)}]` : part;
 }
 
-/** Merges two values of one option. A field that both set gets the distinct values of both. */
-function merge(earlier: Value | undefined, later: Value): Value {
-  if (!(earlier instanceof Map && later instanceof Map)) return later;
-  const merged = new Map(earlier);
-  for (const [name, value] of later) {
-    const existing = merged.get(name);
-    merged.set(name, existing === undefined ? value : [...new Set([existing, value].flat())]);
+/** Merges the values of one option. A field that several of them set gets their distinct values. */
+function merge(values: Value[]): Value {
+  const messages = values.slice(values.findLastIndex((value) => !(value instanceof Map)) + 1) as Map<string, Value>[];
+  if (messages.length < 2) return values.at(-1)!;
+  const fields = new Map<string, Value[]>();
+  for (const message of messages) {
+    for (const [name, value] of message) (fields.get(name) ?? fields.set(name, []).get(name)!).push(value);
   }
-  return merged;
+  return new Map(Array.from(fields, ([name, all]) => [name, all.length === 1 ? all[0]! : [...new Set(all.flat())]]));
 }
 
 function normalizeValue(value: Value, scope: Scope): Value {

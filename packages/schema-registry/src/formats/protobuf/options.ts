@@ -7,7 +7,7 @@ import { readMeta, writeMeta } from "./meta.ts";
 import { toFieldName } from "./normalizer.ts";
 import { parseTextFormat } from "./parser.ts";
 import type { Scope } from "./symbols.ts";
-import type { Option, Value } from "./syntax.ts";
+import { type Option, SourceError, type Value } from "./syntax.ts";
 
 export type OptionsKind = "file" | "message" | "field" | "oneof" | "range" | "enum" | "value" | "service" | "method";
 
@@ -62,7 +62,13 @@ export function decompileOptions(kind: OptionsKind, message: Message | undefined
 
 /** Returns the standard options, and the custom ones that the registry defines. */
 export function decompileAllOptions(kind: OptionsKind, message: Message, registry?: Registry): Option[] {
-  return [...parseTextFormat(toText(KINDS[kind].schema, message, { registry }))].flatMap(([name, value]) => {
+  let text: string;
+  try {
+    text = toText(KINDS[kind].schema, message, { registry });
+  } catch (error) {
+    throw new SourceError(`a custom option is malformed: ${(error as Error).message}`);
+  }
+  return [...parseTextFormat(text)].flatMap(([name, value]) => {
     const path = [name.replace(/^\[(.*)\]$/, "($1)")];
     return (Array.isArray(value) ? value : [value]).map((element) => ({ path, value: element }));
   });

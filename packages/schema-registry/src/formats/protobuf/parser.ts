@@ -33,6 +33,8 @@ import { Tokenizer } from "./tokenizer.ts";
 
 /** Maximum number of options of one declaration. Merging them takes quadratic time. */
 const MAX_OPTIONS = 1000;
+/** The additional elements that a message or enum counts as, because its descriptor is larger than that of a field. */
+const TYPE_ELEMENTS = 2;
 
 export function parseFile(text: string, budget: Budget): File {
   return new Parser(new Tokenizer(text, budget)).file();
@@ -145,12 +147,16 @@ class Parser {
   #message(name: string, start: number): Message {
     const input = this.#input;
     const message = { ...emptyMessage(name), at: start };
+    input.count(TYPE_ELEMENTS);
     this.#block(message.options, () => {
       const { at } = input;
       if (this.#member(message) || this.#reserved(message.reserved)) return;
       if (input.accept("extensions")) {
         const ranges = this.#list(() => this.#range());
+        const optionsAt = input.at;
         message.extensions.push({ at, ranges, options: this.#inlineOptions() });
+        // Each range gets its own copy of the options.
+        input.count((ranges.length - 1) * (input.at - optionsAt));
         input.expect(";");
       } else if (input.accept("oneof")) {
         const fields: Field[] = [];
@@ -205,12 +211,15 @@ class Parser {
     input.expect(",");
     const value = input.nested(() => this.#type());
     input.expect(">");
+    // A map stands for a message with two fields.
+    input.count(TYPE_ELEMENTS + 3);
     return { mapKey, type: value.mapKey ? `map<${value.mapKey}, ${value.type}>` : value.type };
   }
 
   #enum(): Enum {
     const input = this.#input;
     const type: Enum = { at: input.at, name: this.#name(), options: [], reserved: [], values: [] };
+    input.count(TYPE_ELEMENTS);
     this.#block(type.options, () => {
       if (this.#reserved(type.reserved)) return;
       const { at } = input;

@@ -113,8 +113,9 @@ const MAX_ELEMENTS = 250_000;
 export class Budget {
   #elements = 0;
 
-  spend(node?: Node): void {
-    if (++this.#elements > MAX_ELEMENTS) {
+  spend(node?: Node, elements = 1): void {
+    this.#elements += elements;
+    if (this.#elements > MAX_ELEMENTS) {
       throw new SourceError(`the schema and its references have more than ${MAX_ELEMENTS} elements`, node);
     }
   }

@@ -95,9 +95,9 @@ export class Tokenizer {
     return value;
   }
 
-  /** Counts one element against the limit. */
-  count(): void {
-    this.#budget.spend(this);
+  /** Counts elements against the limit. */
+  count(elements = 1): void {
+    this.#budget.spend(this, elements);
   }
 
   /** Calls `read` for each element until the token `close`, which it consumes. */
