@@ -106,8 +106,8 @@ export class SchemaRegistry {
     try {
       lease = this.#budgets[isRead ? "reads" : "others"].open();
       const bytes = toBytes(await this.#respond(request, response, options, lease));
-      // A change cannot be rejected any more, and its response is about as large as its request.
-      if (isRead) lease.charge(bytes.length);
+      // These cannot be repeated like a registration, and their responses have no schema.
+      if (request.method !== "PUT" && request.method !== "DELETE") lease.charge(bytes.length);
       send(response, 200, bytes, release);
     } catch (error) {
       this.#fail(request, response, error, options, release);
