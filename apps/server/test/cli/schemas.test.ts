@@ -233,6 +233,11 @@ describe("Avro logical types", () => {
     );
   });
 
+  it("are explained if text without quotes is invalid", async () => {
+    await register("day-value", "day.avsc", '{"type":"int","logicalType":"date"}');
+    await expect(produce("day", "2024-02-30", { encode: true })).rejects.toThrow("not a date or time that exists");
+  });
+
   it("are readable in records() on request, also over HTTP", async () => {
     expect((await kafka.records("sales", { decode: true }))[0]!.value).toEqual({ amount: "12", day: 19000 });
     for (const controls of [kafka, await connect(kafka.controlUrl!)]) {

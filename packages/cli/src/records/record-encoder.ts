@@ -88,7 +88,11 @@ function encodeText(text: string, encode: Encoder, encodeQuoted: Encoder): Uint8
     if (!isSerdeError(error) || /^\s*[{["\0]/.test(text)) throw error;
     try {
       return encodeQuoted(JSON.stringify(text));
-    } catch {
+    } catch (quoted) {
+      // For text such as an impossible date, the first error only says that it is not JSON.
+      if (isSerdeError(quoted) && error.message.startsWith("invalid JSON")) {
+        error.message += ` (and as a string: ${quoted.message})`;
+      }
       throw error;
     }
   }
