@@ -31,9 +31,11 @@ test("decodes records, and shows a subject's versions and their differences", as
   await page.getByRole("link", { name: "0:1" }).click();
   await page.getByRole("button", { name: "Show all" }).click();
   await page.getByRole("region", { name: "Value" }).getByText("the end").waitFor();
+  expect(await page.getByRole("region", { name: "Value" }).textContent()).toContain('"day": "2022-01-08"');
   await page.getByRole("link", { name: "0:0" }).click();
   await page.getByText("Decoded with schema id 2 (Avro)").waitFor();
   expect(await page.getByRole("region", { name: "Value" }).textContent()).toContain('"id": 9007199254740993');
+  expect(await page.getByRole("region", { name: "Value" }).textContent()).toContain('"day": "2022-01-08"');
   await inspect(page, "record");
 
   await page.getByRole("link", { name: "Schemas" }).click();
@@ -66,11 +68,12 @@ async function populate(node: SecuredNode): Promise<void> {
   const fields = [
     { name: "id", type: "long" },
     { name: "to", type: "Address" },
+    { name: "day", type: { type: "int", logicalType: "date" } },
   ];
   const first = await register("orders-value", "Order", [...fields, { name: "old", type: "int" }], references);
   await register("orders-value", "Order", [...fields, { name: "note", type: "string", default: MARKUP }], references);
   const encode = await new RecordCodec(client).encoder(first);
-  const order = (city: string) => encode(`{"id":9007199254740993,"to":{"city":"${city}"},"old":1}`);
+  const order = (city: string) => encode(`{"id":9007199254740993,"to":{"city":"${city}"},"day":19000,"old":1}`);
   const values = [order("Oslo"), order(`${"far ".repeat(1100)}the end`), writeFrame(99, Buffer.of(1))];
   const records = encodeBatch({
     records: values.map((value) => ({ timestamp: Date.now(), key: null, value, headers: [] })),
