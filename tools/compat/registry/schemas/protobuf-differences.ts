@@ -38,8 +38,8 @@ export const listedDifferences: readonly ListedDifference[] = [
     explains({ path, body, versions, chronik, confluent }) {
       const [ours, theirs] = [bodyOf(chronik), bodyOf(confluent)];
       if (body?.schemaType !== "PROTOBUF" || !path.startsWith("/subjects/") || ours.schema === undefined) return false;
-      const members = membersOf(parse(body.schema)?.text);
-      const hasMembers = (text: string) => isDeepStrictEqual(membersOf(parse(text)?.text), members);
+      const members = membersOf(body.schema);
+      const hasMembers = (text: string) => isDeepStrictEqual(membersOf(text), members);
       const isExisting = versions.some(hasMembers) || !path.includes("/versions");
       return isExisting && theirs.version !== ours.version && theirs.schema !== ours.schema && hasMembers(ours.schema);
     },
@@ -114,8 +114,9 @@ function parse(text: unknown): ParsedSchema | undefined {
   }
 }
 
-/** Returns the names and numbers of the fields and enum values, other than those of map entries. */
-function membersOf(text = ""): string[] {
+/** Returns the names and numbers of the fields and enum values, other than extensions and those of map entries. */
+function membersOf(schema: unknown): string[] {
+  const text = parse(schema)?.format("ignore_extensions") ?? "";
   return (text.match(/(?<!\S)(?!key |value )[\w.-]+ = -?\d+(?=[; ])/g) ?? []).sort();
 }
 
