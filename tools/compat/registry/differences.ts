@@ -1,6 +1,6 @@
 /** The differences from Confluent that the reference lists and that do not belong to one format. */
 import { isDeepStrictEqual } from "node:util";
-import type { Version } from "../../../packages/schema-registry/src/state/model.ts";
+import { guidOf, readSchema, type Version } from "../../../packages/schema-registry/src/state/model.ts";
 import { comparable } from "./comparable.ts";
 import type { Observation } from "./observation.ts";
 import type { Response } from "./schemas/family.ts";
@@ -40,7 +40,7 @@ export const API_DIFFERENCES: readonly Difference[] = [
     explains: (seen) =>
       (seen.route === "GET /schemas/guids/{}" && isEqualWithout(seen, "id")) ||
       (seen.chronik.body === "" && seen.confluent.status === 204) ||
-      (JSON.stringify(seen.chronik.body).includes('"schema":""') && isEqualWithout(seen, "schema")) ||
+      (JSON.stringify(seen.chronik.body).includes('"schema":""') && isEqualWithout(seen, "schema", "id")) ||
       (seen.route === LOOK_UP && bodyOf(seen.confluent).deleted === undefined && isEqualWithout(seen, "deleted")),
   },
   {
@@ -159,6 +159,16 @@ export const API_DIFFERENCES: readonly Difference[] = [
     name: "A permanently deleted schema has no ids",
     explains: ({ route, chronik, confluent }) =>
       route === "GET /schemas/guids/{}/ids" && isDeepStrictEqual(chronik.body, []) && confluent.status === 200,
+  },
+  {
+    name: "Different schemas never share a GUID",
+    explains({ route, snapshots, chronik, confluent }) {
+      if (route !== REGISTER && route !== LOOK_UP) return false;
+      const [ours, theirs] = [bodyOf(chronik), bodyOf(confluent)];
+      if (chronik.status === 200 && guidOf(readSchema(ours)) !== ours.guid) return true;
+      const holder = snapshots.at(-1)?.find(({ guid }) => guid === theirs.guid);
+      return holder !== undefined && !isDeepStrictEqual(holder.metadata, theirs.metadata);
+    },
   },
   {
     name: "Every version of an id counts",

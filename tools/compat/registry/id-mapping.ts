@@ -25,9 +25,9 @@ export class IdMapping {
     );
     const id = request.body?.id;
     if (typeof id !== "number" || id < 1 || id >= UNKNOWN_ID) return { ...request, path };
-    // The gap makes it unlikely that another client takes the id first.
-    if (!this.#toConfluent.has(id)) this.#pair(id, Math.max(this.highest, ...this.confluentIds) + randomInt(100, 1000));
-    return { ...request, path, body: { ...request.body, id: this.#toConfluent.get(id) } };
+    // An unused id is paired only once an import succeeds. The gap keeps other clients from taking it first.
+    const theirs = this.#toConfluent.get(id) ?? this.highest + randomInt(100, 1000);
+    return { ...request, path, body: { ...request.body, id: theirs } };
   }
 
   /** Returns Confluent's response with Chronik's ids. If both responses have a new id, the two become a pair. */
