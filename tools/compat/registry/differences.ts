@@ -171,6 +171,12 @@ export const API_DIFFERENCES: readonly Difference[] = [
     },
   },
   {
+    name: "A new version never references a deleted one",
+    explains: ({ chronik, confluent }) =>
+      /the referenced version \d+ of '.*' was deleted/.test(JSON.stringify(chronik.body)) &&
+      (confluent.status === 200 || codeOf(confluent) === 40901),
+  },
+  {
     name: "Every version of an id counts",
     explains(seen) {
       const { route, snapshots, chronik, confluent } = seen;

@@ -37,5 +37,21 @@ export function observe(
   const subject = (resource === "subjects" && state.configs.get(named)?.alias) || named;
   const versions = subject === null ? [] : state.versions(subject, false).map(({ schema }) => schema);
   const query = new URLSearchParams(search);
-  return { method, path, body, versions, chronik, confluent, route, query, previous, subject, state, snapshots };
+  // Confluent checks the version number last, so this error means that it found the schema compatible.
+  const isCompatible = chronik.status === 409 && JSON.stringify(confluent.body).includes("Version is not one more");
+  const verdict = isCompatible ? { ...confluent, status: 200 } : confluent;
+  return {
+    method,
+    path,
+    body,
+    versions,
+    chronik,
+    confluent: verdict,
+    route,
+    query,
+    previous,
+    subject,
+    state,
+    snapshots,
+  };
 }
