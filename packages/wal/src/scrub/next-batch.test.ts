@@ -9,10 +9,10 @@ const [LENGTH_AT, CRC_AT, CHECKED_FROM] = [8, 17, 21];
 const batches = (from: number, count: number) =>
   Array.from({ length: count }, (_, index) => makeBatch({ baseOffset: from + index }));
 
-/** A batch at offset 0 whose records hold runs of batches. */
-function archive(records: number, runs: readonly Uint8Array[]) {
+/** A batch whose records hold runs of batches. */
+function archive(records: number, runs: readonly Uint8Array[], baseOffset = 0) {
   const payload = concatenated(runs.flatMap((bytes) => [{ bytes }, { bytes: new Uint8Array(3) }]));
-  const batch = makeBatch({ baseOffset: 0, records, payloadBytes: payload.length });
+  const batch = makeBatch({ baseOffset, records, payloadBytes: payload.length });
   batch.bytes.set(payload, HEADER_BYTES);
   new DataView(batch.bytes.buffer).setUint32(CRC_AT, crc32c(batch.bytes.subarray(CHECKED_FROM)));
   return batch;
@@ -58,4 +58,24 @@ it("keeps the batches between two corrupt places", () => {
     bytes[4 * size + (bit >> 3)]! ^= 1 << (bit & 7);
     expect(afterFirstBatch(bytes, 8), `bit ${bit}`).toEqual({ offset: 1, position: size });
   }
+});
+
+it.for([0, 2])("skips any number of runs, whose offsets are %i apart", (step) => {
+  const outer = archive(
+    200,
+    Array.from({ length: 50 }, (_, index) => concatenated(batches(1 + 2 * step * index, 2))),
+  );
+  const bytes = concatenated([outer, ...batches(200, 3)]);
+  bytes[LENGTH_AT + 3]! ^= 16;
+  expect(afterFirstBatch(bytes, 203)).toEqual({ offset: 200, position: outer.bytes.length });
+});
+
+it("never prefers the batches inside a later corrupt batch", () => {
+  const [before, outer] = [concatenated(batches(0, 6)), archive(1, [concatenated(batches(0, 4))], 6)];
+  const bytes = concatenated([{ bytes: before }, outer, ...batches(7, 3)]).fill(0, 0, HEADER_BYTES);
+  bytes[before.length + LENGTH_AT + 3]! ^= 16;
+  expect(afterFirstBatch(bytes, 10)).toEqual({ offset: 1, position: before.length / 6 });
+  // Without either checksum, nothing tells which of the two runs is real.
+  bytes.fill(0, before.length, before.length + HEADER_BYTES);
+  expect(afterFirstBatch(bytes, 10)).toEqual({ offset: 7, position: before.length + outer.bytes.length });
 });

@@ -6,9 +6,10 @@ const SEARCH_BYTES = 64 * 1024;
 const UNCONFIRMED_BYTES_MAX = 2 * 1024 * 1024;
 /** A larger range is not read into memory to test whether it is one batch. */
 const ONE_BATCH_BYTES_MAX = 128 * 1024 * 1024;
-/** How far a batch is followed to see whether it lies inside a record, and across how many interruptions. */
+/** How far a batch is followed to see whether it lies inside a record. */
 const LOOKAHEAD_BYTES = 16 * 1024 * 1024;
-const LOOKAHEAD_RUNS = 16;
+/** How many possible ends of a corrupt batch are tested with its checksum, apart from the last. */
+const PROOFS_MAX = 16;
 
 /** The start of a batch in its segment. */
 export interface ScanPosition {
@@ -50,9 +51,9 @@ export function* nextIntactBatch(segment: SearchedSegment, corrupt: ScanPosition
 }
 
 /**
- * A record of the corrupt batch may hold consecutive batches, such as an archived segment. Their run of headers ends
- * inside that batch. It differs from a real run that ends at further corruption in two ways: the checksum may prove
- * where the corrupt batch ends, and the run after a real one begins at a higher offset than that one has reached.
+ * A record of a corrupt batch may hold consecutive batches, such as an archived segment. Their run of headers ends
+ * inside that batch, and so does a real run at further corruption. A checksum can prove where a corrupt batch ends.
+ * Without that proof, runs whose offsets contradict each other all count as corrupt, because any of them may be foreign.
  */
 function* outsideRecords(
   segment: SearchedSegment,
@@ -60,16 +61,32 @@ function* outsideRecords(
   first: ScanPosition,
   offsetMin: number,
 ): Scan<ScanPosition> {
+  if (yield* isOneBatch(segment, corrupt, first)) return first;
   const limit = Math.min(first.position + LOOKAHEAD_BYTES, segment.reader.sizeBytes);
-  let best = { start: first, endOffset: Number.POSITIVE_INFINITY };
-  for (let run = first, count = 0; count < LOOKAHEAD_RUNS; count++) {
-    if (yield* isOneBatch(segment, corrupt, run)) return run;
-    const end = yield* endOfRun(segment, run, limit);
-    if (run.offset <= best.endOffset) best = { start: run, endOffset: end.offset };
-    if (end.position >= limit) break;
-    run = yield* search(segment, end.position + 1, offsetMin);
+  const runs = [{ start: first, end: yield* endOfRun(segment, first, limit) }];
+  while (runs.at(-1)!.end.position < limit) {
+    const start = yield* search(segment, runs.at(-1)!.end.position + 1, offsetMin);
+    runs.push({ start, end: yield* endOfRun(segment, start, limit) });
   }
-  return best.start;
+  const starts = uncontradicted(runs);
+  const tried = starts.filter((start, index) => start !== first && (index < PROOFS_MAX || index === starts.length - 1));
+  for (const start of tried) if (yield* isOneBatch(segment, corrupt, start)) return start;
+  if (starts[0] === first) return first;
+  for (const start of tried) if (yield* isOneBatch(segment, runs[0]!.end, start)) return first;
+  return starts[0]!;
+}
+
+/** Returns the starts of the last run and of those that leave room for a corrupt batch between them and all others. */
+function uncontradicted(runs: readonly { readonly start: ScanPosition; readonly end: ScanPosition }[]): ScanPosition[] {
+  const laterMin = runs.map(() => Number.POSITIVE_INFINITY);
+  for (let at = runs.length - 2; at >= 0; at--) laterMin[at] = Math.min(laterMin[at + 1]!, runs[at + 1]!.start.offset);
+  const starts: ScanPosition[] = [];
+  let earlierMax = -1;
+  for (const [at, { start, end }] of runs.entries()) {
+    if (at === runs.length - 1 || (earlierMax < start.offset && end.offset < laterMin[at]!)) starts.push(start);
+    earlierMax = Math.max(earlierMax, end.offset);
+  }
+  return starts;
 }
 
 /** Follows consecutive headers, at most until `limit`. */
