@@ -67,5 +67,6 @@ export { runBatchJob } from "./partitions/compaction/batch-job.ts";
 export { addLostMarkers, readLostMarkers } from "./partitions/replica/lost-markers.ts";
 export { restoreRetained } from "./partitions/replica/retained-restore.ts";
 export { ConnectionPace } from "./requests/quotas/connection-pace.ts";
+export { aclProblem } from "./security/authorization/acl-problems.ts";
 export { SUBJECT_PREFIX } from "./security/authorization/acls.ts";
 export { DenialLog } from "./security/authorization/denial-log.ts";

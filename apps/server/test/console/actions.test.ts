@@ -239,7 +239,7 @@ test("a remote user has no actions while a host-specific ACL applies", async () 
   const acl = { permission: "ALLOW", operation: "ALL", resourceType: "TOPIC", patternType: "LITERAL" };
   const allow = { ...acl, principal: "User:bob", resourceName: "pay", host: "*" };
   const withInvalidDeny = { acls: [allow, { ...allow, permission: "DENY", principal: "bob" }] };
-  expect(await browser.send("POST", "/api/acls", withInvalidDeny)).toMatchObject(failure(400, "other entries may"));
+  expect(await browser.send("POST", "/api/acls", withInvalidDeny)).toMatchObject(failure(400, "invalid principal"));
   expect((await browser.get("/api/acls")).body.acls).not.toContainEqual(allow);
   for (const principal of ["User:bob", "User:*"]) {
     const acls = [{ ...acl, principal, resourceName: "*", host: "127.0.0.1" }];

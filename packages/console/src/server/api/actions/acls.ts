@@ -1,3 +1,4 @@
+import { aclProblem } from "@chronik/broker/internal";
 import {
   ACL_OPERATIONS,
   ACL_OPERATIONS_BY_RESOURCE,
@@ -44,21 +45,14 @@ export async function readAcls({ cluster }: ApiRequest): Promise<AclList> {
 /** `POST acls` */
 export async function createAcls({ cluster, body, query }: ApiRequest): Promise<void> {
   const acls = aclsIn(body);
-  const denials = acls.filter(({ permission }) => permission === "DENY");
-  for (const acl of denials) {
+  for (const acl of acls.filter(({ permission }) => permission === "DENY")) {
     const mistake = mistakeIn(acl, booleanIn(query, "strict") ?? false);
     if (mistake !== null) throw new RequestError(400, mistake);
   }
-  // The broker creates the valid entries of a request that it rejects, and an ALLOW must not outlive its exceptions.
-  for (const part of [denials, acls.filter(({ permission }) => permission !== "DENY")]) {
-    if (part.length === 0) continue;
-    await addAcls(cluster, part).catch((error: unknown) => {
-      if (acls.length > 1 && error instanceof ClientError && error.kafkaCode === errorCodes.INVALID_REQUEST) {
-        throw new RequestError(400, `${error.message}; other entries may have been created`);
-      }
-      throw error;
-    });
-  }
+  // The broker would create the other entries, such as an ALLOW without its exceptions.
+  const problem = acls.map(problemIn).find((found) => found !== null);
+  if (problem !== undefined) throw new RequestError(400, problem);
+  await addAcls(cluster, acls);
 }
 
 /** `DELETE acls` */
@@ -81,6 +75,16 @@ function mistakeIn(acl: Acl, isStrict: boolean): string | null {
   if (isImpossible) return "no topic can have this name; name one topic, with letters, digits, ., _ and - only";
   if (!isStrict || !isMistypedPrincipal(acl.principal)) return null;
   return "the principal would be compared exactly; write it as User:alice, or User:* for all users";
+}
+
+function problemIn(acl: Acl): string | null {
+  return aclProblem({
+    ...acl,
+    resourceType: ACL_RESOURCE_TYPES[acl.resourceType],
+    patternType: ACL_PATTERN_TYPES[acl.patternType],
+    operation: ACL_OPERATIONS[acl.operation],
+    permissionType: ACL_PERMISSIONS[acl.permission],
+  });
 }
 
 function aclsIn(body: Uint8Array): readonly Acl[] {
