@@ -26,6 +26,7 @@ const CODES = {
   notPermitted: 42205,
   referenced: 42206,
   invalidSubject: 42208,
+  responseTooLarge: 422,
   overloaded: 429,
   internal: 500,
   storeFailed: 50001,
@@ -43,4 +44,8 @@ export class RegistryError extends Error {
     this.code = CODES[kind];
     this.status = this.code < 1000 ? this.code : Math.floor(this.code / 100);
   }
+}
+
+export function responseTooLarge(): RegistryError {
+  return new RegistryError("responseTooLarge", "The response would be too large; request parts with offset and limit");
 }

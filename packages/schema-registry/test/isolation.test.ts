@@ -75,3 +75,28 @@ test("large requests share a budget, which small ones do not need", () => {
   for (let count = 2; count < 2048; count++) budget.open();
   expect(() => budget.open()).toThrow("too many requests");
 });
+
+test("a list that repeats a large schema too often is rejected, and can be read in parts", async () => {
+  const version = (subject: string) => ({
+    key: Buffer.from(JSON.stringify({ keytype: "SCHEMA", subject, version: 1, magic: 1 })),
+    value: Buffer.from(JSON.stringify({ id: 1, schema: "x".repeat(4_000_000) })),
+  });
+  const send = await serve(new MemorySchemaLog(Array.from({ length: 17 }, (_, index) => version(`s${index}`))));
+  expect(await send("GET /schemas")).toBe(422);
+  expect(await send("GET /schemas?offset=16")).toHaveLength(1);
+});
+
+test("neither a foreign record nor the highest possible id uses up the ids", async () => {
+  const foreign = { key: Buffer.from("k"), value: Buffer.from('{"id":1999999999,"item":"order"}') };
+  const send = await serve(new MemorySchemaLog([foreign]));
+  await send("PUT /mode/imported", { mode: "IMPORT" });
+  await send("POST /subjects/imported/versions", { ...fixed(1), id: 2 ** 31 - 1 });
+  expect(await send("POST /subjects/a/versions", fixed(2))).toMatchObject({ id: 1 });
+  await send("POST /subjects/imported/versions", { ...fixed(3), id: 2_000_000_000 });
+  expect(await send("POST /subjects/b/versions", fixed(4))).toMatchObject({ id: 2_000_000_001 });
+  expect(await send("POST /subjects/c/versions", fixed(5))).toMatchObject({ id: 2_000_000_002 });
+});
+
+test("a configuration with only unknown settings is rejected", async () => {
+  expect(await (await serve())("PUT /config/a", { compatability: "FULL" })).toBe(42203);
+});

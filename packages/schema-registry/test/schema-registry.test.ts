@@ -256,5 +256,5 @@ test("enforces its limits", { tags: "long" }, async () => {
   expect(await send(`POST /subjects/${"s".repeat(1024)}/versions`, fixed(1))).toMatchObject({ id: 1 });
   await send("PUT /mode/b", { mode: "IMPORT" });
   await send("POST /subjects/b/versions", { ...fixed(2), id: 2 ** 31 - 1 });
-  expect(await register(fixed(3))).toBe(42205);
+  expect(await send("POST /subjects/c/versions", fixed(3))).toMatchObject({ id: 2 });
 });

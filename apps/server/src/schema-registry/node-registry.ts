@@ -134,7 +134,7 @@ export class NodeRegistry implements SubjectDirectory {
     ...[records, { principal, clientHost }, done]: Parameters<Required<SubjectDirectory>["addRecords"]>
   ): void {
     const copies = records.map(({ key, value }) => ({ key: copy(key), value: copy(value) }));
-    const client = { principal, host: clientHost };
+    const client = { principal, host: clientHost.replace(/^\//, "") };
     this.#thread.then(({ channel }) => channel.call("addRecords", copies, client)).then(done, done);
   }
 

@@ -192,6 +192,8 @@ function nextId(state: RegistryState): number {
         "write a valid record or a tombstone with the same key",
     );
   }
-  if (state.maxId === MAX_INT32) throw new RegistryError("notPermitted", "The registry has no schema ids left");
-  return state.maxId + 1;
+  let id = state.maxId + 1;
+  while (state.entriesWithId(id).length > 0) id++;
+  if (id > MAX_INT32) throw new RegistryError("notPermitted", "The registry has no schema ids left");
+  return id;
 }

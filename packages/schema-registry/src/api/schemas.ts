@@ -1,5 +1,5 @@
 /** The routes under `/schemas`. A client may read a schema if it may read one of the schema's subjects. */
-import { RegistryError } from "../errors.ts";
+import { RegistryError, responseTooLarge } from "../errors.ts";
 import { type Fields, parseInt32 } from "../state/fields.ts";
 import { rulesOf } from "../state/metadata.ts";
 import { type Entry, parseGuid, type Version } from "../state/model.ts";
@@ -7,6 +7,8 @@ import { type Call, unqualify } from "./call.ts";
 import { describeVersion, filterDeleted, formatText } from "./versions.ts";
 
 const HOLDERS_PER_CHECK = 250;
+/** The total length of the schemas in a list. Many versions can share one large schema. */
+const LISTED_CHARACTERS_MAX = 64 * 1024 * 1024;
 
 export async function listSchemas(call: Call): Promise<Fields[]> {
   const prefix = unqualify(call.query.get("subjectPrefix") ?? "");
@@ -17,12 +19,18 @@ export async function listSchemas(call: Call): Promise<Fields[]> {
     .sort()
     .flatMap((subject) => call.state.versions(subject, includeDeleted).slice(isLatestOnly ? -1 : 0))
     .filter(({ ruleSet }) => !ruleType || rulesOf(ruleSet).some(({ type }) => type === ruleType));
-  return call.parser.map(call.page(await call.readable(versions)), (stored) => {
+  const listed = call.parser.map(call.page(await call.readable(versions)), (stored) => {
     // One schema with references that the client may not read must not fail the list.
     const schema =
       call.query.has("format") && call.mayReadReferences(stored) ? formatText(call, stored) : stored.schema;
     return { ...describeVersion(call, stored, schema), aliases: aliases.get(stored.subject) };
   });
+  let characters = 0;
+  for (const { schema, references, metadata, ruleSet } of listed as Fields[]) {
+    characters += (schema as string).length + JSON.stringify([references, metadata, ruleSet]).length;
+    if (characters > LISTED_CHARACTERS_MAX) throw responseTooLarge();
+  }
+  return listed;
 }
 
 /** Returns the aliases whose names start with the prefix, by the subject that they stand for. */

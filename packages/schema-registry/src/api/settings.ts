@@ -27,6 +27,11 @@ export function updateConfig({ store, subject, body }: Call): Promise<Fields> {
   const level = body.compatibility === undefined ? body.compatibilityLevel : body.compatibility;
   const changes = withoutUndefined({ ...body, compatibilityLevel: level });
   const { alias } = readConfig(changes);
+  const isKnown = (name: string): boolean =>
+    [null, ""].includes(changes[name] as string) || name in readConfig(changes);
+  if (Object.keys(changes).length > 0 && !Object.keys(changes).some(isKnown)) {
+    throw new RegistryError("invalidCompatibility", 'The request has no known setting, such as "compatibility"');
+  }
   return store.write((state) => {
     requireValidSubject(state, subject);
     if (alias) requireValidSubject(state, readSubject(alias));

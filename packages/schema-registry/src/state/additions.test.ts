@@ -9,6 +9,7 @@ function version(subject: string, id: number, type: string, more = {}): LogRecor
   return { key: Buffer.from(schemaKey(subject, 1)), value: Buffer.from(JSON.stringify(value)) };
 }
 
+const GUID = "00000000-0000-0000-0000-000000000001";
 const state = new RegistryState(() => {});
 state.apply({ ...version("a", 5, "int"), offset: 0 });
 
@@ -22,6 +23,7 @@ it.for<[string, LogRecord[]]>([
   ["has the id 5", [version("a", 5, "long")]],
   ["has the id 4", [version("b", 4, "long")]],
   ["a GUID", [version("b", 6, "long", { guid: state.version("a", 1)!.guid })]],
+  ["a GUID", [version("b", 6, "long", { guid: GUID }), version("c", 7, "null", { guid: GUID })]],
   ["would change version 1", [version("a", 6, "long")]],
   ["would change version 1", [version("a", 5, "int", { deleted: true })]],
   ["would change version 1", [version("b", 6, "long"), version("b", 7, "null")]],

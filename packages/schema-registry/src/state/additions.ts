@@ -16,7 +16,8 @@ export function findConflict(state: RegistryState, records: readonly LogRecord[]
     added.apply({ ...record, offset });
     const version = added.version(place.subject, place.version);
     if (version === undefined || problems.length > 0) return `record ${offset} is invalid or contradicts another one`;
-    if (isIdTaken(state, version)) return `record ${offset} has the id ${version.id} or a GUID of another schema`;
+    if (isIdTaken(state, version) || hasOtherSchema(added, version))
+      return `record ${offset} has the id ${version.id} or a GUID of another schema`;
     if (before !== undefined && before !== contentOf(version)) {
       return `record ${offset} would change version ${place.version} of its subject`;
     }
@@ -39,8 +40,12 @@ function placeOf({ key, value }: LogRecord): { readonly subject: string; readonl
 }
 
 /** An id that was issued but has no schema belonged to one that was deleted or lost. */
-function isIdTaken(state: RegistryState, { id, guid, fingerprint }: Version): boolean {
-  const entries = state.entriesWithId(id);
-  if (entries.length === 0 && id <= state.maxId) return true;
-  return [...entries, ...state.entriesWithGuid(guid)].some((entry) => entry.fingerprint !== fingerprint);
+function isIdTaken(state: RegistryState, version: Version): boolean {
+  return (version.id <= state.maxId && state.entriesWithId(version.id).length === 0) || hasOtherSchema(state, version);
+}
+
+function hasOtherSchema(state: RegistryState, { id, guid, fingerprint }: Version): boolean {
+  return [...state.entriesWithId(id), ...state.entriesWithGuid(guid)].some(
+    (entry) => entry.fingerprint !== fingerprint,
+  );
 }

@@ -37,6 +37,10 @@ const WITHOUT_METADATA = Object.fromEntries(
   ]),
 );
 
+/** New ids follow any id up to this one, and a higher one only if it is close to the last. */
+const FOLLOWED_ID_MAX = 2_000_000_000;
+const FOLLOWED_GAP_MAX = 100;
+
 export class RegistryState {
   /** The key null holds the global setting. */
   readonly configs = new Map<string | null, Config>();
@@ -131,10 +135,15 @@ export class RegistryState {
     return references;
   }
 
-  /** A subject's configuration replaces the global one, except that it inherits the compatibility level. */
+  /** A subject's configuration replaces the global one, except that it inherits the compatibility level and policy. */
   effectiveConfig(subject: string | null): Config & { readonly compatibilityLevel: CompatibilityLevel } {
     const global = this.configs.get(null);
-    return { compatibilityLevel: global?.compatibilityLevel ?? "BACKWARD", ...(this.configs.get(subject) ?? global) };
+    const { compatibilityLevel = "BACKWARD", compatibilityPolicy } = global ?? {};
+    return {
+      compatibilityLevel,
+      ...(compatibilityPolicy && { compatibilityPolicy }),
+      ...(this.configs.get(subject) ?? global),
+    };
   }
 
   effectiveMode(subject: string | null): Mode {
@@ -167,7 +176,7 @@ export class RegistryState {
     } catch (error) {
       const ids = Array.from(value?.matchAll(/"id"\s*:\s*"?(\d+)[\s",}]/g) ?? [], (match) => Number(match[1]));
       const valid = ids.filter((id) => isIntFrom(0, id));
-      for (const id of valid) this.maxId = Math.max(this.maxId, id);
+      if (key.includes("SCHEMA") || value?.includes('"schema"')) for (const id of valid) this.#raiseMaxId(id);
       if (valid.length === 0 && value !== null && key.includes('"SCHEMA"')) this.unknownIds.set(key, record.offset);
       this.#onError(new Error(`skipped the schema record at offset ${record.offset}: ${(error as Error).message}`));
     }
@@ -206,7 +215,7 @@ export class RegistryState {
       case "NOOP":
         if (subject === MAX_ID_SUBJECT && value !== null) {
           this.#recordedMaxId = readId(parseFields(value, "value"));
-          this.maxId = Math.max(this.maxId, this.#recordedMaxId);
+          this.#raiseMaxId(this.#recordedMaxId);
         }
         break;
       case "CONTEXT":
@@ -257,8 +266,13 @@ export class RegistryState {
     }
     if (previous) this.#versions.remove(previous);
     this.#versions.add(stored);
-    this.maxId = Math.max(this.maxId, stored.id);
+    this.#raiseMaxId(stored.id);
     if (isIdTaken) this.#onError(new Error(`the log holds different schemas with the id ${stored.id}`));
+  }
+
+  /** One imported id must not use up all others, because the highest id never decreases. */
+  #raiseMaxId(id: number): void {
+    if (id <= Math.max(FOLLOWED_ID_MAX, this.maxId + FOLLOWED_GAP_MAX)) this.maxId = Math.max(this.maxId, id);
   }
 
   /** Reads a value. Malformed metadata and rules are reported and left out, so that the rest is still served. */

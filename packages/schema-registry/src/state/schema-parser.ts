@@ -6,7 +6,7 @@
  * again on the state as it is by then. So a handler must rethrow errors that it does not know, and must not use the
  * parser after it has changed anything. A slow check holds no lock.
  */
-import { RegistryError } from "../errors.ts";
+import { RegistryError, responseTooLarge } from "../errors.ts";
 import { InvalidSchemaError } from "../formats/format.ts";
 import type { Question, SchemaTask, TaskResult, TaskSchema, TextKind } from "../formats/tasks.ts";
 import { fingerprintOf, type Schema, type Version } from "./model.ts";
@@ -15,6 +15,9 @@ import type { RegistryState } from "./registry-state.ts";
 
 /** After this time, a request starts no further task. */
 const REQUEST_TIMEOUT_MS = 60_000;
+
+/** The total length of the texts that one request may have produced. */
+const RESULT_CHARACTERS_MAX = 64 * 1024 * 1024;
 
 export type RunTask = (task: SchemaTask) => Promise<TaskResult>;
 
@@ -69,6 +72,7 @@ export class SchemaParser {
   readonly #store: { readonly state: RegistryState };
   readonly #run: RunTask;
   readonly #results = new Map<string, TaskResult>();
+  #resultCharacters = 0;
   readonly #deadline = performance.now() + REQUEST_TIMEOUT_MS;
 
   constructor(store: { readonly state: RegistryState }, run: RunTask) {
@@ -151,7 +155,10 @@ export class SchemaParser {
       if (performance.now() > this.#deadline) {
         throw new RegistryError("timedOut", `The request was not done after ${REQUEST_TIMEOUT_MS / 1000} s; retry it`);
       }
-      this.#results.set(key, await this.#run(task));
+      const result = await this.#run(task);
+      if ("value" in result && typeof result.value === "string") this.#resultCharacters += result.value.length;
+      if (this.#resultCharacters > RESULT_CHARACTERS_MAX) throw responseTooLarge();
+      this.#results.set(key, result);
     });
   }
 }
