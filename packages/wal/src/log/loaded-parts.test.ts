@@ -110,3 +110,37 @@ test("recent writes need no prefetch, but older data and data from before a rest
   fixture.settle();
   expect(fixture.log(0).isRecent(1)).toBe(true);
 });
+
+test.for([100, 4096])("prefetching serves no batch at a wrong offset, with an index interval of %i", (interval) => {
+  const BATCH_BYTES = 81;
+  const fixture = new WalFixture({ options: { log: { indexIntervalBytes: interval } } });
+  const log = fixture.create();
+  for (let fill = 0; fill < 6; fill++) fixture.append(log, { records: 1 + (fill % 2), fill });
+  fixture.settle();
+  fixture.checkpoint();
+  const read = (offset: number): string | null => {
+    let loaded: LoadedPart | null = null;
+    log.readAhead({ offset, bytesMax: 1 }, (part) => (loaded = part));
+    fixture.settle();
+    try {
+      return log.read({ offset, bytesMax: 1, staysOnline: true, loaded: loaded ?? undefined }).join();
+    } catch (error) {
+      expect(error).toMatchObject({ code: "corruptBatch" });
+      return null;
+    }
+  };
+  const offsets = Array.from({ length: log.logEndOffset }, (_, offset) => offset);
+  const written = offsets.map(read);
+  expect(written).not.toContain(null);
+  for (let batch = 0; batch < 6; batch++) {
+    // The last bytes of the base offset and of the last offset delta.
+    for (const [byte, mask] of [7, 26].flatMap((at) => [1, 2, 4].map((bit) => [at, bit] as const))) {
+      const flip = () => fixture.disk.rot(fixture.file(segmentFile(0)), batch * BATCH_BYTES + byte, mask);
+      flip();
+      for (const offset of [...offsets, ...offsets.toReversed()]) {
+        expect([written[offset], null], `batch ${batch}, byte ${byte}, offset ${offset}`).toContain(read(offset));
+      }
+      flip();
+    }
+  }
+});

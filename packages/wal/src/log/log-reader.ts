@@ -98,7 +98,7 @@ export class LogReader {
     const isCorrupt = fault instanceof CorruptionError;
     const segment = isCorrupt ? segments.segmentIn(fault.file) : segments.segmentOf(offset);
     if (segment === undefined || !(isCorrupt || (staysOnline === true && isDataLoss(cause)))) throw cause;
-    const position = isCorrupt ? fault.position : segment.positionBefore(offset);
+    const position = isCorrupt ? fault.position : segment.anchorBefore(offset).position;
     const reason = isCorrupt ? fault.reason : (cause as Error).message;
     const error = new CorruptionError("corruptBatch", { file: segment.file.path, position }, reason);
     const isInside = offset >= segment.baseOffset && offset < segment.endOffset;

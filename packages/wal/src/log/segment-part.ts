@@ -1,7 +1,7 @@
 import type { BatchFrame, DiskFile } from "../ports.ts";
 import type { Segment } from "./segment.ts";
 import type { SegmentContext } from "./segment-context.ts";
-import type { LoadedPart } from "./types.ts";
+import type { BatchAnchor, LoadedPart } from "./types.ts";
 
 /** Minimum read size, because the index gives neither the exact position nor the size of a batch. */
 const LOAD_BYTES_MIN = 64 * 1024;
@@ -40,8 +40,8 @@ export class SegmentPart implements LoadedPart {
 /** The part of a segment to prefetch. */
 export interface WantedPart {
   readonly offset: number;
-  /** Position of the batch that contains the offset, or of an earlier one. */
-  readonly position: number;
+  /** The batch that contains the offset, or an earlier one. */
+  readonly from: BatchAnchor;
   readonly sizeBytes: number;
 }
 
@@ -52,10 +52,11 @@ export interface WantedPart {
 export function loadPart(
   context: Pick<SegmentContext, "allocate" | "framing" | "defer" | "pageCache">,
   segment: Segment,
-  { offset, position, sizeBytes }: WantedPart,
+  { offset, from, sizeBytes }: WantedPart,
   done: (part: SegmentPart | null) => void,
 ): void {
   const { truncations } = segment;
+  const { position } = from;
   const bytesMax = Math.min(Math.max(sizeBytes, LOAD_BYTES_MIN), segment.sizeBytes - position);
   const handle = openedFile(segment);
   if (handle?.readLater === undefined || bytesMax <= 0) return context.defer(() => done(null));
@@ -64,16 +65,17 @@ export function loadPart(
     context.pageCache.passedBytes += readBytes;
     if (error !== null || readBytes < bytesMax || segment.truncations !== truncations) return done(null);
     const bytes = target.subarray(0, readBytes);
-    const found = find(context, bytes, offset);
+    const found = find(context, bytes, from, offset);
     if (found === null) return done(null);
-    const { at, first } = found;
+    const { anchor, first } = found;
+    const at = anchor.position - position;
     if (first !== null && at + first.sizeBytes <= readBytes) {
       return done(new SegmentPart(segment, { truncations, position: position + at, first, bytes: bytes.subarray(at) }));
     }
     // The batch starts here or later and was not read completely. If there is no more to read, the segment is corrupt.
     const neededBytes = Math.max(sizeBytes, first?.sizeBytes ?? 0);
     if (at === 0 && Math.min(neededBytes, segment.sizeBytes - position) <= readBytes) return done(null);
-    loadPart(context, segment, { offset, position: position + at, sizeBytes: neededBytes }, done);
+    loadPart(context, segment, { offset, from: anchor, sizeBytes: neededBytes }, done);
   });
 }
 
@@ -87,19 +89,23 @@ function openedFile({ file }: Segment): DiskFile | null {
 }
 
 /**
- * Finds the position of the batch that contains `offset`, with its header if available. Null if the bytes are invalid.
+ * Finds the batch that contains `offset`, with its header if available. Null unless the bytes are consecutive batches
+ * that start at `from`.
  */
 function find(
   { framing }: Pick<SegmentContext, "framing">,
   bytes: Uint8Array,
+  from: BatchAnchor,
   offset: number,
-): { readonly at: number; readonly first: BatchFrame | null } | null {
-  let at = 0;
-  while (at + framing.headerBytes <= bytes.length) {
-    const frame = framing.frame(bytes, at);
+): { readonly anchor: BatchAnchor; readonly first: BatchFrame | null } | null {
+  let anchor = from;
+  while (anchor.position - from.position + framing.headerBytes <= bytes.length) {
+    const frame = framing.frame(bytes, anchor.position - from.position);
     if (frame === null || frame.baseOffset > offset) return null;
-    if (frame.lastOffset >= offset) return { at, first: frame };
-    at += frame.sizeBytes;
+    if ("baseOffset" in anchor ? frame.baseOffset !== anchor.baseOffset : frame.lastOffset !== anchor.lastOffset)
+      return null;
+    if (frame.lastOffset >= offset) return { anchor, first: frame };
+    anchor = { position: anchor.position + frame.sizeBytes, baseOffset: frame.lastOffset + 1 };
   }
-  return { at, first: null };
+  return { anchor, first: null };
 }

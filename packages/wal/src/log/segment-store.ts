@@ -173,8 +173,8 @@ export class SegmentStore {
     const segment = hint?.segment ?? this.segmentOf(offset);
     // A prefetch would trust the length in the header.
     if (segment.corrupt.containing(offset) !== undefined) return this.#home.context.defer(() => done(null));
-    const position = hint?.position ?? segment.positionBefore(offset);
-    loadPart(this.#home.context, segment, { offset, position, sizeBytes: Math.min(bytesMax, READ_BYTES_MAX) }, done);
+    const from = hint ? { position: hint.position, baseOffset: offset } : segment.anchorBefore(offset);
+    loadPart(this.#home.context, segment, { offset, from, sizeBytes: Math.min(bytesMax, READ_BYTES_MAX) }, done);
   }
 
   /** Reads whole batches from one segment. See `ReplicaLog.read`. `range.offset` must be below the end of the store. */

@@ -10,7 +10,7 @@ import { type IndexedBatch, SegmentIndexes } from "./segment-indexes.ts";
 import { latestOf, type SegmentHome, type SegmentState, segmentPath, stateOfEmpty } from "./segment-state.ts";
 import { findStartBatch } from "./start-batch.ts";
 import { NO_TIME, type TimeEntry } from "./time-index.ts";
-import type { LogSettings } from "./types.ts";
+import type { BatchAnchor, LogSettings } from "./types.ts";
 
 /** A batch's position and header. */
 interface LocatedBatch {
@@ -213,10 +213,14 @@ export class Segment {
     return located;
   }
 
-  /** Returns a position from which to scan for `offset`, based on an unverified index entry. */
-  positionBefore(offset: number): number {
-    if (offset === this.baseOffset) return 0;
-    return Math.max(this.#indexes.offsets.lookup(offset)?.position ?? 0, this.corrupt.before(offset)?.endPosition ?? 0);
+  /** Returns a batch from which to scan for `offset`, based on an unverified index entry. */
+  anchorBefore(offset: number): BatchAnchor {
+    const first = { position: 0, baseOffset: this.baseOffset };
+    if (offset === this.baseOffset) return first;
+    const entry = this.#indexes.offsets.lookup(offset) ?? first;
+    const corrupt = this.corrupt.before(offset);
+    if (corrupt === undefined || corrupt.endPosition < entry.position) return entry;
+    return { position: corrupt.endPosition, baseOffset: corrupt.endOffset };
   }
 
   /** Returns the start of a batch at or before both the offset and the position, although the file may be corrupt. */
@@ -230,7 +234,7 @@ export class Segment {
     try {
       const { offsets } = this.#indexes;
       this.#start();
-      let entry = offsets.before(Math.min(position, this.positionBefore(offset)));
+      let entry = offsets.before(Math.min(position, this.anchorBefore(offset).position));
       for (let tries = 0; entry !== null && entry.position > first.position && tries < ENTRIES_TRIED_MAX; tries++) {
         const frame = this.#walk.frameAt(entry.position);
         if (frame?.lastOffset === entry.lastOffset) return { offset: frame.baseOffset, position: entry.position };

@@ -121,3 +121,9 @@ export interface LogFault {
   readonly place: CorruptionLocation;
   readonly reason: string;
 }
+
+/** The position of a batch, with the first or the last offset that it must have. No checksum covers the base offset. */
+export type BatchAnchor = { readonly position: number } & (
+  | { readonly baseOffset: number }
+  | { readonly lastOffset: number }
+);
