@@ -7,7 +7,7 @@
 import { create, createFileRegistry, type FileRegistry } from "@bufbuild/protobuf";
 import * as wkt from "@bufbuild/protobuf/wkt";
 import { FieldDescriptorProto_Label as Label, FieldDescriptorProto_Type as Type } from "@bufbuild/protobuf/wkt";
-import { escapeBytes, textOf, unquote } from "./literals.ts";
+import { compileDefault, textOf } from "./literals.ts";
 import type { LoadedSchema } from "./loader.ts";
 import { compileOptions, type OptionsKind } from "./options.ts";
 import type { Scope, SourceFile } from "./symbols.ts";
@@ -21,6 +21,7 @@ import {
   type File,
   findOption,
   isEdition,
+  MAX_FIELD_NUMBER,
   type Message,
   mapEntryName,
   type Node,
@@ -34,10 +35,23 @@ import {
 
 const LABELS = { optional: Label.OPTIONAL, required: Label.REQUIRED, repeated: Label.REPEATED };
 const EDITIONS = { 2023: wkt.Edition.EDITION_2023, 2024: wkt.Edition.EDITION_2024 };
+const MAX_ENUM_NUMBER = 2 ** 31 - 1;
 
-/** Returns the descriptor for `format=serialized`, which has names and labels as they are written. */
-export function compileAsWritten(schema: LoadedSchema): wkt.FileDescriptorProto {
-  return new Compiler(schema, schema, false).descriptor;
+/** Returns the descriptor for `format=serialized`. The name of an unknown type stays as it is written. */
+export function compileDescriptor(schema: LoadedSchema): wkt.FileDescriptorProto {
+  let registry: FileRegistry | undefined;
+  let hasFailed = false;
+  const getRegistry = (): FileRegistry | undefined => {
+    try {
+      if (!hasFailed) registry ??= compileRegistry(schema);
+    } catch (error) {
+      // The custom options of a schema with unknown types cannot be interpreted, but its descriptor is still of use.
+      if (!(error instanceof SourceError)) throw error;
+      hasFailed = true;
+    }
+    return registry;
+  };
+  return new Compiler(schema, schema, getRegistry).descriptor;
 }
 
 /**
@@ -51,7 +65,7 @@ export function compileRegistry(schema: LoadedSchema): FileRegistry {
   const add = (file: SourceFile) => {
     if (started.has(file)) return;
     started.add(file);
-    const { descriptor, used } = new Compiler(schema, file, true);
+    const { descriptor, used } = new Compiler(schema, file);
     for (const dependency of used) add(dependency);
     // The registry needs only their order. A reference can have any name, including that of the schema itself.
     const name = file === schema ? file.path : `/${descriptors.length}/${file.path}`;
@@ -71,13 +85,16 @@ class Compiler {
   /** The files that this one imports, or whose types it uses. */
   readonly used = new Set<SourceFile>();
   readonly #syntax: File["syntax"];
-  /** Whether to qualify names and to set every label and JSON name, as protoc does. */
-  readonly #isLinked: boolean;
+  readonly #getRegistry: (() => FileRegistry | undefined) | undefined;
 
-  constructor(schema: LoadedSchema, { path, tree }: SourceFile, isLinked: boolean) {
+  /**
+   * @param getRegistry Returns the types that define custom options. Without it, the descriptor is an input for such a
+   * registry: all its types must be known, and it has no services, defaults and custom options.
+   */
+  constructor(schema: LoadedSchema, { path, tree }: SourceFile, getRegistry?: () => FileRegistry | undefined) {
     const { syntax } = tree;
     this.#syntax = syntax;
-    this.#isLinked = isLinked;
+    this.#getRegistry = getRegistry;
     const scope = schema.root.enter(tree.package);
     const existing = new Map(tree.imports.filter((i) => schema.fileAt(i.path)).map((i) => [i.path, i.modifier]));
     for (const name of existing.keys()) this.used.add(schema.fileAt(name)!);
@@ -86,15 +103,15 @@ class Compiler {
     this.descriptor = create(wkt.FileDescriptorProtoSchema, {
       name: path,
       ...(tree.package && { package: tree.package }),
-      ...(syntax && { syntax }),
+      ...(syntax === "proto3" && { syntax }),
       ...(isEdition(syntax) && { syntax: "editions", edition: EDITIONS[syntax as "2023" | "2024"] }),
       dependency: [...existing.keys()],
       publicDependency: indexes("public"),
       weakDependency: indexes("weak"),
       messageType: messages,
       ...members,
-      service: isLinked ? [] : tree.services.map((service) => compileService(service, scope)),
-      ...optionsOf("file", tree.options, scope),
+      service: getRegistry ? tree.services.map((service) => this.#service(service, scope)) : [],
+      ...this.#options("file", tree.options, scope),
     });
   }
 
@@ -104,7 +121,7 @@ class Compiler {
     });
     return {
       messages: [...container.messages, ...generated].map((message) => this.#message(message, scope)),
-      enumType: container.enums.map((type) => compileEnum(type, scope)),
+      enumType: container.enums.map((type) => this.#enum(type, scope)),
       extension: container.extends.flatMap((extend) =>
         extend.fields.map((field) =>
           Object.assign(this.#field(field, scope), { extendee: this.#typeName(extend.type, scope, extend) }),
@@ -113,23 +130,24 @@ class Compiler {
     };
   }
 
-  /** Confluent puts the fields of oneofs first. */
   #message(message: Message, parent: Scope): wkt.DescriptorProto {
     // A generated map entry declares nothing, and must not add a scope to a cached schema.
     const scope = message.at === GENERATED ? parent : parent.enter(message.name);
-    const field = message.oneofs.flatMap((oneof, oneofIndex) =>
-      oneof.fields.map((member) => Object.assign(this.#field(member, scope, "optional"), { oneofIndex })),
-    );
-    const oneofDecl = message.oneofs.map(({ name, options }) => ({ name, ...optionsOf("oneof", options, scope) }));
+    const field: wkt.FieldDescriptorProto[] = [];
+    const oneofDecl = message.oneofs.map(({ name, options }) => ({ name, ...this.#options("oneof", options, scope) }));
     const names = new Set([...allFields(message), ...message.oneofs].map(({ name }) => name));
     for (const member of message.fields) {
       const descriptor = this.#field(member, scope);
       field.push(descriptor);
       if (this.#syntax !== "proto3" || member.label !== "optional") continue;
-      let name = `_${member.name}`;
-      if (names.has(name)) name = `X${oneofDecl.length}${name}`;
+      let name = member.name.replace(/^_?/, "_");
+      if (names.has(name)) name = names.has(`X${name}`) ? `X${oneofDecl.length}${name}` : `X${name}`;
+      names.add(name);
       descriptor.proto3Optional = true;
-      descriptor.oneofIndex = oneofDecl.push({ name, ...optionsOf("oneof", [], scope) }) - 1;
+      descriptor.oneofIndex = oneofDecl.push({ name }) - 1;
+    }
+    for (const [oneofIndex, oneof] of message.oneofs.entries()) {
+      for (const member of oneof.fields) field.push(Object.assign(this.#field(member, scope), { oneofIndex }));
     }
     const { messages, ...members } = this.#members(message, allFields(message), scope);
     return create(wkt.DescriptorProtoSchema, {
@@ -139,44 +157,76 @@ class Compiler {
       nestedType: messages,
       ...members,
       extensionRange: message.extensions.flatMap(({ ranges, options }) => {
-        const shared = optionsOf("range", options, scope);
+        const shared = this.#options("range", options, scope);
         return ranges.map((range) => ({ ...compileRange(range, 1), ...shared }));
       }),
       ...compileReserved(message.reserved, 1),
-      ...optionsOf("message", message.options, scope),
+      ...this.#options("message", message.options, parent),
     });
   }
 
-  #field(field: Field, scope: Scope, defaultLabel?: "optional"): wkt.FieldDescriptorProto {
-    const label = field.mapKey ? "repeated" : (field.label ?? defaultLabel);
+  #field(field: Field, scope: Scope): wkt.FieldDescriptorProto {
+    const [json, initial] = [findOption(field, "json_name"), findOption(field, "default")];
+    const options = field.options.filter((option) => option !== json && option !== initial);
     const descriptor = create(wkt.FieldDescriptorProtoSchema, {
       name: field.name,
       number: field.number,
-      ...((label || this.#isLinked) && { label: LABELS[label ?? "optional"] }),
-      ...optionsOf("field", field.options, scope),
+      label: LABELS[field.mapKey ? "repeated" : (field.label ?? "optional")],
+      jsonName: typeof json?.value === "string" ? textOf(json.value) : defaultJsonName(field.name),
+      ...this.#options("field", options, scope),
     });
     if (field.mapKey) {
       descriptor.type = Type.MESSAGE;
-      descriptor.typeName = `${this.#isLinked ? `${scope.name}.` : ""}${mapEntryName(field.name)}`;
+      descriptor.typeName = `${scope.name}.${mapEntryName(field.name)}`;
     } else if (SCALARS.has(field.type)) descriptor.type = SCALARS.get(field.type)!;
     else {
       const type = scope.findType(field.type);
       if (type) descriptor.type = type.enum ? Type.ENUM : field.group ? Type.GROUP : Type.MESSAGE;
       descriptor.typeName = this.#typeName(field.type, scope, field);
     }
-    const json = findOption(field, "json_name")?.value;
-    if (typeof json === "string") descriptor.jsonName = textOf(json);
-    else if (this.#isLinked) descriptor.jsonName = defaultJsonName(field.name);
     // The codec prints only the fields that are set, so it needs no defaults.
-    const initial = this.#isLinked ? undefined : findOption(field, "default")?.value;
-    if (typeof initial === "string") {
-      descriptor.defaultValue = field.type === "bytes" ? escapeBytes(unquote(initial)) : textOf(initial);
+    if (this.#getRegistry && typeof initial?.value === "string") {
+      descriptor.defaultValue = compileDefault(field.type, initial.value);
     }
     return descriptor;
   }
 
+  #enum(type: Enum, scope: Scope): wkt.EnumDescriptorProto {
+    return create(wkt.EnumDescriptorProtoSchema, {
+      name: type.name,
+      value: type.values.map(({ name, number, options }) => ({
+        name,
+        number,
+        ...this.#options("value", options, scope),
+      })),
+      ...compileReserved(type.reserved, 0),
+      ...this.#options("enum", type.options, scope),
+    });
+  }
+
+  #service(service: Service, scope: Scope): wkt.ServiceDescriptorProto {
+    return create(wkt.ServiceDescriptorProtoSchema, {
+      name: service.name,
+      method: service.methods.map((method) => ({
+        name: method.name,
+        inputType: this.#typeName(method.input.type, scope, method),
+        outputType: this.#typeName(method.output.type, scope, method),
+        ...(method.input.stream && { clientStreaming: true }),
+        ...(method.output.stream && { serverStreaming: true }),
+        ...this.#options("method", method.options, scope),
+      })),
+      ...this.#options("service", service.options, scope),
+    });
+  }
+
+  /** Returns the member `options` of a descriptor, to be spread into it. */
+  #options(kind: OptionsKind, options: Option[], scope: Scope): object {
+    const message = compileOptions(kind, options, scope, this.#getRegistry);
+    return message ? { options: message } : {};
+  }
+
   #typeName(name: string, scope: Scope, node: Node): string {
-    if (!this.#isLinked) return name;
+    if (this.#getRegistry) return scope.findType(name)?.name ?? name;
     const type = scope.requireType(name, node);
     this.used.add(type.file!);
     return type.name;
@@ -198,36 +248,6 @@ function mapEntry(field: Field, key: string): Message {
   };
 }
 
-function compileEnum(type: Enum, scope: Scope): wkt.EnumDescriptorProto {
-  return create(wkt.EnumDescriptorProtoSchema, {
-    name: type.name,
-    value: type.values.map(({ name, number, options }) => ({ name, number, ...optionsOf("value", options, scope) })),
-    ...compileReserved(type.reserved, 0),
-    ...optionsOf("enum", type.options, scope),
-  });
-}
-
-function compileService(service: Service, scope: Scope): wkt.ServiceDescriptorProto {
-  return create(wkt.ServiceDescriptorProtoSchema, {
-    name: service.name,
-    method: service.methods.map(({ name, input, output, options }) => ({
-      name,
-      inputType: input.type,
-      outputType: output.type,
-      clientStreaming: input.stream,
-      serverStreaming: output.stream,
-      ...optionsOf("method", options, scope),
-    })),
-    ...optionsOf("service", service.options, scope),
-  });
-}
-
-/** Returns the member `options` of a descriptor, to be spread into it. */
-function optionsOf(kind: OptionsKind, options: Option[], scope: Scope): object {
-  const message = compileOptions(kind, options, scope);
-  return message ? { options: message } : {};
-}
-
 function compileReserved(statements: Reserved[], endOffset: number) {
   const items = statements.flatMap((statement) => statement.items);
   return {
@@ -238,5 +258,6 @@ function compileReserved(statements: Reserved[], endOffset: number) {
 
 /** @param endOffset 1 for messages, whose ranges exclude their end in a descriptor; 0 for enums. */
 function compileRange({ from, to = from }: Range, endOffset: number): { start: number; end: number } {
-  return { start: from, end: Math.min(to + endOffset, 2 ** 31 - 1) };
+  const isEnumMax = endOffset === 0 && to === MAX_FIELD_NUMBER && from !== to;
+  return { start: from, end: isEnumMax ? MAX_ENUM_NUMBER : Math.min(to + endOffset, MAX_ENUM_NUMBER) };
 }

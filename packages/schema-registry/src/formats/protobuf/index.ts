@@ -5,7 +5,7 @@ import type { ParsedSchema, ParseSchema, SchemaSource } from "../format.ts";
 import { LIMITS } from "../limits.ts";
 import { Codec } from "./codec.ts";
 import { findIncompatibilities } from "./compatibility.ts";
-import { compileAsWritten } from "./compiler.ts";
+import { compileDescriptor } from "./compiler.ts";
 import { identityOf } from "./identity.ts";
 import { quote } from "./literals.ts";
 import { type LoadedSchema, loadSchema, ROOT_FILE, reportErrors } from "./loader.ts";
@@ -52,7 +52,7 @@ class ProtobufSchema implements ParsedSchema {
   format(name: string): string {
     switch (name.toLowerCase()) {
       case "serialized":
-        return Buffer.from(toBinary(FileDescriptorProtoSchema, compileAsWritten(this.#schema))).toString("base64");
+        return Buffer.from(toBinary(FileDescriptorProtoSchema, compileDescriptor(this.#schema))).toString("base64");
       case "ignore_extensions":
         return printFile(this.#schema.tree, { ignoreExtensions: true, maxLength: this.text.length });
       default:

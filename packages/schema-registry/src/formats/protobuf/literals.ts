@@ -55,6 +55,17 @@ export function defaultLiteral(type: string, literal: string): string {
   return /^"(?:[\w.-]{1,1024}|-?[\d.]{1,100}e\+\d{1,3})"$/.test(literal) ? literal.slice(1, -1) : literal;
 }
 
+/** Returns the default value of a field in the form that a descriptor uses. */
+export function compileDefault(type: string, literal: string): string {
+  if (type === "bytes") return escapeBytes(unquote(literal));
+  if (isQuoted(literal)) return textOf(literal);
+  const integer = parseInteger(literal);
+  if (type !== "float" && type !== "double") return `${integer ?? literal}`;
+  const number = Number(integer ?? literal);
+  if (Number.isNaN(number) || literal === "-0") return literal.replace("-nan", "nan");
+  return Object.is(number, -0) ? "-0" : `${number}`.replace("Infinity", "inf");
+}
+
 /** Parses a decimal, octal or hexadecimal integer. Returns `undefined` for any other literal. */
 export function parseInteger(literal: string): bigint | undefined {
   const [, sign, digits] = /^(-?)(0[xX][\da-fA-F]+|\d+)$/.exec(literal) ?? [];

@@ -60,7 +60,7 @@ export function writeMeta(target: Message, options: Option[]): void {
   const bytes = writer.finish();
   if (bytes.length === 0) return;
   const data = new BinaryWriter().bytes(bytes).finish();
-  target.$unknown = [{ no: EXTENSION_NUMBER, wireType: WireType.LengthDelimited, data }];
+  target.$unknown = [...(target.$unknown ?? []), { no: EXTENSION_NUMBER, wireType: WireType.LengthDelimited, data }];
 }
 
 function readFields(bytes: Buffer, names: string[]): Map<string, Buffer[]> {

@@ -1,7 +1,8 @@
 /** Converts between the options of a syntax tree and the options messages of a descriptor. */
-import { create, type DescMessage, type Message, type Registry } from "@bufbuild/protobuf";
+import { create, type DescMessage, type Message, type Registry, ScalarType } from "@bufbuild/protobuf";
 import { mergeFromText, toText } from "@bufbuild/protobuf/txtpb";
 import * as wkt from "@bufbuild/protobuf/wkt";
+import { fieldsOf } from "./fields.ts";
 import { escapeBytes, isQuoted, unquote } from "./literals.ts";
 import { readMeta, writeMeta } from "./meta.ts";
 import { toFieldName } from "./normalizer.ts";
@@ -74,19 +75,37 @@ export function decompileAllOptions(kind: OptionsKind, message: Message, registr
   });
 }
 
-/** Returns the message for the options that Confluent converts, or `undefined` if there are none. */
-export function compileOptions(kind: OptionsKind, options: Option[], scope: Scope): Message | undefined {
-  // Confluent sets the options of these declarations even if they are empty.
-  const isAlwaysSet = kind === "oneof" || kind === "range";
-  if (options.length === 0 && !isAlwaysSet) return undefined;
-  const { converted, meta } = KINDS[kind];
-  const standard = options
-    .filter(({ path }) => converted.includes(path[0]!))
-    .map(({ path, value }) => ({ path, value: /^"(true|false)"$/.test(`${value}`) ? `${value}`.slice(1, -1) : value }));
-  const { message, rejected } = interpret(kind, standard, scope);
-  const own = options.filter(({ path }) => path[0]?.replace("(.", "(") === meta);
-  writeMeta(message, own);
-  return isAlwaysSet || rejected.length < standard.length || message.$unknown ? message : undefined;
+/**
+ * Returns the options message, or `undefined` if there are no options. Undefined and invalid options are omitted.
+ *
+ * @param getRegistry Returns the types that define custom options. Without them, only Confluent's own are compiled.
+ */
+export function compileOptions(
+  kind: OptionsKind,
+  options: Option[],
+  scope: Scope,
+  getRegistry?: () => Registry | undefined,
+): Message | undefined {
+  if (options.length === 0) return undefined;
+  const { schema, meta } = KINDS[kind];
+  const isMeta = ({ path }: Option) => path[0]?.replace("(.", "(") === meta;
+  const isDefined = ({ path: [name = ""] }: Option) =>
+    name.startsWith("(") ? getRegistry && scope.findExtension(name.slice(1, -1)) : fieldsOf(schema).has(name);
+  const defined = options
+    .filter((option) => !isMeta(option) && isDefined(option))
+    .map((option) => unquoteBoolean(schema, option));
+  const mayBeCustom = defined.some(({ path, value }) => typeof value !== "string" || path.join().includes("("));
+  const { message } = interpret(kind, defined, scope, mayBeCustom ? getRegistry?.() : undefined);
+  writeMeta(message, options.filter(isMeta));
+  return message;
+}
+
+/** Confluent accepts the value of a standard boolean option in quotes. */
+function unquoteBoolean(schema: DescMessage, option: Option): Option {
+  const { path, value } = option;
+  const isBoolean = fieldsOf(schema).get(path[0]!)?.scalar === ScalarType.BOOL;
+  if (!isBoolean || (value !== '"true"' && value !== '"false"')) return option;
+  return { path, value: value.slice(1, -1) };
 }
 
 /** Sets options in an options message. Confluent accepts any option, so undefined and invalid ones are returned. */

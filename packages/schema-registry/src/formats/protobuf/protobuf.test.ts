@@ -1,4 +1,6 @@
 import { Buffer } from "node:buffer";
+import { createFileRegistry, fromBinary, getOption } from "@bufbuild/protobuf";
+import { FileDescriptorProtoSchema, file_google_protobuf_descriptor } from "@bufbuild/protobuf/wkt";
 import { expect, test } from "vitest";
 import { InvalidDataError } from "../format.ts";
 import { parseProtobuf } from "./index.ts";
@@ -22,11 +24,24 @@ enum E {
 `);
 });
 
-test("normalizes the text and its descriptor to the same schema", () => {
+test("normalizes the text and its descriptor to equal schemas", () => {
   const schema = proto3(`import "confluent/meta.proto"; import "google/type/date.proto";
     message M { optional google.type.Date d = 2 [(confluent.field_meta).doc = "é"]; map<string, M> __proto__ = 1; }`);
-  expect(parse(schema.format("serialized")).normalize()).toBe(schema.normalize());
+  expect(parse(parse(schema.format("serialized")).normalize()).identity()).toBe(schema.identity());
   expect(schema.normalize()).toContain('doc: "é"');
+});
+
+test("serializes a linked descriptor with custom options", () => {
+  const schema = parse(`package p; import "google/protobuf/descriptor.proto";
+    extend google.protobuf.FieldOptions { optional string unit = 5000; }
+    message M { optional N next_one = 1; optional int32 h = 2 [default = 0x10, (unit) = "true", (undefined) = 1]; }
+    message N {} service S { rpc Get(M) returns (N); }`);
+  const descriptor = fromBinary(FileDescriptorProtoSchema, Buffer.from(schema.format("serialized"), "base64"));
+  const registry = createFileRegistry(descriptor, () => file_google_protobuf_descriptor);
+  const [next, height] = registry.getMessage("p.M")!.fields;
+  expect(next!.proto).toMatchObject({ typeName: ".p.N", jsonName: "nextOne" });
+  expect([height!.proto.defaultValue, getOption(height!, registry.getExtension("p.unit")!)]).toEqual(["16", "true"]);
+  expect(registry.getService("p.S")!.methods[0]!.output.typeName).toBe("p.N");
 });
 
 test("resolves an import from a reference", () => {
@@ -108,6 +123,7 @@ test("parses a stored schema whose types are unknown", () => {
   const text = 'syntax = "proto3";\n\nmessage M {\n  Gone a = 1;\n}\n';
   const stored = parseProtobuf({ text, references: [], isStored: true });
   expect([stored.text, stored.identity(), stored.incompatibilities(stored)]).toEqual([text, text, []]);
+  expect(Buffer.from(stored.format("serialized"), "base64").toString()).toContain("Gone");
   expect(() => stored.decode(hex("00"))).toThrow('unknown type "Gone"');
 });
 
