@@ -212,6 +212,28 @@ test("keeps apart Avro versions of earlier releases that are now equal when norm
   expect(await send("POST /subjects/a/versions?normalize=true", { schema })).toMatchObject({ id: 1 });
 });
 
+test("applies Confluent's rules to Avro only on request, and never to a schema that the subject has", async () => {
+  const { send } = await load([]);
+  const schema = '{"type": "record", "name": "R", "fields": [{"name": "größe", "type": "string", "default": null}]}';
+  const check = (subject: string, text: string) =>
+    send(`POST /compatibility/subjects/${subject}/versions/latest`, { schema: text });
+  expect(await send("POST /subjects/a/versions", { schema })).toMatchObject({ id: 1 });
+  await send("PUT /config", { validateNewSchemas: true });
+  expect(await send("POST /subjects/b/versions", { schema })).toBe(42201);
+  expect(await check("b", schema)).toBe(42201);
+  expect(await check("a", schema.replace("größe", "maß"))).toBe(42201);
+  expect(await check("a", schema)).toEqual({ is_compatible: true });
+});
+
+test("compares a stored schema that is invalid as a new one with the other versions", async () => {
+  const hyphenated = { schema: '{"type":"fixed","name":"a-b.F","size":1}' };
+  const malformed = { schemaType: "PROTOBUF", schema: "message {" };
+  const { send } = await load([version("a", 1, 1, hyphenated), version("a", 2, 2), version("b", 1, 3, malformed)]);
+  expect(await send("POST /compatibility/subjects/a/versions/1", hyphenated)).toEqual({ is_compatible: true });
+  expect(await send("POST /compatibility/subjects/a/versions/2", hyphenated)).toEqual({ is_compatible: false });
+  expect(await send("POST /compatibility/subjects/b/versions", malformed)).toEqual({ is_compatible: true });
+});
+
 test("takes the GUID of a schema with encrypted metadata from its record", async () => {
   const { send } = await load([version("a", 1, 1, { md5: Buffer.alloc(16, 0xab).toString("base64") })]);
   expect(await send(`GET /schemas/guids/${"ab".repeat(16)}`)).toMatchObject({ id: 1 });

@@ -29,8 +29,8 @@ const { values: flags } = parseArgs({
 /** Returns the verdict and both printed schemas, or INVALID and the error, like AvroJudge.java. */
 function judge(readerText: string, writerText: string): string[] {
   try {
-    const reader = parseSchema("AVRO", { text: readerText, references: [] });
-    const writer = parseSchema("AVRO", { text: writerText, references: [] });
+    const reader = parseSchema("AVRO", { text: readerText, references: [], validate: true });
+    const writer = parseSchema("AVRO", { text: writerText, references: [], validate: true });
     return [reader.incompatibilities(writer).length === 0 ? "COMPATIBLE" : "INCOMPATIBLE", reader.text, writer.text];
   } catch (error) {
     if (!(error instanceof InvalidSchemaError)) throw error;

@@ -68,19 +68,20 @@ export function isNormalized(call: Call): boolean {
 export function parseCandidate(call: Call, requested: Schema, isNew: boolean): Candidate {
   const { state, subject, parser } = call;
   requireText(requested);
-  const isStrict = isNew && state.effectiveConfig(subject).validateNewSchemas !== false;
+  const validate = isNew && state.effectiveConfig(subject).validateNewSchemas;
   const references = state.allReferences(requested);
   if (references === null) throw new InvalidSchemaError(`it references more than ${LIMITS.references} schemas`);
-  const deleted = isStrict && references.find(({ subject, version }) => state.version(subject, version)?.deleted);
+  const deleted =
+    validate !== false && references.find(({ subject, version }) => state.version(subject, version)?.deleted);
   if (deleted) {
     throw new InvalidSchemaError(`the referenced version ${deleted.version} of '${deleted.subject}' was deleted`);
   }
-  // The rules that only new Avro schemas must follow apply to the other formats everywhere but in an import.
-  const isLenient = requested.schemaType === "AVRO" ? !isStrict : state.effectiveMode(subject) === "IMPORT";
-  const parsed = parser.parse(requested, isLenient);
+  // In IMPORT mode, a compatibility check still treats an Avro schema as new.
+  const isStored = state.effectiveMode(subject) === "IMPORT" && !(isNew && requested.schemaType === "AVRO");
+  const parsed = parser.parse(requested, { isStored, validate });
   if (!isNormalized(call)) return { schema: { ...requested, schema: parsed.text }, parsed };
   const schema = { ...requested, schema: parsed.normalize(), references: normalizeReferences(requested.references) };
-  return { schema, parsed: parser.parse(schema, true) };
+  return { schema, parsed: parser.parse(schema, { isStored: true }) };
 }
 
 /** Adds the metadata and rules of the subject's configuration and, if the schema has none, of its latest version. */

@@ -2,9 +2,10 @@
 import { InvalidSchemaError } from "../formats/format.ts";
 import type { Fields } from "../state/fields.ts";
 import { propertyOf } from "../state/metadata.ts";
-import { invalidSchema, isKnownType, type Version } from "../state/model.ts";
+import { invalidSchema, isKnownType, type Schema, type Version } from "../state/model.ts";
 import type { Call } from "./call.ts";
 import { type Candidate, parseCandidate, readSubmission } from "./candidate.ts";
+import { findUnchanged } from "./matching.ts";
 import { findVersion, LATEST, readVersionNumber, unlessInvalid, versionNotFound } from "./versions.ts";
 
 const MAX_REASONS = 100;
@@ -15,11 +16,27 @@ export function testCompatibility(call: Call): Fields {
   try {
     const { requested } = readSubmission(call);
     const versions = selectVersions(call);
-    const reasons = findIncompatibilities(call, parseCandidate(call, requested, true), versions);
+    const candidate = parseTested(call, requested);
+    const reasons = candidate ? findIncompatibilities(call, candidate, versions) : [];
     return { is_compatible: reasons.length === 0, messages: isVerbose ? reasons : undefined };
   } catch (error) {
     if (!isVerbose || !(error instanceof InvalidSchemaError)) throw error;
     return { is_compatible: false, messages: [invalidSchema(error.message).message] };
+  }
+}
+
+/**
+ * A schema that the subject already has is never invalid. Returns undefined for such a schema if it cannot be parsed,
+ * because it then conflicts with nothing.
+ */
+function parseTested(call: Call, requested: Schema): Candidate | undefined {
+  try {
+    return parseCandidate(call, requested, true);
+  } catch (error) {
+    if (!(error instanceof InvalidSchemaError)) throw error;
+    const stored = findUnchanged(call, requested, call.state.versions(call.subject!, false));
+    if (!stored) throw error;
+    return unlessInvalid(() => ({ schema: requested, parsed: call.parser.parseStored(stored) }));
   }
 }
 

@@ -62,7 +62,6 @@ export function findLegacy(call: Call, requested: Schema, versions: readonly Ver
   const legacy = versions.filter(({ isLegacy, schemaType }) => isLegacy && schemaType === requested.schemaType);
   if (legacy.length === 0 || isEmpty(requested)) return undefined;
   const inherited = inherit(call, requested);
-  const referencesOf = ({ references }: Schema): string[] => references.map((one) => JSON.stringify(one)).sort();
   const hasReferences = equalTo(referencesOf(requested));
   const [hasMetadata, hasRules] = (["metadata", "ruleSet"] as const).map((part) => {
     const accepted = [equalTo(requested[part]), equalTo(inherited[part])];
@@ -71,13 +70,32 @@ export function findLegacy(call: Call, requested: Schema, versions: readonly Ver
   });
   const similar = legacy.filter((one) => hasReferences(referencesOf(one)) && hasMetadata!(one) && hasRules!(one));
   const verbatim = similar.findLast(({ schema }) => schema === requested.schema);
-  const parsed = verbatim || similar.length === 0 ? undefined : unlessInvalid(() => call.parser.parse(requested, true));
+  const parsed = verbatim || similar.length === 0 ? undefined : unlessInvalid(() => parseAsStored(call, requested));
   if (!parsed) return verbatim;
   const normalize = isNormalized(call) || call.state.configs.get(null)?.normalize;
   // Normalizing a legacy Avro schema only sorted it, so the defaults 1 and 1.0 could make two versions.
   const normalized = requested.schemaType === "AVRO" ? "identity" : "normalized";
   const kind = requested.schemaType === "PROTOBUF" ? "identity" : normalize && normalized;
   return findSameText(call, parsed, similar, "text") ?? (kind ? findSameText(call, parsed, similar, kind) : undefined);
+}
+
+/** Finds a version that has the schema and its references, even if the schema would be invalid as a new one. */
+export function findUnchanged(call: Call, requested: Schema, versions: readonly Version[]): Version | undefined {
+  const hasReferences = equalTo(referencesOf(requested));
+  const similar = versions.filter((one) => one.schemaType === requested.schemaType && hasReferences(referencesOf(one)));
+  const verbatim = similar.findLast(({ schema }) => schema === requested.schema);
+  if (verbatim || similar.length === 0 || isEmpty(requested)) return verbatim;
+  const find = (kind: TextKind): Version | undefined =>
+    unlessInvalid(() => findSameText(call, parseAsStored(call, requested), similar, kind));
+  return find("identity") ?? find("normalized");
+}
+
+function referencesOf({ references }: Schema): string[] {
+  return references.map((one) => JSON.stringify(one)).sort();
+}
+
+function parseAsStored(call: Call, requested: Schema): CheckedSchema {
+  return call.parser.parse(requested, { isStored: true });
 }
 
 /** Finds a version that was not normalized for a request that asks for normalization. */
@@ -88,7 +106,7 @@ export function findUnnormalized(call: Call, requested: Schema, versions: readon
   const stored = findEquivalent(call, candidate, usable, "normalized");
   if (stored || requested.schemaType !== "PROTOBUF") return stored;
   // Normalizing a descriptor drops its custom options, which the file that it was compiled from has.
-  return findEquivalent(call, { ...candidate, parsed: call.parser.parse(requested, true) }, usable);
+  return findEquivalent(call, { ...candidate, parsed: parseAsStored(call, requested) }, usable);
 }
 
 /**

@@ -12,7 +12,15 @@ export interface SchemaSource {
    * usable, because another registry may have accepted it under other rules.
    */
   readonly isStored?: boolean;
+  /**
+   * The setting `validateNewSchemas`, for an Avro schema that is not stored. If true, Confluent's rules apply. If false,
+   * any name is allowed. By default, a name may have letters outside of ASCII, and a field may have any default.
+   */
+  readonly validate?: boolean | undefined;
 }
+
+/** The rules by which a schema is parsed. */
+export type SchemaRules = Pick<SchemaSource, "isStored" | "validate">;
 
 export interface ReferencedSchema extends SchemaSource {
   /** How the referencing schema names it: an Avro type name, a Protobuf import path or a JSON Schema `$ref`. */

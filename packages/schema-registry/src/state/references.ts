@@ -1,6 +1,6 @@
 /** Collects the texts that a schema references. */
 import { createHash } from "node:crypto";
-import { InvalidSchemaError, type ReferencedSchema } from "../formats/format.ts";
+import { InvalidSchemaError, type ReferencedSchema, type SchemaRules } from "../formats/format.ts";
 import { LIMITS } from "../formats/limits.ts";
 import type { TaskSchema } from "../formats/tasks.ts";
 import { isKnownType, type Reference, type Schema, type Version } from "./model.ts";
@@ -17,7 +17,7 @@ export function resolveReferences(
   state: RegistryState,
   { schemaType, schema, references }: Schema,
   fingerprint: string,
-  isStored: boolean,
+  { isStored = false, validate }: SchemaRules,
 ): TaskSchema {
   if (!isKnownType(schemaType)) throw new InvalidSchemaError(`"schemaType" must be AVRO, PROTOBUF or JSON`);
   /** Null while a version's own references are being resolved. */
@@ -25,7 +25,7 @@ export function resolveReferences(
   /** Formats count and parse each distinct object, so a schema that several others import must be one object. */
   const sources = new Map<string, ReferencedSchema>();
   /** A version can be deleted and replaced, so the key covers what the references mean now. */
-  const key = createHash("sha256").update(`${isStored} ${fingerprint}`);
+  const key = createHash("sha256").update(`${isStored} ${validate} ${fingerprint}`);
   let size = 0;
   const resolve = ({ name, subject, version }: Reference): ReferencedSchema => {
     const stored = state.version(subject, version);
@@ -52,6 +52,6 @@ export function resolveReferences(
     }
     return sources.get(id)!;
   };
-  const source = { text: schema, references: references.map(resolve), isStored };
+  const source = { text: schema, references: references.map(resolve), isStored, validate };
   return { key: key.digest("base64"), type: schemaType, source, characters: size + schema.length };
 }

@@ -7,7 +7,7 @@
  * parser after it has changed anything. A slow check holds no lock.
  */
 import { RegistryError, responseTooLarge } from "../errors.ts";
-import { InvalidSchemaError } from "../formats/format.ts";
+import { InvalidSchemaError, type SchemaRules } from "../formats/format.ts";
 import type { Question, SchemaTask, TaskResult, TaskSchema, TextKind } from "../formats/tasks.ts";
 import { fingerprintOf, type Schema, type Version } from "./model.ts";
 import { resolveReferences } from "./references.ts";
@@ -110,12 +110,9 @@ export class SchemaParser {
     }
   }
 
-  /**
-   * @param isImported Whether the rules for stored schemas apply.
-   * @throws InvalidSchemaError
-   */
-  parse(schema: Schema, isImported = false): CheckedSchema {
-    const resolved = resolveReferences(this.#store.state, schema, fingerprintOf(schema), isImported);
+  /** @throws InvalidSchemaError */
+  parse(schema: Schema, rules: SchemaRules): CheckedSchema {
+    const resolved = resolveReferences(this.#store.state, schema, fingerprintOf(schema), rules);
     return new CheckedSchema(resolved, this.#ask);
   }
 
@@ -142,7 +139,7 @@ export class SchemaParser {
   }
 
   #resolve(stored: Version): TaskSchema {
-    return resolveReferences(this.#store.state, stored, stored.fingerprint, true);
+    return resolveReferences(this.#store.state, stored, stored.fingerprint, { isStored: true });
   }
 
   readonly #ask: Ask = (schema, question, writer) => valueIn(this.#result({ schema, question, writer }));

@@ -69,8 +69,6 @@ describe("parsing", () => {
     [record("R", { a: "Missing" }), 'undefined type "Missing" at line 1, column 58'],
     [record("1R", {}), "invalid name"],
     [record("a-b.R", {}), "invalid name"],
-    [record("R", { é: "int" }), "invalid name"],
-    [withField({ type: "string", default: null }), 'the default of the field "a" is not a valid string'],
     [["int", "int"], "duplicate union branch"],
     [[["int"]], "cannot directly contain a union"],
     [record("R", { a: enumOf(["A"]), b: enumOf(["B"]) }), "different definition"],
@@ -81,8 +79,16 @@ describe("parsing", () => {
     expect(() => parse(schema)).toThrow(message);
   });
 
-  test("rejects a comment after a new schema", () => {
-    expect(() => parseText('"int" // a')).toThrow("a comment cannot follow");
+  test.each([
+    [JSON.stringify(record("R", { größe: "int" })), "invalid name"],
+    [
+      JSON.stringify(withField({ type: "string", default: null })),
+      'the default of the field "a" is not a valid string',
+    ],
+    ['"int" // a', "a comment cannot follow"],
+  ])("rejects %s only if validation is requested", (text, message) => {
+    expect(() => parseText(text)).not.toThrow();
+    expect(() => parseSchema("AVRO", { text, references: [], validate: true })).toThrow(message);
   });
 
   test.each([
@@ -122,10 +128,18 @@ describe("parsing", () => {
     expect(parseText(schema.normalize(), references).identity()).toBe(schema.identity());
   });
 
-  test("resolves different references with one name only in a stored schema", () => {
+  test("resolves different references with one name, unless validation is requested", () => {
     const references = [reference("types", enumOf(["A"])), reference("types", LIST)];
-    expect(() => parse(["E", "List"], references)).toThrow('undefined type "List"');
-    expect(parseStored(["E", "List"], references).text).toBe('["E","List"]');
+    const text = '["E","List"]';
+    expect(parseText(text, references).text).toBe(text);
+    expect(() => parseSchema("AVRO", { text, references, validate: true })).toThrow('undefined type "List"');
+  });
+
+  test("prefers the type in the enclosing namespace, although its reference repeats a name", () => {
+    const references = [record("X", { v: "int" }), record("n.X", { w: "boolean" })].map((x) => reference("types", x));
+    for (const read of [parse, parseStored]) {
+      expect(read(record("n.R", { x: "X" }), references).decode(Uint8Array.of(1))).toBe('{"x":{"w":true}}');
+    }
   });
 
   test("does not visit the aliases of a type again for each repeated definition", () => {

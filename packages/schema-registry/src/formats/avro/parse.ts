@@ -1,6 +1,6 @@
 /**
  * Parses Avro schemas by the rules of Apache Avro's Java library, which is more lenient than the specification. Names
- * and defaults are validated only in new schemas, because older releases of that library did not validate them.
+ * are validated only in new schemas, because older releases of that library did not validate them.
  */
 import { InvalidSchemaError, type ReferencedSchema, type SchemaSource } from "../format.ts";
 import {
@@ -48,6 +48,13 @@ const STRING_OR_COMMENT = /"[^"\\]*(?:\\.[^"\\]*)*"?|\/\/[^\r\n]*|\/\*.*?(?:\*\/
 const MAX_NAMESPACE = 1000;
 const MAX_NAME_CHARACTERS = 32 * 1024 * 1024;
 
+/**
+ * - `strict`: as in Confluent, names are ASCII, defaults match their types, and no comment follows the schema.
+ * - `default`: names consist of letters and digits of any script.
+ * - `none`: any name is allowed.
+ */
+type Validation = "strict" | "default" | "none";
+
 /** What a schema shares with its references. */
 interface Scope {
   readonly defined: Map<string, NamedType>;
@@ -57,16 +64,37 @@ interface Scope {
   readonly isLegacy: boolean;
 }
 
-/** Parses a schema and its references. Of references with the same name, the first counts, as in Confluent. */
+/**
+ * Parses a schema and its references. If references with the same name conflict, the first counts. Confluent always
+ * uses only the first, so strict validation requires that to suffice.
+ */
 export function parseTypes(source: SchemaSource): TypeGraph {
+  const all = listReferences(source, (reference) => reference);
   const distinct = listReferences(source, ({ name }) => name);
+  if (distinct.length === all.length) return parseByAnyRules(source, all);
+  if (validationOf(source) === "strict") parseByAnyRules(source, distinct);
   try {
-    return parseWith(source, distinct, false);
+    return parseByAnyRules(source, all);
   } catch (error) {
-    if (!(error instanceof InvalidSchemaError) || (!source.isStored && distinct.length === 0)) throw error;
-    // A stored schema may follow older rules, and may depend on different references that have the same name.
-    return parseWith(source, source.isStored ? listReferences(source, (reference) => reference) : distinct, true);
+    if (!(error instanceof InvalidSchemaError)) throw error;
+    return parseByAnyRules(source, distinct);
   }
+}
+
+/** A stored or referenced schema may resolve names by older rules. */
+function parseByAnyRules(source: SchemaSource, references: readonly ReferencedSchema[]): TypeGraph {
+  try {
+    return parseWith(source, references, false);
+  } catch (error) {
+    const hasStored = validationOf(source) === "none" || references.length > 0;
+    if (!(error instanceof InvalidSchemaError) || !hasStored) throw error;
+    return parseWith(source, references, true);
+  }
+}
+
+function validationOf({ isStored, validate }: SchemaSource): Validation {
+  if (isStored || validate === false) return "none";
+  return validate ? "strict" : "default";
 }
 
 /** Returns the direct and indirect references, each after those that it depends on. */
@@ -85,15 +113,11 @@ function listReferences(source: SchemaSource, keyOf: (reference: ReferencedSchem
   return list;
 }
 
-function parseWith(
-  { text, isStored = false }: SchemaSource,
-  references: readonly ReferencedSchema[],
-  isLegacy: boolean,
-): TypeGraph {
+function parseWith(source: SchemaSource, references: readonly ReferencedSchema[], isLegacy: boolean): TypeGraph {
   const scope: Scope = { defined: new Map(), nameCharacters: 0, isLegacy };
   const roots = references.map((reference) => {
     try {
-      return new Parser(reference.text, scope, true).parse();
+      return new Parser(reference.text, scope, "none").parse();
     } catch (error) {
       if (!(error instanceof InvalidSchemaError)) throw error;
       throw new InvalidSchemaError(`in the reference ${quote(reference.name)}: ${error.message}`);
@@ -101,7 +125,7 @@ function parseWith(
   });
   const imported = new Set(scope.defined.keys());
   const referenced = new Set(roots.filter(isNamed).map(({ fullName }) => fullName));
-  return { root: new Parser(text, scope, isStored).parse(), referenced, imported };
+  return { root: new Parser(source.text, scope, validationOf(source)).parse(), referenced, imported };
 }
 
 /** An object or array of the document, and the member or element that an error points to. */
@@ -110,7 +134,7 @@ type Location = readonly [parent: object, key?: string | number];
 class Parser {
   readonly #document: JsonDocument;
   readonly #scope: Scope;
-  readonly #isStored: boolean;
+  readonly #validation: Validation;
   /** The full names of the records whose fields are being parsed. */
   readonly #open = new Set<string>();
   /** Names that were used before their definition was complete. The definition is copied into the placeholder. */
@@ -118,14 +142,14 @@ class Parser {
   /** Defaults are validated last, when all names are resolved. */
   readonly #defaults: { field: Field; value: Json; json: JsonObject }[] = [];
 
-  constructor(text: string, scope: Scope, isStored: boolean) {
+  constructor(text: string, scope: Scope, validation: Validation) {
     const json = blankComments(text);
     this.#document = parseJson(json, InvalidSchemaError);
-    if (!isStored && json.trimEnd().length < text.trimEnd().length) {
+    if (validation === "strict" && json.trimEnd().length < text.trimEnd().length) {
       throw new InvalidSchemaError("a comment cannot follow the end of the schema");
     }
     this.#scope = scope;
-    this.#isStored = isStored;
+    this.#validation = validation;
   }
 
   parse(): AvroType {
@@ -135,7 +159,7 @@ class Parser {
     const isValid = createDefaultValidator();
     for (const { field, value, json } of this.#defaults) {
       field.hasValidDefault = isValid(field.type, value);
-      if (field.hasValidDefault || this.#isStored) continue;
+      if (field.hasValidDefault || this.#validation !== "strict") continue;
       const expected = describeType(field.type);
       this.#fail(`the default of the field ${quote(field.name)} is not a valid ${expected}`, [json, "default"]);
     }
@@ -176,7 +200,8 @@ class Parser {
     let fullName = name.includes(".") ? name : this.#fullName(name, namespace, at);
     const type = this.#scope.defined.get(fullName) ?? this.#scope.defined.get(name);
     if (type !== undefined) return type;
-    if (this.#scope.isLegacy && this.#isStored && this.#open.has(name) && !this.#open.has(fullName)) fullName = name;
+    const isLegacy = this.#scope.isLegacy && this.#validation === "none";
+    if (isLegacy && this.#open.has(name) && !this.#open.has(fullName)) fullName = name;
     if (!this.#pending.has(fullName)) this.#pending.set(fullName, { placeholder: { name, namespace, fullName }, at });
     return this.#pending.get(fullName)!.placeholder as NamedType;
   }
@@ -300,8 +325,11 @@ class Parser {
   }
 
   #identifier(text: string, at: Location): string {
-    if (this.#isStored || /^[A-Za-z_]\w*$/.test(text)) return text;
-    return this.#fail(`invalid name ${quote(text)} (use A-Z, a-z, 0-9 and _, and do not start with a digit)`, at);
+    if (this.#validation === "none" || /^[A-Za-z_]\w*$/.test(text)) return text;
+    const isStrict = this.#validation === "strict";
+    if (!isStrict && /^[\p{L}_]/u.test(text) && !/[^\p{L}\p{Nd}_]|[\u{10000}-\u{10ffff}]/u.test(text)) return text;
+    const allowed = isStrict ? "A-Z, a-z, 0-9" : "letters, digits";
+    return this.#fail(`invalid name ${quote(text)} (use ${allowed} and _, and do not start with a digit)`, at);
   }
 
   #aliases(json: JsonObject): readonly string[] {
