@@ -13,6 +13,7 @@ import {
   isEdition,
   isMapEntry,
   type Message,
+  type Oneof,
   type Option,
   SCALARS,
   type Value,
@@ -105,16 +106,23 @@ class Comparison {
       const existing = oneof.fields.flatMap(({ number, group }) => (group ? [] : (writtenFields.get(number) ?? [])));
       const moved = existing.filter((field) => field.oneof === undefined && !field.group);
       if (moved.length > 1) {
-        this.#report(
-          "MULTIPLE_FIELDS_MOVED_TO_ONEOF",
-          `the writer can set several of the fields ${moved.map(({ name }) => name).join(", ")} of ` +
-            `${read.name.slice(1)}, but the reader's schema has them in oneof ${oneof.name}`,
-        );
+        this.#report("MULTIPLE_FIELDS_MOVED_TO_ONEOF", describeMerge(moved, read, oneof));
       } else if (moved[0] && existing.some((field) => field.oneof !== undefined)) {
         const reason = `${describe(moved[0])} is outside oneof ${oneof.name} in the writer's schema`;
         this.#report("FIELD_MOVED_TO_EXISTING_ONEOF", reason);
-      }
+      } else this.#checkMerge(read, oneof, writtenFields);
     }
+  }
+
+  /** Reports a oneof that combines groups, or the fields of several oneofs. Its reader keeps only the last of them. */
+  #checkMerge(read: Scope, oneof: Oneof, writtenFields: ReadonlyMap<number, ResolvedField>): void {
+    const existing = oneof.fields.flatMap(({ number }) => writtenFields.get(number) ?? []);
+    if (new Set(existing.map((field) => field.oneof ?? field)).size < 2) return;
+    const outside = existing.find((field) => field.oneof !== oneof.name)!;
+    if (existing.some((field) => field.oneof === oneof.name)) {
+      const reason = `${describe(outside)} is outside oneof ${oneof.name} in the writer's schema`;
+      this.#report("FIELD_MOVED_TO_EXISTING_ONEOF", reason, true);
+    } else this.#report("MULTIPLE_FIELDS_MOVED_TO_ONEOF", describeMerge(existing, read, oneof), true);
   }
 
   #compareFields(read: ResolvedField, written: ResolvedField): void {
@@ -233,6 +241,13 @@ function typeOf(field: ResolvedField): string {
   const type = field.target?.name.slice(1) ?? field.type;
   if (field.mapKey) return `map<${field.mapKey}, ${type}>`;
   return `${field.label ? `${field.label} ` : ""}${kindOf(field) === "group" ? "group " : ""}${type}`;
+}
+
+function describeMerge(fields: readonly Field[], read: Scope, oneof: Oneof): string {
+  return (
+    `the writer can set several of the fields ${fields.map(({ name }) => name).join(", ")} of ` +
+    `${read.name.slice(1)}, but the reader's schema has them in oneof ${oneof.name}`
+  );
 }
 
 function describe({ owner, name, number }: ResolvedField): string {
