@@ -218,6 +218,29 @@ describe("Avro logical types", () => {
     expect((await kafka.records("sales-copy")).map((record) => record.valueBytes)).toEqual(Array(3).fill(valueBytes));
   });
 
+  it("are readable in a template only on a terminal or on request", async () => {
+    const template = { decode: true, format: "%v", maxMessages: 1 };
+    expect((await consume("sales", template)).text).toBe('{"amount":"12","day":19000}');
+    expect((await consume("sales", template, true)).text).toContain("125.94");
+    expect((await consume("sales", { ...template, logicalTypes: true })).text).toContain("125.94");
+  });
+
+  it("are bytes in a decoded field only if it matches the stored value", async () => {
+    const { text } = await consume("sales", { decode: true, json: true, maxMessages: 1 });
+    const edited = text.replace('"amount":"12"', '"amount":"13"');
+    await register(
+      "quotes-value",
+      "quote.avsc",
+      avro({ name: "amount", type: "string" }, { name: "day", type: "int" }),
+    );
+    await produce("quotes", '{"amount":"12.34","day":1}', { encode: true });
+    const converted = (await consume("quotes", { decode: true, json: true })).text;
+    for (const line of ['{"valueDecoded":{"amount":"12.34","day":1}}', edited, converted]) {
+      await expect(produce("edited", line, { json: true, subject })).rejects.toThrow("write a number without quotes");
+    }
+    await produce("edited", edited, { json: true, subject, logicalTypes: false });
+  });
+
   it("keep their value in a schema with another scale", async () => {
     await register("finer-value", "sale.avsc", sale(3));
     const { text } = await consume("sales", { decode: true, json: true, logicalTypes: true });
@@ -227,7 +250,11 @@ describe("Avro logical types", () => {
 
   it("are never stored as the characters of an unquoted number", async () => {
     await register("price-value", "price.avsc", '{"type":"bytes","logicalType":"decimal","precision":30,"scale":2}');
-    await expect(produce("price", "1.234", { encode: true })).rejects.toThrow("after the point");
+    for (const more of [{ encode: true }, { encode: true, logicalTypes: false }] as const) {
+      await expect(produce("price", "1.234", more)).rejects.toThrow("after the point");
+      await expect(produce("price", "12·34", more)).rejects.toThrow("is not a decimal such as 12.34");
+    }
+    await expect(produce("price", '"12·34"', { encode: true })).rejects.toThrow("write a number without quotes");
     await expect(produce("price", '{"valueDecoded":1.234}', { encode: true, json: true })).rejects.toThrow(
       "after the point",
     );

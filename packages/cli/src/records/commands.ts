@@ -115,7 +115,10 @@ export function addRecordCommands(program: Command): void {
     .option("--decode", "Print keys and values that have a schema id as JSON (default on a terminal)")
     .addOption(new Option("--decode-only <part>", "Decode only keys or only values").choices(["key", "value"]))
     .option("--no-decode", "Print keys and values as they are stored, even on a terminal")
-    .option("--logical-types", "When decoding, print Avro decimals, dates and times as such (default without --json)")
+    .option(
+      "--logical-types",
+      "When decoding, print Avro decimals, dates and times as such (default without --json or a piped --format)",
+    )
     .option("--no-logical-types", "When decoding, print Avro logical types as their underlying bytes and integers")
     .addHelpText("after", CONSUME_HELP)
     .action(lazyAction("consume"));

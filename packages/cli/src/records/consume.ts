@@ -108,7 +108,9 @@ async function openDecoder(
   isTerminal: boolean,
 ): Promise<RecordDecoder | null> {
   const parts = flags.decodeOnly === undefined ? (["key", "value"] as const) : [flags.decodeOnly];
-  const options = { logicalTypes: flags.logicalTypes ?? !printsJson(flags) };
+  // Programs read `--json` and piped templates, so these keep the form of Avro's JSON encoding.
+  const isReadable = !printsJson(flags) && (isTerminal || flags.format === undefined);
+  const options = { logicalTypes: flags.logicalTypes ?? isReadable };
   if (asksToDecode(flags)) {
     const registry = await openRegistry(flags, connection);
     return new RecordDecoder(parts, options, async () => registry);

@@ -1,8 +1,17 @@
 import { isUtf8 } from "node:buffer";
+import { isDeepStrictEqual } from "node:util";
 import type { ProducedRecord } from "@chronik/client";
-import { type Encoder, type RecordPart, schemaIdHeader, type Version } from "@chronik/schema-registry/serde";
+import {
+  type Encoder,
+  type Frame,
+  type RecordPart,
+  readFrame,
+  schemaIdHeader,
+  type Version,
+} from "@chronik/schema-registry/serde";
 import { isSerdeError, type Registry } from "../schemas/open-registry.ts";
 import { BadInput } from "./bad-input.ts";
+import type { Originals } from "./record-json.ts";
 
 export interface EncodeFlags {
   readonly encode?: true;
@@ -21,9 +30,13 @@ export interface EncodeFlags {
 interface PartEncoders {
   /** For JSON of unknown origin, in which a string for an Avro decimal is ambiguous. */
   readonly given: Encoder;
-  /** For the decoded fields of `consume --json`, in which that string is always bytes. */
+  /** For the unchanged decoded fields of `consume --json`, in which that string is bytes. */
   readonly decoded: Encoder;
+  /** For text without quotes, which is never the bytes of a decimal. */
+  readonly unquoted: Encoder;
 }
+
+const QUOTED_FRACTION = /"-?\d+\.\d+"/;
 
 export type Encoders = ReadonlyMap<RecordPart, PartEncoders>;
 
@@ -46,6 +59,7 @@ export async function loadEncoders({ client, codec }: Registry, topic: string, f
     encoders.set(part, {
       given: await codec.encoder(schemaId, message, { logicalTypes: flags.logicalTypes ?? "auto" }),
       decoded: await codec.encoder(schemaId, message, { logicalTypes: flags.logicalTypes ?? false }),
+      unquoted: await codec.encoder(schemaId, message, { logicalTypes: flags.logicalTypes || "text" }),
     });
   }
   return encoders;
@@ -54,16 +68,15 @@ export async function loadEncoders({ client, codec }: Registry, topic: string, f
 /**
  * Replaces the JSON in a record's key and value with its encoding. Null stays null.
  *
- * @param decodedParts The parts that were taken from `keyDecoded` or `valueDecoded`.
  * @throws BadInput
  */
 export function encodeRecord(
   record: ProducedRecord,
   encoders: Encoders,
-  decodedParts: readonly RecordPart[] = [],
+  originals: Originals = new Map(),
 ): ProducedRecord {
   let result = record;
-  for (const [part, { given, decoded }] of encoders) {
+  for (const [part, partEncoders] of encoders) {
     const bytes = record[part];
     if (bytes === null) continue;
     const origin = `line ${record.line}: cannot encode the ${part}`;
@@ -71,13 +84,30 @@ export function encodeRecord(
     try {
       // Consumers would prefer the schema id in a copied header to the new one.
       const headers = result.headers.filter(({ key }) => key !== schemaIdHeader(part));
-      const encode = decodedParts.includes(part) ? decoded : given;
-      result = { ...result, headers, [part]: encodeText(Buffer.from(bytes).toString(), encode, given) };
+      const original = (): Frame | null => readFrame({ ...record, [part]: originals.get(part)?.() ?? null }, part);
+      const encode: Encoder = (json) => encodeJson(json, partEncoders, original);
+      result = { ...result, headers, [part]: encodeText(Buffer.from(bytes).toString(), encode, partEncoders.unquoted) };
     } catch (error) {
       throw isSerdeError(error) ? new BadInput(`${origin}: ${error.message}`) : error;
     }
   }
   return result;
+}
+
+/** Reads an ambiguous string as bytes only if that reproduces the record from which the JSON was decoded. */
+function encodeJson(json: string, { given, decoded }: PartEncoders, readOriginal: () => Frame | null): Uint8Array {
+  try {
+    return given(json);
+  } catch (error) {
+    const original = isSerdeError(error) ? readOriginal() : null;
+    if (original === null) throw error;
+    const value = decoded(json);
+    const { schema, payload } = readFrame({ key: null, value, headers: [] }, "value")!;
+    // Another schema may have had a string in place of the decimal, which is encoded in the same way.
+    const mayBeString = !isDeepStrictEqual(schema, original.schema) && QUOTED_FRACTION.test(json);
+    if (mayBeString || Buffer.compare(payload, original.payload) !== 0) throw error;
+    return value;
+  }
 }
 
 /** Also accepts a string without quotes, as in `--key alice`. A malformed object or array is never taken for one. */

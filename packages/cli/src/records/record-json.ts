@@ -50,9 +50,11 @@ export interface JsonRecord extends Pick<ProducedRecord, "key" | "value" | "head
   readonly time: Pick<ProducedRecord, "timestamp" | "exactTimestamp"> | null;
   /** Whether the line has an offset, in which case `partition` is that of the topic it was consumed from. */
   readonly isCopy: boolean;
-  /** The parts for which the line has a decoded field. */
-  readonly decodedParts: readonly ("key" | "value")[];
+  readonly originals: Originals;
 }
+
+/** For each part that the line has as a decoded field, a function that returns the stored bytes next to it. */
+export type Originals = ReadonlyMap<"key" | "value", () => Uint8Array | null>;
 
 /** The source text of the members of an object, by name. Null members are omitted, except decoded ones. */
 type Fields = ReadonlyMap<string, string>;
@@ -67,6 +69,7 @@ export function recordFromJson(
   encoded: Pick<ReadonlySet<"key" | "value">, "has"> = new Set(),
 ): JsonRecord {
   const fields = fieldsOf(validObject(line, origin), RECORD_FIELDS, origin, DECODED_FIELDS);
+  const decodedParts = (["key", "value"] as const).filter((part) => fields.has(`${part}Decoded`));
   return {
     key: contentOf(fields, "key", origin, encoded.has("key")),
     value: contentOf(fields, "value", origin, encoded.has("value")),
@@ -74,7 +77,7 @@ export function recordFromJson(
     partition: partitionOf(fields.get("partition"), origin),
     time: timeOf(fields.get("timestamp"), origin),
     isCopy: fields.has("offset"),
-    decodedParts: (["key", "value"] as const).filter((part) => fields.has(`${part}Decoded`)),
+    originals: new Map(decodedParts.map((part) => [part, () => bytesOf(fields, part, origin)])),
   };
 }
 

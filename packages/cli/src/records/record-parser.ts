@@ -61,7 +61,7 @@ export class RecordParser {
       line: number,
       ...(given.time ?? { timestamp: nowMs }),
     };
-    return encodeRecord(record, this.#encoders, given.decodedParts);
+    return encodeRecord(record, this.#encoders, given.originals);
   }
 
   /** Copies all records of a source partition to the same partition, which preserves their order. */

@@ -71,9 +71,10 @@ export interface EncodeOptions {
   /**
    * What a string means for an Avro logical type that is stored as bytes, such as `"12"` for a decimal. If false, the
    * default, it is the bytes, as in Avro's JSON encoding. If true, it is the value. With `"auto"`, it is the bytes, but
-   * a string that looks like text is an error.
+   * a string that looks like text is an error. With `"text"`, it is the value, but unlike with true, a string is not
+   * validated as a `uuid`, and a union prefers a branch that needs no conversion.
    */
-  readonly logicalTypes?: boolean | "auto";
+  readonly logicalTypes?: boolean | "auto" | "text";
 }
 
 /** @throws InvalidSchemaError */

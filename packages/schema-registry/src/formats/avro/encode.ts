@@ -6,7 +6,7 @@ import { Buffer } from "node:buffer";
 import { type EncodeOptions, InvalidDataError } from "../format.ts";
 import { isArray, isObject, type Json, JsonNumber, type JsonObject, parseJson } from "../json-text.ts";
 import { LIMITS } from "../limits.ts";
-import { fromReadable } from "./logical/convert.ts";
+import { fromReadable, type Mode } from "./logical/convert.ts";
 import { logicalTypeOf } from "./logical/logical-type.ts";
 import { type AvroType, abbreviate, describeType, type RecordType, typeName, type UnionType } from "./types.ts";
 import { integerOf, MAX_OUTPUT, maxValues, NON_FINITE } from "./values.ts";
@@ -35,13 +35,13 @@ interface Path {
 }
 
 class Encoder {
-  readonly #logicalTypes: boolean | "auto";
+  readonly #logicalTypes: Mode;
   #bytes = Buffer.alloc(256);
   #length = 0;
   #valuesLeft: number;
   #bytesLeft = MAX_OUTPUT;
 
-  constructor(values: number, logicalTypes: boolean | "auto") {
+  constructor(values: number, logicalTypes: Mode) {
     this.#logicalTypes = logicalTypes;
     this.#valuesLeft = values;
   }

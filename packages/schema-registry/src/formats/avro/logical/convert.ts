@@ -11,7 +11,7 @@ import { decodeBigDecimal, decodeDecimal, encodeBigDecimal, encodeDecimal, excee
 import { type LogicalType, logicalTypeOf, type Problem } from "./logical-type.ts";
 import { decodeTemporal, encodeTemporal } from "./temporal.ts";
 
-type Mode = NonNullable<EncodeOptions["logicalTypes"]>;
+export type Mode = NonNullable<EncodeOptions["logicalTypes"]>;
 
 const QUOTED_DECIMAL =
   "could be a decimal or its bytes; write a number without quotes, or pass --logical-types to read strings as " +
@@ -57,7 +57,7 @@ function convert(
     if (isObject(value)) return encodeDuration(value);
     return typeof value === "string" && !mayBeBytes(value, mode) ? NOT_A_DURATION : undefined;
   }
-  if (typeof value === "string" && mode !== true) {
+  if (typeof value === "string" && (mode === false || mode === "auto")) {
     const isTooLarge = (): boolean =>
       logical.name === "decimal" && exceedsPrecision(Buffer.from(value, "latin1"), logical);
     if (mode === false || (mayBeBytes(value, mode) && !isTooLarge())) return undefined;
@@ -101,6 +101,6 @@ function encodeDuration(value: JsonObject): Buffer | Problem {
 /** Whether to read a string as bytes. With `"auto"`, that excludes what a person might type for an amount. */
 function mayBeBytes(text: string, mode: Mode): boolean {
   if (mode !== "auto") return !mode;
-  const typed = /\d/.test(text) ? /^[ -~\t\r\n\u00a0¢£¥]*$/ : /^[ -~]*$/;
+  const typed = /\d/.test(text) ? /^[ -~\t\r\n\u00a0-\u00ff]*$/ : /^[ -~]*$/;
   return !typed.test(text) && !/[\u0100-\uffff]/.test(text);
 }
