@@ -29,6 +29,7 @@ test.each([300, 100_000])("rejects %i levels of nesting", (depth) => {
 test("limits the objects and arrays of a schema, but not those of data", { tags: "long" }, () => {
   const text = `[${"[],".repeat(LIMITS.containers)}0]`;
   expect(() => parsed(text)).toThrow("more than 400000 objects and arrays");
+  expect(() => parseJson("[[],[]]", InvalidSchemaError, false, 2)).toThrow("more than 2 objects and arrays");
   expect(parseJson(text, InvalidDataError).value).toHaveLength(LIMITS.containers + 1);
 });
 

@@ -38,12 +38,18 @@ type FailureClass = new (message: string) => Error;
 /**
  * Parses strict JSON. Of members with the same name, the last one counts.
  *
- * @param Failure The class of the error to throw, whose message includes the position. With `InvalidSchemaError`, the
- * text is a schema, to which `LIMITS.containers` applies.
+ * @param Failure The class of the error to throw, whose message includes the position.
  * @param isLenient Whether to ignore text after the value, and to read `NaN` and `Infinity` as strings.
+ * @param maxContainers Maximum number of objects and arrays. By default, that of a new schema applies if `Failure` is
+ * `InvalidSchemaError`.
  */
-export function parseJson(text: string, Failure: FailureClass, isLenient = false): JsonDocument {
-  const reader = new Reader(text, Failure, isLenient, 0);
+export function parseJson(
+  text: string,
+  Failure: FailureClass,
+  isLenient = false,
+  maxContainers: number = Failure === InvalidSchemaError ? LIMITS.containers : Number.POSITIVE_INFINITY,
+): JsonDocument {
+  const reader = new Reader(text, Failure, isLenient, maxContainers, 0);
   const value = reader.readValue(0);
   if (!isLenient) reader.expectEnd();
   return {
@@ -52,7 +58,10 @@ export function parseJson(text: string, Failure: FailureClass, isLenient = false
     positionOf(parent, key) {
       const start = reader.startOf(parent);
       if (start === undefined) return describePosition(text, 0);
-      return describePosition(text, new Reader(text, Failure, isLenient, start).findMember(key) ?? start);
+      return describePosition(
+        text,
+        new Reader(text, Failure, isLenient, maxContainers, start).findMember(key) ?? start,
+      );
     },
   };
 }
@@ -75,15 +84,17 @@ class Reader {
   readonly #text: string;
   readonly #Failure: FailureClass;
   readonly #isLenient: boolean;
+  readonly #maxContainers: number;
   /** The objects and arrays that were read, and the offset at which each starts. */
   readonly #containers: object[] = [];
   readonly #starts: number[] = [];
   #offset: number;
 
-  constructor(text: string, Failure: FailureClass, isLenient: boolean, offset: number) {
+  constructor(text: string, Failure: FailureClass, isLenient: boolean, maxContainers: number, offset: number) {
     this.#text = text;
     this.#Failure = Failure;
     this.#isLenient = isLenient;
+    this.#maxContainers = maxContainers;
     this.#offset = offset;
   }
 
@@ -137,8 +148,8 @@ class Reader {
       container = elements.slice();
     }
     this.#starts.push(start);
-    if (this.#containers.push(container) > LIMITS.containers && this.#Failure === InvalidSchemaError) {
-      this.#fail(`the schema has more than ${LIMITS.containers} objects and arrays`);
+    if (this.#containers.push(container) > this.#maxContainers) {
+      this.#fail(`the schema has more than ${this.#maxContainers} objects and arrays`);
     }
     return container;
   }

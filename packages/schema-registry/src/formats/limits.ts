@@ -11,3 +11,11 @@ export const LIMITS = {
   /** The number of pairs of types that one compatibility check compares. */
   comparisons: 1_000_000,
 } as const;
+
+/**
+ * Raises a limit on the number of parts for a stored or imported schema, which earlier releases and other registries
+ * limited only by its size.
+ */
+export function scaleLimit(limit: number, isStored: boolean | undefined): number {
+  return isStored ? 4 * limit : limit;
+}

@@ -1,6 +1,7 @@
 import { diffArrays } from "diff";
 import { InvalidSchemaError } from "../formats/format.ts";
 import { isArray, isObject, type Json, parseJson, printJson } from "../formats/json-text.ts";
+import { LIMITS, scaleLimit } from "../formats/limits.ts";
 import type { Schema } from "./registry-client.ts";
 
 export interface DiffLine {
@@ -22,7 +23,7 @@ const MAX_CHANGED_LINES = 2000;
  */
 export function prettySchema({ schemaType, schema }: SchemaText): string {
   if (schemaType === "PROTOBUF") return schema.replace(/\r\n?/g, "\n").trimEnd();
-  return indent(parseJson(schema, InvalidSchemaError).value, "");
+  return indent(parseJson(schema, InvalidSchemaError, false, scaleLimit(LIMITS.containers, true)).value, "");
 }
 
 /** Returns all lines of two pretty-printed schemas. A line that only gains or loses its final comma is unchanged. */

@@ -151,6 +151,7 @@ describe("parsing", () => {
   test("enforces the limits", () => {
     const aliases = Array.from({ length: 40_000 }, () => "a");
     expect(() => parse(enumOf([], { namespace: "n".repeat(1000), aliases }))).toThrow("characters in total");
+    expect(parseStored(enumOf([], { namespace: "n".repeat(1000), aliases })).text).toContain('"aliases":["a"]');
     expect(() => parseText(`"int"${" ".repeat(LIMITS.schemaBytes)}`)).toThrow("the limit is");
     const references = Array.from({ length: 1001 }, () => ({ name: "a", text: '"int"', references: [] }));
     expect(() => parse("int", references)).toThrow("references more than");

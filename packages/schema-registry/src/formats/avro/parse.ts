@@ -13,6 +13,7 @@ import {
   parseJson,
   printJson,
 } from "../json-text.ts";
+import { LIMITS, scaleLimit } from "../limits.ts";
 import { printSignature } from "./print.ts";
 import {
   type AvroType,
@@ -60,6 +61,8 @@ interface Scope {
   readonly defined: Map<string, NamedType>;
   /** The total length of the full names that were defined or used. */
   nameCharacters: number;
+  /** Whether the schema is stored, which raises the limits. */
+  readonly isStored: boolean | undefined;
   /** Whether a stored type with a namespace can refer to an enclosing record without one, as up to Avro 1.11. */
   readonly isLegacy: boolean;
 }
@@ -114,7 +117,7 @@ function listReferences(source: SchemaSource, keyOf: (reference: ReferencedSchem
 }
 
 function parseWith(source: SchemaSource, references: readonly ReferencedSchema[], isLegacy: boolean): TypeGraph {
-  const scope: Scope = { defined: new Map(), nameCharacters: 0, isLegacy };
+  const scope: Scope = { defined: new Map(), nameCharacters: 0, isStored: source.isStored, isLegacy };
   const roots = references.map((reference) => {
     try {
       return new Parser(reference.text, scope, "none").parse();
@@ -144,7 +147,7 @@ class Parser {
 
   constructor(text: string, scope: Scope, validation: Validation) {
     const json = blankComments(text);
-    this.#document = parseJson(json, InvalidSchemaError);
+    this.#document = parseJson(json, InvalidSchemaError, false, scaleLimit(LIMITS.containers, scope.isStored));
     if (validation === "strict" && json.trimEnd().length < text.trimEnd().length) {
       throw new InvalidSchemaError("a comment cannot follow the end of the schema");
     }
@@ -314,8 +317,9 @@ class Parser {
   #fullName(name: string, namespace: string, at: Location): string {
     if (namespace.length > MAX_NAMESPACE) this.#fail(`the namespace is longer than ${MAX_NAMESPACE} characters`, at);
     this.#scope.nameCharacters += namespace.length + name.length;
-    if (this.#scope.nameCharacters > MAX_NAME_CHARACTERS) {
-      this.#fail(`with their namespaces, the names have more than ${MAX_NAME_CHARACTERS} characters in total`, at);
+    const limit = scaleLimit(MAX_NAME_CHARACTERS, this.#scope.isStored);
+    if (this.#scope.nameCharacters > limit) {
+      this.#fail(`with their namespaces, the names have more than ${limit} characters in total`, at);
     }
     return namespace === "" ? name : `${namespace}.${name}`;
   }

@@ -49,9 +49,10 @@ export function identityOf(schema: LoadedSchema, source: string): string {
     const { message, rejected } = interpret(kind, complex, scope, registry);
     return [...simple, ...decompileAllOptions(kind, message, registry), ...rejected];
   };
-  const descriptor = readDescriptor(source);
+  // Loading the schema has applied the limits for a new one.
+  const descriptor = readDescriptor(source, true);
   const tree = descriptor
-    ? parseFile(printFile(decompile(descriptor, { convertOptions, inlineAllGroups: true })), new Budget())
+    ? parseFile(printFile(decompile(descriptor, { convertOptions, inlineAllGroups: true })), new Budget(true))
     : schema.tree;
   const normalized = normalizeFile(tree, schema.root, { keepIndexes: true, sortExtends: true, rewriteOptions });
   return printFile(normalized, { maxLength: 4 * LIMITS.schemaBytes });

@@ -2,14 +2,19 @@
 import { Buffer } from "node:buffer";
 import { type DescMessage, fromBinary } from "@bufbuild/protobuf";
 import { BinaryReader, WireType } from "@bufbuild/protobuf/wire";
-import { type FileDescriptorProto, FileDescriptorProtoSchema } from "@bufbuild/protobuf/wkt";
+import {
+  DescriptorProtoSchema,
+  EnumDescriptorProtoSchema,
+  type FileDescriptorProto,
+  FileDescriptorProtoSchema,
+} from "@bufbuild/protobuf/wkt";
 import { InvalidSchemaError, type SchemaSource } from "../format.ts";
 import { LIMITS } from "../limits.ts";
 import { builtInFiles } from "./built-in.ts";
 import { decompile } from "./decompiler.ts";
 import { fieldsOf } from "./fields.ts";
 import { quote } from "./literals.ts";
-import { parseFile } from "./parser.ts";
+import { parseFile, TYPE_ELEMENTS } from "./parser.ts";
 import { printFile } from "./printer.ts";
 import { Scope, type SourceFile } from "./symbols.ts";
 import { Budget, type File, SourceError } from "./syntax.ts";
@@ -28,26 +33,29 @@ let builtIn: { readonly root: Scope; readonly files: ReadonlyMap<string, SourceF
 export function loadSchema(source: SchemaSource): LoadedSchema {
   builtIn ??= loadBuiltInFiles();
   const shared = builtIn;
-  const budget = new Budget();
-  const tree = readTree(ROOT_FILE, source.text, budget);
+  const { isStored } = source;
+  const budget = new Budget(isStored);
+  const tree = readTree(ROOT_FILE, source.text, budget, isStored);
   const files = new Map<string, SourceFile>();
   // The traversal is breadth first, so if two versions of a file are referenced, the nearest one is used.
   const queue = new Set([source]);
   for (const { references } of queue) {
     for (const reference of references) {
       const { name: path, text } = reference;
-      if (!files.has(path)) files.set(path, { path, tree: readTree(path, text, budget) });
+      if (!files.has(path)) files.set(path, { path, tree: readTree(path, text, budget, isStored) });
       queue.add(reference);
     }
   }
-  const root = new Scope(shared.root);
-  const schema = { path: ROOT_FILE, tree, root, fileAt: (path: string) => files.get(path) ?? shared.files.get(path) };
-  // If several files declare a name, the last one counts, so those that are imported come last.
-  const imported = new Set<SourceFile>([schema]);
-  for (const { tree } of imported) {
-    for (const { path } of tree.imports) if (files.has(path)) imported.add(files.get(path)!);
+  const fileAt = (path: string): SourceFile | undefined => files.get(path) ?? shared.files.get(path);
+  const imported = new Set<SourceFile>();
+  const root = new Scope(shared.root, { imported, isStored, size: 0 });
+  const schema = { path: ROOT_FILE, tree, root, fileAt };
+  for (const { tree } of imported.add(schema)) {
+    for (const file of tree.imports.map(({ path }) => fileAt(path))) if (file) imported.add(file);
   }
-  for (const file of [...new Set([...imported, ...files.values()])].reverse()) {
+  // If several files declare a name, the last one counts, so those that are imported come last.
+  const declaring = [...imported].filter((file) => file !== shared.files.get(file.path));
+  for (const file of [...new Set([...declaring, ...files.values()])].reverse()) {
     reportErrors(file.path, undefined, () => root.declareFile(file));
   }
   return schema;
@@ -69,11 +77,11 @@ export function reportErrors<T>(file: string, text: string | undefined, work: ()
 }
 
 /** Returns `undefined` if the text is not a descriptor, so that the parser reports what is wrong with it. */
-export function readDescriptor(text: string): FileDescriptorProto | undefined {
+export function readDescriptor(text: string, isStored: boolean | undefined): FileDescriptorProto | undefined {
   if (!isBase64(text)) return undefined;
   const bytes = Buffer.from(text, "base64");
   try {
-    checkWireFormat(FileDescriptorProtoSchema, bytes, new Budget(), 0);
+    checkWireFormat(FileDescriptorProtoSchema, bytes, new Budget(isStored), 0);
     const descriptor = fromBinary(FileDescriptorProtoSchema, bytes, { recursionLimit: LIMITS.depth + 1 });
     const { name, syntax, messageType, enumType } = descriptor;
     return name || syntax || messageType.length > 0 || enumType.length > 0 ? descriptor : undefined;
@@ -84,9 +92,9 @@ export function readDescriptor(text: string): FileDescriptorProto | undefined {
 }
 
 /** A descriptor is parsed from its text, so that it means the same as the text that is stored for it. */
-function readTree(path: string, text: string, budget: Budget): File {
+function readTree(path: string, text: string, budget: Budget, isStored: boolean | undefined): File {
   return reportErrors(path, text, () => {
-    const descriptor = readDescriptor(text);
+    const descriptor = readDescriptor(text, isStored);
     return parseFile(descriptor ? printFile(decompile(descriptor)) : text, budget);
   });
 }
@@ -113,7 +121,8 @@ function checkWireFormat(type: DescMessage, bytes: Uint8Array, budget: Budget, d
   while (reader.pos < reader.len) {
     const [number, wireType] = reader.tag();
     const field = fieldsOf(type).get(number);
-    if (!field || field.message) budget.spend();
+    const isType = field?.message === DescriptorProtoSchema || field?.message === EnumDescriptorProtoSchema;
+    if (!field || field.message) budget.spend(undefined, isType ? 1 + TYPE_ELEMENTS : 1);
     if (!field?.message) reader.skip(wireType, number);
     else if (wireType === WireType.LengthDelimited) checkWireFormat(field.message, reader.bytes(), budget, depth + 1);
     else throw new Error(`${field} has the wrong wire type`);

@@ -34,7 +34,7 @@ import { Tokenizer } from "./tokenizer.ts";
 /** Maximum number of options of one declaration. Merging them takes quadratic time. */
 const MAX_OPTIONS = 1000;
 /** The additional elements that a message or enum counts as, because its descriptor is larger than that of a field. */
-const TYPE_ELEMENTS = 2;
+export const TYPE_ELEMENTS = 2;
 
 export function parseFile(text: string, budget: Budget): File {
   return new Parser(new Tokenizer(text, budget)).file();

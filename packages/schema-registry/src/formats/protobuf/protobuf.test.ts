@@ -75,6 +75,9 @@ test.each([
   ["oneof o { M a = 1; M b = 2; }", "oneof o { M a = 1; }", "ONEOF_FIELD_REMOVED"],
   ["M a = 1; M b = 2;", "oneof o { M a = 1; M b = 2; }", "MULTIPLE_FIELDS_MOVED_TO_ONEOF"],
   ["M a = 1; oneof o { M b = 2; }", "oneof o { M a = 1; M b = 2; }", "FIELD_MOVED_TO_EXISTING_ONEOF"],
+  ["oneof o { M a = 1; } oneof p { M b = 2; }", "oneof q { M a = 1; M b = 2; }", "MULTIPLE_FIELDS_MOVED_TO_ONEOF"],
+  ["oneof o { M a = 1; } oneof p { M b = 2; }", "oneof o { M a = 1; M b = 2; }", "FIELD_MOVED_TO_EXISTING_ONEOF"],
+  ["oneof o { M a = 1; M b = 2; }", "oneof q { M a = 1; M b = 2; }", undefined],
 ])("compares writer %j with reader %j", (writer, reader, code) => {
   const reasons = proto3(`message M { ${reader} }`).incompatibilities(proto3(`message M { ${writer} }`));
   expect(reasons.map((reason) => reason.split(":")[0])).toEqual(code ? [code] : []);
@@ -185,6 +188,25 @@ test.each([
     });
   const reasons = order("v2", fields).incompatibilities(order("v1", "int64 cents = 1;"));
   expect(reasons.map((reason) => reason.split(":")[0])).toEqual(codes);
+});
+
+test.each([
+  ["a built-in file", "confluent", ""],
+  ["a reference", "shop", "package shop; message Meta {}"],
+])("prefers an imported type to a nearer one in %s that is not imported", (_, name, unused) => {
+  const references = [
+    { name: "m.proto", text: "message Meta { optional int32 id = 1; }", references: [] },
+    { name: "unused.proto", text: unused, references: [] },
+  ];
+  const text = `package ${name}.app; import "m.proto"; message M { optional Meta meta = 1; }`;
+  expect(parseProtobuf({ text, references }).decode(hex("000a020805"))).toBe('{"meta":{"id":5}}');
+});
+
+test("allows a stored schema more elements than a new one", () => {
+  // Each range counts as many elements as its options have characters.
+  const text = `message M { extensions ${"1, ".repeat(300)}2 [(a) = "${"x".repeat(1000)}"]; }`;
+  expect(() => parse(text)).toThrow("more than 250000 elements");
+  expect(parseProtobuf({ text, references: [], isStored: true }).decode(hex("00"))).toBe("{}");
 });
 
 test("rejects a schema with too many elements before it fills the heap", () => {

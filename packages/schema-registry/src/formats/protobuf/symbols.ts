@@ -1,4 +1,5 @@
 /** The names that a schema can use, and how they are resolved. */
+import { scaleLimit } from "../limits.ts";
 import {
   allFields,
   type Container,
@@ -22,9 +23,18 @@ export interface SourceFile {
   readonly tree: File;
 }
 
+/** What the scopes of one schema share. */
+interface Tree {
+  /** The schema and the files that it imports, directly or indirectly. */
+  readonly imported: ReadonlySet<SourceFile>;
+  readonly isStored: boolean | undefined;
+  size: number;
+}
+
 /**
  * A declared name, and the scope of the names that are declared in it. As in Confluent, one tree covers a schema and
- * everything that it references, and a name is visible whether or not its file is imported.
+ * everything that it references, and a name is visible even if its file is not imported. Such a name never hides an
+ * imported one.
  */
 export class Scope {
   /** The fully qualified name, with a leading dot. */
@@ -37,14 +47,19 @@ export class Scope {
   extension: Field | undefined;
   /** The scope with the same name in the tree of the built-in files, which all schemas share. */
   readonly #builtIn: Scope | undefined;
-  readonly #tree: { size: number };
+  readonly #tree: Tree;
   #children: Map<string, Scope> | undefined;
 
-  constructor(builtIn?: Scope, name = "", parent?: Scope) {
+  constructor(
+    builtIn?: Scope,
+    tree: Tree = { imported: new Set(), isStored: false, size: 0 },
+    name = "",
+    parent?: Scope,
+  ) {
     this.#builtIn = builtIn;
     this.name = name;
     this.parent = parent;
-    this.#tree = parent ? parent.#tree : { size: 0 };
+    this.#tree = tree;
   }
 
   /** Declares the types and extensions of a file in this root scope. They replace earlier ones with the same name. */
@@ -84,11 +99,12 @@ export class Scope {
 
   #add(part: string, node: Node | undefined): Scope {
     const builtIn = this.#builtIn ? this.#builtIn.#children?.get(part) : undefined;
-    const child = new Scope(builtIn, `${this.name}.${part}`, this);
+    const child = new Scope(builtIn, this.#tree, `${this.name}.${part}`, this);
     if (child.name.length > MAX_NAME_LENGTH) {
       throw new SourceError(`the full name of "${part}" is longer than ${MAX_NAME_LENGTH} characters`, node);
     }
-    if (++this.#tree.size > MAX_SCOPES) throw new SourceError(`the schema has more than ${MAX_SCOPES} names`, node);
+    const limit = scaleLimit(MAX_SCOPES, this.#tree.isStored);
+    if (++this.#tree.size > limit) throw new SourceError(`the schema has more than ${limit} names`, node);
     this.#children ??= new Map();
     this.#children.set(part, child);
     return child;
@@ -120,10 +136,14 @@ export class Scope {
       for (let index = 0; scope && index < parts.length; index++) scope = scope.#children?.get(parts[index]!);
       return scope && matches(scope) ? scope : undefined;
     };
+    let unimported: Scope | undefined;
     for (let scope: Scope | undefined = this; scope; scope = scope.parent) {
-      const found = isAbsolute && scope.parent ? undefined : (descend(scope) ?? descend(scope.#builtIn));
-      if (found) return found;
+      if (isAbsolute && scope.parent) continue;
+      for (const found of [descend(scope), descend(scope.#builtIn)]) {
+        if (found && this.#tree.imported.has(found.file!)) return found;
+        unimported ??= found;
+      }
     }
-    return undefined;
+    return unimported;
   }
 }

@@ -1,5 +1,6 @@
 /** The syntax tree of a .proto file. Names are as written, and comments are dropped. */
 import { FieldDescriptorProto_Type as Type } from "@bufbuild/protobuf/wkt";
+import { scaleLimit } from "../limits.ts";
 
 export interface Node {
   /** The offset in the text. Absent in a tree that was built from a descriptor. */
@@ -111,12 +112,17 @@ const MAX_ELEMENTS = 250_000;
 
 /** Counts the declarations, options and values of a schema and its references, which determine the memory it takes. */
 export class Budget {
+  readonly #limit: number;
   #elements = 0;
+
+  constructor(isStored?: boolean) {
+    this.#limit = scaleLimit(MAX_ELEMENTS, isStored);
+  }
 
   spend(node?: Node, elements = 1): void {
     this.#elements += elements;
-    if (this.#elements > MAX_ELEMENTS) {
-      throw new SourceError(`the schema and its references have more than ${MAX_ELEMENTS} elements`, node);
+    if (this.#elements > this.#limit) {
+      throw new SourceError(`the schema and its references have more than ${this.#limit} elements`, node);
     }
   }
 }
