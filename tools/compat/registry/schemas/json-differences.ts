@@ -2,14 +2,16 @@
 import { InvalidSchemaError, type SchemaSource } from "../../../../packages/schema-registry/src/formats/format.ts";
 import { parseJsonSchema } from "../../../../packages/schema-registry/src/formats/json-schema/index.ts";
 import type { Reference } from "../../../../packages/schema-registry/src/state/model.ts";
+import type { Difference } from "../differences.ts";
 import type { Observation } from "../observation.ts";
-import type { ListedDifference, Response } from "./family.ts";
+import type { Response } from "./family.ts";
+import { type Evidence, searchCounterexample } from "./json-counterexample.ts";
 
 type Keywords = Record<string, unknown>;
 
 const MODERN = /\/draft\/20/;
 
-export const listedDifferences: readonly ListedDifference[] = [
+const DIFFERENCES: readonly Difference[] = [
   {
     name: "Usable JSON Schemas that Confluent's libraries cannot load are accepted",
     explains(observation: Observation) {
@@ -24,27 +26,35 @@ export const listedDifferences: readonly ListedDifference[] = [
     },
   },
   {
-    name: "The first matching pattern applies",
+    name: "JSON Schemas that earlier releases accepted stay valid",
     explains(observation: Observation) {
-      const objects = hasOtherVerdict(observation) ? textsOf(observation).flatMap(objectsIn) : [];
-      const names = objects.flatMap(({ properties }) => Object.keys(properties ?? {}));
-      return objects.some(({ patternProperties }) =>
-        names.some((name) => Object.keys(patternProperties ?? {}).filter((one) => matches(one, name)).length > 1),
-      );
+      if (!isJson(observation) || !isInvalid(observation.confluent) || isInvalid(observation.chronik)) return false;
+      const source = sourceOf(observation);
+      const [root = {}] = objectsIn(source.text);
+      return [source, ...referencedBy(source)].some(({ text }) => {
+        const objects = objectsIn(text);
+        return objects.some((keywords) => wasTolerated(keywords, `${root.$schema} ${objects[0]!.$schema}`));
+      });
     },
   },
   {
-    name: "A `$ref` means the same wherever it occurs",
-    explains: (observation: Observation) =>
-      hasOtherVerdict(observation) &&
-      textsOf(observation).some((text) => {
-        const [root = {}, ...others] = objectsIn(text);
-        const isUnchecked = ["unevaluatedProperties", "unevaluatedItems", "contains"].some((name) => name in root);
-        if (MODERN.test(String(root.$schema))) return isUnchecked && others.some(({ $ref }) => $ref === "#");
-        return ("$id" in root || "id" in root) && [root, ...others].some(repeatsReference);
-      }),
+    name: "A change that makes JSON data invalid is incompatible",
+    explains: (observation) => hasVerdicts(observation, false) && evidenceOf(observation).includes("found"),
+  },
+  {
+    name: "A change that keeps JSON data valid is compatible",
+    explains: (observation) => hasVerdicts(observation, true) && evidenceOf(observation).every((one) => one === "none"),
+  },
+  {
+    name: "Other verdicts on JSON Schemas can differ",
+    explains: (observation) => hasVerdicts(observation, true) || hasVerdicts(observation, false),
   },
 ];
+
+export const listedDifferences: readonly Difference[] = DIFFERENCES.map(({ name, explains }) => ({
+  name,
+  explains: (observation) => observation.chronik.status < 500 && explains(observation),
+}));
 
 function isJson({ body }: Observation): boolean {
   return body?.schemaType === "JSON";
@@ -55,11 +65,54 @@ function isInvalid({ body }: Response): boolean {
   return error_code === 42201 || messages?.some((message) => message.includes("Invalid schema")) === true;
 }
 
-function hasOtherVerdict(observation: Observation): boolean {
-  const verdictOf = ({ status, body }: Response): boolean | undefined =>
-    status === 200 ? ((body as { is_compatible?: boolean }).is_compatible ?? true) : status === 409 ? false : undefined;
-  const [ours, theirs] = [verdictOf(observation.chronik), verdictOf(observation.confluent)];
-  return isJson(observation) && ours !== undefined && theirs === !ours;
+/** Tests whether Chronik's verdict is `isCompatible`, and Confluent's is the opposite. */
+function hasVerdicts(observation: Observation, isCompatible: boolean): boolean {
+  const { route, chronik, confluent } = observation;
+  if (!isJson(observation) || !/^POST (\/compatibility|\/subjects\/{}\/versions$)/.test(route)) return false;
+  const verdictOf = (response: Response): boolean | undefined => {
+    if (response.status === 409) return false;
+    if (response.status !== 200 || isInvalid(response)) return undefined;
+    return (response.body as { is_compatible?: boolean }).is_compatible ?? true;
+  };
+  return verdictOf(chronik) === isCompatible && verdictOf(confluent) === !isCompatible;
+}
+
+/** Searches each pair of a reader and a writer that the request compares. */
+function evidenceOf(observation: Observation): Evidence[] {
+  const { state, subject, path } = observation;
+  const { compatibilityLevel: level, compatibilityPolicy, compatibilityGroup } = state.effectiveConfig(subject);
+  const live = state.versions(subject!, false);
+  const number = /\/versions\/(\d+)/.exec(path)?.[1];
+  const isAll = (level.endsWith("_TRANSITIVE") || compatibilityGroup) && !/\/versions\/[^?]/.test(path);
+  const versions = number ? live.filter(({ version }) => version === Number(number)) : live.slice(isAll ? 0 : -1);
+  const candidate = sourceOf(observation);
+  const isLenient = compatibilityPolicy === "LENIENT";
+  return versions.flatMap((version): Evidence[] => {
+    if (version.schemaType !== "JSON") return ["unknown"];
+    const earlier = sourceOf({ ...observation, body: { ...version } });
+    return [
+      ...(level.startsWith("FORWARD") ? [] : [searchCounterexample(candidate, earlier, isLenient)]),
+      ...(level.startsWith("BACKWARD") ? [] : [searchCounterexample(earlier, candidate, isLenient)]),
+    ];
+  });
+}
+
+/** @param dialects The `$schema` of the root and of the document that has the keywords. */
+function wasTolerated(keywords: Keywords, dialects: string): boolean {
+  const isBoolean = (value: unknown): boolean => typeof value === "boolean";
+  const isSchema = (value: unknown): boolean => isBoolean(value) || (value instanceof Object && !Array.isArray(value));
+  const isDraft4 = /draft-04|org\/schema/.test(dialects);
+  return Object.entries(keywords).some(
+    ([name, value]) =>
+      (/^(deprecated|readOnly|writeOnly)$/.test(name) && !isBoolean(value)) ||
+      (name === "additionalItems" && !isSchema(value)) ||
+      (name === "pattern" && /^[*+?]/.test(String(value))) ||
+      (isDraft4 && /^(items|not|(all|any|one)Of)$/.test(name) && [value].flat().some(isBoolean)) ||
+      (isDraft4 &&
+        /^((patternP|p)roperties|dependencies|definitions|\$defs)$/.test(name) &&
+        Object.values(value ?? {}).some(isBoolean)) ||
+      (dialects.includes("org/schema") && name.startsWith("exclusiveM") && !isBoolean(value)),
+  );
 }
 
 function isBeyondLibraries(keywords: Keywords, root: Keywords): boolean {
@@ -103,17 +156,6 @@ function isExternalReference({ $ref }: Keywords): boolean {
   return typeof $ref === "string" && !$ref.startsWith("#");
 }
 
-function repeatsReference({ allOf, anyOf, oneOf }: Keywords): boolean {
-  return [allOf, anyOf, oneOf].filter(Array.isArray).some((parts: (Keywords | null)[]) => {
-    const references = parts.flatMap((part) => part?.$ref ?? []);
-    return new Set(references).size < references.length;
-  });
-}
-
-function matches(pattern: string, name: string): boolean {
-  return new RegExp(pattern.replace("(?i)", ""), pattern.startsWith("(?i)") ? "iu" : "u").test(name);
-}
-
 function sourceOf({ body, state }: Observation): SchemaSource {
   const resolve = (references: readonly Reference[]): SchemaSource["references"] =>
     references.flatMap(({ name, subject, version }) => {
@@ -125,12 +167,6 @@ function sourceOf({ body, state }: Observation): SchemaSource {
 
 function referencedBy({ references }: SchemaSource): SchemaSource[] {
   return references.flatMap((source) => [source, ...referencedBy(source)]);
-}
-
-/** Returns the texts that take part in a check. */
-function textsOf(observation: Observation): string[] {
-  const source = sourceOf(observation);
-  return [source.text, ...observation.versions, ...referencedBy(source).map(({ text }) => text)];
 }
 
 /** Returns all objects in a text, starting with the outermost one, or none if it is not strict JSON. */

@@ -1,6 +1,6 @@
 /** Compares the keywords that contain no subschema. The writer's data satisfies all of the writer's schemas. */
 import { JsonNumber } from "../json-text.ts";
-import { type Bound, type Schema, SIZE_KEYWORDS, typeNames } from "./schema.ts";
+import { type Bound, closedProperties, isFalse, type Schema, SIZE_KEYWORDS, typeNames } from "./schema.ts";
 import { isMultiple } from "./validate.ts";
 import { compareNumbers, type Kind, kindOf, quote } from "./values.ts";
 
@@ -56,10 +56,12 @@ export function* compareAssertions(
 export function sizeRange(writer: readonly Schema[], kind: keyof typeof SIZE_KEYWORDS): [number, number] {
   const [min, max] = SIZE_KEYWORDS[kind];
   let [least, most] = [0, Infinity];
-  for (const { assertions, items, prefixItems } of writer) {
+  for (const part of writer) {
+    const { assertions, items, prefixItems } = part;
     least = Math.max(least, assertions[min] ?? 0, kind === "object" ? (assertions.required?.length ?? 0) : 0);
     most = Math.min(most, assertions[max] ?? Infinity);
-    if (kind === "array" && items?.assertions.kinds?.length === 0) most = Math.min(most, prefixItems?.length ?? 0);
+    if (kind === "array" && isFalse(items)) most = Math.min(most, prefixItems?.length ?? 0);
+    if (kind === "object") most = Math.min(most, closedProperties(part)?.size ?? Infinity);
   }
   return [least, most];
 }

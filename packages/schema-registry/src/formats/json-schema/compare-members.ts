@@ -1,33 +1,32 @@
 /** Compares the properties of objects and the items of arrays. */
 
-import type { Spend } from "./budget.ts";
 import { sizeRange } from "./compare-assertions.ts";
-import { type Matches, mayOverlap } from "./pattern.ts";
-import { createSchema, declaredSchemas, flatten, propertySchemas, type Schema } from "./schema.ts";
-import { quote } from "./values.ts";
-
-/** `EXACT` makes no exception to the rules. It applies under a negation, which would invert their meaning. */
-export type Rules = "STRICT" | "LENIENT" | "EXACT";
-
-/** The comparison in progress, to which subschemas are passed. */
-interface Comparison {
-  readonly rules: Rules;
-  readonly spend: Spend;
-  readonly matches: Matches;
-  readonly exact: Comparison;
-  compare(reader: Schema, writer: readonly Schema[]): readonly string[];
-  accepts(reader: Schema, writer: readonly Schema[]): boolean;
-  acceptsAll(reader: Schema): boolean;
-}
+import { mayEvaluate } from "./compare-unevaluated.ts";
+import type { Comparison } from "./comparison.ts";
+import { mayOverlap } from "./pattern.ts";
+import {
+  closedProperties,
+  createSchema,
+  declaredSchemas,
+  flatten,
+  isFalse,
+  propertySchemas,
+  type Schema,
+} from "./schema.ts";
+import { canonicalText, quote } from "./values.ts";
 
 const STRING = createSchema("#", { kinds: ["string"] });
 const OBJECT = createSchema("#", { kinds: ["object"] });
 
 export function* compareObjects(comparison: Comparison, reader: Schema, writer: readonly Schema[]): Generator<string> {
   const { spend, matches } = comparison;
+  const isLenient = comparison.rules === "LENIENT";
   const written = (name: string): Schema[] => {
     spend(writer.length);
-    return writer.flatMap((part) => propertySchemas(part, name, matches));
+    return writer.flatMap((part) => {
+      const rest = part.unevaluatedProperties;
+      return rest && !mayEvaluate(comparison, part, name) ? [rest] : propertySchemas(part, name, matches);
+    });
   };
 
   const required = new Set(writer.flatMap(({ assertions }) => assertions.required ?? []));
@@ -35,6 +34,8 @@ export function* compareObjects(comparison: Comparison, reader: Schema, writer: 
   for (const name of reader.assertions.required ?? []) {
     if (required.has(name)) continue;
     const property = reader.properties?.get(name);
+    // A schema with nothing but `required`, as in a dependency or a condition, concerns properties declared elsewhere.
+    if (isLenient && !property && (reader.properties ?? reader.assertions.kinds)) continue;
     const hasDefault = property && flatten([property], spend).some((part) => part.hasDefault);
     if (hasDefault && comparison.rules !== "EXACT") continue;
     yield `${reader.path}: the reader requires the property ${quote(name)} and has no default for it, but the writer ` +
@@ -43,7 +44,8 @@ export function* compareObjects(comparison: Comparison, reader: Schema, writer: 
 
   for (const name of new Set([reader, ...writer].flatMap((part) => [...(part.properties?.keys() ?? [])]))) {
     spend(1);
-    for (const property of propertySchemas(reader, name, matches)) {
+    const declared = reader.properties?.get(name);
+    for (const property of isLenient && declared ? [declared] : propertySchemas(reader, name, matches)) {
       const schemas = written(name);
       const reasons = comparison.compare(property, schemas);
       if (reasons.length === 0) continue;
@@ -51,12 +53,12 @@ export function* compareObjects(comparison: Comparison, reader: Schema, writer: 
         schemas.every((schema) => comparison.acceptsAll(schema)) &&
         writer.every((part) => declaredSchemas(part, name, matches).length === 0);
       if (isOpen) {
-        if (comparison.rules === "LENIENT") continue;
+        if (isLenient) continue;
         yield `${property.path}: only the reader declares the property ${quote(name)}, and the writer's object is ` +
           'open, so its data may contain that property with any value; set "additionalProperties": false from the ' +
           "first version on, or set the subject's compatibilityPolicy to LENIENT";
-      } else if (property === reader.additionalProperties && property.assertions.kinds?.length === 0) {
-        if (comparison.rules === "LENIENT") continue;
+      } else if (property === reader.additionalProperties && isFalse(property)) {
+        if (isLenient) continue;
         yield `${reader.path}: the writer allows the property ${quote(name)}, but the reader's object is closed and ` +
           "does not declare it";
       } else {
@@ -65,7 +67,29 @@ export function* compareObjects(comparison: Comparison, reader: Schema, writer: 
     }
   }
 
-  // The remaining names are in no `properties`. It is enough that one part of the writer restricts them suitably.
+  yield* isLenient ? compareAdditional(comparison, reader, writer) : compareUndeclared(comparison, reader, writer);
+
+  for (const [name, dependency] of reader.dependencies ?? []) {
+    if (written(name).some(isFalse)) continue;
+    const all = writer.flatMap((part) => part.dependencies ?? []);
+    spend(all.length);
+    const implied = all.filter(([other]) => other === name).map(([, schema]) => schema);
+    yield* comparison.compare(dependency, [...writer, ...implied, OBJECT]);
+  }
+}
+
+/** Compares `additionalProperties` if both sides have a schema for it, and not merely an open or a closed object. */
+function* compareAdditional(comparison: Comparison, reader: Schema, writer: readonly Schema[]): Generator<string> {
+  const own = reader.additionalProperties;
+  const theirs = writer.flatMap((part) => part.additionalProperties ?? []);
+  if (own && !isFalse(own) && !theirs.every((schema) => comparison.acceptsAll(schema))) {
+    yield* comparison.compare(own, theirs);
+  }
+}
+
+/** Compares the properties that are in no `properties`. It is enough that one part of the writer restricts them. */
+function* compareUndeclared(comparison: Comparison, reader: Schema, writer: readonly Schema[]): Generator<string> {
+  const { spend } = comparison;
   const covers = (schema: Schema, candidates: (part: Schema) => (Schema | undefined)[]): boolean =>
     comparison.acceptsAll(schema) ||
     writer.some((part) => {
@@ -82,20 +106,15 @@ export function* compareObjects(comparison: Comparison, reader: Schema, writer: 
     part.additionalProperties,
     ...(part.patternProperties ?? []).filter(([source]) => !patterns.has(source)).map(([, schema]) => schema),
   ];
-  if (additionalProperties && comparison.rules !== "LENIENT" && !covers(additionalProperties, otherSchemas)) {
+  if (additionalProperties && !covers(additionalProperties, otherSchemas)) {
     yield `${additionalProperties.path}: the writer allows additional properties that the reader rejects`;
   }
-  if (propertyNames) {
-    yield* comparison.compare(propertyNames, [STRING, ...writer.flatMap((part) => part.propertyNames ?? [])]);
-  }
-
-  for (const [name, dependency] of reader.dependencies ?? []) {
-    if (written(name).some(({ assertions }) => assertions.kinds?.length === 0)) continue;
-    const all = writer.flatMap((part) => part.dependencies ?? []);
-    spend(all.length);
-    const implied = all.filter(([other]) => other === name).map(([, schema]) => schema);
-    yield* comparison.compare(dependency, [...writer, ...implied, OBJECT]);
-  }
+  if (!propertyNames) return;
+  const closed = writer.map(closedProperties).find(Boolean);
+  spend(closed?.size ?? 0);
+  const values = closed && new Map(Array.from(closed.keys(), (name) => [canonicalText(name), name]));
+  const name = values ? createSchema("#", { values }) : STRING;
+  yield* comparison.compare(propertyNames, [name, ...writer.flatMap((part) => part.propertyNames ?? [])]);
 }
 
 /** Returns the subschemas of which one applies to any undeclared property that matches `pattern`. */

@@ -1,20 +1,23 @@
 /**
  * Decides whether every value that is valid for the writer is valid for the reader. If the rules cannot prove it, the
- * schemas are incompatible. There are three deliberate exceptions, which users of Confluent Schema Registry rely on:
+ * schemas are incompatible. There are deliberate exceptions, which users of Confluent Schema Registry rely on:
  *
  * - The reader may require a property that the writer omits, if the property has a default.
  * - The reader's `oneOf` is treated as `anyOf`, so that alternatives can be added although they might overlap.
- * - With the LENIENT policy, only properties that both schemas declare are compared.
+ * - The reader may add the `type` that the writer's `properties` or `items` suggest.
+ * - With the LENIENT policy, it does not matter whether an object is open or closed, or which names it allows.
  */
 import { InvalidSchemaError } from "../format.ts";
 import type { Json } from "../json-text.ts";
 import { LIMITS } from "../limits.ts";
 import { createBudget, type Spend } from "./budget.ts";
 import { compareAssertions } from "./compare-assertions.ts";
-import { compareArrays, compareObjects, type Rules } from "./compare-members.ts";
+import { compareArrays, compareObjects } from "./compare-members.ts";
+import { acceptsUnevaluated } from "./compare-unevaluated.ts";
+import type { Comparison, Rules } from "./comparison.ts";
 import { Equality } from "./equality.ts";
 import { createMatcher, type Matches } from "./pattern.ts";
-import { createSchema, flatten, type Schema } from "./schema.ts";
+import { createSchema, flatten, propertySchemas, type Schema } from "./schema.ts";
 import { BrokenReferenceError, Validator, type Violation } from "./validate.ts";
 import { KINDS, type Kind, quote } from "./values.ts";
 
@@ -28,14 +31,14 @@ export function findIncompatibilities(reader: Schema, writer: Schema, policy: "S
     LIMITS.comparisons,
     () => new InvalidSchemaError(`the schemas are too complex to compare in ${LIMITS.comparisons} steps`),
   );
-  return [...new Comparison(policy, spend).compare(reader, [writer])];
+  return [...new CachedComparison(policy, spend).compare(reader, [writer])];
 }
 
-class Comparison {
+class CachedComparison implements Comparison {
   readonly rules: Rules;
   readonly spend: Spend;
   readonly matches: Matches;
-  readonly exact: Comparison;
+  readonly exact: CachedComparison;
   readonly #validator: Validator;
   readonly #equality: Equality;
   readonly #results = new Map<string, readonly string[]>();
@@ -55,11 +58,15 @@ class Comparison {
     this.matches = matches;
     this.#validator = new Validator(spend, matches);
     this.#equality = equality;
-    this.exact = rules === "EXACT" ? this : new Comparison("EXACT", spend, matches, equality);
+    this.exact = rules === "EXACT" ? this : new CachedComparison("EXACT", spend, matches, equality);
   }
 
   accepts(reader: Schema, writer: readonly Schema[]): boolean {
     return this.compare(reader, writer).length === 0;
+  }
+
+  equal(a: Schema, b: Schema): boolean {
+    return this.#equality.equal(a, b);
   }
 
   acceptsAll(reader: Schema): boolean {
@@ -97,7 +104,7 @@ class Comparison {
   }
 
   #decide(reader: Schema, writer: readonly Schema[]): readonly string[] {
-    const kinds = kindsOf(writer);
+    const kinds = (this.rules !== "EXACT" && suggestedKinds(reader, writer)) || kindsOf(writer);
     if (kinds.length === 0 || writer.some((part) => this.#equality.equal(reader, part))) return [];
 
     // Nothing is known about the target of an unresolved `$ref`, and it must not block the subject.
@@ -156,12 +163,14 @@ class Comparison {
     if (not && !this.#excludes(writer, not)) {
       yield `${not.path}: the reader excludes values that the writer may allow`;
     }
-    for (const [rest, kind] of [
-      [reader.unevaluatedProperties, "object"],
-      [reader.unevaluatedItems, "array"],
-    ] as const) {
-      if (!rest || !kinds.includes(kind) || this.acceptsAll(rest)) continue;
-      yield `${rest.path}: a schema that combines this keyword with alternatives or conditions cannot be changed`;
+    const { unevaluatedProperties: properties, unevaluatedItems: items } = reader;
+    if (properties && kinds.includes("object") && this.rules !== "LENIENT" && !this.acceptsAll(properties)) {
+      if (!acceptsUnevaluated(this, reader, properties, writer)) {
+        yield `${properties.path}: the writer may allow properties that the reader does not evaluate`;
+      }
+    }
+    if (items && kinds.includes("array") && !this.acceptsAll(items)) {
+      yield `${items.path}: a schema that combines this keyword with alternatives or conditions cannot be changed`;
     }
   }
 
@@ -222,13 +231,42 @@ class Comparison {
     this.spend(parts.length);
     const kinds = kindsOf(parts);
     if (kinds.length === 0 || writer.some(({ not }) => not && this.exact.accepts(not, [schema]))) return true;
-    const values = enumerate(parts, kinds);
+    if (this.#isEmpty(parts)) return true;
+    if (kinds.some((kind) => kind !== "object")) return false;
+    // An object cannot exist without a value for each required property, such as one that selects a variant.
+    return parts.some(({ assertions }) =>
+      assertions.required?.some((name) => {
+        this.spend(parts.length);
+        return this.#isEmpty(
+          flatten(
+            parts.flatMap((part) => propertySchemas(part, name, this.matches)),
+            this.spend,
+          ),
+        );
+      }),
+    );
+  }
+
+  /** Returns true if the types or the listed values show that no value matches all parts. */
+  #isEmpty(parts: readonly Schema[]): boolean {
+    const values = enumerate(parts, kindsOf(parts));
     return !!values && [...values].every((value) => parts.some((part) => this.#findViolation(part, value)));
   }
 }
 
 function kindsOf(parts: readonly Schema[]): Kind[] {
   return KINDS.filter((kind) => parts.every(({ assertions }) => assertions.kinds?.includes(kind) ?? true));
+}
+
+/** Returns the reader's only type, if the writer has no type but describes the members of that one. */
+function suggestedKinds(reader: Schema, writer: readonly Schema[]): readonly Kind[] | undefined {
+  const { kinds } = reader.assertions;
+  if (kinds?.length !== 1 || writer.some(({ assertions, anyOf, oneOf }) => assertions.kinds ?? anyOf ?? oneOf)) {
+    return undefined;
+  }
+  const describes = ({ properties, items }: Schema): unknown =>
+    (kinds[0] === "object" && properties) || (kinds[0] === "array" && items);
+  return writer.some(describes) ? kinds : undefined;
 }
 
 /** Returns a superset of the values that match all parts, if it is finite. */

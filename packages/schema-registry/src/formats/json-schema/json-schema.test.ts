@@ -118,6 +118,11 @@ describe("compatibility", () => {
     properties: more,
     unevaluatedProperties: false,
   });
+  const variants = (more: object) => ({
+    ...extended({}),
+    oneOf: [open({ x: string, ...more }, { required: ["x"] }), open({ y: string }, { required: ["y"] })],
+  });
+  const FOR_KIND_2 = '{"if":{"properties":{"kind":{"const":2}}},"then":{"required":["b"]}}';
   const conditional = (consequence: object) => `{"if":{"required":["a"]},"then":${textOf(open({ b: consequence }))}}`;
 
   test.each<[string, unknown, unknown]>([
@@ -151,6 +156,13 @@ describe("compatibility", () => {
     ["not", { not: integer }, { not: number }],
     ["if", conditional(number), conditional(integer)],
     ["unevaluatedProperties", extended({ b: string }), extended({})],
+    ["unevaluatedProperties and alternatives", variants({ c: string }), variants({})],
+    ["propertyNames", { propertyNames: { pattern: "^a" }, maxProperties: 1 }, closed({ a: string })],
+    [
+      "a condition for a new variant",
+      closed({ kind: { enum: [1, 2] }, b: string }, { required: ["kind"], ...JSON.parse(FOR_KIND_2) }),
+      closed({ kind: { const: 1 } }, { required: ["kind"] }),
+    ],
     ["recursion", list(number), list(integer)],
     ["exponential branching", branching("allOf", 40, number), branching("allOf", 40, integer)],
   ])("%s: the wider schema reads the narrower one, but not the reverse", (_, wide, narrow) => {
@@ -168,6 +180,35 @@ describe("compatibility", () => {
     expect(parse(open({ a: number })).incompatibilities(before, "LENIENT")).toEqual([
       "#/properties/a: the writer allows type string, but the reader does not",
     ]);
+  });
+
+  const additional = (additionalProperties: object) => open({}, { additionalProperties });
+  test.each<[string, unknown, unknown, boolean]>([
+    ["removing a property from a closed object", closed({ a: string }), closed({}), true],
+    ["closing an object", open({}), closed({}), true],
+    ["closing an object with alternatives", { ...variants({}), unevaluatedProperties: true }, variants({}), true],
+    ["restricting additional properties", open({}), additional(string), true],
+    ["adding a pattern", open({}), open({}, { patternProperties: { "^a": string } }), true],
+    ["requiring an undeclared name", open({}), open({}, { required: ["a"] }), true],
+    ["adding a dependency", open({}), open({}, { dependencies: { a: ["b"] } }), false],
+    ["changing the type of additional properties", additional(integer), additional(string), false],
+    ["declaring an additional property with another type", additional(integer), open({ a: string }), false],
+    ["leaving a property to another type", open({ a: string }), additional(integer), false],
+  ])("STRICT rejects %s, and LENIENT responds as Confluent does", (_, writer, reader, isCompatible) => {
+    expect(reasons(reader, writer)).not.toEqual([]);
+    expect(parse(reader).incompatibilities(parse(writer), "LENIENT").length === 0).toBe(isCompatible);
+  });
+
+  test("allows adding the type that properties or items suggest", () => {
+    expect(reasons(open({ a: string }), { properties: { a: string } })).toEqual([]);
+    expect(reasons({ type: "array" }, { items: string })).toEqual([]);
+    expect(reasons({ type: "array" }, { properties: {} })).not.toEqual([]);
+  });
+
+  test("ends if a reference leads back to itself", () => {
+    const loop = { anyOf: [string, { $ref: "#" }] };
+    expect(reasons(loop, { enum: [1] })).toEqual([]);
+    expect(reasons(integer, loop)).not.toEqual([]);
   });
 
   test("allows a new required property only with a default", () => {

@@ -98,6 +98,20 @@ export function propertySchemas(schema: Schema, name: string, matches: Matches):
   return declared.length === 0 && schema.additionalProperties ? [schema.additionalProperties] : declared;
 }
 
+/** Returns the only properties that an object can have, if the schema is closed and has no patterns. */
+export function closedProperties({
+  properties,
+  patternProperties,
+  additionalProperties,
+}: Schema): ReadonlyMap<string, Schema> | undefined {
+  if (!isFalse(additionalProperties) || patternProperties?.length) return undefined;
+  return properties ?? new Map();
+}
+
+export function isFalse(schema: Schema | undefined): boolean {
+  return schema?.assertions.kinds?.length === 0;
+}
+
 /** Returns the names of the types that consist of the given kinds. */
 export function typeNames(kinds: readonly Kind[]): string[] {
   if (!kinds.includes("fraction")) return [...kinds];
