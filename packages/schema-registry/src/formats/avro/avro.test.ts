@@ -223,7 +223,11 @@ describe("data", () => {
     ["int", "64", "8001"],
     ["float", "0.1", "cdcccc3d"],
     ["double", '"-Infinity"', "000000000000f0ff"],
-    ["bytes", '"\\u0000ÿ"', "0400ff"],
+    // Confluent's serializers omit the length of bytes only at the top level.
+    ["bytes", '"\\u0000ÿ"', "00ff"],
+    ["bytes", '""', ""],
+    [["bytes"], '{"bytes":"abc"}', "0006616263"],
+    [withField({ type: "bytes" }), '{"a":"abc"}', "06616263"],
     ["string", '"é"', "04c3a9"],
     [{ type: "map", values: "boolean" }, '{"a":true}', "0202610100"],
     [LIST, '{"next":{"List":{"next":null}}}', "0200"],

@@ -23,7 +23,9 @@ class Decoder {
   }
 
   decode(type: AvroType): string {
-    this.#value(type, 0);
+    // Confluent's serializers write no length if the bytes are the whole payload.
+    if (type.kind === "bytes") this.#emit(this.#binary(type, this.#bytes.length));
+    else this.#value(type, 0);
     if (this.#offset < this.#bytes.length) this.#fail("unexpected bytes after the end of the value");
     return this.#output;
   }
@@ -91,15 +93,19 @@ class Decoder {
       case "string":
         return this.#string();
       case "bytes":
-      case "fixed": {
-        const bytes = this.#slice(type.kind === "fixed" ? type.size : undefined);
-        return this.#readable(type, bytes) ?? JSON.stringify(bytes.toString("latin1"));
-      }
+        return this.#binary(type);
+      case "fixed":
+        return this.#binary(type, type.size);
       case "enum":
         return JSON.stringify(this.#select(type.symbols, "enum symbol"));
       default:
         return "null";
     }
+  }
+
+  #binary(type: AvroType, length?: number): string {
+    const bytes = this.#slice(length);
+    return this.#readable(type, bytes) ?? JSON.stringify(bytes.toString("latin1"));
   }
 
   #readable(type: AvroType, value: bigint | Buffer): string | undefined {

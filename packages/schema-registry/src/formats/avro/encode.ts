@@ -15,7 +15,7 @@ const LONE_SURROGATE = /\p{Cs}/u;
 const NOT_UTF8 = "contains a lone surrogate, which UTF-8 cannot encode";
 
 export function encode(type: AvroType, json: string, { logicalTypes = false }: EncodeOptions = {}): Uint8Array {
-  return new Encoder(maxValues(json.length), logicalTypes).encode(type, parseJson(json, InvalidDataError).value);
+  return new Encoder(type, maxValues(json.length), logicalTypes).encode(parseJson(json, InvalidDataError).value);
 }
 
 /** Why a value does not match a type. It is returned rather than thrown, because unions try several types. */
@@ -35,19 +35,21 @@ interface Path {
 }
 
 class Encoder {
+  readonly #root: AvroType;
   readonly #logicalTypes: Mode;
   #bytes = Buffer.alloc(256);
   #length = 0;
   #valuesLeft: number;
   #bytesLeft = MAX_OUTPUT;
 
-  constructor(values: number, logicalTypes: Mode) {
+  constructor(root: AvroType, values: number, logicalTypes: Mode) {
+    this.#root = root;
     this.#logicalTypes = logicalTypes;
     this.#valuesLeft = values;
   }
 
-  encode(type: AvroType, value: Json): Uint8Array {
-    const mismatch = this.#value(type, value, { depth: 0, inDefault: false });
+  encode(value: Json): Uint8Array {
+    const mismatch = this.#value(this.#root, value, { depth: 0, inDefault: false });
     if (mismatch) throw errorAt(mismatch.path, mismatch.describe());
     return new Uint8Array(this.#bytes.subarray(0, this.#length));
   }
@@ -63,7 +65,7 @@ class Encoder {
     if (typeof converted === "object" && "problem" in converted) return invalid(value, converted.problem, path);
     const loss = path.inDefault ? undefined : findLoss(type, value);
     if (loss !== undefined) return invalid(value, loss, path);
-    return this.#scalar(type, converted ?? value) ? undefined : unexpected(type, value, path);
+    return this.#scalar(type, converted ?? value, type === this.#root) ? undefined : unexpected(type, value, path);
   }
 
   /** A default is always written as its underlying type. */
@@ -153,7 +155,8 @@ class Encoder {
   }
 
   /** Writes a value and returns true, or returns false if it does not match. */
-  #scalar(type: AvroType, value: Json): boolean {
+  /** @param isRoot Whether the value is the whole payload. Confluent's serializers write such bytes without a length. */
+  #scalar(type: AvroType, value: Json, isRoot: boolean): boolean {
     switch (type.kind) {
       case "null":
         return value === null;
@@ -186,7 +189,7 @@ class Encoder {
       case "fixed":
         if (typeof value !== "string" || (type.kind === "fixed" && value.length !== type.size)) return false;
         if (/[\u0100-\uffff]/.test(value)) return false;
-        this.#string(value, "latin1", type.kind === "bytes");
+        this.#string(value, "latin1", type.kind === "bytes" && !isRoot);
         return true;
       default:
         return false;

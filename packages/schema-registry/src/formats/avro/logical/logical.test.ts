@@ -19,15 +19,15 @@ const UUID = fixed(16, { logicalType: "uuid" });
 const DURATION = fixed(12, { logicalType: "duration" });
 
 test.each([
-  [DECIMAL, "12.34", "0404d2"],
-  [DECIMAL, "0.00", "0200"],
-  [DECIMAL, "1.28", "040080"],
-  [DECIMAL, "-1.28", "0280"],
-  [DECIMAL, "125.94", "043132"],
-  [{ ...DECIMAL, precision: 30, scale: 0 }, "18446744073709551616", "12010000000000000000"],
+  [DECIMAL, "12.34", "04d2"],
+  [DECIMAL, "0.00", "00"],
+  [DECIMAL, "1.28", "0080"],
+  [DECIMAL, "-1.28", "80"],
+  [DECIMAL, "125.94", "3132"],
+  [{ ...DECIMAL, precision: 30, scale: 0 }, "18446744073709551616", "010000000000000000"],
   [fixed(6, DECIMAL), "-0.01", "ffffffffffff"],
-  [BIG_DECIMAL, "1.50", "0804009604"],
-  [BIG_DECIMAL, "1e3", "06020105"],
+  [BIG_DECIMAL, "1.50", "04009604"],
+  [BIG_DECIMAL, "1e3", "020105"],
   [DATE, '"1969-12-31"', "01"],
   [DATE, '"0001-01-01"', "f3e457"],
   [TIME, '"00:00:01.001"', "d20f"],
@@ -45,7 +45,7 @@ test.each([
   [TIMESTAMP, "9223372036854775807", "feffffffffffffffff01"],
   [TIME, "-1", "01"],
   [long("date"), "1", "02"],
-  [BIG_DECIMAL, '"\\u0004"', "0204"],
+  [BIG_DECIMAL, '"\\u0004"', "04"],
 ])("converts %j %s, and its underlying form", (type, json, hex) => {
   expect(encode(type, json)).toBe(hex);
   expect(decode(type, hex)).toBe(json);
@@ -54,7 +54,7 @@ test.each([
 });
 
 test("prints the underlying types by default", () => {
-  expect([decode(DECIMAL, "0404d2", false), decode(DATE, "01", false)]).toEqual(['"\\u0004Ò"', "-1"]);
+  expect([decode(DECIMAL, "04d2", false), decode(DATE, "01", false)]).toEqual(['"\\u0004Ò"', "-1"]);
 });
 
 test.each([
@@ -98,7 +98,7 @@ test.each<readonly [unknown, string, string]>([
 });
 
 test("the option decides what a string means", () => {
-  expect([encode(DECIMAL, '"12"', true), encode(DECIMAL, '"12"', false)]).toEqual(["0404b0", "043132"]);
+  expect([encode(DECIMAL, '"12"', true), encode(DECIMAL, '"12"', false)]).toEqual(["04b0", "3132"]);
   expect(() => encode(DECIMAL, '"\\u0004Ò"', true)).toThrow("is not a decimal");
   expect(() => encode([DATE, "string"], '"2024-02-29"', true)).toThrow("matches both int and string");
   const uuid = { type: "string", logicalType: "uuid" };
