@@ -19,7 +19,7 @@ const schema = parse(`syntax = "proto3"; package p;
 test.each([
   ['{"map":{"10":"a","2":"","0":"b"}}', "0a05080a1201610a04080212000a050800120162"],
   ['{"any":{"list":[-1],"@type":"t/p.M"}}', "120c0a05742f702e4d1203320101"],
-  ['{"any":{"value":"CgFh","@type":"t/q.X"}}', "120c0a05742f712e5812030a0161"],
+  ['{"any":{"typeUrl":"t/q.X","value":"CgFh"}}', "120c0a05742f712e5812030a0161"],
   [
     '{"any":{"value":"1s","@type":"t/google.protobuf.Duration"}}',
     "12200a1a742f676f6f676c652e70726f746f6275662e4475726174696f6e12020801",
@@ -34,12 +34,21 @@ test.each([
 
 test.each([
   ['{"any":{"@type":"t/q.X","n":1}}', "the schema lacks its type"],
+  ['{"any":{"@type":"t/q.X","value":"CgFh"}}', "the schema lacks its type"],
+  ['{"any":{"value":"CgFh"}}', 'a type URL in "@type"'],
   ['{"map":{"1":"a","01":"b"}}', "distinct int32 keys"],
   ['{"list":[2147483648]}', "p.M.list: expected a value of the type sint32"],
   ['{"at":"yesterday"}', "p.M.at: expected a google.protobuf.Timestamp"],
   ['{"other":1}', 'has no field "other"'],
 ])("rejects %s", (json, message) => {
   expect(() => schema.encode(json)).toThrow(message);
+});
+
+test("keeps the bytes of an Any whose type only the encoding schema knows", () => {
+  const text = 'syntax = "proto3"; message M { google.protobuf.Any any = 1; }';
+  const knowing = parse(`${text} message Token { string value = 1; }`);
+  const payload = knowing.encode('{"any":{"@type":"t/Token","value":"abc"}}');
+  expect(knowing.encode(parse(text).decode(payload))).toEqual(payload);
 });
 
 test("merges the occurrences of a message, and keeps the last field of a oneof", () => {

@@ -74,13 +74,14 @@ class Decoder {
       .map(([field, list]) => `${this.#name(JSON.stringify(field.jsonName))}:${this.#field(field, list, depth)}`);
   }
 
-  /** If the type is unknown, the packed message is shown in base64. */
+  /** An unknown type has no "@type", so that a schema that knows the type cannot take the base64 for a field. */
   #any(bytes: Uint8Array, depth: number): string {
     const { typeUrl, value } = fromBinary(AnySchema, bytes, { readUnknownFields: false });
     if (typeUrl === "" && value.length === 0) return "{}";
     const type = packedType(typeUrl, this.#registry);
-    const json = type ? this.message(type, value, depth + 1) : printScalar(value);
-    const members = type && jsonFormOf(type) === "object" ? json.slice(1, -1) : `"value":${json}`;
+    if (!type) return `{"typeUrl":${JSON.stringify(typeUrl)},"value":${printScalar(value)}}`;
+    const json = this.message(type, value, depth + 1);
+    const members = jsonFormOf(type) === "object" ? json.slice(1, -1) : `"value":${json}`;
     return `{${members}${members && ","}"@type":${JSON.stringify(typeUrl)}}`;
   }
 

@@ -8,7 +8,7 @@ import { AnySchema } from "@bufbuild/protobuf/wkt";
 import { InvalidDataError } from "../format.ts";
 import { isArray, isObject, type Json, JsonNumber, type JsonObject, printJson } from "../json-text.ts";
 import { type AnyField, fieldsOf, omitsZero, requiredFieldsOf, scalarTypeOf } from "./fields.ts";
-import { isZero, parseBase64, parseEnum, parseScalar, type Scalar, wireTypeOf, writeScalar } from "./scalars.ts";
+import { isZero, parseEnum, parseScalar, type Scalar, wireTypeOf, writeScalar } from "./scalars.ts";
 import { jsonFormOf, NULL_VALUE, packedType, standardType, VALUE } from "./well-known.ts";
 
 export function encodeMessage(type: DescMessage, json: Json, registry: Registry): Uint8Array {
@@ -68,21 +68,23 @@ class Encoder {
     throw new InvalidDataError(`${type} has no field ${JSON.stringify(name)}`);
   }
 
-  /** If the type is unknown, the packed message must be given in base64. */
+  /** Without "@type", the members are the fields of the `Any` itself, whether or not the packed type is known. */
   #any(json: JsonObject, place: AnyField | DescMessage): void {
     if (json.size === 0) return;
+    if (json.size === 2 && json.has("typeUrl") && json.has("value")) return this.#object(AnySchema, json);
     const url = json.get("@type") ?? null;
     if (typeof url !== "string") throw mismatch(place, 'a type URL in "@type"', url);
-    const members = new Map([...json].filter(([name]) => name !== "@type"));
     const type = packedType(url, this.#registry);
-    const isSpread = type && jsonFormOf(type) === "object";
-    const value = isSpread ? members : members.get("value");
-    const bytes = typeof value === "string" && !type ? parseBase64(value) : undefined;
-    if (value === undefined || (!isSpread && members.size > 1) || !(type || bytes)) {
-      const expected = type ? `the ${type.typeName}` : "the message in base64, because the schema lacks its type,";
-      throw mismatch(place, `only "@type" and ${expected} as "value"`, json);
+    if (!type) {
+      throw mismatch(place, '"typeUrl" and the message in base64 as "value", because the schema lacks its type,', json);
     }
-    const packed = type ? encodeMessage(type, value, this.#registry) : bytes!;
+    const members = new Map([...json].filter(([name]) => name !== "@type"));
+    const isSpread = jsonFormOf(type) === "object";
+    const value = isSpread ? members : members.get("value");
+    if (value === undefined || (!isSpread && members.size > 1)) {
+      throw mismatch(place, `only "@type" and the ${type.typeName} as "value"`, json);
+    }
+    const packed = encodeMessage(type, value, this.#registry);
     this.writer.raw(toBinary(AnySchema, { $typeName: AnySchema.typeName, typeUrl: url, value: packed }));
   }
 
