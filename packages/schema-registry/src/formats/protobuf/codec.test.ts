@@ -13,6 +13,8 @@ const schema = parse(`syntax = "proto3"; package p;
     google.protobuf.Value value = 4;
     google.protobuf.UInt64Value count = 5;
     repeated sint32 list = 6;
+    bytes data = 7;
+    double real = 8;
   }`);
 
 // The bytes are those of Confluent's Java serializer.
@@ -38,10 +40,20 @@ test.each([
   ['{"any":{"value":"CgFh"}}', 'a type URL in "@type"'],
   ['{"map":{"1":"a","01":"b"}}', "distinct int32 keys"],
   ['{"list":[2147483648]}', "p.M.list: expected a value of the type sint32"],
+  ['{"list":["0x10"]}', "type sint32"],
+  ['{"count":"1f"}', "type uint64"],
+  ['{"real":"0b1"}', "type double"],
+  ['{"data":"a b"}', "type bytes"],
+  ['{"data":"YQ==YQ=="}', "type bytes"],
   ['{"at":"yesterday"}', "p.M.at: expected a google.protobuf.Timestamp"],
   ['{"other":1}', 'has no field "other"'],
 ])("rejects %s", (json, message) => {
   expect(() => schema.encode(json)).toThrow(message);
+});
+
+test("accepts decimal numbers in quotes, and base64 with line breaks", () => {
+  const payload = schema.encode('{"list":["1e1","010"],"data":"_-8A\\nYQ==\\n","real":"-.5"}');
+  expect(schema.decode(payload)).toBe('{"list":[10,10],"data":"/+8AYQ==","real":-0.5}');
 });
 
 test("keeps the bytes of an Any whose type only the encoding schema knows", () => {

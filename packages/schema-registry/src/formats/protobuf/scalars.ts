@@ -8,6 +8,8 @@ import { NULL_VALUE } from "./well-known.ts";
 
 export type Scalar = string | number | bigint | boolean | Uint8Array;
 
+const DECIMAL = /^[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][+-]?\d+)?$/;
+
 /** The methods of the reader and the writer are named after the types. */
 type Method = Lowercase<keyof typeof ScalarType>;
 
@@ -56,9 +58,10 @@ export function parseScalar(type: ScalarType, json: Json): Scalar | undefined {
   if (type === ScalarType.FLOAT || type === ScalarType.DOUBLE) {
     if (/^(NaN|-?Infinity)$/.test(text)) return Number(text);
     const value = type === ScalarType.FLOAT ? Math.fround(Number(text)) : Number(text);
-    return Number.isFinite(value) && /^\S+$/.test(text) ? value : undefined;
+    return Number.isFinite(value) && DECIMAL.test(text) ? value : undefined;
   }
-  const digits = text.length > 100 ? "" : normalizeNumber(text.replace(/^\+?(-?)0*(?=\d)/, "$1"));
+  if (text.length > 100 || !DECIMAL.test(text)) return undefined;
+  const digits = normalizeNumber(text.replace(/^\+?(-?)0*(?=\d)/, "$1"));
   if (!/^-?\d+$/.test(digits)) return undefined;
   const name = ScalarType[type];
   const bits = name.endsWith("64") ? 64 : 32;
@@ -78,8 +81,10 @@ export function parseEnum(type: DescEnum, json: Json): number | undefined {
   return number !== undefined && (type.open || type.value[number]) ? number : undefined;
 }
 
-/** Accepts the standard and the URL-safe alphabet, with or without padding. */
-export function parseBase64(text: string): Uint8Array | undefined {
+/** Accepts the standard and the URL-safe alphabet, with or without padding and line breaks. */
+function parseBase64(text: string): Uint8Array | undefined {
+  // The decoder skips spaces and inner padding, so it would turn ordinary text into bytes.
+  if (!/^[\w+/\r\n-]*(?:=[=\r\n]*)?$/.test(text)) return undefined;
   try {
     return base64Decode(text);
   } catch {
