@@ -160,6 +160,22 @@ describe("records with a schema", () => {
     await expect(produce("copy", '{"valueDecoded":1}', { json: true })).rejects.toThrow("add --encode");
   });
 
+  it("keep their Protobuf message in another schema, unless --message names one", async () => {
+    const events = (...names: string[]) =>
+      `syntax = "proto3"; package p; ${names.map((name) => `message ${name} { string id = 1; }`).join(" ")}`;
+    await register("events-value", "events.proto", events("Created", "Canceled"));
+    await register("moved-value", "events.proto", events("Paid", "Created", "Canceled"));
+    await register("paid-value", "events.proto", events("Paid"));
+    await produce("events", '{"id":"1"}', { message: "Canceled" });
+    await produce("events", '{"id":"2"}', { encode: true });
+    const { text } = await consume("events", { json: true, decode: true });
+    await produce("moved", text, { json: true, encode: true });
+    await produce("moved", text, { json: true, message: "Paid" });
+    const moved = await consume("moved", { json: true, decode: true });
+    expect(moved.text.match(/(?<="message":"p\.)\w+/g)).toEqual(["Canceled", "Created", "Paid", "Paid"]);
+    await expect(produce("paid", text, { json: true, encode: true })).rejects.toThrow('no message "p.Canceled"');
+  });
+
   it("stop produce at the first line that does not match, and create no topic without a schema", async () => {
     await expect(produce("bad", '{"id":1}\n{"id":"x"}\n{"id":3}', { subject: "orders-value" })).rejects.toThrow(
       /^line 2: cannot encode the value: .*\bid\b.*; 1 record was written$/,

@@ -2,8 +2,10 @@ import { isUtf8 } from "node:buffer";
 import { isDeepStrictEqual } from "node:util";
 import type { ProducedRecord } from "@chronik/client";
 import {
+  type EncodeOptions,
   type Encoder,
   type Frame,
+  type MessageEncoder,
   type RecordPart,
   readFrame,
   schemaIdHeader,
@@ -38,7 +40,10 @@ interface PartEncoders {
 
 const QUOTED_FRACTION = /"-?\d+\.\d+"/;
 
-export type Encoders = ReadonlyMap<RecordPart, PartEncoders>;
+/** Returns the encoders for a line that names this Protobuf message. The flags take precedence. */
+type SelectEncoders = (message: string | undefined) => PartEncoders;
+
+export type Encoders = ReadonlyMap<RecordPart, SelectEncoders>;
 
 /** Returns the parts that the flags ask to encode, with the choice of the schema for each. */
 export function schemaChoices(flags: EncodeFlags) {
@@ -53,14 +58,21 @@ export function schemaChoices(flags: EncodeFlags) {
 
 /** Fetches the schemas that the flags select. */
 export async function loadEncoders({ client, codec }: Registry, topic: string, flags: EncodeFlags): Promise<Encoders> {
-  const encoders = new Map<RecordPart, PartEncoders>();
+  const encoders = new Map<RecordPart, SelectEncoders>();
   for (const [part, { subject = `${topic}-${part}`, version = "latest", id, message }] of schemaChoices(flags)) {
     const schemaId = id ?? (await client.version(subject, version)).id;
-    encoders.set(part, {
-      given: await codec.encoder(schemaId, message, { logicalTypes: flags.logicalTypes ?? "auto" }),
-      decoded: await codec.encoder(schemaId, message, { logicalTypes: flags.logicalTypes ?? false }),
-      unquoted: await codec.encoder(schemaId, message, { logicalTypes: flags.logicalTypes || "text" }),
-    });
+    const load = async (logicalTypes: NonNullable<EncodeOptions["logicalTypes"]>): Promise<MessageEncoder> => {
+      if (message === undefined) return codec.messageEncoder(schemaId, { logicalTypes });
+      return codec.encoder(schemaId, message, { logicalTypes });
+    };
+    const given = await load(flags.logicalTypes ?? "auto");
+    const decoded = await load(flags.logicalTypes ?? false);
+    const unquoted = await load(flags.logicalTypes || "text");
+    encoders.set(part, (original) => ({
+      given: (json) => given(json, original),
+      decoded: (json) => decoded(json, original),
+      unquoted: (json) => unquoted(json, original),
+    }));
   }
   return encoders;
 }
@@ -76,15 +88,16 @@ export function encodeRecord(
   originals: Originals = new Map(),
 ): ProducedRecord {
   let result = record;
-  for (const [part, partEncoders] of encoders) {
+  for (const [part, select] of encoders) {
     const bytes = record[part];
     if (bytes === null) continue;
     const origin = `line ${record.line}: cannot encode the ${part}`;
     if (!isUtf8(bytes)) throw new BadInput(`${origin}: it is binary, not JSON`);
+    const partEncoders = select(originals.get(part)?.message());
     try {
       // Consumers would prefer the schema id in a copied header to the new one.
       const headers = result.headers.filter(({ key }) => key !== schemaIdHeader(part));
-      const original = (): Frame | null => readFrame({ ...record, [part]: originals.get(part)?.() ?? null }, part);
+      const original = (): Frame | null => readFrame({ ...record, [part]: originals.get(part)?.bytes() ?? null }, part);
       const encode: Encoder = (json) => encodeJson(json, partEncoders, original);
       result = { ...result, headers, [part]: encodeText(Buffer.from(bytes).toString(), encode, partEncoders.unquoted) };
     } catch (error) {

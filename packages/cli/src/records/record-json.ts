@@ -32,8 +32,8 @@ export function recordToJson(record: PrintedRecord): string {
 /** Inserts the decoded JSON as text, because parsing it would round 64-bit integers. */
 function decodedFields(name: "key" | "value", decoding: Decoding | undefined): string {
   if (decoding === undefined) return "";
-  const type = "error" in decoding ? undefined : decoding.schemaType;
-  const schema = `,"${name}Schema":${JSON.stringify({ ...decoding.schema, type })}`;
+  const details = "error" in decoding ? {} : { type: decoding.schemaType, message: decoding.message };
+  const schema = `,"${name}Schema":${JSON.stringify({ ...decoding.schema, ...details })}`;
   if ("error" in decoding) return `${schema},"${name}DecodeError":${JSON.stringify(decoding.error)}`;
   return `${schema},"${name}Decoded":${decoding.json}`;
 }
@@ -53,8 +53,15 @@ export interface JsonRecord extends Pick<ProducedRecord, "key" | "value" | "head
   readonly originals: Originals;
 }
 
-/** For each part that the line has as a decoded field, a function that returns the stored bytes next to it. */
-export type Originals = ReadonlyMap<"key" | "value", () => Uint8Array | null>;
+/** For each part that the line has as a decoded field, what it was decoded from. */
+export type Originals = ReadonlyMap<"key" | "value", Original>;
+
+interface Original {
+  /** Returns the stored bytes next to the decoded field. */
+  bytes(): Uint8Array | null;
+  /** Returns the Protobuf message that the line names. */
+  message(): string | undefined;
+}
 
 /** The source text of the members of an object, by name. Null members are omitted, except decoded ones. */
 type Fields = ReadonlyMap<string, string>;
@@ -77,7 +84,18 @@ export function recordFromJson(
     partition: partitionOf(fields.get("partition"), origin),
     time: timeOf(fields.get("timestamp"), origin),
     isCopy: fields.has("offset"),
-    originals: new Map(decodedParts.map((part) => [part, () => bytesOf(fields, part, origin)])),
+    originals: new Map(decodedParts.map((part) => [part, originalOf(fields, part, origin)])),
+  };
+}
+
+function originalOf(fields: Fields, name: "key" | "value", origin: string): Original {
+  return {
+    bytes: () => bytesOf(fields, name, origin),
+    message() {
+      const message: unknown = JSON.parse(fields.get(`${name}Schema`) ?? "null")?.message ?? undefined;
+      if (message === undefined || typeof message === "string") return message;
+      throw new BadInput(`${origin}: the message in ${name}Schema must be a string`);
+    },
   };
 }
 

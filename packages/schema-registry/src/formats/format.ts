@@ -52,6 +52,12 @@ export interface ParsedSchema {
    */
   decode(payload: Uint8Array, options?: DecodeOptions): string;
   /**
+   * Returns the full name of the message that a payload holds. Only Protobuf has this method.
+   *
+   * @throws InvalidDataError
+   */
+  messageOf?(payload: Uint8Array): string;
+  /**
    * Converts JSON text to a payload. Accepts everything that {@link decode} returns.
    *
    * @param message The Protobuf message to encode. Default: the first one.

@@ -15,7 +15,7 @@ export {
   schemaIdHeader,
   writeFrame,
 } from "./framing.ts";
-export { type Decoded, type Encoder, RecordCodec } from "./record-codec.ts";
+export { type Decoded, type Encoder, type MessageEncoder, RecordCodec } from "./record-codec.ts";
 export {
   type RegisteredSchema,
   RegistryClient,

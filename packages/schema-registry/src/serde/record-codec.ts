@@ -15,6 +15,8 @@ export interface Decoded {
   readonly schemaType: SchemaType;
   /** The data as JSON text, in which 64-bit integers keep all their digits. */
   readonly json: string;
+  /** The full name of the message. Only for Protobuf. */
+  readonly message?: string;
 }
 
 /**
@@ -23,6 +25,13 @@ export interface Decoded {
  * @throws InvalidDataError
  */
 export type Encoder = (json: string) => Uint8Array;
+
+/**
+ * An {@link Encoder} that takes the Protobuf message with each value. Other formats ignore it.
+ *
+ * @throws InvalidDataError also if the schema has no such message.
+ */
+export type MessageEncoder = (json: string, message: string | undefined) => Uint8Array;
 
 interface LoadedSchema {
   readonly schemaType: SchemaType;
@@ -45,7 +54,8 @@ export class RecordCodec {
   /** Rejects with a `RegistryError`, an `InvalidSchemaError` or an `InvalidDataError`. */
   async decode({ schema, payload }: Frame, options?: DecodeOptions): Promise<Decoded> {
     const { schemaType, parsed } = await this.#cached(schema);
-    return { schemaType, json: parsed.decode(payload, options) };
+    const json = parsed.decode(payload, options);
+    return { schemaType, json, ...(parsed.messageOf && { message: parsed.messageOf(payload) }) };
   }
 
   /** @param message The Protobuf message to encode. Default: the first one. */
@@ -55,6 +65,12 @@ export class RecordCodec {
       throw new InvalidSchemaError(`only Protobuf has message names, but the schema with id ${id} is ${schemaType}`);
     }
     return (json) => writeFrame(id, parsed.encode(json, message, options));
+  }
+
+  /** Returns an encoder for the results of {@link decode}, which can be different messages of one schema. */
+  async messageEncoder(id: number, options?: EncodeOptions): Promise<MessageEncoder> {
+    const { parsed } = await this.#cached({ id });
+    return (json, message) => writeFrame(id, parsed.encode(json, message, options));
   }
 
   /** Parses a schema, which need not be registered, with the references that it has in the registry. */

@@ -33,6 +33,10 @@ export class Codec {
     });
   }
 
+  messageOf(payload: Uint8Array): string {
+    return reportErrors(() => this.#readIndexes(payload).type.typeName);
+  }
+
   encode(json: string, name: string | undefined): Uint8Array {
     return reportErrors(() => {
       const type = name === undefined ? this.#messageAt([0]) : this.#findMessage(name);

@@ -68,6 +68,10 @@ class ProtobufSchema implements ParsedSchema {
     return this.#getCodec().decode(payload);
   }
 
+  messageOf(payload: Uint8Array): string {
+    return this.#getCodec().messageOf(payload);
+  }
+
   encode(json: string, message?: string): Uint8Array {
     return this.#getCodec().encode(json, message);
   }
