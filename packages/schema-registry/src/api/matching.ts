@@ -110,6 +110,20 @@ export function findUnnormalized(call: Call, requested: Schema, versions: readon
 }
 
 /**
+ * Finds a Protobuf version that Confluent normalized. It has the request's messages, indexes, fields and enum numbers,
+ * but may have lost a default. Only a lookup accepts that, because a registration can store the exact schema.
+ */
+export function findLossy(call: Call, requested: Schema, versions: readonly Version[]): Version | undefined {
+  if (requested.schemaType !== "PROTOBUF" || !isNormalized(call)) return undefined;
+  const candidate = parseCandidate(call, requested, false);
+  const usable = versions.filter((stored) => !hasMapEntries(stored));
+  return unlessInvalid(() => {
+    const lossy = { ...candidate.schema, schema: parseAsStored(call, requested).normalizeLossily() };
+    return findEquivalent(call, { schema: lossy, parsed: parseAsStored(call, lossy) }, usable, "normalized");
+  });
+}
+
+/**
  * Whether the message indexes of Confluent's Java serializer could select the wrong message of a version. If it asks
  * for normalization, it sends map entries as messages, but does not count them.
  */

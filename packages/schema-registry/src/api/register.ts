@@ -1,14 +1,15 @@
 /** Registers a schema, either with the next free id and version, or in IMPORT mode with the client's. */
 import { RegistryError } from "../errors.ts";
 import { InvalidSchemaError } from "../formats/format.ts";
+import { hasSameLayout } from "../formats/protobuf/confluent-text.ts";
 import { type Fields, MAX_INT32 } from "../state/fields.ts";
 import { hasVersionProperty, withVersionProperty } from "../state/metadata.ts";
-import { type Entry, fingerprintOf, guidOf, type Schema, type Version } from "../state/model.ts";
+import { type Entry, fingerprintOf, guidOf, parseGuid, type Schema, type Version } from "../state/model.ts";
 import { schemaRecord } from "../state/records.ts";
 import type { RegistryState } from "../state/registry-state.ts";
 import type { Decision } from "../state/store.ts";
 import { type Call, requireValidSubject } from "./call.ts";
-import { inherit, isEmpty, parseCandidate, readSubmission, requireText } from "./candidate.ts";
+import { inherit, isEmpty, isNormalized, parseCandidate, readSubmission, requireText } from "./candidate.ts";
 import { findIncompatibilities } from "./compatibility.ts";
 import { findEqual, findEquivalent, findLegacy, findMatch, type Match, shiftsIndexes } from "./matching.ts";
 import { requireWritable } from "./settings.ts";
@@ -121,12 +122,13 @@ function importVersion(call: Call, registration: Registration, id: number): Deci
   const { subject, requested, eligible } = registration;
   requireText(requested);
   const candidate = unlessInvalid(() => parseCandidate(call, requested, false));
-  const schema = candidate?.schema ?? requested;
+  const printed = candidate?.schema ?? requested;
+  const schema = isStoredText(call, requested, printed) ? requested : printed;
   const existing = findEqual(schema, eligible) ?? (candidate && findEquivalent(call, candidate, eligible));
   if (existing) return unchanged(call, existing);
 
   const entries = state.entriesWithId(id);
-  const fingerprints = [fingerprintOf(schema), fingerprintOf(requested)];
+  const fingerprints = [fingerprintOf(printed), fingerprintOf(requested)];
   const entry = entries.find(({ fingerprint }) => fingerprints.includes(fingerprint));
   if (entries.length > 0 && !entry) {
     throw new RegistryError("notPermitted", `Overwrite new schema with id ${id} is not permitted.`);
@@ -136,6 +138,16 @@ function importVersion(call: Call, registration: Registration, id: number): Deci
     throw new RegistryError("notPermitted", `Version ${version} of subject ${subject} already has another schema`);
   }
   return store(call, entry ?? createEntry(state, schema, id), version);
+}
+
+/**
+ * Whether an import has the text that the other registry stored, from which the GUID is derived. Other text, such as a
+ * file, is printed as in a registration.
+ */
+function isStoredText(call: Call, requested: Schema, printed: Schema): boolean {
+  const guid = typeof call.body.guid === "string" ? parseGuid(call.body.guid) : undefined;
+  if (guid !== undefined) return guid === guidOf(requested);
+  return requested.schemaType === "PROTOBUF" && !isNormalized(call) && hasSameLayout(requested.schema, printed.schema);
 }
 
 /** The new version replaces the subject's soft-deleted versions with the same id, unless they are referenced. */

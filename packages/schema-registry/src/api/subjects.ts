@@ -5,7 +5,7 @@ import { propertyOf } from "../state/metadata.ts";
 import type { Schema, Version } from "../state/model.ts";
 import { type Call, unqualify } from "./call.ts";
 import { inherit, isEmpty, readSubmission } from "./candidate.ts";
-import { findLegacy, findMatch, findUnnormalized, type Match, shiftsIndexes } from "./matching.ts";
+import { findLegacy, findLossy, findMatch, findUnnormalized, type Match, shiftsIndexes } from "./matching.ts";
 import {
   describeVersion,
   filterDeleted,
@@ -73,9 +73,11 @@ function lookUp(call: Call, requested: Schema, versions: readonly Version[]): Ma
     const match = unlessInvalid(() => findMatch(call, form, versions));
     if (match) return match;
   }
-  for (const form of forms) {
-    const stored = findUnnormalized(call, form, versions);
-    if (stored) return { stored, isExact: false };
+  for (const find of [findUnnormalized, findLossy]) {
+    for (const form of forms) {
+      const stored = find(call, form, versions);
+      if (stored) return { stored, isExact: false };
+    }
   }
   return legacy && { stored: legacy, isExact: false };
 }

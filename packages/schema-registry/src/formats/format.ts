@@ -34,6 +34,8 @@ export interface ParsedSchema {
   readonly name: string | null;
   /** Returns the text for `normalize=true`. */
   normalize(): string;
+  /** Returns Confluent's normalized text, which can lose defaults and parts of options. Only Protobuf has this method. */
+  normalizeLossily?(): string;
   /** Returns a text that is equal for two schemas if a lookup of one finds the other, although their texts differ. */
   identity(): string;
   /** Returns the text for a `format` query parameter such as `serialized`; {@link text} if the format is unknown. */

@@ -21,6 +21,7 @@ export interface TaskSchema {
 export type Question =
   | { readonly kind: "check" }
   | { readonly kind: TextKind }
+  | { readonly kind: "lossy" }
   | { readonly kind: "digest"; readonly of: TextKind }
   | { readonly kind: "format"; readonly name: string }
   | { readonly kind: "incompatibilities"; readonly policy: "STRICT" | "LENIENT" | undefined };
@@ -65,6 +66,8 @@ export class SchemaTaskRunner {
         return null;
       case "digest":
         return createHash("sha256").update(textOf(parsed, question.of)).digest("base64");
+      case "lossy":
+        return parsed.normalizeLossily?.() ?? parsed.normalize();
       case "format":
         return parsed.format(question.name);
       case "incompatibilities":

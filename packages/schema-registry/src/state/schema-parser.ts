@@ -54,6 +54,10 @@ export class CheckedSchema {
     return this.#ask(this.#schema, { kind: "normalized" }) as string;
   }
 
+  normalizeLossily(): string {
+    return this.#ask(this.#schema, { kind: "lossy" }) as string;
+  }
+
   format(name: string): string {
     return this.#ask(this.#schema, { kind: "format", name }) as string;
   }

@@ -56,6 +56,11 @@ test("accepts decimal numbers in quotes, and base64 with line breaks", () => {
   expect(schema.decode(payload)).toBe('{"list":[10,10],"data":"/+8AYQ==","real":-0.5}');
 });
 
+test("reads a missing value of an open enum as 0, although Confluent has sorted it", () => {
+  const text = 'syntax = "proto3"; message M { map<string, E> m = 1; } enum E { BAD = -1; ZERO = 0; }';
+  expect(parseProtobuf({ text, references: [], isStored: true }).decode(hex("000a00"))).toBe('{"m":{"":"ZERO"}}');
+});
+
 test("keeps the bytes of an Any whose type only the encoding schema knows", () => {
   const text = 'syntax = "proto3"; message M { google.protobuf.Any any = 1; }';
   const knowing = parse(`${text} message Token { string value = 1; }`);

@@ -130,7 +130,9 @@ class Decoder {
       const parts = values as Uint8Array[];
       return this.message(field.message, parts.length > 1 ? Buffer.concat(parts) : (parts[0] ?? EMPTY), depth + 1);
     }
-    const value = values.at(-1) ?? field.enum?.values[0]?.number ?? zeroOf(scalarTypeOf(field));
+    // The default of an open enum is 0, even if Confluent's normalization has sorted a negative value before it.
+    const first = field.enum?.open ? undefined : field.enum?.values[0]?.number;
+    const value = values.at(-1) ?? first ?? zeroOf(scalarTypeOf(field));
     return field.enum ? this.#name(printEnum(field.enum, value as number)) : printScalar(value);
   }
 

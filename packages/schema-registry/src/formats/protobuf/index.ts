@@ -39,6 +39,10 @@ class ProtobufSchema implements ParsedSchema {
     return this.#reportErrors(() => printFile(normalizeFile(this.#schema.tree, this.#schema.root)));
   }
 
+  normalizeLossily(): string {
+    return this.#reportErrors(() => printFile(normalizeFile(this.#schema.tree, this.#schema.root, { isLossy: true })));
+  }
+
   identity(): string {
     try {
       return identityOf(this.#schema, this.#source);

@@ -2,6 +2,7 @@
  * Normalizes a syntax tree as Confluent Schema Registry does: it qualifies names, sorts fields, merges options, and
  * writes maps as `map<K, V>`. Messages keep their order, because records refer to them by index.
  */
+import { roundNumber } from "./confluent-text.ts";
 import { isQuoted, normalizeNumber } from "./literals.ts";
 import type { OptionsKind } from "./options.ts";
 import type { Scope } from "./symbols.ts";
@@ -28,6 +29,8 @@ export interface NormalizeOptions {
   readonly keepIndexes?: boolean;
   /** Whether to sort the `extend` blocks. */
   readonly sortExtends?: boolean;
+  /** Whether to lose what Confluent loses: an enum's default, decimals, and the brackets of extensions in options. */
+  readonly isLossy?: boolean;
   /** Replaces the options of a declaration before they are normalized. */
   readonly rewriteOptions?: (kind: OptionsKind, options: Option[], scope: Scope, name?: string) => Option[];
 }
@@ -132,26 +135,29 @@ class Normalizer {
 
   #enum(type: Enum, scope: Scope): Enum {
     const values = type.values.map((value) => ({ ...value, options: this.#options("value", value.options, scope) }));
+    // The first value is the default, so it stays first.
+    const first = this.#settings.isLossy ? undefined : values[0]?.number;
     const byName = sortBy(values, ({ name }) => name);
     return {
       name: type.name,
       options: this.#options("enum", type.options, scope),
       reserved: normalizeReserved(type.reserved),
-      // The first value is the default, so it stays first.
-      values: sortBy(byName, ({ number }) => (number === values[0]!.number ? Number.NEGATIVE_INFINITY : number)),
+      values: sortBy(byName, ({ number }) => (number === first ? Number.NEGATIVE_INFINITY : number)),
     };
   }
 
   /** Sorts options by name, and merges those that set parts of the same extension. */
   #options(kind: OptionsKind, options: Option[], scope: Scope, name?: string): Option[] {
     if (options.length === 0) return options;
+    const { isLossy } = this.#settings;
+    const keyOf = (part: string) => (isLossy ? part.replace(/^\((.*)\)$/, "$1") : toFieldName(part));
     const result: Option[] = [];
     const singular = new Map<Scope, Value[]>();
     const pathOf = (extension: Scope) => [`(${extension.name.slice(1)})`];
     for (const option of this.#settings.rewriteOptions?.(kind, options, scope, name) ?? options) {
       const [first = "", ...rest] = option.path;
       const extension = first.startsWith("(") ? scope.findExtension(first.slice(1, -1)) : undefined;
-      const value = rest.reduceRight<Value>((inner, part) => new Map([[toFieldName(part), inner]]), option.value);
+      const value = rest.reduceRight<Value>((inner, part) => new Map([[keyOf(part), inner]]), option.value);
       if (!extension) result.push(option);
       else if (extension.extension!.label === "repeated") result.push({ path: pathOf(extension), value });
       else singular.set(extension, [...(singular.get(extension) ?? []), value]);
@@ -159,7 +165,7 @@ class Normalizer {
     for (const [extension, values] of singular) result.push({ path: pathOf(extension), value: merge(values) });
     const nameOf = ({ path }: Option) => (path[0]?.startsWith("(") ? path[0].slice(1, -1) : path.join("."));
     return sortBy(result, nameOf).map(({ path, value }) => {
-      const normalize = (member: Value) => normalizeValue(member, scope);
+      const normalize = (member: Value) => normalizeValue(member, scope, isLossy ? roundNumber : normalizeNumber);
       return { path, value: Array.isArray(value) ? value.map(normalize) : normalize(value) };
     });
   }
@@ -181,17 +187,17 @@ function merge(values: Value[]): Value {
   return new Map(Array.from(fields, ([name, all]) => [name, all.length === 1 ? all[0]! : [...new Set(all.flat())]]));
 }
 
-function normalizeValue(value: Value, scope: Scope): Value {
-  if (typeof value === "string") return isQuoted(value) ? value : normalizeNumber(value);
+function normalizeValue(value: Value, scope: Scope, convert: (literal: string) => string): Value {
+  if (typeof value === "string") return isQuoted(value) ? value : convert(value);
   if (Array.isArray(value)) {
-    const list = value.map((element) => normalizeValue(element, scope));
+    const list = value.map((element) => normalizeValue(element, scope, convert));
     return list.length === 1 ? list[0]! : list;
   }
   const entries = [...value]
     .filter(([, member]) => !Array.isArray(member) || member.length > 0)
     .map(([name, member]): [string, Value] => {
       const extension = name.startsWith("[") ? scope.findExtension(name.slice(1, -1)) : undefined;
-      return [extension ? `[${extension.name.slice(1)}]` : name, normalizeValue(member, scope)];
+      return [extension ? `[${extension.name.slice(1)}]` : name, normalizeValue(member, scope, convert)];
     });
   return new Map(sortBy(entries, ([name]) => name));
 }
