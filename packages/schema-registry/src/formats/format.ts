@@ -34,7 +34,7 @@ export interface ParsedSchema {
   readonly name: string | null;
   /** Returns the text for `normalize=true`. */
   normalize(): string;
-  /** Returns Confluent's normalized text, which can lose defaults and parts of options. Only Protobuf has this method. */
+  /** Returns Confluent's normalized text, which can lose defaults and parts of options. Only for Protobuf. */
   normalizeLossily?(): string;
   /** Returns a text that is equal for two schemas if a lookup of one finds the other, although their texts differ. */
   identity(): string;

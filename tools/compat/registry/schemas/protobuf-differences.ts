@@ -5,6 +5,7 @@ import { fromBinary } from "@bufbuild/protobuf";
 import { type DescriptorProto, FieldDescriptorProto_Type, FileDescriptorProtoSchema } from "@bufbuild/protobuf/wkt";
 import { InvalidSchemaError, type ParsedSchema } from "../../../../packages/schema-registry/src/formats/format.ts";
 import { STRICTER } from "../../../../packages/schema-registry/src/formats/protobuf/compatibility.ts";
+import { hasSameLayout } from "../../../../packages/schema-registry/src/formats/protobuf/confluent-text.ts";
 import { parseProtobuf } from "../../../../packages/schema-registry/src/formats/protobuf/index.ts";
 import { comparable } from "../comparable.ts";
 import type { ListedDifference, Mismatch, Response } from "./family.ts";
@@ -61,6 +62,12 @@ export const listedDifferences: readonly ListedDifference[] = [
         const firstValues = ours.matchAll(/enum \w+ \{\s+\w+ = (\d+);\s+\w+ = (-?\d+);/g);
         return [...firstValues].some(([, first, second]) => Number(second) < Number(first));
       }),
+  },
+  {
+    name: "An import keeps the text that a registry stored",
+    explains: (mismatch) =>
+      mismatch.body?.id !== undefined &&
+      differOnlyInText(mismatch, (ours, theirs) => ours === mismatch.body?.schema && hasSameLayout(ours, theirs)),
   },
   {
     name: "Valid Protobuf that Confluent cannot parse is accepted",

@@ -155,7 +155,7 @@ class Encoder {
   }
 
   /** Writes a value and returns true, or returns false if it does not match. */
-  /** @param isRoot Whether the value is the whole payload. Confluent's serializers write such bytes without a length. */
+  /** @param isRoot Whether the value is the whole payload. Confluent writes such bytes without a length. */
   #scalar(type: AvroType, value: Json, isRoot: boolean): boolean {
     switch (type.kind) {
       case "null":
