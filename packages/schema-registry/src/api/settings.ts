@@ -25,7 +25,7 @@ export function getConfig(call: Call): Config {
 /** Changes the settings in the request and keeps the others. Null or an empty string removes a setting. */
 export function updateConfig({ store, subject, body }: Call): Promise<Fields> {
   const level = body.compatibility === undefined ? body.compatibilityLevel : body.compatibility;
-  const changes = withoutUndefined({ ...body, compatibilityLevel: level });
+  const changes: Fields = withoutUndefined({ ...body, compatibilityLevel: level });
   const { alias } = readConfig(changes);
   const isKnown = (name: string): boolean =>
     [null, ""].includes(changes[name] as string) || name in readConfig(changes);
