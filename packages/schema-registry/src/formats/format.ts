@@ -70,8 +70,13 @@ export interface ParsedSchema {
 
 /** Selects the form of decoded JSON. A format ignores the options of other formats. */
 export interface DecodeOptions {
-  /** Whether to print Avro's logical types as decimals, dates and so on, and not as their underlying types. */
+  /**
+   * Whether to print Avro's logical types as decimals, dates and so on, and not as their underlying types, and a
+   * Protobuf `float` with the fewest digits that identify it.
+   */
   readonly logicalTypes?: boolean;
+  /** Called in ascending order with the index in the JSON of each object that wraps the value of an Avro union. */
+  readonly onUnion?: (index: number) => void;
 }
 
 /** Selects how JSON is read. A format ignores the options of other formats. */

@@ -267,6 +267,7 @@ describe("data", () => {
 
   test.each([
     [arrayOf("null"), "feffffffffffffff7f00", "too many values"],
+    [arrayOf("int"), "c0ee6d0000", "at byte 3: too many values"],
     [doubling(60, "null"), "78", "too many values"],
     [record("R", { a: "R" }), "", "nested more than"],
     ["string", "feffffff0f", "unexpected end"],

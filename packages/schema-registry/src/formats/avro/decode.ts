@@ -1,23 +1,26 @@
 /** Converts Avro's binary encoding to its JSON encoding. */
 import { Buffer, isUtf8 } from "node:buffer";
+import { shortestFloat } from "../float.ts";
 import { type DecodeOptions, InvalidDataError } from "../format.ts";
 import { LIMITS } from "../limits.ts";
 import { toReadable } from "./logical/convert.ts";
 import { type AvroType, type CollectionType, type RecordType, typeName } from "./types.ts";
-import { MAX_OUTPUT, maxValues, shortestFloat } from "./values.ts";
+import { MAX_OUTPUT, maxValues } from "./values.ts";
 
-export function decode(type: AvroType, payload: Uint8Array, { logicalTypes = false }: DecodeOptions = {}): string {
-  return new Decoder(payload, logicalTypes).decode(type);
+export function decode(type: AvroType, payload: Uint8Array, options: DecodeOptions = {}): string {
+  return new Decoder(payload, options).decode(type);
 }
 
 class Decoder {
   readonly #bytes: Buffer;
   readonly #logicalTypes: boolean;
+  readonly #onUnion: DecodeOptions["onUnion"];
   #offset = 0;
   #output = "";
   #values = 0;
 
-  constructor(payload: Uint8Array, logicalTypes: boolean) {
+  constructor(payload: Uint8Array, { logicalTypes = false, onUnion }: DecodeOptions) {
+    this.#onUnion = onUnion;
     this.#logicalTypes = logicalTypes;
     this.#bytes = Buffer.from(payload.buffer, payload.byteOffset, payload.byteLength);
   }
@@ -32,11 +35,16 @@ class Decoder {
 
   #value(type: AvroType, depth: number): void {
     if (depth > LIMITS.depth) this.#fail(`the value is nested more than ${LIMITS.depth} levels deep`);
-    if (++this.#values > maxValues(this.#bytes.length)) this.#fail("too many values for the size of the payload");
+    this.#checkValuesLeft(1);
+    this.#values++;
     if (type.kind === "record") this.#record(type, depth);
     else if ("element" in type) this.#collection(type, depth);
     else if (type.kind === "union") this.#branch(this.#select(type.branches, "union branch"), depth);
     else this.#emit(this.#scalar(type));
+  }
+
+  #checkValuesLeft(count: number): void {
+    if (this.#values + count > maxValues(this.#bytes.length)) this.#fail("too many values for the size of the payload");
   }
 
   #record(type: RecordType, depth: number): void {
@@ -56,6 +64,7 @@ class Decoder {
     for (let count = Number(this.#integer(64)); count !== 0; count = Number(this.#integer(64))) {
       // A negative count is followed by the size of the block in bytes.
       if (count < 0) this.#integer(64);
+      this.#checkValuesLeft(Math.abs(count));
       for (let left = Math.abs(count); left > 0; left--) {
         this.#emit(kind === "array" ? separator : `${separator}${this.#string()}:`);
         this.#value(element, depth + 1);
@@ -70,6 +79,7 @@ class Decoder {
       this.#emit("null");
       return;
     }
+    this.#onUnion?.(this.#output.length);
     this.#emit(`{${JSON.stringify(typeName(type))}:`);
     this.#value(type, depth + 1);
     this.#emit("}");

@@ -1,5 +1,6 @@
 /** Prints a schema exactly as Java's `Schema.toString` does, because clients compare that text with the stored one. */
 import { Buffer } from "node:buffer";
+import { shortestFloat } from "../float.ts";
 import { InvalidSchemaError } from "../format.ts";
 import { isArray, isObject, type Json, JsonNumber, type JsonObject, printJson } from "../json-text.ts";
 import { LIMITS } from "../limits.ts";
@@ -15,7 +16,6 @@ import {
   type TypeGraph,
   type UnionType,
 } from "./types.ts";
-import { shortestFloat } from "./values.ts";
 
 const COMPLEX_TYPES = ["record", "enum", "array", "map", "union", "fixed"];
 /** Java ignores the logical type of a type that has one of these properties. */

@@ -84,3 +84,11 @@ test("reads a group whether the schema declares it as a group or, as the Java se
 test("selects the messages of the file that a schema only imports publicly", () => {
   expect(parse('import public "google/type/date.proto";').decode(hex("000801"))).toBe('{"year":1}');
 });
+
+test("prints the shortest digits of a float on request", () => {
+  const floats = parse(`syntax = "proto3"; message M {
+    float a = 1; repeated float b = 2; map<string, float> c = 3; google.protobuf.FloatValue d = 4; double e = 5; }`);
+  const json = '{"a":19.99,"b":[-0.0,"NaN",3.4028235e+38,1e-45],"c":{"k":0.1},"d":0.3,"e":19.989999771118164}';
+  expect(floats.decode(floats.encode(json), { logicalTypes: true })).toBe(json);
+  expect(floats.decode(floats.encode(json))).toContain('"a":19.989999771118164');
+});

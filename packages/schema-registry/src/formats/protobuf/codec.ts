@@ -3,7 +3,7 @@ import { Buffer } from "node:buffer";
 import type { DescFile, DescMessage, FileRegistry } from "@bufbuild/protobuf";
 import { BinaryReader, BinaryWriter } from "@bufbuild/protobuf/wire";
 import type { DescriptorProto } from "@bufbuild/protobuf/wkt";
-import { InvalidDataError } from "../format.ts";
+import { type DecodeOptions, InvalidDataError } from "../format.ts";
 import { parseJson } from "../json-text.ts";
 import { LIMITS } from "../limits.ts";
 import { compileRegistry } from "./compiler.ts";
@@ -26,10 +26,10 @@ export class Codec {
     this.#file = wrapped ?? this.#registry.getFile(schema.path)!;
   }
 
-  decode(payload: Uint8Array): string {
+  decode(payload: Uint8Array, { logicalTypes = false }: DecodeOptions = {}): string {
     return reportErrors(() => {
       const { type, body } = this.#readIndexes(payload);
-      return decodeMessage(type, body, this.#registry);
+      return decodeMessage(type, body, this.#registry, logicalTypes);
     });
   }
 

@@ -10,11 +10,12 @@ import {
   type DescMessage,
   fromBinary,
   type Registry,
-  type ScalarType,
+  ScalarType,
   toJsonString,
 } from "@bufbuild/protobuf";
 import { BinaryReader, WireType } from "@bufbuild/protobuf/wire";
 import { AnySchema } from "@bufbuild/protobuf/wkt";
+import { shortestFloat } from "../float.ts";
 import { InvalidDataError } from "../format.ts";
 import { LIMITS } from "../limits.ts";
 import { type AnyField, fieldsOf, omitsZero, requiredFieldsOf, scalarTypeOf } from "./fields.ts";
@@ -25,8 +26,13 @@ import { jsonFormOf, packedType, standardType } from "./well-known.ts";
 const MAX_NAME_CHARACTERS = 100_000_000;
 const EMPTY = new Uint8Array();
 
-export function decodeMessage(type: DescMessage, bytes: Uint8Array, registry: Registry): string {
-  return new Decoder(registry).message(type, bytes, 1);
+export function decodeMessage(
+  type: DescMessage,
+  bytes: Uint8Array,
+  registry: Registry,
+  shortensFloats: boolean,
+): string {
+  return new Decoder(registry, shortensFloats).message(type, bytes, 1);
 }
 
 /** The values of the fields that occur in a message. Those of messages and map entries are not yet decoded. */
@@ -34,9 +40,11 @@ type Values = Map<AnyField, Scalar[]>;
 
 class Decoder {
   readonly #registry: Registry;
+  readonly #shortensFloats: boolean;
   #nameCharacters = 0;
 
-  constructor(registry: Registry) {
+  constructor(registry: Registry, shortensFloats: boolean) {
+    this.#shortensFloats = shortensFloats;
     this.#registry = registry;
   }
 
@@ -133,6 +141,7 @@ class Decoder {
     // The default of an open enum is 0, even if Confluent's normalization has sorted a negative value before it.
     const first = field.enum?.open ? undefined : field.enum?.values[0]?.number;
     const value = values.at(-1) ?? first ?? zeroOf(scalarTypeOf(field));
+    if (this.#shortensFloats && field.scalar === ScalarType.FLOAT) return printScalar(shortestFloat(value as number));
     return field.enum ? this.#name(printEnum(field.enum, value as number)) : printScalar(value);
   }
 

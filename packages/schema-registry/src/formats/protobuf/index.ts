@@ -1,7 +1,7 @@
 import { Buffer } from "node:buffer";
 import { toBinary } from "@bufbuild/protobuf";
 import { FileDescriptorProtoSchema } from "@bufbuild/protobuf/wkt";
-import type { ParsedSchema, ParseSchema, SchemaSource } from "../format.ts";
+import type { DecodeOptions, ParsedSchema, ParseSchema, SchemaSource } from "../format.ts";
 import { LIMITS } from "../limits.ts";
 import { Codec } from "./codec.ts";
 import { findIncompatibilities } from "./compatibility.ts";
@@ -68,8 +68,8 @@ class ProtobufSchema implements ParsedSchema {
     return findIncompatibilities(this.#schema, (writer as ProtobufSchema).#schema);
   }
 
-  decode(payload: Uint8Array): string {
-    return this.#getCodec().decode(payload);
+  decode(payload: Uint8Array, options?: DecodeOptions): string {
+    return this.#getCodec().decode(payload, options);
   }
 
   messageOf(payload: Uint8Array): string {
