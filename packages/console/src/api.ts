@@ -191,7 +191,9 @@ export interface ConfigEntry {
  * The filters `search`, `key`, `header` (`name` or `name=value`) and `field` (`path` or `path=value`, in a JSON value)
  * ignore case, and a record must pass all of them. They also match decoded keys and values. `aborted=true` includes
  * the records of aborted transactions. The status is 410 if a partition has lost records of the cursor's earlier pages.
- * `logicalTypes=true` decodes Avro's logical types to their readable form, which the filters then match.
+ * `logicalTypes=true` decodes Avro's logical types to their readable form, and Protobuf floats to their shortest
+ * digits, which the filters then match. With `topicId` of an earlier response, the status is 410 if the topic was
+ * deleted and created again. Following and downloads accept that parameter too.
  *
  * `GET /api/topics/<name>/follow?partition=&cursor=`, with the same filters, streams new records as server-sent events,
  * one {@link RecordView} each. The event `skipped` carries {@link Skipped}. `offline` carries {@link Offline}.

@@ -50,7 +50,7 @@ test("the filters apply to further pages and to following", async () => {
   await page.getByRole("button", { name: "More" }).click();
   await expect.poll(requests).toContain(`records?${filters}&cursor=older`);
   await page.getByRole("button", { name: "Follow" }).click();
-  await expect.poll(requests).toContain(`follow?all=1&${filters}&cursor=newer`);
+  await expect.poll(requests).toContain(`follow?all=1&${filters}&topicId=AAAAAAAAAAAAAAAAAAAAAQ&cursor=newer`);
 });
 
 test("marks the records of transactions, and updates a mark when its transaction ends", async () => {
@@ -69,7 +69,7 @@ test("marks the records of transactions, and updates a mark when its transaction
   await page.getByRole("link", { name: "0:1" }).click();
   await record(page, "0:1").getByText("Its transaction was aborted.").waitFor();
   const link = record(page, "0:1").getByRole("link", { name: "Download" });
-  expect(await link.getAttribute("href")).toMatch(/\/0\/1\/value\?aborted=true$/);
+  expect(await link.getAttribute("href")).toMatch(/\/0\/1\/value\?aborted=true&topicId=[\w-]+$/);
   expect(await link.getAttribute("download")).toBe("ledger-0-1-aborted.txt");
 });
 

@@ -314,3 +314,39 @@ test("stops fetching when the viewer disconnects", { tags: "long" }, async () =>
     expect(node.stats.fetchRequests).toBe(before);
   }, WAIT);
 });
+
+test("starts at the requested time although an earlier commit marker is newer", async () => {
+  await createTopic("backfilled");
+  await (await (await transactionalProducer("backfilled", "backfill"))("value 99")).commit();
+  const { records } = await list("backfilled");
+  const timestamp = records[0]!.timestampMs! + 1;
+  await vi.waitFor(async () => expect((await list("backfilled")).next).toEqual({ 0: "2" }), WAIT);
+  await write("backfilled", 2);
+  await write("backfilled", 1, { from: timestamp });
+  await write("backfilled", 1, { from: 5 });
+  const page = await list("backfilled", `?timestamp=${timestamp}`);
+  expect(valuesOf(page)).toEqual([timestamp, 5]);
+  expect(valuesOf(await list("backfilled", `?cursor=${page.older}`))).toEqual([99, 0, 1]);
+  expect(valuesOf(await list("backfilled", `?cursor=n.0.3t${timestamp}.0`))).toEqual([timestamp, 5]);
+});
+
+test("rejects reads with the id of another topic", async () => {
+  await Promise.all([createTopic("former"), createTopic("current")]);
+  await write("current", 1);
+  const [former, current] = await Promise.all([list("former"), list("current")]);
+  for (const path of ["records", "follow", "records/0/0/value", "records/0/0/value/decoded"]) {
+    expect((await browser.get(`/api/topics/current/${path}?topicId=${former.topicId}`)).status, path).toBe(410);
+  }
+  expect((await browser.get(`/api/topics/current/records/0/0/value?topicId=${current.topicId}`)).body).toBe("value 0");
+});
+
+test("rejects a record with a lone surrogate", async () => {
+  await createTopic("unicode");
+  const statusOf = async (record: object) =>
+    (await browser.send("POST", "/api/topics/unicode/records", { key: null, value: "😀", ...record })).status;
+  const lone = "\ud800";
+  for (const record of [{ key: lone }, { value: lone }, { headers: { a: lone } }, { headers: { [lone]: "" } }]) {
+    expect(await statusOf(record)).toBe(400);
+  }
+  expect(await statusOf({})).toBeLessThan(300);
+});

@@ -170,3 +170,21 @@ test("decodes and searches logical types on request", async () => {
   expect((await admin.get(`${RECORDS}/0/${offset}/value/decoded`)).body).toBe("19000");
   expect((await admin.get(`${RECORDS}/0/${offset}/value/decoded?logicalTypes=true`)).body).toBe('"2022-01-08"');
 });
+
+test("a field's path passes through unions, but not through records and maps that look like them", async () => {
+  const client = new RegistryClient((request) => node.registry!.request(request, "node"));
+  const home = { type: "record", name: "Home", fields: [{ name: "town", type: ["null", "string"] }] };
+  const fields = [
+    { name: "home", type: ["null", home] },
+    { name: "ids", type: ["null", { type: "array", items: ["null", "long"] }] },
+    { name: "map", type: { type: "map", values: "string" } },
+  ];
+  const schema = JSON.stringify({ type: "record", name: "User", fields });
+  const id = await client.register("users", { schemaType: "AVRO", schema, references: [] });
+  const json = '{"home":{"Home":{"town":{"string":"Bod"}}},"ids":{"array":[null,{"long":7}]},"map":{"string":"x"}}';
+  await append((await new RecordCodec(client).encoder(id))(json));
+  const hits = ["home.town=bod", "home.Home.town=bod", "home.Home.town.string=bod", "ids=7", "ids[1]=7", "ids[*]=7"];
+  for (const field of [...hits, "home=bod", "map=x", "ids[0]=7"]) {
+    expect(await offsetsOf(admin, `field=${field}`), field).toHaveLength(hits.includes(field) ? 1 : 0);
+  }
+});

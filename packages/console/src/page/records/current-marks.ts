@@ -3,7 +3,6 @@ import type { RecordList, RecordView } from "../../api.ts";
 import { repeat } from "../live.ts";
 import { RequestError, requestJson } from "../request.ts";
 import { idOf } from "./list.tsx";
-import type { filtersOf } from "./start-position.ts";
 
 const EVERY_MS = 2000;
 /** Each partition costs a request, so they take turns. */
@@ -17,7 +16,7 @@ const LIMIT = 200;
 export function useCurrentMarks(
   topic: string,
   loaded: readonly RecordView[],
-  filters: ReturnType<typeof filtersOf>,
+  filters: Readonly<Record<string, string | undefined>>,
 ): readonly RecordView[] {
   const [updates] = useState(() => new WeakMap<RecordView, RecordView>());
   const [, setVersion] = useState(0);

@@ -9,6 +9,8 @@ const PAGE = 100;
 type RecordQuery = Readonly<Record<string, string | undefined>>;
 
 export interface Pages {
+  /** The id of the topic that the records belong to. Undefined until loaded. */
+  readonly topicId: string | undefined;
   /** In display order: newest first when reading backward. */
   readonly records: readonly RecordView[];
   /** Number of records scanned for all pages. */
@@ -80,6 +82,7 @@ export function usePages(topic: string, recordQuery: RecordQuery, isBackwards: b
   const last = isCurrent ? pages.at(-1) : undefined;
   const cursor = last === undefined || last.isAtEnd ? null : isBackwards ? last.older : last.newer;
   return {
+    topicId: pages[0]?.topicId,
     records: pages.flatMap(({ records }) => (state.isBackwards ? records.toReversed() : records)),
     scanned: pages.reduce((total, { scanned }) => total + scanned, 0),
     partitionsRead: last?.partitionsRead,

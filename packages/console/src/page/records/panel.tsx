@@ -22,13 +22,15 @@ export function recordIdIn(text: string | undefined): RecordId | null {
 
 interface Props {
   readonly topic: string;
+  /** The id of the topic that the list shows. Undefined until the list is loaded. */
+  readonly topicId: string | undefined;
   readonly id: RecordId;
   /** The record, if the list already has it. */
   readonly known: RecordView | undefined;
   readonly close: () => void;
 }
 
-export function RecordPanel({ topic, id, known, close }: Props) {
+export function RecordPanel({ topic, topicId, id, known, close }: Props) {
   useEffect(() => {
     const listen = (event: KeyboardEvent) => {
       if (event.key === "Escape" && document.querySelector("dialog[open]") === null) close();
@@ -46,16 +48,21 @@ export function RecordPanel({ topic, id, known, close }: Props) {
           Close
         </button>
       </header>
-      {known === undefined ? <Fetched topic={topic} id={id} /> : <Details topic={topic} record={known} />}
+      {known === undefined ? (
+        <Fetched topic={topic} topicId={topicId} id={id} />
+      ) : (
+        <Details topic={topic} topicId={topicId} record={known} />
+      )}
     </aside>
   );
 }
 
 /** Loads a linked record that is not in the list. */
-function Fetched({ topic, id }: { topic: string; id: RecordId }) {
+function Fetched({ topic, topicId, id }: Pick<Props, "topic" | "topicId" | "id">) {
   const query = queryText({
     partition: id.partition,
     offset: id.offset,
+    topicId,
     limit: 1,
     aborted: "true",
     logicalTypes: "true",
@@ -63,9 +70,9 @@ function Fetched({ topic, id }: { topic: string; id: RecordId }) {
   const result = useLive<RecordList>(`topics/${encodeURIComponent(topic)}/records${query}`);
   return (
     <Loaded of={result}>
-      {({ records }) => {
+      {({ records, topicId: loadedId }) => {
         const record = records.find((one) => one.offset === id.offset && String(one.partition) === id.partition);
-        if (record !== undefined) return <Details topic={topic} record={record} />;
+        if (record !== undefined) return <Details topic={topic} topicId={loadedId} record={record} />;
         return <Empty title="Record not found">It may have expired or been compacted away.</Empty>;
       }}
     </Loaded>
@@ -77,11 +84,11 @@ function isShort({ encoding, sizeBytes }: Content): boolean {
   return sizeBytes === 0 || (encoding !== "base64" && sizeBytes <= 120);
 }
 
-function Details({ topic, record }: { topic: string; record: RecordView }) {
+function Details({ topic, topicId, record }: Pick<Props, "topic" | "topicId"> & { record: RecordView }) {
   const { partition, offset, timestampMs, key, value, headers, transaction } = record;
   const path = `topics/${encodeURIComponent(topic)}/records/${partition}/${offset}`;
   // A pending record may be aborted by the time of the download.
-  const query = transaction === undefined ? "" : "?aborted=true";
+  const query = queryText({ aborted: transaction === undefined ? undefined : "true", topicId });
   const fileName = `${topic}-${partition}-${offset}${transaction === undefined ? "" : `-${transaction}`}`;
   return (
     <>

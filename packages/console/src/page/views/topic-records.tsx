@@ -28,7 +28,7 @@ export function RecordsView({ topic, partitionCount, query }: Props) {
   const recordQuery = recordQueryOf(query);
   const pages = usePages(topic, recordQuery, position === "newest");
   const isLive = query.live !== undefined;
-  const filters = filtersOf(query);
+  const filters = { ...filtersOf(query), topicId: pages.topicId };
   const following = useFollowing({
     topic,
     partition: recordQuery.partition,
@@ -107,6 +107,7 @@ export function RecordsView({ topic, partitionCount, query }: Props) {
           <RecordPanel
             key={query.record}
             topic={topic}
+            topicId={pages.topicId}
             id={chosen}
             known={records.find((record) => idOf(record) === query.record)}
             close={close}

@@ -2,7 +2,7 @@ import { partitionOf as partitionForKey } from "@chronik/client";
 import { encodeBatch, errorCodes, produce } from "@chronik/kafka-protocol";
 import * as z from "zod/mini";
 import type { Produced } from "../../api.ts";
-import type { ApiRequest } from "./api-request.ts";
+import { type ApiRequest, RequestError } from "./api-request.ts";
 import { type DescribedTopic, describeTopic, isOffline, noLeader, partitionOf } from "./described-topic.ts";
 import { parseBody } from "./request-body.ts";
 
@@ -23,6 +23,9 @@ export async function produceRecord({ cluster, body }: ApiRequest, [name]: reado
   const pairs = Array.isArray(headers)
     ? headers.map((each) => [each.name, each.value] as const)
     : Object.entries(headers);
+  if ([key, value, ...pairs.flat()].some((text) => text !== null && /\p{Surrogate}/u.test(text))) {
+    throw new RequestError(400, "the key, value or a header contains a lone surrogate, which UTF-8 cannot encode");
+  }
   const keyBytes = bytesOf(key);
   const chosen = choosePartition(await describeTopic(cluster, name!), partition ?? null, keyBytes);
   const record = {

@@ -29,7 +29,7 @@ export function viewOf(partition: number, record: ReadableRecord): RecordView {
 function withSchema(content: Content | null, decoding: Decoding | undefined): Content | null {
   if (content === null || decoding === undefined) return content;
   if ("error" in decoding) return { ...content, schema: decoding };
-  const { json, ...schema } = decoding;
+  const { json, unions: _, ...schema } = decoding;
   return { ...content, schema: { ...schema, decoded: { ...contentOf(Buffer.from(json))!, encoding: "json" } } };
 }
 

@@ -1,5 +1,6 @@
 import { numberIn, RequestError } from "../api-request.ts";
 import type { History } from "./history.ts";
+import type { PendingSeek } from "./time-seek.ts";
 
 /** A position in each partition. `newer` reads from these offsets on, and `older` reads below them. */
 export interface Cursor {
@@ -9,22 +10,26 @@ export interface Cursor {
   readonly history: History;
   /** The oldest timestamp on the pages before this position, if they were read backward and had one. */
   readonly oldestMs?: number | undefined;
+  /** Present if a page ended before it reached the requested time. */
+  readonly seek?: PendingSeek | undefined;
 }
 
-const CURSOR = /^([no])((?:\.\d{1,10}\.\d{1,16})+)((?:-\d{1,10}\.\d{1,16}\.\d{1,10})*)(?:_(\d{1,16}))?$/;
+const CURSOR =
+  /^([no])((?:\.\d{1,10}\.\d{1,16})+)((?:-\d{1,10}\.\d{1,16}\.\d{1,10})*)(?:_(\d{1,16}))?(?:t(\d{1,16}(?:\.\d{1,10})+))?$/;
 
 /** Encodes a cursor for use in a URL. */
 export function cursorText(
   direction: Cursor["direction"],
   offsets: Cursor["offsets"],
   history: History,
-  oldestMs?: number,
+  { oldestMs, seek }: Pick<Cursor, "oldestMs" | "seek">,
 ): string {
   const positions = [...offsets].map(([partition, offset]) => `.${partition}.${offset}`);
   const ends = [...history]
     .filter(([partition]) => offsets.has(partition))
     .map(([partition, { offset, epoch }]) => `-${partition}.${offset}.${epoch}`);
-  return [direction[0], ...positions, ...ends, oldestMs === undefined ? "" : `_${oldestMs}`].join("");
+  const pending = seek === undefined ? "" : `t${seek.timestamp}.${seek.partitions.join(".")}`;
+  return [direction[0], ...positions, ...ends, oldestMs === undefined ? "" : `_${oldestMs}`, pending].join("");
 }
 
 /**
@@ -35,7 +40,7 @@ export function cursorText(
 export function cursorIn(query: URLSearchParams): Cursor | null {
   const text = query.get("cursor");
   if (!text) return null;
-  const [, direction, numbers, ends = "", oldest] = CURSOR.exec(text) ?? [];
+  const [, direction, numbers, ends = "", oldest, pending] = CURSOR.exec(text) ?? [];
   if (numbers === undefined) {
     throw new RequestError(400, "invalid cursor; pass the value of older or newer from a previous response unchanged");
   }
@@ -50,7 +55,9 @@ export function cursorIn(query: URLSearchParams): Cursor | null {
     entries.map(([partition, offset, epoch]) => [partition!, { offset: offset!, epoch: epoch! }]),
   );
   const oldestMs = oldest === undefined ? undefined : Number(oldest);
-  return { direction: direction === "n" ? "newer" : "older", offsets, history, oldestMs };
+  const [timestamp, ...partitions] = pending?.split(".").map(Number) ?? [];
+  const seek = timestamp === undefined ? undefined : { timestamp, partitions };
+  return { direction: direction === "n" ? "newer" : "older", offsets, history, oldestMs, seek };
 }
 
 /** Returns the partitions that the cursor or the `partition` parameter selects, or null for all partitions. */

@@ -5,7 +5,14 @@ import { type ApiRequest, booleanIn } from "../api-request.ts";
 import type { MarkedRecord } from "./marked-batches.ts";
 
 /** The result of decoding a key or value that has a schema id. */
-export type Decoding = SchemaId & ({ readonly type: SchemaType; readonly json: string } | { readonly error: string });
+export type Decoding = SchemaId & (Decoded | { readonly error: string });
+
+interface Decoded {
+  readonly type: SchemaType;
+  readonly json: string;
+  /** The index in `json` of each object that wraps the value of an Avro union. */
+  readonly unions: readonly number[];
+}
 
 export interface ReadableRecord extends MarkedRecord {
   readonly decodings?: Readonly<Record<RecordPart, Decoding | undefined>>;
@@ -37,8 +44,9 @@ export async function decoderOf({ registry, query }: Pick<ApiRequest, "registry"
       return { ...schema, error: `the records that were read have more than ${SCHEMAS_MAX} different schema ids` };
     }
     cache.schemas.add(id);
-    return cache.codec.decode(frame, { logicalTypes }).then(
-      ({ schemaType, json }) => ({ ...schema, type: schemaType, json }),
+    const unions: number[] = [];
+    return cache.codec.decode(frame, { logicalTypes, onUnion: (index) => unions.push(index) }).then(
+      ({ schemaType, json }) => ({ ...schema, type: schemaType, json, unions }),
       ({ message }: Error) => ({ ...schema, error: message }),
     );
   };

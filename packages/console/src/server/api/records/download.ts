@@ -1,9 +1,10 @@
 import { errorCodes, fetch } from "@chronik/kafka-protocol";
 import { type ApiRequest, booleanIn, RequestError, StreamedResponse } from "../api-request.ts";
-import { describeTopic, isOffline, noLeader, partitionOf } from "../described-topic.ts";
+import { isOffline, noLeader, partitionOf } from "../described-topic.ts";
 import { contentOf } from "./content.ts";
 import { decoderOf } from "./decoder.ts";
 import { batchesIn, fetchMarked, type MarkedRecord } from "./marked-batches.ts";
+import { describeSeenTopic } from "./seen-topic.ts";
 
 const CHUNK_BYTES = 256 * 1024;
 const WAIT_MS = 500;
@@ -85,12 +86,14 @@ async function readContent(
 ): Promise<Download> {
   const withAborted = booleanIn(query, "aborted") ?? false;
   const { topic, partition, offset } = location;
-  const described = partitionOf(await describeTopic(cluster, topic), partition);
+  const described = partitionOf(await describeSeenTopic({ cluster, query }, topic), partition);
   if (isOffline(described)) throw noLeader(`${topic}-${partition}`);
   const own = ownCluster();
   // Fetch only the batch that contains the record.
   const options = { topic, waitMs: WAIT_MS, partitionBytes: 1 };
   const [found] = (await fetchMarked(own, described.leaderId, [location], options)).partitions;
+  // The fetch identifies the topic by its name, which may have been reused since the first check.
+  if (query.has("topicId")) await describeSeenTopic({ cluster, query }, topic);
   // A broker omits the partitions only if it throttles the fetch.
   if (found === undefined) throw new RequestError(429, "your fetch quota is used up; try again later");
   if (![errorCodes.NONE, errorCodes.OFFSET_OUT_OF_RANGE].some((code) => code === found.errorCode)) {

@@ -1,11 +1,12 @@
 import { type ApiRequest, RequestError, StreamedResponse } from "../api-request.ts";
-import { describeTopic, isOffline } from "../described-topic.ts";
+import { isOffline } from "../described-topic.ts";
 import { failureOf } from "../failure.ts";
 import { cursorIn, partitionsIn } from "./cursor.ts";
 import { decoderOf } from "./decoder.ts";
 import { Follower } from "./follower.ts";
 import { logRanges } from "./log-range.ts";
 import { filtersIn } from "./search.ts";
+import { describeSeenTopic } from "./seen-topic.ts";
 
 /** Headers for server-sent events. */
 const HEADERS = { "content-type": "text/event-stream; charset=utf-8", "x-accel-buffering": "no" };
@@ -17,7 +18,7 @@ export async function followTopic(request: ApiRequest, [name]: readonly string[]
   if (cursor?.direction === "older")
     throw new RequestError(400, "following a topic requires a newer cursor, not an older one");
   const matches = filtersIn(query);
-  const topic = await describeTopic(cluster, name!);
+  const topic = await describeSeenTopic(request, name!);
   const { ranges } = await logRanges(cluster, topic, partitionsIn(query, cursor));
   const positions = ranges.map(({ partition, end }) => {
     const offset = cursor?.offsets.get(partition) ?? end;

@@ -12,6 +12,7 @@ import type { FetchedPartition, FetchPosition } from "./fetching.ts";
 import { PARTITIONS_MAX } from "./log-range.ts";
 import { batchesIn, fetchMarked, type MarkedPartition } from "./marked-batches.ts";
 import type { Matches } from "./search.ts";
+import { TimeBudget } from "./time-budget.ts";
 import { findGap, isUnreadable } from "./unreadable.ts";
 
 export interface FollowerOptions {
@@ -36,6 +37,8 @@ const SHARED_WAIT_MS = 250;
 /** The pause between updates, which limits them to a readable rate. */
 const PAUSE_MS = 250;
 const RECORDS_MAX = 50;
+/** Time limit for decoding and filtering the records of one update. */
+const READING_MS_MAX = 1000;
 /** A follower that lags this far jumps to just before the end. */
 const BEHIND_MAX = 10_000;
 /** How long to wait for a transaction to end, so that the records of short ones are sent with their result. */
@@ -103,9 +106,10 @@ export class Follower {
       }),
     );
     const found: FollowUpdate[] = [];
+    const budget = new TimeBudget(nodeClock.monotonicMs() + READING_MS_MAX);
     for (const result of results) {
       if (result.status === "rejected") this.#failure = result.reason;
-      else for (const partition of result.value.partitions) found.push(await this.#take(partition));
+      else for (const partition of result.value.partitions) found.push(await this.#take(partition, budget));
     }
     const records = found.flatMap((each) => each.records);
     records.sort((a, b) => (a.timestampMs ?? 0) - (b.timestampMs ?? 0));
@@ -123,7 +127,7 @@ export class Follower {
     return false;
   }
 
-  async #take(found: MarkedPartition): Promise<FollowUpdate> {
+  async #take(found: MarkedPartition, budget: TimeBudget): Promise<FollowUpdate> {
     const position = this.#positions.find(({ partition }) => partition === found.partitionIndex)!;
     const { cluster, topic, decode, matches } = this.#options;
     const unreadable = isUnreadable(found.errorCode) ? await this.#skipUnreadable(position) : 0;
@@ -138,17 +142,25 @@ export class Follower {
       const what = `partition ${position.partition} of ${topic.name}`;
       throw new RequestError(410, `${what} has lost records that were shown; follow the topic again`);
     }
+    if (budget.isSpent) return { records: [], skipped: 0 };
     const records: RecordView[] = [];
     let skipped = 0;
     for (const batch of batchesIn(found, position.offset)) {
       for (const stored of batch.records) {
+        if (!(await budget.allowsMore())) break;
+        position.offset = stored.offset + 1;
+        position.epoch = batch.leaderEpoch;
         const record = await decode(stored);
         if (matches(record)) records.push(viewOf(position.partition, record));
       }
+      if (records.length > RECORDS_MAX) skipped += records.splice(0, records.length - RECORDS_MAX).length;
+      if (budget.isSpent) break;
       position.offset = Math.max(position.offset, batch.nextOffset);
       position.epoch = batch.leaderEpoch;
-      if (records.length > RECORDS_MAX) skipped += records.splice(0, records.length - RECORDS_MAX).length;
+      if (!(await budget.allowsMore())) break;
     }
+    // The partition that used up the time is read last in the next round, so that it cannot starve the others.
+    if (budget.isSpent) this.#positions.push(...this.#positions.splice(this.#positions.indexOf(position), 1));
     const end = found.marks === undefined ? found.lastStableOffset : found.highWatermark;
     if (end - position.offset > BEHIND_MAX) {
       skipped += end - RECORDS_MAX - position.offset;

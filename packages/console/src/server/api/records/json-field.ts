@@ -1,4 +1,5 @@
-import { foldCase, patternOf } from "./text-pattern.ts";
+import { markUnions, parsePath, scalarsOf, valuesAt } from "./json-path.ts";
+import { patternOf } from "./text-pattern.ts";
 
 const CONTAINER = /^\s*[{[]/;
 const NUMBER = /^(-?)(\d+)(?:\.(\d+))?(?:e([+-]?\d+))?$/i;
@@ -13,24 +14,29 @@ const PARSED_LENGTH_MAX = 4 * 1024 * 1024;
  *
  * @param path Such as `customer.id` or `items[0].sku`. An array without an index stands for any of its elements.
  * @param wanted A number, or a pattern (see {@link patternOf}) that may be quoted. Null accepts any value.
+ * @throws RequestError if the path has unsupported syntax.
  */
-export function hasJsonField(path: string, wanted: string | null): (json: string) => boolean {
-  const steps = foldCase(path.replace(/\[(\d+)\]/g, ".$1").replace(/^\$?\./, ""));
+export function hasJsonField(
+  path: string,
+  wanted: string | null,
+): (json: string, unions?: readonly number[]) => boolean {
+  const steps = [parsePath(path)];
   const isText = patternOf(wanted?.replace(/^"(.*)"$/s, "$1") ?? "*");
   const number = canonicalNumber(wanted ?? "");
   const isWanted = (digits: unknown) =>
     number === null ? isText(`${digits}`) : canonicalNumber(`${digits}`) === number;
   const mayBeWanted = (value: number) => (number === null ? wanted!.includes("*") : value === Number(wanted));
-  return (json) => {
-    if (json.length > PARSED_LENGTH_MAX) return CONTAINER.test(json);
+  return (text, unions = []) => {
+    if (text.length > PARSED_LENGTH_MAX) return CONTAINER.test(text);
+    const json = markUnions(text, unions);
     const found = valuesAt(parse(json), steps);
     if (wanted === null) return found.length > 0;
-    const values = found.flat();
+    const values = found.flatMap(scalarsOf);
     if (values.some((value) => isScalarText(value) && isText(String(value)))) return true;
     const candidates = values.flatMap((value, at) => (typeof value === "number" && mayBeWanted(value) ? [at] : []));
     if (candidates.length === 0) return false;
     // JSON.parse rounds numbers to 53 bits, so confirm the match with the original digits.
-    const exact = valuesAt(parse(quoteNumbers(json)), steps).flat();
+    const exact = valuesAt(parse(quoteNumbers(json)), steps).flatMap(scalarsOf);
     return candidates.some((at) => isWanted(exact[at]));
   };
 }
@@ -47,19 +53,6 @@ function parse(json: string): unknown {
   } catch {
     return undefined;
   }
-}
-
-/** Compares names with prefixes of the path, because a name may itself contain dots. */
-function valuesAt(node: unknown, path: string): unknown[] {
-  if (typeof node !== "object" || node === null) return [];
-  if (Array.isArray(node) && !/^\d+(\.|$)/.test(path)) {
-    return node.flatMap((element) => (Array.isArray(element) ? [] : valuesAt(element, path)));
-  }
-  return Object.entries(node).flatMap(([key, value]) => {
-    const name = foldCase(key);
-    if (path === name) return [value];
-    return path.startsWith(`${name}.`) ? valuesAt(value, path.slice(name.length + 1)) : [];
-  });
 }
 
 /** Turns the numbers of a valid JSON text into strings. */

@@ -5,7 +5,7 @@ import type { Decode } from "./decoder.ts";
 import type { OffsetRange } from "./fetching.ts";
 import type { ReadEnd } from "./history.ts";
 import { byPartition, pick } from "./merge.ts";
-import { Scan } from "./scan.ts";
+import { Scan, type ScanOptions } from "./scan.ts";
 import type { Matches } from "./search.ts";
 import type { Gap } from "./unreadable.ts";
 
@@ -34,6 +34,7 @@ export interface ReadRecords {
 export async function readForward(
   ranges: readonly OffsetRange[],
   { cluster, topic, limit, decode, matches, history, untilMs }: ReadOptions,
+  skips?: ScanOptions["skips"],
 ): Promise<ReadRecords> {
   const found = new Map<number, RecordView[]>(ranges.map(({ partition }) => [partition, []]));
   const scanRanges = ranges.map((range) => ({ ...range }));
@@ -43,6 +44,7 @@ export async function readForward(
     untilMs,
     decode,
     history,
+    skips,
     visit({ partition }, record) {
       const own = found.get(partition)!;
       if (matches(record)) own.push(viewOf(partition, record));

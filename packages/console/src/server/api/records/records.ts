@@ -2,7 +2,6 @@ import { keyOf } from "@chronik/client";
 import { nodeClock } from "@chronik/common";
 import type { RecordList, RecordView } from "../../../api.ts";
 import { type ApiRequest, numberIn, RequestError } from "../api-request.ts";
-import { describeTopic } from "../described-topic.ts";
 import { lookUpOffsets } from "../offsets.ts";
 import { type Cursor, cursorIn, cursorText, partitionsIn } from "./cursor.ts";
 import { decoderOf } from "./decoder.ts";
@@ -12,6 +11,8 @@ import { findPartitionsWithNewer } from "./newer-left.ts";
 import { readBackward } from "./read-backward.ts";
 import { readForward } from "./read-forward.ts";
 import { filtersIn } from "./search.ts";
+import { describeSeenTopic } from "./seen-topic.ts";
+import { type PendingSeek, TimeSeek } from "./time-seek.ts";
 import { listUnreadable } from "./unreadable.ts";
 
 const LIMIT_DEFAULT = 50;
@@ -25,6 +26,7 @@ interface ReadPosition {
   readonly offsetOf: (range: LogRange) => number | undefined;
   /** The partitions in which the position could not be looked up. */
   readonly failed?: readonly number[];
+  readonly seek?: PendingSeek | undefined;
 }
 
 /** `GET topics/<name>/records` */
@@ -34,9 +36,10 @@ export async function readRecords(request: ApiRequest, [name]: readonly string[]
   const cursor = cursorIn(query);
   const matches = filtersIn(query);
   const partitions = partitionsIn(query, cursor);
-  const topic = await describeTopic(cluster, name!);
+  const topic = await describeSeenTopic(request, name!);
   const { ranges, unavailable } = await logRanges(cluster, topic, partitions);
-  const { direction, offsetOf, failed = [] } = await positionIn(request, cursor, ranges);
+  const { direction, offsetOf, failed = [], seek } = await positionIn(request, cursor, ranges);
+  const timeSeek = seek && new TimeSeek(seek);
   const isBackward = direction === "older";
   const bounds = ranges.map((range) => {
     const { partition, start, end } = range;
@@ -48,27 +51,32 @@ export async function readRecords(request: ApiRequest, [name]: readonly string[]
   const { records, scanned, offsets, gaps, leaderless } = await request.limits.lists.during(() => {
     const untilMs = nodeClock.monotonicMs() + READING_MS_MAX;
     const options = { cluster: request.ownCluster(), topic: name!, limit, decode, matches, history, untilMs };
-    return isBackward ? readBackward(bounds, options) : readForward(bounds, options);
+    return isBackward ? readBackward(bounds, options) : readForward(bounds, options, timeSeek?.skips);
   });
   // Checked after the read, which an election can precede at any moment.
   const read = ranges.filter(({ partition }) => !leaderless.includes(partition));
   if (cursor !== null) await checkHistory(cluster, read, cursor.history);
   // The page covers the offsets between where the read began and where it stopped.
-  const began = new Map(bounds.map(({ partition, offset }) => [partition, offset]));
+  const began = new Map(
+    bounds.map(({ partition, offset }) => [partition, timeSeek?.skippedTo.get(partition) ?? offset]),
+  );
   const [low, high] = isBackward ? [offsets, began] : [began, offsets];
   const older = new Map(low);
   for (const { partition, start } of bounds) if (low.get(partition)! <= start) older.delete(partition);
   const oldestMs = isBackward ? oldestOf(records, cursor?.oldestMs) : undefined;
   const partitionsWithNewer =
     oldestMs === undefined ? [] : await findPartitionsWithNewer(cluster, read, older, oldestMs);
+  const unfinished = bounds
+    .filter(({ partition, end }) => high.get(partition)! < end)
+    .map(({ partition }) => partition);
   return {
     topicId: topic.topicId,
     records,
     next: Object.fromEntries([...high].map(([partition, offset]) => [partition, String(offset)])),
     scanned,
-    isAtEnd: isBackward ? older.size === 0 : bounds.every(({ partition, end }) => high.get(partition)! >= end),
-    older: older.size === 0 ? null : cursorText("older", older, history, oldestMs),
-    newer: cursorText("newer", high, history),
+    isAtEnd: isBackward ? older.size === 0 : unfinished.length === 0,
+    older: older.size === 0 ? null : cursorText("older", older, history, { oldestMs }),
+    newer: cursorText("newer", high, history, { seek: timeSeek?.pendingIn(unfinished) }),
     partitionsRead: ranges.length,
     unreadable: listUnreadable([...unavailable, ...failed, ...leaderless], gaps),
     ...(partitionsWithNewer.length > 0 && { partitionsWithNewer }),
@@ -92,13 +100,18 @@ async function positionIn(
     throw new RequestError(400, "specify only one of cursor, offset and timestamp");
   }
   if (cursor !== null) {
-    return { direction: cursor.direction, offsetOf: ({ partition }) => cursor.offsets.get(partition) };
+    return {
+      direction: cursor.direction,
+      offsetOf: ({ partition }) => cursor.offsets.get(partition),
+      seek: cursor.seek,
+    };
   }
   if (offset !== null) return { direction: "newer", offsetOf: () => offset };
   if (timestamp === null) return { direction: "older", offsetOf: () => undefined };
   const found = await lookUpOffsets(cluster, ranges, { timestamp });
   return {
     direction: "newer",
+    seek: { timestamp, partitions: ranges.map(({ partition }) => partition) },
     failed: ranges.filter((range) => !found.has(keyOf(range))).map(({ partition }) => partition),
     offsetOf(range) {
       const first = found.get(keyOf(range))?.offset ?? -1;

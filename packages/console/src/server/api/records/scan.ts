@@ -7,17 +7,20 @@ import { lookUpOffsets } from "../offsets.ts";
 import type { Decode, ReadableRecord } from "./decoder.ts";
 import type { OffsetRange } from "./fetching.ts";
 import type { ReadEnd } from "./history.ts";
-import { batchesIn, fetchMarked, type MarkedPartition } from "./marked-batches.ts";
+import { batchesIn, fetchMarked, type MarkedPartition, type MarkedRecord } from "./marked-batches.ts";
+import { TimeBudget } from "./time-budget.ts";
 import { findGap, type Gap, isUnreadable } from "./unreadable.ts";
 
 export interface ScanOptions {
   readonly cluster: Cluster;
   readonly topic: string;
-  /** The deadline, on the monotonic clock. No batch is started after it. */
+  /** The deadline, on the monotonic clock. The scan can end inside a batch. */
   readonly untilMs: number;
   readonly decode: Decode;
   /** By partition. The scan advances the entries. */
   readonly history: Map<number, ReadEnd>;
+  /** Selects records to pass over without decoding or visiting them. */
+  readonly skips?: ((partition: number, record: MarkedRecord) => boolean) | undefined;
   /** Called for each record. Returning false stops reading that partition. */
   readonly visit: (range: OffsetRange, record: ReadableRecord) => boolean;
 }
@@ -87,6 +90,7 @@ export class Scan {
     const isSilent = !isThrottled && partitions.every(({ records }) => !records?.length);
     this.#emptyResponses = isSilent ? this.#emptyResponses + 1 : 0;
     if (isSilent && partitions.every(({ errorCode }) => errorCode === errorCodes.NONE)) await sleep(WAIT_MS);
+    const budget = new TimeBudget(this.#options.untilMs);
     let isLeaderValid = true;
     for (const found of partitions) {
       const range = ranges.find(({ partition }) => partition === found.partitionIndex);
@@ -96,13 +100,13 @@ export class Scan {
       else if (isUnreadable(found.errorCode)) await this.#skipUnreadable(range, leader);
       else if (found.errorCode !== errorCodes.NONE) {
         throw cluster.responseError(fetch, { topic, partition: range.partition }, found.errorCode);
-      } else await this.#take(range, found);
+      } else if (!budget.isSpent) await this.#take(range, found, budget);
     }
     return isLeaderValid;
   }
 
-  async #take(range: OffsetRange, found: MarkedPartition): Promise<void> {
-    const { history } = this.#options;
+  async #take(range: OffsetRange, found: MarkedPartition, budget: TimeBudget): Promise<void> {
+    const { history, skips } = this.#options;
     if (this.#emptyResponses >= EMPTY_RESPONSES_MAX && found.highWatermark >= range.end) range.offset = range.end;
     for (const { records, nextOffset, leaderEpoch: epoch } of batchesIn(found, range.offset)) {
       const offset = Math.min(nextOffset, range.end);
@@ -110,14 +114,16 @@ export class Scan {
         history.set(range.partition, { offset, epoch });
       for (const record of records) {
         if (record.offset >= range.end) break;
+        if (!(await budget.allowsMore())) return;
         this.count++;
         range.offset = record.offset + 1;
+        if (skips?.(range.partition, record)) continue;
         if (this.#options.visit(range, await this.#options.decode(record))) continue;
         this.#open.delete(range);
         return;
       }
       range.offset = Math.max(range.offset, offset);
-      if (range.offset >= range.end || this.#isLate) break;
+      if (range.offset >= range.end || !(await budget.allowsMore())) break;
     }
     if (range.offset >= range.end) this.#open.delete(range);
   }

@@ -22,6 +22,7 @@ test.each(
     ["field=id=9007199254740993", "field=id=9.007199254740993e15", "field=id=*993", "field=price=1.5"],
     ["field=to.city=zürich", "field=$.to.city = Z*", 'field=code="007"', "field=code=007", "field=a.b=true"],
     ["field=items.sku=b2", "field=items[0].sku=a1", "field=items.0.n=0", "field=tags=5", "field=tags=x"],
+    ["field=$.items[*].sku=b2", "field=tags[*]=5", 'field=$["a.b"]=true', "field=$['to'].*=zürich"],
     ["field=none", "field=none=null", "field=to", String.raw`field=note=say "7" \ `],
   ].flat(),
 )("matches %s", (query) => expect(matches(query)).toBe(true));
@@ -52,5 +53,8 @@ test("aborted records match only on request", () => {
 
 test("rejects invalid filters", () => {
   expect(() => matches("field==1")).toThrow("the field filter must start with a name, as in customer.id=42");
+  for (const path of ["$..a", "$.a[-1]", "$.a[0:2]", "$[?(@.a)]"]) {
+    expect(() => matches(`field=${path}`)).toThrow(`the JSON path ${path} is not supported`);
+  }
   expect(() => matches("aborted=maybe")).toThrow('aborted must be true or false, not "maybe"');
 });

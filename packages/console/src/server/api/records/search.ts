@@ -58,7 +58,11 @@ function headerFilter(text: string): Matches {
 function fieldFilter(text: string): Matches {
   const { name, value: wanted } = parseCondition(text, "field", "customer.id=42");
   const hasField = hasJsonField(name, wanted);
-  return ({ value, decodings }) => value !== null && hasField(jsonOf(decodings?.value) ?? textOf(value));
+  return ({ value, decodings }) => {
+    const decoding = decodings?.value;
+    if (decoding !== undefined && "json" in decoding) return hasField(decoding.json, decoding.unions);
+    return value !== null && hasField(textOf(value));
+  };
 }
 
 /** Splits `name=value`. The value is null if it is missing or empty, as it is while the viewer is typing. */
