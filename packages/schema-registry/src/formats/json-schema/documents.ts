@@ -1,8 +1,8 @@
 /** Parses a schema and its references, and resolves `$ref` among them. A URI is only a name: nothing is fetched. */
 import { InvalidSchemaError, type SchemaSource } from "../format.ts";
 import { isArray, isObject, parseJson } from "../json-text.ts";
-import { LIMITS } from "../limits.ts";
-import { createBudget } from "./budget.ts";
+import { LIMITS, scaleLimit } from "../limits.ts";
+import { createBudget, type Spend } from "./budget.ts";
 import { Cursor, type Document, type Draft, type Scope } from "./cursor.ts";
 import { abbreviate, quote } from "./values.ts";
 
@@ -35,18 +35,23 @@ export class Documents {
   readonly #tops = new Map<Document, Cursor>();
   /** The URIs of all documents, for a `$ref` to an indirect reference or back to a referencing schema. */
   readonly #targets = new Map<string, Cursor>();
-  readonly #spendContainers = createBudget(
-    LIMITS.containers,
-    () =>
-      new InvalidSchemaError(`the schema and its references have more than ${LIMITS.containers} objects and arrays`),
-  );
-  readonly #spendCharacters = createBudget(
-    MAX_URI_CHARACTERS,
-    () => new InvalidSchemaError(`the URIs of $id and $ref have more than ${MAX_URI_CHARACTERS} characters in total`),
-  );
+  readonly #maxContainers: number;
+  readonly #spendContainers: Spend;
+  readonly #spendCharacters: Spend;
 
   /** @param isStrict Whether a malformed keyword is an error in `source` itself. It never is in a reference. */
   constructor(source: SchemaSource, isStrict: boolean) {
+    const containers = scaleLimit(LIMITS.containers, source.isStored);
+    const characters = scaleLimit(MAX_URI_CHARACTERS, source.isStored);
+    this.#maxContainers = containers;
+    this.#spendContainers = createBudget(
+      containers,
+      () => new InvalidSchemaError(`the schema and its references have more than ${containers} objects and arrays`),
+    );
+    this.#spendCharacters = createBudget(
+      characters,
+      () => new InvalidSchemaError(`the URIs of $id and $ref have more than ${characters} characters in total`),
+    );
     this.root = this.#load(source, "", { draft: 7, base: DEFAULT_BASE }, isStrict);
   }
 
@@ -79,7 +84,7 @@ export class Documents {
   #load(source: SchemaSource, name: string, parent: Omit<Scope, "document">, isStrict: boolean): Cursor {
     const loaded = this.#roots.get(source);
     if (loaded) return loaded;
-    const json = parseJson(source.text, InvalidSchemaError, true);
+    const json = parseJson(source.text, InvalidSchemaError, true, this.#maxContainers);
     this.#spendContainers(json.containerCount);
     const document: Document = { json, scopes: new Map(), targets: new Map() };
     const base = this.#resolveUri(name, parent.base) ?? DEFAULT_BASE;

@@ -1,7 +1,7 @@
 /** JSON Schema, drafts 4, 6, 7, 2019-09 and 2020-12. A payload is JSON text in UTF-8. */
 import { InvalidDataError, InvalidSchemaError, type ParsedSchema, type SchemaSource } from "../format.ts";
 import { parseJson, printJson } from "../json-text.ts";
-import { LIMITS } from "../limits.ts";
+import { LIMITS, scaleLimit } from "../limits.ts";
 import { createBudget } from "./budget.ts";
 import { findIncompatibilities } from "./compatibility.ts";
 import { Documents } from "./documents.ts";
@@ -32,7 +32,10 @@ class JsonSchema implements ParsedSchema {
   }
 
   normalize(): string {
-    return printSchema(parseJson(this.text, InvalidSchemaError).value, true);
+    return printSchema(
+      parseJson(this.text, InvalidSchemaError, false, scaleLimit(LIMITS.containers, true)).value,
+      true,
+    );
   }
 
   identity(): string {

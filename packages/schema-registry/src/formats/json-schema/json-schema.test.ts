@@ -321,3 +321,11 @@ describe("patterns", () => {
     expect(automaton).not.toHaveBeenCalled();
   });
 });
+
+test("allows a stored schema more objects and arrays than a new one", () => {
+  // The references share their text, but each counts.
+  const text = `{"default":[${"[],".repeat(50_000)}0]}`;
+  const references = Array.from({ length: 8 }, (_, n) => ({ name: `r${n}`, text, references: [] }));
+  expect(() => parseJsonSchema({ text: "{}", references })).toThrow("more than 400000 objects and arrays");
+  expect(parseJsonSchema({ text: "{}", references, isStored: true }).text).toBe("{}");
+});
