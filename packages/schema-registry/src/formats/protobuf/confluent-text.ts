@@ -1,5 +1,5 @@
 /** Recognizes the texts that Confluent Schema Registry stores if they differ from those that Chronik would store. */
-import { shortestFloat } from "../avro/values.ts";
+import { shortestFloat } from "../float.ts";
 import { normalizeNumber } from "./literals.ts";
 
 /**
