@@ -8,6 +8,8 @@ import { abbreviate, quote } from "./values.ts";
 
 /** The base URI of a schema without `$id`. */
 const DEFAULT_BASE = "schema://registry/";
+/** Prefix of the URI of an anchor that `id` defines in a later draft, so that one from `$id` takes precedence. */
+const DRAFT_4_ANCHOR = "id ";
 /** A longer `$id` has no effect. */
 const MAX_URI_LENGTH = 2048;
 /** The total length of all resolved URIs, which can be far longer than the text if a base URI is long. */
@@ -69,8 +71,9 @@ export class Documents {
     const fragment = decodeFragment(encoded);
     if (fragment === "") return target;
     if (!fragment.startsWith("/")) {
-      const { scope } = target;
-      return scope.document.targets.get(this.#anchorUri(scope, fragment)) ?? failure("there is no such anchor");
+      const anchor = this.#anchorUri(target.scope, fragment);
+      const anchors = target.scope.document.targets;
+      return anchors.get(anchor) ?? anchors.get(DRAFT_4_ANCHOR + anchor) ?? failure("there is no such anchor");
     }
     const found = followPointer(target, fragment);
     // Up to draft 7, Confluent's registry starts at the top of the document even inside a subschema with an `$id`.
@@ -133,6 +136,9 @@ export class Documents {
     for (const anchor of [fragment, textOf("$anchor"), textOf("$dynamicAnchor")]) {
       if (anchor) this.#define(this.#anchorUri(at.scope, anchor), at);
     }
+    // Many schemas are written for draft 4, but do not say so.
+    const id = draft === 6 || draft === 7 ? textOf("id") : undefined;
+    if (id?.startsWith("#")) this.#define(DRAFT_4_ANCHOR + this.#anchorUri(at.scope, id.slice(1)), at);
   }
 
   #define(uri: string, target: Cursor): void {

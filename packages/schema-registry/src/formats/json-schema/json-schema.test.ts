@@ -88,6 +88,7 @@ describe("parsing", () => {
     [{ $ref: "other.json" }, "never fetched"],
     [{ $ref: "#/definitions/a" }, 'has no member "definitions"'],
     [{ $ref: "#a" }, "no such anchor"],
+    [{ ...V2020, id: "#a", items: { $ref: "#a" } }, "no such anchor"],
     [{ ...V2020, items: { $id: "urn:a", $ref: "#/$defs/a" }, $defs: { a: string } }, 'has no member "$defs"'],
   ])("rejects %j", (schema, message) => {
     expect(() => parse(schema)).toThrow(InvalidSchemaError);
@@ -99,6 +100,8 @@ describe("parsing", () => {
     ["$defs in definitions", { $ref: "#/$defs/a", definitions: { a: string } }, []],
     ["a pointer from inside an $id", { allOf: [{ $id: "urn:a", allOf: [{ $ref: "#/x" }] }], x: string }, []],
     ["an anchor", { ...V2020, $ref: "#s", $defs: { a: { $anchor: "s", ...string } } }, []],
+    ["a draft 4 anchor without $schema", { $ref: "#s", definitions: { a: { id: "#s", ...string } } }, []],
+    ["$id before id", { $ref: "#s", definitions: { a: { id: "#s" }, b: { $id: "#s", ...string } } }, []],
     ["a draft 4 anchor", { ...V4, $ref: "#s", definitions: { a: { id: "#s", ...string } } }, []],
     ["an $id", { $id: "urn:a:b", allOf: [{ $ref: "urn:s" }], $defs: { a: { $id: "urn:s", ...string } } }, []],
     ["a reference", { $ref: "a.json#/$defs/s" }, [reference("a.json", { $defs: { s: string } })]],
