@@ -106,6 +106,8 @@ function wasTolerated(keywords: Keywords, dialects: string): boolean {
     ([name, value]) =>
       (/^(deprecated|readOnly|writeOnly)$/.test(name) && !isBoolean(value)) ||
       (name === "additionalItems" && !isSchema(value)) ||
+      (name === "prefixItems" && dialects.includes("2019-09") && !(Array.isArray(value) && value.every(isSchema))) ||
+      (name === "id" && dialects.includes("org/schema") && typeof value !== "string") ||
       (name === "pattern" && /^[*+?]/.test(String(value))) ||
       (isDraft4 && /^(items|not|(all|any|one)Of)$/.test(name) && [value].flat().some(isBoolean)) ||
       (isDraft4 &&

@@ -1,18 +1,15 @@
 /** Compares `unevaluatedProperties` if the evaluated properties depend on alternatives or conditions. */
 import type { Comparison } from "./comparison.ts";
-import { conditionalSubschemas, flatten, isFalse, propertySchemas, type Schema } from "./schema.ts";
+import { flatten, inPlaceSubschemas, isFalse, propertySchemas, type Schema } from "./schema.ts";
 
 /** Returns false if `unevaluatedProperties` of `schema` applies to this property in every object. */
 export function mayEvaluate({ spend, matches }: Comparison, schema: Schema, name: string): boolean {
-  const parts = new Set([schema]);
-  for (const part of parts) {
-    if (propertySchemas(part, name, matches).length > 0 || part.unresolved !== undefined) return true;
-    if (part !== schema && part.unevaluatedProperties) return true;
-    const subschemas = [...(part.allOf ?? []), ...conditionalSubschemas(part)];
-    spend(1 + subschemas.length);
-    for (const subschema of subschemas) parts.add(subschema);
-  }
-  return false;
+  return [schema, ...inPlaceSubschemas(schema, spend)].some(
+    (part) =>
+      propertySchemas(part, name, matches).length > 0 ||
+      part.unresolved !== undefined ||
+      (part !== schema && part.unevaluatedProperties),
+  );
 }
 
 /**

@@ -17,7 +17,7 @@ import { acceptsUnevaluated } from "./compare-unevaluated.ts";
 import type { Comparison, Rules } from "./comparison.ts";
 import { Equality } from "./equality.ts";
 import { createMatcher, type Matches } from "./pattern.ts";
-import { createSchema, flatten, propertySchemas, type Schema } from "./schema.ts";
+import { createSchema, flatten, inPlaceSubschemas, propertySchemas, type Schema } from "./schema.ts";
 import { BrokenReferenceError, Validator, type Violation } from "./validate.ts";
 import { KINDS, type Kind, quote } from "./values.ts";
 
@@ -42,6 +42,7 @@ class CachedComparison implements Comparison {
   readonly #validator: Validator;
   readonly #equality: Equality;
   readonly #results = new Map<string, readonly string[]>();
+  readonly #loops = new Map<Schema, boolean>();
   /** The comparisons in progress, and whether a recursive schema has led back to them. */
   readonly #active = new Map<string, boolean>();
   /** The keys of the compatible results, in order of completion. */
@@ -82,6 +83,7 @@ class CachedComparison implements Comparison {
     if (known) return known;
     // Values are finite, so by induction a comparison may assume its own result for the values nested in them.
     if (this.#active.has(key)) {
+      if (this.#isLoop(reader)) return [`${reader.path}: the reader refers to itself outside of any property or item`];
       this.#active.set(key, true);
       return [];
     }
@@ -101,6 +103,11 @@ class CachedComparison implements Comparison {
     this.#active.delete(key);
     this.#results.set(key, reasons);
     return reasons;
+  }
+
+  #isLoop(schema: Schema): boolean {
+    if (!this.#loops.has(schema)) this.#loops.set(schema, inPlaceSubschemas(schema, this.spend).has(schema));
+    return this.#loops.get(schema)!;
   }
 
   #decide(reader: Schema, writer: readonly Schema[]): readonly string[] {

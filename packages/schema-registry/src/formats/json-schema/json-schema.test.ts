@@ -212,6 +212,8 @@ describe("compatibility", () => {
     const loop = { anyOf: [string, { $ref: "#" }] };
     expect(reasons(loop, { enum: [1] })).toEqual([]);
     expect(reasons(integer, loop)).not.toEqual([]);
+    expect(reasons(loop, integer)).not.toEqual([]);
+    expect(reasons(loop, loop)).toEqual([]);
   });
 
   test("allows a new required property only with a default", () => {

@@ -82,7 +82,7 @@ function readAssertions(at: Cursor, draft: Draft): Assertions {
   const assertions: Assertions = {};
   const type = at.get("type");
   const kinds = type ? readKinds(type) : [];
-  if (kinds.length > 0) assertions.kinds = kinds;
+  if (kinds.length > 0 || (isArray(type?.value) && type.value.length === 0)) assertions.kinds = kinds;
 
   const allowed = at.get("enum")?.items(({ value }) => [canonicalText(value), value] as const);
   if (allowed) assertions.values = new Map(allowed);

@@ -86,6 +86,19 @@ export function conditionalSubschemas(schema: Schema): Schema[] {
   return [schema.anyOf, schema.oneOf, schema.if, schema.then, schema.else, dependencies].flatMap((part) => part ?? []);
 }
 
+/** Returns all subschemas, direct or not, that may apply to the same value as `schema`. */
+export function inPlaceSubschemas(schema: Schema, spend: Spend): Set<Schema> {
+  const found = new Set<Schema>();
+  const visit = (part: Schema): void => {
+    const subschemas = [...(part.allOf ?? []), ...conditionalSubschemas(part)];
+    spend(1 + subschemas.length);
+    for (const subschema of subschemas) found.add(subschema);
+  };
+  visit(schema);
+  for (const part of found) visit(part);
+  return found;
+}
+
 /** Returns the subschemas in `properties` and `patternProperties` that apply to a property. */
 export function declaredSchemas(schema: Schema, name: string, matches: Matches): Schema[] {
   const matching = schema.patternProperties?.filter(([pattern]) => matches(pattern, name)) ?? [];
