@@ -15,6 +15,8 @@ import type { RegistryState } from "./state/registry-state.ts";
 import type { RunTask } from "./state/schema-parser.ts";
 import { type Decision, Store } from "./state/store.ts";
 
+const STORED_BYTES_DEFAULT = 512 * 1024 * 1024;
+
 export interface SchemaRegistryOptions {
   readonly log: SchemaLog;
   /** Without an authorizer, every client may do everything. */
@@ -23,6 +25,8 @@ export interface SchemaRegistryOptions {
   readonly onError?: ((error: Error) => void) | undefined;
   /** Has a `SchemaTaskRunner` parse and compare schemas, for example on another thread. Default: on this thread. */
   readonly runTask?: RunTask | undefined;
+  /** Once the stored schemas and settings take about this much memory, nothing can be added. Default: 512 MiB. */
+  readonly storedBytesMax?: number | undefined;
 }
 
 /** Options for one request, for a server that knows more about the client than the request shows. */
@@ -42,10 +46,11 @@ export class SchemaRegistry {
   readonly #budgets = { reads: new RequestBudget(), others: new RequestBudget() };
   readonly #listings = new Map(ROUTES.filter(({ isListing }) => isListing).map((route) => [route, new ListingQueue()]));
 
-  constructor({ log, authorizer, onError = (error) => process.emitWarning(error), runTask }: SchemaRegistryOptions) {
+  constructor(options: SchemaRegistryOptions) {
+    const { log, authorizer, onError = (error) => process.emitWarning(error), runTask } = options;
     const runner = new SchemaTaskRunner();
     this.#runTask = runTask ?? (async (task) => runner.run(task));
-    this.#store = new Store(log, onError);
+    this.#store = new Store(log, onError, options.storedBytesMax ?? STORED_BYTES_DEFAULT);
     this.#authorizer = authorizer;
     this.#onError = onError;
   }

@@ -100,3 +100,16 @@ test("neither a foreign record nor the highest possible id uses up the ids", asy
 test("a configuration with only unknown settings is rejected", async () => {
   expect(await (await serve())("PUT /config/a", { compatability: "FULL" })).toBe(42203);
 });
+
+test("a full registry adds nothing until something is deleted", async () => {
+  const send = await serveWith({ storedBytesMax: 100_000 });
+  await send("PUT /config/a", { compatibility: "NONE", defaultMetadata: { properties: { a: "x".repeat(10_000) } } });
+  const register = (size: number) => send("POST /subjects/a/versions", fixed(size));
+  expect([await register(1), await register(2), await register(3)]).toMatchObject([{ id: 1 }, { id: 2 }, 42205]);
+  expect([await register(2), await send("PUT /config/b", { normalize: true })]).toMatchObject([{ id: 2 }, 42205]);
+  expect([
+    await send("DELETE /subjects/a/versions/1"),
+    await send("DELETE /subjects/a/versions/1?permanent=true"),
+  ]).toEqual([1, 1]);
+  expect(await register(3)).toMatchObject({ id: 3 });
+});

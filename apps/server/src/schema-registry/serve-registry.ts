@@ -6,6 +6,7 @@ import { duplexPair } from "node:stream";
 import { text } from "node:stream/consumers";
 import type { TLSSocket } from "node:tls";
 import { isDeepStrictEqual } from "node:util";
+import { getHeapStatistics } from "node:v8";
 import { type LogRecord, SchemaRegistry, type SchemaRegistryOptions } from "@chronik/schema-registry";
 import type { RegistryRequest, RegistryResponse } from "@chronik/schema-registry/serde";
 import { findHostProblem } from "../admin/cross-site.ts";
@@ -75,6 +76,8 @@ class RegistryServer {
         recordHighestId: (id, logId) => node.call("recordHighestId", id, logId),
       },
       runTask,
+      // A rebuild holds the state twice, a string can take two bytes per character, and requests need the rest.
+      storedBytesMax: getHeapStatistics().heap_size_limit / 8,
       onError: (error) => {
         if (error instanceof DisconnectedError) return;
         this.#guards.log("warn", "schema registry error", { error: error.message });

@@ -56,7 +56,7 @@ import {
   writeOfferedReplica,
   writeRepairReplica,
 } from "./replica-codec.ts";
-import { applyRecordSchemaLog } from "./schema-ids.ts";
+import { applyRecordSchemaId } from "./schema-ids.ts";
 import { readCreatePartitions, readCreateTopic, writeCreatePartitions, writeCreateTopic } from "./topic-codec.ts";
 import {
   corrupt,
@@ -236,16 +236,15 @@ const COMMANDS: { readonly [Kind in CommandKind]: CommandDefinition<Kind> } = {
     }),
     apply: applyAllocateProducerIds,
   },
-  recordSchemaLog: {
+  recordSchemaId: {
     level: () => LEVELS.schemaIds,
-    write: ({ history, highestId, isWriter }) => ({ history, highestId: uint32(highestId, "schema id"), isWriter }),
-    read: ({ history, highestId, isWriter }) => ({
-      kind: "recordSchemaLog",
+    write: ({ history, highestId }) => ({ history, highestId: uint32(highestId, "schema id") }),
+    read: ({ history, highestId }) => ({
+      kind: "recordSchemaId",
       history: history ?? "",
       highestId: highestId ?? 0,
-      isWriter: isWriter ?? false,
     }),
-    apply: applyRecordSchemaLog,
+    apply: applyRecordSchemaId,
   },
   setFeatureLevel: {
     level: ({ level }) => level,

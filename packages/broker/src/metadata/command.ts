@@ -22,7 +22,7 @@ export type MetadataCommand =
   | ChangeIsr
   | ChangeIsrs
   | AllocateProducerIds
-  | RecordSchemaLog
+  | RecordSchemaId
   | FailReplicas
   | SetDiskFull
   | RepairReplica
@@ -316,13 +316,12 @@ export interface Reassignment {
   readonly target: readonly NodeId[] | null;
 }
 
-/** Records what a schema registry has found in `_schemas`, or that it is about to write to it. */
-export interface RecordSchemaLog {
-  readonly kind: "recordSchemaLog";
+/** Records the highest id that a schema registry has found in `_schemas`. */
+export interface RecordSchemaId {
+  readonly kind: "recordSchemaId";
   /** The result of `schemaHistoryOf` for the log that the registry has read. */
   readonly history: string;
   readonly highestId: number;
-  readonly isWriter: boolean;
 }
 
 export interface AllocateProducerIds {

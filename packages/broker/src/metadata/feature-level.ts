@@ -41,7 +41,7 @@ export const LEVELS = {
   safeOperations: 18,
   /** Schedule topics, the share group settings for job queues, and the peer request that checks a reassignment. */
   scheduling: 19,
-  /** The record of the highest schema id, and of the topic that the schema registry writes to. */
+  /** The record of the highest schema id. */
   schemaIds: 20,
 } as const;
 

@@ -47,8 +47,6 @@ export interface MetadataImage extends DeprecatedImageFields {
   readonly pendingRebalance?: PendingRebalance;
   /** The highest id that the schema registry has issued or served. Never decreases. See `schema-ids.ts`. */
   readonly highestSchemaId?: number;
-  /** The last `_schemas` topic to which the built-in schema registry has written. */
-  readonly registryTopicId?: TopicId;
 }
 
 export interface PendingRebalance {

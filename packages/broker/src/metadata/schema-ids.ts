@@ -4,7 +4,7 @@
  */
 import { errorCodes } from "@chronik/kafka-protocol";
 import { type Outcome, reject, SUCCESS } from "./apply/outcome.ts";
-import type { RecordSchemaLog } from "./command.ts";
+import type { RecordSchemaId } from "./command.ts";
 import { isProtected } from "./deletion-protection.ts";
 import { type MetadataImage, type TopicImage, topicNamed } from "./image.ts";
 import { SCHEMAS_TOPIC } from "./internal-topics.ts";
@@ -16,20 +16,16 @@ export function schemaHistoryOf({ topicId, partitions }: TopicImage): string {
 }
 
 /** An id of a history that has ended is rejected, because a registry may have issued it again in the next one. */
-export function applyRecordSchemaLog(image: MetadataImage, { history, highestId, isWriter }: RecordSchemaLog): Outcome {
+export function applyRecordSchemaId(image: MetadataImage, { history, highestId }: RecordSchemaId): Outcome {
   const topic = topicNamed(image, SCHEMAS_TOPIC);
   if (topic === undefined || schemaHistoryOf(topic) !== history) {
     return reject(image, errorCodes.INCONSISTENT_TOPIC_ID, `topic ${SCHEMAS_TOPIC} was deleted or has lost records`);
   }
-  const changed = {
-    ...image,
-    ...(highestId > (image.highestSchemaId ?? 0) && { highestSchemaId: highestId }),
-    ...(isWriter && { registryTopicId: topic.topicId }),
-  };
-  return { image: changed, result: SUCCESS };
+  const isHigher = highestId > (image.highestSchemaId ?? 0);
+  return { image: isHigher ? { ...image, highestSchemaId: highestId } : image, result: SUCCESS };
 }
 
-/** Whether a record from a client could change the meaning of an id that the built-in registry has issued. */
+/** Whether a record from a client could change the meaning of an id that the built-in registry has issued or served. */
 export function isReservedForRegistry(image: MetadataImage, topic: TopicImage): boolean {
-  return topic.topicId === image.registryTopicId && isProtected(topic);
+  return image.highestSchemaId !== undefined && isProtected(topic);
 }

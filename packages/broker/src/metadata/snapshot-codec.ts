@@ -73,7 +73,6 @@ export function encodeSnapshot(
       configs: writeConfigs(configs),
     })),
     ...(image.highestSchemaId !== undefined && { highestSchemaId: uint32(image.highestSchemaId, "schema id") }),
-    ...(image.registryTopicId !== undefined && { registryTopicId: writeTopicId(image.registryTopicId) }),
   };
   const topics = [...image.topics.values()].map(topicBytes);
   const parts = [wire.Snapshot.encode(before).finish(), ...topics, wire.Snapshot.encode(after).finish()];
@@ -133,7 +132,6 @@ export function decodeSnapshot(bytes: Uint8Array): MetadataSnapshot {
           ),
           access: readAccess(message.access),
           ...(message.highestSchemaId > 0 && { highestSchemaId: message.highestSchemaId }),
-          ...(message.registryTopicId.length > 0 && { registryTopicId: readTopicId(message.registryTopicId) }),
           ...(message.pendingRebalance && {
             pendingRebalance: {
               joined: message.pendingRebalance.joined ?? [],

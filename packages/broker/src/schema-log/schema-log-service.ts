@@ -77,11 +77,11 @@ export class SchemaLogService implements SchemaLog {
 
   read(offset: number, done: (result: SchemaLogPage | SchemaLogError) => void): void {
     this.#call<SchemaLogPage>(done, (topic, call) => {
-      const { featureLevel, highestSchemaId = 0, registryTopicId } = this.#options.image();
+      const { featureLevel, highestSchemaId = 0 } = this.#options.image();
       const ids = featureLevel >= LEVELS.schemaIds && { highestId: highestSchemaId };
       if (topic === undefined) return call.finish({ logId: NO_LOG, records: [], nextOffset: 0, endOffset: 0, ...ids });
-      // Partitions that were added to the registry's own topic hold none of its records.
-      if (topic.topicId !== registryTopicId && rejectPartitions(topic, call)) return;
+      // Partitions that were added to a topic in use hold none of its records, unlike those of a copy.
+      if (highestSchemaId === 0 && rejectPartitions(topic, call)) return;
       this.#send(topic, { offset, records: [] }, call, ({ records, nextOffset, endOffset, startOffset }) => {
         call.finish({ logId: logIdOf(topic, startOffset), records, nextOffset, endOffset, ...ids });
       });
@@ -91,10 +91,9 @@ export class SchemaLogService implements SchemaLog {
   recordHighestId(id: number, logId: string, done: (result: boolean | SchemaLogError) => void): void {
     this.#call<boolean>(done, (_topic, call) => {
       const command: MetadataCommand = {
-        kind: "recordSchemaLog",
+        kind: "recordSchemaId",
         history: historyIn(logId),
         highestId: id,
-        isWriter: false,
       };
       this.#options.propose(command, { timeoutMs: PROPOSAL_TIMEOUT_MS }, ({ error, message }) => {
         if (error === errorCodes.NONE || error === errorCodes.INCONSISTENT_TOPIC_ID)
@@ -120,8 +119,6 @@ export class SchemaLogService implements SchemaLog {
       if (expected.logId === NO_LOG ? offset !== 0 : historyIn(expected.logId) !== history) return call.finish(false);
       if (topic === undefined) return this.#createTopic(call);
       if (rejectPartitions(topic, call)) return;
-      const { featureLevel, registryTopicId } = this.#options.image();
-      if (featureLevel >= LEVELS.schemaIds && registryTopicId !== topic.topicId) return this.#reserve(history, call);
       const retry = (reason: string, isInDoubt = false) => {
         if (isInDoubt) sentTo = history;
         call.retry(reason);
@@ -191,14 +188,6 @@ export class SchemaLogService implements SchemaLog {
       const exists = error === errorCodes.NONE || error === errorCodes.TOPIC_ALREADY_EXISTS;
       call.retry(exists ? "the topic has just been created" : reason);
     });
-  }
-
-  /** Has the registry check what producers send to the topic, before it first writes to it. */
-  #reserve(history: string, call: Call<never>): void {
-    const command: MetadataCommand = { kind: "recordSchemaLog", history, highestId: 0, isWriter: true };
-    this.#options.propose(command, { timeoutMs: PROPOSAL_TIMEOUT_MS }, ({ message }) =>
-      call.retry(message ?? "the topic has just been reserved"),
-    );
   }
 
   /** Sends a request to the leader. Passes on a success or a conflict, and retries or fails the call otherwise. */

@@ -25,10 +25,10 @@ export function getConfig(call: Call): Config {
 /** Changes the settings in the request and keeps the others. Null or an empty string removes a setting. */
 export function updateConfig({ store, subject, body }: Call): Promise<Fields> {
   const level = body.compatibility === undefined ? body.compatibilityLevel : body.compatibility;
-  const changes: Fields = withoutUndefined({ ...body, compatibilityLevel: level });
-  const { alias } = readConfig(changes);
-  const isKnown = (name: string): boolean =>
-    [null, ""].includes(changes[name] as string) || name in readConfig(changes);
+  const changes = withoutUndefined({ ...body, compatibilityLevel: level });
+  const known = readConfig(changes);
+  const { alias } = known;
+  const isKnown = (name: string): boolean => [null, ""].includes((changes as Fields)[name] as string) || name in known;
   if (Object.keys(changes).length > 0 && !Object.keys(changes).some(isKnown)) {
     throw new RegistryError("invalidCompatibility", 'The request has no known setting, such as "compatibility"');
   }
@@ -72,7 +72,9 @@ export function updateMode(call: Call): Promise<Fields> {
         throw new RegistryError("notPermitted", "Cannot import since found existing subjects; set force=true");
       }
     }
-    return { records: [modeRecord(subject, mode)], result };
+    // A read-only mode must not keep a full registry from deleting subjects.
+    const freesSpace = subject === null || state.hasVersions(subject, true);
+    return { records: [modeRecord(subject, mode)], result, freesSpace };
   });
 }
 

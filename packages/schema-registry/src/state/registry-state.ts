@@ -6,6 +6,7 @@ import { LIMITS } from "../formats/limits.ts";
 import type { LogRecord, StoredRecord } from "../ports.ts";
 import { Index } from "./collections.ts";
 import { type Fields, isIntFrom } from "./fields.ts";
+import { footprintOfConfig, footprintOfName } from "./footprint.ts";
 import {
   type CompatibilityLevel,
   type Config,
@@ -62,9 +63,15 @@ export class RegistryState {
   readonly #skippedContexts = new Set<string>();
   readonly #onError: (error: Error) => void;
   #recordedMaxId = 0;
+  #settingsFootprint = 0;
 
   constructor(onError: (error: Error) => void) {
     this.#onError = onError;
+  }
+
+  /** An estimate of the bytes in memory. */
+  get footprint(): number {
+    return this.#versions.footprint + this.#settingsFootprint;
   }
 
   /** Returns the subjects that have a version, in sorted order. */
@@ -197,13 +204,16 @@ export class RegistryState {
         break;
       case "CONFIG":
         this.#trackSetting(subjectKey("CONFIG", subject), keyText, value);
+        this.#settingsFootprint -= footprintOfConfig(subject, this.configs.get(subject));
         this.configs.delete(subject);
         if (value !== null) this.configs.set(subject, this.#read(readConfig, value, offset));
+        this.#settingsFootprint += footprintOfConfig(subject, this.configs.get(subject));
         break;
       case "MODE":
         this.#trackSetting(subjectKey("MODE", subject), keyText, value);
-        this.modes.delete(subject);
+        if (this.modes.delete(subject)) this.#settingsFootprint -= footprintOfName(subject);
         if (value !== null) this.modes.set(subject, readMode(parseFields(value, "value")));
+        if (value !== null) this.#settingsFootprint += footprintOfName(subject);
         break;
       case "DELETE_SUBJECT":
         if (subject !== null && value !== null) this.#softDelete(subject, parseFields(value, "value"));

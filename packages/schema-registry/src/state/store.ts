@@ -20,6 +20,8 @@ const REFRESH_MS = 1000;
 export interface Decision<T> {
   readonly records: readonly LogRecord[];
   readonly result: T;
+  /** Whether the write is allowed in a full registry, because it is a step toward freeing space. */
+  readonly freesSpace?: boolean;
 }
 
 /** Called before records are appended. Returns the function that receives the outcome. */
@@ -34,6 +36,7 @@ export class Store {
   readonly #log: SchemaLog;
   readonly #onError: (error: Error) => void;
   readonly #ids: RecordedIds;
+  readonly #storedBytesMax: number;
   #state: RegistryState;
   #position: LogPosition | undefined;
   /** When the last successful catch-up began. */
@@ -47,7 +50,8 @@ export class Store {
   #losses = 0;
   #isClosed = false;
 
-  constructor(log: SchemaLog, onError: (error: Error) => void) {
+  constructor(log: SchemaLog, onError: (error: Error) => void, storedBytesMax: number) {
+    this.#storedBytesMax = storedBytesMax;
     this.#log = log;
     this.#onError = onError;
     this.#ids = new RecordedIds(log);
@@ -122,8 +126,9 @@ export class Store {
   async #write<T>(decide: (state: RegistryState) => Decision<T>, deadline: number, onAppend?: OnAppend): Promise<T> {
     while (performance.now() < deadline) {
       const position = this.#position!;
-      const { records, result } = decide(this.#state);
+      const { records, result, freesSpace } = decide(this.#state);
       if (records.length === 0) return result;
+      if (!freesSpace && records.some(({ value }) => value !== null)) this.#requireSpace();
       const written = this.#state.preserveMaxId(records);
       const report = onAppend?.(records);
       let outcome: WriteOutcome = "unknown";
@@ -138,6 +143,13 @@ export class Store {
       if (this.#position!.offset === position.offset) await backOff();
     }
     throw new RegistryError("timedOut", "The write timed out while waiting for other writes; retry the request");
+  }
+
+  #requireSpace(): void {
+    if (this.#state.footprint < this.#storedBytesMax) return;
+    const limit = `its limit of ${Math.round(this.#storedBytesMax / 2 ** 20)} MiB`;
+    const remedy = "delete subjects permanently, or give it more memory";
+    throw new RegistryError("notPermitted", `The registry has reached ${limit} for schemas and settings; ${remedy}`);
   }
 
   /** Applies committed records. Resolves to false if the log has lost them since. */

@@ -1,5 +1,6 @@
 /** Holds the versions, and finds them by subject, id, GUID, content and reference. A change takes constant time. */
 import { Index, VersionTable } from "./collections.ts";
+import { footprintOfEntry, footprintOfName } from "./footprint.ts";
 import type { Entry, Reference, Version } from "./model.ts";
 
 export class VersionStore {
@@ -9,6 +10,7 @@ export class VersionStore {
   readonly byFingerprint = new Index<string, Entry>();
   readonly live = new VersionTable();
   readonly deleted = new VersionTable();
+  footprint = 0;
   readonly #holders = new Index<Entry, Version>();
   readonly #referrers = new Index<string, Entry>();
 
@@ -49,6 +51,7 @@ export class VersionStore {
     };
     if (!entry) this.#index("add", stored);
     this.#holders.add(entry ?? stored, stored);
+    this.footprint += footprintOfName(subject);
     this.#tableOf(stored).add(stored);
   }
 
@@ -56,6 +59,7 @@ export class VersionStore {
     const entry = this.#findEntry(stored)!;
     this.#tableOf(stored).remove(stored);
     this.#holders.remove(entry, stored);
+    this.footprint -= footprintOfName(stored.subject);
     if (this.#holders.count(entry) === 0) this.#index("remove", entry);
   }
 
@@ -78,6 +82,7 @@ export class VersionStore {
   }
 
   #index(action: "add" | "remove", entry: Entry): void {
+    this.footprint += (action === "add" ? 1 : -1) * footprintOfEntry(entry);
     this.byId[action](entry.id, entry);
     this.byGuid[action](entry.guid, entry);
     this.byFingerprint[action](entry.fingerprint, entry);

@@ -97,6 +97,7 @@ describe("the _schemas topic", () => {
 
   it("is still read, but not written, after it has gained a partition", () => {
     const { log, client, configure } = withRecord({ nodeCount: 1 });
+    log.recordId(1, 1, log.end(1));
     configure("deletion.protection.enable", "false");
     client.request(1, createPartitions, { topics: [{ name: SCHEMAS, count: 2, assignments: null }], timeoutMs: 5000 });
     expect(log.texts(1)).toEqual(["a"]);

@@ -119,11 +119,11 @@ test.for([100, 4096])("prefetching serves no batch at a wrong offset, with an in
   fixture.settle();
   fixture.checkpoint();
   const read = (offset: number): string | null => {
-    let loaded: LoadedPart | null = null;
-    log.readAhead({ offset, bytesMax: 1 }, (part) => (loaded = part));
+    const parts: (LoadedPart | null)[] = [];
+    log.readAhead({ offset, bytesMax: 1 }, (part) => parts.push(part));
     fixture.settle();
     try {
-      return log.read({ offset, bytesMax: 1, staysOnline: true, loaded: loaded ?? undefined }).join();
+      return log.read({ offset, bytesMax: 1, staysOnline: true, ...(parts[0] && { loaded: parts[0] }) }).join();
     } catch (error) {
       expect(error).toMatchObject({ code: "corruptBatch" });
       return null;

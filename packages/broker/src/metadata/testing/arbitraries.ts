@@ -199,12 +199,11 @@ const commands: { readonly [Kind in CommandKind]: Variants<CommandOf<Kind>> } = 
       { requiredKeys: ["kind", "count"] },
     ),
   ],
-  recordSchemaLog: [
+  recordSchemaId: [
     fc.record({
-      kind: fc.constant("recordSchemaLog" as const),
+      kind: fc.constant("recordSchemaId" as const),
       history: name,
       highestId: uint32,
-      isWriter: fc.boolean(),
     }),
   ],
   setFeatureLevel: [fc.constant({ kind: "setFeatureLevel" as const, level: FEATURE_LEVEL })],

@@ -1,5 +1,5 @@
 /**
- * Passes what a client produces to `_schemas` to the schema registry, once the registry has written to that topic. The
+ * Passes what a client produces to `_schemas` to the schema registry, once the registry has used an id. The
  * registry appends the records itself, if they cannot change the meaning of an id (ADR 48).
  */
 import { decodeRecords, errorCodes, isTransactionalBatch, ProtocolError } from "@chronik/kafka-protocol";
