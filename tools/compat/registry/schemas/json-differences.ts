@@ -31,9 +31,14 @@ const DIFFERENCES: readonly Difference[] = [
       if (!isJson(observation) || !isInvalid(observation.confluent) || isInvalid(observation.chronik)) return false;
       const source = sourceOf(observation);
       const [root = {}] = objectsIn(source.text);
-      return [source, ...referencedBy(source)].some(({ text }) => {
+      return [source, ...referencedBy(source)].some(({ text, references }) => {
         const objects = objectsIn(text);
-        return objects.some((keywords) => wasTolerated(keywords, `${root.$schema} ${objects[0]!.$schema}`));
+        const [own] = objects;
+        return objects.some(
+          (keywords) =>
+            wasTolerated(keywords, `${root.$schema} ${own!.$schema}`) ||
+            ("additionalItems" in keywords && !isValid({ ...own, not: keywords.additionalItems }, references)),
+        );
       });
     },
   },
@@ -105,7 +110,6 @@ function wasTolerated(keywords: Keywords, dialects: string): boolean {
   return Object.entries(keywords).some(
     ([name, value]) =>
       (/^(deprecated|readOnly|writeOnly)$/.test(name) && !isBoolean(value)) ||
-      (name === "additionalItems" && !isSchema(value)) ||
       (name === "prefixItems" && dialects.includes("2019-09") && !(Array.isArray(value) && value.every(isSchema))) ||
       (name === "id" && dialects.includes("org/schema") && typeof value !== "string") ||
       (name === "pattern" && /^[*+?]/.test(String(value))) ||
@@ -140,16 +144,18 @@ function isUnloadable(source: SchemaSource, root: Keywords): boolean {
     Object.keys(own[keyword] ?? {}).map((name) => ({ $ref: `#/${keyword}/${name}` })),
   );
   const { definitions, $defs } = own;
+  return (
+    !isValid({ ...own, $schema }, source.references) ||
+    !isValid({ $schema, definitions, $defs, allOf }, source.references)
+  );
+}
+
+function isValid(schema: Keywords, references: SchemaSource["references"]): boolean {
   try {
-    for (const variant of [
-      { ...own, $schema },
-      { $schema, definitions, $defs, allOf },
-    ]) {
-      parseJsonSchema({ text: JSON.stringify(variant), references: source.references });
-    }
-    return false;
+    parseJsonSchema({ text: JSON.stringify(schema), references });
+    return true;
   } catch (error) {
-    if (error instanceof InvalidSchemaError) return true;
+    if (error instanceof InvalidSchemaError) return false;
     throw error;
   }
 }

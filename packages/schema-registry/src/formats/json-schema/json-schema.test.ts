@@ -69,6 +69,10 @@ describe("parsing", () => {
     expect(parse(open({ a: integer })).incompatibilities(stored)).toHaveLength(1);
   });
 
+  test("limits the number of boolean subschemas", { tags: "long" }, () => {
+    expect(() => parse({ anyOf: Array(150_001).fill(true) })).toThrow("that are true or false");
+  });
+
   test("limits the total length of URIs", { tags: "long" }, () => {
     const anyOf = Array.from({ length: 17_000 }, () => ({ $anchor: "a" }));
     expect(() => parse({ $id: `urn:${"a".repeat(2000)}`, anyOf })).toThrow("characters in total");

@@ -14,6 +14,8 @@ import { simplifyUnevaluated } from "./unevaluated.ts";
 import { canonicalText, compareNumbers, KINDS, type Kind, kindOf, quote } from "./values.ts";
 
 const TYPES: readonly Json[] = ["null", "boolean", "integer", "number", "string", "array", "object"];
+/** `true` and `false` take as much memory as other subschemas, but do not count toward `LIMITS.containers`. */
+const MAX_BOOLEANS = 150_000;
 const A_SCHEMA = "a schema (an object, true or false)";
 const SIZES = Object.values(SIZE_KEYWORDS).flat();
 
@@ -21,8 +23,14 @@ export function readSchema(documents: Documents): Schema {
   const schemas = new Map<Json, Schema>();
   const references: (readonly [Schema, Cursor])[] = [];
 
+  const countBoolean = createBudget(
+    MAX_BOOLEANS,
+    () => new InvalidSchemaError(`the schema has more than ${MAX_BOOLEANS} subschemas that are true or false`),
+  );
+
   const read = (at: Cursor): Schema => {
     if (!isObject(at.value)) {
+      countBoolean(1);
       if (typeof at.value !== "boolean") at.expected(A_SCHEMA);
       return createSchema(at.path, at.value === false ? { kinds: [] } : {});
     }
