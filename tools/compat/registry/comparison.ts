@@ -1,16 +1,16 @@
 /** Runs sequences against both registries. Each starts with none of its subjects in either, and deletes them again. */
 import { randomUUID } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
-import { MemorySchemaLog } from "../../../packages/schema-registry/src/index.ts";
 import { SeededRandom } from "../../../packages/testkit/src/seeded-random.ts";
-import { comparable } from "./comparable.ts";
-import type { Difference } from "./differences.ts";
 import type { Endpoint, LocalRegistry, Request } from "./endpoint.ts";
+import type { Difference } from "./explanation.ts";
 import { IdMapping } from "./id-mapping.ts";
 import { compareMigrated, type SchemasTopic } from "./migration.ts";
-import { type Observation, observe } from "./observation.ts";
+import type { Observation } from "./observation.ts";
+import { Run } from "./run.ts";
 import type { Family, Random } from "./schemas/family.ts";
 import { Sequence, type SequenceOptions } from "./sequence.ts";
+import { reinstate } from "./undo.ts";
 
 export interface Setup extends Omit<SequenceOptions, "prefix"> {
   readonly local: LocalRegistry;
@@ -27,8 +27,10 @@ export interface Outcome {
   /** The name of each listed difference that occurred. */
   readonly listed: string[];
   unlisted?: Observation;
-  /** Whether Confluent used an id from outside the sequence, which makes the responses incomparable. */
-  isDisturbed?: boolean;
+  /** The listed difference after which the registries could not be given the same state again. */
+  endedAt?: string;
+  /** Whether Confluent used an id from before the sequence, which can be the cause of an unlisted difference. */
+  hasForeignId?: boolean;
 }
 
 export class Comparison {
@@ -56,57 +58,29 @@ export class Comparison {
   }
 
   async run(seed: number, generateFamily: (random: Random) => Family): Promise<Outcome> {
-    const { local, chronik, confluent, differences, topic } = this.#setup;
+    const { topic } = this.#setup;
     const random = new SeededRandom(new SeededRandom(seed).seed());
     const prefix = `${this.#run}-${seed}-`;
-    const seen = { ids: [] as number[], guids: [] as string[] };
-    const family = generateFamily(() => random.next());
-    const sequence = new Sequence(random, family, { ...this.#setup, prefix }, seen);
     const ids = new IdMapping(this.#highestId);
-    const log = new MemorySchemaLog();
-    const outcome: Outcome = { history: [], listed: [] };
-    local.restart(log);
+    const run = new Run(this.#setup, ids);
+    const { outcome } = run;
+    const family = generateFamily(() => random.next());
+    const sequence = new Sequence(random, family, { ...this.#setup, prefix }, run.issued);
     await topic?.take();
     try {
-      for (const request of sequence.requests()) {
-        const { records } = await log.read(0);
-        const [ours, raw] = await Promise.all([chronik(request), confluent(ids.translateRequest(request))]);
-        const theirs = ids.translateResponse(request.path, raw, ours);
-        outcome.history.push({ request, status: ours.status });
-        const { id, guid } = ours.body as { id?: number; guid?: string };
-        if (id !== undefined && !seen.ids.includes(id)) seen.ids.push(id);
-        if (guid !== undefined && !seen.guids.includes(guid)) seen.guids.push(guid);
-        if (isDeepStrictEqual(comparable(ours), comparable(theirs))) continue;
-
-        const observation = observe(request, outcome.history.at(-2)?.request, ours, theirs, records);
-        const difference = differences.find((candidate) => candidate.explains(observation));
-        if (difference) outcome.listed.push(difference.name);
-        else if (await this.#sharesIds(ids, prefix)) outcome.isDisturbed = true;
-        else outcome.unlisted = observation;
-        // After a write with different results, the registries no longer hold the same state.
-        const isChanged = (await log.read(0)).records.length > records.length;
-        if (!difference || difference.endsSequence || (isWrite(request) && (isChanged || theirs.status === 200))) break;
-      }
-      if (topic && !outcome.unlisted)
-        await compareMigrated(this.#setup, await topic.take(), seed % 2 === 0, this.#highestId, outcome);
+      for (const request of sequence.requests()) if (!(await run.send(request))) break;
+      if (topic && !outcome.unlisted) await compareMigrated(this.#setup, await topic.take(), seed % 2 === 0, outcome);
+      outcome.hasForeignId = ids.confluentIds.some((id) => id > 0 && id <= this.#highestId);
     } finally {
+      await this.#resetSettings(outcome);
+      if (run.replaced) await reinstate(run.replaced, run.toConfluent);
       this.#highestId = ids.highest;
-      await this.#cleanUp(prefix, outcome);
+      await this.#deleteSubjects(prefix);
     }
     return outcome;
   }
 
-  /** If an import has replaced a version, Confluent keeps that version's id for its schema even after the cleanup. */
-  async #sharesIds(ids: IdMapping, prefix: string): Promise<boolean> {
-    if (ids.confluentIds.some((id) => id <= this.#highestId)) return true;
-    for (const id of this.#setup.isShared ? ids.confluentIds : []) {
-      const { body } = await this.#setup.confluent({ method: "GET", path: `/schemas/ids/${id}/subjects?deleted=true` });
-      if (Array.isArray(body) && body.some((subject: string) => !subject.startsWith(prefix))) return true;
-    }
-    return false;
-  }
-
-  async #cleanUp(prefix: string, { history }: Outcome): Promise<void> {
+  async #resetSettings({ history }: Outcome): Promise<void> {
     const changed = history.filter(({ request }) => request.method === "PUT").map(({ request }) => request.path);
     const paths = [...new Set(changed.map((path) => path.split("?")[0]!))];
     // A mode can prevent the other deletions, and an alias would redirect them.
@@ -115,7 +89,6 @@ export class Comparison {
         await this.#setup.confluent({ method: "DELETE", path });
       }
     }
-    await this.#deleteSubjects(prefix);
   }
 
   async #resetGlobals(): Promise<void> {
@@ -145,8 +118,4 @@ export class Comparison {
       if (isDone) return;
     }
   }
-}
-
-function isWrite({ method, path }: Request): boolean {
-  return method === "POST" ? /^\/subjects\/[^/]+\/versions/.test(path) : method !== "GET";
 }

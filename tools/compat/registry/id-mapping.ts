@@ -36,17 +36,26 @@ export class IdMapping {
     if (theirs) this.highest = Math.max(this.highest, theirs);
     if (ours && theirs && !this.#toConfluent.has(ours) && !this.#toChronik.has(theirs)) this.#pair(ours, theirs);
     const translate = (id: number): unknown => this.#toChronik.get(id) ?? (id === 0 ? id : `Confluent's ${id}`);
+    // Confluent's highest id can be one whose registration was reverted.
+    const translateMax = (id: number): unknown =>
+      translate(id === this.highest ? Math.max(...this.#toChronik.keys()) : id);
     const visit = (value: unknown): unknown => {
       if (Array.isArray(value)) return value.map(visit);
       if (typeof value === "number" && path.includes("/referencedby")) return translate(value);
       if (typeof value !== "object" || value === null) return value;
       const members = Object.entries(value).map(([name, member]) => [
         name,
-        name === "id" || name === "maxId" ? translate(member) : member,
+        name === "id" ? translate(member) : name === "maxId" ? translateMax(member) : member,
       ]);
       return Object.fromEntries(members);
     };
     return { status: confluent.status, body: visit(confluent.body) };
+  }
+
+  /** Removes the pair of an id whose registration was reverted. Chronik issues such an id again, unlike Confluent. */
+  forget(ours: number | undefined): void {
+    this.#toChronik.delete(this.#toConfluent.get(ours!)!);
+    this.#toConfluent.delete(ours!);
   }
 
   #pair(ours: number, theirs: number): void {

@@ -3,8 +3,9 @@ import { exitWithUsageError, parseFlags } from "../../command.mjs";
 import { Comparison, type Outcome } from "./comparison.ts";
 import { API_DIFFERENCES } from "./differences.ts";
 import { connect, LocalRegistry } from "./endpoint.ts";
+import type { Difference } from "./explanation.ts";
 import { SchemasTopic } from "./migration.ts";
-import type { Family, ListedDifference, Random } from "./schemas/family.ts";
+import type { Family, Random } from "./schemas/family.ts";
 
 const HELP = `npm run verify registry -- --confluent <url> [options]
 
@@ -23,7 +24,7 @@ const FORMATS = ["avro", "protobuf", "json"];
 
 interface Generator {
   generateFamily(random: Random): Family;
-  readonly listedDifferences?: readonly ListedDifference[];
+  readonly listedDifferences?: readonly Difference[];
 }
 
 const { values: flags } = parseFlags(HELP, {
@@ -46,7 +47,7 @@ function readCount(name: "sequences" | "from" | "examples"): number {
   return Number(flags[name]);
 }
 
-function printUnlisted(seed: number, { history, unlisted }: Outcome): void {
+function printUnlisted(seed: number, { history, unlisted, hasForeignId }: Outcome): void {
   const { method, path, body, versions, chronik, confluent } = unlisted!;
   console.log(`\nseed ${seed}, request ${history.length}:`);
   for (const { request, status } of flags.verbose ? history.slice(0, -1) : []) {
@@ -56,6 +57,7 @@ function printUnlisted(seed: number, { history, unlisted }: Outcome): void {
   if (body && versions.length > 0) console.log(`  latest:    ${JSON.stringify(versions.at(-1))}`);
   console.log(`  Chronik:   ${chronik.status} ${JSON.stringify(chronik.body)}`);
   console.log(`  Confluent: ${confluent.status} ${JSON.stringify(confluent.body)}`);
+  if (hasForeignId) console.log("  Confluent used an id from before this sequence; try again with a new registry");
 }
 
 if (flags.confluent === undefined) exitWithUsageError("--confluent is required");
@@ -80,9 +82,9 @@ const comparison = new Comparison({
   isSchemasOnly: flags["schemas-only"],
 });
 
-const counts = new Map(differences.map(({ name }) => [name, 0]));
+const counts = new Map(differences.map(({ name }) => [name, { occurred: 0, ended: 0 }]));
 const failedSeeds: number[] = [];
-const total = { sequences: 0, requests: 0, disturbed: 0 };
+const total = { sequences: 0, requests: 0, ended: 0 };
 // The current sequence still deletes its subjects.
 let isInterrupted = false;
 for (const signal of ["SIGINT", "SIGTERM"]) {
@@ -97,8 +99,11 @@ try {
     const outcome = await comparison.run(seed, generators[seed % generators.length]!.generateFamily);
     total.sequences++;
     total.requests += outcome.history.length;
-    if (outcome.isDisturbed) total.disturbed++;
-    for (const name of outcome.listed) counts.set(name, counts.get(name)! + 1);
+    for (const name of outcome.listed) counts.get(name)!.occurred++;
+    if (outcome.endedAt) {
+      total.ended++;
+      counts.get(outcome.endedAt)!.ended++;
+    }
     if (outcome.unlisted && failedSeeds.push(seed) <= examples) printUnlisted(seed, outcome);
   }
 } finally {
@@ -106,10 +111,11 @@ try {
   await topic?.close();
 }
 
-console.log(`\n${total.sequences} sequences, ${total.requests} requests\n\nListed differences:`);
-for (const [name, count] of counts) console.log(`${String(count).padStart(7)}  ${name}`);
-if (total.disturbed > 0)
-  console.log(`\n${total.disturbed} sequences ended early at an id that Confluent had from elsewhere`);
+console.log(`\n${total.sequences} sequences, ${total.requests} requests`);
+console.log(`${total.ended} sequences ended early at a listed difference\n\n  Count  Ended  Listed difference`);
+for (const [name, { occurred, ended }] of counts) {
+  console.log(`${String(occurred).padStart(7)}${String(ended).padStart(7)}  ${name}`);
+}
 console.log(`\nUnlisted differences: ${failedSeeds.length}`);
 if (failedSeeds.length > 0) console.log(`Seeds: ${failedSeeds.slice(0, 50).join(" ")}`);
 if (failedSeeds.length > 0 || isInterrupted) process.exitCode = 1;

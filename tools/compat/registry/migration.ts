@@ -1,13 +1,13 @@
 /** Loads the records that Confluent wrote during a sequence into Chronik, and compares everything that can be read. */
 import { randomUUID } from "node:crypto";
 import { setTimeout } from "node:timers/promises";
-import { isDeepStrictEqual } from "node:util";
 import { type Admin, type Consumer, Kafka, logLevel } from "kafkajs";
 import { MemorySchemaLog, type StoredRecord } from "../../../packages/schema-registry/src/index.ts";
-import { comparable } from "./comparable.ts";
 import type { Outcome, Setup } from "./comparison.ts";
-import type { Request } from "./endpoint.ts";
-import { observe } from "./observation.ts";
+import type { Endpoint, Request } from "./endpoint.ts";
+import { judge } from "./explanation.ts";
+import { type Observation, observe } from "./observation.ts";
+import type { Response } from "./schemas/family.ts";
 
 const READ_TIMEOUT_MS = 30_000;
 
@@ -54,36 +54,33 @@ export class SchemasTopic {
   }
 }
 
-/**
- * @param isCompacted Whether Chronik gets only the last record of each key.
- * @param previousId The highest id before the sequence.
- */
+/** @param isCompacted Whether Chronik gets only the last record of each key. */
 export async function compareMigrated(
   { local, chronik, confluent, differences }: Setup,
   records: readonly StoredRecord[],
   isCompacted: boolean,
-  previousId: number,
   outcome: Outcome,
 ): Promise<void> {
   const last = new Map(records.map((record) => [String(record.key), record]));
   const compacted = records.filter((record) => record.value !== null && last.get(String(record.key)) === record);
   local.restart(new MemorySchemaLog(isCompacted ? compacted : records));
   const { body: versions } = await confluent({ method: "GET", path: "/schemas?deleted=true" });
-  for (const request of readsOf(versions as Listed[])) {
-    const [ours, raw] = await Promise.all([chronik(request), confluent(request)]);
+  const withoutTimes: Endpoint = async (request) => {
+    const { status, body } = await confluent(request);
     // The reference lists that a migrated version has no `ts`.
-    const body = JSON.parse(JSON.stringify(raw.body), (name, value) => (name === "ts" ? undefined : value));
-    const theirs = { status: raw.status, body };
+    return { status, body: JSON.parse(JSON.stringify(body), (name, value) => (name === "ts" ? undefined : value)) };
+  };
+  for (const request of readsOf(versions as Listed[])) {
+    const responses = await Promise.all([chronik(request), withoutTimes(request)]);
+    const [ours] = responses;
     outcome.history.push({ request, status: ours.status });
-    if (isDeepStrictEqual(comparable(ours), comparable(theirs))) continue;
-    const observation = observe(request, undefined, ours, theirs, records);
-    const difference = differences.find((candidate) => candidate.explains(observation));
-    if (!difference) {
-      if ((versions as Listed[]).some(({ id }) => id > 0 && id <= previousId)) outcome.isDisturbed = true;
-      else outcome.unlisted = observation;
+    const look = (sent: Request, theirs: Response): Observation => observe(sent, undefined, ours, theirs, records);
+    const { listed, mismatch, isUnlisted } = await judge(request, responses, differences, look, withoutTimes);
+    outcome.listed.push(...listed);
+    if (isUnlisted) {
+      outcome.unlisted = mismatch!;
       return;
     }
-    outcome.listed.push(difference.name);
   }
 }
 

@@ -198,7 +198,8 @@ export class Sequence {
     const imports = Array.from({ length: this.#random.between(1, 3) }, (_, index) =>
       this.#register(subject, {
         id: this.#random.percent(75) ? unused + index : this.#maybe(80, ...this.#seen.ids),
-        version: this.#maybe(70, 1, 2, 3, 4, 5, 7, 9, 12, -1),
+        // Confluent replaces a version that exists, which ends the sequence.
+        version: this.#maybe(10, 1, 2, 3) ?? this.#maybe(65, unused + 2 * index, unused + 2 * index, -1),
       }),
     );
     return [

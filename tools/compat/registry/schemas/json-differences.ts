@@ -2,8 +2,9 @@
 import { InvalidSchemaError, type SchemaSource } from "../../../../packages/schema-registry/src/formats/format.ts";
 import { parseJsonSchema } from "../../../../packages/schema-registry/src/formats/json-schema/index.ts";
 import type { Reference } from "../../../../packages/schema-registry/src/state/model.ts";
-import type { Difference } from "../differences.ts";
-import type { Observation } from "../observation.ts";
+import type { Difference } from "../explanation.ts";
+import { type Observation, verdictOf } from "../observation.ts";
+import { followsFromState } from "../submission.ts";
 import type { Response } from "./family.ts";
 import { type Evidence, searchCounterexample } from "./json-counterexample.ts";
 
@@ -58,7 +59,7 @@ const DIFFERENCES: readonly Difference[] = [
 
 export const listedDifferences: readonly Difference[] = DIFFERENCES.map(({ name, explains }) => ({
   name,
-  explains: (observation) => observation.chronik.status < 500 && explains(observation),
+  explains: (observation) => explains!(observation) && followsFromState(observation),
 }));
 
 function isJson({ body }: Observation): boolean {
@@ -74,11 +75,6 @@ function isInvalid({ body }: Response): boolean {
 function hasVerdicts(observation: Observation, isCompatible: boolean): boolean {
   const { route, chronik, confluent } = observation;
   if (!isJson(observation) || !/^POST (\/compatibility|\/subjects\/{}\/versions$)/.test(route)) return false;
-  const verdictOf = (response: Response): boolean | undefined => {
-    if (response.status === 409) return false;
-    if (response.status !== 200 || isInvalid(response)) return undefined;
-    return (response.body as { is_compatible?: boolean }).is_compatible ?? true;
-  };
   return verdictOf(chronik) === isCompatible && verdictOf(confluent) === !isCompatible;
 }
 

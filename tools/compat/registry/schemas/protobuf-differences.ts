@@ -1,23 +1,21 @@
 /** The differences from Confluent that the reference lists for Protobuf. */
-import { Buffer } from "node:buffer";
 import { isDeepStrictEqual } from "node:util";
-import { fromBinary } from "@bufbuild/protobuf";
-import { type DescriptorProto, FieldDescriptorProto_Type, FileDescriptorProtoSchema } from "@bufbuild/protobuf/wkt";
-import { InvalidSchemaError, type ParsedSchema } from "../../../../packages/schema-registry/src/formats/format.ts";
+import { unlessInvalid } from "../../../../packages/schema-registry/src/api/versions.ts";
 import { STRICTER } from "../../../../packages/schema-registry/src/formats/protobuf/compatibility.ts";
-import { hasSameLayout } from "../../../../packages/schema-registry/src/formats/protobuf/confluent-text.ts";
-import { parseProtobuf } from "../../../../packages/schema-registry/src/formats/protobuf/index.ts";
-import { comparable } from "../comparable.ts";
-import type { ListedDifference, Mismatch, Response } from "./family.ts";
-
-interface Body {
-  readonly schema?: string;
-  readonly schemaType?: string;
-  readonly version?: number;
-  readonly error_code?: number;
-  readonly message?: string;
-  readonly is_compatible?: boolean;
-}
+import { guidOf, readSchema } from "../../../../packages/schema-registry/src/state/model.ts";
+import { adopt, type Difference } from "../explanation.ts";
+import { allVersions, bodyOf, codeOf, isBothOk, isInvalid, type Observation, verdictOf } from "../observation.ts";
+import { describedVersion, foundVersion, parse } from "../stored.ts";
+import {
+  followsFromState,
+  isImport,
+  isNormalized,
+  parseRequested,
+  reasonsAt,
+  requestedSchema,
+  textToStore,
+} from "../submission.ts";
+import { declaresSame, isLinkedForm } from "./protobuf-descriptors.ts";
 
 /** Valid Protobuf that Confluent's parser rejects, or whose printed form it cannot parse again. */
 const UNPARSABLE = [
@@ -30,128 +28,120 @@ const UNPARSABLE = [
   /reserved [^;]*;$/,
 ];
 
-/** The lines of Chronik's text that Confluent changes or drops. */
-const CHANGED_LINES = [/^import weak /, /\bbytes .*default = "/, /default = .*[^ -~]/, /\d\.\d{4}/, /\boctal = /];
-
-export const listedDifferences: readonly ListedDifference[] = [
+/** What Confluent changes in a text. Each has the form that it needs in the request, and removes it from a text. */
+const CHANGES: readonly { cause: RegExp; needsNormalization?: true; erase(text: string): string }[] = [
+  { cause: /import weak /, erase: (text) => text.replace(/^import weak .*\n/gm, "").replace(/\n+/g, "\n") },
+  { cause: /(oneof|extend) \w+ \{\}/, erase: (text) => text.replace(/\n+/g, "\n") },
+  { cause: /= 0\d+;/, erase: (text) => text.replace(/ octal = \d+;/, "") },
+  { cause: /bytes .*default = "/, erase: (text) => text.replace(/(bytes .*default = )"(\w*)"/g, "$1$2") },
+  { cause: /default = .*\\[23u]/, erase: (text) => text.replace(/default = ".*[^ -~].*"/g, "") },
   {
-    name: "A Protobuf schema finds a version that is only spelled differently",
-    explains({ path, body, versions, chronik, confluent }) {
-      const [ours, theirs] = [bodyOf(chronik), bodyOf(confluent)];
-      if (body?.schemaType !== "PROTOBUF" || !path.startsWith("/subjects/") || ours.schema === undefined) return false;
-      const members = membersOf(body.schema);
-      const hasMembers = (text: string) => isDeepStrictEqual(membersOf(text), members);
-      const isExisting = versions.some(hasMembers) || !path.includes("/versions");
-      return isExisting && theirs.version !== ours.version && theirs.schema !== ours.schema && hasMembers(ours.schema);
+    cause: /\d\.\d{4}/,
+    needsNormalization: true,
+    erase: (text) => text.replace(/\d+\.\d{4,}/g, (number) => Number(number).toFixed(3)),
+  },
+  {
+    cause: /enum \w+ \{/,
+    needsNormalization: true,
+    erase: (text) =>
+      text.replace(/(?<=enum \w+ \{\n)( +\w+ = -?\d+;\n)+/g, (values) => values.split("\n").sort().join()),
+  },
+];
+
+export const listedDifferences: readonly Difference[] = [
+  {
+    name: "`format=serialized` returns a descriptor as protoc links it",
+    correct(seen) {
+      if (!isSerialized(seen) || !isBothOk(seen) || describedVersion(seen)?.schemaType !== "PROTOBUF") return false;
+      return isLinkedForm(bodyOf(seen.chronik).schema!, bodyOf(seen.confluent).schema ?? "") && adopt(seen, "schema");
     },
   },
   {
     name: "Protobuf text keeps its meaning",
-    explains: (mismatch) =>
-      differOnlyInText(mismatch, (ours, theirs) => {
-        const [left, right] = [ours, theirs].map((text) => text.split("\n").filter((line) => line.trim() !== ""));
-        const onlyOurs = left!.filter((line) => !right!.includes(line));
-        const onlyTheirs = right!.filter((line) => !left!.includes(line));
-        if (onlyOurs.length > 0) {
-          const isListed = onlyOurs.every((line) => CHANGED_LINES.some((pattern) => pattern.test(line)));
-          return isListed && onlyTheirs.length <= onlyOurs.length;
-        }
-        if (onlyTheirs.length > 0) return false;
-        const sent = String(mismatch.body?.schema);
-        if (isDeepStrictEqual(left, right)) return /(oneof|extend) \w+ \{\}/.test(sent);
-        const firstValues = ours.matchAll(/enum \w+ \{\s+\w+ = (\d+);\s+\w+ = (-?\d+);/g);
-        return [...firstValues].some(([, first, second]) => Number(second) < Number(first));
-      }),
+    correct(seen) {
+      if (!isProtobuf(seen) || !isBothOk(seen) || !describedVersion(seen) || isSerialized(seen)) return false;
+      const sent = requestedSchema(seen)!.schema;
+      const changes = CHANGES.filter((one) => one.cause.test(sent) && (!one.needsNormalization || isNormalized(seen)));
+      const [ours, theirs] = [seen.chronik, seen.confluent].map((response) => bodyOf(response).schema ?? "");
+      const erase = (text: string): string => changes.reduce((rest, change) => change.erase(rest), text);
+      if (ours === theirs || erase(ours!) !== erase(theirs!) || !followsFromState(seen)) return false;
+      const hasOwnGuid = guidOf(readSchema({ ...bodyOf(seen.confluent) })) === bodyOf(seen.confluent).guid;
+      return (hasOwnGuid || seen.query.has("format")) && adopt(seen, "schema", "guid");
+    },
+  },
+  {
+    // Because the normalized texts differ, only one registry finds a version.
+    name: "Protobuf text keeps its meaning",
+    explains(seen) {
+      const parsed = isProtobuf(seen) && isNormalized(seen) ? parseRequested(seen) : undefined;
+      if (!parsed || unlessInvalid(() => parsed.normalizeLossily?.()) === textToStore(seen)) return false;
+      const [ours, theirs] = [seen.chronik, seen.confluent].map((response) => bodyOf(response).version);
+      const isFound = [ours, theirs].some((version) => seen.state.version(seen.subject!, version!));
+      return isFound && ours !== theirs && followsFromState(seen);
+    },
   },
   {
     name: "An import keeps the text that a registry stored",
-    explains: (mismatch) =>
-      mismatch.body?.id !== undefined &&
-      differOnlyInText(mismatch, (ours, theirs) => ours === mismatch.body?.schema && hasSameLayout(ours, theirs)),
+    correct(seen) {
+      const [ours, theirs] = [seen.chronik, seen.confluent].map((response) => bodyOf(response).schema ?? "");
+      const isKept = isProtobuf(seen) && isImport(seen) && ours === seen.body?.schema;
+      return isKept && theirs === textToStore(seen) && adopt(seen, "schema", "guid");
+    },
   },
   {
-    name: "Valid Protobuf that Confluent cannot parse is accepted",
-    explains({ body, chronik, confluent }) {
-      const { schema, ...rest } = bodyOf(chronik);
-      if (schema === "" && isDeepStrictEqual(comparable({ ...chronik, body: rest }), comparable(confluent)))
-        return true;
-      if (body?.schemaType !== "PROTOBUF" || bodyOf(chronik).error_code === 42201) return false;
-      const { error_code, is_compatible } = bodyOf(confluent);
-      if (error_code === 42205) return chronik.status === 200 && parse(body.schema)?.text === "";
+    name: "A Protobuf schema finds a version that is only spelled differently",
+    explains(seen) {
+      const stored = isProtobuf(seen) ? foundVersion(seen) : undefined;
+      const text = textToStore(seen);
+      if (!stored || text === undefined || bodyOf(seen.confluent).version === stored.version) return false;
+      const isMissed = codeOf(seen.confluent) === 40403 || codeOf(seen.confluent) === 42205;
+      if (!isMissed && verdictOf(seen.confluent) === undefined) return false;
+      const [sent, found] = [parseRequested(seen), parse(seen.state, stored)].map((one) => one?.format("serialized"));
       return (
-        (error_code === 42201 || is_compatible === false) &&
-        JSON.stringify(confluent.body).includes("Syntax error") &&
-        UNPARSABLE.some((pattern) => pattern.test(String(body.schema)))
+        text !== stored.schema &&
+        isDeepStrictEqual(indexesOf(text), indexesOf(stored.schema)) &&
+        declaresSame(sent!, found ?? "") &&
+        followsFromState(seen)
       );
     },
   },
   {
-    name: "Protobuf changes that break a reader are incompatible",
-    explains({ body, versions, chronik, confluent }) {
-      const { is_compatible, message } = bodyOf(chronik);
-      if (body?.schemaType !== "PROTOBUF" || confluent.status !== 200) return false;
-      if (chronik.status === 409) return message!.split("; ").every((reason) => reason.includes(STRICTER));
-      if (is_compatible !== false) return false;
-      const sent = parse(body.schema)!;
-      return versions
-        .flatMap((text) => parse(text) ?? [])
-        .flatMap((stored) => [sent.incompatibilities(stored), stored.incompatibilities(sent)])
-        .some((reasons) => reasons.some((reason) => reason.endsWith(STRICTER)));
+    name: "Valid Protobuf that Confluent cannot parse is accepted",
+    explains(seen) {
+      if (!isProtobuf(seen)) return false;
+      const isEmpty = textToStore(seen) === "" && allVersions(seen.state).some(({ schema }) => schema === "");
+      const isUnparsable = UNPARSABLE.some((pattern) => pattern.test(requestedSchema(seen)!.schema));
+      const isRejected = isEmpty
+        ? codeOf(seen.confluent) === 42205
+        : isUnparsable && isInvalid(seen.confluent, /Syntax error/);
+      return isRejected && followsFromState(seen);
     },
   },
   {
-    name: "`format=serialized` has usable maps and groups",
-    explains: (mismatch) =>
-      mismatch.path.includes("format=serialized") &&
-      differOnlyInText(mismatch, (ours, theirs) => isDeepStrictEqual(withoutGenerated(ours), withoutGenerated(theirs))),
+    name: "Protobuf changes that break a reader are incompatible",
+    explains(seen) {
+      if (!isProtobuf(seen) || verdictOf(seen.chronik) !== false || verdictOf(seen.confluent) !== true) return false;
+      return reasonsAt(seen)?.every((reason) => reason.endsWith(STRICTER)) === true && followsFromState(seen);
+    },
   },
 ];
 
-function bodyOf({ body }: Response): Body {
-  return typeof body === "object" && body !== null ? body : { schema: String(body) };
+function isProtobuf(seen: Observation): boolean {
+  return requestedSchema(seen)?.schemaType === "PROTOBUF";
 }
 
-/** Parses a schema without its references, so the names of their types remain as written. */
-function parse(text: unknown): ParsedSchema | undefined {
-  try {
-    return parseProtobuf({ text: String(text), references: [], isStored: true });
-  } catch (error) {
-    if (error instanceof InvalidSchemaError) return undefined;
-    throw error;
-  }
+function isSerialized({ query }: Observation): boolean {
+  return query.get("format") === "serialized";
 }
 
-/** Returns the names and numbers of the fields and enum values, other than extensions and those of map entries. */
-function membersOf(schema: unknown): string[] {
-  const text = parse(schema)?.format("ignore_extensions") ?? "";
-  return (text.match(/(?<!\S)(?!key |value )[\w.-]+ = -?\d+(?=[; ])/g) ?? []).sort();
-}
-
-function differOnlyInText(
-  { chronik, confluent }: Mismatch,
-  explains: (ours: string, theirs: string) => boolean,
-): boolean {
-  const [ours, theirs] = [bodyOf(chronik), bodyOf(confluent)];
-  if (ours.schema === undefined || theirs.schema === undefined || ours.schema === theirs.schema) return false;
-  const isProtobuf = (ours.schemaType ?? "PROTOBUF") === "PROTOBUF" && !/^\s*[{["]/.test(ours.schema);
-  return isProtobuf && ours.version === theirs.version && explains(ours.schema, theirs.schema);
-}
-
-/** Returns a descriptor without its groups, and without the names of its map entries and the types of their fields. */
-function withoutGenerated(base64: string): unknown {
-  const reduce = (message: DescriptorProto): unknown => {
-    const entries = new Set(message.nestedType.filter(({ options }) => options?.mapEntry).map(({ name }) => name));
-    const isGroup = ({ type }: { type: FieldDescriptorProto_Type }) => type === FieldDescriptorProto_Type.GROUP;
-    const groups = new Set(message.field.filter(isGroup).map(({ typeName }) => typeName));
-    return {
-      ...message,
-      name: message.options?.mapEntry ? "" : message.name,
-      field: message.field
-        .filter((field) => !isGroup(field))
-        .map((field) => (entries.has(field.typeName) ? { ...field, type: 0, typeName: "" } : field)),
-      nestedType: message.nestedType.filter(({ name }) => !groups.has(name)).map(reduce),
-    };
-  };
-  const file = fromBinary(FileDescriptorProtoSchema, Buffer.from(base64, "base64"));
-  return { ...file, messageType: file.messageType.map(reduce) };
+/** Returns the name and the indexes of each message in a stored text, other than map entries. */
+function indexesOf(text: string): string[] {
+  let indexes: number[] = [];
+  return [...text.matchAll(/^( *)message (\S+) \{(\s+option map_entry = true;)?/gm)].flatMap(
+    ([, indent, name, entry]) => {
+      const depth = indent!.length / 2;
+      indexes = [...indexes.slice(0, depth), (indexes[depth] ?? -1) + 1];
+      return entry ? [] : `${name} ${indexes}`;
+    },
+  );
 }

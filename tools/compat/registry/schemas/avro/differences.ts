@@ -1,119 +1,185 @@
 /** The differences from Confluent in Avro schemas that the reference lists. */
+
+import { unlessInvalid } from "../../../../../packages/schema-registry/src/api/versions.ts";
 import { parseTypes } from "../../../../../packages/schema-registry/src/formats/avro/parse.ts";
-import { type AvroType, isNamed } from "../../../../../packages/schema-registry/src/formats/avro/types.ts";
+import { type AvroType, type Field, isNamed } from "../../../../../packages/schema-registry/src/formats/avro/types.ts";
 import { integerOf, NON_FINITE } from "../../../../../packages/schema-registry/src/formats/avro/values.ts";
-import { InvalidSchemaError } from "../../../../../packages/schema-registry/src/formats/format.ts";
 import {
   isArray,
   isObject,
   type Json,
   JsonNumber,
 } from "../../../../../packages/schema-registry/src/formats/json-text.ts";
-import type { Reference } from "../../../../../packages/schema-registry/src/state/model.ts";
+import { guidOf, readSchema, type Schema } from "../../../../../packages/schema-registry/src/state/model.ts";
 import { resolveReferences } from "../../../../../packages/schema-registry/src/state/references.ts";
-import type { Difference } from "../../differences.ts";
-import type { Observation } from "../../observation.ts";
-import type { Response } from "../family.ts";
+import { adopt, type Difference } from "../../explanation.ts";
+import { bodyOf, codeOf, isInvalid, LOOK_UP, type Observation, verdictOf } from "../../observation.ts";
+import { foundVersion, parse } from "../../stored.ts";
+import {
+  comparedVersions,
+  followsFromState,
+  hasRequested,
+  isImport,
+  isNormalized,
+  reasonsAt,
+  requestedSchema,
+  textToStore,
+} from "../../submission.ts";
 
-const INVALID_IF_NEW =
-  /Illegal (initial )?character|Empty name|dangling content|For input string|empty String|Undefined schema/;
+const INVALID_NAME = /Illegal (initial )?character|Empty name/;
+const INVALID_VALUE = /Invalid default|dangling content|For input string|empty String/;
 
 export const listedDifferences: readonly Difference[] = [
   {
-    name: "Normalizing an Avro schema keeps its meaning",
-    explains(observation) {
-      const { path, state, subject } = observation;
-      if (!/normalize=true/i.test(path) && state.effectiveConfig(subject).normalize !== true) return false;
-      const root = requestedType(observation);
-      if (root === undefined) return false;
-      // Confluent changes the defaults in the copy of a referenced type, which then conflicts with the original.
-      return confluentCannotNormalize(root) || onlyConfluentRejects(observation, /Can't redefine/);
-    },
-  },
-  {
-    name: "An Avro schema finds its own stored text",
-    explains(observation) {
-      const { chronik, confluent, versions } = observation;
-      const [ours, theirs] = [chronik, confluent].map(({ body }) => body as { id?: number; schema?: string });
-      const root = requestedType(observation);
-      if (root === undefined || !versions.includes(ours!.schema!) || ours!.id === theirs!.id) return false;
-      const named = [...typesIn(root).keys()].filter(isNamed);
+    name: "Numbers in Avro schemas have the fewest digits",
+    correct(seen) {
+      const root = requestedType(seen);
+      const theirs = bodyOf(seen.confluent);
+      if (!root || !isNormalized(seen) || ![...typesIn(root).keys()].some(({ kind }) => kind === "float")) return false;
+      const shortened = theirs.schema?.replace(/(?<="default":-?)\d\.\d{1,8}E\d+/g, shortestFloat);
+      const guid = shortened && guidOf({ ...readSchema({ ...theirs }), schema: shortened });
+      const ours = bodyOf(seen.chronik);
       return (
-        new Set(named.map(({ fullName }) => fullName)).size < named.length ||
-        named.some(({ namespace, aliases }) => namespace !== "" && aliases.some((alias) => alias.namespace === ""))
+        shortened !== theirs.schema && shortened === ours.schema && guid === ours.guid && adopt(seen, "schema", "guid")
       );
     },
   },
   {
-    name: "Numbers in Avro schemas have the fewest digits",
-    explains: ({ chronik, confluent }) => {
-      const rounded = ({ body }: Response): string | undefined =>
-        (body as { schema?: string }).schema?.replace(/\d\.\d+E\d+/g, (text) => String(Math.fround(Number(text))));
-      const [ours, theirs] = [chronik, confluent].map(({ body }) => (body as { schema?: string }).schema);
-      return ours !== theirs && rounded(chronik) === rounded(confluent);
+    name: "Normalizing an Avro schema keeps its meaning",
+    explains(seen) {
+      const root = requestedType(seen);
+      if (root === undefined || !isNormalized(seen)) return false;
+      const requested = requestedSchema(seen)!;
+      // Confluent changes the defaults in the copy of a referenced type, which then conflicts with the original.
+      const isConflict = requested.references.length > 0 && isRejected(seen, /Can't redefine/);
+      if (!isConflict && !confluentCannotNormalize(root)) return false;
+      const normalized = typeOf(seen, { ...requested, schema: textToStore(seen) ?? "" });
+      return !!normalized && outlineOf(normalized) === outlineOf(root) && followsFromState(seen);
+    },
+  },
+  {
+    name: "An Avro schema finds its own stored text",
+    explains(seen) {
+      const [root, stored] = [requestedType(seen), foundVersion(seen)];
+      if (root === undefined || stored === undefined || stored.schema !== textToStore(seen)) return false;
+      const named = [...typesIn(root).keys()].filter(isNamed);
+      const isLossy =
+        new Set(named.map(({ fullName }) => fullName)).size < named.length ||
+        named.some(({ namespace, aliases }) => namespace !== "" && aliases.some((alias) => alias.namespace === ""));
+      return isLossy && bodyOf(seen.confluent).version !== stored.version && followsFromState(seen);
+    },
+  },
+  {
+    name: "Confluent's rules for new Avro schemas apply only with `validateNewSchemas=true`",
+    explains: (seen) =>
+      seen.state.effectiveConfig(seen.subject).validateNewSchemas !== true &&
+      (isRejected(seen, INVALID_NAME) || isRejected(seen, INVALID_VALUE)) &&
+      isValid(seen, undefined) &&
+      !isValid(seen, true) &&
+      followsFromState(seen),
+  },
+  {
+    name: "A check accepts a schema that its subject already has",
+    explains(seen) {
+      const { route, state, subject } = seen;
+      const requested = requestedSchema(seen);
+      if (!requested || !route.startsWith("POST /compatibility/") || !isInvalid(seen.confluent)) return false;
+      const live = state.versions(subject!, false);
+      return live.some((one) => hasRequested(seen, { ...one, metadata: requested.metadata })) && followsFromState(seen);
     },
   },
   {
     name: "Stored Avro schemas are not validated",
-    explains(observation) {
-      const { body, chronik, state, subject } = observation;
-      if (!onlyConfluentRejects(observation, INVALID_IF_NEW)) return false;
-      // Outside of an import, such a schema may only be found, or be referenced.
-      const { id } = chronik.body as { id?: number };
-      const isNew =
-        chronik.status === 200 &&
-        (id === undefined || !observation.snapshots.at(-1)?.some((version) => version.id === id));
-      const hasReferences = Array.isArray(body?.references) && body.references.length > 0;
-      return !isNew || hasReferences || state.effectiveMode(subject) === "IMPORT";
+    explains(seen) {
+      const { route, state, subject } = seen;
+      if (![INVALID_NAME, INVALID_VALUE, /Undefined schema/].some((reason) => isRejected(seen, reason))) return false;
+      const isLenient =
+        route === LOOK_UP || isImport(seen) || state.effectiveConfig(subject).validateNewSchemas === false;
+      const stored = state
+        .allReferences(requestedSchema(seen)!)!
+        .map((one) => state.version(one.subject, one.version)!);
+      const hasInvalidPart = isValid(seen, true) && stored.some((one) => !parse(state, one, { validate: true }));
+      const isExempt = (isLenient || !!foundVersion(seen) || codeOf(seen.chronik) === 42205) && !isValid(seen, true);
+      return (isExempt || hasInvalidPart) && followsFromState(seen);
+    },
+  },
+  {
+    name: "Avro references with the same name all count",
+    explains(seen) {
+      if (!isRejected(seen, /Undefined schema/)) return false;
+      const references = seen.state.allReferences(requestedSchema(seen)!)!;
+      const isRepeated = references.some((a) => references.some((b) => a.name === b.name && a.subject !== b.subject));
+      return isRepeated && followsFromState(seen);
     },
   },
   {
     name: "An Avro type can be used before its definition is complete",
-    explains: (observation) => onlyConfluentRejects(observation, /UnresolvedSchema|fields not set yet|Can't redefine/),
+    explains: (seen) =>
+      isRejected(seen, /UnresolvedSchema|fields not set yet|Can't redefine/) &&
+      usesIncompleteType(seen) &&
+      followsFromState(seen),
   },
   {
     name: "An invalid Avro default does not make a field optional",
-    explains: (observation) => {
-      const { chronik, confluent, state, subject } = observation;
-      const isCompatible = (response: Response): boolean =>
-        response.status === 200 && (response.body as { is_compatible?: boolean }).is_compatible !== false;
-      if (!isCompatible(confluent) || isCompatible(chronik) || ![200, 409].includes(chronik.status)) return false;
-      const stored = state.versions(subject ?? "", true).map((version) => typeOf(state, version));
-      return [requestedType(observation), ...stored].some((root) => root !== undefined && hasInvalidDefault(root));
+    explains(seen) {
+      if (!requestedType(seen) || verdictOf(seen.confluent) !== true || verdictOf(seen.chronik) !== false) return false;
+      const roots = [requestedSchema(seen)!, ...comparedVersions(seen)].flatMap((one) => typeOf(seen, one) ?? []);
+      const invalid = roots.flatMap(fieldsIn).filter((field) => field.default !== undefined && !field.hasValidDefault);
+      const isAboutInvalid = (reason: string): boolean =>
+        reason.startsWith("READER_FIELD_MISSING_DEFAULT_VALUE") &&
+        invalid.some(({ name }) => reason.includes(`.${name}`));
+      const reasons = reasonsAt(seen) ?? [];
+      return reasons.length > 0 && reasons.every(isAboutInvalid) && followsFromState(seen);
     },
   },
 ];
 
-function onlyConfluentRejects(observation: Observation, reason: RegExp): boolean {
-  return reason.test(JSON.stringify(observation.confluent.body)) && requestedType(observation) !== undefined;
+/** Whether Confluent rejects the Avro schema of the request for this reason, although it can be parsed. */
+function isRejected(seen: Observation, reason: RegExp): boolean {
+  const isFailure = seen.confluent.status === 500 && reason.test(JSON.stringify(seen.confluent.body));
+  return (isFailure || isInvalid(seen.confluent, reason)) && requestedType(seen) !== undefined;
 }
 
-function requestedType({ body, state }: Observation): AvroType | undefined {
-  if (typeof body?.schema !== "string" || (body.schemaType ?? "AVRO") !== "AVRO") return undefined;
-  const references = (Array.isArray(body.references) ? (body.references as Reference[]) : []).map((reference) => {
-    const latest = state.versions(reference.subject, false).at(-1);
-    return reference.version === -1 && latest ? { ...reference, version: latest.version } : reference;
+function isValid(seen: Observation, validate: true | undefined): boolean {
+  return parse(seen.state, requestedSchema(seen)!, { validate }) !== undefined;
+}
+
+function requestedType(seen: Observation): AvroType | undefined {
+  const requested = requestedSchema(seen);
+  return requested && typeOf(seen, requested);
+}
+
+function typeOf({ state }: Observation, schema: Schema): AvroType | undefined {
+  if (schema.schemaType !== "AVRO") return undefined;
+  return unlessInvalid(() => parseTypes(resolveReferences(state, schema, "", { isStored: true }).source).root);
+}
+
+/** Whether a record contains itself, or a name occurs in the text before its definition. */
+function usesIncompleteType(seen: Observation): boolean {
+  const { schema } = requestedSchema(seen)!;
+  return [...typesIn(requestedType(seen)!).keys()].filter(isNamed).some((type) => {
+    const fields = type.kind === "record" ? [...type.fields.values()] : [];
+    const use = schema.search(new RegExp(`"([^"]*\\.)?${type.name.replace(/\W/g, ".")}"`));
+    return fields.some((field) => typesIn(field.type).has(type)) || !/"name"\s*:\s*$/.test(schema.slice(0, use));
   });
-  return typeOf(state, { schema: body.schema, references });
 }
 
-function typeOf(
-  state: Observation["state"],
-  { schema, references }: { schema: string; references: readonly Reference[] },
-): AvroType | undefined {
-  try {
-    return parseTypes(
-      resolveReferences(
-        state,
-        { schemaType: "AVRO", schema, references, metadata: undefined, ruleSet: undefined },
-        "",
-        true,
-      ).source,
-    ).root;
-  } catch (error) {
-    if (error instanceof InvalidSchemaError) return undefined;
-    throw error;
-  }
+/** Returns the shortest text of a `float` in Java's scientific notation. */
+function shortestFloat(text: string): string {
+  const value = Math.fround(Number(text));
+  const candidates = Array.from({ length: 8 }, (_, index) => value.toExponential(index + 1));
+  return candidates.find((one) => Math.fround(Number(one)) === value)?.replace("e+", "E") ?? text;
+}
+
+/** Returns the full names of the types, and which fields have a default. */
+function outlineOf(root: AvroType): string {
+  const names = [...typesIn(root).keys()].filter(isNamed).map(({ fullName }) => fullName);
+  const fields = fieldsIn(root).map((field) => `${field.name} ${field.default !== undefined}`);
+  return JSON.stringify([...new Set([...names, ...fields])].sort());
+}
+
+function fieldsIn(root: AvroType): Field[] {
+  return [...typesIn(root).keys()].flatMap((type) => (type.kind === "record" ? [...type.fields.values()] : []));
 }
 
 /** Returns every type in a schema, each with the namespace in which it first occurs. */
@@ -126,13 +192,8 @@ function typesIn(type: AvroType, enclosing = "", found = new Map<AvroType, strin
   return found;
 }
 
-function hasInvalidDefault(root: AvroType): boolean {
-  const fields = [...typesIn(root).keys()].flatMap((type) => (type.kind === "record" ? [...type.fields.values()] : []));
-  return fields.some((field) => field.default !== undefined && !field.hasValidDefault);
-}
-
 /** Whether Confluent's normalization fails, moves a type into a namespace, or drops or changes a default. */
-export function confluentCannotNormalize(root: AvroType): boolean {
+function confluentCannotNormalize(root: AvroType): boolean {
   return [...typesIn(root)].some(([type, enclosing]) => {
     if (type.kind === "union") return type.branches.length === 0;
     if (isNamed(type) && type.namespace === "" && enclosing !== "") return true;

@@ -1,0 +1,69 @@
+/** The requests to which Confluent responds with 500. Any other 500 is an unlisted difference. */
+import { adopt, type Difference } from "./explanation.ts";
+import { allVersions, bodyOf, codeOf, isInvalid, type Observation, REGISTER } from "./observation.ts";
+import { describedVersion, isNamed } from "./stored.ts";
+import {
+  comparedVersions,
+  followsFromState,
+  isImport,
+  parseRequested,
+  requestedSchema,
+  textToStore,
+} from "./submission.ts";
+
+const name = "No request fails with an internal error";
+
+export const INTERNAL_ERRORS: readonly Difference[] = [
+  {
+    name,
+    rephrase(seen) {
+      const { method, route, path, body, query, chronik, confluent } = seen;
+      if (confluent.status !== 500) return false;
+      if (Number(query.get("offset")) < 0) return { method, path: path.replace(/offset=-\d+/, "offset=0") };
+      if (route === "GET /schemas/ids/{}/schema" && chronik.status === 404) {
+        return { method, path: path.replace(/\/schema\b/, "") };
+      }
+      return isDescriptor(seen) && { method, path: path.replace("format=serialized", "format="), body };
+    },
+  },
+  {
+    // Confluent cannot build the descriptor, and has returned the text for the rephrased request.
+    name,
+    correct: (seen) =>
+      isDescriptor(seen) && bodyOf(seen.confluent).schema === describedVersion(seen)!.schema && adopt(seen, "schema"),
+  },
+  {
+    name,
+    explains(seen) {
+      const { route, state, snapshots, chronik, confluent } = seen;
+      if (route !== "GET /schemas/guids/{}" || confluent.status !== 500 || codeOf(chronik) !== 40403) return false;
+      return (
+        snapshots.flat().some((one) => isNamed(seen, one)) && !allVersions(state).some((one) => isNamed(seen, one))
+      );
+    },
+  },
+  {
+    name,
+    explains(seen) {
+      const requested = requestedSchema(seen);
+      if (seen.confluent.status !== 500 || !requested || comparedVersions(seen).length === 0) return false;
+      const texts = [textToStore(seen) ?? requested.schema, ...comparedVersions(seen).map(({ schema }) => schema)];
+      const failsOn = (text: string): boolean =>
+        requested.schemaType === "JSON" ? /"\$ref":"#|"multipleOf":0\./.test(text) : text === "";
+      return texts.some(failsOn) && followsFromState(seen);
+    },
+  },
+  {
+    name,
+    explains(seen) {
+      const { route, state, subject, chronik, confluent } = seen;
+      const isImportMode = route === REGISTER && state.effectiveMode(subject) === "IMPORT";
+      if (confluent.status !== 500 || !isImportMode || requestedSchema(seen)?.schemaType !== "PROTOBUF") return false;
+      return !parseRequested(seen) && (isImport(seen) ? followsFromState(seen) : isInvalid(chronik));
+    },
+  },
+];
+
+function isDescriptor(seen: Observation): boolean {
+  return seen.query.get("format") === "serialized" && describedVersion(seen)?.schemaType === "PROTOBUF";
+}
