@@ -136,3 +136,32 @@ describe("bit rot in a header", () => {
     expect(fixture.log().fault).toMatchObject({ code: "partitionQuarantined", file, position: 81 });
   });
 });
+
+test("no flipped bit in the time index changes the result of a search", () => {
+  const timestamps = [0, 1, 2, 30, 30, 35, 30, 30, 40, 40, 45, 40];
+  const firstAt = (wanted: number) => timestamps.findIndex((timestamp) => timestamp >= wanted);
+  const stored = (indexIntervalBytes: number) => {
+    const fixture = new WalFixture({ options: { log: { indexIntervalBytes, segmentBytesMax: 10_000 } } });
+    const log = fixture.create();
+    for (const maxTimestamp of timestamps) fixture.append(log, { maxTimestamp });
+    fixture.settle();
+    fixture.close();
+    return fixture;
+  };
+  for (const interval of [1, 200]) {
+    // The last bytes of the timestamp and of the offset of each entry.
+    for (const position of [0, 1, 2, 3].flatMap((entry) => [12 * entry + 7, 12 * entry + 11])) {
+      for (const mask of [1, 2, 4, 8]) {
+        const fixture = stored(interval);
+        const file = fixture.file(segmentFile(0)).replace(/log$/, "timeindex");
+        if (position >= fixture.disk.open(file, "read").size()) continue;
+        fixture.disk.rot(file, position, mask);
+        fixture.open();
+        for (const wanted of [33, 42, 31, 36, 3]) {
+          const found = fixture.log().offsetForTimestamp(wanted)?.baseOffset;
+          expect(found, `byte ${position}, mask ${mask}, time ${wanted}`).toBe(firstAt(wanted));
+        }
+      }
+    }
+  }
+});

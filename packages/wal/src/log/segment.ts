@@ -264,17 +264,18 @@ export class Segment {
     if (this.#max.timestamp < timestamp || fromOffset >= this.#endOffset) return undefined;
     const entry = this.#despiteDeleted(() => this.#timeBefore(timestamp));
     const before = entry ?? { timestamp: -1, lastOffset: this.baseOffset - 1 };
-    const start = Math.max(fromOffset, Math.min(before.lastOffset + 1, this.#endOffset - 1));
+    const start = Math.max(fromOffset, Math.min(this.#provenEnd(before), this.#endOffset - 1));
     let { position, frame } = this.locate(start);
     // The relevant index entry may belong to a batch before `fromOffset`.
     const isIndexed = start <= before.lastOffset + 1;
-    const walkEnd = isIndexed ? Number.POSITIVE_INFINITY : position + walkBytesMax;
+    const walkEnd = position + walkBytesMax;
     /** Position of the first batch that should have an entry after `before`. */
     let later: number | null = null;
     let passed = position;
     for (;;) {
       this.requireIntact(position, frame);
-      if (frame.maxTimestamp >= timestamp || position >= walkEnd) break;
+      const isAided = isIndexed && frame.lastOffset >= before.lastOffset;
+      if (frame.maxTimestamp >= timestamp || (!isAided && position >= walkEnd)) break;
       if (isIndexed && frame.maxTimestamp > before.timestamp) later ??= position;
       passed = position;
       position += frame.sizeBytes;
@@ -541,6 +542,17 @@ export class Segment {
     if (entry === null || this.corrupt.containing(entry.lastOffset) || this.#batchOf(entry)) return entry;
     this.#rebuildIndexes();
     return this.#indexes.times.before(timestamp);
+  }
+
+  /**
+   * Returns the offset up to which the entry proves that no timestamp is larger. Its own offset does not, because a
+   * corrupt one can select a later batch with the same timestamp. The previous entry then has a lower one.
+   */
+  #provenEnd({ timestamp, lastOffset }: TimeEntry): number {
+    const previous = this.#indexes.times.before(timestamp)?.lastOffset ?? -1;
+    const corrupt = this.corrupt.containing(lastOffset) ?? this.corrupt.before(lastOffset);
+    const end = Math.max(this.baseOffset, previous + 1, corrupt?.endOffset ?? 0);
+    return Math.min(end, lastOffset + 1);
   }
 
   /** Returns the batch that a time index entry refers to, or null if they do not match. */
