@@ -31,6 +31,16 @@ export const ID_DIFFERENCES: readonly Difference[] = [
     },
   },
   {
+    name: "A permanently deleted schema has no ids",
+    explains(seen) {
+      const { route, state, snapshots, confluent } = seen;
+      if (route !== REGISTER && route !== LOOK_UP) return false;
+      const { id, guid } = bodyOf(confluent);
+      const isReused = state.entriesWithId(id!).some((entry) => entry.guid !== guid);
+      return isReused && snapshots.flat().some((one) => one.id === id && one.guid === guid) && followsFromState(seen);
+    },
+  },
+  {
     name: "Every version of an id counts",
     explains(seen) {
       const { method, route, state, subject, chronik, confluent } = seen;
@@ -55,7 +65,8 @@ export const ID_DIFFERENCES: readonly Difference[] = [
       if (route.endsWith("/referencedby"))
         return isListRight(seen, (one) => isUnindexed(one) || lostSibling(seen, one));
       if (Array.isArray(chronik.body)) return isListRight(seen, isUnindexed);
-      const isLost = codeOf(confluent) === 40403 || bodyOf(confluent).schema === bodyOf(chronik).schema;
+      const failure = route === "GET /schemas/guids/{}" ? [40403, 500] : [40403];
+      const isLost = failure.includes(codeOf(confluent)!) || bodyOf(confluent).schema === bodyOf(chronik).schema;
       return isLost && holders(seen).some(isUnindexed) && describesRightHolder(seen);
     },
   },
