@@ -24,10 +24,13 @@ export const ID_DIFFERENCES: readonly Difference[] = [
   {
     name: "A permanently deleted schema has no ids",
     correct(seen) {
-      if (seen.route !== "GET /schemas/guids/{}/ids" || !isBothOk(seen) || holders(seen).length > 0) return false;
-      const former = seen.snapshots.flat().filter((one) => isNamed(seen, one));
+      if (seen.route !== "GET /schemas/guids/{}/ids" || !isBothOk(seen)) return false;
+      const current = new Set(holders(seen).map(({ id }) => id));
+      const former = seen.snapshots.flat().filter((one) => isNamed(seen, one) && !current.has(one.id));
+      // Confluent keeps one id per GUID, so a deleted one hides those that remain.
       const ids = seen.confluent.body as { id: number }[];
-      return { status: 200, body: ids.filter(({ id }) => !former.some((one) => one.id === id)) };
+      const isStale = ids.length === 1 && former.some(({ id }) => id === ids[0]!.id);
+      return isStale && isDeepStrictEqual(sortById(seen.chronik.body), itemsOf(seen, holders(seen))) && seen.chronik;
     },
   },
   {

@@ -62,6 +62,14 @@ export const INTERNAL_ERRORS: readonly Difference[] = [
       return !parseRequested(seen) && (isImport(seen) ? followsFromState(seen) : isInvalid(chronik));
     },
   },
+  {
+    name,
+    explains: ({ route, body, chronik, confluent }) =>
+      route.startsWith("PUT /mode") &&
+      body?.mode === undefined &&
+      codeOf(chronik) === 42204 &&
+      confluent.status === 500,
+  },
 ];
 
 function isDescriptor(seen: Observation): boolean {

@@ -10,7 +10,8 @@ import { bodyOf, type Observation, REGISTER } from "./observation.ts";
  */
 export async function undo(seen: Observation, confluent: Endpoint): Promise<boolean> {
   const { route, state, subject } = seen;
-  if (seen.confluent.status !== 200) return route === REGISTER || !route.includes("/mode");
+  // A switch to IMPORT can fail after it has deleted some versions.
+  if (seen.confluent.status !== 200) return !route.includes("/mode");
   if (route.endsWith("/config") || route.endsWith("/config/{}")) return restoreSetting("config", seen, confluent);
   if (route !== REGISTER) return false;
   const { id, guid, version } = bodyOf(seen.confluent);
