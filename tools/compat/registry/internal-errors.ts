@@ -1,7 +1,7 @@
 /** The requests to which Confluent responds with 500. Any other 500 is an unlisted difference. */
 import { adopt, type Difference } from "./explanation.ts";
 import { allVersions, bodyOf, codeOf, isInvalid, type Observation, REGISTER } from "./observation.ts";
-import { describedVersion, isNamed } from "./stored.ts";
+import { describedVersion, isNamed, parse } from "./stored.ts";
 import {
   comparedVersions,
   followsFromState,
@@ -49,8 +49,9 @@ export const INTERNAL_ERRORS: readonly Difference[] = [
       if (seen.confluent.status !== 500 || !requested || comparedVersions(seen).length === 0) return false;
       const texts = [textToStore(seen) ?? requested.schema, ...comparedVersions(seen).map(({ schema }) => schema)];
       const failsOn = (text: string): boolean =>
-        requested.schemaType === "JSON" ? /"\$ref":"#|"multipleOf":0\./.test(text) : text === "";
-      return texts.some(failsOn) && followsFromState(seen);
+        requested.schemaType === "JSON" ? /"\$ref":"#|"multipleOf":0\.|"const":null/.test(text) : text === "";
+      const hasInvalid = comparedVersions(seen).some((stored) => !parse(seen.state, stored, { validate: true }));
+      return (hasInvalid || texts.some(failsOn)) && followsFromState(seen);
     },
   },
   {
@@ -68,6 +69,14 @@ export const INTERNAL_ERRORS: readonly Difference[] = [
       route.startsWith("PUT /mode") &&
       body?.mode === undefined &&
       codeOf(chronik) === 42204 &&
+      confluent.status === 500,
+  },
+  {
+    name,
+    explains: ({ body, chronik, confluent }) =>
+      Array.isArray(body?.references) &&
+      body.references.includes(null) &&
+      isInvalid(chronik, /a reference must have/) &&
       confluent.status === 500,
   },
 ];

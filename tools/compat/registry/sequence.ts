@@ -169,7 +169,9 @@ export class Sequence {
       normalize: this.#uses.normalize ? this.#maybe(25, true, true, false, null) : undefined,
     };
     if (this.#options.isSchemasOnly) return { method: "PUT", path, body };
-    body.alias = this.#maybe(12, ...this.subjects.slice(0, 3), "", null);
+    const alias = this.#maybe(12, ...this.subjects.slice(0, 3), "", null);
+    // Confluent can reach a subject with a slash only by its own name, so that name must not be an alias too.
+    body.alias = path.includes("%2F") ? undefined : alias;
     const rare = ["validateFields", "validateNewSchemas", "validateRules"];
     for (const name of rare) body[name] = this.#maybe(4, true, false, null);
     body.aliasForDeks = this.#maybe(2, "keys");
