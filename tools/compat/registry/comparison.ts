@@ -73,9 +73,12 @@ export class Comparison {
       outcome.hasForeignId = ids.confluentIds.some((id) => id > 0 && id <= this.#highestId);
     } finally {
       await this.#resetSettings(outcome);
-      if (run.replaced) await reinstate(run.replaced, run.toConfluent);
       this.#highestId = ids.highest;
       await this.#deleteSubjects(prefix);
+      if (run.replaced) {
+        await reinstate(run.replaced, run.toConfluent);
+        await this.#deleteSubjects(prefix);
+      }
     }
     return outcome;
   }

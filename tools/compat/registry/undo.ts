@@ -49,14 +49,16 @@ async function restoreSetting(
 }
 
 /**
- * Gives a version that an import has replaced a place in its subject again. Confluent would otherwise keep its id for
- * its schema even after the subject is deleted, and use it in later sequences.
+ * Imports a version that another import replaced, once its subject has been deleted. Confluent keeps the id for that
+ * schema, and would use it in later sequences, until the subject is deleted with the version in it.
  */
 export async function reinstate(replaced: Version, confluent: Endpoint): Promise<void> {
-  const { subject, id, schemaType, schema, references, metadata } = replaced;
+  const { subject, id, version, schemaType, schema, references, metadata } = replaced;
+  // A reference names a subject of this sequence, so no later one has the same schema.
+  if (references.length > 0) return;
   const name = encodeURIComponent(subject);
   await confluent({ method: "PUT", path: `/mode/${name}?force=true`, body: { mode: "IMPORT" } });
-  const body = { id, schemaType, schema, references, metadata };
+  const body = { id, version, schemaType, schema, metadata };
   await confluent({ method: "POST", path: `/subjects/${name}/versions`, body });
   await confluent({ method: "DELETE", path: `/mode/${name}` });
 }
