@@ -49,7 +49,9 @@ export const INTERNAL_ERRORS: readonly Difference[] = [
       if (seen.confluent.status !== 500 || !requested || comparedVersions(seen).length === 0) return false;
       const texts = [textToStore(seen) ?? requested.schema, ...comparedVersions(seen).map(({ schema }) => schema)];
       const failsOn = (text: string): boolean =>
-        requested.schemaType === "JSON" ? /"\$ref":"#|"multipleOf":0\.|"const":null/.test(text) : text === "";
+        requested.schemaType === "JSON"
+          ? /"\$ref":"#|"multipleOf":0\.|"const":null|"enum":\[[^\]]*(null|\[)/.test(text)
+          : text === "";
       const hasInvalid = comparedVersions(seen).some((stored) => !parse(seen.state, stored, { validate: true }));
       return (hasInvalid || texts.some(failsOn)) && followsFromState(seen);
     },

@@ -81,6 +81,15 @@ export const listedDifferences: readonly Difference[] = [
     },
   },
   {
+    // The response has no text to compare, so this applies only to what Confluent always misreads.
+    name: "Protobuf text keeps its meaning",
+    correct(seen) {
+      if (!isProtobuf(seen) || !isSerialized(seen) || !seen.isChanged || !followsFromState(seen)) return false;
+      const isMisread = CHANGES.some((one) => !one.needsNormalization && one.cause.test(requestedSchema(seen)!.schema));
+      return isMisread && bodyOf(seen.chronik).guid !== bodyOf(seen.confluent).guid && adopt(seen, "schema", "guid");
+    },
+  },
+  {
     name: "An import keeps the text that a registry stored",
     correct(seen) {
       const [ours, theirs] = [seen.chronik, seen.confluent].map((response) => bodyOf(response).schema ?? "");
