@@ -79,3 +79,12 @@ it("never prefers the batches inside a later corrupt batch", () => {
   bytes.fill(0, before.length, before.length + HEADER_BYTES);
   expect(afterFirstBatch(bytes, 10)).toEqual({ offset: 7, position: before.length + outer.bytes.length });
 });
+
+it("does not follow a corrupt length that ends exactly at a batch inside a record", () => {
+  const nested = concatenated(batches(1, 2));
+  const outer = archive(1, [nested, new Uint8Array(256 - nested.length - 6)]);
+  const bytes = concatenated([outer, ...batches(1, 5)]);
+  bytes[LENGTH_AT + 2]! ^= 1;
+  expect(framing.frame(bytes, 0)!.sizeBytes).toBe(HEADER_BYTES);
+  expect(afterFirstBatch(bytes, 6)).toEqual({ offset: 1, position: outer.bytes.length });
+});

@@ -33,7 +33,7 @@ export interface SearchedSegment {
 export function* nextIntactBatch(segment: SearchedSegment, corrupt: ScanPosition): Scan<ScanPosition> {
   const { reader } = segment;
   let from = corrupt;
-  // A header that agrees with the next one is intact, whatever has happened to the records.
+  // A header that agrees with the next one counts as intact, whatever has happened to the records.
   for (;;) {
     const frame = yield* frameAt(segment, from.position);
     if (frame?.baseOffset !== from.offset) break;
@@ -42,12 +42,31 @@ export function* nextIntactBatch(segment: SearchedSegment, corrupt: ScanPosition
     const isChecked = from !== corrupt && (isFollowed || frame.sizeBytes <= UNCONFIRMED_BYTES_MAX);
     if (isChecked && segment.isIntact(yield* reader.read(from.position, frame.sizeBytes), frame)) return from;
     if (!isFollowed) break;
+    const proven = from === corrupt ? yield* endWithOtherLength(segment, from, frame) : null;
+    if (proven !== null) return proven;
     from = { offset: frame.lastOffset + 1, position: from.position + frame.sizeBytes };
     if (from.position === reader.sizeBytes) return from;
   }
   const offsetMin = from === corrupt ? from.offset + 1 : from.offset;
   const first = yield* search(segment, from.position + Number(from === corrupt), offsetMin);
   return first.position === from.position ? first : yield* outsideRecords(segment, from, first, offsetMin);
+}
+
+/** A length with a flipped bit can end at a batch inside a record. Returns the end that the checksum proves instead. */
+function* endWithOtherLength(
+  segment: SearchedSegment,
+  start: ScanPosition,
+  frame: BatchFrame,
+): Scan<ScanPosition | null> {
+  const offset = frame.lastOffset + 1;
+  for (let bit = 1; bit <= ONE_BATCH_BYTES_MAX; bit *= 2) {
+    for (const sizeBytes of [frame.sizeBytes + bit, frame.sizeBytes - bit]) {
+      if (sizeBytes <= 0 || !(yield* isContinued(segment, start.position, { ...frame, sizeBytes }))) continue;
+      const end = { offset, position: start.position + sizeBytes };
+      if (yield* isOneBatch(segment, start, end)) return end;
+    }
+  }
+  return null;
 }
 
 /**
