@@ -135,5 +135,6 @@ export {
 } from "./scram-credentials.ts";
 export { encodeSnapshot } from "./snapshot-codec.ts";
 export { type TokenPasswords, tokenPasswords } from "./token-passwords.ts";
-export { TopicCreator, type TopicRequest } from "./topic-creator.ts";
+export { TopicCreator } from "./topic-creator.ts";
+export type { TopicRequest } from "./topic-request.ts";
 export { validateTopicConfigs } from "./validate-topic-configs.ts";

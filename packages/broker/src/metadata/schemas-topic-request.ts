@@ -1,5 +1,5 @@
 import { SCHEMAS_TOPIC } from "./internal-topics.ts";
-import type { TopicRequest } from "./topic-creator.ts";
+import type { TopicRequest } from "./topic-request.ts";
 
 const MIB = 1024 * 1024;
 

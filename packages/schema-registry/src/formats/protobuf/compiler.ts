@@ -9,8 +9,9 @@ import * as wkt from "@bufbuild/protobuf/wkt";
 import { FieldDescriptorProto_Label as Label, FieldDescriptorProto_Type as Type } from "@bufbuild/protobuf/wkt";
 import { compileDefault, textOf } from "./literals.ts";
 import type { LoadedSchema } from "./loader.ts";
-import { compileOptions, type OptionsKind } from "./options.ts";
+import { compileOptions } from "./options.ts";
 import type { Scope, SourceFile } from "./symbols.ts";
+import type { OptionsKind } from "./syntax.ts";
 import {
   allFields,
   type Container,

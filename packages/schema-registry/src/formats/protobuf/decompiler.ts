@@ -3,7 +3,8 @@ import { isFieldSet, type Message as ProtoMessage } from "@bufbuild/protobuf";
 import * as wkt from "@bufbuild/protobuf/wkt";
 import { FieldDescriptorProto_Label as Label, FieldDescriptorProto_Type as Type } from "@bufbuild/protobuf/wkt";
 import { defaultLiteral, quote } from "./literals.ts";
-import { decompileOptions, type OptionsKind } from "./options.ts";
+import { decompileOptions } from "./options.ts";
+import type { OptionsKind } from "./syntax.ts";
 import {
   type Container,
   type Enum,

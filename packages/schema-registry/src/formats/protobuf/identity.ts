@@ -9,9 +9,10 @@ import { decompile } from "./decompiler.ts";
 import { quote } from "./literals.ts";
 import { type LoadedSchema, readDescriptor } from "./loader.ts";
 import { type NormalizeOptions, normalizeFile } from "./normalizer.ts";
-import { decompileAllOptions, decompileOptions, interpret, type OptionsKind } from "./options.ts";
+import { decompileAllOptions, decompileOptions, interpret } from "./options.ts";
 import { parseFile } from "./parser.ts";
 import { printFile } from "./printer.ts";
+import type { OptionsKind } from "./syntax.ts";
 import { Budget, defaultJsonName, type Option } from "./syntax.ts";
 
 /** Further options of a schema, or of one declaration, are compared as written, because interpreting them is slow. */

@@ -4,8 +4,8 @@
  */
 import { roundNumber } from "./confluent-text.ts";
 import { isQuoted, normalizeNumber } from "./literals.ts";
-import type { OptionsKind } from "./options.ts";
 import type { Scope } from "./symbols.ts";
+import type { OptionsKind } from "./syntax.ts";
 import {
   type Container,
   type Enum,

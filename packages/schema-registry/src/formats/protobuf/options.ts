@@ -8,9 +8,7 @@ import { readMeta, writeMeta } from "./meta.ts";
 import { toFieldName } from "./normalizer.ts";
 import { parseTextFormat } from "./parser.ts";
 import type { Scope } from "./symbols.ts";
-import { type Option, SourceError, type Value } from "./syntax.ts";
-
-export type OptionsKind = "file" | "message" | "field" | "oneof" | "range" | "enum" | "value" | "service" | "method";
+import { type Option, type OptionsKind, SourceError, type Value } from "./syntax.ts";
 
 interface Kind {
   readonly schema: DescMessage;

@@ -180,3 +180,6 @@ export function sortBy<T>(items: readonly T[], key: (item: T) => string | number
     .sort((a, b) => (a.key < b.key ? -1 : Number(a.key > b.key)))
     .map(({ item }) => item);
 }
+
+/** The kinds of declaration that have options. */
+export type OptionsKind = "file" | "message" | "field" | "oneof" | "range" | "enum" | "value" | "service" | "method";
