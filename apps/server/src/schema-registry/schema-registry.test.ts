@@ -68,6 +68,13 @@ describe("the option schemaRegistry", () => {
     expect((await send(`${kafka.schemaRegistryUrl}/schemas/ids/9/subjects`)).json).toEqual(["second"]);
   });
 
+  it("rejects a topic _schemas that cannot hold the schemas", async () => {
+    const kafka = await closing(startNode({ memory: true, schemaRegistry: true, topics: ["t"] }));
+    const configs = { "cleanup.policy": "compact", "chronik.schedule.target": "t" };
+    await expect(kafka.createTopic({ name: "_schemas", configs })).rejects.toThrow("cannot be a schedule topic");
+    await expect(kafka.createTopic({ name: "_schemas", partitions: 2 })).rejects.toThrow("must have one partition");
+  });
+
   it("keeps the schemas and the URL across a restart, and copies them to a fork", async () => {
     const kafka = await closing(startNode({ memory: true, schemaRegistry: true, httpControls: true }));
     const url = kafka.schemaRegistryUrl;

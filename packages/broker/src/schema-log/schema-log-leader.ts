@@ -17,7 +17,7 @@ import { checkProducedBatch } from "../partitions/index.ts";
 import type { BrokerPorts } from "../ports.ts";
 import { type LeaderRequest, type LeaderResponse, STATUS, statusResponse } from "./messages.ts";
 import { PAGE_BYTES, readPage } from "./read-page.ts";
-import { checkCleanupPolicy } from "./schemas-topic.ts";
+import { checkConfig } from "./schemas-topic.ts";
 
 /** How long a request waits for a commit. Shorter than the timeout of a peer request. */
 const COMMIT_TIMEOUT_MS = 3000;
@@ -45,7 +45,7 @@ export class SchemaLogLeader {
         respond({ ...page, startOffset: partition.replica.logStartOffset }),
       );
     }
-    const problem = checkCleanupPolicy(partition.config);
+    const problem = checkConfig(partition.config);
     if (problem !== null) respond(statusResponse(STATUS.invalidTopic, problem));
     else this.#append(partition, request, respond);
   }

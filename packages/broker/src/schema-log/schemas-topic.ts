@@ -14,8 +14,9 @@ export function checkPartitionCount({ partitions }: TopicImage): string | null {
   );
 }
 
-/** Returns why the topic's cleanup policy could lose schemas, or null if it cannot. */
-export function checkCleanupPolicy({ retention }: PartitionConfig): string | null {
+/** Returns why the topic's configuration could lose schemas, or null if it cannot. */
+export function checkConfig({ retention, scheduleTarget }: PartitionConfig): string | null {
+  if (scheduleTarget !== undefined) return `topic ${SCHEMAS_TOPIC} is a schedule topic; delete it`;
   if (retention === null || Math.min(retention.ageMs, retention.sizeBytes) === Number.POSITIVE_INFINITY) return null;
   return `topic ${SCHEMAS_TOPIC} must not delete records by age or size; set cleanup.policy=compact on it`;
 }

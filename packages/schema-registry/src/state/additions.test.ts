@@ -21,6 +21,7 @@ it("accepts new versions, shared ids and a repetition", () => {
 it.for<[string, LogRecord[]]>([
   ["has the id 5", [version("b", 5, "long")]],
   ["has the id 5", [version("a", 5, "long")]],
+  ["has the id 2100000000", [version("b", 2_100_000_000, "long")]],
   ["has the id 4", [version("b", 4, "long")]],
   ["a GUID", [version("b", 6, "long", { guid: state.version("a", 1)!.guid })]],
   ["a GUID", [version("b", 6, "long", { guid: GUID }), version("c", 7, "null", { guid: GUID })]],

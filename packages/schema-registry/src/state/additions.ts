@@ -2,7 +2,7 @@
 import type { LogRecord } from "../ports.ts";
 import type { Version } from "./model.ts";
 import { parseFields, textOf } from "./records.ts";
-import { RegistryState } from "./registry-state.ts";
+import { FOLLOWED_ID_MAX, RegistryState } from "./registry-state.ts";
 
 /** Returns why the records could change or remove a schema, or null if they only add versions. */
 export function findConflict(state: RegistryState, records: readonly LogRecord[]): string | null {
@@ -39,9 +39,10 @@ function placeOf({ key, value }: LogRecord): { readonly subject: string; readonl
   }
 }
 
-/** An id that was issued but has no schema belonged to one that was deleted or lost. */
+/** An id without a schema may have belonged to one that was deleted or lost. `maxId` omits the highest ids. */
 function isIdTaken(state: RegistryState, version: Version): boolean {
-  return (version.id <= state.maxId && state.entriesWithId(version.id).length === 0) || hasOtherSchema(state, version);
+  const mayBeIssued = version.id <= state.maxId || version.id > FOLLOWED_ID_MAX;
+  return (mayBeIssued && state.entriesWithId(version.id).length === 0) || hasOtherSchema(state, version);
 }
 
 function hasOtherSchema(state: RegistryState, { id, guid, fingerprint }: Version): boolean {

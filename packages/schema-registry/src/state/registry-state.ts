@@ -39,7 +39,7 @@ const WITHOUT_METADATA = Object.fromEntries(
 );
 
 /** New ids follow any id up to this one, and a higher one only if it is close to the last. */
-const FOLLOWED_ID_MAX = 2_000_000_000;
+export const FOLLOWED_ID_MAX = 2_000_000_000;
 const FOLLOWED_GAP_MAX = 100;
 
 export class RegistryState {

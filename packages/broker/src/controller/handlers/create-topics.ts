@@ -1,4 +1,5 @@
 import { createTopics, errorCodes, type RequestOf, type ResponseInputOf, ZERO_UUID } from "@chronik/kafka-protocol";
+import { SCHEDULE_TARGET } from "@chronik/kafka-protocol/internal";
 import { describeTopicConfigs } from "../../config/index.ts";
 import type { CommandResult } from "../../metadata/index.ts";
 import { isCoordinatorTopic, namedTwice, SCHEMAS_TOPIC } from "../../metadata/index.ts";
@@ -84,10 +85,8 @@ function createOne(
     configs: topic.configs.map(({ name: config, value }) => ({ name: config, value: value! })),
   });
   const partitions = assignments?.length ?? command.partitionCount;
-  if (name === SCHEMAS_TOPIC && partitions > 1 && services.ports.subjects !== undefined) {
-    const message = `the schema registry stores its schemas in ${name}, which must have exactly one partition`;
-    return done(rejected(name, { error: errorCodes.INVALID_PARTITIONS, message }));
-  }
+  const unfit = services.ports.subjects === undefined ? null : unfitForRegistry(topic, partitions);
+  if (unfit !== null) return done(rejected(name, unfit));
   const exceeded = overMutationQuota(services, options.context, command, partitions);
   if (exceeded !== null) return done(rejected(name, exceeded));
   if (options.validateOnly) {
@@ -103,6 +102,14 @@ function createOne(
     if (createdTopic === undefined || !options.describes) return done(undescribed(name, command.topicId));
     done(created(services, createdTopic, command.topicId));
   });
+}
+
+function unfitForRegistry({ name, configs }: TopicRequest, partitions: number): CommandResult | null {
+  if (name !== SCHEMAS_TOPIC) return null;
+  const use = `the schema registry stores its schemas in ${name}`;
+  if (partitions > 1) return { error: errorCodes.INVALID_PARTITIONS, message: `${use}, which must have one partition` };
+  if (!configs.some((config) => config.name === SCHEDULE_TARGET && config.value)) return null;
+  return { error: errorCodes.INVALID_CONFIG, message: `${use}, which cannot be a schedule topic` };
 }
 
 function requestProblem(topic: TopicRequest): string | null {
