@@ -1,6 +1,8 @@
+import { RequestError } from "../api-request.ts";
 import { markUnions, parsePath, scalarsOf, valuesAt } from "./json-path.ts";
 import { patternOf } from "./text-pattern.ts";
 
+const PATH_LENGTH_MAX = 500;
 const CONTAINER = /^\s*[{[]/;
 const NUMBER = /^(-?)(\d+)(?:\.(\d+))?(?:e([+-]?\d+))?$/i;
 /** In valid JSON: an escape sequence, a quote, or something that is a number unless it is inside a string. */
@@ -20,6 +22,8 @@ export function hasJsonField(
   path: string,
   wanted: string | null,
 ): (json: string, unions?: readonly number[]) => boolean {
+  if (path.length > PATH_LENGTH_MAX)
+    throw new RequestError(400, `a path can have at most ${PATH_LENGTH_MAX} characters`);
   const steps = [parsePath(path)];
   const isText = patternOf(wanted?.replace(/^"(.*)"$/s, "$1") ?? "*");
   const number = canonicalNumber(wanted ?? "");

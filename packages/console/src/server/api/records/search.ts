@@ -1,9 +1,12 @@
 import { booleanIn, RequestError } from "../api-request.ts";
 import type { Decoding, ReadableRecord } from "./decoder.ts";
 import { hasJsonField } from "./json-field.ts";
-import { foldCase, patternOf } from "./text-pattern.ts";
+import { finderOf, foldCase, patternOf } from "./text-pattern.ts";
 
 export type Matches = (record: ReadableRecord) => boolean;
+
+/** Each filter can read the whole record, during which other viewers wait. */
+const FILTERS_MAX = 10;
 
 /** By query parameter, cheapest first. */
 const FILTERS: Readonly<Record<string, (text: string) => Matches>> = {
@@ -23,19 +26,21 @@ export function filtersIn(query: URLSearchParams): Matches {
   const filters = Object.entries(FILTERS).flatMap(([name, filterOf]) =>
     query.getAll(name).flatMap((text) => (text === "" ? [] : [filterOf(text)])),
   );
+  if (filters.length > FILTERS_MAX) throw new RequestError(400, `a search can have at most ${FILTERS_MAX} filters`);
   return (record) => (withAborted || record.transaction !== "aborted") && filters.every((filter) => filter(record));
 }
 
 function textFilter(text: string): Matches {
-  const wanted = foldCase(text);
-  const isIn = (bytes: Uint8Array | null) => bytes !== null && foldCase(textOf(bytes)).includes(wanted);
-  const isInDecoded = (decoding: Decoding | undefined) => foldCase(jsonOf(decoding) ?? "").includes(wanted);
+  const find = finderOf(foldCase(text));
+  const hasText = (searched: string) => find(foldCase(searched), 0) >= 0;
+  const isIn = (bytes: Uint8Array | null) => bytes !== null && hasText(textOf(bytes));
+  const isInDecoded = (decoding: Decoding | undefined) => hasText(jsonOf(decoding) ?? "");
   return ({ key, value, headers, decodings }) =>
     isIn(key) ||
     isIn(value) ||
     isInDecoded(decodings?.key) ||
     isInDecoded(decodings?.value) ||
-    headers.some((header) => foldCase(header.key).includes(wanted) || isIn(header.value));
+    headers.some((header) => hasText(header.key) || isIn(header.value));
 }
 
 function keyFilter(text: string): Matches {
