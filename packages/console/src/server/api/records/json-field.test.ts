@@ -9,3 +9,17 @@ it("accepts JSON that is too long to parse, so that a search omits no match", ()
     false,
   ]);
 });
+
+it("reads a quoted name literally", () => {
+  const objects = ['{"*":1}', '{"x":1}', '{"a.b":1}', '{"a":{"b":1}}'];
+  const matching = (path: string) => objects.filter((json) => hasJsonField(path, "1")(json));
+  expect(matching('$["*"]')).toEqual(['{"*":1}']);
+  expect(matching("$.*")).toEqual(objects.slice(0, 3));
+  expect(matching('$["a.b"]')).toEqual(['{"a.b":1}']);
+  expect(matching("a.b")).toEqual(objects.slice(2));
+});
+
+it("takes no name of plain JSON for a union, and descends no deeper than the path", () => {
+  expect(hasJsonField("a", "1")('{"\\ud800x":{"a":1}}')).toBe(false);
+  expect(hasJsonField("a", "1")(`${'{"\\ud800":'.repeat(20_000)}1${"}".repeat(20_000)}`)).toBe(false);
+});

@@ -1,8 +1,6 @@
-import { RequestError } from "../api-request.ts";
 import { markUnions, parsePath, scalarsOf, valuesAt } from "./json-path.ts";
 import { patternOf } from "./text-pattern.ts";
 
-const PATH_LENGTH_MAX = 500;
 const CONTAINER = /^\s*[{[]/;
 const NUMBER = /^(-?)(\d+)(?:\.(\d+))?(?:e([+-]?\d+))?$/i;
 /** In valid JSON: an escape sequence, a quote, or something that is a number unless it is inside a string. */
@@ -16,14 +14,14 @@ const PARSED_LENGTH_MAX = 4 * 1024 * 1024;
  *
  * @param path Such as `customer.id` or `items[0].sku`. An array without an index stands for any of its elements.
  * @param wanted A number, or a pattern (see {@link patternOf}) that may be quoted. Null accepts any value.
+ * @param filterCount The number of such filters in the search, which share the limit on the length.
  * @throws RequestError if the path has unsupported syntax.
  */
 export function hasJsonField(
   path: string,
   wanted: string | null,
+  filterCount = 1,
 ): (json: string, unions?: readonly number[]) => boolean {
-  if (path.length > PATH_LENGTH_MAX)
-    throw new RequestError(400, `a path can have at most ${PATH_LENGTH_MAX} characters`);
   const steps = [parsePath(path)];
   const isText = patternOf(wanted?.replace(/^"(.*)"$/s, "$1") ?? "*");
   const number = canonicalNumber(wanted ?? "");
@@ -31,7 +29,7 @@ export function hasJsonField(
     number === null ? isText(`${digits}`) : canonicalNumber(`${digits}`) === number;
   const mayBeWanted = (value: number) => (number === null ? wanted!.includes("*") : value === Number(wanted));
   return (text, unions = []) => {
-    if (text.length > PARSED_LENGTH_MAX) return CONTAINER.test(text);
+    if (text.length * filterCount > PARSED_LENGTH_MAX) return CONTAINER.test(text);
     const json = markUnions(text, unions);
     const found = valuesAt(parse(json), steps);
     if (wanted === null) return found.length > 0;

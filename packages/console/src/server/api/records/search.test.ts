@@ -58,3 +58,12 @@ test("rejects invalid filters", () => {
   }
   expect(() => matches("aborted=maybe")).toThrow('aborted must be true or false, not "maybe"');
 });
+
+test("a quoted name may contain an equals sign", () => {
+  expect(matches('field=$["a=b"]=1', { value: Buffer.from('{"a=b":1}') })).toBe(true);
+});
+
+test("field filters share the limit on the length that is parsed", () => {
+  const value = Buffer.from(`{"a":1}${" ".repeat(500_000)}`);
+  expect([8, 9].map((count) => matches("field=a=2&".repeat(count), { value }))).toEqual([false, true]);
+});

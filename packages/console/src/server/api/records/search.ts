@@ -8,8 +8,11 @@ export type Matches = (record: ReadableRecord) => boolean;
 /** Each filter can read the whole record, during which other viewers wait. */
 const FILTERS_MAX = 10;
 
+/** A quoted name may contain `=`. */
+const CONDITION = /^((?:\["[^"]*"\]|\['[^']*'\]|[^=])*)(?:=(.*))?$/s;
+
 /** By query parameter, cheapest first. */
-const FILTERS: Readonly<Record<string, (text: string) => Matches>> = {
+const FILTERS: Readonly<Record<string, (text: string, count: number) => Matches>> = {
   key: keyFilter,
   header: headerFilter,
   search: textFilter,
@@ -23,9 +26,10 @@ const FILTERS: Readonly<Record<string, (text: string) => Matches>> = {
  */
 export function filtersIn(query: URLSearchParams): Matches {
   const withAborted = booleanIn(query, "aborted") ?? false;
-  const filters = Object.entries(FILTERS).flatMap(([name, filterOf]) =>
-    query.getAll(name).flatMap((text) => (text === "" ? [] : [filterOf(text)])),
-  );
+  const filters = Object.entries(FILTERS).flatMap(([name, filterOf]) => {
+    const texts = query.getAll(name).filter((text) => text !== "");
+    return texts.map((text) => filterOf(text, texts.length));
+  });
   if (filters.length > FILTERS_MAX) throw new RequestError(400, `a search can have at most ${FILTERS_MAX} filters`);
   return (record) => (withAborted || record.transaction !== "aborted") && filters.every((filter) => filter(record));
 }
@@ -60,9 +64,9 @@ function headerFilter(text: string): Matches {
     );
 }
 
-function fieldFilter(text: string): Matches {
+function fieldFilter(text: string, count: number): Matches {
   const { name, value: wanted } = parseCondition(text, "field", "customer.id=42");
-  const hasField = hasJsonField(name, wanted);
+  const hasField = hasJsonField(name, wanted, count);
   return ({ value, decodings }) => {
     const decoding = decodings?.value;
     if (decoding !== undefined && "json" in decoding) return hasField(decoding.json, decoding.unions);
@@ -72,7 +76,7 @@ function fieldFilter(text: string): Matches {
 
 /** Splits `name=value`. The value is null if it is missing or empty, as it is while the viewer is typing. */
 function parseCondition(text: string, filter: string, example: string): { name: string; value: string | null } {
-  const [name = "", value = ""] = text.split(/=(.*)/s, 2).map((part) => part.trim());
+  const [, name = "", value = ""] = CONDITION.exec(text)!.map((part) => part?.trim());
   if (name === "") throw new RequestError(400, `the ${filter} filter must start with a name, as in ${example}`);
   return { name, value: value === "" ? null : value };
 }

@@ -15,5 +15,5 @@ test("finds long texts where indexOf does", () => {
 
 test("rejects too many filters and too long a path", () => {
   expect(() => filtersIn(new URLSearchParams("search=a&".repeat(11)))).toThrow("at most 10 filters");
-  expect(() => filtersIn(new URLSearchParams(`field=${"a.".repeat(251)}`))).toThrow("at most 500 characters");
+  expect(() => filtersIn(new URLSearchParams(`field=${"a.".repeat(32)}`))).toThrow("at most 32 steps");
 });
