@@ -16,6 +16,21 @@ describe("the scrubber", () => {
     expect([scrubberOf(node).totals.repairs, scrubberOf(node).unrepaired, isrSizeMin()]).toEqual([1, 0, 3]);
   });
 
+  it("reports a replica as corrupt until every batch of the segment is repaired", () => {
+    const { world, corrupt, scrubberOf } = setup([1, 2], { ...PAUSED, minInsyncReplicas: 1 });
+    for (const record of [0, 2]) corrupt(1, record);
+    const scrubber = scrubberOf(1);
+    const partition = world.cluster
+      .inspect(1)!
+      .replicas.all()
+      .find(({ topic }) => topic === TOPIC)!;
+    // The scrubber is paused, and a read finds only the first batch.
+    scrubber.readFailed(partition, { offset: 0, position: 0 });
+    world.until(() => scrubber.totals.repairs > 0);
+    world.until(() => scrubber.findings.length === 0);
+    expect([scrubber.totals.repairs, scrubber.unrepaired]).toEqual([2, 0]);
+  });
+
   it("refills two corrupt replicas one after the other", () => {
     const { world, lose, untilRepaired, isrSizeMin, setRate } = setup([1, 2, 3], PAUSED);
     lose(1, 2);

@@ -12,6 +12,7 @@ import type { ReplicaManager } from "../replica/replica-manager.ts";
 import { BatchCopies } from "./batch-copies.ts";
 import type { StorageFinding } from "./findings.ts";
 import { readPositions, type ScrubPosition, writePositions } from "./position-file.ts";
+import { RepairedSegments } from "./repaired-segments.ts";
 import { Repairs } from "./repairs.ts";
 import { ReplicaConditions } from "./replica-conditions.ts";
 import { REPAIR_STEPS_PER_SECOND, ScanRunner } from "./scan-runner.ts";
@@ -68,6 +69,7 @@ export class Scrubber {
   readonly #verifier: SourceVerifier;
   readonly #copies: BatchCopies;
   readonly #suspects: Suspects;
+  readonly #repaired: RepairedSegments;
   #isStarted = false;
   /** The rate at which the current pass was started. */
   #bytesPerSecond = 0;
@@ -101,11 +103,17 @@ export class Scrubber {
         init.replicas.repairChanged(partition.key);
       },
     });
+    this.#repaired = new RepairedSegments(
+      new ScanRunner(urgent),
+      ({ partition, baseOffset: offset, offset: toOffset }) =>
+        this.#scanLog(partition, { from: { offset, position: 0 }, toOffset }, { reportsKnown: false }),
+    );
     this.#repairs = new Repairs({
       ...{ ...init, ...ports },
       copies: this.#copies,
       fitsRefill: (partition) => init.replicas.fitsRefill(partition),
-      verify: (partition, { endOffset, position }, done) => {
+      verify: (partition, { offset, endOffset, position, file }, done) => {
+        this.#repaired.add(partition, { offset, file });
         this.#suspects.add({ partition, offset: endOffset - 1, position, isRead: false, done });
       },
       onRepair: () => this.totals.repairs++,
@@ -125,7 +133,8 @@ export class Scrubber {
 
   /** The logs and journals that are known to be corrupt and are still in use. */
   get findings(): readonly StorageFinding[] {
-    return [...this.#repairs.findings, ...this.startupFiles.findings];
+    const { findings } = this.#repairs;
+    return [...findings, ...this.#repaired.findings(findings), ...this.startupFiles.findings];
   }
 
   /** Whether the offset is in a range that is known to be corrupt. */
@@ -137,7 +146,7 @@ export class Scrubber {
   }
 
   get unrepaired(): number {
-    const logs = new Set(this.#repairs.pending.map(({ partition }) => partition));
+    const logs = new Set([...this.#repairs.pending, ...this.#repaired.pending].map(({ partition }) => partition));
     return logs.size + this.startupFiles.findings.length;
   }
 
@@ -173,6 +182,7 @@ export class Scrubber {
     this.#repairRunner.stop();
     this.#save();
     this.#suspects.stop();
+    this.#repaired.stop();
     this.#repairs.stop();
     this.#copies.stop();
     this.conditions.stop();
@@ -199,7 +209,10 @@ export class Scrubber {
   #corruptOffsets(): Map<string, number> | null {
     if (!this.#isStarted) return null;
     const ranges = this.#repairs.pending.map(({ partition, corruption: { offset } }) => ({ partition, offset }));
-    const lastFirst = [...ranges, ...this.#suspects.pending].sort((left, right) => right.offset - left.offset);
+    const segments = this.#repaired.pending.map(({ partition, baseOffset: offset }) => ({ partition, offset }));
+    const lastFirst = [...ranges, ...segments, ...this.#suspects.pending].sort(
+      (left, right) => right.offset - left.offset,
+    );
     return new Map(lastFirst.map(({ partition, offset }) => [partitionId(partition.key), offset]));
   }
 
@@ -259,6 +272,7 @@ export class Scrubber {
   *#scanLog(
     partition: Partition,
     part: { from?: ScanPosition; toOffset?: number; onProgress?: (offset: number, position: number) => void },
+    { reportsKnown = true } = {},
   ): Scan<LogVerdict | Error> {
     const { wal, ports } = this.#init;
     let first: LogCorruption | undefined;
@@ -277,8 +291,8 @@ export class Scrubber {
         });
         if (typeof verdict === "string") return first ?? verdict;
         first ??= verdict;
-        this.#repairs.add(partition, verdict, { isRead: false });
-        this.#reportLog(partition, verdict);
+        if (this.#repairs.add(partition, verdict, { isRead: false }) || reportsKnown)
+          this.#reportLog(partition, verdict);
         from = { offset: verdict.endOffset, position: verdict.endPosition };
       }
     } catch (error) {

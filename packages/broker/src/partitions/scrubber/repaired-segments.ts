@@ -1,0 +1,66 @@
+import type { Scan } from "@chronik/wal/internal";
+import { partitionId } from "../../metadata/index.ts";
+import { fieldsOf, type Partition } from "../replica/partition.ts";
+import type { CorruptReplica } from "./findings.ts";
+import type { ScanRunner } from "./scan-runner.ts";
+
+export interface RepairedSegment {
+  readonly partition: Partition;
+  readonly file: string;
+  readonly baseOffset: number;
+  /** The offset that was repaired. */
+  readonly offset: number;
+}
+
+/**
+ * Verifies the whole segment after a batch in it has been overwritten. Until then the replica still counts as corrupt,
+ * because damage comes in clusters, and a move must not delete the intact copy between the repairs of two batches.
+ */
+export class RepairedSegments {
+  readonly #runner: ScanRunner;
+  readonly #scan: (segment: RepairedSegment) => Scan<unknown>;
+  #queue: RepairedSegment[] = [];
+
+  constructor(runner: ScanRunner, scan: (segment: RepairedSegment) => Scan<unknown>) {
+    this.#runner = runner;
+    this.#scan = scan;
+  }
+
+  get pending(): readonly RepairedSegment[] {
+    return this.#queue;
+  }
+
+  /** Returns one finding for each replica that has none among `known`. */
+  findings(known: readonly CorruptReplica[]): CorruptReplica[] {
+    const findings: CorruptReplica[] = [];
+    for (const { partition, offset, file } of this.#queue) {
+      const fields = fieldsOf(partition);
+      const isSame = (other: CorruptReplica) => other.topic === fields.topic && other.partition === fields.partition;
+      if (known.some(isSame) || findings.some(isSame)) continue;
+      const { replicas } = partition.image;
+      findings.push({ kind: "replica", ...fields, offset, file, obstacle: null, isOnlyCopy: false, replicas });
+    }
+    return findings;
+  }
+
+  add(partition: Partition, { offset, file }: Pick<RepairedSegment, "offset" | "file">): void {
+    const id = partitionId(partition.key);
+    if (this.#queue.some((other) => other.file === file && partitionId(other.partition.key) === id)) return;
+    const baseOffset = partition.replica.log.segments().findLast((one) => one.baseOffset <= offset)?.baseOffset;
+    if (baseOffset !== undefined && this.#queue.push({ partition, file, baseOffset, offset }) === 1) this.#scanFirst();
+  }
+
+  stop(): void {
+    this.#runner.stop();
+    this.#queue = [];
+  }
+
+  #scanFirst(): void {
+    const [segment] = this.#queue;
+    if (segment === undefined) return;
+    this.#runner.run(this.#scan(segment), 0, () => {
+      this.#queue.shift();
+      this.#scanFirst();
+    });
+  }
+}
