@@ -18,6 +18,7 @@ const SOURCES: Readonly<Record<string, string>> = {
   "raft:bugs": "tools/fuzz/raft/arguments.ts",
   "raft:fuzz": "tools/fuzz/raft/arguments.ts",
   "raft:tla": "tools/fuzz/tla/main.ts",
+  registry: "tools/compat/registry/main.ts",
   sim: "packages/simulator/src/command/flags.ts",
   "sim:bugs": "packages/simulator/src/command/flags.ts",
   simulation: "tools/compat/simulation/main.mjs",

@@ -25,8 +25,8 @@ export const STORAGE_BUGS: readonly InjectedBug[] = [
   {
     name: "a timestamp lookup skips the batch with exactly that timestamp",
     package: "wal",
-    find: "      if (frame.maxTimestamp >= timestamp || position >= walkEnd) break;",
-    replace: "      if (frame.maxTimestamp > timestamp || position >= walkEnd) break;",
+    find: "      if (frame.maxTimestamp >= timestamp || (!isAided",
+    replace: "      if (frame.maxTimestamp > timestamp || (!isAided",
   },
   {
     name: "followers of another leader epoch are served (KIP-320)",
