@@ -1,6 +1,7 @@
 import { ClientError, type Cluster, within } from "@chronik/client";
-import { errorCodes, type MetadataResponse, metadata, uuidToBase64 } from "@chronik/kafka-protocol";
+import { errorCodes, type MetadataResponse, metadata } from "@chronik/kafka-protocol";
 import { RequestError } from "../api-request.ts";
+import { isTopicId } from "../topic-id.ts";
 
 /** How long a live node may take to respond. */
 const TIMEOUT_MS = 3000;
@@ -20,8 +21,7 @@ export async function requireTopicIds(cluster: Cluster, seen: Iterable<readonly 
   const responses = await Promise.all(nodes.map((node) => describeOn(cluster, node, [...expected.keys()])));
   const current = responses.filter((response) => response !== null).filter(({ mayBeOutdated }) => !mayBeOutdated);
   for (const { name, errorCode, topicId } of current.flatMap(({ topics }) => topics)) {
-    const forms = [topicId, uuidToBase64(topicId)];
-    if (errorCode !== errorCodes.NONE || [...expected.get(name!)!].every((id) => forms.includes(id))) continue;
+    if (errorCode !== errorCodes.NONE || [...expected.get(name!)!].every((id) => isTopicId(id, topicId))) continue;
     throw new RequestError(409, `topic ${name} was deleted and created again; check the new topic first`);
   }
   if (current.length * 2 > nodes.length) return;

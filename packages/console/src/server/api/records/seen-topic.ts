@@ -1,6 +1,6 @@
-import { uuidToBase64 } from "@chronik/kafka-protocol";
 import { type ApiRequest, RequestError } from "../api-request.ts";
 import { type DescribedTopic, describeTopic } from "../described-topic.ts";
+import { isTopicId } from "../topic-id.ts";
 
 /**
  * Describes a topic, and compares it with the optional `topicId` parameter, in either form that the API returns.
@@ -13,6 +13,6 @@ export async function describeSeenTopic(
 ): Promise<DescribedTopic> {
   const topic = await describeTopic(cluster, name);
   const seen = query.get("topicId");
-  if (!seen || seen === topic.topicId || seen === uuidToBase64(topic.topicId)) return topic;
+  if (!seen || isTopicId(seen, topic.topicId)) return topic;
   throw new RequestError(410, `topic ${name} was deleted and created again; reload the page`);
 }
