@@ -42,7 +42,11 @@ export function deleteSubject(call: Call): Promise<number[]> {
     const deletion = permanent
       ? [tombstone(subjectKey("DELETE_SUBJECT", subject)), ...settingTombstones(state, subject)]
       : [deleteSubjectRecord(subject, all.at(-1)!.version)];
-    return { records: [...tombstones, ...deletion], result: versions.map(({ version }) => version), freesSpace: true };
+    return {
+      records: [...tombstones, ...deletion],
+      result: versions.map(({ version }) => version),
+      isAllowedWhenFull: true,
+    };
   });
 }
 
@@ -63,7 +67,7 @@ export function deleteVersion(call: Call): Promise<number> {
     requireWritable(state, subject);
     const referrers = state.referrers(stored).filter((referrer) => referrer !== stored);
     requireUnreferenced(stored, referrers, permanent);
-    if (!permanent) return { records: softDeletion(state, stored), result: version, freesSpace: true };
+    if (!permanent) return { records: softDeletion(state, stored), result: version, isAllowedWhenFull: true };
     if (!stored.deleted) {
       throw new RegistryError(
         "versionNotSoftDeleted",

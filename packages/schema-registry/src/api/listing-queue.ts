@@ -3,7 +3,7 @@ import { RegistryError } from "../errors.ts";
 
 /**
  * Runs the requests of one route one at a time. A listing takes time and memory in proportion to the registry, however
- * small its page is, so many at once would exhaust the memory and delay every lookup.
+ * small its page is. Concurrent listings would exhaust the memory and delay every lookup.
  */
 export class ListingQueue {
   #last: Promise<unknown> = Promise.resolve();

@@ -73,8 +73,8 @@ export function updateMode(call: Call): Promise<Fields> {
       }
     }
     // A read-only mode must not keep a full registry from deleting subjects.
-    const freesSpace = subject === null || state.hasVersions(subject, true);
-    return { records: [modeRecord(subject, mode)], result, freesSpace };
+    const isAllowedWhenFull = subject === null || state.hasVersions(subject, true);
+    return { records: [modeRecord(subject, mode)], result, isAllowedWhenFull };
   });
 }
 

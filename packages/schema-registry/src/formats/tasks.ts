@@ -52,14 +52,14 @@ export class SchemaTaskRunner {
 
   run(task: SchemaTask): TaskResult {
     try {
-      return { value: this.#answer(task) };
+      return { value: this.#evaluate(task) };
     } catch (error) {
       if (error instanceof InvalidSchemaError) return { invalid: error.message };
       throw error;
     }
   }
 
-  #answer({ schema, question, writer }: SchemaTask): string | string[] | null {
+  #evaluate({ schema, question, writer }: SchemaTask): string | string[] | null {
     const parsed = this.#parse(schema);
     switch (question.kind) {
       case "check":

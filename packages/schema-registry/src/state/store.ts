@@ -20,8 +20,8 @@ const REFRESH_MS = 1000;
 export interface Decision<T> {
   readonly records: readonly LogRecord[];
   readonly result: T;
-  /** Whether the write is allowed in a full registry, because it is a step toward freeing space. */
-  readonly freesSpace?: boolean;
+  /** Set for the writes that lead to a permanent deletion, which frees space. */
+  readonly isAllowedWhenFull?: boolean;
 }
 
 /** Called before records are appended. Returns the function that receives the outcome. */
@@ -126,9 +126,9 @@ export class Store {
   async #write<T>(decide: (state: RegistryState) => Decision<T>, deadline: number, onAppend?: OnAppend): Promise<T> {
     while (performance.now() < deadline) {
       const position = this.#position!;
-      const { records, result, freesSpace } = decide(this.#state);
+      const { records, result, isAllowedWhenFull } = decide(this.#state);
       if (records.length === 0) return result;
-      if (!freesSpace && records.some(({ value }) => value !== null)) this.#requireSpace();
+      if (!isAllowedWhenFull && records.some(({ value }) => value !== null)) this.#requireSpace();
       const written = this.#state.preserveMaxId(records);
       const report = onAppend?.(records);
       let outcome: WriteOutcome = "unknown";

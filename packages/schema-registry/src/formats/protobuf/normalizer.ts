@@ -42,7 +42,7 @@ export function normalizeFile(file: File, root: Scope, options: NormalizeOptions
 
 class Normalizer {
   readonly #settings: NormalizeOptions;
-  /** The map entries that remain messages. */
+  /** The map entry types that are printed as messages, and not as `map<K, V>` fields. */
   readonly #kept = new Set<Scope>();
 
   constructor(settings: NormalizeOptions) {

@@ -37,7 +37,7 @@ export function standardType(type: DescMessage): DescMessage {
   return WELL_KNOWN.getMessage(type.typeName) ?? type;
 }
 
-/** Returns the type that the URL of an `Any` names, if the schema has it or it is well known. */
+/** Returns the type that the URL of an `Any` names, from the schema or from Protobuf's well-known types. */
 export function packedType(url: string, registry: Registry): DescMessage | undefined {
   const name = url.slice(url.lastIndexOf("/") + 1);
   return registry.getMessage(name) ?? WELL_KNOWN.getMessage(name);
