@@ -32,7 +32,7 @@ describe("corruption that a read finds, without the scrubber", () => {
     const { world, corrupt, scrubberOf } = corruptibleCluster([1, 2]);
     for (const record of [1, 2, 3]) corrupt(1, record);
     for (const record of [3, 4]) corrupt(2, record);
-    world.queue.runFor(3000);
+    world.queue.runFor(6000);
     const lost = [{ offset: 3, isOnlyCopy: true }];
     expect([scrubberOf(1).findings, scrubberOf(2).findings]).toMatchObject([lost, lost]);
   });
@@ -60,7 +60,7 @@ describe("corruption that a read finds, without the scrubber", () => {
     const lost = [{ kind: "replica", topic: TOPIC, partition: 0, offset: 2, isOnlyCopy: true }];
     corrupt(1, 2);
     move([1, 2, 3]);
-    world.queue.runFor(3000);
+    world.queue.runFor(6000);
     expect(client.produce(TOPIC, ["new"])?.errorCode).toBe(errorCodes.NONE);
     expect([scrubberOf(1).findings, world.replica(2, TOPIC)?.logEndOffset]).toMatchObject([lost, 2]);
     move([1]);
@@ -82,7 +82,7 @@ describe("corruption that a read finds, without the scrubber", () => {
     world.until(() => world.isr(TOPIC, 1).length === 1);
     corrupt(1, 2);
     expect(() => client.consume(TOPIC)).toThrow(STORAGE_ERROR);
-    world.queue.runFor(3000);
+    world.queue.runFor(6000);
     expect(scrubberOf(1).findings).toMatchObject([{ offset: 2, isOnlyCopy: false }]);
     machine(2).start();
     untilRepaired();

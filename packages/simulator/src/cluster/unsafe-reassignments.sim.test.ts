@@ -5,15 +5,19 @@ import { corruptibleCluster, PAUSED, TOPIC, VALUES } from "./testing/corruptible
 type Cluster = ReturnType<typeof corruptibleCluster>;
 
 /** Cancels the move through a node that has no replica, and returns the error message. */
-function cancel({ client }: Cluster): string | null {
-  const topics = [{ name: TOPIC, partitions: [{ partitionIndex: 0, replicas: null }] }];
-  const response = client.request(3, alterPartitionReassignments, { topics, timeoutMs: 5000 })!;
+function cancel(cluster: Cluster): string | null {
+  return change(cluster, null);
+}
+
+function change({ client }: Cluster, replicas: number[] | null, { node = 3, timeoutMs = 5000 } = {}): string | null {
+  const topics = [{ name: TOPIC, partitions: [{ partitionIndex: 0, replicas }] }];
+  const response = client.request(node, alterPartitionReassignments, { topics, timeoutMs })!;
   return response.responses[0]!.partitions[0]!.errorMessage;
 }
 
 /** Starts to move the only replica from node 1 to node 2, which stalls at the corrupt record 12. */
-function stalledMove(): Cluster {
-  const cluster = corruptibleCluster([1], { minInsyncReplicas: 1 });
+function stalledMove(options = {}): Cluster {
+  const cluster = corruptibleCluster([1], { minInsyncReplicas: 1, ...options });
   cluster.corrupt(1, 12);
   cluster.move([2]);
   cluster.world.queue.runFor(10_000);
@@ -40,4 +44,32 @@ it("a move to a node that is down can be canceled", () => {
   cluster.move([2]);
   expect(cancel(cluster)).toBeNull();
   expect(cluster.client.consume(TOPIC)).toEqual(VALUES);
+});
+
+it.each([1, 2, 3])(
+  "a removal through node %i finds corruption in the last replica while it can be repaired",
+  (node) => {
+    const cluster = corruptibleCluster([1, 2], { minInsyncReplicas: 1, ...PAUSED });
+    for (const record of [2, 17]) cluster.corrupt(2, record);
+    if (change(cluster, [2], { node }) !== null) {
+      cluster.world.queue.runFor(2000);
+      expect(change(cluster, [2], { node })).toBeNull();
+    }
+    cluster.untilRepaired([2]);
+  },
+);
+
+it("a cancellation finds further corruption in a source that is known to be corrupt", () => {
+  const cluster = stalledMove(PAUSED);
+  cluster.corrupt(1, 2);
+  cancel(cluster);
+  cluster.world.queue.runFor(2000);
+  expect(cluster.scrubberOf(1).totals.repairs).toBe(1);
+});
+
+it("a removal does not time out if the last replica takes too long to verify", () => {
+  const scrubber = { ...PAUSED.scrubber, stepBytes: 1 };
+  const cluster = corruptibleCluster([1, 2], { minInsyncReplicas: 1, scrubber });
+  expect(change(cluster, [2], { timeoutMs: 1000 })).toBeNull();
+  expect(cluster.scrubberOf(2).totals.readBytes).toBeLessThan(500);
 });

@@ -322,7 +322,7 @@ export const BROKER_BUGS: readonly InjectedBug[] = [
     name: "corruption: every repair is a refill, whatever the free space",
     package: "broker",
     find:
-      "if (copy === null || !this.#overwrite(repair, copy, isLost)) " +
+      "if (copy === null || !this.#overwrite(repair, copy, position)) " +
       "this.#handOverOrRefill(repair, image, holders);",
     replace:
       "if (batches !== null && image.isr.length > 1 && image.isr.length === image.replicas.length) {\n" +

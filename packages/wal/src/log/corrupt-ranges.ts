@@ -16,6 +16,8 @@ export interface CorruptRange {
 export class CorruptRanges {
   /** In file order, and without overlaps. */
   #ranges: readonly CorruptRange[] = [];
+  /** Ranges that were written to, and may have become shorter. */
+  #overwritten: WeakSet<CorruptRange> | undefined;
 
   has(range: CorruptRange): boolean {
     return this.#ranges.includes(range);
@@ -32,6 +34,15 @@ export class CorruptRanges {
   /** Returns the last range that ends at or before the offset. */
   before(offset: number): CorruptRange | undefined {
     return this.#ranges.length === 0 ? undefined : this.#ranges.findLast((range) => range.endOffset <= offset);
+  }
+
+  markOverwritten(range: CorruptRange): void {
+    this.#overwritten ??= new WeakSet();
+    this.#overwritten.add(range);
+  }
+
+  wasOverwritten(range: CorruptRange): boolean {
+    return this.#overwritten?.has(range) ?? false;
   }
 
   /** Replaces the ranges that it overlaps. */

@@ -259,9 +259,9 @@ export class SegmentStore {
   }
 
   /** See `LogCorruption.overwrite`. */
-  overwrite(segment: Segment, range: CorruptRange, batches: Uint8Array): void {
+  overwrite(segment: Segment, range: CorruptRange, batches: Uint8Array, position: number): void {
     this.#forgetHints();
-    segment.overwrite(range, batches);
+    segment.overwrite(range, batches, position);
   }
 
   /** Returns the segment that is stored in this file, if any. */

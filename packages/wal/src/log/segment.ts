@@ -247,9 +247,10 @@ export class Segment {
     return first;
   }
 
-  /** Replaces corrupt bytes with intact batches of the same size. The file is then dirty. */
-  overwrite(range: CorruptRange, batches: Uint8Array): void {
-    this.file.overwrite(batches, range.position);
+  /** Replaces bytes of a corrupt range with intact batches. The file is then dirty. */
+  overwrite(range: CorruptRange, batches: Uint8Array, position: number): void {
+    this.file.overwrite(batches, position);
+    this.corrupt.markOverwritten(range);
     if (!this.#hasUnindexedRange) return;
     // The next lookup finds that entries are missing, and adds them.
     this.#indexes.truncate(range.position, range.offset);

@@ -10,18 +10,20 @@ import { SegmentScan, type SegmentScanOptions } from "./segment-scan.ts";
 
 /** Consecutive corrupt batches in a log that is still in service. If the file is unreadable, the rest of it. */
 export interface LogCorruption extends Corruption, CorruptRange {
+  /** The range, split at the batch boundaries that are still known. */
+  readonly parts: readonly CorruptRange[];
   /** False once the batches are repaired or deleted, or the log is out of service. */
   isCurrent(): boolean;
   /**
    * Overwrites the corrupt bytes with another replica's copy of the batches, and syncs them. A crash can leave the
    * range corrupt, but changes nothing else. Scan the range afterwards: the disk may not have kept the bytes.
    *
-   * @param isPrefix Whether the batches are only the first ones of the range. The rest stays corrupt.
+   * @param position Where the batches start, if they are only some of the range. The rest stays corrupt.
    * @returns False, without calling `done`, unless the batches are intact and have exactly the offsets, the leader
    * epochs and the size of the range. Replicas differ in size if they were compacted differently.
    * @throws The disk's error. The log stays in service.
    */
-  overwrite(batches: Uint8Array, done: Done, isPrefix?: boolean): boolean;
+  overwrite(batches: Uint8Array, done: Done, position?: number): boolean;
   /** Takes the log out of service. */
   quarantine(): void;
 }
@@ -91,6 +93,8 @@ function* measured(log: JournaledLog, scan: SegmentScan, found: FileVerdict): Sc
   }
   const range = yield* scan.corruptRange();
   if (range === null) return "changed";
+  const parts = yield* scan.partsOf(range);
+  if (!scan.isCurrent) return "changed";
   const isCurrent = (): boolean =>
     log.state === "online" &&
     log.store?.segmentOf(range.offset) === segment &&
@@ -101,39 +105,50 @@ function* measured(log: JournaledLog, scan: SegmentScan, found: FileVerdict): Sc
     ...range,
     reason,
     isCurrent,
-    overwrite: (batches, done, isPrefix = false) => {
-      if (!isCurrent() || !fits(log, range, { segment, batches, isPrefix })) return false;
-      overwrite(log, { segment, range, batches }, done);
+    parts,
+    overwrite: (batches, done, position) => {
+      if (position === undefined && batches.length !== range.endPosition - range.position) return false;
+      const write = { segment, range, batches, position: position ?? range.position };
+      if (!isCurrent() || !fits(log, write)) return false;
+      overwrite(log, write, done);
       return true;
     },
     quarantine: () => void log.fail(new CorruptionError("partitionQuarantined", found, found.reason)),
   };
 }
 
+interface Overwrite {
+  readonly segment: Segment;
+  readonly range: CorruptRange;
+  readonly batches: Uint8Array;
+  readonly position: number;
+}
+
 /** Two batches with the same offsets and leader epoch have the same records, except for compaction (KIP-101). */
-function fits(
-  log: JournaledLog,
-  range: CorruptRange,
-  {
-    segment,
-    batches,
-    isPrefix,
-  }: { readonly segment: Segment; readonly batches: Uint8Array; readonly isPrefix: boolean },
-): boolean {
+function fits(log: JournaledLog, { segment, range, batches, position: start }: Overwrite): boolean {
   const { framing } = log.home.context;
-  const leftBytes = range.endPosition - range.position - batches.length;
-  if ((isPrefix ? leftBytes <= 0 : leftBytes !== 0) || range.endOffset > log.readableEndOffset) return false;
-  let { offset } = range;
+  const frames = splitBatches(framing, batches) ?? [];
+  if (frames.length === 0 || range.endOffset > log.readableEndOffset) return false;
+  let offset = frames[0]!.baseOffset;
+  if (!isRemainder(offset - range.offset, start - range.position)) return false;
+  if (!isRemainder(range.endOffset - frames.at(-1)!.lastOffset - 1, range.endPosition - start - batches.length)) {
+    return false;
+  }
   let position = 0;
-  for (const { baseOffset, lastOffset, leaderEpoch, sizeBytes } of splitBatches(framing, batches) ?? []) {
+  for (const { baseOffset, lastOffset, leaderEpoch, sizeBytes } of frames) {
     if (baseOffset !== offset || leaderEpoch !== log.epochAt(lastOffset)) return false;
     const batch = batches.subarray(position, position + sizeBytes);
-    const corrupt = () => readCorrupt(segment, range.position + position, sizeBytes);
+    const corrupt = () => readCorrupt(segment, start + position, sizeBytes);
     if (!framing.verify(batch) || framing.isCopyOf?.(batch, corrupt) === false) return false;
     offset = lastOffset + 1;
     position += sizeBytes;
   }
-  return isPrefix ? offset > range.offset && offset < range.endOffset : offset === range.endOffset;
+  return true;
+}
+
+/** Whether what stays corrupt on one side of a copy has both offsets and bytes, or neither. */
+function isRemainder(offsets: number, sizeBytes: number): boolean {
+  return offsets === 0 ? sizeBytes === 0 : offsets > 0 && sizeBytes > 0;
 }
 
 function readCorrupt({ file }: Segment, position: number, sizeBytes: number): Uint8Array {
@@ -146,16 +161,8 @@ function readCorrupt({ file }: Segment, position: number, sizeBytes: number): Ui
   return bytes;
 }
 
-function overwrite(
-  log: JournaledLog,
-  {
-    segment,
-    range,
-    batches,
-  }: { readonly segment: Segment; readonly range: CorruptRange; readonly batches: Uint8Array },
-  done: Done,
-): void {
-  log.store!.overwrite(segment, range, batches);
+function overwrite(log: JournaledLog, { segment, range, batches, position }: Overwrite, done: Done): void {
+  log.store!.overwrite(segment, range, batches, position);
   segment.file.datasync((error) => {
     // As for an append, the kernel may have discarded other unsynced bytes of the file.
     if (error !== null) log.fail(error);

@@ -1,3 +1,4 @@
+import type { CorruptRange } from "../log/corrupt-ranges.ts";
 import type { BatchFrame, BatchFraming } from "../ports.ts";
 import type { Scan, ScanReader } from "./scan.ts";
 
@@ -10,6 +11,8 @@ const ONE_BATCH_BYTES_MAX = 128 * 1024 * 1024;
 const LOOKAHEAD_BYTES = 16 * 1024 * 1024;
 /** How many possible ends of a corrupt batch are tested with its checksum, apart from the last. */
 const PROOFS_MAX = 16;
+/** Bounds the requests for copies, which a repair repeats for as long as a range is corrupt. */
+const PARTS_MAX = 256;
 
 /** The start of a batch in its segment. */
 export interface ScanPosition {
@@ -50,6 +53,22 @@ export function* nextIntactBatch(segment: SearchedSegment, corrupt: ScanPosition
   const offsetMin = from === corrupt ? from.offset + 1 : from.offset;
   const first = yield* search(segment, from.position + Number(from === corrupt), offsetMin);
   return first.position === from.position ? first : yield* outsideRecords(segment, from, first, offsetMin);
+}
+
+/** Splits a range into its batches for as long as each header agrees with the next. The rest is the last part. */
+export function* splitRange(segment: SearchedSegment, range: CorruptRange): Scan<CorruptRange[]> {
+  const parts: CorruptRange[] = [];
+  let rest = range;
+  while (parts.length + 1 < PARTS_MAX) {
+    const frame = yield* frameAt(segment, rest.position);
+    if (frame?.baseOffset !== rest.offset) break;
+    const [offset, position] = [frame.lastOffset + 1, rest.position + frame.sizeBytes];
+    if (offset >= range.endOffset || position >= range.endPosition) break;
+    if (!(yield* isContinued(segment, rest.position, frame))) break;
+    parts.push({ ...rest, endOffset: offset, endPosition: position });
+    rest = { ...rest, offset, position };
+  }
+  return [...parts, rest];
 }
 
 /** A length with a flipped bit can end at a batch inside a record. Returns the end that the checksum proves instead. */

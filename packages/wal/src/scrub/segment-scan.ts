@@ -7,7 +7,7 @@ import type { IndexedBatch } from "../log/segment-indexes.ts";
 import { segmentPath } from "../log/segment-state.ts";
 import { TIME_ENTRY_BYTES, type TimeEntry } from "../log/time-index.ts";
 import type { BatchFrame } from "../ports.ts";
-import { nextIntactBatch, type ScanPosition } from "./next-batch.ts";
+import { nextIntactBatch, type ScanPosition, type SearchedSegment, splitRange } from "./next-batch.ts";
 import { restoreDeleted } from "./restore-deleted.ts";
 import { confirmedVerdictOf, type FileVerdict, type Scan, type ScannedFile, ScanReader, verdictOf } from "./scan.ts";
 
@@ -98,14 +98,9 @@ export class SegmentScan {
     const { segment } = this;
     const start = this.#at;
     const known = segment.corrupt.startingAt(start.position);
-    if (known !== undefined) return known;
+    if (known !== undefined && !segment.corrupt.wasOverwritten(known)) return known;
     const { sizeBytes, endOffset } = segment;
-    const searched = {
-      reader: this.#reader(sizeBytes),
-      framing: this.#log.home.context.framing,
-      endOffset,
-      isIntact: (batch: Uint8Array, frame: BatchFrame) => this.#problemOf(batch, frame) === null,
-    };
+    const searched = this.#searched();
     // The rest of an unreadable file counts as corrupt.
     let end: ScanPosition = { offset: endOffset, position: sizeBytes };
     yield* verdictOf(
@@ -114,9 +109,31 @@ export class SegmentScan {
       })(),
     );
     if (!this.isCurrent) return null;
+    if (known?.endPosition === end.position && segment.corrupt.has(known)) return known;
     const range = { ...start, endOffset: end.offset, endPosition: end.position };
     segment.corrupt.add(range);
     return range;
+  }
+
+  /** See {@link splitRange}. An unreadable range is one part. */
+  *partsOf(range: CorruptRange): Scan<readonly CorruptRange[]> {
+    const searched = this.#searched();
+    let parts = [range];
+    yield* verdictOf(
+      (function* () {
+        parts = yield* splitRange(searched, range);
+      })(),
+    );
+    return parts;
+  }
+
+  #searched(): SearchedSegment {
+    return {
+      reader: this.#reader(this.segment.sizeBytes),
+      framing: this.#log.home.context.framing,
+      endOffset: this.segment.endOffset,
+      isIntact: (batch, frame) => this.#problemOf(batch, frame) === null,
+    };
   }
 
   /** @param entries If given, receives the entries that the indexes should have. */

@@ -3,6 +3,7 @@ import type { CommandResult, MetadataCommand, PartitionRejection, Reassignment }
 import { applyCommand, LEVELS, type MetadataImage, SUCCESS, topicNamed } from "../../metadata/index.ts";
 import { type ElementOf, type Handler, handler, operationTimeoutMs } from "../../requests/index.ts";
 import { checkDeletions, type ReassignmentServices } from "./reassignments/check-deletions.ts";
+import { verifySurvivors } from "./reassignments/verify-survivors.ts";
 
 type TopicRequest = RequestOf<typeof alterPartitionReassignments>["topics"][number];
 type TopicResponse = ElementOf<ResponseInputOf<typeof alterPartitionReassignments>["responses"]>;
@@ -60,7 +61,11 @@ function runChecked(
 ): void {
   const { clock } = services.ports;
   const deadlineMs = clock.monotonicMs() + timeoutMs;
-  checkDeletions(services, command.reassignments, deadlineMs, (unsafe) => {
+  const check = () => checkDeletions(services, command.reassignments, deadlineMs, decide);
+  if (isDryRun) check();
+  else verifySurvivors(services, command.reassignments, timeoutMs, check);
+
+  function decide(unsafe: readonly PartitionRejection[] | null): void {
     if (unsafe === null) return done(NO_QUORUM);
     if (!isDryRun && unsafe.length === 0) return propose(command, done);
     const image = services.image();
@@ -71,7 +76,7 @@ function runChecked(
     const reassignments = command.reassignments.filter((each) => !keys.has(keyOf(each)));
     if (isDryRun || reassignments.length === 0) return done({ ...result, refused });
     propose({ ...command, reassignments }, (rest) => done({ ...rest, refused: [...refused, ...(rest.refused ?? [])] }));
-  });
+  }
 
   function propose(checked: MetadataCommand, onResult: typeof done): void {
     services.propose(checked, { timeoutMs: Math.max(1, deadlineMs - clock.monotonicMs()) }, onResult);

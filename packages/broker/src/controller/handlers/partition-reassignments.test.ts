@@ -21,8 +21,12 @@ function fixture(conditions: Record<number, ReplicaCondition | null> = {}) {
     done(new Map(condition === null ? [] : [[partitionId({ topicId: TOPIC_ID, partition: 0 }), condition]]));
   };
   const set = (delayMs: number, callback: () => void) => {
-    nowMs += delayMs;
-    callback();
+    // Retries run at once. The deadline of a verification is never reached.
+    if (delayMs <= 100) {
+      nowMs += delayMs;
+      callback();
+    }
+    return { cancel() {} };
   };
   const metadata = new FakeMetadata();
   metadata.cluster.register(1, 2, 3).topicOn(1, 2);
@@ -31,7 +35,10 @@ function fixture(conditions: Record<number, ReplicaCondition | null> = {}) {
     propose: (...args: Parameters<FakeMetadata["propose"]>) => metadata.propose(...args),
     metadataRules: TEST_RULES,
     syncMetadata: (done: (isCurrent: boolean) => void) => quorum.sync(done),
-    replicaConditions: { read },
+    replicaConditions: {
+      read,
+      verify: (_node: number, _key: unknown, done: (isPending: boolean) => void) => done(false),
+    },
     ports: { clock: { monotonicMs: () => nowMs }, timers: { set } },
   } as unknown as ReassignmentServices;
   const alter = (partitions: { partitionIndex: number; replicas: number[] | null }[], name = "orders") =>

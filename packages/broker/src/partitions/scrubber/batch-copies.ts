@@ -3,7 +3,7 @@
 import { Codec, int32, int64, uuid } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
 import { OffsetOutOfRangeError, type PartitionKey, type PartitionLog, WalError } from "@chronik/wal";
-import { isCorruptBatch, type LogCorruption, rethrowViolation } from "@chronik/wal/internal";
+import { type CorruptRange, isCorruptBatch, type LogCorruption, rethrowViolation } from "@chronik/wal/internal";
 import { concat, decoded, KINDS, sendTransfer, TransferReceiver } from "../../controller/index.ts";
 import type { Address, BrokerPorts } from "../../ports.ts";
 import { kafkaBatchFraming } from "../replica/batch-framing.ts";
@@ -34,9 +34,11 @@ export interface BatchCopiesInit {
 export interface CopyOutcome {
   /**
    * Batches that cover exactly the offsets and the size of the range, or null if none were found. If {@link isLost},
-   * they are those before the first offset that no node has.
+   * they are only some of the range.
    */
   readonly batches: Uint8Array | null;
+  /** Where the batches start in the segment, if they are only some of the range. */
+  readonly position?: number;
   /** The nodes that were asked for the first offset of the range and could read it. */
   readonly holders: readonly NodeId[];
   /** Whether all nodes have responded, and none can read one of the offsets. */
@@ -68,6 +70,55 @@ export class BatchCopies {
    * possibly synchronously, unless the network is closed.
    */
   fetch(key: PartitionKey, range: LogCorruption, nodes: readonly NodeId[], done: (outcome: CopyOutcome) => void): void {
+    this.#fetchForward(key, range, nodes, (whole) => {
+      if (!whole.isLost || whole.batches !== null || nodes.length === 0) return done(whole);
+      // The first batch is lost. A later one can be placed if it adjoins a known boundary.
+      const tryParts = ([part, ...others]: readonly CorruptRange[]): void => {
+        if (part === undefined) {
+          return this.#fetchBackward(key, range.parts.at(-1)!, nodes, (end) => done({ ...whole, ...end }));
+        }
+        this.#fetchForward(key, part, nodes, ({ batches }) => {
+          if (batches === null) tryParts(others);
+          else done({ ...whole, batches, position: part.position });
+        });
+      };
+      tryParts(range.parts.slice(1));
+    });
+  }
+
+  /** Collects the last batches of a range whose first one is lost, back to one that no node has. */
+  #fetchBackward(
+    key: PartitionKey,
+    range: CorruptRange,
+    nodes: readonly NodeId[],
+    done: (outcome: Pick<CopyOutcome, "batches" | "position">) => void,
+  ): void {
+    const lastFirst: Uint8Array[] = [];
+    let position = range.endPosition;
+    const request = (offset: number, [source, ...others]: readonly NodeId[]): void => {
+      if (source === undefined || offset === range.offset || range.endPosition - position >= READ_BYTES_MAX) {
+        return done(lastFirst.length === 0 ? { batches: null } : { batches: concat(lastFirst.reverse()), position });
+      }
+      this.#request({ ...key, source, offset, bytesMax: 1 }, (response) => {
+        const frame = response && kafkaBatchFraming.frame(response, 0);
+        if (response === null || frame?.lastOffset !== offset) return request(offset, others);
+        const isInside = frame.baseOffset > range.offset && position - frame.sizeBytes > range.position;
+        if (!isInside) return request(offset, others);
+        lastFirst.push(response.slice(0, frame.sizeBytes));
+        position -= frame.sizeBytes;
+        request(frame.baseOffset - 1, nodes);
+      });
+    };
+    request(range.endOffset - 1, nodes);
+  }
+
+  /** Collects the batches of a range up to the first one that no node has. */
+  #fetchForward(
+    key: PartitionKey,
+    range: CorruptRange,
+    nodes: readonly NodeId[],
+    done: (outcome: CopyOutcome) => void,
+  ): void {
     const sizeBytes = range.endPosition - range.position;
     const holders: NodeId[] = [];
     let isConclusive = true;
@@ -77,7 +128,7 @@ export class BatchCopies {
     const request = (offset: number, [source, ...others]: readonly NodeId[]): void => {
       if (source === undefined) {
         const batches = isConclusive && parts.length > 0 ? concat(parts) : null;
-        return done({ batches, holders, isLost: isConclusive });
+        return done({ batches, position: range.position, holders, isLost: isConclusive });
       }
       this.#request({ ...key, source, offset, bytesMax: Math.min(leftBytes, READ_BYTES_MAX) }, (response) => {
         if (response === null) isConclusive = false;

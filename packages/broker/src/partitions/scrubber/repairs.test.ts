@@ -79,7 +79,10 @@ test("a lost range does not hide another one of which a copy may exist", () => {
       isRead: false,
     });
   }
-  for (const attempt of timers.splice(0)) attempt();
+  for (let round = 0; round < 5; round++) {
+    expect(repairs.findings).toMatchObject([{ offset: 10, isOnlyCopy: false }]);
+    for (const attempt of timers.splice(0)) attempt();
+  }
   expect(repairs.findings).toMatchObject([
     { offset: 100, isOnlyCopy: true },
     { offset: 10, isOnlyCopy: false },

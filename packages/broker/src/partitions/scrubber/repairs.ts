@@ -20,6 +20,11 @@ const RETRY_MS_MIN = 250;
 const RETRY_MS_MAX = 5000;
 /** A range that is still corrupt after this many writes is on a part of the disk that does not keep them. */
 const OVERWRITES_MAX = 2;
+/**
+ * Number of consecutive attempts, about four seconds, after which records are reported as lost. Another replica can be
+ * unable to read its intact copy until it has measured or repaired its own corruption.
+ */
+const LOST_ATTEMPTS_MIN = 5;
 
 export interface RepairsOptions {
   readonly self: NodeId;
@@ -46,6 +51,8 @@ interface Repair {
   blocksReads: boolean;
   /** Whether no other replica has the records. */
   isLost: boolean;
+  /** Number of consecutive attempts that found no other replica with the records. */
+  lostAttempts: number;
   /**
    * The journal's copy, which the next checkpoint may release. Undefined until a search has completed. That blocks the
    * event loop, so it is done last.
@@ -100,14 +107,24 @@ export class Repairs {
   get findings(): readonly CorruptReplica[] {
     const first = new Map<string, Readonly<Repair>>();
     const order = (left: Repair, right: Repair) =>
-      Number(right.isLost) - Number(left.isLost) || left.corruption.offset - right.corruption.offset;
+      Number(isBeyondRepair(right)) - Number(isBeyondRepair(left)) || left.corruption.offset - right.corruption.offset;
     for (const repair of this.pending.toSorted(order)) {
-      const key = `${partitionId(repair.partition.key)} ${repair.isLost}`;
+      const key = `${partitionId(repair.partition.key)} ${isBeyondRepair(repair)}`;
       if (!first.has(key)) first.set(key, repair);
     }
-    return Array.from(first.values(), ({ partition, corruption: { offset, file }, obstacle, isLost }) => {
+    return Array.from(first.values(), (repair) => {
+      const { partition, corruption, obstacle } = repair;
+      const { offset, file } = corruption;
       const { replicas } = partition.image;
-      return { kind: "replica", ...fieldsOf(partition), offset, file, obstacle, isOnlyCopy: isLost, replicas };
+      return {
+        kind: "replica",
+        ...fieldsOf(partition),
+        offset,
+        file,
+        obstacle,
+        isOnlyCopy: isBeyondRepair(repair),
+        replicas,
+      };
     });
   }
 
@@ -131,6 +148,7 @@ export class Repairs {
     }
     const isLost = partition.image.replicas.length === 1;
     const progress = {
+      lostAttempts: 0,
       overwrites: 0,
       rejectedWrites: 0,
       obstacle: null,
@@ -159,12 +177,13 @@ export class Repairs {
     }
     const live = others.filter((node) => metadata.image.nodes.get(node)?.fenced === false);
     this.#fetches.add(null, (next) => {
-      copies.fetch(repair.partition.key, repair.corruption, live, ({ batches, holders, isLost }) => {
+      copies.fetch(repair.partition.key, repair.corruption, live, ({ batches, position, holders, isLost }) => {
         repair.isLost = isLost && live.length === others.length;
-        // The size of a prefix cannot be checked, so it is used only if no complete copy can turn up.
+        repair.lostAttempts = repair.isLost ? repair.lostAttempts + 1 : 0;
+        // The size of a partial copy cannot be checked, so it is used only if no complete copy can turn up.
         const copy = isLost && !repair.isLost ? null : batches;
         this.#continue(repair, (image) => {
-          if (copy === null || !this.#overwrite(repair, copy, isLost)) this.#handOverOrRefill(repair, image, holders);
+          if (copy === null || !this.#overwrite(repair, copy, position)) this.#handOverOrRefill(repair, image, holders);
         });
         next();
       });
@@ -172,7 +191,7 @@ export class Repairs {
   }
 
   /** Returns false if the range cannot be repaired in this way. */
-  #overwrite(repair: Repair, batches: Uint8Array, isPrefix = false): boolean {
+  #overwrite(repair: Repair, batches: Uint8Array, position?: number): boolean {
     const { logger, verify, onRepair } = this.#options;
     const { partition, corruption } = repair;
     if (repair.overwrites === OVERWRITES_MAX) return false;
@@ -182,13 +201,13 @@ export class Repairs {
       // The log has reported the error.
       if (error !== null) return this.#retry(repair);
       SIMULATION: globalThis.chronikSometimes?.("corrupt batches are overwritten with copies");
-      logger.warn(`replaced ${isPrefix ? "some " : ""}corrupt batches with intact copies`, fields);
+      logger.warn(`replaced ${position === undefined ? "" : "some "}corrupt batches with intact copies`, fields);
       repair.obstacle = null;
       if (repair.overwrites++ === 0) onRepair();
       verify(partition, corruption, () => this.#retry(repair));
     };
     try {
-      return corruption.overwrite(batches, onSynced, isPrefix);
+      return corruption.overwrite(batches, onSynced, position);
     } catch (error) {
       // The cause may be temporary and a refill impossible, so later attempts still try this first.
       if (++repair.rejectedWrites > OVERWRITES_MAX) return false;
@@ -319,6 +338,7 @@ export class Repairs {
 
   #postpone(repair: Repair, reason: string): void {
     SIMULATION: globalThis.chronikSometimes?.("the scrubber postpones a repair");
+    if (repair.isLost && !isBeyondRepair(repair)) return this.#retry(repair);
     if (repair.obstacle !== reason) {
       const { partition, corruption, isLost } = repair;
       const message = isLost
@@ -372,4 +392,8 @@ export class Repairs {
   #imageOf({ key }: Partition): PartitionImage | undefined {
     return this.#options.metadata.image.topics.get(key.topicId)?.partitions[key.partition];
   }
+}
+
+function isBeyondRepair({ isLost, lostAttempts, partition }: Readonly<Repair>): boolean {
+  return isLost && (lostAttempts >= LOST_ATTEMPTS_MIN || partition.image.replicas.length === 1);
 }

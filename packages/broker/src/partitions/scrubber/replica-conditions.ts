@@ -8,6 +8,12 @@ import { decoded, KINDS, sendTransfer, TransferReceiver } from "../../controller
 import { partitionId } from "../../metadata/index.ts";
 import type { Partition } from "../replica/partition.ts";
 import type { BatchCopiesInit } from "./batch-copies.ts";
+import {
+  decodeVerifyResponse,
+  encodeVerifyRequest,
+  type VerifyRequest,
+  type VerifyResponse,
+} from "./verify-request.ts";
 
 const VERSION = 0;
 const ONLY = { versions: "0", flexible: "0+" } as const;
@@ -30,6 +36,8 @@ const responseCodec = new Codec({
 export interface ReplicaConditionsInit extends BatchCopiesInit {
   /** Returns the offsets of known or suspected corruption by partition id, or null if they have not been loaded yet. */
   readonly corruptOffsets: () => ReadonlyMap<string, number> | null;
+  /** Handles a request to verify a log of this node. */
+  readonly poll: (request: VerifyRequest) => VerifyResponse;
 }
 
 export class ReplicaConditions implements ReplicaConditionSource {
@@ -61,6 +69,17 @@ export class ReplicaConditions implements ReplicaConditionSource {
     const request = requestCodec.encode({ source, keys }, VERSION);
     sendTransfer(KINDS.replicaConditions, ports, address, request, (response) => {
       done(response instanceof Error ? new Map() : decodeReport(response));
+    });
+  }
+
+  verify(source: NodeId, { topicId, partition }: PartitionKey, done: (isPending: boolean) => void): void {
+    const { self, ports, addressOf, poll } = this.#init;
+    const request = { topicId, partition, source, isExhaustive: true };
+    if (source === self) return done(poll(request) === "pending");
+    const address = addressOf(source);
+    if (address === undefined) return done(true);
+    ports.network.ask(address, encodeVerifyRequest(request), (response) => {
+      done(response instanceof Error || decodeVerifyResponse(response) === "pending");
     });
   }
 

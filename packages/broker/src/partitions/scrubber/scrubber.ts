@@ -19,7 +19,12 @@ import { REPAIR_STEPS_PER_SECOND, ScanRunner } from "./scan-runner.ts";
 import { SourceVerifier } from "./source-verifier.ts";
 import { type RewritableFile, StartupFiles } from "./startup-files.ts";
 import { Suspects } from "./suspects.ts";
-import { decodeVerifyRequest, encodeVerifyResponse } from "./verify-request.ts";
+import {
+  decodeVerifyRequest,
+  encodeVerifyResponse,
+  type VerifyRequest,
+  type VerifyResponse,
+} from "./verify-request.ts";
 
 /** The default pause between two passes. */
 export const SCRUB_INTERVAL_MS = 3_600_000;
@@ -90,7 +95,11 @@ export class Scrubber {
     const urgent = { ...shared, bytesPerSecond: () => Math.max(bytesPerSecond(), REPAIR_STEPS_PER_SECOND * stepBytes) };
     this.#repairRunner = new ScanRunner(urgent);
     this.#copies = new BatchCopies(init);
-    this.conditions = new ReplicaConditions({ ...init, corruptOffsets: () => this.#corruptOffsets() });
+    this.conditions = new ReplicaConditions({
+      ...init,
+      corruptOffsets: () => this.#corruptOffsets(),
+      poll: (request) => this.#poll(request),
+    });
     this.#suspects = new Suspects({
       ...{ wal, stepBytes },
       runner: new ScanRunner(urgent),
@@ -112,10 +121,7 @@ export class Scrubber {
       ...{ ...init, ...ports },
       copies: this.#copies,
       fitsRefill: (partition) => init.replicas.fitsRefill(partition),
-      verify: (partition, { offset, endOffset, position, file }, done) => {
-        this.#repaired.add(partition, { offset, file });
-        this.#suspects.add({ partition, offset: endOffset - 1, position, isRead: false, done });
-      },
+      verify: (partition, corruption, done) => this.#verifyOverwritten(partition, corruption, done),
       onRepair: () => this.totals.repairs++,
     });
     this.startupFiles = new StartupFiles({
@@ -198,11 +204,32 @@ export class Scrubber {
   asked(bytes: Uint8Array, respond: (bytes: Uint8Array) => void): boolean {
     const request = decodeVerifyRequest(bytes);
     if (request === undefined) return this.#copies.asked(bytes, respond) || this.conditions.asked(bytes, respond);
-    const { self, replicas } = this.#init;
-    const isServed = this.#isStarted && request.source === self;
-    const partition = isServed ? replicas.partition(request.topicId, request.partition) : undefined;
-    respond(encodeVerifyResponse(this.#verifier.poll(partition)));
+    respond(encodeVerifyResponse(this.#poll(request)));
     return true;
+  }
+
+  /** A partial copy can split the range, so the check continues after each range that remains. */
+  #verifyOverwritten(
+    partition: Partition,
+    { offset, endOffset, position, file }: LogCorruption,
+    done: () => void,
+  ): void {
+    this.#repaired.add(partition, { offset, file });
+    const checkFrom = (from: number): void => {
+      const onChecked = (outcome: LogVerdict | Error): void => {
+        const isRange = typeof outcome !== "string" && !(outcome instanceof Error);
+        if (isRange && outcome.endOffset < endOffset && outcome.endPosition > from) checkFrom(outcome.endPosition);
+        else done();
+      };
+      this.#suspects.add({ partition, offset: endOffset - 1, position: from, isRead: false, done: onChecked });
+    };
+    checkFrom(position);
+  }
+
+  #poll({ source, topicId, partition, isExhaustive }: VerifyRequest): VerifyResponse {
+    const { self, replicas } = this.#init;
+    const isServed = this.#isStarted && source === self;
+    return this.#verifier.poll(isServed ? replicas.partition(topicId, partition) : undefined, isExhaustive);
   }
 
   /** Returns each log's first known or suspected corrupt offset. Before the start, any log may have one. */

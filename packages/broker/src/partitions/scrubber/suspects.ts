@@ -12,7 +12,7 @@ export interface Suspect extends ScanPosition {
   /** Whether a read has failed there. Otherwise an earlier process or an earlier scan has found it. */
   readonly isRead: boolean;
   /** Called after its own check. Without it, a check of the same place that is already queued is enough. */
-  readonly done?: () => void;
+  readonly done?: (outcome: LogVerdict | Error) => void;
   /** Whether an error, such as a lack of file descriptors, has prevented an earlier check. */
   readonly isRetry?: true;
 }
@@ -67,7 +67,7 @@ export class Suspects {
       // A move relies on the suspects of its target, so only a verdict clears one.
       if (outcome instanceof Error) this.add({ ...place, isRetry: true });
       this.#onOutcome(suspect, outcome);
-      done?.();
+      done?.(outcome);
     });
   }
 }

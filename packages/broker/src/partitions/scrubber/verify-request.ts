@@ -1,6 +1,6 @@
-/** The peer request with which a corrupt replica asks another to verify its log. It is repeated until that is done. */
+/** The peer request with which a node asks another to verify its log. It is repeated until that is done. */
 
-import { Codec, int8, int32, uuid } from "@chronik/kafka-protocol";
+import { bool, Codec, int8, int32, uuid } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
 import type { PartitionKey } from "@chronik/wal";
 import { asPeerRequest, decoded, KINDS } from "../../controller/index.ts";
@@ -8,6 +8,8 @@ import { asPeerRequest, decoded, KINDS } from "../../controller/index.ts";
 export interface VerifyRequest extends PartitionKey {
   /** The node that is asked. Another node may have taken over its address. */
   readonly source: NodeId;
+  /** Whether a log that is known to be corrupt is searched for more corruption. Older nodes ignore it. */
+  readonly isExhaustive?: boolean;
 }
 
 /** `unusable` means that the log is corrupt, failed or missing. */
@@ -20,7 +22,7 @@ const ONLY = { versions: "0", flexible: "0+" } as const;
 const requestCodec = new Codec({
   name: "VerifyLogRequest",
   ...ONLY,
-  fields: { topicId: uuid(), partition: int32(), source: int32() },
+  fields: { topicId: uuid(), partition: int32(), source: int32(), isExhaustive: bool({ tag: 0 }) },
 });
 const responseCodec = new Codec({ name: "VerifyLogResponse", ...ONLY, fields: { state: int8() } });
 

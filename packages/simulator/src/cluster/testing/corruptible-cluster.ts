@@ -17,9 +17,9 @@ export const SCRUBBER = { stepBytes: 1024, bytesPerSecond: 64 * 1024, intervalMs
 /** A partition with {@link VALUES} in several segments on the given nodes. The first one leads. */
 export function corruptibleCluster(
   brokerIds: number[],
-  { minInsyncReplicas = 2, scrubber = SCRUBBER, checkpointIntervalMs = 100, nodeCount = 3 } = {},
+  { minInsyncReplicas = 2, scrubber = SCRUBBER, checkpointIntervalMs = 100, nodeCount = 3, segmentBytes = 512 } = {},
 ) {
-  const topicDefaults = { ...STANDARD_TOPIC_CONFIG, minInsyncReplicas, segmentBytes: 512, retentionMs: -1 };
+  const topicDefaults = { ...STANDARD_TOPIC_CONFIG, minInsyncReplicas, segmentBytes, retentionMs: -1 };
   const storage = { ...SMALL_STORAGE, wal: { checkpointIntervalMs }, replication: { messageBytesMax: 100 } };
   const world = new TestCluster({ seed: 1, knobs: { nodeCount, storage, broker: { topicDefaults, scrubber } } });
   world.startAll();

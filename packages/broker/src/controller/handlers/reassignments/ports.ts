@@ -15,4 +15,9 @@ export interface ReplicaConditionSource {
    * Replicas that the node has not opened are missing, as are all if it does not respond.
    */
   read(node: NodeId, keys: readonly PartitionKey[], done: (found: ReadonlyMap<string, ReplicaCondition>) => void): void;
+  /**
+   * Asks a node to verify its whole log, so that {@link read} reports what it finds. Repeat the call while the
+   * verification is pending. `done` is called once, possibly synchronously.
+   */
+  verify(node: NodeId, key: PartitionKey, done: (isPending: boolean) => void): void;
 }
