@@ -15,7 +15,7 @@ export interface SourceVerifierOptions {
   readonly isCorrupt: (partition: Partition) => boolean;
 }
 
-/** Verifies the logs that a refill or the deletion of other replicas relies on, one at a time. */
+/** Verifies the logs from which other nodes want to repair theirs, one at a time. */
 export class SourceVerifier {
   readonly #options: SourceVerifierOptions;
   /** A replica that is refilled becomes a new {@link Partition}, so its result does not carry over. */
@@ -26,10 +26,9 @@ export class SourceVerifier {
   }
 
   /** Returns the result of a verification that has just ended, or starts one. Each result is returned once. */
-  poll(partition: Partition | undefined, isExhaustive = false): VerifyResponse {
+  poll(partition: Partition | undefined): VerifyResponse {
     const { clock, runner, scan, isCorrupt } = this.#options;
-    if (partition === undefined || partition.fault !== null || (!isExhaustive && isCorrupt(partition)))
-      return "unusable";
+    if (partition === undefined || partition.fault !== null || isCorrupt(partition)) return "unusable";
     const result = this.#results.get(partition);
     this.#results.delete(partition);
     if (result !== undefined && clock.monotonicMs() - result.atMs <= RESULT_LIFETIME_MS) return result.response;

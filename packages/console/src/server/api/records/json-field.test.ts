@@ -17,6 +17,8 @@ it("reads a quoted name literally", () => {
   expect(matching("$.*")).toEqual(objects.slice(0, 3));
   expect(matching('$["a.b"]')).toEqual(['{"a.b":1}']);
   expect(matching("a.b")).toEqual(objects.slice(2));
+  expect(matching('$["a"]["b"]')).toEqual(objects.slice(3));
+  expect(hasJsonField('$.x["0"]', "1")('{"x":[{"0":1}]}')).toBe(true);
 });
 
 it("takes no name of plain JSON for a union, and descends no deeper than the path", () => {

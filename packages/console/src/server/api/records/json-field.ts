@@ -22,7 +22,7 @@ export function hasJsonField(
   wanted: string | null,
   filterCount = 1,
 ): (json: string, unions?: readonly number[]) => boolean {
-  const steps = [parsePath(path)];
+  const steps = parsePath(path);
   const isText = patternOf(wanted?.replace(/^"(.*)"$/s, "$1") ?? "*");
   const number = canonicalNumber(wanted ?? "");
   const isWanted = (digits: unknown) =>

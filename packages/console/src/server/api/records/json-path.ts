@@ -1,38 +1,43 @@
-/** Selects values in parsed JSON. A path is a text of steps separated by dots, because a name may contain dots too. */
+/** Selects values in parsed JSON by a subset of JSONPath. */
 import { randomBytes } from "node:crypto";
 import { RequestError } from "../api-request.ts";
 import { foldCase } from "./text-pattern.ts";
 
 const BRACKETS = /\[(?:(\d+|\*)|"([^"]*)"|'([^']*)')\]/g;
+/** Brackets, or the text up to the next dot or brackets. */
+const STEP = new RegExp(`${BRACKETS.source}|(.(?:(?!${BRACKETS.source})[^.])*)`, "gs");
 /** Each member of an object is compared with up to this many remainders of the path. */
 const STEPS_MAX = 32;
 /** Precedes the type name in a union's wrapper. JSON can express any name, so it is one that no producer can guess. */
 const UNION_MARK = foldCase(randomBytes(6).toString("hex"));
-/** Stand for an unquoted `*` and a quoted dot. */
-const [ANY_NAME, DOT] = [`${UNION_MARK}*`, `${UNION_MARK}:`];
+
+interface Step {
+  /** Consecutive steps of the kinds `name` and `index` also match one member whose name contains dots. */
+  readonly kind: "name" | "index" | "quoted" | "any";
+  /** Case-folded. */
+  readonly name: string;
+}
 
 /**
- * Converts a JSONPath to steps.
+ * Converts a JSONPath to steps. Without a leading `$`, unsupported syntax is part of a name.
  *
- * @throws RequestError if it is too long or has unsupported syntax. Without a leading `$`, such characters are part of a name.
+ * @throws RequestError if it is too long or has unsupported syntax.
  */
-export function parsePath(path: string): string {
+export function parsePath(path: string): readonly Step[] {
   if (/^\$[.[]/.test(path) && /\.\.|[[\]]/.test(path.replace(BRACKETS, ".name"))) {
     const supported = 'use only names, [0], [*] and ["name"], as in $.items[*].sku';
     throw new RequestError(400, `the JSON path ${path} is not supported; ${supported}`);
   }
-  if (path.split(/[.[]/).length > STEPS_MAX)
-    throw new RequestError(400, `a JSON path can have at most ${STEPS_MAX} steps`);
-  // Quoted names are marked until the wildcards have been found.
-  const steps = path
-    .replace(BRACKETS, (_, index?: string, double?: string, single?: string) => {
-      const name = double ?? single;
-      return `.${name === undefined ? index : UNION_MARK + name.replaceAll(".", DOT)}`;
-    })
-    .replace(/^\$?\./, "")
-    .split(".")
-    .map((step) => (step === "*" ? ANY_NAME : step.startsWith(UNION_MARK) ? step.slice(UNION_MARK.length) : step));
-  return foldCase(steps.join("."));
+  const steps: Step[] = [];
+  for (const [, index, double, single, plain] of foldCase(path)
+    .replace(/^\$(?=[.[])/, "")
+    .matchAll(STEP)) {
+    const name = index ?? plain?.replace(/^\./, "");
+    if (name === undefined) steps.push({ kind: "quoted", name: (double ?? single)! });
+    else steps.push({ kind: name === "*" ? "any" : /^\d+$/.test(name) ? "index" : "name", name });
+    if (steps.length > STEPS_MAX) throw new RequestError(400, `a JSON path can have at most ${STEPS_MAX} steps`);
+  }
+  return steps.length > 0 ? steps : [{ kind: "name", name: "" }];
 }
 
 /** Distinguishes the wrappers of Avro unions, which start at the given indexes, from other objects with one member. */
@@ -41,25 +46,41 @@ export function markUnions(json: string, unions: readonly number[]): string {
   return [0, ...cuts].map((from, at) => json.slice(from, cuts[at])).join(UNION_MARK);
 }
 
-/** Returns the values at any of the paths. A path may omit array indexes and the type names of unions. */
-export function valuesAt(node: unknown, paths: readonly string[]): unknown[] {
-  if (typeof node !== "object" || node === null || paths.length === 0) return [];
-  const withoutIndex = Array.isArray(node)
-    ? paths.filter((path) => !/^\d+(\.|$)/.test(path) && !path.startsWith(ANY_NAME))
-    : [];
+/**
+ * Returns the values at a path, which may omit array indexes and the type names of unions.
+ *
+ * @param starts The indexes of the steps that can match a member of this node.
+ */
+export function valuesAt(node: unknown, steps: readonly Step[], starts: readonly number[] = [0]): unknown[] {
+  if (typeof node !== "object" || node === null || starts.length === 0) return [];
+  const isName = (at: number): boolean => steps[at]!.kind === "name" || steps[at]!.kind === "quoted";
+  const withoutIndex = Array.isArray(node) ? starts.filter(isName) : [];
   return Object.entries(node).flatMap(([key, value]) => {
     const isUnion = key.startsWith(UNION_MARK);
-    const own = foldCase(isUnion ? key.slice(UNION_MARK.length) : key);
-    const names = isUnion ? [own] : [own, ANY_NAME];
-    if (own.includes(".")) names.push(own.replaceAll(".", DOT));
-    // All remaining paths descend together, so that each value is visited once.
-    const rest = new Set(isUnion ? paths : Array.isArray(value) ? [] : withoutIndex);
-    for (const name of names) {
-      for (const path of paths) if (path.startsWith(`${name}.`)) rest.add(path.slice(name.length + 1));
+    const name = foldCase(isUnion ? key.slice(UNION_MARK.length) : key);
+    // All remainders of the path descend together, so that each value is visited once.
+    const next = new Set(isUnion ? starts : Array.isArray(value) ? [] : withoutIndex);
+    for (const start of starts) {
+      const end = isUnion && steps[start]!.kind === "any" ? null : matchName(name, steps, start);
+      if (end !== null) next.add(end);
     }
-    const below = valuesAt(value, [...rest]);
-    return names.some((name) => paths.includes(name)) ? [value, ...below] : below;
+    const isSelected = next.delete(steps.length);
+    const below = valuesAt(value, steps, [...next]);
+    return isSelected ? [value, ...below] : below;
   });
+}
+
+/** Returns the index after the steps that match a member's name, or null if they do not match. */
+function matchName(name: string, steps: readonly Step[], start: number): number | null {
+  if (steps[start]!.kind === "any" || steps[start]!.name === name) return start + 1;
+  for (let at = start, position = 0; at < steps.length; at++) {
+    const step = steps[at]!;
+    if (step.kind === "quoted" || step.kind === "any" || !name.startsWith(step.name, position)) break;
+    position += step.name.length;
+    if (position === name.length) return at + 1;
+    if (name[position++] !== ".") break;
+  }
+  return null;
 }
 
 /** Returns the values to compare: the elements of an array or else the value itself, without wrappers of unions. */
