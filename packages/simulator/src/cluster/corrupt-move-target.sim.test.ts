@@ -1,6 +1,6 @@
 import { createTopics } from "@chronik/kafka-protocol";
-import { describe, expect, it } from "vitest";
-import { corruptibleCluster, TOPIC, VALUES } from "./testing/corruptible-cluster.ts";
+import { describe, expect, it, vi } from "vitest";
+import { corruptibleCluster, PAUSED, TOPIC, VALUES } from "./testing/corruptible-cluster.ts";
 
 type Cluster = ReturnType<typeof corruptibleCluster>;
 
@@ -46,6 +46,24 @@ describe("the corrupt target of a move", () => {
     cluster[harm](2, 2);
     untilReported(cluster);
     cluster.machine(1).start();
+    untilMoved(cluster);
+  });
+
+  it("does not follow until the segment of a repaired batch is verified, even if that fails at first", () => {
+    const cluster = corruptibleCluster([1], { minInsyncReplicas: 1, segmentBytes: 4096, ...PAUSED });
+    const { world, machine, corrupt, scrubberOf } = cluster;
+    interruptMove(cluster, 12);
+    for (const record of [0, 10]) corrupt(2, record);
+    const { wal, replicas } = world.cluster.inspect(2)!;
+    const scrub = vi.spyOn(wal!, "scrubLog").mockImplementation(() => {
+      throw new Error("too many open files");
+    });
+    scrubberOf(2).readFailed(replicas!.all()[0]!, { offset: 0, position: 0 });
+    machine(1).start();
+    world.until(() => scrubberOf(2).totals.repairs === 1);
+    world.queue.runFor(5000);
+    expect(world.isr(TOPIC, 2)).toEqual([1]);
+    scrub.mockRestore();
     untilMoved(cluster);
   });
 

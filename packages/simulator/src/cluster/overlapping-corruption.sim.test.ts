@@ -52,3 +52,8 @@ it.each([1, 2, 3, 4])("only records that are corrupt on both replicas stay corru
   const both = first.filter((offset) => second.includes(offset));
   expect(repair("records", first, second).corrupt).toEqual([both, both]);
 });
+
+it("the rest of a split range is repaired although an earlier range is lost", () => {
+  const both = [11, 13];
+  expect(repair("records", [11, 13, 14, 15], both).corrupt).toEqual([both, both]);
+});

@@ -1,5 +1,5 @@
 import { alterPartitionReassignments } from "@chronik/kafka-protocol";
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import { corruptibleCluster, PAUSED, TOPIC, VALUES } from "./testing/corruptible-cluster.ts";
 
 type Cluster = ReturnType<typeof corruptibleCluster>;
@@ -71,5 +71,17 @@ it("a removal does not time out if the last replica takes too long to verify", (
   const scrubber = { ...PAUSED.scrubber, stepBytes: 1 };
   const cluster = corruptibleCluster([1, 2], { minInsyncReplicas: 1, scrubber });
   expect(change(cluster, [2], { timeoutMs: 1000 })).toBeNull();
+  cluster.world.queue.runFor(5000);
   expect(cluster.scrubberOf(2).totals.readBytes).toBeLessThan(500);
+});
+
+it("a verification that fails is repeated before the other replica is removed", () => {
+  const cluster = corruptibleCluster([1, 2], { minInsyncReplicas: 1, ...PAUSED });
+  cluster.corrupt(2, 2);
+  vi.spyOn(cluster.world.cluster.inspect(2)!.wal!, "scrubLog").mockImplementationOnce(() => {
+    throw new Error("too many open files");
+  });
+  change(cluster, [2]);
+  cluster.world.queue.runFor(1000);
+  expect(cluster.scrubberOf(2).totals.repairs).toBe(1);
 });

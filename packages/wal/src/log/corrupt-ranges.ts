@@ -31,9 +31,10 @@ export class CorruptRanges {
     return this.#ranges.find((range) => range.offset <= offset && offset < range.endOffset);
   }
 
-  /** Returns the last range that ends at or before the offset. */
-  before(offset: number): CorruptRange | undefined {
-    return this.#ranges.length === 0 ? undefined : this.#ranges.findLast((range) => range.endOffset <= offset);
+  /** Returns the last range that ends at or before both the offset and the position. */
+  before(offset: number, position = Number.POSITIVE_INFINITY): CorruptRange | undefined {
+    if (this.#ranges.length === 0) return undefined;
+    return this.#ranges.findLast((range) => range.endOffset <= offset && range.endPosition <= position);
   }
 
   markOverwritten(range: CorruptRange): void {

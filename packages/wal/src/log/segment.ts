@@ -225,12 +225,8 @@ export class Segment {
 
   /** Returns the start of a batch at or before both the offset and the position, although the file may be corrupt. */
   batchBefore(offset: number, position: number): { offset: number; position: number } {
-    const corrupt = this.corrupt.before(offset);
-    const isPassed = corrupt !== undefined && corrupt.endPosition <= position;
-    const first = {
-      offset: isPassed ? corrupt.endOffset : this.baseOffset,
-      position: isPassed ? corrupt.endPosition : 0,
-    };
+    const corrupt = this.corrupt.before(offset, position);
+    const first = { offset: corrupt?.endOffset ?? this.baseOffset, position: corrupt?.endPosition ?? 0 };
     try {
       const { offsets } = this.#indexes;
       this.#start();

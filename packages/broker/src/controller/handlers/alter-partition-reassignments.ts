@@ -61,9 +61,13 @@ function runChecked(
 ): void {
   const { clock } = services.ports;
   const deadlineMs = clock.monotonicMs() + timeoutMs;
-  const check = () => checkDeletions(services, command.reassignments, deadlineMs, decide);
-  if (isDryRun) check();
-  else verifySurvivors(services, command.reassignments, timeoutMs, check);
+  checkDeletions(services, command.reassignments, deadlineMs, (unsafe) => {
+    if (isDryRun || unsafe === null || unsafe.length === command.reassignments.length) return decide(unsafe);
+    verifySurvivors(services, command.reassignments, deadlineMs - clock.monotonicMs(), (wasNeeded) => {
+      if (wasNeeded) checkDeletions(services, command.reassignments, deadlineMs, decide);
+      else decide(unsafe);
+    });
+  });
 
   function decide(unsafe: readonly PartitionRejection[] | null): void {
     if (unsafe === null) return done(NO_QUORUM);

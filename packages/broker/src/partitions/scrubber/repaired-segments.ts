@@ -2,12 +2,13 @@ import type { Scan } from "@chronik/wal/internal";
 import { partitionId } from "../../metadata/index.ts";
 import { fieldsOf, type Partition } from "../replica/partition.ts";
 import type { CorruptReplica } from "./findings.ts";
-import type { ScanRunner } from "./scan-runner.ts";
+import { SCAN_RETRY_MS, type ScanRunner } from "./scan-runner.ts";
 
 export interface RepairedSegment {
   readonly partition: Partition;
   readonly file: string;
   readonly baseOffset: number;
+  readonly endOffset: number;
   /** The offset that was repaired. */
   readonly offset: number;
 }
@@ -19,11 +20,17 @@ export interface RepairedSegment {
 export class RepairedSegments {
   readonly #runner: ScanRunner;
   readonly #scan: (segment: RepairedSegment) => Scan<unknown>;
+  readonly #onVerified: (segment: RepairedSegment) => void;
   #queue: RepairedSegment[] = [];
 
-  constructor(runner: ScanRunner, scan: (segment: RepairedSegment) => Scan<unknown>) {
+  constructor(
+    runner: ScanRunner,
+    scan: (segment: RepairedSegment) => Scan<unknown>,
+    onVerified: (segment: RepairedSegment) => void,
+  ) {
     this.#runner = runner;
     this.#scan = scan;
+    this.#onVerified = onVerified;
   }
 
   get pending(): readonly RepairedSegment[] {
@@ -46,8 +53,10 @@ export class RepairedSegments {
   add(partition: Partition, { offset, file }: Pick<RepairedSegment, "offset" | "file">): void {
     const id = partitionId(partition.key);
     if (this.#queue.some((other) => other.file === file && partitionId(other.partition.key) === id)) return;
-    const baseOffset = partition.replica.log.segments().findLast((one) => one.baseOffset <= offset)?.baseOffset;
-    if (baseOffset !== undefined && this.#queue.push({ partition, file, baseOffset, offset }) === 1) this.#scanFirst();
+    const segment = partition.replica.log.segments().findLast((one) => one.baseOffset <= offset);
+    if (segment === undefined) return;
+    const { baseOffset, endOffset } = segment;
+    if (this.#queue.push({ partition, file, baseOffset, endOffset, offset }) === 1) this.#scanFirst();
   }
 
   stop(): void {
@@ -55,12 +64,17 @@ export class RepairedSegments {
     this.#queue = [];
   }
 
-  #scanFirst(): void {
+  #scanFirst(delayMs = 0): void {
     const [segment] = this.#queue;
     if (segment === undefined) return;
-    this.#runner.run(this.#scan(segment), 0, () => {
+    this.#runner.run(this.#scan(segment), delayMs, (outcome) => {
       this.#queue.shift();
+      if (outcome instanceof Error) {
+        this.#queue.push(segment);
+        return this.#scanFirst(SCAN_RETRY_MS);
+      }
       this.#scanFirst();
+      this.#onVerified(segment);
     });
   }
 }

@@ -74,7 +74,7 @@ export class ReplicaConditions implements ReplicaConditionSource {
 
   verify(source: NodeId, { topicId, partition }: PartitionKey, done: (isPending: boolean) => void): void {
     const { self, ports, addressOf, poll } = this.#init;
-    const request = { topicId, partition, source, isExhaustive: true };
+    const request = { topicId, partition, source, isSurvivor: true };
     if (source === self) return done(poll(request) === "pending");
     const address = addressOf(source);
     if (address === undefined) return done(true);

@@ -4,6 +4,8 @@ import type { Clock, Timers } from "../../ports.ts";
 
 /** Minimum rate, in steps per second, of the scans that a repair waits for: 32 MiB/s with the default step. */
 export const REPAIR_STEPS_PER_SECOND = 256;
+/** Delay before a scan that has ended without a verdict is repeated. */
+export const SCAN_RETRY_MS = 1000;
 /** A pause lasts at least this many times as long as the read before it, so a slow or busy disk slows the scan. */
 const PAUSE_PER_READ_MIN = 4;
 /** A small read costs a seek, so it counts as at least this fraction of a full step. */

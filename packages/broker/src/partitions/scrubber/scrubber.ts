@@ -18,6 +18,7 @@ import { ReplicaConditions } from "./replica-conditions.ts";
 import { REPAIR_STEPS_PER_SECOND, ScanRunner } from "./scan-runner.ts";
 import { SourceVerifier } from "./source-verifier.ts";
 import { type RewritableFile, StartupFiles } from "./startup-files.ts";
+import { SurvivorVerifier } from "./survivor-verifier.ts";
 import { Suspects } from "./suspects.ts";
 import {
   decodeVerifyRequest,
@@ -72,6 +73,7 @@ export class Scrubber {
   readonly #repairRunner: ScanRunner;
   readonly #repairs: Repairs;
   readonly #verifier: SourceVerifier;
+  readonly #survivors: SurvivorVerifier;
   readonly #copies: BatchCopies;
   readonly #suspects: Suspects;
   readonly #repaired: RepairedSegments;
@@ -114,8 +116,9 @@ export class Scrubber {
     });
     this.#repaired = new RepairedSegments(
       new ScanRunner(urgent),
-      ({ partition, baseOffset: offset, offset: toOffset }) =>
-        this.#scanLog(partition, { from: { offset, position: 0 }, toOffset }, { reportsKnown: false }),
+      ({ partition, baseOffset: offset, endOffset }) =>
+        this.#scanLog(partition, { from: { offset, position: 0 }, toOffset: endOffset - 1 }, { reportsKnown: false }),
+      ({ partition }) => init.replicas.repairChanged(partition.key),
     );
     this.#repairs = new Repairs({
       ...{ ...init, ...ports },
@@ -129,6 +132,9 @@ export class Scrubber {
       report: (what, fields) => this.#report(what, fields),
       onRepair: () => this.totals.repairs++,
     });
+    this.#survivors = new SurvivorVerifier(urgent, (partition) =>
+      this.#scanLog(partition, {}, { reportsKnown: false }),
+    );
     this.#verifier = new SourceVerifier({
       clock: ports.clock,
       runner: this.#repairRunner,
@@ -159,7 +165,8 @@ export class Scrubber {
   /** Whether the replica has known or suspected corruption. Before the start, any replica may have. */
   awaitsRepair(partition: Partition): boolean {
     if (!this.#isStarted || this.#repairs.has(partition)) return true;
-    return this.#suspects.pending.some((suspect) => partitionId(suspect.partition.key) === partitionId(partition.key));
+    const unverified = [...this.#suspects.pending, ...this.#repaired.pending];
+    return unverified.some((each) => partitionId(each.partition.key) === partitionId(partition.key));
   }
 
   /** Call it once the replicas are open. */
@@ -186,6 +193,7 @@ export class Scrubber {
     this.#isStarted = false;
     this.#runner.stop();
     this.#repairRunner.stop();
+    this.#survivors.stop();
     this.#save();
     this.#suspects.stop();
     this.#repaired.stop();
@@ -221,15 +229,24 @@ export class Scrubber {
         if (isRange && outcome.endOffset < endOffset && outcome.endPosition > from) checkFrom(outcome.endPosition);
         else done();
       };
-      this.#suspects.add({ partition, offset: endOffset - 1, position: from, isRead: false, done: onChecked });
+      this.#suspects.add({
+        partition,
+        offset: endOffset - 1,
+        position: Math.max(from, position),
+        isRead: false,
+        done: onChecked,
+      });
     };
-    checkFrom(position);
+    // A check starts at an index entry, so it can also end at corruption before the range.
+    checkFrom(0);
   }
 
-  #poll({ source, topicId, partition, isExhaustive }: VerifyRequest): VerifyResponse {
+  #poll({ source, topicId, partition, isSurvivor }: VerifyRequest): VerifyResponse {
     const { self, replicas } = this.#init;
     const isServed = this.#isStarted && source === self;
-    return this.#verifier.poll(isServed ? replicas.partition(topicId, partition) : undefined, isExhaustive);
+    return (isSurvivor ? this.#survivors : this.#verifier).poll(
+      isServed ? replicas.partition(topicId, partition) : undefined,
+    );
   }
 
   /** Returns each log's first known or suspected corrupt offset. Before the start, any log may have one. */

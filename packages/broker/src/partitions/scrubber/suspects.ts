@@ -1,10 +1,7 @@
 import type { Wal } from "@chronik/wal";
 import type { LogVerdict, ScanPosition } from "@chronik/wal/internal";
 import type { Partition } from "../replica/partition.ts";
-import type { ScanRunner } from "./scan-runner.ts";
-
-/** Delay before a check that has failed is repeated. */
-const RETRY_MS = 1000;
+import { SCAN_RETRY_MS, type ScanRunner } from "./scan-runner.ts";
 
 /** A place in a log that may be corrupt. */
 export interface Suspect extends ScanPosition {
@@ -60,7 +57,7 @@ export class Suspects {
     if (suspect === undefined) return;
     const options = { stepBytes: this.#stepBytes, isCached: suspect.isRead };
     const scan = this.#wal.scrubSuspect(suspect.partition.key, suspect, options);
-    this.#runner.run(scan, suspect.isRetry ? RETRY_MS : 0, (outcome) => {
+    this.#runner.run(scan, suspect.isRetry ? SCAN_RETRY_MS : 0, (outcome) => {
       this.#queue.shift();
       this.#verifyFirst();
       const { done, ...place } = suspect;

@@ -8,8 +8,8 @@ import { asPeerRequest, decoded, KINDS } from "../../controller/index.ts";
 export interface VerifyRequest extends PartitionKey {
   /** The node that is asked. Another node may have taken over its address. */
   readonly source: NodeId;
-  /** Whether a log that is known to be corrupt is searched for more corruption. Older nodes ignore it. */
-  readonly isExhaustive?: boolean;
+  /** Whether the request is for `SurvivorVerifier`. Older nodes ignore it. */
+  readonly isSurvivor?: boolean;
 }
 
 /** `unusable` means that the log is corrupt, failed or missing. */
@@ -22,7 +22,7 @@ const ONLY = { versions: "0", flexible: "0+" } as const;
 const requestCodec = new Codec({
   name: "VerifyLogRequest",
   ...ONLY,
-  fields: { topicId: uuid(), partition: int32(), source: int32(), isExhaustive: bool({ tag: 0 }) },
+  fields: { topicId: uuid(), partition: int32(), source: int32(), isSurvivor: bool({ tag: 0 }) },
 });
 const responseCodec = new Codec({ name: "VerifyLogResponse", ...ONLY, fields: { state: int8() } });
 

@@ -11,16 +11,16 @@ import { deletionsOf } from "./deletion-rule.ts";
 const POLL_MS = 10;
 const WAIT_MS_MAX = 10_000;
 
-/** Calls `done` once, possibly synchronously, within half of the request's timeout. */
+/** Calls `done` once within half of the timeout: synchronously with false if no change leaves a single replica. */
 export function verifySurvivors(
   services: ReassignmentServices,
   changes: readonly Reassignment[],
   timeoutMs: number,
-  done: () => void,
+  done: (wasNeeded: boolean) => void,
 ): void {
   const { timers, logger } = services.ports;
   const unverified = changesBySurvivor(services.image(), changes);
-  if (unverified.size === 0) return done();
+  if (unverified.size === 0) return done(false);
   const deadline = timers.set(Math.min(WAIT_MS_MAX, timeoutMs / 2), () => {
     const fields = { nodes: [...unverified.keys()].join(), partitions: [...unverified.values()].flat().length };
     logger.warn(
@@ -28,7 +28,7 @@ export function verifySurvivors(
       fields,
     );
     unverified.clear();
-    done();
+    done(true);
   });
   const poll = (node: NodeId, queue: Reassignment[]): void => {
     if (!unverified.has(node)) return;
@@ -37,7 +37,7 @@ export function verifySurvivors(
       if (queue.length > 0) return void timers.set(isPending ? POLL_MS : 0, () => poll(node, queue));
       if (!unverified.delete(node) || unverified.size > 0) return;
       deadline.cancel();
-      done();
+      done(true);
     });
   };
   for (const [node, queue] of unverified) poll(node, queue);
