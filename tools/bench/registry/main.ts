@@ -22,6 +22,8 @@ their lookups by id and their resident memory. Chronik's memory includes its bro
 
   --confluent <url>      The other registry, which is written to
   --confluent-pid <pid>  Its Java process (memory is measured only on Linux)
+  --broker-pid <pid>     A Chronik node without a registry that serves as its Kafka. This adds two comparisons: both
+                         registries with a broker, and both without
   --subjects <n>         Subjects, each with its own Avro schema of 20 fields (default 10000)
   --seconds <n>          Duration of a turn (default 10)
   --rounds <n>           Measured turns per registry and load, after one to warm up (default 3)
@@ -35,6 +37,7 @@ const { values } = parseFlags(HELP, {
   options: {
     confluent: { type: "string" },
     "confluent-pid": { type: "string" },
+    "broker-pid": { type: "string" },
     subjects: { type: "string", default: "10000" },
     seconds: { type: "string", default: "10" },
     rounds: { type: "string", default: "3" },
@@ -48,6 +51,7 @@ const confluentPid = positiveInteger(
   "confluent-pid",
   values["confluent-pid"] ?? exitWithUsageError("--confluent-pid is required"),
 );
+const brokerPid = values["broker-pid"] === undefined ? null : positiveInteger("broker-pid", values["broker-pid"]);
 const subjects = positiveInteger("subjects", values.subjects);
 const seconds = positiveInteger("seconds", values.seconds);
 const rounds = positiveInteger("rounds", values.rounds);
@@ -90,8 +94,10 @@ async function measure(registries: readonly Registry[], signal: AbortSignal): Pr
     latencyMicroseconds: 1e6 / sequential[index]!,
     residentBytes: readProcessUsage(pid)?.residentBytes ?? Number.NaN,
   }));
+  const brokerBytes = brokerPid === null ? undefined : (readProcessUsage(brokerPid)?.residentBytes ?? Number.NaN);
   const sizes = { subjects, seconds, rounds };
-  if (values.json) return console.log(JSON.stringify({ environment: ENVIRONMENT, load: loadavg(), sizes, summary }));
+  if (values.json)
+    return console.log(JSON.stringify({ environment: ENVIRONMENT, load: loadavg(), sizes, summary, brokerBytes }));
   const row = (label: string, figure: (each: (typeof summary)[number]) => number): string => {
     const [ours, theirs] = summary.map(figure) as [number, number];
     return formatRow([label, formatInteger(ours), formatInteger(theirs), (ours / theirs).toFixed(2)], 44, 12);
@@ -101,6 +107,11 @@ async function measure(registries: readonly Registry[], signal: AbortSignal): Pr
   console.log(row(`lookups by id per second, ${CONNECTIONS} connections`, (each) => each.lookupsPerSecond));
   console.log(row("mean time of a lookup, one connection (µs)", (each) => each.latencyMicroseconds));
   console.log(row("resident memory at the end (MB)", (each) => each.residentBytes / 1e6));
+  if (brokerBytes === undefined) return;
+  const ownBytes = (each: (typeof summary)[number]): number =>
+    each.residentBytes - (each === summary[0] ? brokerBytes : 0);
+  console.log(row("  both with a broker", (each) => (ownBytes(each) + brokerBytes) / 1e6));
+  console.log(row("  both without a broker", (each) => ownBytes(each) / 1e6));
 }
 
 await inTempDir({ name: "bench", parent: values.directory, keep: values.keep }, run);

@@ -1,4 +1,4 @@
-import { MessageChannel, Worker } from "node:worker_threads";
+import { MessageChannel, Worker, type WorkerOptions } from "node:worker_threads";
 import type { NodeCalls, RegistryCalls } from "./calls.ts";
 import { Channel } from "./channel.ts";
 
@@ -11,14 +11,20 @@ export interface RegistryThread {
 /** @param onExit Called once if the thread ends without {@link RegistryThread.terminate}. */
 export type StartThread = (calls: NodeCalls, onExit: (error: Error) => void) => Promise<RegistryThread>;
 
+const WORKER_OPTIONS: WorkerOptions = {
+  // The flags of a host process, such as --input-type, may be invalid for a worker.
+  execArgv: [],
+  // By default, it grows to more than the size of 10,000 schemas.
+  resourceLimits: { maxYoungGenerationSizeMb: 6 },
+};
+
 const stopped = () => new Error("the schema registry has stopped");
 
 /** Starts the built worker next to this file. Without a build, as in unit tests, the registry shares this thread. */
 export const startThread: StartThread = (calls, onExit) =>
   import.meta.url.endsWith(".ts")
     ? startOnThisThread(calls)
-    : // The flags of a host process, such as --input-type, may be invalid for a worker.
-      onWorker(new Worker(new URL("./registry-worker.js", import.meta.url), { execArgv: [] }), calls, onExit);
+    : onWorker(new Worker(new URL("./registry-worker.js", import.meta.url), WORKER_OPTIONS), calls, onExit);
 
 export async function onWorker(worker: Worker, ...[calls, onExit]: Parameters<StartThread>): Promise<RegistryThread> {
   const channel = new Channel<RegistryCalls, NodeCalls>(worker, calls);
