@@ -4,7 +4,7 @@ import { type RequestOptions, request as secureRequest } from "node:https";
 import { text } from "node:stream/consumers";
 import { issue, STORES } from "@chronik/credentials/testing";
 import { alterUserScramCredentials, createAcls } from "@chronik/kafka-protocol";
-import { describe, expect, it, onTestFinished } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { nodeConfigs } from "../embedded/configs.ts";
 import { connect } from "../embedded/connect.ts";
 import { Testbed } from "../embedded/controls/testbed.ts";
@@ -54,6 +54,16 @@ async function startMember(configs: ConfigValues, protocol: string) {
 }
 
 describe("the option schemaRegistry", () => {
+  it("protects the ids of an existing topic without waiting for a request", async () => {
+    const kafka = await closing(startCluster({ nodes: 1, memory: true, schemaRegistry: true, topics: ["_schemas"] }));
+    const key = { keytype: "SCHEMA", subject: "first", version: 1, magic: 1 };
+    const value = JSON.stringify({ ...key, id: 7, schema: '"int"' });
+    await kafka.produce("_schemas", [{ key: JSON.stringify(key), value }]);
+    const restarted = await closing(kafka.fork());
+    const produce = () => restarted.produce("_schemas", [{ key: '{"keytype":"CONFIG","magic":0}', value: null }]);
+    await vi.waitFor(() => expect(produce()).rejects.toThrow("can only add new schemas"), { timeout: 30_000 });
+  });
+
   it("uses a topic _schemas that a client has created, and then lets producers only add schemas", async () => {
     const kafka = await closing(startNode({ memory: true, schemaRegistry: true, topics: ["_schemas"] }));
     const copy = (subject: string, id: number) => {

@@ -4,6 +4,7 @@ import { createServer, request as httpRequest, type IncomingMessage, type Server
 import type { Socket } from "node:net";
 import { duplexPair } from "node:stream";
 import { text } from "node:stream/consumers";
+import { setTimeout as sleep } from "node:timers/promises";
 import type { TLSSocket } from "node:tls";
 import { isDeepStrictEqual } from "node:util";
 import { getHeapStatistics } from "node:v8";
@@ -29,6 +30,7 @@ import { RequestGuards } from "./request-guards.ts";
 const REQUEST_TIMEOUT_MS = 30_000;
 /** Longer than the idle timeout of common HTTP clients, so that they close first and never use a closing connection. */
 const KEEP_ALIVE_MS = 120_000;
+const RELOAD_MS = 2000;
 const FORBIDDEN = 403;
 
 type RunTask = SchemaRegistryOptions["runTask"];
@@ -63,6 +65,9 @@ class RegistryServer {
   #tls: RegistryTls | null;
   #certificates: ClientCertificates | null;
   #listener: HttpServer | undefined;
+  /** Whether the cluster's feature level lets the log record the highest id. */
+  #recordsIds = false;
+  #isStopping = false;
 
   constructor(settings: RegistrySettings, node: NodeChannel, runTask: RunTask) {
     this.#settings = settings;
@@ -71,7 +76,11 @@ class RegistryServer {
     this.#certificates = settings.tls && new ClientCertificates(settings.tls);
     this.registry = new SchemaRegistry({
       log: {
-        read: (offset) => node.call("read", offset),
+        read: async (offset) => {
+          const page = await node.call("read", offset);
+          this.#recordsIds = page.highestId !== undefined;
+          return page;
+        },
         append: (records, expected) => node.call("append", records, expected),
         recordHighestId: (id, logId) => node.call("recordHighestId", id, logId),
       },
@@ -100,6 +109,7 @@ class RegistryServer {
           this.#guards.log("warn", `schema registry connection closed: more than ${connectionsMax} are open`, { host }),
       },
     );
+    void this.#loadUntilRecorded();
     return this.#listener.port;
   }
 
@@ -143,12 +153,28 @@ class RegistryServer {
   }
 
   async drain(): Promise<void> {
+    this.#isStopping = true;
     await this.#listener?.drain();
   }
 
   close(): void {
+    this.#isStopping = true;
     this.#listener?.close();
     this.registry.close();
+  }
+
+  /** The ids of an upgraded or migrated log must survive its loss even if no client has sent a request yet. */
+  async #loadUntilRecorded(): Promise<void> {
+    for (let lastError = ""; !this.#isStopping; await sleep(RELOAD_MS, undefined, { ref: false })) {
+      try {
+        await this.registry.load();
+        if (this.#recordsIds) return;
+      } catch (cause) {
+        const { message: error } = cause as Error;
+        if (!this.#isStopping && error !== lastError) this.#guards.log("warn", "cannot load the schemas", { error });
+        lastError = error;
+      }
+    }
   }
 
   #handle(request: IncomingMessage, response: ServerResponse): void {

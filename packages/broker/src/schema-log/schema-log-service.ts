@@ -23,7 +23,7 @@ import type { PartitionServices } from "../partitions/index.ts";
 import type { Address } from "../ports.ts";
 import { type LeaderRequest, type LeaderResponse, requestCodec, responseCodec, STATUS, VERSION } from "./messages.ts";
 import { SchemaLogLeader } from "./schema-log-leader.ts";
-import { checkPartitionCount } from "./schemas-topic.ts";
+import { checkPartitionCount, UNKNOWN_IDS } from "./schemas-topic.ts";
 import {
   type SchemaLog,
   SchemaLogError,
@@ -119,6 +119,10 @@ export class SchemaLogService implements SchemaLog {
       if (expected.logId === NO_LOG ? offset !== 0 : historyIn(expected.logId) !== history) return call.finish(false);
       if (topic === undefined) return this.#createTopic(call);
       if (rejectPartitions(topic, call)) return;
+      const hasLostRecords = expected.logId !== NO_LOG && expected.logId !== topic.topicId;
+      if (hasLostRecords && this.#options.image().featureLevel < LEVELS.schemaIds) {
+        return call.finish(new SchemaLogError("invalidTopic", UNKNOWN_IDS));
+      }
       const retry = (reason: string, isInDoubt = false) => {
         if (isInDoubt) sentTo = history;
         call.retry(reason);

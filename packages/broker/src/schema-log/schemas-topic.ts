@@ -1,7 +1,7 @@
 /** What the schema registry requires of its topic. */
 import { DELETION_PROTECTION } from "@chronik/kafka-protocol/internal";
 import type { TopicImage } from "../metadata/index.ts";
-import { SCHEMAS_TOPIC } from "../metadata/index.ts";
+import { LEVELS, SCHEMAS_TOPIC } from "../metadata/index.ts";
 import type { PartitionConfig } from "../partitions/index.ts";
 
 /** Returns why the topic's partitions cannot hold the log, or null if they can. */
@@ -20,3 +20,9 @@ export function checkConfig({ retention, scheduleTarget }: PartitionConfig): str
   if (retention === null || Math.min(retention.ageMs, retention.sizeBytes) === Number.POSITIVE_INFINITY) return null;
   return `topic ${SCHEMAS_TOPIC} must not delete records by age or size; set cleanup.policy=compact on it`;
 }
+
+/** Why a log that has lost records is read-only while the metadata cannot record the highest id. */
+export const UNKNOWN_IDS: string =
+  `topic ${SCHEMAS_TOPIC} may have lost records, and below feature level ${LEVELS.schemaIds} their ids could be ` +
+  "issued again; finish the upgrade (chronik features finalize), and import any lost schemas with their ids before " +
+  "clients register new ones";
