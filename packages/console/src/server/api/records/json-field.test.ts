@@ -25,3 +25,7 @@ it("takes no name of plain JSON for a union, and descends no deeper than the pat
   expect(hasJsonField("a", "1")('{"\\ud800x":{"a":1}}')).toBe(false);
   expect(hasJsonField("a", "1")(`${'{"\\ud800":'.repeat(20_000)}1${"}".repeat(20_000)}`)).toBe(false);
 });
+
+it("ignores a byte order mark, and finds an empty string by its quotes", () => {
+  expect(['\ufeff{"a":""}', '{"a":"x"}'].map((json) => hasJsonField("a", '""')(json))).toEqual([true, false]);
+});

@@ -51,7 +51,8 @@ function isScalarText(value: unknown): boolean {
 function parse(json: string): unknown {
   if (!CONTAINER.test(json)) return undefined;
   try {
-    return JSON.parse(json);
+    // JSON.parse rejects a byte order mark.
+    return JSON.parse(json.trimStart());
   } catch {
     return undefined;
   }
