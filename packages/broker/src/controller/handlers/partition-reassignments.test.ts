@@ -103,7 +103,7 @@ describe("AlterPartitionReassignments", () => {
 });
 
 describe("a change that deletes replicas", () => {
-  const REJECTION = /node 1 is unreadable at offset 5; node \d, .* only intact copy.*chronik status/;
+  const REJECTION = /node 1 is unreadable at or after offset 5; node \d, .* only intact copy.*chronik status/;
 
   it("is rejected if it keeps only a corrupt replica", () => {
     const { metadata, change } = fixture({ 1: CORRUPT });

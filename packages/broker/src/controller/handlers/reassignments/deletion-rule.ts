@@ -77,5 +77,5 @@ function endOffsetOf(condition: ReturnType<ConditionOf>): number {
 function describeKept(node: NodeId, condition: ReturnType<ConditionOf>): string {
   if (condition === "down") return `node ${node} is down`;
   if (condition === "unknown") return `node ${node} has not reported the condition of its replica`;
-  return `the replica on node ${node} is unreadable at offset ${condition.corruptOffset}`;
+  return `the replica on node ${node} is unreadable at or after offset ${condition.corruptOffset}`;
 }

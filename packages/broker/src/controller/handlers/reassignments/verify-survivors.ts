@@ -10,6 +10,7 @@ import { deletionsOf } from "./deletion-rule.ts";
 
 const POLL_MS = 10;
 const WAIT_MS_MAX = 10_000;
+const LOGGED_MAX = 10;
 
 /** Calls `done` once within half of the timeout: synchronously with false if no change leaves a single replica. */
 export function verifySurvivors(
@@ -22,7 +23,12 @@ export function verifySurvivors(
   const unverified = changesBySurvivor(services.image(), changes);
   if (unverified.size === 0) return done(false);
   const deadline = timers.set(Math.min(WAIT_MS_MAX, timeoutMs / 2), () => {
-    const fields = { nodes: [...unverified.keys()].join(), partitions: [...unverified.values()].flat().length };
+    const left = [...unverified.values()].flat();
+    const { topics } = services.image();
+    const names = left
+      .slice(0, LOGGED_MAX)
+      .map(({ topicId, partition }) => `${topics.get(topicId)?.name ?? topicId}-${partition}`);
+    const fields = { count: left.length, partitions: names.join() };
     logger.warn(
       "the only replicas that a reassignment keeps were not verified in time; it relies on scrubbing",
       fields,
