@@ -64,9 +64,13 @@ export class SchemaRegistry {
     void this.#serve(request, response, { authorizer, auditor });
   }
 
-  /** Reads the log to its end. Optional, because requests do the same. Rejects if the log is unavailable. */
-  load(): Promise<void> {
-    return this.#store.catchUp();
+  /**
+   * Reads the log to its end, and records its highest id. Optional, because requests do the same. Rejects if the log is
+   * unavailable.
+   */
+  async load(): Promise<void> {
+    await this.#store.catchUp();
+    await this.#store.withIdsRecorded(async () => {});
   }
 
   /** Resolves to the subjects that have a live version of a schema. Rejects if the log is unavailable. */
