@@ -57,3 +57,17 @@ it("the rest of a split range is repaired although an earlier range is lost", ()
   const both = [11, 13];
   expect(repair("records", [11, 13, 14, 15], both).corrupt).toEqual([both, both]);
 });
+
+it("a restart between two partial repairs does not forget the rest", () => {
+  const { world, machine, corrupt, scrubberOf } = corruptibleCluster([1, 2], { ...PAUSED, segmentBytes: 4096 });
+  for (const record of [3, 4, 5, 6, 7]) corrupt(2, record);
+  corrupt(1, 3);
+  scrubberOf(2).readFailed(world.cluster.inspect(2)!.replicas!.all()[0]!, { offset: 3, position: 0 });
+  world.until(() => scrubberOf(2).totals.repairs > 0);
+  machine(2).terminate();
+  world.until(() => !machine(2).isUp);
+  machine(2).start();
+  world.queue.runFor(5000);
+  const stored = Buffer.from(machine(2).disk.contents(storedBatches(machine(2), `${TOPIC}-0`)[0]!.path));
+  expect(VALUES.filter((value) => !stored.includes(value))).toEqual([VALUES[3]]);
+});

@@ -68,7 +68,7 @@ describe("the scrubber", () => {
     machine(1).terminate();
     world.until(() => !machine(1).isUp);
     machine(1).start();
-    world.until(() => world.cluster.readyNodes.includes(1) && scrubberOf(1).unrepaired === 1);
+    world.until(() => world.cluster.readyNodes.includes(1) && scrubberOf(1).totals.corruptions === 1);
     expect(scrubberOf(1).findings).toMatchObject([{ offset: 8, isOnlyCopy: true }]);
   });
 

@@ -85,3 +85,13 @@ it("a verification that fails is repeated before the other replica is removed", 
   cluster.world.queue.runFor(1000);
   expect(cluster.scrubberOf(2).totals.repairs).toBe(1);
 });
+
+it("a cancellation waits only a second for a verification, because the move keeps running", () => {
+  const cluster = corruptibleCluster([1], { minInsyncReplicas: 1, scrubber: { ...PAUSED.scrubber, stepBytes: 1 } });
+  cluster.machine(2).kill();
+  cluster.world.queue.runFor(10_000);
+  cluster.move([2]);
+  expect(change(cluster, null, { timeoutMs: 30_000 })).toBeNull();
+  // The verification reads 256 steps per second.
+  expect(cluster.scrubberOf(1).totals.readBytes).toBeLessThan(300);
+});

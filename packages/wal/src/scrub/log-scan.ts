@@ -20,7 +20,8 @@ export interface LogCorruption extends Corruption, CorruptRange {
    *
    * @param position Where the batches start, if they are only some of the range. The rest stays corrupt.
    * @returns False, without calling `done`, unless the batches are intact and have exactly the offsets, the leader
-   * epochs and the size of the range. Replicas differ in size if they were compacted differently.
+   * epochs and the size of the range, or fit into it at `position`. Replicas differ in size if they were
+   * compacted differently.
    * @throws The disk's error. The log stays in service.
    */
   overwrite(batches: Uint8Array, done: Done, position?: number): boolean;

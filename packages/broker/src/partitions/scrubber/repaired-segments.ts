@@ -1,4 +1,4 @@
-import type { Scan } from "@chronik/wal/internal";
+import { type Scan, segmentFileName } from "@chronik/wal/internal";
 import { partitionId } from "../../metadata/index.ts";
 import { fieldsOf, type Partition } from "../replica/partition.ts";
 import type { CorruptReplica } from "./findings.ts";
@@ -6,7 +6,6 @@ import { SCAN_RETRY_MS, type ScanRunner } from "./scan-runner.ts";
 
 export interface RepairedSegment {
   readonly partition: Partition;
-  readonly file: string;
   readonly baseOffset: number;
   readonly endOffset: number;
   /** The offset that was repaired. */
@@ -40,7 +39,8 @@ export class RepairedSegments {
   /** Returns one finding for each replica that has none among `known`. */
   findings(known: readonly CorruptReplica[]): CorruptReplica[] {
     const findings: CorruptReplica[] = [];
-    for (const { partition, offset, file } of this.#queue) {
+    for (const { partition, offset, baseOffset } of this.#queue) {
+      const file = segmentFileName(baseOffset, "log");
       const fields = fieldsOf(partition);
       const isSame = (other: CorruptReplica) => other.topic === fields.topic && other.partition === fields.partition;
       if (known.some(isSame) || findings.some(isSame)) continue;
@@ -50,13 +50,13 @@ export class RepairedSegments {
     return findings;
   }
 
-  add(partition: Partition, { offset, file }: Pick<RepairedSegment, "offset" | "file">): void {
-    const id = partitionId(partition.key);
-    if (this.#queue.some((other) => other.file === file && partitionId(other.partition.key) === id)) return;
+  add(partition: Partition, offset: number): void {
     const segment = partition.replica.log.segments().findLast((one) => one.baseOffset <= offset);
     if (segment === undefined) return;
     const { baseOffset, endOffset } = segment;
-    if (this.#queue.push({ partition, file, baseOffset, endOffset, offset }) === 1) this.#scanFirst();
+    const id = partitionId(partition.key);
+    if (this.#queue.some((other) => other.baseOffset === baseOffset && partitionId(other.partition.key) === id)) return;
+    if (this.#queue.push({ partition, baseOffset, endOffset, offset }) === 1) this.#scanFirst();
   }
 
   stop(): void {

@@ -118,7 +118,10 @@ export class Scrubber {
       new ScanRunner(urgent),
       ({ partition, baseOffset: offset, endOffset }) =>
         this.#scanLog(partition, { from: { offset, position: 0 }, toOffset: endOffset - 1 }, { reportsKnown: false }),
-      ({ partition }) => init.replicas.repairChanged(partition.key),
+      ({ partition }) => {
+        this.#save();
+        init.replicas.repairChanged(partition.key);
+      },
     );
     this.#repairs = new Repairs({
       ...{ ...init, ...ports },
@@ -178,7 +181,10 @@ export class Scrubber {
     const partitions = new Map(replicas.all().map((partition) => [partitionId(partition.key), partition]));
     for (const { log, ...location } of unrepaired) {
       const partition = partitions.get(log);
-      if (partition !== undefined) this.#suspects.add({ ...location, partition, isRead: false });
+      if (partition === undefined) continue;
+      this.#suspects.add({ ...location, partition, isRead: false });
+      // The previous process may have stopped between the repairs of two batches.
+      if (partition.fault === null) this.#repaired.add(partition, location.offset);
     }
     for (const { key } of partitions.values()) replicas.repairChanged(key);
     this.#restart(Math.min(this.#init.options.intervalMs, START_DELAY_MS_MAX));
@@ -217,12 +223,8 @@ export class Scrubber {
   }
 
   /** A partial copy can split the range, so the check continues after each range that remains. */
-  #verifyOverwritten(
-    partition: Partition,
-    { offset, endOffset, position, file }: LogCorruption,
-    done: () => void,
-  ): void {
-    this.#repaired.add(partition, { offset, file });
+  #verifyOverwritten(partition: Partition, { offset, endOffset, position }: LogCorruption, done: () => void): void {
+    this.#repaired.add(partition, offset);
     const checkFrom = (from: number): void => {
       const onChecked = (outcome: LogVerdict | Error): void => {
         const isRange = typeof outcome !== "string" && !(outcome instanceof Error);
@@ -373,6 +375,7 @@ export class Scrubber {
     const unrepaired = [
       ...this.#repairs.pending.map(({ partition, corruption }) => ({ ...corruption, partition })),
       ...this.#suspects.pending,
+      ...this.#repaired.pending.map((segment) => ({ ...segment, position: 0 })),
     ]
       .sort((left, right) => isFirst(right) - isFirst(left))
       .map(({ partition, offset, position }) => ({ log: partitionId(partition.key), offset, position }));

@@ -10,6 +10,10 @@ import { deletionsOf } from "./deletion-rule.ts";
 
 const POLL_MS = 10;
 const WAIT_MS_MAX = 10_000;
+/** A move keeps running while its cancellation or replacement waits, and could complete. */
+const MOVING_WAIT_MS_MAX = 1000;
+/** Number of logs that a node verifies at once. Even an empty one takes a poll interval. */
+const CONCURRENCY = 8;
 const LOGGED_MAX = 10;
 
 /** Calls `done` once within half of the timeout: synchronously with false if no change leaves a single replica. */
@@ -20,11 +24,13 @@ export function verifySurvivors(
   done: (wasNeeded: boolean) => void,
 ): void {
   const { timers, logger } = services.ports;
-  const unverified = changesBySurvivor(services.image(), changes);
+  const { topics } = services.image();
+  const queues = changesBySurvivor(services.image(), changes);
+  const unverified = new Set([...queues.values()].flat());
   if (unverified.size === 0) return done(false);
-  const deadline = timers.set(Math.min(WAIT_MS_MAX, timeoutMs / 2), () => {
-    const left = [...unverified.values()].flat();
-    const { topics } = services.image();
+  const isMoving = changes.some(({ topicId, partition }) => topics.get(topicId)?.partitions[partition]?.reassignment);
+  const deadline = timers.set(Math.min(isMoving ? MOVING_WAIT_MS_MAX : WAIT_MS_MAX, timeoutMs / 2), () => {
+    const left = [...unverified];
     const names = left
       .slice(0, LOGGED_MAX)
       .map(({ topicId, partition }) => `${topics.get(topicId)?.name ?? topicId}-${partition}`);
@@ -36,17 +42,17 @@ export function verifySurvivors(
     unverified.clear();
     done(true);
   });
-  const poll = (node: NodeId, queue: Reassignment[]): void => {
-    if (!unverified.has(node)) return;
-    services.replicaConditions.verify(node, queue.at(-1)!, (isPending) => {
-      if (!isPending) queue.pop();
-      if (queue.length > 0) return void timers.set(isPending ? POLL_MS : 0, () => poll(node, queue));
-      if (!unverified.delete(node) || unverified.size > 0) return;
+  const poll = (node: NodeId, change = queues.get(node)!.pop()): void => {
+    if (change === undefined || unverified.size === 0) return;
+    services.replicaConditions.verify(node, change, (isPending) => {
+      if (isPending) return void timers.set(POLL_MS, () => poll(node, change));
+      if (!unverified.delete(change)) return;
+      if (unverified.size > 0) return void timers.set(0, () => poll(node));
       deadline.cancel();
       done(true);
     });
   };
-  for (const [node, queue] of unverified) poll(node, queue);
+  for (const node of queues.keys()) for (let slot = 0; slot < CONCURRENCY; slot++) poll(node);
 }
 
 function changesBySurvivor(image: MetadataImage, changes: readonly Reassignment[]): Map<NodeId, Reassignment[]> {
@@ -57,7 +63,8 @@ function changesBySurvivor(image: MetadataImage, changes: readonly Reassignment[
       const [node, ...others] = kept.filter((each) => image.nodes.get(each)?.fenced === false);
       if (node === undefined || others.length > 0) continue;
       if (!byNode.has(node)) byNode.set(node, []);
-      byNode.get(node)!.push(change);
+      // A copy, because one change can rely on two nodes.
+      byNode.get(node)!.push({ ...change });
     }
   }
   return byNode;
