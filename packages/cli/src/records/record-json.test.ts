@@ -65,3 +65,9 @@ it.each([
   ['{"headers": {"\\udc00": ""}}', "a header key contains the lone surrogate"],
   ['{"headers": [{"key": "k", "valu": "v"}]}', 'in a header: unknown field "valu"'],
 ])("explains why %s is invalid", (line, message) => expect(() => parse(line)).toThrow(message));
+
+it("names the reason why a record that is to be converted was not decoded", () => {
+  const line = Buffer.from(JSON.stringify({ value: "\0\0\0\0\x07", valueDecodeError: "schema 7 not found" }));
+  expect(() => recordFromJson(line, "line 1", new Set(["value"]))).toThrow("schema 7 not found");
+  expect(recordFromJson(line, "line 1").value).toHaveLength(5);
+});

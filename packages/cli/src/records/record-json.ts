@@ -128,6 +128,10 @@ function contentOf(fields: Fields, name: "key" | "value", origin: string, isEnco
   const decoded = fields.get(`${name}Decoded`);
   if (decoded !== undefined && isEncoded) return Buffer.from(decoded);
   const bytes = bytesOf(fields, name, origin);
+  const failure = fields.get(`${name}DecodeError`);
+  if (isEncoded && failure !== undefined && bytes?.[0] === 0) {
+    throw new BadInput(`${origin}: cannot encode the ${name}, because it was not decoded: ${failure}`);
+  }
   if (decoded === undefined || bytes !== null) return bytes;
   throw new BadInput(`${origin}: ${name}Decoded needs a schema; add ${name === "key" ? "--encode-key" : "--encode"}`);
 }

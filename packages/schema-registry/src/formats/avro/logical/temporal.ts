@@ -2,11 +2,10 @@
 import type { Problem, TemporalType } from "./logical-type.ts";
 
 const DAY_SECONDS = 86_400;
-/** The start of the years 0 and 10000, in seconds since 1970. */
-const FIRST_SECOND = -62_167_219_200n;
-const END_SECOND = 253_402_300_800n;
+/** The range of `Date` on either side of 1970. */
+const SECONDS_MAX = 8_640_000_000_000n;
 
-const DATE = String.raw`(?<date>\d{4}-\d\d-\d\d)`;
+const DATE = String.raw`(?<date>(?:\d{4}|[+-]\d{6})-\d\d-\d\d)`;
 const TIME = String.raw`(?<time>\d\d:\d\d)(?::(?<second>\d\d)(?:\.(?<fraction>\d+))?)?`;
 const ZONE = String.raw`(?<zone>Z|(?<sign>[+-])(?<hours>[01]\d|2[0-3])(?::?(?<minutes>[0-5]\d))?)?`;
 const DATE_TIME = new RegExp(`^${DATE}[T ]${TIME}${ZONE}$`, "i");
@@ -43,15 +42,15 @@ export function encodeTemporal(text: string, { name, digits }: TemporalType): bi
   return { problem: "is outside the range of nanosecond timestamps, 1677-09-21 to 2262-04-11" };
 }
 
-/** Returns undefined for a time outside of a day, and for a year that does not have four digits. */
+/** Returns undefined for a time outside of a day, and for a year that `Date` cannot represent. */
 export function decodeTemporal(value: bigint, { name, digits }: TemporalType): string | undefined {
   const unit = 10n ** BigInt(digits);
   const fraction = ((value % unit) + unit) % unit;
   const seconds = name === "date" ? value * BigInt(DAY_SECONDS) : (value - fraction) / unit;
-  const [first, end] = name === "time" ? [0n, BigInt(DAY_SECONDS)] : [FIRST_SECOND, END_SECOND];
+  const [first, end] = name === "time" ? [0n, BigInt(DAY_SECONDS)] : [-SECONDS_MAX, SECONDS_MAX];
   if (seconds < first || seconds >= end) return undefined;
-  const iso = new Date(Number(seconds) * 1000).toISOString();
-  if (name === "date") return iso.slice(0, 10);
-  const text = `${iso.slice(name === "time" ? 11 : 0, 19)}.${String(fraction).padStart(digits, "0")}`;
+  const [date, time] = new Date(Number(seconds) * 1000).toISOString().split(/[T.]/);
+  if (name === "date") return date;
+  const text = `${name === "time" ? time : `${date}T${time}`}.${String(fraction).padStart(digits, "0")}`;
   return name === "timestamp" ? `${text}Z` : text;
 }
