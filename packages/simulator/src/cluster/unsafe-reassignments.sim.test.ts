@@ -1,4 +1,4 @@
-import { alterPartitionReassignments } from "@chronik/kafka-protocol";
+import { alterPartitionReassignments, createTopics } from "@chronik/kafka-protocol";
 import { expect, it, vi } from "vitest";
 import { corruptibleCluster, PAUSED, TOPIC, VALUES } from "./testing/corruptible-cluster.ts";
 
@@ -94,4 +94,17 @@ it("a cancellation waits only a second for a verification, because the move keep
   expect(change(cluster, null, { timeoutMs: 30_000 })).toBeNull();
   // The verification reads 256 steps per second.
   expect(cluster.scrubberOf(1).totals.readBytes).toBeLessThan(300);
+});
+
+it("a replica that is not verified in time is not trusted if its node has found corruption", () => {
+  const { world, client, corrupt } = corruptibleCluster([1, 2], { minInsyncReplicas: 1, ...PAUSED });
+  const assignments = [{ partitionIndex: 0, brokerIds: [1, 2] }];
+  const large = { name: "large", numPartitions: -1, replicationFactor: -1, assignments };
+  client.request(1, createTopics, { topics: [large], timeoutMs: 5000 });
+  for (let count = 0; count < 100; count++) client.produceAcked("large", ["x".repeat(400)]);
+  world.queue.runFor(300);
+  corrupt(2, 2);
+  const topics = ["large", TOPIC].map((name) => ({ name, partitions: [{ partitionIndex: 0, replicas: [2] }] }));
+  const { responses } = client.request(3, alterPartitionReassignments, { topics, timeoutMs: 300 })!;
+  expect(responses[0]!.partitions[0]!.errorMessage).toContain("has not verified this one in time");
 });

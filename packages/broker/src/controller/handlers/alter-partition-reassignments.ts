@@ -63,9 +63,11 @@ function runChecked(
   const deadlineMs = clock.monotonicMs() + timeoutMs;
   checkDeletions(services, command.reassignments, deadlineMs, (unsafe) => {
     if (isDryRun || unsafe === null || unsafe.length === command.reassignments.length) return decide(unsafe);
-    verifySurvivors(services, command.reassignments, deadlineMs - clock.monotonicMs(), (wasNeeded) => {
-      if (wasNeeded) checkDeletions(services, command.reassignments, deadlineMs, decide);
-      else decide(unsafe);
+    verifySurvivors(services, command.reassignments, deadlineMs - clock.monotonicMs(), (unverified) => {
+      if (unverified === null) return decide(unsafe);
+      checkDeletions(services, command.reassignments, deadlineMs, (found) =>
+        decide(found && [...unverified, ...found]),
+      );
     });
   });
 

@@ -37,7 +37,7 @@ function fixture(conditions: Record<number, ReplicaCondition | null> = {}) {
     syncMetadata: (done: (isCurrent: boolean) => void) => quorum.sync(done),
     replicaConditions: {
       read,
-      verify: (_node: number, _key: unknown, done: (isPending: boolean) => void) => done(false),
+      verify: (_node: number, _key: unknown, done: (state: string) => void) => done("intact"),
     },
     ports: { clock: { monotonicMs: () => nowMs }, timers: { set } },
   } as unknown as ReassignmentServices;

@@ -72,14 +72,14 @@ export class ReplicaConditions implements ReplicaConditionSource {
     });
   }
 
-  verify(source: NodeId, { topicId, partition }: PartitionKey, done: (isPending: boolean) => void): void {
+  verify(source: NodeId, { topicId, partition }: PartitionKey, done: (state: VerifyResponse) => void): void {
     const { self, ports, addressOf, poll } = this.#init;
     const request = { topicId, partition, source, isSurvivor: true };
-    if (source === self) return done(poll(request) === "pending");
+    if (source === self) return done(poll(request));
     const address = addressOf(source);
-    if (address === undefined) return done(true);
+    if (address === undefined) return done("pending");
     ports.network.ask(address, encodeVerifyRequest(request), (response) => {
-      done(response instanceof Error || decodeVerifyResponse(response) === "pending");
+      done(response instanceof Error ? "pending" : decodeVerifyResponse(response));
     });
   }
 

@@ -19,5 +19,5 @@ export interface ReplicaConditionSource {
    * Asks a node to verify its whole log, so that {@link read} reports what it finds. Repeat the call while the
    * verification is pending. `done` is called once, possibly synchronously.
    */
-  verify(node: NodeId, key: PartitionKey, done: (isPending: boolean) => void): void;
+  verify(node: NodeId, key: PartitionKey, done: (state: "pending" | "intact" | "unusable") => void): void;
 }

@@ -1,10 +1,11 @@
 /**
  * Has a replica verify its log before a change leaves it as the only complete one, because corruption that is found
  * afterward cannot be repaired. The wait is limited: Kafka's clients do not repeat the request, and a cancellation must
- * work on a log of any size.
+ * work on a log of any size. When it ends, an unverified replica is trusted unless its node has just found corruption.
  */
+import { errorCodes } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
-import type { MetadataImage, Reassignment } from "../../../metadata/index.ts";
+import type { MetadataImage, PartitionRejection, Reassignment } from "../../../metadata/index.ts";
 import type { ReassignmentServices } from "./check-deletions.ts";
 import { deletionsOf } from "./deletion-rule.ts";
 
@@ -16,56 +17,70 @@ const MOVING_WAIT_MS_MAX = 1000;
 const CONCURRENCY = 8;
 const LOGGED_MAX = 10;
 
-/** Calls `done` once within half of the timeout: synchronously with false if no change leaves a single replica. */
+interface Survivor extends Pick<Reassignment, "topicId" | "partition"> {
+  readonly node: NodeId;
+}
+
+/**
+ * Calls `done` once within half of the timeout, with the changes whose replica is unverified and cannot be trusted, or
+ * synchronously with null if no change leaves a single replica. The nodes report what they found to `checkDeletions`.
+ */
 export function verifySurvivors(
   services: ReassignmentServices,
   changes: readonly Reassignment[],
   timeoutMs: number,
-  done: (wasNeeded: boolean) => void,
+  done: (rejections: readonly PartitionRejection[] | null) => void,
 ): void {
-  const { timers, logger } = services.ports;
-  const { topics } = services.image();
-  const queues = changesBySurvivor(services.image(), changes);
-  const unverified = new Set([...queues.values()].flat());
-  if (unverified.size === 0) return done(false);
-  const isMoving = changes.some(({ topicId, partition }) => topics.get(topicId)?.partitions[partition]?.reassignment);
+  const { timers } = services.ports;
+  const image = services.image();
+  const unverified = new Set(changes.flatMap((change) => survivorsOf(image, change)));
+  if (unverified.size === 0) return done(null);
+  const corruptNodes = new Set<NodeId>();
+  const isMoving = changes.some(
+    ({ topicId, partition }) => image.topics.get(topicId)?.partitions[partition]?.reassignment,
+  );
   const deadline = timers.set(Math.min(isMoving ? MOVING_WAIT_MS_MAX : WAIT_MS_MAX, timeoutMs / 2), () => {
     const left = [...unverified];
-    const names = left
-      .slice(0, LOGGED_MAX)
-      .map(({ topicId, partition }) => `${topics.get(topicId)?.name ?? topicId}-${partition}`);
-    const fields = { count: left.length, partitions: names.join() };
-    logger.warn(
-      "the only replicas that a reassignment keeps were not verified in time; it relies on scrubbing",
-      fields,
-    );
     unverified.clear();
-    done(true);
+    const trusted = left.filter(({ node }) => !corruptNodes.has(node));
+    if (trusted.length > 0) warnOfUnverified(services, trusted);
+    done(left.filter(({ node }) => corruptNodes.has(node)).map(asRejection));
   });
-  const poll = (node: NodeId, change = queues.get(node)!.pop()): void => {
-    if (change === undefined || unverified.size === 0) return;
-    services.replicaConditions.verify(node, change, (isPending) => {
-      if (isPending) return void timers.set(POLL_MS, () => poll(node, change));
-      if (!unverified.delete(change)) return;
-      if (unverified.size > 0) return void timers.set(0, () => poll(node));
+  const poll = (queue: Survivor[], survivor = queue.pop()): void => {
+    if (survivor === undefined || unverified.size === 0) return;
+    services.replicaConditions.verify(survivor.node, survivor, (state) => {
+      if (state === "pending") return void timers.set(POLL_MS, () => poll(queue, survivor));
+      if (state === "unusable") corruptNodes.add(survivor.node);
+      if (!unverified.delete(survivor)) return;
+      if (unverified.size > 0) return void timers.set(0, () => poll(queue));
       deadline.cancel();
-      done(true);
+      done([]);
     });
   };
-  for (const node of queues.keys()) for (let slot = 0; slot < CONCURRENCY; slot++) poll(node);
+  for (const node of image.nodes.keys()) {
+    const queue = [...unverified].filter((survivor) => survivor.node === node);
+    for (let slot = 0; slot < CONCURRENCY; slot++) poll(queue);
+  }
 }
 
-function changesBySurvivor(image: MetadataImage, changes: readonly Reassignment[]): Map<NodeId, Reassignment[]> {
-  const byNode = new Map<NodeId, Reassignment[]>();
-  for (const change of changes) {
-    const partition = image.topics.get(change.topicId)?.partitions[change.partition];
-    for (const { kept } of partition === undefined ? [] : deletionsOf(partition, change.target)) {
-      const [node, ...others] = kept.filter((each) => image.nodes.get(each)?.fenced === false);
-      if (node === undefined || others.length > 0) continue;
-      if (!byNode.has(node)) byNode.set(node, []);
-      // A copy, because one change can rely on two nodes.
-      byNode.get(node)!.push({ ...change });
-    }
-  }
-  return byNode;
+function survivorsOf(image: MetadataImage, { topicId, partition, target }: Reassignment): Survivor[] {
+  const before = image.topics.get(topicId)?.partitions[partition];
+  return (before === undefined ? [] : deletionsOf(before, target)).flatMap(({ kept }) => {
+    const live = kept.filter((node) => image.nodes.get(node)?.fenced === false);
+    return live.length === 1 ? [{ topicId, partition, node: live[0]! }] : [];
+  });
+}
+
+function warnOfUnverified(services: ReassignmentServices, survivors: readonly Survivor[]): void {
+  const { topics } = services.image();
+  const nameOf = ({ topicId, partition }: Survivor): string => `${topics.get(topicId)?.name ?? topicId}-${partition}`;
+  const fields = { count: survivors.length, partitions: survivors.slice(0, LOGGED_MAX).map(nameOf).join() };
+  services.ports.logger.warn("the only replicas that a reassignment keeps were not verified in time", fields);
+}
+
+function asRejection({ topicId, partition, node }: Survivor): PartitionRejection {
+  const message =
+    `node ${node} has corrupt replicas, and has not verified this one in time, which would be the only copy. ` +
+    "Let a scrubber pass finish on that node, or keep other replicas";
+  return { topicId, partition, error: errorCodes.INVALID_REPLICA_ASSIGNMENT, message };
 }
