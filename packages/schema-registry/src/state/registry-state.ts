@@ -105,9 +105,9 @@ export class RegistryState {
     return [...new Set([...stored, ...(this.#unusualKeys.get(subject)?.keys() ?? [])])].sort((a, b) => a - b);
   }
 
-  /** Returns the schemas that have an id, oldest first. There are several only if another registry reused the id. */
+  /** Returns the schemas that have an id, in log order. There are several only if another registry reused the id. */
   entriesWithId(id: number): Entry[] {
-    return [...this.#versions.byId.get(id)];
+    return this.#versions.entriesWithId(id);
   }
 
   entriesWithGuid(guid: string): Entry[] {
@@ -267,6 +267,7 @@ export class RegistryState {
     const previous = this.version(stored.subject, stored.version);
     if (previous && isSameEntry(previous, stored)) {
       this.#versions.setDeleted(previous, stored.deleted);
+      this.#versions.markWritten(previous);
       return;
     }
     const [first = stored] = this.#versions.byId.get(stored.id);

@@ -4,7 +4,7 @@ import { footprintOfEntry, footprintOfName } from "./footprint.ts";
 import type { Entry, Reference, Version } from "./model.ts";
 
 export class VersionStore {
-  /** An id has several entries only if another registry gave it to different schemas. The oldest comes first. */
+  /** An id has several entries only if another registry gave it to different schemas. */
   readonly byId = new Index<number, Entry>();
   readonly byGuid = new Index<string, Entry>();
   readonly byFingerprint = new Index<string, Entry>();
@@ -13,6 +13,24 @@ export class VersionStore {
   footprint = 0;
   readonly #holders = new Index<Entry, Version>();
   readonly #referrers = new Index<string, Entry>();
+  /** The order of the records of ids with several entries. A version without a rank precedes the conflict. */
+  readonly #ranks = new WeakMap<Version, number>();
+  #lastRank = 0;
+
+  /** Returns the entries of an id in the order in which the compacted log has them, so that all readers agree. */
+  entriesWithId(id: number): Entry[] {
+    const entries = [...this.byId.get(id)];
+    if (entries.length < 2) return entries;
+    const rankOf = (entry: Entry): number =>
+      [...this.#holders.get(entry)].reduce((min, held) => Math.min(min, this.#ranks.get(held) ?? 0), this.#lastRank);
+    const ranks = new Map(entries.map((entry) => [entry, rankOf(entry)]));
+    return entries.sort((a, b) => ranks.get(a)! - ranks.get(b)!);
+  }
+
+  /** Notes that the latest record of the log is this version's. */
+  markWritten(stored: Version): void {
+    if (this.byId.count(stored.id) > 1) this.#ranks.set(stored, ++this.#lastRank);
+  }
 
   /** Returns a version even if it is soft-deleted. */
   get(subject: string, version: number): Version | undefined {
@@ -51,6 +69,7 @@ export class VersionStore {
     };
     if (!entry) this.#index("add", stored);
     this.#holders.add(entry ?? stored, stored);
+    this.markWritten(stored);
     this.footprint += footprintOfName(subject);
     this.#tableOf(stored).add(stored);
   }
