@@ -1,6 +1,7 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { Call, readSubject } from "./api/call.ts";
-import { negotiateContentType, readBody, rejectBrowserWrite, send, toBytes } from "./api/http.ts";
+import { negotiateContentType, parseBody, readBody, rejectBrowserWrite, send, toBytes } from "./api/http.ts";
+import { isLarge, LARGE_BYTES, LargeTurns } from "./api/large-turns.ts";
 import { ListingQueue } from "./api/listing-queue.ts";
 import { type Lease, RequestBudget } from "./api/request-budget.ts";
 import { describeRequest, findRoute, ROUTES } from "./api/routes.ts";
@@ -44,6 +45,7 @@ export class SchemaRegistry {
   readonly #runTask: RunTask;
   /** Separate, so that requests that wait for the parser or the log cannot lock out readers. */
   readonly #budgets = { reads: new RequestBudget(), others: new RequestBudget() };
+  readonly #largeTurns = new LargeTurns();
   readonly #listings = new Map(ROUTES.filter(({ isListing }) => isListing).map((route) => [route, new ListingQueue()]));
 
   constructor(options: SchemaRegistryOptions) {
@@ -100,7 +102,13 @@ export class SchemaRegistry {
       return { records: conflict === null ? records : [], result: conflict };
     };
     const onAppend = auditor && (() => auditor.onWrite("Produce", describeChanges(records)));
-    return this.#store.withIdsRecorded(() => this.#store.write(decide, onAppend));
+    return this.#store
+      .withIdsRecorded(() => this.#store.write(decide, onAppend))
+      .catch((error: unknown) => {
+        // The registry is full, which a retry does not change.
+        if (error instanceof RegistryError && error.status === 422) return error.message;
+        throw error;
+      });
   }
 
   /** Stops using the log. Requests that still need it fail with a retriable error. */
@@ -146,9 +154,13 @@ export class SchemaRegistry {
     const { access } = route;
     const operation: Operation | null = access === "filtered" || access === "constant" ? null : access;
     if (operation) await call.authorize(operation, [call.subject]);
+    let hasLargeBody = false;
     if (route.method === "POST" || route.method === "PUT") {
       const wasComplete = request.complete;
-      call.body = await readBody(request, lease);
+      const bytes = await readBody(request, lease);
+      hasLargeBody = bytes.length > LARGE_BYTES;
+      if (hasLargeBody) await this.#largeTurns.next();
+      call.body = parseBody(bytes, lease);
       // A client must not outlast its credentials or permissions by holding back the body.
       if (authorizer && !wasComplete) {
         await authenticate(authorizer, request);
@@ -161,9 +173,16 @@ export class SchemaRegistry {
       call.subject = readSubject(alias);
       await call.authorize(operation, [call.subject]);
     }
-    const settle = (): Promise<unknown> => call.parser.settle(() => route.handler(call));
+    const step = (): unknown => route.handler(call);
+    const settle = (): Promise<unknown> =>
+      call.parser.settle(hasLargeBody ? () => this.#largeTurns.next().then(step) : step);
     const respond = (): Promise<unknown> => this.#listings.get(route)?.run(response, settle) ?? settle();
-    return route.catchesUp ? this.#store.withIdsRecorded(respond) : respond();
+    const result = await (route.catchesUp ? this.#store.withIdsRecorded(respond) : respond());
+    // Other results would take memory outside the budget while they wait.
+    const isStored =
+      route.method === "GET" && !route.isListing && !call.query.has("format") && !Buffer.isBuffer(result);
+    if (isStored && isLarge(result)) await this.#largeTurns.next();
+    return result;
   }
 
   #fail(

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { type LogRecord, MemorySchemaLog } from "../src/index.ts";
+import { type LogRecord, MemorySchemaLog, SchemaRegistry } from "../src/index.ts";
 import { fixed, serve } from "./serve.ts";
 
 function record(key: object | string, value: object | string | null): LogRecord {
@@ -251,4 +251,18 @@ test("loads shared schemas, long subjects and repeated deletions in linear time"
   expect(await send("GET /subjects?deleted=true")).toEqual(["long", "s1"]);
   expect(await send("DELETE /subjects/long?permanent=true")).toHaveLength(numbers.length);
   expect(errors).toEqual([]);
+});
+
+test.each([
+  ["a soft deletion", [version("a", 1, 1, { deleted: true })]],
+  ["a permanent deletion", [version("c", 1, 1), record(schemaKey("a", 1), null)]],
+])("compaction does not change the meaning of a duplicate id after %s by another registry", async (_, later) => {
+  const before = await load([version("a", 1, 1), version("b", 1, 1, fixed(2)), ...later]);
+  const after = await load(await compact(before.log));
+  for (const { send } of [before, after]) expect(await send("GET /schemas/ids/1")).toMatchObject(fixed(2));
+});
+
+test("a full registry gives a producer a final reason", async () => {
+  const registry = new SchemaRegistry({ log: new MemorySchemaLog([version("a", 1, 1)]), storedBytesMax: 1 });
+  expect(await registry.addRecords([version("b", 1, 2)])).toContain("reached its limit");
 });

@@ -44,11 +44,14 @@ export function negotiateContentType({ headers: { accept } }: IncomingMessage, r
   response.setHeader("Content-Type", best);
 }
 
-export async function readBody(request: IncomingMessage, lease: Lease): Promise<Fields> {
+export function readBody(request: IncomingMessage, lease: Lease): Promise<Buffer> {
   if (!BODY_TYPES.test(request.headers["content-type"] ?? "")) {
     throw new RegistryError("unsupportedMediaType", `The Content-Type must be ${CONTENT_TYPE} or application/json`);
   }
-  const bytes = await readBytes(request, lease);
+  return readBytes(request, lease);
+}
+
+export function parseBody(bytes: Buffer, lease: Lease): Fields {
   const values = countValues(bytes);
   if (values > MAX_BODY_VALUES) {
     throw new RegistryError("bodyTooLarge", `The request body has more than ${MAX_BODY_VALUES} JSON values`);
