@@ -45,7 +45,7 @@ export class SchemaRegistry {
   readonly #runTask: RunTask;
   /** Separate, so that requests that wait for the parser or the log cannot lock out readers. */
   readonly #budgets = { reads: new RequestBudget(), others: new RequestBudget() };
-  readonly #largeTurns = new LargeTurns();
+  readonly #largeTurns = { bodies: new LargeTurns(), responses: new LargeTurns() };
   readonly #listings = new Map(ROUTES.filter(({ isListing }) => isListing).map((route) => [route, new ListingQueue()]));
 
   constructor(options: SchemaRegistryOptions) {
@@ -159,7 +159,7 @@ export class SchemaRegistry {
       const wasComplete = request.complete;
       const bytes = await readBody(request, lease);
       hasLargeBody = bytes.length > LARGE_BYTES;
-      if (hasLargeBody) await this.#largeTurns.next();
+      if (hasLargeBody) await this.#largeTurns.bodies.next(request.socket);
       call.body = parseBody(bytes, lease);
       // A client must not outlast its credentials or permissions by holding back the body.
       if (authorizer && !wasComplete) {
@@ -175,13 +175,13 @@ export class SchemaRegistry {
     }
     const step = (): unknown => route.handler(call);
     const settle = (): Promise<unknown> =>
-      call.parser.settle(hasLargeBody ? () => this.#largeTurns.next().then(step) : step);
+      call.parser.settle(hasLargeBody ? () => this.#largeTurns.bodies.next(request.socket).then(step) : step);
     const respond = (): Promise<unknown> => this.#listings.get(route)?.run(response, settle) ?? settle();
     const result = await (route.catchesUp ? this.#store.withIdsRecorded(respond) : respond());
     // Other results would take memory outside the budget while they wait.
     const isStored =
       route.method === "GET" && !route.isListing && !call.query.has("format") && !Buffer.isBuffer(result);
-    if (isStored && isLarge(result)) await this.#largeTurns.next();
+    if (isStored && isLarge(result)) await this.#largeTurns.responses.next(request.socket);
     return result;
   }
 

@@ -266,3 +266,14 @@ test("a full registry gives a producer a final reason", async () => {
   const registry = new SchemaRegistry({ log: new MemorySchemaLog([version("a", 1, 1)]), storedBytesMax: 1 });
   expect(await registry.addRecords([version("b", 1, 2)])).toContain("reached its limit");
 });
+
+test.each(["a", "a/versions/1"])(
+  "deleting %s keeps a duplicate id's schema if another subject has it",
+  async (path) => {
+    const { log, send } = await load([version("a", 1, 1), version("b", 1, 1, fixed(2)), version("c", 1, 1)]);
+    for (const query of ["", "?permanent=true"]) await send(`DELETE /subjects/${path}${query}`);
+    for (const each of [send, (await load(await compact(log))).send]) {
+      expect(await each("GET /schemas/ids/1")).toMatchObject(fixed(1));
+    }
+  },
+);

@@ -4,6 +4,7 @@ import type { LogRecord } from "../ports.ts";
 import type { Version } from "../state/model.ts";
 import { deleteSubjectRecord, schemaRecord, subjectKey, tombstone } from "../state/records.ts";
 import type { RegistryState } from "../state/registry-state.ts";
+import type { Decision } from "../state/store.ts";
 import type { Call } from "./call.ts";
 import { requireWritable } from "./settings.ts";
 import { readVersionNumber, requireSubject, requireVersion, resolveAmongDeleted } from "./versions.ts";
@@ -40,7 +41,11 @@ export function deleteSubject(call: Call): Promise<number[]> {
       .filter((version) => permanent || !state.version(subject, version))
       .flatMap((version) => state.versionTombstones(subject, version));
     const deletion = permanent
-      ? [tombstone(subjectKey("DELETE_SUBJECT", subject)), ...settingTombstones(state, subject)]
+      ? [
+          tombstone(subjectKey("DELETE_SUBJECT", subject)),
+          ...settingTombstones(state, subject),
+          ...keepMeanings(state, all),
+        ]
       : [deleteSubjectRecord(subject, all.at(-1)!.version)];
     return {
       records: [...tombstones, ...deletion],
@@ -67,7 +72,12 @@ export function deleteVersion(call: Call): Promise<number> {
     requireWritable(state, subject);
     const referrers = state.referrers(stored).filter((referrer) => referrer !== stored);
     requireUnreferenced(stored, referrers, permanent);
-    if (!permanent) return { records: softDeletion(state, stored), result: version, isAllowedWhenFull: true };
+    const decide = (records: LogRecord[]): Decision<number> => ({
+      records: [...records, ...keepMeanings(state, [stored])],
+      result: version,
+      isAllowedWhenFull: true,
+    });
+    if (!permanent) return decide([schemaRecord({ ...stored, deleted: true })]);
     if (!stored.deleted) {
       throw new RegistryError(
         "versionNotSoftDeleted",
@@ -75,19 +85,20 @@ export function deleteVersion(call: Call): Promise<number> {
       );
     }
     const settings = state.versions(subject, true).length === 1 ? settingTombstones(state, subject) : [];
-    return { records: [...state.versionTombstones(subject, version), ...settings], result: version };
+    return decide([...state.versionTombstones(subject, version), ...settings]);
   });
 }
 
 /**
  * An id that another registry gave to different schemas means the one whose record comes first. The other records are
- * written again, so that this one still comes first after compaction.
+ * written again, so that its schema still comes first when the records of these versions are replaced.
  */
-function softDeletion(state: RegistryState, stored: Version): LogRecord[] {
-  const entries = state.entriesWithId(stored.id);
-  const isFirst = entries[0]!.fingerprint === stored.fingerprint;
-  const later = entries.filter(({ fingerprint }) => isFirst && fingerprint !== stored.fingerprint);
-  return [{ ...stored, deleted: true }, ...state.holders(later)].map(schemaRecord);
+function keepMeanings(state: RegistryState, changed: readonly Version[]): LogRecord[] {
+  const later = changed.flatMap(({ id, fingerprint }) => {
+    const entries = state.entriesWithId(id);
+    return entries[0]!.fingerprint === fingerprint ? entries.filter((entry) => entry.fingerprint !== fingerprint) : [];
+  });
+  return [...state.holders([...new Set(later)])].filter((held) => !changed.includes(held)).map(schemaRecord);
 }
 
 /**

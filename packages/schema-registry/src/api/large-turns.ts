@@ -1,19 +1,35 @@
+import { RegistryError } from "../errors.ts";
+import { overloaded } from "./request-budget.ts";
+
 /** A body or response of this size can take milliseconds on the registry's thread. */
 export const LARGE_BYTES: number = 64 * 1024;
 /** Long enough for many event loop iterations, each of which accepts only one connection. */
 const PAUSE_MS = 5;
+/** A quarter of the request budget, so that waiting requests cannot lock out small ones. */
+const WAITING_MAX = 512;
 
 /** Spaces out the steps of large requests, so that a lookup waits for one such step instead of all. */
 export class LargeTurns {
   #last: Promise<void> = Promise.resolve();
+  #waiting = 0;
 
-  /** Resolves when the caller may take its next synchronous step. */
-  next(): Promise<void> {
+  /** Resolves when the caller may take its next synchronous step. Rejects if too many wait or the client is gone. */
+  async next(socket: { readonly destroyed: boolean }): Promise<void> {
+    if (this.#waiting === WAITING_MAX) throw overloaded();
+    this.#waiting++;
     const turn = this.#last;
-    // The first timer fires after the step, so that the pause does not overlap it.
-    this.#last = turn.then(() => new Promise((resolve) => setTimeout(() => setTimeout(resolve, PAUSE_MS))));
-    return turn;
+    this.#last = turn.then(pauseAfterStep);
+    await turn;
+    this.#waiting--;
+    if (socket.destroyed) throw new RegistryError("badRequest", "The request was aborted");
   }
+}
+
+/** Yields to the event loop, and for longer if the step that is about to run turns out to be slow. */
+async function pauseAfterStep(): Promise<void> {
+  const startMs = performance.now();
+  await new Promise((resolve) => setImmediate(resolve));
+  if (performance.now() - startMs > PAUSE_MS) await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
 }
 
 /** Estimates whether the JSON of a value exceeds {@link LARGE_BYTES}, without visiting more of it than that. */

@@ -41,6 +41,6 @@ export class RequestBudget {
   }
 }
 
-function overloaded(): RegistryError {
+export function overloaded(): RegistryError {
   return new RegistryError("overloaded", "The schema registry has too many requests in progress; retry the request");
 }
