@@ -97,7 +97,7 @@ it("a cancellation waits only a second for a verification, because the move keep
 });
 
 it("a replica that is not verified in time is not trusted if its node has found corruption", () => {
-  const { world, client, corrupt } = corruptibleCluster([1, 2], { minInsyncReplicas: 1, ...PAUSED });
+  const { world, client, corrupt, setRate } = corruptibleCluster([1, 2], { minInsyncReplicas: 1, ...PAUSED });
   const assignments = [{ partitionIndex: 0, brokerIds: [1, 2] }];
   const large = { name: "large", numPartitions: -1, replicationFactor: -1, assignments };
   client.request(1, createTopics, { topics: [large], timeoutMs: 5000 });
@@ -105,6 +105,11 @@ it("a replica that is not verified in time is not trusted if its node has found 
   world.queue.runFor(300);
   corrupt(2, 2);
   const topics = ["large", TOPIC].map((name) => ({ name, partitions: [{ partitionIndex: 0, replicas: [2] }] }));
-  const { responses } = client.request(3, alterPartitionReassignments, { topics, timeoutMs: 300 })!;
-  expect(responses[0]!.partitions[0]!.errorMessage).toContain("has not verified this one in time");
+  const reduce = () => client.request(3, alterPartitionReassignments, { topics, timeoutMs: 300 })!.responses[0]!;
+  for (const _ of ["first attempt", "retry"]) {
+    expect(reduce().partitions[0]!.errorMessage).toContain("has not verified this replica in time");
+  }
+  setRate("65536");
+  world.queue.runFor(10_000);
+  expect(reduce().partitions[0]!.errorMessage).toBeNull();
 });

@@ -81,6 +81,8 @@ export class Scrubber {
   /** The rate at which the current pass was started. */
   #bytesPerSecond = 0;
   #position: ScrubPosition | null = null;
+  /** `Repairs.addedCount` at the start of the last complete pass. */
+  #addedBeforePass = 0;
   #savedMs = 0;
   #cannotSave = false;
 
@@ -246,9 +248,10 @@ export class Scrubber {
   #poll({ source, topicId, partition, isSurvivor }: VerifyRequest): VerifyResponse {
     const { self, replicas } = this.#init;
     const isServed = this.#isStarted && source === self;
-    return (isSurvivor ? this.#survivors : this.#verifier).poll(
-      isServed ? replicas.partition(topicId, partition) : undefined,
-    );
+    const served = isServed ? replicas.partition(topicId, partition) : undefined;
+    if (!isSurvivor) return this.#verifier.poll(served);
+    const response = this.#survivors.poll(served);
+    return response === "pending" && this.#repairs.addedCount > this.#addedBeforePass ? "doubtful" : response;
   }
 
   /** Returns each log's first known or suspected corrupt offset. Before the start, any log may have one. */
@@ -278,6 +281,7 @@ export class Scrubber {
     const keys = new Map(replicas.all().map(({ key }) => [partitionId(key), key]));
     this.#position ??= this.#randomPosition();
     const origin = this.#position;
+    const { addedCount } = this.#repairs;
     const servedPartition = (log: string) => {
       const key = keys.get(log);
       const partition = key && replicas.partition(key.topicId, key.partition);
@@ -301,6 +305,7 @@ export class Scrubber {
       const onProgress = (offset: number, position: number) => this.#moveTo({ log, offset, position });
       if (partition !== undefined) yield* this.#scanLog(partition, { ...range, onProgress });
     }
+    this.#addedBeforePass = addedCount;
     // The next pass, also after a restart, starts with a whole log.
     this.#position = { log: origin.log, offset: 0, position: 0 };
   }

@@ -1,7 +1,8 @@
 /**
  * Has a replica verify its log before a change leaves it as the only complete one, because corruption that is found
  * afterward cannot be repaired. The wait is limited: Kafka's clients do not repeat the request, and a cancellation must
- * work on a log of any size. When it ends, an unverified replica is trusted unless its node has just found corruption.
+ * work on a log of any size. When it ends, an unverified replica is trusted unless its node has recent corruption. Even
+ * then a running move can be canceled or replaced, because that corruption may be what stalls it.
  */
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
@@ -19,6 +20,7 @@ const LOGGED_MAX = 10;
 
 interface Survivor extends Pick<Reassignment, "topicId" | "partition"> {
   readonly node: NodeId;
+  readonly isMoving: boolean;
 }
 
 /**
@@ -42,15 +44,16 @@ export function verifySurvivors(
   const deadline = timers.set(Math.min(isMoving ? MOVING_WAIT_MS_MAX : WAIT_MS_MAX, timeoutMs / 2), () => {
     const left = [...unverified];
     unverified.clear();
-    const trusted = left.filter(({ node }) => !corruptNodes.has(node));
+    const isRejected = (survivor: Survivor): boolean => corruptNodes.has(survivor.node) && !survivor.isMoving;
+    const trusted = left.filter((survivor) => !isRejected(survivor));
     if (trusted.length > 0) warnOfUnverified(services, trusted);
-    done(left.filter(({ node }) => corruptNodes.has(node)).map(asRejection));
+    done(left.filter(isRejected).map(asRejection));
   });
   const poll = (queue: Survivor[], survivor = queue.pop()): void => {
     if (survivor === undefined || unverified.size === 0) return;
     services.replicaConditions.verify(survivor.node, survivor, (state) => {
-      if (state === "pending") return void timers.set(POLL_MS, () => poll(queue, survivor));
-      if (state === "unusable") corruptNodes.add(survivor.node);
+      if (state === "unusable" || state === "doubtful") corruptNodes.add(survivor.node);
+      if (state === "pending" || state === "doubtful") return void timers.set(POLL_MS, () => poll(queue, survivor));
       if (!unverified.delete(survivor)) return;
       if (unverified.size > 0) return void timers.set(0, () => poll(queue));
       deadline.cancel();
@@ -67,7 +70,9 @@ function survivorsOf(image: MetadataImage, { topicId, partition, target }: Reass
   const before = image.topics.get(topicId)?.partitions[partition];
   return (before === undefined ? [] : deletionsOf(before, target)).flatMap(({ kept }) => {
     const live = kept.filter((node) => image.nodes.get(node)?.fenced === false);
-    return live.length === 1 ? [{ topicId, partition, node: live[0]! }] : [];
+    return live.length === 1
+      ? [{ topicId, partition, node: live[0]!, isMoving: before?.reassignment !== undefined }]
+      : [];
   });
 }
 
@@ -80,7 +85,7 @@ function warnOfUnverified(services: ReassignmentServices, survivors: readonly Su
 
 function asRejection({ topicId, partition, node }: Survivor): PartitionRejection {
   const message =
-    `node ${node} has corrupt replicas, and has not verified this one in time, which would be the only copy. ` +
-    "Let a scrubber pass finish on that node, or keep other replicas";
+    `node ${node} has found corruption, and has not verified this replica in time, which would be the only copy. ` +
+    "Wait until a scrubber pass on that node finds nothing new, or keep other replicas";
   return { topicId, partition, error: errorCodes.INVALID_REPLICA_ASSIGNMENT, message };
 }
