@@ -113,3 +113,15 @@ it("a replica that is not verified in time is not trusted if its node has found 
   world.queue.runFor(10_000);
   expect(reduce().partitions[0]!.errorMessage).toBeNull();
 });
+
+it("a node that is still starting does not end the verification of its replica", () => {
+  const { world, machine, scrubberOf } = corruptibleCluster([1, 2], PAUSED);
+  const { key } = world.cluster.inspect(2)!.replicas!.all()[0]!;
+  machine(2).kill();
+  machine(2).start();
+  world.until(() => Boolean(world.cluster.inspect(2)?.scrubber));
+  expect(world.cluster.readyNodes).not.toContain(2);
+  const done = vi.fn();
+  scrubberOf(2).conditions.verify(2, key, done);
+  expect(done.mock.calls).toEqual([["pending"]]);
+});

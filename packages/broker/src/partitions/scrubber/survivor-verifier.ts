@@ -30,7 +30,9 @@ export class SurvivorVerifier {
 
   /** Returns the result of a verification that has just ended, or starts one. Each result is returned once. */
   poll(partition: Partition | undefined): VerifyResponse {
-    if (partition === undefined || partition.fault !== null) return "unusable";
+    // The node may still be starting.
+    if (partition === undefined) return "pending";
+    if (partition.fault !== null) return "unusable";
     const verification = this.#verifications.get(partition) ?? this.#start(partition);
     verification.expiry?.cancel();
     if (verification.response !== "pending") this.#end(partition);
