@@ -46,6 +46,8 @@ describe("parsing", () => {
   test.each([
     { anyOf: [], minLength: -1 },
     { $ref: "#" },
+    { items: { $ref: "#", format: 1, $schema: 1 } },
+    { ...V2019, prefixItems: [{ type: "text" }] },
     { $ref: "#/definitions/a", required: 1, definitions: { a: {}, unused: { $ref: "nowhere" } } },
     { $ref: V2020.$schema },
     { pattern: "(?x) a # :(" },
@@ -82,6 +84,9 @@ describe("parsing", () => {
     ['{"properties":\n{"a":{"type":"text"}}}', "#/properties/a/type at line 2, column 14: expected null, boolean"],
     [[], "expected a schema"],
     [{ required: "a" }, "expected an array"],
+    [{ items: { $ref: "#", description: 1 } }, "expected a string"],
+    [{ items: { $ref: "#", $id: 1 } }, "expected a string"],
+    [{ $ref: "#", $schema: 1 }, "expected a string"],
     [{ minLength: 1.5 }, "expected an integer"],
     [{ multipleOf: 0 }, "other than 0"],
     [{ pattern: "[a" }, "incomplete group"],

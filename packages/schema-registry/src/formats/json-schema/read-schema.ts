@@ -43,7 +43,7 @@ export function readSchema(documents: Documents): Schema {
     schemas.set(at.value, schema);
     if (at.has("default")) schema.hasDefault = true;
     if (!onlyReference) readSubschemas(schema, at, draft, read);
-    if (at.isStrict && !onlyReference) checkAnnotations(at, draft, read);
+    if (at.isStrict) checkAnnotations(at, draft, read);
     // Dynamic references are resolved like `$ref`, to their initial target.
     for (const reference of [
       at.get("$ref"),
@@ -76,7 +76,10 @@ export function readSchema(documents: Documents): Schema {
 
 /** Checks the keywords that do not restrict values. Before 2019-09, a definition is checked only if it is used. */
 function checkAnnotations(at: Cursor, draft: Draft, read: (at: Cursor) => Schema): void {
-  for (const keyword of ["$schema", "title", "description", "format"]) at.get(keyword)?.string();
+  for (const keyword of ["title", "description"]) at.get(keyword)?.string();
+  const onlyReference = draft < 2019 && at.has("$ref");
+  if (!onlyReference) at.get("format")?.string();
+  if (!onlyReference || at.path === "#") at.get("$schema")?.string();
   if (draft < 2019) {
     at.get(draft === 4 ? "id" : "$id")?.string();
     return;
