@@ -34,6 +34,13 @@ test("an import prints other text, unless the request has the GUID of that text"
   expect((await importVersion(file)).imported).toMatchObject({ schema: message("int32 a = 1") });
 });
 
+test("a normalizing import can use the id of the same text that was not normalized", async () => {
+  const body = { schemaType: "JSON", schema: '{"type":"string","title":"T"}' };
+  const { send, imported } = await importVersion(body);
+  await send("PUT /mode/c", { mode: "IMPORT" });
+  expect(await send("POST /subjects/c/versions?normalize=true", { ...body, id: 7 })).toEqual(imported);
+});
+
 const withDefault = (number: string) => message(`double a = 1 [default = ${number}]`);
 const withOption = (option: string) => `${message(`int32 a = 1 [${option}]`)}
   message O { extensions 1; } extend O { optional int32 y = 1; }

@@ -1,7 +1,7 @@
 /** The differences from Confluent that the reference lists and that do not belong to one format. */
 import { isDeepStrictEqual } from "node:util";
 import { hasVersionProperty, readRuleSet } from "../../../packages/schema-registry/src/state/metadata.ts";
-import { guidOf, readSchema } from "../../../packages/schema-registry/src/state/model.ts";
+import { guidOf, readSchema, type Version } from "../../../packages/schema-registry/src/state/model.ts";
 import type { Request } from "./endpoint.ts";
 import { adopt, type Difference, isSame } from "./explanation.ts";
 import { ID_DIFFERENCES } from "./id-differences.ts";
@@ -68,6 +68,11 @@ export const API_DIFFERENCES: readonly Difference[] = [
       return isMisnamed && changed(seen, { compatibility, compatibilityLevel: undefined });
     },
   },
+  {
+    // Confluent rejects the rules before it finds that the schema is invalid too.
+    name: "Rule sets are stored and returned, but not validated or run",
+    rephrase: (seen) => hasMalformedRule(seen) && isInvalid(seen.chronik) && changed(seen, { ruleSet: undefined }),
+  },
   ...INTERNAL_ERRORS,
   {
     name: "Some responses have an additional member",
@@ -119,12 +124,11 @@ export const API_DIFFERENCES: readonly Difference[] = [
       const { route, chronik, confluent } = seen;
       const ruleSet = requestedSchema(seen)?.ruleSet;
       if (ruleSet === undefined) return false;
-      const isMalformed = confluent.status === 400 && JSON.stringify(confluent.body).includes("RuleKind");
       // Without the rules, the request may be for an existing version or id.
       const isDropped = route === REGISTER && confluent.status === 200;
       const hasRules =
         route !== REGISTER || chronik.status !== 200 || isDeepStrictEqual(bodyOf(chronik).ruleSet, ruleSet);
-      return (isMalformed || isDropped) && hasRules && followsFromState(seen);
+      return (hasMalformedRule(seen) || isDropped) && hasRules && followsFromState(seen);
     },
   },
   {
@@ -162,7 +166,10 @@ export const API_DIFFERENCES: readonly Difference[] = [
       const isPermitted = route.includes("/mode")
         ? own === "IMPORT" && seen.body?.mode === own
         : !own.startsWith("READONLY");
-      return isWrite(seen) && isPermitted && codeOf(chronik) === 42205;
+      // In a read-only mode, both registries report an invalid schema first. Only an import would accept it.
+      const imported = route === REGISTER && own === "IMPORT" ? requestedSchema(seen) : undefined;
+      const isUnparsable = !!imported && isInvalid(chronik) && !parse(state, imported, { validate: false });
+      return isWrite(seen) && isPermitted && (codeOf(chronik) === 42205 || isUnparsable);
     },
   },
   {
@@ -189,6 +196,15 @@ export const API_DIFFERENCES: readonly Difference[] = [
       const { body, state, subject, chronik, confluent } = seen;
       const old = isImport(seen) ? state.version(subject!, Number(body?.version)) : undefined;
       return !!old && old.id !== body?.id && codeOf(chronik) === 42205 && bodyOf(confluent).version === old.version;
+    },
+  },
+  {
+    name: "An import with `normalize=true` can use the id of a schema that was not normalized",
+    explains(seen) {
+      const stored = isImport(seen) && isNormalized(seen) ? describedVersion(seen) : undefined;
+      if (!stored || stored.schema !== seen.body?.schema || isInNormalForm(seen, stored)) return false;
+      const isKnown = seen.state.entriesWithId(stored.id).some(({ guid }) => guid === stored.guid);
+      return isKnown && codeOf(seen.confluent) === 42205 && followsFromState(seen);
     },
   },
   {
@@ -235,9 +251,7 @@ export const API_DIFFERENCES: readonly Difference[] = [
     explains(seen) {
       const stored = seen.route === LOOK_UP && isNormalized(seen) ? foundVersion(seen) : undefined;
       if (stored === undefined || codeOf(seen.confluent) !== 40403) return false;
-      const subjects = stored.references.map(({ subject }) => subject);
-      const isNormal = stored.schema === textToStore(seen) && isDeepStrictEqual(subjects, subjects.toSorted());
-      return !isNormal && followsFromState(seen);
+      return !isInNormalForm(seen, stored) && followsFromState(seen);
     },
   },
   {
@@ -288,6 +302,16 @@ export const API_DIFFERENCES: readonly Difference[] = [
 
 function changed({ method, path, body }: Observation, members: Request["body"], newPath = path): Request {
   return { method, path: newPath, body: body && { ...body, ...members } };
+}
+
+function hasMalformedRule({ confluent }: Observation): boolean {
+  return confluent.status === 400 && JSON.stringify(confluent.body).includes("RuleKind");
+}
+
+/** Whether a version has the request's normalized text, and sorted references. */
+function isInNormalForm(seen: Observation, stored: Version): boolean {
+  const subjects = stored.references.map(({ subject }) => subject);
+  return stored.schema === textToStore(seen) && isDeepStrictEqual(subjects, subjects.toSorted());
 }
 
 function isListOfSchemas(seen: Observation): boolean {

@@ -4,7 +4,7 @@ import { withVersionProperty } from "../../../packages/schema-registry/src/state
 import { guidOf, type Version } from "../../../packages/schema-registry/src/state/model.ts";
 import { adopt, type Difference } from "./explanation.ts";
 import { allVersions, bodyOf, codeOf, isBothOk, isSet, LOOK_UP, type Observation, REGISTER } from "./observation.ts";
-import { describedVersion, isLatest, isNamed } from "./stored.ts";
+import { describedVersion, isNamed, targetsOf } from "./stored.ts";
 import { followsFromState, hasRequested, inheritedMetadata, requestedSchema, textToStore } from "./submission.ts";
 
 export const ID_DIFFERENCES: readonly Difference[] = [
@@ -143,14 +143,6 @@ function describesRightHolder(seen: Observation): boolean {
     const oldest = peers.toSorted((a, b) => ageOf(a) - ageOf(b))[0]!;
     return seen.route.includes("/guids/") ? stored.deleted === oldest.deleted : isSamePlace(stored, oldest);
   });
-}
-
-/** Returns the versions that the path of a deletion or of `referencedby` names. */
-function targetsOf(seen: Observation): Version[] {
-  const { state, subject, selector } = seen;
-  if (subject === null) return [];
-  if (isLatest(seen)) return state.versions(subject, !state.hasVersions(subject, false)).slice(-1);
-  return state.versions(subject, true).filter(({ version }) => selector === undefined || version === Number(selector));
 }
 
 function listedVersions(seen: Observation): Version[] {

@@ -1,7 +1,7 @@
 /** The requests to which Confluent responds with 500. Any other 500 is an unlisted difference. */
 import { adopt, type Difference } from "./explanation.ts";
 import { allVersions, bodyOf, codeOf, isInvalid, type Observation, REGISTER } from "./observation.ts";
-import { describedVersion, isNamed, parse } from "./stored.ts";
+import { describedVersion, isNamed, parse, targetsOf } from "./stored.ts";
 import {
   comparedVersions,
   followsFromState,
@@ -24,6 +24,28 @@ export const INTERNAL_ERRORS: readonly Difference[] = [
         return { method, path: path.replace(/\/schema\b/, "") };
       }
       return isDescriptor(seen) && { method, path: path.replace("format=serialized", "format="), body };
+    },
+  },
+  {
+    name,
+    rephrase({ method, path, body, confluent }) {
+      const metadata = body?.metadata as { properties?: object } | undefined;
+      const entries = Object.entries(metadata?.properties ?? {});
+      if (confluent.status !== 500 || entries.every(([, value]) => value !== null)) return false;
+      const properties = Object.fromEntries(entries.filter(([, value]) => value !== null));
+      return { method, path, body: { ...body, metadata: { ...metadata, properties } } };
+    },
+  },
+  {
+    // Confluent cannot apply the record that soft-deletes an empty schema, and times out waiting for it.
+    name,
+    explains(seen) {
+      const { route, after, chronik, confluent } = seen;
+      if (route !== "DELETE /subjects/{}/versions/{}" || codeOf(confluent) !== 50002) return false;
+      return targetsOf(seen).some(
+        ({ subject, version, schema, deleted }) =>
+          schema === "" && !deleted && chronik.body === version && after.version(subject, version)?.deleted,
+      );
     },
   },
   {

@@ -53,6 +53,14 @@ export function isLatest({ selector }: Observation): boolean {
   return selector === "latest" || selector === "-1";
 }
 
+/** Returns the versions that the path of a deletion or of `referencedby` names. */
+export function targetsOf(seen: Observation): Version[] {
+  const { state, subject, selector } = seen;
+  if (subject === null) return [];
+  if (isLatest(seen)) return state.versions(subject, !state.hasVersions(subject, false)).slice(-1);
+  return state.versions(subject, true).filter(({ version }) => selector === undefined || version === Number(selector));
+}
+
 function selectedVersions(seen: Observation): Version[] {
   const { route, subject, selector, after } = seen;
   if (subject === null) return allVersions(after).filter((stored) => isNamed(seen, stored));

@@ -35,10 +35,14 @@ const DIFFERENCES: readonly Difference[] = [
       return [source, ...referencedBy(source)].some(({ text, references }) => {
         const objects = objectsIn(text);
         const [own] = objects;
+        const dialects = `${root.$schema} ${own?.$schema}`;
         return objects.some(
           (keywords) =>
-            wasTolerated(keywords, `${root.$schema} ${own!.$schema}`) ||
-            ("additionalItems" in keywords && !isValid({ ...own, not: keywords.additionalItems }, references)),
+            wasTolerated(keywords, dialects) ||
+            ("additionalItems" in keywords && !isValid({ ...own, not: keywords.additionalItems }, references)) ||
+            ("prefixItems" in keywords &&
+              dialects.includes("2019-09") &&
+              !isValid({ ...own, not: { allOf: keywords.prefixItems } }, references)),
         );
       });
     },
@@ -101,12 +105,10 @@ function evidenceOf(observation: Observation): Evidence[] {
 /** @param dialects The `$schema` of the root and of the document that has the keywords. */
 function wasTolerated(keywords: Keywords, dialects: string): boolean {
   const isBoolean = (value: unknown): boolean => typeof value === "boolean";
-  const isSchema = (value: unknown): boolean => isBoolean(value) || (value instanceof Object && !Array.isArray(value));
   const isDraft4 = /draft-04|org\/schema/.test(dialects);
   return Object.entries(keywords).some(
     ([name, value]) =>
       (/^(deprecated|readOnly|writeOnly)$/.test(name) && !isBoolean(value)) ||
-      (name === "prefixItems" && dialects.includes("2019-09") && !(Array.isArray(value) && value.every(isSchema))) ||
       (name === "id" && dialects.includes("org/schema") && typeof value !== "string") ||
       (name === "pattern" && /^[*+?]/.test(String(value))) ||
       (isDraft4 && /^(items|not|(all|any|one)Of)$/.test(name) && [value].flat().some(isBoolean)) ||

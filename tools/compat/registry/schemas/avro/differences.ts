@@ -1,5 +1,6 @@
 /** The differences from Confluent in Avro schemas that the reference lists. */
 
+import { isDeepStrictEqual } from "node:util";
 import { unlessInvalid } from "../../../../../packages/schema-registry/src/api/versions.ts";
 import { parseTypes } from "../../../../../packages/schema-registry/src/formats/avro/parse.ts";
 import { type AvroType, type Field, isNamed } from "../../../../../packages/schema-registry/src/formats/avro/types.ts";
@@ -61,7 +62,8 @@ export const listedDifferences: readonly Difference[] = [
     name: "An Avro schema finds its own stored text",
     explains(seen) {
       const [root, stored] = [requestedType(seen), foundVersion(seen)];
-      if (root === undefined || stored === undefined || stored.schema !== textToStore(seen)) return false;
+      if (root === undefined || stored === undefined) return false;
+      if (!isDeepStrictEqual(withoutOrder(stored.schema), withoutOrder(textToStore(seen) ?? ""))) return false;
       const named = [...typesIn(root).keys()].filter(isNamed);
       const isLossy =
         new Set(named.map(({ fullName }) => fullName)).size < named.length ||
@@ -138,6 +140,16 @@ export const listedDifferences: readonly Difference[] = [
 function isRejected(seen: Observation, reason: RegExp): boolean {
   const isFailure = seen.confluent.status === 500 && reason.test(JSON.stringify(seen.confluent.body));
   return (isFailure || isInvalid(seen.confluent, reason)) && requestedType(seen) !== undefined;
+}
+
+/** Parses a stored text, so that the order of properties and aliases does not count, as in any lookup. */
+function withoutOrder(text: string): unknown {
+  try {
+    return JSON.parse(text, (name, value) => (name === "aliases" && Array.isArray(value) ? value.sort() : value));
+  } catch {
+    // An imported text need not be JSON.
+    return text;
+  }
 }
 
 function isValid(seen: Observation, validate: true | undefined): boolean {
