@@ -194,6 +194,7 @@ describe("compatibility", () => {
     ]);
   });
 
+  const either = (properties: object) => open({}, { oneOf: [open(properties), open({ a: { type: "null" } })] });
   const additional = (additionalProperties: object) => open({}, { additionalProperties });
   test.each<[string, unknown, unknown, boolean]>([
     ["removing a property from a closed object", closed({ a: string }), closed({}), true],
@@ -202,6 +203,8 @@ describe("compatibility", () => {
     ["restricting additional properties", open({}), additional(string), true],
     ["adding a pattern", open({}), open({}, { patternProperties: { "^a": string } }), true],
     ["requiring an undeclared name", open({}), open({}, { required: ["a"] }), true],
+    ["changing a type in an alternative", either({ a: string }), either({ a: integer }), false],
+    ["adding a property to an alternative", either({ a: string }), either({ a: string, b: string }), true],
     ["adding a dependency", open({}), open({}, { dependencies: { a: ["b"] } }), false],
     ["changing the type of additional properties", additional(integer), additional(string), false],
     ["declaring an additional property with another type", additional(integer), open({ a: string }), false],
