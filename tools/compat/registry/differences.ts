@@ -125,7 +125,8 @@ export const API_DIFFERENCES: readonly Difference[] = [
       const ruleSet = requestedSchema(seen)?.ruleSet;
       if (ruleSet === undefined) return false;
       // Without the rules, the request may be for an existing version or id.
-      const isDropped = route === REGISTER && confluent.status === 200;
+      const isFound = seen.state.version(seen.subject!, bodyOf(confluent).version!) !== undefined;
+      const isDropped = route === REGISTER && confluent.status === 200 && (isFound || verdictOf(chronik) !== false);
       const hasRules =
         route !== REGISTER || chronik.status !== 200 || isDeepStrictEqual(bodyOf(chronik).ruleSet, ruleSet);
       return (hasMalformedRule(seen) || isDropped) && hasRules && followsFromState(seen);

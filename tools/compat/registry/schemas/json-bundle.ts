@@ -2,7 +2,7 @@
 import type { Schema } from "@cfworker/json-schema";
 import type { SchemaSource } from "../../../../packages/schema-registry/src/formats/format.ts";
 
-type Keywords = Record<string, unknown>;
+export type Keywords = Record<string, unknown>;
 export type Node = Schema | boolean;
 
 export interface Bundle {
@@ -28,10 +28,10 @@ const SUBSCHEMA_MAPS = /^(properties|patternProperties|dependencies|dependentSch
 let nextTarget = 0;
 
 /**
- * @param isRelaxed Whether to omit what closes an object.
+ * @param adjust Rewrites each subschema, except under `not` and `if`, where that would have the opposite effect.
  * @throws UnsupportedSchemaError if a keyword is malformed, or a `$ref` is not a name and a JSON Pointer.
  */
-export function bundle(source: SchemaSource, isRelaxed: boolean): Bundle {
+export function bundle(source: SchemaSource, adjust: (schema: Keywords) => Keywords = (schema) => schema): Bundle {
   const targets: Record<string, Node> = {};
 
   const load = ({ text, references }: SchemaSource, inherited: number): ((pointer: string) => Node) => {
@@ -58,16 +58,15 @@ export function bundle(source: SchemaSource, isRelaxed: boolean): Bundle {
           .slice(1)
           .reduce((parent, key) => (parent as Keywords | undefined)?.[decodeURIComponent(key)], document),
       );
-    const convert = (schema: unknown): Node => {
+    const convert = (schema: unknown, isExact = false): Node => {
       if (typeof schema === "boolean") return schema;
       if (!isKeywords(schema)) throw new UnsupportedSchemaError(`${JSON.stringify(schema)} is not a schema`);
       const result: Keywords = "$ref" in schema ? { $ref: link(String(schema.$ref)) } : {};
       if ("$ref" in schema && draft < 2019) return result;
-      for (const [keyword, value] of Object.entries(schema)) {
+      for (const [keyword, value] of Object.entries(isExact ? schema : adjust(schema))) {
         if (!KEYWORDS.some(([first, pattern]) => draft >= first && pattern.test(keyword))) continue;
         if (keyword === "additionalItems" && !Array.isArray(schema.items)) continue;
-        if (isRelaxed && value === false && /^(additional|unevaluated)Properties$/.test(keyword)) continue;
-        result[keyword] = convertKeyword(keyword, value, convert);
+        result[keyword] = convertKeyword(keyword, value, (one) => convert(one, isExact || /^(not|if)$/.test(keyword)));
       }
       return modernize(result);
     };

@@ -5,10 +5,13 @@
 import { type Schema, validate } from "@cfworker/json-schema";
 import type { SchemaSource } from "../../../../packages/schema-registry/src/formats/format.ts";
 import { SeededRandom } from "../../../../packages/testkit/src/seeded-random.ts";
-import { type Bundle, bundle, isKeywords, type Node, UnsupportedSchemaError } from "./json-bundle.ts";
+import { type Bundle, bundle, isKeywords, type Keywords, type Node, UnsupportedSchemaError } from "./json-bundle.ts";
 
-/** `unknown` means that a schema could not be evaluated. */
-export type Evidence = "found" | "none" | "unknown";
+/**
+ * `excepted` means that the exceptions in the reference cover every value that was found, and `unknown` that a schema
+ * could not be evaluated.
+ */
+export type Evidence = "found" | "excepted" | "none" | "unknown";
 
 const ATTEMPTS = 2000;
 const MAX_DEPTH = 5;
@@ -19,20 +22,51 @@ const NUMBERS = [-1000, -2, -1, -0.5, 0, 0.25, 0.5, 1, 1.5, 2, 2.5, 3, 4, 5, 6, 
 /** @param isLenient Whether to disregard a value that the reader rejects only for what `LENIENT` does not compare. */
 export function searchCounterexample(reader: SchemaSource, writer: SchemaSource, isLenient: boolean): Evidence {
   try {
-    const [ours, theirs, relaxed] = [bundle(reader, false), bundle(writer, false), bundle(reader, isLenient)];
+    const [ours, theirs, relaxed] = [bundle(reader), bundle(writer), bundle(reader, isLenient ? open : undefined)];
+    const tolerant = bundle(reader, (schema) => applyExceptions(isLenient ? applyLenient(schema) : schema));
+    const typed = bundle(writer, addSuggestedType);
+    let evidence: Evidence = "none";
     const generator = new ValueGenerator({ ...ours.targets, ...theirs.targets }, isLenient);
     const accepts = ({ root, targets }: Bundle, value: unknown): boolean =>
       validate(value, root, "2020-12", targets).valid;
     for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
       const value = generator.generate([theirs.root], [ours.root], 0);
-      if (accepts(theirs, value) && !accepts(ours, value) && !accepts(relaxed, value)) return "found";
+      if (!accepts(theirs, value) || accepts(ours, value) || accepts(relaxed, value)) continue;
+      if (accepts(typed, value) && !accepts(tolerant, value)) return "found";
+      evidence = "excepted";
     }
-    return "none";
+    return evidence;
   } catch (error) {
     // Malformed JSON or patterns, and references that form a loop.
     if ([SyntaxError, RangeError, UnsupportedSchemaError].some((type) => error instanceof type)) return "unknown";
     throw error;
   }
+}
+
+function open(schema: Keywords): Keywords {
+  const closes = (keyword: string): boolean => /^(additional|unevaluated)Properties$/.test(keyword);
+  return Object.fromEntries(Object.entries(schema).filter(([keyword, value]) => value !== false || !closes(keyword)));
+}
+
+function applyLenient({ propertyNames: _, ...schema }: Keywords): Keywords {
+  return open(schema.properties || schema.type ? keepRequired(schema, (property) => property !== undefined) : schema);
+}
+
+/** Lets the alternatives of `oneOf` overlap, and makes the properties with a default optional. */
+function applyExceptions({ oneOf, ...schema }: Keywords): Keywords {
+  if (oneOf) schema.allOf = [schema.allOf ?? [], { anyOf: oneOf }].flat();
+  return keepRequired(schema, (property) => !isKeywords(property) || !("default" in property));
+}
+
+function keepRequired(schema: Keywords, isKept: (property: unknown) => boolean): Keywords {
+  const { required, properties } = schema as Schema;
+  return Array.isArray(required)
+    ? { ...schema, required: required.filter((name) => isKept(properties?.[name])) }
+    : schema;
+}
+
+function addSuggestedType(schema: Keywords): Keywords {
+  return schema.properties || schema.items ? { type: schema.properties ? "object" : "array", ...schema } : schema;
 }
 
 class ValueGenerator {

@@ -3,12 +3,10 @@ import { InvalidSchemaError, type SchemaSource } from "../../../../packages/sche
 import { parseJsonSchema } from "../../../../packages/schema-registry/src/formats/json-schema/index.ts";
 import type { Reference } from "../../../../packages/schema-registry/src/state/model.ts";
 import type { Difference } from "../explanation.ts";
-import { type Observation, verdictOf } from "../observation.ts";
-import { followsFromState } from "../submission.ts";
-import type { Response } from "./family.ts";
+import { isInvalid, type Observation, verdictOf } from "../observation.ts";
+import { comparedVersions, followsFromState } from "../submission.ts";
+import { isKeywords, type Keywords } from "./json-bundle.ts";
 import { type Evidence, searchCounterexample } from "./json-counterexample.ts";
-
-type Keywords = Record<string, unknown>;
 
 const MODERN = /\/draft\/20/;
 
@@ -49,15 +47,29 @@ const DIFFERENCES: readonly Difference[] = [
   },
   {
     name: "A change that makes JSON data invalid is incompatible",
-    explains: (observation) => hasVerdicts(observation, false) && evidenceOf(observation).includes("found"),
+    explains: (observation) =>
+      hasVerdicts(observation, false) && evidenceOf(observation).some((one) => one === "found" || one === "excepted"),
   },
   {
     name: "A change that keeps JSON data valid is compatible",
     explains: (observation) => hasVerdicts(observation, true) && evidenceOf(observation).every((one) => one === "none"),
   },
   {
-    name: "Other verdicts on JSON Schemas can differ",
-    explains: (observation) => hasVerdicts(observation, true) || hasVerdicts(observation, false),
+    name: "The exceptions for JSON Schemas apply to some changes that Confluent rejects",
+    explains: (observation) =>
+      hasVerdicts(observation, true) && evidenceOf(observation).every((one) => one === "none" || one === "excepted"),
+  },
+  {
+    name: "A JSON Schema change that cannot be proven harmless is incompatible",
+    explains: (observation) =>
+      hasVerdicts(observation, false) && evidenceOf(observation).every((one) => one === "none"),
+  },
+  {
+    name: "Some verdicts on JSON Schemas are not verified",
+    explains(observation) {
+      const evidence = hasVerdicts(observation, true) || hasVerdicts(observation, false) ? evidenceOf(observation) : [];
+      return evidence.includes("unknown") && !evidence.includes("found");
+    },
   },
 ];
 
@@ -70,30 +82,22 @@ function isJson({ body }: Observation): boolean {
   return body?.schemaType === "JSON";
 }
 
-function isInvalid({ body }: Response): boolean {
-  const { error_code, messages } = body as { error_code?: number; messages?: string[] };
-  return error_code === 42201 || messages?.some((message) => message.includes("Invalid schema")) === true;
-}
-
 /** Tests whether Chronik's verdict is `isCompatible`, and Confluent's is the opposite. */
 function hasVerdicts(observation: Observation, isCompatible: boolean): boolean {
   const { route, chronik, confluent } = observation;
   if (!isJson(observation) || !/^POST (\/compatibility|\/subjects\/{}\/versions$)/.test(route)) return false;
+  // Without a pair of JSON Schemas, the format cannot be the cause.
+  if (!comparedVersions(observation).some(({ schemaType }) => schemaType === "JSON")) return false;
   return verdictOf(chronik) === isCompatible && verdictOf(confluent) === !isCompatible;
 }
 
 /** Searches each pair of a reader and a writer that the request compares. */
 function evidenceOf(observation: Observation): Evidence[] {
-  const { state, subject, path } = observation;
-  const { compatibilityLevel: level, compatibilityPolicy, compatibilityGroup } = state.effectiveConfig(subject);
-  const live = state.versions(subject!, false);
-  const number = /\/versions\/(\d+)/.exec(path)?.[1];
-  const isAll = (level.endsWith("_TRANSITIVE") || compatibilityGroup) && !/\/versions\/[^?]/.test(path);
-  const versions = number ? live.filter(({ version }) => version === Number(number)) : live.slice(isAll ? 0 : -1);
+  const { compatibilityLevel: level, compatibilityPolicy } = observation.state.effectiveConfig(observation.subject);
   const candidate = sourceOf(observation);
   const isLenient = compatibilityPolicy === "LENIENT";
-  return versions.flatMap((version): Evidence[] => {
-    if (version.schemaType !== "JSON") return ["unknown"];
+  return comparedVersions(observation).flatMap((version) => {
+    if (version.schemaType !== "JSON") return "found";
     const earlier = sourceOf({ ...observation, body: { ...version } });
     return [
       ...(level.startsWith("FORWARD") ? [] : [searchCounterexample(candidate, earlier, isLenient)]),
@@ -175,12 +179,15 @@ function referencedBy({ references }: SchemaSource): SchemaSource[] {
   return references.flatMap((source) => [source, ...referencedBy(source)]);
 }
 
-/** Returns all objects in a text, starting with the outermost one, or none if it is not strict JSON. */
+/**
+ * Returns the objects in a text, starting with the outermost one, or none if it is not strict JSON. It omits the value
+ * of `properties`, so that a property named `id` or `pattern` is not taken for that keyword.
+ */
 function objectsIn(text: string): Keywords[] {
   const objects: Keywords[] = [];
   try {
-    JSON.parse(text, (_, value: unknown) => {
-      if (typeof value === "object" && value !== null && !Array.isArray(value)) objects.unshift(value as Keywords);
+    JSON.parse(text, (name, value: unknown) => {
+      if (isKeywords(value) && name !== "properties") objects.unshift(value);
       return value;
     });
   } catch (error) {
