@@ -280,8 +280,8 @@ function suggestedKinds(reader: Schema, writer: readonly Schema[]): readonly Kin
   if (kinds?.length !== 1 || writer.some(({ assertions, anyOf, oneOf }) => assertions.kinds ?? anyOf ?? oneOf)) {
     return undefined;
   }
-  const describes = ({ properties, items }: Schema): unknown =>
-    (kinds[0] === "object" && properties) || (kinds[0] === "array" && items);
+  const describes = ({ properties, items, hasRewrittenItems }: Schema): unknown =>
+    (kinds[0] === "object" && properties) || (kinds[0] === "array" && items && !hasRewrittenItems);
   return writer.some(describes) ? kinds : undefined;
 }
 

@@ -218,6 +218,8 @@ describe("compatibility", () => {
     expect(reasons(open({ a: string }), { properties: { a: string } })).toEqual([]);
     expect(reasons({ type: "array" }, { items: string })).toEqual([]);
     expect(reasons({ type: "array" }, { properties: {} })).not.toEqual([]);
+    expect(reasons({ type: "array" }, { ...V2019, unevaluatedItems: false })).not.toEqual([]);
+    expect(reasons({ type: "object" }, { ...V2019, unevaluatedProperties: false })).not.toEqual([]);
   });
 
   test("ends if a reference leads back to itself", () => {

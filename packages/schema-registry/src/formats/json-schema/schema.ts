@@ -56,6 +56,8 @@ export interface Schema
   readonly path: string;
   readonly assertions: Assertions;
   hasDefault?: boolean;
+  /** Whether `items` was written as `unevaluatedItems`. */
+  hasRewrittenItems?: boolean;
   /** Why the `$ref` of this schema has no target. Only a stored schema can have such a `$ref`. */
   unresolved?: string;
   properties?: Map<string, Schema>;

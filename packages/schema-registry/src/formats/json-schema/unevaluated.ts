@@ -21,7 +21,9 @@ export function simplifyUnevaluated(schema: Schema, spend: Spend): void {
     if (!parts.some((part) => part.additionalProperties || part.unevaluatedProperties)) {
       const names = others.flatMap((part) => [...(part.properties?.keys() ?? [])]);
       const patterns = others.flatMap((part) => part.patternProperties ?? []);
-      schema.properties = new Map([...names.map((name) => [name, any] as const), ...(schema.properties ?? [])]);
+      if (names.length > 0) {
+        schema.properties = new Map([...names.map((name) => [name, any] as const), ...(schema.properties ?? [])]);
+      }
       schema.patternProperties = [...(schema.patternProperties ?? []), ...patterns];
       schema.additionalProperties = unevaluatedProperties;
     }
@@ -33,6 +35,7 @@ export function simplifyUnevaluated(schema: Schema, spend: Spend): void {
       spend(length);
       schema.prefixItems = Array.from({ length }, (_, index) => schema.prefixItems?.[index] ?? any);
       schema.items = unevaluatedItems;
+      schema.hasRewrittenItems = true;
     }
   }
 }
