@@ -136,16 +136,29 @@ class CachedComparison implements Comparison {
 
   /** Returns schemas of which each of the writer's values matches at least one, if that can tell more about them. */
   #split(reader: Schema, writer: readonly Schema[], kinds: readonly Kind[]): readonly Schema[] | undefined {
-    const union = this.#findUndecided(writer, ["anyOf", "oneOf"]);
+    const union =
+      this.#lenientCases(reader, writer) ??
+      this.#findUndecided(
+        writer,
+        writer.flatMap(({ anyOf, oneOf }) => [anyOf, oneOf]),
+      );
     if (union) return union;
     if (kinds.length > 1 && (reader.anyOf || reader.oneOf)) return kinds.map((kind) => SCHEMA_OF_KIND.get(kind)!);
     return undefined;
   }
 
-  /** Returns the writer's first union of which no alternative has been chosen. */
-  #findUndecided(writer: readonly Schema[], keywords: readonly ("anyOf" | "oneOf")[]): readonly Schema[] | undefined {
+  /** LENIENT would take the properties in the writer's alternatives for undeclared ones, so it compares case by case. */
+  #lenientCases(reader: Schema, writer: readonly Schema[]): readonly Schema[] | undefined {
+    if (this.rules !== "LENIENT" || !reader.oneOf) return undefined;
+    // Combining the cases of all unions takes exponential time.
+    const counterpart = writer.find(({ oneOf, path }) => oneOf && path === reader.path);
+    return this.#findUndecided(writer, counterpart ? [counterpart.oneOf] : writer.map(({ oneOf }) => oneOf));
+  }
+
+  /** Returns the first of the unions of which the writer has chosen no alternative. */
+  #findUndecided(writer: readonly Schema[], unions: readonly Schema["oneOf"][]): readonly Schema[] | undefined {
     const parts = new Set(writer);
-    for (const union of writer.flatMap((part) => keywords.map((keyword) => part[keyword]))) {
+    for (const union of unions) {
       this.spend(union?.length ?? 0);
       if (union && !union.some((branch) => parts.has(branch))) return union;
     }
@@ -206,8 +219,7 @@ class CachedComparison implements Comparison {
     // Most alternatives are unchanged, and equality is much cheaper to establish than incompatibility.
     const isWritten = (branch: Schema): boolean => writer.some((part) => this.#equality.equal(branch, part));
     this.spend((branches.length * writer.length) / 10);
-    // LENIENT would take the properties in the writer's alternatives for undeclared ones, so it compares case by case.
-    const needsCases = this.rules === "LENIENT" && keyword === "oneOf" && !!this.#findUndecided(writer, ["oneOf"]);
+    const needsCases = keyword === "oneOf" && this.#lenientCases(reader, writer) !== undefined;
     const match = branches.find(isWritten) ?? branches.find((branch) => !needsCases && this.accepts(branch, writer));
     const mustBeUnique = keyword === "oneOf" && this.rules === "EXACT";
     if (match && (!mustBeUnique || branches.every((other) => other === match || this.#excludes(writer, other)))) return;

@@ -195,6 +195,11 @@ describe("compatibility", () => {
   });
 
   const either = (properties: object) => open({}, { oneOf: [open(properties), open({ a: { type: "null" } })] });
+  const tenUnions = (last: object) => ({
+    allOf: Array.from({ length: 10 }, (_, at) => ({
+      oneOf: [0, 1, 2].map((branch) => open({ [`p${at}${branch}`]: string, ...(at === 9 && last) })),
+    })),
+  });
   const additional = (additionalProperties: object) => open({}, { additionalProperties });
   test.each<[string, unknown, unknown, boolean]>([
     ["removing a property from a closed object", closed({ a: string }), closed({}), true],
@@ -205,6 +210,7 @@ describe("compatibility", () => {
     ["requiring an undeclared name", open({}), open({}, { required: ["a"] }), true],
     ["changing a type in an alternative", either({ a: string }), either({ a: integer }), false],
     ["adding a property to an alternative", either({ a: string }), either({ a: string, b: string }), true],
+    ["adding a property in one of many unions", tenUnions({}), tenUnions({ z: string }), true],
     ["adding a dependency", open({}), open({}, { dependencies: { a: ["b"] } }), false],
     ["changing the type of additional properties", additional(integer), additional(string), false],
     ["declaring an additional property with another type", additional(integer), open({ a: string }), false],

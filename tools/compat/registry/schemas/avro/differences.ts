@@ -10,6 +10,7 @@ import {
   isObject,
   type Json,
   JsonNumber,
+  parseJson,
 } from "../../../../../packages/schema-registry/src/formats/json-text.ts";
 import { guidOf, readSchema, type Schema } from "../../../../../packages/schema-registry/src/state/model.ts";
 import { resolveReferences } from "../../../../../packages/schema-registry/src/state/references.ts";
@@ -144,8 +145,13 @@ function isRejected(seen: Observation, reason: RegExp): boolean {
 
 /** Parses a stored text, so that the order of properties and aliases does not count, as in any lookup. */
 function withoutOrder(text: string): unknown {
+  const sortAliases = (value: Json, name = ""): unknown => {
+    if (name === "default") return value;
+    if (isArray(value)) return name === "aliases" ? value.toSorted() : value.map((each) => sortAliases(each));
+    return isObject(value) ? new Map([...value].map(([key, member]) => [key, sortAliases(member, key)])) : value;
+  };
   try {
-    return JSON.parse(text, (name, value) => (name === "aliases" && Array.isArray(value) ? value.sort() : value));
+    return sortAliases(parseJson(text, Error).value);
   } catch {
     // An imported text need not be JSON.
     return text;
