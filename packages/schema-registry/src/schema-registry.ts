@@ -1,5 +1,6 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { Call, readSubject } from "./api/call.ts";
+import { inheritsMuch } from "./api/candidate.ts";
 import { negotiateContentType, parseBody, readBody, rejectBrowserWrite, send, toBytes } from "./api/http.ts";
 import { isLarge, LARGE_BYTES, LargeTurns } from "./api/large-turns.ts";
 import { ListingQueue } from "./api/listing-queue.ts";
@@ -84,10 +85,12 @@ export class SchemaRegistry {
     return [...new Set(versions.filter(({ deleted }) => !deleted).map(({ subject }) => subject))].sort();
   }
 
-  /** Resolves to whether one subject has a live version of a schema, however many others share it. */
+  /** Resolves to whether a subject or its alias has a live version of a schema, however many others share it. */
   async hasSchema(subject: string, schema: { readonly id: number } | { readonly guid: string }): Promise<boolean> {
     await this.#store.catchUp();
-    const versions = this.#store.state.versions(subject, false);
+    const { state } = this.#store;
+    const alias = state.configs.get(subject)?.alias?.replace(/^:\.:/, "");
+    const versions = [subject, ...(alias ? [alias] : [])].flatMap((name) => state.versions(name, false));
     return versions.some(({ id, guid }) => ("id" in schema ? id === schema.id : guid === schema.guid.toLowerCase()));
   }
 
@@ -173,9 +176,10 @@ export class SchemaRegistry {
       call.subject = readSubject(alias);
       await call.authorize(operation, [call.subject]);
     }
+    const takesTurns = hasLargeBody || (route.method === "POST" && inheritsMuch(call));
     const step = (): unknown => route.handler(call);
     const settle = (): Promise<unknown> =>
-      call.parser.settle(hasLargeBody ? () => this.#largeTurns.bodies.next(request.socket).then(step) : step);
+      call.parser.settle(takesTurns ? () => this.#largeTurns.bodies.next(request.socket).then(step) : step);
     const respond = (): Promise<unknown> => this.#listings.get(route)?.run(response, settle) ?? settle();
     const result = await (route.catchesUp ? this.#store.withIdsRecorded(respond) : respond());
     // Other results would take memory outside the budget while they wait.

@@ -277,3 +277,9 @@ test.each(["a", "a/versions/1"])(
     }
   },
 );
+
+test("the validation of an id follows the subject's alias", async () => {
+  const alias = record({ keytype: "CONFIG", subject: "b", magic: 0 }, { alias: "a" });
+  const registry = new SchemaRegistry({ log: new MemorySchemaLog([version("a", 1, 1), version("c", 1, 2), alias]) });
+  expect(await Promise.all([1, 2].map((id) => registry.hasSchema("b", { id })))).toEqual([true, false]);
+});

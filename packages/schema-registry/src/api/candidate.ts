@@ -6,6 +6,7 @@ import { mergeMetadata, mergeRuleSets } from "../state/metadata.ts";
 import { type Reference, readSchema, type Schema } from "../state/model.ts";
 import type { CheckedSchema } from "../state/schema-parser.ts";
 import { type Call, readSubject } from "./call.ts";
+import { isLarge } from "./large-turns.ts";
 import { findVersion, LATEST } from "./versions.ts";
 
 export interface Candidate {
@@ -93,6 +94,12 @@ export function inherit({ state, subject }: Call, requested: Schema): Schema {
     metadata: mergeMetadata(config.defaultMetadata, requested.metadata ?? latest?.metadata, config.overrideMetadata),
     ruleSet: mergeRuleSets(config.defaultRuleSet, requested.ruleSet ?? latest?.ruleSet, config.overrideRuleSet),
   };
+}
+
+/** Whether {@link inherit} can make even a small request large. */
+export function inheritsMuch({ state, subject }: Call): boolean {
+  const latest = subject === null ? undefined : findVersion(state, subject, LATEST, false);
+  return isLarge([state.effectiveConfig(subject), latest?.metadata, latest?.ruleSet]);
 }
 
 function normalizeReferences(references: readonly Reference[]): Reference[] {

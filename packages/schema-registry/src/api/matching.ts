@@ -163,8 +163,12 @@ function matchingMetadata(metadata: Metadata | undefined): (stored: Version) => 
   };
 }
 
-/** Converts `expected` to JSON only once, because it can be much larger than the values that it is compared with. */
+/** Converts `expected` to JSON at most once, because it can be much larger than the values that it is compared with. */
 function equalTo(expected: unknown): (value: unknown) => boolean {
-  const json = JSON.stringify(expected);
-  return (value) => JSON.stringify(value) === json;
+  let json: string | undefined;
+  return (value) => {
+    if (value === expected || value === undefined || expected === undefined) return value === expected;
+    json ??= JSON.stringify(expected);
+    return JSON.stringify(value) === json;
+  };
 }

@@ -78,8 +78,8 @@ function addVersion(call: Call, { subject, requested, version, eligible }: Regis
   const metadata = isNumbered ? withVersionProperty(inherited.metadata, next) : inherited.metadata;
   // The new number alone does not make a new schema, unless the client sent the property itself.
   const isRenumbered = isNumbered && !hasVersionProperty(requested.metadata);
-  const unnumbered = inherited.metadata && withVersionProperty(inherited.metadata, null);
-  const sought = { ...inherited, metadata: isRenumbered ? unnumbered : metadata };
+  const unnumbered = (): Schema["metadata"] => inherited.metadata && withVersionProperty(inherited.metadata, null);
+  const sought = { ...inherited, metadata: isRenumbered ? unnumbered() : metadata };
 
   // A version that today's rules reject is still found by its text.
   const verbatim = findEqual(sought, eligible);
