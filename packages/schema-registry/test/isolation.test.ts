@@ -60,7 +60,7 @@ test("a known id is served while the log is unavailable", async () => {
 
 test("a body with too many values is rejected before it is parsed", async () => {
   const send = await serve();
-  expect(await send("POST /subjects/a/versions", { ...fixed(1), references: Array(100_001).fill(0) })).toBe(413);
+  expect(await send("POST /subjects/a/versions", { ...fixed(1), references: Array(10_001).fill(0) })).toBe(413);
   expect(await send("POST /subjects/a", { schema: `\\",${",".repeat(100_001)}` })).toBe(42201);
 });
 

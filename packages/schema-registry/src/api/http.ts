@@ -14,7 +14,7 @@ const BODY_TYPES = /^application\/(json|octet-stream|vnd\.schemaregistry(\.v1)?\
 /** Leaves space for the escapes in a schema of the maximum size. */
 const MAX_BODY_BYTES = 2 * LIMITS.schemaBytes;
 /** The members and elements of a body, outside the text of its schema. Each takes about {@link VALUE_BYTES} in memory. */
-const MAX_BODY_VALUES = 100_000;
+const MAX_BODY_VALUES = 10_000;
 const VALUE_BYTES = 100;
 /** How long a client may take to receive a response that does not fit the socket's buffers. */
 const SEND_TIMEOUT_MS = 30_000;
