@@ -14,7 +14,7 @@ export type StartThread = (calls: NodeCalls, onExit: (error: Error) => void) => 
 const WORKER_OPTIONS: WorkerOptions = {
   // The flags of a host process, such as --input-type, may be invalid for a worker.
   execArgv: [],
-  // By default, it grows to more than the size of 10,000 schemas.
+  // Without a limit, V8's young generation takes more memory than 10,000 schemas.
   resourceLimits: { maxYoungGenerationSizeMb: 6 },
 };
 

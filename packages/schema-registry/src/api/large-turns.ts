@@ -3,7 +3,7 @@ import { overloaded } from "./request-budget.ts";
 
 /** A body or response of this size can take milliseconds on the registry's thread. */
 export const LARGE_BYTES: number = 64 * 1024;
-/** Long enough for many event loop iterations, each of which accepts only one connection. */
+/** Pause after a slow step. It spans many event loop iterations, because each accepts only one new connection. */
 const PAUSE_MS = 5;
 /** A quarter of the request budget, so that waiting requests cannot lock out small ones. */
 const WAITING_MAX = 512;
@@ -32,7 +32,7 @@ async function pauseAfterStep(): Promise<void> {
   if (performance.now() - startMs > PAUSE_MS) await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
 }
 
-/** Estimates whether the JSON of a value exceeds {@link LARGE_BYTES}, without visiting more of it than that. */
+/** Estimates whether the JSON of a value exceeds {@link LARGE_BYTES}. The names of members are not counted. */
 export function isLarge(root: unknown): boolean {
   let bytes = 0;
   const exceeds = (value: unknown): boolean => {

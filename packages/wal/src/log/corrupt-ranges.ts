@@ -16,7 +16,7 @@ export interface CorruptRange {
 export class CorruptRanges {
   /** In file order, and without overlaps. */
   #ranges: readonly CorruptRange[] = [];
-  /** Ranges that were written to, and may have become shorter. */
+  /** Ranges that a repair has written to. A scan must find their end again, because a part may now be intact. */
   #overwritten: WeakSet<CorruptRange> | undefined;
 
   has(range: CorruptRange): boolean {

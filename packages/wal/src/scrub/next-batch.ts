@@ -11,7 +11,7 @@ const ONE_BATCH_BYTES_MAX = 128 * 1024 * 1024;
 const LOOKAHEAD_BYTES = 16 * 1024 * 1024;
 /** How many possible ends of a corrupt batch are tested with its checksum, apart from the last. */
 const PROOFS_MAX = 16;
-/** Bounds the requests for copies, which a repair repeats for as long as a range is corrupt. */
+/** Maximum number of parts of a corrupt range. Each attempt to repair it can request a copy of every part. */
 const PARTS_MAX = 256;
 
 /** The start of a batch in its segment. */

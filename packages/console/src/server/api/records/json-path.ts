@@ -4,7 +4,7 @@ import { RequestError } from "../api-request.ts";
 import { foldCase } from "./text-pattern.ts";
 
 const BRACKETS = /\[(?:(\d+|\*)|"([^"]*)"|'([^']*)')\]/g;
-/** Brackets, or the text up to the next dot or brackets. */
+/** Matches one step of a path, such as `[0]`, `["name"]` or `.name`. */
 const STEP = new RegExp(`${BRACKETS.source}|(.(?:(?!${BRACKETS.source})[^.])*)`, "gs");
 /** Each member of an object is compared with up to this many remainders of the path. */
 const STEPS_MAX = 32;

@@ -2,7 +2,7 @@
 import type { Problem, TemporalType } from "./logical-type.ts";
 
 const DAY_SECONDS = 86_400;
-/** The range of `Date` on either side of 1970. */
+/** Maximum number of seconds before or after 1970 that a `Date` can represent. */
 const SECONDS_MAX = 8_640_000_000_000n;
 
 const DATE = String.raw`(?<date>(?:\d{4}|[+-]\d{6})-\d\d-\d\d)`;
