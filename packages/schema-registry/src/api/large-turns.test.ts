@@ -20,3 +20,7 @@ test("a long text and many short ones are large", () => {
   const values = [{ schema: "x".repeat(70_000) }, { metadata: { tags: Array(10_000).fill("x") } }, { schema: "x" }];
   expect(values.map(isLarge)).toEqual([true, true, false]);
 });
+
+test("the names of members count", () => {
+  expect(isLarge({ properties: { ["x".repeat(70_000)]: "" } })).toBe(true);
+});

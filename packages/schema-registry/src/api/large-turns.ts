@@ -1,4 +1,5 @@
 import { RegistryError } from "../errors.ts";
+import { isFields } from "../state/fields.ts";
 import { overloaded } from "./request-budget.ts";
 
 /** A body or response of this size can take milliseconds on the registry's thread. */
@@ -32,13 +33,14 @@ async function pauseAfterStep(): Promise<void> {
   if (performance.now() - startMs > PAUSE_MS) await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
 }
 
-/** Estimates whether the JSON of a value exceeds {@link LARGE_BYTES}. The names of members are not counted. */
+/** Estimates whether the JSON of a value exceeds {@link LARGE_BYTES}. */
 export function isLarge(root: unknown): boolean {
   let bytes = 0;
   const exceeds = (value: unknown): boolean => {
     bytes += typeof value === "string" ? value.length + 8 : 8;
     if (bytes > LARGE_BYTES) return true;
-    return typeof value === "object" && value !== null && Object.values(value).some(exceeds);
+    if (Array.isArray(value)) return value.some(exceeds);
+    return isFields(value) && Object.keys(value).some((name) => exceeds(name) || exceeds(value[name]));
   };
   return exceeds(root);
 }
