@@ -283,3 +283,22 @@ test("the validation of an id follows the subject's alias", async () => {
   const registry = new SchemaRegistry({ log: new MemorySchemaLog([version("a", 1, 1), version("c", 1, 2), alias]) });
   expect(await Promise.all([1, 2].map((id) => registry.hasSchema("b", { id })))).toEqual([true, false]);
 });
+
+test("applies the settings of Confluent's global context while the default context has none", async () => {
+  const key = (keytype: string) => ({ keytype, subject: ":.__GLOBAL:", magic: 0 });
+  const settings = [record(key("CONFIG"), { compatibilityLevel: "FULL" }), record(key("MODE"), { mode: "READONLY" })];
+  const { send, errors } = await load([version("a", 1, 1, { schema: '"int"' }), ...settings]);
+  const widen = () => send("POST /subjects/a/versions", { schema: '"long"' });
+  expect(await widen()).toBe(42205);
+  await send("PUT /mode", { mode: "READWRITE" });
+  expect(await widen()).toBe(40901);
+  await send("PUT /config", { normalize: true });
+  expect(await widen()).toBe(40901);
+  await send("PUT /config", { compatibility: "BACKWARD" });
+  expect(await widen()).toMatchObject({ version: 2 });
+  await send("DELETE /config");
+  expect(await send("GET /config")).toEqual({ compatibilityLevel: "FULL" });
+  expect(errors).toEqual([]);
+  const removed = await load([...settings, record(key("MODE"), null)]);
+  expect(await removed.send("GET /mode")).toEqual({ mode: "READWRITE" });
+});

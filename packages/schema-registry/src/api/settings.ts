@@ -36,7 +36,7 @@ export function updateConfig({ store, subject, body }: Call): Promise<Fields> {
     requireValidSubject(state, subject);
     if (alias) requireValidSubject(state, readSubject(alias));
     requireWritable(state, subject);
-    const config = readConfig({ ...state.configs.get(subject), ...changes });
+    const config = readConfig({ ...(subject === null ? state.globalConfig : state.configs.get(subject)), ...changes });
     const { compatibilityLevel: compatibility, ...others } = config;
     const emptied = ["alias", "aliasForDeks", "compatibilityGroup"].filter((name) => body[name] === "");
     const result = { compatibility, ...others, ...Object.fromEntries(emptied.map((name) => [name, ""])) };

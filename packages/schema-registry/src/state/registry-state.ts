@@ -42,6 +42,9 @@ const WITHOUT_METADATA = Object.fromEntries(
 export const FOLLOWED_ID_MAX = 2_000_000_000;
 const FOLLOWED_GAP_MAX = 100;
 
+/** The context whose settings Confluent applies if the default context has none. Only a migrated log has them. */
+const GLOBAL_CONTEXT = ":.__GLOBAL:";
+
 export class RegistryState {
   /** The key null holds the global setting. */
   readonly configs = new Map<string | null, Config>();
@@ -60,6 +63,8 @@ export class RegistryState {
   readonly #unusualKeys = new Map<string, Map<number, Set<string>>>();
   /** All keys under which a CONFIG or MODE record is stored, by the key that this registry writes. */
   readonly #settingKeys = new Index<string, string>();
+  /** The settings of {@link GLOBAL_CONTEXT}, which is not a subject. */
+  readonly #fallback = { configs: new Map<string | null, Config>(), modes: new Map<string | null, Mode>() };
   readonly #skippedContexts = new Set<string>();
   readonly #onError: (error: Error) => void;
   #recordedMaxId = 0;
@@ -142,9 +147,13 @@ export class RegistryState {
     return references;
   }
 
+  get globalConfig(): Config | undefined {
+    return this.configs.get(null) ?? this.#fallback.configs.get(GLOBAL_CONTEXT);
+  }
+
   /** A subject's configuration replaces the global one, except that it inherits the compatibility level and policy. */
   effectiveConfig(subject: string | null): Config & { readonly compatibilityLevel: CompatibilityLevel } {
-    const global = this.configs.get(null);
+    const global = this.globalConfig;
     const { compatibilityLevel = "BACKWARD", compatibilityPolicy } = global ?? {};
     return {
       compatibilityLevel,
@@ -154,7 +163,7 @@ export class RegistryState {
   }
 
   effectiveMode(subject: string | null): Mode {
-    const global = this.modes.get(null) ?? "READWRITE";
+    const global = this.modes.get(null) ?? this.#fallback.modes.get(GLOBAL_CONTEXT) ?? "READWRITE";
     return global === "READONLY_OVERRIDE" ? global : (this.modes.get(subject) ?? global);
   }
 
@@ -193,10 +202,12 @@ export class RegistryState {
     const key = parseFields(keyText, "key");
     const subject = key.subject ?? null;
     if (subject !== null && typeof subject !== "string") throw new Error("its subject is not a string");
-    if (subject?.startsWith(":.")) {
+    const isFallback = subject === GLOBAL_CONTEXT && key.keytype !== "SCHEMA";
+    if (subject?.startsWith(":.") && !isFallback) {
       this.#skipContext(subject);
       return;
     }
+    const { configs, modes } = isFallback ? this.#fallback : this;
     switch (key.keytype) {
       case "SCHEMA":
         if (subject === null || !isIntFrom(1, key.version)) throw new Error("its key has no subject or no version");
@@ -204,15 +215,15 @@ export class RegistryState {
         break;
       case "CONFIG":
         this.#trackSetting(subjectKey("CONFIG", subject), keyText, value);
-        this.#settingsFootprint -= footprintOfConfig(subject, this.configs.get(subject));
-        this.configs.delete(subject);
-        if (value !== null) this.configs.set(subject, this.#read(readConfig, value, offset));
-        this.#settingsFootprint += footprintOfConfig(subject, this.configs.get(subject));
+        this.#settingsFootprint -= footprintOfConfig(subject, configs.get(subject));
+        configs.delete(subject);
+        if (value !== null) configs.set(subject, this.#read(readConfig, value, offset));
+        this.#settingsFootprint += footprintOfConfig(subject, configs.get(subject));
         break;
       case "MODE":
         this.#trackSetting(subjectKey("MODE", subject), keyText, value);
-        if (this.modes.delete(subject)) this.#settingsFootprint -= footprintOfName(subject);
-        if (value !== null) this.modes.set(subject, readMode(parseFields(value, "value")));
+        if (modes.delete(subject)) this.#settingsFootprint -= footprintOfName(subject);
+        if (value !== null) modes.set(subject, readMode(parseFields(value, "value")));
         if (value !== null) this.#settingsFootprint += footprintOfName(subject);
         break;
       case "DELETE_SUBJECT":
