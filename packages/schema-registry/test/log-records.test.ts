@@ -302,3 +302,19 @@ test("applies the settings of Confluent's global context while the default conte
   const removed = await load([...settings, record(key("MODE"), null)]);
   expect(await removed.send("GET /mode")).toEqual({ mode: "READWRITE" });
 });
+
+test("derives Confluent's GUID from a reference with the prefix of the default context", async () => {
+  const [prefixed, plain] = ["7eb71821-6212-3a30-3a9d-c26074ae24fd", "db665ce9-d41a-4a38-6252-64213a9fff48"];
+  const using = (subject: string) => ({ schema: '["F"]', references: [{ name: "F", subject, version: 1 }] });
+  const { send } = await load([version("f", 1, 1)]);
+  expect(await send("POST /subjects/a/versions", using(":.:f"))).toMatchObject({ id: 2, guid: prefixed });
+  expect(await send("POST /subjects/a", using("f"))).toMatchObject({ id: 2 });
+  await send("PUT /mode/b", { mode: "IMPORT" });
+  for (const [id, subject, guid] of [
+    [3, ":.:f", prefixed],
+    [4, "f", plain],
+    [5, "f", prefixed],
+  ] as const) {
+    expect(await send("POST /subjects/b/versions", { ...using(subject), id, guid })).toMatchObject({ id, guid });
+  }
+});

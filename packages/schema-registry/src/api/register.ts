@@ -4,7 +4,7 @@ import { InvalidSchemaError } from "../formats/format.ts";
 import { hasSameLayout } from "../formats/protobuf/confluent-text.ts";
 import { type Fields, MAX_INT32 } from "../state/fields.ts";
 import { hasVersionProperty, withVersionProperty } from "../state/metadata.ts";
-import { type Entry, fingerprintOf, guidOf, parseGuid, type Schema, type Version } from "../state/model.ts";
+import { type Entry, fingerprintOf, guidOf, parseGuid, readSchema, type Schema, type Version } from "../state/model.ts";
 import { schemaRecord } from "../state/records.ts";
 import type { RegistryState } from "../state/registry-state.ts";
 import type { Decision } from "../state/store.ts";
@@ -105,7 +105,7 @@ function addVersion(call: Call, { subject, requested, version, eligible }: Regis
   if (version > 0 && version !== next) {
     throw new InvalidSchemaError(`the next version of subject '${subject}' is ${next}, not ${version}`);
   }
-  return store(call, entry ?? createEntry(state, schema, nextId(state)), next);
+  return store(call, entry ?? createEntry(call, schema, nextId(state)), next);
 }
 
 /** A request without a schema changes only the metadata or the rules of the latest version. */
@@ -137,7 +137,7 @@ function importVersion(call: Call, registration: Registration, id: number): Deci
   if ((state.version(subject, version)?.id ?? id) !== id) {
     throw new RegistryError("notPermitted", `Version ${version} of subject ${subject} already has another schema`);
   }
-  return store(call, entry ?? createEntry(state, schema, id), version);
+  return store(call, entry ?? createEntry(call, schema, id), version);
 }
 
 /**
@@ -145,8 +145,8 @@ function importVersion(call: Call, registration: Registration, id: number): Deci
  * file, is printed as in a registration.
  */
 function isStoredText(call: Call, requested: Schema, printed: Schema): boolean {
-  const guid = typeof call.body.guid === "string" ? parseGuid(call.body.guid) : undefined;
-  if (guid !== undefined) return guid === guidOf(requested);
+  const guid = requestedGuid(call);
+  if (guid !== undefined) return guid === deriveGuid(call, requested);
   return requested.schemaType === "PROTOBUF" && !isNormalized(call) && hasSameLayout(requested.schema, printed.schema);
 }
 
@@ -182,11 +182,30 @@ function findReusable(state: RegistryState, schema: Schema): Entry | undefined {
 }
 
 /** Avoids the GUID of a different schema, such as one with the same text and another type. */
-function createEntry(state: RegistryState, schema: Schema, id: number): Entry {
+function createEntry(call: Call, schema: Schema, id: number): Entry {
   const fingerprint = fingerprintOf(schema);
-  const guid = guidOf(schema);
-  const isTaken = state.entriesWithGuid(guid).some((other) => other.fingerprint !== fingerprint);
+  const guid = deriveGuid(call, schema);
+  const isTaken = call.state.entriesWithGuid(guid).some((other) => other.fingerprint !== fingerprint);
   return { ...schema, id, fingerprint, guid: isTaken ? guidOf(schema, fingerprint) : guid };
+}
+
+/**
+ * Confluent's GUID covers the prefix `:.:` of a reference. References are stored and returned without it, so an export
+ * of this registry shows the prefix only in its GUID.
+ */
+function deriveGuid(call: Call, schema: Schema): string {
+  const sent = new Set(readSchema(call.body).references.map(({ name, subject }) => JSON.stringify([name, subject])));
+  const prefixed = schema.references.map((reference) => ({ ...reference, subject: `:.:${reference.subject}` }));
+  const guid = requestedGuid(call);
+  if (guid !== undefined && guid === guidOf({ ...schema, references: prefixed })) return guid;
+  const references = prefixed.map((one, index) =>
+    sent.has(JSON.stringify([one.name, one.subject])) ? one : schema.references[index]!,
+  );
+  return guidOf({ ...schema, references });
+}
+
+function requestedGuid({ body }: Call): string | undefined {
+  return typeof body.guid === "string" ? parseGuid(body.guid) : undefined;
 }
 
 function nextVersion(state: RegistryState, subject: string): number {
