@@ -33,7 +33,8 @@ export interface LogPosition {
  * The ordered, durable log that holds the registry's state. Any number of registries may share it: because an append is
  * conditional, a registry can only write a decision that it made with knowledge of all earlier ones.
  *
- * A method rejects if the log is unavailable. A rejected append may or may not have been written.
+ * A method rejects if the log is unavailable. A rejected append may or may not have been written. An error with the
+ * `code` `invalidTopic` or `tooLarge` means that the log does not accept the append, which is then not retried.
  */
 export interface SchemaLog {
   /** Returns records from `offset` on, up to a size that the log chooses. Does not wait for new records. */

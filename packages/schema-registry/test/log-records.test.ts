@@ -318,3 +318,14 @@ test("derives Confluent's GUID from a reference with the prefix of the default c
     expect(await send("POST /subjects/b/versions", { ...using(subject), id, guid })).toMatchObject({ id, guid });
   }
 });
+
+test.each([
+  [["invalidTopic"], "The write was rejected: reason"],
+  [["tooLarge"], "The write was rejected: reason"],
+  [["unavailable", "invalidTopic", "invalidTopic"], "The write may or may not have been stored: reason"],
+])("reports appends that fail with %j", async (codes, message) => {
+  const { log, send, errors } = await load([]);
+  log.append = () => Promise.reject(Object.assign(new Error("reason"), { code: codes.shift() }));
+  expect(await send("POST /subjects/a/versions", fixed(1))).toBe(50001);
+  expect(errors).toEqual([message]);
+});

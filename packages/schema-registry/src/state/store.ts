@@ -191,6 +191,8 @@ export class Store {
       const found = storedAt(page, position, records);
       if (found.includes(false)) return false;
       if (found.every(Boolean)) return true;
+      // A later rejection says nothing about the first attempt.
+      if (attempt === 0 && isRejection(failure.cause)) throw logFailure("The write was rejected", failure.cause);
     }
     throw logFailure("The write may or may not have been stored", failure?.cause);
   }
@@ -279,6 +281,10 @@ class ReportingStore implements RequestStore {
   write<T>(decide: (state: RegistryState) => Decision<T>): Promise<T> {
     return this.#store.write(decide, this.#onAppend);
   }
+}
+
+function isRejection(error: unknown): boolean {
+  return error instanceof Error && "code" in error && (error.code === "invalidTopic" || error.code === "tooLarge");
 }
 
 /** Includes the log's reason, which may be a misconfigured topic that no retry can fix. */
