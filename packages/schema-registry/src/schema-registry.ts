@@ -76,6 +76,11 @@ export class SchemaRegistry {
     await this.#store.withIdsRecorded(async () => {});
   }
 
+  /** Whether the log, as far as it has been read, can record the highest id. */
+  get recordsIds(): boolean {
+    return this.#store.recordsIds;
+  }
+
   /** Resolves to the subjects that have a live version of a schema. Rejects if the log is unavailable. */
   async subjectsOf(schema: { readonly id: number } | { readonly guid: string }): Promise<string[]> {
     await this.#store.catchUp();

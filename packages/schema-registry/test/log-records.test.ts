@@ -329,3 +329,14 @@ test.each([
   expect(await send("POST /subjects/a/versions", fixed(1))).toBe(50001);
   expect(errors).toEqual([message]);
 });
+
+test("reports when its log starts to record ids", async () => {
+  const log = new MemorySchemaLog();
+  const registry = new SchemaRegistry({ log });
+  await registry.load();
+  expect(registry.recordsIds).toBe(false);
+  const page = await log.read(0);
+  log.read = async () => ({ ...page, highestId: 0 });
+  await registry.load();
+  expect(registry.recordsIds).toBe(true);
+});

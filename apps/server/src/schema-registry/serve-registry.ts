@@ -65,8 +65,6 @@ class RegistryServer {
   #tls: RegistryTls | null;
   #certificates: ClientCertificates | null;
   #listener: HttpServer | undefined;
-  /** Whether the cluster's feature level lets the log record the highest id. */
-  #recordsIds = false;
   #isStopping = false;
 
   constructor(settings: RegistrySettings, node: NodeChannel, runTask: RunTask) {
@@ -76,11 +74,7 @@ class RegistryServer {
     this.#certificates = settings.tls && new ClientCertificates(settings.tls);
     this.registry = new SchemaRegistry({
       log: {
-        read: async (offset) => {
-          const page = await node.call("read", offset);
-          this.#recordsIds = page.highestId !== undefined;
-          return page;
-        },
+        read: (offset) => node.call("read", offset),
         append: (records, expected) => node.call("append", records, expected),
         recordHighestId: (id, logId) => node.call("recordHighestId", id, logId),
       },
@@ -168,7 +162,7 @@ class RegistryServer {
     for (let lastError = ""; !this.#isStopping; await sleep(RELOAD_MS, undefined, { ref: false })) {
       try {
         await this.registry.load();
-        if (this.#recordsIds) return;
+        if (this.registry.recordsIds) return;
       } catch (cause) {
         const { message: error } = cause as Error;
         if (!this.#isStopping && error !== lastError) this.#guards.log("warn", "cannot load the schemas", { error });

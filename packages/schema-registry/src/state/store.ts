@@ -62,6 +62,10 @@ export class Store {
     return this.#state;
   }
 
+  get recordsIds(): boolean {
+    return this.#ids.isSupported;
+  }
+
   forRequest(onAppend: OnAppend | undefined): RequestStore {
     return new ReportingStore(this, onAppend);
   }
