@@ -279,3 +279,23 @@ describe("data", () => {
     expect(() => parse(type).decode(Buffer.from(bytes, "hex"))).toThrow(message);
   });
 });
+
+test.each([
+  ["1.00000005960464477539062500001", "0100803f"],
+  ["1.000000059604644775390625", "0000803f"],
+  ["-7.038531e-26", "fd43ae95"],
+  ["7.0385313e-26", "fe43ae15"],
+  ["3.4028235677973366e38", "ffff7f7f"],
+])("rounds the float %s once", (json, hex) => {
+  const schema = parse("float");
+  const payload = schema.encode(json);
+  expect(Buffer.from(payload).toString("hex")).toBe(hex);
+  expect(schema.encode(schema.decode(payload))).toEqual(payload);
+});
+
+test("decodes the last value of a repeated map key", () => {
+  const unions: number[] = [];
+  const payload = Buffer.from("0602610202026202040261020600", "hex");
+  const json = parse({ type: "map", values: ["null", "int"] }).decode(payload, { onUnion: (at) => unions.push(at) });
+  expect([json, unions]).toEqual(['{"a":{"int":3},"b":{"int":2}}', [5, 19]]);
+});

@@ -3,6 +3,7 @@
  * (`{"string": "a"}`) or plain (`"a"`), if exactly one branch matches it.
  */
 import { Buffer } from "node:buffer";
+import { parseFloat32 } from "../float.ts";
 import { type EncodeOptions, InvalidDataError } from "../format.ts";
 import { isArray, isObject, type Json, JsonNumber, type JsonObject, parseJson } from "../json-text.ts";
 import { LIMITS } from "../limits.ts";
@@ -175,10 +176,10 @@ class Encoder {
       case "float":
       case "double": {
         if (!(value instanceof JsonNumber) && !NON_FINITE.has(value)) return false;
-        const number = Number(value instanceof JsonNumber ? value.text : value);
+        const text = value instanceof JsonNumber ? value.text : String(value);
         const offset = this.#reserve(type.kind === "float" ? 4 : 8);
-        if (type.kind === "float") this.#bytes.writeFloatLE(number, offset);
-        else this.#bytes.writeDoubleLE(number, offset);
+        if (type.kind === "float") this.#bytes.writeFloatLE(parseFloat32(text), offset);
+        else this.#bytes.writeDoubleLE(Number(text), offset);
         return true;
       }
       case "string":
@@ -245,7 +246,7 @@ function invalid(value: Json, problem: string, path: Path): Mismatch {
 function findLoss({ kind }: AvroType, value: Json): string | undefined {
   if (kind === "string") return typeof value === "string" && LONE_SURROGATE.test(value) ? NOT_UTF8 : undefined;
   if ((kind !== "float" && kind !== "double") || !(value instanceof JsonNumber)) return undefined;
-  const number = kind === "float" ? Math.fround(Number(value.text)) : Number(value.text);
+  const number = kind === "float" ? parseFloat32(value.text) : Number(value.text);
   const isOutside = number === 0 ? /^[-0.]*[1-9]/.test(value.text) : !Number.isFinite(number);
   return isOutside ? `is outside the range of a ${kind}, and would be stored as ${number}` : undefined;
 }
