@@ -20,13 +20,14 @@ export interface PrintedRecord extends ConsumedRecord {
 /** Further failures are only counted, since every record of a topic may fail for its own reason. */
 const NOTES_MAX = 5;
 
-/** Decodes the keys and values that have a schema id, and reports those that it cannot decode. */
+/** Decodes the keys and values that have a schema id, and reports those that it cannot decode in full. */
 export class RecordDecoder {
   readonly #parts: readonly RecordPart[];
   readonly #options: DecodeOptions;
   readonly #findRegistry: () => Promise<Registry | null>;
   #registry: Promise<Registry | null> | undefined;
   readonly #reasons = new Set<string>();
+  readonly #losses = new Set<string>();
   /** Number of records with a key or value that could not be decoded. */
   failed = 0;
 
@@ -55,19 +56,28 @@ export class RecordDecoder {
     const frame = readFrame(record, part);
     if (frame === null) return null;
     const { schema } = frame;
+    const where = (): string =>
+      `${part} at ${record.topic}-${record.partition} offset ${record.offset} (schema ${describeSchemaId(schema)})`;
+    const onLoss = (loss: string): void => {
+      if (addReason(this.#losses, loss))
+        note(`the decoded ${where()} omits ${loss}; encoding it again loses that data`);
+    };
     try {
       this.#registry ??= this.#findRegistry();
       const registry = await this.#registry;
-      return registry && { schema, ...(await registry.codec.decode(frame, this.#options)) };
+      return registry && { schema, ...(await registry.codec.decode(frame, { ...this.#options, onLoss })) };
     } catch (error) {
       if (!isSerdeError(error) && !isExpected(error as Error)) throw error;
       const { message } = error as Error;
-      if (this.#reasons.size < NOTES_MAX && !this.#reasons.has(message)) {
-        this.#reasons.add(message);
-        const where = `${record.topic}-${record.partition} offset ${record.offset}`;
-        note(`cannot decode the ${part} at ${where} (schema ${describeSchemaId(schema)}): ${message}`);
-      }
+      if (addReason(this.#reasons, message)) note(`cannot decode the ${where()}: ${message}`);
       return { schema, error: message };
     }
   }
+}
+
+/** Returns false if the reason is known, or if enough have been reported. */
+function addReason(reported: Set<string>, reason: string): boolean {
+  if (reported.size === NOTES_MAX || reported.has(reason)) return false;
+  reported.add(reason);
+  return true;
 }

@@ -77,6 +77,11 @@ export interface DecodeOptions {
   readonly logicalTypes?: boolean;
   /** Called in ascending order with the index in the JSON of each object that wraps the value of an Avro union. */
   readonly onUnion?: (index: number) => void;
+  /**
+   * Called with a description of each part of a Protobuf message that the JSON lacks, such as an undeclared field.
+   * Without this option, a field with the wrong wire type is an error.
+   */
+  readonly onLoss?: (description: string) => void;
 }
 
 /** Selects how JSON is read. A format ignores the options of other formats. */

@@ -26,10 +26,10 @@ export class Codec {
     this.#file = wrapped ?? this.#registry.getFile(schema.path)!;
   }
 
-  decode(payload: Uint8Array, { logicalTypes = false }: DecodeOptions = {}): string {
+  decode(payload: Uint8Array, options: DecodeOptions = {}): string {
     return reportErrors(() => {
       const { type, body } = this.#readIndexes(payload);
-      return decodeMessage(type, body, this.#registry, logicalTypes);
+      return decodeMessage(type, body, this.#registry, options);
     });
   }
 

@@ -5,18 +5,10 @@
  * check wire types, and allocates every field of a message that takes two bytes.
  */
 import { Buffer } from "node:buffer";
-import {
-  type DescField,
-  type DescMessage,
-  fromBinary,
-  type Registry,
-  ScalarType,
-  toJsonString,
-} from "@bufbuild/protobuf";
+import { create, type DescField, type DescMessage, type Registry, ScalarType, toJsonString } from "@bufbuild/protobuf";
 import { BinaryReader, WireType } from "@bufbuild/protobuf/wire";
-import { AnySchema } from "@bufbuild/protobuf/wkt";
 import { shortestFloat } from "../float.ts";
-import { InvalidDataError } from "../format.ts";
+import { type DecodeOptions, InvalidDataError } from "../format.ts";
 import { LIMITS } from "../limits.ts";
 import { type AnyField, fieldsOf, omitsZero, requiredFieldsOf, scalarTypeOf } from "./fields.ts";
 import { isZero, printEnum, printScalar, readScalar, type Scalar, wireTypeOf } from "./scalars.ts";
@@ -30,9 +22,9 @@ export function decodeMessage(
   type: DescMessage,
   bytes: Uint8Array,
   registry: Registry,
-  shortensFloats: boolean,
+  options: DecodeOptions,
 ): string {
-  return new Decoder(registry, shortensFloats).message(type, bytes, 1);
+  return new Decoder(registry, options).message(type, bytes, 1);
 }
 
 /** The values of the fields that occur in a message. Those of messages and map entries are not yet decoded. */
@@ -41,10 +33,12 @@ type Values = Map<AnyField, Scalar[]>;
 class Decoder {
   readonly #registry: Registry;
   readonly #shortensFloats: boolean;
+  readonly #onLoss: DecodeOptions["onLoss"];
   #nameCharacters = 0;
 
-  constructor(registry: Registry, shortensFloats: boolean) {
-    this.#shortensFloats = shortensFloats;
+  constructor(registry: Registry, { logicalTypes = false, onLoss }: DecodeOptions) {
+    this.#shortensFloats = logicalTypes;
+    this.#onLoss = onLoss;
     this.#registry = registry;
   }
 
@@ -55,14 +49,16 @@ class Decoder {
     const values = this.#read(type, bytes);
     switch (form) {
       case "string":
-        return toJsonString(type, fromBinary(type, bytes));
+        if (type.name === "FieldMask") return this.#fieldMask((values.get(type.fields[0]!) ?? []) as string[]);
+        return toJsonString(type, create(type, scalarsOf(values)));
       case "any":
-        return this.#any(bytes, depth);
+        return this.#any(values, depth);
       case "field":
         return this.#field(type.fields[0]!, values.get(type.fields[0]!) ?? [], depth);
       case "value": {
         const [[field, value] = []] = values;
-        if (!field || (typeof value![0] === "number" && !Number.isFinite(value![0]))) {
+        if (!field) return "null";
+        if (typeof value![0] === "number" && !Number.isFinite(value![0])) {
           throw new InvalidDataError(`a ${type.typeName} must have a value that JSON can represent`);
         }
         return this.#field(field, value!, depth);
@@ -83,8 +79,8 @@ class Decoder {
   }
 
   /** An unknown type has no "@type", so that a schema that knows the type cannot take the base64 for a field. */
-  #any(bytes: Uint8Array, depth: number): string {
-    const { typeUrl, value } = fromBinary(AnySchema, bytes, { readUnknownFields: false });
+  #any(values: Values, depth: number): string {
+    const { type_url: typeUrl = "", value = EMPTY } = scalarsOf(values) as { type_url?: string; value?: Uint8Array };
     if (typeUrl === "" && value.length === 0) return "{}";
     const type = packedType(typeUrl, this.#registry);
     if (!type) return `{"typeUrl":${JSON.stringify(typeUrl)},"value":${printScalar(value)}}`;
@@ -93,19 +89,31 @@ class Decoder {
     return `{${members}${members && ","}"@type":${JSON.stringify(typeUrl)}}`;
   }
 
+  /** Converts the paths to camel case as Java does, even if that cannot be reversed. */
+  #fieldMask(paths: string[]): string {
+    if (paths.some((path) => /^$|[A-Z,]|_(?![a-z])/.test(path))) this.#onLoss?.("the spelling of a FieldMask path");
+    const lower = paths
+      .filter(Boolean)
+      .join()
+      .replace(/[A-Z]/g, (letter) => letter.toLowerCase());
+    return JSON.stringify(lower.replace(/_([a-z]?)/g, (_, letter: string) => letter.toUpperCase()));
+  }
+
   #read(type: DescMessage, bytes: Uint8Array): Values {
     const values: Values = new Map();
     let selected: Map<unknown, AnyField> | undefined;
     for (const reader = new BinaryReader(bytes); reader.pos < reader.len; ) {
       const [number, wireType] = reader.tag();
       const field = fieldsOf(type).get(number) ?? this.#registry.getExtensionFor(type, number);
-      if (!field) {
+      if (!field || !(field.fieldKind === "map" ? wireType === WireType.LengthDelimited : canRead(field, wireType))) {
+        if (field) reportWireType(field, wireType, this.#onLoss);
+        else this.#onLoss?.(`field ${number} of ${type.typeName}, which the schema does not declare`);
         reader.skip(wireType, number);
         continue;
       }
       const list = isSingularScalar(field) ? [] : (values.get(field) ?? []);
       if (field.fieldKind === "map") list.push(readMessage(reader, field, wireType));
-      else readValues(reader, field, wireType, list);
+      else readValues(reader, field, wireType, list, this.#onLoss);
       // A reader ignores the values that a closed enum does not have.
       if (list.length === 0) continue;
       values.set(field, list);
@@ -122,7 +130,7 @@ class Decoder {
     if (field.fieldKind !== "map") return this.#single(field, values, depth);
     const entries = new Map<string, Scalar[]>();
     for (const bytes of values) {
-      const entry = readEntry(field, bytes as Uint8Array);
+      const entry = readEntry(field, bytes as Uint8Array, this.#onLoss);
       if (entry) entries.set(entry.key, entry.value);
     }
     const members = Array.from(
@@ -158,28 +166,48 @@ function isSingularScalar({ fieldKind }: AnyField): boolean {
   return fieldKind === "scalar" || fieldKind === "enum";
 }
 
+/** Returns the values of a message that has only singular scalars, by field name. */
+function scalarsOf(values: Values): Record<string, Scalar> {
+  return Object.fromEntries(Array.from(values, ([field, [value]]) => [field.name, value!]));
+}
+
+/**
+ * Whether a value of the field can have this wire type. A message may be a group, because Confluent's Java serializer
+ * registers a group as a message field.
+ */
+function canRead(field: AnyField, wireType: WireType): boolean {
+  if (wireType === WireType.LengthDelimited && (field.message || field.fieldKind === "list")) return true;
+  if (field.message) return wireType === WireType.StartGroup && field.fieldKind !== "map";
+  return wireType === wireTypeOf(scalarTypeOf(field));
+}
+
 function zeroOf(type: ScalarType): Scalar {
   return readScalar(new BinaryReader(new Uint8Array(8)), type, false);
 }
 
 /** Reads one occurrence of a field, or of the value of a map entry, and adds its values to the list. */
-function readValues(reader: BinaryReader, field: AnyField, wireType: WireType, list: Scalar[]): void {
+function readValues(
+  reader: BinaryReader,
+  field: AnyField,
+  wireType: WireType,
+  list: Scalar[],
+  onLoss: DecodeOptions["onLoss"],
+): void {
   if (field.message) return void list.push(readMessage(reader, field, wireType));
   const type = scalarTypeOf(field);
   const add = (from: BinaryReader) => {
     const value = readScalar(from, type, field.utf8Validation);
     if (!field.enum || field.enum.open || field.enum.value[value as number]) list.push(value);
+    else onLoss?.(`a value of ${field} that its enum does not declare`);
   };
   if (wireType === wireTypeOf(type)) add(reader);
-  else if (field.fieldKind === "list" && wireType === WireType.LengthDelimited) {
+  else {
     for (const packed = new BinaryReader(reader.bytes()); packed.pos < packed.len; ) add(packed);
-  } else throw wrongWireType(field, wireType);
+  }
 }
 
-/** Accepts a group for any message, because Confluent's Java serializer registers a group as a message field. */
 function readMessage(reader: BinaryReader, field: AnyField, wireType: WireType): Uint8Array {
   if (wireType === WireType.LengthDelimited) return reader.bytes();
-  if (wireType !== WireType.StartGroup || field.fieldKind === "map") throw wrongWireType(field, wireType);
   const group = reader.skip(wireType, field.number);
   // The end tag has the field's number and three bits, in bytes of seven bits.
   return group.subarray(0, -Math.ceil((35 - Math.clz32(field.number)) / 7));
@@ -189,22 +217,28 @@ function readMessage(reader: BinaryReader, field: AnyField, wireType: WireType):
 function readEntry(
   field: DescField & { fieldKind: "map" },
   bytes: Uint8Array,
+  onLoss: DecodeOptions["onLoss"],
 ): { key: string; value: Scalar[] } | undefined {
   let key: Scalar | undefined;
   const value: Scalar[] = [];
   for (const reader = new BinaryReader(bytes); reader.pos < reader.len; ) {
     const [number, wireType] = reader.tag();
-    if (number === 2) {
-      readValues(reader, field, wireType, value);
+    if (number === 2 && canRead(field, wireType)) {
+      readValues(reader, field, wireType, value, onLoss);
       if (value.length === 0) return undefined;
-    } else if (number !== 1) reader.skip(wireType, number);
-    else if (wireType === wireTypeOf(field.mapKey)) key = readScalar(reader, field.mapKey, field.utf8Validation);
-    else throw wrongWireType(field, wireType);
+    } else if (number === 1 && wireType === wireTypeOf(field.mapKey)) {
+      key = readScalar(reader, field.mapKey, field.utf8Validation);
+    } else {
+      if (number <= 2) reportWireType(field, wireType, onLoss);
+      else onLoss?.(`field ${number} in an entry of ${field}, which the schema does not declare`);
+      reader.skip(wireType, number);
+    }
   }
   return { key: `${key ?? zeroOf(field.mapKey)}`, value };
 }
 
-/** Data that was written with another schema would otherwise decode to wrong values. */
-function wrongWireType(field: AnyField, wireType: WireType): InvalidDataError {
-  return new InvalidDataError(`${field} has the wrong wire type (${wireType})`);
+/** Java skips such a field. It suggests that the data has another schema, so it is never skipped silently. */
+function reportWireType(field: AnyField, wireType: WireType, onLoss: DecodeOptions["onLoss"]): void {
+  if (!onLoss) throw new InvalidDataError(`${field} has the wrong wire type (${wireType})`);
+  onLoss(`${field}, which has the wrong wire type (${wireType})`);
 }
