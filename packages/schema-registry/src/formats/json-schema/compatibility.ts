@@ -17,7 +17,7 @@ import { acceptsUnevaluated } from "./compare-unevaluated.ts";
 import type { Comparison, Rules } from "./comparison.ts";
 import { Equality } from "./equality.ts";
 import { createMatcher, type Matches } from "./pattern.ts";
-import { createSchema, flatten, inPlaceSubschemas, propertySchemas, type Schema } from "./schema.ts";
+import { createSchema, flatten, inPlaceSubschemas, propertySchemas, reachableSchemas, type Schema } from "./schema.ts";
 import { BrokenReferenceError, Validator, type Violation } from "./validate.ts";
 import { KINDS, type Kind, quote } from "./values.ts";
 
@@ -31,7 +31,7 @@ export function findIncompatibilities(reader: Schema, writer: Schema, policy: "S
     LIMITS.comparisons,
     () => new InvalidSchemaError(`the schemas are too complex to compare in ${LIMITS.comparisons} steps`),
   );
-  return [...new CachedComparison(policy, spend).compare(reader, [writer])];
+  return [...new CachedComparison(policy, reachableSchemas(writer), spend).compare(reader, [writer])];
 }
 
 class CachedComparison implements Comparison {
@@ -39,6 +39,8 @@ class CachedComparison implements Comparison {
   readonly spend: Spend;
   readonly matches: Matches;
   readonly exact: CachedComparison;
+  /** The writer's own subschemas. A comparison also narrows the writer with the reader's conditions. */
+  readonly #written: ReadonlySet<Schema>;
   readonly #validator: Validator;
   readonly #equality: Equality;
   readonly #results = new Map<string, readonly string[]>();
@@ -50,16 +52,18 @@ class CachedComparison implements Comparison {
 
   constructor(
     rules: Rules,
+    written: ReadonlySet<Schema>,
     spend: Spend,
     matches: Matches = createMatcher(spend),
     equality: Equality = new Equality(spend),
   ) {
     this.rules = rules;
+    this.#written = written;
     this.spend = spend;
     this.matches = matches;
     this.#validator = new Validator(spend, matches);
     this.#equality = equality;
-    this.exact = rules === "EXACT" ? this : new CachedComparison("EXACT", spend, matches, equality);
+    this.exact = rules === "EXACT" ? this : new CachedComparison("EXACT", written, spend, matches, equality);
   }
 
   accepts(reader: Schema, writer: readonly Schema[]): boolean {
@@ -111,7 +115,7 @@ class CachedComparison implements Comparison {
   }
 
   #decide(reader: Schema, writer: readonly Schema[]): readonly string[] {
-    const kinds = (this.rules !== "EXACT" && suggestedKinds(reader, writer)) || kindsOf(writer);
+    const kinds = (this.rules !== "EXACT" && suggestedKinds(reader, writer, this.#written)) || kindsOf(writer);
     if (kinds.length === 0 || writer.some((part) => this.#equality.equal(reader, part))) return [];
 
     // Nothing is known about the target of an unresolved `$ref`, and it must not block the subject.
@@ -287,14 +291,18 @@ function kindsOf(parts: readonly Schema[]): Kind[] {
 }
 
 /** Returns the reader's only type, if the writer has no type but describes the members of that one. */
-function suggestedKinds(reader: Schema, writer: readonly Schema[]): readonly Kind[] | undefined {
+function suggestedKinds(
+  reader: Schema,
+  writer: readonly Schema[],
+  written: ReadonlySet<Schema>,
+): readonly Kind[] | undefined {
   const { kinds } = reader.assertions;
   if (kinds?.length !== 1 || writer.some(({ assertions, anyOf, oneOf }) => assertions.kinds ?? anyOf ?? oneOf)) {
     return undefined;
   }
   const describes = ({ properties, items, hasRewrittenItems }: Schema): unknown =>
     (kinds[0] === "object" && properties) || (kinds[0] === "array" && items && !hasRewrittenItems);
-  return writer.some(describes) ? kinds : undefined;
+  return writer.some((part) => written.has(part) && describes(part)) ? kinds : undefined;
 }
 
 /** Returns a superset of the values that match all parts, if it is finite. */

@@ -354,3 +354,14 @@ test("allows a stored schema more objects and arrays than a new one", () => {
   expect(() => parseJsonSchema({ text: "{}", references })).toThrow("more than 400000 objects and arrays");
   expect(parseJsonSchema({ text: "{}", references, isStored: true }).text).toBe("{}");
 });
+
+test.each([
+  ['{"properties":{"a":{"const":1}}}', '{"type":"object"}'],
+  ['{"items":{"const":1}}', '{"type":"array"}'],
+  ['{"items":{"properties":{"a":{"const":1}}}}', '{"items":{"type":"object"}}'],
+])("the reader's condition %s does not suggest a type for the writer", (untyped, typed) => {
+  const reader = `{"if":${untyped},"then":${typed}}`;
+  expect(reasons(reader, {})).not.toEqual([]);
+  expect(reasons(reader, `{"if":${untyped},"then":{}}`)).not.toEqual([]);
+  expect(reasons(reader, untyped)).toEqual([]);
+});

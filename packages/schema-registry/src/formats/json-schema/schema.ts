@@ -101,6 +101,18 @@ export function inPlaceSubschemas(schema: Schema, spend: Spend): Set<Schema> {
   return found;
 }
 
+/** Returns a schema and all its subschemas, direct or not. */
+export function reachableSchemas(root: Schema): Set<Schema> {
+  const found = new Set([root]);
+  for (const schema of found) {
+    const { properties = [], patternProperties = [], dependencies = [] } = schema;
+    for (const [, part] of [...properties, ...patternProperties, ...dependencies]) found.add(part);
+    for (const keyword of LIST_KEYWORDS) for (const part of schema[keyword] ?? []) found.add(part);
+    for (const keyword of SINGLE_KEYWORDS) if (schema[keyword]) found.add(schema[keyword]);
+  }
+  return found;
+}
+
 /** Returns the subschemas in `properties` and `patternProperties` that apply to a property. */
 export function declaredSchemas(schema: Schema, name: string, matches: Matches): Schema[] {
   const matching = schema.patternProperties?.filter(([pattern]) => matches(pattern, name)) ?? [];
