@@ -23,7 +23,9 @@ const NUMBERS = [-1000, -2, -1, -0.5, 0, 0.25, 0.5, 1, 1.5, 2, 2.5, 3, 4, 5, 6, 
 export function searchCounterexample(reader: SchemaSource, writer: SchemaSource, isLenient: boolean): Evidence {
   try {
     const [ours, theirs, relaxed] = [bundle(reader), bundle(writer), bundle(reader, isLenient ? open : undefined)];
-    const tolerant = bundle(reader, (schema) => applyExceptions(isLenient ? applyLenient(schema) : schema));
+    const tolerate = (schema: Keywords): Keywords => applyExceptions(isLenient ? applyLenient(schema) : schema);
+    const tolerant = bundle(reader, tolerate);
+    const untyped = bundle(reader, (schema) => allowOtherTypes(tolerate(schema)));
     const typed = bundle(writer, addSuggestedType);
     let evidence: Evidence = "none";
     const generator = new ValueGenerator({ ...ours.targets, ...theirs.targets }, isLenient);
@@ -32,7 +34,7 @@ export function searchCounterexample(reader: SchemaSource, writer: SchemaSource,
     for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
       const value = generator.generate([theirs.root], [ours.root], 0);
       if (!accepts(theirs, value) || accepts(ours, value) || accepts(relaxed, value)) continue;
-      if (accepts(typed, value) && !accepts(tolerant, value)) return "found";
+      if (!accepts(accepts(typed, value) ? tolerant : untyped, value)) return "found";
       evidence = "excepted";
     }
     return evidence;
@@ -67,6 +69,12 @@ function keepRequired(schema: Keywords, isKept: (property: unknown) => boolean):
 
 function addSuggestedType(schema: Keywords): Keywords {
   return schema.properties || schema.items ? { type: schema.properties ? "object" : "array", ...schema } : schema;
+}
+
+/** Undoes the gain of a suggested type, which must be the reader's only type. */
+function allowOtherTypes(schema: Keywords): Keywords {
+  const { type, ...rest } = schema;
+  return /^(object|array)$/.test(String(type)) ? { anyOf: [{ not: { type } }, rest] } : schema;
 }
 
 class ValueGenerator {

@@ -4,7 +4,7 @@ import { parseJsonSchema } from "../../../../packages/schema-registry/src/format
 import type { Reference } from "../../../../packages/schema-registry/src/state/model.ts";
 import type { Difference } from "../explanation.ts";
 import { isInvalid, type Observation, verdictOf } from "../observation.ts";
-import { comparedVersions, followsFromState } from "../submission.ts";
+import { comparedVersions, followsFromState, reasonsAt } from "../submission.ts";
 import { isKeywords, type Keywords } from "./json-bundle.ts";
 import { type Evidence, searchCounterexample } from "./json-counterexample.ts";
 
@@ -48,7 +48,7 @@ const DIFFERENCES: readonly Difference[] = [
   {
     name: "A change that makes JSON data invalid is incompatible",
     explains: (observation) =>
-      hasVerdicts(observation, false) && evidenceOf(observation).some((one) => one === "found" || one === "excepted"),
+      hasVerdicts(observation, false) && justifiesRejection(evidenceOf(observation), reasonsAt(observation) ?? []),
   },
   {
     name: "A change that keeps JSON data valid is compatible",
@@ -77,6 +77,12 @@ export const listedDifferences: readonly Difference[] = DIFFERENCES.map(({ name,
   name,
   explains: (observation) => explains!(observation) && followsFromState(observation),
 }));
+
+/** An invalid value that an exception covers counts only if the writer lists it, because no exception applies then. */
+export function justifiesRejection(evidence: readonly Evidence[], reasons: readonly string[]): boolean {
+  const rejectsListedValue = reasons.some((reason) => reason.includes(", which the reader rejects: "));
+  return evidence.includes("found") || (evidence.includes("excepted") && rejectsListedValue);
+}
 
 function isJson({ body }: Observation): boolean {
   return body?.schemaType === "JSON";
