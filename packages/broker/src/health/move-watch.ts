@@ -1,5 +1,5 @@
 import type { NodeId } from "@chronik/raft-core";
-import type { TimerHandle } from "@chronik/wal";
+import type { PartitionKey, TimerHandle } from "@chronik/wal";
 import { type Finding, problem } from "../finding.ts";
 import {
   type MetadataImage,
@@ -23,6 +23,9 @@ type WatchedPartition = Pick<Partition, "key" | "topic" | "image" | "leadingEpoc
 export interface MoveWatchOptions {
   readonly image: () => MetadataImage;
   readonly partitions: () => readonly WatchedPartition[];
+  /** Whether a reassignment waits for this node to verify a log, which is corrupt or cannot be read. */
+  readonly blocksRemoval: (key: PartitionKey) => boolean;
+  readonly self: NodeId;
   readonly clock: Pick<Clock, "monotonicMs">;
   readonly timers: Pick<Timers, "set">;
 }
@@ -41,10 +44,15 @@ interface Copy {
   readonly isIdle: boolean;
 }
 
-/** Detects moves that copy nothing, for the partitions that this node leads. Its timer runs only during moves. */
+/**
+ * Detects moves that copy nothing, for the partitions that this node leads, and moves whose replica this node cannot
+ * verify. Its timer runs only during moves.
+ */
 export class MoveWatch {
   readonly #options: MoveWatchOptions;
   #progress = new Map<string, Progress>();
+  /** By partition id. */
+  #blockedSinceMs = new Map<string, number>();
   #timer: TimerHandle | null = null;
   #isStopped = false;
 
@@ -68,6 +76,25 @@ export class MoveWatch {
 
   /** Samples the progress, and returns the stalled moves that {@link checkMoves} does not explain. */
   check(): Finding[] {
+    return [...this.#checkCopies(), ...this.#checkVerifications()];
+  }
+
+  #checkVerifications(): Finding[] {
+    const { self, clock, partitions, blocksRemoval } = this.#options;
+    const nowMs = clock.monotonicMs();
+    const verified = partitions().filter(({ image }) => image.reassignment?.needsVerification);
+    if (verified.length > 0) this.wake();
+    const blocked = verified.filter(({ key }) => blocksRemoval(key));
+    const sinceMs = (key: PartitionKey): number => this.#blockedSinceMs.get(partitionId(key)) ?? nowMs;
+    this.#blockedSinceMs = new Map(blocked.map(({ key }) => [partitionId(key), sinceMs(key)]));
+    const reason = `node ${self} cannot verify its replica, so no other one is removed`;
+    const remedy = `check the other findings and the log of node ${self}`;
+    return blocked
+      .filter(({ key }) => nowMs - sinceMs(key) >= STALL_MS)
+      .map(({ topic, image }) => ({ ...stalledMove(topic, image, { reason, remedy }), isLocal: true }));
+  }
+
+  #checkCopies(): Finding[] {
     const image = this.#options.image();
     const nowMs = this.#options.clock.monotonicMs();
     const before = this.#progress;

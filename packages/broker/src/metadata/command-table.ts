@@ -11,6 +11,7 @@ import { applyAlterNodeConfigs } from "./apply/alter-node-configs.ts";
 import { applyAlterReassignments } from "./apply/alter-reassignments.ts";
 import { applyAlterTopicConfigs } from "./apply/alter-topic-configs.ts";
 import { applyChangeIsr, applyChangeIsrs } from "./apply/change-isr.ts";
+import { applyCompleteReassignment } from "./apply/complete-reassignment.ts";
 import { applyCreatePartitions } from "./apply/create-partitions.ts";
 import { applyCreateTopic } from "./apply/create-topic.ts";
 import { applyDeleteTopic } from "./apply/delete-topic.ts";
@@ -47,7 +48,12 @@ import {
   writeDesiredRole,
   writeRegisterNode,
 } from "./node-codec.ts";
-import { readAlterReassignments, writeAlterReassignments } from "./reassignment-codec.ts";
+import {
+  readAlterReassignments,
+  readCompleteReassignment,
+  writeAlterReassignments,
+  writeCompleteReassignment,
+} from "./reassignment-codec.ts";
 import {
   readChangeIsr,
   readOfferedReplica,
@@ -150,6 +156,12 @@ const COMMANDS: { readonly [Kind in CommandKind]: CommandDefinition<Kind> } = {
     write: writeAlterReassignments,
     read: readAlterReassignments,
     apply: applyAlterReassignments,
+  },
+  completeReassignment: {
+    level: () => LEVELS.verifiedRemovals,
+    write: writeCompleteReassignment,
+    read: readCompleteReassignment,
+    apply: applyCompleteReassignment,
   },
   electLeaders: {
     level: ({ unclean }) => (unclean ? LEVELS.operations : LEVELS.failedReplicas),

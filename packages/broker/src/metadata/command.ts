@@ -30,6 +30,7 @@ export type MetadataCommand =
   | UnregisterNode
   | SetFeatureLevel
   | AlterReassignments
+  | CompleteReassignment
   | OfferReplicas;
 
 /** Registers a newly started process. Ends the leaderships of the previous incarnation. */
@@ -314,6 +315,15 @@ export interface Reassignment {
    * The target replicas, preferred leader first. Null cancels the ongoing reassignment and drops the replicas it added.
    */
   readonly target: readonly NodeId[] | null;
+}
+
+/** Completes a reassignment that awaits verification. A remaining replica proposes it once its log is verified. */
+export interface CompleteReassignment {
+  readonly kind: "completeReassignment";
+  readonly topicId: TopicId;
+  readonly partition: number;
+  /** Applies in this epoch only, because the proposer may lose its log or its place in the target afterward. */
+  readonly partitionEpoch: number;
 }
 
 /** Records the highest id that a schema registry has found in `_schemas`. */

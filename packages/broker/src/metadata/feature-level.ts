@@ -43,10 +43,12 @@ export const LEVELS = {
   scheduling: 19,
   /** The record of the highest schema id. */
   schemaIds: 20,
+  /** A reassignment that copies nothing removes replicas only after a remaining one has verified its log. */
+  verifiedRemovals: 21,
 } as const;
 
 /** The highest feature level that this version supports. Sent in every peer connection handshake. */
-export const FEATURE_LEVEL: number = LEVELS.schemaIds;
+export const FEATURE_LEVEL: number = LEVELS.verifiedRemovals;
 
 /** Assumed for clusters that have never set a level and for nodes that send none. */
 export const IMPLICIT_LEVEL: number = LEVELS.failedReplicas;

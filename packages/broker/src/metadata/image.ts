@@ -192,6 +192,8 @@ export interface ReassignmentImage {
   readonly adding: readonly NodeId[];
   /** Replicas to remove once all others are in sync. */
   readonly removing: readonly NodeId[];
+  /** Whether one of the others must also have verified its log. See `apply/reassignment.ts`. */
+  readonly needsVerification?: true;
 }
 
 /** A partition's unclean election state. See `apply/unclean-election.ts`. */

@@ -13,7 +13,14 @@ export { countMachines, type MachineNode, machineOf } from "./apply/machines.ts"
 export { namedTwice } from "./apply/named-twice.ts";
 export { SUCCESS } from "./apply/outcome.ts";
 export type { RackedNode } from "./apply/rack-placement.ts";
-export { originalReplicas, targetReplicas, towards, without } from "./apply/reassignment.ts";
+export {
+  awaitsVerification,
+  originalReplicas,
+  removesWithoutCopy,
+  targetReplicas,
+  towards,
+  without,
+} from "./apply/reassignment.ts";
 export type { MetadataRules } from "./apply/rules.ts";
 export { isRemoved } from "./apply/set-desired-role.ts";
 export { validateTopicName } from "./apply/topic-name.ts";

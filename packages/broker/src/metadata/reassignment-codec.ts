@@ -1,8 +1,9 @@
-import type { AlterReassignments, Reassignment } from "./command.ts";
+import type { AlterReassignments, CompleteReassignment, Reassignment } from "./command.ts";
 import type { chronik } from "./generated/metadata.js";
 import { readTopicId, sint32, uint32, writeTopicId } from "./wire.ts";
 
 type Wire = chronik.metadata.v1.AlterReassignments.$Properties;
+type WireCompletion = chronik.metadata.v1.CompleteReassignment.$Properties;
 type WireReassignment = chronik.metadata.v1.Reassignment.$Properties;
 
 export function writeAlterReassignments(command: AlterReassignments): Wire {
@@ -23,6 +24,27 @@ export function readAlterReassignments(message: Wire): AlterReassignments {
     keepsReplicationFactor: keepsReplicationFactor ?? false,
     ...(grows === true && { grows }),
     ...(rebalancesFor?.length && { rebalancesFor }),
+  };
+}
+
+export function writeCompleteReassignment({
+  topicId,
+  partition,
+  partitionEpoch,
+}: CompleteReassignment): WireCompletion {
+  return {
+    topicId: writeTopicId(topicId),
+    partition: uint32(partition, "partition"),
+    partitionEpoch: uint32(partitionEpoch, "partition epoch"),
+  };
+}
+
+export function readCompleteReassignment({ topicId, partition, partitionEpoch }: WireCompletion): CompleteReassignment {
+  return {
+    kind: "completeReassignment",
+    topicId: readTopicId(topicId),
+    partition: partition ?? 0,
+    partitionEpoch: partitionEpoch ?? 0,
   };
 }
 

@@ -40,6 +40,14 @@ describe("a snapshot", () => {
     expect(decodeSnapshot(bytes).image).toEqual(image);
   });
 
+  it("includes a removal that awaits verification", () => {
+    const cluster = new TestCluster().register(1, 2).topicOn(1, 2);
+    cluster.startReassignment(2);
+    const { image } = cluster;
+    expect(cluster.partition().reassignment?.needsVerification).toBe(true);
+    expect(decodeSnapshot(encodeSnapshot({ image, appliedRequests })).image).toEqual(image);
+  });
+
   it("includes the election state", () => {
     const cluster = new TestCluster();
     for (const nodeId of [1, 2]) cluster.do(registerNode(nodeId, { minInsyncReplicas: 2 }));

@@ -201,6 +201,7 @@ function writePartition(partition: PartitionImage): WirePartition {
     failed: failed.map(writeNodeId),
     adding: (reassignment?.adding ?? []).map(writeNodeId),
     removing: (reassignment?.removing ?? []).map(writeNodeId),
+    ...(reassignment?.needsVerification && { needsVerification: true }),
     eligibleLeaderReplicas: elr.map(writeNodeId),
     ...(unclean === undefined ? {} : { uncleanElection: writeUnclean(unclean) }),
     unproven: unproven.map(writeNodeId),
@@ -216,6 +217,7 @@ function readPartition(message: WirePartition, partition: number): PartitionImag
   if (!message.replicas?.length || !message.isr?.length) throw corrupt("a partition without replicas");
   const adding = (message.adding ?? []).map(readNodeId);
   const removing = (message.removing ?? []).map(readNodeId);
+  const reassignment = { adding, removing, ...(message.needsVerification && { needsVerification: true as const }) };
   return {
     partition,
     replicas: message.replicas.map(readNodeId),
@@ -226,7 +228,7 @@ function readPartition(message: WirePartition, partition: number): PartitionImag
     partitionEpoch: message.partitionEpoch ?? 0,
     ...(message.awaitsDirectoryId ? { awaitsDirectoryId: message.awaitsDirectoryId } : {}),
     ...(message.failed?.length ? { failed: message.failed.map(readNodeId) } : {}),
-    ...(adding.length + removing.length > 0 ? { reassignment: { adding, removing } } : {}),
+    ...(adding.length + removing.length > 0 ? { reassignment } : {}),
     ...(message.eligibleLeaderReplicas?.length ? { elr: message.eligibleLeaderReplicas.map(readNodeId) } : {}),
     ...(message.uncleanElection ? { unclean: readUnclean(message.uncleanElection) } : {}),
     ...(message.unproven?.length ? { unproven: message.unproven.map(readNodeId) } : {}),

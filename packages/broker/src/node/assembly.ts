@@ -213,6 +213,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
     hasLeader: () => loop.basicStatus().leader !== NO_NODE,
     transactionTimeoutMsMax: options.transactions.timeoutMsMax,
     corruption: () => scrubber.findings,
+    blocksRemoval: (key) => scrubber.removals.isBlocked(key),
     lostMarkers: () => readLostMarkers(ports.disk, options.dataFolder),
     isPaused: (partition) => replicas.isPaused(partition),
     stalledDeadLetters: () => shareGroups.deadLetters.stalled(),
@@ -271,6 +272,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
     scrubber.reconfigured();
     const delta = imageDelta(before, after);
     replicas.imageChanged(after, delta);
+    scrubber.removals.imageChanged(delta);
     health.imageChanged(delta);
     if (delta.nodeConfigsChanged.includes(options.nodeId)) {
       ports.listenerSettings?.use(listenerSettings(config.dynamic.node));

@@ -112,7 +112,12 @@ export class SchemaLogService implements SchemaLog {
     const { offset } = expected;
     /** The topic to which an earlier attempt may have written the records. */
     let sentTo: string | null = null;
-    this.#call<boolean>(done, (topic, call) => {
+    // The rejection of a retry says nothing about that attempt.
+    const finish: typeof done = (result) => {
+      const isInDoubt = sentTo !== null && result instanceof SchemaLogError && result.code !== "unavailable";
+      done(isInDoubt ? unavailable(result.message) : result);
+    };
+    this.#call<boolean>(finish, (topic, call) => {
       const history = topic === undefined ? NO_LOG : schemaHistoryOf(topic);
       if (sentTo !== null && sentTo !== history) return call.finish(unknownOutcome("deleted or truncated"));
       // A reader that found no topic has seen all of an empty one.

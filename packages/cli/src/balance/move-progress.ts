@@ -23,3 +23,9 @@ export function obstacleOf(move: Reassignment, partitions: Partitions, nodes: re
 export function sum(numbers: readonly number[]): number {
   return numbers.reduce((total, number) => total + number, 0);
 }
+
+/** Whether the move has nothing to copy, and waits for a remaining replica to verify its log. */
+export function isVerifying(move: Reassignment, partitions: Partitions): boolean {
+  const partition = partitions.get(keyOf(move));
+  return partition !== undefined && partition.move !== null && move.to.every((id) => partition.inSync.includes(id));
+}

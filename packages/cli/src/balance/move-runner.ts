@@ -15,7 +15,7 @@ import { counted, nodeClock } from "@chronik/common";
 import { errorCodes } from "@chronik/kafka-protocol";
 import { note } from "../note.ts";
 import { isSameOrder, type NodeLayout, type Partitions, readNodes, readPartitions } from "./layout.ts";
-import { obstacleOf, progressOf, sum } from "./move-progress.ts";
+import { isVerifying, obstacleOf, progressOf, sum } from "./move-progress.ts";
 import { readFindings } from "./node-findings.ts";
 import { unsafeRemovals } from "./plan.ts";
 import type { ProgressBar } from "./progress-bar.ts";
@@ -85,7 +85,8 @@ export class MoveRunner {
       const hasAdvanced = this.#completedMoves > completed || this.#pending.size < pending;
       if (hasAdvanced) pollMs = POLL_MS_MIN;
       // The bytes left, unlike the bytes copied, also reveal a replica that copies more slowly than producers write.
-      if (hasAdvanced || left < leastLeft) {
+      const isDue = nodeClock.monotonicMs() - progressMs > Math.min(stallTimeoutMs, STALL_REPORT_MS * 2 ** reports);
+      if (hasAdvanced || left < leastLeft || (isDue && outage === null && (await this.#isVerifying()))) {
         [progressMs, leastLeft, reports] = [nodeClock.monotonicMs(), left, 0];
       }
       const stalledMs = nodeClock.monotonicMs() - progressMs;
@@ -210,6 +211,18 @@ export class MoveRunner {
       copiedBytes: this.#completedBytes + sum(running.map(({ copiedBytes }) => copiedBytes)),
     });
     return sum(running.map(({ bytes, copiedBytes }) => bytes - copiedBytes));
+  }
+
+  /** Nodes do not report the progress of a verification, only what blocks it. */
+  async #isVerifying(): Promise<boolean> {
+    const moves = [...this.#running.keys()].filter(
+      (move) => isVerifying(move, this.#partitions) && obstacleOf(move, this.#partitions, this.#nodes) === null,
+    );
+    const findings = moves.length === 0 ? null : await readFindings(this.#cluster, this.#nodes);
+    // A finding without a topic stands for further stalled moves.
+    const mayBlockAll = findings?.some(({ kind, topic }) => kind === "noQuorum" || (kind === "stalledMove" && !topic));
+    if (findings === null || mayBlockAll) return false;
+    return moves.some((move) => (reportedStall(move, findings) ?? reportedFault(move, findings)) === null);
   }
 
   async #describeStall(stalledMs: number, outage: ClientError | null): Promise<string> {

@@ -10,7 +10,7 @@ import { type CommandFlags, withAdminCluster } from "../with-cluster.ts";
 import { cancel, countHiddenMoves, previewCancellation } from "./cancellation.ts";
 import { AS_PERMITTED_USER, readHiddenMoveCount } from "./hidden-topics.ts";
 import { isLive, movesInProgress, type NodeLayout, type Partitions, readNodes, readPartitions } from "./layout.ts";
-import { type MoveProgress, obstacleOf, progressOf } from "./move-progress.ts";
+import { isVerifying, type MoveProgress, obstacleOf, progressOf } from "./move-progress.ts";
 import { readFindings } from "./node-findings.ts";
 import { selectPartitions } from "./selection.ts";
 
@@ -18,6 +18,7 @@ interface DescribedMove extends MoveProgress {
   readonly stalled: string | null;
   /** A corrupt or failed replica of the partition. It blocks a new replica that has yet to copy those records. */
   readonly fault: string | null;
+  readonly isVerifying: boolean;
   /** False if the leader has not reported its size, so that `bytes` may be too low. */
   readonly isSizeKnown: boolean;
   /** False if a new replica is on a down node, so that `copiedBytes` may be too low. */
@@ -30,9 +31,10 @@ const COLUMNS: Columns<DescribedMove> = {
   TO: ({ to }) => to.join(),
   COPIED: ({ copiedBytes, bytes, isSizeKnown, isCopiedKnown }) =>
     `${isCopiedKnown ? formatBytes(copiedBytes) : "?"} of ${isSizeKnown ? formatBytes(bytes) : "?"}`,
-  STATE: ({ stalled, fault }) => {
+  STATE: ({ stalled, fault, isVerifying }) => {
     if (stalled !== null) return `stalled: ${stalled}`;
-    return fault === null ? "copying" : `may be stalled: ${fault}`;
+    if (fault !== null) return `may be stalled: ${fault}`;
+    return isVerifying ? "verifying" : "copying";
   },
 };
 
@@ -53,6 +55,7 @@ export async function describeMoves(
       ...progressOf(move, partitions),
       stalled: obstacleOf(move, partitions, nodes) ?? reportedStall(move, findings),
       fault: reportedFault(move, findings),
+      isVerifying: isVerifying(move, partitions),
       isSizeKnown: leader !== null && sizes.has(leader),
       isCopiedKnown: addedReplicas(move).every((id) => isLive(id, nodes)),
     };

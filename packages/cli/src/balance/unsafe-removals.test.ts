@@ -39,9 +39,13 @@ function scene(
       brokers: up.map((nodeId) => ({ nodeId, rack: null })),
       topics: [isHidden ? { name: "t", errorCode: 29, partitions: [] } : { name: "t", errorCode: 0, partitions }],
     }),
-    async request(nodeId: unknown, api: unknown, body: { includeHealth?: boolean; dryRunTopics?: unknown }) {
+    async request(
+      nodeId: unknown,
+      api: unknown,
+      body: { includeHealth?: boolean; dryRunTopics?: unknown; topics?: unknown[] },
+    ) {
       if (body.dryRunTopics) return { dryRunResponses: [] };
-      if (api === alterPartitionReassignments) altered.push(body);
+      if (api === alterPartitionReassignments && body.topics?.length) altered.push(body);
       const isMoving = api === listPartitionReassignments && adding.length > 0;
       if (api === describeLogDirs) {
         return {
@@ -80,6 +84,14 @@ it.each([
   ["meets another kind of finding", { ...CORRUPT, kind: "throttle" }, [1]],
 ])("approves a plan that %s", async (_, finding, to) => {
   expect(await scene(finding).plan(to)).toBe(true);
+});
+
+it("reports a missing permission to cancel before an unsafe cancellation", async () => {
+  const { cluster } = scene(CORRUPT, { adding: [2, 3], isrNodes: [1] });
+  cluster.checkResponse = (api: unknown, _: unknown, response: object) => {
+    if (api === alterPartitionReassignments && "responses" in response) throw new Error("not authorized");
+  };
+  await expect(cancelReassignments(cluster)).rejects.toThrow("not authorized");
 });
 
 it("checks again before it starts a move", async () => {
@@ -199,6 +211,12 @@ it("lists the corruption that may block a move before a node reports the stall",
   const { cluster } = scene(CORRUPT, { adding: [2], isrNodes: [1] });
   const { partitions, nodes } = await readLayout(cluster);
   expect(moveTable(await describeMoves(cluster, partitions, nodes))[1]).toContain(`may be stalled: ${CORRUPT.message}`);
+});
+
+it("lists a move whose target is in sync as verifying", async () => {
+  const { cluster } = scene([], { adding: [2], isrNodes: [1, 2, 3] });
+  const { partitions, nodes } = await readLayout(cluster);
+  expect(moveTable(await describeMoves(cluster, partitions, nodes))[1]).toMatch(/verifying$/);
 });
 
 it("lists no size that a down node would have to report", async () => {

@@ -14,7 +14,7 @@ export interface ReassignmentOutcome extends Reassignment {
 
 /** Starts reassignments, or changes the targets of those in progress. Retries during a controller failover. */
 export function startReassignments(cluster: Cluster, moves: readonly Reassignment[]): Promise<ReassignmentOutcome[]> {
-  return alter(cluster, moves, ({ to }) => to);
+  return moves.length === 0 ? Promise.resolve([]) : alter(cluster, moves, ({ to }) => to);
 }
 
 /**
@@ -31,7 +31,9 @@ export async function cancelReassignments(
   // A cluster below feature level 19 does not reject them itself.
   const unsafe = await findUnsafeCancellations(cluster, moves);
   const allowed = moves.filter((move) => !unsafe.has(keyOf(move)));
-  const altered = new Map((await alter(cluster, allowed, () => null)).map((outcome) => [keyOf(outcome), outcome]));
+  // The request is sent even if none is allowed, so that a missing permission is reported first.
+  const results = moves.length === 0 ? [] : await alter(cluster, allowed, () => null);
+  const altered = new Map(results.map((outcome) => [keyOf(outcome), outcome]));
   const outcomes = moves.map((move) => altered.get(keyOf(move)) ?? { ...move, error: unsafe.get(keyOf(move))! });
   await new MoveThrottle(cluster).release();
   return outcomes.filter(({ error }) => error?.kafkaCode !== errorCodes.NO_REASSIGNMENT_IN_PROGRESS);
@@ -42,7 +44,6 @@ async function alter(
   moves: readonly Reassignment[],
   targetOf: TargetOf,
 ): Promise<ReassignmentOutcome[]> {
-  if (moves.length === 0) return [];
   const topics = requestTopics(moves, targetOf);
   const { responses } = await withRetries(async () => {
     const response = await cluster.request("any", alterPartitionReassignments, { topics, timeoutMs: RETRY_TIMEOUT_MS });

@@ -1,4 +1,4 @@
-import { alterPartitionReassignments, createTopics } from "@chronik/kafka-protocol";
+import { alterPartitionReassignments } from "@chronik/kafka-protocol";
 import { expect, it, vi } from "vitest";
 import { corruptibleCluster, PAUSED, TOPIC, VALUES } from "./testing/corruptible-cluster.ts";
 
@@ -67,12 +67,63 @@ it("a cancellation finds further corruption in a source that is known to be corr
   expect(cluster.scrubberOf(1).totals.repairs).toBe(1);
 });
 
-it("a removal does not time out if the last replica takes too long to verify", () => {
+/** Starts to remove a replica. Verifying the others takes several seconds. */
+function slowRemoval(target: number[], prepare: (cluster: Cluster) => void = () => {}): Cluster {
   const scrubber = { ...PAUSED.scrubber, stepBytes: 1 };
-  const cluster = corruptibleCluster([1, 2], { minInsyncReplicas: 1, scrubber });
-  expect(change(cluster, [2], { timeoutMs: 1000 })).toBeNull();
-  cluster.world.queue.runFor(5000);
-  expect(cluster.scrubberOf(2).totals.readBytes).toBeLessThan(500);
+  const cluster = corruptibleCluster([1, ...target], { minInsyncReplicas: 1, scrubber });
+  prepare(cluster);
+  expect(change(cluster, target, { timeoutMs: 300 })).toBeNull();
+  expect(replicasOf(cluster)).toEqual([...target, 1]);
+  return cluster;
+}
+
+function replicasOf({ world }: Cluster) {
+  return [...world.cluster.inspect(3)!.metadata.image.topics.values()][0]!.partitions[0]!.replicas;
+}
+
+it.each([[[2]], [[2, 3]]])("a removal outlasts its request until a replica of %j is verified", (target) => {
+  const cluster = slowRemoval(target, ({ corrupt }) => {
+    for (const node of target) corrupt(node, 19);
+  });
+  cluster.world.queue.runFor(60_000);
+  expect(replicasOf(cluster)).toEqual(target);
+  cluster.untilRepaired(target);
+});
+
+it("a removal continues after a crash of the replica that is being verified", () => {
+  const cluster = slowRemoval([2]);
+  cluster.machine(2).kill();
+  cluster.world.queue.runFor(20_000);
+  expect(replicasOf(cluster)).toEqual([2, 1]);
+  cluster.machine(2).start();
+  cluster.world.queue.runFor(30_000);
+  expect(replicasOf(cluster)).toEqual([2]);
+});
+
+it("canceling a removal keeps all replicas and ends the verification", () => {
+  const cluster = slowRemoval([2]);
+  expect(cancel(cluster)).toBeNull();
+  cluster.world.queue.runFor(30_000);
+  expect(replicasOf(cluster)).toEqual([2, 1]);
+  expect(cluster.scrubberOf(2).totals.readBytes).toBeLessThan(100);
+});
+
+it("a removal stalls while the only intact copy is on a node that is down", () => {
+  const cluster = slowRemoval([2], ({ corrupt }) => corrupt(2, 12));
+  const stalls = () =>
+    [...cluster.world.cluster.inspect(2)!.health!.findings()].filter((each) => each?.kind === "stalledMove");
+  cluster.machine(1).kill();
+  cluster.world.queue.runFor(100_000);
+  expect(stalls()).toMatchObject([{ message: expect.stringContaining("node 2 cannot verify its replica") }]);
+  cluster.machine(1).start();
+  cluster.world.queue.runFor(60_000);
+  expect([replicasOf(cluster), stalls()]).toEqual([[2], []]);
+  cluster.untilRepaired([2]);
+});
+
+it("a removal from a small log is complete when it is acknowledged", () => {
+  const cluster = corruptibleCluster([1, 2], { minInsyncReplicas: 1, ...PAUSED });
+  expect([change(cluster, [2]), replicasOf(cluster)]).toEqual([null, [2]]);
 });
 
 it("a verification that fails is repeated before the other replica is removed", () => {
@@ -94,24 +145,6 @@ it("a cancellation waits only a second for a verification, because the move keep
   expect(change(cluster, null, { timeoutMs: 30_000 })).toBeNull();
   // The verification reads 256 steps per second.
   expect(cluster.scrubberOf(1).totals.readBytes).toBeLessThan(300);
-});
-
-it("a replica that is not verified in time is not trusted if its node has found corruption", () => {
-  const { world, client, corrupt, setRate } = corruptibleCluster([1, 2], { minInsyncReplicas: 1, ...PAUSED });
-  const assignments = [{ partitionIndex: 0, brokerIds: [1, 2] }];
-  const large = { name: "large", numPartitions: -1, replicationFactor: -1, assignments };
-  client.request(1, createTopics, { topics: [large], timeoutMs: 5000 });
-  for (let count = 0; count < 100; count++) client.produceAcked("large", ["x".repeat(400)]);
-  world.queue.runFor(300);
-  corrupt(2, 2);
-  const topics = ["large", TOPIC].map((name) => ({ name, partitions: [{ partitionIndex: 0, replicas: [2] }] }));
-  const reduce = () => client.request(3, alterPartitionReassignments, { topics, timeoutMs: 300 })!.responses[0]!;
-  for (const _ of ["first attempt", "retry"]) {
-    expect(reduce().partitions[0]!.errorMessage).toContain("has not verified this replica in time");
-  }
-  setRate("65536");
-  world.queue.runFor(10_000);
-  expect(reduce().partitions[0]!.errorMessage).toBeNull();
 });
 
 it("a node that is still starting does not end the verification of its replica", () => {

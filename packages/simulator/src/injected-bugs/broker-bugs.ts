@@ -134,8 +134,8 @@ export const BROKER_BUGS: readonly InjectedBug[] = [
   {
     name: "a reassignment completes before all target replicas are in sync",
     package: "broker",
-    find: "  return replicas.every((nodeId) => partition.isr.includes(nodeId)) ? { replicas } : partition;",
-    replace: "  return replicas.some((nodeId) => partition.isr.includes(nodeId)) ? { replicas } : partition;",
+    find: "targetReplicas(partition).every((nodeId) => partition.isr.includes(nodeId));",
+    replace: "targetReplicas(partition).some((nodeId) => partition.isr.includes(nodeId));",
   },
   {
     name: "a replica's reported progress counts after it was removed",

@@ -12,6 +12,7 @@ const KEY = Uint8Array.of(255);
 const RETRY_MS = 100;
 const ATTEMPTS_MAX = 20;
 const FENCING_MS_MAX = 10_000;
+const REMOVAL_MS_MAX = 10_000;
 
 type Fault = Extract<Accident, { kind: "movedWhilePaused" }>;
 
@@ -45,6 +46,7 @@ function* removeAndReassign(
   for (let count = 0; count < priorChanges; count++) yield* reassign(client, replicas);
   const remaining = replicas.filter((id) => id !== node);
   yield* reassign(client, remaining);
+  yield* until(() => !view.partitionsOf(TABLE_TOPIC)[0]?.replicas.includes(node), REMOVAL_MS_MAX);
   yield* write(client, null);
   yield awayMs;
   yield* reassign(client, replicas);

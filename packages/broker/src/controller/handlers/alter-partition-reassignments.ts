@@ -2,6 +2,7 @@ import { alterPartitionReassignments, errorCodes, type RequestOf, type ResponseI
 import type { CommandResult, MetadataCommand, PartitionRejection, Reassignment } from "../../metadata/index.ts";
 import { applyCommand, LEVELS, type MetadataImage, SUCCESS, topicNamed } from "../../metadata/index.ts";
 import { type ElementOf, type Handler, handler, operationTimeoutMs } from "../../requests/index.ts";
+import { awaitRemovals } from "./reassignments/await-removals.ts";
 import { checkDeletions, type ReassignmentServices } from "./reassignments/check-deletions.ts";
 import { verifySurvivors } from "./reassignments/verify-survivors.ts";
 
@@ -61,13 +62,12 @@ function runChecked(
 ): void {
   const { clock } = services.ports;
   const deadlineMs = clock.monotonicMs() + timeoutMs;
+  const remainingMs = (): number => Math.max(1, deadlineMs - clock.monotonicMs());
   checkDeletions(services, command.reassignments, deadlineMs, (unsafe) => {
     if (isDryRun || unsafe === null || unsafe.length === command.reassignments.length) return decide(unsafe);
-    verifySurvivors(services, command.reassignments, deadlineMs - clock.monotonicMs(), (unverified) => {
-      if (unverified === null) return decide(unsafe);
-      checkDeletions(services, command.reassignments, deadlineMs, (found) =>
-        decide(found && [...unverified, ...found]),
-      );
+    verifySurvivors(services, command.reassignments, remainingMs(), (hasAsked) => {
+      if (hasAsked) checkDeletions(services, command.reassignments, deadlineMs, decide);
+      else decide(unsafe);
     });
   });
 
@@ -84,8 +84,10 @@ function runChecked(
     propose({ ...command, reassignments }, (rest) => done({ ...rest, refused: [...refused, ...(rest.refused ?? [])] }));
   }
 
-  function propose(checked: MetadataCommand, onResult: typeof done): void {
-    services.propose(checked, { timeoutMs: Math.max(1, deadlineMs - clock.monotonicMs()) }, onResult);
+  function propose(checked: typeof command, onResult: typeof done): void {
+    services.propose(checked, { timeoutMs: remainingMs() }, (result) =>
+      awaitRemovals(services, checked.reassignments, remainingMs(), () => onResult(result)),
+    );
   }
 }
 

@@ -30,11 +30,29 @@ describe("a reassignment", () => {
     expect(show(cluster)).toBe("1,2,4 | 1@1 [1,2,4]");
   });
 
-  it("removes and reorders replicas immediately if the others are in sync", () => {
+  it("reorders replicas immediately, and removes them once another one is verified", () => {
     const cluster = clusterOn(1, 2, 3);
     cluster.reassign(3, 2, 1);
     expect(show(cluster)).toBe("3,2,1 | 1@0 [3,2,1]");
-    cluster.reassign(2);
+    cluster.startReassignment(2);
+    expect(show(cluster)).toBe("2,3,1 + -3,1 | 1@0 [2,3,1]");
+    cluster.complete();
+    expect(show(cluster)).toBe("2 | 2@1 [2]");
+  });
+
+  it("ignores the verification of an earlier target", () => {
+    const cluster = clusterOn(1, 2);
+    cluster.startReassignment(2);
+    const { partitionEpoch } = cluster.partition();
+    cluster.startReassignment(1);
+    expect(cluster.complete(partitionEpoch)).toMatchObject({ error: errorCodes.INVALID_UPDATE_VERSION });
+    expect(show(cluster)).toBe("1,2 + -2 | 1@0 [1,2]");
+  });
+
+  it("removes replicas immediately at a feature level without verification", () => {
+    const cluster = clusterOn(1, 2);
+    cluster.image = { ...cluster.image, featureLevel: LEVELS.verifiedRemovals - 1 };
+    cluster.startReassignment(2);
     expect(show(cluster)).toBe("2 | 2@1 [2]");
   });
 
@@ -42,11 +60,13 @@ describe("a reassignment", () => {
     const cluster = clusterOn(1, 2, 3);
     cluster.fence(2);
     cluster.reassign(1, 2);
+    cluster.complete();
     expect(show(cluster)).toBe("1,2,3 + -3 | 1@0 [1,3]");
     cluster.fence(1);
     expect(show(cluster)).toBe("1,2,3 + -3 | 3@1 [3]");
     cluster.unfence(1, 2);
     cluster.changeIsr(1, 2, 3);
+    cluster.complete();
     expect(show(cluster)).toBe("1,2 | 1@2 [1,2]");
   });
 
@@ -55,9 +75,11 @@ describe("a reassignment", () => {
     cluster.changeIsr(1);
     cluster.fence(1, 2);
     cluster.reassign(1);
+    cluster.complete();
     expect(show(cluster)).toBe("1,2 + -2 | -1@1 [1]");
     cluster.unfence(1);
-    expect(show(cluster)).toBe("1 | 1@2 [1]");
+    cluster.complete();
+    expect(show(cluster)).toBe("1 | 1@3 [1]");
   });
 
   it("applies a new target to the original replicas, dropping those added by the previous one", () => {

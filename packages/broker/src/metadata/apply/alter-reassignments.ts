@@ -9,7 +9,7 @@ import { updatePartition } from "./election.ts";
 import { type ElectionContext, leastInSync } from "./eligible-replicas.ts";
 import { accept, type Outcome, reject } from "./outcome.ts";
 import { withoutJoined } from "./pending-rebalance.ts";
-import { type Assignment, originalReplicas, targetReplicas, towards } from "./reassignment.ts";
+import { type Assignment, originalReplicas, removesWithoutCopy, targetReplicas, towards } from "./reassignment.ts";
 
 /**
  * Starts, retargets or cancels each partition's reassignment. A rejected or duplicate partition is left unchanged. A
@@ -45,7 +45,7 @@ function reassign(
   const rejection =
     wanted.target === null ? validateCancel(partition) : validateTarget(image, partition, { ...wanted, target });
   if (rejection !== null) return rejection;
-  const assignment = towards(partition, target);
+  const assignment = assignmentFor(image, partition, target);
   const staysIn = (nodes: readonly NodeId[]) => nodes.filter((nodeId) => assignment.replicas.includes(nodeId));
   const holders = [...partition.isr, ...(partition.elr ?? [])];
   const needed = image.featureLevel >= LEVELS.keepsCopies ? copiesNeeded(partition, assignment, context) : 1;
@@ -58,6 +58,12 @@ function reassign(
   }
   const isManual = !wanted.grows && wanted.rebalancesFor === undefined && image.featureLevel >= LEVELS.accidents;
   return updatePartition(partition, { assignment, ...(isManual && { replicasWanted: target.length }) }, context);
+}
+
+function assignmentFor(image: MetadataImage, partition: PartitionImage, target: readonly NodeId[]): Assignment {
+  const assignment = towards(partition, target);
+  if (image.featureLevel < LEVELS.verifiedRemovals || !removesWithoutCopy(partition, assignment)) return assignment;
+  return { ...assignment, reassignment: { ...assignment.reassignment!, needsVerification: true } };
 }
 
 /**

@@ -123,6 +123,16 @@ const grow: fc.Arbitrary<Draw> = fc
     return { kind: "createPartitions", topicId, partitionCount, ...command };
   });
 
+const complete: fc.Arbitrary<Draw> = fc.nat().map((choice) => (image) => {
+  const moving = [...image.topics.values()].flatMap(({ topicId, partitions }) =>
+    partitions
+      .filter(({ reassignment }) => reassignment)
+      .map(({ partition, partitionEpoch }) => ({ topicId, partition, partitionEpoch })),
+  );
+  const unknown = { topicId: "f".repeat(32), partition: 0, partitionEpoch: 0 };
+  return { kind: "completeReassignment", ...(moving[choice % moving.length] ?? unknown) };
+});
+
 const reassign: fc.Arbitrary<Draw> = fc
   .record({
     reassignments: fc.array(
@@ -219,6 +229,7 @@ const histories = fc.array(
     { weight: 3, arbitrary: changeIsrs },
     { weight: 4, arbitrary: grow },
     { weight: 3, arbitrary: reassign },
+    { weight: 2, arbitrary: complete },
     { weight: 3, arbitrary: configure },
     { weight: 3, arbitrary: configureNodes },
     { weight: 4, arbitrary: others },
@@ -259,7 +270,7 @@ describe("applyCommand", () => {
       { numRuns: 600 },
     );
     // A generator whose commands are never accepted would prove nothing.
-    expect(accepted.size).toBe(18);
+    expect(accepted.size).toBe(19);
     expect(Math.min(...accepted.values())).toBeGreaterThan(20);
   });
 

@@ -109,6 +109,14 @@ const commands: { readonly [Kind in CommandKind]: Variants<CommandOf<Kind>> } = 
   setDiskFull: [
     fc.record({ kind: fc.constant("setDiskFull" as const), nodeId, nodeEpoch: uint64, diskFull: fc.boolean() }),
   ],
+  completeReassignment: [
+    fc.record({
+      kind: fc.constant("completeReassignment" as const),
+      topicId,
+      partition: uint32,
+      partitionEpoch: uint32,
+    }),
+  ],
   repairReplica: [
     fc.record({
       kind: fc.constant("repairReplica" as const),

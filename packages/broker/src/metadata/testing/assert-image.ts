@@ -150,7 +150,8 @@ function assertReassignment({ replicas, isr, leader, reassignment }: PartitionIm
   const staying = replicas.filter((nodeId) => !removing.includes(nodeId));
   check(staying.length > 0, `${name} keeps a replica`);
   const isOver = leader !== NO_LEADER && staying.every((nodeId) => isr.includes(nodeId));
-  check(!isOver, `the reassignment of ${name} is not over`);
+  if (reassignment.needsVerification) check(removing.length > 0, `${name} is verified only for a removal`);
+  else check(!isOver, `the reassignment of ${name} is not over`);
 }
 
 function assertEligible(image: MetadataImage, partition: PartitionImage, topic: TopicImage): void {

@@ -1,5 +1,6 @@
 import type { NodeId } from "@chronik/raft-core";
 import { applyCommand } from "../apply/apply-command.ts";
+import { awaitsVerification } from "../apply/reassignment.ts";
 import type { MetadataRules } from "../apply/rules.ts";
 import type { CommandResult, CreateTopic, MetadataCommand, RegisterNode, TopicPartitions } from "../command.ts";
 import { type DeprecatedCommand, withCurrentKind } from "../deprecated.ts";
@@ -118,8 +119,21 @@ export class TestCluster {
 
   /** Reassigns the first partition to these nodes; without nodes, cancels its reassignment. */
   reassign(...target: NodeId[]): CommandResult {
+    const result = this.startReassignment(...target);
+    if (result.error === 0 && awaitsVerification(this.partition())) this.complete();
+    return result;
+  }
+
+  /** Like {@link reassign}, but no replica verifies its log. */
+  startReassignment(...target: NodeId[]): CommandResult {
     const reassignments = [{ topicId: TOPIC_ID, partition: 0, target: target.length === 0 ? null : target }];
     const result = this.apply({ kind: "alterReassignments", reassignments, keepsReplicationFactor: false });
+    return result.refused?.[0] ?? result;
+  }
+
+  /** Completes the reassignment of the first partition, as a replica does that has verified its log. */
+  complete(partitionEpoch = this.partition().partitionEpoch): CommandResult {
+    const result = this.apply({ kind: "completeReassignment", topicId: TOPIC_ID, partition: 0, partitionEpoch });
     return result.refused?.[0] ?? result;
   }
 

@@ -86,8 +86,6 @@ interface Repair {
  *   no minimum size of the ISR, which it does not shrink.
  */
 export class Repairs {
-  /** Number of distinct corrupt ranges that were ever added. */
-  addedCount = 0;
   readonly #options: RepairsOptions;
   readonly #repairs = new Set<Repair>();
   /** Copies are fetched for one range at a time, which bounds their memory. */
@@ -159,7 +157,6 @@ export class Repairs {
     };
     const repair: Repair = { partition, corruption, blocksReads: isRead, isLost, ...progress };
     this.#repairs.add(repair);
-    this.addedCount++;
     this.#options.replicas.repairChanged(partition.key);
     this.#after(repair, 0, (image) => this.#attempt(repair, image));
     return true;

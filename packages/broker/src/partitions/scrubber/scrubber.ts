@@ -12,6 +12,7 @@ import type { ReplicaManager } from "../replica/replica-manager.ts";
 import { BatchCopies } from "./batch-copies.ts";
 import type { StorageFinding } from "./findings.ts";
 import { readPositions, type ScrubPosition, writePositions } from "./position-file.ts";
+import { RemovalVerifier } from "./removal-verifier.ts";
 import { RepairedSegments } from "./repaired-segments.ts";
 import { Repairs } from "./repairs.ts";
 import { ReplicaConditions } from "./replica-conditions.ts";
@@ -67,6 +68,7 @@ export class Scrubber {
   readonly totals = { readBytes: 0, passes: 0, corruptions: 0, repairs: 0 };
   readonly startupFiles: StartupFiles;
   readonly conditions: ReplicaConditions;
+  readonly removals: RemovalVerifier;
   readonly #init: ScrubberInit;
   readonly #stepBytes: number;
   readonly #runner: ScanRunner;
@@ -81,8 +83,6 @@ export class Scrubber {
   /** The rate at which the current pass was started. */
   #bytesPerSecond = 0;
   #position: ScrubPosition | null = null;
-  /** `Repairs.addedCount` at the start of the last complete pass. */
-  #addedBeforePass = 0;
   #savedMs = 0;
   #cannotSave = false;
 
@@ -140,6 +140,12 @@ export class Scrubber {
     this.#survivors = new SurvivorVerifier(urgent, (partition) =>
       this.#scanLog(partition, {}, { reportsKnown: false }),
     );
+    this.removals = new RemovalVerifier({
+      ...{ ...init, ...urgent },
+      scanSegment: (partition, offset) =>
+        this.#scanLog(partition, { from: { offset, position: 0 }, toOffset: offset }, { reportsKnown: false }),
+      awaitsRepair: (partition) => this.awaitsRepair(partition),
+    });
     this.#verifier = new SourceVerifier({
       clock: ports.clock,
       runner: this.#repairRunner,
@@ -189,6 +195,7 @@ export class Scrubber {
       if (partition.fault === null) this.#repaired.add(partition, location.offset);
     }
     for (const { key } of partitions.values()) replicas.repairChanged(key);
+    this.removals.start();
     this.#restart(Math.min(this.#init.options.intervalMs, START_DELAY_MS_MAX));
   }
 
@@ -202,6 +209,7 @@ export class Scrubber {
     this.#runner.stop();
     this.#repairRunner.stop();
     this.#survivors.stop();
+    this.removals.stop();
     this.#save();
     this.#suspects.stop();
     this.#repaired.stop();
@@ -249,9 +257,7 @@ export class Scrubber {
     const { self, replicas } = this.#init;
     const isServed = this.#isStarted && source === self;
     const served = isServed ? replicas.partition(topicId, partition) : undefined;
-    if (!isSurvivor) return this.#verifier.poll(served);
-    const response = this.#survivors.poll(served);
-    return response === "pending" && this.#repairs.addedCount > this.#addedBeforePass ? "doubtful" : response;
+    return (isSurvivor ? this.#survivors : this.#verifier).poll(served);
   }
 
   /** Returns each log's first known or suspected corrupt offset. Before the start, any log may have one. */
@@ -281,7 +287,6 @@ export class Scrubber {
     const keys = new Map(replicas.all().map(({ key }) => [partitionId(key), key]));
     this.#position ??= this.#randomPosition();
     const origin = this.#position;
-    const { addedCount } = this.#repairs;
     const servedPartition = (log: string) => {
       const key = keys.get(log);
       const partition = key && replicas.partition(key.topicId, key.partition);
@@ -305,7 +310,6 @@ export class Scrubber {
       const onProgress = (offset: number, position: number) => this.#moveTo({ log, offset, position });
       if (partition !== undefined) yield* this.#scanLog(partition, { ...range, onProgress });
     }
-    this.#addedBeforePass = addedCount;
     // The next pass, also after a restart, starts with a whole log.
     this.#position = { log: origin.log, offset: 0, position: 0 };
   }

@@ -14,7 +14,7 @@ interface Verification {
 }
 
 /**
- * Verifies the logs that a reassignment is about to leave as the only ones, even if they are known to be corrupt. A
+ * Verifies the logs that a cancellation is about to leave as the only ones, even if they are known to be corrupt. A
  * client waits for each, so none queues behind another scan.
  */
 export class SurvivorVerifier {

@@ -12,13 +12,10 @@ export interface VerifyRequest extends PartitionKey {
   readonly isSurvivor?: boolean;
 }
 
-/**
- * `unusable` means that the log is corrupt, failed or missing. `doubtful` replaces `pending` for a survivor if its node
- * has found corruption and has not scrubbed all logs since.
- */
+/** `unusable` means that the log is corrupt, failed or missing. */
 export type VerifyResponse = (typeof RESPONSES)[number];
 
-const RESPONSES = ["unusable", "pending", "intact", "doubtful"] as const;
+const RESPONSES = ["unusable", "pending", "intact"] as const;
 const VERSION = 0;
 const ONLY = { versions: "0", flexible: "0+" } as const;
 

@@ -81,8 +81,9 @@ function Progress({ of: { sizeBytes, copiedBytes } }: { of: Reassignment }) {
   return <Bar share={share}>{Math.floor(share * 100)}%</Bar>;
 }
 
-function MoveState({ of: { stalled } }: { of: Reassignment }) {
-  if (stalled === null) return <span class="muted">copying</span>;
+function MoveState({ of: { stalled, from, to } }: { of: Reassignment }) {
+  const activity = to.every((node) => from.includes(node)) ? "verifying" : "copying";
+  if (stalled === null) return <span class="muted">{activity}</span>;
   return (
     <span title={stalled}>
       <State tone="bad">

@@ -108,6 +108,6 @@ function objectionsTo(image: MetadataImage, changes: readonly Reassignment[], re
   });
 }
 
-function isLive({ nodes }: MetadataImage, node: NodeId): boolean {
+export function isLive({ nodes }: MetadataImage, node: NodeId): boolean {
   return nodes.get(node)?.fenced === false;
 }

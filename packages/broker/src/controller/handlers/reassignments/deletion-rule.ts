@@ -6,7 +6,14 @@
  * that it copies.
  */
 import type { NodeId } from "@chronik/raft-core";
-import { NO_LEADER, originalReplicas, type PartitionImage, towards, without } from "../../../metadata/index.ts";
+import {
+  NO_LEADER,
+  originalReplicas,
+  type PartitionImage,
+  removesWithoutCopy,
+  towards,
+  without,
+} from "../../../metadata/index.ts";
 import type { ReplicaCondition } from "./ports.ts";
 
 const NO_LEADER_REASON =
@@ -35,14 +42,16 @@ export interface Objection {
 
 /** @param target Null for a cancellation. */
 export function deletionsOf(partition: PartitionImage, target: readonly NodeId[] | null): Deletion[] {
-  const { replicas, isr, elr = [], unproven = [] } = partition;
-  const { replicas: remaining, reassignment } = towards(partition, target ?? originalReplicas(partition));
-  const { adding = [], removing = [] } = reassignment ?? {};
+  const { replicas, isr, unproven = [] } = partition;
+  const assignment = towards(partition, target ?? originalReplicas(partition));
+  const { replicas: remaining, reassignment: { removing = [] } = {} } = assignment;
   // The copies of a canceled or replaced move are deleted at once.
   const now = { deleted: without(replicas, remaining), kept: remaining.filter((node) => isr.includes(node)) };
   // The original replicas are deleted once the whole target is in sync.
-  const awaitsCopy = without(adding, [...isr, ...elr]).length > 0;
-  const later = { deleted: awaitsCopy ? [] : removing, kept: without(remaining, removing) };
+  const later = {
+    deleted: removesWithoutCopy(partition, assignment) ? removing : [],
+    kept: without(remaining, removing),
+  };
   return [now, later]
     .filter(({ deleted }) => deleted.length > 0)
     .map(({ deleted, kept }) => ({ deleted, kept: without(kept, unproven) }));

@@ -17,8 +17,7 @@ export interface ReplicaConditionSource {
   read(node: NodeId, keys: readonly PartitionKey[], done: (found: ReadonlyMap<string, ReplicaCondition>) => void): void;
   /**
    * Asks a node to verify its whole log, so that {@link read} reports what it finds. Repeat the call while the
-   * verification is pending, or doubtful, which means pending on a node with recent corruption.
-   * `done` is called once, possibly synchronously.
+   * verification is pending. `done` is called once, possibly synchronously.
    */
-  verify(node: NodeId, key: PartitionKey, done: (state: "pending" | "doubtful" | "intact" | "unusable") => void): void;
+  verify(node: NodeId, key: PartitionKey, done: (state: "pending" | "intact" | "unusable") => void): void;
 }

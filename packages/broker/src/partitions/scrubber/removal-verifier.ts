@@ -1,0 +1,178 @@
+import type { NodeId } from "@chronik/raft-core";
+import type { PartitionKey, TimerHandle } from "@chronik/wal";
+import type { LogVerdict, Scan } from "@chronik/wal/internal";
+import type { ImageDelta, Metadata, PartitionImage, TopicImage } from "../../metadata/index.ts";
+import { awaitsVerification, partitionId, targetReplicas } from "../../metadata/index.ts";
+import { isUnproven } from "../replica/isr-membership.ts";
+import type { Partition } from "../replica/partition.ts";
+import type { ReplicaManager } from "../replica/replica-manager.ts";
+import { SCAN_RETRY_MS, ScanRunner, type ScanRunnerOptions } from "./scan-runner.ts";
+
+/** Number of logs that are verified at once. */
+const CONCURRENCY = 8;
+/** Interval at which a replica that is being opened or repaired is checked again. */
+const WAIT_MS = 250;
+
+export interface RemovalVerifierOptions extends ScanRunnerOptions {
+  readonly self: NodeId;
+  readonly metadata: Metadata;
+  readonly replicas: Pick<ReplicaManager, "partition">;
+  /** Verifies the segment that contains the offset, and reports any corruption. */
+  readonly scanSegment: (partition: Partition, offset: number) => Scan<LogVerdict | Error>;
+  readonly awaitsRepair: (partition: Partition) => boolean;
+}
+
+interface Verification {
+  readonly partition: Partition;
+  readonly runner: ScanRunner;
+  /** Later records are verified when they arrive. */
+  readonly endOffset: number;
+  hasFoundCorruption: boolean;
+  /** Whether the last scan ended without a verdict. */
+  isRetrying: boolean;
+}
+
+/**
+ * Completes the reassignments that wait for a remaining replica to verify its log (ADR 20).
+ *
+ * Invariants:
+ * - A completion is proposed only after a pass over the whole log has found nothing, and while no corruption is known.
+ * - A pass continues after corruption, so that all of it is repaired while the other replicas exist.
+ */
+export class RemovalVerifier {
+  readonly #options: RemovalVerifierOptions;
+  /** Both are keyed by partition id. A partition is in at most one of them. */
+  readonly #waiting = new Map<string, PartitionKey>();
+  readonly #running = new Map<string, Verification>();
+  #timer: TimerHandle | null = null;
+  #isStarted = false;
+
+  constructor(options: RemovalVerifierOptions) {
+    this.#options = options;
+  }
+
+  start(): void {
+    this.#isStarted = true;
+    for (const topic of this.#options.metadata.image.topics.values()) this.#updateTopic(topic);
+    this.#startWaiting();
+  }
+
+  stop(): void {
+    this.#isStarted = false;
+    this.#timer?.cancel();
+    for (const id of this.#running.keys()) this.#forget(id);
+  }
+
+  imageChanged({ topicsCreated, topicsDeleted, partitionsChanged }: ImageDelta): void {
+    if (!this.#isStarted) return;
+    for (const topic of [...topicsCreated, ...topicsDeleted]) this.#updateTopic(topic);
+    for (const { topic, before, after } of partitionsChanged) {
+      if (before?.reassignment ?? after.reassignment)
+        this.#update({ topicId: topic.topicId, partition: after.partition });
+    }
+    this.#startWaiting();
+  }
+
+  /** Whether a reassignment waits for this replica, which is corrupt or cannot be read. */
+  isBlocked(key: PartitionKey): boolean {
+    const id = partitionId(key);
+    return this.#running.get(id)?.isRetrying ?? (this.#waiting.has(id) && this.#usable(key) === undefined);
+  }
+
+  #updateTopic({ topicId, partitions }: TopicImage): void {
+    for (const { partition, reassignment } of partitions) {
+      if (reassignment !== undefined) this.#update({ topicId, partition });
+    }
+  }
+
+  #update(key: PartitionKey): void {
+    const id = partitionId(key);
+    if (this.#awaitingImage(key) === undefined) this.#forget(id);
+    else if (!this.#running.has(id)) this.#waiting.set(id, key);
+  }
+
+  #forget(id: string): void {
+    this.#running.get(id)?.runner.stop();
+    this.#running.delete(id);
+    this.#waiting.delete(id);
+  }
+
+  #startWaiting(): void {
+    for (const [id, key] of this.#waiting) {
+      if (this.#running.size === CONCURRENCY) return;
+      const partition = this.#usable(key);
+      if (partition === undefined) continue;
+      const { log, logEndOffset: endOffset } = partition.replica;
+      const runner = new ScanRunner(this.#options);
+      const verification = { partition, runner, endOffset, hasFoundCorruption: false, isRetrying: false };
+      this.#waiting.delete(id);
+      this.#running.set(id, verification);
+      this.#verifyFrom(verification, log.logStartOffset);
+    }
+    if (this.#waiting.size === 0) return;
+    this.#timer ??= this.#options.timers.set(WAIT_MS, () => {
+      this.#timer = null;
+      this.#startWaiting();
+    });
+  }
+
+  /** Each segment is scanned separately, so that frequent compaction cannot make a pass start over forever. */
+  #verifyFrom(verification: Verification, offset: number): void {
+    const { partition, runner, endOffset, isRetrying } = verification;
+    runner.run(this.#scan(verification, offset), isRetrying ? SCAN_RETRY_MS : 0, (next) => {
+      if (this.#served(partition.key) !== partition) return this.#startOver(partition.key);
+      verification.isRetrying = typeof next !== "number";
+      if (typeof next !== "number") this.#verifyFrom(verification, offset);
+      else if (next < endOffset) this.#verifyFrom(verification, next);
+      else this.#complete(verification);
+    });
+  }
+
+  /** Returns the base offset of the next segment, or null if the scan must be repeated. */
+  *#scan(verification: Verification, offset: number): Scan<number | null> {
+    const { partition, endOffset } = verification;
+    const { log } = partition.replica;
+    const from = Math.max(offset, log.logStartOffset);
+    const next = log.segments().find(({ baseOffset }) => baseOffset > from)?.baseOffset ?? endOffset;
+    const verdict = yield* this.#options.scanSegment(partition, from);
+    if (verdict === "changed" || verdict instanceof Error) return null;
+    verification.hasFoundCorruption ||= verdict !== "intact";
+    return next;
+  }
+
+  #complete(verification: Verification): void {
+    const { partition, hasFoundCorruption } = verification;
+    const { key } = partition;
+    const image = this.#awaitingImage(key);
+    if (image === undefined || hasFoundCorruption || this.#usable(key) !== partition) return this.#startOver(key);
+    const command = { kind: "completeReassignment", ...key, partitionEpoch: image.partitionEpoch } as const;
+    this.#options.metadata.propose(command, { timeoutMs: Number.POSITIVE_INFINITY }, () => {
+      // After a success, the reassignment is gone from the image.
+      if (this.#running.get(partitionId(key)) === verification) this.#startOver(key);
+    });
+  }
+
+  #startOver(key: PartitionKey): void {
+    this.#forget(partitionId(key));
+    this.#update(key);
+    this.#startWaiting();
+  }
+
+  /** Returns the partition's image if this node can complete its reassignment. */
+  #awaitingImage({ topicId, partition }: PartitionKey): PartitionImage | undefined {
+    const { self, metadata } = this.#options;
+    const image = metadata.image.topics.get(topicId)?.partitions[partition];
+    if (image === undefined || !awaitsVerification(image)) return undefined;
+    return targetReplicas(image).includes(self) && !isUnproven(image, self) ? image : undefined;
+  }
+
+  #served(key: PartitionKey): Partition | undefined {
+    const partition = this.#options.replicas.partition(key.topicId, key.partition);
+    return partition?.fault === null ? partition : undefined;
+  }
+
+  #usable(key: PartitionKey): Partition | undefined {
+    const partition = this.#served(key);
+    return partition === undefined || this.#options.awaitsRepair(partition) ? undefined : partition;
+  }
+}
