@@ -40,7 +40,7 @@ const POLL_MS_MAX = 1000;
 /** How long a node's metadata may lag before a move that it does not show counts as canceled. */
 const METADATA_LAG_MS = 3000;
 const STALL_REPORT_MS = 30_000;
-/** Limit for moves that copy nothing, which complete at once. */
+/** Limit for moves that copy nothing. Nodes limit their verifications themselves. */
 const INSTANT_MOVES_MAX = 1000;
 /** Maximum number of moves listed in a stall report. */
 const NAMED_MAX = 10;

@@ -1,4 +1,4 @@
-import { alterPartitionReassignments } from "@chronik/kafka-protocol";
+import { alterPartitionReassignments, createTopics } from "@chronik/kafka-protocol";
 import { expect, it, vi } from "vitest";
 import { corruptibleCluster, PAUSED, TOPIC, VALUES } from "./testing/corruptible-cluster.ts";
 
@@ -98,6 +98,34 @@ it("a removal continues after a crash of the replica that is being verified", ()
   cluster.machine(2).start();
   cluster.world.queue.runFor(30_000);
   expect(replicasOf(cluster)).toEqual([2]);
+});
+
+it("a verification keeps its progress while another remaining replica restarts", () => {
+  const { world, machine, scrubberOf } = slowRemoval([2, 3]);
+  const scrubLog = vi.spyOn(world.cluster.inspect(2)!.wal!, "scrubLog");
+  machine(3).kill();
+  machine(3).start();
+  world.queue.runFor(30_000);
+  expect(scrubLog.mock.calls.filter(([, { from }]) => from?.offset === 0)).toEqual([]);
+  expect([world.replica(1, TOPIC), scrubberOf(2).findings]).toEqual([undefined, []]);
+});
+
+it("logs that cannot be read do not keep others from being verified", () => {
+  const cluster = corruptibleCluster([1, 2], { minInsyncReplicas: 1, ...PAUSED });
+  const { client, world } = cluster;
+  const partitions = Array.from({ length: 9 }, (_, partitionIndex) => ({ partitionIndex, replicas: [2] }));
+  const assignments = partitions.map(({ partitionIndex }) => ({ partitionIndex, brokerIds: [1, 2] }));
+  const topics = [{ name: "many", numPartitions: -1, replicationFactor: -1, assignments }];
+  client.request(1, createTopics, { topics, timeoutMs: 5000 });
+  const { wal, metadata } = world.cluster.inspect(2)!;
+  const scrubLog = wal!.scrubLog.bind(wal);
+  vi.spyOn(wal!, "scrubLog").mockImplementation((key, options) => {
+    if (key.partition < 8) throw new Error("permission denied");
+    return scrubLog(key, options);
+  });
+  client.request(1, alterPartitionReassignments, { topics: [{ name: "many", partitions }], timeoutMs: 5000 });
+  const many = [...metadata.image.topics.values()].find(({ name }) => name === "many")!;
+  expect(many.partitions.map(({ replicas }) => replicas.length)).toEqual([...Array(8).fill(2), 1]);
 });
 
 it("canceling a removal keeps all replicas and ends the verification", () => {

@@ -8,9 +8,9 @@ import type { Partition } from "../replica/partition.ts";
 import type { ReplicaManager } from "../replica/replica-manager.ts";
 import { SCAN_RETRY_MS, ScanRunner, type ScanRunnerOptions } from "./scan-runner.ts";
 
-/** Number of logs that are verified at once. */
+/** Number of logs that are verified at once. Those that cannot be read now do not count. */
 const CONCURRENCY = 8;
-/** Interval at which a replica that is being opened or repaired is checked again. */
+/** Interval at which a replica that waits for its turn or for a repair is checked again. */
 const WAIT_MS = 250;
 
 export interface RemovalVerifierOptions extends ScanRunnerOptions {
@@ -87,8 +87,11 @@ export class RemovalVerifier {
 
   #update(key: PartitionKey): void {
     const id = partitionId(key);
-    if (this.#awaitingImage(key) === undefined) this.#forget(id);
-    else if (!this.#running.has(id)) this.#waiting.set(id, key);
+    const image = this.#candidateImage(key);
+    // A running pass continues while another remaining replica is out of sync.
+    if (image !== undefined && this.#running.has(id)) return;
+    if (image !== undefined && awaitsVerification(image)) this.#waiting.set(id, key);
+    else this.#forget(id);
   }
 
   #forget(id: string): void {
@@ -98,8 +101,9 @@ export class RemovalVerifier {
   }
 
   #startWaiting(): void {
+    let active = [...this.#running.values()].filter(({ isRetrying }) => !isRetrying).length;
     for (const [id, key] of this.#waiting) {
-      if (this.#running.size === CONCURRENCY) return;
+      if (active >= CONCURRENCY) break;
       const partition = this.#usable(key);
       if (partition === undefined) continue;
       const { log, logEndOffset: endOffset } = partition.replica;
@@ -107,6 +111,7 @@ export class RemovalVerifier {
       const verification = { partition, runner, endOffset, hasFoundCorruption: false, isRetrying: false };
       this.#waiting.delete(id);
       this.#running.set(id, verification);
+      active++;
       this.#verifyFrom(verification, log.logStartOffset);
     }
     if (this.#waiting.size === 0) return;
@@ -143,8 +148,9 @@ export class RemovalVerifier {
   #complete(verification: Verification): void {
     const { partition, hasFoundCorruption } = verification;
     const { key } = partition;
-    const image = this.#awaitingImage(key);
-    if (image === undefined || hasFoundCorruption || this.#usable(key) !== partition) return this.#startOver(key);
+    const image = this.#candidateImage(key);
+    const isIntact = !hasFoundCorruption && this.#usable(key) === partition;
+    if (image === undefined || !awaitsVerification(image) || !isIntact) return this.#startOver(key);
     const command = { kind: "completeReassignment", ...key, partitionEpoch: image.partitionEpoch } as const;
     this.#options.metadata.propose(command, { timeoutMs: Number.POSITIVE_INFINITY }, () => {
       // After a success, the reassignment is gone from the image.
@@ -158,11 +164,11 @@ export class RemovalVerifier {
     this.#startWaiting();
   }
 
-  /** Returns the partition's image if this node can complete its reassignment. */
-  #awaitingImage({ topicId, partition }: PartitionKey): PartitionImage | undefined {
+  /** Returns the partition's image if its reassignment needs a verification that this node can provide. */
+  #candidateImage({ topicId, partition }: PartitionKey): PartitionImage | undefined {
     const { self, metadata } = this.#options;
     const image = metadata.image.topics.get(topicId)?.partitions[partition];
-    if (image === undefined || !awaitsVerification(image)) return undefined;
+    if (!image?.reassignment?.needsVerification || !image.isr.includes(self)) return undefined;
     return targetReplicas(image).includes(self) && !isUnproven(image, self) ? image : undefined;
   }
 

@@ -4,7 +4,7 @@
  * that is still unverified then is no worse off than before the move.
  */
 import type { NodeId } from "@chronik/raft-core";
-import type { MetadataImage, Reassignment } from "../../../metadata/index.ts";
+import { LEVELS, type MetadataImage, type Reassignment } from "../../../metadata/index.ts";
 import { isLive, type ReassignmentServices } from "./check-deletions.ts";
 import { deletionsOf } from "./deletion-rule.ts";
 
@@ -55,12 +55,13 @@ export function verifySurvivors(
 
 function survivorsOf(image: MetadataImage, { topicId, partition, target }: Reassignment): Survivor[] {
   const before = image.topics.get(topicId)?.partitions[partition];
-  if (before?.reassignment === undefined) return [];
-  const { adding } = before.reassignment;
+  if (before === undefined) return [];
+  const adding = before.reassignment?.adding ?? [];
   return deletionsOf(before, target).flatMap(({ deleted, kept }) => {
     const live = kept.filter((node) => isLive(image, node));
-    const deletesCopy = deleted.some((node) => adding.includes(node));
-    return deletesCopy && live.length === 1 ? [{ topicId, partition, node: live[0]! }] : [];
+    // From that level on, the reassignment itself verifies the removal of original replicas.
+    const isDue = image.featureLevel < LEVELS.verifiedRemovals || deleted.some((node) => adding.includes(node));
+    return isDue && live.length === 1 ? [{ topicId, partition, node: live[0]! }] : [];
   });
 }
 
@@ -68,8 +69,5 @@ function warnOfUnverified(services: ReassignmentServices, survivors: readonly Su
   const { topics } = services.image();
   const nameOf = ({ topicId, partition }: Survivor): string => `${topics.get(topicId)?.name ?? topicId}-${partition}`;
   const fields = { count: survivors.length, partitions: survivors.slice(0, LOGGED_MAX).map(nameOf).join() };
-  services.ports.logger.warn(
-    "the only replicas that a canceled or replaced move keeps were not verified in time",
-    fields,
-  );
+  services.ports.logger.warn("the only replicas that a reassignment keeps were not verified in time", fields);
 }
