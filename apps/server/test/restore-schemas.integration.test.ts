@@ -22,9 +22,11 @@ test("the documented restore fills an empty registry, and replaces no newer vers
     (await promisify(execFile)("sh", ["-c", [prelude, ...lines].join("\n")], { cwd })).stdout;
   for (const type of ["int", "long"]) writeFileSync(join(cwd, `${type}.avsc`), `"${type}"`);
 
+  await run("chronik schemas mode PAYMENT_MODE --set READONLY");
   await run("chronik schemas mode --set READWRITE", "chronik schemas register a int.avsc", BACK_UP, DELETE, RESTORE);
   expect(await run("chronik schemas show --id 1")).toContain('"int"');
   expect(await run("chronik schemas mode")).toContain("READONLY_OVERRIDE");
+  expect(readFileSync(join(cwd, "restore.jsonl"), "utf8")).toContain("PAYMENT_MODE");
 
   await run(DELETE, "chronik schemas register a long.avsc");
   await expect(run(RESTORE)).rejects.toMatchObject({ stderr: expect.stringContaining("Nothing was restored") });

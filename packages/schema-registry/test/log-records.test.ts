@@ -314,6 +314,7 @@ test("derives Confluent's GUID from a reference with the prefix of the default c
     [3, ":.:f", prefixed],
     [4, "f", plain],
     [5, "f", prefixed],
+    [6, "f", "55d91558-0000-3000-8000-000000000000"],
   ] as const) {
     expect(await send("POST /subjects/b/versions", { ...using(subject), id, guid })).toMatchObject({ id, guid });
   }

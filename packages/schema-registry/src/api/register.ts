@@ -137,7 +137,9 @@ function importVersion(call: Call, registration: Registration, id: number): Deci
   if ((state.version(subject, version)?.id ?? id) !== id) {
     throw new RegistryError("notPermitted", `Version ${version} of subject ${subject} already has another schema`);
   }
-  return store(call, entry ?? createEntry(call, schema, id), version);
+  // Records carry the GUID, which may cover other spellings of the references.
+  const guid = schema.references.length > 0 ? requestedGuid(call) : undefined;
+  return store(call, entry ?? createEntry(call, schema, id, guid), version);
 }
 
 /**
@@ -182,9 +184,8 @@ function findReusable(state: RegistryState, schema: Schema): Entry | undefined {
 }
 
 /** Avoids the GUID of a different schema, such as one with the same text and another type. */
-function createEntry(call: Call, schema: Schema, id: number): Entry {
+function createEntry(call: Call, schema: Schema, id: number, guid: string = deriveGuid(call, schema)): Entry {
   const fingerprint = fingerprintOf(schema);
-  const guid = deriveGuid(call, schema);
   const isTaken = call.state.entriesWithGuid(guid).some((other) => other.fingerprint !== fingerprint);
   return { ...schema, id, fingerprint, guid: isTaken ? guidOf(schema, fingerprint) : guid };
 }
