@@ -3,7 +3,7 @@ import type { ViteUserConfig } from "vitest/config";
 
 /**
  * Slow tests that `npm test` skips and `npm run verify tests` runs: multi-process clusters, code generators,
- * and tests of the verification tools.
+ * tests of the verification tools, and most files that take more than a few seconds.
  */
 export const LONG = [{ name: "long" }];
 

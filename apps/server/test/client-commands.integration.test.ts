@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { execFile } from "node:child_process";
 import { EventEmitter } from "node:events";
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";

@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 /** Runs `produce` and `consume` against a node in this process. */
 import { randomBytes } from "node:crypto";
 import { EventEmitter } from "node:events";

@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { expect, it, vi } from "vitest";
 import { manualHandler, openNode, openQueue, openWorker, roundTrip, until } from "./fixture.ts";
 

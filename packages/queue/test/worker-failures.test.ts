@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 /** Tests the dead letters and the retried copies that workers write. */
 import { once } from "node:events";
 import { runInNewContext } from "node:vm";

@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { AsyncLocalStorage } from "node:async_hooks";
 /** Tests that a job or a worker does not hold up or harm the other jobs. */
 import { once } from "node:events";

@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 /** Tests what a worker writes for a failed job after a write or a lock has timed out. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { ClientError, Cluster, RecordSender } from "@chronik/client";

@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { expect, test } from "vitest";
 import { RequestBudget } from "../src/api/request-budget.ts";
 import { MemorySchemaLog, type SchemaLog, type SchemaTask, SchemaTaskRunner } from "../src/index.ts";

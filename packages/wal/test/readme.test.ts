@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { readmeExample } from "@chronik/testkit/readme-example";
 import { expect, test } from "vitest";
 

@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { once } from "node:events";
 import { get as getHttp, type IncomingMessage, type ServerResponse } from "node:http";
 import { get as getHttps } from "node:https";

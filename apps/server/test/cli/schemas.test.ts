@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { EventEmitter } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

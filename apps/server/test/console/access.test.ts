@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { pbkdf2Sync } from "node:crypto";
 import { once } from "node:events";
 import { request } from "node:http";

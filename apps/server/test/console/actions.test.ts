@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { request } from "node:http";
 import { addTopics, Cluster, resetOffsets } from "@chronik/client";
 import { expect, onTestFinished, test } from "vitest";

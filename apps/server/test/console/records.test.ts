@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Cluster, Producer } from "@chronik/client";
 import type { RecordList, RecordView } from "@chronik/console/api";

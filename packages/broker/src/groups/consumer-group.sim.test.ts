@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { describe, expect, test } from "vitest";
 import { ConsumerSimulation } from "./testing/consumer-simulation.ts";
 

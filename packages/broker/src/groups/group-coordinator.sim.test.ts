@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { expect, test } from "vitest";
 import { GroupSimulation } from "./testing/group-simulation.ts";
 

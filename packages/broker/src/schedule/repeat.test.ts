@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { expect, test, vi } from "vitest";
 import { nextOccurrence } from "./repeat.ts";
 

@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { createTopics } from "@chronik/kafka-protocol";
 import { describe, expect, it, vi } from "vitest";
 import { corruptibleCluster, PAUSED, TOPIC, VALUES } from "./testing/corruptible-cluster.ts";

@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { STANDARD_TOPIC_CONFIG } from "@chronik/broker";
 import { seeds } from "@chronik/testkit/test-size";
 import { describe, expect, it } from "vitest";

@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { errorCodes } from "@chronik/kafka-protocol";
 import { seeds } from "@chronik/testkit/test-size";
 import { describe, expect, it } from "vitest";

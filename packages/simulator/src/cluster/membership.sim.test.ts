@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import type { NodeId } from "@chronik/raft-core";
 import { seeds } from "@chronik/testkit/test-size";
 import { describe, expect, it } from "vitest";

@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { SeededRandom } from "@chronik/wal/testing";
 import { expect, it } from "vitest";
 import { storedBatches } from "../scenario/corrupt-batch.ts";

@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { errorCodes } from "@chronik/kafka-protocol";
 import { describe, expect, it } from "vitest";
 import { PAUSED, corruptibleCluster as setup, TOPIC, VALUES } from "./testing/corruptible-cluster.ts";

@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { addRaftVoter, createTopics, findCoordinator, ZERO_UUID } from "@chronik/kafka-protocol";
 import { describe, expect, it } from "vitest";
 import { TestClient } from "./testing/test-client.ts";

@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { readMetrics } from "@chronik/broker/testing";
 import { createTopics, deleteRecords, electLeaders, encodeBatch, errorCodes, produce } from "@chronik/kafka-protocol";
 import { expect, it } from "vitest";

@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { alterPartitionReassignments, createTopics } from "@chronik/kafka-protocol";
 import { expect, it, vi } from "vitest";
 import { corruptibleCluster, PAUSED, TOPIC, VALUES } from "./testing/corruptible-cluster.ts";

@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { seeds } from "@chronik/testkit/test-size";
 import { describe, expect, test } from "vitest";
 import { generate } from "./generate.ts";

@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { type Entry, type HardState, LogMirror, type LogWrite, MessageLoop } from "@chronik/raft-core";
 import { type RaftLogUnderTest, raftLogCompliance } from "@chronik/raft-core/testing";
 import { describe, expect, it } from "vitest";

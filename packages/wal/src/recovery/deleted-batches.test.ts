@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { describe, expect, test } from "vitest";
 import { segmentFile, WalFixture } from "../../test/wal-fixture.ts";
 import { SMALL } from "../../test/wal-rig.ts";

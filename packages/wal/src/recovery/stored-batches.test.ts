@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { describe, expect, test } from "vitest";
 import { findingsOf } from "../../test/inspection.ts";
 import { concatenated, emptyBatch, framing, makeBatch } from "../../test/kafka-batch.ts";

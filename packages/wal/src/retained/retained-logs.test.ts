@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { describe, expect, it } from "vitest";
 import { framing } from "../../test/kafka-batch.ts";
 import { segmentFile, TOPIC_ID, WalFixture } from "../../test/wal-fixture.ts";

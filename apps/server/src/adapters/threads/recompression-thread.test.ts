@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { Worker } from "node:worker_threads";
 import type { BatchRecompressor, CompressionTarget } from "@chronik/broker";
 import { lz4Stored, nodeDecompression } from "@chronik/common/compression";

@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { copyFileSync, readdirSync, readFileSync, rmSync, statSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { readLostMarkers } from "@chronik/broker/internal";

@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { expect, it, vi } from "vitest";
 import { EXIT_CODES } from "./exit-codes.ts";
 import { Supervisor, type SupervisorOptions } from "./supervisor.ts";

@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { startCluster, startNode } from "../start.ts";
 import type { RunningNode } from "../types.ts";

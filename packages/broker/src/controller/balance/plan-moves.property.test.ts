@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type PlanInput, type PlannedNode, type PlannedPartition, planMoves } from "./plan-moves.ts";

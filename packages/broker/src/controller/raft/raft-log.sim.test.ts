@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 /*
  * Random writes go to a log on a simulated disk, which is crashed at every boundary; see `RaftLogWorld` and
  * `CrashExplorer`. `npm run verify wal:crash` does more of it.

@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { runs } from "@chronik/testkit/test-size";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";

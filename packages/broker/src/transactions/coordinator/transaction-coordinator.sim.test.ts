@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { seeds } from "@chronik/testkit/test-size";
 import { expect, test } from "vitest";
 import { TransactionSimulation } from "./testing/transaction-simulation.ts";

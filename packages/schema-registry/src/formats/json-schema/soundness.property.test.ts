@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 /** Checks validation and compatibility against a whole-schema run of the library, on small schemas and values. */
 import { Validator } from "@cfworker/json-schema";
 import { runs } from "@chronik/testkit/test-size";
