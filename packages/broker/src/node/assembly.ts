@@ -273,6 +273,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
     const delta = imageDelta(before, after);
     replicas.imageChanged(after, delta);
     scrubber.removals.imageChanged(delta);
+    shareGroups.delivery.imageChanged(delta);
     health.imageChanged(delta);
     if (delta.nodeConfigsChanged.includes(options.nodeId)) {
       ports.listenerSettings?.use(listenerSettings(config.dynamic.node));

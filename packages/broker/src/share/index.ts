@@ -8,7 +8,12 @@ export { addShareHandlers } from "./handlers/add-handlers.ts";
 export { shareLag, withoutLostRecords } from "./lag.ts";
 export type { SharePartitionKey, ShareStateStore, ShareStateSummary } from "./ports.ts";
 export { StallWatch } from "./stall-watch.ts";
-export { coordinatorKey, parseCoordinatorKey } from "./state/coordinator-key.ts";
+export {
+  coordinatorKey,
+  parseCoordinatorKey,
+  SHARE_GROUP_ID_LENGTH_MAX,
+  SHARE_GROUP_ID_TOO_LONG,
+} from "./state/coordinator-key.ts";
 export { PeerStateHandler } from "./state/peer-state-requests.ts";
 export { RoutedStateStore } from "./state/routed-state-store.ts";
 export { ShareCoordinator } from "./state/share-coordinator.ts";

@@ -2,8 +2,11 @@ import {
   acknowledgeTypes,
   alterPartitionReassignments,
   alterShareGroupOffsets,
+  describeShareGroupOffsets,
+  electLeaders,
   errorCodes,
   findCoordinator,
+  incrementalAlterConfigs,
   shareAcknowledge,
   shareAcquireModes,
   shareFetch,
@@ -107,4 +110,46 @@ it("a deposed leader does not deliver a record whose acknowledgement its success
   world.network.heal();
   expect(fetch(old, "a", 2, 2)).toMatchObject({ errorCode: errorCodes.NOT_LEADER_OR_FOLLOWER, acquiredRecords: [] });
   expect(world.fatal).toEqual([]);
+});
+
+it("a leader stores its state again after the state topic has lost it", () => {
+  const { world, client, groupId, topicId, fetch } = setUp();
+  const leader = client.leader("jobs", 0)!;
+  const [current = 0, stale = 0] = world.cluster.ids.filter((id) => id !== leader);
+  const name = "__share_group_state";
+  const state = () => [...world.cluster.inspect(leader)!.metadata.image.topics.values()].find((t) => t.name === name)!;
+  const numbers = state().partitions.map(({ partition }) => partition);
+  const configs = [{ name: "min.insync.replicas", configOperation: 0, value: "1" }];
+  client.request(leader, incrementalAlterConfigs, {
+    resources: [{ resourceType: 2, resourceName: name, configs }],
+    validateOnly: false,
+  });
+  const partitions = numbers.map((partitionIndex) => ({ partitionIndex, replicas: [current, stale] }));
+  client.request(leader, alterPartitionReassignments, { timeoutMs: 5000, topics: [{ name, partitions }] });
+  world.cluster.machine(stale).kill();
+  world.queue.runFor(10_000);
+  fetch(leader, "a", 0, 2);
+  const acknowledgementBatches = [{ firstOffset: 1, lastOffset: 1, acknowledgeTypes: [acknowledgeTypes.accept] }];
+  const topics = [{ topicId, partitions: [{ partitionIndex: 0, acknowledgementBatches }] }];
+  client.request(leader, shareAcknowledge, { groupId, memberId: "a", shareSessionEpoch: 1, topics });
+
+  world.cluster.machine(current).kill();
+  world.cluster.machine(stale).start();
+  world.queue.runFor(10_000);
+  const topicPartitions = [{ topic: name, partitions: numbers }];
+  client.request(leader, electLeaders, { electionType: 1, topicPartitions, timeoutMs: 5000 });
+  world.queue.runFor(3000);
+  expect(state().partitions.every(({ losses }) => losses?.length === 1)).toBe(true);
+  const { nodeId } = client.request(leader, findCoordinator, { coordinatorKeys: [groupId] })!.coordinators[0]!;
+  const { groups } = client.request(nodeId, describeShareGroupOffsets, { groups: [{ groupId, topics: null }] })!;
+  expect(groups[0]!.topics[0]!.partitions).toMatchObject([{ startOffset: 0, lag: 1 }]);
+});
+
+it("rejects a share group id that would make its keys expensive", () => {
+  const { client } = setUp();
+  const groupId = "g".repeat(4097);
+  const altered = client.request(1, alterShareGroupOffsets, { groupId, topics: [] })!;
+  const groups = [{ groupId, topics: [{ topicName: "jobs", partitions: [0] }] }];
+  const described = client.request(1, describeShareGroupOffsets, { groups })!.groups[0]!;
+  expect([altered.errorCode, described.errorCode]).toEqual(Array(2).fill(errorCodes.INVALID_GROUP_ID));
 });

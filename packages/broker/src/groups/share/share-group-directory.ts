@@ -1,4 +1,5 @@
 import { errorCodes } from "@chronik/kafka-protocol";
+import { SHARE_GROUP_ID_LENGTH_MAX, SHARE_GROUP_ID_TOO_LONG } from "../../share/index.ts";
 import type { HostedShareGroups } from "./hosted-share-groups.ts";
 import type { ShareGroup } from "./share-group.ts";
 import { GroupFailure, type ShareGroupSummary } from "./share-messages.ts";
@@ -24,6 +25,9 @@ export class ShareGroupDirectory {
 
   /** Returns the group, which is valid only in this event loop turn, or the error for the client. */
   find(groupId: string, options: { readonly create: boolean } = { create: false }): ShareGroup | GroupFailure {
+    if (groupId.length > SHARE_GROUP_ID_LENGTH_MAX) {
+      return new GroupFailure(errorCodes.INVALID_GROUP_ID, SHARE_GROUP_ID_TOO_LONG);
+    }
     const shard = groupId === "" ? errorCodes.INVALID_GROUP_ID : this.#shards.shardOf(groupId);
     return typeof shard === "number" ? new GroupFailure(shard) : shard.shareGroups.find(groupId, options);
   }

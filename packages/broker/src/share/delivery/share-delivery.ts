@@ -1,5 +1,6 @@
 import { errorCodes, shareSessionEpochs } from "@chronik/kafka-protocol";
 import type { ShareGroupSettings } from "../../config/index.ts";
+import { type ImageDelta, lastLossEpoch, SHARE_STATE_TOPIC } from "../../metadata/index.ts";
 import type { ConnectionLifetime } from "../../ports.ts";
 import type { SharePartitionKey } from "../ports.ts";
 import type { DeliveryPorts } from "./context.ts";
@@ -38,6 +39,15 @@ export class ShareDelivery implements ShareDeliveryView {
 
   partitions(): Iterable<SharePartitionView> {
     return this.#partitions.views();
+  }
+
+  /** Stores the state in memory again if `__share_group_state` has lost records, because writes hold only changes. */
+  imageChanged({ partitionsChanged }: ImageDelta): void {
+    const hasLostState = partitionsChanged.some(
+      ({ topic, before, after }) =>
+        topic.name === SHARE_STATE_TOPIC && before !== null && lastLossEpoch(after) !== lastLossEpoch(before),
+    );
+    if (hasLostState) for (const partition of this.#partitions.all()) partition.storeAgain();
   }
 
   findPartition(key: SharePartitionKey): SharePartition | undefined {

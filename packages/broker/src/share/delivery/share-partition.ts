@@ -206,6 +206,11 @@ export class SharePartition implements PartitionContext, SharePartitionView {
     this.changed();
   }
 
+  storeAgain(): void {
+    this.#loaded?.writer.invalidate();
+    this.changed();
+  }
+
   changed(): void {
     if (this.#isScheduled || this.isClosed) return;
     this.#isScheduled = true;

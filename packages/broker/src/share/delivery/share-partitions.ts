@@ -52,8 +52,12 @@ export class SharePartitions {
     return this.#groups.get(groupId)?.values() ?? [];
   }
 
+  *all(): Iterable<SharePartition> {
+    for (const group of this.#groups.values()) yield* group.values();
+  }
+
   *views(): Iterable<SharePartitionView> {
-    for (const group of this.#groups.values()) for (const open of group.values()) if (open.isLoaded) yield open;
+    for (const open of this.all()) if (open.isLoaded) yield open;
     for (const [id, retired] of this.#retired) {
       if (retired.isCurrent()) yield retired;
       else this.#retired.delete(id);

@@ -52,6 +52,15 @@ export class StateWriter {
     ports.store.write(key, this.#takeChanges(), (error) => this.#onWritten(error));
   }
 
+  /** Makes the next write contain the whole state. */
+  invalidate(): void {
+    this.#records.isDirty = true;
+    this.#records.ranges.updateAll((range) => {
+      const { deliveryState, deliveryCount } = storedForm(range);
+      if (deliveryState !== DELIVERY_STATES.available || deliveryCount > 0) range.storage = "dirty";
+    });
+  }
+
   /** Fails the waiters whose changes will not be written. A write in flight still reports its own result. */
   abandon(error: number): void {
     for (const done of this.#waiting.splice(0)) done(error);

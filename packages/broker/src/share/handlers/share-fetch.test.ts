@@ -252,6 +252,7 @@ describe("share sessions", { tags: "long" }, () => {
     const unknown = Array.from({ length: 1001 }, (_, partitionIndex) => ({ partitionIndex }));
     for (const fields of [
       { groupId: null },
+      { groupId: "g".repeat(4097) },
       { memberId: null },
       { memberId: "m".repeat(37) },
       { isRenewAck: true },

@@ -11,6 +11,7 @@ import type { ShareDelivery, ShareMember } from "../delivery/share-delivery.ts";
 import { partitionId } from "../delivery/share-partitions.ts";
 import type { ShareSession } from "../delivery/share-session.ts";
 import type { SharePartitionKey } from "../ports.ts";
+import { SHARE_GROUP_ID_LENGTH_MAX, SHARE_GROUP_ID_TOO_LONG } from "../state/coordinator-key.ts";
 
 /** Kafka's limit, which is the length of a UUID. */
 const MEMBER_ID_LENGTH_MAX = 36;
@@ -46,6 +47,7 @@ export function memberOf(
   }
   const { groupId, memberId } = request;
   if (!groupId) return invalidRequest("The group id is missing.");
+  if (groupId.length > SHARE_GROUP_ID_LENGTH_MAX) return invalidRequest(SHARE_GROUP_ID_TOO_LONG);
   if (!memberId || memberId.length > MEMBER_ID_LENGTH_MAX) {
     return invalidRequest(`The member id must have 1 to ${MEMBER_ID_LENGTH_MAX} characters.`);
   }
