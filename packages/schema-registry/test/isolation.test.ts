@@ -115,3 +115,13 @@ test("a full registry adds nothing until something is deleted", async () => {
   ]).toEqual([1, 1]);
   expect(await register(3)).toMatchObject({ id: 3 });
 });
+
+test("metadata is limited in a request, and after it is merged", async () => {
+  const send = await serve();
+  const sized = (name: string, kibibytes: number) => ({ properties: { [name]: "x".repeat(kibibytes * 1024) } });
+  expect(await send("POST /subjects/a", { ...fixed(1), metadata: sized("a", 256) })).toBe(413);
+  expect(await send("PUT /config", { defaultMetadata: sized("a", 256) })).toBe(413);
+  await send("PUT /config", { defaultMetadata: sized("a", 200) });
+  expect(await send("POST /subjects/a/versions", { ...fixed(1), metadata: sized("b", 56) })).toBe(413);
+  expect(await send("POST /subjects/a/versions", { ...fixed(1), metadata: sized("b", 55) })).toMatchObject({ id: 1 });
+});

@@ -4,8 +4,17 @@ import { RegistryError } from "../errors.ts";
 import { LIMITS } from "../formats/limits.ts";
 
 import { type Fields, isFields } from "../state/fields.ts";
+import { requireSmallMetadata } from "./large-turns.ts";
 import type { Lease } from "./request-budget.ts";
 
+const METADATA_MEMBERS = [
+  "metadata",
+  "ruleSet",
+  "defaultMetadata",
+  "overrideMetadata",
+  "defaultRuleSet",
+  "overrideRuleSet",
+];
 const CONTENT_TYPE = "application/vnd.schemaregistry.v1+json";
 /** In the order of the registry's preference. */
 const RESPONSE_TYPES = [CONTENT_TYPE, "application/vnd.schemaregistry+json", "application/json"];
@@ -63,7 +72,10 @@ export function parseBody(bytes: Buffer, lease: Lease): Fields {
   } catch {
     throw new RegistryError("badRequest", "The request body is not valid JSON");
   }
-  if (isFields(body)) return body;
+  if (isFields(body)) {
+    requireSmallMetadata(METADATA_MEMBERS.map((name) => body[name]));
+    return body;
+  }
   throw new RegistryError(body === null ? "invalidBody" : "badRequest", "The request body must be a JSON object");
 }
 

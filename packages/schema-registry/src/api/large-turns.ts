@@ -2,6 +2,7 @@ import { RegistryError } from "../errors.ts";
 import { isFields } from "../state/fields.ts";
 import { overloaded } from "./request-budget.ts";
 
+const METADATA_BYTES_MAX = 256 * 1024;
 /** A body or response of this size can take milliseconds on the registry's thread. */
 export const LARGE_BYTES: number = 64 * 1024;
 /** Pause after a slow step. It spans many event loop iterations, because each accepts only one new connection. */
@@ -33,14 +34,27 @@ async function pauseAfterStep(): Promise<void> {
   if (performance.now() - startMs > PAUSE_MS) await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
 }
 
-/** Estimates whether the JSON of a value exceeds {@link LARGE_BYTES}. */
-export function isLarge(root: unknown): boolean {
+export function isLarge(value: unknown): boolean {
+  return exceedsSize(value, LARGE_BYTES);
+}
+
+/** Unlike a schema, metadata and rules are processed on the registry's thread, also by requests that inherit them. */
+export function requireSmallMetadata(members: readonly unknown[]): void {
+  if (!exceedsSize(members, METADATA_BYTES_MAX)) return;
+  const limit = `Metadata and rules, including inherited ones, are limited to ${METADATA_BYTES_MAX / 1024} KiB`;
+  throw new RegistryError("bodyTooLarge", `${limit}; send smaller ones`);
+}
+
+/** Estimates the size of the JSON. */
+function exceedsSize(root: unknown, bytesMax: number): boolean {
   let bytes = 0;
-  const exceeds = (value: unknown): boolean => {
+  // A request can be nested too deeply for recursion.
+  const pending = [root];
+  for (const value of pending) {
     bytes += typeof value === "string" ? value.length + 8 : 8;
-    if (bytes > LARGE_BYTES) return true;
-    if (Array.isArray(value)) return value.some(exceeds);
-    return isFields(value) && Object.keys(value).some((name) => exceeds(name) || exceeds(value[name]));
-  };
-  return exceeds(root);
+    if (bytes > bytesMax) return true;
+    if (Array.isArray(value)) for (const element of value.slice(0, bytesMax / 8)) pending.push(element);
+    else if (isFields(value)) for (const name of Object.keys(value)) pending.push(name, value[name]);
+  }
+  return false;
 }

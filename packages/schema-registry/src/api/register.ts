@@ -11,6 +11,7 @@ import type { Decision } from "../state/store.ts";
 import { type Call, requireValidSubject } from "./call.ts";
 import { inherit, isEmpty, isNormalized, parseCandidate, readSubmission, requireText } from "./candidate.ts";
 import { findIncompatibilities } from "./compatibility.ts";
+import { requireSmallMetadata } from "./large-turns.ts";
 import { findEqual, findEquivalent, findLegacy, findMatch, type Match, shiftsIndexes } from "./matching.ts";
 import { requireWritable } from "./settings.ts";
 import { describeVersion, LATEST, unlessInvalid } from "./versions.ts";
@@ -185,6 +186,7 @@ function findReusable(state: RegistryState, schema: Schema): Entry | undefined {
 
 /** Avoids the GUID of a different schema, such as one with the same text and another type. */
 function createEntry(call: Call, schema: Schema, id: number, guid: string = deriveGuid(call, schema)): Entry {
+  requireSmallMetadata([schema.metadata, schema.ruleSet]);
   const fingerprint = fingerprintOf(schema);
   const isTaken = call.state.entriesWithGuid(guid).some((other) => other.fingerprint !== fingerprint);
   return { ...schema, id, fingerprint, guid: isTaken ? guidOf(schema, fingerprint) : guid };
