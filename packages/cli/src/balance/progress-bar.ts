@@ -35,7 +35,8 @@ export class ProgressBar {
 
   show(progress: Progress): void {
     const { moves, completedMoves, bytes, copiedBytes } = progress;
-    const text = `${completedMoves} of ${moves} moves, ${formatBytes(copiedBytes)} of ${formatBytes(bytes)}`;
+    const copied = bytes > 0 ? `${formatBytes(copiedBytes)} of ${formatBytes(bytes)}` : "nothing to copy";
+    const text = `${completedMoves} of ${moves} moves, ${copied}`;
     if (this.#terminal !== null) {
       const share = bytes > 0 ? copiedBytes / bytes : completedMoves / moves;
       const bar = "#".repeat(Math.floor(share * BAR_WIDTH)).padEnd(BAR_WIDTH, "-");
