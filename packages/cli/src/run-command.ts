@@ -46,6 +46,7 @@ export function withUsageExit(command: Command): Command {
 
 export function parseNumber(text: string): number {
   const number = Number(text);
-  if (/^\d+$/.test(text) && Number.isSafeInteger(number)) return number;
-  throw new InvalidArgumentError("It must be a non-negative integer.");
+  if (!/^\d+$/.test(text)) throw new InvalidArgumentError("It must be a non-negative integer.");
+  if (!Number.isSafeInteger(number)) throw new InvalidArgumentError(`It must be at most ${Number.MAX_SAFE_INTEGER}.`);
+  return number;
 }

@@ -246,6 +246,8 @@ export interface Offline {
 export interface RecordView {
   readonly partition: number;
   readonly offset: string;
+  /** The leader epoch of the record's batch, if it has one. A record that reuses a lost offset has another epoch. */
+  readonly leaderEpoch?: number;
   readonly timestampMs: number | null;
   readonly key: Content | null;
   readonly value: Content | null;
@@ -266,7 +268,8 @@ export type TransactionMark = "open" | "blocked" | "aborted" | "unknown";
 
 /**
  * `GET /api/topics/<name>/records/<partition>/<offset>/value` (or `/key`) downloads all bytes. An aborted record
- * requires `aborted=true`. The file name ends with the record's {@link TransactionMark}, if it has one.
+ * requires `aborted=true`. The file name ends with the record's {@link TransactionMark}, if it has one. With the
+ * `leaderEpoch` of a {@link RecordView}, the status is 410 if another record now has the offset.
  */
 export interface Content {
   /** The full size in bytes. `text` may be only a prefix. */

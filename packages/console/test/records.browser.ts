@@ -73,6 +73,21 @@ test("marks the records of transactions, and updates a mark when its transaction
   expect(await link.getAttribute("download")).toBe("ledger-0-1-aborted.txt");
 });
 
+test("does not replace a listed record with another that has its offset", async () => {
+  const { page, mock } = await visit("#/topics/ledger?live=1");
+  await page.getByText("Following new records.").waitFor();
+  const lost = recordAt(TOPICS.find(({ name }) => name === "ledger")!, 0, 1);
+  mock.emit("message", { ...lost, leaderEpoch: 7, transaction: "open" });
+  await page.getByRole("link", { name: "0:1" }).click();
+  // The second refresh of the marks starts after the first has been applied.
+  for (let round = 0; round < 2; round++) await page.waitForResponse(/offset=1&/);
+  const link = record(page, "0:1").getByRole("link", { name: "Download" });
+  expect(await link.getAttribute("href")).toContain("leaderEpoch=7");
+
+  await page.goto(page.url().replace(/#.*/, "#/topics/ledger?search=nothing&record=0:1"));
+  await page.getByText("Record lost").waitFor();
+});
+
 test("opens a record by click, by keyboard and by address", async () => {
   const { page } = await visit("#/topics/orders");
   await page.getByRole("link", { name: "5:399" }).click();

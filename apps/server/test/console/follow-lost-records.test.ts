@@ -47,6 +47,13 @@ test("following and paging end when an unclean election loses records that were 
   const lost = { status: 410, body: { error: expect.stringContaining("has lost records that were shown") } };
   expect([await page(`cursor=${newest.older}`), await page(`cursor=${newest.newer}`)]).toMatchObject([lost, lost]);
   expect(await page(`cursor=${oldest.newer}`)).toMatchObject({ status: 200, body: { records: [{ offset: "1" }] } });
+  const download = (path: string) => browser.get(`/api/topics/t/records/0/${path}`);
+  const { offset, leaderEpoch } = newest.records[0];
+  for (const part of ["key", "value", "value/decoded"]) {
+    expect((await download(`${offset}/${part}?leaderEpoch=${leaderEpoch}`)).status, part).toBe(410);
+  }
+  expect((await download(`${offset}/value`)).status).toBe(200);
+  expect((await download(`0/value?leaderEpoch=${oldest.records[0].leaderEpoch}`)).status).toBe(200);
   const resumed = await browser.fetch(`/api/topics/t/follow?cursor=${newest.newer}`);
   expect(await resumed.text()).toContain("has lost records that were shown");
 });

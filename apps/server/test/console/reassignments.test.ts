@@ -1,5 +1,5 @@
 import { cancelMoves, drainMembers } from "@chronik/cli/client-commands";
-import { Cluster, MoveThrottle, readReplicaSizes, startReassignments } from "@chronik/client";
+import { addAcls, Cluster, MoveThrottle, readReplicaSizes, startReassignments } from "@chronik/client";
 import { createAcls, createTopics, deleteTopics } from "@chronik/kafka-protocol";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { startCluster } from "../../src/embedded/start.ts";
@@ -93,7 +93,9 @@ test.each([
   ["unreadable", expect.stringMatching(/^cannot check whether a throttle is set: .*may not describe the config/)],
   ["unalterable", expect.stringContaining("may not alter the configurations")],
 ])("a cancellation reports whether the throttle of topic %s may remain", async (topic, throttleProblem) => {
-  const { body } = await browser.send("DELETE", "/api/reassignments", { partitions: [{ topic, partition: 0 }] });
+  // Neither a repeated partition nor one that is not moving counts.
+  const partitions = [0, 0, 1].map((partition) => ({ topic, partition }));
+  const { body } = await browser.send("DELETE", "/api/reassignments", { partitions });
   expect(body).toEqual({ canceled: 1, throttleProblem });
 });
 
@@ -134,4 +136,18 @@ test("a cancellation that fails in part reports both parts", async () => {
     status: 409,
     body: { error: expect.stringMatching(/^Canceled 1 of 2 reassignments\. Still moving: hidden-0\. .*is offline/) },
   });
+});
+
+test("a cancellation without Alter is denied even if a partition is not moving", async () => {
+  await startReassignments(client, [moveOf("open")]);
+  const resource = { resourceType: "CLUSTER", resourceName: "kafka-cluster", patternType: "LITERAL" } as const;
+  const acl = { ...resource, principal: "User:ANONYMOUS", host: "*" };
+  await addAcls(client, [
+    { ...acl, permission: "ALLOW", operation: "ALL" },
+    { ...acl, permission: "DENY", operation: "ALTER" },
+  ]);
+  const partitions = ["open", "hidden", "missing"].map((topic) => ({ topic, partition: 0 }));
+  await expect
+    .poll(() => browser.send("DELETE", "/api/reassignments", { partitions }))
+    .toMatchObject({ status: 403, body: { error: expect.stringContaining("Alter on the cluster") } });
 });

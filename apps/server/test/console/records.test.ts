@@ -352,3 +352,13 @@ test("rejects a record with a lone surrogate", async () => {
   }
   expect(await statusOf({})).toBeLessThan(300);
 });
+
+test("names the limit if an offset is too large", async () => {
+  await createTopic("bounded");
+  for (const path of ["?offset=9223372036854775807", "/0/9223372036854775807/value", "/0/9007199254740992/value"]) {
+    expect(await browser.get(`/api/topics/bounded/records${path}`)).toMatchObject({
+      status: 400,
+      body: { error: expect.stringContaining("offset must be at most 9007199254740991") },
+    });
+  }
+});

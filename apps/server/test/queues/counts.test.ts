@@ -8,7 +8,13 @@ import {
   queueCounts,
   RecordSender,
 } from "@chronik/client";
-import { errorCodes, fetch, listOffsets } from "@chronik/kafka-protocol";
+import {
+  alterShareGroupOffsets,
+  deleteShareGroupOffsets,
+  errorCodes,
+  fetch,
+  listOffsets,
+} from "@chronik/kafka-protocol";
 import { expect, test, vi } from "vitest";
 import { ShareMember } from "../share-member.ts";
 import { addLetters, openQueueNode, recordOf } from "./queue-node.ts";
@@ -89,4 +95,23 @@ test("hides what the client may not describe or read", async () => {
   const body = { replicaId: -1, topics, queueQuery: { shareGroupId: "audit" } };
   const response = await client.request("any", listOffsets, body);
   expect(response.topics[0]!.partitions[0]!.queueState).toEqual({ acquiredRecords: -1, scheduler: null });
+});
+
+test("does not count the jobs that an existing group skips by default", async () => {
+  const { client } = await openQueueNode();
+  await new RecordSender(client, "jobs", "none").send(recordOf({ value: "a" }));
+  const groupId = "plain";
+  const waiting = async () => (await queueCounts(client, "jobs", groupId)).waiting;
+  await ShareMember.join(client, "audit", "jobs");
+  expect(await waiting()).toBe(1);
+  for (const [startOffset, count] of [
+    [-1, 0],
+    [0, 1],
+  ] as const) {
+    const topics = [{ topicName: "jobs", partitions: [{ partitionIndex: 0, startOffset }] }];
+    await client.request("any", alterShareGroupOffsets, { groupId, topics });
+    expect(await waiting()).toBe(count);
+  }
+  await client.request("any", deleteShareGroupOffsets, { groupId, topics: [{ topicName: "jobs" }] });
+  expect(await waiting()).toBe(0);
 });

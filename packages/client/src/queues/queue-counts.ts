@@ -1,3 +1,4 @@
+import { errorCodes, shareGroupDescribe } from "@chronik/kafka-protocol";
 import { ClientError } from "../client-error.ts";
 import type { Cluster } from "../cluster.ts";
 import { type Config, readConfigs } from "../configs/configs.ts";
@@ -108,8 +109,7 @@ async function countUnfinished(cluster: Cluster, queue: QueueName): Promise<Unfi
   ]);
   const isStarted = (partition: LedPartition) => offsets.has(keyOf(partition));
   const configs = led.every(isStarted) ? null : await readOwnConfigs(cluster, group);
-  // Kafka's default is `latest` too, but a queue's worker replaces it unless it is the group's own choice.
-  const skipsExisting = configs?.some(({ name, value }) => name === OFFSET_RESET && value === "latest");
+  const skipsExisting = configs !== null && (await startsAtEnd(cluster, group, configs));
   let [unfinished, acquired] = [0, 0];
   for (const partition of led) {
     const end = ends.get(keyOf(partition))!;
@@ -122,6 +122,28 @@ async function countUnfinished(cluster: Cluster, queue: QueueName): Promise<Unfi
   const active = reportsState && led.every(({ state }) => state!.acquiredRecords >= 0) ? acquired : null;
   const warning = offsets.size > 0 ? null : unstartedWarning(queue, configs);
   return { waiting: Math.max(0, unfinished - (active ?? 0)), active, reportsState, warning };
+}
+
+/**
+ * Returns whether the group skips the records of a partition without a start offset. That is the default, but a queue's
+ * worker sets `earliest` before it creates a group, so the default is assumed only for a group that exists.
+ */
+async function startsAtEnd(cluster: Cluster, group: string, ownConfigs: readonly Config[]): Promise<boolean> {
+  const own = ownConfigs.find(({ name }) => name === OFFSET_RESET);
+  if (own !== undefined) return own.value === "latest";
+  return readSoon(`group ${group}`, async () => {
+    if (await hasNoOffsetsTopic(cluster)) return false;
+    const { groups } = await cluster.request(await cluster.coordinatorOf(group), shareGroupDescribe, {
+      groupIds: [group],
+      includeAuthorizedOperations: false,
+    });
+    const found = groups[0]!;
+    if (found.errorCode === errorCodes.GROUP_ID_NOT_FOUND) return false;
+    // A group that also reads a topic that the client may not describe still exists.
+    if (found.errorCode !== errorCodes.TOPIC_AUTHORIZATION_FAILED)
+      cluster.checkResponse(shareGroupDescribe, `group ${group}`, found);
+    return true;
+  });
 }
 
 /** A group that is named after its topic and has been set up only lacks a worker. */

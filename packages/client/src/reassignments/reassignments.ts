@@ -1,5 +1,5 @@
 import { alterPartitionReassignments, errorCodes } from "@chronik/kafka-protocol";
-import type { ClientError } from "../client-error.ts";
+import { ClientError } from "../client-error.ts";
 import { type Cluster, RETRY_TIMEOUT_MS, withRetries } from "../cluster.ts";
 import { keyOf, type TopicPartition } from "../topics/partitions.ts";
 import { partitionErrors, requestTopics, type TargetOf } from "./alter-request.ts";
@@ -21,10 +21,13 @@ export function startReassignments(cluster: Cluster, moves: readonly Reassignmen
  * Cancels the reassignments of these partitions (default: all), and removes the throttles that were set for them.
  * Omits partitions that are not being reassigned. A cancellation fails if a new replica may have the only intact copy
  * of a batch.
+ *
+ * @param onThrottleError Receives a failure to remove the throttles, which is otherwise thrown.
  */
 export async function cancelReassignments(
   cluster: Cluster,
   partitions?: readonly TopicPartition[],
+  onThrottleError?: (error: ClientError) => void,
 ): Promise<ReassignmentOutcome[]> {
   const keys = partitions && new Set(partitions.map(keyOf));
   const moves = (await listReassignments(cluster)).filter((move) => keys?.has(keyOf(move)) ?? true);
@@ -35,7 +38,12 @@ export async function cancelReassignments(
   const results = moves.length === 0 ? [] : await alter(cluster, allowed, () => null);
   const altered = new Map(results.map((outcome) => [keyOf(outcome), outcome]));
   const outcomes = moves.map((move) => altered.get(keyOf(move)) ?? { ...move, error: unsafe.get(keyOf(move))! });
-  await new MoveThrottle(cluster).release();
+  try {
+    await new MoveThrottle(cluster).release();
+  } catch (error) {
+    if (onThrottleError === undefined || !(error instanceof ClientError)) throw error;
+    onThrottleError(error);
+  }
   return outcomes.filter(({ error }) => error?.kafkaCode !== errorCodes.NO_REASSIGNMENT_IN_PROGRESS);
 }
 

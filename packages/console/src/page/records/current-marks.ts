@@ -41,7 +41,11 @@ export function useCurrentMarks(
             signal,
           });
           const byId = new Map(records.map((record) => [idOf(record), record]));
-          for (const record of own) updates.set(record, byId.get(idOf(record)) ?? current(record));
+          for (const record of own) {
+            const found = byId.get(idOf(record));
+            // After an unclean election, another record can have the offset.
+            if (found !== undefined && found.leaderEpoch === record.leaderEpoch) updates.set(record, found);
+          }
           setVersion((before) => before + 1);
         } catch (error) {
           // The marks stay as they are until the next round.

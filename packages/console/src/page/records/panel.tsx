@@ -1,4 +1,4 @@
-import { useEffect } from "preact/hooks";
+import { useEffect, useRef } from "preact/hooks";
 import type { Content, RecordList, RecordView } from "../../api.ts";
 import { queryText } from "../address.ts";
 import { time } from "../format.ts";
@@ -31,6 +31,8 @@ interface Props {
 }
 
 export function RecordPanel({ topic, topicId, id, known, close }: Props) {
+  const shownEpoch = useRef<number | undefined>(undefined);
+  if (known !== undefined) shownEpoch.current = known.leaderEpoch;
   useEffect(() => {
     const listen = (event: KeyboardEvent) => {
       if (event.key === "Escape" && document.querySelector("dialog[open]") === null) close();
@@ -49,7 +51,7 @@ export function RecordPanel({ topic, topicId, id, known, close }: Props) {
         </button>
       </header>
       {known === undefined ? (
-        <Fetched topic={topic} topicId={topicId} id={id} />
+        <Fetched topic={topic} topicId={topicId} id={id} shownEpoch={shownEpoch.current} />
       ) : (
         <Details topic={topic} topicId={topicId} record={known} />
       )}
@@ -57,8 +59,13 @@ export function RecordPanel({ topic, topicId, id, known, close }: Props) {
   );
 }
 
+interface FetchedProps extends Pick<Props, "topic" | "topicId" | "id"> {
+  /** The leader epoch of the record, if it left the list while the panel was open. */
+  readonly shownEpoch: number | undefined;
+}
+
 /** Loads a linked record that is not in the list. */
-function Fetched({ topic, topicId, id }: Pick<Props, "topic" | "topicId" | "id">) {
+function Fetched({ topic, topicId, id, shownEpoch }: FetchedProps) {
   const query = queryText({
     partition: id.partition,
     offset: id.offset,
@@ -72,8 +79,11 @@ function Fetched({ topic, topicId, id }: Pick<Props, "topic" | "topicId" | "id">
     <Loaded of={result}>
       {({ records, topicId: loadedId }) => {
         const record = records.find((one) => one.offset === id.offset && String(one.partition) === id.partition);
-        if (record !== undefined) return <Details topic={topic} topicId={loadedId} record={record} />;
-        return <Empty title="Record not found">It may have expired or been compacted away.</Empty>;
+        if (record === undefined)
+          return <Empty title="Record not found">It may have expired or been compacted away.</Empty>;
+        if (shownEpoch !== undefined && shownEpoch !== record.leaderEpoch)
+          return <Empty title="Record lost">Another record now has its offset. Reload the page to see it.</Empty>;
+        return <Details topic={topic} topicId={loadedId} record={record} />;
       }}
     </Loaded>
   );
@@ -85,10 +95,10 @@ function isShort({ encoding, sizeBytes }: Content): boolean {
 }
 
 function Details({ topic, topicId, record }: Pick<Props, "topic" | "topicId"> & { record: RecordView }) {
-  const { partition, offset, timestampMs, key, value, headers, transaction } = record;
+  const { partition, offset, leaderEpoch, timestampMs, key, value, headers, transaction } = record;
   const path = `topics/${encodeURIComponent(topic)}/records/${partition}/${offset}`;
   // A pending record may be aborted by the time of the download.
-  const query = queryText({ aborted: transaction === undefined ? undefined : "true", topicId });
+  const query = queryText({ aborted: transaction === undefined ? undefined : "true", topicId, leaderEpoch });
   const fileName = `${topic}-${partition}-${offset}${transaction === undefined ? "" : `-${transaction}`}`;
   return (
     <>

@@ -55,8 +55,6 @@ export class RequestError extends Error {
   }
 }
 
-const DIGITS = /^\d{1,16}$/;
-
 /**
  * Parses a non-negative integer parameter.
  *
@@ -64,10 +62,15 @@ const DIGITS = /^\d{1,16}$/;
  */
 export function numberIn(query: URLSearchParams, name: string): number | null {
   const text = query.get(name);
-  if (text === null || text === "") return null;
-  const number = Number(text);
-  if (DIGITS.test(text) && Number.isSafeInteger(number)) return number;
-  throw new RequestError(400, `${name} must be a non-negative integer, not "${text.slice(0, 40)}"`);
+  return text === null || text === "" ? null : parseNumber(name, text);
+}
+
+/** @throws RequestError if the text is not a non-negative safe integer. */
+export function parseNumber(name: string, text: string): number {
+  const isInteger = /^\d+$/.test(text);
+  if (isInteger && Number.isSafeInteger(Number(text))) return Number(text);
+  const expected = isInteger ? `at most ${Number.MAX_SAFE_INTEGER}` : "a non-negative integer";
+  throw new RequestError(400, `${name} must be ${expected}, not "${text.slice(0, 40)}"`);
 }
 
 /**

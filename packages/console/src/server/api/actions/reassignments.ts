@@ -5,7 +5,6 @@ import {
   keyOf,
   listReassignments,
   MoveThrottle,
-  type ReassignmentOutcome,
   readReplicaSizes,
   reportedStall,
   type TopicPartition,
@@ -48,21 +47,14 @@ export async function readMoves(request: ApiRequest): Promise<ReassignmentList> 
 /** `DELETE reassignments` */
 export async function cancelMoves({ cluster, body }: ApiRequest): Promise<Cancellation> {
   const { partitions } = parseBody(body, PARTITIONS, '{"partitions": [{"topic": "…", "partition": 0}]}', LONG_LIST);
-  let outcomes: ReassignmentOutcome[];
-  try {
-    outcomes = await cancelReassignments(cluster, partitions);
-  } catch (error) {
-    if (!(error instanceof ClientError)) throw error;
-    // Removing the throttle comes last and needs AlterConfigs, so it can fail although reassignments have ended.
-    const moving = new Set((await listReassignments(cluster)).map(keyOf));
-    const left = partitions.filter((each) => moving.has(keyOf(each)));
-    if (left.length === 0) return { canceled: partitions.length, throttleProblem: error.message };
-    if (left.length === partitions.length) throw error;
-    throw partialFailure(partitions.length, left, `The throttle was not removed: ${error.message}`);
-  }
+  let throttleProblem: string | null = null;
+  // Removing the throttle comes last and needs AlterConfigs, so it can fail although reassignments have ended.
+  const outcomes = await cancelReassignments(cluster, partitions, ({ message }) => {
+    throttleProblem = message;
+  });
   const rejected = outcomes.filter(({ error }) => error !== null);
   const canceled = outcomes.filter(({ error }) => error === null);
-  const throttleProblem = await new MoveThrottle(cluster).uncheckedReason(canceled);
+  throttleProblem ??= await new MoveThrottle(cluster).uncheckedReason(canceled);
   if (rejected.length === 0) return { canceled: canceled.length, throttleProblem };
   const reason = rejected[0]!.error!;
   if (outcomes.length === 1) throw reason;

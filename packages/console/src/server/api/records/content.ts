@@ -14,10 +14,11 @@ const HEADERS_MAX = 100;
 const CONTROL = /[\0-\x08\x0b\x0c\x0e-\x1f]/;
 
 export function viewOf(partition: number, record: ReadableRecord): RecordView {
-  const { offset, timestamp, key, value, headers, transaction, decodings } = record;
+  const { offset, leaderEpoch = -1, timestamp, key, value, headers, transaction, decodings } = record;
   return {
     partition,
     offset: String(offset),
+    ...(leaderEpoch >= 0 && { leaderEpoch }),
     timestampMs: timestamp < 0 ? null : timestamp,
     key: withSchema(contentOf(key), decodings?.key),
     value: withSchema(contentOf(value), decodings?.value),

@@ -1,5 +1,5 @@
 import { errorCodes, fetch } from "@chronik/kafka-protocol";
-import { type ApiRequest, booleanIn, RequestError, StreamedResponse } from "../api-request.ts";
+import { type ApiRequest, booleanIn, numberIn, parseNumber, RequestError, StreamedResponse } from "../api-request.ts";
 import { isOffline, noLeader, partitionOf } from "../described-topic.ts";
 import { contentOf } from "./content.ts";
 import { decoderOf } from "./decoder.ts";
@@ -28,15 +28,17 @@ async function download(
   const [topic, partition, offset, part] = names as [string, string, string, string];
   if (part !== "key" && part !== "value")
     throw new RequestError(404, "only the key or the value of a record can be downloaded");
-  if (![partition, offset].every((number) => /^\d{1,16}$/.test(number))) {
-    throw new RequestError(400, "partition and offset must be non-negative integers");
-  }
+  const location = {
+    topic,
+    partition: parseNumber("partition", partition),
+    offset: parseNumber("offset", offset),
+    part,
+  } as const;
   const { downloads } = request.limits;
   const { username } = request;
   if (!downloads.enter(username))
     throw new RequestError(503, "too many downloads are in progress on this node; try again");
   try {
-    const location = { topic, partition: Number(partition), offset: Number(offset), part } as const;
     return responseOf(await read(request, location), location, () => downloads.leave(username));
   } catch (error) {
     downloads.leave(username);
@@ -85,6 +87,7 @@ async function readContent(
   { part, ...location }: RecordLocation,
 ): Promise<Download> {
   const withAborted = booleanIn(query, "aborted") ?? false;
+  const seenEpoch = numberIn(query, "leaderEpoch");
   const { topic, partition, offset } = location;
   const described = partitionOf(await describeSeenTopic({ cluster, query }, topic), partition);
   if (isOffline(described)) throw noLeader(`${topic}-${partition}`);
@@ -104,6 +107,9 @@ async function readContent(
     if (record === undefined) continue;
     const { [part]: bytes, transaction } = record;
     const subject = `the record at offset ${offset} of ${topic}-${partition}`;
+    if (seenEpoch !== null && seenEpoch !== record.leaderEpoch) {
+      throw new RequestError(410, `${subject} was lost, and another record now has its offset; reload the page`);
+    }
     if (transaction === "aborted" && !withAborted) {
       throw new RequestError(404, `${subject} was aborted; add aborted=true to download it`);
     }

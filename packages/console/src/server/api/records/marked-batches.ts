@@ -19,6 +19,7 @@ import { type FetchedPartition, type FetchOptions, type FetchPosition, fetchFrom
 import { findTransactionMarks } from "./transaction-marks.ts";
 
 export interface MarkedRecord extends DecodedRecord {
+  readonly leaderEpoch?: number;
   readonly transaction?: TransactionMark;
 }
 
@@ -71,10 +72,11 @@ export function* batchesIn(
     const transaction = aborted.has(header) ? "aborted" : marks?.get(header.baseOffset);
     const all = isControlBatch(header.attributes) ? [] : readable(bytes, position);
     const wanted = all.filter(({ offset }) => offset >= from);
+    const leaderEpoch = header.partitionLeaderEpoch;
     yield {
-      records: transaction === undefined ? wanted : wanted.map((record) => ({ ...record, transaction })),
+      records: wanted.map((record) => ({ ...record, leaderEpoch, ...(transaction && { transaction }) })),
       nextOffset: header.baseOffset + header.lastOffsetDelta + 1,
-      leaderEpoch: header.partitionLeaderEpoch,
+      leaderEpoch,
     };
   }
 }
