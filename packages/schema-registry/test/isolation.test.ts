@@ -118,10 +118,19 @@ test("a full registry adds nothing until something is deleted", async () => {
 
 test("metadata is limited in a request, and after it is merged", async () => {
   const send = await serve();
-  const sized = (name: string, kibibytes: number) => ({ properties: { [name]: "x".repeat(kibibytes * 1024) } });
-  expect(await send("POST /subjects/a", { ...fixed(1), metadata: sized("a", 256) })).toBe(413);
-  expect(await send("PUT /config", { defaultMetadata: sized("a", 256) })).toBe(413);
+  const sized = (name: string, thousands: number) => ({ properties: { [name]: "x".repeat(thousands * 1000) } });
+  expect(await send("POST /subjects/a", { ...fixed(1), metadata: sized("a", 1250) })).toBe(413);
   await send("PUT /config", { defaultMetadata: sized("a", 200) });
-  expect(await send("POST /subjects/a/versions", { ...fixed(1), metadata: sized("b", 56) })).toBe(413);
-  expect(await send("POST /subjects/a/versions", { ...fixed(1), metadata: sized("b", 55) })).toMatchObject({ id: 1 });
+  expect(await send("PUT /config", { overrideMetadata: sized("b", 50) })).toBe(413);
+  expect(await send("POST /subjects/a/versions", { ...fixed(1), metadata: sized("b", 50) })).toBe(413);
+  expect(await send("POST /subjects/a/versions", { ...fixed(1), metadata: sized("b", 49) })).toMatchObject({ id: 1 });
+});
+
+test("a version with as much metadata as Confluent stores can be imported and found", async () => {
+  const send = await serve();
+  const body = { ...fixed(1), metadata: { properties: { a: "x".repeat(2 ** 20) } } };
+  await send("PUT /mode", { mode: "IMPORT" });
+  await send("POST /subjects/a/versions", { ...body, id: 7 });
+  await send("PUT /mode", { mode: "READWRITE" });
+  for (const path of ["a", "a/versions"]) expect(await send(`POST /subjects/${path}`, body)).toMatchObject({ id: 7 });
 });

@@ -314,7 +314,6 @@ test("derives Confluent's GUID from a reference with the prefix of the default c
     [3, ":.:f", prefixed],
     [4, "f", plain],
     [5, "f", prefixed],
-    [6, "f", "55d91558-0000-3000-8000-000000000000"],
   ] as const) {
     expect(await send("POST /subjects/b/versions", { ...using(subject), id, guid })).toMatchObject({ id, guid });
   }
@@ -340,4 +339,13 @@ test("reports when its log starts to record ids", async () => {
   log.read = async () => ({ ...page, highestId: 0 });
   await registry.load();
   expect(registry.recordsIds).toBe(true);
+});
+
+test("references with and without a context prefix give the GUID that an export has too", async () => {
+  const guidWith = async (first: string) => {
+    const { send } = await load([version("f", 1, 1), version("g", 1, 2, { schema: '"int"' })]);
+    const references = [first, "g"].map((subject, at) => ({ name: "FG"[at], subject, version: 1 }));
+    return ((await send("POST /subjects/a/versions", { schema: '["F"]', references })) as { guid: string }).guid;
+  };
+  expect(await guidWith(":.:f")).toMatch(await guidWith("f"));
 });

@@ -4,17 +4,9 @@ import { RegistryError } from "../errors.ts";
 import { LIMITS } from "../formats/limits.ts";
 
 import { type Fields, isFields } from "../state/fields.ts";
-import { requireSmallMetadata } from "./large-turns.ts";
+import { REQUEST_METADATA_MAX, requireSmallMetadata } from "./metadata-limits.ts";
 import type { Lease } from "./request-budget.ts";
 
-const METADATA_MEMBERS = [
-  "metadata",
-  "ruleSet",
-  "defaultMetadata",
-  "overrideMetadata",
-  "defaultRuleSet",
-  "overrideRuleSet",
-];
 const CONTENT_TYPE = "application/vnd.schemaregistry.v1+json";
 /** In the order of the registry's preference. */
 const RESPONSE_TYPES = [CONTENT_TYPE, "application/vnd.schemaregistry+json", "application/json"];
@@ -73,7 +65,7 @@ export function parseBody(bytes: Buffer, lease: Lease): Fields {
     throw new RegistryError("badRequest", "The request body is not valid JSON");
   }
   if (isFields(body)) {
-    requireSmallMetadata(METADATA_MEMBERS.map((name) => body[name]));
+    requireSmallMetadata(body, REQUEST_METADATA_MAX);
     return body;
   }
   throw new RegistryError(body === null ? "invalidBody" : "badRequest", "The request body must be a JSON object");

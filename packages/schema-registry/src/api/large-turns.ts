@@ -2,7 +2,6 @@ import { RegistryError } from "../errors.ts";
 import { isFields } from "../state/fields.ts";
 import { overloaded } from "./request-budget.ts";
 
-const METADATA_BYTES_MAX = 256 * 1024;
 /** A body or response of this size can take milliseconds on the registry's thread. */
 export const LARGE_BYTES: number = 64 * 1024;
 /** Pause after a slow step. It spans many event loop iterations, because each accepts only one new connection. */
@@ -38,15 +37,8 @@ export function isLarge(value: unknown): boolean {
   return exceedsSize(value, LARGE_BYTES);
 }
 
-/** Unlike a schema, metadata and rules are processed on the registry's thread, also by requests that inherit them. */
-export function requireSmallMetadata(members: readonly unknown[]): void {
-  if (!exceedsSize(members, METADATA_BYTES_MAX)) return;
-  const limit = `Metadata and rules, including inherited ones, are limited to ${METADATA_BYTES_MAX / 1024} KiB`;
-  throw new RegistryError("bodyTooLarge", `${limit}; send smaller ones`);
-}
-
 /** Estimates the size of the JSON. */
-function exceedsSize(root: unknown, bytesMax: number): boolean {
+export function exceedsSize(root: unknown, bytesMax: number): boolean {
   let bytes = 0;
   // A request can be nested too deeply for recursion.
   const pending = [root];

@@ -11,8 +11,8 @@ import type { Decision } from "../state/store.ts";
 import { type Call, requireValidSubject } from "./call.ts";
 import { inherit, isEmpty, isNormalized, parseCandidate, readSubmission, requireText } from "./candidate.ts";
 import { findIncompatibilities } from "./compatibility.ts";
-import { requireSmallMetadata } from "./large-turns.ts";
 import { findEqual, findEquivalent, findLegacy, findMatch, type Match, shiftsIndexes } from "./matching.ts";
+import { requireSmallMetadata } from "./metadata-limits.ts";
 import { requireWritable } from "./settings.ts";
 import { describeVersion, LATEST, unlessInvalid } from "./versions.ts";
 
@@ -106,6 +106,7 @@ function addVersion(call: Call, { subject, requested, version, eligible }: Regis
   if (version > 0 && version !== next) {
     throw new InvalidSchemaError(`the next version of subject '${subject}' is ${next}, not ${version}`);
   }
+  requireSmallMetadata(schema);
   return store(call, entry ?? createEntry(call, schema, nextId(state)), next);
 }
 
@@ -138,9 +139,7 @@ function importVersion(call: Call, registration: Registration, id: number): Deci
   if ((state.version(subject, version)?.id ?? id) !== id) {
     throw new RegistryError("notPermitted", `Version ${version} of subject ${subject} already has another schema`);
   }
-  // Records carry the GUID, which may cover other spellings of the references.
-  const guid = schema.references.length > 0 ? requestedGuid(call) : undefined;
-  return store(call, entry ?? createEntry(call, schema, id, guid), version);
+  return store(call, entry ?? createEntry(call, schema, id), version);
 }
 
 /**
@@ -185,8 +184,8 @@ function findReusable(state: RegistryState, schema: Schema): Entry | undefined {
 }
 
 /** Avoids the GUID of a different schema, such as one with the same text and another type. */
-function createEntry(call: Call, schema: Schema, id: number, guid: string = deriveGuid(call, schema)): Entry {
-  requireSmallMetadata([schema.metadata, schema.ruleSet]);
+function createEntry(call: Call, schema: Schema, id: number): Entry {
+  const guid = deriveGuid(call, schema);
   const fingerprint = fingerprintOf(schema);
   const isTaken = call.state.entriesWithGuid(guid).some((other) => other.fingerprint !== fingerprint);
   return { ...schema, id, fingerprint, guid: isTaken ? guidOf(schema, fingerprint) : guid };
@@ -194,7 +193,8 @@ function createEntry(call: Call, schema: Schema, id: number, guid: string = deri
 
 /**
  * Confluent's GUID covers the prefix `:.:` of a reference. References are stored and returned without it, so an export
- * of this registry shows the prefix only in its GUID.
+ * of this registry shows the prefix only in its GUID. An import could not verify the GUID of mixed spellings, so only
+ * a request that names it gets that one.
  */
 function deriveGuid(call: Call, schema: Schema): string {
   const sent = new Set(readSchema(call.body).references.map(({ name, subject }) => JSON.stringify([name, subject])));
@@ -204,7 +204,8 @@ function deriveGuid(call: Call, schema: Schema): string {
   const references = prefixed.map((one, index) =>
     sent.has(JSON.stringify([one.name, one.subject])) ? one : schema.references[index]!,
   );
-  return guidOf({ ...schema, references });
+  const asSent = guidOf({ ...schema, references });
+  return asSent === guid || references.every((one, index) => one === prefixed[index]) ? asSent : guidOf(schema);
 }
 
 function requestedGuid({ body }: Call): string | undefined {

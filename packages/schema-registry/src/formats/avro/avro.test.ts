@@ -292,10 +292,3 @@ test.each([
   expect(Buffer.from(payload).toString("hex")).toBe(hex);
   expect(schema.encode(schema.decode(payload))).toEqual(payload);
 });
-
-test("decodes the last value of a repeated map key", () => {
-  const unions: number[] = [];
-  const payload = Buffer.from("0602610202026202040261020600", "hex");
-  const json = parse({ type: "map", values: ["null", "int"] }).decode(payload, { onUnion: (at) => unions.push(at) });
-  expect([json, unions]).toEqual(['{"a":{"int":3},"b":{"int":2}}', [5, 19]]);
-});

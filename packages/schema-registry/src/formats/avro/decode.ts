@@ -4,17 +4,11 @@ import { shortestFloat } from "../float.ts";
 import { type DecodeOptions, InvalidDataError } from "../format.ts";
 import { LIMITS } from "../limits.ts";
 import { toReadable } from "./logical/convert.ts";
-import { type AvroType, type RecordType, typeName } from "./types.ts";
+import { type AvroType, type CollectionType, type RecordType, typeName } from "./types.ts";
 import { MAX_OUTPUT, maxValues } from "./values.ts";
 
 export function decode(type: AvroType, payload: Uint8Array, options: DecodeOptions = {}): string {
   return new Decoder(payload, options).decode(type);
-}
-
-interface Output {
-  json: string;
-  /** The indexes in `json` for {@link DecodeOptions.onUnion}. */
-  readonly unions: number[];
 }
 
 class Decoder {
@@ -22,8 +16,7 @@ class Decoder {
   readonly #logicalTypes: boolean;
   readonly #onUnion: DecodeOptions["onUnion"];
   #offset = 0;
-  #output: Output = { json: "", unions: [] };
-  #characters = 0;
+  #output = "";
   #values = 0;
 
   constructor(payload: Uint8Array, { logicalTypes = false, onUnion }: DecodeOptions) {
@@ -37,8 +30,7 @@ class Decoder {
     if (type.kind === "bytes") this.#emit(this.#binary(type, this.#bytes.length));
     else this.#value(type, 0);
     if (this.#offset < this.#bytes.length) this.#fail("unexpected bytes after the end of the value");
-    for (const index of this.#output.unions) this.#onUnion?.(index);
-    return this.#output.json;
+    return this.#output;
   }
 
   #value(type: AvroType, depth: number): void {
@@ -46,8 +38,7 @@ class Decoder {
     this.#checkValuesLeft(1);
     this.#values++;
     if (type.kind === "record") this.#record(type, depth);
-    else if (type.kind === "array") this.#array(type.element, depth);
-    else if (type.kind === "map") this.#map(type.element, depth);
+    else if ("element" in type) this.#collection(type, depth);
     else if (type.kind === "union") this.#branch(this.#select(type.branches, "union branch"), depth);
     else this.#emit(this.#scalar(type));
   }
@@ -67,47 +58,20 @@ class Decoder {
     this.#emit("}");
   }
 
-  #array(element: AvroType, depth: number): void {
+  #collection({ kind, element }: CollectionType, depth: number): void {
     let separator = "";
-    this.#emit("[");
-    this.#readBlocks(() => {
-      this.#emit(separator);
-      this.#value(element, depth + 1);
-      separator = ",";
-    });
-    this.#emit("]");
-  }
-
-  /** As in Java, a repeated key has its last value. */
-  #map(element: AvroType, depth: number): void {
-    const outer = this.#output;
-    const entries = new Map<string, Output>();
-    this.#readBlocks(() => {
-      const key = this.#string();
-      this.#output = { json: "", unions: [] };
-      entries.set(key, this.#output);
-      this.#emit(`${key}:`);
-      this.#value(element, depth + 1);
-    });
-    this.#output = outer;
-    let separator = "";
-    this.#emit("{");
-    for (const { json, unions } of entries.values()) {
-      this.#emit(separator);
-      for (const index of unions) outer.unions.push(outer.json.length + index);
-      outer.json += json;
-      separator = ",";
-    }
-    this.#emit("}");
-  }
-
-  #readBlocks(readItem: () => void): void {
+    this.#emit(kind === "array" ? "[" : "{");
     for (let count = Number(this.#integer(64)); count !== 0; count = Number(this.#integer(64))) {
       // A negative count is followed by the size of the block in bytes.
       if (count < 0) this.#integer(64);
       this.#checkValuesLeft(Math.abs(count));
-      for (let left = Math.abs(count); left > 0; left--) readItem();
+      for (let left = Math.abs(count); left > 0; left--) {
+        this.#emit(kind === "array" ? separator : `${separator}${this.#string()}:`);
+        this.#value(element, depth + 1);
+        separator = ",";
+      }
     }
+    this.#emit(kind === "array" ? "]" : "}");
   }
 
   #branch(type: AvroType, depth: number): void {
@@ -115,7 +79,7 @@ class Decoder {
       this.#emit("null");
       return;
     }
-    if (this.#onUnion) this.#output.unions.push(this.#output.json.length);
+    this.#onUnion?.(this.#output.length);
     this.#emit(`{${JSON.stringify(typeName(type))}:`);
     this.#value(type, depth + 1);
     this.#emit("}");
@@ -192,9 +156,8 @@ class Decoder {
   }
 
   #emit(text: string): void {
-    this.#characters += text.length;
-    if (this.#characters > MAX_OUTPUT) this.#fail(`the JSON is longer than ${MAX_OUTPUT} characters`);
-    this.#output.json += text;
+    if (this.#output.length + text.length > MAX_OUTPUT) this.#fail(`the JSON is longer than ${MAX_OUTPUT} characters`);
+    this.#output += text;
   }
 
   #fail(message: string): never {
