@@ -134,3 +134,12 @@ test("a version with as much metadata as Confluent stores can be imported and fo
   await send("PUT /mode", { mode: "READWRITE" });
   for (const path of ["a", "a/versions"]) expect(await send(`POST /subjects/${path}`, body)).toMatchObject({ id: 7 });
 });
+
+test("the names of references and the defaults of rules count toward the limits", async () => {
+  const send = await serve();
+  const register = (body: object) => send("POST /subjects/b/versions", { schema: '"int"', ...body });
+  await send("POST /subjects/a/versions", fixed(1));
+  expect(await register({ references: [{ name: "n".repeat(250_000), subject: "a", version: 1 }] })).toBe(413);
+  const domainRules = Array.from({ length: 1000 }, (_, at) => ({ name: `r${at}` }));
+  expect(await register({ ruleSet: { domainRules } })).toBe(413);
+});

@@ -349,3 +349,15 @@ test("references with and without a context prefix give the GUID that an export 
   };
   expect(await guidWith(":.:f")).toMatch(await guidWith("f"));
 });
+
+test("limits the references of the referenced schemas", async () => {
+  const references = Array(1000).fill({ name: "F", subject: "f", version: 1 });
+  const numbers = Array.from({ length: 21 }, (_, at) => at + 1);
+  const middle = numbers.map((number) => version("m", number, number + 1, { schema: '"int"', references }));
+  const { send } = await load([version("f", 1, 1), ...middle]);
+  const register = (versions: number[]) => {
+    const references = versions.map((version) => ({ name: `m${version}`, subject: "m", version }));
+    return send("POST /subjects/a/versions", { schema: '"int"', references });
+  };
+  expect([await register(numbers), await register(numbers.slice(1))]).toMatchObject([42201, { version: 1 }]);
+});

@@ -96,10 +96,10 @@ export function inherit({ state, subject }: Call, requested: Schema): Schema {
   };
 }
 
-/** Whether {@link inherit} can make even a small request large. */
+/** Whether what even a small request can inherit makes it large. */
 export function inheritsMuch({ state, subject }: Call): boolean {
   const latest = subject === null ? undefined : findVersion(state, subject, LATEST, false);
-  return isLarge([state.effectiveConfig(subject), latest?.metadata, latest?.ruleSet]);
+  return isLarge([state.effectiveConfig(subject), latest?.metadata, latest?.ruleSet, latest?.references]);
 }
 
 function normalizeReferences(references: readonly Reference[]): Reference[] {

@@ -4,7 +4,7 @@ import { RegistryError } from "../errors.ts";
 import { LIMITS } from "../formats/limits.ts";
 
 import { type Fields, isFields } from "../state/fields.ts";
-import { REQUEST_METADATA_MAX, requireSmallMetadata } from "./metadata-limits.ts";
+import { checkRequestMetadata } from "./metadata-limits.ts";
 import type { Lease } from "./request-budget.ts";
 
 const CONTENT_TYPE = "application/vnd.schemaregistry.v1+json";
@@ -65,7 +65,7 @@ export function parseBody(bytes: Buffer, lease: Lease): Fields {
     throw new RegistryError("badRequest", "The request body is not valid JSON");
   }
   if (isFields(body)) {
-    requireSmallMetadata(body, REQUEST_METADATA_MAX);
+    checkRequestMetadata(body);
     return body;
   }
   throw new RegistryError(body === null ? "invalidBody" : "badRequest", "The request body must be a JSON object");

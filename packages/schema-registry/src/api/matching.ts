@@ -1,4 +1,5 @@
 /** Finds the version that a request's schema stands for. Each function prefers the last of the given versions. */
+import { createHash } from "node:crypto";
 import type { TextKind } from "../formats/tasks.ts";
 import { type Metadata, versionPropertyOf, withVersionProperty } from "../state/metadata.ts";
 import { fingerprintOf, type Schema, type Version } from "../state/model.ts";
@@ -62,13 +63,12 @@ export function findLegacy(call: Call, requested: Schema, versions: readonly Ver
   const legacy = versions.filter(({ isLegacy, schemaType }) => isLegacy && schemaType === requested.schemaType);
   if (legacy.length === 0 || isEmpty(requested)) return undefined;
   const inherited = inherit(call, requested);
-  const hasReferences = equalTo(referencesOf(requested));
   const [hasMetadata, hasRules] = (["metadata", "ruleSet"] as const).map((part) => {
     const accepted = [equalTo(requested[part]), equalTo(inherited[part])];
     const isAbsent = Object.keys(requested[part] ?? {}).length === 0;
     return (stored: Version) => isAbsent || accepted.some((isEqual) => isEqual(stored[part]));
   });
-  const similar = legacy.filter((one) => hasReferences(referencesOf(one)) && hasMetadata!(one) && hasRules!(one));
+  const similar = legacy.filter((one) => hasSameReferences(one, requested) && hasMetadata!(one) && hasRules!(one));
   const verbatim = similar.findLast(({ schema }) => schema === requested.schema);
   const parsed = verbatim || similar.length === 0 ? undefined : unlessInvalid(() => parseAsStored(call, requested));
   if (!parsed) return verbatim;
@@ -81,8 +81,9 @@ export function findLegacy(call: Call, requested: Schema, versions: readonly Ver
 
 /** Finds a version that has the schema and its references, even if the schema would be invalid as a new one. */
 export function findUnchanged(call: Call, requested: Schema, versions: readonly Version[]): Version | undefined {
-  const hasReferences = equalTo(referencesOf(requested));
-  const similar = versions.filter((one) => one.schemaType === requested.schemaType && hasReferences(referencesOf(one)));
+  const similar = versions.filter(
+    (one) => one.schemaType === requested.schemaType && hasSameReferences(one, requested),
+  );
   const verbatim = similar.findLast(({ schema }) => schema === requested.schema);
   if (verbatim || similar.length === 0 || isEmpty(requested)) return verbatim;
   const find = (kind: TextKind): Version | undefined =>
@@ -90,8 +91,9 @@ export function findUnchanged(call: Call, requested: Schema, versions: readonly 
   return find("identity") ?? find("normalized");
 }
 
-function referencesOf({ references }: Schema): string[] {
-  return references.map((one) => JSON.stringify(one)).sort();
+/** Ignores their order. */
+function hasSameReferences(one: Schema, other: Schema): boolean {
+  return referenceSetDigestOf(one.references) === referenceSetDigestOf(other.references);
 }
 
 function parseAsStored(call: Call, requested: Schema): CheckedSchema {
@@ -154,21 +156,37 @@ function findSameText(
 function matchingMetadata(metadata: Metadata | undefined): (stored: Version) => boolean {
   const wanted = versionPropertyOf(metadata);
   const isEqual = equalTo(metadata);
-  const isEqualOtherwise = equalTo(wanted === undefined ? (metadata ?? {}) : withVersionProperty(metadata, null));
   return (stored) => {
     const hasNumber = versionPropertyOf(stored.metadata) !== undefined;
     if (hasNumber === (wanted !== undefined)) return isEqual(stored.metadata);
-    if (hasNumber) return isEqualOtherwise(withVersionProperty(stored.metadata, null));
-    return wanted === stored.version && isEqualOtherwise(stored.metadata ?? {});
+    if (hasNumber) return unnumberedDigestOf(stored.metadata!) === digestOf(metadata ?? {});
+    return wanted === stored.version && unnumberedDigestOf(metadata!) === digestOf(stored.metadata ?? {});
   };
 }
 
-/** Converts `expected` to JSON at most once, because it can be much larger than the values that it is compared with. */
-function equalTo(expected: unknown): (value: unknown) => boolean {
-  let json: string | undefined;
+function equalTo(expected: object | undefined): (value: object | undefined) => boolean {
   return (value) => {
     if (value === expected || value === undefined || expected === undefined) return value === expected;
-    json ??= JSON.stringify(expected);
-    return JSON.stringify(value) === json;
+    return digestOf(value) === digestOf(expected);
+  };
+}
+
+const digestOf = cachedDigest((value: object) => value);
+const unnumberedDigestOf = cachedDigest((metadata: Metadata) => withVersionProperty(metadata, null));
+const referenceSetDigestOf = cachedDigest((references: Schema["references"]) =>
+  references.map((one) => JSON.stringify(one)).sort(),
+);
+
+/** Every attempt of a request compares every version, so each immutable value is converted to JSON only once. */
+function cachedDigest<Value extends object>(convert: (value: Value) => object): (value: Value) => string {
+  const digests = new WeakMap<Value, string>();
+  return (value) => {
+    const digest =
+      digests.get(value) ??
+      createHash("sha256")
+        .update(JSON.stringify(convert(value)))
+        .digest("base64");
+    digests.set(value, digest);
+    return digest;
   };
 }

@@ -12,7 +12,7 @@ import { type Call, requireValidSubject } from "./call.ts";
 import { inherit, isEmpty, isNormalized, parseCandidate, readSubmission, requireText } from "./candidate.ts";
 import { findIncompatibilities } from "./compatibility.ts";
 import { findEqual, findEquivalent, findLegacy, findMatch, type Match, shiftsIndexes } from "./matching.ts";
-import { requireSmallMetadata } from "./metadata-limits.ts";
+import { checkNewMetadata } from "./metadata-limits.ts";
 import { requireWritable } from "./settings.ts";
 import { describeVersion, LATEST, unlessInvalid } from "./versions.ts";
 
@@ -106,7 +106,7 @@ function addVersion(call: Call, { subject, requested, version, eligible }: Regis
   if (version > 0 && version !== next) {
     throw new InvalidSchemaError(`the next version of subject '${subject}' is ${next}, not ${version}`);
   }
-  requireSmallMetadata(schema);
+  checkNewMetadata(schema);
   return store(call, entry ?? createEntry(call, schema, nextId(state)), next);
 }
 

@@ -5,7 +5,7 @@ import { type Config, readConfig, readMode } from "../state/model.ts";
 import { configRecord, modeRecord } from "../state/records.ts";
 import type { RegistryState } from "../state/registry-state.ts";
 import { type Call, readSubject, requireValidSubject } from "./call.ts";
-import { requireSmallMetadata } from "./metadata-limits.ts";
+import { checkNewMetadata } from "./metadata-limits.ts";
 
 export function requireWritable(state: RegistryState, subject: string | null): void {
   if (!state.effectiveMode(subject).startsWith("READONLY")) return;
@@ -38,7 +38,7 @@ export function updateConfig({ store, subject, body }: Call): Promise<Fields> {
     if (alias) requireValidSubject(state, readSubject(alias));
     requireWritable(state, subject);
     const config = readConfig({ ...(subject === null ? state.globalConfig : state.configs.get(subject)), ...changes });
-    requireSmallMetadata(config);
+    checkNewMetadata(config);
     const { compatibilityLevel: compatibility, ...others } = config;
     const emptied = ["alias", "aliasForDeks", "compatibilityGroup"].filter((name) => body[name] === "");
     const result = { compatibility, ...others, ...Object.fromEntries(emptied.map((name) => [name, ""])) };

@@ -116,7 +116,9 @@ export class SchemaParser {
 
   /** @throws InvalidSchemaError */
   parse(schema: Schema, rules: SchemaRules): CheckedSchema {
-    const resolved = resolveReferences(this.#store.state, schema, fingerprintOf(schema), rules);
+    // Metadata and rule sets do not affect parsing, and can be slow to hash.
+    const fingerprint = fingerprintOf({ ...schema, metadata: undefined, ruleSet: undefined });
+    const resolved = resolveReferences(this.#store.state, schema, fingerprint, rules);
     return new CheckedSchema(resolved, this.#ask);
   }
 

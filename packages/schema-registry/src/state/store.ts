@@ -119,7 +119,8 @@ export class Store {
   write<T>(decide: (state: RegistryState) => Decision<T>, onAppend?: OnAppend): Promise<T> {
     const deadline = performance.now() + WRITE_TIMEOUT_MS;
     const write = this.#lastWrite.then(() => this.#write(decide, deadline, onAppend));
-    this.#lastWrite = Promise.allSettled([write]);
+    // Queued decisions without records would otherwise all run in one event loop turn, and delay lookups.
+    this.#lastWrite = Promise.allSettled([write]).then(() => new Promise((resolve) => setImmediate(resolve)));
     return write;
   }
 
