@@ -88,6 +88,7 @@ export {
   OFFSET_RESET,
   type QueueCounts,
   queueCounts,
+  SKIP_WARNING,
 } from "./queues/queue-counts.ts";
 export { type RedriveOptions, type RedriveResult, redrive } from "./queues/redrive.ts";
 export { mayBeCompacted, readCompaction, withGzipFallback } from "./queues/rewrite-job.ts";

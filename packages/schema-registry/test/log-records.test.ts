@@ -354,7 +354,13 @@ test("limits the references of the referenced schemas", async () => {
   const references = Array(1000).fill({ name: "F", subject: "f", version: 1 });
   const numbers = Array.from({ length: 21 }, (_, at) => at + 1);
   const middle = numbers.map((number) => version("m", number, number + 1, { schema: '"int"', references }));
-  const { send } = await load([version("f", 1, 1), ...middle]);
+  const all = numbers.map((version) => ({ name: `m${version}`, subject: "m", version }));
+  const { send } = await load([
+    version("f", 1, 1),
+    ...middle,
+    version("old", 1, 99, { schema: '"int"', references: all }),
+  ]);
+  expect(await send("POST /subjects/old/versions", { schema: '"string"' })).toBe(40901);
   const register = (versions: number[]) => {
     const references = versions.map((version) => ({ name: `m${version}`, subject: "m", version }));
     return send("POST /subjects/a/versions", { schema: '"int"', references });

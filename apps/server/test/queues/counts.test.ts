@@ -8,13 +8,7 @@ import {
   queueCounts,
   RecordSender,
 } from "@chronik/client";
-import {
-  alterShareGroupOffsets,
-  deleteShareGroupOffsets,
-  errorCodes,
-  fetch,
-  listOffsets,
-} from "@chronik/kafka-protocol";
+import { alterShareGroupOffsets, errorCodes, fetch, listOffsets } from "@chronik/kafka-protocol";
 import { expect, test, vi } from "vitest";
 import { ShareMember } from "../share-member.ts";
 import { addLetters, openQueueNode, recordOf } from "./queue-node.ts";
@@ -97,21 +91,12 @@ test("hides what the client may not describe or read", async () => {
   expect(response.topics[0]!.partitions[0]!.queueState).toEqual({ acquiredRecords: -1, scheduler: null });
 });
 
-test("does not count the jobs that an existing group skips by default", async () => {
-  const { client } = await openQueueNode();
-  await new RecordSender(client, "jobs", "none").send(recordOf({ value: "a" }));
-  const groupId = "plain";
-  const waiting = async () => (await queueCounts(client, "jobs", groupId)).waiting;
+test("warns of waiting jobs that only a Worker would receive", async () => {
+  const { kafka, client } = await openQueueNode();
+  await kafka.createTopic({ name: "two", partitions: 2, records: [{ partition: 1, value: "a" }] });
   await ShareMember.join(client, "audit", "jobs");
-  expect(await waiting()).toBe(1);
-  for (const [startOffset, count] of [
-    [-1, 0],
-    [0, 1],
-  ] as const) {
-    const topics = [{ topicName: "jobs", partitions: [{ partitionIndex: 0, startOffset }] }];
-    await client.request("any", alterShareGroupOffsets, { groupId, topics });
-    expect(await waiting()).toBe(count);
-  }
-  await client.request("any", deleteShareGroupOffsets, { groupId, topics: [{ topicName: "jobs" }] });
-  expect(await waiting()).toBe(0);
+  const topics = [{ topicName: "two", partitions: [{ partitionIndex: 0, startOffset: 0 }] }];
+  await client.request("any", alterShareGroupOffsets, { groupId: "plain", topics });
+  const warnings = [expect.stringContaining("other than a Worker skip them")];
+  expect(await queueCounts(client, "two", "plain")).toMatchObject({ waiting: 1, warnings });
 });

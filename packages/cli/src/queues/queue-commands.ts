@@ -7,6 +7,7 @@ import {
   type QueueName,
   queueCounts,
   type Schedule,
+  SKIP_WARNING,
 } from "@chronik/client";
 import { Failures } from "../failures.ts";
 import { note } from "../note.ts";
@@ -56,7 +57,7 @@ export function listQueues(flags: CommandFlags, output: Output): Promise<number>
 }
 
 function hasProblem({ warnings = [] }: QueueCounts): boolean {
-  return warnings.some((warning) => warning !== ESTIMATE_WARNING);
+  return warnings.some((warning) => warning !== ESTIMATE_WARNING && warning !== SKIP_WARNING);
 }
 
 /** `chronik queues describe`. */

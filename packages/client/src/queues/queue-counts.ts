@@ -1,4 +1,3 @@
-import { errorCodes, shareGroupDescribe } from "@chronik/kafka-protocol";
 import { ClientError } from "../client-error.ts";
 import type { Cluster } from "../cluster.ts";
 import { type Config, readConfigs } from "../configs/configs.ts";
@@ -37,6 +36,9 @@ interface UnfinishedJobs extends Pick<QueueCounts, "waiting" | "active"> {
 /** The warning of {@link queueCounts} for an estimated count. Unlike its other warnings, it indicates no failure. */
 export const ESTIMATE_WARNING =
   "the dead letters are counted from a sample, so the count is too high if other queues share their topic";
+export const SKIP_WARNING: string =
+  "the group has no start offset in some partitions; their jobs count as waiting, but consumers other than a Worker " +
+  "skip them unless you set share.auto.offset.reset=earliest";
 export const OFFSET_RESET = "share.auto.offset.reset";
 
 /**
@@ -109,7 +111,8 @@ async function countUnfinished(cluster: Cluster, queue: QueueName): Promise<Unfi
   ]);
   const isStarted = (partition: LedPartition) => offsets.has(keyOf(partition));
   const configs = led.every(isStarted) ? null : await readOwnConfigs(cluster, group);
-  const skipsExisting = configs !== null && (await startsAtEnd(cluster, group, configs));
+  // Kafka's default is `latest` too, but a queue's worker replaces it unless it is the group's own choice.
+  const skipsExisting = configs?.some(({ name, value }) => name === OFFSET_RESET && value === "latest");
   let [unfinished, acquired] = [0, 0];
   for (const partition of led) {
     const end = ends.get(keyOf(partition))!;
@@ -120,30 +123,11 @@ async function countUnfinished(cluster: Cluster, queue: QueueName): Promise<Unfi
   }
   const reportsState = led.every(({ state }) => state !== null);
   const active = reportsState && led.every(({ state }) => state!.acquiredRecords >= 0) ? acquired : null;
-  const warning = offsets.size > 0 ? null : unstartedWarning(queue, configs);
+  const maySkip =
+    configs?.every(({ name }) => name !== OFFSET_RESET) &&
+    led.some((partition) => !isStarted(partition) && ends.get(keyOf(partition))! > partition.logStartOffset);
+  const warning = offsets.size === 0 ? unstartedWarning(queue, configs) : maySkip ? SKIP_WARNING : null;
   return { waiting: Math.max(0, unfinished - (active ?? 0)), active, reportsState, warning };
-}
-
-/**
- * Returns whether the group skips the records of a partition without a start offset. That is the default, but a queue's
- * worker sets `earliest` before it creates a group, so the default is assumed only for a group that exists.
- */
-async function startsAtEnd(cluster: Cluster, group: string, ownConfigs: readonly Config[]): Promise<boolean> {
-  const own = ownConfigs.find(({ name }) => name === OFFSET_RESET);
-  if (own !== undefined) return own.value === "latest";
-  return readSoon(`group ${group}`, async () => {
-    if (await hasNoOffsetsTopic(cluster)) return false;
-    const { groups } = await cluster.request(await cluster.coordinatorOf(group), shareGroupDescribe, {
-      groupIds: [group],
-      includeAuthorizedOperations: false,
-    });
-    const found = groups[0]!;
-    if (found.errorCode === errorCodes.GROUP_ID_NOT_FOUND) return false;
-    // A group that also reads a topic that the client may not describe still exists.
-    if (found.errorCode !== errorCodes.TOPIC_AUTHORIZATION_FAILED)
-      cluster.checkResponse(shareGroupDescribe, `group ${group}`, found);
-    return true;
-  });
 }
 
 /** A group that is named after its topic and has been set up only lacks a worker. */

@@ -77,10 +77,7 @@ export interface DecodeOptions {
   readonly logicalTypes?: boolean;
   /** Called in ascending order with the index in the JSON of each object that wraps the value of an Avro union. */
   readonly onUnion?: (index: number) => void;
-  /**
-   * Called with a description of each part of a Protobuf message that the JSON lacks, such as an undeclared field.
-   * Without this option, a field with the wrong wire type is an error.
-   */
+  /** Called with a description of each part of a Protobuf message that the JSON lacks, such as an undeclared field. */
   readonly onLoss?: (description: string) => void;
 }
 

@@ -8,7 +8,7 @@ import type { RegistryState } from "./registry-state.ts";
 
 /** The maximum total length of the texts that one schema references. */
 const REFERENCED_CHARACTERS = 4 * LIMITS.schemaBytes;
-/** The maximum number of references in the schemas that one schema references. Each request follows all of them. */
+/** The maximum number of references in the schemas that a new one references. A request follows them all. */
 const INDIRECT_REFERENCES = 20_000;
 
 /**
@@ -48,7 +48,8 @@ export function resolveReferences(
         );
       }
       indirect += stored.references.length;
-      if (indirect > INDIRECT_REFERENCES) {
+      // Compatibility checks skip a stored version that is invalid.
+      if (!isStored && indirect > INDIRECT_REFERENCES) {
         throw new InvalidSchemaError(
           `the referenced schemas may have at most ${INDIRECT_REFERENCES} references in total`,
         );

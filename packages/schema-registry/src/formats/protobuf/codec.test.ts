@@ -98,16 +98,12 @@ test.each([
   ["12050a03615f62", '{"f":"aB"}', []],
   ["120b0a0261420a000a03615f31", '{"f":"ab,a1"}', ["FieldMask"]],
   ["18017801", '{"n":1}', ["field 15 of M, which the schema does not declare"]],
-  ["18011a0161", '{"n":1}', ["field M.n, which has the wrong wire type"]],
-  ["0801", "{}", ["wrong wire type"]],
-  ["22050a01611002", '{"m":{"0":2}}', ["wrong wire type"]],
-  ["22050801120161", '{"m":{"1":0}}', ["wrong wire type"]],
-  ["2a0508010a0161", '{"d":"1s"}', ["wrong wire type"]],
   ["3005", "{}", ["its enum does not declare"]],
 ])("decodes %s as %s, and reports what that omits", (bytes, json, expected) => {
   const odd = parse(`enum E { A = 0; } message M {
     optional google.protobuf.Value v = 1; optional google.protobuf.FieldMask f = 2; optional int32 n = 3;
     map<int32, int32> m = 4; optional google.protobuf.Duration d = 5; optional E e = 6; }`);
+  expect(() => odd.decode(hex("0018011a0161"), { onLoss() {} })).toThrow("wrong wire type");
   const losses: string[] = [];
   expect(odd.decode(hex(`00${bytes}`), { onLoss: (loss) => losses.push(loss) })).toBe(json);
   expect(losses).toEqual(expected.map((text) => expect.stringContaining(text)));

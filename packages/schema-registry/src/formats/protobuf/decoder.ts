@@ -105,9 +105,8 @@ class Decoder {
     for (const reader = new BinaryReader(bytes); reader.pos < reader.len; ) {
       const [number, wireType] = reader.tag();
       const field = fieldsOf(type).get(number) ?? this.#registry.getExtensionFor(type, number);
-      if (!field || !(field.fieldKind === "map" ? wireType === WireType.LengthDelimited : canRead(field, wireType))) {
-        if (field) reportWireType(field, wireType, this.#onLoss);
-        else this.#onLoss?.(`field ${number} of ${type.typeName}, which the schema does not declare`);
+      if (!field) {
+        this.#onLoss?.(`field ${number} of ${type.typeName}, which the schema does not declare`);
         reader.skip(wireType, number);
         continue;
       }
@@ -171,16 +170,6 @@ function scalarsOf(values: Values): Record<string, Scalar> {
   return Object.fromEntries(Array.from(values, ([field, [value]]) => [field.name, value!]));
 }
 
-/**
- * Whether a value of the field can have this wire type. A message may be a group, because Confluent's Java serializer
- * registers a group as a message field.
- */
-function canRead(field: AnyField, wireType: WireType): boolean {
-  if (wireType === WireType.LengthDelimited && (field.message || field.fieldKind === "list")) return true;
-  if (field.message) return wireType === WireType.StartGroup && field.fieldKind !== "map";
-  return wireType === wireTypeOf(scalarTypeOf(field));
-}
-
 function zeroOf(type: ScalarType): Scalar {
   return readScalar(new BinaryReader(new Uint8Array(8)), type, false);
 }
@@ -201,13 +190,15 @@ function readValues(
     else onLoss?.(`a value of ${field} that its enum does not declare`);
   };
   if (wireType === wireTypeOf(type)) add(reader);
-  else {
+  else if (field.fieldKind === "list" && wireType === WireType.LengthDelimited) {
     for (const packed = new BinaryReader(reader.bytes()); packed.pos < packed.len; ) add(packed);
-  }
+  } else throw wrongWireType(field, wireType);
 }
 
+/** Accepts a group for any message, because Confluent's Java serializer registers a group as a message field. */
 function readMessage(reader: BinaryReader, field: AnyField, wireType: WireType): Uint8Array {
   if (wireType === WireType.LengthDelimited) return reader.bytes();
+  if (wireType !== WireType.StartGroup || field.fieldKind === "map") throw wrongWireType(field, wireType);
   const group = reader.skip(wireType, field.number);
   // The end tag has the field's number and three bits, in bytes of seven bits.
   return group.subarray(0, -Math.ceil((35 - Math.clz32(field.number)) / 7));
@@ -223,22 +214,19 @@ function readEntry(
   const value: Scalar[] = [];
   for (const reader = new BinaryReader(bytes); reader.pos < reader.len; ) {
     const [number, wireType] = reader.tag();
-    if (number === 2 && canRead(field, wireType)) {
+    if (number === 2) {
       readValues(reader, field, wireType, value, onLoss);
       if (value.length === 0) return undefined;
-    } else if (number === 1 && wireType === wireTypeOf(field.mapKey)) {
-      key = readScalar(reader, field.mapKey, field.utf8Validation);
-    } else {
-      if (number <= 2) reportWireType(field, wireType, onLoss);
-      else onLoss?.(`field ${number} in an entry of ${field}, which the schema does not declare`);
+    } else if (number !== 1) {
+      onLoss?.(`field ${number} in an entry of ${field}, which the schema does not declare`);
       reader.skip(wireType, number);
-    }
+    } else if (wireType === wireTypeOf(field.mapKey)) key = readScalar(reader, field.mapKey, field.utf8Validation);
+    else throw wrongWireType(field, wireType);
   }
   return { key: `${key ?? zeroOf(field.mapKey)}`, value };
 }
 
-/** Java skips such a field. It suggests that the data has another schema, so it is never skipped silently. */
-function reportWireType(field: AnyField, wireType: WireType, onLoss: DecodeOptions["onLoss"]): void {
-  if (!onLoss) throw new InvalidDataError(`${field} has the wrong wire type (${wireType})`);
-  onLoss(`${field}, which has the wrong wire type (${wireType})`);
+/** Data that was written with another schema would otherwise decode to wrong values. */
+function wrongWireType(field: AnyField, wireType: WireType): InvalidDataError {
+  return new InvalidDataError(`${field} has the wrong wire type (${wireType})`);
 }
