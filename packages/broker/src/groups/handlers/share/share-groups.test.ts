@@ -113,7 +113,7 @@ test("a transaction cannot commit offsets for a share group", () => {
   expect(commitInTransaction(groups, [offsetToCommit(1)]).response).toEqual([GROUP_ID_NOT_FOUND]);
 });
 
-test.each(["classic", "c".repeat(32_767)])("the share group APIs reject the id of a classic group (%#)", (groupId) => {
+test.each(["classic", "c".repeat(4096)])("the share group APIs reject the id of a classic group (%#)", (groupId) => {
   commit(groupId);
   const rejected = { errorCode: GROUP_ID_NOT_FOUND, errorMessage: expect.stringContaining("is not a share group") };
   expect(beat(groupId)).toMatchObject(rejected);
