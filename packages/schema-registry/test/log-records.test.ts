@@ -366,4 +366,6 @@ test("limits the references of the referenced schemas", async () => {
     return send("POST /subjects/a/versions", { schema: '"int"', references });
   };
   expect([await register(numbers), await register(numbers.slice(1))]).toMatchObject([42201, { version: 1 }]);
+  await send("PUT /mode/b", { mode: "IMPORT" });
+  expect(await send("POST /subjects/b/versions", { schema: '"long"', references: all, id: 200 })).toBe(42201);
 });

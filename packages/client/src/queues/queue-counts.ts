@@ -33,7 +33,7 @@ interface UnfinishedJobs extends Pick<QueueCounts, "waiting" | "active"> {
   readonly warning: string | null;
 }
 
-/** The warning of {@link queueCounts} for an estimated count. Unlike its other warnings, it indicates no failure. */
+/** The warning of {@link queueCounts} for an estimated count. Like {@link SKIP_WARNING}, it indicates no failure. */
 export const ESTIMATE_WARNING =
   "the dead letters are counted from a sample, so the count is too high if other queues share their topic";
 export const SKIP_WARNING: string =
@@ -126,7 +126,7 @@ async function countUnfinished(cluster: Cluster, queue: QueueName): Promise<Unfi
   const maySkip =
     configs?.every(({ name }) => name !== OFFSET_RESET) &&
     led.some((partition) => !isStarted(partition) && ends.get(keyOf(partition))! > partition.logStartOffset);
-  const warning = offsets.size === 0 ? unstartedWarning(queue, configs) : maySkip ? SKIP_WARNING : null;
+  const warning = (offsets.size > 0 ? null : unstartedWarning(queue, configs)) ?? (maySkip ? SKIP_WARNING : null);
   return { waiting: Math.max(0, unfinished - (active ?? 0)), active, reportsState, warning };
 }
 

@@ -9,6 +9,9 @@ import { type Call, readSubject } from "./call.ts";
 import { isLarge } from "./large-turns.ts";
 import { findVersion, LATEST } from "./versions.ts";
 
+/** A request follows every reference of every schema that it references, on the thread that serves lookups. */
+const INDIRECT_REFERENCES_MAX = 20_000;
+
 export interface Candidate {
   /** The schema as it would be stored. */
   readonly schema: Schema;
@@ -42,6 +45,9 @@ function readRequested(call: Call): Schema {
   });
   const schema = { ...requested, references };
   call.authorizeReferences(schema, "the schema");
+  if ((call.state.allReferences(schema)?.length ?? 0) - references.length > INDIRECT_REFERENCES_MAX) {
+    throw new InvalidSchemaError(`the schemas that it references have more than ${INDIRECT_REFERENCES_MAX} references`);
+  }
   return schema;
 }
 

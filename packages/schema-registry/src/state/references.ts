@@ -8,8 +8,6 @@ import type { RegistryState } from "./registry-state.ts";
 
 /** The maximum total length of the texts that one schema references. */
 const REFERENCED_CHARACTERS = 4 * LIMITS.schemaBytes;
-/** The maximum number of references in the schemas that a new one references. A request follows them all. */
-const INDIRECT_REFERENCES = 20_000;
 
 /**
  * @param fingerprint Identifies the schema's type, text and direct references.
@@ -29,7 +27,6 @@ export function resolveReferences(
   /** A version can be deleted and replaced, so the key covers what the references mean now. */
   const key = createHash("sha256").update(`${isStored} ${validate} ${fingerprint}`);
   let size = 0;
-  let indirect = 0;
   const resolve = ({ name, subject, version }: Reference): ReferencedSchema => {
     const stored = state.version(subject, version);
     const what = `version ${version} of subject '${subject}'`;
@@ -45,13 +42,6 @@ export function resolveReferences(
       if (resolved.size > LIMITS.references || size > REFERENCED_CHARACTERS) {
         throw new InvalidSchemaError(
           `a schema may reference at most ${LIMITS.references} schemas of ${REFERENCED_CHARACTERS} characters in total`,
-        );
-      }
-      indirect += stored.references.length;
-      // Compatibility checks skip a stored version that is invalid.
-      if (!isStored && indirect > INDIRECT_REFERENCES) {
-        throw new InvalidSchemaError(
-          `the referenced schemas may have at most ${INDIRECT_REFERENCES} references in total`,
         );
       }
       resolved.set(stored, stored.references.map(resolve));
