@@ -369,3 +369,11 @@ test("limits the references of the referenced schemas", async () => {
   await send("PUT /mode/b", { mode: "IMPORT" });
   expect(await send("POST /subjects/b/versions", { schema: '"long"', references: all, id: 200 })).toBe(42201);
 });
+
+test("only an import reuses the number of a lost version that is still referenced", async () => {
+  const references = [{ name: "F", subject: "f", version: 1 }];
+  const { send } = await load([version("user", 1, 2, { schema: '["F"]', references })]);
+  expect(await send("POST /subjects/f/versions", fixed(9))).toMatchObject({ version: 2 });
+  await send("PUT /mode?force=true", { mode: "IMPORT" });
+  expect(await send("POST /subjects/f/versions", { ...fixed(1), id: 1, version: 1 })).toMatchObject({ version: 1 });
+});

@@ -129,7 +129,7 @@ export class RegistryState {
   }
 
   /** Returns the versions that reference a version directly, including soft-deleted ones. */
-  referrers(stored: Version): Version[] {
+  referrers(stored: Pick<Version, "subject" | "version">): Version[] {
     return this.#versions.referrers(stored);
   }
 

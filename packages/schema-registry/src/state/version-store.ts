@@ -43,7 +43,7 @@ export class VersionStore {
   }
 
   /** Returns the versions that reference a version directly, including soft-deleted ones. */
-  referrers(target: Version): Version[] {
+  referrers(target: Pick<Version, "subject" | "version">): Version[] {
     return [...this.holders(this.#referrers.get(keyOf(target)))];
   }
 
