@@ -361,6 +361,7 @@ test("limits the references of the referenced schemas", async () => {
     version("old", 1, 99, { schema: '"int"', references: all }),
   ]);
   expect(await send("POST /subjects/old/versions", { schema: '"string"' })).toBe(40901);
+  expect(await send("POST /subjects/old", { schema: '"int"', references: all })).toMatchObject({ id: 99 });
   const register = (versions: number[]) => {
     const references = versions.map((version) => ({ name: `m${version}`, subject: "m", version }));
     return send("POST /subjects/a/versions", { schema: '"int"', references });
@@ -370,10 +371,11 @@ test("limits the references of the referenced schemas", async () => {
   expect(await send("POST /subjects/b/versions", { schema: '"long"', references: all, id: 200 })).toBe(42201);
 });
 
-test("only an import reuses the number of a lost version that is still referenced", async () => {
-  const references = [{ name: "F", subject: "f", version: 1 }];
+test("only an import that names it reuses the number of a lost, referenced version", async () => {
+  const references = [1, 3].map((version) => ({ name: "F", subject: "f", version }));
   const { send } = await load([version("user", 1, 2, { schema: '["F"]', references })]);
   expect(await send("POST /subjects/f/versions", fixed(9))).toMatchObject({ version: 2 });
   await send("PUT /mode?force=true", { mode: "IMPORT" });
+  expect(await send("POST /subjects/f/versions", { ...fixed(8), id: 8 })).toMatchObject({ version: 4 });
   expect(await send("POST /subjects/f/versions", { ...fixed(1), id: 1, version: 1 })).toMatchObject({ version: 1 });
 });

@@ -1,4 +1,5 @@
 /** A schema that a client sends to register it, look it up or test its compatibility. */
+import { isDeepStrictEqual } from "node:util";
 import { InvalidSchemaError } from "../formats/format.ts";
 import { LIMITS } from "../formats/limits.ts";
 import { readInteger } from "../state/fields.ts";
@@ -45,10 +46,15 @@ function readRequested(call: Call): Schema {
   });
   const schema = { ...requested, references };
   call.authorizeReferences(schema, "the schema");
-  if ((call.state.allReferences(schema)?.length ?? 0) - references.length > INDIRECT_REFERENCES_MAX) {
-    throw new InvalidSchemaError(`the schemas that it references have more than ${INDIRECT_REFERENCES_MAX} references`);
-  }
+  checkIndirectReferences(call, schema);
   return schema;
+}
+
+/** A subject may keep the references that it already has, so that its stored versions are still found. */
+function checkIndirectReferences({ state, subject }: Call, schema: Schema): void {
+  if ((state.allReferences(schema)?.length ?? 0) - schema.references.length <= INDIRECT_REFERENCES_MAX) return;
+  if (state.versions(subject!, true).some(({ references }) => isDeepStrictEqual(references, schema.references))) return;
+  throw new InvalidSchemaError(`the schemas that it references have more than ${INDIRECT_REFERENCES_MAX} references`);
 }
 
 export function isEmpty({ schema }: Schema): boolean {

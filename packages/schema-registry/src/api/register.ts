@@ -73,7 +73,7 @@ function findExisting(call: Call, registration: Registration, isImport: boolean)
 function addVersion(call: Call, { subject, requested, version, eligible }: Registration): Decision<Fields> {
   const { state } = call;
   const live = state.versions(subject, false);
-  const next = nextVersion(state, subject, { skipsReferenced: true });
+  const next = nextVersion(state, subject);
   const inherited = inherit(call, isEmpty(requested) ? withTextOf(call, live.at(-1), requested) : requested);
   const isNumbered = version !== ANY || hasVersionProperty(inherited.metadata);
   const metadata = isNumbered ? withVersionProperty(inherited.metadata, next) : inherited.metadata;
@@ -213,9 +213,9 @@ function requestedGuid({ body }: Call): string | undefined {
 }
 
 /** A version that the log has lost may still be referenced. Reusing its number would change what those schemas mean. */
-function nextVersion(state: RegistryState, subject: string, { skipsReferenced = false } = {}): number {
+function nextVersion(state: RegistryState, subject: string): number {
   let last = state.versionNumbers(subject).at(-1) ?? 0;
-  while (skipsReferenced && state.referrers({ subject, version: last + 1 }).length > 0) last++;
+  while (state.referrers({ subject, version: last + 1 }).length > 0) last++;
   if (last === MAX_INT32) throw new RegistryError("notPermitted", `Subject ${subject} has no version numbers left`);
   return last + 1;
 }
