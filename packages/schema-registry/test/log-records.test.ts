@@ -379,3 +379,9 @@ test("only an import that names it reuses the number of a lost, referenced versi
   expect(await send("POST /subjects/f/versions", { ...fixed(8), id: 8 })).toMatchObject({ version: 4 });
   expect(await send("POST /subjects/f/versions", { ...fixed(1), id: 1, version: 1 })).toMatchObject({ version: 1 });
 });
+
+test("a producer cannot take the number of a lost, referenced version", async () => {
+  const references = [{ name: "F", subject: "f", version: 1 }];
+  const registry = new SchemaRegistry({ log: new MemorySchemaLog([version("user", 1, 2, { references })]) });
+  expect(await registry.addRecords([version("f", 1, 3)])).toContain("would replace a lost version");
+});

@@ -54,3 +54,12 @@ test("caches a failure only briefly", async () => {
   vi.setSystemTime(Date.now() + 10_000);
   expect((await codec.decode(frame)).json).toBe("1");
 });
+
+test("an alias on a referenced subject does not change a schema", async () => {
+  const { codec } = codecOf({
+    "/schemas/ids/7": { schema: record("Order", "Money"), references },
+    [MONEY]: { subject: "other", schema: record("Money", "string") },
+    "/schemas?deleted=true&subjectPrefix=money": [{ subject: "money", version: 2, schema: record("Money", "long") }],
+  });
+  expect((await codec.decode({ schema: { id: 7 }, payload: Uint8Array.of(0) })).json).toBe('{"n":{"n":0}}');
+});

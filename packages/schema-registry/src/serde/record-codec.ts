@@ -109,7 +109,7 @@ export class RecordCodec {
           throw new InvalidSchemaError(`the schema has more than ${LIMITS.references} references`);
         }
         visited.set(key, null);
-        source = await this.#resolve(await this.#client.version(subject, version, { deleted: true }), visited);
+        source = await this.#resolve(await this.#client.referenced({ subject, version }), visited);
         visited.set(key, source);
       }
       references.push({ name, ...source, isStored: true });

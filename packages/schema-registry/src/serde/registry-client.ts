@@ -56,6 +56,18 @@ export class RegistryClient {
     return withDefaults(await this.#request("GET", path, has("schema")));
   }
 
+  /** Returns the version that a reference names, even if its subject has since become an alias of another one. */
+  async referenced({ subject, version }: SubjectVersion): Promise<RegisteredSchema> {
+    const direct = this.version(subject, version, { deleted: true });
+    const found = await orNull(direct, [40401, 40402]);
+    if (found !== null && (found.subject ?? subject) === subject) return found;
+    // A listing does not follow aliases.
+    const path = `/schemas?deleted=true&subjectPrefix=${encodeURIComponent(subject)}`;
+    const listed = await orNull(this.#request<RegisteredSchema[]>("GET", path, Array.isArray), [404]);
+    const own = listed?.find((each) => each.subject === subject && each.version === version);
+    return own === undefined ? direct : withDefaults(own);
+  }
+
   async schema(schema: SchemaId): Promise<Schema> {
     const path = pathOf("id" in schema ? ["schemas", "ids", schema.id] : ["schemas", "guids", schema.guid]);
     return withDefaults(await this.#request("GET", path, has("schema")));

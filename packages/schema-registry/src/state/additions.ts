@@ -12,6 +12,9 @@ export function findConflict(state: RegistryState, records: readonly LogRecord[]
     const place = placeOf(record);
     if (place === null) return `record ${offset} is not a version of a subject`;
     const earlier = added.version(place.subject, place.version) ?? state.version(place.subject, place.version);
+    if (earlier === undefined && state.referrers(place).length > 0) {
+      return `record ${offset} would replace a lost version that other schemas reference; import it instead`;
+    }
     const before = earlier && contentOf(earlier);
     added.apply({ ...record, offset });
     const version = added.version(place.subject, place.version);
