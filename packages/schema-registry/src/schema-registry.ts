@@ -6,6 +6,7 @@ import { isLarge, LARGE_BYTES, LargeTurns } from "./api/large-turns.ts";
 import { ListingQueue } from "./api/listing-queue.ts";
 import { type Lease, RequestBudget } from "./api/request-budget.ts";
 import { describeRequest, findRoute, ROUTES } from "./api/routes.ts";
+import { SubjectTurn, type TurnEnds } from "./api/subject-turn.ts";
 import { RegistryError } from "./errors.ts";
 import { InvalidSchemaError } from "./formats/format.ts";
 import { SchemaTaskRunner } from "./formats/tasks.ts";
@@ -47,6 +48,7 @@ export class SchemaRegistry {
   /** Separate, so that requests that wait for the parser or the log cannot lock out readers. */
   readonly #budgets = { reads: new RequestBudget(), others: new RequestBudget() };
   readonly #largeTurns = { bodies: new LargeTurns(), responses: new LargeTurns() };
+  readonly #turnEnds: TurnEnds = new Map();
   readonly #listings = new Map(ROUTES.filter(({ isListing }) => isListing).map((route) => [route, new ListingQueue()]));
 
   constructor(options: SchemaRegistryOptions) {
@@ -155,7 +157,8 @@ export class SchemaRegistry {
     const store = this.#store.forRequest(
       auditor && ((records) => auditor.onWrite(describeRequest(request.method, url), describeChanges(records))),
     );
-    const call = new Call(store, permissions, new URLSearchParams(url.slice(pathEnd)), this.#runTask);
+    const turn = new SubjectTurn(this.#turnEnds);
+    const call = new Call(store, permissions, new URLSearchParams(url.slice(pathEnd)), this.#runTask, turn);
     call.selector = selector;
     if (subject !== undefined) call.subject = readSubject(subject);
 
@@ -184,7 +187,9 @@ export class SchemaRegistry {
     const takesTurns = hasLargeBody || (route.method === "POST" && inheritsMuch(call));
     const step = (): unknown => route.handler(call);
     const settle = (): Promise<unknown> =>
-      call.parser.settle(takesTurns ? () => this.#largeTurns.bodies.next(request.socket).then(step) : step);
+      call.parser
+        .settle(takesTurns ? () => this.#largeTurns.bodies.next(request.socket).then(step) : step)
+        .finally(() => turn.release());
     const respond = (): Promise<unknown> => this.#listings.get(route)?.run(response, settle) ?? settle();
     const result = await (route.catchesUp ? this.#store.withIdsRecorded(respond) : respond());
     // Other results would take memory outside the budget while they wait.

@@ -23,16 +23,35 @@ async function withHeldComparison() {
   return { send: await serveWith({ runTask }), held, release: released.resolve };
 }
 
-test("a slow check holds up no other request, and is decided on the state at its end", async () => {
+test("a slow check holds up only new versions of its subject, and is decided on the state at its end", async () => {
   const { send, held, release } = await withHeldComparison();
   await send("POST /subjects/a/versions", { schema: '"int"' });
   const slow = send("POST /subjects/a/versions", { schema: '"long"' });
   await held;
   expect(await send("GET /schemas/ids/1")).toMatchObject({ schema: '"int"' });
   expect(await send("POST /subjects/b/versions", fixed(1))).toMatchObject({ id: 2 });
+  expect(await send("POST /subjects/a/versions", { schema: '{"type":"int"}' })).toMatchObject({ id: 1 });
   await send("PUT /config/a", { compatibility: "FULL" });
   release();
   expect(String(await slow)).toMatch(/^409/);
+});
+
+test("concurrent registrations in one subject are each checked once, also after rejected ones", async () => {
+  const runner = new SchemaTaskRunner();
+  let checks = 0;
+  const send = await serveWith({
+    async runTask(task) {
+      if (task.writer) checks++;
+      await new Promise((resolve) => setTimeout(resolve, 5));
+      return runner.run(task);
+    },
+  });
+  const register = (size: number, doc: string) =>
+    send("POST /subjects/a/versions", { schema: JSON.stringify({ type: "fixed", name: "F", size, doc }) });
+  await register(1, "first");
+  await Promise.all(Array.from({ length: 40 }, (_, index) => register(1 + (index % 2), `${index}`)));
+  expect(await send("GET /subjects/a/versions")).toHaveLength(21);
+  expect(checks).toBe(40);
 });
 
 test("an aborted check of a stored schema does not count as an invalid schema", async () => {

@@ -5,6 +5,7 @@ import type { Schema } from "../state/model.ts";
 import type { RegistryState } from "../state/registry-state.ts";
 import { Pending, type RunTask, SchemaParser } from "../state/schema-parser.ts";
 import type { RequestStore } from "../state/store.ts";
+import type { SubjectTurn } from "./subject-turn.ts";
 
 const MAX_SUBJECT_LENGTH = 1024;
 
@@ -13,6 +14,7 @@ export class Call {
   readonly store: RequestStore;
   readonly parser: SchemaParser;
   readonly query: URLSearchParams;
+  readonly turn: SubjectTurn;
   /** The subject in the path, after aliases are resolved. Null on a route without one. */
   subject: string | null = null;
   /** The version, id or GUID in the path. */
@@ -23,7 +25,14 @@ export class Call {
   /** Whether the client may read a referenced subject. */
   #mayRead: Map<string, boolean> | undefined;
 
-  constructor(store: RequestStore, permissions: Permissions | null, query: URLSearchParams, runTask: RunTask) {
+  constructor(
+    store: RequestStore,
+    permissions: Permissions | null,
+    query: URLSearchParams,
+    runTask: RunTask,
+    turn: SubjectTurn,
+  ) {
+    this.turn = turn;
     this.parser = new SchemaParser(store, runTask);
     this.store = store;
     this.#permissions = permissions;

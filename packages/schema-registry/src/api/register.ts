@@ -95,6 +95,7 @@ function addVersion(call: Call, { subject, requested, version, eligible }: Regis
     findEquivalent(call, { schema: { ...schema, metadata: sought.metadata }, parsed }, peers);
   if (existing) return unchanged(call, existing);
 
+  call.turn.acquire(subject);
   const reasons = findIncompatibilities(call, candidate, live);
   if (reasons.length > 0) {
     throw new RegistryError(

@@ -4,7 +4,7 @@
  * A handler must decide on one consistent state, so it cannot wait in the middle. If it asks for a result that is not
  * known yet, the method throws `Pending`. {@link SchemaParser.settle} then waits for the result, and runs the handler
  * again on the state as it is by then. So a handler must rethrow errors that it does not know, and must not use the
- * parser after it has changed anything. A slow check holds no lock.
+ * parser after it has changed anything. A slow check does not lock the store.
  */
 import { RegistryError, responseTooLarge } from "../errors.ts";
 import { InvalidSchemaError, type SchemaRules } from "../formats/format.ts";
