@@ -376,7 +376,8 @@ test("shows and cancels reassignments", async () => {
   // A reassignment to a stopped node stays in progress.
   const other = await SecuredNode.create();
   onTestFinished(() => other.close());
-  await other.start("--node-id", "2", "--join", node.raftAddress);
+  // On another machine, it would be given replicas of the internal topics, and those would be listed as moving too.
+  await other.start("--node-id", "2", "--machine", "1", "--join", node.raftAddress);
   await other.stop();
   const page = await visit("ada", "#/reassignments");
   await page.getByText("No partitions are moving").waitFor();
@@ -423,11 +424,14 @@ test("a read-only console shows no actions, and rejects those of a page that was
   await fill("ledger", "auditors");
   const stale = await visit("root", "#/topics/ledger");
   const dialog = await openTyped(stale, "Empty", "ledger");
+  // A poll without a session would replace the dialog with the login form.
+  await stale.route("**/api/**", (route) => route.abort());
   await node.stop();
   await node.start("--override", "chronik.console.mode=read-only");
   // The restart ended the session. Signing in on another tab renews it without reloading the first.
   const page = await stale.context().newPage();
   await signIn(page, "root", "#/topics");
+  await stale.unrouteAll({ behavior: "wait" });
   await confirm(dialog);
   await dialog.getByText("This console is read-only").waitFor();
   expect([...(await findOffsets(root, await findPartitions(root, "ledger"), EARLIEST)).values()]).toEqual([0, 0]);
