@@ -157,7 +157,7 @@ export class SchemaRegistry {
     const store = this.#store.forRequest(
       auditor && ((records) => auditor.onWrite(describeRequest(request.method, url), describeChanges(records))),
     );
-    const turn = new SubjectTurn(this.#turnEnds);
+    const turn = new SubjectTurn(this.#turnEnds, request.socket);
     const call = new Call(store, permissions, new URLSearchParams(url.slice(pathEnd)), this.#runTask, turn);
     call.selector = selector;
     if (subject !== undefined) call.subject = readSubject(subject);

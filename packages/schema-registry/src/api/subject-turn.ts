@@ -1,3 +1,4 @@
+import { RegistryError } from "../errors.ts";
 import { Pending } from "../state/schema-parser.ts";
 
 /** By subject, the end of the last turn that was requested. Shared by the requests of one registry. */
@@ -9,9 +10,11 @@ export type TurnEnds = Map<string, Promise<void>>;
  */
 export class SubjectTurn {
   readonly #ends: TurnEnds;
+  readonly #socket: { readonly destroyed: boolean };
   #release: (() => void) | undefined;
 
-  constructor(ends: TurnEnds) {
+  constructor(ends: TurnEnds, socket: { readonly destroyed: boolean }) {
+    this.#socket = socket;
     this.#ends = ends;
   }
 
@@ -26,7 +29,12 @@ export class SubjectTurn {
       };
     });
     this.#ends.set(subject, end);
-    if (previous) throw new Pending(() => previous);
+    if (previous === undefined) return;
+    throw new Pending(async () => {
+      await previous;
+      // A client that times out and retries would otherwise lengthen the queue.
+      if (this.#socket.destroyed) throw new RegistryError("badRequest", "The request was aborted");
+    });
   }
 
   release(): void {

@@ -63,3 +63,12 @@ test("an alias on a referenced subject does not change a schema", async () => {
   });
   expect((await codec.decode({ schema: { id: 7 }, payload: Uint8Array.of(0) })).json).toBe('{"n":{"n":0}}');
 });
+
+test("an alias does not stand in for a lost reference", async () => {
+  const { codec } = codecOf({
+    "/schemas/ids/7": { schema: record("Order", "Money"), references },
+    [MONEY]: { subject: "other", schema: record("Money", "string") },
+    "/schemas?deleted=true&subjectPrefix=money": [],
+  });
+  await expect(codec.decode({ schema: { id: 7 }, payload: Uint8Array.of(0) })).rejects.toThrow("does not exist");
+});

@@ -60,12 +60,20 @@ export class RegistryClient {
   async referenced({ subject, version }: SubjectVersion): Promise<RegisteredSchema> {
     const direct = this.version(subject, version, { deleted: true });
     const found = await orNull(direct, [40401, 40402]);
-    if (found !== null && (found.subject ?? subject) === subject) return found;
+    const isSubject = (name: string): boolean => withoutDefaultContext(name) === withoutDefaultContext(subject);
+    if (found !== null && isSubject(found.subject ?? subject)) return found;
     // A listing does not follow aliases.
     const path = `/schemas?deleted=true&subjectPrefix=${encodeURIComponent(subject)}`;
     const listed = await orNull(this.#request<RegisteredSchema[]>("GET", path, Array.isArray), [404]);
-    const own = listed?.find((each) => each.subject === subject && each.version === version);
-    return own === undefined ? direct : withDefaults(own);
+    const own = listed?.find((each) => isSubject(each.subject) && each.version === version);
+    if (own !== undefined) return withDefaults(own);
+    // Confluent searches other contexts for an unqualified subject.
+    if (found === null || found.subject.replace(/^:\.[^:]+:/, "") === subject) return direct;
+    const problem = `version ${version} of the referenced subject '${subject}' does not exist`;
+    throw new RegistryError(`${problem}, and its alias does not apply to references`, {
+      status: 404,
+      errorCode: 40402,
+    });
   }
 
   async schema(schema: SchemaId): Promise<Schema> {
@@ -174,6 +182,10 @@ function pathOf(
   const path = segments.flatMap((segment) => (segment === null ? [] : `/${encodeURIComponent(segment)}`)).join("");
   const query = Object.keys(flags).flatMap((name) => (flags[name] ? `${name}=true` : []));
   return query.length === 0 ? path : `${path}?${query.join("&")}`;
+}
+
+function withoutDefaultContext(subject: string): string {
+  return subject.replace(/^:\.:/, "");
 }
 
 /** Registries omit the type of an Avro schema and an empty list of references. */
