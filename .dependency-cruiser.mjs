@@ -306,6 +306,7 @@ export default {
   options: {
     doNotFollow: { path: "node_modules" },
     exclude: { path: "/dist/|/generated/" },
+    skipAnalysisNotInRules: true,
     tsPreCompilationDeps: true,
     detectJSDocImports: false,
     tsConfig: { fileName: "tsconfig.base.json" },

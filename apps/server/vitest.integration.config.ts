@@ -1,5 +1,5 @@
 import type { ViteUserConfig } from "vitest/config";
-import { baseConfig, LONG } from "../../vitest.base.ts";
+import { baseConfig, findSkippedFiles, LONG } from "../../vitest.base.ts";
 import { INTEGRATION_WORKERS } from "./test/integration-workers.ts";
 
 /**
@@ -10,6 +10,7 @@ const config: ViteUserConfig = {
   ...(baseConfig.ssr && { ssr: baseConfig.ssr }),
   test: {
     include: ["test/**/*.integration.test.ts"],
+    exclude: findSkippedFiles(),
     tags: LONG,
     // The files share the client-side modules, and each stops its own processes.
     isolate: false,
