@@ -23,7 +23,8 @@ import { formatTable, type Started, summarize } from "./kafka/summary.ts";
 
 const HELP = `npm run bench -- kafka [options]
 
-Compare Chronik with Apache Kafka, and with a null broker that does the minimum a Node.js broker must do.
+Compare Chronik with Apache Kafka, and with the limits of this machine: the disk's durable rate, and the minimum that
+Node.js must do on one node (the null broker) and on three (the floor).
 
   --headline                 Run only the headline cases, without the null broker and flushed Kafka,
                              and print a Markdown table with their targets
@@ -33,9 +34,10 @@ Compare Chronik with Apache Kafka, and with a null broker that does the minimum 
   --python <program>         Python with the confluent-kafka package, for the open-loop cases
   --baseline <chronik.js>    Also measure another Chronik build
   --only <text>              Run only cases whose name contains this text (repeatable)
-  --seconds <n>              Duration of each turn (default 10)
-  --rounds <n>               Measured rounds (default 3, or 2 with --headline)
-  --latency-seconds <n>      Duration of the single open-loop turn (default 120; at most 20 for the CPU case)
+  --seconds <n>              Duration of each turn (default 10, or 4 with --headline)
+  --rounds <n>               Measured rounds (default 3)
+  --latency-seconds <n>      Duration of the single open-loop turn (default 120, or 30 with --headline;
+                             at most 20 for the CPU case)
   --directory <path>         Directory for data (default: a temporary directory)
   --keep                     Keep data and logs (always kept after an error)
   --json                     Print one JSON document instead of the table
@@ -57,9 +59,9 @@ const { values } = parseFlags(HELP, {
     python: { type: "string" },
     baseline: { type: "string" },
     only: { type: "string", multiple: true, default: [""] },
-    seconds: { type: "string", default: "10" },
-    rounds: { type: "string" },
-    "latency-seconds": { type: "string", default: "120" },
+    seconds: { type: "string" },
+    rounds: { type: "string", default: "3" },
+    "latency-seconds": { type: "string" },
     ...DIRECTORY_FLAGS,
     keep: { type: "boolean", default: false },
     plot: { type: "string" },
@@ -73,9 +75,9 @@ async function run(): Promise<void> {
   const options = {
     ...tools,
     baseline: values.baseline,
-    seconds: Number(values.seconds),
-    rounds: Number(values.rounds ?? (values.headline ? 2 : 3)),
-    latencySeconds: positiveInteger("latency-seconds", values["latency-seconds"]),
+    seconds: Number(values.seconds ?? (values.headline ? 4 : 10)),
+    rounds: Number(values.rounds),
+    latencySeconds: positiveInteger("latency-seconds", values["latency-seconds"] ?? (values.headline ? "30" : "120")),
   };
   if (tools.libs === undefined) console.error("skipping Apache Kafka: --kafka-libs was not given");
   const chosen = chooseCases(tools);
@@ -123,14 +125,15 @@ function report(cases: readonly Case[], groups: readonly Measured[], diskBytesPe
   } else {
     const disk = `${(diskBytesPerS / 1e6).toFixed(0)} MB/s`;
     const lines = values.headline
-      ? [formatHeadline({ rows, turns, clusters }), `- The disk alone: ${disk}`]
+      ? [formatHeadline(turns, clusters)]
       : [`the disk alone: ${disk}`, formatTable(rows), ...clusters.map(formatCluster)];
     console.log([...lines, ...caveats.map((caveat) => `- Warning: ${caveat}`)].join("\n"));
   }
   if (values.plot !== undefined) writeFileSync(values.plot, plot(rows));
   const latencyPlot = values["latency-plot"];
   if (latencyPlot === undefined) return;
-  if (turns.some(({ latency }) => latency !== undefined)) writeFileSync(latencyPlot, plotLatency(turns));
+  const long = turns.filter((turn) => turn.latency && cases.some((each) => each.name === turn.case && each.isOpenLoop));
+  if (long.length > 0) writeFileSync(latencyPlot, plotLatency(long));
   else console.error(`${latencyPlot} was not written: no open-loop latency case ran`);
 }
 

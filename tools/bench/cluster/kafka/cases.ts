@@ -1,10 +1,13 @@
 import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
+import { setTimeout as sleep } from "node:timers/promises";
 import { fetchClusterMetadata, fetchTopicMetadata } from "../../../../packages/chaos-cli/src/metadata.ts";
 import type { Target } from "../bench-cluster.ts";
 import type { Endpoint } from "../exchange.ts";
+import { DISK, FLOOR } from "./ceilings.ts";
 import { runLibrdkafka } from "./librdkafka.ts";
 import { type Latency, runOpenLoop } from "./open-loop.ts";
+import { PACED_RECORD_BYTES, sendPaced } from "./paced.ts";
 import { runConsumerTool, runPerfTool } from "./perf-tool.ts";
 import { CONNECTIONS, prebuiltRequest, RECORD_BYTES, sendPrebuilt } from "./prebuilt.ts";
 import { prebuiltFetches, sendFetches, writeRecordsToFetch } from "./prebuilt-fetches.ts";
@@ -24,7 +27,7 @@ export interface BenchContext extends Tools {
   readonly signal: AbortSignal;
 }
 
-export type Unit = "MB/s" | "ms p99" | "CPU s";
+export type Unit = "MB/s" | "ms p99" | "CPU s" | "% of a core";
 
 export interface Case {
   readonly name: string;
@@ -38,6 +41,8 @@ export interface Case {
   readonly needsRoot?: boolean;
   /** Whether the null broker can run this case. */
   readonly hasCeiling: boolean;
+  /** What bounds the result for any durable broker on Node.js. It is measured in turn with the servers. */
+  readonly limit?: typeof DISK | typeof FLOOR;
   /** The tool that this case requires. */
   readonly needs?: keyof Tools;
   /** Whether the case is one long run at a fixed rate, on a topic with the default segment size and retention. */
@@ -65,7 +70,7 @@ const KIB = 1024;
 function prebuilt(name: string, shape: RequestShape): Case {
   const topic = { name: `prebuilt-${shape.partitions}-${shape.batchBytes}`, partitions: shape.partitions };
   return {
-    ...{ name, topic, nodes: 1, unit: "MB/s", hasCeiling: true, isFlushed: true },
+    ...{ name, topic, nodes: 1, unit: "MB/s", hasCeiling: true, isFlushed: true, limit: DISK },
     run: async ({ bootstrapServers }, { seconds }, topicName) => {
       const partitions = Array.from({ length: shape.partitions }, (_, index) => index);
       const request = prebuiltRequest(topicName, { ...shape, partitions });
@@ -153,6 +158,35 @@ function openLoop(name: string, recordsPerS: number, unit: "ms p99" | "CPU s"): 
   };
 }
 
+const PACED_TOPIC = { name: "paced", partitions: 12 } as const;
+
+function paced(name: string, requestsPerS: number | null): Case {
+  return {
+    ...{ name, topic: PACED_TOPIC, nodes: 3, unit: "ms p99", hasCeiling: false, limit: FLOOR },
+    run: async (target, { seconds, signal }, topic) => {
+      const endpoints = target.bootstrapServers.map(endpointOf);
+      // Every node of the floor accepts every partition.
+      const led = target.name === FLOOR ? null : await partitionsByLeader(endpoints, topic);
+      const leaders = Array.from({ length: PACED_TOPIC.partitions }, (_, partition) => {
+        const leader = endpoints[led?.findIndex((own) => own.includes(partition)) ?? partition % endpoints.length];
+        if (leader === undefined) throw new Error(`partition ${partition} of ${topic} has no leader`);
+        return leader;
+      });
+      const { requests, latency } = await sendPaced({ topic, leaders, requestsPerS, seconds, signal });
+      return { value: latency.p99, bytes: requests * PACED_RECORD_BYTES, latency };
+    },
+  };
+}
+
+const IDLE: Case = {
+  ...{ name: "3 nodes, idle", topic: PACED_TOPIC, nodes: 3, unit: "% of a core", hasCeiling: false },
+  run: async ({ cpuMs }, { seconds, signal }) => {
+    const beforeMs = cpuMs();
+    await sleep(seconds * 1000, undefined, { signal });
+    return { value: (100 * (cpuMs() - beforeMs)) / (seconds * 1000), bytes: Number.NaN };
+  },
+};
+
 function writeFirst({ partitions }: Case["topic"]): NonNullable<Case["prepare"]> {
   return ({ bootstrapServers }, topic) => writeRecordsToFetch(endpointOf(bootstrapServers[0]!), topic, partitions);
 }
@@ -233,6 +267,10 @@ export const CASES: readonly Case[] = [
   openLoop("3 nodes, open loop, 10,000 records/s", 10_000, "ms p99"),
   openLoop("3 nodes, open loop, 2,000 records/s", 2000, "ms p99"),
   openLoop("3 nodes, open loop, 500 records/s, broker CPU", 500, "CPU s"),
+  paced("3 nodes, one request at a time", null),
+  paced("3 nodes, 500 requests/s", 500),
+  paced("3 nodes, 2,000 requests/s", 2000),
+  IDLE,
 ];
 
 function endpointOf(address: string): Endpoint {

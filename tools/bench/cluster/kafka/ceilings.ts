@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdirSync } from "node:fs";
+import { mkdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
@@ -8,24 +8,25 @@ import type { BenchCluster } from "../bench-cluster.ts";
 import { cpuMsOf, memoryBytesOf } from "../figures.ts";
 
 export const NULL_BROKER = "null broker";
-const PROGRAM = fileURLToPath(new URL("null-broker.ts", import.meta.url));
+export const FLOOR = "floor";
+export const DISK = "disk";
 
-function start(directory: string, ...args: readonly string[]): ChildProcess {
-  const file = join(directory, "null-broker.data");
-  return spawn(process.execPath, [...process.execArgv, PROGRAM, file, ...args], {
+function start(program: string, file: string, ...args: readonly string[]): ChildProcess {
+  const path = fileURLToPath(new URL(program, import.meta.url));
+  return spawn(process.execPath, [...process.execArgv, path, file, ...args], {
     stdio: ["pipe", "pipe", "inherit"],
   });
 }
 
 async function firstLine(child: ChildProcess): Promise<string> {
   for await (const line of createInterface({ input: child.stdout! })) return line;
-  throw new Error("the null broker exited without output");
+  throw new Error(`${child.spawnargs.join(" ")} exited without output`);
 }
 
 /** Runs `null-broker.ts` in a child process. */
 export async function startNullBroker(directory: string): Promise<Omit<BenchCluster, "start">> {
   mkdirSync(directory, { recursive: true });
-  const child = start(directory, "serve");
+  const child = start("null-broker.ts", join(directory, "null-broker.data"), "serve");
   const ended = once(child, "exit");
   return {
     name: NULL_BROKER,
@@ -39,10 +40,38 @@ export async function startNullBroker(directory: string): Promise<Omit<BenchClus
   };
 }
 
+/** Runs `floor-node.ts` in one child process per node. */
+export async function startFloor(directory: string, nodes: number): Promise<Omit<BenchCluster, "start">> {
+  const children = Array.from({ length: nodes }, (_, at) =>
+    start("floor-node.ts", join(directory, `floor-${at}.data`)),
+  );
+  const ended = Promise.all(children.map((child) => once(child, "exit")));
+  const stop = (): Promise<unknown> => {
+    for (const child of children) child.kill();
+    return ended;
+  };
+  try {
+    const ports = (await Promise.all(children.map(firstLine))).map((line) => JSON.parse(line) as [number, number]);
+    for (const [index, child] of children.entries()) {
+      child.stdin!.write(JSON.stringify(ports.toSpliced(index, 1).map(([, peerPort]) => peerPort)));
+      await firstLine(child);
+    }
+    const pids = children.map(({ pid }) => pid);
+    const bootstrapServers = ports.map(([port]) => `127.0.0.1:${port}`);
+    return { name: FLOOR, bootstrapServers, cpuMs: () => cpuMsOf(pids), memoryBytes: () => memoryBytesOf(pids), stop };
+  } catch (error) {
+    await stop();
+    throw error;
+  }
+}
+
 /** Measures the disk's write throughput in bytes per second, syncing every 8 MiB. */
 export async function bareDisk(directory: string, seconds: number): Promise<number> {
-  const child = start(directory, "disk", String(seconds));
+  const file = join(directory, "disk.data");
+  const child = start("null-broker.ts", file, "disk", String(seconds));
   const speed = Number(await firstLine(child));
   child.kill();
+  await once(child, "exit");
+  rmSync(file);
   return speed;
 }

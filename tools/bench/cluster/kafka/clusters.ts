@@ -4,7 +4,7 @@ import { type BenchCluster, type BenchClusterOptions, prepareChronik } from "../
 import { prepareKafka } from "../kafka-cluster.ts";
 import { untilServing } from "../until-serving.ts";
 import type { Case } from "./cases.ts";
-import { NULL_BROKER, startNullBroker } from "./ceilings.ts";
+import { bareDisk, DISK, FLOOR, NULL_BROKER, startFloor, startNullBroker } from "./ceilings.ts";
 import type { Started, Turn, WarmUp } from "./summary.ts";
 import { type Contender, measureCase, type Schedule } from "./turns.ts";
 
@@ -66,10 +66,13 @@ export async function measure(cases: readonly Case[], directory: string, context
       servers.push({ ...kafka, name: `${kafka.name}, flushed`, suffix: FLUSHED, stop: async () => {} });
     }
     if (cases.some(({ hasCeiling }) => hasCeiling)) servers.push(await startNullBroker(directory));
+    if (cases.some(({ limit }) => limit === FLOOR)) servers.push(await startFloor(directory, nodes));
+    servers.push(diskContender(directory));
     const turns: Turn[] = [];
     const warmUps: WarmUp[] = [];
     for (const each of cases) {
       const able = servers.filter(({ name, suffix }) => {
+        if (name === DISK || name === FLOOR) return name === each.limit;
         return (each.hasCeiling || name !== NULL_BROKER) && (each.isFlushed || suffix === undefined);
       });
       const measured = await measureCase(each, able, context);
@@ -81,6 +84,14 @@ export async function measure(cases: readonly Case[], directory: string, context
   } finally {
     await Promise.all(servers.map((server) => server.stop()));
   }
+}
+
+/** The disk takes turns like a server, because its speed drifts on a shared host. */
+function diskContender(directory: string): Server {
+  return {
+    ...{ name: DISK, bootstrapServers: [], cpuMs: () => 0, memoryBytes: () => 0, stop: async () => {} },
+    run: async (_, { seconds }) => ({ value: (await bareDisk(directory, seconds)) / 1e6, bytes: Number.NaN }),
+  };
 }
 
 function settingsFor(nodes: number): string[] {

@@ -3,11 +3,11 @@ import { CASES } from "./cases.ts";
 import { listCaveats } from "./caveats.ts";
 import { formatHeadline, HEADLINE } from "./headline.ts";
 import { plotLatency } from "./latency-plot.ts";
-import { summarize, type Turn } from "./summary.ts";
+import type { Turn } from "./summary.ts";
 
 const KAFKA = "Apache Kafka 4.4.0";
-const LATENCY = "3 nodes, open loop, 2,000 records/s";
-const THROUGHPUT = "3 nodes, librdkafka, 1 KiB";
+const LATENCY = "3 nodes, open loop, 10,000 records/s";
+const THROUGHPUT = "1 node, requests of one 1 MB batch";
 
 function turn(name: string, contender: string, value: number, rest: Partial<Turn> = {}): Turn {
   return { case: name, contender, value, cpuSPerGb: 1, stolen: 0, ...rest };
@@ -16,13 +16,14 @@ function turn(name: string, contender: string, value: number, rest: Partial<Turn
 function format(turns: readonly Turn[]): string[] {
   const cluster = { nodes: 3, partitions: 12, readyMs: 1 };
   const names = [...new Set(turns.map(({ contender }) => contender))];
-  const clusters = names.map((name, index) => ({ ...cluster, name, memoryBytes: 4 ** index * 1e8 }));
-  return formatHeadline({ rows: summarize(CASES, turns), turns, clusters }).split("\n");
+  const clusters = names.slice(0, 2).map((name, index) => ({ ...cluster, name, memoryBytes: 4 ** index * 1e8 }));
+  return formatHeadline(turns, clusters).split("\n");
 }
 
 const TURNS = [
   turn(THROUGHPUT, "Chronik", 140),
   turn(THROUGHPUT, KAFKA, 100),
+  turn(THROUGHPUT, "disk", 200),
   turn(LATENCY, "Chronik", 25, { latency: { p50: 10, p99: 25, p999: 40, p99BySecond: [1, 10] } }),
   turn(LATENCY, KAFKA, 100, { latency: { p50: 5, p99: 100, p999: 200, p99BySecond: [100, 100] } }),
 ];
@@ -33,21 +34,18 @@ test("every headline row names a case", () => {
 
 test("the table compares each ratio with its target", () => {
   expect(format(TURNS)).toEqual([
-    `| Case | Chronik | ${KAFKA} | Ratio | Target | Result |`,
-    "| --- | --- | --- | --- | --- | --- |",
-    `| ${LATENCY} | 25 ms p99 | 100 ms p99 | 0.25 | ≤ 0.25 | met |`,
-    `| ${THROUGHPUT} | 140 MB/s | 100 MB/s | 1.40 | ≥ 1.5 | missed |`,
+    `| Case | Figure | Chronik | ${KAFKA} | disk | Target | Result |`,
+    "| --- | --- | --- | --- | --- | --- | --- |",
+    `| ${THROUGHPUT} | MB/s | 140 | 100 | 200 | ≥ 0.95 × disk | 0.70, missed |`,
+    `| ${LATENCY} | p99, ms | 25 | 100 |  | ≤ 0.5 × Apache Kafka | 0.25, met |`,
     "",
     `- Peak memory, 3 nodes: Chronik 100 MB, ${KAFKA} 400 MB (ratio 0.25)`,
-    `- ${LATENCY}, Chronik: p50 / p99 / p99.9 = 10.0 / 25 / 40 ms, p99.9 ÷ p50 = 4.0`,
-    `- ${LATENCY}, ${KAFKA}: p50 / p99 / p99.9 = 5.0 / 100 / 200 ms, p99.9 ÷ p50 = 40.0`,
   ]);
 });
 
-test("the targets do not apply to a baseline build", () => {
+test("a baseline build does not stand in for a missing reference", () => {
   const lines = format([turn(THROUGHPUT, "Chronik", 140), turn(THROUGHPUT, "Chronik baseline", 70)]);
-  expect(lines[0]).toBe("| Case | Chronik | Chronik baseline | Ratio |");
-  expect(lines[2]).toBe(`| ${THROUGHPUT} | 140 MB/s | 70 MB/s | 2.00 |`);
+  expect(lines[2]).toBe(`| ${THROUGHPUT} | MB/s | 140 | 70 | ≥ 0.95 × disk | not measured |`);
 });
 
 test("the latency plot has a logarithmic scale", () => {

@@ -1,52 +1,75 @@
 /* Formats the headline cases as a Markdown table that compares each ratio with its target. */
 import { megabytes } from "../../../../packages/chaos-cli/src/process-usage.ts";
-import { formatNumber } from "../../shared/output.ts";
-import type { Row, Started, Turn } from "./summary.ts";
+import { median } from "../../shared/statistics.ts";
+import { DISK, FLOOR } from "./ceilings.ts";
+import { PACED_RECORD_BYTES } from "./paced.ts";
+import type { Started, Turn } from "./summary.ts";
 
-/** A bound on Chronik's figure divided by Apache Kafka's. */
-export type RatioTarget = { readonly atMost: number } | { readonly atLeast: number };
+const KAFKA = "Apache Kafka";
 
-/** The headline cases by name, in the order of the table. */
-export const HEADLINE: ReadonlyMap<string, RatioTarget> = new Map<string, RatioTarget>([
-  ["3 nodes, open loop, 10,000 records/s", { atMost: 0.25 }],
-  ["3 nodes, open loop, 2,000 records/s", { atMost: 0.25 }],
-  ["3 nodes, open loop, 500 records/s, broker CPU", { atMost: 0.4 }],
-  ["3 nodes, librdkafka, 1 KiB", { atLeast: 1.5 }],
-  ["3 nodes, librdkafka, 100 B", { atLeast: 2 }],
-  ["1 node, requests of one 1 MB batch", { atLeast: 1.2 }],
-  ["1 node, requests of 12 x 64 KB", { atLeast: 1.2 }],
-  ["1 node, requests of 12 x 16 KB", { atLeast: 1 }],
-  ["1 node, requests of 12 x 64 KB fetched, just written", { atLeast: 1.2 }],
-  ["1 node, requests of 12 x 64 KB fetched, from the disk", { atLeast: 1 }],
-]);
+const FIGURES = {
+  "MB/s": ({ value }) => value,
+  "CPU s/GB": ({ cpuSPerGb }) => cpuSPerGb,
+  "median, ms": ({ latency }) => latency!.p50,
+  "p99, ms": ({ latency }) => latency!.p99,
+  "CPU ms per request": ({ cpuSPerGb }) => (cpuSPerGb * PACED_RECORD_BYTES) / 1e6,
+  "% of a core": ({ value }) => value,
+} satisfies Record<string, (turn: Turn) => number>;
 
-interface Results {
-  readonly rows: readonly Row[];
-  readonly turns: readonly Turn[];
-  readonly clusters: readonly Started[];
-}
+/** A bound on Chronik's figure, which is first divided by that of the reference if there is one. */
+type Target = readonly [relation: "≤" | "≥", bound: number, reference?: string];
+type Targets = { readonly [Figure in keyof typeof FIGURES]?: Target | null };
 
-/** Each contender after the first gets a ratio column. The targets apply only to Apache Kafka. */
-export function formatHeadline({ rows, turns, clusters }: Results): string {
-  const [first = "", ...others] = rows[0]?.contenders.map(({ name }) => name) ?? [];
-  const kafka = others.find((name) => name.startsWith("Apache Kafka"));
-  const head = ["Case", first, ...others.flatMap((name) => [name, "Ratio"]), ...(kafka ? ["Target", "Result"] : [])];
-  const body = [...HEADLINE].flatMap(([name, target]) => {
-    const row = rows.find((each) => each.case === name);
-    if (row === undefined) return [];
-    const figures = row.contenders.flatMap(({ median, ratio }, index) => {
-      return [`${formatNumber(median)} ${row.unit}`, ...(index === 0 ? [] : [ratio.toFixed(2)])];
+const floor = (bound: number): Target => ["≤", bound, FLOOR];
+
+/** The figures of each headline case, in the order of the table. */
+const ROWS: Readonly<Record<string, Targets>> = {
+  "1 node, requests of one 1 MB batch": { "MB/s": ["≥", 0.95, DISK] },
+  "1 node, requests of 12 x 64 KB": { "MB/s": ["≥", 0.9, DISK], "CPU s/GB": ["≤", 4] },
+  "1 node, requests of 12 x 16 KB": { "MB/s": null },
+  "1 node, requests of 12 x 64 KB fetched, just written": { "MB/s": null },
+  "3 nodes, one request at a time": { "median, ms": floor(1.7), "CPU ms per request": floor(1.7) },
+  "3 nodes, 500 requests/s": { "median, ms": floor(1.5), "p99, ms": floor(1.5), "CPU ms per request": floor(1.5) },
+  "3 nodes, 2,000 requests/s": { "median, ms": floor(2.5), "p99, ms": floor(2.5) },
+  "3 nodes, open loop, 10,000 records/s": { "p99, ms": ["≤", 0.5, KAFKA] },
+  "3 nodes, idle": { "% of a core": ["≤", 2] },
+};
+
+export const HEADLINE: ReadonlySet<string> = new Set(Object.keys(ROWS));
+
+/** Prints the median of each contender's turns. The targets apply to the first contender. */
+export function formatHeadline(turns: readonly Turn[], clusters: readonly Started[]): string {
+  const names = [...new Set(turns.map(({ contender }) => contender))];
+  const head = ["Case", "Figure", ...names, "Target", "Result"];
+  const body = Object.entries(ROWS).flatMap(([name, targets]) => {
+    const own = turns.filter((turn) => turn.case === name);
+    if (own.length === 0) return [];
+    return Object.entries(targets).map(([figure, target]) => {
+      const read = FIGURES[figure as keyof Targets];
+      const values = names.map((each) => median(own.filter(({ contender }) => contender === each).map(read)));
+      return [name, figure, ...values.map(format), ...(target ? verdictOf(target, names, values) : ["", ""])];
     });
-    const compared = row.contenders.find((contender) => contender.name === kafka);
-    return [[name, ...figures, ...(compared === undefined ? [] : verdictOf(compared.ratio, target))]];
   });
   const table = [head, head.map(() => "---"), ...body].map((cells) => `| ${cells.join(" | ")} |`);
-  return [...table, "", ...memoryLines(clusters), ...latencyLines(turns)].join("\n");
+  return [...table, "", ...memoryLines(clusters)].join("\n");
 }
 
-function verdictOf(ratio: number, target: RatioTarget): [target: string, result: string] {
-  if ("atMost" in target) return [`≤ ${target.atMost}`, ratio <= target.atMost ? "met" : "missed"];
-  return [`≥ ${target.atLeast}`, ratio >= target.atLeast ? "met" : "missed"];
+function verdictOf(
+  [relation, bound, reference]: Target,
+  names: readonly string[],
+  values: readonly number[],
+): string[] {
+  const divisor = reference ? (values[names.findIndex((name) => name.startsWith(reference))] ?? Number.NaN) : 1;
+  const value = values[0]! / divisor;
+  const isMet = relation === "≤" ? value <= bound : value >= bound;
+  return [
+    `${relation} ${bound}${reference ? ` × ${reference}` : ""}`,
+    Number.isNaN(value) ? "not measured" : `${format(value)}, ${isMet ? "met" : "missed"}`,
+  ];
+}
+
+function format(value: number): string {
+  return Number.isNaN(value) ? "" : value.toFixed(value < 10 ? 2 : 0);
 }
 
 function memoryLines(clusters: readonly Started[]): string[] {
@@ -57,14 +80,5 @@ function memoryLines(clusters: readonly Started[]): string[] {
       return `${name} ${megabytes(memoryBytes)}${ratio}`;
     });
     return `- Peak memory, ${nodes === 1 ? "1 node" : `${nodes} nodes`}: ${figures.join(", ")}`;
-  });
-}
-
-function latencyLines(turns: readonly Turn[]): string[] {
-  return turns.flatMap(({ case: name, contender, latency }) => {
-    if (latency === undefined) return [];
-    const { p50, p99, p999 } = latency;
-    const figures = [p50, p99, p999].map(formatNumber).join(" / ");
-    return [`- ${name}, ${contender}: p50 / p99 / p99.9 = ${figures} ms, p99.9 ÷ p50 = ${(p999 / p50).toFixed(1)}`];
   });
 }

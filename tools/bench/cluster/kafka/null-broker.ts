@@ -5,18 +5,13 @@
  */
 import { fdatasync, openSync, writevSync } from "node:fs";
 import { type AddressInfo, createServer, type Socket } from "node:net";
-import { encodeResponse } from "@chronik/kafka-protocol";
 import { crc32c } from "@node-rs/crc32";
-import { PRODUCE } from "../../../../packages/chaos-cli/src/produce.ts";
-import { CORRELATION_ID } from "../../../../packages/chaos-cli/src/wire.ts";
+import { ACCEPTED } from "./accepted.ts";
 
 /** The file is overwritten from the start at this size, so that it does not fill the disk. */
 const FILE_BYTES = 1024 * 1024 * 1024;
 const DISK_CHUNKS = 8;
 const CHUNK_BYTES = 1024 * 1024;
-/** The response to every request: success for one partition. */
-const BODY = { responses: [{ name: "null", partitionResponses: [{ index: 0, errorCode: 0, baseOffset: 0 }] }] };
-const RESPONSE = Buffer.concat(encodeResponse({ ...PRODUCE, correlationId: CORRELATION_ID, body: BODY }));
 
 const [, , path, mode, seconds] = process.argv;
 const file = openSync(path!, "w");
@@ -44,7 +39,7 @@ class Group {
     writeOnce(group.map(({ frame }) => frame));
     fdatasync(file, (error) => {
       if (error !== null) throw error;
-      for (const { socket } of group) socket.write(RESPONSE);
+      for (const { socket } of group) socket.write(ACCEPTED);
       this.#syncing = false;
       if (this.#waiting.length > 0) this.#sync();
     });

@@ -22,6 +22,8 @@ const CALM_CHECKS_MAX = 10;
 export interface Contender extends Target {
   /** Appended to the topic names of the cases. */
   readonly suffix?: string;
+  /** Replaces the load of the cases. */
+  readonly run?: Case["run"];
 }
 
 export interface Schedule extends BenchContext {
@@ -37,7 +39,7 @@ export async function measureCase(
 ): Promise<{ turns: Turn[]; warmUps: WarmUp[] }> {
   const { rounds, seconds, warmUpS } = durationsOf(each, schedule);
   const isSettled = (results: readonly number[]): boolean => {
-    return hasSettled(results, isLatencyRun(each) ? LATENCY_WARM_UP.settledRounds : 2);
+    return each.unit === "% of a core" || hasSettled(results, isLatencyRun(each) ? LATENCY_WARM_UP.settledRounds : 2);
   };
   const take = (contender: Contender, forS: number, label: string) => {
     return takeTurn(each, { contender, contenders, label }, { ...schedule, seconds: forS });
@@ -104,7 +106,7 @@ async function takeTurn(
     .map((other) => ({ name: other.name, cores: watchCores(other) }));
   const cpuMs = contender.cpuMs();
   const stolen = watchSteal();
-  const { value, bytes, latency } = await each.run(contender, context, topicOf(each, contender));
+  const { value, bytes, latency } = await (contender.run ?? each.run)(contender, context, topicOf(each, contender));
   const turn: Turn = {
     case: each.name,
     contender: contender.name,

@@ -1,0 +1,89 @@
+/* A producer of small requests that neither encodes nor spins, and so leaves the CPU to the servers. */
+import { once } from "node:events";
+import { connect, type Socket } from "node:net";
+import { encodeProduceRequest, readBaseOffset } from "../../../../packages/chaos-cli/src/produce.ts";
+import type { Endpoint } from "../exchange.ts";
+import { readFrames } from "./frames.ts";
+import type { Latency } from "./open-loop.ts";
+
+export const PACED_RECORD_BYTES = 1024;
+const DRAIN_MS_MAX = 60_000;
+
+export interface PacedLoad {
+  readonly topic: string;
+  /** The leader of each partition. */
+  readonly leaders: readonly Endpoint[];
+  /** Null sends each request when the previous one is acknowledged. */
+  readonly requestsPerS: number | null;
+  readonly seconds: number;
+  readonly signal: AbortSignal;
+}
+
+/**
+ * Sends requests of one record to the partitions in turn, each over its own connection.
+ *
+ * @throws Error if a request is rejected or gets no response.
+ */
+export async function sendPaced(load: PacedLoad): Promise<{ requests: number; latency: Latency }> {
+  const sockets = load.leaders.map((leader) => connect({ ...leader, signal: AbortSignal.any([load.signal]) }));
+  try {
+    await Promise.all(sockets.map((socket) => once(socket, "connect")));
+    const bySecond = await collectLatencies(sockets, load);
+    const all = bySecond.flat();
+    const [p50, p99, p999] = [quantile(all, 0.5), quantile(all, 0.99), quantile(all, 0.999)];
+    const p99BySecond = bySecond.flatMap((latencies) => quantile(latencies, 0.99));
+    return { requests: all.length, latency: { p50, p99, p999, p99BySecond } };
+  } finally {
+    for (const socket of sockets) socket.destroy();
+  }
+}
+
+/** Returns the latencies of the requests that were due in each second, counted from their planned send times. */
+function collectLatencies(
+  sockets: readonly Socket[],
+  { topic, requestsPerS, seconds }: PacedLoad,
+): Promise<number[][]> {
+  const requests = sockets.map((_, index) => encodeProduceRequest(topic, PACED_RECORD_BYTES, { partitions: [index] }));
+  const planned = sockets.map((): number[] => []);
+  const bySecond: number[][] = [];
+  const startMs = performance.now();
+  let [sent, received] = [0, 0];
+  const timers: NodeJS.Timeout[] = [];
+  const nextMs = (): number => (requestsPerS === null ? performance.now() - startMs : (sent * 1000) / requestsPerS);
+  const isDue = (): boolean => (requestsPerS === null ? sent === received : startMs + nextMs() <= performance.now());
+  return new Promise<number[][]>((resolve, reject) => {
+    const send = (): void => {
+      while (nextMs() < seconds * 1000 && isDue()) {
+        const partition = sent % sockets.length;
+        planned[partition]!.push(nextMs());
+        sockets[partition]!.write(requests[partition]!);
+        sent++;
+      }
+      if (sent === received && nextMs() >= seconds * 1000) resolve(bySecond);
+    };
+    for (const [partition, socket] of sockets.entries()) {
+      socket.on("error", reject).on("close", () => reject(new Error("the server closed a connection")));
+      readFrames(socket, (frame) => {
+        const plannedMs = planned[partition]!.shift()!;
+        const second = Math.floor(plannedMs / 1000);
+        bySecond[second] ??= [];
+        bySecond[second].push(performance.now() - startMs - plannedMs);
+        received++;
+        try {
+          readBaseOffset(frame.subarray(4));
+          send();
+        } catch (error) {
+          reject(error);
+        }
+      });
+    }
+    const giveUp = (): void => reject(new Error(`${sent - received} requests got no response`));
+    timers.push(setTimeout(giveUp, seconds * 1000 + DRAIN_MS_MAX));
+    if (requestsPerS !== null) timers.push(setInterval(send, 1));
+    send();
+  }).finally(() => timers.forEach(clearTimeout));
+}
+
+function quantile(values: readonly number[], fraction: number): number {
+  return Float64Array.from(values).sort()[Math.floor(values.length * fraction)]!;
+}
