@@ -3,6 +3,7 @@ import { UsageError } from "@chronik/common";
 import type { RecordCodec, RegistryClient, RegistryError, Transport } from "@chronik/schema-registry/serde";
 import { type RegistryFlags, registryUrlOf } from "../connection-options.ts";
 import { deadlineMsOf, underDeadline } from "../deadline.ts";
+import { note } from "../note.ts";
 import { type Connection, readConnection } from "../with-cluster.ts";
 import { findBuiltInRegistry } from "./built-in-registry.ts";
 import { registryAccess } from "./registry-access.ts";
@@ -58,7 +59,7 @@ export async function findRegistry(flags: RegistryFlags, connection: Connection)
     throw new serde.RegistryError(message, { status: response.status });
   };
   const client = new serde.RegistryClient(transport);
-  return { client, codec: new serde.RecordCodec(client), serde };
+  return { client, codec: new serde.RecordCodec(client, { onAmbiguity: note }), serde };
 }
 
 /** Whether an error concerns the registry, a schema or data. Compares by name, because the classes load lazily. */

@@ -10,7 +10,8 @@ function codecOf(responses: Record<string, object>) {
     const found = responses[path];
     return { status: found ? 200 : 404, body: JSON.stringify(found ?? { error_code: 40403, message: "not found" }) };
   });
-  return { paths, codec: new RecordCodec(client) };
+  const warnings: string[] = [];
+  return { paths, warnings, codec: new RecordCodec(client, { onAmbiguity: (warning) => warnings.push(warning) }) };
 }
 
 const MONEY = "/subjects/money/versions/2?deleted=true";
@@ -56,12 +57,13 @@ test("caches a failure only briefly", async () => {
 });
 
 test("an alias on a referenced subject does not change a schema", async () => {
-  const { codec } = codecOf({
+  const { warnings, codec } = codecOf({
     "/schemas/ids/7": { schema: record("Order", "Money"), references },
     [MONEY]: { subject: "other", schema: record("Money", "string") },
     "/schemas?deleted=true&subjectPrefix=money": [{ subject: "money", version: 2, schema: record("Money", "long") }],
   });
   expect((await codec.decode({ schema: { id: 7 }, payload: Uint8Array.of(0) })).json).toBe('{"n":{"n":0}}');
+  expect(warnings).toEqual([expect.stringContaining('id 7 references the alias "money"')]);
 });
 
 test("an alias does not stand in for a lost reference", async () => {
@@ -71,4 +73,18 @@ test("an alias does not stand in for a lost reference", async () => {
     "/schemas?deleted=true&subjectPrefix=money": [],
   });
   await expect(codec.decode({ schema: { id: 7 }, payload: Uint8Array.of(0) })).rejects.toThrow("does not exist");
+});
+
+test.each([1, 2])("uses the nearest version of a file, and warns if there is another: %i", async (version) => {
+  const to = (subject: string, version: number) => ({ name: `${subject}.proto`, subject, version });
+  const schema = 'import "l.proto"; import "d.proto"; message T { optional D d = 1; }';
+  const { codec, warnings } = codecOf({
+    "/schemas/ids/7": { schemaType: "PROTOBUF", schema, references: [to("l", 1), to("d", version)] },
+    "/subjects/l/versions/1?deleted=true": { schema: 'import "d.proto"; message L {}', references: [to("d", 1)] },
+    "/subjects/d/versions/1?deleted=true": { schema: "message D { optional int32 v1 = 1; }" },
+    "/subjects/d/versions/2?deleted=true": { schema: "message D { optional int32 v2 = 1; }" },
+  });
+  const { json } = await codec.decode({ schema: { id: 7 }, payload: Uint8Array.of(0, 10, 2, 8, 5) });
+  expect(json).toBe(`{"d":{"v${version}":5}}`);
+  expect(warnings).toEqual(version === 1 ? [] : [expect.stringContaining('two versions of "d.proto"')]);
 });

@@ -45,9 +45,12 @@ const RETRY_AFTER_MS = 10_000;
 /** Decodes and encodes keys and values with the schemas of a registry, which it caches. */
 export class RecordCodec {
   readonly #client: RegistryClient;
+  readonly #onAmbiguity: ((warning: string) => void) | undefined;
   readonly #cache = new Map<string, { readonly schema: Promise<LoadedSchema>; expiresAt: number }>();
 
-  constructor(client: RegistryClient) {
+  /** @param options.onAmbiguity Called when a schema is loaded whose references other clients may resolve differently. */
+  constructor(client: RegistryClient, options: { readonly onAmbiguity?: (warning: string) => void } = {}) {
+    this.#onAmbiguity = options.onAmbiguity;
     this.#client = client;
   }
 
@@ -93,12 +96,27 @@ export class RecordCodec {
 
   async #load(id: SchemaId): Promise<LoadedSchema> {
     const schema = await this.#client.schema(id);
-    const source = await this.#resolve(schema, new Map());
+    const aliases: string[] = [];
+    const source = await this.#resolve(schema, new Map(), aliases);
+    const ambiguity = aliases.length > 0 ? `the alias ${JSON.stringify(aliases[0])}` : findConflict(source);
+    if (ambiguity !== undefined) {
+      this.#onAmbiguity?.(
+        `the schema with ${describeSchemaId(id)} references ${ambiguity}, ` +
+          "so other clients may read and write its records differently; register a version that avoids this",
+      );
+    }
     return { schemaType: schema.schemaType, parsed: parseSchema(schema.schemaType, { ...source, isStored: true }) };
   }
 
-  /** @param visited The versions that were fetched. The value is null while a version's own references are resolved. */
-  async #resolve(schema: Schema, visited: Map<string, SchemaSource | null>): Promise<SchemaSource> {
+  /**
+   * @param visited The versions that were fetched. The value is null while a version's own references are resolved.
+   * @param aliases Collects the referenced subjects that are aliases.
+   */
+  async #resolve(
+    schema: Schema,
+    visited: Map<string, SchemaSource | null>,
+    aliases: string[] = [],
+  ): Promise<SchemaSource> {
     const references = [];
     for (const { name, subject, version } of schema.references) {
       const key = `version ${version} of ${subject}`;
@@ -109,11 +127,26 @@ export class RecordCodec {
           throw new InvalidSchemaError(`the schema has more than ${LIMITS.references} references`);
         }
         visited.set(key, null);
-        source = await this.#resolve(await this.#client.referenced({ subject, version }), visited);
+        const referenced = await this.#client.referenced({ subject, version }, () => aliases.push(subject));
+        source = await this.#resolve(referenced, visited, aliases);
         visited.set(key, source);
       }
       references.push({ name, ...source, isStored: true });
     }
     return { text: schema.schema, references };
   }
+}
+
+/** Describes a name that stands for different texts among the direct and indirect references. */
+function findConflict(root: SchemaSource): string | undefined {
+  const texts = new Map<string, string>();
+  const lists = new Set([root.references]);
+  for (const list of lists) {
+    for (const { name, text, references } of list) {
+      if ((texts.get(name) ?? text) !== text) return `two versions of ${JSON.stringify(name)}`;
+      texts.set(name, text);
+      lists.add(references);
+    }
+  }
+  return undefined;
 }

@@ -56,8 +56,12 @@ export class RegistryClient {
     return withDefaults(await this.#request("GET", path, has("schema")));
   }
 
-  /** Returns the version that a reference names, even if its subject has since become an alias of another one. */
-  async referenced({ subject, version }: SubjectVersion): Promise<RegisteredSchema> {
+  /**
+   * Returns the version that a reference names, even if its subject has since become an alias of another one.
+   *
+   * @param onAlias Called in that case.
+   */
+  async referenced({ subject, version }: SubjectVersion, onAlias?: () => void): Promise<RegisteredSchema> {
     const direct = this.version(subject, version, { deleted: true });
     const found = await orNull(direct, [40401, 40402]);
     const isSubject = (name: string): boolean => withoutDefaultContext(name) === withoutDefaultContext(subject);
@@ -66,7 +70,10 @@ export class RegistryClient {
     const path = `/schemas?deleted=true&subjectPrefix=${encodeURIComponent(subject)}`;
     const listed = await orNull(this.#request<RegisteredSchema[]>("GET", path, Array.isArray), [404]);
     const own = listed?.find((each) => isSubject(each.subject) && each.version === version);
-    if (own !== undefined) return withDefaults(own);
+    if (own !== undefined) {
+      onAlias?.();
+      return withDefaults(own);
+    }
     // Confluent searches other contexts for an unqualified subject.
     if (found === null || found.subject.replace(/^:\.[^:]+:/, "") === subject) return direct;
     const problem = `version ${version} of the referenced subject '${subject}' does not exist`;
