@@ -1,15 +1,15 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { Call, readSubject } from "./api/call.ts";
-import { inheritsMuch } from "./api/candidate.ts";
+import { inheritedTextLength, inheritsMuch } from "./api/candidate.ts";
 import { negotiateContentType, parseBody, readBody, rejectBrowserWrite, send, toBytes } from "./api/http.ts";
 import { isLarge, LARGE_BYTES, LargeTurns } from "./api/large-turns.ts";
 import { ListingQueue } from "./api/listing-queue.ts";
-import { type Lease, RequestBudget } from "./api/request-budget.ts";
+import { type Lease, overloaded, RequestBudget } from "./api/request-budget.ts";
 import { describeRequest, findRoute, ROUTES } from "./api/routes.ts";
 import { SubjectTurn, type TurnEnds } from "./api/subject-turn.ts";
 import { RegistryError } from "./errors.ts";
 import { InvalidSchemaError } from "./formats/format.ts";
-import { SchemaTaskRunner } from "./formats/tasks.ts";
+import { type SchemaTask, SchemaTaskRunner, type TaskResult } from "./formats/tasks.ts";
 import type { Auditor, Authorizer, LogRecord, Operation, Permissions, SchemaLog } from "./ports.ts";
 import { findConflict } from "./state/additions.ts";
 import { describeChanges } from "./state/changes.ts";
@@ -20,6 +20,16 @@ import { type Decision, Store } from "./state/store.ts";
 
 const STORED_BYTES_DEFAULT = 512 * 1024 * 1024;
 
+/** The request that needs a task, so that a scheduler can keep slow requests from delaying others. */
+interface TaskOrigin {
+  /** Whether it is a GET or HEAD request. */
+  readonly isRead: boolean;
+  /** The subject, id or GUID that it names. Empty if it names none. */
+  readonly resource: string;
+}
+
+type ScheduleTask = (task: SchemaTask, origin: TaskOrigin) => Promise<TaskResult>;
+
 export interface SchemaRegistryOptions {
   readonly log: SchemaLog;
   /** Without an authorizer, every client may do everything. */
@@ -27,7 +37,7 @@ export interface SchemaRegistryOptions {
   /** Receives unreadable records and the errors behind 5xx responses. Default: `process.emitWarning`. */
   readonly onError?: ((error: Error) => void) | undefined;
   /** Has a `SchemaTaskRunner` parse and compare schemas, for example on another thread. Default: on this thread. */
-  readonly runTask?: RunTask | undefined;
+  readonly runTask?: ScheduleTask | undefined;
   /** Once the stored schemas and settings take about this much memory, nothing can be added. Default: 512 MiB. */
   readonly storedBytesMax?: number | undefined;
 }
@@ -44,7 +54,7 @@ export class SchemaRegistry {
   readonly #store: Store;
   readonly #authorizer: Authorizer | undefined;
   readonly #onError: (error: Error) => void;
-  readonly #runTask: RunTask;
+  readonly #runTask: ScheduleTask;
   /** Separate, so that requests that wait for the parser or the log cannot lock out readers. */
   readonly #budgets = { reads: new RequestBudget(), others: new RequestBudget() };
   readonly #largeTurns = { bodies: new LargeTurns(), responses: new LargeTurns() };
@@ -158,7 +168,18 @@ export class SchemaRegistry {
       auditor && ((records) => auditor.onWrite(describeRequest(request.method, url), describeChanges(records))),
     );
     const turn = new SubjectTurn(this.#turnEnds, request.socket);
-    const call = new Call(store, permissions, new URLSearchParams(url.slice(pathEnd)), this.#runTask, turn);
+    const isRead = route.method === "GET";
+    /** How much text the parser may return without a charge. A response is charged when it is complete. */
+    let prepaid = isRead ? Number.POSITIVE_INFINITY : 0;
+    const runTask: RunTask = async (task) => {
+      const result = await this.#runTask(task, { isRead, resource: call.subject ?? selector });
+      // With references, a small schema can have a large text.
+      const length = "value" in result && typeof result.value === "string" ? result.value.length : 0;
+      lease.charge(Math.max(0, length - prepaid));
+      prepaid = Math.max(0, prepaid - length);
+      return result;
+    };
+    const call: Call = new Call(store, permissions, new URLSearchParams(url.slice(pathEnd)), runTask, turn);
     call.selector = selector;
     if (subject !== undefined) call.subject = readSubject(subject);
 
@@ -169,6 +190,7 @@ export class SchemaRegistry {
     if (route.method === "POST" || route.method === "PUT") {
       const wasComplete = request.complete;
       const bytes = await readBody(request, lease);
+      prepaid = 2 * bytes.length;
       hasLargeBody = bytes.length > LARGE_BYTES;
       if (hasLargeBody) await this.#largeTurns.bodies.next(request.socket);
       call.body = parseBody(bytes, lease);
@@ -184,7 +206,10 @@ export class SchemaRegistry {
       call.subject = readSubject(alias);
       await call.authorize(operation, [call.subject]);
     }
-    const takesTurns = hasLargeBody || (route.method === "POST" && inheritsMuch(call));
+    const inherited = route.method === "POST" ? inheritedTextLength(call) : 0;
+    lease.charge(inherited);
+    prepaid += 2 * inherited;
+    const takesTurns = hasLargeBody || inherited > LARGE_BYTES || (route.method === "POST" && inheritsMuch(call));
     const step = (): unknown => route.handler(call);
     const settle = (): Promise<unknown> =>
       call.parser
@@ -218,7 +243,11 @@ export class SchemaRegistry {
 
 async function authenticate(authorizer: Authorizer, { headers, socket }: IncomingMessage): Promise<Permissions> {
   const { authorization } = headers;
-  const permissions = await authorizer.authenticate({ authorization, remoteAddress: socket.remoteAddress ?? "" });
-  if (!permissions) throw new RegistryError("unauthenticated", "Unauthorized");
-  return permissions;
+  try {
+    const permissions = await authorizer.authenticate({ authorization, remoteAddress: socket.remoteAddress ?? "" });
+    if (permissions) return permissions;
+  } catch (error) {
+    throw error instanceof Error && "code" in error && error.code === "overloaded" ? overloaded() : error;
+  }
+  throw new RegistryError("unauthenticated", "Unauthorized");
 }

@@ -162,3 +162,26 @@ test("the names of references and the defaults of rules count toward the limits"
   const domainRules = Array.from({ length: 1000 }, (_, at) => ({ name: `r${at}` }));
   expect(await register({ ruleSet: { domainRules } })).toBe(413);
 });
+
+test.each([
+  ["inherit", { metadata: { properties: { a: "b" } } }],
+  ["expand to", fixed(2)],
+])("small requests that %s a large text count toward the budget", async (_, body) => {
+  const text = JSON.stringify({ type: "fixed", name: "F", size: 1, doc: "x".repeat(4_000_000) });
+  let isHolding = false;
+  const send = await serveWith({
+    async runTask({ question }) {
+      if (isHolding && (question.kind === "digest" || question.kind === "incompatibilities"))
+        await new Promise(() => {});
+      return { value: question.kind === "text" ? text + " ".repeat(Number(isHolding)) : null };
+    },
+  });
+  await send("POST /subjects/a/versions", { schema: text });
+  isHolding = true;
+  expect(await Promise.race(Array.from({ length: 18 }, () => send("POST /subjects/a/versions", body)))).toBe(429);
+});
+
+test("an overloaded authorizer is not an internal error", async () => {
+  const authenticate = () => Promise.reject(Object.assign(new Error("busy"), { code: "overloaded" }));
+  expect(await (await serveWith({ authorizer: { challenge: "Basic", authenticate } }))("GET /subjects")).toBe(429);
+});

@@ -27,7 +27,7 @@ function start(timeouts: Partial<ParserTimeouts>) {
     idleMs: NEVER,
     ...timeouts,
   });
-  return { workers, run: (task: string) => threads.run(task as unknown as SchemaTask) };
+  return { workers, run: (task: string) => threads.run(task as unknown as SchemaTask, task) };
 }
 
 it("runs short tasks on one thread, which ends when it is idle", async () => {
@@ -57,4 +57,11 @@ it("aborts a task at its memory limit, and continues with the next", async () =>
   const [huge, next] = await Promise.all([run("huge"), run("a")]);
   expect(huge).toEqual({ aborted: expect.stringContaining("too much memory") });
   expect(next).toHaveProperty("value");
+});
+
+it("serves resources in turn", async () => {
+  const { run } = start({});
+  let order = "";
+  await Promise.all([..."aaaaabbc"].map((task) => run(task).then(() => (order += task))));
+  expect(order).toBe("aabcabaa");
 });

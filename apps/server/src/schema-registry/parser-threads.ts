@@ -49,7 +49,8 @@ export class ParserThreads {
   readonly #threads = new Set<Thread>();
   /** The most recently used thread is last. It has the warmest cache, and using it lets the other one end. */
   #idle: Thread[] = [];
-  readonly #queue: Waiting[] = [];
+  /** By resource, in the order in which they are served. No queue is empty. */
+  readonly #queues = new Map<string, Waiting[]>();
   #growTimer: NodeJS.Timeout | undefined;
 
   /** @param startWorker Starts a thread that calls {@link serveParser}. */
@@ -58,22 +59,27 @@ export class ParserThreads {
     this.#timeouts = timeouts;
   }
 
-  readonly run = (task: SchemaTask): Promise<TaskResult> =>
+  /** @param resource Resources take turns, so that many tasks of one do not delay the others. */
+  readonly run = (task: SchemaTask, resource: string): Promise<TaskResult> =>
     new Promise((resolve, reject) => {
-      this.#queue.push({ task, deadline: performance.now() + this.#timeouts.queueMs, resolve, reject });
+      const queue = this.#queues.get(resource) ?? [];
+      this.#queues.set(resource, queue);
+      queue.push({ task, deadline: performance.now() + this.#timeouts.queueMs, resolve, reject });
       this.#dispatch();
     });
 
   #dispatch(mayGrow = false): void {
-    while (this.#queue.length > 0 && this.#queue[0]!.deadline < performance.now()) {
-      this.#queue.shift()!.resolve({ aborted: "other schemas keep the registry busy; retry the request" });
-    }
-    if (this.#queue.length === 0) return;
+    this.#abortOverdue();
+    const [next] = this.#queues;
+    if (next === undefined) return;
     const canGrow = this.#threads.size < THREADS_MAX;
     if (this.#idle.length > 0 || (canGrow && (mayGrow || this.#threads.size === 0))) {
       clearTimeout(this.#growTimer);
       this.#growTimer = undefined;
-      const { task, resolve, reject } = this.#queue.shift()!;
+      const [resource, queue] = next;
+      const { task, resolve, reject } = queue.shift()!;
+      this.#queues.delete(resource);
+      if (queue.length > 0) this.#queues.set(resource, queue);
       this.#runNext(task).then(resolve, reject);
       this.#dispatch();
     } else if (canGrow) {
@@ -81,6 +87,18 @@ export class ParserThreads {
         this.#growTimer = undefined;
         this.#dispatch(true);
       }, this.#timeouts.growMs);
+    }
+  }
+
+  /** Stops at the first task that may still run. The others are checked when their turn comes. */
+  #abortOverdue(): void {
+    const now = performance.now();
+    for (const [resource, queue] of this.#queues) {
+      while (queue.length > 0 && queue[0]!.deadline < now) {
+        queue.shift()!.resolve({ aborted: "other schemas keep the registry busy; retry the request" });
+      }
+      if (queue.length > 0) return;
+      this.#queues.delete(resource);
     }
   }
 

@@ -11,4 +11,8 @@ function startParser(): Worker {
 }
 
 if (parentPort !== null && workerData === PARSER) serveParser(parentPort);
-else if (parentPort !== null) serveRegistry(parentPort, new ParserThreads(startParser).run);
+else if (parentPort !== null) {
+  // Separate threads, so that a lookup with `format` never waits for a compatibility check.
+  const [reads, others] = [new ParserThreads(startParser), new ParserThreads(startParser)];
+  serveRegistry(parentPort, (task, { isRead, resource }) => (isRead ? reads : others).run(task, resource));
+}

@@ -108,6 +108,12 @@ export function inherit({ state, subject }: Call, requested: Schema): Schema {
   };
 }
 
+/** A request without a schema takes the text of the latest version, which costs as much as sending it. */
+export function inheritedTextLength({ state, subject, body: { schema } }: Call): number {
+  if (subject === null || (typeof schema === "string" && schema.trim() !== "")) return 0;
+  return findVersion(state, subject, LATEST, false)?.schema.length ?? 0;
+}
+
 /** Whether what even a small request can inherit makes it large. */
 export function inheritsMuch({ state, subject }: Call): boolean {
   const latest = subject === null ? undefined : findVersion(state, subject, LATEST, false);

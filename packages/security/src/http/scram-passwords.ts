@@ -53,7 +53,8 @@ export class ScramPasswords {
     const queues = [...this.#waiting];
     if (queues.reduce((count, [, waiters]) => count + waiters.length, 0) <= WAITING_MAX) return;
     const [address, waiters] = queues.reduce((most, next) => (next[1].length >= most[1].length ? next : most));
-    waiters.pop()!.reject(new Error("too many passwords are waiting to be checked; try again"));
+    const error = new Error("too many passwords are waiting to be checked; try again");
+    waiters.pop()!.reject(Object.assign(error, { code: "overloaded" }));
     if (waiters.length === 0) this.#waiting.delete(address);
   }
 
