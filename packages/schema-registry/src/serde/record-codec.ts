@@ -48,7 +48,7 @@ export class RecordCodec {
   readonly #onAmbiguity: ((warning: string) => void) | undefined;
   readonly #cache = new Map<string, { readonly schema: Promise<LoadedSchema>; expiresAt: number }>();
 
-  /** @param options.onAmbiguity Called when a schema is loaded whose references other clients may resolve differently. */
+  /** @param options.onAmbiguity Called for a schema whose references other clients may resolve differently. */
   constructor(client: RegistryClient, options: { readonly onAmbiguity?: (warning: string) => void } = {}) {
     this.#onAmbiguity = options.onAmbiguity;
     this.#client = client;

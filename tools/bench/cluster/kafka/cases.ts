@@ -41,7 +41,7 @@ export interface Case {
   readonly needsRoot?: boolean;
   /** Whether the null broker can run this case. */
   readonly hasCeiling: boolean;
-  /** What bounds the result for any durable broker on Node.js. It is measured in turn with the servers. */
+  /** The simplest durable program for this load. It is measured in turn with the servers. */
   readonly limit?: typeof DISK | typeof FLOOR;
   /** The tool that this case requires. */
   readonly needs?: keyof Tools;

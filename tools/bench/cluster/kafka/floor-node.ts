@@ -1,6 +1,6 @@
 /*
  * One node of the floor: the least that Node.js processes must do for a durable, replicated produce request. A node
- * forwards its clients' requests to its peers, and responds once it and all peers have written them with a group commit.
+ * forwards its clients' requests to its peers, and responds once it and all peers have written them durably.
  * It neither parses nor validates them, and could not recover them.
  *
  * It prints its client port and its peer port, and then reads the peer ports of the other nodes from standard input.

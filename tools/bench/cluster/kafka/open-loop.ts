@@ -11,7 +11,7 @@ export interface OpenLoopLoad {
   readonly seconds: number;
 }
 
-/** Milliseconds from a record's planned send time until its acknowledgment. */
+/** Milliseconds from a record's send time, planned or actual, until its acknowledgment. */
 export interface Latency {
   readonly p50: number;
   readonly p99: number;

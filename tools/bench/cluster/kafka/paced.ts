@@ -38,13 +38,16 @@ export async function sendPaced(load: PacedLoad): Promise<{ requests: number; la
   }
 }
 
-/** Returns the latencies of the requests that were due in each second, counted from their planned send times. */
+/**
+ * Returns the latencies of the requests that were sent in each second. They count from the write, because the timer's
+ * delay would exceed the floor's latency. At a fixed rate, a stalled server does not hold back any write.
+ */
 function collectLatencies(
   sockets: readonly Socket[],
   { topic, requestsPerS, seconds }: PacedLoad,
 ): Promise<number[][]> {
   const requests = sockets.map((_, index) => encodeProduceRequest(topic, PACED_RECORD_BYTES, { partitions: [index] }));
-  const planned = sockets.map((): number[] => []);
+  const sendTimes = sockets.map((): number[] => []);
   const bySecond: number[][] = [];
   const startMs = performance.now();
   let [sent, received] = [0, 0];
@@ -55,7 +58,7 @@ function collectLatencies(
     const send = (): void => {
       while (nextMs() < seconds * 1000 && isDue()) {
         const partition = sent % sockets.length;
-        planned[partition]!.push(nextMs());
+        sendTimes[partition]!.push(performance.now() - startMs);
         sockets[partition]!.write(requests[partition]!);
         sent++;
       }
@@ -64,10 +67,10 @@ function collectLatencies(
     for (const [partition, socket] of sockets.entries()) {
       socket.on("error", reject).on("close", () => reject(new Error("the server closed a connection")));
       readFrames(socket, (frame) => {
-        const plannedMs = planned[partition]!.shift()!;
-        const second = Math.floor(plannedMs / 1000);
+        const sentMs = sendTimes[partition]!.shift()!;
+        const second = Math.floor(sentMs / 1000);
         bySecond[second] ??= [];
-        bySecond[second].push(performance.now() - startMs - plannedMs);
+        bySecond[second].push(performance.now() - startMs - sentMs);
         received++;
         try {
           readBaseOffset(frame.subarray(4));

@@ -7,7 +7,7 @@ const BAR_HEIGHT = 14;
 const LINE = 18;
 const CASE_GAP = 26;
 /** In the order of the contenders; the first is Chronik's. */
-const FILLS = ["#2563eb", "#9ca3af", "#9ca3af", "#d97706"];
+const FILLS = ["#2563eb", "#9ca3af", "#9ca3af", "#d97706", "#d97706", "#d97706"];
 
 /** Draws a group of bars for each case, as an SVG for light and dark pages. */
 export function plot(rows: readonly Row[]): string {
