@@ -109,3 +109,8 @@ test.each([
   expect(losses).toEqual(expected.map((text) => expect.stringContaining(text)));
   expect(odd.decode(odd.encode(json))).toBe(json);
 });
+
+test("does not decode a MessageSet as an empty message", () => {
+  const set = parse("message S { option message_set_wire_format = true; extensions 4 to max; }");
+  expect(() => set.decode(hex("000b100a1a0208070c"))).toThrow("message_set_wire_format");
+});

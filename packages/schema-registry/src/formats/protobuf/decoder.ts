@@ -106,6 +106,9 @@ class Decoder {
       const [number, wireType] = reader.tag();
       const field = fieldsOf(type).get(number) ?? this.#registry.getExtensionFor(type, number);
       if (!field) {
+        if (wireType === WireType.StartGroup && type.proto.options?.messageSetWireFormat) {
+          throw new InvalidDataError(`${type.typeName} uses message_set_wire_format, which is not supported`);
+        }
         this.#onLoss?.(`field ${number} of ${type.typeName}, which the schema does not declare`);
         reader.skip(wireType, number);
         continue;
