@@ -59,6 +59,8 @@ export interface ParsedSchema {
    * @throws InvalidDataError
    */
   messageOf?(payload: Uint8Array): string;
+  /** Returns a top-level type that several of its files declare. Only for Protobuf. */
+  findDuplicateType?(): string | undefined;
   /**
    * Converts JSON text to a payload. Accepts everything that {@link decode} returns.
    *

@@ -86,5 +86,16 @@ test.each([1, 2])("uses the nearest version of a file, and warns if there is ano
   });
   const { json } = await codec.decode({ schema: { id: 7 }, payload: Uint8Array.of(0, 10, 2, 8, 5) });
   expect(json).toBe(`{"d":{"v${version}":5}}`);
-  expect(warnings).toEqual(version === 1 ? [] : [expect.stringContaining('two versions of "d.proto"')]);
+  expect(warnings).toEqual(version === 1 ? [] : [expect.stringContaining('two schemas named "d.proto"')]);
+});
+
+test("warns if two Protobuf files declare one type", async () => {
+  const references = [1, 2].map((version) => ({ name: `${version}.proto`, subject: "d", version }));
+  const { codec, warnings } = codecOf({
+    "/schemas/ids/7": { schemaType: "PROTOBUF", schema: "message T {}", references },
+    "/subjects/d/versions/1?deleted=true": { schema: "package p; message D { optional int32 a = 1; }" },
+    "/subjects/d/versions/2?deleted=true": { schema: "package p; message D { optional sint32 a = 1; }" },
+  });
+  await codec.encoder(7);
+  expect(warnings).toEqual([expect.stringContaining('two declarations of "p.D"')]);
 });

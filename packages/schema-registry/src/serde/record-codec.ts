@@ -98,14 +98,15 @@ export class RecordCodec {
     const schema = await this.#client.schema(id);
     const aliases: string[] = [];
     const source = await this.#resolve(schema, new Map(), aliases);
-    const ambiguity = aliases.length > 0 ? `the alias ${JSON.stringify(aliases[0])}` : findConflict(source);
+    const parsed = parseSchema(schema.schemaType, { ...source, isStored: true });
+    const ambiguity = aliases.length > 0 ? `the alias ${JSON.stringify(aliases[0])}` : findConflict(source, parsed);
     if (ambiguity !== undefined) {
       this.#onAmbiguity?.(
         `the schema with ${describeSchemaId(id)} references ${ambiguity}, ` +
           "so other clients may read and write its records differently; register a version that avoids this",
       );
     }
-    return { schemaType: schema.schemaType, parsed: parseSchema(schema.schemaType, { ...source, isStored: true }) };
+    return { schemaType: schema.schemaType, parsed };
   }
 
   /**
@@ -137,16 +138,17 @@ export class RecordCodec {
   }
 }
 
-/** Describes a name that stands for different texts among the direct and indirect references. */
-function findConflict(root: SchemaSource): string | undefined {
+/** Describes a name that stands for different texts or types among the direct and indirect references. */
+function findConflict(root: SchemaSource, parsed: ParsedSchema): string | undefined {
   const texts = new Map<string, string>();
   const lists = new Set([root.references]);
   for (const list of lists) {
     for (const { name, text, references } of list) {
-      if ((texts.get(name) ?? text) !== text) return `two versions of ${JSON.stringify(name)}`;
+      if ((texts.get(name) ?? text) !== text) return `two schemas named ${JSON.stringify(name)}`;
       texts.set(name, text);
       lists.add(references);
     }
   }
-  return undefined;
+  const type = parsed.findDuplicateType?.();
+  return type && `two declarations of ${JSON.stringify(type)}`;
 }

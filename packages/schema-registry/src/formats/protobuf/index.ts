@@ -72,6 +72,18 @@ class ProtobufSchema implements ParsedSchema {
     return this.#getCodec().decode(payload, options);
   }
 
+  findDuplicateType(): string | undefined {
+    const names = new Set<string>();
+    for (const { tree } of [this.#schema, ...this.#schema.referenced]) {
+      for (const { name } of [...tree.messages, ...tree.enums]) {
+        const fullName = tree.package ? `${tree.package}.${name}` : name;
+        if (names.has(fullName)) return fullName;
+        names.add(fullName);
+      }
+    }
+    return undefined;
+  }
+
   messageOf(payload: Uint8Array): string {
     return this.#getCodec().messageOf(payload);
   }

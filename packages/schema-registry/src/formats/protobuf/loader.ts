@@ -24,6 +24,7 @@ export const ROOT_FILE = "default";
 
 export interface LoadedSchema extends SourceFile {
   readonly root: Scope;
+  readonly referenced: readonly SourceFile[];
   /** Returns a referenced or built-in file. */
   fileAt(path: string): SourceFile | undefined;
 }
@@ -49,7 +50,7 @@ export function loadSchema(source: SchemaSource): LoadedSchema {
   const fileAt = (path: string): SourceFile | undefined => files.get(path) ?? shared.files.get(path);
   const imported = new Set<SourceFile>();
   const root = new Scope(shared.root, { imported, isStored, size: 0 });
-  const schema = { path: ROOT_FILE, tree, root, fileAt };
+  const schema = { path: ROOT_FILE, tree, root, referenced: [...files.values()], fileAt };
   for (const { tree } of imported.add(schema)) {
     for (const file of tree.imports.map(({ path }) => fileAt(path))) if (file) imported.add(file);
   }
