@@ -385,3 +385,27 @@ test("a producer cannot take the number of a lost, referenced version", async ()
   const registry = new SchemaRegistry({ log: new MemorySchemaLog([version("user", 1, 2, { references })]) });
   expect(await registry.addRecords([version("f", 1, 3)])).toContain("would replace a lost version");
 });
+
+test("compaction does not undo a deletion whose key was spelled differently", async () => {
+  const keys = ["deleted", "recreated"].flatMap((subject) => [
+    [schemaKey(subject, 1), { id: subject.length, ...fixed(subject.length) }],
+    [{ keytype: "CONFIG", subject, magic: 0 }, { compatibilityLevel: "NONE" }],
+    [{ keytype: "MODE", subject, magic: 0 }, { mode: "READONLY" }],
+  ]) as [object, object][];
+  const log = new MemorySchemaLog([
+    ...keys.map(([key, value]) => record({ magic: 0, ...key }, value)),
+    ...keys.map(([key]) => record(key, null)),
+    ...keys.slice(3).map(([key, value]) => record(key, value)),
+  ]);
+  await new SchemaRegistry({ log }).load();
+  for (const send of [await serve(log), (await load(await compact(log))).send]) {
+    const paths = ["subjects", "config/deleted", "mode/deleted", "config/recreated", "mode/recreated"];
+    expect(await Promise.all(paths.map((path) => send(`GET /${path}`)))).toEqual([
+      ["recreated"],
+      40408,
+      40409,
+      { compatibilityLevel: "NONE" },
+      { mode: "READONLY" },
+    ]);
+  }
+});

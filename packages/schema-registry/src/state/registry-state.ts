@@ -63,6 +63,8 @@ export class RegistryState {
   readonly #unusualKeys = new Map<string, Map<number, Set<string>>>();
   /** All keys under which a CONFIG or MODE record is stored, by the key that this registry writes. */
   readonly #settingKeys = new Index<string, string>();
+  /** Keys that still have a record after a tombstone with another spelling, by the key that this registry writes. */
+  readonly #orphanedKeys = new Map<string, Iterable<string>>();
   /** The settings of {@link GLOBAL_CONTEXT}, which is not a subject. */
   readonly #fallback = { configs: new Map<string | null, Config>(), modes: new Map<string | null, Mode>() };
   readonly #skippedContexts = new Set<string>();
@@ -176,6 +178,11 @@ export class RegistryState {
     return Array.from(this.#settingKeys.get(subjectKey(keytype, subject)), tombstone);
   }
 
+  /** Returns the tombstones without which compaction would undo another registry's deletions. */
+  missingTombstones(): LogRecord[] {
+    return [...this.#orphanedKeys.values()].flatMap((keys) => Array.from(keys, tombstone));
+  }
+
   /** Adds a record of the highest id to a write, if compaction could otherwise remove the last trace of that id. */
   preserveMaxId(records: readonly LogRecord[]): readonly LogRecord[] {
     const isAtRisk = this.#versions.byId.count(this.maxId) === 0 || records.some(({ value }) => value === null);
@@ -270,6 +277,8 @@ export class RegistryState {
       // Compaction removes the previous record of this key even if the new one is unreadable.
       if (previous && !stored && (value === null || keys.has(key))) this.#versions.remove(previous);
       keys[value === null ? "delete" : "add"](key);
+      if (value === null && keys.size > 0) this.#orphanedKeys.set(schemaKey(subject, version), keys);
+      else if (this.#orphanedKeys.size > 0) this.#orphanedKeys.delete(schemaKey(subject, version));
       this.#setKeys(subject, version, keys);
     }
   }
@@ -339,6 +348,9 @@ export class RegistryState {
 
   #trackSetting(ownKey: string, key: string, value: string | null): void {
     this.#settingKeys[value === null ? "remove" : "add"](ownKey, key);
+    const isOrphaned = value === null && this.#settingKeys.count(ownKey) > 0;
+    if (isOrphaned) this.#orphanedKeys.set(ownKey, this.#settingKeys.get(ownKey));
+    else this.#orphanedKeys.delete(ownKey);
   }
 
   /** Each context has its own ids, which would collide with those of the default context. */
