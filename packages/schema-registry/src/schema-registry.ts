@@ -87,11 +87,12 @@ export class SchemaRegistry {
   async load(): Promise<void> {
     await this.#store.catchUp();
     await this.#store.withIdsRecorded(async () => {});
-    for (let isDone = false; !isDone; ) {
-      isDone = await this.#store.write((state) => {
-        const records = state.missingTombstones().slice(0, TOMBSTONES_PER_WRITE);
-        return { records, result: records.length === 0 };
+    for (let count = TOMBSTONES_PER_WRITE; count === TOMBSTONES_PER_WRITE; ) {
+      count = await this.#store.write((state) => {
+        const records = state.missingTombstones(TOMBSTONES_PER_WRITE);
+        return { records, result: records.length };
       });
+      if (count > 0) this.#onError(new Error(`wrote ${count} tombstones that another registry's deletions lacked`));
     }
   }
 
@@ -174,7 +175,7 @@ export class SchemaRegistry {
     const store = this.#store.forRequest(
       auditor && ((records) => auditor.onWrite(describeRequest(request.method, url), describeChanges(records))),
     );
-    const turn = new SubjectTurn(this.#turnEnds, request.socket);
+    const turn = new SubjectTurn(this.#turnEnds, response);
     const isRead = route.method === "GET";
     /** How much text the parser may return without a charge. A response is charged when it is complete. */
     let prepaid = isRead ? Number.POSITIVE_INFINITY : 0;

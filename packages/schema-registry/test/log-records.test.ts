@@ -397,7 +397,7 @@ test("compaction does not undo a deletion whose key was spelled differently", as
     ...keys.map(([key]) => record(key, null)),
     ...keys.slice(3).map(([key, value]) => record(key, value)),
   ]);
-  await new SchemaRegistry({ log }).load();
+  await new SchemaRegistry({ log, onError: () => {} }).load();
   for (const send of [await serve(log), (await load(await compact(log))).send]) {
     const paths = ["subjects", "config/deleted", "mode/deleted", "config/recreated", "mode/recreated"];
     expect(await Promise.all(paths.map((path) => send(`GET /${path}`)))).toEqual([
@@ -408,4 +408,11 @@ test("compaction does not undo a deletion whose key was spelled differently", as
       { mode: "READONLY" },
     ]);
   }
+});
+
+test("a tombstone of an obsolete key does not destroy the current record", async () => {
+  const obsolete = { ...schemaKey("a", 1), magic: 0 };
+  const log = new MemorySchemaLog([version("a", 1, 1, {}, obsolete), version("a", 1, 1), record(obsolete, null)]);
+  await new SchemaRegistry({ log }).load();
+  expect(await (await load(await compact(log))).send("GET /subjects")).toEqual(["a"]);
 });

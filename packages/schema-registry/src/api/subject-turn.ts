@@ -10,11 +10,11 @@ export type TurnEnds = Map<string, Promise<void>>;
  */
 export class SubjectTurn {
   readonly #ends: TurnEnds;
-  readonly #socket: { readonly destroyed: boolean };
+  readonly #response: { readonly destroyed: boolean };
   #release: (() => void) | undefined;
 
-  constructor(ends: TurnEnds, socket: { readonly destroyed: boolean }) {
-    this.#socket = socket;
+  constructor(ends: TurnEnds, response: { readonly destroyed: boolean }) {
+    this.#response = response;
     this.#ends = ends;
   }
 
@@ -33,7 +33,7 @@ export class SubjectTurn {
     throw new Pending(async () => {
       await previous;
       // A client that times out and retries would otherwise lengthen the queue.
-      if (this.#socket.destroyed) throw new RegistryError("badRequest", "The request was aborted");
+      if (this.#response.destroyed) throw new RegistryError("badRequest", "The request was aborted");
     });
   }
 

@@ -63,8 +63,11 @@ export class RegistryState {
   readonly #unusualKeys = new Map<string, Map<number, Set<string>>>();
   /** All keys under which a CONFIG or MODE record is stored, by the key that this registry writes. */
   readonly #settingKeys = new Index<string, string>();
-  /** Keys that still have a record after a tombstone with another spelling, by the key that this registry writes. */
-  readonly #orphanedKeys = new Map<string, Iterable<string>>();
+  /**
+   * By Confluent's key, the other spellings that its tombstone did not cover. A tombstone of another spelling leaves no
+   * orphans, because an operator may have written it to remove just that record.
+   */
+  readonly #orphanedKeys = new Map<string, readonly string[]>();
   /** The settings of {@link GLOBAL_CONTEXT}, which is not a subject. */
   readonly #fallback = { configs: new Map<string | null, Config>(), modes: new Map<string | null, Mode>() };
   readonly #skippedContexts = new Set<string>();
@@ -179,8 +182,12 @@ export class RegistryState {
   }
 
   /** Returns the tombstones without which compaction would undo another registry's deletions. */
-  missingTombstones(): LogRecord[] {
-    return [...this.#orphanedKeys.values()].flatMap((keys) => Array.from(keys, tombstone));
+  missingTombstones(countMax: number): LogRecord[] {
+    const records: LogRecord[] = [];
+    for (const keys of this.#orphanedKeys.values()) {
+      for (const key of keys) if (records.push(tombstone(key)) === countMax) return records;
+    }
+    return records;
   }
 
   /** Adds a record of the highest id to a write, if compaction could otherwise remove the last trace of that id. */
@@ -277,8 +284,7 @@ export class RegistryState {
       // Compaction removes the previous record of this key even if the new one is unreadable.
       if (previous && !stored && (value === null || keys.has(key))) this.#versions.remove(previous);
       keys[value === null ? "delete" : "add"](key);
-      if (value === null && keys.size > 0) this.#orphanedKeys.set(schemaKey(subject, version), keys);
-      else if (this.#orphanedKeys.size > 0) this.#orphanedKeys.delete(schemaKey(subject, version));
+      this.#trackOrphans(schemaKey(subject, version), key, value === null ? [...keys] : []);
       this.#setKeys(subject, version, keys);
     }
   }
@@ -348,9 +354,13 @@ export class RegistryState {
 
   #trackSetting(ownKey: string, key: string, value: string | null): void {
     this.#settingKeys[value === null ? "remove" : "add"](ownKey, key);
-    const isOrphaned = value === null && this.#settingKeys.count(ownKey) > 0;
-    if (isOrphaned) this.#orphanedKeys.set(ownKey, this.#settingKeys.get(ownKey));
-    else this.#orphanedKeys.delete(ownKey);
+    this.#trackOrphans(ownKey, key, value === null ? [...this.#settingKeys.get(ownKey)] : []);
+  }
+
+  /** @param remaining The keys that still have a record after a tombstone of `key`. Empty after any other record. */
+  #trackOrphans(ownKey: string, key: string, remaining: readonly string[]): void {
+    if (remaining.length === 0) this.#orphanedKeys.delete(ownKey);
+    else if (key === ownKey || this.#orphanedKeys.has(ownKey)) this.#orphanedKeys.set(ownKey, remaining);
   }
 
   /** Each context has its own ids, which would collide with those of the default context. */

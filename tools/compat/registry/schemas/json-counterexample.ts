@@ -67,7 +67,13 @@ function keepRequired(schema: Keywords, isKept: (property: unknown) => boolean):
     : schema;
 }
 
+/** Neither a union nor its alternatives suggest a type. */
 function addSuggestedType(schema: Keywords): Keywords {
+  const withAnyType = (one: unknown): unknown => (isKeywords(one) ? { type: TYPES, ...one } : one);
+  const unions = ["anyOf", "oneOf"].flatMap((name) =>
+    Array.isArray(schema[name]) ? [[name, schema[name].map(withAnyType)]] : [],
+  );
+  if (unions.length > 0) return { ...schema, ...Object.fromEntries(unions) };
   return schema.properties || schema.items ? { type: schema.properties ? "object" : "array", ...schema } : schema;
 }
 

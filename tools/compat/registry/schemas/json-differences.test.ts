@@ -9,6 +9,7 @@ const untyped = { properties: { a: { type: "string" } } };
 test.each([
   [{ ...untyped, type: "object" }, untyped, "excepted"],
   [{ ...untyped, type: ["object", "null"] }, untyped, "found"],
+  [{ ...untyped, type: "object" }, { oneOf: [untyped] }, "found"],
   [{ oneOf: [{ type: "string" }, {}] }, { type: "string" }, "excepted"],
   [{ oneOf: [{ type: "null" }, {}] }, { type: "null" }, "excepted"],
 ])("only the documented verdict is justified for the reader %j", (reader, writer, expected) => {
