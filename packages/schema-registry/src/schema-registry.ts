@@ -19,7 +19,6 @@ import type { RunTask } from "./state/schema-parser.ts";
 import { type Decision, Store } from "./state/store.ts";
 
 const STORED_BYTES_DEFAULT = 512 * 1024 * 1024;
-const TOMBSTONES_PER_WRITE = 500;
 
 /** The request that needs a task, so that a scheduler can keep slow requests from delaying others. */
 interface TaskOrigin {
@@ -81,19 +80,13 @@ export class SchemaRegistry {
   }
 
   /**
-   * Reads the log to its end and records its highest id, as requests do. Also completes the deletions of another
-   * registry, so call it before a migrated log is compacted. Rejects if the log is unavailable.
+   * Reads the log to its end, records its highest id, and completes the deletions of another registry. Optional,
+   * because requests do the same. Rejects if the log is unavailable.
    */
   async load(): Promise<void> {
     await this.#store.catchUp();
     await this.#store.withIdsRecorded(async () => {});
-    for (let count = TOMBSTONES_PER_WRITE; count === TOMBSTONES_PER_WRITE; ) {
-      count = await this.#store.write((state) => {
-        const records = state.missingTombstones(TOMBSTONES_PER_WRITE);
-        return { records, result: records.length };
-      });
-      if (count > 0) this.#onError(new Error(`wrote ${count} tombstones that another registry's deletions lacked`));
-    }
+    await this.#store.completeDeletions();
   }
 
   /** Whether the log, as far as it has been read, can record the highest id. */

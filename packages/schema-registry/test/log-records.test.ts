@@ -416,3 +416,12 @@ test("a tombstone of an obsolete key does not destroy the current record", async
   await new SchemaRegistry({ log }).load();
   expect(await (await load(await compact(log))).send("GET /subjects")).toEqual(["a"]);
 });
+
+test("completes a deletion that is copied to a running registry", async () => {
+  const { log, send } = await load([]);
+  await send("GET /subjects");
+  const records = [version("a", 1, 1, {}, { ...schemaKey("a", 1), magic: 0 }), record(schemaKey("a", 1), null)];
+  await log.append(records, { logId: (await log.read(0)).logId, offset: 0 });
+  await send("PUT /mode", { mode: "READWRITE" });
+  expect(await (await load(await compact(log))).send("GET /subjects")).toEqual([]);
+});

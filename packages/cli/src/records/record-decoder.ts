@@ -65,7 +65,8 @@ export class RecordDecoder {
     try {
       this.#registry ??= this.#findRegistry();
       const registry = await this.#registry;
-      return registry && { schema, ...(await registry.codec.decode(frame, { ...this.#options, onLoss })) };
+      const subject = `${record.topic}-${part}`;
+      return registry && { schema, ...(await registry.codec.decode(frame, { ...this.#options, onLoss, subject })) };
     } catch (error) {
       if (!isSerdeError(error) && !isExpected(error as Error)) throw error;
       const { message } = error as Error;

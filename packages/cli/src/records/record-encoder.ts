@@ -62,8 +62,8 @@ export async function loadEncoders({ client, codec }: Registry, topic: string, f
   for (const [part, { subject = `${topic}-${part}`, version = "latest", id, message }] of schemaChoices(flags)) {
     const schemaId = id ?? (await client.version(subject, version)).id;
     const load = async (logicalTypes: NonNullable<EncodeOptions["logicalTypes"]>): Promise<MessageEncoder> => {
-      if (message === undefined) return codec.messageEncoder(schemaId, { logicalTypes });
-      return codec.encoder(schemaId, message, { logicalTypes });
+      if (message === undefined) return codec.messageEncoder(schemaId, { logicalTypes, subject });
+      return codec.encoder(schemaId, message, { logicalTypes, subject });
     };
     const given = await load(flags.logicalTypes ?? "auto");
     const decoded = await load(flags.logicalTypes ?? false);

@@ -99,3 +99,14 @@ test("warns if two Protobuf files declare one type", async () => {
   await codec.encoder(7);
   expect(warnings).toEqual([expect.stringContaining('two declarations of "p.D"')]);
 });
+
+test("the subject selects among schemas with one id, and is ignored if it lacks the id", async () => {
+  const { codec } = codecOf({
+    "/schemas/ids/7": { schema: '"int"' },
+    "/schemas/ids/7?subject=b": { schema: '"boolean"' },
+  });
+  const frame = { schema: { id: 7 }, payload: Uint8Array.of(0) };
+  expect((await codec.decode(frame, { subject: "a" })).json).toBe("0");
+  expect((await codec.decode(frame, { subject: "b" })).json).toBe("false");
+  expect((await codec.messageEncoder(7, { subject: "b" }))("true", undefined).at(-1)).toBe(1);
+});

@@ -33,6 +33,11 @@ export type Encoder = (json: string) => Uint8Array;
  */
 export type MessageEncoder = (json: string, message: string | undefined) => Uint8Array;
 
+interface InSubject {
+  /** Selects the schema if a faulty registry has given its id to different schemas in different subjects. */
+  readonly subject?: string | undefined;
+}
+
 interface LoadedSchema {
   readonly schemaType: SchemaType;
   readonly parsed: ParsedSchema;
@@ -55,15 +60,15 @@ export class RecordCodec {
   }
 
   /** Rejects with a `RegistryError`, an `InvalidSchemaError` or an `InvalidDataError`. */
-  async decode({ schema, payload }: Frame, options?: DecodeOptions): Promise<Decoded> {
-    const { schemaType, parsed } = await this.#cached(schema);
+  async decode({ schema, payload }: Frame, options?: DecodeOptions & InSubject): Promise<Decoded> {
+    const { schemaType, parsed } = await this.#cached(schema, options?.subject);
     const json = parsed.decode(payload, options);
     return { schemaType, json, ...(parsed.messageOf && { message: parsed.messageOf(payload) }) };
   }
 
   /** @param message The Protobuf message to encode. Default: the first one. */
-  async encoder(id: number, message?: string, options?: EncodeOptions): Promise<Encoder> {
-    const { schemaType, parsed } = await this.#cached({ id });
+  async encoder(id: number, message?: string, options?: EncodeOptions & InSubject): Promise<Encoder> {
+    const { schemaType, parsed } = await this.#cached({ id }, options?.subject);
     if (message !== undefined && schemaType !== "PROTOBUF") {
       throw new InvalidSchemaError(`only Protobuf has message names, but the schema with id ${id} is ${schemaType}`);
     }
@@ -71,8 +76,8 @@ export class RecordCodec {
   }
 
   /** Returns an encoder for the results of {@link decode}, which can be different messages of one schema. */
-  async messageEncoder(id: number, options?: EncodeOptions): Promise<MessageEncoder> {
-    const { parsed } = await this.#cached({ id });
+  async messageEncoder(id: number, options?: EncodeOptions & InSubject): Promise<MessageEncoder> {
+    const { parsed } = await this.#cached({ id }, options?.subject);
     return (json, message) => writeFrame(id, parsed.encode(json, message, options));
   }
 
@@ -81,11 +86,11 @@ export class RecordCodec {
     return parseSchema(schema.schemaType, await this.#resolve(schema, new Map()));
   }
 
-  #cached(id: SchemaId): Promise<LoadedSchema> {
-    const key = describeSchemaId(id);
+  #cached(id: SchemaId, subject: string | undefined): Promise<LoadedSchema> {
+    const key = `${describeSchemaId(id)} ${subject ?? ""}`;
     const cached = this.#cache.get(key);
     if (cached !== undefined && Date.now() < cached.expiresAt) return cached.schema;
-    const entry = { schema: this.#load(id), expiresAt: Number.POSITIVE_INFINITY };
+    const entry = { schema: this.#load(id, subject), expiresAt: Number.POSITIVE_INFINITY };
     entry.schema.catch(() => {
       entry.expiresAt = Date.now() + RETRY_AFTER_MS;
     });
@@ -94,8 +99,8 @@ export class RecordCodec {
     return entry.schema;
   }
 
-  async #load(id: SchemaId): Promise<LoadedSchema> {
-    const schema = await this.#client.schema(id);
+  async #load(id: SchemaId, subject: string | undefined): Promise<LoadedSchema> {
+    const schema = await this.#client.schema(id, subject);
     const aliases: string[] = [];
     const source = await this.#resolve(schema, new Map(), aliases);
     const parsed = parseSchema(schema.schemaType, { ...source, isStored: true });

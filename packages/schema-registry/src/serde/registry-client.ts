@@ -83,9 +83,18 @@ export class RegistryClient {
     });
   }
 
-  async schema(schema: SchemaId): Promise<Schema> {
+  /** @param subject Selects the schema if the registry has given the id to several. It need not have the id. */
+  async schema(schema: SchemaId, subject?: string): Promise<Schema> {
     const path = pathOf("id" in schema ? ["schemas", "ids", schema.id] : ["schemas", "guids", schema.guid]);
-    return withDefaults(await this.#request("GET", path, has("schema")));
+    const query = subject !== undefined && "id" in schema ? `?subject=${encodeURIComponent(subject)}` : "";
+    try {
+      return withDefaults(await this.#request("GET", path + query, has("schema")));
+    } catch (error) {
+      // Other registries can reject a subject that lacks the id, or that the client may not read.
+      if (query && error instanceof RegistryError && (error.status === 403 || error.status === 404))
+        return this.schema(schema);
+      throw error;
+    }
   }
 
   /** Returns the versions that have the schema with this id. */

@@ -12,6 +12,7 @@ import { RegistryState } from "./registry-state.ts";
 const WRITE_TIMEOUT_MS = 15_000;
 /** How often one append is sent while its outcome is unknown. */
 const APPEND_ATTEMPTS = 3;
+const TOMBSTONES_PER_WRITE = 500;
 const RETRY_BACKOFF_MS = 20;
 /** For how long {@link Store.refresh} relies on the last catch-up, and how long it waits for the next. */
 const REFRESH_MS = 1000;
@@ -45,6 +46,7 @@ export class Store {
   /** The catch-up that has not begun yet, which callers can therefore still share. */
   #nextCatchUp: Promise<void> | undefined;
   #lastWrite: Promise<unknown> = Promise.resolve();
+  #deletions: Promise<void> | undefined;
   #refresh: Promise<void> | undefined;
   /** How often the state was replaced while it had an id that was not recorded. */
   #losses = 0;
@@ -104,6 +106,7 @@ export class Store {
       if (!(await this.#advance())) await this.#rebuild();
       this.#caughtUpAt = startedAt;
       this.#recordIds().catch(this.#onError);
+      if (!this.#deletions) this.completeDeletions()?.catch(this.#onError);
     });
     this.#nextCatchUp = next;
     this.#lastCatchUp = Promise.allSettled([next]);
@@ -122,6 +125,15 @@ export class Store {
     // Queued decisions without records would otherwise all run in one event loop turn, and delay lookups.
     this.#lastWrite = Promise.allSettled([write]).then(() => new Promise((resolve) => setImmediate(resolve)));
     return write;
+  }
+
+  /** Writes the tombstones that another registry's deletions lack, if there are any. */
+  completeDeletions(): Promise<void> | undefined {
+    if (this.#state.missingTombstones(1).length === 0) return;
+    this.#deletions ??= this.#writeTombstones().finally(() => {
+      this.#deletions = undefined;
+    });
+    return this.#deletions;
   }
 
   close(): void {
@@ -148,6 +160,17 @@ export class Store {
       if (this.#position!.offset === position.offset) await backOff();
     }
     throw new RegistryError("timedOut", "The write timed out while waiting for other writes; retry the request");
+  }
+
+  async #writeTombstones(): Promise<void> {
+    for (;;) {
+      const count = await this.write((state) => {
+        const records = state.missingTombstones(TOMBSTONES_PER_WRITE);
+        return { records, result: records.length };
+      });
+      if (count === 0) return;
+      this.#onError(new Error(`wrote ${count} tombstones that another registry's deletions lacked`));
+    }
   }
 
   #requireSpace(): void {

@@ -55,7 +55,8 @@ async function decodePart(
   const headers = record.headerList.map(({ key, valueBytes }) => ({ key, value: valueBytes }));
   const frame = readFrame({ key: record.keyBytes, value: record.valueBytes, headers }, part);
   if (frame === null) return record[part];
-  const { json, schemaType } = await codec.decode(frame, { logicalTypes }).catch(({ message }: Error) => {
+  const subject = `${topic}-${part}`;
+  const { json, schemaType } = await codec.decode(frame, { logicalTypes, subject }).catch(({ message }: Error) => {
     const where = `${topic}-${record.partition} offset ${record.offset} (schema ${describeSchemaId(frame.schema)})`;
     throw new ControlError("REFUSED", `cannot decode the ${part} at ${where}: ${message}`);
   });

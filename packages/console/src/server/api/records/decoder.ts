@@ -26,13 +26,16 @@ const SCHEMAS_MAX = 500;
 const CACHE_MS = 60_000;
 
 /** Returns a decoder for one request. Its cache is not shared, because it reflects the viewer's permissions. */
-export async function decoderOf({ registry, query }: Pick<ApiRequest, "registry" | "query">): Promise<Decode> {
+export async function decoderOf(
+  { registry, query }: Pick<ApiRequest, "registry" | "query">,
+  topic: string,
+): Promise<Decode> {
   const logicalTypes = booleanIn(query, "logicalTypes") ?? false;
   if (registry === null) return async (record) => record;
   const serde = await import("@chronik/schema-registry/serde");
   let cache: { codec: RecordCodec; schemas: Set<number | string>; untilMs: number } | undefined;
 
-  const decodeFrame = async (frame: Frame): Promise<Decoding> => {
+  const decodeFrame = async (frame: Frame, subject: string): Promise<Decoding> => {
     const nowMs = nodeClock.monotonicMs();
     if (cache === undefined || nowMs >= cache.untilMs) {
       const codec = new serde.RecordCodec(new serde.RegistryClient(registry));
@@ -45,7 +48,7 @@ export async function decoderOf({ registry, query }: Pick<ApiRequest, "registry"
     }
     cache.schemas.add(id);
     const unions: number[] = [];
-    return cache.codec.decode(frame, { logicalTypes, onUnion: (index) => unions.push(index) }).then(
+    return cache.codec.decode(frame, { logicalTypes, subject, onUnion: (index) => unions.push(index) }).then(
       ({ schemaType, json }) => ({ ...schema, type: schemaType, json, unions }),
       ({ message }: Error) => ({ ...schema, error: message }),
     );
@@ -56,8 +59,8 @@ export async function decoderOf({ registry, query }: Pick<ApiRequest, "registry"
     const value = serde.readFrame(record, "value");
     if (key === null && value === null) return record;
     const decodings = {
-      key: key === null ? undefined : await decodeFrame(key),
-      value: value === null ? undefined : await decodeFrame(value),
+      key: key === null ? undefined : await decodeFrame(key, `${topic}-key`),
+      value: value === null ? undefined : await decodeFrame(value, `${topic}-value`),
     };
     return { ...record, decodings };
   };

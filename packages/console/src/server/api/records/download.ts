@@ -75,7 +75,7 @@ interface Download {
 
 async function readDecoded(request: ApiRequest, location: RecordLocation): Promise<Download> {
   const { record } = await readContent(request, location);
-  const decode = await decoderOf(request);
+  const decode = await decoderOf(request, location.topic);
   const decoding = (await decode(record)).decodings?.[location.part];
   if (decoding !== undefined && "json" in decoding) return { bytes: Buffer.from(decoding.json), record };
   const reason = decoding?.error ?? "it has no schema id, or this node does not run the schema registry";

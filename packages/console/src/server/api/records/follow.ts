@@ -25,7 +25,7 @@ export async function followTopic(request: ApiRequest, [name]: readonly string[]
     const last = cursor?.history.get(partition);
     return { partition, offset, epoch: last?.offset === offset ? last.epoch : undefined };
   });
-  const decode = await decoderOf(request);
+  const decode = await decoderOf(request, name!);
   // Without `all`, the cursor of one partition selects that partition, unless no other could be read.
   const hasOthers = topic.partitions.filter((each) => !isOffline(each)).length > 1;
   const isOne = query.get("partition") || (!query.has("all") && cursor?.offsets.size === 1 && hasOthers);

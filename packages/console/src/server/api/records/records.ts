@@ -46,7 +46,7 @@ export async function readRecords(request: ApiRequest, [name]: readonly string[]
     const offset = offsetOf(range) ?? (isBackward ? end : start);
     return { partition, start, end, offset: Math.min(Math.max(offset, start), end) };
   });
-  const decode = await decoderOf(request);
+  const decode = await decoderOf(request, name!);
   const history = new Map(cursor?.history);
   const { records, scanned, offsets, gaps, leaderless } = await request.limits.lists.during(() => {
     const untilMs = nodeClock.monotonicMs() + READING_MS_MAX;
