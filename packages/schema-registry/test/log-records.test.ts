@@ -425,3 +425,17 @@ test("completes a deletion that is copied to a running registry", async () => {
   await send("PUT /mode", { mode: "READWRITE" });
   expect(await (await load(await compact(log))).send("GET /subjects")).toEqual([]);
 });
+
+test("missing tombstones that cannot be written fail no request, and are not retried for each", async () => {
+  const old = version("a", 1, 1, {}, { ...schemaKey("a", 1), magic: 0 });
+  const { log, errors, send } = await load([old, record(schemaKey("a", 1), null), version("b", 1, 2)]);
+  log.append = async () => false;
+  for (const _ of [1, 2, 3]) expect(await send("POST /subjects/b/versions", fixed(2))).toMatchObject({ id: 2 });
+  expect(errors).toEqual([expect.stringContaining("Cannot write the tombstones")]);
+});
+
+test("a subject that became an alias still selects its schema of a duplicated id", async () => {
+  const { send } = await load([version("a", 1, 1), version("b", 1, 1, fixed(2))]);
+  await send("PUT /config/b", { alias: "c" });
+  expect(await send("GET /schemas/ids/1?subject=b")).toMatchObject(fixed(2));
+});

@@ -99,7 +99,10 @@ async function preferredHolder(call: Call): Promise<Version | undefined> {
   const id = readId(call);
   const named = unqualify(call.query.get("subject") ?? "");
   const subject = unqualify(call.state.configs.get(named)?.alias ?? named);
-  const stored = call.state.versions(subject, true).findLast((one) => one.id === id);
+  const findIn = (name: string): Version | undefined =>
+    call.state.versions(name, true).findLast((one) => one.id === id);
+  // Records that were written before the subject became an alias must keep their schema.
+  const stored = findIn(subject) ?? (call.state.entriesWithId(id).length > 1 ? findIn(named) : undefined);
   return stored && (await call.readable([stored]))[0];
 }
 

@@ -13,6 +13,9 @@ const WRITE_TIMEOUT_MS = 15_000;
 /** How often one append is sent while its outcome is unknown. */
 const APPEND_ATTEMPTS = 3;
 const TOMBSTONES_PER_WRITE = 500;
+/** Missing tombstones are written in the background, and must not hold up requests while the log rejects writes. */
+const TOMBSTONES_TIMEOUT_MS = 1000;
+const TOMBSTONES_BACKOFF_MS = 30_000;
 const RETRY_BACKOFF_MS = 20;
 /** For how long {@link Store.refresh} relies on the last catch-up, and how long it waits for the next. */
 const REFRESH_MS = 1000;
@@ -47,6 +50,7 @@ export class Store {
   #nextCatchUp: Promise<void> | undefined;
   #lastWrite: Promise<unknown> = Promise.resolve();
   #deletions: Promise<void> | undefined;
+  #deletionsRetryAt = 0;
   #refresh: Promise<void> | undefined;
   /** How often the state was replaced while it had an id that was not recorded. */
   #losses = 0;
@@ -106,7 +110,7 @@ export class Store {
       if (!(await this.#advance())) await this.#rebuild();
       this.#caughtUpAt = startedAt;
       this.#recordIds().catch(this.#onError);
-      if (!this.#deletions) this.completeDeletions()?.catch(this.#onError);
+      void this.completeDeletions();
     });
     this.#nextCatchUp = next;
     this.#lastCatchUp = Promise.allSettled([next]);
@@ -119,20 +123,29 @@ export class Store {
    *
    * @param decide Runs again after each conflict.
    */
-  write<T>(decide: (state: RegistryState) => Decision<T>, onAppend?: OnAppend): Promise<T> {
-    const deadline = performance.now() + WRITE_TIMEOUT_MS;
+  write<T>(
+    decide: (state: RegistryState) => Decision<T>,
+    onAppend?: OnAppend,
+    timeoutMs: number = WRITE_TIMEOUT_MS,
+  ): Promise<T> {
+    const deadline = performance.now() + timeoutMs;
     const write = this.#lastWrite.then(() => this.#write(decide, deadline, onAppend));
     // Queued decisions without records would otherwise all run in one event loop turn, and delay lookups.
     this.#lastWrite = Promise.allSettled([write]).then(() => new Promise((resolve) => setImmediate(resolve)));
     return write;
   }
 
-  /** Writes the tombstones that another registry's deletions lack, if there are any. */
+  /** Writes the tombstones that another registry's deletions lack, if there are any. Reports a failure to `onError`. */
   completeDeletions(): Promise<void> | undefined {
-    if (this.#state.missingTombstones(1).length === 0) return;
-    this.#deletions ??= this.#writeTombstones().finally(() => {
-      this.#deletions = undefined;
-    });
+    if (performance.now() < this.#deletionsRetryAt || this.#state.missingTombstones(1).length === 0) return;
+    this.#deletions ??= this.#writeTombstones()
+      .catch((cause: unknown) => {
+        this.#deletionsRetryAt = performance.now() + TOMBSTONES_BACKOFF_MS;
+        this.#onError(logFailure("Cannot write the tombstones that another registry's deletions lack", cause));
+      })
+      .finally(() => {
+        this.#deletions = undefined;
+      });
     return this.#deletions;
   }
 
@@ -163,11 +176,12 @@ export class Store {
   }
 
   async #writeTombstones(): Promise<void> {
+    const decide = (state: RegistryState): Decision<number> => {
+      const records = state.missingTombstones(TOMBSTONES_PER_WRITE);
+      return { records, result: records.length };
+    };
     for (;;) {
-      const count = await this.write((state) => {
-        const records = state.missingTombstones(TOMBSTONES_PER_WRITE);
-        return { records, result: records.length };
-      });
+      const count = await this.write(decide, undefined, TOMBSTONES_TIMEOUT_MS);
       if (count === 0) return;
       this.#onError(new Error(`wrote ${count} tombstones that another registry's deletions lacked`));
     }
