@@ -16,7 +16,8 @@ export function compatibilityCommand(
   output: Output,
 ): Promise<number> {
   return withRegistry(flags, async ({ client }) => {
-    if (flags.set || flags.reset) await client.setCompatibility(subject ?? null, flags.set ?? null);
+    if (flags.set) await client.setCompatibility(subject ?? null, flags.set);
+    else if (flags.reset) await client.resetCompatibility(subject ?? null);
     return printSetting("compatibility", subject ?? null, (each) => client.compatibility(each), flags, output);
   });
 }

@@ -150,6 +150,19 @@ export class RegistryClient {
     await this.#set(pathOf(["config", subject]), compatibility === null ? null : { compatibility });
   }
 
+  /** Removes the compatibility level, and keeps the other settings of the configuration. */
+  async resetCompatibility(subject: string | null): Promise<void> {
+    const path = pathOf(["config", subject]);
+    const config = await orNull(this.#request<object>("GET", path, isObject), NOT_SET);
+    const others = Object.keys(config ?? {}).filter((name) => name !== "compatibilityLevel");
+    if (others.length > 0) {
+      const kept = await this.#request<object>("PUT", path, isObject, { compatibility: null });
+      // The policy in the first response may have been inherited.
+      if (others.some((name) => name !== "compatibilityPolicy" || name in kept)) return;
+    }
+    await this.#set(path, null);
+  }
+
   /** Returns the mode, or null if the subject has none of its own. */
   async mode(subject: string | null): Promise<string | null> {
     const request = this.#request<{ mode: string }>("GET", pathOf(["mode", subject]), has("mode"));
