@@ -432,10 +432,18 @@ test("missing tombstones that cannot be written fail no request, and are not ret
   log.append = async () => false;
   for (const _ of [1, 2, 3]) expect(await send("POST /subjects/b/versions", fixed(2))).toMatchObject({ id: 2 });
   expect(errors).toEqual([expect.stringContaining("Cannot write the tombstones")]);
+  await expect(new SchemaRegistry({ log, onError: () => {} }).load()).rejects.toThrow("still lack tombstones");
 });
 
 test("a subject that became an alias still selects its schema of a duplicated id", async () => {
   const { send } = await load([version("a", 1, 1), version("b", 1, 1, fixed(2))]);
   await send("PUT /config/b", { alias: "c" });
   expect(await send("GET /schemas/ids/1?subject=b")).toMatchObject(fixed(2));
+});
+
+test("a removed global level falls back to that of a migrated global context", async () => {
+  const config = { compatibilityLevel: "FULL", normalize: true };
+  const { send } = await load([record({ keytype: "CONFIG", subject: ":.__GLOBAL:", magic: 0 }, config)]);
+  await send("PUT /config", { compatibility: null });
+  expect(await send("GET /config")).toEqual(config);
 });

@@ -110,3 +110,12 @@ test("the subject selects among schemas with one id, and is ignored if it lacks 
   expect((await codec.decode(frame, { subject: "b" })).json).toBe("false");
   expect((await codec.messageEncoder(7, { subject: "b" }))("true", undefined).at(-1)).toBe(1);
 });
+
+test("resolves references in the context of their schema", async () => {
+  const { codec } = codecOf({
+    "/schemas/ids/7": { subject: ":.x:orders", schema: record("Order", "Money"), references },
+    [MONEY]: { schema: record("Money", "string") },
+    [MONEY.replace("money", "%3A.x%3Amoney")]: { subject: ":.x:money", schema: record("Money", "long") },
+  });
+  expect((await codec.decode({ schema: { id: 7 }, payload: Uint8Array.of(0) })).json).toBe('{"n":{"n":0}}');
+});

@@ -102,7 +102,7 @@ export class RecordCodec {
   async #load(id: SchemaId, subject: string | undefined): Promise<LoadedSchema> {
     const schema = await this.#client.schema(id, subject);
     const aliases: string[] = [];
-    const source = await this.#resolve(schema, new Map(), aliases);
+    const source = await this.#resolve({ subject, ...schema }, new Map(), aliases);
     const parsed = parseSchema(schema.schemaType, { ...source, isStored: true });
     const ambiguity = aliases.length > 0 ? `the alias ${JSON.stringify(aliases[0])}` : findConflict(source, parsed);
     if (ambiguity !== undefined) {
@@ -119,12 +119,15 @@ export class RecordCodec {
    * @param aliases Collects the referenced subjects that are aliases.
    */
   async #resolve(
-    schema: Schema,
+    schema: Schema & InSubject,
     visited: Map<string, SchemaSource | null>,
     aliases: string[] = [],
   ): Promise<SchemaSource> {
     const references = [];
-    for (const { name, subject, version } of schema.references) {
+    // In Confluent, an unqualified reference is in the context of the schema that has it.
+    const context = /^:\.[^:]+:/.exec(schema.subject ?? "")?.[0] ?? "";
+    for (const { name, subject: written, version } of schema.references) {
+      const subject = written.startsWith(":.") ? written : context + written;
       const key = `version ${version} of ${subject}`;
       let source = visited.get(key);
       if (source === null) throw new InvalidSchemaError(`${key} references itself`);

@@ -159,7 +159,8 @@ export class RegistryState {
   /** A subject's configuration replaces the global one, except that it inherits the compatibility level and policy. */
   effectiveConfig(subject: string | null): Config & { readonly compatibilityLevel: CompatibilityLevel } {
     const global = this.globalConfig;
-    const { compatibilityLevel = "BACKWARD", compatibilityPolicy } = global ?? {};
+    const defaultLevel = this.#fallback.configs.get(GLOBAL_CONTEXT)?.compatibilityLevel ?? "BACKWARD";
+    const { compatibilityLevel = defaultLevel, compatibilityPolicy } = global ?? {};
     return {
       compatibilityLevel,
       ...(compatibilityPolicy && { compatibilityPolicy }),

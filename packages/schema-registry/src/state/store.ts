@@ -13,7 +13,7 @@ const WRITE_TIMEOUT_MS = 15_000;
 /** How often one append is sent while its outcome is unknown. */
 const APPEND_ATTEMPTS = 3;
 const TOMBSTONES_PER_WRITE = 500;
-/** Missing tombstones are written in the background, and must not hold up requests while the log rejects writes. */
+/** Other writes queue behind missing tombstones, so conflicts end an attempt early, and attempts are rare. */
 const TOMBSTONES_TIMEOUT_MS = 1000;
 const TOMBSTONES_BACKOFF_MS = 30_000;
 const RETRY_BACKOFF_MS = 20;
