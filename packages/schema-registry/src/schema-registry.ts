@@ -81,14 +81,14 @@ export class SchemaRegistry {
 
   /**
    * Reads the log to its end, records its highest id, and completes the deletions of another registry. Optional,
-   * because requests do the same. Rejects if the log is unavailable, or rejects the tombstones.
+   * because requests do the same. Rejects if the log is unavailable, and for 30 s after it failed to complete them.
    */
   async load(): Promise<void> {
     await this.#store.catchUp();
     await this.#store.withIdsRecorded(async () => {});
     await this.#store.completeDeletions();
     if (this.#store.state.missingTombstones(1).length === 0) return;
-    throw new RegistryError("storeFailed", "Another registry's deletions still lack tombstones; load again later");
+    throw new RegistryError("storeFailed", "Another registry's deletions still lack tombstones; load again in 30 s");
   }
 
   /** Whether the log, as far as it has been read, can record the highest id. */

@@ -37,7 +37,11 @@ export function updateConfig({ store, subject, body }: Call): Promise<Fields> {
     requireValidSubject(state, subject);
     if (alias) requireValidSubject(state, readSubject(alias));
     requireWritable(state, subject);
-    const config = readConfig({ ...(subject === null ? state.globalConfig : state.configs.get(subject)), ...changes });
+    const current = subject === null ? state.globalConfig : state.configs.get(subject);
+    // Removing the global level gives the same level as deleting the global configuration.
+    const restored = subject === null &&
+      level === null && { compatibilityLevel: state.fallbackConfig?.compatibilityLevel };
+    const config = readConfig({ ...current, ...changes, ...restored });
     checkNewMetadata(config);
     const { compatibilityLevel: compatibility, ...others } = config;
     const emptied = ["alias", "aliasForDeks", "compatibilityGroup"].filter((name) => body[name] === "");

@@ -102,7 +102,7 @@ export class RecordCodec {
   async #load(id: SchemaId, subject: string | undefined): Promise<LoadedSchema> {
     const schema = await this.#client.schema(id, subject);
     const aliases: string[] = [];
-    const source = await this.#resolve({ subject, ...schema }, new Map(), aliases);
+    const source = await this.#resolve(schema, new Map(), aliases);
     const parsed = parseSchema(schema.schemaType, { ...source, isStored: true });
     const ambiguity = aliases.length > 0 ? `the alias ${JSON.stringify(aliases[0])}` : findConflict(source, parsed);
     if (ambiguity !== undefined) {

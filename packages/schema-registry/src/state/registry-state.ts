@@ -152,15 +152,18 @@ export class RegistryState {
     return references;
   }
 
+  get fallbackConfig(): Config | undefined {
+    return this.#fallback.configs.get(GLOBAL_CONTEXT);
+  }
+
   get globalConfig(): Config | undefined {
-    return this.configs.get(null) ?? this.#fallback.configs.get(GLOBAL_CONTEXT);
+    return this.configs.get(null) ?? this.fallbackConfig;
   }
 
   /** A subject's configuration replaces the global one, except that it inherits the compatibility level and policy. */
   effectiveConfig(subject: string | null): Config & { readonly compatibilityLevel: CompatibilityLevel } {
     const global = this.globalConfig;
-    const defaultLevel = this.#fallback.configs.get(GLOBAL_CONTEXT)?.compatibilityLevel ?? "BACKWARD";
-    const { compatibilityLevel = defaultLevel, compatibilityPolicy } = global ?? {};
+    const { compatibilityLevel = "BACKWARD", compatibilityPolicy } = global ?? {};
     return {
       compatibilityLevel,
       ...(compatibilityPolicy && { compatibilityPolicy }),
