@@ -447,3 +447,20 @@ test("a removed global level falls back to that of a migrated global context", a
   await send("PUT /config", { compatibility: null });
   expect(await send("GET /config")).toEqual(config);
 });
+
+test("a stored global configuration without a level does not take that of the global context", async () => {
+  const { send } = await load([
+    record({ keytype: "CONFIG", subject: ":.__GLOBAL:", magic: 0 }, { compatibilityLevel: "NONE" }),
+    record({ keytype: "CONFIG", subject: null, magic: 0 }, { normalize: true }),
+  ]);
+  expect(await send("GET /config")).toEqual({ compatibilityLevel: "BACKWARD", normalize: true });
+});
+
+test("an import can reference a version that was deleted again after its import", async () => {
+  const { send } = await load([]);
+  await send("PUT /mode", { mode: "IMPORT" });
+  await send("POST /subjects/f/versions", { ...fixed(1), id: 1, version: 1 });
+  expect(await send("DELETE /subjects/f/versions/1")).toBe(1);
+  const user = { schema: '["F"]', references: [{ name: "F", subject: "f", version: 1 }], id: 2, version: 1 };
+  expect(await send("POST /subjects/user/versions", user)).toMatchObject(user);
+});
