@@ -456,11 +456,13 @@ test("a stored global configuration without a level does not take that of the gl
   expect(await send("GET /config")).toEqual({ compatibilityLevel: "BACKWARD", normalize: true });
 });
 
-test("an import can reference a version that was deleted again after its import", async () => {
+test("deleting after all imports keeps a referenced version whose id a later one shares", async () => {
   const { send } = await load([]);
   await send("PUT /mode", { mode: "IMPORT" });
   await send("POST /subjects/f/versions", { ...fixed(1), id: 1, version: 1 });
-  expect(await send("DELETE /subjects/f/versions/1")).toBe(1);
+  await send("POST /subjects/f/versions", { ...fixed(1), id: 1, version: 2 });
   const user = { schema: '["F"]', references: [{ name: "F", subject: "f", version: 1 }], id: 2, version: 1 };
   expect(await send("POST /subjects/user/versions", user)).toMatchObject(user);
+  for (const subject of ["user", "f"]) expect(await send(`DELETE /subjects/${subject}/versions/1`)).toBe(1);
+  expect(await send("GET /subjects/f/versions?deleted=true")).toEqual([1, 2]);
 });
