@@ -33,8 +33,6 @@ export const baseConfig: ViteUserConfig = {
     // Not threads: while one thread spawns a process, the child holds a copy of every thread's sockets until it calls
     // exec. A listener that another test has just closed would still accept connections and occupy its port.
     pool: "forks",
-    // A larger young generation shortens garbage collection.
-    execArgv: ["--max-semi-space-size=64"],
     maxWorkers: "100%",
     // The test files share their modules instead of reloading them. This is safe because no module keeps
     // state between tests, and mocks and stubs are restored before each test.
