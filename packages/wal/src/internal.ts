@@ -1,13 +1,18 @@
 /** Internals that other Chronik packages use. They have no stability guarantee and may change in any release. */
 export { type AdoptedLog, adoptedLogDirectory, adoptLogs, completeAdoptedLog } from "./adopt/adopt-logs.ts";
 export { SegmentSurvey } from "./adopt/segment-survey.ts";
+export { readCheckpoint } from "./checkpoint/checkpoint.ts";
 export { replaceFile } from "./checkpoint/replace-file.ts";
 export { assert, InvariantError, isCorruptBatch, onViolation, rethrowViolation } from "./errors.ts";
-export { readFile } from "./file-io.ts";
+export { readFile, withFile } from "./file-io.ts";
+export { JOURNAL_END_FILE, recordedJournalEnd } from "./journal/journal-end.ts";
+export { hasJournalFile } from "./journal/layout.ts";
 export type { CorruptRange } from "./log/corrupt-ranges.ts";
 export { isLogFileName, segmentFileName } from "./log/kafka-files.ts";
 export type { SegmentState } from "./log/segment-state.ts";
+export { copyFile } from "./move.ts";
 export { dropBatches } from "./repair/drop-batches.ts";
+export { forgetJournal } from "./repair/forget-journal.ts";
 export { type DropPlan, planDrop, storedSnapshots } from "./repair/plan-drop.ts";
 export { truncatedLogs, unmarkTruncated } from "./repair/truncation-marks.ts";
 export * from "./replication/divergence.ts";

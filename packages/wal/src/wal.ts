@@ -5,6 +5,7 @@ import { type DirectoryOption, directoryOf } from "./directory-option.ts";
 import { rethrowViolation, startFailure, WalError } from "./errors.ts";
 import type { LogIdentity } from "./frames.ts";
 import type { Journal } from "./journal/journal.ts";
+import { JournalEnd, recordedJournalEnd } from "./journal/journal-end.ts";
 import { JOURNAL_DIRECTORY } from "./journal/layout.ts";
 import { BatchWalk } from "./log/batch-walk.ts";
 import { BlockedLogs } from "./log/blocked-logs.ts";
@@ -130,6 +131,7 @@ export class Wal {
   #deletions = 0;
   #deletionsCovered = 0;
   #closing = false;
+  #journalEnd: JournalEnd | null = null;
   #checkpointTimer: TimerHandle | null = null;
 
   /**
@@ -176,6 +178,9 @@ export class Wal {
     this.#awaitingFiles = new LogsAwaitingFiles({ timers, log: this.#log });
     this.#inPlace = new InPlace(framing, this.#options.inPlaceBytesMin, init.beforeInPlace);
     makeDurableDirectory(disk, directory);
+    if (recordedJournalEnd(disk, directory) !== null) {
+      this.#journalEnd = new JournalEnd({ disk, directory, timers, log: this.#log });
+    }
     const recovered = recover({
       disk,
       directory,
@@ -379,6 +384,8 @@ export class Wal {
           error: error.message,
         });
       this.#journal.close((closeError) => {
+        this.#journalEnd?.close();
+        this.#journalEnd = null;
         this.#pacer.close();
         this.#sweeper.close();
         this.#trash.close();
@@ -530,6 +537,7 @@ export class Wal {
   }
 
   #onGroup(): void {
+    this.#journalEnd?.advance(this.#journal.durableSequence);
     this.#context.pool.pace(this.#journal.writtenBytes);
     if (this.#closing || this.#checkpointer.running) return;
     if (this.#trigger.isDue(this.#records.size)) this.#startCheckpoint();

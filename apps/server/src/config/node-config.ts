@@ -43,6 +43,8 @@ export interface NodeConfig {
   readonly clusterId: string | null;
   /** An absolute path. */
   readonly dataDir: string;
+  /** The absolute path of this node's directory in `journal.dir`, or null. */
+  readonly journalDir: string | null;
   /**
    * The initial voters, including this node, in ascending order of node id. Empty if this node joins a running cluster.
    */
@@ -123,7 +125,7 @@ export function resolveNodeConfig(
   if (problems.length > 0 || !voters || !bootstrapServers || !listeners) {
     return { config: undefined, problems, warnings };
   }
-  const resolved = { values, settings, kept, prefixed, voters, joins, listeners, dataDir, identities };
+  const resolved = { values, settings, kept, prefixed, voters, joins, listeners, dataDir, workingDir, identities };
   const config = { clusterId, access, schemaRegistry, ...assemble({ ...resolved, bootstrapServers: others }) };
   return { config, problems, warnings };
 }
@@ -227,6 +229,7 @@ interface Resolved extends Pick<MergedSettings, "settings" | "kept" | "prefixed"
   readonly joins: boolean;
   readonly listeners: ListenerAddresses;
   readonly dataDir: string;
+  readonly workingDir: string;
   readonly identities: Identities;
 }
 
@@ -252,6 +255,9 @@ function assemble(resolved: Resolved): Omit<NodeConfig, "clusterId" | "access" |
   return {
     nodeId,
     dataDir,
+    journalDir: values["journal.dir"]
+      ? resolvePath(resolved.workingDir, values["journal.dir"], `node-${nodeId}`)
+      : null,
     voters,
     raftListener: listeners.raft,
     raftSecurity: listeners.raftSecurity,

@@ -16,6 +16,7 @@ import type { NodeConfig } from "../config/node-config.ts";
 import { openToOthers } from "../config/open-to-others.ts";
 import type { DataDir } from "../data-dir/data-dir.ts";
 import { withDirectoryErrors } from "../data-dir/directory-errors.ts";
+import type { JournalDir } from "../data-dir/journal-dir.ts";
 import { withDeprecatedFields } from "../deprecated.ts";
 import { NodeRegistry } from "../schema-registry/node-registry.ts";
 import { metricsRoute } from "../telemetry/metrics-route.ts";
@@ -83,6 +84,7 @@ export class Assembly {
   readonly #membership = new Lifetime();
 
   #directory: DataDir | undefined;
+  #journal: JournalDir | null = null;
   #admin: HttpServer | undefined;
   #network: TcpPeerNetwork | undefined;
   /** Set after recovery. */
@@ -161,13 +163,17 @@ export class Assembly {
   /** Locks the data directory, starts the admin listener and reserves the other ports. */
   async open(): Promise<Opened> {
     const { logger, onFatal: onLost } = this.#options;
-    const { nodeId, clusterId, dataDir } = this.#options.config;
+    const { nodeId, clusterId, dataDir, journalDir } = this.#options.config;
     const onWait = (message: string) => logger.warn(message);
     const directory = await this.#running.start(
       () => this.machine.openDirectory({ path: dataDir, nodeId, clusterId, onLost, onWait }),
       (opened) => opened.release(),
     );
     this.#directory = directory;
+    this.#journal = await this.#running.start(
+      () => this.machine.openJournal(dataDir, journalDir, onWait),
+      (opened) => opened?.release(),
+    );
     const { config: given, testControls, heldPorts } = this.#options;
     await this.#observers.start(this.#running, given, this.progress);
     this.#admin = await startAdmin(this.#running, {
@@ -254,6 +260,7 @@ export class Assembly {
       () => withDirectoryErrors(directory.path, () => broker.recover()),
       () => shutDown(broker, this.#listeners),
     );
+    withDirectoryErrors(directory.path, () => this.#journal?.recovered());
     this.#broker = broker;
   }
 

@@ -5,6 +5,7 @@ import type { Sockets } from "@chronik/transport-tcp";
 import type { Disk } from "@chronik/wal";
 import { makeNodeDisk, nodeTimers } from "@chronik/wal/node";
 import { type DataDir, type DataDirOptions, openDataDir, renewDirectoryId } from "../data-dir/data-dir.ts";
+import { openJournalDir } from "../data-dir/journal-dir.ts";
 
 /** The environment that a node runs in: the real machine or a test substitute. */
 export interface Machine {
@@ -13,6 +14,7 @@ export interface Machine {
   readonly random: Random;
   /** @throws ServerError if the directory cannot be used. */
   openDirectory(options: DataDirOptions): Promise<DataDir>;
+  readonly openJournal: typeof openJournalDir;
   /** See `renewDirectoryId`. */
   renewDirectory(directory: DataDir, forgotten: { readonly keepsLogs: boolean }): DataDir;
   /**
@@ -41,6 +43,7 @@ export const realMachine: Machine = {
   timers: nodeTimers,
   random: nodeRandom,
   openDirectory: openDataDir,
+  openJournal: openJournalDir,
   renewDirectory: renewDirectoryId,
   diskOf: ({ requireHeld }, onSynced) => makeNodeDisk(requireHeld, onSynced),
 };

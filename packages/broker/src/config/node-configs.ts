@@ -120,6 +120,12 @@ const IDENTITY = {
       "The data directory of this node. Only one directory is supported. Defaults to .chronik/node-<node.id> in " +
       "the working directory. Synonym: log.dir.",
   }),
+  "journal.dir": stringConfig({
+    default: null,
+    doc:
+      "A directory on another device for the partition journal, which the node keeps in its subdirectory " +
+      "node-<node.id>. By default, the journal is in the data directory. After a change, the next start moves it.",
+  }),
 } as const;
 
 /** Topic creation and topic defaults. */

@@ -8,6 +8,7 @@ import {
   type WalError,
   type WalOptions,
 } from "@chronik/wal";
+import { hasJournalFile, recordedJournalEnd } from "@chronik/wal/internal";
 import { type DurableRaftLog, RaftLogError } from "@chronik/wal/raft";
 import type { BrokerOptions } from "../config/index.ts";
 import { hasForgotten, NodeMemory, openRaftLog } from "../controller/index.ts";
@@ -134,7 +135,7 @@ function openMetadataLog({ ports, options, storage, onFailure }: StorageInit, me
 /** A directory that was used under this id must have a journal. Otherwise all logs would silently start empty. */
 function requireJournal(disk: Disk, dataDir: string, memory: NodeMemory): void {
   const file = `${dataDir}/journal`;
-  if (memory.raft === null || disk.list(file).length > 0) return;
+  if (memory.raft === null || hasJournalFile(disk.list(file))) return;
   throw new CorruptionError("journalDamaged", { file, position: 0 }, "all of its files are missing; restore them");
 }
 
@@ -211,9 +212,18 @@ function openWal(
     });
   } catch (error) {
     raftLog.abandon();
-    if (!(error instanceof CorruptionError) || !hasOthers(options)) throw error;
+    if (!(error instanceof CorruptionError)) throw error;
+    // A journal on its own device may only be the wrong copy, and the right one would lose nothing.
+    const end = recordedJournalEnd(disk, options.dataFolder);
+    if (end !== null && (end > 0 || hasJournalFile(disk.list(`${options.dataFolder}/journal`)))) {
+      error.message +=
+        "; use the current journal and data directory together, or run " +
+        `chronik journal reset ${options.dataFolder} to see how to continue without them`;
+      throw error;
+    }
+    if (!hasOthers(options)) throw error;
     SIMULATION: globalThis.chronikSometimes?.("a corrupt journal is set aside and the logs are fetched again");
-    const names = ["journal", "checkpoint", "checkpoint.next", "recovered"];
+    const names = [...(end === null ? ["journal"] : []), "checkpoint", "checkpoint.next", "recovered"];
     const aside = setAside(disk, { dataDir: options.dataFolder, names, suffix: `damaged-${memory.starts}` });
     const message =
       "the journal of this node is corrupt " +

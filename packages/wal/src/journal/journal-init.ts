@@ -3,6 +3,7 @@ import type { WalError } from "../errors.ts";
 import type { Defer, Disk, Timers } from "../ports.ts";
 import type { PendingFrame } from "./group-encoder.ts";
 import type { JournalOptions } from "./options.ts";
+import type { JournalScan } from "./scan.ts";
 
 /** Makes payloads durable in place, so that the journal need not hold a copy. */
 export interface InPlaceWriter {
@@ -30,6 +31,8 @@ export interface OpenJournalOptions extends DirectoryOption {
    * the last release point.
    */
   readonly from?: number | undefined;
+  /** Called before anything is written. If it throws, the journal is not opened. Not a stable API. */
+  readonly onScanned?: (scan: JournalScan) => void;
   /** If omitted, the journal stores every payload. */
   readonly places?: InPlaceWriter;
   /** Called once if the journal fails, before any append's `done` receives the error. */

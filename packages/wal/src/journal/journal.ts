@@ -89,6 +89,7 @@ export class Journal {
     const directory = directoryOf(init);
     makeDurableDirectory(disk, directory);
     const scan = scanJournal({ disk, directory, from }, onFrame);
+    init.onScanned?.(scan);
     this.#files = new JournalFiles(
       {
         disk,

@@ -135,5 +135,10 @@ export function journalFileNumber(name: string): number | null {
   return digits === undefined ? null : Number(digits);
 }
 
+/** Whether the entries of a directory include a journal file. */
+export function hasJournalFile(names: readonly string[]): boolean {
+  return names.some((name) => FILE_NAME.test(name));
+}
+
 /** Name of a file while it is being preallocated. It is discarded after a crash. */
 export const UNFINISHED_FILE_NAME = "unfinished.journal";

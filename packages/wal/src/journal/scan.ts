@@ -72,6 +72,8 @@ export interface JournalScan {
   readonly position: number;
   /** 0 if the journal has no frames. */
   readonly lastSequence: number;
+  /** The last release point in the scanned files, or 1. */
+  readonly released: number;
   /** The highest incarnation seen, or 0 if the journal has no frames. */
   readonly incarnation: number;
   /** Payload of the close frame if it is the last frame, otherwise null. */
@@ -171,6 +173,7 @@ class JournalScanner {
       lastGroupPosition: state.lastGroupPosition,
       position,
       lastSequence: (state.expected ?? 1) - 1,
+      released: state.released,
       incarnation: state.incarnation,
       shutdownMarker: state.shutdownMarker,
       torn: state.torn,

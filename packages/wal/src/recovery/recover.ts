@@ -2,6 +2,7 @@ import { readCheckpoint } from "../checkpoint/checkpoint.ts";
 import type { LogRecord } from "../checkpoint/checkpointer.ts";
 import { isOutOfSpace, WalError } from "../errors.ts";
 import { Journal } from "../journal/journal.ts";
+import { journalAgeCheck } from "../journal/journal-end.ts";
 import type { OpenJournalOptions } from "../journal/journal-init.ts";
 import { JOURNAL_DIRECTORY } from "../journal/layout.ts";
 import { scanJournal } from "../journal/scan.ts";
@@ -65,7 +66,8 @@ export function recover(init: RecoveryInit): Recovered {
   const plan = new ReplayPlan(checkpoint);
   const unknown = new UnknownBytes({ disk, directory, framing }, checkpoint);
   const journalInit = { ...init.journal, disk, directory: `${directory}/${JOURNAL_DIRECTORY}`, from: plan.from };
-  const journal = Journal.open(journalInit, (frame) => {
+  const onScanned = journalAgeCheck(disk, directory, checkpoint.replayFrom);
+  const journal = Journal.open({ ...journalInit, onScanned }, (frame) => {
     plan.see(frame);
     unknown.see(frame, plan);
   });

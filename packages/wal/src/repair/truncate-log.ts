@@ -163,7 +163,7 @@ function truncate(disk: Disk, path: string, sizeBytes: number): void {
   });
 }
 
-function replaceCheckpoint(disk: Disk, directory: string, checkpoint: Checkpoint): void {
+export function replaceCheckpoint(disk: Disk, directory: string, checkpoint: Checkpoint): void {
   const next = `${directory}/${NEXT_CHECKPOINT_FILE}`;
   writeFile(disk, next, encodeCheckpoint(checkpoint));
   // Otherwise a power loss could keep the rename alone, which would install the preallocated file of that name.

@@ -1,6 +1,7 @@
 import { parseNumber, run } from "@chronik/cli";
 import { type Command, InvalidArgumentError } from "commander";
 import { dumpJournals, type JournalDumpFlags } from "./journal-dump.ts";
+import { type JournalResetFlags, resetJournal } from "./journal-reset.ts";
 import { type JournalVerifyFlags, verifyJournals } from "./journal-verify.ts";
 import { dumpLogs, type LogDumpFlags, type OffsetRange } from "./log-dump.ts";
 import { type LogRepairFlags, repairLog } from "./log-repair.ts";
@@ -15,7 +16,7 @@ export function addStorageCommands(program: Command): void {
 function addJournalCommands(program: Command): void {
   const journal = program
     .command("journal")
-    .description("Inspect the journals of a data directory (the node may be running)");
+    .description("Inspect the journals of a data directory (the node may be running), or give up a lost one");
   const command = (name: string) =>
     journal
       .command(name)
@@ -33,6 +34,15 @@ function addJournalCommands(program: Command): void {
     .action((directory: string, flags: JournalVerifyFlags) =>
       run((output) => verifyJournals(directory, flags, output)),
     );
+  journal
+    .command("reset")
+    .description(
+      "Let a stopped node start without its lost or corrupt partition journal (dry run unless --yes is given)",
+    )
+    .argument("<directory>", "The data directory")
+    .option("--yes", "Give up the journal")
+    .option("--accept-loss", "In a cluster, keep the logs up to the last checkpoint instead of fetching them again")
+    .action((directory: string, flags: JournalResetFlags) => run((output) => resetJournal(directory, flags, output)));
 }
 
 function addLogCommands(program: Command): void {

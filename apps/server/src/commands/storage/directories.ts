@@ -4,8 +4,9 @@ import { kafkaBatchFraming } from "@chronik/broker";
 import { META_FILE } from "@chronik/broker/internal";
 import { existingDirectory, UsageError } from "@chronik/common";
 import { inspectWal, type StoredLog, type StoredWal } from "@chronik/wal/inspect";
-import { isLogFileName } from "@chronik/wal/internal";
+import { hasJournalFile, isLogFileName } from "@chronik/wal/internal";
 import { nodeDisk } from "@chronik/wal/node";
+import { journalError } from "../../data-dir/journal-dir.ts";
 
 /** Which of a node's two journals this is. */
 export type JournalRole = "partitions" | "raft";
@@ -31,7 +32,6 @@ export interface LogLocations {
   readonly wal: StoredWal | null;
 }
 
-const JOURNAL_FILE = /^\d{20}\.journal$/;
 const PARTITION_DIRECTORY = /^(.+)-(\d+)$/;
 
 /** Whether this is a data directory, as set in `log.dirs`. */
@@ -46,12 +46,14 @@ export function isDataDir(directory: string): boolean {
  */
 export function findJournals(argument: string, role: JournalRole | null): JournalLocation[] {
   const directory = existingDirectory(argument);
-  if (readdirSync(directory).some((name) => JOURNAL_FILE.test(name))) {
+  if (hasJournalFile(readdirSync(directory))) {
     const own: JournalRole = role ?? (basename(directory) === "raft" ? "raft" : "partitions");
     const parent = dirname(directory);
     return [{ role: own, directory, dataDir: isDataDir(parent) ? parent : null }];
   }
   if (!isDataDir(directory)) throw new UsageError(`${directory} is neither a data directory nor a journal directory`);
+  const error = role === "raft" ? null : journalError(directory);
+  if (error !== null) throw error;
   const all: JournalLocation[] = [
     { role: "partitions", directory: join(directory, "journal"), dataDir: directory },
     { role: "raft", directory: join(directory, "raft"), dataDir: directory },
@@ -70,7 +72,7 @@ export function findLogs(argument: string, partition: string | null): LogLocatio
   if (names.some(isLogFileName)) {
     const standalone: LogLocations = { logs: [{ name: basename(directory), directory, stored: null }], wal: null };
     const parent = dirname(directory);
-    const found = isDataDir(parent) ? findLogs(parent, null) : standalone;
+    const found = isDataDir(parent) && journalError(parent) === null ? findLogs(parent, null) : standalone;
     const own = found.logs.filter((log) => resolve(log.directory) === directory);
     // A log that startup recovery set aside does not belong to the enclosing data directory.
     const locations = own.length > 0 ? { ...found, logs: own } : standalone;
@@ -79,6 +81,8 @@ export function findLogs(argument: string, partition: string | null): LogLocatio
     return locations;
   }
   if (!isDataDir(directory)) throw new UsageError(`${directory} is neither a data directory nor a partition directory`);
+  const error = journalError(directory);
+  if (error !== null) throw error;
   const wal = inspectWal(nodeDisk, directory, kafkaBatchFraming);
   const logs = wal.logs.map((stored) => {
     return { name: `${stored.topic}-${stored.partition}`, directory: stored.folder, stored };

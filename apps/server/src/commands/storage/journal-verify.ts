@@ -63,6 +63,10 @@ function verify(journal: JournalLocation): Verification {
     return { report, obsoleteCorruption: null, unreadable };
   };
   const all = scan();
+  // The files may be intact, but older or newer than the data directory.
+  if (wal?.damage?.code === "journalDamaged") {
+    return { ...all, report: { ...all.report, damage: all.report.damage ?? wal.damage } };
+  }
   if (all.report.damage === null || wal === null || wal.damage?.code === "checkpointDamaged") return all;
   const needed = scan(wal.replayFrom);
   return needed.report.damage ? all : { ...needed, obsoleteCorruption: all.report.damage };

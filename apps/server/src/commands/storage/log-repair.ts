@@ -11,8 +11,9 @@ import type { Output } from "@chronik/cli";
 import { counted, existingDirectory } from "@chronik/common";
 import type { Wal } from "@chronik/wal";
 import { inspectWal } from "@chronik/wal/inspect";
-import { nodeDisk } from "@chronik/wal/node";
+import { nodeDisk, type SocketLock } from "@chronik/wal/node";
 import { backUpTruncatedData, planTruncation, type TruncationPlan, truncateLog } from "@chronik/wal/repair";
+import { lockJournal } from "../../data-dir/journal-dir.ts";
 import { withDeprecatedFields } from "../../deprecated.ts";
 import { dropCorrupt, INTERNAL_RISKS } from "./log-drop.ts";
 import { listRetained, restoreLog } from "./log-restore.ts";
@@ -48,7 +49,9 @@ export async function repairLog(argument: string, flags: LogRepairFlags, output:
   const directory = existingDirectory(argument);
   const meta = requireMeta(directory);
   const lock = await lockDirectory(directory, RepairRejectedError, "stop the node, or wait for the command to end");
+  let journalLock: SocketLock | null = null;
   try {
+    journalLock = await lockJournal(directory);
     if (flags.dropCorrupt) {
       const text = flags.json ? SILENT : output;
       const truncate = () => execute(directory, flags, text);
@@ -74,6 +77,7 @@ export async function repairLog(argument: string, flags: LogRepairFlags, output:
     if (flags.json) output.json(withDeprecatedFields(repairObject(flags.partition, result, plan)));
     return 0;
   } finally {
+    await journalLock?.release();
     await lock.release();
   }
 }
@@ -332,7 +336,7 @@ async function execute(directory: string, flags: LogRepairFlags, output: Output)
 }
 
 /** Earlier releases ignore the truncation mark, so their share groups would skip the records that reuse the offsets. */
-function lockOutEarlierReleases(directory: string): Promise<void> {
+export function lockOutEarlierReleases(directory: string): Promise<void> {
   return new Promise((resolve, reject) => {
     new DirectoryFormat(nodeDisk, directory).raiseForTruncation((error) => (error ? reject(error) : resolve()));
   });

@@ -47,6 +47,7 @@ export function memoryMachine(disk = new MemoryDisk(), known: MetaProperties | n
 
   return {
     ...realMachine,
+    openJournal: () => Promise.resolve(null),
     storage: STORAGE,
     openDirectory,
     renewDirectory(directory, forgotten) {

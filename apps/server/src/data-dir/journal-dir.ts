@@ -1,0 +1,180 @@
+/**
+ * Puts the partition journal where `journal.dir` says. `journal` in the data directory is then a symbolic link, so the
+ * WAL, the offline commands and earlier releases find the journal without the setting.
+ *
+ * Invariant: a journal is deleted only after its copy is durable and has replaced it.
+ */
+import { existsSync, lstatSync, readlinkSync, realpathSync, renameSync, rmdirSync, rmSync, symlinkSync } from "node:fs";
+import { basename, dirname, join, resolve, sep } from "node:path";
+import { kafkaBatchFraming } from "@chronik/broker";
+import { ServerError } from "@chronik/common";
+import { copyFile, hasJournalFile } from "@chronik/wal/internal";
+import { createDurableDirectory, nodeDisk, SocketLock } from "@chronik/wal/node";
+import { isPaired, isSameFile, journalPathOf, OWNER_FILE, pair, pairingError, unpair } from "./journal-pairing.ts";
+
+/** A journal that matches its data directory. */
+export interface JournalDir {
+  /** Call once recovery has accepted the journal, and before any write is acknowledged. Makes all copies stale. */
+  recovered(): void;
+  release(): Promise<void>;
+}
+
+/**
+ * Verifies and locks the journal of a locked data directory, and moves it if necessary.
+ *
+ * @param wanted The journal's own directory, or null to keep it in the data directory.
+ * @throws ServerError if the journal cannot be used.
+ */
+export async function openJournalDir(
+  dataDir: string,
+  wanted: string | null,
+  onWait: (message: string) => void = () => {},
+): Promise<JournalDir | null> {
+  if (wanted === null && !isPaired(dataDir) && !existsSync(join(journalPathOf(dataDir), OWNER_FILE))) return null;
+  try {
+    if (wanted !== null) relink(dataDir, wanted);
+    const isInPlace = wanted === null ? linkTarget(dataDir) === null : isSameFile(journalPathOf(dataDir), wanted);
+    if (!isInPlace) await move(dataDir, wanted, onWait);
+    const lock = await lockJournal(dataDir);
+    return {
+      recovered() {
+        remove(temporaryOf(journalPathOf(dataDir)));
+        if (wanted === null) unpair(dataDir);
+        else pair(dataDir);
+      },
+      release: async () => lock?.release(),
+    };
+  } catch (cause) {
+    if (!(cause instanceof Error && "syscall" in cause)) throw cause;
+    const message = `the journal cannot be kept in ${wanted ?? dataDir}: ${cause.message}; fix this or change journal.dir`;
+    throw new ServerError("FOLDER_NOT_USABLE", message, { cause });
+  }
+}
+
+/**
+ * Verifies that a locked data directory may write to its journal, and locks the journal if it is elsewhere.
+ *
+ * @throws ServerError otherwise.
+ */
+export async function lockJournal(dataDir: string): Promise<SocketLock | null> {
+  const target = linkTarget(dataDir);
+  const error = journalError(dataDir);
+  if (error !== null) throw error;
+  if (target === null) return null;
+  return SocketLock.acquire(target, (owner = "another process") => {
+    const message = `the journal directory ${target} is in use by ${owner}; stop it, or change journal.dir`;
+    return new ServerError("FOLDER_IN_USE", message);
+  });
+}
+
+/** Returns why a data directory must not use its current journal, or null if it may. */
+export function journalError(dataDir: string): ServerError | null {
+  return pairingError(dataDir, linkTarget(dataDir) ?? journalPathOf(dataDir));
+}
+
+/** Returns where a data directory's journal is, or null if `journal` is not a link. */
+export function linkTarget(dataDir: string): string | null {
+  const path = journalPathOf(dataDir);
+  return lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() ? resolve(dataDir, readlinkSync(path)) : null;
+}
+
+/** Links to a journal that is already in the wanted directory, as after its device was mounted elsewhere. */
+function relink(dataDir: string, wanted: string): void {
+  const [data, own] = [realPathOf(dataDir) + sep, realPathOf(wanted) + sep];
+  if (data.startsWith(own) || own.startsWith(data)) {
+    const message = `the journal directory ${wanted} overlaps the data directory ${dataDir}; change journal.dir`;
+    throw new ServerError("INVALID_CONFIGURATION", message);
+  }
+  const path = journalPathOf(dataDir);
+  if (isSameFile(path, wanted) || nodeDisk.list(wanted).length === 0) return;
+  const hasOwn = linkTarget(dataDir) === null && nodeDisk.list(path).length > 0;
+  if (hasOwn || !isPaired(dataDir)) {
+    const message =
+      `the journal directory ${wanted} is not empty, and ${dataDir} ` +
+      `${hasOwn ? "contains its own journal" : "has not used it"}; correct log.dirs or journal.dir, or remove ` +
+      `${wanted} if no data directory needs it`;
+    throw new ServerError("FOLDER_DAMAGED", message);
+  }
+  const error = pairingError(dataDir, wanted);
+  if (error !== null) throw error;
+  link(dataDir, wanted);
+}
+
+async function move(dataDir: string, wanted: string | null, onWait: (message: string) => void): Promise<void> {
+  const path = journalPathOf(dataDir);
+  const from = linkTarget(dataDir);
+  const to = wanted ?? path;
+  const lock = await lockJournal(dataDir);
+  try {
+    if (hasJournalFile(nodeDisk.list(path))) {
+      await requireIntact(dataDir);
+      onWait(`moving the journal from ${from ?? path} to ${to}`);
+    }
+    createDurableDirectory(dirname(to));
+    createDurableDirectory(path);
+    if (!isPaired(dataDir)) pair(dataDir);
+    // An empty directory may be a link to another device.
+    copyJournal(path, wanted === null ? path : realPathOf(wanted));
+    if (wanted !== null) link(dataDir, wanted);
+  } finally {
+    await lock?.release();
+  }
+  if (from !== null) for (const name of filesOf(from)) remove(join(from, name));
+}
+
+async function requireIntact(dataDir: string): Promise<void> {
+  const { inspectWal } = await import("@chronik/wal/inspect");
+  const { damage } = inspectWal(nodeDisk, dataDir, kafkaBatchFraming);
+  if (damage === null) return;
+  const message = `the journal was not moved: ${damage.message}; first start the node with the previous journal.dir`;
+  throw new ServerError("FOLDER_DAMAGED", message, { cause: damage });
+}
+
+/** Replaces a link or an empty directory with a complete copy of a journal. */
+function copyJournal(from: string, to: string): void {
+  const copy = temporaryOf(to);
+  remove(copy);
+  try {
+    createDurableDirectory(copy);
+    for (const name of filesOf(from)) copyFile(nodeDisk, { from: join(from, name), position: 0 }, join(copy, name));
+    nodeDisk.syncFolderNow(copy);
+    if (lstatSync(to, { throwIfNoEntry: false })?.isDirectory()) rmdirSync(to);
+    else rmSync(to, { force: true });
+    renameSync(copy, to);
+    nodeDisk.syncFolderNow(dirname(to));
+  } finally {
+    remove(copy);
+  }
+}
+
+function link(dataDir: string, target: string): void {
+  const path = journalPathOf(dataDir);
+  const replaced = temporaryOf(path);
+  remove(replaced);
+  if (lstatSync(path, { throwIfNoEntry: false })) renameSync(path, replaced);
+  // On Windows, a junction needs no privilege.
+  symlinkSync(target, path, "junction");
+  nodeDisk.syncFolderNow(dataDir);
+  remove(replaced);
+}
+
+/** The owner file comes first, so that a partly deleted journal matches nothing. */
+function filesOf(journal: string): string[] {
+  return [OWNER_FILE, ...nodeDisk.list(journal).filter((name) => name.endsWith(".journal"))];
+}
+
+/** What is at this path is never the only copy of a journal. */
+function temporaryOf(path: string): string {
+  return `${path}.moving`;
+}
+
+function remove(path: string): void {
+  rmSync(path, { recursive: true, force: true });
+}
+
+/** Resolves the links in the part of a path that exists. */
+function realPathOf(path: string): string {
+  return existsSync(path) || dirname(path) === path
+    ? realpathSync(path)
+    : join(realPathOf(dirname(path)), basename(path));
+}

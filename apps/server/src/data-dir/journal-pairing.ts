@@ -1,0 +1,86 @@
+/**
+ * Ties a journal directory to its data directory. Both hold a random id that changes with every start, so a journal of
+ * another node, of a copy or of an earlier run does not match. Within a run, the WAL's `journal.end` detects older copies.
+ *
+ * The files are overwritten in place, within one sector, so that a node can start on a full disk.
+ */
+import { randomUUID } from "node:crypto";
+import { existsSync, readFileSync, statSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { ServerError } from "@chronik/common";
+import { JOURNAL_END_FILE, withFile } from "@chronik/wal/internal";
+import { nodeDisk } from "@chronik/wal/node";
+
+/** In the data directory: the two ids that it accepts, which differ only while the id changes. */
+export const ID_FILE = "journal.id";
+/** In the journal directory: its id, and the path of its data directory. */
+export const OWNER_FILE = "owner";
+
+/** The journal of a data directory, or the symbolic link to it. */
+export function journalPathOf(dataDir: string): string {
+  return join(dataDir, "journal");
+}
+
+export function isPaired(dataDir: string): boolean {
+  return readLines(join(dataDir, ID_FILE)).length > 0;
+}
+
+/** Gives both directories a new id. They match after each step. */
+export function pair(dataDir: string): void {
+  const [idFile, ownerFile] = [join(dataDir, ID_FILE), join(journalPathOf(dataDir), OWNER_FILE)];
+  const id = randomUUID();
+  if (isPaired(dataDir)) writeLines(idFile, [readLines(ownerFile)[0]!, id]);
+  writeLines(ownerFile, [id, dataDir]);
+  if (!existsSync(join(dataDir, JOURNAL_END_FILE))) writeLines(join(dataDir, JOURNAL_END_FILE), []);
+  writeLines(idFile, [id, id]);
+}
+
+/** For a data directory that holds its journal again, or has none. */
+export function unpair(dataDir: string): void {
+  for (const name of [JOURNAL_END_FILE, ID_FILE]) nodeDisk.remove(join(dataDir, name));
+  nodeDisk.syncFolderNow(dataDir);
+  nodeDisk.remove(join(journalPathOf(dataDir), OWNER_FILE));
+}
+
+/** Returns why a data directory must not use a journal directory, or null if it may. */
+export function pairingError(dataDir: string, journal: string): ServerError | null {
+  const [id, owner] = readLines(join(journal, OWNER_FILE));
+  const isForeign = owner !== undefined && !isSameFile(owner, dataDir);
+  const reject = (problem: string): ServerError => {
+    const otherwise = `If the journal is lost, run chronik journal reset ${dataDir} to see how to continue`;
+    return new ServerError("FOLDER_DAMAGED", `the journal directory ${journal} ${problem}. ${otherwise}`);
+  };
+  if (isForeign && isSameFile(journalPathOf(owner), journal)) {
+    return reject(
+      `belongs to the data directory ${owner}; give ${dataDir} its own journal with journal.dir, or rename ` +
+        `${owner} if it is no longer used`,
+    );
+  }
+  if (!isPaired(dataDir)) return null;
+  if (id === undefined) return reject("is missing or incomplete; mount its device, or correct journal.dir");
+  if (readLines(join(dataDir, ID_FILE)).includes(id)) return null;
+  const reason = isForeign ? `it was last used with ${owner}` : "one of them is stale or from another node";
+  return reject(`does not match ${dataDir}: ${reason}; mount the right device, or restore both from the same backup`);
+}
+
+/** Whether two paths exist and lead to the same file or directory. */
+export function isSameFile(one: string, other: string): boolean {
+  if (!existsSync(one) || !existsSync(other)) return false;
+  const [first, second] = [statSync(one, { bigint: true }), statSync(other, { bigint: true })];
+  return first.dev === second.dev && first.ino === second.ino;
+}
+
+function readLines(path: string): string[] {
+  return existsSync(path) ? readFileSync(path, "utf8").split("\n").filter(Boolean) : [];
+}
+
+function writeLines(path: string, lines: readonly string[]): void {
+  const bytes = Buffer.from(`${lines.join("\n")}\n`);
+  const isNew = !existsSync(path);
+  withFile(nodeDisk, path, isNew ? "create" : "open", (file) => {
+    file.write([bytes], 0);
+    file.truncate(bytes.length);
+    file.datasyncNow();
+  });
+  if (isNew) nodeDisk.syncFolderNow(dirname(path));
+}

@@ -1,0 +1,22 @@
+import { readCheckpoint } from "../checkpoint/checkpoint.ts";
+import { assert } from "../errors.ts";
+import { JOURNAL_END_FILE } from "../journal/journal-end.ts";
+import { JOURNAL_DIRECTORY } from "../journal/layout.ts";
+import type { Disk } from "../ports.ts";
+import { replaceCheckpoint } from "./truncate-log.ts";
+import { markTruncated } from "./truncation-marks.ts";
+
+/**
+ * Lets a WAL without a journal open at its last checkpoint, with every log marked as truncated. Can be repeated after
+ * an interruption.
+ *
+ * @throws CorruptionError `checkpointDamaged`.
+ */
+export function forgetJournal(disk: Disk, directory: string): void {
+  assert(!disk.exists(`${directory}/${JOURNAL_DIRECTORY}`), "sequence numbers restart only without a journal");
+  const { entries, nextStream } = readCheckpoint(disk, directory);
+  for (const entry of entries) markTruncated(disk, directory, entry);
+  disk.remove(`${directory}/${JOURNAL_END_FILE}`);
+  const renumbered = entries.map((entry) => ({ ...entry, sequence: 1 }));
+  replaceCheckpoint(disk, directory, { replayFrom: 1, nextStream, entries: renumbered });
+}
