@@ -101,6 +101,11 @@ export class MessageLoop {
     if (this.#state === "running") this.#guard(() => this.#node.tick());
   }
 
+  /** See {@link RawNode.quietTicks}. */
+  quietTicks(): number {
+    return this.#node.quietTicks();
+  }
+
   /** Processes a message from a peer. The message may be malformed. */
   step(message: Message): void {
     if (this.#state === "running") this.#guard(() => this.#node.step(message));

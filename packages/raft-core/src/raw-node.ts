@@ -20,6 +20,7 @@ import type { Mutable } from "./mutable.ts";
 import { type RaftOptions, resolveOptions } from "./options.ts";
 import type { LogWrite } from "./ports.ts";
 import { propose } from "./propose.ts";
+import { quietTicks } from "./quiet-ticks.ts";
 import { confirmReads, type ReadIndexResult, readIndex, tickForwardedReads } from "./read-index.ts";
 import { advanceCommit, replicate, tickLeader } from "./replication.ts";
 import type { BasicStatus, Leadership, PeerStatus, ProposeResult, ReadResult, Status } from "./status.ts";
@@ -87,6 +88,14 @@ export class RawNode {
       tickElection(core);
     } else tickLeader(core, core.leading);
     this.#settle();
+  }
+
+  /**
+   * Returns how many of the next ticks only advance counters, unless another input comes first. A host that wants to
+   * sleep can deliver them late, just before the next input or tick.
+   */
+  quietTicks(): number {
+    return quietTicks(this.#core);
   }
 
   /** Processes a message from a peer. Invalid messages never throw; they are counted in `status().refused`. */

@@ -302,6 +302,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
   });
   const controller = makeController(init, metadata, loop);
   const ticker = nodeTicker({ self: options.nodeId, ports, loop, controller, metadata, quorum });
+  loop.timed = (input) => ticker.input(input);
   loop.onConfiguration(() => ticker.wake());
   return {
     config,

@@ -163,6 +163,7 @@ export class BrokerNode {
     // A restarted process may have a shorter log than it acknowledged, so the leader must probe it.
     if (event.state === "up" && event.direction === "incoming") this.#opened?.loop.reportUnreachable(event.node);
     if (this.#connections.isConnected(event.node)) return this.#opened.quorum.onPeerConnected();
+    this.#opened.ticker.wake();
     this.#opened.leaderWatch.connectionBroke(event.node);
     if (!this.#hasMajority()) this.#abandonLeaving?.();
   }

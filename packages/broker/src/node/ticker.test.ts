@@ -19,6 +19,7 @@ function setup() {
   const state = { ticks: 0, leader: 1, voters: [1] };
   const loop = {
     tick: () => void state.ticks++,
+    quietTicks: () => 0,
     basicStatus: () => ({ leader: state.leader }),
   };
   const quorum = {

@@ -1,6 +1,6 @@
 import { type BasicStatus, membersOf, type NodeId } from "@chronik/raft-core";
-import type { Controller, Quorum } from "../controller/index.ts";
-import { RaftTicker } from "../controller/index.ts";
+import type { Controller, Quorum, RaftGroup } from "../controller/index.ts";
+import { RaftTicker, TICK_MS } from "../controller/index.ts";
 import type { Metadata } from "../metadata/index.ts";
 import { isOnlyNode } from "../metadata/index.ts";
 import type { Clock, Timers } from "../ports.ts";
@@ -8,8 +8,8 @@ import type { Clock, Timers } from "../ports.ts";
 export interface NodeTickerOptions {
   readonly self: NodeId;
   readonly ports: { readonly clock: Clock; readonly timers: Timers };
-  readonly loop: { tick(): void; basicStatus(): Pick<BasicStatus, "leader"> };
-  readonly controller: Pick<Controller, "tick">;
+  readonly loop: Pick<RaftGroup, "tick" | "quietTicks"> & { basicStatus(): Pick<BasicStatus, "leader"> };
+  readonly controller: Pick<Controller, "tick" | "slept" | "quietMs">;
   readonly metadata: Pick<Metadata, "image" | "onChange">;
   readonly quorum: Pick<Quorum, "configuration">;
 }
@@ -24,6 +24,13 @@ export function nodeTicker({ self, ports, loop, controller, metadata, quorum }: 
     tick: () => {
       loop.tick();
       controller.tick();
+    },
+    quiet: {
+      count: () => Math.min(loop.quietTicks(), Math.max(0, Math.floor(controller.quietMs / TICK_MS) - 1)),
+      tick: () => {
+        loop.tick();
+        controller.slept(TICK_MS);
+      },
     },
     // A node that is not the leader may have to start an election.
     isAlone: () =>

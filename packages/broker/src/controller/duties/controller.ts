@@ -70,6 +70,7 @@ export class Controller {
   #running = false;
   #startedMs = 0;
   #lastTickMs = 0;
+  #quietMs = 0;
   /** Whether this was the only node at the last tick. */
   #wasAlone = false;
   /** Recent stalls of this process. The list stays short because each stall has a minimum length. */
@@ -84,12 +85,24 @@ export class Controller {
     return this.#running;
   }
 
+  /** Time after the last tick in which no timeout can expire. */
+  get quietMs(): number {
+    return this.#running ? this.#quietMs : Number.POSITIVE_INFINITY;
+  }
+
+  /** Reports time that has deliberately passed without a tick, and so is not a stall. */
+  slept(durationMs: number): void {
+    this.#lastTickMs += durationMs;
+    this.#quietMs -= durationMs;
+  }
+
   /** Called once this node leads the Raft group in `term` and has applied all earlier entries. */
   start(term: number): void {
     this.stop();
     const nowMs = this.#options.clock.monotonicMs();
     this.#lastTickMs = nowMs;
     this.#startedMs = nowMs;
+    this.#quietMs = 0;
     this.#wasAlone = false;
     this.#running = true;
     this.#options.logger.info("controller started", { term });
@@ -113,12 +126,14 @@ export class Controller {
     this.#wasAlone = isOnlyNode(this.#options.metadata.image, this.#options.nodeId);
     if (this.#wasAlone) return;
     this.#notePause(nowMs);
+    this.#quietMs = Number.POSITIVE_INFINITY;
     const silenceOf = this.#options.liveness.silences();
     for (const node of this.#options.metadata.image.nodes.values()) {
       if (node.nodeId === this.#options.nodeId || node.fenced) continue;
       const { sessionTimeoutMs, disconnectedTimeoutMs } = this.#settings;
       const silentMs = this.#silentMs(node, { nowMs, lastContactMs: nowMs - silenceOf(node.nodeId) });
       const brokenMs = this.#brokenMs(node.nodeId, nowMs);
+      this.#quietMs = Math.min(this.#quietMs, sessionTimeoutMs - silentMs, disconnectedTimeoutMs - brokenMs);
       if (silentMs >= sessionTimeoutMs) this.#fence(node, silentMs);
       else if (brokenMs >= Math.min(disconnectedTimeoutMs, sessionTimeoutMs)) this.#fence(node, brokenMs);
     }

@@ -14,8 +14,8 @@ import type { Clock, Logger, Timers } from "../../ports.ts";
 import { nextStep, type QuorumStep } from "./next-step.ts";
 
 const CHECK_INTERVAL_MS = 200;
-/** Check interval for a single node. */
-const ALONE_INTERVAL_MS = 1000;
+/** Check interval while only the passage of time can call for a step. */
+const IDLE_INTERVAL_MS = 1000;
 /** Short interval between consecutive steps, because fault tolerance is reduced while a voter is being replaced. */
 const NEXT_STEP_MS = 20;
 const PROPOSAL_TIMEOUT_MS = 5000;
@@ -36,10 +36,11 @@ export class QuorumKeeper {
   readonly #unregisteredSinceMs = new Map<NodeId, number>();
   #timer: TimerHandle | null = null;
   #proposing = false;
-  #isAlone = false;
+  #isIdle = false;
 
   constructor(options: QuorumKeeperOptions) {
     this.#options = options;
+    options.metadata.onChange(() => this.#wake());
   }
 
   /** Called once this node leads the Raft group and has applied all earlier entries. */
@@ -51,13 +52,12 @@ export class QuorumKeeper {
   stop(): void {
     this.#timer?.cancel();
     this.#timer = null;
-    this.#isAlone = false;
+    this.#isIdle = false;
     this.#unregisteredSinceMs.clear();
   }
 
-  /** Switches from the slow single-node check interval back to the normal one. */
   onPeerConnected(): void {
-    if (this.#isAlone) this.start();
+    this.#wake();
   }
 
   /** @deprecated Use `onPeerConnected`. */
@@ -70,14 +70,22 @@ export class QuorumKeeper {
       const isBusy = this.#check();
       // A step may have ended this node's leadership.
       if (this.#timer === null) return;
-      this.#isAlone = !isBusy && this.#isOnlyNode();
-      this.#schedule(isBusy ? NEXT_STEP_MS : this.#isAlone ? ALONE_INTERVAL_MS : CHECK_INTERVAL_MS);
+      this.#isIdle = !isBusy && this.#isCaughtUp();
+      this.#schedule(isBusy ? NEXT_STEP_MS : this.#isIdle ? IDLE_INTERVAL_MS : CHECK_INTERVAL_MS);
     });
   }
 
-  #isOnlyNode(): boolean {
-    const { loop, connected } = this.#options;
-    return membersOf(loop.status().configuration).length === 1 && connected().size === 1;
+  #wake(): void {
+    if (!this.#isIdle) return;
+    this.#isIdle = false;
+    this.#timer?.cancel();
+    this.#schedule(CHECK_INTERVAL_MS);
+  }
+
+  /** Otherwise a step may wait for a peer's progress. */
+  #isCaughtUp(): boolean {
+    const { peers, lastIndex } = this.#options.loop.status();
+    return [...peers.values()].every(({ match, recentActive }) => recentActive && match === lastIndex);
   }
 
   /** Returns whether a step is in flight. */

@@ -8,6 +8,7 @@ import {
   MessageLoop,
   type MessageLoopOptions,
   type NodeId,
+  type ReadCallback,
   type Status,
   type TransferResult,
   type Transition,
@@ -20,6 +21,8 @@ import { nodeIdOf, raftIdOf } from "../../metadata/index.ts";
  */
 export class RaftGroup extends MessageLoop {
   readonly #configurationListeners: ((configuration: Configuration) => void)[];
+  /** Runs the inputs that read or start a timeout. See `RaftTicker.input`. */
+  timed = <Result>(input: () => Result): Result => input();
 
   constructor({ node, network, onLeadership, ...options }: Omit<MessageLoopOptions, "onConfiguration">) {
     const listeners: ((configuration: Configuration) => void)[] = [];
@@ -42,16 +45,20 @@ export class RaftGroup extends MessageLoop {
   }
 
   override step(message: Message): void {
-    super.step(between(message, raftIdOf));
+    this.timed(() => super.step(between(message, raftIdOf)));
+  }
+
+  override readIndex(callback: ReadCallback): void {
+    this.timed(() => super.readIndex(callback));
   }
 
   override transferLeadership(to: NodeId): TransferResult {
-    return super.transferLeadership(raftIdOf(to));
+    return this.timed(() => super.transferLeadership(raftIdOf(to)));
   }
 
   override changeMembership(changes: readonly MemberChange[], transition?: Transition): MembershipResult {
     const inRaftIds = changes.map((change) => ({ ...change, node: raftIdOf(change.node) }));
-    return super.changeMembership(inRaftIds, transition);
+    return this.timed(() => super.changeMembership(inRaftIds, transition));
   }
 
   override setInitialVoters(voters: readonly NodeId[]): boolean {

@@ -61,6 +61,10 @@ export class LogStart {
     this.#changed = changed;
   }
 
+  get hasWaiters(): boolean {
+    return this.#waiting.length > 0;
+  }
+
   /** As leader: applies the topic's retention. Returns null if there is nothing to delete. */
   deleteExpired(nowMs: number): RetentionDeletion | null {
     const { replica, highWatermark, config, leadingEpoch } = this.#owner;

@@ -7,7 +7,6 @@ import {
   ReplicationSource,
   type SinkHost,
   type SourceHost,
-  type TimerHandle,
   type ToFollower,
 } from "@chronik/wal";
 import { isCorruptBatch, PartitionMap } from "@chronik/wal/internal";
@@ -36,18 +35,15 @@ import { LargeArrivals } from "./large-arrivals.ts";
 import { endsWithNode } from "./log-failure.ts";
 import { Partition } from "./partition.ts";
 import type { PartitionHost, ReplicaFailure } from "./partition-host.ts";
+import { PartitionTicker } from "./partition-ticker.ts";
 import type { LeadershipListener, ReplicaManagerOptions } from "./replica-manager-options.ts";
 import { ReplicaOffers } from "./replica-offers.ts";
 import { ReplicaState } from "./replica-state.ts";
 import { SlicedWork } from "./sliced-work.ts";
 import { ReplicationThrottle } from "./throttle/replication-throttle.ts";
 
-/** Interval at which partitions check for expired waiters and lagging followers. */
-const TICK_MS = 200;
 /** Number of replicas updated to a new image per event loop turn. Opening a log takes 0.05 ms. */
 const REPLICAS_PER_TURN = 100;
-/** Number of partitions ticked per event loop turn. */
-const TICKS_PER_TURN = 1000;
 /** Number of subscriptions that one registration can make before its session numbers overlap the next one's. */
 const SESSIONS_PER_REGISTRATION = 2 ** 22;
 
@@ -88,12 +84,14 @@ export class ReplicaManager {
   /** The epoch of this process's registration. */
   #nodeEpoch = 0;
   #starting = true;
-  #tick: TimerHandle | null = null;
+  readonly #ticker: PartitionTicker;
 
   constructor(options: ReplicaManagerOptions) {
     this.#options = options;
     const { timers, network, logger } = options.ports;
     this.#work = new SlicedWork(timers, REPLICAS_PER_TURN);
+    const partitions = () => this.#partitions.values();
+    this.#ticker = new PartitionTicker({ ports: options.ports, lagMaxMs: options.replicaLagMaxMs, partitions });
     this.#host = this.#partitionHost();
     this.#space = new CatchUpSpace({ self: options.self, logger, volume: options.volume ?? (() => undefined) });
     this.#failed = new FailedReplicas({
@@ -181,7 +179,7 @@ export class ReplicaManager {
     for (const topic of image.topics.values()) this.#applyTopic(topic);
     this.#work.add(() => {
       this.#starting = false;
-      this.#scheduleTick();
+      this.#ticker.start();
       done();
     });
     this.#work.run();
@@ -278,8 +276,7 @@ export class ReplicaManager {
 
   /** Completes all waiters and stops replicating. */
   stop(): void {
-    this.#tick?.cancel();
-    this.#tick = null;
+    this.#ticker.stop();
     this.#work.clear();
     this.#failed.stop();
     this.#offers.stop();
@@ -414,6 +411,7 @@ export class ReplicaManager {
     }
     for (const node of removed) this.#source.removeFollower(node, key);
     partition.update(image);
+    this.#ticker.wake();
     if (partition.fault !== null) this.#sink?.unfollow(key);
     // May replace a failed replica with a new one.
     this.#failed.imageChanged(partition);
@@ -471,22 +469,6 @@ export class ReplicaManager {
     this.#options.wal.deletePartition(key);
   }
 
-  #scheduleTick(): void {
-    this.#tick = this.#options.ports.timers.set(TICK_MS, () => {
-      this.#tickSome(this.#partitions.values());
-    });
-  }
-
-  #tickSome(partitions: IterableIterator<Partition>): void {
-    const nowMs = this.#options.ports.clock.monotonicMs();
-    for (let count = 0; count < TICKS_PER_TURN; count++) {
-      const next = partitions.next();
-      if (next.done === true) return this.#scheduleTick();
-      next.value.tick(nowMs);
-    }
-    this.#tick = this.#options.ports.timers.set(0, () => this.#tickSome(partitions));
-  }
-
   #partitionHost(): PartitionHost {
     const { self, ports, replicaLagMaxMs, proposeIsr } = this.#options;
     return {
@@ -509,10 +491,16 @@ export class ReplicaManager {
         this.#source.resumeThrottled(change.key);
         proposeIsr(change, done);
       },
-      appended: (key, run) => this.#source.appended(key, run),
+      appended: (key, run) => {
+        this.#ticker.wake();
+        this.#source.appended(key, run);
+      },
       failed: (failure) => ports.timers.defer(() => this.#onFailed(failure)),
       durableAdvanced: (key) => this.#sink?.durableAdvanced(key),
-      highWatermarkAdvanced: (key) => this.#source.highWatermarkAdvanced(key),
+      highWatermarkAdvanced: (key) => {
+        this.#ticker.wake();
+        this.#source.highWatermarkAdvanced(key);
+      },
     };
   }
 
