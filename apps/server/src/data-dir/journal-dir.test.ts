@@ -105,6 +105,8 @@ it("keeps a copy of the data directory away from the original's journal", async 
 it("rejects a journal directory that overlaps the data directory", async () => {
   await expect(run("data", "data")).rejects.toThrow(/overlaps/);
   await expect(run("node-1", ".")).rejects.toThrow(/overlaps/);
+  await run("data", "a");
+  await expect(run("data", "data/journal")).rejects.toThrow(/overlaps/);
 });
 
 it("returns to the checkpoint after a reset, which needs --yes and a lost journal", async () => {
@@ -117,4 +119,12 @@ it("returns to the checkpoint after a reset, which needs --yes and a lost journa
   await expect(run("data", "a")).rejects.toThrow(/is missing/);
   await reset({ yes: true });
   expect(await run("data", "a")).toBe(3);
+});
+
+it("marks a log that is newer than the checkpoint, so that its empty replica leaves the ISR", async () => {
+  await run("first", null, { after: () => copy("first", "data") });
+  rmSync(at("data/journal"), { recursive: true });
+  await resetJournal(at("data"), { yes: true }, new RecordedOutput());
+  expect(readdirSync(at("data")).filter((name) => name.startsWith("truncated."))).toHaveLength(1);
+  expect(await run("data", null)).toBe(1);
 });

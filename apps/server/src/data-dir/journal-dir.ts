@@ -81,8 +81,9 @@ export function linkTarget(dataDir: string): string | null {
 /** Links to a journal that is already in the wanted directory, as after its device was mounted elsewhere. */
 function relink(dataDir: string, wanted: string): void {
   const [data, own] = [realPathOf(dataDir) + sep, realPathOf(wanted) + sep];
-  if (data.startsWith(own) || own.startsWith(data)) {
-    const message = `the journal directory ${wanted} overlaps the data directory ${dataDir}; change journal.dir`;
+  const journal = realPathOf(journalPathOf(dataDir)) + sep;
+  if (data.startsWith(own) || own.startsWith(data) || (own !== journal && own.startsWith(journal))) {
+    const message = `the journal directory ${wanted} overlaps the data directory ${dataDir} or its journal; change journal.dir`;
     throw new ServerError("INVALID_CONFIGURATION", message);
   }
   const path = journalPathOf(dataDir);

@@ -57,7 +57,8 @@ export function pairingError(dataDir: string, journal: string): ServerError | nu
     );
   }
   if (!isPaired(dataDir)) return null;
-  if (id === undefined) return reject("is missing or incomplete; mount its device, or correct journal.dir");
+  if (id === undefined)
+    return reject("is missing or incomplete; mount its device, or set journal.dir to where it was last");
   if (readLines(join(dataDir, ID_FILE)).includes(id)) return null;
   const reason = isForeign ? `it was last used with ${owner}` : "one of them is stale or from another node";
   return reject(`does not match ${dataDir}: ${reason}; mount the right device, or restore both from the same backup`);

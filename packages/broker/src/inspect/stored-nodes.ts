@@ -1,5 +1,6 @@
 import type { NodeId } from "@chronik/raft-core";
-import type { Disk } from "@chronik/wal";
+import type { Disk, PartitionKey } from "@chronik/wal";
+import type { MetadataImage } from "../metadata/index.ts";
 import { storedImages, storedRaftLog } from "./stored-metadata.ts";
 
 /**
@@ -11,4 +12,13 @@ export function storedNodes(disk: Disk, dataDir: string): readonly NodeId[] {
   let nodes: readonly NodeId[] = [];
   for (const image of storedImages(storedRaftLog(disk, dataDir))) nodes = [...image.nodes.keys()];
   return nodes;
+}
+
+/** Returns the partitions of which a stopped node has a replica. Throws as {@link storedNodes} does. */
+export function storedPartitions(disk: Disk, dataDir: string, nodeId: NodeId): readonly PartitionKey[] {
+  let last: MetadataImage | undefined;
+  for (const image of storedImages(storedRaftLog(disk, dataDir))) last = image;
+  return [...(last?.topics.values() ?? [])].flatMap(({ topicId, partitions }) =>
+    partitions.filter(({ replicas }) => replicas.includes(nodeId)).map(({ partition }) => ({ topicId, partition })),
+  );
 }

@@ -41,7 +41,6 @@ function addJournalCommands(program: Command): void {
     )
     .argument("<directory>", "The data directory")
     .option("--yes", "Give up the journal")
-    .option("--accept-loss", "In a cluster, keep the logs up to the last checkpoint instead of fetching them again")
     .action((directory: string, flags: JournalResetFlags) => run((output) => resetJournal(directory, flags, output)));
 }
 

@@ -1,7 +1,7 @@
 import { existsSync, renameSync, unlinkSync } from "node:fs";
 import { join } from "node:path";
 import { kafkaBatchFraming } from "@chronik/broker";
-import { storedNodes } from "@chronik/broker/recovery";
+import { storedPartitions } from "@chronik/broker/recovery";
 import type { Output } from "@chronik/cli";
 import { existingDirectory } from "@chronik/common";
 import { inspectWal } from "@chronik/wal/inspect";
@@ -15,7 +15,6 @@ import { lockDirectory, requireMeta } from "./stopped-node.ts";
 
 export interface JournalResetFlags {
   readonly yes?: true;
-  readonly acceptLoss?: true;
 }
 
 /**
@@ -28,57 +27,53 @@ export async function resetJournal(argument: string, flags: JournalResetFlags, o
   const { nodeId } = requireMeta(directory);
   const lock = await lockDirectory(directory, RepairRejectedError, "stop the node, or wait for the command to end");
   try {
-    if (isUsable(directory)) {
+    const { damage } = inspectWal(nodeDisk, directory, kafkaBatchFraming);
+    if (
+      damage === null &&
+      journalError(directory) === null &&
+      hasJournalFile(nodeDisk.list(journalPathOf(directory)))
+    ) {
       output.line(`The journal of ${directory} is intact: there is nothing to reset.`);
       return 0;
     }
-    const keepsLogs = flags.acceptLoss || storedNodes(nodeDisk, directory).every((node) => node === nodeId);
-    for (const line of keepsLogs ? keepingPlan(directory) : FETCHING_PLAN) output.line(line);
+    const hasCheckpoint = damage?.code !== "checkpointDamaged";
+    const expected = storedPartitions(nodeDisk, directory, nodeId);
+    for (const line of planOf(directory, hasCheckpoint)) output.line(line);
     if (!flags.yes) {
       output.line("Dry run: nothing was changed. Add --yes to give up the journal.");
       return 0;
     }
     flushBeforeChange(output);
-    setAside(directory);
-    if (keepsLogs) {
-      await lockOutEarlierReleases(directory);
-      forgetJournal(nodeDisk, directory);
-    }
-    // Until here, an interruption leaves a directory that does not start.
+    await lockOutEarlierReleases(directory);
+    // Recovery names its copies by sequence numbers, which start again.
+    setAside(directory, ["journal", "recovered", ...(hasCheckpoint ? [] : ["checkpoint"])]);
+    forgetJournal(nodeDisk, directory, expected);
     unpair(directory);
-    if (keepsLogs) await openAndClose(directory);
-    output.line(`Done. If journal.dir is set, remove node-${nodeId} from it or change it. Then start the node.`);
+    await openAndClose(directory);
+    output.line(
+      "Done. The data directory has a new journal. Start the node without journal.dir, or with an empty one.",
+    );
     return 0;
   } finally {
     await lock.release();
   }
 }
 
-const FETCHING_PLAN: readonly string[] = [
-  "The node will set its logs aside and fetch them from the other nodes.",
-  "Partitions without another in-sync replica will be offline.",
-  "With --accept-loss, it keeps its logs up to the last checkpoint instead, and other replicas may lose later records.",
-];
-
-function keepingPlan(directory: string): string[] {
-  const { entries } = readCheckpoint(nodeDisk, directory);
+function planOf(directory: string, hasCheckpoint: boolean): string[] {
+  const kept = hasCheckpoint ? readCheckpoint(nodeDisk, directory).entries.filter((log) => log.logEndOffset > 0) : [];
   return [
-    ...entries.map(({ topic, partition, logEndOffset }) => `${topic}-${partition} will end at offset ${logEndOffset}`),
-    "The logs return to the last checkpoint, and those that are not listed will be empty.",
-    "Later records are lost. Those that had reached a segment are moved to stray directories.",
+    hasCheckpoint ? "The logs return to the last checkpoint:" : "The checkpoint is corrupt, so all logs start empty.",
+    ...kept.map(({ topic, partition, logEndOffset }) => `  ${topic}-${partition}: offset ${logEndOffset}`),
+    ...(hasCheckpoint ? ["  any other log: empty"] : []),
+    "Later records are fetched from another in-sync replica. If there is none, they are lost on all replicas.",
+    "If several replicas are reset, the one that remains in sync may not be the longest.",
   ];
 }
 
-function isUsable(directory: string): boolean {
-  if (journalError(directory) !== null || !hasJournalFile(nodeDisk.list(journalPathOf(directory)))) return false;
-  return inspectWal(nodeDisk, directory, kafkaBatchFraming).damage === null;
-}
-
 /** Does not touch the target of a link, which may be the journal of another node. */
-function setAside(directory: string): void {
+function setAside(directory: string, names: readonly string[]): void {
   if (linkTarget(directory) !== null) unlinkSync(journalPathOf(directory));
-  // Recovery names its copies by sequence numbers, which start again.
-  for (const path of [journalPathOf(directory), join(directory, "recovered")]) {
+  for (const path of names.map((name) => join(directory, name))) {
     if (existsSync(path)) renameSync(path, `${path}.damaged-${Date.now()}`);
   }
   nodeDisk.syncFolderNow(directory);
