@@ -14,6 +14,12 @@ import { HEADER_BYTES_MAX, LENGTH_FIELD_BYTES, PREAMBLE_BYTES } from "./frame.ts
 
 export type OnFrame = (type: number, header: Uint8Array, payload: Uint8Array) => void;
 
+const NO_BYTES = Buffer.alloc(0);
+
+function viewOf(bytes: Uint8Array, start: number, end: number): Uint8Array {
+  return start === end ? NO_BYTES : bytes.subarray(start, end);
+}
+
 export class FrameReader {
   /** The largest frame accepted, preamble included. May be changed from within `onFrame`. */
   frameBytesMax: number;
@@ -94,7 +100,7 @@ export class FrameReader {
   #startBody(chunk: Uint8Array, offset: number): number {
     const byteCount = this.#bodyByteCount();
     if (chunk.byteLength - offset >= byteCount) {
-      this.#deliver(chunk.subarray(offset, offset + byteCount));
+      this.#deliver(chunk, offset);
       return byteCount;
     }
     this.#body = Buffer.allocUnsafe(byteCount);
@@ -110,17 +116,18 @@ export class FrameReader {
     this.#bodyFilled += count;
     if (this.#bodyFilled === body.byteLength) {
       this.#body = null;
-      this.#deliver(body);
+      this.#deliver(body, 0);
     }
     return count;
   }
 
   /** Must be the last step for a frame, because the callback may stop the reader or change its limit. */
-  #deliver(body: Uint8Array): void {
-    const headerByteCount = this.#headerByteCount();
+  #deliver(bytes: Uint8Array, start: number): void {
+    const split = start + this.#headerByteCount();
+    const end = start + this.#bodyByteCount();
     this.#preambleFilled = 0;
     this.#hasRead = true;
-    this.#onFrame(this.#preamble[4]!, body.subarray(0, headerByteCount), body.subarray(headerByteCount));
+    this.#onFrame(this.#preamble[4]!, viewOf(bytes, start, split), viewOf(bytes, split, end));
   }
 
   #headerByteCount(): number {

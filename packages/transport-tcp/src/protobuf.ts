@@ -29,9 +29,19 @@ class NumberReader extends protobuf.Reader {
   }
 }
 
+/** Clears the other members of a oneof. The library's version also deletes absent ones, each with a call into V8. */
+function oneOfSetter(names: readonly string[]): (this: Record<string, unknown>, chosen: string) => void {
+  return function (chosen) {
+    for (const name of Object.keys(this)) if (name !== chosen && names.includes(name)) delete this[name];
+  };
+}
+
 const { Writer } = protobuf;
 const Reader = NumberReader as unknown as typeof protobuf.Reader;
 /** The library's `util` without `Long`. */
-const util: typeof protobuf.util = Object.create(protobuf.util, { Long: { value: undefined } });
+const util: typeof protobuf.util = Object.create(protobuf.util, {
+  Long: { value: undefined },
+  oneOfSetter: { value: oneOfSetter },
+});
 
 export default { Reader, Writer, util, roots: {} as Record<string, protobuf.Root> };

@@ -1,6 +1,6 @@
 /**
  * Reads from a socket directly into the buffer of the incoming frame. Otherwise Node.js allocates 64 KiB per read,
- * which must then be copied.
+ * which must then be copied. Small reads also bypass the stream, and are copied into pooled buffers.
  *
  * The `onread` option does this, but only for dialed sockets. For accepted sockets, this module sets the private fields
  * that the option would have set. If they are missing, or the socket uses TLS, it falls back to `data` events.
@@ -34,18 +34,16 @@ interface ReadHooks {
   readonly handle: { useUserBuffer(buffer: Uint8Array): void };
 }
 
-/** Delivers all data of a socket to `receiver`. A socket that never receives a large frame is read normally. */
+/** Delivers all data of a socket to `receiver`. */
 export function receive(socket: Socket, receiver: Receiver): void {
   let mayChange = !("encrypted" in socket);
   socket.on("data", (bytes: Buffer) => {
     receiver.data(bytes);
     // What the stream has buffered comes first.
     if (!mayChange || socket.readableLength > 0) return;
-    const target = targetOf(receiver);
-    if (target === null) return;
     mayChange = false;
     const hooks = readHooksOf(socket);
-    if (hooks !== null) readInto(target, { socket, hooks, receiver });
+    if (hooks !== null) readInto({ socket, hooks, receiver });
   });
 }
 
@@ -54,12 +52,10 @@ function targetOf(receiver: Receiver): Uint8Array | null {
   return buffer === null || buffer.length < READ_BYTES_MIN ? null : buffer.subarray(0, READ_BYTES_MAX);
 }
 
-function readInto(
-  first: Uint8Array,
-  { socket, hooks, receiver }: { socket: Socket; hooks: ReadHooks; receiver: Receiver },
-): void {
+function readInto({ socket, hooks, receiver }: { socket: Socket; hooks: ReadHooks; receiver: Receiver }): void {
   scratch ??= Buffer.allocUnsafeSlow(64 * 1024);
   const shared = scratch;
+  const first = targetOf(receiver) ?? shared;
   const callback = (byteCount: number, buffer: Uint8Array): boolean => {
     const bytes = buffer.subarray(0, byteCount);
     receiver.data(buffer === shared ? copyOf(bytes) : bytes);
@@ -75,7 +71,7 @@ function readInto(
 }
 
 function copyOf(bytes: Uint8Array): Uint8Array {
-  const copy = Buffer.allocUnsafeSlow(bytes.length);
+  const copy = Buffer.allocUnsafe(bytes.length);
   copy.set(bytes);
   return copy;
 }

@@ -22,10 +22,12 @@ const TOPIC_ID_BYTES = 16;
 export function encodeReplicationMessage(message: ReplicationMessage): Frame {
   const { kind, partition, leaderEpoch, session } = message;
   const body = kind === "refused" ? { reason: REASONS[message.reason] } : message;
-  const topicId = Buffer.from(message.topicId, "hex");
+  const topicId = topicIdBytesOf(message.topicId);
   const header: Header = { topicId, partition, leaderEpoch, session };
-  // A computed key in the literal would be several times slower.
-  (header as Record<Kind, object>)[kind] = body;
+  // A computed key is several times slower.
+  if (message.kind === "batches") header.batches = message;
+  else if (message.kind === "acknowledge") header.acknowledge = message;
+  else (header as Record<Kind, object>)[kind] = body;
   const writer = chronik.peer.v1.ReplicationMessage.encode(header, beginFrame());
   return finishFrame(FRAME_TYPE.replication, writer, kind === "batches" ? [message.payload] : []);
 }
@@ -118,9 +120,22 @@ function reasonOf(code: number | null | undefined): Reason {
   return reason;
 }
 
+/** Consecutive messages are often about one topic. Its string then also keeps its hash for the lookups that follow. */
+let lastTopic = { text: "00".repeat(TOPIC_ID_BYTES), bytes: new Uint8Array(TOPIC_ID_BYTES) as Uint8Array };
+
+function topicIdBytesOf(text: string): Uint8Array {
+  return text === lastTopic.text ? lastTopic.bytes : Buffer.from(text, "hex");
+}
+
 function topicIdOf(bytes: Uint8Array | null | undefined): string {
   if (bytes?.byteLength !== TOPIC_ID_BYTES) throw violation(`a topic id of ${bytes?.byteLength} bytes`);
-  return Buffer.from(bytes.buffer, bytes.byteOffset, TOPIC_ID_BYTES).toString("hex");
+  let same = 0;
+  while (same < TOPIC_ID_BYTES && bytes[same] === lastTopic.bytes[same]) same++;
+  if (same < TOPIC_ID_BYTES) {
+    const copy = Buffer.from(bytes);
+    lastTopic = { text: copy.toString("hex"), bytes: copy };
+  }
+  return lastTopic.text;
 }
 
 function decodeHeader(header: Uint8Array): ReturnType<typeof chronik.peer.v1.ReplicationMessage.decode> {
