@@ -4,6 +4,12 @@ import type { Done } from "./types.ts";
 import type { FlushTarget, WriteBehind } from "./write-behind.ts";
 
 /**
+ * Batches of this average size are written at once. A few of them are synced in place, and that sync would have to
+ * wait for a flush. A buffer would also save few system calls.
+ */
+const UNBUFFERED_BYTES_MIN = 48 * 1024;
+
+/**
  * A segment file whose appends collect in memory and are written in large chunks on another thread. Reads see the
  * buffered bytes, and a sync flushes them first. To recovery, bytes that were still buffered at a crash are the same as
  * bytes that a power failure took from the page cache: the journal has them.
@@ -54,7 +60,8 @@ export class BufferedFile implements DiskFile, FlushTarget {
     let end = position;
     for (const bytes of buffers) end += bytes.length;
     const { pageBytes, flushBytes, inPlaceBytesMin } = this.#shared;
-    if (end - position >= inPlaceBytesMin || !this.#reserve(position, end)) return this.write(buffers, position);
+    const isLarge = end - position >= Math.min(inPlaceBytesMin, buffers.length * UNBUFFERED_BYTES_MIN);
+    if (isLarge || !this.#reserve(position, end)) return this.write(buffers, position);
     for (const bytes of buffers) {
       for (let from = 0; from < bytes.length; ) {
         const at = this.#end % pageBytes;
