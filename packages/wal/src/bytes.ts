@@ -3,7 +3,7 @@ import { asciiBytes, asciiText } from "./text.ts";
 
 /** Appends little-endian numbers and strings to a growable buffer. */
 export class ByteWriter {
-  #bytes = new Uint8Array(4096);
+  #bytes = new Uint8Array(128);
   #view = new DataView(this.#bytes.buffer);
   #sizeBytes = 0;
 

@@ -192,8 +192,7 @@ export class EffectQueue {
     const frames: BatchFrame[] = [];
     const buffers: Uint8Array[] = [];
     let count = 0;
-    for (const effect of this.#effects) {
-      if (effect.kind !== "write") break;
+    for (let effect = this.#effects.peek(); effect?.kind === "write"; effect = this.#effects.peek(count)) {
       for (const frame of effect.frames) frames.push(frame);
       for (const bytes of effect.buffers) buffers.push(bytes);
       count++;

@@ -1,3 +1,5 @@
+const SPENT_SLOTS_MAX = 15;
+
 /** A FIFO queue with amortized constant-time `shift`. */
 export class Fifo<Item> {
   #items: (Item | undefined)[] = [];
@@ -11,19 +13,17 @@ export class Fifo<Item> {
     this.#items.push(item);
   }
 
-  peek(): Item | undefined {
-    return this.#items[this.#head];
+  peek(index = 0): Item | undefined {
+    return index < this.length ? this.#items[this.#head + index] : undefined;
   }
 
   shift(): Item | undefined {
     if (this.length === 0) return undefined;
     const item = this.#items[this.#head];
     this.#items[this.#head++] = undefined;
-    if (this.#head === this.#items.length) {
-      this.#items.length = 0;
-      this.#head = 0;
-    } else if (this.#head > 1024 && this.#head * 2 > this.#items.length) {
-      this.#items.splice(0, this.#head);
+    // Resizing calls into V8, so it is not done each time that the queue becomes empty.
+    if (this.#head > SPENT_SLOTS_MAX && this.#head * 2 > this.#items.length) {
+      this.#items = this.#items.slice(this.#head);
       this.#head = 0;
     }
     return item;

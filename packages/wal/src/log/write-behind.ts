@@ -4,6 +4,8 @@ import type { Defer, Disk, TimerHandle, Timers } from "../ports.ts";
 const PAGES_MAX = 1024;
 /** Limits the size of one flush, and leaves pages for the other files. */
 const FILE_PAGES_MAX = 128;
+/** Free pages that an idle node keeps. Dropped ones stay in memory until a full collection, and add up over bursts. */
+const IDLE_PAGES_MAX = 128;
 /** A file is flushed once it has this many pages. */
 const FLUSH_PAGES = 16;
 /** Interval at which all buffered data is flushed, so that tools that read segment files are not far behind. */
@@ -156,7 +158,7 @@ export class WriteBehind {
     this.#hasSpace = true;
     this.#pagesUntilCheck = 0;
     if (this.#buffering.size === 0) {
-      this.#freePages = [];
+      this.#freePages.splice(IDLE_PAGES_MAX);
       return;
     }
     this.#timer = this.#init.timers.set(FLUSH_INTERVAL_MS, () => this.#endInterval());

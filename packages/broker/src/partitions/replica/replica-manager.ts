@@ -21,6 +21,7 @@ import {
   type MetadataImage,
   mayHideRemoval,
   NO_LEADER,
+  type NodeRegistration,
   type PartitionImage,
   type TopicImage,
 } from "../../metadata/index.ts";
@@ -471,6 +472,8 @@ export class ReplicaManager {
 
   #partitionHost(): PartitionHost {
     const { self, ports, replicaLagMaxMs, proposeIsr } = this.#options;
+    // Every acknowledgment asks for them.
+    const incarnations = new WeakMap<NodeRegistration, number>();
     return {
       self,
       logger: ports.logger,
@@ -482,7 +485,9 @@ export class ReplicaManager {
       liveIncarnation: (node) => {
         const registration = this.#image?.nodes.get(node);
         if (registration === undefined || registration.fenced) return undefined;
-        return connectionIncarnation(registration.incarnation);
+        if (!incarnations.has(registration))
+          incarnations.set(registration, connectionIncarnation(registration.incarnation));
+        return incarnations.get(registration);
       },
       hasFreeSpace: (node) => this.#image?.nodes.get(node)?.diskFull !== true,
       connectedIncarnation: (node) => this.#connected.get(node),

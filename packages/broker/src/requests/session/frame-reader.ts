@@ -73,8 +73,9 @@ export class FrameReader {
       const end = LENGTH_BYTES + this.#lengthAt(rest);
       if (rest.byteLength < end) break;
       onFrame(rest.subarray(LENGTH_BYTES, end));
-      rest = rest.subarray(end);
       this.#hasRead = true;
+      if (end === rest.byteLength) return;
+      rest = rest.subarray(end);
     }
     if (rest.byteLength > 0) this.#keep(rest);
   }
@@ -121,7 +122,7 @@ export class FrameReader {
   }
 
   #announcedAt(bytes: Uint8Array): number {
-    const length = new DataView(bytes.buffer, bytes.byteOffset, LENGTH_BYTES).getInt32(0);
+    const length = (bytes[0]! << 24) | (bytes[1]! << 16) | (bytes[2]! << 8) | bytes[3]!;
     if (length >= 0 && length <= this.#frameBytesMax && (length < FOREIGN_BYTES_MIN || this.#hasRead)) return length;
     const foreign = this.#hasRead ? null : foreignProtocol(bytes);
     if (foreign !== null) throw new FrameError(foreign);
