@@ -43,6 +43,8 @@ export interface Case {
   readonly hasCeiling: boolean;
   /** The simplest durable program for this load. It is measured in turn with the servers. */
   readonly limit?: typeof DISK | typeof FLOOR;
+  /** Whether Chronik also runs with its journal on tmpfs. */
+  readonly hasTmpfsJournal?: boolean;
   /** The tool that this case requires. */
   readonly needs?: keyof Tools;
   /** Whether the case is one long run at a fixed rate, on a topic with the default segment size and retention. */
@@ -239,7 +241,7 @@ export const CASES: readonly Case[] = [
   reading("1 node, Kafka's consumer tool, just written", WRITTEN, { isCold: false }),
   fetching("1 node, requests of 12 x 64 KB fetched, from the disk", WRITTEN, { isCold: true }),
   reading("1 node, Kafka's consumer tool, from the disk", WRITTEN, { isCold: true }),
-  prebuilt("1 node, requests of 12 x 16 KB", { partitions: 12, batchBytes: 16_000 }),
+  { ...prebuilt("1 node, requests of 12 x 16 KB", { partitions: 12, batchBytes: 16_000 }), hasTmpfsJournal: true },
   shared("2 nodes, requests of 12 x 64 KB", { partitions: 12, batchBytes: 64_000 }),
   shared("2 nodes, requests of 12 x 16 KB", { partitions: 12, batchBytes: 16_000 }),
   withTool({ name: "1 node, Kafka's tool, 1 KiB", nodes: 1, unit: "MB/s", partitions: 12, ...KILOBYTE }),

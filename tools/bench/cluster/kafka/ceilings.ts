@@ -10,6 +10,8 @@ import { cpuMsOf, memoryBytesOf } from "../figures.ts";
 export const NULL_BROKER = "null broker";
 export const FLOOR = "floor";
 export const DISK = "disk";
+/** An upper bound for a journal on its own device. */
+export const TMPFS_JOURNAL = "journal on tmpfs";
 
 function start(program: string, file: string, ...args: readonly string[]): ChildProcess {
   const path = fileURLToPath(new URL(program, import.meta.url));

@@ -1,14 +1,17 @@
 /* Starts the contenders for a group of cases, measures the cases and stops the contenders. */
+import { existsSync, mkdtempSync, rmSync, statfsSync } from "node:fs";
 import type { ITopicConfig } from "kafkajs";
 import { type BenchCluster, type BenchClusterOptions, prepareChronik } from "../bench-cluster.ts";
 import { prepareKafka } from "../kafka-cluster.ts";
 import { untilServing } from "../until-serving.ts";
 import type { Case } from "./cases.ts";
-import { bareDisk, DISK, FLOOR, NULL_BROKER, startFloor, startNullBroker } from "./ceilings.ts";
+import { bareDisk, DISK, FLOOR, NULL_BROKER, startFloor, startNullBroker, TMPFS_JOURNAL } from "./ceilings.ts";
 import type { Started, Turn, WarmUp } from "./summary.ts";
 import { type Contender, measureCase, type Schedule } from "./turns.ts";
 
 const READY_MS_MAX = 120_000;
+const TMPFS = "/dev/shm";
+const JOURNAL_BYTES_MAX = 2e9;
 const MANY_PARTITIONS = 1000;
 /** Short retention, so that the disk does not fill up. */
 const PRODUCED = { "segment.bytes": 64 * 1024 * 1024, "retention.bytes": 64 * 1024 * 1024 } as const;
@@ -43,6 +46,7 @@ export function byCluster(cases: readonly Case[]): Case[][] {
 export async function measure(cases: readonly Case[], directory: string, context: MeasureOptions): Promise<Measured> {
   const servers: Server[] = [];
   const started: (Omit<Started, "memoryBytes"> & { readonly cluster: BenchCluster })[] = [];
+  const journalDir = cases.some(({ hasTmpfsJournal }) => hasTmpfsJournal) ? makeTmpfsDirectory() : null;
   try {
     const { libs, baseline, signal } = context;
     const { nodes } = cases[0]!;
@@ -65,6 +69,11 @@ export async function measure(cases: readonly Case[], directory: string, context
       await start(kafka, ["", FLUSHED]);
       servers.push({ ...kafka, name: `${kafka.name}, flushed`, suffix: FLUSHED, stop: async () => {} });
     }
+    if (journalDir !== null) {
+      const settings = [...chronikOptions.settings, `journal.dir=${journalDir}`];
+      const cluster = await prepareChronik({ ...options, settings }, { name: TMPFS_JOURNAL });
+      servers.push(await startWithTopics(cluster, topicsOf(cases, [""]), options));
+    }
     if (cases.some(({ hasCeiling }) => hasCeiling)) servers.push(await startNullBroker(directory));
     if (cases.some(({ limit }) => limit === FLOOR)) servers.push(await startFloor(directory, nodes));
     servers.push(diskContender(directory));
@@ -72,6 +81,7 @@ export async function measure(cases: readonly Case[], directory: string, context
     const warmUps: WarmUp[] = [];
     for (const each of cases) {
       const able = servers.filter(({ name, suffix }) => {
+        if (name === TMPFS_JOURNAL) return each.hasTmpfsJournal === true;
         if (name === DISK || name === FLOOR) return name === each.limit;
         return (each.hasCeiling || name !== NULL_BROKER) && (each.isFlushed || suffix === undefined);
       });
@@ -83,7 +93,15 @@ export async function measure(cases: readonly Case[], directory: string, context
     return { turns, warmUps, clusters };
   } finally {
     await Promise.all(servers.map((server) => server.stop()));
+    if (journalDir !== null) rmSync(journalDir, { recursive: true });
   }
+}
+
+function makeTmpfsDirectory(): string | null {
+  const { bavail = 0, bsize = 0 } = existsSync(TMPFS) ? statfsSync(TMPFS) : {};
+  if (bavail * bsize >= JOURNAL_BYTES_MAX) return mkdtempSync(`${TMPFS}/chronik-bench-`);
+  console.error(`skipping the ${TMPFS_JOURNAL}: ${TMPFS} lacks ${JOURNAL_BYTES_MAX / 1e9} GB of free space`);
+  return null;
 }
 
 /** The disk takes turns like a server, because its speed drifts on a shared host. */

@@ -1,7 +1,7 @@
 /* Formats the headline cases as a Markdown table that compares each ratio with its target. */
 import { megabytes } from "../../../../packages/chaos-cli/src/process-usage.ts";
 import { median } from "../../shared/statistics.ts";
-import { DISK, FLOOR } from "./ceilings.ts";
+import { DISK, FLOOR, TMPFS_JOURNAL } from "./ceilings.ts";
 import { PACED_RECORD_BYTES } from "./paced.ts";
 import type { Started, Turn } from "./summary.ts";
 
@@ -16,8 +16,8 @@ const FIGURES = {
   "% of a core": ({ value }) => value,
 } satisfies Record<string, (turn: Turn) => number>;
 
-/** A bound on Chronik's figure, which is first divided by that of the reference if there is one. */
-type Target = readonly [relation: "≤" | "≥", bound: number, reference?: string];
+/** A bound on the figure of the subject, by default Chronik, divided by that of the reference if there is one. */
+type Target = readonly [relation: "≤" | "≥", bound: number, reference?: string, subject?: string];
 type Targets = { readonly [Figure in keyof typeof FIGURES]?: Target | null };
 
 const floor = (bound: number): Target => ["≤", bound, FLOOR];
@@ -26,7 +26,7 @@ const floor = (bound: number): Target => ["≤", bound, FLOOR];
 const ROWS: Readonly<Record<string, Targets>> = {
   "1 node, requests of one 1 MB batch": { "MB/s": ["≥", 0.95, DISK] },
   "1 node, requests of 12 x 64 KB": { "MB/s": ["≥", 0.9, DISK], "CPU s/GB": ["≤", 4] },
-  "1 node, requests of 12 x 16 KB": { "MB/s": null },
+  "1 node, requests of 12 x 16 KB": { "MB/s": ["≥", 1.5, "Chronik", TMPFS_JOURNAL] },
   "1 node, requests of 12 x 64 KB fetched, just written": { "MB/s": null },
   "3 nodes, one request at a time": { "median, ms": floor(1.7), "CPU ms per request": floor(1.7) },
   "3 nodes, 500 requests/s": { "median, ms": floor(1.5), "p99, ms": floor(1.5), "CPU ms per request": floor(1.5) },
@@ -37,7 +37,7 @@ const ROWS: Readonly<Record<string, Targets>> = {
 
 export const HEADLINE: ReadonlySet<string> = new Set(Object.keys(ROWS));
 
-/** Prints the median of each contender's turns. The targets apply to the first contender. */
+/** Prints the median of each contender's turns. Chronik must be the first. */
 export function formatHeadline(turns: readonly Turn[], clusters: readonly Started[]): string {
   const names = [...new Set(turns.map(({ contender }) => contender))];
   const head = ["Case", "Figure", ...names, "Target", "Result"];
@@ -55,15 +55,15 @@ export function formatHeadline(turns: readonly Turn[], clusters: readonly Starte
 }
 
 function verdictOf(
-  [relation, bound, reference]: Target,
+  [relation, bound, reference, subject]: Target,
   names: readonly string[],
   values: readonly number[],
 ): string[] {
-  const divisor = reference ? (values[names.findIndex((name) => name.startsWith(reference))] ?? Number.NaN) : 1;
-  const value = values[0]! / divisor;
+  const figureOf = (prefix: string) => values[names.findIndex((name) => name.startsWith(prefix))] ?? Number.NaN;
+  const value = (subject ? figureOf(subject) : values[0]!) / (reference ? figureOf(reference) : 1);
   const isMet = relation === "≤" ? value <= bound : value >= bound;
   return [
-    `${relation} ${bound}${reference ? ` × ${reference}` : ""}`,
+    `${subject ? `${subject} ` : ""}${relation} ${bound}${reference ? ` × ${reference}` : ""}`,
     Number.isNaN(value) ? "not measured" : `${format(value)}, ${isMet ? "met" : "missed"}`,
   ];
 }
