@@ -120,7 +120,7 @@ function reasonOf(code: number | null | undefined): Reason {
   return reason;
 }
 
-/** Consecutive messages are often about one topic. Its string then also keeps its hash for the lookups that follow. */
+/** Caches the last decoded topic id, because consecutive messages are often about the same topic. */
 let lastTopic = { text: "00".repeat(TOPIC_ID_BYTES), bytes: new Uint8Array(TOPIC_ID_BYTES) as Uint8Array };
 
 function topicIdBytesOf(text: string): Uint8Array {

@@ -8,6 +8,7 @@ import { existsSync, lstatSync, readlinkSync, realpathSync, renameSync, rmdirSyn
 import { basename, dirname, join, resolve, sep } from "node:path";
 import { kafkaBatchFraming } from "@chronik/broker";
 import { ServerError } from "@chronik/common";
+import { inspectWal } from "@chronik/wal/inspect";
 import { copyFile, hasJournalFile } from "@chronik/wal/internal";
 import { createDurableDirectory, nodeDisk, SocketLock } from "@chronik/wal/node";
 import { isPaired, isSameFile, journalPathOf, OWNER_FILE, pair, pairingError, unpair } from "./journal-pairing.ts";
@@ -108,7 +109,7 @@ async function move(dataDir: string, wanted: string | null, onWait: (message: st
   const lock = await lockJournal(dataDir);
   try {
     if (hasJournalFile(nodeDisk.list(path))) {
-      await requireIntact(dataDir);
+      requireIntact(dataDir);
       onWait(`moving the journal from ${from ?? path} to ${to}`);
     }
     createDurableDirectory(dirname(to));
@@ -123,8 +124,7 @@ async function move(dataDir: string, wanted: string | null, onWait: (message: st
   if (from !== null) for (const name of filesOf(from)) remove(join(from, name));
 }
 
-async function requireIntact(dataDir: string): Promise<void> {
-  const { inspectWal } = await import("@chronik/wal/inspect");
+function requireIntact(dataDir: string): void {
   const { damage } = inspectWal(nodeDisk, dataDir, kafkaBatchFraming);
   if (damage === null) return;
   const message = `the journal was not moved: ${damage.message}; first start the node with the previous journal.dir`;

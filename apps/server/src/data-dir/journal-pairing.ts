@@ -12,7 +12,7 @@ import { JOURNAL_END_FILE, withFile } from "@chronik/wal/internal";
 import { nodeDisk } from "@chronik/wal/node";
 
 /** In the data directory: the two ids that it accepts, which differ only while the id changes. */
-export const ID_FILE = "journal.id";
+const ID_FILE = "journal.id";
 /** In the journal directory: its id, and the path of its data directory. */
 export const OWNER_FILE = "owner";
 
@@ -58,7 +58,7 @@ export function pairingError(dataDir: string, journal: string): ServerError | nu
   }
   if (!isPaired(dataDir)) return null;
   if (id === undefined)
-    return reject("is missing or incomplete; mount its device, or set journal.dir to where it was last");
+    return reject("is missing or incomplete; mount its device, or restore the previous value of journal.dir");
   if (readLines(join(dataDir, ID_FILE)).includes(id)) return null;
   const reason = isForeign ? `it was last used with ${owner}` : "one of them is stale or from another node";
   return reject(`does not match ${dataDir}: ${reason}; mount the right device, or restore both from the same backup`);

@@ -9,16 +9,18 @@ import { storedImages, storedRaftLog } from "./stored-metadata.ts";
  * @throws as `storedRaftLog` and `storedImages` do.
  */
 export function storedNodes(disk: Disk, dataDir: string): readonly NodeId[] {
-  let nodes: readonly NodeId[] = [];
-  for (const image of storedImages(storedRaftLog(disk, dataDir))) nodes = [...image.nodes.keys()];
-  return nodes;
+  return [...(lastImage(disk, dataDir)?.nodes.keys() ?? [])];
 }
 
 /** Returns the partitions of which a stopped node has a replica. Throws as {@link storedNodes} does. */
 export function storedPartitions(disk: Disk, dataDir: string, nodeId: NodeId): readonly PartitionKey[] {
-  let last: MetadataImage | undefined;
-  for (const image of storedImages(storedRaftLog(disk, dataDir))) last = image;
-  return [...(last?.topics.values() ?? [])].flatMap(({ topicId, partitions }) =>
+  return [...(lastImage(disk, dataDir)?.topics.values() ?? [])].flatMap(({ topicId, partitions }) =>
     partitions.filter(({ replicas }) => replicas.includes(nodeId)).map(({ partition }) => ({ topicId, partition })),
   );
+}
+
+function lastImage(disk: Disk, dataDir: string): MetadataImage | undefined {
+  let last: MetadataImage | undefined;
+  for (const image of storedImages(storedRaftLog(disk, dataDir))) last = image;
+  return last;
 }

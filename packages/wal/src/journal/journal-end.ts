@@ -11,7 +11,7 @@ import { JOURNAL_DIRECTORY } from "./layout.ts";
 import type { JournalScan } from "./scan.ts";
 
 export const JOURNAL_END_FILE = "journal.end";
-/** Constant, so that each write replaces the previous one and needs no disk space. */
+/** The file has a fixed size, so that overwriting it needs no free disk space. */
 const FILE_BYTES = 32;
 const INTERVAL_MS = 100;
 

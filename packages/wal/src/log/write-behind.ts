@@ -4,7 +4,7 @@ import type { Defer, Disk, TimerHandle, Timers } from "../ports.ts";
 const PAGES_MAX = 1024;
 /** Limits the size of one flush, and leaves pages for the other files. */
 const FILE_PAGES_MAX = 128;
-/** Free pages that an idle node keeps. Dropped ones stay in memory until a full collection, and add up over bursts. */
+/** Pages kept for reuse while idle. Allocating them again for each burst would grow memory until the next full GC. */
 const IDLE_PAGES_MAX = 128;
 /** A file is flushed once it has this many pages. */
 const FLUSH_PAGES = 16;

@@ -82,7 +82,7 @@ export class QuorumKeeper {
     this.#schedule(CHECK_INTERVAL_MS);
   }
 
-  /** Otherwise a step may wait for a peer's progress. */
+  /** Whether all peers respond and have the whole log, so that no membership change is waiting for one of them. */
   #isCaughtUp(): boolean {
     const { peers, lastIndex } = this.#options.loop.status();
     return [...peers.values()].every(({ match, recentActive }) => recentActive && match === lastIndex);

@@ -472,7 +472,7 @@ export class ReplicaManager {
 
   #partitionHost(): PartitionHost {
     const { self, ports, replicaLagMaxMs, proposeIsr } = this.#options;
-    // Every acknowledgment asks for them.
+    // Cached, because every acknowledgment would otherwise parse the UUID of each follower.
     const incarnations = new WeakMap<NodeRegistration, number>();
     return {
       self,
