@@ -16,14 +16,17 @@ class Writers {
   readonly rejected = new Set<string>();
   ackCount = 0;
   isRunning = true;
+  /** The nodes whose writers may still append. */
+  readonly active = new Set<number>();
   /** The highest end offset that a completed call has proved. */
   #endOffset = 0;
   #sequence = 0;
 
   /** Each record starts with the offset at which its writer saw the log end. */
-  run(log: SchemaLog, pause: (next: () => void) => void, offset = 0): void {
-    if (!this.isRunning) return;
-    const next = (from: number) => pause(() => this.run(log, pause, from));
+  run(node: number, log: SchemaLog, pause: (next: () => void) => void, offset = 0): void {
+    if (!this.isRunning) return void this.active.delete(node);
+    this.active.add(node);
+    const next = (from: number) => pause(() => this.run(node, log, pause, from));
     const endOffsetMin = this.#endOffset;
     log.read(offset, (page) => {
       if (page instanceof Error) return next(offset);
@@ -62,7 +65,7 @@ function runSeed(seed: number): void {
       onReady: (id) => {
         const { timers } = world.cluster.machine(id).process!;
         const pause = (next: () => void) => timers.set(random.below(150), next);
-        world.cluster.simNode(id)!.post(({ schemaLog }) => writers.run(schemaLog, pause));
+        world.cluster.simNode(id)!.post(({ schemaLog }) => writers.run(id, schemaLog, pause));
       },
     },
   });
@@ -90,6 +93,8 @@ function runSeed(seed: number): void {
     machine.start();
   }
   writers.isRunning = false;
+  // An append that completed during the final read would count as lost.
+  world.until(() => writers.active.size === 0);
   world.until(() => cluster.readyNodes.length === 3 && cluster.ids.every((id) => world.isr(SCHEMAS, id).length === 3));
   const texts = log.texts(1);
   expect(writers.violations).toEqual([]);
