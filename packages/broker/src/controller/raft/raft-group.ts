@@ -52,6 +52,14 @@ export class RaftGroup extends MessageLoop {
     this.timed(() => super.readIndex(callback));
   }
 
+  override campaign(): void {
+    this.timed(() => super.campaign());
+  }
+
+  override forgetLeader(): void {
+    this.timed(() => super.forgetLeader());
+  }
+
   override transferLeadership(to: NodeId): TransferResult {
     return this.timed(() => super.transferLeadership(raftIdOf(to)));
   }

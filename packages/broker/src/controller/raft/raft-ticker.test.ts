@@ -25,7 +25,7 @@ function follower({ sleeps }: { sleeps: boolean }) {
     time.advance(ms);
     ticker.input(() => Object.assign(state, { elapsed: 0 }));
   };
-  return { time, state, heartbeatAfter };
+  return { time, state, ticker, heartbeatAfter };
 }
 
 it("needs no wakeup between heartbeats", () => {
@@ -50,4 +50,11 @@ it("does not time out because of its own stall", () => {
   state.stalledMs = 60_000;
   time.advance(5 * TICK_MS);
   expect(state.elapsed).toBeLessThanOrEqual(6);
+});
+
+it("replays a bounded number of ticks after a stall, however many inputs precede its timer", () => {
+  const { state, ticker } = follower({ sleeps: true });
+  state.stalledMs = 60_000;
+  for (let count = 0; count < 10; count++) ticker.input(() => {});
+  expect(state.elapsed).toBe(4);
 });

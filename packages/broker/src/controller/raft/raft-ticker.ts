@@ -8,7 +8,7 @@ const ALONE_MS = 1000;
 
 /** Ticks that are later than this are skipped. */
 const CATCH_UP_MS_MAX = 2 * TICK_MS;
-/** Spans the pause between two heartbeats, but not an election timeout, because a stall can deliver them all at once. */
+/** Spans the pause between two heartbeats, but not an election timeout, because a stall delivers them all at once. */
 const QUIET_TICKS_MAX = 4;
 
 export interface RaftTickerOptions {
@@ -86,6 +86,8 @@ export class RaftTicker {
       this.#nextMs += TICK_MS;
       this.#quiet!.tick();
     }
+    // The timer is overdue. Otherwise each input after a stall would replay more of the missed ticks.
+    if (this.#nextMs <= nowMs) this.#staysAwake = true;
   }
 
   #schedule(): void {
