@@ -14,7 +14,7 @@ export { copyFile } from "./move.ts";
 export { dropBatches } from "./repair/drop-batches.ts";
 export { forgetJournal } from "./repair/forget-journal.ts";
 export { type DropPlan, planDrop, storedSnapshots } from "./repair/plan-drop.ts";
-export { truncatedLogs, unmarkTruncated } from "./repair/truncation-marks.ts";
+export { ALL_LOGS, truncatedLogs, unmarkTruncated } from "./repair/truncation-marks.ts";
 export * from "./replication/divergence.ts";
 export { PartitionMap } from "./replication/partition-map.ts";
 export { scanKnownFile } from "./scrub/known-file-scan.ts";

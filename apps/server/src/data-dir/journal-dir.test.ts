@@ -1,49 +1,14 @@
 /** @module-tag long */
 
-import { cpSync, existsSync, mkdtempSync, readdirSync, renameSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { afterEach, beforeEach, expect, it } from "vitest";
+import { existsSync, readdirSync, renameSync } from "node:fs";
+import { expect, it } from "vitest";
+import { at, copy, run, swap, useTemporaryRoot } from "../../test/journal-directories.ts";
 import { RecordedOutput } from "../../test/storage-directory.ts";
-import { resetJournal } from "../commands/storage/journal-reset.ts";
 import { verifyJournals } from "../commands/storage/journal-verify.ts";
 import { repairLog } from "../commands/storage/log-repair.ts";
-import { startNode } from "../index.ts";
 import { linkTarget } from "./journal-dir.ts";
 
-let root: string;
-beforeEach(() => {
-  root = mkdtempSync(join(tmpdir(), "chronik-journal-"));
-});
-afterEach(() => rmSync(root, { recursive: true }));
-
-const at = (name: string) => join(root, name);
-const filter = (path: string) => !/\/\.(lock|owner)|unfinished|\.tmp$/.test(path);
-const copy = (from: string, to: string, dereference = false) =>
-  cpSync(at(from), at(to), { recursive: true, filter, dereference });
-function swap(one: string, other: string): void {
-  renameSync(at(one), at("swapped"));
-  renameSync(at(other), at(one));
-  renameSync(at("swapped"), at(other));
-}
-
-/** Starts a node, appends one record and stops it. Returns the number of records. */
-async function run(data: string, journal: string | null, { before = () => {}, after = () => {} } = {}) {
-  const node = await startNode({
-    dataDir: at(data),
-    topics: ["t"],
-    configs: journal ? { "journal.dir": at(journal) } : {},
-  });
-  try {
-    before();
-    await node.produce("t", [{ value: "v" }]);
-    const { length } = await node.records("t");
-    after();
-    return length;
-  } finally {
-    await node.stop();
-  }
-}
+useTemporaryRoot();
 
 it("moves a journal with records that no checkpoint covers, in every direction", async () => {
   await run("first", null, { after: () => copy("first", "data") });
@@ -107,24 +72,4 @@ it("rejects a journal directory that overlaps the data directory", async () => {
   await expect(run("node-1", ".")).rejects.toThrow(/overlaps/);
   await run("data", "a");
   await expect(run("data", "data/journal")).rejects.toThrow(/overlaps/);
-});
-
-it("returns to the checkpoint after a reset, which needs --yes and a lost journal", async () => {
-  const reset = (flags: { yes?: true }) => resetJournal(at("data"), flags, new RecordedOutput());
-  await run("data", "a");
-  await reset({ yes: true });
-  expect(await run("data", "a")).toBe(2);
-  rmSync(at("a"), { recursive: true });
-  await reset({});
-  await expect(run("data", "a")).rejects.toThrow(/is missing/);
-  await reset({ yes: true });
-  expect(await run("data", "a")).toBe(3);
-});
-
-it("marks a log that is newer than the checkpoint, so that its empty replica leaves the ISR", async () => {
-  await run("first", null, { after: () => copy("first", "data") });
-  rmSync(at("data/journal"), { recursive: true });
-  await resetJournal(at("data"), { yes: true }, new RecordedOutput());
-  expect(readdirSync(at("data")).filter((name) => name.startsWith("truncated."))).toHaveLength(1);
-  expect(await run("data", null)).toBe(1);
 });

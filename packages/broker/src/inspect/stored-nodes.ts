@@ -1,6 +1,9 @@
-import type { NodeId } from "@chronik/raft-core";
+import type { LogMirror, NodeId } from "@chronik/raft-core";
 import type { Disk, PartitionKey } from "@chronik/wal";
-import type { MetadataImage } from "../metadata/index.ts";
+import { hasJournalFile } from "@chronik/wal/internal";
+import { RaftLogError } from "@chronik/wal/raft";
+import { hasForgotten, NodeMemory } from "../controller/index.ts";
+import { LEVELS, type MetadataImage, replicasOfNode } from "../metadata/index.ts";
 import { storedImages, storedRaftLog } from "./stored-metadata.ts";
 
 /**
@@ -9,18 +12,50 @@ import { storedImages, storedRaftLog } from "./stored-metadata.ts";
  * @throws as `storedRaftLog` and `storedImages` do.
  */
 export function storedNodes(disk: Disk, dataDir: string): readonly NodeId[] {
-  return [...(lastImage(disk, dataDir)?.nodes.keys() ?? [])];
+  return [...(lastImage(storedRaftLog(disk, dataDir))?.nodes.keys() ?? [])];
 }
 
-/** Returns the partitions of which a stopped node has a replica. Throws as {@link storedNodes} does. */
-export function storedPartitions(disk: Disk, dataDir: string, nodeId: NodeId): readonly PartitionKey[] {
-  return [...(lastImage(disk, dataDir)?.topics.values() ?? [])].flatMap(({ topicId, partitions }) =>
-    partitions.filter(({ replicas }) => replicas.includes(nodeId)).map(({ partition }) => ({ topicId, partition })),
-  );
+/**
+ * Returns the partitions of which a stopped node has a replica, so that they can be marked as truncated.
+ *
+ * @throws as {@link storedNodes} does, and RaftLogError if the log is missing, has lost its tail, or has a feature
+ * level at which marks are ignored.
+ */
+export function storedPartitions(
+  disk: Disk,
+  dataDir: string,
+  { nodeId, directoryId }: { readonly nodeId: NodeId; readonly directoryId: string },
+): readonly PartitionKey[] {
+  if (!hasJournalFile(disk.list(`${dataDir}/raft`))) throw new RaftLogError(`${dataDir}/raft is missing or empty`);
+  const log = storedRaftLog(disk, dataDir);
+  const recorded = recordedEnd(disk, dataDir, directoryId);
+  if (recorded !== null && hasForgotten(log, recorded)) {
+    throw new RaftLogError(
+      `it was written up to entry ${recorded.lastIndex} in term ${recorded.term}, but ends at entry ` +
+        `${log.lastIndex()} in term ${log.hardState().term}`,
+    );
+  }
+  const image = lastImage(log);
+  if (image === undefined || image.nodes.size === 0) return [];
+  if (image.featureLevel < LEVELS.operations) {
+    throw new RaftLogError(`its feature level ${image.featureLevel} is too low to record a loss of records`);
+  }
+  return replicasOfNode(image, nodeId);
 }
 
-function lastImage(disk: Disk, dataDir: string): MetadataImage | undefined {
+/** `NodeMemory` counts a start if it can write its file, so it gets a disk that rejects that. */
+function recordedEnd(disk: Disk, dataDir: string, directoryId: string): NodeMemory["raft"] {
+  const readOnly: Disk = Object.create(disk);
+  readOnly.open = (path, mode) => {
+    if (mode !== "read") throw new Error("the directory is open for reading only");
+    return disk.open(path, mode);
+  };
+  const logger = { debug() {}, info() {}, warn() {}, error() {} };
+  return new NodeMemory({ disk: readOnly, dataDir, directoryId, logger }).raft;
+}
+
+function lastImage(log: LogMirror): MetadataImage | undefined {
   let last: MetadataImage | undefined;
-  for (const image of storedImages(storedRaftLog(disk, dataDir))) last = image;
+  for (const image of storedImages(log)) last = image;
   return last;
 }

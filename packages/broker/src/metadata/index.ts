@@ -124,6 +124,7 @@ export type { Metadata, ProposalSink } from "./ports.ts";
 export { ProducerIds } from "./producer-ids.ts";
 export { decodeProposal, encodeProposal } from "./proposal-codec.ts";
 export { NO_NODE, nodeIdOf, raftIdOf } from "./raft-id.ts";
+export { replicasOfNode } from "./replicas-of-node.ts";
 export { scheduleSource, scheduleTarget } from "./schedule-topics.ts";
 export { isReservedForRegistry, schemaHistoryOf } from "./schema-ids.ts";
 export { SCHEMA_BATCH_BYTES_MAX, schemasTopicRequest } from "./schemas-topic-request.ts";

@@ -8,6 +8,9 @@ import type { PartitionKey } from "../replication/message.ts";
 
 const MARK = /^truncated\.([0-9a-f]{32})\.(\d+)$/;
 
+/** The key of a mark that applies to every replica of the node, even one without a log. No topic has this id. */
+export const ALL_LOGS: PartitionKey = { topicId: "0".repeat(32), partition: 0 };
+
 function pathOf(directory: string, { topicId, partition }: PartitionKey): string {
   return `${directory}/truncated.${topicId}.${partition}`;
 }

@@ -1,9 +1,11 @@
 import { existsSync, renameSync, unlinkSync } from "node:fs";
 import { join } from "node:path";
 import { kafkaBatchFraming } from "@chronik/broker";
+import type { MetaProperties } from "@chronik/broker/internal";
 import { storedPartitions } from "@chronik/broker/recovery";
 import type { Output } from "@chronik/cli";
 import { existingDirectory } from "@chronik/common";
+import type { PartitionKey } from "@chronik/wal";
 import { inspectWal } from "@chronik/wal/inspect";
 import { forgetJournal, hasJournalFile, readCheckpoint } from "@chronik/wal/internal";
 import { nodeDisk } from "@chronik/wal/node";
@@ -24,7 +26,7 @@ export interface JournalResetFlags {
  */
 export async function resetJournal(argument: string, flags: JournalResetFlags, output: Output): Promise<number> {
   const directory = existingDirectory(argument);
-  const { nodeId } = requireMeta(directory);
+  const meta = requireMeta(directory);
   const lock = await lockDirectory(directory, RepairRejectedError, "stop the node, or wait for the command to end");
   try {
     const { damage } = inspectWal(nodeDisk, directory, kafkaBatchFraming);
@@ -37,7 +39,7 @@ export async function resetJournal(argument: string, flags: JournalResetFlags, o
       return 0;
     }
     const hasCheckpoint = damage?.code !== "checkpointDamaged";
-    const expected = storedPartitions(nodeDisk, directory, nodeId);
+    const expected = replicasOf(directory, meta);
     for (const line of planOf(directory, hasCheckpoint)) output.line(line);
     if (!flags.yes) {
       output.line("Dry run: nothing was changed. Add --yes to give up the journal.");
@@ -56,6 +58,20 @@ export async function resetJournal(argument: string, flags: JournalResetFlags, o
     return 0;
   } finally {
     await lock.release();
+  }
+}
+
+/** @throws RepairRejectedError unless the metadata log is intact. */
+function replicasOf(directory: string, meta: MetaProperties): readonly PartitionKey[] {
+  try {
+    return storedPartitions(nodeDisk, directory, meta);
+  } catch (cause) {
+    if (!(cause instanceof Error) || "syscall" in cause) throw cause;
+    throw new RepairRejectedError(
+      `nothing was changed, because a reset cannot use the metadata log of ${directory}: ${cause.message}. If other ` +
+        "nodes have the data, replace the data directory with an empty one; otherwise restore a backup",
+      { cause },
+    );
   }
 }
 
