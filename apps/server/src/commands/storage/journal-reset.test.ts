@@ -14,7 +14,7 @@ it("returns to the checkpoint after a reset, which needs --yes and a lost journa
   await reset("data");
   expect(await run("data", "a")).toBe(2);
   rmSync(at("a"), { recursive: true });
-  await reset("data", {});
+  expect(await reset("data", {})).toMatch(/stray directories.*quarantined/s);
   await expect(run("data", "a")).rejects.toThrow(/is missing/);
   await reset("data");
   expect(await run("data", "a")).toBe(3);

@@ -49,9 +49,12 @@ export async function resetJournal(argument: string, flags: JournalResetFlags, o
     await lockOutEarlierReleases(directory);
     // Recovery names its copies by sequence numbers, which start again.
     setAside(directory, ["journal", "recovered", ...(hasCheckpoint ? [] : ["checkpoint"])]);
-    forgetJournal(nodeDisk, directory, expected);
+    forgetJournal({ disk: nodeDisk, directory, framing: kafkaBatchFraming }, expected);
     unpair(directory);
     await openAndClose(directory);
+    for (const { topic, partition, fault } of inspectWal(nodeDisk, directory, kafkaBatchFraming).logs) {
+      if (fault !== null) output.line(`${topic}-${partition} is quarantined: ${fault.reason}`);
+    }
     output.line(
       "Done. The data directory has a new journal. Start the node without journal.dir, or with an empty one.",
     );
@@ -81,7 +84,11 @@ function planOf(directory: string, hasCheckpoint: boolean): string[] {
     hasCheckpoint ? "The logs return to the last checkpoint:" : "The checkpoint is corrupt, so all logs start empty.",
     ...kept.map(({ topic, partition, logEndOffset }) => `  ${topic}-${partition}: offset ${logEndOffset}`),
     ...(hasCheckpoint ? ["  any other log: empty"] : []),
-    "Later records are fetched from another in-sync replica. If there is none, they are lost on all replicas.",
+    "Later records that reached a segment are kept in stray directories, and are not served.",
+    ...(hasCheckpoint
+      ? ["All segments are read, and a log that no longer matches the checkpoint is quarantined."]
+      : []),
+    "Missing records are fetched from another in-sync replica. If there is none, they are lost on all replicas.",
     "If several replicas are reset, the one that remains in sync may not be the longest.",
   ];
 }
