@@ -11,7 +11,16 @@ import { ServerError } from "@chronik/common";
 import { inspectWal } from "@chronik/wal/inspect";
 import { copyFile, hasJournalFile } from "@chronik/wal/internal";
 import { createDurableDirectory, nodeDisk, SocketLock } from "@chronik/wal/node";
-import { isPaired, isSameFile, journalPathOf, OWNER_FILE, pair, pairingError, unpair } from "./journal-pairing.ts";
+import {
+  interruptedResetError,
+  isPaired,
+  isSameFile,
+  journalPathOf,
+  OWNER_FILE,
+  pair,
+  pairingError,
+  unpair,
+} from "./journal-pairing.ts";
 
 /** A journal that matches its data directory. */
 export interface JournalDir {
@@ -31,6 +40,8 @@ export async function openJournalDir(
   wanted: string | null,
   onWait: (message: string) => void = () => {},
 ): Promise<JournalDir | null> {
+  const interrupted = interruptedResetError(dataDir);
+  if (interrupted !== null) throw interrupted;
   if (wanted === null && !isPaired(dataDir) && !existsSync(join(journalPathOf(dataDir), OWNER_FILE))) return null;
   try {
     if (wanted !== null) relink(dataDir, wanted);
@@ -70,7 +81,7 @@ export async function lockJournal(dataDir: string): Promise<SocketLock | null> {
 
 /** Returns why a data directory must not use its current journal, or null if it may. */
 export function journalError(dataDir: string): ServerError | null {
-  return pairingError(dataDir, linkTarget(dataDir) ?? journalPathOf(dataDir));
+  return interruptedResetError(dataDir) ?? pairingError(dataDir, linkTarget(dataDir) ?? journalPathOf(dataDir));
 }
 
 /** Returns where a data directory's journal is, or null if `journal` is not a link. */

@@ -13,6 +13,8 @@ import { nodeDisk } from "@chronik/wal/node";
 
 /** In the data directory: the two ids that it accepts, which differ only while the id changes. */
 const ID_FILE = "journal.id";
+/** Replaces the ids while a reset is incomplete. */
+const RESETTING = "resetting";
 /** In the journal directory: its id, and the path of its data directory. */
 export const OWNER_FILE = "owner";
 
@@ -33,6 +35,19 @@ export function pair(dataDir: string): void {
   writeLines(ownerFile, [id, dataDir]);
   if (!existsSync(join(dataDir, JOURNAL_END_FILE))) writeLines(join(dataDir, JOURNAL_END_FILE), []);
   writeLines(idFile, [id, id]);
+}
+
+/** Makes a data directory reject every journal until {@link unpair}. */
+export function beginReset(dataDir: string): void {
+  writeLines(join(dataDir, ID_FILE), [RESETTING]);
+}
+
+/** Returns an error if a reset has begun and not ended, and otherwise null. */
+export function interruptedResetError(dataDir: string): ServerError | null {
+  // An interrupted write leaves the rest of the old ids after the first line.
+  if (readLines(join(dataDir, ID_FILE))[0] !== RESETTING) return null;
+  const message = `a journal reset of ${dataDir} was interrupted; run chronik journal reset ${dataDir} --yes again`;
+  return new ServerError("FOLDER_DAMAGED", message);
 }
 
 /** For a data directory that holds its journal again, or has none. */

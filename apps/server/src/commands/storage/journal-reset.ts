@@ -10,7 +10,7 @@ import { inspectWal } from "@chronik/wal/inspect";
 import { forgetJournal, hasJournalFile, readCheckpoint } from "@chronik/wal/internal";
 import { nodeDisk } from "@chronik/wal/node";
 import { journalError, linkTarget } from "../../data-dir/journal-dir.ts";
-import { journalPathOf, unpair } from "../../data-dir/journal-pairing.ts";
+import { beginReset, journalPathOf, unpair } from "../../data-dir/journal-pairing.ts";
 import { lockOutEarlierReleases } from "./log-repair.ts";
 import { flushBeforeChange, openAndClose, RepairRejectedError } from "./repaired-log.ts";
 import { lockDirectory, requireMeta } from "./stopped-node.ts";
@@ -46,12 +46,13 @@ export async function resetJournal(argument: string, flags: JournalResetFlags, o
       return 0;
     }
     flushBeforeChange(output);
+    beginReset(directory);
     await lockOutEarlierReleases(directory);
     // Recovery names its copies by sequence numbers, which start again.
     setAside(directory, ["journal", "recovered", ...(hasCheckpoint ? [] : ["checkpoint"])]);
     forgetJournal({ disk: nodeDisk, directory, framing: kafkaBatchFraming }, expected);
-    unpair(directory);
     await openAndClose(directory);
+    unpair(directory);
     for (const { topic, partition, fault } of inspectWal(nodeDisk, directory, kafkaBatchFraming).logs) {
       if (fault !== null) output.line(`${topic}-${partition} is quarantined: ${fault.reason}`);
     }

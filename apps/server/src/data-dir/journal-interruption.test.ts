@@ -1,0 +1,57 @@
+/** @module-tag long */
+
+import fs, { rmSync } from "node:fs";
+import { syncBuiltinESMExports } from "node:module";
+import { expect, it, vi } from "vitest";
+import { at, copy, reset, run, useTemporaryRoot } from "../../test/journal-directories.ts";
+
+useTemporaryRoot();
+
+const STEPS = ["renameSync", "symlinkSync", "unlinkSync", "rmSync", "rmdirSync", "fsyncSync"] as const;
+
+/** Runs `work`, and then `check` on each state of the directory `live` that a kill could have left. */
+async function afterEachStep(work: () => Promise<unknown>, check: () => Promise<void>): Promise<void> {
+  let count = 0;
+  const spies = STEPS.map((name) => {
+    const original = fs[name] as (...args: unknown[]) => void;
+    return vi.spyOn(fs, name).mockImplementation((...args: unknown[]) => {
+      copy("live", `step-${count++}`);
+      original(...args);
+    });
+  });
+  syncBuiltinESMExports();
+  try {
+    await work();
+  } finally {
+    for (const spy of spies) spy.mockRestore();
+    syncBuiltinESMExports();
+  }
+  expect(count).toBeGreaterThan(5);
+  for (let step = 0; step < count; step++) {
+    rmSync(at("live"), { recursive: true });
+    copy(`step-${step}`, "live");
+    await check();
+  }
+}
+
+it("never accepts the old journal after an interrupted reset", { timeout: 120_000 }, async () => {
+  await run("live/data", "live/a");
+  copy("live/a", "journal");
+  rmSync(at("live/a"), { recursive: true });
+  let hasBegun = false;
+  await afterEachStep(
+    () => reset("live/data"),
+    async () => {
+      copy("journal", "live/a");
+      const outcome = await run("live/data", "live/a").catch((error: Error) => error.message);
+      if (outcome === 2 && !hasBegun) return;
+      hasBegun = true;
+      expect(`${outcome}`).toMatch(/reset .* was interrupted|contains its own journal/);
+      if (/interrupted/.test(`${outcome}`)) {
+        await expect(run("live/data", null)).rejects.toThrow(/was interrupted/);
+        await reset("live/data");
+      }
+      expect(await run("live/data", null)).toBe(2);
+    },
+  );
+});
