@@ -2,7 +2,7 @@ import { statfsSync } from "node:fs";
 import type { ServerError } from "@chronik/common";
 import { SocketLock } from "@chronik/wal/node";
 import { inUse } from "./in-use.ts";
-import { OwnerMark } from "./owner-mark.ts";
+import { OwnerMark, type OwnerMarkOptions } from "./owner-mark.ts";
 
 export interface DirectoryLockOptions {
   /** Called if another process took over the directory because this one stalled for too long. The process must exit. */
@@ -30,11 +30,18 @@ export class DirectoryLock {
    *
    * @throws ServerError (FOLDER_IN_USE) if another process holds the lock, or a system error.
    */
-  static async acquire(directory: string, { onLost = () => {}, onWait = () => {} }: DirectoryLockOptions = {}) {
+  static async acquire(
+    directory: string,
+    {
+      onLost = () => {},
+      onWait = () => {},
+      ...rest
+    }: DirectoryLockOptions & Pick<OwnerMarkOptions, "kind" | "isIntact"> = {},
+  ): Promise<DirectoryLock> {
     const socket = await SocketLock.acquire(directory, (owner) => inUse(directory, owner));
     try {
       const isExclusive = socket !== null && isLocal(directory);
-      return new DirectoryLock(socket, await OwnerMark.acquire(directory, { isExclusive, onLost, onWait }));
+      return new DirectoryLock(socket, await OwnerMark.acquire(directory, { ...rest, isExclusive, onLost, onWait }));
     } catch (error) {
       await socket?.release();
       throw error;

@@ -1,8 +1,8 @@
 /** @module-tag long */
 
-import { existsSync, readdirSync, renameSync } from "node:fs";
-import { expect, it } from "vitest";
-import { at, copy, run, swap, useTemporaryRoot } from "../../test/journal-directories.ts";
+import { existsSync, readdirSync, renameSync, rmSync } from "node:fs";
+import { expect, it, vi } from "vitest";
+import { at, copy, logged, run, start, swap, useTemporaryRoot } from "../../test/journal-directories.ts";
 import { RecordedOutput } from "../../test/storage-directory.ts";
 import { verifyJournals } from "../commands/storage/journal-verify.ts";
 import { repairLog } from "../commands/storage/log-repair.ts";
@@ -72,4 +72,35 @@ it("rejects a journal directory that overlaps the data directory", async () => {
   await expect(run("node-1", ".")).rejects.toThrow(/overlaps/);
   await run("data", "a");
   await expect(run("data", "data/journal")).rejects.toThrow(/overlaps/);
+});
+
+const LOSSES: Record<string, () => void> = {
+  deleted: () => rmSync(at("a"), { recursive: true }),
+  emptied: () => {
+    for (const name of readdirSync(at("a/node-1"))) if (!name.startsWith(".")) rmSync(at(`a/node-1/${name}`));
+  },
+  renamed: () => renameSync(at("a"), at("unmounted")),
+  "replaced by a copy": () => {
+    copy("a", "copy");
+    swap("a", "copy");
+  },
+};
+
+it.each(Object.keys(LOSSES))("stops an idle node whose journal directory is %s", async (loss) => {
+  await run("data", "a");
+  const node = await start("data", "a");
+  LOSSES[loss]!();
+  try {
+    await vi.waitFor(() => expect(logged.join()).toMatch(/fatal error.*journal directory .* was deleted/), 4000);
+  } finally {
+    await expect(node.stop()).rejects.toThrow(/journal directory .* was deleted/);
+  }
+});
+
+it("reports a journal directory that is lost just before a shutdown, and continues once it is back", async () => {
+  await expect(run("data", "a", { after: LOSSES.renamed! })).rejects.toThrow(/journal directory .* was deleted/);
+  renameSync(at("unmounted"), at("a"));
+  // The lock could not be removed, and names this process, which unlike a server has not exited.
+  rmSync(at("a/node-1/.owner.1"));
+  expect(await run("data", "a")).toBe(2);
 });

@@ -4,13 +4,24 @@
  *
  * Invariant: a journal is deleted only after its copy is durable and has replaced it.
  */
-import { existsSync, lstatSync, readlinkSync, realpathSync, renameSync, rmdirSync, rmSync, symlinkSync } from "node:fs";
+import {
+  existsSync,
+  lstatSync,
+  readlinkSync,
+  realpathSync,
+  renameSync,
+  rmdirSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+} from "node:fs";
 import { basename, dirname, join, resolve, sep } from "node:path";
 import { kafkaBatchFraming } from "@chronik/broker";
 import { ServerError } from "@chronik/common";
 import { inspectWal } from "@chronik/wal/inspect";
 import { copyFile, hasJournalFile } from "@chronik/wal/internal";
-import { createDurableDirectory, nodeDisk, SocketLock } from "@chronik/wal/node";
+import { createDurableDirectory, nodeDisk } from "@chronik/wal/node";
+import { DirectoryLock, type DirectoryLockOptions } from "./directory-lock.ts";
 import {
   interruptedResetError,
   isPaired,
@@ -21,11 +32,17 @@ import {
   pairingError,
   unpair,
 } from "./journal-pairing.ts";
+import { isMissing } from "./mark-files.ts";
 
 /** A journal that matches its data directory. */
 export interface JournalDir {
   /** Call once recovery has accepted the journal, and before any write is acknowledged. Makes all copies stale. */
   recovered(): void;
+  /** See {@link DirectoryLock.requireHeld}. */
+  requireHeld(): void;
+  /** Checks now whether the directory is lost, which would explain another error. Returns null if it is not. */
+  lostError(cause?: Error): ServerError | null;
+  /** @throws ServerError if the directory is lost, after releasing it. */
   release(): Promise<void>;
 }
 
@@ -38,7 +55,7 @@ export interface JournalDir {
 export async function openJournalDir(
   dataDir: string,
   wanted: string | null,
-  onWait: (message: string) => void = () => {},
+  { onLost = () => {}, onWait = () => {} }: DirectoryLockOptions = {},
 ): Promise<JournalDir | null> {
   const interrupted = interruptedResetError(dataDir);
   if (interrupted !== null) throw interrupted;
@@ -47,19 +64,60 @@ export async function openJournalDir(
     if (wanted !== null) relink(dataDir, wanted);
     const isInPlace = wanted === null ? linkTarget(dataDir) === null : isSameFile(journalPathOf(dataDir), wanted);
     if (!isInPlace) await move(dataDir, wanted, onWait);
-    const lock = await lockJournal(dataDir);
-    return {
-      recovered() {
-        remove(temporaryOf(journalPathOf(dataDir)));
-        if (wanted === null) unpair(dataDir);
-        else pair(dataDir);
-      },
-      release: async () => lock?.release(),
-    };
+    return await hold(dataDir, wanted, { onLost, onWait });
   } catch (cause) {
     if (!(cause instanceof Error && "syscall" in cause)) throw cause;
     const message = `the journal cannot be kept in ${wanted ?? dataDir}: ${cause.message}; fix this or change journal.dir`;
     throw new ServerError("FOLDER_NOT_USABLE", message, { cause });
+  }
+}
+
+/** Locks a journal that is in place, and treats the lock as lost once the link no longer leads to that journal. */
+async function hold(
+  dataDir: string,
+  wanted: string | null,
+  { onLost, onWait }: Required<DirectoryLockOptions>,
+): Promise<JournalDir> {
+  const ownerFile = join(journalPathOf(dataDir), OWNER_FILE);
+  /** Set once the owner file is certain to exist. */
+  let owner: string | null = null;
+  const isIntact = (): boolean => owner === null || (identityOf(ownerFile) ?? owner) === owner;
+  const lost = (cause?: Error): ServerError => {
+    const message =
+      `the journal directory ${wanted} was deleted, renamed, unmounted or taken over by another process, so the node ` +
+      `has stopped writing; put it back and restart the node, or run chronik journal reset ${dataDir} if it is lost`;
+    return new ServerError("FOLDER_NOT_USABLE", message, { cause });
+  };
+  const lock = await lockJournal(dataDir, { isIntact, onWait, onLost: (cause) => onLost(lost(cause)) });
+  return {
+    recovered() {
+      remove(temporaryOf(journalPathOf(dataDir)));
+      if (wanted === null) return unpair(dataDir);
+      pair(dataDir);
+      owner = identityOf(ownerFile);
+    },
+    requireHeld() {
+      try {
+        lock?.requireHeld();
+      } catch (cause) {
+        throw lost(cause as Error);
+      }
+    },
+    lostError: (cause) => (isIntact() ? null : lost(cause)),
+    async release() {
+      await lock?.release();
+      if (!isIntact()) throw lost();
+    },
+  };
+}
+
+/** Returns a file's device and inode, "missing", or null after another error, which the journal's own I/O reports. */
+function identityOf(path: string): string | null {
+  try {
+    const { dev, ino } = statSync(path, { bigint: true });
+    return `${dev}:${ino}`;
+  } catch (error) {
+    return isMissing(error) ? "missing" : null;
   }
 }
 
@@ -68,15 +126,21 @@ export async function openJournalDir(
  *
  * @throws ServerError otherwise.
  */
-export async function lockJournal(dataDir: string): Promise<SocketLock | null> {
+export async function lockJournal(
+  dataDir: string,
+  options: Parameters<typeof DirectoryLock.acquire>[1] = {},
+): Promise<DirectoryLock | null> {
   const target = linkTarget(dataDir);
   const error = journalError(dataDir);
   if (error !== null) throw error;
   if (target === null) return null;
-  return SocketLock.acquire(target, (owner = "another process") => {
-    const message = `the journal directory ${target} is in use by ${owner}; stop it, or change journal.dir`;
-    return new ServerError("FOLDER_IN_USE", message);
-  });
+  try {
+    return await DirectoryLock.acquire(target, { ...options, kind: "journal directory" });
+  } catch (cause) {
+    if (!(cause instanceof ServerError && cause.code === "FOLDER_IN_USE")) throw cause;
+    const message = `the journal directory ${target} is in use by another process; stop it, or change journal.dir`;
+    throw new ServerError("FOLDER_IN_USE", message, { cause });
+  }
 }
 
 /** Returns why a data directory must not use its current journal, or null if it may. */
@@ -117,7 +181,7 @@ async function move(dataDir: string, wanted: string | null, onWait: (message: st
   const path = journalPathOf(dataDir);
   const from = linkTarget(dataDir);
   const to = wanted ?? path;
-  const lock = await lockJournal(dataDir);
+  const lock = await lockJournal(dataDir, { onWait });
   try {
     if (hasJournalFile(nodeDisk.list(path))) {
       requireIntact(dataDir);

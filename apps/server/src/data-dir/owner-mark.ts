@@ -13,6 +13,10 @@ export interface OwnerMarkOptions {
   readonly onLost: (error: ServerError) => void;
   /** Reports why acquiring the lock is taking time. */
   readonly onWait: (message: string) => void;
+  /** Names the directory in `onWait`. Default: "data directory". */
+  readonly kind?: string;
+  /** Checked with each heartbeat, and before each change once the lease has expired. False loses the lock. */
+  readonly isIntact?: () => boolean;
   /** For tests. Default: this process. */
   readonly identity?: ProcessIdentity;
 }
@@ -87,7 +91,7 @@ export class OwnerMark {
    */
   requireHeld(): void {
     if (performance.now() < this.#leaseEndMs) return;
-    if (this.#isLost || !this.#ensureFileExists()) throw this.#lose();
+    if (this.#isLost || this.#options.isIntact?.() === false || !this.#ensureFileExists()) throw this.#lose();
   }
 
   async release(): Promise<void> {
@@ -106,8 +110,8 @@ export class OwnerMark {
     if (liveness === "dead" || this.#options.isExclusive) return;
     const where = mark === null ? "by another process" : `on ${mark.host}`;
     this.#options.onWait(
-      `the data directory ${this.#directory} was last used ${where}: this node takes it over if it is not used ` +
-        `for ${TAKEOVER_MS / 1000} s`,
+      `the ${this.#options.kind ?? "data directory"} ${this.#directory} was last used ${where}: this node takes it ` +
+        `over if it is not used for ${TAKEOVER_MS / 1000} s`,
     );
     for (const endMs = performance.now() + TAKEOVER_MS; performance.now() < endMs; ) {
       await sleep(POLL_MS);
@@ -119,6 +123,7 @@ export class OwnerMark {
 
   async #heartbeat(): Promise<void> {
     const startMs = performance.now();
+    if (this.#options.isIntact?.() === false) return void this.#lose();
     try {
       // Reopen by name each time to detect deletion. Closing also flushes the write to a network file server.
       const file = await open(this.#path, "r+");

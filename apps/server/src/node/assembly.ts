@@ -171,7 +171,7 @@ export class Assembly {
     );
     this.#directory = directory;
     this.#journal = await this.#running.start(
-      () => this.machine.openJournal(dataDir, journalDir, onWait),
+      () => this.machine.openJournal(dataDir, journalDir, { onLost, onWait }),
       (opened) => opened?.release(),
     );
     const { config: given, testControls, heldPorts } = this.#options;
@@ -229,7 +229,12 @@ export class Assembly {
     const guards = [...listeners.guards, ...(this.#registry?.guards ?? [])];
     const network = await startPeerNetwork(membership, { ...toBroker, guards, isAlone });
     this.#network = network;
-    const disk = this.machine.diskOf(directory, this.#observers.onSynced);
+    const journal = this.#journal;
+    const requireHeld = (): void => {
+      directory.requireHeld();
+      journal?.requireHeld();
+    };
+    const disk = this.machine.diskOf(journal === null ? directory : { requireHeld }, this.#observers.onSynced);
     const settings = { listenerSettings: listeners.settings, subjects: this.#registry, ...this.#observers.ports };
     const broker = createBroker({
       ports: { clock, timers, random, ...LIBRARIES, disk, ...threads, network, logger, onViolation, ...settings },
@@ -248,7 +253,7 @@ export class Assembly {
           ...storage?.wal,
         },
       },
-      onFatal,
+      onFatal: (error) => onFatal(journal?.lostError(error) ?? error),
       onForgotten,
     });
     return { broker, network };

@@ -11,8 +11,9 @@ import type { Output } from "@chronik/cli";
 import { counted, existingDirectory } from "@chronik/common";
 import type { Wal } from "@chronik/wal";
 import { inspectWal } from "@chronik/wal/inspect";
-import { nodeDisk, type SocketLock } from "@chronik/wal/node";
+import { nodeDisk } from "@chronik/wal/node";
 import { backUpTruncatedData, planTruncation, type TruncationPlan, truncateLog } from "@chronik/wal/repair";
+import type { DirectoryLock } from "../../data-dir/directory-lock.ts";
 import { lockJournal } from "../../data-dir/journal-dir.ts";
 import { withDeprecatedFields } from "../../deprecated.ts";
 import { dropCorrupt, INTERNAL_RISKS } from "./log-drop.ts";
@@ -49,7 +50,7 @@ export async function repairLog(argument: string, flags: LogRepairFlags, output:
   const directory = existingDirectory(argument);
   const meta = requireMeta(directory);
   const lock = await lockDirectory(directory, RepairRejectedError, "stop the node, or wait for the command to end");
-  let journalLock: SocketLock | null = null;
+  let journalLock: DirectoryLock | null = null;
   try {
     journalLock = await lockJournal(directory);
     if (flags.dropCorrupt) {
