@@ -1,8 +1,8 @@
 /** @module-tag long */
 
-import { existsSync, readdirSync, renameSync, rmSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { expect, it, vi } from "vitest";
-import { at, copy, logged, run, start, swap, useTemporaryRoot } from "../../test/journal-directories.ts";
+import { at, copy, logged, reset, run, start, swap, useTemporaryRoot } from "../../test/journal-directories.ts";
 import { RecordedOutput } from "../../test/storage-directory.ts";
 import { verifyJournals } from "../commands/storage/journal-verify.ts";
 import { repairLog } from "../commands/storage/log-repair.ts";
@@ -103,4 +103,54 @@ it("reports a journal directory that is lost just before a shutdown, and continu
   // The lock could not be removed, and names this process, which unlike a server has not exited.
   rmSync(at("a/node-1/.owner.1"));
   expect(await run("data", "a")).toBe(2);
+});
+
+function removePairingFiles(): void {
+  for (const name of ["data/journal.id", "data/journal.end", "a/node-1/owner"]) rmSync(at(name));
+}
+
+it("records the journal's end in the first run after the pairing files were deleted", async () => {
+  await run("data", "a");
+  removePairingFiles();
+  await run("data", "a");
+  expect(readFileSync(at("data/journal.end"), "utf8")).toMatch(/\d/);
+});
+
+it("moves the journal back without the pairing files, but keeps a link that the operator made", async () => {
+  await run("data", "a");
+  removePairingFiles();
+  expect([await run("data", null), linkTarget(at("data"))]).toEqual([2, null]);
+  renameSync(at("data/journal"), at("own"));
+  symlinkSync(at("own"), at("data/journal"), "junction");
+  expect([await run("data", null), linkTarget(at("data"))]).toEqual([3, at("own")]);
+});
+
+it("rejects a missing or foreign journal without journal.id", async () => {
+  await run("data", "a");
+  await run("other", "b");
+  rmSync(at("data/journal.id"));
+  swap("a", "b");
+  await expect(run("data", "a")).rejects.toThrow(/was last used with/);
+  rmSync(at("a"), { recursive: true });
+  for (const setting of ["a", "c", null]) await expect(run("data", setting)).rejects.toThrow(/is missing/);
+});
+
+it.each(["data/journal.id", "a/node-1/owner"])("has a remedy without loss for a corrupt %s", async (file) => {
+  await run("data", "a");
+  copy("a", "stale");
+  await run("data", "a");
+  writeFileSync(at(file), "\0corrupt\n\0corrupt");
+  await expect(run("data", "a")).rejects.toThrow(/does not match/);
+  expect(await reset("data", {})).toMatch(/delete both files instead/);
+  for (const name of ["data/journal.id", "a/node-1/owner", "stale/node-1/owner"]) rmSync(at(name));
+  swap("a", "stale");
+  await expect(run("data", "a")).rejects.toThrow(/cannot be used|was durable/);
+  swap("a", "stale");
+  expect(await run("data", "a")).toBe(3);
+});
+
+it("logs no warning about journal.end after journal.dir is removed", async () => {
+  await run("data", "a");
+  await run("data", null);
+  expect(logged.join()).not.toMatch(/stale journal/);
 });

@@ -19,7 +19,7 @@ import { basename, dirname, join, resolve, sep } from "node:path";
 import { kafkaBatchFraming } from "@chronik/broker";
 import { ServerError } from "@chronik/common";
 import { inspectWal } from "@chronik/wal/inspect";
-import { copyFile, hasJournalFile } from "@chronik/wal/internal";
+import { copyFile, hasJournalFile, JOURNAL_END_FILE } from "@chronik/wal/internal";
 import { createDurableDirectory, nodeDisk } from "@chronik/wal/node";
 import { DirectoryLock, type DirectoryLockOptions } from "./directory-lock.ts";
 import {
@@ -30,6 +30,7 @@ import {
   OWNER_FILE,
   pair,
   pairingError,
+  recordJournalEnd,
   unpair,
 } from "./journal-pairing.ts";
 import { isMissing } from "./mark-files.ts";
@@ -50,6 +51,7 @@ export interface JournalDir {
  * Verifies and locks the journal of a locked data directory, and moves it if necessary.
  *
  * @param wanted The journal's own directory, or null to keep it in the data directory.
+ * @returns Null if the journal is in the data directory.
  * @throws ServerError if the journal cannot be used.
  */
 export async function openJournalDir(
@@ -59,12 +61,22 @@ export async function openJournalDir(
 ): Promise<JournalDir | null> {
   const interrupted = interruptedResetError(dataDir);
   if (interrupted !== null) throw interrupted;
-  if (wanted === null && !isPaired(dataDir) && !existsSync(join(journalPathOf(dataDir), OWNER_FILE))) return null;
+  if (wanted === null && !hasUsedJournalDir(dataDir)) return null;
   try {
     if (wanted !== null) relink(dataDir, wanted);
     const isInPlace = wanted === null ? linkTarget(dataDir) === null : isSameFile(journalPathOf(dataDir), wanted);
     if (!isInPlace) await move(dataDir, wanted, onWait);
-    return await hold(dataDir, wanted, { onLost, onWait });
+    // The WAL looks for `journal.end` only when it is opened.
+    if (wanted !== null) {
+      recordJournalEnd(dataDir);
+      return await hold(dataDir, wanted, { onLost, onWait });
+    }
+    const error = journalError(dataDir);
+    if (error !== null) throw error;
+    remove(temporaryOf(journalPathOf(dataDir)));
+    // Otherwise recovery reports the damage, and the pairing still protects the next start.
+    if (inspectWal(nodeDisk, dataDir, kafkaBatchFraming).damage === null) unpair(dataDir);
+    return null;
   } catch (cause) {
     if (!(cause instanceof Error && "syscall" in cause)) throw cause;
     const message = `the journal cannot be kept in ${wanted ?? dataDir}: ${cause.message}; fix this or change journal.dir`;
@@ -72,10 +84,16 @@ export async function openJournalDir(
   }
 }
 
+/** A link that `journal.dir` cannot have made is the operator's own, and is left alone. */
+function hasUsedJournalDir(dataDir: string): boolean {
+  const files = [join(journalPathOf(dataDir), OWNER_FILE), join(dataDir, JOURNAL_END_FILE)];
+  return isPaired(dataDir) || files.some(existsSync) || /^node-\d+$/.test(basename(linkTarget(dataDir) ?? ""));
+}
+
 /** Locks a journal that is in place, and treats the lock as lost once the link no longer leads to that journal. */
 async function hold(
   dataDir: string,
-  wanted: string | null,
+  wanted: string,
   { onLost, onWait }: Required<DirectoryLockOptions>,
 ): Promise<JournalDir> {
   const ownerFile = join(journalPathOf(dataDir), OWNER_FILE);
@@ -92,7 +110,6 @@ async function hold(
   return {
     recovered() {
       remove(temporaryOf(journalPathOf(dataDir)));
-      if (wanted === null) return unpair(dataDir);
       pair(dataDir);
       owner = identityOf(ownerFile);
     },

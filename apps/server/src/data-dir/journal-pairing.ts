@@ -8,7 +8,7 @@ import { randomUUID } from "node:crypto";
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { ServerError } from "@chronik/common";
-import { JOURNAL_END_FILE, withFile } from "@chronik/wal/internal";
+import { hasJournalFile, JOURNAL_END_FILE, withFile } from "@chronik/wal/internal";
 import { nodeDisk } from "@chronik/wal/node";
 
 /** In the data directory: the two ids that it accepts, which differ only while the id changes. */
@@ -33,8 +33,12 @@ export function pair(dataDir: string): void {
   const id = randomUUID();
   if (isPaired(dataDir)) writeLines(idFile, [readLines(ownerFile)[0]!, id]);
   writeLines(ownerFile, [id, dataDir]);
-  if (!existsSync(join(dataDir, JOURNAL_END_FILE))) writeLines(join(dataDir, JOURNAL_END_FILE), []);
   writeLines(idFile, [id, id]);
+}
+
+/** Makes the WAL record the journal's end, from the next time that it is opened. */
+export function recordJournalEnd(dataDir: string): void {
+  if (!existsSync(join(dataDir, JOURNAL_END_FILE))) writeLines(join(dataDir, JOURNAL_END_FILE), []);
 }
 
 /** Makes a data directory reject every journal until {@link unpair}. */
@@ -71,10 +75,15 @@ export function pairingError(dataDir: string, journal: string): ServerError | nu
         `${owner} if it is no longer used`,
     );
   }
-  if (!isPaired(dataDir)) return null;
-  if (id === undefined)
-    return reject("is missing or incomplete; mount its device, or restore the previous value of journal.dir");
-  if (readLines(join(dataDir, ID_FILE)).includes(id)) return null;
+  const missing = "is missing or incomplete; mount its device, or restore the previous value of journal.dir";
+  if (isPaired(dataDir)) {
+    if (id === undefined) return reject(missing);
+    if (readLines(join(dataDir, ID_FILE)).includes(id)) return null;
+  } else {
+    if (journal === journalPathOf(dataDir)) return null;
+    if (!hasJournalFile(nodeDisk.list(journal))) return reject(missing);
+    if (!isForeign) return null;
+  }
   const reason = isForeign ? `it was last used with ${owner}` : "one of them is stale or from another node";
   return reject(`does not match ${dataDir}: ${reason}; mount the right device, or restore both from the same backup`);
 }

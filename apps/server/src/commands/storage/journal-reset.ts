@@ -10,7 +10,7 @@ import { inspectWal } from "@chronik/wal/inspect";
 import { forgetJournal, hasJournalFile, readCheckpoint } from "@chronik/wal/internal";
 import { nodeDisk } from "@chronik/wal/node";
 import { journalError, linkTarget } from "../../data-dir/journal-dir.ts";
-import { beginReset, journalPathOf, unpair } from "../../data-dir/journal-pairing.ts";
+import { beginReset, interruptedResetError, journalPathOf, unpair } from "../../data-dir/journal-pairing.ts";
 import { lockOutEarlierReleases } from "./log-repair.ts";
 import { flushBeforeChange, openAndClose, RepairRejectedError } from "./repaired-log.ts";
 import { lockDirectory, requireMeta } from "./stopped-node.ts";
@@ -30,11 +30,8 @@ export async function resetJournal(argument: string, flags: JournalResetFlags, o
   const lock = await lockDirectory(directory, RepairRejectedError, "stop the node, or wait for the command to end");
   try {
     const { damage } = inspectWal(nodeDisk, directory, kafkaBatchFraming);
-    if (
-      damage === null &&
-      journalError(directory) === null &&
-      hasJournalFile(nodeDisk.list(journalPathOf(directory)))
-    ) {
+    const isReadable = damage === null && hasJournalFile(nodeDisk.list(journalPathOf(directory)));
+    if (isReadable && journalError(directory) === null) {
       output.line(`The journal of ${directory} is intact: there is nothing to reset.`);
       return 0;
     }
@@ -42,6 +39,12 @@ export async function resetJournal(argument: string, flags: JournalResetFlags, o
     const expected = replicasOf(directory, meta);
     for (const line of planOf(directory, hasCheckpoint)) output.line(line);
     if (!flags.yes) {
+      if (isReadable && interruptedResetError(directory) === null) {
+        output.line(
+          "The journal is readable. If you are sure that it is this node's current one, and that only journal.id or " +
+            "journal/owner is corrupt, delete both files instead and start the node. That loses nothing.",
+        );
+      }
       output.line("Dry run: nothing was changed. Add --yes to give up the journal.");
       return 0;
     }
