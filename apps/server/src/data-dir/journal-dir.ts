@@ -7,6 +7,7 @@
 import {
   existsSync,
   lstatSync,
+  readFileSync,
   readlinkSync,
   realpathSync,
   renameSync,
@@ -19,7 +20,7 @@ import { basename, dirname, join, resolve, sep } from "node:path";
 import { kafkaBatchFraming } from "@chronik/broker";
 import { ServerError } from "@chronik/common";
 import { inspectWal } from "@chronik/wal/inspect";
-import { copyFile, hasJournalFile, JOURNAL_END_FILE } from "@chronik/wal/internal";
+import { copyFile, hasJournalFile, JOURNAL_END_FILE, withFile } from "@chronik/wal/internal";
 import { createDurableDirectory, nodeDisk } from "@chronik/wal/node";
 import { DirectoryLock, type DirectoryLockOptions } from "./directory-lock.ts";
 import {
@@ -63,6 +64,7 @@ export async function openJournalDir(
   if (interrupted !== null) throw interrupted;
   if (wanted === null && !hasUsedJournalDir(dataDir)) return null;
   try {
+    restoreReplaced(dataDir);
     if (wanted !== null) relink(dataDir, wanted);
     const isInPlace = wanted === null ? linkTarget(dataDir) === null : isSameFile(journalPathOf(dataDir), wanted);
     if (!isInPlace) await move(dataDir, wanted, onWait);
@@ -171,6 +173,15 @@ export function linkTarget(dataDir: string): string | null {
   return lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() ? resolve(dataDir, readlinkSync(path)) : null;
 }
 
+/** `journal` is absent between two steps of a move. A complete journal, or the link to it, then has the temporary name. */
+function restoreReplaced(dataDir: string): void {
+  const path = journalPathOf(dataDir);
+  const exists = (each: string): boolean => lstatSync(each, { throwIfNoEntry: false }) !== undefined;
+  if (exists(path) || !exists(temporaryOf(path))) return;
+  renameSync(temporaryOf(path), path);
+  nodeDisk.syncFolderNow(dataDir);
+}
+
 /** Links to a journal that is already in the wanted directory, as after its device was mounted elsewhere. */
 function relink(dataDir: string, wanted: string): void {
   const [data, own] = [realPathOf(dataDir) + sep, realPathOf(wanted) + sep];
@@ -182,7 +193,9 @@ function relink(dataDir: string, wanted: string): void {
   const path = journalPathOf(dataDir);
   if (isSameFile(path, wanted) || nodeDisk.list(wanted).length === 0) return;
   const hasOwn = linkTarget(dataDir) === null && nodeDisk.list(path).length > 0;
-  if (hasOwn || !isPaired(dataDir)) {
+  // A move was interrupted after the copy.
+  const isCopied = hasOwn && pairingError(dataDir, wanted) === null && isSameJournal(path, wanted);
+  if ((hasOwn && !isCopied) || !isPaired(dataDir)) {
     const message =
       `the journal directory ${wanted} is not empty, and ${dataDir} ` +
       `${hasOwn ? "contains its own journal" : "has not used it"}; correct log.dirs or journal.dir, or remove ` +
@@ -191,7 +204,20 @@ function relink(dataDir: string, wanted: string): void {
   }
   const error = pairingError(dataDir, wanted);
   if (error !== null) throw error;
+  if (isCopied) {
+    for (const name of filesOf(wanted)) withFile(nodeDisk, join(wanted, name), "open", (file) => file.datasyncNow());
+    for (const directory of [wanted, dirname(realPathOf(wanted))]) nodeDisk.syncFolderNow(directory);
+  }
   link(dataDir, wanted);
+}
+
+function isSameJournal(one: string, other: string): boolean {
+  const names = filesOf(one);
+  const isEqual = (name: string): boolean => {
+    const [first, second] = [join(one, name), join(other, name)];
+    return existsSync(first) && existsSync(second) && readFileSync(first).equals(readFileSync(second));
+  };
+  return names.length === filesOf(other).length && names.every(isEqual);
 }
 
 async function move(dataDir: string, wanted: string | null, onWait: (message: string) => void): Promise<void> {

@@ -4,6 +4,7 @@ import fs, { rmSync } from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 import { expect, it, vi } from "vitest";
 import { at, copy, reset, run, useTemporaryRoot } from "../../test/journal-directories.ts";
+import { openJournalDir } from "./journal-dir.ts";
 
 useTemporaryRoot();
 
@@ -53,5 +54,17 @@ it("never accepts the old journal after an interrupted reset", { timeout: 120_00
       }
       expect(await run("live/data", null)).toBe(2);
     },
+  );
+});
+
+it.each([
+  [null, "live/a"],
+  ["live/a", "live/b"],
+  ["live/a", null],
+])("starts after an interrupted move from %s to %s", { timeout: 120_000 }, async (from, to) => {
+  await run("live/data", from);
+  await afterEachStep(
+    async () => (await openJournalDir(at("live/data"), to && at(`${to}/node-1`)))?.release(),
+    async () => expect(await run("live/data", to)).toBe(2),
   );
 });

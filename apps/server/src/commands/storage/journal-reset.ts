@@ -52,7 +52,7 @@ export async function resetJournal(argument: string, flags: JournalResetFlags, o
     beginReset(directory);
     await lockOutEarlierReleases(directory);
     // Recovery names its copies by sequence numbers, which start again.
-    setAside(directory, ["journal", "recovered", ...(hasCheckpoint ? [] : ["checkpoint"])]);
+    setAside(directory, ["journal", "journal.moving", "recovered", ...(hasCheckpoint ? [] : ["checkpoint"])]);
     forgetJournal({ disk: nodeDisk, directory, framing: kafkaBatchFraming }, expected);
     await openAndClose(directory);
     unpair(directory);
