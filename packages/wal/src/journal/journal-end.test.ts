@@ -28,3 +28,18 @@ test("after a kill, a journal without the last append is rejected, and the curre
   fixture.open();
   expect(fixture.log().logEndOffset).toBe(1);
 });
+
+test("a corrupt last group that was durable is reported as corruption, with its position", () => {
+  const fixture = new WalFixture({ options: {} });
+  const { disk, scheduler } = fixture;
+  fixture.close();
+  writeFile(disk, `${WAL_DIRECTORY}/${JOURNAL_END_FILE}`, new Uint8Array(0));
+  fixture.open();
+  fixture.append(fixture.create(), { payloadBytes: 100, fill: 0xab });
+  scheduler.advance(200);
+  const path = `${WAL_DIRECTORY}/journal/00000000000000000001.journal`;
+  const bytes = readFile(disk, path);
+  bytes[bytes.lastIndexOf(0xab)] = 0;
+  writeFile(disk, path, bytes);
+  expect(() => fixture.kill()).toThrow(/1\.journal.*the last group is unreadable/);
+});

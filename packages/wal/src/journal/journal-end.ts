@@ -7,7 +7,7 @@ import { CorruptionError } from "../errors.ts";
 import { readFile, withFile } from "../file-io.ts";
 import type { Disk, EventLog, TimerHandle, Timers } from "../ports.ts";
 import { asciiBytes, asciiText, withChecksum, withoutChecksum } from "../text.ts";
-import { JOURNAL_DIRECTORY } from "./layout.ts";
+import { JOURNAL_DIRECTORY, journalFileName } from "./layout.ts";
 import type { JournalScan } from "./scan.ts";
 
 export const JOURNAL_END_FILE = "journal.end";
@@ -30,9 +30,16 @@ export function journalAgeCheck(disk: Disk, directory: string, replayFrom: numbe
     error.message = `${file} cannot be used: ${reason}`;
     throw error;
   };
-  return ({ lastSequence, released }) => {
+  return ({ lastSequence, released, torn }) => {
     if (end === null) return;
-    if (lastSequence < end) reject(`it is stale, ending at sequence number ${lastSequence} instead of ${end}`);
+    if (lastSequence < end) {
+      const ending = `ends at sequence number ${lastSequence} instead of ${end}`;
+      // A group with a corrupt header looks like no group at all.
+      if (torn === null) return reject(`it is stale, or its end is corrupt: it ${ending}`);
+      const file = `${directory}/${JOURNAL_DIRECTORY}/${journalFileName(torn.fileNumber)}`;
+      const reason = `the last group is unreadable, so the journal ${ending}`;
+      throw new CorruptionError("journalDamaged", { file, position: torn.position }, reason);
+    }
     if (released > replayFrom) reject(`it is newer than the checkpoint in ${directory}`);
   };
 }

@@ -184,7 +184,10 @@ function possibleLeaders(
   if (known.mayLead.some((replica) => replica !== nodeId)) {
     const have =
       others.length === 1 ? `Node ${others[0]} also has a replica` : `Nodes ${others.join(", ")} also have replicas`;
-    output.line(`  ${have}: this node fetches the missing records from the leader when it starts.`);
+    output.line(
+      `  ${have}: when this node starts, it fetches the missing records that the leader has. A leader whose log was ` +
+        "repaired, or whose journal was reset, may lack them too.",
+    );
   }
   return known.mayLead;
 }
@@ -216,7 +219,7 @@ async function quarantineInstead(
     );
   }
   const running = `${others.length > 1 ? "one of the nodes" : "node"} ${others.join(", ")}`;
-  const advice = `start it while ${running} is running, which then becomes leader and refills this log`;
+  const advice = `start it while ${running} is running, which then becomes leader and refills this log with the records that it has`;
   if (wasQuarantined) {
     throw new RepairRejectedError(
       `according to this data directory, node ${nodeId} may be in the ISR of ${name} or in its ELR: if it ` +

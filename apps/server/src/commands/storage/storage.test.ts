@@ -527,7 +527,7 @@ describe("log repair", () => {
     data = await StorageDirectory.make({ replicas: [1, 2, 3] });
     await corrupt();
     await expect(repair({ yes: true })).rejects.toThrow(/node 1 may be in the ISR of orders-0/);
-    expect(output.lines.at(-1)).toMatch(/^ {2}Nodes 2, 3 also have replicas/);
+    expect(output.lines.at(-1)).toMatch(/^ {2}Nodes 2, 3 also have replicas.*was reset, may lack them too/);
     expect(await served()).toBe("quarantined");
     await repair({ acceptLoss: true });
     expect(output.lines.at(-1)).toBe("Dry run: nothing was changed. Add --yes to truncate the log.");
