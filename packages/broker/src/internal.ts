@@ -54,6 +54,7 @@ export { DurationHistogram } from "./metrics/duration-histogram.ts";
 export { counter, gauge } from "./metrics/metric.ts";
 export { DirectoryFormat } from "./node/directory-format.ts";
 export { type LocalReplica, localReplicas, schedulerOf } from "./node/local-replicas.ts";
+export { setAside } from "./node/storage.ts";
 export {
   decodeMetaProperties,
   FORMAT_NAME,

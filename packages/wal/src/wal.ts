@@ -178,14 +178,14 @@ export class Wal {
     this.#awaitingFiles = new LogsAwaitingFiles({ timers, log: this.#log });
     this.#inPlace = new InPlace(framing, this.#options.inPlaceBytesMin, init.beforeInPlace);
     makeDurableDirectory(disk, directory);
-    if (recordedJournalEnd(disk, directory) !== null) {
-      this.#journalEnd = new JournalEnd({ disk, directory, timers, log: this.#log });
-    }
+    const journalEnd = recordedJournalEnd(disk, directory);
+    if (journalEnd !== null) this.#journalEnd = new JournalEnd({ disk, directory, timers, log: this.#log });
     const recovered = recover({
       disk,
       directory,
       framing,
       pool,
+      journalEnd,
       journal: {
         defer,
         timers,

@@ -8,7 +8,7 @@ import {
   type WalError,
   type WalOptions,
 } from "@chronik/wal";
-import { hasJournalFile, recordedJournalEnd } from "@chronik/wal/internal";
+import { hasJournalFile, JOURNAL_END_FILE } from "@chronik/wal/internal";
 import { type DurableRaftLog, RaftLogError } from "@chronik/wal/raft";
 import type { BrokerOptions } from "../config/index.ts";
 import { hasForgotten, NodeMemory, openRaftLog } from "../controller/index.ts";
@@ -140,7 +140,7 @@ function requireJournal(disk: Disk, dataDir: string, memory: NodeMemory): void {
 }
 
 /** Renames unusable files, keeping them for inspection. Returns the new names. */
-function setAside(
+export function setAside(
   disk: Disk,
   { dataDir, names, suffix }: { readonly dataDir: string; readonly names: readonly string[]; readonly suffix: string },
 ): string {
@@ -214,8 +214,7 @@ function openWal(
     raftLog.abandon();
     if (!(error instanceof CorruptionError)) throw error;
     // A journal on its own device may only be the wrong copy, and the right one would lose nothing.
-    const end = recordedJournalEnd(disk, options.dataFolder);
-    if (end !== null && (end > 0 || hasJournalFile(disk.list(`${options.dataFolder}/journal`)))) {
+    if (disk.exists(`${options.dataFolder}/${JOURNAL_END_FILE}`)) {
       error.message +=
         "; use the current journal and data directory together, or run " +
         `chronik journal reset ${options.dataFolder} to see how to continue without them`;
@@ -223,7 +222,7 @@ function openWal(
     }
     if (!hasOthers(options)) throw error;
     SIMULATION: globalThis.chronikSometimes?.("a corrupt journal is set aside and the logs are fetched again");
-    const names = [...(end === null ? ["journal"] : []), "checkpoint", "checkpoint.next", "recovered"];
+    const names = ["journal", "checkpoint", "checkpoint.next", "recovered"];
     const aside = setAside(disk, { dataDir: options.dataFolder, names, suffix: `damaged-${memory.starts}` });
     const message =
       "the journal of this node is corrupt " +

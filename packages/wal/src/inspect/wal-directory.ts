@@ -1,7 +1,7 @@
 import { type Checkpoint, EMPTY_CHECKPOINT, readCheckpoint } from "../checkpoint/checkpoint.ts";
 import { CorruptionError } from "../errors.ts";
 import type { LogIdentity, Replacement } from "../frames.ts";
-import { journalAgeCheck } from "../journal/journal-end.ts";
+import { journalAgeCheck, recordedJournalEnd } from "../journal/journal-end.ts";
 import { JOURNAL_DIRECTORY } from "../journal/layout.ts";
 import { type JournalFrame, scanJournal } from "../journal/scan.ts";
 import { logDirectoryName } from "../log/kafka-files.ts";
@@ -85,7 +85,7 @@ export function inspectWal(disk: Disk, directory: string, framing: BatchFraming)
     updateEndOffset(ends, frame, { plan, reader });
   };
   try {
-    const checkAge = journalAgeCheck(disk, directory, replayFrom);
+    const checkAge = journalAgeCheck(directory, recordedJournalEnd(disk, directory), replayFrom);
     const source = { disk, directory: `${directory}/${JOURNAL_DIRECTORY}`, from: replayFrom };
     if (corruption === null) checkAge(scanJournal(source, onFrame));
   } catch (error) {

@@ -21,9 +21,16 @@ export function recordedJournalEnd(disk: Disk, directory: string): number | null
   return disk.exists(path) ? Number(withoutChecksum(asciiText(readFile(disk, path)).trimEnd()) ?? 0) : null;
 }
 
-/** Returns a function that throws a `CorruptionError` if the scanned journal is older or newer than the directory. */
-export function journalAgeCheck(disk: Disk, directory: string, replayFrom: number): (scan: JournalScan) => void {
-  const end = recordedJournalEnd(disk, directory);
+/**
+ * Returns a function that throws a `CorruptionError` if the scanned journal is older or newer than the directory.
+ *
+ * @param end See {@link recordedJournalEnd}. It must be read before the scan, because a running node advances it.
+ */
+export function journalAgeCheck(
+  directory: string,
+  end: number | null,
+  replayFrom: number,
+): (scan: JournalScan) => void {
   const reject = (reason: string): never => {
     const file = `${directory}/${JOURNAL_DIRECTORY}`;
     const error = new CorruptionError("journalDamaged", { file, position: 0 }, reason);

@@ -39,6 +39,8 @@ export interface RecoveryInit {
   /** The pool that {@link home} opens files with. */
   readonly pool: FilePool;
   readonly journal: Omit<OpenJournalOptions, "disk" | "directory" | "from">;
+  /** See `recordedJournalEnd`. */
+  readonly journalEnd: number | null;
   readonly home: (directory: string) => LogHome;
   /** Called once the journal is open. */
   readonly owner: (journal: Journal) => LogOwner;
@@ -66,7 +68,7 @@ export function recover(init: RecoveryInit): Recovered {
   const plan = new ReplayPlan(checkpoint);
   const unknown = new UnknownBytes({ disk, directory, framing }, checkpoint);
   const journalInit = { ...init.journal, disk, directory: `${directory}/${JOURNAL_DIRECTORY}`, from: plan.from };
-  const onScanned = journalAgeCheck(disk, directory, checkpoint.replayFrom);
+  const onScanned = journalAgeCheck(directory, init.journalEnd, checkpoint.replayFrom);
   const journal = Journal.open({ ...journalInit, onScanned }, (frame) => {
     plan.see(frame);
     unknown.see(frame, plan);

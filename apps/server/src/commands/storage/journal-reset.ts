@@ -1,7 +1,6 @@
-import { existsSync, renameSync, unlinkSync } from "node:fs";
-import { join } from "node:path";
+import { unlinkSync } from "node:fs";
 import { kafkaBatchFraming } from "@chronik/broker";
-import type { MetaProperties } from "@chronik/broker/internal";
+import { type MetaProperties, setAside } from "@chronik/broker/internal";
 import { storedPartitions } from "@chronik/broker/recovery";
 import type { Output } from "@chronik/cli";
 import { existingDirectory } from "@chronik/common";
@@ -51,8 +50,11 @@ export async function resetJournal(argument: string, flags: JournalResetFlags, o
     flushBeforeChange(output);
     beginReset(directory);
     await lockOutEarlierReleases(directory);
+    // The target of a link is not touched, because it may be the journal of another node.
+    if (linkTarget(directory) !== null) unlinkSync(journalPathOf(directory));
     // Recovery names its copies by sequence numbers, which start again.
-    setAside(directory, ["journal", "journal.moving", "recovered", ...(hasCheckpoint ? [] : ["checkpoint"])]);
+    const names = ["journal", "journal.moving", "recovered", ...(hasCheckpoint ? [] : ["checkpoint"])];
+    setAside(nodeDisk, { dataDir: directory, names, suffix: `damaged-${Date.now()}` });
     forgetJournal({ disk: nodeDisk, directory, framing: kafkaBatchFraming }, expected);
     await openAndClose(directory);
     unpair(directory);
@@ -95,13 +97,4 @@ function planOf(directory: string, hasCheckpoint: boolean): string[] {
     "Missing records are fetched from another in-sync replica. If there is none, they are lost on all replicas.",
     "If several replicas are reset, the one that remains in sync may not be the longest.",
   ];
-}
-
-/** Does not touch the target of a link, which may be the journal of another node. */
-function setAside(directory: string, names: readonly string[]): void {
-  if (linkTarget(directory) !== null) unlinkSync(journalPathOf(directory));
-  for (const path of names.map((name) => join(directory, name))) {
-    if (existsSync(path)) renameSync(path, `${path}.damaged-${Date.now()}`);
-  }
-  nodeDisk.syncFolderNow(directory);
 }
