@@ -12,3 +12,14 @@ const HEAP_GROWING_PERCENT = 500;
 export function reduceGcFrequency(): void {
   setFlagsFromString(`--heap-growing-percent=${HEAP_GROWING_PERCENT}`);
 }
+
+/** Bytes of bytecode that a function executes between two checks for optimization. V8's default is 67,584. */
+const INTERRUPT_BUDGET = 8000;
+
+/**
+ * Makes Node.js 20 optimize functions sooner. A request passes through hundreds of short functions, which would
+ * otherwise stay unoptimized for tens of thousands of requests. Later versions lack the flag.
+ */
+export function optimizeSooner(): void {
+  if (process.versions.node.startsWith("20.")) setFlagsFromString(`--interrupt-budget=${INTERRUPT_BUDGET}`);
+}
