@@ -60,7 +60,7 @@ export async function run(
     after();
     return length;
   } finally {
-    await node.stop();
+    await node.close();
   }
 }
 
