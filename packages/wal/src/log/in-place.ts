@@ -144,18 +144,19 @@ export class InPlace implements InPlaceWriter {
     return byLog;
   }
 
+  /** Spreads no object, because V8 takes a slow path for a spread that is followed by further members. */
   #reference(frame: PendingFrame): PendingFrame {
-    const { write } = frame.placed as InPlaceAppend;
-    this.lastSequence = frame.sequence;
-    const payload = storedPayload({
-      ...write.location!,
-      baseOffset: write.frames[0]!.baseOffset,
-      batches: this.#batches(frame, write),
-    });
+    const { sequence, stream, origin, placed, done } = frame;
+    const { write } = placed as InPlaceAppend;
+    const { segment, position } = write.location!;
+    const { baseOffset } = write.frames[0]!;
+    this.lastSequence = sequence;
+    const payload = storedPayload({ segment, position, baseOffset, batches: this.#batches(frame, write) });
     const buffers = [payload];
     const payloadBytes = payload.length;
     const checksum = payloadChecksum(buffers, payloadBytes);
-    return { ...frame, kind: FRAME_STORED, buffers, payloadBytes, payloadChecksum: checksum };
+    const kind = FRAME_STORED;
+    return { sequence, stream, kind, origin, buffers, payloadBytes, payloadChecksum: checksum, placed, done };
   }
 
   #batches({ buffers, payloadChecksum: whole }: PendingFrame, { frames }: WriteEffect): StoredBatch[] {
