@@ -24,7 +24,7 @@ export interface BatchRun {
  */
 export class BatchReader {
   readonly #framing: BatchFraming;
-  #runs = new PartitionMap<BatchRun>();
+  readonly #runs = new PartitionMap<BatchRun>();
 
   constructor(framing: BatchFraming) {
     this.#framing = framing;
@@ -37,8 +37,7 @@ export class BatchReader {
 
   /** Clears the cache at the end of the turn. */
   forget(): void {
-    // The old table of a cleared, long-lived map would keep every payload alive until the next full collection.
-    if (this.#runs.size > 0) this.#runs = new PartitionMap();
+    if (this.#runs.size > 0) this.#runs.clear();
   }
 
   /**

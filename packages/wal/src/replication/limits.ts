@@ -21,7 +21,8 @@ export interface SourceLimits {
   readonly repliesMax: number;
   /**
    * How long a new high watermark may wait for another message to the same node, which saves a write on the leader and
-   * a wakeup on the follower. It delays only consumers that fetch from followers. Default 0 ms.
+   * a wakeup on the follower. It delays consumers that fetch from followers. Keep it short: a follower that becomes
+   * the leader with too few in-sync replicas serves only what it knows to be committed. Default 0 ms.
    */
   readonly highWatermarkDelayMs?: number;
 }

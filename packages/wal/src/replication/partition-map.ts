@@ -2,7 +2,7 @@ import type { PartitionKey } from "./message.ts";
 
 /** A map keyed by partition that allocates nothing per lookup. Iterates topic by topic. */
 export class PartitionMap<Value> {
-  readonly #topics = new Map<string, Map<number, Value>>();
+  #topics = new Map<string, Map<number, Value>>();
   #size = 0;
   /** Cached values. Null after a change. */
   #list: readonly Value[] | null = null;
@@ -40,7 +40,8 @@ export class PartitionMap<Value> {
   }
 
   clear(): void {
-    this.#topics.clear();
+    // The old table of a cleared, long-lived map would keep its values alive until the next full collection.
+    this.#topics = new Map();
     this.#size = 0;
     this.#list = null;
   }
