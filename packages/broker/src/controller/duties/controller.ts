@@ -7,7 +7,7 @@
  * - At most one fencing per node is in flight.
  * - A session timeout starts no earlier than this controller's start or the node's last registration change. A
  *   disconnect counts from when this process observed it, even under another controller.
- * - Time during which this process was stalled does not count.
+ * - Time during which this process was stalled does not count, except for what it had planned to sleep.
  *
  * A mistaken fencing costs a leader change but no data; {@link Registration} unfences the node.
  */
@@ -22,7 +22,7 @@ export interface ControllerSettings {
   readonly sessionTimeoutMs: number;
   /** Shorter timeout for a disconnected node, which has most likely crashed. Default 200. */
   readonly disconnectedTimeoutMs: number;
-  /** A gap this long between two ticks means that this process was stalled. Default 250. */
+  /** A gap this long between two ticks, beyond a planned sleep, means that this process was stalled. Default 250. */
   readonly standstillMs: number;
   /** Timeout of one fencing proposal. Default 2000. */
   readonly proposalTimeoutMs: number;
