@@ -36,7 +36,7 @@ export async function prepareChronik(
   const cluster = await Cluster.prepare({
     ...options,
     chronik: findChronik(path),
-    directory: join(directory, name.replaceAll(" ", "-")),
+    directory: join(directory, name.replace(/\W+/g, "-")),
     basePort: undefined,
     overrides: () => settings,
   });

@@ -11,7 +11,7 @@ export const NULL_BROKER = "null broker";
 export const FLOOR = "floor";
 export const DISK = "disk";
 /** An upper bound for a journal on its own device. */
-export const TMPFS_JOURNAL = "journal on tmpfs";
+export const TMPFS_JOURNAL = "journal on tmpfs (upper bound)";
 
 function start(program: string, file: string, ...args: readonly string[]): ChildProcess {
   const path = fileURLToPath(new URL(program, import.meta.url));
