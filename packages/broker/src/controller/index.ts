@@ -22,7 +22,7 @@ export { concat, sendTransfer, TransferReceiver } from "./quorum/peer-transfers.
 export type { FormerProducerLookup, NextSequence, ProducerOfTopic } from "./quorum/ports.ts";
 export { Quorum } from "./quorum/quorum.ts";
 export { LeaderWatch } from "./raft/leader-watch.ts";
-export { hasForgotten, NodeMemory } from "./raft/node-memory.ts";
+export { hasForgotten, NodeMemory, recordedRaftEnd } from "./raft/node-memory.ts";
 export { ProposalGatherer } from "./raft/proposal-gatherer.ts";
 export { configurationInNodeIds, inNodeIds, RaftGroup } from "./raft/raft-group.ts";
 export { openRaftLog } from "./raft/raft-log.ts";

@@ -2,7 +2,7 @@ import type { LogMirror, NodeId } from "@chronik/raft-core";
 import type { Disk, PartitionKey } from "@chronik/wal";
 import { hasJournalFile } from "@chronik/wal/internal";
 import { RaftLogError } from "@chronik/wal/raft";
-import { hasForgotten, NodeMemory } from "../controller/index.ts";
+import { hasForgotten, recordedRaftEnd } from "../controller/index.ts";
 import { LEVELS, type MetadataImage, replicasOfNode } from "../metadata/index.ts";
 import { storedImages, storedRaftLog } from "./stored-metadata.ts";
 
@@ -28,7 +28,7 @@ export function storedPartitions(
 ): readonly PartitionKey[] {
   if (!hasJournalFile(disk.list(`${dataDir}/raft`))) throw new RaftLogError(`${dataDir}/raft is missing or empty`);
   const log = storedRaftLog(disk, dataDir);
-  const recorded = recordedEnd(disk, dataDir, directoryId);
+  const recorded = recordedRaftEnd({ disk, dataDir, directoryId });
   if (recorded !== null && hasForgotten(log, recorded)) {
     throw new RaftLogError(
       `it was written up to entry ${recorded.lastIndex} in term ${recorded.term}, but ends at entry ` +
@@ -41,17 +41,6 @@ export function storedPartitions(
     throw new RaftLogError(`its feature level ${image.featureLevel} is too low to record a loss of records`);
   }
   return replicasOfNode(image, nodeId);
-}
-
-/** `NodeMemory` counts a start if it can write its file, so it gets a disk that rejects that. */
-function recordedEnd(disk: Disk, dataDir: string, directoryId: string): NodeMemory["raft"] {
-  const readOnly: Disk = Object.create(disk);
-  readOnly.open = (path, mode) => {
-    if (mode !== "read") throw new Error("the directory is open for reading only");
-    return disk.open(path, mode);
-  };
-  const logger = { debug() {}, info() {}, warn() {}, error() {} };
-  return new NodeMemory({ disk: readOnly, dataDir, directoryId, logger }).raft;
 }
 
 function lastImage(log: LogMirror): MetadataImage | undefined {

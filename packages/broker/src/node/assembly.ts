@@ -5,7 +5,7 @@
 
 import { type Leadership, membersOf, type NodeId } from "@chronik/raft-core";
 import type { Wal } from "@chronik/wal";
-import { ALL_LOGS, InvariantError } from "@chronik/wal/internal";
+import { InvariantError } from "@chronik/wal/internal";
 import type { DurableRaftLog } from "@chronik/wal/raft";
 import type { BrokerOptions } from "../config/index.ts";
 import { listenerSettings } from "../config/index.ts";
@@ -49,7 +49,6 @@ import {
   MetadataLog,
   NO_NODE,
   OFFSETS_TOPIC,
-  replicasOfNode,
   SHARE_STATE_TOPIC,
   TRANSACTIONS_TOPIC,
   topicNamed,
@@ -529,15 +528,7 @@ function makeRegistration(
     directoryStarts: memory.starts,
     earlierDirectoryIds: options.earlierDirectoryIds ?? [],
     unsyncedReplicas: () => unsyncedReplicas(metadata.image, { self: options.nodeId, wal }),
-    truncatedReplicas: () => {
-      const marked = truncated.list();
-      if (!marked.some(({ topicId }) => topicId === ALL_LOGS.topicId)) return marked;
-      // The image is current by now, so it also lists the replicas that the stored metadata log lacked.
-      return replicasOfNode(metadata.image, options.nodeId).map((key) => ({
-        ...key,
-        endOffset: wal.partition(key)?.logEndOffset ?? 0,
-      }));
-    },
+    truncatedReplicas: () => truncated.list(metadata.image, options.nodeId),
     failedReplicas: () => byTopic([...wal.partitions()].filter(({ state }) => state !== "online")),
     metadata,
     clock: ports.clock,

@@ -123,7 +123,7 @@ export class Quorum {
       // If all nodes have moved, only the configured addresses are current.
       addresses: () => [...peering.bootstrapServers, ...this.#book.known.values(), ...configured],
       hasMembers: () => this.#configuration.voters.length > 0 || this.#bootstrap?.isUndecided === true,
-      leaderIsKnown: () => loop.status().leader !== NO_NODE,
+      leaderIsKnown: () => loop.basicStatus().leader !== NO_NODE,
       hasUnconfirmedAddresses: () => this.#book.unconfirmed(metadata.image).length > 0,
       onAdmitted: ({ nodeId: other, nodes }) => {
         this.#book.onAdmitted(other, nodes);

@@ -59,7 +59,7 @@ export class NodeMemory {
     const path = `${dataDir}/${FILE}`;
     this.#logger = logger;
     this.#directoryId = directoryId;
-    const known = disk.exists(path) ? read(disk, path) : null;
+    const known = read(disk, path);
     this.raft = known?.directoryId === directoryId ? known : null;
     this.#sequence = known?.sequence ?? 0;
     this.#starts = (known?.starts ?? 0) + 1;
@@ -139,6 +139,12 @@ export class NodeMemory {
   }
 }
 
+/** Returns what {@link NodeMemory.raft} would be, without counting a start. */
+export function recordedRaftEnd({ disk, dataDir, directoryId }: Omit<NodeMemoryInit, "logger">): RaftMemory | null {
+  const known = read(disk, `${dataDir}/${FILE}`);
+  return known?.directoryId === directoryId ? known : null;
+}
+
 /** Whether the log lacks entries or a vote that were once durable. */
 export function hasForgotten(log: Pick<LogReader, "hardState" | "lastIndex" | "term">, memory: RaftMemory): boolean {
   const { term, vote } = log.hardState();
@@ -149,6 +155,7 @@ export function hasForgotten(log: Pick<LogReader, "hardState" | "lastIndex" | "t
 
 /** Returns the newest intact record, or null. */
 function read(disk: Disk, path: string): NodeRecord | null {
+  if (!disk.exists(path)) return null;
   const bytes = new Uint8Array(2 * SLOT_BYTES);
   const file = disk.open(path, "read");
   try {

@@ -1,6 +1,7 @@
 import type { PartitionLog } from "@chronik/wal";
 import { SeededRandom, SimDisk, SimScheduler } from "@chronik/wal/testing";
 import { expect, test } from "vitest";
+import { EMPTY_IMAGE } from "../../metadata/index.ts";
 import { TruncatedReplicas } from "./truncated-replicas.ts";
 
 const KEY = { topicId: "a".repeat(32), partition: 3 };
@@ -15,10 +16,10 @@ test("a truncated log is reported at every start until a registration has report
     const wal = { partition: () => ({ state, logEndOffset: 10 }) as PartitionLog };
     return new TruncatedReplicas({ disk, dataDir: "/data", wal, logger });
   };
-  expect(start("online").list()).toEqual([{ ...KEY, endOffset: 10 }]);
+  expect(start("online").list(EMPTY_IMAGE, 1)).toEqual([{ ...KEY, endOffset: 10 }]);
   start("quarantined").registered();
   const replicas = start("online");
-  expect(replicas.list()).toHaveLength(1);
+  expect(replicas.list(EMPTY_IMAGE, 1)).toHaveLength(1);
   replicas.registered();
-  expect(start("online").list()).toEqual([]);
+  expect(start("online").list(EMPTY_IMAGE, 1)).toEqual([]);
 });

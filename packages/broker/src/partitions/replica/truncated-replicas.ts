@@ -1,6 +1,7 @@
+import type { NodeId } from "@chronik/raft-core";
 import type { Disk, PartitionKey, Wal } from "@chronik/wal";
-import { truncatedLogs, unmarkTruncated } from "@chronik/wal/internal";
-import type { UnsyncedReplica } from "../../metadata/index.ts";
+import { ALL_LOGS, truncatedLogs, unmarkTruncated } from "@chronik/wal/internal";
+import { type MetadataImage, replicasOfNode, type UnsyncedReplica } from "../../metadata/index.ts";
 import type { Logger } from "../../ports.ts";
 
 /**
@@ -20,9 +21,11 @@ export class TruncatedReplicas {
     this.#marked = truncatedLogs(init.disk, init.dataDir);
   }
 
-  /** Returns the marked replicas with their log end offsets. */
-  list(): UnsyncedReplica[] {
-    return this.#marked.map((key) => ({ ...key, endOffset: this.#init.wal.partition(key)?.logEndOffset ?? 0 }));
+  /** Returns the marked replicas with their log end offsets. After a journal reset, these are all of the node's. */
+  list(image: MetadataImage, self: NodeId): UnsyncedReplica[] {
+    const marksAll = this.#marked.some(({ topicId }) => topicId === ALL_LOGS.topicId);
+    const keys = marksAll ? replicasOfNode(image, self) : this.#marked;
+    return keys.map((key) => ({ ...key, endOffset: this.#init.wal.partition(key)?.logEndOffset ?? 0 }));
   }
 
   /** Called once this process is registered. A failed log keeps its mark, because it has not led yet. */
