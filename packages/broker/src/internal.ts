@@ -45,6 +45,7 @@ export { connectionIncarnation } from "./controller/quorum/incarnation.ts";
 export { checkVoters, toleratedFailures } from "./health/quorum-rules.ts";
 export { LEADER_EPOCH_GAP } from "./inspect/advance-counters.ts";
 export { DroppedBatches, type RestoredMarker, type UndecidedMarker } from "./inspect/dropped-batches.ts";
+export { storedPartitions } from "./inspect/stored-nodes.ts";
 export { type TruncatedTransaction, TruncatedTransactions } from "./inspect/truncated-transactions.ts";
 export { SAFE_VOTER_COUNT } from "./metadata/cluster-size.ts";
 export { FEATURE_LEVEL } from "./metadata/feature-level.ts";

@@ -227,6 +227,7 @@ export class Wal {
     if (bytesMax > 0) pool.writeBehind = new WriteBehind({ disk, directory, timers, defer, bytesMax, inPlaceBytesMin });
     // Logs with batches that recovery had no space for report the full disk, and are retried from now on.
     for (const { log } of recovered.records) if (log.hasBacklog) log.retry();
+    this.#journalEnd?.advance(this.#journal.durableSequence);
     if (recovered.replayed) this.#startCheckpoint();
     this.#scheduleCheckpoint();
   }

@@ -93,7 +93,7 @@ it.each(Object.keys(LOSSES))("stops an idle node whose journal directory is %s",
   try {
     await vi.waitFor(() => expect(logged.join()).toMatch(/fatal error.*journal directory .* was deleted/), 4000);
   } finally {
-    await expect(node.stop()).rejects.toThrow(/journal directory .* was deleted/);
+    await expect(node.close()).rejects.toThrow(/journal directory .* was deleted/);
   }
 });
 
@@ -153,4 +153,11 @@ it("logs no warning about journal.end after journal.dir is removed", async () =>
   await run("data", "a");
   await run("data", null);
   expect(logged.join()).not.toMatch(/stale journal/);
+});
+
+it("does not reset a journal whose move was interrupted", async () => {
+  await run("data", "a");
+  renameSync(at("data/journal"), at("data/journal.moving"));
+  await expect(reset("data")).rejects.toThrow(/move of the journal .* was interrupted/);
+  expect(await run("data", "a")).toBe(2);
 });

@@ -20,7 +20,7 @@ import { basename, dirname, join, resolve, sep } from "node:path";
 import { kafkaBatchFraming } from "@chronik/broker";
 import { ServerError } from "@chronik/common";
 import { inspectWal } from "@chronik/wal/inspect";
-import { copyFile, hasJournalFile, JOURNAL_END_FILE, withFile } from "@chronik/wal/internal";
+import { CONFIRMED_END_FILE, copyFile, hasJournalFile, JOURNAL_END_FILE, withFile } from "@chronik/wal/internal";
 import { createDurableDirectory, nodeDisk } from "@chronik/wal/node";
 import { DirectoryLock, type DirectoryLockOptions } from "./directory-lock.ts";
 import {
@@ -164,6 +164,9 @@ export async function lockJournal(
 
 /** Returns why a data directory must not use its current journal, or null if it may. */
 export function journalError(dataDir: string): ServerError | null {
+  if (isMoveInterrupted(dataDir)) {
+    return new ServerError("FOLDER_DAMAGED", `a move of the journal of ${dataDir} was interrupted; start the node`);
+  }
   return interruptedResetError(dataDir) ?? pairingError(dataDir, linkTarget(dataDir) ?? journalPathOf(dataDir));
 }
 
@@ -173,11 +176,16 @@ export function linkTarget(dataDir: string): string | null {
   return lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() ? resolve(dataDir, readlinkSync(path)) : null;
 }
 
-/** `journal` is absent between two steps of a move. A complete journal, or the link to it, then has the temporary name. */
-function restoreReplaced(dataDir: string): void {
+/** `journal` is absent between two steps of a move. A complete journal, or its link, then has the temporary name. */
+export function isMoveInterrupted(dataDir: string): boolean {
   const path = journalPathOf(dataDir);
   const exists = (each: string): boolean => lstatSync(each, { throwIfNoEntry: false }) !== undefined;
-  if (exists(path) || !exists(temporaryOf(path))) return;
+  return !exists(path) && exists(temporaryOf(path)) && interruptedResetError(dataDir) === null;
+}
+
+function restoreReplaced(dataDir: string): void {
+  const path = journalPathOf(dataDir);
+  if (!isMoveInterrupted(dataDir)) return;
   renameSync(temporaryOf(path), path);
   nodeDisk.syncFolderNow(dataDir);
 }
@@ -239,7 +247,7 @@ async function move(dataDir: string, wanted: string | null, onWait: (message: st
   } finally {
     await lock?.release();
   }
-  if (from !== null) for (const name of filesOf(from)) remove(join(from, name));
+  if (from !== null) for (const name of [...filesOf(from), CONFIRMED_END_FILE]) remove(join(from, name));
 }
 
 function requireIntact(dataDir: string): void {
@@ -282,7 +290,7 @@ function filesOf(journal: string): string[] {
   return [OWNER_FILE, ...nodeDisk.list(journal).filter((name) => name.endsWith(".journal"))];
 }
 
-/** What is at this path is never the only copy of a journal. */
+/** What is at this path is needed only if {@link isMoveInterrupted}. */
 function temporaryOf(path: string): string {
   return `${path}.moving`;
 }

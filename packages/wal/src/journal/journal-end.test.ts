@@ -43,3 +43,21 @@ test("a corrupt last group that was durable is reported as corruption, with its 
   writeFile(disk, path, bytes);
   expect(() => fixture.kill()).toThrow(/1\.journal.*the last group is unreadable/);
 });
+
+test("after a kill, a copy of the WAL directory from before the last append is rejected", () => {
+  const fixture = new WalFixture({ options: {} });
+  const { disk, scheduler } = fixture;
+  const path = `${WAL_DIRECTORY}/${JOURNAL_END_FILE}`;
+  fixture.close();
+  writeFile(disk, path, new Uint8Array(0));
+  fixture.open();
+  const stale = readFile(disk, path);
+  fixture.append(fixture.create(), { payloadBytes: 10 });
+  scheduler.advance(300);
+  const current = readFile(disk, path);
+  writeFile(disk, path, stale);
+  expect(() => fixture.kill()).toThrow(/which is a stale copy/);
+  writeFile(disk, path, current);
+  fixture.open();
+  expect(fixture.log().logEndOffset).toBe(1);
+});

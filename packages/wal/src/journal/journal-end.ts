@@ -1,7 +1,10 @@
 /**
  * A journal on its own device can be restored without the rest of the WAL, and would then silently lack acknowledged
  * frames. If the WAL directory has the file `journal.end`, the WAL therefore records the journal's durable sequence
- * number in it. The file is a lower bound: it lags behind, is not synced, and counts as 0 if it is empty or torn.
+ * number in it. The file is a lower bound: it lags behind, and counts as 0 if it is empty or torn.
+ *
+ * The rest can also be restored without the journal. Each number is therefore repeated in `journal/confirmed.end` once
+ * it is durable in `journal.end`, so a lower number in `journal.end` proves that the WAL directory is stale.
  */
 import { CorruptionError } from "../errors.ts";
 import { readFile, withFile } from "../file-io.ts";
@@ -11,24 +14,43 @@ import { JOURNAL_DIRECTORY, journalFileName } from "./layout.ts";
 import type { JournalScan } from "./scan.ts";
 
 export const JOURNAL_END_FILE = "journal.end";
-/** The file has a fixed size, so that overwriting it needs no free disk space. */
+/** In the journal's directory. */
+export const CONFIRMED_END_FILE = "confirmed.end";
+/** The files have a fixed size, so that overwriting them needs no free disk space. */
 const FILE_BYTES = 32;
 const INTERVAL_MS = 100;
 
-/** Returns the recorded sequence number, or null if this WAL does not record it. */
-export function recordedJournalEnd(disk: Disk, directory: string): number | null {
+/** The sequence numbers in the two files. */
+export interface RecordedJournalEnd {
+  readonly end: number;
+  readonly confirmed: number;
+}
+
+/** Returns null if this WAL does not record the end of its journal. */
+export function recordedJournalEnd(disk: Disk, directory: string): RecordedJournalEnd | null {
   const path = `${directory}/${JOURNAL_END_FILE}`;
-  return disk.exists(path) ? Number(withoutChecksum(asciiText(readFile(disk, path)).trimEnd()) ?? 0) : null;
+  if (!disk.exists(path)) return null;
+  // Read first, because a running node advances it last.
+  const confirmed = disk.exists(confirmedPathOf(directory)) ? readSequence(disk, confirmedPathOf(directory)) : 0;
+  return { end: readSequence(disk, path), confirmed };
+}
+
+function confirmedPathOf(directory: string): string {
+  return `${directory}/${JOURNAL_DIRECTORY}/${CONFIRMED_END_FILE}`;
+}
+
+function readSequence(disk: Disk, path: string): number {
+  return Number(withoutChecksum(asciiText(readFile(disk, path)).trimEnd()) ?? 0);
 }
 
 /**
  * Returns a function that throws a `CorruptionError` if the scanned journal is older or newer than the directory.
  *
- * @param end See {@link recordedJournalEnd}. It must be read before the scan, because a running node advances it.
+ * @param recorded See {@link recordedJournalEnd}. It must be read before the scan, because a running node advances it.
  */
 export function journalAgeCheck(
   directory: string,
-  end: number | null,
+  recorded: RecordedJournalEnd | null,
   replayFrom: number,
 ): (scan: JournalScan) => void {
   const reject = (reason: string): never => {
@@ -38,7 +60,8 @@ export function journalAgeCheck(
     throw error;
   };
   return ({ lastSequence, released, torn }) => {
-    if (end === null) return;
+    if (recorded === null) return;
+    const { end, confirmed } = recorded;
     if (lastSequence < end) {
       const ending = `ends at sequence number ${lastSequence} instead of ${end}`;
       // A group with a corrupt header looks like no group at all.
@@ -48,6 +71,7 @@ export function journalAgeCheck(
       throw new CorruptionError("journalDamaged", { file, position: torn.position }, reason);
     }
     if (released > replayFrom) reject(`it is newer than the checkpoint in ${directory}`);
+    if (end > 0 && end < confirmed) reject(`it is newer than ${directory}, which is a stale copy`);
   };
 }
 
@@ -63,7 +87,11 @@ export class JournalEnd {
   readonly #init: JournalEndInit;
   #sequence = 0;
   #timer: TimerHandle | null = null;
-  #hasFailed = false;
+  #written = 0;
+  #isSyncing = false;
+  #isClosed = false;
+  /** The files whose last write failed. */
+  readonly #failed = new Set<string>();
 
   constructor(init: JournalEndInit) {
     this.#init = init;
@@ -72,7 +100,8 @@ export class JournalEnd {
   advance(sequence: number): void {
     this.#sequence = sequence;
     if (this.#timer !== null) return;
-    this.#write();
+    this.#record();
+    this.#confirm();
     this.#timer = this.#init.timers.set(INTERVAL_MS, () => {
       this.#timer = null;
       if (this.#sequence > sequence) this.advance(this.#sequence);
@@ -80,22 +109,55 @@ export class JournalEnd {
   }
 
   close(): void {
+    this.#isClosed = true;
     if (this.#timer === null) return;
     this.#timer.cancel();
-    this.#write();
+    this.#record();
   }
 
-  #write(): void {
-    const { disk, directory, log } = this.#init;
-    const path = `${directory}/${JOURNAL_END_FILE}`;
-    const bytes = asciiBytes(withChecksum(`${this.#sequence}`).padEnd(FILE_BYTES));
+  get #path(): string {
+    return `${this.#init.directory}/${JOURNAL_END_FILE}`;
+  }
+
+  #record(): void {
+    if (this.#write(this.#path, this.#sequence)) this.#written = this.#sequence;
+  }
+
+  #confirm(): void {
+    if (this.#isSyncing) return;
+    const sequence = this.#written;
     try {
-      withFile(disk, path, "open", (file) => file.write([bytes], 0));
-      this.#hasFailed = false;
+      const file = this.#init.disk.open(this.#path, "open");
+      this.#isSyncing = true;
+      file.datasync((error) => {
+        this.#isSyncing = false;
+        file.close();
+        if (this.#isClosed) return;
+        if (error !== null) return this.#warn(this.#path, error);
+        this.#write(confirmedPathOf(this.#init.directory), sequence);
+        if (this.#written > sequence) this.#confirm();
+      });
     } catch (error) {
-      const fields = { file: path, error: (error as Error).message };
-      if (!this.#hasFailed) log("warn", "cannot write the file that detects a stale journal", fields);
-      this.#hasFailed = true;
+      this.#warn(this.#path, error as Error);
     }
+  }
+
+  #write(path: string, sequence: number): boolean {
+    const { disk } = this.#init;
+    const bytes = asciiBytes(withChecksum(`${sequence}`).padEnd(FILE_BYTES));
+    try {
+      withFile(disk, path, disk.exists(path) ? "open" : "create", (file) => file.write([bytes], 0));
+      this.#failed.delete(path);
+      return true;
+    } catch (error) {
+      this.#warn(path, error as Error);
+      return false;
+    }
+  }
+
+  #warn(file: string, { message }: Error): void {
+    if (this.#failed.has(file)) return;
+    this.#failed.add(file);
+    this.#init.log("warn", "cannot write a file that detects a stale copy", { file, error: message });
   }
 }

@@ -2,7 +2,7 @@ import { readCheckpoint } from "../checkpoint/checkpoint.ts";
 import type { LogRecord } from "../checkpoint/checkpointer.ts";
 import { isOutOfSpace, WalError } from "../errors.ts";
 import { Journal } from "../journal/journal.ts";
-import { journalAgeCheck } from "../journal/journal-end.ts";
+import { journalAgeCheck, type RecordedJournalEnd } from "../journal/journal-end.ts";
 import type { OpenJournalOptions } from "../journal/journal-init.ts";
 import { JOURNAL_DIRECTORY } from "../journal/layout.ts";
 import { scanJournal } from "../journal/scan.ts";
@@ -39,8 +39,7 @@ export interface RecoveryInit {
   /** The pool that {@link home} opens files with. */
   readonly pool: FilePool;
   readonly journal: Omit<OpenJournalOptions, "disk" | "directory" | "from">;
-  /** See `recordedJournalEnd`. */
-  readonly journalEnd: number | null;
+  readonly journalEnd: RecordedJournalEnd | null;
   readonly home: (directory: string) => LogHome;
   /** Called once the journal is open. */
   readonly owner: (journal: Journal) => LogOwner;

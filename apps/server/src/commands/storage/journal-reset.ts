@@ -1,14 +1,13 @@
 import { unlinkSync } from "node:fs";
 import { kafkaBatchFraming } from "@chronik/broker";
-import { type MetaProperties, setAside } from "@chronik/broker/internal";
-import { storedPartitions } from "@chronik/broker/recovery";
+import { type MetaProperties, setAside, storedPartitions } from "@chronik/broker/internal";
 import type { Output } from "@chronik/cli";
 import { existingDirectory } from "@chronik/common";
 import type { PartitionKey } from "@chronik/wal";
 import { inspectWal } from "@chronik/wal/inspect";
 import { forgetJournal, hasJournalFile, readCheckpoint } from "@chronik/wal/internal";
 import { nodeDisk } from "@chronik/wal/node";
-import { journalError, linkTarget } from "../../data-dir/journal-dir.ts";
+import { isMoveInterrupted, journalError, linkTarget } from "../../data-dir/journal-dir.ts";
 import { beginReset, interruptedResetError, journalPathOf, unpair } from "../../data-dir/journal-pairing.ts";
 import { lockOutEarlierReleases } from "./log-repair.ts";
 import { flushBeforeChange, openAndClose, RepairRejectedError } from "./repaired-log.ts";
@@ -28,6 +27,7 @@ export async function resetJournal(argument: string, flags: JournalResetFlags, o
   const meta = requireMeta(directory);
   const lock = await lockDirectory(directory, RepairRejectedError, "stop the node, or wait for the command to end");
   try {
+    if (isMoveInterrupted(directory)) throw journalError(directory);
     const { damage } = inspectWal(nodeDisk, directory, kafkaBatchFraming);
     const isReadable = damage === null && hasJournalFile(nodeDisk.list(journalPathOf(directory)));
     if (isReadable && journalError(directory) === null) {
