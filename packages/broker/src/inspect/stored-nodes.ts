@@ -25,7 +25,7 @@ export function storedPartitions(
   disk: Disk,
   dataDir: string,
   { nodeId, directoryId }: { readonly nodeId: NodeId; readonly directoryId: string },
-): readonly PartitionKey[] {
+): readonly (PartitionKey & { readonly isReplicated: boolean })[] {
   if (!hasJournalFile(disk.list(`${dataDir}/raft`))) throw new RaftLogError(`${dataDir}/raft is missing or empty`);
   const log = storedRaftLog(disk, dataDir);
   const recorded = recordedRaftEnd({ disk, dataDir, directoryId });
@@ -40,7 +40,9 @@ export function storedPartitions(
   if (image.featureLevel < LEVELS.operations) {
     throw new RaftLogError(`its feature level ${image.featureLevel} is too low to record a loss of records`);
   }
-  return replicasOfNode(image, nodeId);
+  return replicasOfNode(image, nodeId).map((key) => {
+    return { ...key, isReplicated: image.topics.get(key.topicId)!.partitions[key.partition]!.replicas.length > 1 };
+  });
 }
 
 function lastImage(log: LogMirror): MetadataImage | undefined {

@@ -76,7 +76,11 @@ export class SegmentWalk {
       return false;
     }
     if (checkpointedBytes !== null && (this.#position !== checkpointedBytes || this.#offset !== checkpointedOffset)) {
-      events.corruption(this.#position, `found offset ${this.#offset}, expected ${checkpointedOffset}`);
+      const reason =
+        this.#offset === checkpointedOffset
+          ? `the batches before offset ${checkpointedOffset} have ${this.#position} bytes, expected ${checkpointedBytes}`
+          : `found offset ${this.#offset}, expected ${checkpointedOffset}`;
+      events.corruption(this.#position, reason);
       return false;
     }
     return true;

@@ -41,6 +41,7 @@ function addJournalCommands(program: Command): void {
     )
     .argument("<directory>", "The data directory")
     .option("--yes", "Give up the journal")
+    .option("--accept-loss", "Reset even if other replicas may truncate their logs to match this node's")
     .action((directory: string, flags: JournalResetFlags) => run((output) => resetJournal(directory, flags, output)));
 }
 

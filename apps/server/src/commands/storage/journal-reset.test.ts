@@ -3,6 +3,7 @@
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { at, copy, logged, reset, run, swap, useTemporaryRoot } from "../../../test/journal-directories.ts";
+import { startCluster } from "../../index.ts";
 
 useTemporaryRoot();
 
@@ -62,4 +63,14 @@ it("reports the loss of a replica that neither the checkpoint nor the stored met
   expect(logged.join()).toMatch(/acknowledged records may be lost/);
   await run("data", null);
   expect(readdirSync(at("data")).filter((name) => name.startsWith("truncated."))).toEqual([]);
+});
+
+it("requires --accept-loss if other nodes have replicas", async () => {
+  const cluster = await startCluster({ nodes: 2, dataDir: at("cluster"), topics: ["t"] });
+  await cluster.close();
+  rmSync(at("cluster/node-1/journal"), { recursive: true });
+  expect(await reset("cluster/node-1", {})).toMatch(/replace this data directory/);
+  await expect(reset("cluster/node-1")).rejects.toThrow(/nothing was changed.*--accept-loss/);
+  expect(readdirSync(at("cluster/node-1")).filter((name) => /^(truncated|journal)/.test(name))).toEqual([]);
+  expect(await reset("cluster/node-1", { yes: true, acceptLoss: true })).toMatch(/Done/);
 });

@@ -2,8 +2,7 @@ import { unlinkSync } from "node:fs";
 import { kafkaBatchFraming } from "@chronik/broker";
 import { type MetaProperties, setAside, storedPartitions } from "@chronik/broker/internal";
 import type { Output } from "@chronik/cli";
-import { existingDirectory } from "@chronik/common";
-import type { PartitionKey } from "@chronik/wal";
+import { counted, existingDirectory } from "@chronik/common";
 import { inspectWal } from "@chronik/wal/inspect";
 import { forgetJournal, hasJournalFile, readCheckpoint } from "@chronik/wal/internal";
 import { nodeDisk } from "@chronik/wal/node";
@@ -15,6 +14,7 @@ import { lockDirectory, requireMeta } from "./stopped-node.ts";
 
 export interface JournalResetFlags {
   readonly yes?: true;
+  readonly acceptLoss?: true;
 }
 
 /**
@@ -30,15 +30,24 @@ export async function resetJournal(argument: string, flags: JournalResetFlags, o
     if (isMoveInterrupted(directory)) throw journalError(directory);
     const { damage } = inspectWal(nodeDisk, directory, kafkaBatchFraming);
     const isReadable = damage === null && hasJournalFile(nodeDisk.list(journalPathOf(directory)));
-    if (isReadable && journalError(directory) === null) {
+    const problem = journalError(directory);
+    if (isReadable && problem === null) {
       output.line(`The journal of ${directory} is intact: there is nothing to reset.`);
       return 0;
     }
     const hasCheckpoint = damage?.code !== "checkpointDamaged";
     const expected = replicasOf(directory, meta);
+    const isResumed = interruptedResetError(directory) !== null;
+    const replicatedCount = expected.filter(({ isReplicated }) => isReplicated).length;
+    const risk = replicatedCount === 0 || flags.acceptLoss || isResumed ? null : riskOf(replicatedCount);
+    if (flags.yes && risk !== null) throw new RepairRejectedError(`nothing was changed. ${risk}`);
+    // The rest of the message refers to this command.
+    const reason = (problem ?? damage)?.message.split(". If the journal is lost")[0];
+    if (reason !== undefined) output.line(`The node does not start: ${reason}.`);
     for (const line of planOf(directory, hasCheckpoint)) output.line(line);
     if (!flags.yes) {
-      if (isReadable && interruptedResetError(directory) === null) {
+      if (risk !== null) output.line(`${risk}.`);
+      if (isReadable && !isResumed) {
         output.line(
           "The journal is readable. If you are sure that it is this node's current one, and that only journal.id or " +
             "journal/owner is corrupt, delete both files instead and start the node. That loses nothing.",
@@ -71,7 +80,7 @@ export async function resetJournal(argument: string, flags: JournalResetFlags, o
 }
 
 /** @throws RepairRejectedError unless the metadata log is intact. */
-function replicasOf(directory: string, meta: MetaProperties): readonly PartitionKey[] {
+function replicasOf(directory: string, meta: MetaProperties): ReturnType<typeof storedPartitions> {
   try {
     return storedPartitions(nodeDisk, directory, meta);
   } catch (cause) {
@@ -84,12 +93,23 @@ function replicasOf(directory: string, meta: MetaProperties): readonly Partition
   }
 }
 
+/** The stored ISR cannot rule this out, because the journals of its other members may be lost too. */
+function riskOf(replicatedCount: number): string {
+  return (
+    `Other nodes have replicas of ${counted(replicatedCount, "partition")} of this node. If no other replica is in ` +
+    "sync, the reset log leads, and they truncate their logs to match it. To keep their records, replace this data " +
+    "directory with an empty one instead. To reset anyway, add --accept-loss"
+  );
+}
+
 function planOf(directory: string, hasCheckpoint: boolean): string[] {
   const kept = hasCheckpoint ? readCheckpoint(nodeDisk, directory).entries.filter((log) => log.logEndOffset > 0) : [];
   return [
-    hasCheckpoint ? "The logs return to the last checkpoint:" : "The checkpoint is corrupt, so all logs start empty.",
+    kept.length > 0
+      ? "The logs return to the last checkpoint:"
+      : `The checkpoint ${hasCheckpoint ? "has no records" : "is corrupt"}, so all logs start empty.`,
     ...kept.map(({ topic, partition, logEndOffset }) => `  ${topic}-${partition}: offset ${logEndOffset}`),
-    ...(hasCheckpoint ? ["  any other log: empty"] : []),
+    ...(kept.length > 0 ? ["  any other log: empty"] : []),
     "Later records that reached a segment are kept in stray directories, and are not served.",
     ...(hasCheckpoint
       ? ["All segments are read, and a log that no longer matches the checkpoint is quarantined."]
