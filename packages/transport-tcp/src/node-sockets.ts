@@ -141,12 +141,10 @@ export class NodeStream implements ByteStream {
         handlers.connected();
       });
     }
-    receive(socket, {
-      data: (bytes) => {
-        if (!this.#isDestroyed) handlers.data(bytes);
-      },
-      receiveBuffer: () => handlers.receiveBuffer?.() ?? null,
-    });
+    const data = (bytes: Uint8Array): void => {
+      if (!this.#isDestroyed) handlers.data(bytes);
+    };
+    receive(socket, { data, receiveBuffer: () => handlers.receiveBuffer?.() ?? null }, { isEager: true });
     socket.once("end", () => {
       // EOF before the connection has opened is a failure, which is reported next.
       if (!this.#isDestroyed && isOpen) handlers.ended();

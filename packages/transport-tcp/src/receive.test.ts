@@ -78,3 +78,13 @@ test("a paused socket delivers at most one more chunk, and the rest after resume
   expect(Buffer.concat(got.pieces).equals(sent)).toBe(true);
   expect(got.inPlaceBytes).toBeGreaterThan(0);
 });
+
+test("a paused socket that has received only small frames notices a disconnect", async () => {
+  const { sender, accepted } = await connection();
+  receive(accepted, { data: () => {}, receiveBuffer: () => null });
+  sender.write("small");
+  await once(accepted, "data");
+  accepted.pause();
+  sender.resetAndDestroy();
+  expect(await once(accepted, "error")).toMatchObject([{ code: "ECONNRESET" }]);
+});

@@ -1,6 +1,6 @@
 /**
  * Reads from a socket directly into the buffer of the incoming frame. Otherwise Node.js allocates 64 KiB per read,
- * which must then be copied. Small reads also bypass the stream, and are copied into pooled buffers.
+ * which must then be copied. From then on, small reads also bypass the stream, and are copied into pooled buffers.
  *
  * The `onread` option does this, but only for dialed sockets. For accepted sockets, this module sets the private fields
  * that the option would have set. If they are missing, or the socket uses TLS, it falls back to `data` events.
@@ -34,13 +34,19 @@ interface ReadHooks {
   readonly handle: { useUserBuffer(buffer: Uint8Array): void };
 }
 
-/** Delivers all data of a socket to `receiver`. */
-export function receive(socket: Socket, receiver: Receiver): void {
+/**
+ * Delivers all data of a socket to `receiver`.
+ *
+ * @param options `isEager` bypasses the stream after the first read instead of at the first large frame. That is faster,
+ * but such a socket does not notice a disconnect while it is paused.
+ */
+export function receive(socket: Socket, receiver: Receiver, { isEager = false }: { isEager?: boolean } = {}): void {
   let mayChange = !("encrypted" in socket);
   socket.on("data", (bytes: Buffer) => {
     receiver.data(bytes);
     // What the stream has buffered comes first.
     if (!mayChange || socket.readableLength > 0) return;
+    if (!isEager && targetOf(receiver) === null) return;
     mayChange = false;
     const hooks = readHooksOf(socket);
     if (hooks !== null) readInto({ socket, hooks, receiver });
