@@ -1,6 +1,15 @@
 /** @module-tag long */
 
-import { existsSync, readdirSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { expect, it, vi } from "vitest";
 import { at, copy, logged, reset, run, start, swap, useTemporaryRoot } from "../../test/journal-directories.ts";
 import { RecordedOutput } from "../../test/storage-directory.ts";
@@ -120,9 +129,9 @@ it("moves the journal back without the pairing files, but keeps a link that the 
   await run("data", "a");
   removePairingFiles();
   expect([await run("data", null), linkTarget(at("data"))]).toEqual([2, null]);
-  renameSync(at("data/journal"), at("own"));
-  symlinkSync(at("own"), at("data/journal"), "junction");
-  expect([await run("data", null), linkTarget(at("data"))]).toEqual([3, at("own")]);
+  renameSync(at("data/journal"), at("node-1"));
+  symlinkSync(at("node-1"), at("data/journal"), "junction");
+  expect([await run("data", null), linkTarget(at("data"))]).toEqual([3, at("node-1")]);
 });
 
 it("rejects a missing or foreign journal without journal.id", async () => {
@@ -160,4 +169,22 @@ it("does not reset a journal whose move was interrupted", async () => {
   renameSync(at("data/journal"), at("data/journal.moving"));
   await expect(reset("data")).rejects.toThrow(/move of the journal .* was interrupted/);
   expect(await run("data", "a")).toBe(2);
+});
+
+it("blames the new directory, not the journal, if that directory has unrelated files", async () => {
+  await run("data", "a");
+  mkdirSync(at("b/node-1/lost+found"), { recursive: true });
+  await expect(run("data", "b")).rejects.toThrow(/is not empty/);
+  copy("a", "leftover");
+  expect(await run("data", "a")).toBe(2);
+  await expect(run("data", "leftover")).rejects.toThrow(/is not empty.* remove/);
+});
+
+it("says how to reset a journal that cannot be read", async () => {
+  await run("data", "a");
+  mkdirSync(at("a/node-1/00000000000000000099.journal"));
+  await expect(reset("data")).rejects.toThrow(/cannot be read: EISDIR.* unmount it or rename/);
+  renameSync(at("data/journal"), at("data/journal.failed"));
+  expect(await reset("data")).toMatch(/Done/);
+  expect(await run("data", null)).toBe(2);
 });

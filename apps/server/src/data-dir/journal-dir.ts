@@ -24,6 +24,7 @@ import { CONFIRMED_END_FILE, copyFile, hasJournalFile, JOURNAL_END_FILE, withFil
 import { createDurableDirectory, nodeDisk } from "@chronik/wal/node";
 import { DirectoryLock, type DirectoryLockOptions } from "./directory-lock.ts";
 import {
+  belongsToOther,
   interruptedResetError,
   isPaired,
   isSameFile,
@@ -86,10 +87,10 @@ export async function openJournalDir(
   }
 }
 
-/** A link that `journal.dir` cannot have made is the operator's own, and is left alone. */
+/** A link without any file of `journal.dir` is the operator's own, and is left alone. */
 function hasUsedJournalDir(dataDir: string): boolean {
-  const files = [join(journalPathOf(dataDir), OWNER_FILE), join(dataDir, JOURNAL_END_FILE)];
-  return isPaired(dataDir) || files.some(existsSync) || /^node-\d+$/.test(basename(linkTarget(dataDir) ?? ""));
+  const inJournal = [OWNER_FILE, CONFIRMED_END_FILE].map((name) => join(journalPathOf(dataDir), name));
+  return isPaired(dataDir) || [...inJournal, join(dataDir, JOURNAL_END_FILE)].some(existsSync);
 }
 
 /** Locks a journal that is in place, and treats the lock as lost once the link no longer leads to that journal. */
@@ -202,15 +203,16 @@ function relink(dataDir: string, wanted: string): void {
   if (isSameFile(path, wanted) || nodeDisk.list(wanted).length === 0) return;
   const hasOwn = linkTarget(dataDir) === null && nodeDisk.list(path).length > 0;
   // A move was interrupted after the copy.
-  const isCopied = hasOwn && pairingError(dataDir, wanted) === null && isSameJournal(path, wanted);
-  if ((hasOwn && !isCopied) || !isPaired(dataDir)) {
+  const error = pairingError(dataDir, wanted);
+  const isCopied = hasOwn && error === null && isSameJournal(path, wanted);
+  const isUnrelated = error !== null && journalError(dataDir) === null && !belongsToOther(dataDir, wanted);
+  if ((hasOwn && !isCopied) || !isPaired(dataDir) || isUnrelated) {
     const message =
       `the journal directory ${wanted} is not empty, and ${dataDir} ` +
-      `${hasOwn ? "contains its own journal" : "has not used it"}; correct log.dirs or journal.dir, or remove ` +
+      `${hasOwn ? "contains its own journal" : "does not use it"}; correct log.dirs or journal.dir, or remove ` +
       `${wanted} if no data directory needs it`;
     throw new ServerError("FOLDER_DAMAGED", message);
   }
-  const error = pairingError(dataDir, wanted);
   if (error !== null) throw error;
   if (isCopied) {
     for (const name of filesOf(wanted)) withFile(nodeDisk, join(wanted, name), "open", (file) => file.datasyncNow());

@@ -8,7 +8,7 @@ import { randomUUID } from "node:crypto";
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { ServerError } from "@chronik/common";
-import { hasJournalFile, JOURNAL_END_FILE, withFile } from "@chronik/wal/internal";
+import { CONFIRMED_END_FILE, hasJournalFile, JOURNAL_END_FILE, withFile } from "@chronik/wal/internal";
 import { nodeDisk } from "@chronik/wal/node";
 
 /** In the data directory: the two ids that it accepts, which differ only while the id changes. */
@@ -58,7 +58,13 @@ export function interruptedResetError(dataDir: string): ServerError | null {
 export function unpair(dataDir: string): void {
   for (const name of [JOURNAL_END_FILE, ID_FILE]) nodeDisk.remove(join(dataDir, name));
   nodeDisk.syncFolderNow(dataDir);
-  nodeDisk.remove(join(journalPathOf(dataDir), OWNER_FILE));
+  for (const name of [CONFIRMED_END_FILE, OWNER_FILE]) nodeDisk.remove(join(journalPathOf(dataDir), name));
+}
+
+/** Whether another data directory still links to a journal directory. */
+export function belongsToOther(dataDir: string, journal: string): boolean {
+  const [, owner] = readLines(join(journal, OWNER_FILE));
+  return owner !== undefined && !isSameFile(owner, dataDir) && isSameFile(journalPathOf(owner), journal);
 }
 
 /** Returns why a data directory must not use a journal directory, or null if it may. */
@@ -69,7 +75,7 @@ export function pairingError(dataDir: string, journal: string): ServerError | nu
     const otherwise = `If the journal is lost, run chronik journal reset ${dataDir} to see how to continue`;
     return new ServerError("FOLDER_DAMAGED", `the journal directory ${journal} ${problem}. ${otherwise}`);
   };
-  if (isForeign && isSameFile(journalPathOf(owner), journal)) {
+  if (belongsToOther(dataDir, journal)) {
     return reject(
       `belongs to the data directory ${owner}; give ${dataDir} its own journal with journal.dir, or rename ` +
         `${owner} if it is no longer used`,

@@ -216,8 +216,8 @@ function openWal(
     // A journal on its own device may only be the wrong copy, and the right one would lose nothing.
     if (disk.exists(`${options.dataFolder}/${JOURNAL_END_FILE}`)) {
       error.message +=
-        "; use the current journal and data directory together, or run " +
-        `chronik journal reset ${options.dataFolder} to see how to continue without them`;
+        "; if the current journal and data directory are intact elsewhere, use them together; otherwise run " +
+        `chronik journal reset ${options.dataFolder} to see how to continue`;
       throw error;
     }
     if (!hasOthers(options)) throw error;

@@ -61,3 +61,21 @@ test("after a kill, a copy of the WAL directory from before the last append is r
   fixture.open();
   expect(fixture.log().logEndOffset).toBe(1);
 });
+
+test.each([JOURNAL_END_FILE, "journal/confirmed.end"])("a corrupt %s is reported instead of ignored", (name) => {
+  const fixture = new WalFixture({ options: {} });
+  const { disk, scheduler } = fixture;
+  const path = `${WAL_DIRECTORY}/${name}`;
+  fixture.close();
+  writeFile(disk, `${WAL_DIRECTORY}/${JOURNAL_END_FILE}`, new Uint8Array(0));
+  fixture.open();
+  fixture.append(fixture.create(), { payloadBytes: 10 });
+  scheduler.advance(300);
+  const bytes = readFile(disk, path);
+  bytes[0] = bytes[0]! ^ 1;
+  writeFile(disk, path, bytes);
+  expect(() => fixture.kill()).toThrow(`${name} is corrupt`);
+  disk.remove(path);
+  fixture.open();
+  expect(fixture.log().logEndOffset).toBe(1);
+});

@@ -1,7 +1,7 @@
 /**
  * A journal on its own device can be restored without the rest of the WAL, and would then silently lack acknowledged
  * frames. If the WAL directory has the file `journal.end`, the WAL therefore records the journal's durable sequence
- * number in it. The file is a lower bound: it lags behind, and counts as 0 if it is empty or torn.
+ * number in it. The file is a lower bound: it lags behind, and counts as 0 if it is empty.
  *
  * The rest can also be restored without the journal. Each number is therefore repeated in `journal/confirmed.end` once
  * it is durable in `journal.end`, so a lower number in `journal.end` proves that the WAL directory is stale.
@@ -20,7 +20,7 @@ export const CONFIRMED_END_FILE = "confirmed.end";
 const FILE_BYTES = 32;
 const INTERVAL_MS = 100;
 
-/** The sequence numbers in the two files. */
+/** The sequence numbers in the two files. Each is NaN if its file is corrupt. */
 export interface RecordedJournalEnd {
   readonly end: number;
   readonly confirmed: number;
@@ -40,7 +40,9 @@ function confirmedPathOf(directory: string): string {
 }
 
 function readSequence(disk: Disk, path: string): number {
-  return Number(withoutChecksum(asciiText(readFile(disk, path)).trimEnd()) ?? 0);
+  // A power failure can leave zeros in a file that was growing.
+  const text = asciiText(readFile(disk, path)).replaceAll("\0", "").trim();
+  return text === "" ? 0 : Number(withoutChecksum(text) ?? Number.NaN);
 }
 
 /**
@@ -62,6 +64,12 @@ export function journalAgeCheck(
   return ({ lastSequence, released, torn }) => {
     if (recorded === null) return;
     const { end, confirmed } = recorded;
+    if (Number.isNaN(end + confirmed)) {
+      const file = Number.isNaN(end) ? `${directory}/${JOURNAL_END_FILE}` : confirmedPathOf(directory);
+      reject(
+        `${file} is corrupt; if neither directory was restored from a copy, delete that file, which loses nothing`,
+      );
+    }
     if (lastSequence < end) {
       const ending = `ends at sequence number ${lastSequence} instead of ${end}`;
       // A group with a corrupt header looks like no group at all.

@@ -3,7 +3,7 @@ import { kafkaBatchFraming } from "@chronik/broker";
 import { type MetaProperties, setAside, storedPartitions } from "@chronik/broker/internal";
 import type { Output } from "@chronik/cli";
 import { counted, existingDirectory } from "@chronik/common";
-import { inspectWal } from "@chronik/wal/inspect";
+import { inspectWal, type StoredWal } from "@chronik/wal/inspect";
 import { forgetJournal, hasJournalFile, readCheckpoint } from "@chronik/wal/internal";
 import { nodeDisk } from "@chronik/wal/node";
 import { isMoveInterrupted, journalError, linkTarget } from "../../data-dir/journal-dir.ts";
@@ -28,7 +28,7 @@ export async function resetJournal(argument: string, flags: JournalResetFlags, o
   const lock = await lockDirectory(directory, RepairRejectedError, "stop the node, or wait for the command to end");
   try {
     if (isMoveInterrupted(directory)) throw journalError(directory);
-    const { damage } = inspectWal(nodeDisk, directory, kafkaBatchFraming);
+    const damage = damageOf(directory);
     const isReadable = damage === null && hasJournalFile(nodeDisk.list(journalPathOf(directory)));
     const problem = journalError(directory);
     if (isReadable && problem === null) {
@@ -44,6 +44,9 @@ export async function resetJournal(argument: string, flags: JournalResetFlags, o
     // The rest of the message refers to this command.
     const reason = (problem ?? damage)?.message.split(". If the journal is lost")[0];
     if (reason !== undefined) output.line(`The node does not start: ${reason}.`);
+    if (problem !== null || damage?.code === "journalDamaged") {
+      output.line("If the current journal and data directory both still exist, use them instead. That loses nothing.");
+    }
     for (const line of planOf(directory, hasCheckpoint)) output.line(line);
     if (!flags.yes) {
       if (risk !== null) output.line(`${risk}.`);
@@ -76,6 +79,20 @@ export async function resetJournal(argument: string, flags: JournalResetFlags, o
     return 0;
   } finally {
     await lock.release();
+  }
+}
+
+/** @throws RepairRejectedError after an I/O error, which does not prove that the journal is lost. */
+function damageOf(directory: string): StoredWal["damage"] {
+  try {
+    return inspectWal(nodeDisk, directory, kafkaBatchFraming).damage;
+  } catch (cause) {
+    if (!(cause instanceof Error && "syscall" in cause)) throw cause;
+    throw new RepairRejectedError(
+      `nothing was changed, because the journal or the checkpoint of ${directory} cannot be read: ${cause.message}. ` +
+        `If the journal's device has failed, unmount it or rename ${journalPathOf(directory)}, and repeat the command`,
+      { cause },
+    );
   }
 }
 
