@@ -37,8 +37,8 @@ interface ReadHooks {
 /**
  * Delivers all data of a socket to `receiver`.
  *
- * @param options `isEager` bypasses the stream after the first read instead of at the first large frame. That is faster,
- * but such a socket does not notice a disconnect while it is paused.
+ * @param options `isEager` bypasses the stream after the first read instead of at the first large frame. That is faster.
+ * Once it bypasses the stream, a socket does not notice a disconnect while it is paused.
  */
 export function receive(socket: Socket, receiver: Receiver, { isEager = false }: { isEager?: boolean } = {}): void {
   let mayChange = !("encrypted" in socket);

@@ -5,7 +5,7 @@ export { readCheckpoint } from "./checkpoint/checkpoint.ts";
 export { replaceFile } from "./checkpoint/replace-file.ts";
 export { assert, InvariantError, isCorruptBatch, onViolation, rethrowViolation } from "./errors.ts";
 export { readFile, withFile } from "./file-io.ts";
-export { CONFIRMED_END_FILE, JOURNAL_END_FILE } from "./journal/journal-end.ts";
+export { CONFIRMED_END_FILE, END_FILE_BYTES, JOURNAL_END_FILE, recordedJournalEnd } from "./journal/journal-end.ts";
 export { hasJournalFile } from "./journal/layout.ts";
 export type { CorruptRange } from "./log/corrupt-ranges.ts";
 export { isLogFileName, segmentFileName } from "./log/kafka-files.ts";

@@ -188,3 +188,24 @@ it("says how to reset a journal that cannot be read", async () => {
   expect(await reset("data")).toMatch(/Done/);
   expect(await run("data", null)).toBe(2);
 });
+
+it("does not reset a journal because of a corrupt journal.end, and warns once that file is deleted", async () => {
+  await run("data", "a");
+  writeFileSync(at("data/journal.end"), "corrupt");
+  await expect(reset("data")).rejects.toThrow(/may be intact: first delete/);
+  rmSync(at("data/journal.end"));
+  expect(await run("data", "a")).toBe(2);
+  expect(logged.join()).toMatch(/cannot detect a stale journal/);
+});
+
+it("finds its journal again if the link and journal.id are deleted", async () => {
+  await run("data", "a");
+  for (const name of ["data/journal", "data/journal.id"]) rmSync(at(name));
+  expect(await run("data", "a")).toBe(2);
+});
+
+it("does not exchange its journal for a copy that differs", async () => {
+  await run("data", "a", { before: () => copy("a", "b") });
+  await expect(run("data", "b")).rejects.toThrow(/is not empty/);
+  expect(await run("data", "a")).toBe(2);
+});

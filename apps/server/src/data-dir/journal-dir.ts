@@ -20,7 +20,14 @@ import { basename, dirname, join, resolve, sep } from "node:path";
 import { kafkaBatchFraming } from "@chronik/broker";
 import { ServerError } from "@chronik/common";
 import { inspectWal } from "@chronik/wal/inspect";
-import { CONFIRMED_END_FILE, copyFile, hasJournalFile, JOURNAL_END_FILE, withFile } from "@chronik/wal/internal";
+import {
+  CONFIRMED_END_FILE,
+  copyFile,
+  hasJournalFile,
+  JOURNAL_END_FILE,
+  recordedJournalEnd,
+  withFile,
+} from "@chronik/wal/internal";
 import { createDurableDirectory, nodeDisk } from "@chronik/wal/node";
 import { DirectoryLock, type DirectoryLockOptions } from "./directory-lock.ts";
 import {
@@ -72,6 +79,10 @@ export async function openJournalDir(
     // The WAL looks for `journal.end` only when it is opened.
     if (wanted !== null) {
       recordJournalEnd(dataDir);
+      const { end, confirmed } = recordedJournalEnd(nodeDisk, dataDir)!;
+      if (end === 0 && confirmed > 0) {
+        onWait(`${join(dataDir, JOURNAL_END_FILE)} was missing or empty, so this start cannot detect a stale journal`);
+      }
       return await hold(dataDir, wanted, { onLost, onWait });
     }
     const error = journalError(dataDir);
@@ -202,11 +213,13 @@ function relink(dataDir: string, wanted: string): void {
   const path = journalPathOf(dataDir);
   if (isSameFile(path, wanted) || nodeDisk.list(wanted).length === 0) return;
   const hasOwn = linkTarget(dataDir) === null && nodeDisk.list(path).length > 0;
-  // A move was interrupted after the copy.
+  const hasJournal = hasOwn || (linkTarget(dataDir) !== null && journalError(dataDir) === null);
   const error = pairingError(dataDir, wanted);
-  const isCopied = hasOwn && error === null && isSameJournal(path, wanted);
-  const isUnrelated = error !== null && journalError(dataDir) === null && !belongsToOther(dataDir, wanted);
-  if ((hasOwn && !isCopied) || !isPaired(dataDir) || isUnrelated) {
+  // A move was interrupted after the copy.
+  const isCopied = hasJournal && error === null && isSameJournal(path, wanted);
+  const expectsJournal = isPaired(dataDir) || existsSync(join(dataDir, JOURNAL_END_FILE));
+  const isSuperfluous = hasJournal && !isCopied && (hasOwn || !belongsToOther(dataDir, wanted));
+  if (isSuperfluous || !expectsJournal) {
     const message =
       `the journal directory ${wanted} is not empty, and ${dataDir} ` +
       `${hasOwn ? "contains its own journal" : "does not use it"}; correct log.dirs or journal.dir, or remove ` +

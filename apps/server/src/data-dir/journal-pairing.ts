@@ -8,7 +8,7 @@ import { randomUUID } from "node:crypto";
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { ServerError } from "@chronik/common";
-import { CONFIRMED_END_FILE, hasJournalFile, JOURNAL_END_FILE, withFile } from "@chronik/wal/internal";
+import { CONFIRMED_END_FILE, END_FILE_BYTES, hasJournalFile, JOURNAL_END_FILE, withFile } from "@chronik/wal/internal";
 import { nodeDisk } from "@chronik/wal/node";
 
 /** In the data directory: the two ids that it accepts, which differ only while the id changes. */
@@ -38,7 +38,9 @@ export function pair(dataDir: string): void {
 
 /** Makes the WAL record the journal's end, from the next time that it is opened. */
 export function recordJournalEnd(dataDir: string): void {
-  if (!existsSync(join(dataDir, JOURNAL_END_FILE))) writeLines(join(dataDir, JOURNAL_END_FILE), []);
+  const path = join(dataDir, JOURNAL_END_FILE);
+  // At its full size, so that a power failure cannot cut off the first number.
+  if (!existsSync(path)) writeLines(path, [" ".repeat(END_FILE_BYTES - 1)]);
 }
 
 /** Makes a data directory reject every journal until {@link unpair}. */

@@ -17,7 +17,7 @@ export const JOURNAL_END_FILE = "journal.end";
 /** In the journal's directory. */
 export const CONFIRMED_END_FILE = "confirmed.end";
 /** The files have a fixed size, so that overwriting them needs no free disk space. */
-const FILE_BYTES = 32;
+export const END_FILE_BYTES = 32;
 const INTERVAL_MS = 100;
 
 /** The sequence numbers in the two files. Each is NaN if its file is corrupt. */
@@ -152,7 +152,7 @@ export class JournalEnd {
 
   #write(path: string, sequence: number): boolean {
     const { disk } = this.#init;
-    const bytes = asciiBytes(withChecksum(`${sequence}`).padEnd(FILE_BYTES));
+    const bytes = asciiBytes(withChecksum(`${sequence}`).padEnd(END_FILE_BYTES));
     try {
       withFile(disk, path, disk.exists(path) ? "open" : "create", (file) => file.write([bytes], 0));
       this.#failed.delete(path);

@@ -4,7 +4,7 @@ import { type MetaProperties, setAside, storedPartitions } from "@chronik/broker
 import type { Output } from "@chronik/cli";
 import { counted, existingDirectory } from "@chronik/common";
 import { inspectWal, type StoredWal } from "@chronik/wal/inspect";
-import { forgetJournal, hasJournalFile, readCheckpoint } from "@chronik/wal/internal";
+import { forgetJournal, hasJournalFile, readCheckpoint, recordedJournalEnd } from "@chronik/wal/internal";
 import { nodeDisk } from "@chronik/wal/node";
 import { isMoveInterrupted, journalError, linkTarget } from "../../data-dir/journal-dir.ts";
 import { beginReset, interruptedResetError, journalPathOf, unpair } from "../../data-dir/journal-pairing.ts";
@@ -35,6 +35,11 @@ export async function resetJournal(argument: string, flags: JournalResetFlags, o
       output.line(`The journal of ${directory} is intact: there is nothing to reset.`);
       return 0;
     }
+    const recorded = recordedJournalEnd(nodeDisk, directory);
+    if (problem === null && recorded !== null && Number.isNaN(recorded.end + recorded.confirmed)) {
+      const files = `${directory}/journal.end and ${journalPathOf(directory)}/confirmed.end`;
+      throw new RepairRejectedError(`nothing was changed, because the journal may be intact: first delete ${files}`);
+    }
     const hasCheckpoint = damage?.code !== "checkpointDamaged";
     const expected = replicasOf(directory, meta);
     const isResumed = interruptedResetError(directory) !== null;
@@ -43,9 +48,11 @@ export async function resetJournal(argument: string, flags: JournalResetFlags, o
     if (flags.yes && risk !== null) throw new RepairRejectedError(`nothing was changed. ${risk}`);
     // The rest of the message refers to this command.
     const reason = (problem ?? damage)?.message.split(". If the journal is lost")[0];
-    if (reason !== undefined) output.line(`The node does not start: ${reason}.`);
-    if (problem !== null || damage?.code === "journalDamaged") {
-      output.line("If the current journal and data directory both still exist, use them instead. That loses nothing.");
+    if (reason !== undefined) output.line(`Problem: ${reason}.`);
+    if (recorded !== null && !isResumed) {
+      output.line("If the current journal and data directory are intact elsewhere, use them. That loses nothing.");
+    } else if (problem === null && replicatedCount > 0) {
+      output.line("Without journal.dir, a node of a cluster needs no reset: start it, and it fetches its logs again.");
     }
     for (const line of planOf(directory, hasCheckpoint)) output.line(line);
     if (!flags.yes) {

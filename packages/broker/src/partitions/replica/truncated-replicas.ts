@@ -1,7 +1,7 @@
 import type { NodeId } from "@chronik/raft-core";
 import type { Disk, PartitionKey, Wal } from "@chronik/wal";
 import { ALL_LOGS, truncatedLogs, unmarkTruncated } from "@chronik/wal/internal";
-import { type MetadataImage, replicasOfNode, type UnsyncedReplica } from "../../metadata/index.ts";
+import { type MetadataImage, partitionId, replicasOfNode, type UnsyncedReplica } from "../../metadata/index.ts";
 import type { Logger } from "../../ports.ts";
 
 /**
@@ -23,8 +23,9 @@ export class TruncatedReplicas {
 
   /** Returns the marked replicas with their log end offsets. After a journal reset, these are all of the node's. */
   list(image: MetadataImage, self: NodeId): UnsyncedReplica[] {
-    const marksAll = this.#marked.some(({ topicId }) => topicId === ALL_LOGS.topicId);
-    const keys = marksAll ? replicasOfNode(image, self) : this.#marked;
+    const named = this.#marked.filter(({ topicId }) => topicId !== ALL_LOGS.topicId);
+    const others = named.length < this.#marked.length ? replicasOfNode(image, self) : [];
+    const keys = [...new Map([...named, ...others].map((key) => [partitionId(key), key])).values()];
     return keys.map((key) => ({ ...key, endOffset: this.#init.wal.partition(key)?.logEndOffset ?? 0 }));
   }
 
