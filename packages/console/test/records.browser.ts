@@ -140,7 +140,7 @@ test("renders untrusted keys, values and headers as text, with all digits and by
   await record(page, "0:0").getByText(MARKUP).first().waitFor();
   expect(await record(page, "0:0").getByText(MARKUP).count()).toBe(4);
   expect(await page.locator("main img, main script").count()).toBe(0);
-  expect(await page.title()).toBe("odd · Chronik");
+  await expect.poll(() => page.title()).toBe("odd · Chronik");
 
   await go("#/topics/odd?record=0:1");
   await record(page, "0:1").getByText("12345678901234567890").waitFor();

@@ -77,9 +77,9 @@ test("searches topics and reflects the search in the address", async () => {
 
   await page.getByRole("link", { name: "orders" }).click();
   await heading(page, "orders").waitFor();
-  expect(await page.title()).toBe("orders · Chronik");
+  await expect.poll(() => page.title()).toBe("orders · Chronik");
   await page.goBack();
-  expect(await field.inputValue()).toBe("ord");
+  await expect.poll(() => field.inputValue()).toBe("ord");
   await page.goBack();
   await heading(page, "All partitions are in sync").waitFor();
   await page.goForward();
@@ -188,6 +188,6 @@ test("renders untrusted names as text", async () => {
   await page.getByRole("link", { name: MARKUP }).first().waitFor();
   await go("#/topics/orders/settings");
   await page.getByText(MARKUP).waitFor();
-  expect(await page.title()).toBe("orders · Chronik");
+  await expect.poll(() => page.title()).toBe("orders · Chronik");
   expect(await page.locator("main img, main script").count()).toBe(0);
 });
