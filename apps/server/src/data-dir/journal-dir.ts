@@ -32,6 +32,7 @@ import { createDurableDirectory, nodeDisk } from "@chronik/wal/node";
 import { DirectoryLock, type DirectoryLockOptions } from "./directory-lock.ts";
 import {
   belongsToOther,
+  confirmJournalEnd,
   interruptedResetError,
   isPaired,
   isSameFile,
@@ -123,6 +124,7 @@ async function hold(
   const lock = await lockJournal(dataDir, { isIntact, onWait, onLost: (cause) => onLost(lost(cause)) });
   return {
     recovered() {
+      confirmJournalEnd(dataDir);
       remove(temporaryOf(journalPathOf(dataDir)));
       pair(dataDir);
       owner = identityOf(ownerFile);

@@ -18,6 +18,20 @@ const RESETTING = "resetting";
 /** In the journal directory: its id, and the path of its data directory. */
 export const OWNER_FILE = "owner";
 
+/** A journal directory does not match a data directory. */
+export class PairingError extends ServerError {
+  /** The message without its reference to `chronik journal reset`. */
+  readonly problem: string;
+
+  constructor(problem: string, dataDir: string) {
+    super(
+      "FOLDER_DAMAGED",
+      `${problem}. If the journal is lost, run chronik journal reset ${dataDir} to see how to continue`,
+    );
+    this.problem = problem;
+  }
+}
+
 /** The journal of a data directory, or the symbolic link to it. */
 export function journalPathOf(dataDir: string): string {
   return join(dataDir, "journal");
@@ -38,8 +52,16 @@ export function pair(dataDir: string): void {
 
 /** Makes the WAL record the journal's end, from the next time that it is opened. */
 export function recordJournalEnd(dataDir: string): void {
-  const path = join(dataDir, JOURNAL_END_FILE);
-  // At its full size, so that a power failure cannot cut off the first number.
+  createEndFile(join(dataDir, JOURNAL_END_FILE));
+}
+
+/** Creates the journal's own copy of that record. The journal must be locked. */
+export function confirmJournalEnd(dataDir: string): void {
+  createEndFile(join(journalPathOf(dataDir), CONFIRMED_END_FILE));
+}
+
+/** At its full size, so that a power failure cannot cut off the first number. */
+function createEndFile(path: string): void {
   if (!existsSync(path)) writeLines(path, [" ".repeat(END_FILE_BYTES - 1)]);
 }
 
@@ -73,10 +95,8 @@ export function belongsToOther(dataDir: string, journal: string): boolean {
 export function pairingError(dataDir: string, journal: string): ServerError | null {
   const [id, owner] = readLines(join(journal, OWNER_FILE));
   const isForeign = owner !== undefined && !isSameFile(owner, dataDir);
-  const reject = (problem: string): ServerError => {
-    const otherwise = `If the journal is lost, run chronik journal reset ${dataDir} to see how to continue`;
-    return new ServerError("FOLDER_DAMAGED", `the journal directory ${journal} ${problem}. ${otherwise}`);
-  };
+  const reject = (problem: string): ServerError =>
+    new PairingError(`the journal directory ${journal} ${problem}`, dataDir);
   if (belongsToOther(dataDir, journal)) {
     return reject(
       `belongs to the data directory ${owner}; give ${dataDir} its own journal with journal.dir, or rename ` +

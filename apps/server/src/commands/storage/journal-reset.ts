@@ -7,7 +7,13 @@ import { inspectWal, type StoredWal } from "@chronik/wal/inspect";
 import { forgetJournal, hasJournalFile, readCheckpoint, recordedJournalEnd } from "@chronik/wal/internal";
 import { nodeDisk } from "@chronik/wal/node";
 import { isMoveInterrupted, journalError, linkTarget } from "../../data-dir/journal-dir.ts";
-import { beginReset, interruptedResetError, journalPathOf, unpair } from "../../data-dir/journal-pairing.ts";
+import {
+  beginReset,
+  interruptedResetError,
+  journalPathOf,
+  PairingError,
+  unpair,
+} from "../../data-dir/journal-pairing.ts";
 import { lockOutEarlierReleases } from "./log-repair.ts";
 import { flushBeforeChange, openAndClose, RepairRejectedError } from "./repaired-log.ts";
 import { lockDirectory, requireMeta } from "./stopped-node.ts";
@@ -46,8 +52,7 @@ export async function resetJournal(argument: string, flags: JournalResetFlags, o
     const replicatedCount = expected.filter(({ isReplicated }) => isReplicated).length;
     const risk = replicatedCount === 0 || flags.acceptLoss || isResumed ? null : riskOf(replicatedCount);
     if (flags.yes && risk !== null) throw new RepairRejectedError(`nothing was changed. ${risk}`);
-    // The rest of the message refers to this command.
-    const reason = (problem ?? damage)?.message.split(". If the journal is lost")[0];
+    const reason = problem instanceof PairingError ? problem.problem : (problem ?? damage)?.message;
     if (reason !== undefined) output.line(`Problem: ${reason}.`);
     if (recorded !== null && !isResumed) {
       output.line("If the current journal and data directory are intact elsewhere, use them. That loses nothing.");
@@ -66,27 +71,33 @@ export async function resetJournal(argument: string, flags: JournalResetFlags, o
       output.line("Dry run: nothing was changed. Add --yes to give up the journal.");
       return 0;
     }
-    flushBeforeChange(output);
-    beginReset(directory);
-    await lockOutEarlierReleases(directory);
-    // The target of a link is not touched, because it may be the journal of another node.
-    if (linkTarget(directory) !== null) unlinkSync(journalPathOf(directory));
-    // Recovery names its copies by sequence numbers, which start again.
-    const names = ["journal", "journal.moving", "recovered", ...(hasCheckpoint ? [] : ["checkpoint"])];
-    setAside(nodeDisk, { dataDir: directory, names, suffix: `damaged-${Date.now()}` });
-    forgetJournal({ disk: nodeDisk, directory, framing: kafkaBatchFraming }, expected);
-    await openAndClose(directory);
-    unpair(directory);
-    for (const { topic, partition, fault } of inspectWal(nodeDisk, directory, kafkaBatchFraming).logs) {
-      if (fault !== null) output.line(`${topic}-${partition} is quarantined: ${fault.reason}`);
-    }
-    output.line(
-      "Done. The data directory has a new journal. Start the node without journal.dir, or with an empty one.",
-    );
+    await giveUpJournal(directory, { hasCheckpoint, expected }, output);
     return 0;
   } finally {
     await lock.release();
   }
+}
+
+async function giveUpJournal(
+  directory: string,
+  { hasCheckpoint, expected }: { hasCheckpoint: boolean; expected: ReturnType<typeof storedPartitions> },
+  output: Output,
+): Promise<void> {
+  flushBeforeChange(output);
+  beginReset(directory);
+  await lockOutEarlierReleases(directory);
+  // The target of a link is not touched, because it may be the journal of another node.
+  if (linkTarget(directory) !== null) unlinkSync(journalPathOf(directory));
+  // Recovery names its copies by sequence numbers, which start again.
+  const names = ["journal", "journal.moving", "recovered", ...(hasCheckpoint ? [] : ["checkpoint"])];
+  setAside(nodeDisk, { dataDir: directory, names, suffix: `damaged-${Date.now()}` });
+  forgetJournal({ disk: nodeDisk, directory, framing: kafkaBatchFraming }, expected);
+  await openAndClose(directory);
+  unpair(directory);
+  for (const { topic, partition, fault } of inspectWal(nodeDisk, directory, kafkaBatchFraming).logs) {
+    if (fault !== null) output.line(`${topic}-${partition} is quarantined: ${fault.reason}`);
+  }
+  output.line("Done. The data directory has a new journal. Start the node without journal.dir, or with an empty one.");
 }
 
 /** @throws RepairRejectedError after an I/O error, which does not prove that the journal is lost. */

@@ -45,6 +45,7 @@ export function onlyReplica(turns: ManualTurns) {
       proposeIsr: () => {},
       appended: () => {},
       highWatermarkAdvanced: () => {},
+      deletionWaits: () => {},
       durableAdvanced: () => {},
       failed: () => {},
     },

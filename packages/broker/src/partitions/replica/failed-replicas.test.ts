@@ -53,6 +53,7 @@ function replicaOf(index: number, fields: Partial<PartitionImage> = {}): Partiti
       proposeIsr: () => {},
       appended: () => {},
       highWatermarkAdvanced: () => {},
+      deletionWaits: () => {},
       durableAdvanced: () => {},
       failed: () => {},
     },

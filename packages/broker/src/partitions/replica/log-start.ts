@@ -85,8 +85,7 @@ export class LogStart {
     if (leadingEpoch === undefined) return wanted.done(errorCodes.NOT_LEADER_OR_FOLLOWER, -1);
     if (wanted.offset > highWatermark) return wanted.done(errorCodes.OFFSET_OUT_OF_RANGE, -1);
     this.#waiting = [...this.#waiting, wanted];
-    // A retry does not move the log start, but its timeout still needs the host to resume its ticks.
-    if (wanted.offset <= this.#owner.replica.logStartOffset) this.#host.highWatermarkAdvanced(this.#owner.key);
+    this.#host.deletionWaits();
     this.follow(wanted.offset);
     this.settle();
   }

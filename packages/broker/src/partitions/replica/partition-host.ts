@@ -60,6 +60,8 @@ export interface PartitionHost {
   /** These two notify the followers of an append, or of a new high watermark or log start offset. */
   appended(key: PartitionKey, run: BatchRun): void;
   highWatermarkAdvanced(key: PartitionKey): void;
+  /** Called when a DeleteRecords request starts to wait. Its timeout needs frequent ticks. */
+  deletionWaits(): void;
   /** Notifies the leader that a log start offset, or an append from this node's former leadership, is now durable. */
   durableAdvanced(key: PartitionKey): void;
   /** Called once when the replica's log fails and it goes offline. */

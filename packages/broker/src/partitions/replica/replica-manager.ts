@@ -501,6 +501,7 @@ export class ReplicaManager {
         this.#source.appended(key, run);
       },
       failed: (failure) => ports.timers.defer(() => this.#onFailed(failure)),
+      deletionWaits: () => this.#ticker.wake(),
       durableAdvanced: (key) => this.#sink?.durableAdvanced(key),
       highWatermarkAdvanced: (key) => {
         this.#ticker.wake();

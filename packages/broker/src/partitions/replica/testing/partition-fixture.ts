@@ -58,6 +58,7 @@ export function fixture(first: PartitionImage = image()) {
       proposeIsr: (change, respond) => proposals.push({ change, respond }),
       appended: () => {},
       highWatermarkAdvanced: () => {},
+      deletionWaits: () => {},
       durableAdvanced: () => {},
       failed: (failure) => failures.push(failure),
     },
